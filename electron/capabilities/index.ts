@@ -15,6 +15,7 @@ import { drawersCapability } from '../services/drawers'
 import { eventsCapability } from '../services/events'
 import { hallsCapability } from '../services/halls'
 import { holdsCapability } from '../services/holds'
+import { importsCapability } from '../services/imports'
 import { logsCapability } from '../services/logs'
 import { mailCapability } from '../services/mail'
 import { movesCapability } from '../services/moves'
@@ -76,7 +77,7 @@ export const floors = [
   [backupsCapability, clusterCapability, tillsCapability, computersCapability, logsCapability],
   [waitingCapability, waitingFromOutsideCapability, accountsCapability],
   [organisersCapability, leftOrdersCapability, audienceCapability, apiCapability],
-  [pickUpsCapability, packsCapability, seasonsCapability],
+  [pickUpsCapability, packsCapability, seasonsCapability, importsCapability],
 ] as const
 
 /** The parts of capabilities that work before the cluster has answered, each under the name of the domain that it serves. */

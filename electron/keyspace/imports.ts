@@ -2,6 +2,7 @@ import { z } from 'zod'
 import { id } from '#shared/base/ids'
 import { currency } from '#shared/base/money'
 import { instant } from '#shared/events/event'
+import { importRecord } from '#shared/imports/contract'
 import { aggregate } from './aggregate'
 
 /** One import of TickETCD's data. Each of its transactions compares and writes this key. */
@@ -40,3 +41,14 @@ export const importRun = aggregate(
   },
 )
 export type StoredImport = ReturnType<typeof importRun.read>
+
+/** One import of a list, such as customers. Each of its transactions writes this key. What it brought names it in `brought`. */
+export const listImport = aggregate('list-import', ['kind', 'importId'], importRecord, {
+  kept: false,
+  person: 'nobody',
+  secrets: [],
+  repeats: ['importId'],
+  training: 'none',
+  comesBack: 'alone',
+  since: '0.11.0',
+})

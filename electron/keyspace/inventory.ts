@@ -5,6 +5,7 @@ import * as domain from '#shared/codes/discount'
 import { basketEnd } from '#shared/contract/refusals'
 import { shiftMark } from '#shared/drawers/shift-mark'
 import { instant } from '#shared/events/event'
+import { brought } from '#shared/imports/brought'
 import {
   goodsLine,
   type Order,
@@ -242,14 +243,19 @@ export const ledger = aggregate(
 )
 export type Ledger = ReturnType<typeof ledger.read>
 
-export const voucher = aggregate('voucher', ['code'], domain.voucher, {
-  kept: false,
-  person: 'nobody',
-  secrets: [],
-  repeats: [],
-  training: 'none',
-  comesBack: 'alone',
-})
+export const voucher = aggregate(
+  'voucher',
+  ['code'],
+  domain.voucher.extend({ brought: brought.optional() }),
+  {
+    kept: false,
+    person: 'nobody',
+    secrets: [],
+    repeats: [],
+    training: 'none',
+    comesBack: 'alone',
+  },
+)
 
 /** A gift card. Its balance is always `issuedMinor`, less what orders paid with it, plus what they gave back to it. */
 export const gift = aggregate(
@@ -263,6 +269,9 @@ export const gift = aggregate(
     /** The order that sold it, or whose refund it was made for; absent if a manager issued it. */
     orderId: id.optional(),
     state: z.enum(['unpaid', 'cancelled', 'other']).optional(),
+    /** A card from another system may end. */
+    until: instant.optional(),
+    brought: brought.optional(),
   }),
   { kept: false, person: 'nobody', secrets: [], repeats: [], training: 'none', comesBack: 'alone' },
 )

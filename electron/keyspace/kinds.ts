@@ -7,7 +7,7 @@ import { config } from './config'
 import { doorQuestion, entry, reentry } from './door'
 import { alone, cardDay, closing, drawer, movement, series, settlement } from './drawers'
 import { area, event, hall, plan, planText, section, ticketType, venue } from './house'
-import { importRun } from './imports'
+import { importRun, listImport } from './imports'
 import { basket, claim, gift, ledger, lent, order, voucher } from './inventory'
 import { logAnswer, logQuestion } from './logs'
 import { mail, outbox } from './mail'
@@ -89,6 +89,7 @@ export const keyspace = {
   stamp,
   step,
   importRun,
+  listImport,
   apiCall,
   apiSession,
   config,

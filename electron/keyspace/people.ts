@@ -3,6 +3,7 @@ import { z } from 'zod'
 import { id, nameId } from '#shared/base/ids'
 import { consent, profile } from '#shared/customers/profile'
 import { instant } from '#shared/events/event'
+import { brought } from '#shared/imports/brought'
 import { orderState } from '#shared/orders/order-states'
 import { role } from '#shared/users/roles'
 import { aggregate } from './aggregate'
@@ -20,6 +21,7 @@ export const user = aggregate(
     pinHash: z.string().startsWith('$argon2id$').optional(),
     /** Consecutive wrong PINs, counted across all terminals. */
     wrongPins: z.number().int().min(0).optional(),
+    brought: brought.optional(),
     /** An organiser does not want their sales by e-mail. */
     stopsSalesMail: z.boolean().optional(),
     /** What a double gave to the record `to`: fields, and consents with the answers that they replaced. */

@@ -42,7 +42,14 @@ const nextKey = () => new Promise(resolve => setTimeout(resolve, 80))
 async function paste(text: string | undefined) {
   if (text === undefined) return
   const box = () => document.querySelector<HTMLElement>('textarea, main [role=combobox]')
-  while (!box()) await nextKey()
+  const takesFiles = () => document.querySelector('[data-takes-files]')
+  while (!box() && !takesFiles()) await nextKey()
+  if (takesFiles()) {
+    const clipboardData = new DataTransfer()
+    clipboardData.setData('text/plain', text)
+    await nextKey()
+    return void window.dispatchEvent(new ClipboardEvent('paste', { clipboardData }))
+  }
   box()?.focus()
   document.execCommand('insertText', false, text)
 }

@@ -24,7 +24,7 @@ export interface State {
   remembers?: Record<string, string>
   /** What the computer has in its local storage. */
   keeps?: Record<string, string>
-  /** Pasted into the screen's first text box. */
+  /** Pasted into the screen's first text box, or into a screen that takes files. */
   pastes?: string
   /** Pressed once the screen is there. */
   keys?: string[]

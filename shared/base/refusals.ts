@@ -27,6 +27,7 @@ export type Thing =
   | 'order'
   | 'other price'
   | 'package'
+  | 'import'
   | 'payment'
   | 'place'
   | 'plan'

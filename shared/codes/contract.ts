@@ -17,6 +17,8 @@ const gift = z.looseObject({
   orderId: z.string().optional(),
   /** `unpaid` while that order is not paid, or `cancelled`. */
   state: z.string().optional(),
+  /** From then on it pays for nothing. */
+  until: z.string().optional(),
 })
 export type GiftCard = z.infer<typeof gift>
 

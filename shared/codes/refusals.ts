@@ -8,7 +8,7 @@ export const codeRefusals = {
     data: z.looseObject({
       code: z.string(),
       balanceMinor: z.number(),
-      reason: z.enum(['unknown', 'unpaid', 'cancelled', 'other-currency']).optional(),
+      reason: z.enum(['unknown', 'unpaid', 'cancelled', 'other-currency', 'ended']).optional(),
     }),
   },
   VOUCHER_UNUSABLE: {

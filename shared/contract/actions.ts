@@ -7,6 +7,7 @@ import { doorActions } from '../door/actions'
 import { drawerActions } from '../drawers/actions'
 import { eventActions } from '../events/actions'
 import { hallActions } from '../halls/actions'
+import { importActions } from '../imports/actions'
 import { orderActions } from '../orders/actions'
 import { packActions } from '../packs/actions'
 import { pickUpActions } from '../pick-ups/actions'
@@ -29,6 +30,7 @@ export const actions = {
   ...customerActions,
   ...waitingActions,
   ...seasonActions,
+  ...importActions,
   ...houseActions,
   ...doorActions,
   ...drawerActions,

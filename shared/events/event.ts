@@ -2,6 +2,7 @@ import { z } from 'zod'
 import { id, nameId } from '../base/ids'
 import { dayLater } from '../base/local-time'
 import { amountMinor, currency } from '../base/money'
+import { brought } from '../imports/brought'
 
 export const instant = z.iso.datetime()
 
@@ -81,6 +82,7 @@ export const event = z.looseObject({
   visitorsCancel: z.boolean().optional(),
   /** Never stored. As guests see the event, its prices include this fee. */
   feeMinor: amountMinor.optional(),
+  brought: brought.optional(),
   /** For an event from TickETCD: its id, and its date as it was spelled there. */
   imported: z.looseObject({ id: z.string(), date: z.string() }).optional(),
 })

@@ -1,28 +1,43 @@
 import { resolve } from 'node:path'
+import { kinds as listKinds } from '#shared/imports/entries'
 import { type Command, CommandFailure, type Invocation } from '../command'
 import { fileOf } from '../file-argument'
 import type { Kind, Outcome } from './kind'
+import { exportList } from './lists/export-list'
+import { importList } from './lists/import-list'
+import { plainReport } from './lists/report'
 import { exportPlan } from './plan/export-plan'
 import { importPlan } from './plan/import-plan'
+import { kindOfFile } from './recognise'
 import { exportShop } from './ticketcd/export-shop'
 import { importShop } from './ticketcd/import-shop'
 
 const kinds: Record<string, Kind> = {
+  ...Object.fromEntries(
+    listKinds.map(kind => [kind, { import: importList(kind), export: exportList(kind) }]),
+  ),
   plan: { import: importPlan, export: exportPlan },
   ticketcd: { import: importShop, export: exportShop },
 }
 
 const all = Object.values(kinds)
 const names = Object.keys(kinds).join('|')
-const exportUsage = (name: string) => `${name} ${kinds[name]?.export.takesId ? 'ID ' : ''}FILE`
+const exports: Record<string, Kind['export']> = {
+  ...Object.fromEntries(Object.entries(kinds).map(([name, kind]) => [name, kind.export])),
+  everything: exportList('everything'),
+}
+const exportUsage = (name: string) => `${name} ${exports[name]?.takesId ? 'ID ' : ''}FILE`
+const helpOf = (parts: readonly Pick<Command, 'help'>[]) =>
+  [...new Set(parts.map(({ help }) => help))].join('\n\n')
 
 export const importCommand: Command = {
-  usage: `FILE --as ${names} [--trial]`,
-  help: `Reads FILE, whose form is recognised by its content.
+  usage: `FILE [--as KIND] [--trial]`,
+  help: `Reads FILE, whose kind and form are recognised by its content.
 
+  --as KIND          ${names}
   --trial            says what would happen, writes nothing, and needs no cluster
 
-${all.map(kind => kind.import.help).join('\n\n')}`,
+${helpOf(all.map(kind => kind.import))}`,
   options: Object.assign(
     { as: { type: 'string' }, trial: { type: 'boolean' } },
     ...all.map(kind => kind.import.options),
@@ -30,8 +45,14 @@ ${all.map(kind => kind.import.help).join('\n\n')}`,
 
   async run(invocation) {
     const path = fileOf('import', invocation)
-    const name = String(invocation.values.as)
-    const kind = kindOf(name, `import needs --as ${names}.`)
+    let name = String(invocation.values.as)
+    try {
+      if (!('as' in invocation.values)) name = String(await kindOfFile(path))
+    } catch (error) {
+      if (!(error instanceof CommandFailure)) throw error
+      return told('unknown', plainReport([error.message], false), invocation)
+    }
+    const kind = kindOf(kinds, name, `import needs --as ${names}.`)
     const isOfOther = (flag: string) =>
       all.some(one => flag in one.import.options) && !(flag in kind.import.options)
     const stray = Object.keys(invocation.values).find(isOfOther)
@@ -41,21 +62,21 @@ ${all.map(kind => kind.import.help).join('\n\n')}`,
 }
 
 export const exportCommand: Command = {
-  usage: Object.keys(kinds).map(exportUsage).join(' | '),
-  help: all.map(kind => kind.export.help).join('\n\n'),
+  usage: 'KIND FILE | plan ID FILE',
+  help: helpOf(Object.values(exports)),
   options: {},
 
   async run(invocation) {
     const [name = '', ...given] = invocation.positionals
-    const kind = kindOf(name, `export takes ${exportCommand.usage}.`)
-    const [id = '', path, ...more] = kind.export.takesId ? given : ['', ...given]
+    const kind = kindOf(exports, name, `export takes ${Object.keys(exports).map(exportUsage).join(' | ')}.`)
+    const [id = '', path, ...more] = kind.takesId ? given : ['', ...given]
     if (!path || more.length > 0) throw new CommandFailure(`export takes ${exportUsage(name)}.`, 2)
-    return told(name, await kind.export.run({ id, path: resolve(path) }, invocation), invocation)
+    return told(name, await kind.run({ id, path: resolve(path) }, invocation), invocation)
   },
 }
 
-function kindOf(name: string, usage: string): Kind {
-  const kind = Object.hasOwn(kinds, name) ? kinds[name] : undefined
+function kindOf<T>(known: Record<string, T>, name: string, usage: string): T {
+  const kind = Object.hasOwn(known, name) ? known[name] : undefined
   if (!kind) throw new CommandFailure(usage, 2)
   return kind
 }

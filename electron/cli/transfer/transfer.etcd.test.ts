@@ -171,7 +171,7 @@ it('refuses a file of 1 GB and a missing one, and still ends with its line', asy
 })
 
 it.each([
-  ['import a.csv', 'needs --as plan'],
+  ['import a.csv', 'needs --as customers|events'],
   ['import a.csv --as plan --answers gaps=maybe', 'The answers to gaps are leave, close.'],
   ['import a.csv --as plan --capacity many', '--capacity takes'],
   ['export plan main', 'export takes plan ID FILE.'],

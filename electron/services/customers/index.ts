@@ -15,8 +15,10 @@ export {
   isNamed,
   withoutErasedNames,
 } from './erased'
+export { areAlike, phoneEnd, wordsOf } from './likeness'
+export { outweighs } from './merged-details'
 export { erasedMark } from './nameless'
-export { removal } from './personal-keys'
+export { personalKinds, removal } from './personal-keys'
 export { buyerNamed, livingPerson, reachable } from './records'
 export type { Customers } from './service'
 

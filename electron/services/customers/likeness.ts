@@ -16,7 +16,7 @@ export function isSameName(one: string, other: string | undefined): boolean {
 }
 
 /** The end of a telephone number is the same with and without the country's code. */
-const phoneEnd = (phone = '') => nationalNumber(phone).slice(-8)
+export const phoneEnd = (phone = '') => nationalNumber(phone).slice(-8)
 
 export const isSamePhone = (one: string | undefined, other: string | undefined): boolean =>
   other !== undefined && phoneEnd(one).length >= 4 && phoneEnd(one) === phoneEnd(other)

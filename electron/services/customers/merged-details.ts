@@ -6,7 +6,7 @@ type Consent = NonNullable<User['consents']>[string]
 const details = ['phone', 'language', 'address', 'accessNeeds', 'notes'] as const
 
 /** The later answer counts. Of two at the same moment, the no does. */
-const outweighs = (answer: Consent, other: Consent | undefined) =>
+export const outweighs = (answer: Consent, other: Consent | undefined) =>
   !other || answer.at > other.at || (answer.at === other.at && !answer.isGiven)
 
 /** Both records after a merge: the kept one has the details that it lacked and the later consents, and the double notes which. */

@@ -4,7 +4,7 @@ import { remove } from '../../cluster/txn'
 import { allKinds, keyspace, outboxKey, prefixEnd } from '../../keyspace'
 
 /** The kinds of keys that belong to a customer, beside their record and their orders. */
-const personalKinds = allKinds.filter(({ traits }) => traits.person === 'in-key')
+export const personalKinds = allKinds.filter(({ traits }) => traits.person === 'in-key')
 
 const personalPrefixes = (usernames: readonly string[]) =>
   usernames.flatMap(username => personalKinds.map(kind => kind.prefix(username)))

@@ -43,31 +43,53 @@ export async function createEvent(
   )
   return editRecord(options, { ...eventEdit(by, eventId), operationId }, async taken => {
     requireFuture(details.start, clock)
-    const { areas, compare } = await newAreas(options, event, step.areas)
-    const types = step.ticketTypes.map((type, rank) => ticketTypeOf(eventId, type, rank))
-    requireSells(types, areas)
+    const { compare, also, detail } = await partsOfNew(options, by, event, step)
     if (taken) throw new Refusal('EDITED_MEANWHILE', { what: details.name })
-    const listed = await listedPrices(
-      options,
-      step.ticketTypes.flatMap(type => type.prices),
-    )
     return {
       value: event,
-      compare: [present(keyspace.venue.key(venueId)), ...compare, ...listed.compare],
-      also: [
-        ...listed.also,
-        ...areas.map(({ area }) => put(keyspace.area.key(eventId, area.areaId), keyspace.area.encode(area))),
-        ...types.map(type =>
-          put(keyspace.ticketType.key(eventId, type.type), keyspace.ticketType.encode(type)),
-        ),
-        ...(await firstBlocks(options, by, { event, areas, blocksOf: step.blocksOf })),
-      ],
+      compare,
+      also,
       action: 'event-created',
-      detail: { name: event.name, start: event.start, areas: areas.length, ticketTypes: types.length },
+      detail,
       onWritten: (revision: number) => shown(replica, revision),
     }
   })
 }
+
+/** What a new event's transaction writes beside the event itself. @throws Refusal as `createEvent` */
+export async function partsOfNew(
+  options: MakingOptions,
+  by: Actor,
+  event: Event,
+  step: Pick<NewEvent, 'areas' | 'ticketTypes' | 'blocksOf'>,
+) {
+  const { eventId, venueId } = event
+  const { areas, compare } = await newAreas(options, event, step.areas)
+  const types = step.ticketTypes.map((type, rank) => ticketTypeOf(eventId, type, rank))
+  requireSells(types, areas)
+  const listed = await listedPrices(
+    options,
+    step.ticketTypes.flatMap(type => type.prices),
+  )
+  return {
+    compare: [present(keyspace.venue.key(venueId)), ...compare, ...listed.compare],
+    also: [
+      ...listed.also,
+      ...areas.map(({ area }) => put(keyspace.area.key(eventId, area.areaId), keyspace.area.encode(area))),
+      ...types.map(type =>
+        put(keyspace.ticketType.key(eventId, type.type), keyspace.ticketType.encode(type)),
+      ),
+      ...(await firstBlocks(options, by, { event, areas, blocksOf: step.blocksOf })),
+    ],
+    detail: { name: event.name, start: event.start, areas: areas.length, ticketTypes: types.length },
+  }
+}
+
+/** Removes all that an event has beside its own key. */
+export const partsRemoved = (eventId: string) =>
+  [keyspace.area, keyspace.ticketType, keyspace.claim, keyspace.lent].map(kind =>
+    removePrefix(kind.prefix(eventId)),
+  )
 
 /**
  * @throws Refusal `IN_THE_PAST`, `STILL_CLAIMED` for another currency, `EDITED_MEANWHILE`, `NOT_ON_SALE` once cancelled
@@ -119,9 +141,7 @@ export async function removeEvent(options: MakingOptions, by: Actor, eventId: st
     return {
       value: undefined,
       compare: [await requireOnlyBlocks(options.connection, event)],
-      also: [keyspace.area, keyspace.ticketType, keyspace.claim, keyspace.lent].map(kind =>
-        removePrefix(kind.prefix(eventId)),
-      ),
+      also: partsRemoved(eventId),
       action: 'event-removed',
       detail: { name },
       onWritten: (revision: number) => shown(options.replica, revision),

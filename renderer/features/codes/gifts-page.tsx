@@ -1,7 +1,9 @@
 import { useEffect } from 'react'
 import type { GiftCard } from '#shared/codes/contract'
+import { timeZoneNow } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { Tag } from '../../ui/chip'
+import { fullMoment } from '../../ui/dates'
 import { Money } from '../../ui/money'
 import { Page } from '../../ui/page'
 import { Table } from '../../ui/table'
@@ -57,6 +59,7 @@ export function GiftsPage() {
                   cell: gift => (
                     <div className="flex flex-wrap items-center justify-between gap-x-3 py-1">
                       <span className="whitespace-nowrap font-mono">{gift.code}</span>
+                      {gift.until && <Tag>{text.until(fullMoment(gift.until, timeZoneNow()))}</Tag>}
                       <GiftUndoing gift={gift} onDone={reload} />
                       <LockedTag kind="gift" code={gift.code} />
                     </div>

@@ -70,6 +70,7 @@ export const {
   visitorsText,
   typingText,
   seasonsText,
+  importsText,
 } = laterText
 
 /** The step of a connection test that failed, what is wrong, and what to do. */

@@ -73,6 +73,7 @@ export const codesText: Catalogue['codesText'] = {
     issue: 'Karte ausstellen',
     issued: (code, amount) => `${code} hat jetzt ${amount} Guthaben.`,
     issuedHint: 'Dafür wurde kein Geld gebucht.',
+    until: when => `bis ${when}`,
     usedUp: 'aufgebraucht',
     unpaid: 'noch unbezahlt',
     cancelled: 'storniert',

@@ -34,6 +34,7 @@ export const otherWordsText: Catalogue['otherWordsText'] = {
   organisers: 'Veranstalter, Gastspiel, Mieter',
   vouchers: 'Rabatt, Aktionscode, Coupon, neuer Gutschein',
   gifts: 'Geschenkgutschein, Guthaben',
+  imports: 'umziehen, übernehmen, hochladen, CSV, Excel, altes System',
   packages: 'Abonnements, Abonnenten, Wahlabo, Verlängerung, Spielzeit',
   articles: 'Artikel, Programmhefte, Getränke, Merchandise, Extras',
   outbox: 'gesendete E-Mails, Nachrichten, unzustellbar',

@@ -76,6 +76,7 @@ export const codesText = {
     issue: 'Issue the card',
     issued: (code: string, amount: string) => `${code} now has ${amount} on it.`,
     issuedHint: 'No money was booked for it.',
+    until: (when: string) => `until ${when}`,
     usedUp: 'used up',
     unpaid: 'not paid yet',
     cancelled: 'cancelled',

@@ -35,6 +35,7 @@ export const otherWordsText = {
   organisers: 'promoters, organisers, presenters, hirers',
   vouchers: 'discount, promo code, coupon, new voucher',
   gifts: 'gift voucher, credit, balance',
+  imports: 'move in, migrate, upload, CSV, Excel, old system',
   packages: 'season tickets, subscriptions, subscribers, renewal, flex',
   articles: 'articles, programmes, drinks, products, extras',
   outbox: 'sent e-mails, messages, bounced',

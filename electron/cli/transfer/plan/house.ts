@@ -1,21 +1,16 @@
 import { folded } from '#shared/base/folded'
 import { languageFor } from '#shared/base/house-languages'
-import { isRefusal, type Refusal } from '#shared/contract/refusals'
 import type { PlanVersionId } from '#shared/events/event'
 import type { HallRow } from '#shared/halls/contract'
 import { unpackPlan } from '#shared/halls/packed'
 import type { HallPlan } from '#shared/halls/plan'
 import { catalogues } from '#shared/languages/all'
-import { allInEnglish } from '#shared/languages/coded'
 import type { Catalogue } from '#shared/languages/index'
-import type { Sentence } from '#shared/languages/sentence'
-import { createReplica, settingOf, venueOf } from '../../../replica'
+import { settingOf, venueOf } from '../../../replica'
 import { createHalls, type Halls } from '../../../services/halls/service'
-import { systemClock } from '../../../terminal/clock'
-import { withinLevel } from '../../../terminal/house-level'
-import { type Access, withCluster } from '../../cluster-access'
+import type { Access } from '../../cluster-access'
 import { CommandFailure } from '../../command'
-import { commandBook, trailId } from '../../trail'
+import { withReplica } from '../with-replica'
 
 export interface House {
   halls: Halls
@@ -28,41 +23,16 @@ export interface House {
 
 /** Runs `work` with the halls' service, as a till does. @throws CommandFailure in place of a refusal */
 export function withHouse<T>(invocation: Access, work: (house: House) => Promise<T>): Promise<T> {
-  return withCluster(invocation, async (connection, log) => {
-    // A replica would wait for ever for a cluster that does not answer.
-    await connection.get('venue:')
-    const replica = createReplica({ connection, log, now: systemClock.now })
-    try {
-      await replica.ready
-      const guarded = withinLevel(connection, replica)
-      const book = commandBook(guarded)
-      const halls = createHalls({
-        connection: guarded,
-        replica,
-        book,
-        clock: systemClock,
-        terminalId: trailId,
-      })
-      const words = catalogues[languageFor('books', settingOf(replica.state, 'venue')?.languages)]
-      const isSetUp = venueOf(replica.state) !== undefined
-      return await work({
-        halls,
-        words,
-        isSetUp,
-        planOf: async id => unpackPlan((await halls.read(id)).pieces),
-      })
-    } catch (error) {
-      if (!isRefusal(error)) throw error
-      throw new CommandFailure(sentenceOf(error), 1, { cause: error })
-    } finally {
-      replica.close()
-    }
+  return withReplica(invocation, parts => {
+    const { state } = parts.replica
+    const halls = createHalls(parts)
+    return work({
+      halls,
+      words: catalogues[languageFor('books', settingOf(state, 'venue')?.languages)],
+      isSetUp: venueOf(state) !== undefined,
+      planOf: async id => unpackPlan((await halls.read(id)).pieces),
+    })
   })
-}
-
-function sentenceOf({ code, data }: Refusal): string {
-  const { what, next } = (catalogues.en.refusalText[code] as (data: unknown) => Sentence)(allInEnglish(data))
-  return `${what} ${next}`
 }
 
 export type Layout = HallRow['layouts'][number]

@@ -1,3 +1,4 @@
+import { hasEnded } from '#shared/codes/gift-end'
 import { Refusal } from '#shared/contract/refusals'
 import type { Connection } from '../../../cluster/model'
 import { put } from '../../../cluster/txn'
@@ -28,7 +29,10 @@ export async function giftMoves(
       const isUnusable = gift?.state === 'unpaid' || (byMinor === 0 && gift?.state === 'cancelled')
       if (!kv || !gift || isUnusable || balanceMinor + byMinor < 0)
         throw new Refusal('GIFT_TOO_LOW', { code, balanceMinor, reason: whyUnusable(gift, currency) })
-      const after = { ...gift, balanceMinor: balanceMinor + byMinor }
+      // Money that goes back onto a card which has ended must be of use again.
+      const isOver = hasEnded(gift, Date.now())
+      if (isOver && byMinor < 0) throw new Refusal('GIFT_TOO_LOW', { code, balanceMinor, reason: 'ended' })
+      const after = { ...gift, ...(isOver && { until: undefined }), balanceMinor: balanceMinor + byMinor }
       return {
         key,
         modRevision: kv.modRevision,

@@ -1,10 +1,11 @@
 import { type FormEvent, useEffect, useRef, useState } from 'react'
+import { hasEnded } from '#shared/codes/gift-end'
 import { isRefusal } from '#shared/contract/refusals'
 import { useAbsentTills } from '../../../stores/use-absent-tills'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { controlLook, TextField } from '../../../ui/field'
-import { counterText, tenderText } from '../../../ui/text'
+import { counterText, refusalText, tenderText } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { useFormAction } from '../../../ui/use-form-action'
 import { Problem } from './panel'
@@ -27,7 +28,8 @@ export function GiftCode(props: {
     if (asked === '') return
     try {
       const gift = await terminal.codes.gift({ code: asked })
-      if (gift.currency === currency) onFound(gift)
+      if (hasEnded(gift, Date.now())) setProblem(refusalText.GIFT_TOO_LOW({ ...gift, reason: 'ended' }).what)
+      else if (gift.currency === currency) onFound(gift)
       else setProblem(text.otherCurrency(gift.currency))
     } catch (failure) {
       if (!isRefusal(failure, 'NOT_FOUND') && !isRefusal(failure, 'BAD_REQUEST')) throw failure

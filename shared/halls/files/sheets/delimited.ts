@@ -14,10 +14,19 @@ export function delimitedSheet(text: string, isHeading: (cells: string[]) => boo
   const declared = /^"?sep=(.)"?[^\r\n]*/i.exec(text)
   const body = text.slice(declared?.[0].length)
   const { sheet, add } = newSheet()
+  const widths: number[] = []
   dsvFormat(declared?.[1] ?? separatorOf(body, isHeading)).parseRows(body, (cells, n) => {
     add({ number: n + 1, cells })
+    widths.push(cells.length)
     return undefined
   })
+  const [last = 0, ...before] = widths.slice(-4).reverse()
+  if (
+    !/[\r\n]$/.test(body) &&
+    before.length > 0 &&
+    before.every(width => width > last && width === before[0])
+  )
+    sheet.isCut = true
   const swallowed = sheet.lines.at(-1)
   const hasOpenQuote = swallowed?.cells.some(cell => /[\r\n]/.test(cell)) && body.split('"').length % 2 === 0
   if (hasOpenQuote) throw new UnreadableFile('open-quote', swallowed?.number)
@@ -25,11 +34,15 @@ export function delimitedSheet(text: string, isHeading: (cells: string[]) => boo
 }
 
 function separatorOf(text: string, isHeading: (cells: string[]) => boolean): string {
-  const tries = separators.map(separator => {
-    const lines = dsvFormat(separator).parseRows(text.slice(0, sampleLength))
-    const split = lines.filter(cells => cells.length > 1)
-    return { separator, split: split.length, hasHeading: split.some(isHeading) }
-  })
+  // After a closing quote, the parser takes any sign for the separator.
+  const unquoted = text.slice(0, sampleLength).replace(/"[^"]*"/g, '')
+  const tries = separators
+    .filter(own => unquoted.includes(own))
+    .map(separator => {
+      const lines = dsvFormat(separator).parseRows(text.slice(0, sampleLength))
+      const split = lines.filter(cells => cells.length > 1)
+      return { separator, split: split.length, hasHeading: split.some(isHeading) }
+    })
   const most = Math.max(...tries.map(({ split }) => split))
   const chosen = tries.find(one => one.hasHeading) ?? tries.find(one => one.split >= 0.6 * most)
   return chosen?.separator ?? ','

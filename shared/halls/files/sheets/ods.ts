@@ -54,6 +54,8 @@ function textIn(cell: XmlElement): string {
   const { 'office:date-value': date, 'office:value': value } = cell.attributes
   // A formula that fails has the value 0.
   if (cell.attributes['calcext:value-type'] === 'error') return cell.text.trim()
+  if (cell.attributes['office:value-type'] === 'percentage')
+    return `${Number((100 * Number(value)).toPrecision(15))}%`
   return date ?? value ?? childrenOf(cell, 'p').map(wordsIn).join('\n')
 }
 

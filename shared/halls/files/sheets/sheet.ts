@@ -13,6 +13,8 @@ export interface Sheet {
   /** Empty for a text file. */
   name: string
   lines: Line[]
+  /** A text ends without a line break, in a row with fewer cells than all before it. */
+  isCut?: boolean
 }
 
 /** Cells further right are not read. */

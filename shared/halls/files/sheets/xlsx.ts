@@ -4,7 +4,7 @@ import { columnsAtMost, newSheet, type Sheet } from './sheet'
 
 interface Style {
   fill: string | undefined
-  isDate: boolean
+  shows: 'date' | 'percent' | 'number'
 }
 
 /** @param part gives the XML file at a path of the archive */
@@ -58,7 +58,6 @@ const stringOf = (item: XmlElement) =>
     .map(child => (tagOf(child) === 't' ? child.text : (childrenOf(child, 't')[0]?.text ?? '')))
     .join('')
 
-const dayMs = 86_400_000
 const dayZero = Date.UTC(1899, 11, 30)
 
 function textIn(cell: XmlElement, strings: string[], style: Style | undefined): string {
@@ -69,8 +68,15 @@ function textIn(cell: XmlElement, strings: string[], style: Style | undefined): 
   if (type === 's') return strings[Number(value)] ?? ''
   if (type !== 'n' || value === '') return value
   // A spreadsheet turns `1-12` into a date. Its number must not pass for a seat's.
-  if (style?.isDate) return new Date(dayZero + Number(value) * dayMs).toJSON()?.slice(0, 10) ?? value
-  return String(Number(Number(value).toPrecision(15)))
+  if (style?.shows === 'date') return momentOf(Number(value)) ?? value
+  const isPercent = style?.shows === 'percent'
+  return `${Number((Number(value) * (isPercent ? 100 : 1)).toPrecision(15))}${isPercent ? '%' : ''}`
+}
+
+/** A day, a time of day, or both. */
+function momentOf(days: number): string | undefined {
+  const text: string | null = new Date(dayZero + Math.round(days * 86_400) * 1_000).toJSON()
+  return days < 1 ? text?.slice(11, 16) : text?.slice(0, 16).replace('T00:00', '')
 }
 
 function stylesOf(root: XmlElement | undefined): Style[] {
@@ -85,8 +91,13 @@ function stylesOf(root: XmlElement | undefined): Style[] {
   )
   return listed('cellXfs').map(({ attributes: { fillId, numFmtId } }) => ({
     fill: fills[Number(fillId)],
-    isDate:
-      (Number(numFmtId) >= 14 && Number(numFmtId) <= 17) ||
-      /[dy]/i.test(codes.get(numFmtId)?.replace(/".*?"|\[.*?\]|\\./g, '') ?? ''),
+    shows: shownBy(Number(numFmtId), codes.get(numFmtId)),
   }))
+}
+
+/** The formats up to 49 are built in, and have no code. */
+function shownBy(format: number, code = ''): Style['shows'] {
+  const signs = code.replace(/".*?"|\[.*?\]|\\./g, '')
+  if ((format >= 14 && format <= 22) || /[dyh]/i.test(signs)) return 'date'
+  return format === 9 || format === 10 || signs.includes('%') ? 'percent' : 'number'
 }

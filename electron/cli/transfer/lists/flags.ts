@@ -1,0 +1,58 @@
+import { joined } from '#shared/base/folded'
+import type { Kind } from '#shared/imports/entries'
+import { type Match, matchOf } from '#shared/imports/file/columns'
+import { fieldsOf } from '#shared/imports/file/fields'
+import { type Answers, answersTo } from '#shared/imports/file/reading'
+import type { Table } from '#shared/imports/file/table'
+import { type Command, CommandFailure, type Invocation } from '../../command'
+import { shopFlags, shopOptions } from '../ticketcd/flags'
+
+const { 'full-hashes': _, ...shared } = shopOptions
+
+export const listOptions = {
+  ...shared,
+  answers: { type: 'string' },
+  columns: { type: 'string' },
+} satisfies Command['options']
+
+export type ListFlags = ReturnType<typeof listFlags>
+
+const pairsIn = (text: unknown) =>
+  String(text ?? '')
+    .split(',')
+    .filter(Boolean)
+    .map(pair => pair.split('=').map(own => own.trim()))
+
+/** @throws CommandFailure */
+export function listFlags(invocation: Invocation) {
+  const {
+    locale: { dates, ...terms },
+    ...flags
+  } = shopFlags(invocation)
+  const answers: Answers = dates ? { 'date-order': dates } : {}
+  for (const [key = '', answer = ''] of pairsIn(invocation.values.answers)) {
+    const [id] = key.split(':')
+    const offered: readonly string[] | undefined = Object.entries(answersTo).find(([own]) => own === id)?.[1]
+    if (!offered) throw new CommandFailure(`--answers knows ${Object.keys(answersTo).join(', ')}.`, 2)
+    if (id !== 'hall' && !offered.includes(answer))
+      throw new CommandFailure(`The answers to ${id} are ${offered.join(', ')}.`, 2)
+    answers[key] = answer
+  }
+  return { ...flags, terms, answers, columns: pairsIn(invocation.values.columns) }
+}
+
+/** The match of the columns, with what `--columns` says. @throws CommandFailure */
+export function matchWith({ columns }: ListFlags, table: Table, kind: Kind): Match {
+  const match = matchOf(table, kind)
+  for (const [heading = '', name = ''] of columns) {
+    const at = table.headings.findIndex(
+      (own, n) => joined(own) === joined(heading) || String(n + 1) === heading,
+    )
+    const field = ['' as const, ...fieldsOf(kind)].find(own => own === name)
+    if (at < 0) throw new CommandFailure(`The file has no column "${heading}".`, 2)
+    if (field === undefined)
+      throw new CommandFailure(`A column of ${kind} can be ${fieldsOf(kind).join(', ')}.`, 2)
+    match[at] = field
+  }
+  return match
+}

@@ -1,0 +1,152 @@
+import { existsSync } from 'node:fs'
+import { readFile, stat } from 'node:fs/promises'
+import { basename } from 'node:path'
+import { checkSize } from '#shared/halls/files/unreadable'
+import type { HouseTerms } from '#shared/imports/contract'
+import type { Kind as ListKind } from '#shared/imports/entries'
+import { refusalIn } from '#shared/imports/file/as-read'
+import { kindOf } from '#shared/imports/file/columns'
+import { openTable, type Table } from '#shared/imports/file/table'
+import { understand } from '#shared/imports/file/understand'
+import { bringInParts, writtenOf } from '#shared/imports/in-parts'
+import { importsText as text } from '#shared/languages/en/imports'
+import type { Imports } from '../../../services/imports/lists/service'
+import { CommandFailure, type Invocation } from '../../command'
+import { whyNot } from '../../file-argument'
+import { commandActor } from '../../trail'
+import type { Imported, Kind } from '../kind'
+import { type ListFlags, listFlags, listOptions, matchWith } from './flags'
+import { withImports } from './house'
+import { plainReport, reportOf } from './report'
+
+const help = `--as customers, events, gift-cards or vouchers reads a list from another system, as CSV, XLSX or ODS, or a programme as
+ICS. If a row cannot come in or a question is open, it is named, nothing is written, and the exit status is 1. If the command is
+stopped, run it again. A later file changes what has changed.
+
+  --allow-rejected   brings the rest in although some rows cannot come in
+  --answers LIST     such as ended=bring,lost-zeros=pad
+  --columns LIST     such as "Tel 2=phone,7=notes"; a heading or a number, and its field
+  --dates ORDER, --currency CODE, --time-zone ZONE   for what the file does not say
+  --take-back        undoes the last import of FILE, or the import with that id
+
+With --json the last line is {"kind","read","written","rejected","unchanged","questions":[…],"rejections":[…],"ok"}.`
+
+export const importList = (kind: ListKind): Kind['import'] => ({
+  help,
+  options: listOptions,
+  async run(path, invocation) {
+    const flags = listFlags(invocation)
+    try {
+      if (flags.takesBack)
+        return await withImports(invocation, imports => takeBack(imports, kind, basename(path)))
+      const file = {
+        kind,
+        name: basename(path),
+        table: await tableIn(path),
+        flags,
+        signal: invocation.signal,
+      }
+      const { endpoints, dataDir } = invocation.flags
+      if (flags.isTrial && endpoints.length === 0 && !existsSync(dataDir)) return await bring(file)
+      return await withImports({ ...invocation, makesFolder: true }, imports => bring(file, imports))
+    } catch (error) {
+      if (error instanceof CommandFailure && error.exitStatus === 1)
+        return plainReport([error.message], false)
+      throw error
+    }
+  },
+})
+
+/** @throws CommandFailure */
+export async function tableIn(path: string): Promise<Table> {
+  const unreadable = (cause: unknown) => {
+    throw new CommandFailure(`${path} cannot be read: ${whyNot(cause)}.`, 1, { cause })
+  }
+  const { size } = await stat(path).catch(unreadable)
+  try {
+    checkSize(size)
+    return openTable(await readFile(path).catch(unreadable))
+  } catch (cause) {
+    throw cause instanceof CommandFailure ? cause : new CommandFailure(refusalIn(cause, text), 1, { cause })
+  }
+}
+
+interface ListFile extends Pick<Invocation, 'signal'> {
+  kind: ListKind
+  name: string
+  table: Table
+  flags: ListFlags
+}
+
+const noHouse: HouseTerms = { timeZone: 'UTC', currency: 'EUR', layouts: [] }
+
+/** Without `imports`, the trial sees only the file. */
+async function bring(
+  { kind, name: fileName, table, flags, signal }: ListFile,
+  imports?: Imports,
+): Promise<Imported> {
+  const house = { ...((await imports?.list({}))?.house ?? noHouse), ...flags.terms }
+  const match = matchWith(flags, table, kind)
+  const understood = understand(table, {
+    kind,
+    match,
+    answers: flags.answers,
+    fileName,
+    house,
+    nowMs: Date.now(),
+  })
+  const { found, missing, questions, rejected } = understood
+  const seems = kindOf(table)
+  // The buyers in a list of tickets are customers.
+  const isOther =
+    seems && seems !== kind && !(seems === 'tickets' && kind === 'customers') && flags.columns.length === 0
+  if (missing.length > 0 || (isOther && (kind === 'customers' || seems === 'tickets' || seems === 'plan'))) {
+    const lacks = missing.length > 0 ? `No column says: ${missing.join(', ')}. ` : ''
+    return plainReport(
+      [`${lacks}${isOther ? `The file looks like ${seems}, not ${kind}. ` : ''}--columns names the columns.`],
+      false,
+    )
+  }
+  const isOpen = questions.some(own => own.isOpen)
+  const ok = !isOpen && (rejected.length === 0 || flags.allowsRejected)
+  const isTrial = flags.isTrial || !ok
+  const by = commandActor()
+  const { importId, fates } = imports
+    ? await bringInParts(found, {
+        bring: part => imports.bring(by, part),
+        fileName,
+        isTrial,
+        goesOn: () => !signal.aborted,
+      })
+    : { importId: undefined, fates: found.entries.map(() => 'new' as const) }
+  const isWritten = !isTrial && writtenOf(fates) > 0
+  const isStopped = fates.length < found.entries.length
+  const notes = [
+    !imports && 'There is no house in this data folder, so the trial saw only the file.',
+    !ok && !isOpen && 'Mend these rows, or add --allow-rejected to bring the rest in.',
+    isStopped ? text.stopped : isWritten ? `Done, as import ${importId}.` : 'Nothing was written.',
+  ].filter(note => note !== false)
+  return reportOf({
+    understood,
+    house,
+    fates,
+    importId: isWritten ? importId : undefined,
+    isTrial,
+    ok: ok && !isStopped,
+    notes,
+  })
+}
+
+async function takeBack(imports: Imports, kind: ListKind, name: string): Promise<Imported> {
+  const isIt = (await imports.list({})).imports.find(
+    own =>
+      own.importId === name || (own.kind === kind && own.fileName === name && own.state !== 'taken-back'),
+  )
+  if (!isIt) throw new CommandFailure(`The house has no import of ${name}, or it was taken back.`)
+  const { undone, stay } = await imports.takeBack(commandActor(), { importId: isIt.importId })
+  const { lines, result } = plainReport(
+    [text.earlier.takenBack(undone), ...(stay.length > 0 ? [text.earlier.stay, ...stay] : [])],
+    true,
+  )
+  return { lines, result: { ...result, undone, stay } }
+}

@@ -1,0 +1,231 @@
+import { mkdtemp, readFile, rm, truncate, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach, expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
+import { checkFigures } from '../../../book-keeper'
+import { allUnder } from '../../../cluster/all-under'
+import { keyspace } from '../../../keyspace'
+import { type Foyer, refusalOf, startFoyer } from '../../../testing/foyer'
+import { openHall } from '../../../testing/hall'
+import { quietLog } from '../../../testing/log'
+import { holdSingle } from '../../../testing/season-house'
+import { cash, newSale } from '../../../testing/terminal'
+import { workerCluster } from '../../../testing/worker-cluster'
+import { answerOf } from '../../testing'
+
+let foyer: Foyer
+let folder: string
+beforeEach(async () => {
+  foyer = await startFoyer(keys => openHall(keys, { eventId: 'play', rows: 2, blocks: [4] }))
+  folder = await mkdtemp(join(tmpdir(), 'lists-'))
+})
+afterEach(async () => {
+  await foyer[Symbol.asyncDispose]()
+  await rm(folder, { recursive: true, force: true })
+})
+
+async function run(command: string, ...args: string[]) {
+  const where = ['--endpoints', (await workerCluster()).endpoints.join(), '--namespace', foyer.keys.namespace]
+  const { status, out, err } = await answerOf([command, ...where, ...args, '--json'])
+  return { status, said: err.join('\n'), ...JSON.parse(out.at(-1) ?? '{}') }
+}
+
+async function imported(name: string, lines: string[], ...flags: string[]) {
+  await writeFile(join(folder, name), `${lines.join('\n')}\n`)
+  return run('import', join(folder, name), ...flags)
+}
+
+const takenBack = (name: string) => run('import', join(folder, name), '--take-back')
+
+async function customers() {
+  const users = (await allUnder(foyer.keys, keyspace.user.prefix())).map(kv => keyspace.user.read(kv))
+  return users.filter(({ role }) => role === 'customer').sort((a, b) => a.name.localeCompare(b.name))
+}
+
+const people = [
+  'Customer ID,Name,Email,Phone,Newsletter',
+  '1,Ada Finch,ADA@example.org,+49 30 555 0101,yes',
+  '2,Ben Roth,,030 555 0102,',
+  '3,Tom Lund,,,',
+  '4,Tom Lund,,,',
+  '5,Cleo Gill,cleo@example.org,,no',
+]
+
+it('finds the house’s customers, changes what a later file changes, and takes each import back', async () => {
+  const { staff } = foyer
+  await staff.customers.create({ username: 'ada', name: 'Finch, Ada', email: 'ada@example.org' })
+  await staff.customers.create({ username: 'ben', name: 'Ben Roth', phone: '+49 30 5550102' })
+  await staff.customers.create({ username: 'tom', name: 'Tom Lund' })
+  const before = await customers()
+  expect(await imported('a.csv', people, '--trial')).toMatchObject({
+    kind: 'customers',
+    read: 5,
+    written: 0,
+    wouldWrite: 4,
+    ok: true,
+  })
+  expect(await customers()).toEqual(before)
+
+  expect(await imported('a.csv', people)).toMatchObject({ status: 0, written: 4, unchanged: 1 })
+  const first = await customers()
+  expect(first.map(own => own.name)).toEqual([
+    'Ben Roth',
+    'Cleo Gill',
+    'Finch, Ada',
+    'Tom Lund',
+    'Tom Lund',
+    'Tom Lund',
+  ])
+  expect(first[2]).toMatchObject({
+    phone: '+49 30 555 0101',
+    consents: { newsletter: { isGiven: true, source: 'a.csv' } },
+  })
+  expect(await imported('a.csv', people)).toMatchObject({ written: 0, unchanged: 5, ok: true })
+
+  const later = people.map(line =>
+    line.replace('cleo@example.org,,no', 'gill@example.org,,yes').replace('0101', '0199'),
+  )
+  expect(await imported('b.csv', later)).toMatchObject({ written: 1 })
+  expect((await customers()).slice(1, 3)).toMatchObject([
+    { email: 'gill@example.org', consents: { newsletter: { isGiven: false } } },
+    { phone: '+49 30 555 0101' },
+  ])
+  expect(await takenBack('b.csv')).toMatchObject({ undone: 1, stay: [] })
+  expect(await customers()).toEqual(first)
+
+  const buyer = first[1]?.username
+  await staff.selling.commit({ ...(await holdSingle(staff, 'play', 0)), buyer, payments: cash(30_00) })
+  expect(await takenBack('a.csv')).toMatchObject({ undone: 3, stay: ['Cleo Gill'] })
+  expect((await customers()).filter(own => own.username !== buyer)).toEqual(before)
+})
+
+it('doubles nobody when two imports of one file meet, or one is stopped', async () => {
+  const { staff } = foyer
+  const entries = Array.from({ length: 600 }, (_, n) => ({ name: `Guest ${n}`, phone: `030 55${1_000 + n}` }))
+  const bring = (part = entries, isLast = true) =>
+    staff.imports.bring({
+      importId: newId(),
+      fileName: 'a.csv',
+      isTrial: false,
+      isLast,
+      part: { kind: 'customers', entries: part },
+    })
+  await bring(entries.slice(0, 100), false)
+  const ends = await Promise.all([refusalOf(bring()), refusalOf(bring())])
+  expect(ends).toContain('answered')
+  expect(new Set((await bring()).fates)).toEqual(new Set(['same']))
+  expect(await customers()).toHaveLength(600)
+})
+
+it('owes imported gift cards in the books, takes them as printed until their end, and keeps one that has paid', async () => {
+  const { staff } = foyer
+  const cards = [
+    'Code;Balance;Valid until',
+    '0004711;50,00;31.12.2099',
+    '4711;12,40;',
+    'AB CD;9;',
+    'BAD;viel;',
+  ]
+  expect(await imported('g.csv', cards)).toMatchObject({ status: 1, written: 0, rejected: 1 })
+  expect(await imported('g.csv', cards, '--allow-rejected')).toMatchObject({
+    written: 3,
+    totalMinor: { EUR: 71_40 },
+  })
+  expect(await imported('h.csv', ['Code;Balance', 'ab-cd;4'])).toMatchObject({ written: 1 })
+  expect((await staff.codes.giftsOwed({})).owedMinor).toEqual({ EUR: 66_40 })
+
+  const payWith = async (code: string, slot: number) =>
+    staff.selling.commit({
+      ...(await holdSingle(staff, 'play', slot)),
+      payments: [{ method: 'gift', code, amountMinor: 30_00 }],
+    })
+  await payWith('0004711', 0)
+  expect(await imported('g.csv', cards.slice(0, 3))).toMatchObject({ written: 0, unchanged: 2 })
+  const ended = { code: 'OLD', balanceMinor: 40_00, currency: 'EUR', until: '2020-01-01T00:00:00.000Z' }
+  const once = { importId: newId(), fileName: 'old', isTrial: false, isLast: true }
+  await staff.imports.bring({ ...once, part: { kind: 'gift-cards', entries: [ended] } })
+  expect(await refusalOf(payWith('OLD', 1))).toMatchObject({ reason: 'ended' })
+
+  await takenBack('h.csv')
+  expect(await takenBack('g.csv')).toMatchObject({ undone: 2, stay: ['0004711'] })
+  expect((await staff.codes.giftsOwed({})).owedMinor).toEqual({ EUR: 60_00 })
+  expect((await checkFigures(foyer.keys, quietLog)).differences).toEqual([])
+})
+
+it('makes productions of a programme, sells it, and moves a date only while it has no tickets', async () => {
+  const { staff } = foyer
+  const programme = (time: string) => [
+    'ID,Show,Date,Time,Venue,Capacity,Price',
+    ...[1, 2].map(n => `${n},Gala,2099-03-0${n},${time},Yard,80,25`),
+    '3,Talk,2099-03-05,18:00,Yard,,',
+    '4,Gala,2001-03-01,19:30,Yard,80,20',
+  ]
+  const events = async () =>
+    (await allUnder(foyer.keys, keyspace.event.prefix()))
+      .map(kv => keyspace.event.read(kv))
+      .filter(own => own.brought)
+      .sort((a, b) => a.start.localeCompare(b.start))
+  expect(await imported('p.csv', programme('19:30'), '--time-zone', 'UTC')).toMatchObject({
+    kind: 'events',
+    written: 4,
+  })
+  const [past, first, second, talk] = await events()
+  expect([first?.status, talk?.status, first?.start]).toEqual([
+    'on-sale',
+    'draft',
+    '2099-03-01T19:30:00.000Z',
+  ])
+  expect([second, past].map(own => own?.productionId === first?.productionId)).toEqual([true, false])
+
+  const wanted = [
+    {
+      pick: 'any' as const,
+      eventId: first?.eventId ?? '',
+      count: 2,
+      ticketType: 'ticket-1',
+      priceType: 'adult',
+    },
+  ]
+  await expect.poll(() => refusalOf(staff.selling.hold({ ...newSale(), wanted }))).toBe('answered')
+  expect(await imported('q.csv', programme('20:00'), '--time-zone', 'UTC')).toMatchObject({
+    written: 1,
+    unchanged: 3,
+  })
+  expect((await events()).map(own => own.start.slice(11, 16))).toEqual(['19:30', '19:30', '20:00', '18:00'])
+  await takenBack('q.csv')
+  expect(await takenBack('p.csv')).toMatchObject({
+    undone: 3,
+    stay: [expect.stringContaining('Gala, 2099-03-01')],
+  })
+  expect(await events()).toHaveLength(1)
+})
+
+it('exports what it reads back as unchanged', async () => {
+  await imported('a.csv', people)
+  await imported('v.csv', ['Code,Discount,Valid until', 'TEN,10%,2099-01-01', 'FIVE,€5,'])
+  await imported('g.csv', ['Code,Balance', '007,5'])
+  for (const kind of ['customers', 'vouchers', 'gift-cards', 'events']) {
+    const path = join(folder, `out-${kind}.csv`)
+    const { written } = await run('export', kind, path)
+    expect(written).toBeGreaterThan(0)
+    expect(await run('import', path)).toMatchObject({ kind, read: written, written: 0, ok: true })
+  }
+  await run('export', 'everything', join(folder, 'all.zip'))
+  expect(await readFile(join(folder, 'all.zip'), 'latin1')).toMatch(/^PK.*gift-cards\.csv/s)
+})
+
+it('refuses a file of 1 GB, and one of another kind', async () => {
+  await imported('huge.csv', ['Name'], '--trial')
+  await truncate(join(folder, 'huge.csv'), 1e9)
+  expect(await run('import', join(folder, 'huge.csv'))).toMatchObject({
+    status: 1,
+    ok: false,
+    said: expect.stringContaining('larger than 40'),
+  })
+  const cards = ['Name,Code,Balance', 'Ute,1,5']
+  expect(await imported('g.csv', cards, '--as', 'customers')).toMatchObject({
+    status: 1,
+    said: expect.stringContaining('looks like gift-cards'),
+  })
+})

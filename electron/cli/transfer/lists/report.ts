@@ -1,0 +1,80 @@
+import type { Fate, HouseTerms } from '#shared/imports/contract'
+import { answerText, linesOf } from '#shared/imports/file/as-read'
+import { totalOf, type Understood } from '#shared/imports/file/understand'
+import { countOf, writtenOf } from '#shared/imports/in-parts'
+import { formatMoney } from '#shared/languages/en/format'
+import { importsText as text } from '#shared/languages/en/imports'
+import { harmless, type Imported } from '../kind'
+
+const shown = { entries: 5, rejected: 20 }
+
+export const plainReport = (lines: string[], ok: boolean): Imported => ({
+  lines: lines.map(harmless),
+  result: { read: 0, written: 0, rejected: 0, questions: [], ok },
+})
+
+export interface Outcome {
+  understood: Understood
+  house: HouseTerms
+  fates: readonly Fate[]
+  /** Absent if nothing was written. */
+  importId?: string | undefined
+  isTrial: boolean
+  ok: boolean
+  notes: string[]
+}
+
+export function reportOf({ understood, house, fates, importId, isTrial, ok, notes }: Outcome): Imported {
+  const { found, read, rejected } = understood
+  const totalMinor = totalOf(found)
+  const questions = understood.questions.map(own => ({
+    id: own.key,
+    text: text.questions[own.id].ask(own.count, own.about),
+    count: own.count,
+    examples: own.examples,
+    answer: own.isOpen ? null : own.answer,
+    answers: own.answers,
+  }))
+  const refused = rejected.map(({ line, reason, value }) => ({
+    line,
+    reason,
+    text: text.rejected[reason](value),
+  }))
+  const counts = Object.entries(text.fates).map(
+    ([fate, name]) => [name, countOf(fates, fate as Fate)] as const,
+  )
+  const lines = [
+    `${text.kinds[found.kind]}: ${text.read(read)}.`,
+    ...linesOf(
+      { ...found, entries: found.entries.slice(0, shown.entries) } as typeof found,
+      house,
+      text,
+      formatMoney,
+    ).map(own => `  ${own}`),
+    ...Object.entries(totalMinor ?? {}).map(
+      ([currency, minor]) => `${text.worth(formatMoney(minor, currency))}.`,
+    ),
+    ...understood.questions.map((own, n) => {
+      const choice =
+        own.answers.length > 1 || own.isOpen ? ` (--answers ${own.key}=${own.answers.join('|')})` : ''
+      return `${questions[n]?.text} ${own.examples.join('; ')} → ${own.isOpen ? text.notAnswered : answerText(own, own.answer, house, text)}${choice}`
+    }),
+    ...refused.slice(0, shown.rejected).map(own => text.atLine(own.line, own.text)),
+    ...(refused.length > shown.rejected ? [text.more(refused.length - shown.rejected)] : []),
+    ...counts.flatMap(([name, n]) => (n > 0 ? `${name}: ${n}.` : [])),
+    ...notes,
+  ]
+  const result = {
+    read,
+    written: isTrial ? 0 : writtenOf(fates),
+    ...(isTrial && { wouldWrite: writtenOf(fates) }),
+    rejected: rejected.length,
+    unchanged: countOf(fates, 'same', 'kept'),
+    totalMinor,
+    questions,
+    rejections: refused.slice(0, 1_000),
+    importId,
+    ok,
+  }
+  return { lines: lines.map(harmless), result }
+}

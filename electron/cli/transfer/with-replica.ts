@@ -1,0 +1,43 @@
+import { isRefusal, type Refusal } from '#shared/contract/refusals'
+import { catalogues } from '#shared/languages/all'
+import { allInEnglish } from '#shared/languages/coded'
+import type { Sentence } from '#shared/languages/sentence'
+import { createReplica } from '../../replica'
+import { systemClock } from '../../terminal/clock'
+import { withinLevel } from '../../terminal/house-level'
+import type { Uses } from '../../terminal/uses'
+import { type Access, withCluster } from '../cluster-access'
+import { CommandFailure } from '../command'
+import { commandBook, trailId } from '../trail'
+
+type Parts = Uses<'connection' | 'replica' | 'book' | 'clock' | 'terminalId'>
+
+/** Runs `work` with what a till's services start from. @throws CommandFailure in place of a refusal */
+export function withReplica<T>(access: Access, work: (parts: Parts) => Promise<T>): Promise<T> {
+  return withCluster(access, async (connection, log) => {
+    // A replica would wait for ever for a cluster that does not answer.
+    await connection.get('venue:')
+    const replica = createReplica({ connection, log, now: systemClock.now })
+    try {
+      await replica.ready
+      const guarded = withinLevel(connection, replica)
+      return await work({
+        connection: guarded,
+        replica,
+        book: commandBook(guarded),
+        clock: systemClock,
+        terminalId: trailId,
+      })
+    } catch (error) {
+      if (!isRefusal(error)) throw error
+      throw new CommandFailure(sentenceOf(error), 1, { cause: error })
+    } finally {
+      replica.close()
+    }
+  })
+}
+
+function sentenceOf({ code, data }: Refusal): string {
+  const { what, next } = (catalogues.en.refusalText[code] as (data: unknown) => Sentence)(allInEnglish(data))
+  return `${what} ${next}`
+}

@@ -1,0 +1,141 @@
+import { joined } from '#shared/base/folded'
+import type { Entry } from '#shared/imports/entries'
+import { put, remove } from '../../../cluster/txn'
+import { keyspace } from '../../../keyspace'
+import type { Entry as Deed } from '../../../terminal/book'
+import { isBlank, type StoredGift } from '../../codes'
+import {
+  changed,
+  type Held,
+  isFromFiles,
+  made,
+  newHeld,
+  type Occasion,
+  readAll,
+  type Shelf,
+  type Stored,
+  type Taken,
+} from './shelf'
+
+const { gift, voucher } = keyspace
+type StoredVoucher = ReturnType<typeof voucher.read>
+
+/** Codes that differ only in capitals, spaces and hyphens are one. */
+function byCode<Value extends Stored>(records: readonly Held<Value>[], kind: typeof gift | typeof voucher) {
+  const codeOf = ({ key }: Held<Value>) => kind.parts(key)?.[0] ?? ''
+  return { codeOf, known: new Map(records.map(held => [joined(codeOf(held)), held])) }
+}
+
+export async function giftShelf({
+  parts,
+  by,
+  importId,
+}: Occasion): Promise<Shelf<Entry<'gift-cards'>, StoredGift>> {
+  const records = await readAll(parts.connection, gift)
+  const { codeOf, known } = byCode(records, gift)
+
+  /** The books learn what is owed from the audit trail, as for a card that a manager issues. */
+  function owed({ key }: Held<StoredGift>, moreMinor: number, currency: string): Deed[] {
+    const detail = { amountMinor: Math.abs(moreMinor), currency }
+    return moreMinor === 0
+      ? []
+      : [
+          {
+            actor: by.username,
+            subject: key,
+            action: moreMinor > 0 ? 'gift-issued' : 'gift-cancelled',
+            detail,
+          },
+        ]
+  }
+  function saved(held: Held<StoredGift>, value: StoredGift, fromMinor = held.value.issuedMinor) {
+    held.value = value
+    return () => ({
+      held,
+      ops: [put(held.key, gift.encode(value))],
+      entries: owed(held, value.issuedMinor - fromMinor, value.currency),
+    })
+  }
+
+  return {
+    records,
+    nameOf: codeOf,
+    take({ code, balanceMinor, currency, until }): Taken {
+      const fields = { balanceMinor, issuedMinor: balanceMinor, until }
+      const held = known.get(joined(code))
+      if (!held || isBlank(held.value, currency)) {
+        const value = made<StoredGift>({ v: 1, ...fields, currency }, { importId })
+        const own = held ?? newHeld(gift.key(code), value)
+        known.set(joined(code), own)
+        return { fate: 'new', write: saved(own, value, 0) }
+      }
+      const had = held.value
+      if (!isFromFiles(had) || had.currency !== currency)
+        return { fate: had.balanceMinor === balanceMinor && had.currency === currency ? 'same' : 'kept' }
+      const value = changed(had, fields, importId)
+      return value ? { fate: 'changed', write: saved(held, value) } : { fate: 'same' }
+    },
+    async restore(held, value) {
+      if (value) return saved(held, value)()
+      const { issuedMinor, currency } = held.value
+      // An order may have paid with it and got the money back. That order still needs its card.
+      if (held.modRevision !== held.createRevision)
+        return saved(held, { v: 1, balanceMinor: 0, issuedMinor: 0, currency, state: 'cancelled' })()
+      return { held, ops: [remove(held.key)], entries: owed(held, -issuedMinor, currency) }
+    },
+    entries: () =>
+      records
+        .filter(({ value }) => value.state === undefined || value.balanceMinor > 0)
+        .map(held => ({
+          code: codeOf(held),
+          balanceMinor: held.value.balanceMinor,
+          currency: held.value.currency,
+          until: held.value.until,
+        })),
+  }
+}
+
+export async function voucherShelf({
+  parts,
+  importId,
+}: Occasion): Promise<Shelf<Entry<'vouchers'>, StoredVoucher>> {
+  const records = await readAll(parts.connection, voucher)
+  const { codeOf, known } = byCode(records, voucher)
+  function saved(held: Held<StoredVoucher>, value: StoredVoucher) {
+    held.value = value
+    return () => ({ held, ops: [put(held.key, voucher.encode(value))] })
+  }
+  return {
+    records,
+    nameOf: codeOf,
+    take({ code, name, discount, maxUses, from, until }): Taken {
+      const fields = { name, discount, maxUses, from, until }
+      const held = known.get(joined(code))
+      if (!held) {
+        const value = made<StoredVoucher>({ v: 1, uses: 0, ...fields }, { importId })
+        const own = newHeld(voucher.key(code), value)
+        known.set(joined(code), own)
+        return { fate: 'new', write: saved(own, value) }
+      }
+      const value = changed(held.value, fields, importId)
+      if (!value) return { fate: 'same' }
+      return isFromFiles(held.value) ? { fate: 'changed', write: saved(held, value) } : { fate: 'kept' }
+    },
+    restore: async (held, value) => (value ? saved(held, value)() : { held, ops: [remove(held.key)] }),
+    // A file cannot say for which events a voucher is, and without them it would be worth more.
+    entries: () =>
+      records.flatMap(held => {
+        const { name, discount, maxUses, uses, from, until, eventIds } = held.value
+        const isNothing = discount.kind === 'percentage' && discount.basisPoints === 0
+        if (eventIds || uses === maxUses || isNothing) return []
+        return {
+          code: codeOf(held),
+          name: name || codeOf(held),
+          discount,
+          maxUses: maxUses && maxUses - uses,
+          from,
+          until,
+        }
+      }),
+  }
+}

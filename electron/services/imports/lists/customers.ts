@@ -1,0 +1,211 @@
+import { joined } from '#shared/base/folded'
+import { newId } from '#shared/base/ids'
+import { purposes } from '#shared/customers/profile'
+import { personKey } from '#shared/customers/surname'
+import type { Entry } from '#shared/imports/entries'
+import { absent, put, remove } from '../../../cluster/txn'
+import { keyspace, type User } from '../../../keyspace'
+import { instantOf } from '../../../terminal/clock'
+import { areAlike, outweighs, personalKinds, phoneEnd, wordsOf } from '../../customers'
+import { noneUnder } from '../house/batches'
+import {
+  changed,
+  type Held,
+  isFromFiles,
+  made,
+  newHeld,
+  type Occasion,
+  readAll,
+  type Shelf,
+  type Write,
+} from './shelf'
+
+type Customer = Entry<'customers'>
+type Person = Held<User>
+
+const { user, email: owner, purchase } = keyspace
+const details = ['phone', 'language', 'address', 'accessNeeds', 'notes'] as const
+const addressKey = (email: string | undefined) => email && owner.key(email.toLowerCase())
+
+/** A row that has only an address is named by it. */
+const isNameless = ({ name, email }: Pick<User, 'name' | 'email'>) =>
+  name.toLowerCase() === email?.toLowerCase()
+const isAlike = (one: Customer, other: User) =>
+  isNameless(one) ||
+  isNameless(other) ||
+  personKey(one.name) === personKey(other.name) ||
+  areAlike(wordsOf(one.name), wordsOf(other.name))
+
+export async function customerShelf({
+  parts: { connection, clock },
+  importId,
+}: Occasion): Promise<Shelf<Customer, User>> {
+  const all = await readAll(connection, user)
+  const records = all.filter(({ value }) => value.role === 'customer' && !value.erasedAt)
+  const byName = new Map(records.map(held => [held.value.username, held]))
+  /** By address, telephone number, old number and name, each with a sign of its own in front. */
+  const index = new Map<string, Person[]>()
+  const under = (sign: string, text: string | undefined) => (text && index.get(sign + text)) || []
+  function list(held: Person) {
+    const { email, phone, name, brought } = held.value
+    for (const [sign, text] of [
+      ['@', email?.toLowerCase()],
+      ['+', phoneEnd(phone)],
+      ['#', brought?.oldId],
+      [' ', personKey(name)],
+    ] as const)
+      if (text && !under(sign, text).includes(held) && !index.get(sign + text)?.push(held))
+        index.set(sign + text, [held])
+  }
+  for (const [n, held] of all.entries()) {
+    // An address of the staff is taken too.
+    if (!held.value.erasedAt) list(held)
+    if (n % 2_000 === 0) await new Promise(setImmediate)
+  }
+  const ownerOf = (email: string | undefined) =>
+    under('@', email?.toLowerCase()).find(({ value }) => value.email?.toLowerCase() === email?.toLowerCase())
+  const keptOf = (held: Person, links = 12): Person => {
+    const into = byName.get(held.value.mergedInto ?? '')
+    return into && links > 0 ? keptOf(into, links - 1) : held
+  }
+  const customers = (found: readonly Person[]) => found.filter(({ value }) => value.role === 'customer')
+
+  /** A name alone joins nobody, unless the postal address fits too, or a file brought that name before. */
+  function find(entry: Customer): Person | undefined {
+    const { oldId, email, phone, name, address = '', namesakes = 0, consents } = entry
+    const atAddress = customers([ownerOf(email)].filter(held => held !== undefined))
+    const hasOtherId = ({ value }: Person) => oldId && value.brought?.oldId && value.brought.oldId !== oldId
+    const hasOtherAddress = ({ value }: Person) => email && value.email
+    const isReached = ({ value }: Person) =>
+      (email && value.email === email) || (phone && value.phone === phone)
+    const found =
+      customers(under('#', oldId)).find(held => isAlike(entry, held.value) || isReached(held)) ??
+      // An answer about the newsletter is about the address, whatever the name.
+      atAddress.find(({ value }) => isAlike(entry, value) || consents?.newsletter) ??
+      customers(under('+', phoneEnd(phone))).find(
+        held => personKey(held.value.name) === personKey(name) && !hasOtherAddress(held),
+      )
+    if (found || phone || (email && !ownerOf(email))) return found
+    const isBare = ({ value }: Person) =>
+      address
+        ? joined(value.address ?? '') === joined(address)
+        : value.brought && !value.email && !value.phone && !value.address
+    return customers(under(' ', personKey(name))).filter(held => isBare(held) && !hasOtherId(held))[namesakes]
+  }
+
+  function consentsOf({ consents: answers = {} }: Customer, had: User | undefined): User['consents'] {
+    const consents = { ...had?.consents }
+    for (const purpose of purposes) {
+      const [answer, last] = [answers[purpose], consents[purpose]]
+      if (!answer || (!answer.at && answer.isGiven === last?.isGiven)) continue
+      const dated = { ...answer, at: answer.at ?? instantOf(clock) }
+      // A yes without a date never undoes a no.
+      if (answer.at ? outweighs(dated, last) && answer.at !== last?.at : !last || !answer.isGiven)
+        consents[purpose] = dated
+    }
+    return Object.keys(consents).length > 0 ? consents : undefined
+  }
+
+  function saved(held: Person, value: User, before: string | undefined): () => Write {
+    held.value = value
+    list(held)
+    const [from, to] = [addressKey(before), addressKey(value.email)]
+    const isMoved = from !== to
+    return () => ({
+      held,
+      guards: isMoved && to ? [absent(to)] : [],
+      ops: [
+        put(held.key, user.encode(value)),
+        ...(isMoved && from ? [remove(from)] : []),
+        ...(isMoved && to ? [put(to, owner.encode({ username: value.username }))] : []),
+      ],
+    })
+  }
+
+  let used: Promise<Set<string>> | undefined
+  async function usersWithKeys() {
+    const names = new Set<string>()
+    for (const kind of [purchase, ...personalKinds])
+      for await (const { kvs } of connection.pages(kind.prefix(), { keysOnly: true }))
+        for (const { key } of kvs) names.add(kind.parts(key)?.[0] ?? '')
+    return names
+  }
+
+  return {
+    records,
+    nameOf: ({ value }) => value.name,
+
+    take(entry) {
+      const { oldId, namesakes: _, consents: __, ...said } = entry
+      const found = find(entry)
+      const isFree = ownerOf(said.email) === undefined
+      if (!found) {
+        const isNamesake = under(' ', personKey(said.name)).length > 0
+        const reach = isFree
+          ? {}
+          : { email: undefined, notes: [said.email, said.notes].filter(Boolean).join('\n').slice(0, 2_000) }
+        const fresh = {
+          ...said,
+          ...reach,
+          username: newId(),
+          consents: consentsOf(entry, undefined),
+          createdAt: instantOf(clock),
+        }
+        const value = made<User>({ ...fresh, v: 1, role: 'customer', state: 'active' }, { importId, oldId })
+        const write = saved(newHeld(user.key(value.username), value), value, undefined)
+        return { fate: isNamesake ? 'namesake' : 'new', write: () => ({ ...write(), isFresh: true }) }
+      }
+      const held = keptOf(found)
+      const had = held.value
+      // What the house has typed stays, and only its gaps are filled.
+      const replaces =
+        isFromFiles(had) && held === found && (oldId === undefined || oldId === had.brought?.oldId)
+      const given = details.filter(field => said[field] && (replaces || !had[field]))
+      const takesName = !isNameless(said) && (isNameless(had) || (replaces && oldId !== undefined))
+      const fields: Partial<User> = {
+        ...Object.fromEntries(given.map(field => [field, said[field]])),
+        ...(takesName && { name: said.name }),
+        ...(said.email && isFree && !had.unconfirmed && (replaces || !had.email) && { email: said.email }),
+        consents: consentsOf(entry, had),
+      }
+      if (!isFree && !had.email && had.notes?.startsWith(said.email ?? '')) delete fields.notes
+      const value = changed(had, fields, importId)
+      if (value) return { fate: 'changed', write: saved(held, value, had.email) }
+      return {
+        fate: details.some(field => field !== 'notes' && said[field] && said[field] !== had[field])
+          ? 'kept'
+          : 'same',
+      }
+    },
+
+    async restore(held, value) {
+      const { username, email } = held.value
+      if (value)
+        return value.email !== email && ownerOf(value.email) ? undefined : saved(held, value, email)()
+      used ??= usersWithKeys()
+      if ((await used).has(username)) return undefined
+      return {
+        held,
+        guards: [noneUnder(purchase.prefix(username))],
+        ops: [held.key, addressKey(email)].flatMap(key => (key ? remove(key) : [])),
+      }
+    },
+
+    entries: () =>
+      records
+        .filter(({ value }) => !value.mergedInto && value.state === 'active')
+        .map(({ value }) => ({
+          ...Object.fromEntries(details.map(field => [field, value[field]])),
+          oldId: value.brought?.oldId ?? value.username,
+          name: value.name,
+          email: [value.username, ...(value.doubles ?? [])]
+            .map(own => byName.get(own)?.value.email)
+            .find(Boolean),
+          consents: Object.fromEntries(
+            purposes.flatMap(purpose =>
+              value.consents?.[purpose] ? [[purpose, value.consents[purpose]]] : [],
+            ),
+          ),
+        })),
+  }
+}

@@ -1,0 +1,241 @@
+import { folded } from '#shared/base/folded'
+import { languageFor } from '#shared/base/house-languages'
+import { newId } from '#shared/base/ids'
+import { localAt } from '#shared/base/local-time'
+import { isRefusal } from '#shared/contract/refusals'
+import type { Event } from '#shared/events/event'
+import { slugOf } from '#shared/events/event-details'
+import type { NewArea, NewTicketType } from '#shared/events/new-event'
+import { productionOf } from '#shared/events/production-of'
+import type { Entry } from '#shared/imports/entries'
+import { catalogues } from '#shared/languages/all'
+import { put, remove } from '../../../cluster/txn'
+import { keyspace, planKey } from '../../../keyspace'
+import { type ReplicaState, settingOf, venueOf } from '../../../replica'
+import { found } from '../../../terminal/edit-record'
+import { partsOfNew, partsRemoved, requireOnlyBlocks } from '../../events'
+import { firstNames } from '../../settings'
+import { termsOf } from '../house/terms'
+import {
+  changed,
+  type Held,
+  isFromFiles,
+  made,
+  newHeld,
+  type Occasion,
+  readAll,
+  type Shelf,
+  type Write,
+} from './shelf'
+
+type Performance = Entry<'events'>
+type StoredEvent = ReturnType<typeof keyspace.event.read>
+
+/** A show that comes back after a longer break is a new production. */
+const breakAtMostMs = 180 * 86_400_000
+
+const sameDate = ({ name, start }: Pick<Event, 'name' | 'start'>) => `${Date.parse(start)} ${folded(name)}`
+
+export async function eventShelf({
+  parts,
+  by,
+  importId,
+}: Occasion): Promise<Shelf<Performance, StoredEvent>> {
+  const { connection, replica, clock } = parts
+  const records = await readAll(connection, keyspace.event)
+  const index = new Map<string, Held<StoredEvent>[]>()
+  function list(held: Held<StoredEvent>) {
+    const { brought, eventId } = held.value
+    for (const key of [sameDate(held.value), `#${brought?.oldId ?? eventId}`, `=${brought?.production}`])
+      if (!index.get(key)?.push(held)) index.set(key, [held])
+  }
+  records.forEach(list)
+
+  /** Another system may use the same number, so the name or the start must fit too. */
+  const find = ({ oldId, location, ...entry }: Performance) =>
+    index
+      .get(`#${oldId}`)
+      ?.find(({ value }) => folded(value.name) === folded(entry.name) || value.start === entry.start) ??
+    index
+      .get(sameDate(entry))
+      ?.find(({ value }) => value.brought?.importId !== importId || !location || value.location === location)
+
+  /** The compare that nobody has a place of it; undefined if somebody has. */
+  const unsold = (event: Event) =>
+    requireOnlyBlocks(connection, event).catch((error: unknown) =>
+      isRefusal(error, 'STILL_CLAIMED') ? undefined : Promise.reject(error),
+    )
+
+  function eventOf(entry: Performance): StoredEvent {
+    const { state } = replica
+    const venue = found(venueOf(state), 'venue', 'house')
+    const {
+      name,
+      presenter,
+      description = '',
+      start,
+      end,
+      doors,
+      currency,
+      plan,
+      production,
+      oldId,
+      isOnSale,
+    } = entry
+    const run = index
+      .get(`=${production}`)
+      ?.find(({ value }) => Math.abs(Date.parse(value.start) - Date.parse(start)) < breakAtMostMs)
+    const words = catalogues[languageFor('books', settingOf(state, 'venue')?.languages)].importsText
+    const event = {
+      v: 1,
+      eventId: newId(),
+      name,
+      presenter,
+      description,
+      start,
+      end,
+      doors,
+      currency,
+      plan,
+      slug: [slugOf(name), localAt(Date.parse(start), venue.timeZone).slice(0, 10)].filter(Boolean).join('-'),
+      type: entry.type ?? words.usualType,
+      location: state.halls.get(plan?.hallId ?? '')?.value.name ?? entry.location ?? venue.name,
+      venueId: venue.venueId,
+      productionId: run ? productionOf(run.value) : newId(),
+      status: isOnSale ? 'on-sale' : Date.parse(start) <= clock.now() ? 'archived' : 'draft',
+    } as const
+    return made<StoredEvent>(event, { importId, oldId, production })
+  }
+
+  const saved = (held: Held<StoredEvent>): Write => ({
+    held,
+    ops: [put(held.key, keyspace.event.encode(held.value))],
+  })
+
+  return {
+    records,
+    nameOf: ({ value: { name, start } }) =>
+      `${name}, ${localAt(Date.parse(start), venueOf(replica.state)?.timeZone ?? 'UTC').replace('T', ' ')}`,
+
+    async take(entry) {
+      const held = find(entry)
+      if (!held) {
+        const value = eventOf(entry)
+        const own = newHeld(keyspace.event.key(value.eventId), value)
+        list(own)
+        async function write(): Promise<Write> {
+          const { compare, also } = await partsOfNew(parts, by, value, placesOf(replica.state, entry))
+          return { held: own, ops: [...saved(own).ops, ...also], guards: compare, isLarge: true }
+        }
+        return { fate: 'new', write }
+      }
+      const had = held.value
+      const {
+        name,
+        start,
+        end,
+        doors,
+        presenter = had.presenter,
+        description = had.description,
+        type = had.type,
+      } = entry
+      const times =
+        Date.parse(start) === Date.parse(had.start)
+          ? { ...(end && { end }), ...(doors && { doors }) }
+          : { start, end, doors }
+      const value = changed(had, { name, presenter, description, type, ...times }, importId)
+      const hasOtherPrice =
+        entry.priceMinor !== undefined &&
+        held.modRevision > 0 &&
+        entry.priceMinor !== singlePrice(replica.state, had)
+      const hasOtherHall = entry.plan !== undefined && entry.plan.hallId !== had.plan?.hallId
+      if (!value) return { fate: hasOtherPrice || hasOtherHall ? 'kept' : 'same' }
+      const guard = isFromFiles(had) && (await unsold(had))
+      if (!guard) return { fate: 'kept' }
+      held.value = value
+      return { fate: 'changed', write: () => ({ ...saved(held), guards: [guard] }) }
+    },
+
+    async restore(held, value) {
+      const guard = await unsold(held.value)
+      if (!guard) return undefined
+      if (value) return { ...saved(Object.assign(held, { value })), guards: [guard] }
+      return {
+        held,
+        guards: [guard],
+        ops: [remove(held.key), ...partsRemoved(held.value.eventId)],
+        isLarge: true,
+      }
+    },
+
+    entries: () =>
+      records
+        .map(({ value }) => value)
+        .filter(({ status }) => status !== 'cancelled')
+        .sort((a, b) => a.start.localeCompare(b.start))
+        .map(event => {
+          const { name, presenter, type, location, description, start, end, doors, currency, plan } = event
+          const areas = [...(replica.state.houses.get(event.eventId)?.areas.values() ?? [])]
+          const capacity = plan ? 0 : areas.reduce((all, { area }) => all + (area?.value.capacity ?? 0), 0)
+          return {
+            name,
+            presenter,
+            type: type || undefined,
+            location: location || undefined,
+            description,
+            start,
+            end,
+            doors,
+            currency,
+            oldId: event.brought?.oldId ?? event.eventId,
+            production: event.brought?.production ?? productionOf(event),
+            capacity: capacity || undefined,
+            priceMinor: singlePrice(replica.state, event),
+            isOnSale: event.status === 'on-sale',
+          }
+        }),
+  }
+}
+
+/** Undefined unless all its tickets have the same first price. */
+function singlePrice({ houses }: ReplicaState, { eventId }: Event): number | undefined {
+  const prices = new Set(
+    [...(houses.get(eventId)?.ticketTypes.values() ?? [])].map(({ value }) => value.prices[0]?.priceMinor),
+  )
+  return prices.size === 1 ? [...prices][0] : undefined
+}
+
+/** With a price, each zone and each standing area gets a ticket at that price. */
+function placesOf(state: ReplicaState, { plan, capacity, priceMinor }: Performance) {
+  const version = plan && state.plans.get(planKey(plan))?.value
+  const floor = { kind: 'general-admission', areaId: 'floor', name: firstNames(state).area } as const
+  const areas = !plan && capacity ? [{ ...floor, capacity } satisfies NewArea] : []
+  if (priceMinor === undefined) return { areas, ticketTypes: [] }
+  const { priceType, priceName, venueId } = termsOf(state, {})
+  const sections = (version?.sections ?? []).map(({ sectionId }) =>
+    state.sections.get(keyspace.section.key(venueId, sectionId)),
+  )
+  const painted = new Set(
+    sections.flatMap(own => own?.value.rows.flatMap(row => row.seats.map(seat => seat.zone)) ?? []),
+  )
+  const sold: Pick<NewTicketType, 'name' | 'sells'>[] = [
+    ...(version?.zones ?? []).flatMap(({ zoneId, name }) =>
+      painted.has(zoneId) ? { name, sells: { by: 'zones' as const, zones: [zoneId] } } : [],
+    ),
+    ...[...(version?.standing ?? []), ...areas].map(({ areaId, name }) => ({
+      name,
+      sells: { by: 'area' as const, areaId },
+    })),
+  ]
+  const prices = [{ priceType, name: priceName, priceMinor }]
+  return {
+    areas,
+    ticketTypes: sold.map((own, n) => ({
+      ...own,
+      type: `ticket-${n + 1}`,
+      note: '',
+      prices,
+      perOrder: null,
+    })),
+  }
+}

@@ -1,0 +1,150 @@
+import { Refusal } from '#shared/contract/refusals'
+import type { Input, Service } from '#shared/contract/service'
+import type { Fate, HouseTerms, ImportRecord } from '#shared/imports/contract'
+import type { Entries, Entry, Kind } from '#shared/imports/entries'
+import { allUnder } from '../../../cluster/all-under'
+import { keyspace, levels } from '../../../keyspace'
+import type { ReplicaState } from '../../../replica'
+import type { Actor } from '../../../terminal/book'
+import { instantOf } from '../../../terminal/clock'
+import { editTries, found } from '../../../terminal/edit-record'
+import { reaches } from '../../../terminal/house-level'
+import { raiseFor } from '../../../terminal/raise-level'
+import { termsOf } from '../house/terms'
+import { giftShelf, voucherShelf } from './codes'
+import { customerShelf } from './customers'
+import { eventShelf } from './events'
+import { isUntouched, type Occasion, type Parts, type Shelf, unchangedFrom } from './shelf'
+import { Outdated, openWriter, type Writer } from './writer'
+
+const shelves = {
+  customers: customerShelf,
+  events: eventShelf,
+  'gift-cards': giftShelf,
+  vouchers: voucherShelf,
+} satisfies Record<Kind, unknown>
+
+const openShelf = (kind: Kind, occasion: Occasion) => shelves[kind](occasion) as Promise<Shelf<Entry>>
+
+const keptMs = 30_000
+
+export type Imports = Service<'imports'>
+
+/** Lists that a house brings from another system. The page or the command has read the file, and sends its entries. */
+export function createImports(parts: Parts): Imports {
+  const { connection, replica, book, clock } = parts
+  /** What the last part worked with, kept for the next one. */
+  let last: { importId: string; shelf: Shelf<Entry>; writer: Writer } | undefined
+
+  const stored = async () =>
+    (await allUnder(connection, keyspace.listImport.prefix())).map(kv => keyspace.listImport.read(kv))
+
+  /** Runs `work` again while records change under it. */
+  async function patiently<T>(what: string, work: () => Promise<T>): Promise<T> {
+    for (let tries = 0; tries < editTries; tries++)
+      try {
+        return await work()
+      } catch (error) {
+        keep(undefined)
+        if (!(error instanceof Outdated)) throw error
+      }
+    throw new Refusal('EDITED_MEANWHILE', { what })
+  }
+
+  async function bring(by: Actor, { importId, fileName, isTrial, isLast, part }: Input<'imports', 'bring'>) {
+    const { kind, entries } = part
+    const isRaised = isTrial
+      ? reaches(replica.state, levels.changes)
+      : await raiseFor(parts, by, levels.changes)
+    if (!isRaised) throw new Refusal('HOUSE_NOT_RAISED', {})
+    const occasion = { parts, by, importId }
+    const record: ImportRecord = {
+      importId,
+      kind,
+      fileName,
+      at: instantOf(clock),
+      by: by.username,
+      made: 0,
+      changed: 0,
+      state: 'begun',
+    }
+    const fates: Fate[] = []
+    await patiently(fileName, async () => {
+      const writer =
+        last?.importId === importId ? last.writer : await openWriter(occasion, record, 'rows-imported')
+      const shelf = last?.writer === writer ? last.shelf : await openShelf(kind, occasion)
+      keep(isLast ? undefined : { importId, writer, shelf })
+      // After a transaction that failed, the entries that it had are taken again, and the earlier ones are the same.
+      for (const [n, entry] of entries.entries()) {
+        const { fate, write } = await shelf.take(entry)
+        if (write || fates[n] === undefined) fates[n] = fate
+        if (write && !isTrial) await writer.add(await write())
+      }
+      if (!isTrial) await writer.flush(isLast ? 'done' : 'begun')
+    })
+    return { fates }
+  }
+
+  /** A shelf can be large, so that of an import which was stopped is let go. */
+  let forget = () => {}
+  function keep(open: typeof last) {
+    forget()
+    last = open
+    forget = open ? clock.after(keptMs, () => keep(undefined)) : () => {}
+  }
+
+  return {
+    list: async () => ({
+      imports: (await stored()).sort((a, b) => b.at.localeCompare(a.at)),
+      house: houseTermsOf(replica.state),
+    }),
+    bring,
+
+    async takeBack(by, { importId }) {
+      const record = (await stored()).find(own => own.importId === importId)
+      const kind = found(record?.kind === 'other' ? undefined : record?.kind, 'import', importId)
+      const occasion = { parts, by, importId }
+      let brought: number | undefined
+      return patiently(importId, async () => {
+        const writer = await openWriter(occasion, { ...found(record, 'import', importId) }, 'rows-taken-back')
+        const shelf = await openShelf(kind, occasion)
+        const own = shelf.records.filter(({ value }) => value.brought?.importId === importId)
+        brought ??= own.length
+        const stay: string[] = []
+        for (const held of own) {
+          const name = shelf.nameOf(held)
+          const write = isUntouched(held.value) && (await shelf.restore(held, unchangedFrom(held.value)))
+          if (write) await writer.add(write)
+          else stay.push(name)
+        }
+        await writer.flush('taken-back')
+        return { undone: brought - stay.length, stay }
+      })
+    },
+
+    async all(by, { kind }) {
+      const entry = {
+        actor: by.username,
+        subject: keyspace.user.prefix(),
+        action: 'customer-exported',
+        detail: {},
+      } as const
+      if (kind === 'customers') await book.administer({ compare: [], success: [], entry })
+      return { kind, entries: (await openShelf(kind, { parts, by, importId: '' })).entries() } as Entries
+    },
+  }
+}
+
+function houseTermsOf(state: ReplicaState): HouseTerms {
+  const { timeZone, currency } = termsOf(state, {})
+  const layouts = [...state.plans.values()].flatMap(
+    ({ value: { hallId, layoutId, version, state: stands } }) => {
+      const hall = state.halls.get(hallId)?.value
+      const layout = hall?.layouts.find(own => own.layoutId === layoutId)
+      return hall && layout && stands === 'published'
+        ? { hall: hall.name, layout: layout.name, plan: { hallId, layoutId, version } }
+        : []
+    },
+  )
+  return { timeZone, currency, layouts }
+}

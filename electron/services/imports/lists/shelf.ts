@@ -1,0 +1,131 @@
+import { hash } from 'node:crypto'
+import type { Brought } from '#shared/imports/brought'
+import type { Fate } from '#shared/imports/contract'
+import type { Compare, Connection, KeyValue, Op } from '../../../cluster/model'
+import type { Decoded } from '../../../keyspace'
+import type { Actor, Entry } from '../../../terminal/book'
+import type { Uses } from '../../../terminal/uses'
+
+export type Parts = Uses<'connection' | 'replica' | 'book' | 'clock'>
+
+export type Stored = { brought?: Brought | undefined } & Record<string, unknown>
+
+/** A record as the import has read or written it. A new one has revision 0. */
+export interface Held<Value extends Stored = Stored>
+  extends Pick<KeyValue, 'key' | 'modRevision' | 'createRevision'> {
+  value: Value
+}
+
+/** What one record's change needs in a transaction, beside the compare of the record itself. */
+export interface Write {
+  held: Held
+  ops: Op[]
+  guards?: Compare[]
+  entries?: Entry[]
+  /** Its key was just drawn, so nobody else can have written it. */
+  isFresh?: true
+  /** It gets a transaction of its own. */
+  isLarge?: true
+}
+
+export interface Taken {
+  fate: Fate
+  /** Not called in a trial. */
+  write?(): Write | Promise<Write>
+}
+
+/** All records of one kind, read at the start of an import. */
+export interface Shelf<Entry, Value extends Stored = Stored> {
+  records: readonly Held<Value>[]
+  /** Decides what becomes of an entry. From then on the shelf is as if it had been written. */
+  take(entry: Entry): Taken | Promise<Taken>
+  /** Gives the record these values again, or removes it without any. @returns undefined if the house has used it */
+  restore(held: Held<Value>, value: Value | undefined): Promise<Write | undefined>
+  nameOf(held: Held<Value>): string
+  /** The records as an export has them. */
+  entries(): Entry[]
+}
+
+export interface Occasion {
+  parts: Parts
+  by: Actor
+  importId: string
+}
+
+export async function readAll<Value extends Stored>(
+  connection: Connection,
+  kind: { prefix(): string; decode(text: string): Decoded<Value> },
+): Promise<Held<Value>[]> {
+  const all: Held<Value>[] = []
+  for await (const { kvs } of connection.pages(kind.prefix()))
+    for (const { key, value, modRevision, createRevision } of kvs) {
+      const decoded = kind.decode(value)
+      if (decoded.ok) all.push({ key, modRevision, createRevision, value: decoded.value })
+    }
+  return all
+}
+
+export const newHeld = <Value extends Stored>(key: string, value: Value): Held<Value> => ({
+  key,
+  value,
+  modRevision: 0,
+  createRevision: 0,
+})
+
+const inOrder = (_: string, value: unknown) =>
+  value && typeof value === 'object' && !Array.isArray(value)
+    ? Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)))
+    : value
+
+const textOf = (value: unknown) => JSON.stringify(value, inOrder)
+
+const markOf = ({ brought: _, v: __, ...fields }: Stored) =>
+  hash('sha256', textOf(fields), 'base64url').slice(0, 16)
+
+/** Whether the house has left a record as the last import left it. */
+export const isUntouched = (value: Stored): boolean => value.brought?.mark === markOf(value)
+
+/** Whether all that a record says came from files, so that a later file may replace it. */
+export const isFromFiles = (value: Stored): boolean => value.brought?.isMade === true && isUntouched(value)
+
+export const made = <Value extends Stored>(
+  value: Value,
+  from: Pick<Brought, 'importId' | 'oldId' | 'production'>,
+): Value => ({
+  ...value,
+  brought: { ...from, isMade: true, mark: markOf(value) },
+})
+
+/** A record with these fields, and a note of what they were. @returns undefined if it has them already */
+export function changed<Value extends Stored>(
+  value: Value,
+  fields: Partial<Value>,
+  importId: string,
+): Value | undefined {
+  const differing = Object.keys(fields).filter(field => textOf(fields[field]) !== textOf(value[field]))
+  if (differing.length === 0) return undefined
+  const next = { ...value, ...fields }
+  // Only the last import's change can be undone, so the record does not grow with each file.
+  const { before: earlier, ...last } = value.brought ?? { before: undefined }
+  const had = Object.fromEntries(differing.map(field => [field, value[field] ?? null]))
+  const isOwn = value.brought?.importId === importId
+  const before = isOwn
+    ? earlier && { ...had, ...earlier }
+    : { ...had, brought: value.brought ? { ...last, ...(earlier && { before: {} }) } : null }
+  return {
+    ...next,
+    brought: { ...last, importId, isMade: isFromFiles(value) || undefined, mark: markOf(next), before },
+  }
+}
+
+/** A record as it was before its last import; undefined if that made it. */
+export function unchangedFrom<Value extends Stored>(value: Value): Value | undefined {
+  const before = value.brought?.before
+  return (
+    before && {
+      ...value,
+      brought: undefined,
+      ...Object.fromEntries(Object.entries(before).map(([field, had]) => [field, had ?? undefined])),
+    }
+  )
+}

@@ -1,0 +1,53 @@
+import { kinds } from '#shared/imports/entries'
+import { samplesOf, systemOf } from '#shared/imports/file/columns'
+import { fieldsOf } from '#shared/imports/file/fields'
+import type { Table } from '#shared/imports/file/table'
+import { Card } from '../../ui/card'
+import { Select } from '../../ui/select'
+import { importsText as text } from '../../ui/text/later'
+import type { Choices } from './use-choices'
+
+/** What the file is a list of, and the field of each column that has anything in it. */
+export function ColumnsCard({ table, choices }: { table: Table; choices: Choices }) {
+  const { columns, setKind, setField } = choices
+  const system = systemOf(table)
+  const options = [
+    { value: '' as const, label: text.notRead },
+    ...(columns ? fieldsOf(columns.kind) : []).map(value => ({ value, label: text.fields[value] })),
+  ]
+  const filled = [...table.headings.entries()].filter(([n]) => table.rows.some(({ cells }) => cells[n]))
+  return (
+    <Card title={text.columns} aside={system && text.writtenBy(system)} className="flex min-h-0 flex-col">
+      <div className="grid min-h-0 grid-cols-1 content-start gap-2 overflow-y-auto p-4">
+        <Select
+          label={text.listOf}
+          value={columns?.kind ?? ''}
+          options={[
+            { value: '' as const, label: text.notChosen },
+            ...kinds.map(value => ({ value, label: text.kinds[value] })),
+          ]}
+          onValue={setKind}
+        />
+        {columns &&
+          filled.map(([n, heading]) => {
+            const name = heading || text.column(n + 1)
+            return (
+              <div key={n} className="grid grid-cols-2 items-center gap-2">
+                <p className="min-w-0">
+                  <span className="block truncate text-label">{name}</span>
+                  <span className="block truncate text-ink-faint text-meta">{samplesOf(table, n)[0]}</span>
+                </p>
+                <Select
+                  label={name}
+                  labelShown={false}
+                  value={columns.match[n] ?? ''}
+                  options={options}
+                  onValue={field => setField(n, field)}
+                />
+              </div>
+            )
+          })}
+      </div>
+    </Card>
+  )
+}

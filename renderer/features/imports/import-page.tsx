@@ -1,0 +1,104 @@
+import { useRef, useState } from 'react'
+import { beginningBytes, checkBeginning } from '#shared/halls/files/open'
+import { refusalIn } from '#shared/imports/file/as-read'
+import { openTable, type Table } from '#shared/imports/file/table'
+import { terminal } from '../../transport'
+import { Callout } from '../../ui/banner'
+import { Button } from '../../ui/button'
+import { classes } from '../../ui/classes'
+import { FailureCallout } from '../../ui/failure-callout'
+import { Kbd } from '../../ui/kbd'
+import { Page } from '../../ui/page'
+import { importsText as text } from '../../ui/text/later'
+import { bytesOf, useBroughtFile } from '../../ui/use-brought-file'
+import { useRead } from '../../ui/use-latest'
+import { usePageKeys } from '../../ui/use-page-keys'
+import { EarlierCard } from './earlier-card'
+import { ExportCard } from './export-card'
+import { TrialView } from './trial-view'
+
+let files = 0
+
+async function opened(content: File): Promise<{ name: string; n?: number; table?: Table; refusal?: string }> {
+  const { name, size } = content
+  try {
+    checkBeginning(size, await bytesOf(content.slice(0, beginningBytes)))
+    return { name, n: ++files, table: openTable(await bytesOf(content)) }
+  } catch (error) {
+    return { name, refusal: refusalIn(error, text) }
+  }
+}
+
+/** Takes a file and shows its trial. Without one, it lists the imports so far and the ways out. */
+export function ImportPage() {
+  const { answer, state, run } = useRead(() => terminal.imports.list({}))
+  const { brought, bring, isOver, forget } = useBroughtFile(opened, text.pasted)
+  const [outcome, setOutcome] = useState<string>()
+  const input = useRef<HTMLInputElement>(null)
+  const choose = () => input.current?.click()
+  usePageKeys({ 'Ctrl+O': choose })
+  function leave(said?: string) {
+    forget()
+    setOutcome(said)
+    void run()
+  }
+  return (
+    <Page title={text.title} intro={brought?.table ? brought.name : text.intro}>
+      <input
+        ref={input}
+        type="file"
+        hidden
+        data-takes-files
+        onChange={({ target }) => {
+          void bring(target.files?.[0])
+          // Otherwise the same file could not be chosen again.
+          target.value = ''
+        }}
+      />
+      <FailureCallout state={state} />
+      {answer && brought?.table ? (
+        <TrialView
+          key={brought.n}
+          fileName={brought.name}
+          table={brought.table}
+          house={answer.house}
+          onLeave={leave}
+        />
+      ) : (
+        <div className="flex min-h-0 flex-col gap-3 overflow-y-auto">
+          {brought?.refusal && (
+            <Callout tone="danger" title={brought.refusal}>
+              {brought.name}
+            </Callout>
+          )}
+          {outcome && !brought && <Callout tone={outcome === text.stopped ? 'warn' : 'ok'} title={outcome} />}
+          <div
+            className={classes(
+              'grid shrink-0 justify-items-center gap-2 rounded-card border-2 border-dashed px-4 py-6 text-center low:py-3',
+              isOver ? 'border-accent bg-accent-soft' : 'border-line-strong bg-surface',
+            )}
+          >
+            <h2 className="text-panel">
+              {text.invitation} <Kbd>Ctrl+V</Kbd>
+            </h2>
+            <p className="text-ink-soft">{text.forms}</p>
+            <Button
+              kind="primary"
+              keys="Ctrl+O"
+              busy={brought !== undefined && !brought.refusal}
+              onClick={choose}
+            >
+              {text.choose}
+            </Button>
+          </div>
+          {answer && (
+            <>
+              <EarlierCard imports={answer.imports} onChanged={() => leave()} />
+              <ExportCard house={answer.house} />
+            </>
+          )}
+        </div>
+      )}
+    </Page>
+  )
+}

@@ -1,0 +1,112 @@
+import type { Fate, HouseTerms } from '#shared/imports/contract'
+import type { Entries } from '#shared/imports/entries'
+import { answerText, linesOf } from '#shared/imports/file/as-read'
+import type { Question } from '#shared/imports/file/reading'
+import { totalOf, type Understood } from '#shared/imports/file/understand'
+import { countOf } from '#shared/imports/in-parts'
+import { Callout } from '../../ui/banner'
+import { Card } from '../../ui/card'
+import { classes } from '../../ui/classes'
+import { Select } from '../../ui/select'
+import { count, formatMoney } from '../../ui/text'
+import { importsText as text } from '../../ui/text/later'
+
+const shown = { entries: 5, rejected: 50 }
+
+interface TrialCardProps {
+  understood: Understood
+  house: HouseTerms
+  /** Absent while the trial runs. */
+  fates: readonly Fate[] | undefined
+  onAnswer(key: string, answer: string): void
+}
+
+/** What would come, what is unclear, and what cannot come. */
+export function TrialCard({
+  understood: { found, read, rejected, questions },
+  house,
+  fates = [],
+  onAnswer,
+}: TrialCardProps) {
+  const lines = (wanted?: Fate) => {
+    const entries = found.entries.filter((_, n) => !wanted || fates[n] === wanted).slice(0, shown.entries)
+    return linesOf({ ...found, entries } as Entries, house, text, formatMoney)
+  }
+  const sums = Object.entries(totalOf(found) ?? {}).map(([currency, minor]) => formatMoney(minor, currency))
+  return (
+    <Card title={text.trial} aside={text.read(read)} className="flex min-h-0 flex-col">
+      <section
+        aria-label={text.read(read)}
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
+        tabIndex={0}
+        className="wrap-anywhere grid min-h-0 grid-cols-1 content-start gap-3 overflow-y-auto p-4"
+      >
+        <div>
+          {(Object.keys(text.fates) as Fate[])
+            .filter(fate => fates.includes(fate))
+            .map(fate => (
+              <details key={fate}>
+                <summary className="text-label">{`${text.fates[fate]}: ${count(countOf(fates, fate))}`}</summary>
+                <Lines lines={lines(fate)} of={countOf(fates, fate)} />
+              </details>
+            ))}
+          {sums.length > 0 && <p>{text.worth(sums.join(' + '))}</p>}
+        </div>
+        {rejected.length > 0 && (
+          <Callout tone="danger" title={text.rejectedTitle(rejected.length)}>
+            <Lines
+              lines={rejected
+                .slice(0, shown.rejected)
+                .map(own => text.atLine(own.line, text.rejected[own.reason](own.value)))}
+              of={rejected.length}
+            />
+          </Callout>
+        )}
+        {questions.map(question => (
+          <Asked key={question.key} {...{ question, house, onAnswer }} />
+        ))}
+        {found.entries.length > 0 && (
+          <div>
+            <h3 className="text-label">{text.asRead}</h3>
+            <Lines lines={lines()} of={0} />
+          </div>
+        )}
+      </section>
+    </Card>
+  )
+}
+
+export const Lines = ({ lines, of }: { lines: readonly string[]; of: number }) => (
+  <p className="whitespace-pre-line text-meta">
+    {[...lines, ...(of > lines.length ? [text.more(of - lines.length)] : [])].join('\n')}
+  </p>
+)
+
+function Asked({
+  question,
+  house,
+  onAnswer,
+}: { question: Question } & Pick<TrialCardProps, 'house' | 'onAnswer'>) {
+  const { id, key, about, answers, answer, isOpen, count: n, examples } = question
+  const ask = text.questions[id].ask(n, about)
+  const options = answers.map(value => ({ value, label: answerText(question, value, house, text) }))
+  return (
+    <div
+      className={classes('grid grid-cols-1 gap-1 border-l-2 pl-3', isOpen ? 'border-warn' : 'border-line')}
+    >
+      <p className="text-label">{ask}</p>
+      <p className="text-ink-soft text-meta">{examples.join(' · ')}</p>
+      {isOpen || answers.length > 1 ? (
+        <Select
+          label={ask}
+          labelShown={false}
+          value={isOpen ? '' : answer}
+          options={isOpen ? [{ value: '', label: text.notAnswered }, ...options] : options}
+          onValue={chosen => onAnswer(key, chosen)}
+        />
+      ) : (
+        <p>{options[0]?.label}</p>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,104 @@
+import { useEffect, useMemo, useState } from 'react'
+import type { HouseTerms } from '#shared/imports/contract'
+import type { Table } from '#shared/imports/file/table'
+import { understand } from '#shared/imports/file/understand'
+import { writtenOf } from '#shared/imports/in-parts'
+import { Callout } from '../../ui/banner'
+import { Button } from '../../ui/button'
+import { CheckBox } from '../../ui/check-box'
+import { FailureCallout } from '../../ui/failure-callout'
+import { Meter } from '../../ui/meter'
+import { importsText as text } from '../../ui/text/later'
+import { usePageKeys } from '../../ui/use-page-keys'
+import { ColumnsCard } from './columns-card'
+import { TrialCard } from './trial-card'
+import { useChoices } from './use-choices'
+import { useRun } from './use-run'
+
+interface TrialViewProps {
+  fileName: string
+  table: Table
+  house: HouseTerms
+  /** @param said what became of the file; absent if nothing was written */
+  onLeave(said?: string): void
+}
+
+/** A file's columns on the left, and on the right what it would bring. */
+export function TrialView({ fileName, table, house, onLeave }: TrialViewProps) {
+  const choices = useChoices(table)
+  const { columns, answers, seems } = choices
+  const understood = useMemo(
+    () => columns && understand(table, { ...columns, answers, fileName, house, nowMs: Date.now() }),
+    [table, columns, answers, fileName, house],
+  )
+  const { run, write, stop } = useRun(understood?.found, fileName)
+  const [allowsRejected, setAllowsRejected] = useState(false)
+  const isWriting = run?.isTrial === false && run.state.status === 'busy'
+  const hasFailed = run?.isTrial === false && run.state.status === 'failed'
+  const rows = understood?.found.entries.length ?? 0
+  const coming = hasFailed ? rows : writtenOf(run?.fates ?? [])
+  const isClear =
+    understood?.questions.every(own => !own.isOpen) && (allowsRejected || understood.rejected.length === 0)
+  const canBegin = isClear && coming > 0 && !isWriting
+
+  async function begin() {
+    choices.remember()
+    const fates = await write()
+    if (fates) onLeave(fates.length < rows ? text.stopped : text.done(writtenOf(fates)))
+  }
+  // The key may come before the trial has ended.
+  const [isWanted, setWanted] = useState(false)
+  useEffect(() => {
+    if (!isWanted || (isClear && (run?.state.status ?? 'busy') === 'busy' && !isWriting)) return
+    setWanted(false)
+    if (canBegin) void begin()
+  })
+  const leave = isWriting ? stop : () => onLeave()
+  usePageKeys({ 'Ctrl+Enter': () => setWanted(true), Escape: leave })
+
+  return (
+    <>
+      <div
+        inert={isWriting}
+        className="grid min-h-0 grow grid-cols-[minmax(0,2fr)_minmax(0,3fr)] grid-rows-1 gap-3"
+      >
+        <ColumnsCard {...{ table, choices }} />
+        {understood && understood.missing.length === 0 ? (
+          <TrialCard {...{ understood, house }} fates={run?.fates} onAnswer={choices.answer} />
+        ) : (
+          <div>
+            <Callout
+              tone="warn"
+              title={
+                understood
+                  ? text.missing(understood.missing.map(field => text.fields[field]).join(', '))
+                  : text.elsewhere[seems === 'tickets' || seems === 'plan' ? seems : 'unknown']
+              }
+            />
+          </div>
+        )}
+      </div>
+      {run && <FailureCallout state={run.state} />}
+      <div className="flex shrink-0 items-center justify-end gap-3">
+        <div className="min-w-0 grow">
+          {run?.state.status === 'busy' && (isWriting || run.done > 0) ? (
+            <p role="status" className="grid gap-1 text-ink-soft">
+              {text.progress(run.done, rows)}
+              <Meter share={run.done / rows} tone="accent" />
+            </p>
+          ) : (
+            understood?.rejected[0] && (
+              <CheckBox label={text.without} checked={allowsRejected} onChecked={setAllowsRejected} />
+            )
+          )}
+        </div>
+        <Button keys="Esc" onClick={leave}>
+          {isWriting ? text.stop : text.cancel}
+        </Button>
+        <Button kind="primary" keys="Ctrl+Enter" disabled={!canBegin} onClick={() => setWanted(true)}>
+          {text.begin(run?.state.status === 'busy' ? rows : coming)}
+        </Button>
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,55 @@
+import { useState } from 'react'
+import { z } from 'zod'
+import { type Kind, kinds } from '#shared/imports/entries'
+import { kindOf, type Match, matchOf } from '#shared/imports/file/columns'
+import { fieldsOf } from '#shared/imports/file/fields'
+import type { Answers } from '#shared/imports/file/reading'
+import type { Table } from '#shared/imports/file/table'
+
+const storageKey = 'ticketcd.import-columns'
+const rememberedAtMost = 20
+const remembered = z.array(
+  z.object({ headings: z.string(), kind: z.enum(kinds), match: z.array(z.string()) }),
+)
+
+function earlier(): z.infer<typeof remembered> {
+  try {
+    return remembered.parse(JSON.parse(localStorage.getItem(storageKey) ?? '[]'))
+  } catch {
+    return []
+  }
+}
+
+/** What a manager says of a file. This computer remembers the columns for the next file with the same headings. */
+export function useChoices(table: Table) {
+  const headings = table.headings.join('\n')
+  const [seems] = useState(() => kindOf(table))
+  const [columns, setColumns] = useState((): { kind: Kind; match: Match } | undefined => {
+    const last = table.headings.some(Boolean) && earlier().find(own => own.headings === headings)
+    if (last)
+      return {
+        kind: last.kind,
+        match: last.match.map(name => fieldsOf(last.kind).find(own => own === name) ?? ''),
+      }
+    const kind = kinds.find(own => own === seems)
+    return kind && { kind, match: matchOf(table, kind) }
+  })
+  const [answers, setAnswers] = useState<Answers>({})
+  return {
+    seems,
+    columns,
+    answers,
+    setKind: (kind: Kind | '') => setColumns(kind ? { kind, match: matchOf(table, kind) } : undefined),
+    setField: (column: number, field: Match[number]) =>
+      setColumns(columns && { ...columns, match: columns.match.with(column, field) }),
+    answer: (key: string, answer: string) => setAnswers({ ...answers, [key]: answer }),
+    remember() {
+      const others = earlier().filter(own => own.headings !== headings)
+      localStorage.setItem(
+        storageKey,
+        JSON.stringify([{ headings, ...columns }, ...others].slice(0, rememberedAtMost)),
+      )
+    },
+  }
+}
+export type Choices = ReturnType<typeof useChoices>

@@ -1,0 +1,59 @@
+import { useEffect, useRef, useState } from 'react'
+import type { Fate } from '#shared/imports/contract'
+import type { Entries } from '#shared/imports/entries'
+import { bringInParts } from '#shared/imports/in-parts'
+import { terminal } from '../../transport'
+import type { ActionState } from '../../ui/use-action'
+
+interface Run {
+  found: Entries
+  isTrial: boolean
+  done: number
+  /** Once it has ended. */
+  fates?: Fate[]
+  state: ActionState
+}
+
+/** Tries the entries whenever they change, and writes them when it is told to. Leaving the page stops either. */
+export function useRun(found: Entries | undefined, fileName: string) {
+  const [run, setRun] = useState<Run>()
+  const current = useRef<object>(undefined)
+  const [start] = useState(() => async (entries: Entries, isTrial: boolean) => {
+    const own = {}
+    current.current = own
+    const goesOn = () => current.current === own
+    const show = (now: Partial<Run>) =>
+      setRun({ found: entries, isTrial, done: 0, state: { status: 'busy' }, ...now })
+    show({})
+    try {
+      const { fates } = await bringInParts(entries, {
+        bring: part => terminal.imports.bring(part),
+        fileName,
+        isTrial,
+        goesOn(done) {
+          if (goesOn()) show({ done })
+          return goesOn()
+        },
+      })
+      if (goesOn()) show({ fates, state: { status: 'idle' } })
+      return fates
+    } catch (failure) {
+      if (goesOn() || !isTrial) show({ state: { status: 'failed', failure } })
+      return undefined
+    }
+  })
+  const stop = () => {
+    current.current = undefined
+  }
+  useEffect(() => {
+    if (found) void start(found, true)
+    return () => {
+      current.current = undefined
+    }
+  }, [found, start])
+  return {
+    run: run?.found === found ? run : undefined,
+    stop,
+    write: async () => found && start(found, false),
+  }
+}

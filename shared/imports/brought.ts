@@ -1,0 +1,17 @@
+import { z } from 'zod'
+import { id } from '../base/ids'
+
+/** Stands in each record that an import has made or changed. So an erasure takes it with the rest. */
+export const brought = z.looseObject({
+  importId: id,
+  /** A hash of the record as that import left it. While it fits, the house has changed nothing. */
+  mark: z.string(),
+  /** An import made the record, and the house had not changed it before this one. */
+  isMade: z.boolean().optional(),
+  oldId: z.string().optional(),
+  /** For a performance: the file's name for its production. */
+  production: z.string().optional(),
+  /** The fields that the import changed, as they were; `null` for those that were absent. Absent if it made the record. */
+  before: z.record(z.string(), z.unknown()).optional(),
+})
+export type Brought = z.infer<typeof brought>

@@ -1,0 +1,69 @@
+import { z } from 'zod'
+import { nameId } from '../base/ids'
+import { mailAddress } from '../base/mail-address'
+import { amountMinor, currency, priceMinor } from '../base/money'
+import { voucherSettings } from '../codes/contract'
+import { consent, profile, purposes } from '../customers/profile'
+import { instant, planVersionId } from '../events/event'
+import { eventDetails } from '../events/event-details'
+
+/* An entry is what one row of a file says, in the house's own terms. An export gives the same entries. */
+
+/** The old system's number for it. */
+const oldId = z.string().min(1).max(200).optional()
+
+const customer = z.strictObject({
+  ...profile.pick({ name: true, phone: true, language: true, address: true, accessNeeds: true, notes: true })
+    .shape,
+  oldId,
+  email: mailAddress.optional(),
+  /** An answer without `at` has no date in the file. */
+  consents: z.partialRecord(z.enum(purposes), consent.partial({ at: true })).optional(),
+  /** How many rows before it have the same name and postal address, and neither e-mail nor telephone. */
+  namesakes: z.number().int().min(1).optional(),
+})
+
+const { name, presenter, type, location, description } = eventDetails.shape
+const event = z.strictObject({
+  oldId,
+  name,
+  /** Performances with the same text are one production. */
+  production: z.string().min(1).max(200),
+  presenter: presenter.optional(),
+  type: type.optional(),
+  location: location.optional(),
+  description: description.optional(),
+  start: instant,
+  end: instant.optional(),
+  doors: instant.optional(),
+  currency,
+  plan: z.strictObject(planVersionId.shape).optional(),
+  /** Standing places, where it has no plan. */
+  capacity: z.number().int().min(1).max(1_000_000).optional(),
+  /** One price for every place. */
+  priceMinor: priceMinor.optional(),
+  isOnSale: z.boolean(),
+})
+
+const giftCard = z.strictObject({
+  code: nameId,
+  balanceMinor: amountMinor,
+  currency,
+  until: instant.optional(),
+})
+const voucher = voucherSettings.omit({ eventIds: true }).extend({ code: nameId })
+
+export const entryShapes = { customers: customer, events: event, 'gift-cards': giftCard, vouchers: voucher }
+
+export type Kind = keyof typeof entryShapes
+export const kinds = Object.keys(entryShapes) as [Kind, ...Kind[]]
+export type Entry<K extends Kind = Kind> = z.infer<(typeof entryShapes)[K]>
+
+/** Entries of one kind. */
+export type Entries = { [K in Kind]: { kind: K; entries: Entry<K>[] } }[Kind]
+
+export function entriesShape(most: number) {
+  const of = <K extends Kind>(kind: K) =>
+    z.strictObject({ kind: z.literal(kind), entries: z.array(entryShapes[kind]).max(most) })
+  return z.discriminatedUnion('kind', [of('customers'), of('events'), of('gift-cards'), of('vouchers')])
+}

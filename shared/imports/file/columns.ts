@@ -1,0 +1,110 @@
+import { joined } from '../../base/folded'
+import type { Line } from '../../halls/files/sheets/sheet'
+import { type Kind, kinds } from '../entries'
+import { dayIn, timeIn } from './dates'
+import {
+  type Field,
+  fieldsOf,
+  headingsOf,
+  neededFields,
+  seatHeadings,
+  systems,
+  ticketHeadings,
+} from './fields'
+
+/** The field of each column; an empty text for one that is not read. */
+export type Match = (Field | '')[]
+
+interface Columns {
+  headings: readonly string[]
+  rows: readonly Line[]
+}
+
+/** Without a unit in brackets, such as `Price (EUR)`. */
+const plain = (heading: string) => joined(heading.replace(/\s*[([].*/, '').replace('%', 'percent'))
+
+function fieldNamed(kind: Kind, heading: string): Field | undefined {
+  const patterns: Record<string, RegExp> = headingsOf[kind]
+  const text = heading.length < 80 && !heading.includes('@') ? plain(heading) : ''
+  return fieldsOf(kind).find(field => patterns[field]?.test(text))
+}
+
+export const knownHeadings = (cells: readonly string[]): number =>
+  cells.filter(cell => kinds.some(kind => fieldNamed(kind, cell)) || [seatHeadings, ticketHeadings].some(own => own.test(plain(cell)))).length
+
+const sampleRows = 200
+
+/** The first filled cells of a column. */
+export const samplesOf = ({ rows }: Columns, column: number): string[] =>
+  rows.slice(0, sampleRows).flatMap(({ cells }) => cells[column] || [])
+
+const isDay = (cell: string) =>
+  dayIn(cell, 'day-first') !== undefined || dayIn(cell, 'month-first') !== undefined
+
+/** What a column's cells look like, for the fields that can be told by that. */
+const looks: { [K in Kind]?: Partial<Record<Field<K>, (cell: string) => boolean>> } = {
+  customers: {
+    email: cell => /^\S+@\S+\.\S+$/.test(cell),
+    phone: cell => /^(\+|\(?0)[\d\s()/-]{7,}$/.test(cell) && /\D/.test(cell) && !isDay(cell),
+  },
+  events: { start: isDay, time: cell => timeIn(cell) !== undefined },
+  'gift-cards': {},
+}
+
+/** Matches by heading, and then by content: for a column without a known heading, and for one whose heading misleads. */
+export function matchOf(table: Columns, kind: Kind): Match {
+  const match: Match = table.headings.map(heading => fieldNamed(kind, heading) ?? '')
+  const share = (column: number, fits: (cell: string) => boolean) => {
+    const samples = samplesOf(table, column)
+    return samples.filter(fits).length / samples.length
+  }
+  for (const [field, fits] of Object.entries(looks[kind] ?? {}) as [Field, (cell: string) => boolean][]) {
+    // `Address` may be the e-mail's, and `Start` only a time.
+    const misled = field === 'email' ? 'address' : field === 'time' ? 'start' : undefined
+    const at = match.findIndex(
+      (own, n) => (own === misled || (own === '' && !match.includes(field))) && share(n, fits) > 0.6,
+    )
+    if (at >= 0) match[at] = field
+  }
+  // Beside a first name, `Name` is the last.
+  if (match.includes('firstName') && !match.includes('lastName') && match.includes('name')) {
+    const [first, at] = [match.indexOf('firstName'), match.indexOf('name')]
+    if (!table.rows.some(({ cells }) => cells[first] && cells[at]?.includes(cells[first])))
+      match[at] = 'lastName'
+  }
+  return match
+}
+
+/** The first field of each group that the match lacks. */
+export const missingFields = (kind: Kind, match: Match): Field[] =>
+  neededFields[kind].flatMap(group => (group.some(field => match.includes(field)) ? [] : (group[0] ?? [])))
+
+export const systemOf = ({ headings }: Columns): string | undefined =>
+  Object.entries(systems).find(([, sign]) => headings.some(heading => sign.test(plain(heading))))?.[0]
+
+/** What a file is a list of. Sold tickets and seats are recognised, so that they do not pass for something else. */
+export function kindOf(table: Columns): Kind | 'tickets' | 'plan' | undefined {
+  const count = (pattern: RegExp) => table.headings.filter(heading => pattern.test(plain(heading))).length
+  const [best] = kinds
+    .map(kind => ({ kind, match: matchOf(table, kind) }))
+    .filter(({ kind, match }) => missingFields(kind, match).length === 0)
+    .map(({ kind, match }) => ({
+      kind,
+      match,
+      score: new Set(match.filter(Boolean)).size + signsOf(table, kind, match),
+    }))
+    .sort((a, b) => b.score - a.score)
+  // A list of tickets names a voucher in only some of its rows.
+  const codes = best && samplesOf(table, best.match.indexOf('code')).length
+  if (codes && codes > 0.8 * Math.min(table.rows.length, sampleRows)) return best.kind
+  if (count(ticketHeadings) > 0) return 'tickets'
+  return count(seatHeadings) > 1 || (count(seatHeadings) > 0 && !best) ? 'plan' : best?.kind
+}
+
+/** A gift card's list names its owners too, so a balance outweighs the columns of a customer. */
+function signsOf({ headings }: Columns, kind: Kind, match: Match): number {
+  const says = (pattern: RegExp) => headings.some(heading => pattern.test(plain(heading)))
+  if (kind === 'gift-cards') return match.includes('balance') || says(/gift/) ? 10 : 0
+  if (kind === 'vouchers') return says(/^(discount|percent|promo|coupon|rabatt|prozent|setprice)/) ? 10 : 0
+  return kind === 'customers' && match.includes('email') ? 1 : 0
+}

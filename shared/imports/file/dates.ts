@@ -1,0 +1,100 @@
+import { instantAt, isTimeZone } from '../../base/local-time'
+
+export type DateOrder = 'day-first' | 'month-first'
+
+const months = [
+  'jan|jän',
+  'feb',
+  'mar|mär|mrz',
+  'apr',
+  'may|mai',
+  'jun',
+  'jul',
+  'aug',
+  'sep',
+  'oct|okt',
+  'nov',
+  'dec|dez',
+].map(names => new RegExp(`^(${names})`))
+const weekday = /^(mo|tu|we|th|fr|sa|su|di|mi|do|so)\p{L}*\.?,?\s+/u
+const two = (n: number | string) => String(n).padStart(2, '0')
+
+/** `19:30` for `19:30:00`, `7.30pm`, `7 PM` and `19.30 Uhr`. */
+export function timeIn(text: string): string | undefined {
+  const [, hours, minutes, half] =
+    /^(\d\d?)(?:[:.h](\d\d)(?::\d\d(?:\.\d+)?)?)? ?(?:([ap])\.?m\.?|uhr|h)?$/.exec(text.toLowerCase()) ?? []
+  if (hours === undefined || /^\d+$/.test(text) || (half && (Number(hours) > 12 || Number(hours) < 1)))
+    return undefined
+  const hour = half ? (Number(hours) % 12) + (half === 'p' ? 12 : 0) : Number(hours)
+  return hour < 24 && Number(minutes ?? 0) < 60 ? `${two(hour)}:${minutes ?? '00'}` : undefined
+}
+
+/** Splits off what follows the day: the time, and an offset or the name of a zone. */
+function partsOf(cell: string) {
+  const [, rest = '', offset, zone] =
+    /^(.*?)(?:(?<=:\d\d(?:\.\d+)?) ?(Z|UTC|[+-]\d\d:?\d\d))?(?:\[(.+)\])?$/s.exec(cell) ?? []
+  const [, day = rest, time] =
+    /^(.*?\d{2})(?:T|,? (?:at |um |- )?)(\d\d?(?:[:.h]\d\d\S*)?(?: ?(?:[ap]\.?m\.?|uhr))?)$/i.exec(rest) ?? []
+  const isTime = time !== undefined && !/^\d+$/.test(time)
+  return {
+    day: (isTime ? day : rest).toLowerCase().replace(weekday, ''),
+    time: isTime ? time : undefined,
+    offset,
+    zone,
+  }
+}
+
+/** The day of a cell, such as `2027-03-05`. With dots, the day is always first. */
+export function dayIn(cell: string, order: DateOrder): string | undefined {
+  const { day } = partsOf(cell)
+  const [, a = '', mark, b = '', c = ''] =
+    /^(\d{1,4})([./-]) ?(\d\d?)\2 ?(\d{1,4})$/.exec(day) ?? /^(20\d\d)()(\d\d)(\d\d)$/.exec(day) ?? []
+  if (a.length === 4) return checked(a, b, c)
+  if (a) return mark === '.' || order === 'day-first' ? checked(c, b, a) : checked(c, a, b)
+  const [, before, name = '', after, year = ''] =
+    /^(?:(\d\d?)(?:st|nd|rd|th|\.)?[ -]?)?(\p{L}{3,9})\.?[ -]?(?:(\d\d?)(?:st|nd|rd|th)?,? )?,? ?(\d{2}|\d{4})$/u.exec(
+      day,
+    ) ?? []
+  return checked(year, months.findIndex(month => month.test(name)) + 1, before ?? after ?? '')
+}
+
+function checked(year: string, month: number | string, day: string): string | undefined {
+  const text = `${year.length === 2 ? `20${year}` : year}-${two(month)}-${two(day)}`
+  return /^\d{4}-/.test(text) && new Date(`${text}T00:00Z`).toJSON()?.startsWith(text) ? text : undefined
+}
+
+/** The orders in which these cells make sense. `doubtful` are the cells that mean two different days. */
+export function ordersIn(cells: readonly string[]) {
+  const shown = new Set<DateOrder>()
+  const doubtful: string[] = []
+  for (const cell of new Set(cells.filter(own => /\d[/-]\d\d?[/-]\d/.test(own) && !/^\d{4}/.test(own)))) {
+    const [one, other] = [dayIn(cell, 'day-first'), dayIn(cell, 'month-first')]
+    if (one && other && one !== other) doubtful.push(cell)
+    else if (Boolean(one) !== Boolean(other)) shown.add(one ? 'day-first' : 'month-first')
+  }
+  return { shown: [...shown], doubtful }
+}
+
+/**
+ * The instant of a cell, as an ISO text.
+ * @param usualTime for a cell that has only a day, such as `00:00`
+ */
+export function instantIn(
+  cell: string,
+  order: DateOrder,
+  timeZone: string,
+  usualTime?: string,
+): string | undefined {
+  const { time: written, offset, zone = timeZone } = partsOf(cell)
+  const [day, time] = [dayIn(cell, order), written === undefined ? usualTime : timeIn(written)]
+  if (!day || !time || (zone !== timeZone && !isTimeZone(zone))) return undefined
+  const fixed = offset?.replace('UTC', 'Z').replace(/(\d\d):?(\d\d)/, '$1:$2')
+  const ms = fixed ? Date.parse(`${day}T${time}${fixed}`) : instantAt(`${day}T${time}`, zone)
+  return ms === undefined ? undefined : (new Date(ms).toJSON() ?? undefined)
+}
+
+/** A spreadsheet writes a day without a time as midnight. */
+export const hasTime = (cell: string): boolean => {
+  const { time, offset } = partsOf(cell)
+  return time !== undefined && (offset !== undefined || timeIn(time) !== '00:00')
+}

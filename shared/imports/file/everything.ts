@@ -1,0 +1,8 @@
+import { strToU8, zipSync } from 'fflate'
+import type { HouseTerms } from '../contract'
+import type { Entries } from '../entries'
+import { csvOf } from './write'
+
+/** A ZIP archive with a CSV file for each kind. */
+export const archiveOf = (all: readonly Entries[], house: HouseTerms) =>
+  zipSync(Object.fromEntries(all.map(own => [`${own.kind}.csv`, strToU8(csvOf(own, house))])))

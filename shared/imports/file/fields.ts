@@ -1,0 +1,109 @@
+import type { Kind } from '../entries'
+
+/**
+ * The fields that a column can be, with the headings that mean them. A heading is compared in lower case, without accents,
+ * spaces and signs.
+ */
+export const headingsOf = {
+  customers: {
+    oldId: /^((customer|client|patron|contact|kunden?)(id|no|nr|number|nummer|ref)|id)$/,
+    name: /^((full|customer|contact|attendee|display)?name|customer|kunde|vollstandigername)$/,
+    firstName: /^(first(name)?|givenname|forename|vorname)$/,
+    middleName: /^middlename$/,
+    lastName: /^(last(name)?|surname|familyname|nachname|familienname)$/,
+    company: /^(company(name)?|organi[sz]ation(name)?|firma)$/,
+    email: /^e?mail\d?(address|adresse|value)?$/,
+    phone:
+      /^((home|mobile|business|cell)?(tele)?phone\d?(number|no|value)?|mobile?(number|no)?|tel|telefon(nummer)?|handy)$/,
+    address: /^((home|postal)?(address|street)(line)?\d?(street)?|strasse|adresse|anschrift)$/,
+    postalCode: /^((home|address1)?(post(al)?code(zip)?|zip(code)?)|plz|postleitzahl)$/,
+    city: /^((home|address1)?(city|town)|ort|stadt|wohnort)$/,
+    country: /^((home|address1)?country(region|code)?|land)$/,
+    language: /^(language|locale|sprache)$/,
+    accessNeeds: /^(access(needs|requirements)?|barrierefreiheit)$/,
+    notes: /^(notes?|comments?|remarks?|notiz(en)?|bemerkung(en)?)$/,
+    newsletter:
+      /^(newsletter(consent)?|(e?mail)?(marketing)?(optin|consent)|(accepts|optedinto|email)marketing|marketing|mailinglist|subscribed|einwilligung)$/,
+    newsletterAt: /^((newsletter|consent|optin|confirm)(date|time)|einwilligungam)$/,
+    newsletterSource: /^((newsletter|consent|optin)source|quelle)$/,
+    leftAt: /^(unsub(scribed?)?(time|date|at)|abgemeldetam)$/,
+    post: /^(post(al)?(consent|optin)|programmebypost)$/,
+    postAt: /^postconsentdate$/,
+    postSource: /^postconsentsource$/,
+    telephone: /^(tele)?phone(consent|optin)$/,
+    telephoneAt: /^telephoneconsentdate$/,
+    telephoneSource: /^telephoneconsentsource$/,
+    presenters: /^(promoters?|thirdparty)(consent|optin)$/,
+    presentersAt: /^promoterconsentdate$/,
+    presentersSource: /^promoterconsentsource$/,
+  },
+  events: {
+    oldId: /^((performance|instance)?id|uid)$/,
+    name: /^((event|show|performance)?(name|title)|event|show|performance|veranstaltung|vorstellung|titel|stuck)$/,
+    production: /^(production|produktion)$/,
+    start:
+      /^((event|performance|instance)?(start(s|date|datetime)?|date(time|andtime)?)|when|datum|termin|beginn|startdatum)$/,
+    time: /^((event|performance|start)?time|curtain|uhrzeit|zeit|startzeit)$/,
+    end: /^((event)?end(s|date|time)?|ende)$/,
+    doors: /^(doors?(open|time)?|einlass)$/,
+    location: /^(location|venue|hall|room|space|ort|saal|raum|spielstatte|spielort)$/,
+    type: /^((event)?type|genre|category|art|sparte|kategorie)$/,
+    presenter: /^(presenter|promoter|company|organi[sz]er|veranstalter)$/,
+    description: /^(description|beschreibung)$/,
+    capacity: /^(capacity|places|seats|kapazitat|platze)$/,
+    price: /^((ticket|adult|full)?price|preis|eintritt)$/,
+    currency: /^(currency|wahrung)$/,
+    status: /^(status|state)$/,
+  },
+  'gift-cards': {
+    code: /^(((gift)?(card|voucher|certificate)|gutschein|karten?)?(code|number|no|nummer|nr)|(gift)?card|gutschein)$/,
+    balance:
+      /^((current|remaining)?balance|(current|remaining)(value|amount)|remaining|left|guthaben|rest(wert|betrag|guthaben)?|aktuellerwert|saldo)$/,
+    value: /^((initial|original)?(value|amount)|wert|betrag)$/,
+    currency: /^(currency|wahrung)$/,
+    until: /^(expir(y|es|ation)(date|on|at)?|(valid)?(until|to)|end(date)?|gultigbis|ablauf(datum)?)$/,
+    isTest: /^test(mode)?(card|gutschein)?$/,
+    status: /^(status|state)$/,
+  },
+  vouchers: {
+    code: /^((voucher|promo|discount|coupon|rabatt|gutschein)?code|voucher|coupon)$/,
+    name: /^(name|title|description|tag|bezeichnung)$/,
+    discount: /^(discount(value|amount)?|amount(off)?|value|rabatt|nachlass|wert|betrag)$/,
+    percent: /^((discount)?percent(age|off)?|prozent)$/,
+    setPrice: /^((set|fixed)price|festpreis)$/,
+    mode: /^((price|discount)?(mode|effect|type)|art)$/,
+    maxUses: /^(max(imum)?(uses|usages)|(usage)?limit|uses(left|allowed)|einlosungen)$/,
+    uses: /^((times)?(used|redeemed)|eingelost)$/,
+    from: /^((valid)?from|start(s|date)?|gultigab)$/,
+    until: /^(expir(y|es|ation)(date|on|at)?|(valid)?(until|to)|end(s|date)?|gultigbis|ablauf(datum)?)$/,
+    status: /^(status|state)$/,
+  },
+} satisfies Record<Kind, Record<string, RegExp>>
+
+export type Field<K extends Kind = Kind> = K extends Kind ? keyof (typeof headingsOf)[K] & string : never
+
+export const fieldsOf = <K extends Kind>(kind: K) => Object.keys(headingsOf[kind]) as Field<K>[]
+
+/** Each kind needs one field of each of these groups. */
+export const neededFields: { [K in Kind]: Field<K>[][] } = {
+  customers: [['name', 'lastName', 'firstName', 'company', 'email']],
+  events: [['name', 'production'], ['start']],
+  'gift-cards': [['code'], ['balance', 'value']],
+  vouchers: [['code'], ['discount', 'percent', 'setPrice']],
+}
+
+/** A system is known by a heading that only it writes. */
+export const systems = {
+  pretix: /^(ssoprovider|testmodecard|eventslug|automaticallycheckedin)$/,
+  Mailchimp: /^memberrating$/,
+  'Google Contacts': /^email1value$/,
+  Outlook: /^emaildisplayname$/,
+  Eventbrite: /^eventbritefees$/,
+  'Hi.Events': /^publicid$/,
+  'alf.io': /^reservationid$/,
+  'Ticket Tailor': /^paygfees$/,
+}
+
+export const ticketHeadings =
+  /^(barcode|(ticket)?secret|ticket(id|type|class|spurchased)|order(id|code|no|number)?|reservationid|publicid|registrationid\w*|bestellnummer)$/
+export const seatHeadings = /^(rows?|seats?(number)?|reihe|platz|sitz)$/

@@ -1,0 +1,127 @@
+import { countryOfTimeZone } from '../../base/countries'
+import { folded, joined } from '../../base/folded'
+import { mailAddress } from '../../base/mail-address'
+import { nationalNumber } from '../../base/national-number'
+import { townLine } from '../../base/postal-address'
+import { purposes } from '../../customers/profile'
+import { personKey } from '../../customers/surname'
+import type { Entry } from '../entries'
+import { type Reading, Rejection } from './reading'
+import { isSpoiled, type Reader, type Row } from './row'
+
+type Customer = Entry<'customers'>
+type CustomerRow = Row<'customers'>
+
+const languages = { en: /^(en|eng|english|englisch)\b/, de: /^(de|ger|german|deutsch)\b/ }
+
+export const customerReader: Reader<'customers', Customer> = {
+  dates: ['leftAt', ...purposes.map(purpose => `${purpose}At` as const)],
+  begin(reading) {
+    /** The people so far, by their address or number and their name. */
+    const people = new Map<string, Customer>()
+    const owned = new Set<string>()
+    const namesakes = new Map<string, number>()
+    return row => {
+      const customer = customerIn(row, reading)
+      const { name, email, phone, address = '' } = customer
+      const person = personKey(name)
+      const reach = email?.toLowerCase() ?? (phone && nationalNumber(phone))
+      const earlier = reach && people.get(`${reach} ${person}`)
+      if (earlier) {
+        reading.ask('twice', name)
+        joinInto(earlier, customer)
+        return undefined
+      }
+      if (reach) people.set(`${reach} ${person}`, customer)
+      if (email && reach && owned.has(reach)) {
+        reading.ask('shared-address', `${name}, ${email}`)
+        customer.email = undefined
+        customer.notes = [email, customer.notes].filter(Boolean).join('\n')
+      } else if (email && reach) owned.add(reach)
+      if (!customer.email && !phone) {
+        const key = `${person} ${joined(address)}`
+        customer.namesakes = namesakes.get(key)
+        namesakes.set(key, (customer.namesakes ?? 0) + 1)
+      }
+      return customer
+    }
+  },
+}
+
+/** The first row gets what it lacks. Of two answers the later counts, or else the no. */
+function joinInto(first: Customer, { consents, email: _, ...more }: Customer): void {
+  const lacking = Object.entries(more).filter(([field]) => first[field as keyof Customer] === undefined)
+  Object.assign(first, Object.fromEntries(lacking))
+  for (const purpose of purposes) {
+    const [had, next] = [first.consents?.[purpose], consents?.[purpose]]
+    const isLater = had?.at && next?.at && had.at !== next.at ? next.at > had.at : !had || !next?.isGiven
+    if (next && isLater) first.consents = { ...first.consents, [purpose]: next }
+  }
+}
+
+function customerIn(row: CustomerRow, reading: Reading): Customer {
+  const addresses = row.all('email').flatMap(cell => cell.split(/ ::: |[;,\n] ?(?=\S+@)/))
+  const numbers = row.all('phone').flatMap(cell => cell.split(/ ::: |\n/))
+  const valid = addresses.map(text => mailAddress.safeParse(text.replace(/^mailto:|^.*<|>$/g, '')).data)
+  const email = valid.find(Boolean)
+  const phone = numbers.find(text => text.length <= 40 && /(\d\D*){4}/.test(text) && !isSpoiled(text))
+  const name = nameIn(row) ?? email
+  if (!name) throw new Rejection('no-name')
+  const spoken = row.text('language')
+  const language = spoken && Object.entries(languages).find(([, named]) => named.test(folded(spoken)))?.[0]
+  const odd = [
+    ...addresses.filter((_, n) => !email || valid[n] !== email),
+    ...numbers.filter(own => own !== phone),
+  ]
+  if (spoken && !language) odd.push(spoken)
+  if (odd.length > 0) reading.ask('odd-details', `${name}: ${odd.join(', ')}`)
+  const company = row.text('company')
+  return {
+    oldId: row.text('oldId'),
+    name,
+    email,
+    phone,
+    language: language || undefined,
+    address: addressIn(row, reading),
+    accessNeeds: row.text('accessNeeds'),
+    notes:
+      [...(company && company !== name ? [company] : []), ...row.all('notes'), ...odd].join('\n') ||
+      undefined,
+    consents: consentsIn(row, reading, name),
+  }
+}
+
+function nameIn(row: CustomerRow): string | undefined {
+  const parts = (['firstName', 'middleName', 'lastName'] as const).flatMap(field => row.text(field) ?? [])
+  return row.text('name') ?? (parts.join(' ') || row.text('company'))
+}
+
+function addressIn(row: CustomerRow, { house }: Reading): string | undefined {
+  const [city = '', postalCode] = [row.text('city'), row.text('postalCode')]
+  const town = city || postalCode ? townLine({ city, postalCode }, countryOfTimeZone(house.timeZone)) : ''
+  return [...row.all('address'), town, row.text('country')].filter(Boolean).join('\n') || undefined
+}
+
+function consentsIn(row: CustomerRow, reading: Reading, name: string): Customer['consents'] {
+  const consents: NonNullable<Customer['consents']> = {}
+  const latest = (cells: string[]) =>
+    cells
+      .map(cell => row.instant(cell, '00:00'))
+      .sort()
+      .at(-1)
+  for (const purpose of purposes) {
+    const isNews = purpose === 'newsletter'
+    const leftAt = isNews ? latest(row.all('leftAt')) : undefined
+    const at = leftAt ?? latest(row.all(`${purpose}At`))
+    // A newsletter service's list has no column for the yes: whoever is on it has agreed.
+    const isListed = isNews && !row.has('newsletter') && !row.has('leftAt') && row.has('newsletterAt')
+    const isGiven = leftAt
+      ? false
+      : isListed
+        ? reading.ask('subscribed', name) === 'yes' || undefined
+        : row.flag(purpose)
+    const source = (row.text(`${purpose}Source`) ?? reading.origin).slice(0, 40)
+    if (isGiven !== undefined) consents[purpose] = { isGiven, ...(at && { at }), source }
+  }
+  return Object.keys(consents).length > 0 ? consents : undefined
+}

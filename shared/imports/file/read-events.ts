@@ -1,0 +1,96 @@
+import { folded, joined } from '../../base/folded'
+import { localAt } from '../../base/local-time'
+import type { HouseTerms } from '../contract'
+import type { Entry } from '../entries'
+import { hasTime, timeIn } from './dates'
+import { type Reading, Rejection } from './reading'
+import type { Reader, Row } from './row'
+
+const dayMs = 86_400_000
+const descriptionAtMost = 4_000
+
+/** The answer that stands for a layout. */
+export const layoutKey = ({ plan }: HouseTerms['layouts'][number]): string =>
+  `${plan.hallId}/${plan.layoutId}`
+
+export const eventReader: Reader<'events', Entry<'events'>> = {
+  dates: ['start', 'end', 'doors'],
+  begin(reading) {
+    const seen = new Set<string>()
+    return row => {
+      const name = row.text('name') ?? row.text('production')
+      if (!name) throw new Rejection('no-name')
+      const times = timesIn(row, reading)
+      const shown = `${name}, ${localAt(Date.parse(times.start), reading.house.timeZone).replace('T', ' ')}`
+      const status = joined(row.text('status') ?? '')
+      if (/^(cancel+ed|abgesagt)$/.test(status)) return void reading.ask('unusable', shown)
+      const isPast = Date.parse(times.start) <= reading.house.nowMs
+      if (isPast && reading.ask('past', shown) === 'leave-out') return undefined
+      const location = row.text('location')
+      const key = [folded(name), times.start, folded(location ?? '')].join()
+      if (seen.has(key)) return void reading.ask('twice', shown)
+      const currency = row.currency(row.text('price'))
+      const priceMinor = row.minor('price', currency)
+      const capacity = row.count('capacity') || undefined
+      seen.add(key)
+      const plan = planFor(reading, location, shown, capacity !== undefined)
+      const canSell =
+        priceMinor !== undefined && (plan ?? capacity) !== undefined && !/^(draft|entwurf)$/.test(status)
+      if (!canSell && !isPast) reading.ask('drafts', shown)
+      return {
+        oldId: row.text('oldId'),
+        name,
+        production: folded(row.text('production') ?? name) || name,
+        presenter: row.text('presenter'),
+        type: row.text('type'),
+        location,
+        description: row.all('description').join('\n').slice(0, descriptionAtMost) || undefined,
+        ...times,
+        currency,
+        ...(plan ? { plan } : { capacity }),
+        priceMinor,
+        isOnSale: canSell && (isPast || reading.ask('on-sale', shown) === 'yes'),
+      }
+    }
+  },
+}
+
+function timesIn(row: Row<'events'>, { house }: Reading) {
+  const [day, written] = [row.text('start'), row.text('time')]
+  if (!day) throw new Rejection('date')
+  const time = written && timeIn(written)
+  if (written && !time && !hasTime(day)) throw new Rejection('no-time', written)
+  const start = row.instant(day, time || undefined) ?? ''
+  const startDay = localAt(Date.parse(start), house.timeZone).slice(0, 10)
+  /** A time alone is on the start's day. */
+  const beside = (cell: string | undefined) =>
+    cell && timeIn(cell) ? row.instant(startDay, timeIn(cell)) : row.instant(cell, '23:59')
+  const [ends, doors] = [beside(row.text('end')), beside(row.text('doors'))]
+  const isOvernight = ends && ends < start && timeIn(row.text('end') ?? '')
+  const end = isOvernight
+    ? new Date(Date.parse(ends) + dayMs).toISOString()
+    : ends === start
+      ? undefined
+      : ends
+  if (end && end < start) throw new Rejection('date', row.text('end'))
+  if (doors && doors > start) throw new Rejection('date', row.text('doors'))
+  return { start, end, doors }
+}
+
+/** The hall that a location names is the usual answer. Without a location or a capacity, it is the house's only hall. */
+function planFor(reading: Reading, location: string | undefined, shown: string, hasCapacity: boolean) {
+  const { layouts } = reading.house
+  if (layouts.length === 0) return undefined
+  const isOneHall = new Set(layouts.map(({ plan }) => plan.hallId)).size === 1
+  const usual = layouts.find(({ hall }) =>
+    location ? folded(hall) === folded(location) : isOneHall && !hasCapacity,
+  )
+  const answers = ['none', ...layouts.map(layoutKey)]
+  const answer = reading.askAbout('hall', shown, {
+    ...(location && { about: location }),
+    answers,
+    usual: usual && layoutKey(usual),
+  })
+  const { hallId, layoutId, version } = layouts.find(own => layoutKey(own) === answer)?.plan ?? {}
+  return hallId && layoutId && version ? { hallId, layoutId, version } : undefined
+}

@@ -1,0 +1,91 @@
+import { joined } from '../../base/folded'
+import { currency as currencyCode, typedMinor } from '../../base/money'
+import type { Kind } from '../entries'
+import { type DateOrder, hasTime, instantIn } from './dates'
+import type { Field } from './fields'
+import { type Reading, Rejection } from './reading'
+
+const yes = /^(y(es)?|true|1|x|ja?|wahr|subscribed|optedin|optin|ok)$/
+const no = /^(no?|false|0|nein|falsch|unsubscribed|optedout|optout)$/
+const signs: Record<string, string> = { '€': 'EUR', '£': 'GBP' }
+
+/** `8.1E+17`, or more digits than a spreadsheet keeps, with zeros in place of the rest. */
+export const isSpoiled = (cell: string): boolean => /^\d([.,]\d+)?E\+\d+$|^[1-9]\d{14}0{3,}$/i.test(cell)
+
+/** One row by its fields. A value that cannot be read throws a `Rejection`; an empty one is undefined. */
+export class Row<K extends Kind> {
+  constructor(
+    private readonly cells: readonly string[],
+    private readonly columns: ReadonlyMap<string, number[]>,
+    private readonly reading: Reading,
+    private readonly order: DateOrder,
+  ) {}
+
+  /** Whether any column is this field. */
+  has = (field: Field<K>): boolean => this.columns.has(field)
+
+  /** The filled cells of all columns that are this field. */
+  all(field: Field<K>): string[] {
+    return this.columns.get(field)?.flatMap(column => this.cells[column] || []) ?? []
+  }
+
+  /** In one line. */
+  text(field: Field<K>): string | undefined {
+    return this.all(field)[0]?.replaceAll('\n', ' ')
+  }
+
+  flag(field: Field<K>): boolean | undefined {
+    const cell = this.text(field)
+    if (cell === undefined) return undefined
+    if (yes.test(joined(cell)) || no.test(joined(cell))) return yes.test(joined(cell))
+    throw new Rejection('yes-no', cell)
+  }
+
+  count(field: Field<K>): number | undefined {
+    const cell = this.text(field)?.replace(/[.,]0{1,2}$/, '')
+    if (cell === undefined || /^\d{1,3}([.,' ]?\d{3})*$/.test(cell))
+      return cell === undefined ? cell : Number(cell.replace(/\D/g, ''))
+    throw new Rejection('number', cell)
+  }
+
+  /** That of the column `currency`, of the sum's own sign, or else the house's. */
+  currency(sum = ''): string {
+    const named =
+      this.columns.get('currency')?.map(column => this.cells[column])[0] || /[€£]|\b[A-Z]{3}\b/.exec(sum)?.[0]
+    const code = named ? (signs[named] ?? named.toUpperCase()) : this.reading.house.currency
+    if (!currencyCode.safeParse(code).success) throw new Rejection('unfit', code)
+    return code
+  }
+
+  minor(field: Field<K>, currency: string): number | undefined {
+    const cell = this.text(field)
+    const minor = cell && minorIn(cell, currency)
+    if (minor === '' || (cell && minor === undefined)) throw new Rejection('sum', cell)
+    return minor
+  }
+
+  /** @param usualTime for a day without a time */
+  instant(cell: string | undefined, usualTime?: string): string | undefined {
+    if (cell === undefined) return undefined
+    const { timeZone } = this.reading.house
+    const day = hasTime(cell) ? cell : cell.replace(/[ T]00:00(:00(\.0+)?)?$/, '')
+    const instant = instantIn(day, this.order, timeZone, usualTime)
+    if (instant) return instant
+    throw new Rejection(instantIn(day, this.order, timeZone, '12:00') ? 'no-time' : 'date', cell)
+  }
+}
+
+/** Also `12,-`, `free`, and the `12.5000` of a database. */
+export const minorIn = (cell: string, currency: string): number | undefined =>
+  /^(free|frei|gratis|kostenlos)$/i.test(cell)
+    ? 0
+    : typedMinor(cell.replace(/[.,][-–]+|(?<=[.,]\d\d)00+$/, ''), currency)
+
+/** Reads one kind. `read` answers undefined for a row that is left out, after it has asked why. */
+export interface Reader<K extends Kind, Entry> {
+  /** The fields that have dates, and those whose sums a total may have. */
+  dates: Field<K>[]
+  sums?: Field<K>[]
+  /** @param column gives all filled cells of a field */
+  begin(reading: Reading, column: (field: Field<K>) => string[]): (row: Row<K>) => Entry | undefined
+}

@@ -1,0 +1,71 @@
+import { checkBeginning } from '../../halls/files/open'
+import { delimitedSheet } from '../../halls/files/sheets/delimited'
+import type { Line, Sheet } from '../../halls/files/sheets/sheet'
+import { workbookSheets } from '../../halls/files/sheets/workbook'
+import { textOf } from '../../halls/files/text'
+import { UnreadableFile } from '../../halls/files/unreadable'
+import { calendarSheet } from './calendar'
+import { knownHeadings } from './columns'
+
+/** A file as rows under headings. A calendar is one too. */
+export interface Table {
+  /** A heading is empty where the file has none. */
+  headings: string[]
+  rows: Line[]
+  /** The last row breaks off. */
+  isCut: boolean
+  /** The names of a workbook's other sheets, which are not read. */
+  otherSheets: string[]
+}
+
+/** Titles above the headings are passed over, up to so many lines. */
+const titlesAtMost = 30
+
+/** Recognises a file's form by its content. @throws UnreadableFile */
+export function openTable(bytes: Uint8Array): Table {
+  checkBeginning(bytes.length, bytes)
+  const isZip = String.fromCharCode(...bytes.subarray(0, 4)) === 'PK\x03\x04'
+  const sheets = (isZip ? workbookSheets(bytes) : [textSheet(textOf(bytes))]).filter(
+    own => own.lines.length > 0,
+  )
+  const [best] = sheets.map(headed).sort((a, b) => b.known - a.known)
+  if (!best) throw new UnreadableFile('empty')
+  const { sheet, at } = best
+  const named = sheet.lines[at]?.cells.map(cleaned)
+  // A report repeats its headings on each page.
+  const rows = sheet.lines
+    .slice(at + 1)
+    .map(({ number, cells }) => ({ number, cells: cells.map(cleaned) }))
+    .filter(({ cells }) => !named || cells[0] !== named[0] || cells.join() !== named.join())
+  const headings =
+    named ?? Array<string>(rows.reduce((most, row) => Math.max(most, row.cells.length), 0)).fill('')
+  const otherSheets = sheets.filter(own => own !== sheet).map(own => own.name)
+  return { headings, rows, isCut: sheet.isCut ?? false, otherSheets }
+}
+
+function textSheet(text: string): Sheet {
+  const start = text.trimStart()
+  if (/^BEGIN:VCALENDAR/i.test(start)) return calendarSheet(start)
+  if (/^(\[\s*)?\{|^<[?!a-z]/i.test(start)) throw new UnreadableFile('no-plan')
+  return delimitedSheet(text, cells => knownHeadings(cells) > 1)
+}
+
+/** The line with the most known headings. `at` is -1 if no line has one. */
+function headed(sheet: Sheet) {
+  const counts = sheet.lines.slice(0, titlesAtMost).map(({ cells }) => knownHeadings(cells))
+  const known = Math.max(0, ...counts)
+  return { sheet, known, at: known > 0 ? counts.indexOf(known) : -1 }
+}
+
+/** A cell without invisible signs, and without the marks that keep it text in a spreadsheet. */
+const cleaned = (cell: string): string =>
+  cell === ''
+    ? cell
+    : cell
+        .replace(/\r\n?/g, '\n')
+        .replace(/[\u200b\u200e\u200f\ufeff]/g, '')
+        .replace(/(?!\n)[\p{Cc}\p{Zs}]+/gu, ' ')
+        .trim()
+        .replace(/^="(.*)"$|^'(?=[=+\-@\d])/, '$1')
+        .replace(/^(NULL|N\/A|#N\/A|n\/a|-+|–)$/, '')
+        .normalize()

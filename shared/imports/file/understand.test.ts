@@ -1,0 +1,211 @@
+import { strToU8, zipSync } from 'fflate'
+import { expect, it } from 'vitest'
+import type { HouseTerms } from '../contract'
+import { kinds } from '../entries'
+import { kindOf, matchOf } from './columns'
+import { instantIn } from './dates'
+import type { Answers } from './reading'
+import { openTable } from './table'
+import { totalOf, understand } from './understand'
+import { csvOf } from './write'
+
+const plan = { hallId: 'main', layoutId: 'usual', version: 2 }
+const house: HouseTerms = {
+  timeZone: 'Europe/Berlin',
+  currency: 'EUR',
+  layouts: [{ hall: 'Main House', layout: 'Usual', plan }],
+}
+const nowMs = Date.parse('2027-01-01T12:00:00Z')
+
+function read(content: string | Uint8Array, answers: Answers = {}) {
+  const table = openTable(typeof content === 'string' ? strToU8(content) : content)
+  const kind = kinds.find(own => own === kindOf(table))
+  if (!kind) throw new Error(`It is read as ${kindOf(table)}`)
+  const understood = understand(table, {
+    kind,
+    match: matchOf(table, kind),
+    answers,
+    fileName: 'old.csv',
+    house,
+    nowMs,
+  })
+  return {
+    ...understood,
+    entries: understood.found.entries,
+    asked: Object.fromEntries(understood.questions.map(own => [own.key, own.isOpen ? 'open' : own.count])),
+    reasons: understood.rejected.map(own => `${own.line} ${own.reason}`),
+  }
+}
+
+const cards = 'Code,Balance,Expiry date\n0004711,"1,025.50",31/12/2028\n4711,12.40,\n'
+
+it.each([
+  ['clean', cards],
+  ['German', 'Gutscheincode;Guthaben (EUR);Gültig bis\r\n0004711;1.025,50 €;31.12.2028\r\n4711;12,4;\r\n'],
+  ['pasted', "CODE\tBALANCE\tEXPIRES\n'0004711\t€1025.50\tDec 31, 2028\n4711\t12.4000\t\n"],
+  [
+    'partly quoted',
+    '"Code","Balance","Expiry date"\n"0004711",1025.50,"2028-12-31 00:00:00"\n"4711",12.40,""\n',
+  ],
+  ['report', `Gift cards of the house\n\n${cards}\nCode,Balance,Expiry date\nTotal,"1,037.90",\n`],
+])('reads gift cards from a %s file, and keeps 0004711 and 4711 apart', (_, text) => {
+  const { entries, found, reasons, asked } = read(text, { 'lost-zeros': 'pad' })
+  expect(entries).toEqual([
+    { code: '0004711', balanceMinor: 1025_50, currency: 'EUR', until: '2028-12-31T22:59:00.000Z' },
+    { code: '4711', balanceMinor: 12_40, currency: 'EUR' },
+  ])
+  expect([totalOf(found), reasons, asked]).toEqual([{ EUR: 1037_90 }, [], { 'lost-zeros': 1 }])
+})
+
+it('names each row that a spreadsheet has spoiled or that breaks off, and asks about what is unclear', () => {
+  const rows = [
+    '8.1E+17,5,',
+    '2027-01-02,5,',
+    'A-1,1.234,',
+    'B,5,04/05/2029',
+    'b,6,',
+    'C,5,1.1.2020',
+    'Total,99,',
+    'D,7,',
+    'E,8,',
+    'F,9,',
+    'G,1',
+  ]
+  const { reasons, asked, entries } = read(['Code,Balance,Expires', ...rows].join('\n'))
+  expect(reasons).toEqual(['2 spoiled', '3 spoiled', '4 sum', '6 other-values', '12 cut'])
+  expect(asked).toEqual({ 'date-order': 'open', sums: 'open', ended: 1 })
+  expect(entries).toHaveLength(4)
+})
+
+it.each([
+  ['2027-03-27 19:30:00', '2027-03-27T18:30'],
+  ['Sat Mar 27, 2027 7:30 PM', '2027-03-27T18:30'],
+  ['Samstag, 27. März 2027, 19.30 Uhr', '2027-03-27T18:30'],
+  ['27-Mar-27 7pm', '2027-03-27T18:00'],
+  ['Sunday 28th March 2027 at 12:15 am', '2027-03-27T23:15'],
+  ['2027-07-01T09:00:05.120+01:00[Europe/London]', '2027-07-01T08:00'],
+  ['2027-07-01T09:00:00[Europe/London]', '2027-07-01T08:00'],
+  ['31/02/2027 19:30', undefined],
+  ['27/03/2027 25:00', undefined],
+  ['27 March', undefined],
+])('reads %s', (cell, instant) => {
+  expect(instantIn(cell, 'day-first', 'Europe/Berlin')?.slice(0, 16)).toBe(instant)
+})
+
+it('keeps two people of one name apart, joins one who stands twice, and gives an address to one person', () => {
+  const { entries, asked } = read(
+    [
+      'Vorname;Name;Adresse;Kontakt;Newsletter',
+      'Ute;Berg;ute@example.org;;ja',
+      'Ute;Berg;UTE@example.org;030 555 0101;nein',
+      'Jan;Berg;ute@example.org;;',
+      'Tom;Lund;;;',
+      'Tom;Lund;;;',
+      '=1+1;X;kaputt;;',
+    ].join('\n'),
+  )
+  expect(entries).toEqual([
+    {
+      name: 'Ute Berg',
+      email: 'ute@example.org',
+      phone: '030 555 0101',
+      consents: { newsletter: { isGiven: false, source: 'old.csv' } },
+    },
+    { name: 'Jan Berg', notes: 'ute@example.org' },
+    { name: 'Tom Lund' },
+    { name: 'Tom Lund', namesakes: 1 },
+    { name: '=1+1 X', notes: 'kaputt' },
+  ])
+  expect(asked).toEqual({ twice: 1, 'shared-address': 1, 'odd-details': 1 })
+})
+
+it('reads a calendar with its repetitions, and finds the hall by its name', () => {
+  const lines = [
+    ...['BEGIN:VCALENDAR', 'BEGIN:VEVENT', 'UID:a', 'SUMMARY:Tide\\, Tables', 'LOCATION:main house'],
+    ...['DTSTART;TZID=Europe/London:20270320T193000', 'DURATION:PT2H', 'RRULE:FREQ=WEEKLY;COUNT=3'],
+    ...['EXDATE;TZID=Europe/London:20270327T193000', 'END:VEVENT'],
+    ...[
+      'BEGIN:VEVENT',
+      'UID:b',
+      'SUMMARY:Fair',
+      'DTSTART;VALUE=DATE:20270401',
+      'END:VEVENT',
+      'END:VCALENDAR',
+    ],
+  ]
+  const { entries, reasons } = read(lines.join('\r\n'))
+  expect(entries).toMatchObject([
+    {
+      name: 'Tide, Tables',
+      start: '2027-03-20T19:30:00.000Z',
+      end: '2027-03-20T21:30:00.000Z',
+      plan,
+      isOnSale: false,
+    },
+    { start: '2027-04-03T18:30:00.000Z' },
+  ])
+  expect(reasons).toEqual(['3 no-time'])
+  expect(() => read(lines.slice(0, 8).join('\r\n'))).toThrow('broken')
+})
+
+/** A workbook of one sheet. A number comes with the id of its format. */
+function workbook(rows: (string | [number, number])[][]) {
+  const formats = [14, 20, 9]
+  const cell = (own: string | [number, number]) =>
+    typeof own === 'string'
+      ? `<c t="inlineStr"><is><t>${own}</t></is></c>`
+      : `<c s="${formats.indexOf(own[1]) + 1}"><v>${own[0]}</v></c>`
+  const parts = {
+    'xl/workbook.xml': '<workbook><sheets><sheet name="A" r:id="a"/></sheets></workbook>',
+    'xl/_rels/workbook.xml.rels':
+      '<Relationships><Relationship Id="a" Target="worksheets/a.xml"/></Relationships>',
+    'xl/styles.xml': `<styleSheet><cellXfs>${[0, ...formats].map(id => `<xf numFmtId="${id}"/>`).join('')}</cellXfs></styleSheet>`,
+    'xl/worksheets/a.xml': `<worksheet>${rows.map(row => `<row>${row.map(cell).join('')}</row>`).join('')}</worksheet>`,
+  }
+  return zipSync(Object.fromEntries(Object.entries(parts).map(([path, xml]) => [path, strToU8(xml)])))
+}
+
+it('reads the times and percentages of a workbook', () => {
+  const programme = workbook([
+    ['Show', 'Date', 'Time', 'Price'],
+    ['Gala', [46_473, 14], [0.8125, 20], [25, 0]],
+  ])
+  expect(read(programme).entries).toMatchObject([
+    { start: '2027-03-27T18:30:00.000Z', priceMinor: 25_00, plan, isOnSale: true },
+  ])
+  const vouchers = read(
+    workbook([
+      ['Code', 'Discount'],
+      ['A', [0.125, 9]],
+      ['B', [5, 0]],
+    ]),
+  )
+  expect(vouchers.entries[0]).toMatchObject({ discount: { kind: 'percentage', basisPoints: 1_250 } })
+  expect(vouchers.asked).toEqual({ 'plain-discount': 'open' })
+})
+
+it.each([
+  [
+    'Order code,Barcode,Name,Email,Promo code,Discount\nA,1,Ute,u@example.org,,0\nB,2,Jan,j@example.org,X,5',
+    'tickets',
+  ],
+  ['Section,Row,Seat\nStalls,A,1', 'plan'],
+  ['Name,Email,Card number,Balance\nUte,u@example.org,77,5', 'gift-cards'],
+  ['Ute,u@example.org\nJan,j@example.org', 'customers'],
+  ['Debit,Credit\n1,2', undefined],
+])('recognises %j', (text, kind) => {
+  expect(kindOf(openTable(strToU8(text)))).toBe(kind)
+})
+
+it.each([
+  cards,
+  'Name,Email,Phone,Address,Post consent,Post consent date\n=cmd(),a@example.org,+49 30 555,"Weg 1\nKiel",yes,2020-01-01',
+  'Event,Date,End,Location,Capacity,Price\nGala,27.3.2027 22:00,1:00,Yard,80,free',
+  'Code,Discount,Max uses,Used\nA,10%,5,2\nB,€5,,',
+])('writes what it reads: %j', text => {
+  const { found } = read(text)
+  const written = csvOf(found, house)
+  expect(written).not.toMatch(/[,\n]=/)
+  const again = read(written)
+  expect([again.found, again.reasons, found.entries.length > 0]).toEqual([found, [], true])
+})

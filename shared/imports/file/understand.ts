@@ -1,0 +1,131 @@
+import { joined } from '../../base/folded'
+import type { Line } from '../../halls/files/sheets/sheet'
+import type { HouseTerms } from '../contract'
+import { type Entries, type Entry, entryShapes, type Kind } from '../entries'
+import { type Match, missingFields, samplesOf, systemOf } from './columns'
+import { type DateOrder, ordersIn } from './dates'
+import type { Field } from './fields'
+import { giftCardReader, voucherReader } from './read-codes'
+import { customerReader } from './read-customers'
+import { eventReader } from './read-events'
+import { type Answers, type Question, Reading, Rejection, shortened } from './reading'
+import { minorIn, type Reader, Row } from './row'
+import type { Table } from './table'
+
+const readers: { [K in Kind]: Reader<K, Entry<K>> } = {
+  customers: customerReader,
+  events: eventReader,
+  'gift-cards': giftCardReader,
+  vouchers: voucherReader,
+}
+
+/** What a file says, before the house is asked what it has. */
+export interface Understood {
+  found: Entries
+  /** Its rows, without those of sums. Each is an entry, is rejected, or is left out by a question. */
+  read: number
+  rejected: Rejection[]
+  questions: Question[]
+  /** Without these fields nothing is read. */
+  missing: Field[]
+}
+
+export interface Choices {
+  kind: Kind
+  match: Match
+  answers: Answers
+  fileName: string
+  house: HouseTerms
+  nowMs: number
+}
+
+const sumWords = /^((grand|sub)?totals?|sum(me)?|(gesamt|zwischen)(summe|betrag)?|insgesamt)\d*$/
+
+/** Reads a table as a list of one kind. */
+export function understand(
+  table: Table,
+  { kind, match, answers, fileName, house, nowMs }: Choices,
+): Understood {
+  const missing = missingFields(kind, match)
+  const reading = new Reading({ ...house, nowMs }, systemOf(table) ?? fileName, answers)
+  const isSum = ({ cells }: Line) =>
+    sumWords.test(joined(cells.find(Boolean) ?? '')) &&
+    cells.filter(cell => /\p{L}{4}/u.test(cell)).length < 2
+  const sums = new Set(table.rows.filter(isSum))
+  const rows = table.rows.filter(row => !sums.has(row))
+  const columns = new Map<string, number[]>()
+  for (const [n, field] of match.entries()) if (field) columns.set(field, [...(columns.get(field) ?? []), n])
+  const column = (field: string) =>
+    (columns.get(field) ?? []).flatMap(n => rows.flatMap(({ cells }) => cells[n] || []))
+
+  const reader = readers[kind] as Reader<Kind, Entry>
+  for (const name of table.otherSheets) reading.ask('sheets', name)
+  const order = dateOrder(reading, reader.dates.flatMap(column), answers)
+  checkSums(reading, table.rows, sums, reader.sums?.flatMap(field => columns.get(field) ?? []) ?? [])
+  const read = reader.begin(reading, column)
+  const entries: Entry[] = []
+  const rejected: Rejection[] = []
+  for (const row of missing.length > 0 ? [] : rows)
+    try {
+      if (table.isCut && row === table.rows.at(-1)) throw new Rejection('cut')
+      if (row.cells.length > match.length) throw new Rejection('more-cells', row.cells.at(-1))
+      const entry = read(new Row(row.cells, columns, reading, order))
+      if (entry) entries.push(fitting(kind, entry))
+    } catch (error) {
+      if (!(error instanceof Rejection)) throw error
+      rejected.push(Object.assign(new Rejection(error.reason, shortened(error.value)), { line: row.number }))
+    }
+  for (const [n, field] of match.entries())
+    if (!field && (samplesOf(table, n).length > 0 || rows.some(({ cells }) => cells[n])))
+      reading.ask('unread-columns', table.headings[n] || `${n + 1}`)
+  const questions = [...reading.questions.values()].sort((a, b) => Number(b.isOpen) - Number(a.isOpen))
+  return { found: { kind, entries } as Entries, read: rows.length, rejected, questions, missing }
+}
+
+/** @throws Rejection for a value that the house cannot keep, such as a text that is too long */
+function fitting(kind: Kind, entry: Entry): Entry {
+  const [field] = entryShapes[kind].safeParse(entry).error?.issues[0]?.path ?? []
+  if (field === undefined) return entry
+  const value: unknown = entry[field as keyof Entry]
+  throw new Rejection(
+    'unfit',
+    typeof value === 'object' ? Object.values(value ?? {}).join(' ') : String(value),
+  )
+}
+
+/** One date such as `25/03/2027` settles the order for the whole file. */
+function dateOrder(reading: Reading, cells: readonly string[], answers: Answers): DateOrder {
+  const { shown, doubtful } = ordersIn(cells)
+  if (shown[0] && shown.length === 1 && !answers['date-order']) return shown[0]
+  return doubtful.map(cell => reading.ask('date-order', cell))[0] ?? shown[0] ?? 'day-first'
+}
+
+/** A total is that of the rows since the last one, or of all rows. */
+function checkSums(
+  reading: Reading,
+  lines: readonly Line[],
+  sums: ReadonlySet<Line>,
+  columns: readonly number[],
+): void {
+  for (const column of columns) {
+    const minorOf = ({ cells }: Line) =>
+      minorIn((cells[column] ?? '').replace(/[^\d.,'’ ]/g, '').trim(), reading.house.currency)
+    const all = lines.reduce((total, line) => total + (sums.has(line) ? 0 : (minorOf(line) ?? 0)), 0)
+    let since = 0
+    for (const line of lines) {
+      const minor = minorOf(line)
+      if (sums.has(line) && minor !== undefined && minor !== since && minor !== all)
+        reading.ask('sums', line.cells.filter(Boolean).join(' '))
+      since = sums.has(line) ? 0 : since + (minor ?? 0)
+    }
+  }
+}
+
+/** What the gift cards among the entries are worth, by currency. */
+export function totalOf(found: Entries): Record<string, number> | undefined {
+  if (found.kind !== 'gift-cards') return undefined
+  const total: Record<string, number> = {}
+  for (const { currency, balanceMinor } of found.entries)
+    total[currency] = (total[currency] ?? 0) + balanceMinor
+  return total
+}

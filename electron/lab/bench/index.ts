@@ -34,6 +34,10 @@ const benches: Record<string, { summary: string; load(): Promise<Command['run']>
     summary: 'how long it takes to cancel a night with 800 orders',
     load: async () => (await import('./cancel')).benchCancel,
   },
+  'move-in': {
+    summary: 'how long an import of 10,000 and of 100,000 customers takes, while the till sells',
+    load: async () => (await import('./move-in')).benchMoveIn,
+  },
   import: {
     summary: 'populate, beside one put after another',
     load: async () => (await import('./import')).benchImport,

@@ -26,15 +26,15 @@ const pastes = [
 ].join('\n')
 
 export const states: Record<string, State> = {
-  'import/full': { path, answers: { 'imports.list': { imports, house } }, shows: () => 'kunden.csv' },
-  'import/empty': { path, answers: none, shows: ({ importsText }) => importsText.earlier.none },
-  'import/trial': {
+  'moving-in/full': { path, answers: { 'imports.list': { imports, house } }, shows: () => 'kunden.csv' },
+  'moving-in/empty': { path, answers: none, shows: ({ importsText }) => importsText.earlier.none },
+  'moving-in/trial': {
     path,
     pastes,
     answers: { ...none, 'imports.bring': { fates: ['new', 'same'] } },
     shows: ({ importsText }) => importsText.fates.same,
   },
-  'import/failing': {
+  'moving-in/failing': {
     path,
     pastes,
     answers: { ...none, 'imports.bring': new Refusal('HOUSE_NOT_RAISED', {}) },

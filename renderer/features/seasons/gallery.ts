@@ -14,9 +14,9 @@ const prices = [
 ]
 const terms = { currency: 'EUR', eventIds, prices, isOnSale: true }
 const packages: Package[] = [
-  { ...terms, packageId: 'spring', name: 'Five at the Weighhouse', follows: 'autumn' },
-  { ...terms, packageId: 'three', name: 'Pick Three', choose: 3 },
-  { ...terms, packageId: 'autumn', name: 'Autumn 2025', isOnSale: false },
+  { ...terms, packageId: 'spring', name: 'Premieren 2026', follows: 'autumn' },
+  { ...terms, packageId: 'three', name: 'Flex 3', choose: 3 },
+  { ...terms, packageId: 'autumn', name: 'Premieren 2025', isOnSale: false },
 ]
 
 const seat = (number: number) => ({

@@ -38,7 +38,7 @@ export const states: Record<string, State> = {
   'counter/keep-the-change': {
     ...standing,
     change: ({ answers }) => Object.assign(answers['system.welcome'].goods ?? {}, { takesDonations: true }),
-    keys: [...hundredForTwo, 'Control+d'],
+    keys: [...hundredForTwo, 'Ctrl+d'],
     shows: ({ basketText }) => basketText.goods.donation,
   },
   'counter/split': { ...seated, keys: ['F10'], shows: ({ tenderText }) => tenderText.split.title },

@@ -5,7 +5,7 @@ import { seatKinds } from '../../../seat-plan/plan'
 /** Each look of a seat, the lowest first, with the classes of its sample in the legend. */
 export const seatLooks = {
   none: 'border-transparent bg-line',
-  most: 'border-ink bg-line',
+  most: 'border-2 border-warn-fill',
   all: 'border-ink',
   chosen: 'border-transparent bg-seat-ours',
 }
@@ -24,11 +24,14 @@ export function seasonDrawing(looks: readonly SeatLook[]): SeatDrawing {
     groupCount: groups.length,
     grouping: () => index => groups.indexOf(looks[index] ?? 'none'),
     draw(ctx, scene, group, seats) {
-      const { surface, ink, sold, ours } = scene.palette
+      const { surface, ink, sold, ours, other } = scene.palette
       const look = groups[group]
       if (look === 'none') return square(ctx, scene, seats, 0.25, { fill: sold })
       if (look === 'chosen') return square(ctx, scene, seats, 0.45, { fill: ours.fill })
-      square(ctx, scene, seats, 0.4, { fill: look === 'most' ? sold : surface, line: ink })
+      square(ctx, scene, seats, 0.4, {
+        fill: surface,
+        ...(look === 'most' ? { line: other.ring, width: 2 } : { line: ink }),
+      })
       for (const [kind, { draw, size }] of Object.entries(kindMarks))
         draw(
           ctx,

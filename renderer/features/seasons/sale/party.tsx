@@ -76,7 +76,7 @@ export function Party({ pack, wished, listed }: { pack: Package; wished: Wish; l
   return (
     <aside aria-label={text.people} className="flex min-h-0 flex-col border-line border-l bg-surface">
       <div className="grid gap-2 p-3">
-        <div className="grid grid-cols-2 gap-1.5">
+        <div className="grid grid-cols-2 narrow:grid-cols-1 gap-1.5">
           {kinds.map(([priceType, priceName]) => (
             <Button key={priceType} size="touch" keys={keyOf(priceType)} onClick={() => add(priceType)}>
               <span className="truncate">{named(priceName)}</span>

@@ -237,7 +237,8 @@ const floors = {
     ...['selling', 'orders', 'events', 'moves', 'cancelling', 'demonstration', 'training'],
     ...['reports', 'mail', 'notifications', 'waiting'],
     ...['computers', 'cluster', 'backups', 'tills', 'logs'],
-    ...['organisers', 'audience', 'api', 'pick-ups', 'holds', 'packs', 'seasons', 'imports', 'tonight', 'help'],
+    ...['organisers', 'audience', 'api', 'pick-ups', 'holds', 'packs', 'seasons', 'imports'],
+    ...['tonight', 'help'],
   ],
 }
 

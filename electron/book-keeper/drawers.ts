@@ -65,7 +65,8 @@ function addZReports({ orders, movements, closings }: Cash, add: Add): void {
   }
   for (const order of orders)
     for (const { shift, method, minor } of moneyEntries(order)) {
-      book('right', shift, order.currency, method, minor)
+      // A refund that was donated has moved no money.
+      if (method !== 'donation') book('right', shift, order.currency, method, minor)
       if (method === 'cash') book('right', shift, order.currency, 'expected', minor)
     }
   for (const { from, to, currency, amountMinor } of movements) {

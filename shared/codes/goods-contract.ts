@@ -20,7 +20,7 @@ export type Article = z.infer<typeof article>
 
 export const wantedArticle = z.strictObject({ kind: z.literal('article'), articleId: id, priceMinor })
 
-const wantedDonation = z.strictObject({ kind: z.literal('donation'), priceMinor: priceMinor.min(1) })
+export const wantedDonation = z.strictObject({ kind: z.literal('donation'), priceMinor: priceMinor.min(1) })
 
 /** One piece, at the price that the customer was told. The page draws a gift card's code, unless it is pre-printed. */
 const wantedPiece = z.discriminatedUnion('kind', [

@@ -60,7 +60,10 @@ export function figuresOf(change: OrderChange, isAdvance: (eventStart: string) =
   const isNow = (flow: TicketFlow | GoodsFlow) =>
     !before || (flow.operationId ? isMeant(flow.operationId) : isSold)
   const flows = flowsOf(after).filter(isNow)
-  const money = moneyMoved(change)
+  const moved = moneyMoved(change)
+  // A refund that the guest leaves to the house moves no money.
+  const money = moved.filter(({ method }) => method !== 'donation')
+  const donated = moved.filter(own => !money.includes(own))
   const ofFlows = (part: keyof TicketFlow['worth']) => sum(flows.map(({ worth }) => worth[part]))
   const figures = totalOf([
     {
@@ -68,6 +71,12 @@ export function figuresOf(change: OrderChange, isAdvance: (eventStart: string) =
       tickets: flows
         .filter(({ quantity, worth }) => quantity !== 0 || worth.paidMinor !== 0)
         .map(flow => ticketRow(flow, isAdvance)),
+      goods: donated.map(own => ({
+        kind: 'donation',
+        way: 'sold',
+        count: 1,
+        amountMinor: 0 - own.amountMinor,
+      })),
       taxes: taxRows(flows, after),
       feesMinor: ofFlows('feeMinor'),
       discountsMinor: ofFlows('discountMinor'),

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { id } from '../base/ids'
 import { amountMinor } from '../base/money'
 import { goodsLimits } from '../codes/goods'
-import { wantedArticle } from '../codes/goods-contract'
+import { wantedArticle, wantedDonation } from '../codes/goods-contract'
 import { feedOf, reads, writes, writesStep } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { instant } from '../events/event'
@@ -121,7 +121,11 @@ export const ordersContract = {
     .input(
       step.extend({
         payments: z.array(collectTender).max(10),
-        goods: z.array(wantedArticle).min(1).max(goodsLimits.pieces).optional(),
+        goods: z
+          .array(z.discriminatedUnion('kind', [wantedArticle, wantedDonation]))
+          .min(1)
+          .max(goodsLimits.pieces)
+          .optional(),
         /** The guest is not at the window, so the tickets wait among the pick-ups. */
         isForCollection: z.boolean().optional(),
       }),

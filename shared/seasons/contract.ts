@@ -77,17 +77,22 @@ export type SeasonFigures = z.infer<typeof figures>
 const notRenewed = z.looseObject({
   name: z.string().optional(),
   orderId: z.string(),
+  seats: z.array(z.string()),
   why: z.enum(['no-name', 'declined', 'no-price', 'no-seats']),
 })
 export type NotRenewed = z.infer<typeof notRenewed>
 
+const owner = z.looseObject({ name: z.string(), orderId: z.string() })
+
 const renewed = z.looseObject({
-  /** Season tickets, and those of them with another seat on some date. */
+  /** Season tickets, and their owners. */
   held: z.number(),
-  moved: z.number(),
-  /** Their owners, and those of them who get no e-mail. */
   owners: z.number(),
-  unwritten: z.array(z.looseObject({ name: z.string(), orderId: z.string() })),
+  /** Earlier renewals that now have this deadline. */
+  extended: z.number(),
+  /** The owners with another seat on some date, and those who get no e-mail. */
+  moved: z.array(owner),
+  unwritten: z.array(owner),
   notRenewed: z.array(notRenewed),
 })
 export type Renewed = z.infer<typeof renewed>
@@ -147,7 +152,7 @@ export const seasonsContract = {
 
   /**
    * Reserves last season's seats for their owners until a deadline, and writes to them. Called again, it goes on with those
-   * who have no reservation yet.
+   * who have no reservation yet, and extends the open ones to a later deadline.
    */
   renew: writes('manager')
     .input(ofPackage.extend({ until: instant }))

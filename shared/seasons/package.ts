@@ -34,7 +34,7 @@ export const seasonPackage = z.looseObject({
   ...packageTerms.shape,
   packageId: id,
   prices: z.array(packagePrice.loose()),
-  /** The deadline of the last renewal. */
+  /** The latest deadline of its renewals. */
   renewsUntil: instant.optional(),
 })
 export type Package = z.infer<typeof seasonPackage>

@@ -77,7 +77,9 @@ export function* moneyPosted(posting: Figures): Amounts {
 }
 
 /** The same, from the order. A charge that is due back is in the house, and has bought nothing. */
-export function* moneyOf({ status, payments, refunds }: Order): Amounts {
+export function* moneyOf({ status, payments, refunds: all }: Order): Amounts {
+  // What a guest has left as a donation stays in the drawer, and in the turnover.
+  const refunds = all.filter(own => own.method !== 'donation')
   const taken = payments.filter(own => own.status === 'captured' || own.status === 'refund-due')
   for (const { method, amountMinor, roundingMinor = 0 } of taken) {
     yield [method, amountMinor + roundingMinor]

@@ -4,6 +4,7 @@ import { mailedPapers } from '#shared/mail/mail'
 import { seatOnPaper } from '#shared/moves/moved-tickets'
 import { keptLines } from '#shared/orders/order-rules'
 import { hasValidTickets, stateOf } from '#shared/orders/order-states'
+import { seasonTicketOf, seatName } from '#shared/seasons/card'
 import type { Uses } from '../../terminal/uses'
 import { readOrder } from '../orders'
 import { letterParts } from './letter-parts'
@@ -39,6 +40,9 @@ export const orderWriter = (sources: OrderSources): Writer =>
       body: [
         ...cancelled.map(eventId => text.cancelled(parts.title(eventId))),
         `${renewed ? text.renewal(renewed.name) : text.order[fate](order.number)} ${text.attached(names)}`,
+        ...(renewed && lines.some(line => new Set(seasonTicketOf(lines, line).map(seatName)).size > 1)
+          ? [text.renewalMoved]
+          : []),
         ...parts.performances(lines),
         ...(hasValidTickets(order) && lines.length > 0 ? [text.atDoor] : []),
         ...(hasMoved && hasValidTickets(order) ? [text.moved] : []),

@@ -39,13 +39,13 @@ it('reserves last season’s seats for their owners, and puts on sale what nobod
 
   const renew = () => staff.seasons.renew({ packageId: 'next', until: inAnHour() })
   const done = await renew()
-  expect(done).toMatchObject({ held: 4, moved: 1, owners: 3, unwritten: [{ name: 'ben' }] })
+  expect(done).toMatchObject({ held: 4, moved: [{ name: 'ben' }], owners: 3, unwritten: [{ name: 'ben' }] })
   expect(done.notRenewed.map(own => `${own.name} ${own.why}`).sort()).toEqual([
     'eve no-seats',
     'undefined no-name',
     'undefined no-name',
   ])
-  expect(await renew()).toMatchObject({ held: 0 })
+  expect(await renew()).toMatchObject({ held: 0, extended: 3 })
   const orderOf = async (name: string) => {
     const { subscribers } = await staff.seasons.subscribers({ packageId: 'next' })
     return staff.orders.get({ orderId: subscribers.find(own => own.name === name)?.orderId ?? '' })

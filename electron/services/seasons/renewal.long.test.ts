@@ -29,5 +29,12 @@ it('renews 400 subscriptions of six dates into their own seats, and prints how l
   })
   const seconds = (performance.now() - beganMs) / 1_000
   process.stdout.write(`${subscribers} renewals: ${seconds.toFixed(1)} s, load ${loadavg()[0]?.toFixed(1)}\n`)
-  expect(done).toEqual({ held: subscribers, moved: 0, owners: subscribers, unwritten: [], notRenewed: [] })
+  expect(done).toEqual({
+    held: subscribers,
+    moved: [],
+    extended: 0,
+    owners: subscribers,
+    unwritten: [],
+    notRenewed: [],
+  })
 }, 300_000)

@@ -18,7 +18,7 @@ import type { Approved } from '../selling'
 import { nightsOf, typeNamed } from './nights'
 import { type Parts, packageOf, packagesIn } from './parts'
 import { fewestNights, freeNights } from './seating'
-import { type Owner, ownersOf, paidOf } from './subscribers'
+import { type Owner, ownersOf, paidOf, seatsOf } from './subscribers'
 import { asHold, oddNightsOf, type Person, type SeasonTicket, ticketsFor } from './tickets'
 
 /* A renewal is a reservation in its owner's name. So it is found, paid, reminded of and released like any other. */
@@ -57,7 +57,14 @@ export function createRenewal(parts: Parts): Service<'seasons', 'renew', Approve
         until,
         spared: new Set(waiting.flatMap(paidOf).map(({ usual }) => seatName(usual))),
       }
-      const done: Renewed = { held: 0, moved: 0, owners: 0, unwritten: [], notRenewed: [] }
+      const done: Renewed = {
+        held: 0,
+        owners: 0,
+        extended: await extendOpen(parts, renewal, now),
+        moved: [],
+        unwritten: [],
+        notRenewed: [],
+      }
       async function serve() {
         for (let owner = waiting.shift(); owner; owner = waiting.shift()) {
           const {
@@ -66,7 +73,7 @@ export function createRenewal(parts: Parts): Service<'seasons', 'renew', Approve
           } = owner
           const made = name ? await renewFor(parts, renewal, owner) : 'no-name'
           if (typeof made === 'string') {
-            done.notRenewed.push({ name, orderId: last.orderId, why: made })
+            done.notRenewed.push({ name, orderId: last.orderId, seats: seatsOf(paidOf(owner)), why: made })
             continue
           }
           const {
@@ -75,7 +82,8 @@ export function createRenewal(parts: Parts): Service<'seasons', 'renew', Approve
           } = made
           done.owners++
           done.held += tickets.length
-          done.moved += tickets.filter(ticket => oddNightsOf(ticket).length > 0).length
+          if (tickets.some(ticket => oddNightsOf(ticket).length > 0))
+            done.moved.push({ name: name ?? '', orderId })
           if (!(await writeTo(parts, by, orderId))) done.unwritten.push({ name: name ?? '', orderId })
         }
       }
@@ -87,12 +95,36 @@ export function createRenewal(parts: Parts): Service<'seasons', 'renew', Approve
 
 const nowMs = ({ replica, clock }: Parts) => houseClockMs(replica.state.presences, clock.now())
 
+/** Gives the later deadline to the renewals that are still open. @returns how many those are */
+async function extendOpen(
+  { selling }: Parts,
+  { by, until }: Renewal,
+  owners: readonly Owner[],
+): Promise<number> {
+  const orders = new Set(
+    owners.flatMap(({ held }) => held.flatMap(({ order, usual }) => (usual.season?.isRenewal ? order : []))),
+  )
+  let extended = 0
+  for (const { orderId, status, invoice, reservedUntil = until } of orders) {
+    if (status !== 'reserved' || invoice || Date.parse(reservedUntil) >= Date.parse(until)) continue
+    extended += await selling.extendReservation(by, { orderId, operationId: newId(), until }).then(
+      () => 1,
+      // It was paid or released just now.
+      (error: unknown) => (isRefusal(error, 'ORDER_IS') ? 0 : Promise.reject(error)),
+    )
+  }
+  return extended
+}
+
 const noteDeadline = (parts: Parts, by: Approved, { packageId, name }: Package, until: string) =>
   editRecord(
     parts,
     { kind: keyspace.package, key: keyspace.package.key(packageId), by, what: name },
     stored => ({
-      value: { ...found(stored, 'package', packageId), renewsUntil: until },
+      value: {
+        ...found(stored, 'package', packageId),
+        renewsUntil: [stored?.renewsUntil ?? until, until].sort().at(-1),
+      },
       action: 'renewal-begun',
       detail: { name, until },
     }),

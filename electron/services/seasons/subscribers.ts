@@ -1,5 +1,5 @@
 import { folded } from '#shared/base/folded'
-import { surnameFirst } from '#shared/customers/surname'
+import { bySurname } from '#shared/customers/surname'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
@@ -61,6 +61,9 @@ export async function ownersOf({ connection }: Parts, { packageId, eventIds }: P
 export const paidOf = (owner: Owner | undefined): Held[] =>
   owner?.held.filter(({ order }) => hasValidTickets(order)) ?? []
 
+export const seatsOf = (held: readonly Held[]): string[] =>
+  held.map(({ usual }) => [...new Set([usual.areaName, usual.placeLabel])].join(', '))
+
 const packageBefore = ({ replica }: Parts, pack: Package | undefined) =>
   packagesIn(replica.state).find(({ packageId }) => packageId === pack?.follows)
 
@@ -71,9 +74,8 @@ export async function subscribersOf(parts: Parts, pack: Package) {
     [pack, last, packageBefore(parts, last)].map(own => (own ? ownersOf(parts, own) : [])),
   )
   const subscribers = compared(now, before)
-  const byName = ({ name }: Subscriber) => folded(surnameFirst(name ?? '')) || '~'
   return {
-    subscribers: subscribers.sort((one, other) => byName(one).localeCompare(byName(other))),
+    subscribers: subscribers.sort(bySurname),
     figures: figuresOf(subscribers, now),
     before: last && figuresOf(compared(before, earlier), before),
   }
@@ -94,9 +96,7 @@ function compared(now: readonly Owner[], before: readonly Owner[]): Subscriber[]
       }
       return Object.entries(parts).flatMap(([state, [first, ...more]]): Subscriber | [] => {
         if (!first) return []
-        const seats = [first, ...more].map(({ usual }) =>
-          [...new Set([usual.areaName, usual.placeLabel])].join(', '),
-        )
+        const seats = seatsOf([first, ...more])
         const { orderId, number } = first.order
         return { name, username, email, phone, state: state as keyof typeof parts, seats, orderId, number }
       })

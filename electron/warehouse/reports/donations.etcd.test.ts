@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { checkFigures } from '../../book-keeper'
 import { card, on, openBooks, placesOf } from '../../testing/books-house'
+import { closeWith, openShift, sellFor, startDrawerHouse } from '../../testing/drawer-house'
 import { startGoodsHouse } from '../../testing/goods-house'
 import { smallHouse } from '../../testing/house'
 import { quietLog } from '../../testing/log'
@@ -63,4 +64,21 @@ it('takes no donation until all tills know it', async () => {
   await expect(house.cashier.selling.sellGoods(alone(5_00))).rejects.toMatchObject({
     code: 'HOUSE_NOT_RAISED',
   })
+})
+
+it('counts a donated refund among a shift’s donations, and as no money', async () => {
+  await using house = await startDrawerHouse()
+  const { manager } = await house.start()
+  const shift = await openShift(manager, 1, 0)
+  const order = await sellFor(manager, 'cash')
+  await manager.orders.refund({
+    ...on(order),
+    places: placesOf(order),
+    amountMinor: order.totalMinor,
+    to: { method: 'donation' },
+  })
+  const [figures] = (await closeWith(manager, shift, order.totalMinor)).report.sections
+  expect(figures?.money).toMatchObject([{ method: 'cash', amountMinor: order.totalMinor }])
+  expect(figures?.goods).toMatchObject([{ kind: 'donation', amountMinor: order.totalMinor }])
+  expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
 })

@@ -1,4 +1,3 @@
-import type { PaymentMethod } from '../../orders/order'
 import { taxIn } from '../../orders/order-rules'
 import { amountOf, merged, tallied } from '../figures'
 import type { Closing, Section } from '../report'
@@ -39,9 +38,7 @@ export function salesSections(figures: Section, writer: Writer): PaperSection[] 
   const { tickets, goods, feesMinor, discountsMinor, heldMinor } = figures
   if (figures.money.length + tickets.length + goods.length === 0) return []
   const articles = goods.filter(({ kind }) => kind === 'article')
-  const movedBy = (way: PaymentMethod) => amountOf(figures.money.filter(({ method }) => method === way))
-  const [giftMinor, leftMinor] = [movedBy('gift'), 0 - movedBy('donation')]
-  const receivedMinor = amountOf(figures.money) - giftMinor + leftMinor
+  const giftMinor = amountOf(figures.money.filter(({ method }) => method === 'gift'))
   return section(text.sales, [
     ...tally(text.ticketsSold, sold(tickets)),
     ...tally(text.ticketsBack, back(tickets)),
@@ -55,8 +52,7 @@ export function salesSections(figures: Section, writer: Writer): PaperSection[] 
     ...ifAny(text.rounding, figures.roundingMinor),
     total(text.balance, amountOf(figures.money)),
     ...ifAny(text.byGiftCard, -giftMinor),
-    ...ifAny(text.refundsDonated, leftMinor),
-    ...(giftMinor === 0 && leftMinor === 0 ? [] : [total(text.received, receivedMinor)]),
+    ...(giftMinor === 0 ? [] : [total(text.received, amountOf(figures.money) - giftMinor)]),
     ...(heldMinor < 0 ? [{ label: text.heldLessNote, look: 'text' as const }] : []),
     ...(discountsMinor > 0 ? [{ label: text.discounts(money(discountsMinor)), look: 'text' as const }] : []),
   ])

@@ -26,6 +26,10 @@ export const seasonsText: Catalogue['seasonsText'] = {
     oddNight: (when, seat) => `Am ${when}: ${seat}`,
     total: 'Summe, ohne Gebühren',
     toBasket: 'In den Warenkorb',
+    notThere: n =>
+      n > 1
+        ? `Dieser Platz oder seine Nachbarn sind an den meisten Terminen vergeben; ${count(n)} können dort nicht zusammen sitzen.`
+        : 'Dieser Platz ist an den meisten Terminen vergeben.',
     taken: 'Eine andere Kasse war schneller. Diese Plätze sind jetzt frei.',
     seats: {
       chosen: 'Gewählt',
@@ -48,6 +52,7 @@ export const seasonsText: Catalogue['seasonsText'] = {
     cancelled: 'Abgesagt',
     hasCancelled:
       'Einer seiner Termine ist abgesagt, deshalb ist es nicht zu verkaufen. Nehmen Sie den Termin heraus, und senken Sie den Preis.',
+    dateCancelled: 'Ein Termin ist abgesagt',
     offSale: 'Nicht im Verkauf',
     change: 'Ändern',
     remove: 'Abo entfernen',
@@ -62,6 +67,7 @@ export const seasonsText: Catalogue['seasonsText'] = {
     follows: 'Abo der letzten Spielzeit',
     noneBefore: 'Keines',
     prices: 'Preis für eine Person',
+    dearer: (price, singles) => `${price} kostet mehr als die Einzeltickets für ${singles}. Stimmt das?`,
     pricesHint: 'Lassen Sie leer, was Sie nicht anbieten. Grau steht die Summe der Einzeltickets.',
     noZones: 'Kreuzen Sie erst die Termine an. Anbieten lassen sich Tickets, die an allen gleich heißen.',
     save: 'Speichern',
@@ -102,7 +108,7 @@ export const seasonsText: Catalogue['seasonsText'] = {
     about: name =>
       `Reserviert die Plätze von ${name} für ihre Inhaber und schreibt ihnen. Was bis zur Frist nicht bezahlt ist, geht in den Verkauf.`,
     running: when =>
-      `Frist der letzten Verlängerung: ${when}. Wer schon eine Reservierung hatte, bekommt keine zweite.`,
+      `Die Frist ist ${when}. Eine spätere verlängert die offenen Reservierungen. Niemand bekommt eine zweite.`,
     until: 'Frist',
     noDeadline: 'Geben Sie einen Tag ein, der noch kommt.',
     begin: 'Plätze reservieren',
@@ -110,7 +116,9 @@ export const seasonsText: Catalogue['seasonsText'] = {
     answers: { yes: 'Reservieren und schreiben', no: 'Noch nicht' },
     done: (held, owners) =>
       `${counted(held, 'Abo', 'Abos')} für ${counted(owners, 'Abonnenten', 'Abonnenten')} reserviert.`,
-    moved: n => `Mit einem anderen Platz an einzelnen Terminen: ${count(n)}.`,
+    moved: 'Diese haben an einem Termin einen anderen Platz:',
+    extended: n =>
+      `Frühere Reservierungen, die jetzt diese Frist haben: ${count(n)}. Niemand wurde benachrichtigt.`,
     unwritten: 'Diese bekommen keine E-Mail. Bitte rufen Sie an, oder schreiben Sie:',
     notRenewed: 'Nichts reserviert wurde für:',
     why: {

@@ -27,6 +27,10 @@ export const seasonsText = {
     oddNight: (when: string, seat: string) => `On ${when}: ${seat}`,
     total: 'Total, without fees',
     toBasket: 'Into the basket',
+    notThere: (n: number) =>
+      n > 1
+        ? `That seat or its neighbours are taken on most dates, so ${count(n)} cannot sit there together.`
+        : 'That seat is taken on most dates.',
     taken: 'Another till was faster. These are the seats that are free now.',
     seats: { chosen: 'Chosen', all: 'Free on all dates', most: 'Free on most dates', none: 'Not to be had' },
     mapKeys: 'Arrow keys move from seat to seat, and Enter chooses one.',
@@ -44,6 +48,7 @@ export const seasonsText = {
     cancelled: 'Cancelled',
     hasCancelled:
       'One of its dates is cancelled, so it cannot be sold. Take that date out, and lower the price.',
+    dateCancelled: 'A date is cancelled',
     offSale: 'Not on sale',
     change: 'Change',
     remove: 'Remove the package',
@@ -58,6 +63,8 @@ export const seasonsText = {
     follows: 'Last season’s package',
     noneBefore: 'None',
     prices: 'Price for one person',
+    dearer: (price: string, singles: string) =>
+      `${price} costs more than its single tickets, which are ${singles}. Is that right?`,
     pricesHint: 'Leave a price empty if you do not offer it. The grey sum is that of single tickets.',
     noZones: 'Tick the dates first. Only tickets that have the same name on all of them can be offered.',
     save: 'Save',
@@ -98,7 +105,7 @@ export const seasonsText = {
     about: (name: string) =>
       `Reserves the seats of ${name} for their owners, and writes to them. What is not paid by the deadline goes on sale.`,
     running: (when: string) =>
-      `The deadline of the last renewal: ${when}. Whoever has had a reservation gets no second one.`,
+      `The deadline is ${when}. A later one extends the open reservations. Nobody gets a second one.`,
     until: 'Deadline',
     noDeadline: 'Type a day that is still to come.',
     begin: 'Reserve the seats',
@@ -106,13 +113,15 @@ export const seasonsText = {
     answers: { yes: 'Reserve and write', no: 'Not yet' },
     done: (held: number, owners: number) =>
       `${seasonTickets(held)} reserved for ${counted(owners, 'subscriber')}.`,
-    moved: (n: number) => `With another seat on some date: ${count(n)}.`,
+    moved: 'These have another seat on some date:',
+    extended: (n: number) =>
+      `Earlier reservations that now have this deadline: ${count(n)}. Nobody was told.`,
     unwritten: 'These get no e-mail. Please call or write:',
     notRenewed: 'Nothing was reserved for:',
     why: {
       'no-name': 'the order has no name, or its customer was erased',
       declined: 'has had a reservation already',
-      'no-price': 'this package has no price for the seat',
+      'no-price': 'this package has no price for this zone or price type',
       'no-seats': 'the seat is taken or missing',
     },
   },

@@ -8,6 +8,7 @@ import { type Order, type Payment, type TicketLine, ticketsMinor } from '#shared
 import { goodsMinor, keptLines, nameOn } from '#shared/orders/order-rules'
 import { hasValidTickets, stateOf } from '#shared/orders/order-states'
 import { rateOn, taxesIn, taxOn } from '#shared/orders/taxes'
+import { seasonTicketOf, usualSeatOf } from '#shared/seasons/card'
 import { handedMinor, movedMinor } from '#shared/selling/cash'
 import { issuerOf, type PaperHouse } from './house'
 import { whereabouts } from './places'
@@ -171,7 +172,13 @@ function itemsOf(order: Order, house: PaperHouse): Item[] {
   const kinds = new Map<string, TicketLine[]>()
   // An invoice stays as it was issued.
   const kept = new Set(hasValidTickets(order) && !order.invoice ? keptLines(order) : order.lines)
-  for (const line of order.lines) {
+  const hasSeveralRates = new Set(order.lines.map(line => rateOn(line, order))).size > 1
+  // A season ticket that has all its dates is one item, unless each date must name its tax.
+  const whole = order.lines.filter(
+    line =>
+      !hasSeveralRates && seasonTicketOf([...kept], line).length === line.season?.dates && kept.has(line),
+  )
+  for (const line of order.lines.filter(own => !whole.includes(own))) {
     const { eventId, ticketType, priceType, priceMinor } = line
     const kind = [
       eventId,
@@ -184,8 +191,7 @@ function itemsOf(order: Order, house: PaperHouse): Item[] {
     ].join(' ')
     kinds.set(kind, [...(kinds.get(kind) ?? []), line])
   }
-  const hasSeveralRates = new Set(order.lines.map(line => rateOn(line, order))).size > 1
-  return [...kinds.values()].flatMap(lines => {
+  const singles = [...kinds.values()].flatMap(lines => {
     const [first] = lines
     if (!first) return []
     const { eventName, eventStart, ticketName, priceName, priceMinor } = first
@@ -208,7 +214,31 @@ function itemsOf(order: Order, house: PaperHouse): Item[] {
       amount: formatMoney(priceMinor * lines.length, order.currency),
     }
   })
+  return [...seasonItemsOf(whole, order.currency, house), ...singles]
 }
+
+function seasonItemsOf(all: readonly TicketLine[], currency: string, house: PaperHouse): Item[] {
+  const { formatMoney, named, shortDate } = wordingOf(house)
+  return all.flatMap(line => {
+    const lines = seasonTicketOf(all, line)
+    if (!line.season || lines[0] !== line) return []
+    const usual = usualSeatOf(lines) ?? line
+    const days = lines
+      .map(own => own.eventStart)
+      .sort()
+      .map(shortDate)
+    const amount = formatMoney(ticketsMinor(lines), currency)
+    const detail = [
+      `${named(usual.ticketName)}, ${named(line.season.priceName)}`,
+      whereabouts([usual], house),
+      days.length > daysNamed ? `${days[0]} – ${days.at(-1)}` : days.join(', '),
+    ]
+    return { quantity: 1, name: named(line.season.name), detail: detail.join(' · '), each: amount, amount }
+  })
+}
+
+/** So many fit into an item's detail. */
+const daysNamed = 8
 
 function goodsItemsOf({ goods = [], currency }: Order, house: PaperHouse): Item[] {
   const { text, methodWords, formatMoney, named } = wordingOf(house)

@@ -8,7 +8,7 @@ import type { TicketPaper } from './ticket'
 import { wordingOf } from './wording'
 
 /**
- * The paper of a season ticket's date. A single ticket names its package. A card shows all its dates and the usual seat.
+ * The paper of a season ticket's date. A single ticket names its package. A card shows the usual seat, and each date with any other seat.
  * @param paperOf gives the paper of any of the order's tickets
  */
 export function seasonPaper(
@@ -24,7 +24,7 @@ export function seasonPaper(
   )
   const usual = (season.card && usualSeatOf(lines)) || line
   const paper = paperOf(usual)
-  const { named, shortDate, formatMoney } = wordingOf(paper.house)
+  const { named, shortDate, timeOfDay, formatMoney } = wordingOf(paper.house)
   if (!season.card)
     return { ...paper, byline: [named(season.name), paper.byline].filter(Boolean).join(' · ') }
   const text = catalogues[paper.house.language].seasonsText.card
@@ -32,17 +32,23 @@ export function seasonPaper(
   const days = [lines[0], lines.at(-1)].map(own => shortDate(own?.eventStart ?? line.eventStart)).join(' – ')
   const odd = lines.filter(own => seatName(own) !== seatName(usual))
   const placeOf = ({ areaName, placeLabel }: TicketLine) =>
-    [...new Set(areaName === usual.areaName ? [placeLabel] : [areaName, placeLabel])].map(named).join(', ')
+    [...new Set([areaName, placeLabel])].map(named).join(', ')
   return {
     ...paper,
     eventName: named(season.name),
-    byline: text.title,
-    isCard: true,
+    byline: [text.title, paper.location].filter(Boolean).join(' · '),
+    dates: lines.map(own =>
+      [
+        `${shortDate(own.eventStart)}, ${timeOfDay(own.eventStart)}`,
+        ...(odd.includes(own) ? [placeOf(own)] : []),
+        named(own.eventName),
+        ...[paperOf(own).location].filter(location => location && location !== paper.location),
+      ].join(' · '),
+    ),
     date: days,
     time: text.dates(lines.length),
     shortDate: text.dates(lines.length),
     doors: undefined,
-    warning: odd.map(own => `${shortDate(own.eventStart)}: ${placeOf(own)}`).join(' · ') || paper.warning,
     priceName: named(season.priceName),
     price: formatMoney(
       sum(lines.map(own => paid[order.lines.indexOf(own)] ?? own.priceMinor)),

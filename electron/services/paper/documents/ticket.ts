@@ -39,8 +39,8 @@ export interface TicketPaper {
   priceName: string
   price: string
   orderNumber: string
-  /** It is a season card: `time` says how many dates it has. */
-  isCard?: true
+  /** For a season card: a line for each of its dates. `time` then says how many they are. */
+  dates?: string[]
   /** 1 for the first paper. Above that the paper says that it is a reprint. */
   issue: number
   /** What the QR code says, signed. A blank ticket's is empty, and is not drawn. */
@@ -162,7 +162,11 @@ export function testTicketPaper(ofBooks: PaperHouse, now: string): TicketPaper {
 }
 
 /** The last line of a ticket. */
-export function footOf({ house, isCard }: TicketPaper): string {
+export function footOf({ house, dates }: TicketPaper): string {
   const { text } = wordingOf(house)
-  return house.note ?? (isCard ? text.admitsEachDate : text.admitsOne)
+  return house.note ?? (dates ? text.admitsEachDate : text.admitsOne)
 }
+
+/** A season card's seat, in one line. */
+export const usualPlaceOf = ({ areaName, placeLabel }: TicketPaper): string =>
+  [...new Set([areaName, placeLabel])].join(', ')

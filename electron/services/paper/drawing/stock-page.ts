@@ -1,7 +1,7 @@
 import { noRow } from '#shared/halls/place-label'
 import type { GiftPaper } from '../documents/gift'
 import type { TicketPaper } from '../documents/ticket'
-import { footOf } from '../documents/ticket'
+import { footOf, usualPlaceOf } from '../documents/ticket'
 import { wordingOf } from '../documents/wording'
 import { isGift } from './drawings'
 import { drawMark } from './mark'
@@ -52,12 +52,15 @@ function drawTicket(pen: Pen, paper: TicketPaper, { width, codeX }: Room): void 
   const title = { size: 16, weight: 800 as const, color: black }
   if (pen.measure(eventName, title) < 1.5 * width) write(pen, eventName, margin, 41, width, title)
   else pen.lines(eventName, { x: margin, y: 34.5, width, most: 2, lead: 9 }, { ...title, size: 9 })
-  const when = [paper.date, paper.time, ...(paper.doors ? [text.doors(paper.doors)] : [])]
-  write(pen, when.join(' · '), margin, 53, width, { size: 9.5, weight: 700 })
-  write(pen, paper.location, margin, 62.5, width, { size: 8, weight: 700 })
-  pen.rule(margin, 66, width, black)
-  drawPlace(pen, paper, width)
-  write(pen, paper.warning ?? '', margin, 105, width, { size: 7, weight: 700 })
+  if (paper.dates) drawDates(pen, paper, paper.dates, width)
+  else {
+    const when = [paper.date, paper.time, ...(paper.doors ? [text.doors(paper.doors)] : [])]
+    write(pen, when.join(' · '), margin, 53, width, { size: 9.5, weight: 700 })
+    write(pen, paper.location, margin, 62.5, width, { size: 8, weight: 700 })
+    pen.rule(margin, 66, width, black)
+    drawPlace(pen, paper, width)
+    write(pen, paper.warning ?? '', margin, 105, width, { size: 7, weight: 700 })
+  }
   const paid = write(pen, paper.price, margin, 117, width, { size: 9, weight: 700, align: 'right' })
   write(pen, `${paper.ticketName}, ${paper.priceName}`, margin, 117, width - paid - 8, { size: 9 })
   write(pen, footOf(paper), margin, 127.5, width, { size: 6.5 })
@@ -71,6 +74,22 @@ function drawTicket(pen: Pen, paper: TicketPaper, { width, codeX }: Room): void 
   }
   pen.box(codeX, 125, codeSize, 12, black)
   write(pen, `${text.reprint} ${issue}`, codeX, 134, codeSize, { ...under, color: '#ffffff' })
+}
+
+/** A season card's seat and dates. Many dates stand in two columns. */
+function drawDates(pen: Pen, paper: TicketPaper, dates: readonly string[], width: number): void {
+  write(pen, usualPlaceOf(paper), margin, 53, width, { size: 9.5, weight: 700 })
+  const columns = dates.length > 8 ? 2 : 1
+  const rows = Math.ceil(dates.length / columns)
+  const lead = Math.min(9, 53 / rows)
+  for (const [n, date] of dates.entries())
+    pen.line(
+      date,
+      margin + (Math.floor(n / rows) * width) / columns,
+      55 + ((n % rows) + 1) * lead,
+      width / columns - 2,
+      { size: Math.min(7, lead - 0.3), color: black },
+    )
 }
 
 /** Where to go, in the largest letters of the paper. */

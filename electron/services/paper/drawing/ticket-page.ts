@@ -1,7 +1,7 @@
 import { noRow } from '#shared/halls/place-label'
 import type { GiftPaper } from '../documents/gift'
 import type { TicketPaper } from '../documents/ticket'
-import { footOf } from '../documents/ticket'
+import { footOf, usualPlaceOf } from '../documents/ticket'
 import { wordingOf } from '../documents/wording'
 import type { Sheet } from './canvas'
 import { ink, type Pen } from './pen'
@@ -22,11 +22,25 @@ export function drawTicket(pen: Pen, paper: TicketPaper): void {
   const { width, height } = ticketPage
   pen.box(0, 0, width, height, '#ffffff')
   drawBand(pen, paper)
-  drawHead(pen, paper)
-  drawLocation(pen, paper)
-  drawPlace(pen, paper)
+  if (paper.dates) drawCard(pen, paper, paper.dates)
+  else {
+    drawHead(pen, paper)
+    drawLocation(pen, paper)
+    drawPlace(pen, paper)
+  }
   drawFoot(pen, paper)
   drawStub(pen, paper)
+}
+
+/** A season card has its usual seat in one line, and its dates below it. */
+function drawCard(pen: Pen, paper: TicketPaper, dates: readonly string[]): void {
+  const width = stub - left - 20
+  pen.line(paper.byline, left, 24, width, { size: 10, weight: 600, color: ink.soft })
+  pen.line(paper.eventName, left, 46, width, { size: 20, weight: 800, spacing: -0.5 })
+  pen.line(usualPlaceOf(paper), left, 68, width, { size: 14, weight: 700 })
+  const lead = Math.min(18, 154 / dates.length)
+  for (const [n, date] of dates.entries())
+    pen.line(date, left, 76 + (n + 1) * lead, width, { size: Math.min(10, lead - 1), weight: 500 })
 }
 
 /** Draws a gift card over a page of a ticket's size. */
@@ -91,7 +105,7 @@ function inkOn(color: string): string {
 
 const label = { size: 7.5, weight: 600 as const, color: ink.faint, spacing: 0.5 }
 
-function drawHead(pen: Pen, { eventName, byline, date, time, doors, house, isCard }: TicketPaper): void {
+function drawHead(pen: Pen, { eventName, byline, date, time, doors, house }: TicketPaper): void {
   const { text, forDoor } = wordingOf(house)
   const width = stub - left - 20
   if (byline) pen.line(byline, left, 29, width, { size: 10, weight: 600, color: ink.soft })
@@ -103,7 +117,7 @@ function drawHead(pen: Pen, { eventName, byline, date, time, doors, house, isCar
   const facts = [
     // As wide as a Wednesday in September.
     { name: forDoor('date'), value: date, x: left, width: 226 },
-    { name: isCard ? text.validFor : text.starts, value: time, x: left + 238, width: 48 },
+    { name: text.starts, value: time, x: left + 238, width: 48 },
     ...(doors ? [{ name: text.doorsOpen, value: doors, x: left + 300, width: 48 }] : []),
   ]
   for (const { name, value, x, width: room } of facts) {

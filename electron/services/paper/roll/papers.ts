@@ -66,6 +66,7 @@ async function rollTicket(roll: Roll, paper: TicketPaper): Promise<void> {
   if (paper.door)
     await roll.text(`${forDoor('door')} ${paper.door}`, { size: 2, bold: true, align: 'center' }, 2)
   if (paper.warning) await roll.text(paper.warning, { align: 'center' }, 4)
+  for (const date of paper.dates ?? []) await roll.text(date, {}, 4)
   roll.rule()
   if (paper.code) roll.code(paper.code)
   if (issue > 1)

@@ -1,5 +1,7 @@
 import { Plus, X } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
+import type { z } from 'zod'
+import { amountMinor } from '#shared/base/money'
 import { goodsRows } from '#shared/codes/goods'
 import { type Article, article } from '#shared/codes/goods-contract'
 import { restMinor } from '#shared/orders/deposits'
@@ -18,24 +20,26 @@ import { laterText, ordersText } from '../../../ui/text/later'
 import { usePageKeys } from '../../../ui/use-page-keys'
 import { partsKept } from '../../selling/tender/tender-store'
 import type { ActFormProps } from './act-form-props'
+import { DonationRow } from './donation-row'
 import { Sum } from './form'
 import { TakeMoney } from './take-money'
 
 /** Takes the money for a reservation or an invoice, which sells the order. A reservation's guest may buy articles too. */
 export function CollectForm({ view: { order }, chosen, busy, onLeave }: ActFormProps) {
   const { number, currency, invoice } = order
-  const [added, setAdded] = useAdded(order.orderId)
+  const [added, setAdded] = useAdded(order.orderId, 'articles', article.array(), [])
+  const [donationMinor, setDonation] = useAdded(order.orderId, 'donation', amountMinor, 0)
   const [isForCollection, setForCollection] = useState(false)
   usePageKeys({ 'Alt+Z': !invoice && (() => setForCollection(!isForCollection)) }, { keepsFocus: true })
   const hasNoPrinter = usePaper(paper => paper.known && paper.printer.state === 'none')
-  const totalMinor = restMinor(order) + goodsMinor(added)
+  const dueMinor = restMinor(order) + goodsMinor(added)
+  const totalMinor = dueMinor + donationMinor
   const tickets = keptLines(order).length
   const isSomeChosen = chosen.length > 0 && chosen.length < tickets
-  const goods = added.map(({ articleId, priceMinor }) => ({
-    kind: 'article' as const,
-    articleId,
-    priceMinor,
-  }))
+  const goods = [
+    ...added.map(({ articleId, priceMinor }) => ({ kind: 'article' as const, articleId, priceMinor })),
+    ...(donationMinor > 0 ? [{ kind: 'donation' as const, priceMinor: donationMinor }] : []),
+  ]
   return (
     <TakeMoney
       {...{ order, totalMinor, busy, onLeave }}
@@ -59,6 +63,7 @@ export function CollectForm({ view: { order }, chosen, busy, onLeave }: ActFormP
     >
       {isSomeChosen && <Callout tone="warn" title={ordersText.change.paysAll(tickets)} />}
       {!invoice && <Articles currency={currency} added={added} onAdded={setAdded} />}
+      {!invoice && <DonationRow {...{ currency, dueMinor, donationMinor }} onDonation={setDonation} />}
       {!invoice && (
         <div className="-my-2 flex items-center gap-2">
           <CheckBox
@@ -76,24 +81,20 @@ export function CollectForm({ view: { order }, chosen, busy, onLeave }: ActFormP
   )
 }
 
-/** The articles of a pick-up. They are kept for as long as the parts of its payment, which were entered for them too. */
-function useAdded(orderId: string) {
-  const storageName = `ticketcd.articles.${orderId}`
-  const [added, setAdded] = useState<readonly Article[]>(() =>
+/** What is added to a pick-up. It is kept for as long as the parts of its payment, which were entered for it too. */
+function useAdded<T>(orderId: string, what: string, shape: z.ZodType<T>, nothing: T) {
+  const storageName = `ticketcd.${what}.${orderId}`
+  const [added, setAdded] = useState(() =>
     partsKept(`collect ${orderId}`).length > 0
-      ? (recalled(sessionStorage, storageName, article.array()) ?? [])
-      : [],
+      ? (recalled(sessionStorage, storageName, shape) ?? nothing)
+      : nothing,
   )
   useEffect(() => sessionStorage.setItem(storageName, JSON.stringify(added)), [storageName, added])
   return [added, setAdded] as const
 }
 
 /** The house's articles. The key adds the only one, or leads to their buttons. */
-function Articles(props: {
-  currency: string
-  added: readonly Article[]
-  onAdded(added: readonly Article[]): void
-}) {
+function Articles(props: { currency: string; added: readonly Article[]; onAdded(added: Article[]): void }) {
   const { currency, added, onAdded } = props
   const onSale = useTerminal(state => state.welcome?.goods)
   const articles = onSale?.isRaised ? onSale.articles.filter(own => own.currency === currency) : []

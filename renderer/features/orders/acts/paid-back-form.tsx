@@ -31,7 +31,7 @@ export function MoneyBackForm({
   const back = useWayBack(
     due.map(own => ({ to: wayBack(own), amountMinor: own.amountMinor })),
     currency,
-    wantsOtherWay,
+    { wantsOtherWay },
   )
   const shop = dueFromShops(order)[0]?.shop
   const { way, to } = back
@@ -65,7 +65,10 @@ export function MoneyBackForm({
         {
           orderId,
           act: 'paid-back',
-          did: ordersText.did['paid-back'],
+          did:
+            method === 'donation' && !another
+              ? ordersText.did.refund(amountOf(parts), currency, method)
+              : ordersText.did['paid-back'],
           next: next.filter(Boolean).join(' ') || undefined,
         },
         async ids =>

@@ -38,7 +38,9 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
   const forGoodsMinor = goodsMinor(goods)
   const amountMinor = (ticketsMinor ?? 0) + forGoodsMinor
   const hasGoods = chosenGoods.length > 0
-  const back = useWayBack(waysBack({ ...order, payments }, amountMinor), currency)
+  const back = useWayBack(waysBack({ ...order, payments }, amountMinor), currency, {
+    isDonation: goods.some(({ kind }) => kind === 'donation'),
+  })
   const { way, to } = back
   const feesMinor = feesBorneMinor(order, chosen)
 

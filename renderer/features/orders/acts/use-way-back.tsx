@@ -16,15 +16,20 @@ const usualWays: readonly Way[] = ['cash', 'card', 'gift', 'transfer']
 /**
  * A form's choice of how money goes back. `way` and `to` are undefined while several parts go back as they `came`.
  * @param wantsOtherWay it begins with cash, or with no way if the money came in cash
+ * @param isDonation the money is a donation already
  */
-export function useWayBack(came: ReturnType<typeof waysBack>, currency: string, wantsOtherWay = false) {
+export function useWayBack(
+  came: ReturnType<typeof waysBack>,
+  currency: string,
+  { wantsOtherWay = false, isDonation = false } = {},
+) {
   const [isUnchosen, setUnchosen] = useState(wantsOtherWay && came.every(({ to }) => to.method === 'cash'))
   /** The way that the cashier has chosen instead of those by which the money came. */
   const [other, setOther] = useState<{ way: Way; reference: string } | undefined>(
     wantsOtherWay && !isUnchosen ? { way: 'cash', reference: '' } : undefined,
   )
   const takesDonations = useTerminal(({ welcome }) => welcome?.goods?.takesDonations)
-  const ways: readonly Way[] = takesDonations ? [...usualWays, 'donation'] : usualWays
+  const ways: readonly Way[] = takesDonations && !isDonation ? [...usualWays, 'donation'] : usualWays
   const [only] = came.length === 1 ? came : []
   const way = other?.way ?? only?.to.method
   const reference = other?.reference ?? (only?.to.method === 'gift' ? only.to.code : '')

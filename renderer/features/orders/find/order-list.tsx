@@ -129,7 +129,10 @@ function Row({ row }: { row: OrderRow }) {
         {event && (
           <>
             <span className="flex gap-1 text-label">
-              <span className="truncate">{named(event.eventName)}</span>
+              <span className="truncate">
+                {row.seasons?.map(({ name, count }) => `${count} × ${named(name)}`).join(' · ') ??
+                  named(event.eventName)}
+              </span>
               <time dateTime={event.eventStart} className="shrink-0 font-normal text-ink-faint">
                 {`· ${dayAndTime(event.eventStart, now, timeZone)}`}
               </time>

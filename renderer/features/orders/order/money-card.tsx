@@ -135,11 +135,11 @@ function RefundRow({
     <Row
       name={
         method === 'donation'
-          ? ordersText.leftAsDonation
+          ? `${ordersText.leftAsDonation}: ${formatMoney(amountMinor, currency)}`
           : `${status === 'due' ? ordersText.dueBackSum : done}, ${commonText.inSentence(ordersText.methods[method])}`
       }
       detail={<Details at={refund.at} parts={parts} />}
-      minor={-amountMinor}
+      {...(method !== 'donation' && { minor: -amountMinor })}
       currency={currency}
       tone={status === 'due' ? 'text-warn' : ''}
     />

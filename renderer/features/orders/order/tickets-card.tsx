@@ -3,6 +3,7 @@ import type { NamedPlace, Order, TicketLine } from '#shared/orders/order'
 import { isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
 import { useTimeZone } from '../../../stores/terminal'
+import { seasonNameOf } from '../../../till/rules/season-name'
 import { Card } from '../../../ui/card'
 import { Tag } from '../../../ui/chip'
 import { classes } from '../../../ui/classes'
@@ -117,7 +118,7 @@ function TicketRow({
   const { areaName, placeLabel, ticketName, priceName, priceMinor } = line
   const title = placeLabel === areaName ? ticketName : placeLabel
   const about = [
-    line.season && named(line.season.name),
+    seasonNameOf(line),
     named(areaName),
     line.door && ordersText.door(line.door),
     onPaper ? ordersText.onPaper(placeWords(onPaper)) : title !== ticketName && named(ticketName),

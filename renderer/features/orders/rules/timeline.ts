@@ -60,7 +60,8 @@ function beginningOf(order: Order): Happening {
     said: {},
     payments: what === 'sold' || what === 'begun' ? payments.filter(isOf(orderId)).map(asFirstBooked) : [],
     // The order no longer says how many tickets a changed reservation began with.
-    tickets: (!wasChanged && lines.length) || undefined,
+    tickets:
+      (!wasChanged && lines.length + (order.cancelled ?? []).flatMap(own => own.lines).length) || undefined,
   }
 }
 

@@ -1,12 +1,14 @@
 import { useState } from 'react'
 import { useLocation } from 'wouter'
 import { newId } from '#shared/base/ids'
+import { typedPrice } from '#shared/base/money'
 import { type Package, termsOfPackage } from '#shared/seasons/package'
 import { useEvents } from '../../../stores/events'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { CheckBox } from '../../../ui/check-box'
+import { Doubt, unlessDoubtful } from '../../../ui/doubt'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { MoneyField } from '../../../ui/money-field'
@@ -68,6 +70,12 @@ export function PackageForm({
   ]
   const [currency = houseCurrency] = currenciesOf(draft)
   const share = Math.min(1, (typedCount(draft.choose) || eventIds.length) / eventIds.length)
+  const singlesOf = ({ singlesMinor = 0 }: Offered) => Math.round(singlesMinor * share)
+  const dearer = offered.find(
+    own =>
+      own.singlesMinor &&
+      (typedPrice(draft.prices[fieldOf(own)]?.trim() ?? '', currency) ?? 0) > singlesOf(own),
+  )
   return (
     <Page
       title={pack?.name ?? text.add}
@@ -76,7 +84,21 @@ export function PackageForm({
         <BackLink href={pack ? packagePath(packageId) : packagesPath} label={pack?.name ?? text.title} />
       }
     >
-      <form onSubmit={submit} noValidate className="flex min-h-0 flex-col gap-3 overflow-y-auto">
+      <form
+        onSubmit={event => {
+          event.preventDefault()
+          unlessDoubtful(
+            dearer &&
+              text.dearer(
+                `${named(dearer.zone)}, ${named(dearer.priceName)}`,
+                formatMoney(singlesOf(dearer), currency),
+              ),
+            () => submit(event),
+          )
+        }}
+        noValidate
+        className="flex min-h-0 flex-col gap-3 overflow-y-auto"
+      >
         <Card className="shrink-0">
           <div className="grid grid-cols-3 items-start gap-3 p-4">
             <TextField {...field('name')} label={text.name} autoComplete="off" dir="auto" autoFocus />
@@ -90,6 +112,8 @@ export function PackageForm({
             <Select
               {...field('follows')}
               label={text.follows}
+              // Until the renewal, a new subscriber could take the seat of an old one.
+              onValue={follows => set({ follows, ...(!pack && { isOnSale: !follows }) })}
               options={[
                 { value: '', label: text.noneBefore },
                 ...packages
@@ -112,7 +136,7 @@ export function PackageForm({
                   key={name}
                   {...{ name, currency }}
                   label={`${named(own.zone)}, ${named(own.priceName)}`}
-                  hint={own.singlesMinor && formatMoney(Math.round(own.singlesMinor * share), currency)}
+                  hint={own.singlesMinor && formatMoney(singlesOf(own), currency)}
                   value={draft.prices[name] ?? ''}
                   error={problems[name]}
                   onValue={typed => set({ prices: { ...draft.prices, [name]: typed } })}
@@ -121,6 +145,7 @@ export function PackageForm({
             })}
           </div>
         </Card>
+        <Doubt />
         <FailureCallout state={action.state.status === 'failed' ? action.state : common.state} />
         <div className="flex shrink-0 items-center justify-between pb-1">
           <CheckBox label={text.onSale} checked={draft.isOnSale} onChecked={isOnSale => set({ isOnSale })} />

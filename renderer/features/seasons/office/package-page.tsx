@@ -2,7 +2,6 @@ import { Link, useLocation } from 'wouter'
 import { csvFile, csvText } from '#shared/base/csv'
 import type { SeasonFigures, Subscriber } from '#shared/seasons/contract'
 import type { Package } from '#shared/seasons/package'
-import { useEvents } from '../../../stores/events'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
@@ -19,6 +18,7 @@ import { useAction } from '../../../ui/use-action'
 import { useRead } from '../../../ui/use-latest'
 import { BackLink } from '../../settings/parts/back-link'
 import { datesText } from '../words'
+import { useHasCancelled } from './has-cancelled'
 import { packagePath, packagesPath } from './paths'
 import { RenewalCard } from './renewal-card'
 
@@ -44,9 +44,7 @@ export function PackagePage({
     navigate(packagesPath)
     await onChanged()
   })
-  const cancelled = useEvents(({ byId }) =>
-    pack.eventIds.find(eventId => byId.get(eventId)?.status === 'cancelled'),
-  )
+  const hasCancelled = useHasCancelled()
   const subscribers = answer?.subscribers ?? []
   const seasons = [
     ...(answer ? [{ of: pack, figures: answer.figures }] : []),
@@ -55,7 +53,7 @@ export function PackagePage({
   return (
     <Page
       title={pack.name}
-      intro={`${datesText(pack)} · ${pack.isOnSale ? words.onSale : words.offSale}`}
+      intro={`${datesText(pack)} · ${pack.isOnSale && !hasCancelled(pack) ? words.onSale : words.offSale}`}
       before={<BackLink href={packagesPath} label={words.title} />}
       actions={
         <>
@@ -70,7 +68,7 @@ export function PackagePage({
     >
       <div className="flex min-h-0 flex-col gap-3 overflow-y-auto">
         <FailureCallout state={remove.state.status === 'failed' ? remove.state : state} />
-        {cancelled && pack.isOnSale && !pack.choose && <Callout tone="warn" title={words.hasCancelled} />}
+        {hasCancelled(pack) && <Callout tone="warn" title={words.hasCancelled} />}
         <Card className="shrink-0 overflow-hidden">
           <Table<{ of: Package; figures: SeasonFigures }>
             caption={pack.name}

@@ -8,12 +8,14 @@ import { Page } from '../../../ui/page'
 import { Table } from '../../../ui/table'
 import { seasonsText } from '../../../ui/text/later'
 import { datesText } from '../words'
+import { useHasCancelled } from './has-cancelled'
 import { packagePath, packagesPath } from './paths'
 
 const text = seasonsText.packages
 
 export function PackagesPage({ packages }: { packages: Package[] }) {
   const [, navigate] = useLocation()
+  const hasCancelled = useHasCancelled()
   return (
     <Page
       title={text.title}
@@ -57,7 +59,8 @@ export function PackagesPage({ packages }: { packages: Package[] }) {
             {
               id: 'state',
               title: text.state,
-              cell: ({ isOnSale }) => (isOnSale ? text.onSale : text.offSale),
+              cell: own =>
+                hasCancelled(own) ? text.dateCancelled : own.isOnSale ? text.onSale : text.offSale,
             },
           ]}
         />

@@ -13,6 +13,7 @@ import { fullMoment } from '../../../ui/dates'
 import { Doubt, unlessDoubtful } from '../../../ui/doubt'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { orderPath } from '../../../ui/paths'
+import { named } from '../../../ui/text'
 import { seasonsText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useChecked } from '../../../ui/use-form'
@@ -70,12 +71,16 @@ export function RenewalCard({
         {done && (
           <>
             <Callout tone="ok" title={text.done(done.held, done.owners)}>
-              {done.moved > 0 && text.moved(done.moved)}
+              {done.extended > 0 && text.extended(done.extended)}
             </Callout>
             <Names
               title={text.notRenewed}
-              rows={done.notRenewed.map(own => ({ ...own, why: text.why[own.why] }))}
+              rows={done.notRenewed.map(own => ({
+                ...own,
+                why: `${own.seats.map(named).join('; ')}: ${text.why[own.why]}`,
+              }))}
             />
+            <Names title={text.moved} rows={done.moved} />
             <Names title={text.unwritten} rows={done.unwritten} />
           </>
         )}
@@ -101,7 +106,7 @@ function Names({
             <Link href={orderPath(orderId)} className="text-accent underline">
               {name}
             </Link>
-            {why && `: ${why}`}
+            {why && ` · ${why}`}
           </li>
         ))}
       </ul>

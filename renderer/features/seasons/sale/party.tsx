@@ -14,6 +14,7 @@ import { Button, IconButton } from '../../../ui/button'
 import { CheckBox } from '../../../ui/check-box'
 import { shortDay } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
+import { Kbd } from '../../../ui/kbd'
 import { counterPath } from '../../../ui/paths'
 import { Select } from '../../../ui/select'
 import { counterText, formatMoney, named } from '../../../ui/text'
@@ -29,16 +30,26 @@ const priceKeys = ['F1', 'F2', 'F3', 'F4', 'F5', 'F6', 'F7', 'F8'] as const
 
 /** Who subscribes, where they sit and what they pay. From here the tickets go into the counter's basket. */
 export function Party({ pack, wished, listed }: { pack: Package; wished: Wish; listed: string[] }) {
-  const { wish, shown, isCurrent, failed, hasDates, add, removeAt, setZone } = wished
+  const { wish, shown, isCurrent, failed, hasDates, isRefused, removeAt, setZone } = wished
   const [, navigate] = useLocation()
   const [isOnCard, setOnCard] = useState(false)
   // An Enter that comes before its seats waits for them.
   const [isWanted, setWanted] = useState(false)
+  /** The digit before a price key. */
+  const [times, setTimes] = useState(1)
+  function add(priceType: string) {
+    wished.add(priceType, times)
+    setTimes(1)
+  }
   const kinds = [...new Map(pack.prices.map(own => [own.priceType, own.priceName]))]
   // A price type has the key that it has at the counter.
   const inKeyOrder = [...new Set([...listed, ...new Map(kinds).keys()])]
   const keyOf = (priceType: string) => priceKeys[inKeyOrder.indexOf(priceType)]
   const zones = [...new Set(pack.prices.map(({ zone }) => zone))]
+  function nextZone(by: number) {
+    const at = zones.indexOf(wish.zone ?? shown?.people[0]?.zone ?? '')
+    setZone(zones.at((at + by) % zones.length) ?? '')
+  }
   const hold = useAction(async () => {
     const basket = await basketActs
       .add(ids => terminal.seasons.hold({ ...wish, ...ids, isOnCard, seen: shown }))
@@ -66,6 +77,10 @@ export function Party({ pack, wished, listed }: { pack: Package; wished: Wish; l
           [`Shift+${keyOf(priceType)}`, () => removeAt(wish.priceTypes.lastIndexOf(priceType))],
         ]),
     ),
+    ...Object.fromEntries([...'123456789'].map(digit => [digit, () => setTimes(Number(digit))])),
+    PageDown: () => nextZone(1),
+    PageUp: () => nextZone(-1),
+    'Alt+K': () => setOnCard(!isOnCard),
     Enter: () => hold.busy || setWanted(true),
   })
   const money = (minor: number) => formatMoney(minor, pack.currency)
@@ -79,7 +94,9 @@ export function Party({ pack, wished, listed }: { pack: Package; wished: Wish; l
         <div className="grid grid-cols-2 narrow:grid-cols-1 gap-1.5">
           {kinds.map(([priceType, priceName]) => (
             <Button key={priceType} size="touch" keys={keyOf(priceType)} onClick={() => add(priceType)}>
-              <span className="truncate">{named(priceName)}</span>
+              <span className="truncate">
+                {times > 1 ? `${times} × ${named(priceName)}` : named(priceName)}
+              </span>
             </Button>
           ))}
         </div>
@@ -93,6 +110,8 @@ export function Party({ pack, wished, listed }: { pack: Package; wished: Wish; l
               ...zones.map(value => ({ value, label: named(value) })),
             ]}
             onValue={setZone}
+            // Elsewhere the arrows choose the package.
+            onKeyDown={event => event.key.startsWith('Arrow') && event.stopPropagation()}
           />
         )}
       </div>
@@ -120,7 +139,11 @@ export function Party({ pack, wished, listed }: { pack: Package; wished: Wish; l
         ) : (
           <FailureCallout state={failed ?? hold.state} />
         )}
-        <CheckBox label={text.onCard} checked={isOnCard} onChecked={setOnCard} />
+        {isRefused && <Callout tone="warn" title={text.notThere(Math.max(1, wish.priceTypes.length))} />}
+        <div className="flex items-center gap-2">
+          <CheckBox label={text.onCard} checked={isOnCard} onChecked={setOnCard} />
+          <Kbd>Alt+K</Kbd>
+        </div>
         <p className="flex items-end justify-between gap-3">
           <span className="text-ink-soft">
             {text.total}

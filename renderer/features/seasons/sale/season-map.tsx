@@ -58,7 +58,7 @@ export function SeasonMap({
               .filter(Boolean)
               .join(' · '),
           })}
-          onOpen={index => sitAt(placeOf(index))}
+          onOpen={index => void sitAt(placeOf(index))}
         />
       </div>
       <ul className="flex flex-wrap justify-center gap-x-4 border-line border-t px-3 py-1.5 text-ink-soft text-meta">

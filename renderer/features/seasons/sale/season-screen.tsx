@@ -16,10 +16,9 @@ import { datesText } from '../words'
 import { Dates } from './dates'
 import { Party } from './party'
 import { SeasonMap } from './season-map'
-import { useWish } from './use-wish'
+import { type People, useWish } from './use-wish'
 
 const text = seasonsText.sale
-const digits = [...'123456789']
 
 /** Sells a season ticket: a package on the left, its seats in the middle, its people on the right. */
 export function SeasonScreen() {
@@ -31,11 +30,11 @@ export function SeasonScreen() {
   const packages = answer?.packages.filter(own => own.isOnSale && isAhead(own)) ?? []
   const [chosenId, choose] = useState<string>()
   const pack = packages.find(({ packageId }) => packageId === chosenId) ?? packages[0]
+  // The people stay when the guest asks for another package.
+  const people = useState<string[]>([])
   const leave = () => navigate('/counter')
-  usePageKeys({
-    ...Object.fromEntries(digits.map((digit, n) => [digit, () => choose((packages[n] ?? pack)?.packageId)])),
-    Escape: leave,
-  })
+  const move = (by: number) => pack && choose((packages[packages.indexOf(pack) + by] ?? pack).packageId)
+  usePageKeys({ ArrowDown: () => move(1), ArrowUp: () => move(-1), Escape: leave })
   const list = (
     <>
       <header className="grid justify-items-start gap-1 p-3">
@@ -48,10 +47,18 @@ export function SeasonScreen() {
         >
           {text.back}
         </Button>
-        <h1 className="text-title">{text.title}</h1>
+        <h1 className="flex items-center gap-1 text-title">
+          {text.title}{' '}
+          {packages.length > 1 && (
+            <span aria-hidden className="flex gap-1">
+              <Kbd>↑</Kbd>
+              <Kbd>↓</Kbd>
+            </span>
+          )}
+        </h1>
       </header>
       <ul aria-label={text.packages}>
-        {packages.map((own, n) => (
+        {packages.map(own => (
           <li key={own.packageId} className="border-line border-t">
             <button
               type="button"
@@ -62,7 +69,6 @@ export function SeasonScreen() {
                 own === pack ? 'bg-accent-soft' : 'hover:bg-hover',
               )}
             >
-              {digits[n] && <Kbd>{digits[n]}</Kbd>}
               <span className="min-w-0">
                 <span className="wrap-anywhere block text-label">{named(own.name)}</span>
                 <span className="block text-ink-soft text-meta">{datesText(own)}</span>
@@ -73,7 +79,7 @@ export function SeasonScreen() {
       </ul>
     </>
   )
-  if (pack) return <Sale key={pack.packageId} pack={pack} list={list} listed={answer?.priceTypes ?? []} />
+  if (pack) return <Sale key={pack.packageId} {...{ pack, list, people }} listed={answer?.priceTypes ?? []} />
   return (
     <div className="h-full bg-surface">
       {list}
@@ -82,8 +88,18 @@ export function SeasonScreen() {
   )
 }
 
-function Sale({ pack, list, listed }: { pack: Package; list: ReactNode; listed: string[] }) {
-  const wished = useWish(pack)
+function Sale({
+  pack,
+  list,
+  listed,
+  people,
+}: {
+  pack: Package
+  list: ReactNode
+  listed: string[]
+  people: People
+}) {
+  const wished = useWish(pack, people)
   return (
     <div className="grid h-full min-h-0 grid-cols-[17rem_minmax(0,1fr)_21rem] narrow:grid-cols-[14rem_minmax(0,1fr)_18rem]">
       <div className="overflow-y-auto border-line border-r bg-surface">

@@ -1,22 +1,28 @@
-import { useState } from 'react'
+import { type Dispatch, type SetStateAction, useState } from 'react'
+import { isRefusal } from '#shared/contract/refusals'
 import type { SeasonWish } from '#shared/seasons/contract'
 import { datesIn, type Package, packageLimits } from '#shared/seasons/package'
 import { useEvents } from '../../../stores/events'
 import { terminal } from '../../../transport'
 import { useRead } from '../../../ui/use-latest'
 
-type Choice = Pick<SeasonWish, 'eventIds' | 'priceTypes' | 'zone' | 'at'>
+type Choice = Pick<SeasonWish, 'eventIds' | 'zone' | 'at'>
+
+/** The price type of each person. */
+export type People = [string[], Dispatch<SetStateAction<string[]>>]
 
 /** What the guest wants of a package, with the seats and the map that the till finds for it. They follow other sales. */
-export function useWish(pack: Package) {
+export function useWish(pack: Package, [priceTypes, setPeople]: People) {
   const { packageId } = pack
-  const [choice, setChoice] = useState<Choice>({ eventIds: pack.choose ? [] : pack.eventIds, priceTypes: [] })
-  const { eventIds, priceTypes } = choice
+  const [choice, setChoice] = useState<Choice>({ eventIds: pack.choose ? [] : pack.eventIds })
+  /** The last seat that was clicked cannot be had. */
+  const [isRefused, setRefused] = useState(false)
+  const { eventIds } = choice
   const hasDates = eventIds.length === datesIn(pack)
   const placesLeft = useEvents(({ byId }) =>
     eventIds.map(eventId => `${byId.get(eventId)?.left} ${byId.get(eventId)?.status}`).join(),
   )
-  const wish = { ...choice, packageId }
+  const wish = { ...choice, priceTypes, packageId }
   const asked = JSON.stringify(wish)
   const map = useRead(
     async () => (hasDates ? terminal.seasons.map({ packageId, eventIds }) : undefined),
@@ -28,8 +34,25 @@ export function useWish(pack: Package) {
     asked + placesLeft,
   )
   const failed = [map.state, proposal.state].find(({ status }) => status === 'failed')
-  const change = (changed: (before: Choice) => Partial<Choice>) =>
-    setChoice(before => ({ ...before, ...changed(before) }))
+  function change(changed: Partial<Choice>) {
+    setRefused(false)
+    setChoice(before => ({ ...before, ...changed }))
+  }
+  /** A seat that cannot be had leaves the proposal as it is. */
+  async function sitAt(at: SeasonWish['at']) {
+    const asked = {
+      ...wish,
+      at,
+      zone: undefined,
+      priceTypes: priceTypes[0] ? priceTypes : pack.prices.slice(0, 1).map(own => own.priceType),
+    }
+    const failure = await terminal.seasons.propose(asked).then(
+      () => undefined,
+      (error: unknown) => error,
+    )
+    if (isRefusal(failure, 'SEASON_REFUSED') && failure.data.reason === 'no-seats') setRefused(true)
+    else change({ at, zone: undefined })
+  }
   return {
     wish,
     hasDates,
@@ -40,13 +63,14 @@ export function useWish(pack: Package) {
     isCurrent: !failed && proposal.answer?.asked === asked,
     failed,
     again: () => Promise.all([map.run(), proposal.run()]),
-    add: (priceType: string) =>
-      change(now => ({ priceTypes: [...now.priceTypes, priceType].slice(0, packageLimits.people) })),
-    removeAt: (n: number) => change(now => ({ priceTypes: now.priceTypes.filter((_, at) => at !== n) })),
-    setZone: (zone: string) => change(() => ({ zone: zone || undefined, at: undefined })),
-    sitAt: (at: SeasonWish['at']) => change(() => ({ at, zone: undefined })),
+    isRefused,
+    add: (priceType: string, count: number) =>
+      setPeople(now => [...now, ...Array<string>(count).fill(priceType)].slice(0, packageLimits.people)),
+    removeAt: (n: number) => setPeople(now => now.filter((_, at) => at !== n)),
+    setZone: (zone: string) => change({ zone: zone || undefined, at: undefined }),
+    sitAt,
     // Another first date may have another plan.
-    setDates: (dates: string[]) => change(() => ({ eventIds: dates, at: undefined })),
+    setDates: (dates: string[]) => change({ eventIds: dates, at: undefined }),
   }
 }
 export type Wish = ReturnType<typeof useWish>

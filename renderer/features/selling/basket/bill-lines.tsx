@@ -8,6 +8,7 @@ import { places, useTill } from '../../../till/page-till'
 import { type Bill, type BillLine, seatNumber, ticketsIn } from '../../../till/rules/bill'
 import { goodsName } from '../../../till/rules/goods'
 import { listedPrice } from '../../../till/rules/picks'
+import { seasonNameOf } from '../../../till/rules/season-name'
 import { IconButton } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { Money } from '../../../ui/money'
@@ -142,7 +143,7 @@ function useListedMinor(kind: Parameters<typeof listedPrice>[0]): number | undef
 
 /** Why a ticket differs from its list price: it was repriced, or is a date of a package. */
 function whyRepriced(line: TicketLine | undefined, currency: string): string | undefined {
-  if (!line?.repriced) return line?.season && named(line.season.name)
+  if (!line?.repriced) return line && seasonNameOf(line)
   const { listedMinor, reason } = line.repriced
   const { why, whyReduced } = basketText.price
   return line.priceMinor === 0 ? why(reason) : whyReduced(formatMoney(listedMinor, currency), reason)

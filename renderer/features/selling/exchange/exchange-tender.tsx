@@ -60,7 +60,7 @@ export function ExchangeSums({ bill, currency }: { bill: Bill; currency: string 
       )}
       {besidesMinor !== 0 && (
         <>
-          <dt>{exchangeText.besides}</dt>
+          <dt>{given.some(line => line.season) ? exchangeText.seasonSaving : exchangeText.besides}</dt>
           <dd className="text-right tabular-nums">{signed(besidesMinor)}</dd>
         </>
       )}

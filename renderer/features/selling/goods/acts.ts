@@ -22,12 +22,12 @@ export function addArticle(article: Omit<Piece, 'kind'>): void {
 }
 
 /** Adds a donation. A large one may be a slip, so the till asks first. */
-export function donate(priceMinor: number, currency: string): void {
+export function donate(priceMinor: number, currency: string, correct = () => toggleTool('donation')): void {
   closeTool()
   unlessDoubtful(
     isOddChange(priceMinor, currency) && basketText.goods.largeDonation(formatMoney(priceMinor, currency)),
     () => addGoods([{ kind: 'donation', priceMinor, currency }]),
-    clearDigits,
+    correct,
   )
 }
 
@@ -44,7 +44,7 @@ export function changeToKeep(
 export function keepChange(): void {
   const bill = currentBill()
   const changeMinor = changeToKeep(useDesk.getState().typed, bill)
-  if (changeMinor > 0) donate(changeMinor, bill.currency ?? '')
+  if (changeMinor > 0) donate(changeMinor, bill.currency ?? '', clearDigits)
   else toggleTool('donation')
 }
 

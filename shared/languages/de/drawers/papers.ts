@@ -59,7 +59,6 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
   rounding: 'Barrundung',
   balance: 'Zahlungen minus Erstattungen',
   donations: 'Spenden',
-  refundsDonated: 'Gespendete Erstattungen',
   byGiftCard: 'Mit Geschenkkarten bezahlt',
   received: 'Geldeingang',
   discounts: amount => `Nach Rabatten von ${amount}.`,

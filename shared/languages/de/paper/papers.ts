@@ -18,7 +18,6 @@ export const paperText: Catalogue['paperText'] = {
   reprint: 'NACHDRUCK',
   issueOf: issue => `Ausgabe ${issue}`,
   admitsEachDate: 'Gilt an jedem Termin für eine Person. Code nicht weitergeben.',
-  validFor: 'Gilt für',
   admitsOne: 'Gilt einmal für eine Person. Code nicht weitergeben.',
   receipt: 'Beleg',
   invoice: 'Rechnung',

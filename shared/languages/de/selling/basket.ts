@@ -10,6 +10,7 @@ export const basketText: Catalogue['basketText'] = {
   apply: 'Einlösen',
   removeVoucher: code => `${code} entfernen`,
   noSuchVoucher: code => `Den Gutschein „${code}“ gibt es nicht. Prüfen Sie den Code.`,
+  onCard: name => `Abokarte: ${name}`,
   goods: {
     title: 'Artikel oder Geschenkkarte',
     count: n => counted(n, 'Artikel', 'Artikel'),

@@ -23,6 +23,7 @@ export const exchangeText: Catalogue['exchangeText'] = {
   noneStandingHint: 'F1 fügt einen Vollpreis hinzu, oder + neben einem Preis.',
   newTickets: n => counted(n, 'neues Ticket', 'neue Tickets'),
   oldTickets: n => `${tickets(n)} zurück`,
+  seasonSaving: 'Ersparnis des Abos',
   besides: 'Gebühren und Rabatte',
   due: 'Zu zahlen',
   nothingDue: 'Nichts zu zahlen',

@@ -60,7 +60,6 @@ export const drawerPaperText = {
   rounding: 'Cash rounding',
   balance: 'Payments less refunds',
   donations: 'Donations',
-  refundsDonated: 'Refunds left as donations',
   byGiftCard: 'Paid with gift cards',
   received: 'Money received',
   discounts: (amount: string) => `After discounts of ${amount}.`,

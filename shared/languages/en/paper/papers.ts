@@ -18,7 +18,6 @@ export const paperText = {
   reprint: 'REPRINT',
   issueOf: (issue: number) => `Issue ${issue}`,
   admitsEachDate: 'Admits one person on each date. Do not share the code.',
-  validFor: 'Valid for',
   admitsOne: 'Admits one person, once. Do not share the code.',
   receipt: 'Receipt',
   invoice: 'Invoice',

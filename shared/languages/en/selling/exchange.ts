@@ -38,6 +38,7 @@ export const exchangeText = {
 
   newTickets: (n: number) => counted(n, 'new ticket'),
   oldTickets: (n: number) => counted(n, 'ticket back', 'tickets back'),
+  seasonSaving: 'Season ticket’s saving',
   besides: 'Fees and discounts',
   due: 'To pay',
   nothingDue: 'Nothing to pay',

@@ -1,0 +1,76 @@
+import { HandHeart } from 'lucide-react'
+import { useState } from 'react'
+import { amountText, typedMinor, typedPrice } from '#shared/base/money'
+import { isOddChange } from '#shared/drawers/plausible'
+import { useTerminal } from '../../../stores/terminal'
+import { Button } from '../../../ui/button'
+import { unlessDoubtful } from '../../../ui/doubt'
+import { MoneyField } from '../../../ui/money-field'
+import { basketText, formatMoney } from '../../../ui/text'
+import { usePageKeys } from '../../../ui/use-page-keys'
+import { clearDigits, useDesk } from '../../selling/desk'
+
+const text = basketText.goods
+
+interface DonationRowProps {
+  currency: string
+  /** What is to pay, without the donation. */
+  dueMinor: number
+  donationMinor: number
+  onDonation(minor: number): void
+}
+
+/** A donation beside a payment: the change of the cash that is typed, or any sum. */
+export function DonationRow({ currency, dueMinor, donationMinor, onDonation }: DonationRowProps) {
+  const takesDonations = useTerminal(({ welcome }) => welcome?.goods?.takesDonations)
+  /** The sum in the field, while that is open. */
+  const [typed, setTyped] = useState<string>()
+  const typedNow = typed?.trim() ? typedPrice(typed.trim(), currency) : 0
+  function take(minor: number) {
+    setTyped(undefined)
+    const isOdd = minor !== donationMinor && isOddChange(minor, currency)
+    unlessDoubtful(
+      isOdd && text.largeDonation(formatMoney(minor, currency)),
+      () => onDonation(minor),
+      clearDigits,
+    )
+  }
+  function begin() {
+    const changeMinor = (typedMinor(useDesk.getState().typed, currency) ?? 0) - dueMinor
+    if (changeMinor > donationMinor) take(changeMinor)
+    else setTyped(donationMinor > 0 ? amountText(donationMinor, currency) : '')
+  }
+  usePageKeys({ 'Ctrl+D': takesDonations && begin })
+  if (!takesDonations) return null
+  if (typed === undefined)
+    return (
+      <Button
+        size="small"
+        className="justify-self-start"
+        icon={<HandHeart size={14} aria-hidden />}
+        keys="Ctrl+D"
+        onClick={begin}
+      >
+        {donationMinor > 0 ? `${text.donation}: ${formatMoney(donationMinor, currency)}` : text.donation}
+      </Button>
+    )
+  return (
+    <MoneyField
+      name="donation"
+      label={text.donation}
+      currency={currency}
+      autoFocus
+      value={typed}
+      error={typedNow === undefined ? text.noDonation : undefined}
+      onValue={setTyped}
+      onBlur={() => typedNow === undefined || take(typedNow)}
+      onKeyDown={event => {
+        if (event.key !== 'Enter') return
+        // This Enter ends the field, and the next one takes the money.
+        event.preventDefault()
+        event.stopPropagation()
+        if (typedNow !== undefined) take(typedNow)
+      }}
+    />
+  )
+}

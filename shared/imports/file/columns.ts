@@ -30,7 +30,11 @@ function fieldNamed(kind: Kind, heading: string): Field | undefined {
 }
 
 export const knownHeadings = (cells: readonly string[]): number =>
-  cells.filter(cell => kinds.some(kind => fieldNamed(kind, cell)) || [seatHeadings, ticketHeadings].some(own => own.test(plain(cell)))).length
+  cells.filter(
+    cell =>
+      kinds.some(kind => fieldNamed(kind, cell)) ||
+      [seatHeadings, ticketHeadings].some(own => own.test(plain(cell))),
+  ).length
 
 const sampleRows = 200
 

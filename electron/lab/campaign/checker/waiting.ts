@@ -20,7 +20,7 @@ export class WaitingLine {
           rule: 'offer-out-of-turn',
           counts: was?.orderId ? 'duplicated' : 'lost',
           revision,
-          about: key,
+          about: `${key} (turn ${is.turn}) before ${first} (turn ${before.get(first)?.value.turn})`,
         })
       if (is && !is.orderId) this.#line.add(key)
       else this.#line.delete(key)

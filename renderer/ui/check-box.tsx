@@ -1,9 +1,12 @@
+import type { KeyboardEventHandler } from 'react'
+
 /** A labelled box that is ticked or not. */
 export function CheckBox(props: {
   label: string
   checked: boolean
   disabled?: boolean
   onChecked(checked: boolean): void
+  onKeyDown?: KeyboardEventHandler<HTMLInputElement>
 }) {
   const { label, checked, disabled, onChecked } = props
   return (
@@ -12,6 +15,7 @@ export function CheckBox(props: {
         type="checkbox"
         checked={checked}
         disabled={disabled}
+        onKeyDown={props.onKeyDown}
         onChange={event => onChecked(event.target.checked)}
         className="size-4 shrink-0 accent-accent-fill"
       />

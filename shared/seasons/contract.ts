@@ -56,6 +56,10 @@ const subscriber = z.looseObject({
   email: z.string().optional(),
   phone: z.string().optional(),
   number: z.string().optional(),
+  /** On some date, a seat is not the usual one. */
+  hasOtherSeat: z.boolean().optional(),
+  /** Of a lost subscriber: whether they had a reservation. */
+  wasOffered: z.boolean().optional(),
   state: z.enum(['renewed', 'new', 'waiting', 'lost']),
   /** One for each season ticket. Those of a lost subscriber are last season's. */
   seats: z.array(z.string()),

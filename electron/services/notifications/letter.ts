@@ -120,7 +120,17 @@ export async function blocksOf(
     for (const id of new Set(lines.map(line => line.eventId))) blocks.push(...parts.performance(id, lines))
   }
   if (typeof eventId !== 'string') return blocks
-  if (is === 'cancelled') return [...blocks, ...parts.performance(eventId)]
+  if (is === 'cancelled') {
+    // What stays of a reservation has a new price, and still runs out.
+    const unpaid = orders.filter(
+      order =>
+        order.status === 'reserved' &&
+        !order.invoice &&
+        keptLines(order).every(line => line.eventId !== eventId) &&
+        keptLines(order).length > 0,
+    )
+    return [...blocks, ...unpaid.flatMap(order => parts.terms(order)), ...parts.performance(eventId)]
+  }
 
   const kept = orders.flatMap(keptLines)
   // A reservation runs out with all its dates.

@@ -2,6 +2,7 @@ import { donatedMinor, keptGoods, leftAsDonationMinor } from '#shared/codes/good
 import type { BuyerName, OrderRow } from '#shared/orders/find-orders'
 import type { Order } from '#shared/orders/order'
 import { dueBackMinor, keptLines, leftMinor, madeAt, nameOn, refundedMinor } from '#shared/orders/order-rules'
+import { inListOrder } from '#shared/seasons/card'
 
 /** How many places of an event a list names. */
 const namedPlaces = 8
@@ -42,7 +43,7 @@ function eventsOf(order: Order): OrderRow['events'] {
   const kept = keptLines(order)
   const events = new Map<string, OrderRow['events'][number]>()
   // If the order has no tickets left, show the tickets that it had.
-  for (const line of kept.length > 0 ? kept : order.lines) {
+  for (const line of inListOrder(kept.length > 0 ? kept : order.lines)) {
     const { eventId, eventName, eventStart, areaName, placeLabel } = line
     const event = events.get(eventId) ?? { eventId, eventName, eventStart, areaName, places: [], tickets: 0 }
     events.set(eventId, event)

@@ -66,6 +66,8 @@ it('reserves last season’s seats for their owners, and puts on sale what nobod
   expect(await figures()).toEqual({ sold: 3, renewed: 2, new: 1, waiting: 2, lost: 3, salesMinor: 180_00 })
   foyer.pass(2 * hourMs)
   await expect.poll(figures, { timeout: 30_000 }).toMatchObject({ sold: 3, waiting: 0, lost: 5 })
+  const { subscribers } = await staff.seasons.subscribers({ packageId: 'next' })
+  expect(subscribers.filter(own => own.wasOffered).map(own => own.name)).toEqual(['ben', 'cleo'])
   await holdSingle(staff, 'next-1', 2)
   const later = await staff.seasons.renew({
     packageId: 'next',

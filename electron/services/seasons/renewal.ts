@@ -13,10 +13,10 @@ import { type Duty, duty } from '../../terminal/duty'
 import { editRecord, found } from '../../terminal/edit-record'
 import { houseClockMs } from '../../terminal/house-clock'
 import { sendOrder } from '../mail'
-import { readOrders, wasGivenUp } from '../orders'
 import type { Approved } from '../selling'
 import { nightsOf, typeNamed } from './nights'
 import { type Parts, packageOf, packagesIn } from './parts'
+import { freeOrderId } from './renewal-id'
 import { fewestNights, freeNights } from './seating'
 import { type Owner, ownersOf, paidOf, seatsOf } from './subscribers'
 import { asHold, oddNightsOf, type Person, type SeasonTicket, ticketsFor } from './tickets'
@@ -138,7 +138,7 @@ async function renewFor(
   const { selling, replica } = parts
   const { by, pack, until } = renewal
   const { order: last } = owner.held[0]
-  const orderId = await freeOrderId(parts, pack, owner)
+  const orderId = await freeOrderId(parts, pack, owner.key)
   if (!orderId) return 'declined'
   for (let attempt = 1; ; attempt++) {
     const basketId = newId()
@@ -164,23 +164,6 @@ async function renewFor(
       if (attempt === tries) return 'no-seats'
       await replica.reached((await parts.connection.txn({ compare: [], success: [] })).revision)
     }
-  }
-}
-
-/**
- * The id of an owner's renewal, the same at every till, so that she gets only one. A try that was given up uses its id up.
- * @returns undefined if she has had her renewal
- */
-async function freeOrderId(
-  { connection }: Parts,
-  { packageId }: Package,
-  { key }: Owner,
-): Promise<string | undefined> {
-  for (let n = 0; ; n++) {
-    const orderId = v5(`renewal ${packageId} ${key} ${n}`, v5.URL)
-    const [renewal] = await readOrders(connection, [orderId])
-    if (renewal) return undefined
-    if (!(await wasGivenUp(connection, orderId))) return orderId
   }
 }
 

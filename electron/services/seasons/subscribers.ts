@@ -4,12 +4,13 @@ import type { Order, TicketLine } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
 import { sum } from '#shared/orders/worth'
-import { seasonTicketOf, usualSeatOf } from '#shared/seasons/card'
+import { seasonTicketOf, seatName, usualSeatOf } from '#shared/seasons/card'
 import type { SeasonFigures, Subscriber } from '#shared/seasons/contract'
 import type { Package } from '#shared/seasons/package'
 import { buyerNamed } from '../customers'
 import { orderIdsOf, readOrders } from '../orders'
 import { type Parts, packagesIn } from './parts'
+import { freeOrderId } from './renewal-id'
 
 /** One person's season ticket in an order. `usual` is a ticket for her own seat. */
 interface Held {
@@ -73,7 +74,14 @@ export async function subscribersOf(parts: Parts, pack: Package) {
   const [now = [], before = [], earlier = []] = await Promise.all(
     [pack, last, packageBefore(parts, last)].map(own => (own ? ownersOf(parts, own) : [])),
   )
-  const subscribers = compared(now, before)
+  const keyOf = new Map(before.flatMap(({ key, held }) => held.map(({ order }) => [order.orderId, key])))
+  const subscribers = await Promise.all(
+    compared(now, before).map(async own =>
+      own.state === 'lost' && pack.renewsUntil
+        ? { ...own, wasOffered: !(await freeOrderId(parts, pack, keyOf.get(own.orderId) ?? '')) }
+        : own,
+    ),
+  )
   return {
     subscribers: subscribers.sort(bySurname),
     figures: figuresOf(subscribers, now),
@@ -98,7 +106,19 @@ function compared(now: readonly Owner[], before: readonly Owner[]): Subscriber[]
         if (!first) return []
         const seats = seatsOf([first, ...more])
         const { orderId, number } = first.order
-        return { name, username, email, phone, state: state as keyof typeof parts, seats, orderId, number }
+        const hasOtherSeat =
+          state !== 'lost' && [first, ...more].some(({ lines }) => new Set(lines.map(seatName)).size > 1)
+        return {
+          name,
+          username,
+          email,
+          phone,
+          state: state as keyof typeof parts,
+          seats,
+          orderId,
+          number,
+          hasOtherSeat,
+        }
       })
     },
   )

@@ -48,6 +48,10 @@ it('books donations on their own account, without tax or fee, and never as ticke
   })
   await house.books(async read => {
     expect(await read('by-goods', 0)).toEqual([['donations', 2, 100_001_00, 0, 100_001_00]])
+    expect((await read('by-shift', 0)).map(row => row[3]).sort(), 'as in a Z report').toEqual([
+      'card',
+      'cash',
+    ])
     const received = await read('received', 0)
     expect(received.reduce((sum, row) => sum + Number(row[4]), 0)).toBe(100_049_00)
     const [[, , , , net] = []] = await read('overview', 0)

@@ -149,9 +149,12 @@ export function giftSections(figures: Section, { text, tally, total }: Writer): 
   ])
 }
 
-export const sellerSections = ({ sellers }: Section, { text, amount, person }: Writer): PaperSection[] =>
+export const sellerSections = (
+  { sellers, goods }: Section,
+  { text, amount, person }: Writer,
+): PaperSection[] =>
   section(
-    text.sellers,
+    goods.some(({ kind }) => kind === 'donation') ? text.sellersWithDonations : text.sellers,
     sellers.map(row => amount(text.sellerWith(person(row.username), row.count), row.amountMinor)),
   )
 

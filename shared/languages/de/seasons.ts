@@ -30,6 +30,12 @@ export const seasonsText: Catalogue['seasonsText'] = {
       n > 1
         ? `Dieser Platz oder seine Nachbarn sind an den meisten Terminen vergeben; ${count(n)} können dort nicht zusammen sitzen.`
         : 'Dieser Platz ist an den meisten Terminen vergeben.',
+    tooMany: most =>
+      `Ein Schritt nimmt bis zu ${count(most)} Personen. Legen Sie diese zuerst in den Warenkorb.`,
+    noPrice: key => `Dieses Abo hat keinen Preis auf ${key}.`,
+    wheelchair: 'Klicken Sie im Plan auf einen Rollstuhlplatz.',
+    typeSeat: 'Ein Platz, etwa F 12',
+    noSuchSeat: typed => `Den Platz „${typed}“ gibt es nicht.`,
     taken: 'Eine andere Kasse war schneller. Diese Plätze sind jetzt frei.',
     seats: {
       chosen: 'Gewählt',
@@ -96,6 +102,12 @@ export const seasonsText: Catalogue['seasonsText'] = {
     email: 'E-Mail',
     phone: 'Telefon',
     order: 'Auftrag',
+    marks: {
+      offered: 'abgelehnt oder zu spät',
+      notOffered: 'hatte keine Reservierung',
+      noEmail: 'keine E-Mail-Adresse',
+      otherSeat: 'an einem Termin ein anderer Platz',
+    },
     noName: 'Ohne Namen',
     seats: 'Plätze',
     state: 'Stand',

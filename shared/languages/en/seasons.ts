@@ -31,6 +31,11 @@ export const seasonsText = {
       n > 1
         ? `That seat or its neighbours are taken on most dates, so ${count(n)} cannot sit there together.`
         : 'That seat is taken on most dates.',
+    tooMany: (most: number) => `One step takes up to ${count(most)} people. Put these into the basket first.`,
+    noPrice: (key: string) => `This package has no price on ${key}.`,
+    wheelchair: 'Click a wheelchair place on the map.',
+    typeSeat: 'A seat, such as F 12',
+    noSuchSeat: (typed: string) => `There is no seat “${typed}”.`,
     taken: 'Another till was faster. These are the seats that are free now.',
     seats: { chosen: 'Chosen', all: 'Free on all dates', most: 'Free on most dates', none: 'Not to be had' },
     mapKeys: 'Arrow keys move from seat to seat, and Enter chooses one.',
@@ -93,6 +98,12 @@ export const seasonsText = {
     email: 'E-mail',
     phone: 'Telephone',
     order: 'Order',
+    marks: {
+      offered: 'declined, or too late',
+      notOffered: 'had no reservation',
+      noEmail: 'no e-mail address',
+      otherSeat: 'another seat on some date',
+    },
     noName: 'Without a name',
     seats: 'Seats',
     state: 'State',

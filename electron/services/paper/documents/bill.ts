@@ -8,7 +8,7 @@ import { type Order, type Payment, type TicketLine, ticketsMinor } from '#shared
 import { goodsMinor, keptLines, nameOn } from '#shared/orders/order-rules'
 import { hasValidTickets, stateOf } from '#shared/orders/order-states'
 import { rateOn, taxesIn, taxOn } from '#shared/orders/taxes'
-import { seasonTicketOf, usualSeatOf } from '#shared/seasons/card'
+import { seasonTicketOf, seatName } from '#shared/seasons/card'
 import { handedMinor, movedMinor } from '#shared/selling/cash'
 import { issuerOf, type PaperHouse } from './house'
 import { whereabouts } from './places'
@@ -173,11 +173,11 @@ function itemsOf(order: Order, house: PaperHouse): Item[] {
   // An invoice stays as it was issued.
   const kept = new Set(hasValidTickets(order) && !order.invoice ? keptLines(order) : order.lines)
   const hasSeveralRates = new Set(order.lines.map(line => rateOn(line, order))).size > 1
-  // A season ticket that has all its dates is one item, unless each date must name its tax.
-  const whole = order.lines.filter(
-    line =>
-      !hasSeveralRates && seasonTicketOf([...kept], line).length === line.season?.dates && kept.has(line),
-  )
+  // A season ticket is one item while it has one seat on all its dates, unless each date must name its tax.
+  const whole = [...kept].filter(line => {
+    const alike = seasonTicketOf([...kept], line).filter(own => seatName(own) === seatName(line))
+    return !hasSeveralRates && alike.length === line.season?.dates
+  })
   for (const line of order.lines.filter(own => !whole.includes(own))) {
     const { eventId, ticketType, priceType, priceMinor } = line
     const kind = [
@@ -222,15 +222,14 @@ function seasonItemsOf(all: readonly TicketLine[], currency: string, house: Pape
   return all.flatMap(line => {
     const lines = seasonTicketOf(all, line)
     if (!line.season || lines[0] !== line) return []
-    const usual = usualSeatOf(lines) ?? line
     const days = lines
       .map(own => own.eventStart)
       .sort()
       .map(shortDate)
     const amount = formatMoney(ticketsMinor(lines), currency)
     const detail = [
-      `${named(usual.ticketName)}, ${named(line.season.priceName)}`,
-      whereabouts([usual], house),
+      `${named(line.ticketName)}, ${named(line.season.priceName)}`,
+      whereabouts([line], house),
       days.length > daysNamed ? `${days[0]} – ${days.at(-1)}` : days.join(', '),
     ]
     return { quantity: 1, name: named(line.season.name), detail: detail.join(' · '), each: amount, amount }

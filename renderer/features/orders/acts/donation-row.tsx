@@ -26,18 +26,18 @@ export function DonationRow({ currency, dueMinor, donationMinor, onDonation }: D
   /** The sum in the field, while that is open. */
   const [typed, setTyped] = useState<string>()
   const typedNow = typed?.trim() ? typedPrice(typed.trim(), currency) : 0
-  function take(minor: number) {
+  function take(minor: number, correct = () => setTyped('')) {
     setTyped(undefined)
     const isOdd = minor !== donationMinor && isOddChange(minor, currency)
     unlessDoubtful(
       isOdd && text.largeDonation(formatMoney(minor, currency)),
       () => onDonation(minor),
-      clearDigits,
+      correct,
     )
   }
   function begin() {
     const changeMinor = (typedMinor(useDesk.getState().typed, currency) ?? 0) - dueMinor
-    if (changeMinor > donationMinor) take(changeMinor)
+    if (changeMinor > donationMinor) take(changeMinor, clearDigits)
     else setTyped(donationMinor > 0 ? amountText(donationMinor, currency) : '')
   }
   usePageKeys({ 'Ctrl+D': takesDonations && begin })

@@ -2,6 +2,7 @@ import { seatOnPaper } from '#shared/moves/moved-tickets'
 import type { NamedPlace, Order, TicketLine } from '#shared/orders/order'
 import { isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
+import { inListOrder } from '#shared/seasons/card'
 import { useTimeZone } from '../../../stores/terminal'
 import { seasonNameOf } from '../../../till/rules/season-name'
 import { Card } from '../../../ui/card'
@@ -30,7 +31,7 @@ export function TicketsCard({ order, choice }: { order: Order; choice: Choice })
   const chosen = new Set(choice.tickets.map(ticketKey))
   const timeZone = useTimeZone()
   const now = useNow(minuteMs)
-  const kept = keptLines(order)
+  const kept = inListOrder(keptLines(order))
   const hasBoxes =
     (hasValidTickets(order) || (order.status === 'reserved' && !order.invoice)) &&
     kept.length > 0 &&
@@ -176,7 +177,7 @@ function TicketRow({
 
 /** The tickets that the order still has, then the others with what happened to them. */
 function ticketsOf(order: Order): Shown[] {
-  const kept = keptLines(order)
+  const kept = inListOrder(keptLines(order))
   const wasLetGo = order.status === 'released'
   const gone = order.lines.filter(line => !kept.includes(line))
   return [

@@ -4,12 +4,13 @@ import { scannedTicket } from '#shared/codes/ticket-code'
 import { scannedPaper } from '#shared/moves/moved-tickets'
 import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
+import { inListOrder } from '#shared/seasons/card'
 import { steps } from '../acts/steps'
 import { ticketKey } from '../rules/ticket-key'
 
 /** The tickets and goods that the next act is for. The ticket whose `code` was scanned is marked, but not chosen. */
 export function useChoice(order: Order, code: string | undefined) {
-  const kept = keptLines(order)
+  const kept = inListOrder(keptLines(order))
   const goods = keptGoods(order).map(line => order.goods?.indexOf(line) ?? 0)
   const scanned = scannedKey(order, code)
   const [ticked, setTicked] = useState<ReadonlySet<string>>(new Set())

@@ -143,7 +143,7 @@ export function totalsOf(day: Day) {
     .flatMap(own => differencesOf(own, day))
   const offMinor = sum(differences.map(own => (own.currency === currency ? own.minor : 0)))
   return {
-    allMinor: amountOf(taken) - by('gift') - by('donation'),
+    allMinor: amountOf(taken) - by('gift'),
     giftMinor: by('gift'),
     cashMinor: by('cash'),
     cardMinor: by('card'),

@@ -126,8 +126,7 @@ export function PackagePage({
               {
                 id: 'state',
                 title: text.state,
-                cell: own => text.figures[own.state],
-                className: 'whitespace-nowrap',
+                cell: stateText,
               },
             ]}
           />
@@ -137,6 +136,17 @@ export function PackagePage({
   )
 }
 
+/** A subscriber's state, and what a manager may have to do about it. */
+const stateText = ({ state, email, hasOtherSeat, wasOffered }: Subscriber) =>
+  [
+    text.figures[state],
+    wasOffered !== undefined && (wasOffered ? text.marks.offered : text.marks.notOffered),
+    state === 'waiting' && !email && text.marks.noEmail,
+    hasOtherSeat && text.marks.otherSeat,
+  ]
+    .filter(Boolean)
+    .join(' · ')
+
 const seatsText = ({ seats }: Subscriber) => seats.map(named).join('; ')
 
 function save({ name }: Package, subscribers: readonly Subscriber[]): void {
@@ -145,7 +155,7 @@ function save({ name }: Package, subscribers: readonly Subscriber[]): void {
       own.name ?? text.noName,
       String(own.seats.length),
       seatsText(own),
-      text.figures[own.state],
+      stateText(own),
       own.email ?? '',
       own.phone ?? '',
       own.number ?? '',

@@ -1,3 +1,4 @@
+import type { KeyboardEvent } from 'react'
 import type { Package } from '#shared/seasons/package'
 import { useEvents } from '../../../stores/events'
 import { useTimeZone } from '../../../stores/terminal'
@@ -40,6 +41,7 @@ export function Dates({
             <CheckBox
               key={eventId}
               label={name}
+              onKeyDown={moveAmongBoxes}
               checked={chosen.includes(eventId)}
               disabled={chosen.length >= choose && !chosen.includes(eventId)}
               onChecked={isIn =>
@@ -51,4 +53,15 @@ export function Dates({
       })}
     </section>
   )
+}
+
+/** Among the dates, the arrows move from box to box. Elsewhere they choose the package. */
+function moveAmongBoxes(event: KeyboardEvent<HTMLInputElement>): void {
+  const by = { ArrowDown: 1, ArrowUp: -1 }[event.key]
+  if (!by) return
+  event.preventDefault()
+  const boxes = [
+    ...(event.currentTarget.closest('section')?.querySelectorAll<HTMLElement>('input:enabled') ?? []),
+  ]
+  boxes[boxes.indexOf(event.currentTarget) + by]?.focus()
 }

@@ -30,16 +30,16 @@ const priceKeys = ['F1', 'F2', 'F3', 'F4', 'F5', 'F6', 'F7', 'F8'] as const
 
 /** Who subscribes, where they sit and what they pay. From here the tickets go into the counter's basket. */
 export function Party({ pack, wished, listed }: { pack: Package; wished: Wish; listed: string[] }) {
-  const { wish, shown, isCurrent, failed, hasDates, isRefused, removeAt, setZone } = wished
+  const { wish, shown, isCurrent, failed, hasDates, refused, refuse, removeAt, setZone } = wished
   const [, navigate] = useLocation()
   const [isOnCard, setOnCard] = useState(false)
   // An Enter that comes before its seats waits for them.
   const [isWanted, setWanted] = useState(false)
-  /** The digit before a price key. */
-  const [times, setTimes] = useState(1)
+  /** The digits before a price key. */
+  const [times, setTimes] = useState('')
   function add(priceType: string) {
-    wished.add(priceType, times)
-    setTimes(1)
+    wished.add(priceType, Number(times) || 1)
+    setTimes('')
   }
   const kinds = [...new Map(pack.prices.map(own => [own.priceType, own.priceName]))]
   // A price type has the key that it has at the counter.
@@ -69,6 +69,8 @@ export function Party({ pack, wished, listed }: { pack: Package; wished: Wish; l
     if (canHold) void hold.run()
   })
   usePageKeys({
+    ...Object.fromEntries(priceKeys.map(key => [key, () => refuse(text.noPrice(key))])),
+    'Alt+W': () => refuse(text.wheelchair),
     ...Object.fromEntries(
       kinds
         .filter(([priceType]) => keyOf(priceType))
@@ -77,7 +79,10 @@ export function Party({ pack, wished, listed }: { pack: Package; wished: Wish; l
           [`Shift+${keyOf(priceType)}`, () => removeAt(wish.priceTypes.lastIndexOf(priceType))],
         ]),
     ),
-    ...Object.fromEntries([...'123456789'].map(digit => [digit, () => setTimes(Number(digit))])),
+    ...Object.fromEntries(
+      [...'0123456789'].map(digit => [digit, () => setTimes(now => (now + digit).slice(0, 3))]),
+    ),
+    Backspace: times !== '' && (() => setTimes('')),
     PageDown: () => nextZone(1),
     PageUp: () => nextZone(-1),
     'Alt+K': () => setOnCard(!isOnCard),
@@ -94,9 +99,7 @@ export function Party({ pack, wished, listed }: { pack: Package; wished: Wish; l
         <div className="grid grid-cols-2 narrow:grid-cols-1 gap-1.5">
           {kinds.map(([priceType, priceName]) => (
             <Button key={priceType} size="touch" keys={keyOf(priceType)} onClick={() => add(priceType)}>
-              <span className="truncate">
-                {times > 1 ? `${times} × ${named(priceName)}` : named(priceName)}
-              </span>
+              <span className="truncate">{times ? `${times} × ${named(priceName)}` : named(priceName)}</span>
             </Button>
           ))}
         </div>
@@ -139,7 +142,7 @@ export function Party({ pack, wished, listed }: { pack: Package; wished: Wish; l
         ) : (
           <FailureCallout state={failed ?? hold.state} />
         )}
-        {isRefused && <Callout tone="warn" title={text.notThere(Math.max(1, wish.priceTypes.length))} />}
+        {refused && <Callout tone="warn" title={refused} />}
         <div className="flex items-center gap-2">
           <CheckBox label={text.onCard} checked={isOnCard} onChecked={setOnCard} />
           <Kbd>Alt+K</Kbd>

@@ -16,7 +16,8 @@ import { datesText } from '../words'
 import { Dates } from './dates'
 import { Party } from './party'
 import { SeasonMap } from './season-map'
-import { type People, useWish } from './use-wish'
+import { SeatField } from './seat-field'
+import { useWish } from './use-wish'
 
 const text = seasonsText.sale
 
@@ -30,8 +31,6 @@ export function SeasonScreen() {
   const packages = answer?.packages.filter(own => own.isOnSale && isAhead(own)) ?? []
   const [chosenId, choose] = useState<string>()
   const pack = packages.find(({ packageId }) => packageId === chosenId) ?? packages[0]
-  // The people stay when the guest asks for another package.
-  const people = useState<string[]>([])
   const leave = () => navigate('/counter')
   const move = (by: number) => pack && choose((packages[packages.indexOf(pack) + by] ?? pack).packageId)
   usePageKeys({ ArrowDown: () => move(1), ArrowUp: () => move(-1), Escape: leave })
@@ -79,7 +78,7 @@ export function SeasonScreen() {
       </ul>
     </>
   )
-  if (pack) return <Sale key={pack.packageId} {...{ pack, list, people }} listed={answer?.priceTypes ?? []} />
+  if (pack) return <Sale {...{ pack, list }} listed={answer?.priceTypes ?? []} />
   return (
     <div className="h-full bg-surface">
       {list}
@@ -88,18 +87,8 @@ export function SeasonScreen() {
   )
 }
 
-function Sale({
-  pack,
-  list,
-  listed,
-  people,
-}: {
-  pack: Package
-  list: ReactNode
-  listed: string[]
-  people: People
-}) {
-  const wished = useWish(pack, people)
+function Sale({ pack, list, listed }: { pack: Package; list: ReactNode; listed: string[] }) {
+  const wished = useWish(pack)
   return (
     <div className="grid h-full min-h-0 grid-cols-[17rem_minmax(0,1fr)_21rem] narrow:grid-cols-[14rem_minmax(0,1fr)_18rem]">
       <div className="overflow-y-auto border-line border-r bg-surface">
@@ -107,6 +96,7 @@ function Sale({
         <Dates pack={pack} {...wished} />
       </div>
       <div className="flex min-h-0 flex-col bg-surface">
+        {wished.map && <SeatField {...wished} />}
         {wished.map && <SeasonMap {...wished} map={wished.map} />}
       </div>
       <Party {...{ pack, wished, listed }} />

@@ -1,22 +1,25 @@
-import { type Dispatch, type SetStateAction, useState } from 'react'
+import { useState } from 'react'
 import { isRefusal } from '#shared/contract/refusals'
 import type { SeasonWish } from '#shared/seasons/contract'
 import { datesIn, type Package, packageLimits } from '#shared/seasons/package'
 import { useEvents } from '../../../stores/events'
 import { terminal } from '../../../transport'
+import { seasonsText } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
+
+const text = seasonsText.sale
 
 type Choice = Pick<SeasonWish, 'eventIds' | 'zone' | 'at'>
 
-/** The price type of each person. */
-export type People = [string[], Dispatch<SetStateAction<string[]>>]
-
 /** What the guest wants of a package, with the seats and the map that the till finds for it. They follow other sales. */
-export function useWish(pack: Package, [priceTypes, setPeople]: People) {
+export function useWish(pack: Package) {
   const { packageId } = pack
-  const [choice, setChoice] = useState<Choice>({ eventIds: pack.choose ? [] : pack.eventIds })
-  /** The last seat that was clicked cannot be had. */
-  const [isRefused, setRefused] = useState(false)
+  // The people, and what was chosen of each package, stay while the guest asks about another one.
+  const [priceTypes, setPeople] = useState<string[]>([])
+  const [choices, setChoices] = useState<Record<string, Choice>>({})
+  const choice = choices[packageId] ?? { eventIds: pack.choose ? [] : pack.eventIds }
+  /** Why the last key or click has changed nothing. */
+  const [refused, refuse] = useState<string>()
   const { eventIds } = choice
   const hasDates = eventIds.length === datesIn(pack)
   const placesLeft = useEvents(({ byId }) =>
@@ -26,7 +29,7 @@ export function useWish(pack: Package, [priceTypes, setPeople]: People) {
   const asked = JSON.stringify(wish)
   const map = useRead(
     async () => (hasDates ? terminal.seasons.map({ packageId, eventIds }) : undefined),
-    `${eventIds} ${placesLeft}`,
+    `${packageId} ${eventIds} ${placesLeft}`,
   )
   const proposal = useRead(
     async () =>
@@ -35,8 +38,8 @@ export function useWish(pack: Package, [priceTypes, setPeople]: People) {
   )
   const failed = [map.state, proposal.state].find(({ status }) => status === 'failed')
   function change(changed: Partial<Choice>) {
-    setRefused(false)
-    setChoice(before => ({ ...before, ...changed }))
+    refuse(undefined)
+    setChoices(before => ({ ...before, [packageId]: { ...choice, ...before[packageId], ...changed } }))
   }
   /** A seat that cannot be had leaves the proposal as it is. */
   async function sitAt(at: SeasonWish['at']) {
@@ -50,7 +53,8 @@ export function useWish(pack: Package, [priceTypes, setPeople]: People) {
       () => undefined,
       (error: unknown) => error,
     )
-    if (isRefusal(failure, 'SEASON_REFUSED') && failure.data.reason === 'no-seats') setRefused(true)
+    if (isRefusal(failure, 'SEASON_REFUSED') && failure.data.reason === 'no-seats')
+      refuse(text.notThere(asked.priceTypes.length))
     else change({ at, zone: undefined })
   }
   return {
@@ -63,9 +67,16 @@ export function useWish(pack: Package, [priceTypes, setPeople]: People) {
     isCurrent: !failed && proposal.answer?.asked === asked,
     failed,
     again: () => Promise.all([map.run(), proposal.run()]),
-    isRefused,
-    add: (priceType: string, count: number) =>
-      setPeople(now => [...now, ...Array<string>(count).fill(priceType)].slice(0, packageLimits.people)),
+    refused,
+    refuse,
+    add(priceType: string, count: number) {
+      refuse(
+        priceTypes.length + count > packageLimits.people ? text.tooMany(packageLimits.people) : undefined,
+      )
+      setPeople(now =>
+        now.length + count > packageLimits.people ? now : [...now, ...Array<string>(count).fill(priceType)],
+      )
+    },
     removeAt: (n: number) => setPeople(now => now.filter((_, at) => at !== n)),
     setZone: (zone: string) => change({ zone: zone || undefined, at: undefined }),
     sitAt,

@@ -86,6 +86,7 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
   giftsCredited: 'Gutgeschrieben',
   debt: 'Veränderung',
 
+  sellersWithDonations: 'Verkauft von, mit Spenden',
   sellers: 'Verkauft von',
 
   cash: 'Bargeld',

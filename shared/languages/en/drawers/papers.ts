@@ -87,6 +87,7 @@ export const drawerPaperText = {
   giftsCredited: 'Credited',
   debt: 'Change in what is owed',
 
+  sellersWithDonations: 'Sellers, with donations',
   sellers: 'Sellers',
 
   cash: 'Cash',

@@ -100,6 +100,17 @@ it('finds the house’s customers, changes what a later file changes, and takes 
   expect((await customers()).filter(own => own.username !== buyer)).toEqual(before)
 })
 
+it('takes three imports of one customer back in turn', async () => {
+  await foyer.staff.customers.create({ username: 'ada', name: 'Ada Finch', email: 'ada@example.org' })
+  const before = await customers()
+  const columns = { Phone: '030 555 0101', Notes: 'Aisle', Street: '1 Quay' }
+  for (const [heading, cell] of Object.entries(columns))
+    await imported(`${heading}.csv`, [`Name,Email,${heading}`, `Ada Finch,ada@example.org,${cell}`])
+  for (const heading of Object.keys(columns).reverse())
+    expect(await takenBack(`${heading}.csv`)).toMatchObject({ undone: 1, stay: [] })
+  expect(await customers()).toEqual(before)
+})
+
 it('doubles nobody when two imports of one file meet, or one is stopped', async () => {
   const { staff } = foyer
   const entries = Array.from({ length: 600 }, (_, n) => ({ name: `Guest ${n}`, phone: `030 55${1_000 + n}` }))

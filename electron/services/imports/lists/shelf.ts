@@ -96,6 +96,14 @@ export const made = <Value extends Stored>(
   brought: { ...from, isMade: true, mark: markOf(value) },
 })
 
+/** A record keeps the changes of only a few imports. For an earlier one it counts as changed since, and so stays. */
+function shortened(brought: Brought, left = 4): Brought {
+  if (!brought.before) return brought
+  if (left === 0) return { ...brought, mark: '', before: {} }
+  const earlier = brought.before.brought as Brought | null
+  return { ...brought, before: { ...brought.before, brought: earlier && shortened(earlier, left - 1) } }
+}
+
 /** A record with these fields, and a note of what they were. @returns undefined if it has them already */
 export function changed<Value extends Stored>(
   value: Value,
@@ -105,13 +113,12 @@ export function changed<Value extends Stored>(
   const differing = Object.keys(fields).filter(field => textOf(fields[field]) !== textOf(value[field]))
   if (differing.length === 0) return undefined
   const next = { ...value, ...fields }
-  // Only the last import's change can be undone, so the record does not grow with each file.
   const { before: earlier, ...last } = value.brought ?? { before: undefined }
   const had = Object.fromEntries(differing.map(field => [field, value[field] ?? null]))
   const isOwn = value.brought?.importId === importId
   const before = isOwn
     ? earlier && { ...had, ...earlier }
-    : { ...had, brought: value.brought ? { ...last, ...(earlier && { before: {} }) } : null }
+    : { ...had, brought: value.brought ? shortened(value.brought) : null }
   return {
     ...next,
     brought: { ...last, importId, isMade: isFromFiles(value) || undefined, mark: markOf(next), before },

@@ -15,7 +15,7 @@ const prices = [
 const terms = { currency: 'EUR', eventIds, prices, isOnSale: true }
 const packages: Package[] = [
   { ...terms, packageId: 'spring', name: 'Premieren 2026', follows: 'autumn' },
-  { ...terms, packageId: 'three', name: 'Flex 3', choose: 3 },
+  { ...terms, packageId: 'three', name: 'Wahlabo', choose: 3 },
   { ...terms, packageId: 'autumn', name: 'Premieren 2025', isOnSale: false },
 ]
 

@@ -129,7 +129,7 @@ describe.skipIf(!hasMailServers)(`a house’s e-mail ${needsMailServers}`, () =>
       await send(order.orderId)
     const [[reservation], [invoice]] = [await arrived(reserved.email), await arrived(invoiced.email)]
     expect(reservation?.subject).toMatch(/^Ihre Reservierung für A Recital/)
-    expect(reservation?.text).toContain('Bitte bezahlen Sie Ihre Tickets bis')
+    expect(reservation?.text).toMatch(/sind noch 40,00\s€ zu zahlen\. Die Reservierung verfällt am /)
     expect(reservation?.text).toMatch(/T01-\d{6}-\w{8}/)
     expect(filesOf(reservation)).toEqual(['receipt application/pdf %PDF', calendar])
     expect(invoice?.subject).toMatch(/^Ihre Rechnung für A Recital/)

@@ -1,6 +1,8 @@
+import { scan } from '../drivers/scanner'
 import { expect, test } from '../fixtures'
 import { journey } from '../hosts'
 import { openCounter } from '../pages/counter-page'
+import { OrdersPage } from '../pages/orders-page'
 
 const file = (name: string, lines: string[]) => ({
   name,
@@ -8,57 +10,121 @@ const file = (name: string, lines: string[]) => ({
   buffer: Buffer.from(`${lines.join('\r\n')}\r\n`, 'latin1'),
 })
 
+const times = <Row>(count: number, row: (n: number) => Row) => Array.from({ length: count }, (_, n) => row(n))
+const two = (n: number) => String(n).padStart(2, '0')
+const dayOf = (n: number) => `${two(1 + (n % 10))}/${two(1 + Math.floor(n / 10))}/2099`
+
+const people = [
+  'Kunden 2026',
+  'Vorname;Nachname;E-Mail;Merker',
+  ...times(2_500, n => `Jörg;Gast${n};gast${n}@example.org;Reihe ${n}`),
+]
+const programme = [
+  'Show,Date,Time,Hall,Price',
+  ...times(40, n => `Tide Tables,${dayOf(n)},7.30pm,Market Hall,21`),
+]
+const cards = ['Gift card code,Balance', ...times(50, n => `GC-${1_000 + n},25.00`)]
+/** The old system calls one row by another name. */
+const ticketOf = (n: number) => [
+  `B${n >> 1}`,
+  `00963${1_000 + n}`,
+  'Tide Tables',
+  `${dayOf(Math.floor(n / 10))} 19:30`,
+  'Stalls centre',
+  `${n % 10 < 8 ? 'F' : 'ZZ'}${1 + (n % 10)}`,
+  '21.00',
+  `Jörg Gast${n >> 1}`,
+  `gast${n >> 1}@example.org`,
+]
+const tickets = [
+  'Booking,Barcode,Event,Date,Area,Seat,Price,Name,Email',
+  ...times(300, n => ticketOf(n).join()),
+]
+
+const seconds = { key: 0.25, click: 1.3, decision: 1.2, file: 15 }
+
 test(
-  'a manager tries, imports and takes back her lists, and the counter sells what came',
+  'a manager moves in within ten minutes, and an old barcode opens its order',
   journey,
   async ({ startTill }) => {
     const till = await startTill({ demo: true, nodes: 1 })
     const counter = await openCounter(till, 'manager')
     const { page } = counter
     const main = page.getByRole('main')
+    const began = performance.now()
+    const did = { key: 0, click: 2, decision: 0, file: 0, questions: 0 }
     await page.getByRole('link', { name: 'Manage' }).click()
     await page.getByRole('link', { name: 'Import and export' }).click()
-    const bring = (name: string, lines: string[]) =>
-      page.locator('input[type=file]').setInputFiles(file(name, lines))
+    async function bring(name: string, lines: string[]) {
+      did.file++
+      await page.locator('input[type=file]').setInputFiles(file(name, lines))
+    }
+    async function choose(name: string | RegExp, label: string) {
+      did.click += 2
+      await page.getByRole('combobox', { name }).selectOption({ label })
+    }
+    /** She reads each column and each question before she begins. */
+    async function begin(rows: string) {
+      await expect(main).toContainText(`New: ${rows}`)
+      did.questions += await main.locator('[data-question]').count()
+      did.decision += await main.locator('select, [data-question]').count()
+      did.key += 2
+      await page.keyboard.press('Control+Enter')
+      await expect(main).toContainText(`Imported: ${rows} rows.`, { timeout: 60_000 })
+    }
+    const dayFirst = () => choose(/two days/, 'The day: 04/05 is 4 May')
 
-    const people = [
-      'Kunden 2026',
-      'Vorname;Nachname;E-Mail;Merker',
-      ...Array.from({ length: 2_500 }, (_, n) => `Jörg;Gast${n};gast${n}@example.org;Reihe ${n}`),
-    ]
     await bring('kunden.csv', people)
-    await expect(main).toContainText('New: 2,500')
-    await page.getByRole('combobox', { name: 'Merker' }).selectOption({ label: 'Notes' })
-    await page.keyboard.press('Control+Enter')
-    await expect(main).toContainText('Imported: 2,500 rows.', { timeout: 60_000 })
+    await choose('Merker', 'Notes')
+    await begin('2,500')
+    await bring('programme.csv', programme)
+    await expect(page.getByRole('button', { name: /^Import 40 rows/ })).toBeDisabled()
+    await dayFirst()
+    await expect(main).toContainText('Tide Tables · 2099-01-02 19:30')
+    await begin('40')
+    await bring('tickets.csv', tickets)
+    await dayFirst()
+    await expect(main).toContainText('60 rows cannot come in')
+    await main.locator('[data-row$="/g"]').nth(1).locator('circle').first().click()
+    did.click++
+    await begin('300')
+    await expect(main).toContainText('The house has every valid ticket of the file.')
+    await expect(main.getByRole('row', { name: /2099-01-01/ })).toContainText(
+      '10 · €210.0010 · €210.000 · €0.00',
+    )
+    await bring('cards.csv', cards)
+    await begin('50')
+    const ownSeconds = Object.entries(seconds).reduce(
+      (all, [what, each]) => all + each * did[what as keyof typeof seconds],
+      0,
+    )
+    const waited = (performance.now() - began) / 1_000
+    process.stdout.write(
+      `moving in: ${did.questions} questions, ${Math.round(ownSeconds)} s of her own, ${Math.round(waited)} s of waiting\n`,
+    )
+    expect([did.questions <= 15, ownSeconds <= 300]).toEqual([true, true])
+
     await bring('kunden-2.csv', people)
     await expect(page.getByRole('combobox', { name: 'Merker' })).toHaveValue('notes')
     await expect(main).toContainText('Here already: 2,500')
     await page.keyboard.press('Escape')
-
-    await bring('programme.csv', [
-      'Show,Date,Time,Hall,Price',
-      'Tide Tables,04/05/2099,7.30pm,Market Hall,21',
-    ])
-    const begin = page.getByRole('button', { name: /^Import 1 row/ })
-    await expect(begin).toBeDisabled()
-    await page.getByRole('combobox', { name: /two days/ }).selectOption('day-first')
-    await expect(main).toContainText('Tide Tables · 2099-05-04 19:30')
-    await begin.click()
-    await expect(main).toContainText('Imported: 1 row.')
-
-    await page
+    await main
       .getByRole('listitem')
-      .filter({ hasText: 'kunden.csv' })
+      .filter({ hasText: 'cards.csv' })
       .getByRole('button', { name: 'Take back' })
       .click()
     await page.keyboard.press('Alt+y')
-    await expect(main).toContainText('Taken back: 2,500 rows.', { timeout: 60_000 })
+    await expect(main).toContainText('Taken back: 50 rows.', { timeout: 60_000 })
 
     await page.getByRole('link', { name: 'Counter' }).click()
-    await counter.search('Tide Tables')
-    await counter.openEvent('Tide Tables')
-    await page.keyboard.press('F1')
-    await counter.expectTotal('€21.00')
+    await scan(page, '009631008')
+    await expect(page.getByRole('heading', { level: 1, name: /X00-/ })).toBeVisible()
+    await expect(main).toContainText('Jörg Gast4')
+    const orders = new OrdersPage(page)
+    await orders.act(/Refund/).click()
+    await expect(orders.confirm).toBeDisabled()
+    await orders.acts.getByText('Transfer', { exact: true }).click()
+    await orders.confirm.click()
+    await expect(main).toContainText('€21.00 refunded')
   },
 )

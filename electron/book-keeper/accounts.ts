@@ -4,7 +4,7 @@ import type { Settlement } from '#shared/drawers/settlement'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { type Account, owedAccounts } from '#shared/reports/accounts'
 import type { ClosedMonth } from '../keyspace'
-import { bookedAs, type Dated, rateOf, ticketEntries, wasPaid } from './entries'
+import { bookedAs, bookedEntries, type Dated, rateOf, wasPaid } from './entries'
 import { goodsEntries, withoutGoods } from './goods'
 import { paidBackIn } from './money'
 import { addTo, type Figures } from './reported'
@@ -76,6 +76,7 @@ const ofMethod: Record<string, Account> = {
   transfer: 'bank',
   gift: 'giftsOwed',
   donation: 'donations',
+  agency: 'agencies',
 }
 
 /** Money as it came and went, the deposits that the house holds, and what it has to give back. */
@@ -91,7 +92,7 @@ function* moneyLines(order: Order, dayOf: DayOf): Generator<Line> {
   ]
   for (const payment of order.payments) {
     const { method, status, amountMinor, roundingMinor, isDeposit } = payment
-    if (status === 'pending' || status === 'declined') continue
+    if (status === 'pending' || status === 'declined' || method === 'before') continue
     const day = dayOf(payment)
     yield* moved(day, method, amountMinor, roundingMinor)
     if (status === 'captured' && isDeposit) yield* held(day, amountMinor)
@@ -115,7 +116,7 @@ function* moneyLines(order: Order, dayOf: DayOf): Generator<Line> {
 function* soldLines(order: Order, { starts }: House, dayOf: DayOf): Generator<Line> {
   if (!wasPaid(order)) return
   const soldFor = new Map<TicketLine, number>()
-  for (const { line, tickets, kept, fee, ...dated } of ticketEntries(withoutGoods(order))) {
+  for (const { line, tickets, kept, fee, ...dated } of bookedEntries(withoutGoods(order))) {
     const rate = rateOf(order, line)
     if (tickets > 0) soldFor.set(line, kept - fee)
     const [day, performedOn] = [dayOf(dated), dayOf({ at: starts.get(line.eventId) ?? line.eventStart })]

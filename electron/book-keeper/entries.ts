@@ -184,3 +184,9 @@ export function ticketEntries(order: Order): TicketEntry[] {
   }
   return entries
 }
+
+/** The entries that this house books. Its earlier system has booked and taxed what it sold itself. */
+export const bookedEntries = (order: Order): TicketEntry[] =>
+  ticketEntries(order).filter(
+    ({ tickets, at }) => tickets < 0 || !order.payments.some(own => own.method === 'before' && own.at === at),
+  )

@@ -20,6 +20,6 @@ export function* receivedEntries(order: Order) {
 }
 
 function entry(row: string, minor: number, at: Dated) {
-  const spent = ['gift', 'voucher', 'donation'].includes(row) ? minor : 0
+  const spent = ['gift', 'voucher', 'donation', 'before', 'agency'].includes(row) ? minor : 0
   return { row, amounts: { net: minor - spent, spent }, at }
 }

@@ -1,5 +1,5 @@
 import type { Order } from '#shared/orders/order'
-import { rateOf, ticketEntries, total, wasPaid } from './entries'
+import { bookedEntries, rateOf, total, wasPaid } from './entries'
 import { includedTax } from './figures'
 import { goodsEntries, withoutGoods } from './goods'
 import { addTo, type Figures } from './reported'
@@ -11,7 +11,7 @@ export function taxFigures(orders: readonly Order[]): Figures {
   // Releases up to 0.4.0 rounded for each ticket.
   const isOneRule = paid.every(order => order.taxes.every(tax => tax.isOfTotal))
   for (const order of paid) {
-    const tickets = ticketEntries(withoutGoods(order)).map(own => ({
+    const tickets = bookedEntries(withoutGoods(order)).map(own => ({
       rate: rateOf(order, own.line),
       net: own.kept,
     }))

@@ -2,6 +2,7 @@ import { z } from 'zod'
 import { id } from '#shared/base/ids'
 import { currency } from '#shared/base/money'
 import { instant } from '#shared/events/event'
+import { brought } from '#shared/imports/brought'
 import { importRecord } from '#shared/imports/contract'
 import { aggregate } from './aggregate'
 
@@ -52,3 +53,30 @@ export const listImport = aggregate('list-import', ['kind', 'importId'], importR
   comesBack: 'alone',
   since: '0.11.0',
 })
+
+/** Finds an imported order by its number, its old number or an old barcode. `code` is a hash of that text in lower case. */
+export const oldCode = aggregate('old-code', ['code', 'orderId'], z.looseObject({}), {
+  kept: false,
+  person: 'nobody',
+  secrets: [],
+  repeats: [],
+  training: 'none',
+  comesBack: 'with-trail',
+  since: '0.11.0',
+})
+
+/** An agency has had a quota of a performance. It stays when the quota has gone, so that the final list is still awaited. */
+export const agencyList = aggregate(
+  'agency-list',
+  ['eventId', 'agency'],
+  z.looseObject({ eventId: id, agency: z.string(), isFinal: z.boolean(), brought: brought.optional() }),
+  {
+    kept: true,
+    person: 'nobody',
+    secrets: [],
+    repeats: ['eventId', 'agency'],
+    training: 'none',
+    comesBack: 'alone',
+    since: '0.11.0',
+  },
+)

@@ -206,7 +206,9 @@ export const order = aggregate(
     comesBack: 'with-trail',
     version: levels.changes,
     downgrade: (stored, to) =>
-      (to < levels.goods ? hasGoodsOrDeposits : hasDonationOrSeason)(stored) ? undefined : stored,
+      'elsewhere' in stored || (to < levels.goods ? hasGoodsOrDeposits : hasDonationOrSeason)(stored)
+        ? undefined
+        : stored,
     shorten: value => (value.status === 'abandoned' ? value : shortOrder(value)),
   },
 )

@@ -7,7 +7,7 @@ import { config } from './config'
 import { doorQuestion, entry, reentry } from './door'
 import { alone, cardDay, closing, drawer, movement, series, settlement } from './drawers'
 import { area, event, hall, plan, planText, section, ticketType, venue } from './house'
-import { importRun, listImport } from './imports'
+import { agencyList, importRun, listImport, oldCode } from './imports'
 import { basket, claim, gift, ledger, lent, order, voucher } from './inventory'
 import { logAnswer, logQuestion } from './logs'
 import { mail, outbox } from './mail'
@@ -90,6 +90,8 @@ export const keyspace = {
   step,
   importRun,
   listImport,
+  oldCode,
+  agencyList,
   apiCall,
   apiSession,
   config,

@@ -1,7 +1,9 @@
+import { hash } from 'node:crypto'
 import type { Order, Place } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { stateOf } from '#shared/orders/order-states'
 import { claimTextsOf } from './claim-texts'
+import { oldCode } from './imports'
 import { claim, slotPart } from './inventory'
 import { noEvent } from './notifications'
 import { purchase } from './people'
@@ -51,4 +53,14 @@ export function purchasesOf(order: Order): Map<string, string> {
     )
   }
   return purchases
+}
+
+/** The keys of the imported orders that a text finds begin with this. */
+export const oldCodePrefix = (text: string): string =>
+  oldCode.prefix(hash('sha256', text.toLowerCase(), 'base64url').slice(0, 22))
+
+/** The keys that find an imported order. */
+export function oldCodeKeys({ orderId, number, elsewhere }: Order): Set<string> {
+  const texts = elsewhere ? [number, elsewhere.number, ...elsewhere.tickets.map(({ code }) => code)] : []
+  return new Set(texts.flatMap(text => (text ? oldCodePrefix(text) + orderId : [])))
 }

@@ -4,9 +4,11 @@ import { type ByChord, entryFor } from './chord'
 /** What each key does, by the name that stands beside its button, such as `Ctrl+Z`. */
 export type PageKeys = ByChord<(() => unknown) | false | undefined>
 
+const editsText = /[acvxyz]/i
+
 /**
  * Handles keys wherever the focus is, except in a dialog. In a field for text, Ctrl with a letter belongs to the field.
- * @param keepsFocus the keys have nothing to do with the field that has the focus
+ * @param keepsFocus the keys have nothing to do with the field that has the focus, and so work in it too
  */
 export function usePageKeys(keys: PageKeys, { keepsFocus = false } = {}): void {
   const latest = useRef(keys)
@@ -25,7 +27,9 @@ export function usePageKeys(keys: PageKeys, { keepsFocus = false } = {}): void {
         key === 'Delete' &&
         target instanceof HTMLInputElement &&
         (target.selectionStart ?? Number.POSITIVE_INFINITY) < target.value.length
-      if (!act || event.defaultPrevented || deletesText || (isTyping && isLetter && !altKey)) return
+      const isForField =
+        isTyping && isLetter && !altKey && !(keepsFocus && (ctrlKey || metaKey) && !editsText.test(key))
+      if (!act || event.defaultPrevented || deletesText || isForField) return
       event.preventDefault()
       // The editor's fields take what was typed when they lose the focus.
       if (target instanceof HTMLInputElement && isTyping && !keepsFocus) target.blur()

@@ -19,6 +19,7 @@ const unusual = new RegExp(`[${Object.keys(plainLetters).join('')}]`, 'g')
 
 /** Normalises a text for searching: lower case, no accents, one space for anything but letters and digits. */
 export function folded(text: string): string {
+  if (/^[a-zA-Z\d]*$/.test(text)) return text.toLowerCase()
   return text
     .normalize('NFKD')
     .toLowerCase()

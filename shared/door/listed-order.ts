@@ -38,6 +38,8 @@ export interface ListedOrder {
   /** Tells the later of two readings. */
   steps: number
   tickets: ListedTicket[]
+  /** The papers that another system or seller has printed for it. */
+  oldPapers?: { code: string; paper: Paper; isCancelled?: boolean | undefined }[]
 }
 
 export const placeId = ({ areaId, slot }: Pick<Place, 'areaId' | 'slot'>): string => `${areaId}.${slot}`
@@ -65,6 +67,11 @@ export function listedOrder(order: Order, name: string | undefined): ListedOrder
     isPaid: hasValidTickets(order),
     steps: order.operations.length,
     tickets,
+    ...(order.elsewhere && {
+      oldPapers: order.elsewhere.tickets.flatMap(({ code, eventId, areaId, slot, isCancelled }) =>
+        code ? { code, paper: { eventId, areaId, slot, issue: 1 }, isCancelled } : [],
+      ),
+    }),
     ...(blankOf && {
       blank: {
         eventId: blankOf,

@@ -1,6 +1,6 @@
 import { Refusal, type RefusalData } from '../contract/refusals'
 import type { TicketLine } from '../orders/order'
-import { seasonTicketOf } from '../seasons/card'
+import { ownSeatOn, seasonTicketOf } from '../seasons/card'
 import type { Price } from './event'
 
 type Ticket = Pick<
@@ -16,6 +16,8 @@ type Ticket = Pick<
   | 'repriced'
   | 'season'
 >
+
+type Seat = Pick<TicketLine, 'areaName' | 'placeLabel'>
 
 /** The conditions of a price. A ticket keeps those that applied when it was held. */
 export const termsOf = ({
@@ -70,7 +72,10 @@ export function withPartyShares<Line extends Ticket>(lines: readonly Line[]): Li
  * away stays free in its performance, unless the new place is dearer. A date of a season ticket keeps its saving:
  * its share moves by the difference of the two single prices.
  */
-export function withSharesOf<Line extends Ticket>(given: readonly Ticket[], taken: readonly Line[]): Line[] {
+export function withSharesOf<Line extends Ticket>(
+  given: readonly (Ticket & Partial<Seat>)[],
+  taken: readonly Line[],
+): Line[] {
   const left = [...given]
   const replaced = (fits: (old: Ticket) => boolean) => {
     const at = left.findIndex(fits)
@@ -85,7 +90,12 @@ export function withSharesOf<Line extends Ticket>(given: readonly Ticket[], take
     if (subscribed?.season) {
       const { season, priceMinor: shareMinor } = subscribed
       const priceMinor = Math.max(0, shareMinor + line.priceMinor - season.singleMinor)
-      return { ...line, priceMinor, season: { ...season, singleMinor: line.priceMinor } }
+      // Another seat on the same date is the subscriber's choice. On another date, her own seat stays hers.
+      const insteadOf =
+        subscribed.eventId === line.eventId
+          ? undefined
+          : ownSeatOn({ areaName: '', placeLabel: '', ...subscribed })
+      return { ...line, priceMinor, season: { ...season, singleMinor: line.priceMinor, insteadOf } }
     }
     const member = replaced(old => Boolean(old.party) && partyName(old) === partyName(line))
     if (member) return { ...line, priceMinor: member.repriced?.listedMinor ?? member.priceMinor }

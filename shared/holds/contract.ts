@@ -20,6 +20,8 @@ const holdsOfEvent = z.looseObject({
   rules: holdRules,
   /** How many other performances of its run are still to come. */
   otherDates: z.number(),
+  /** The agencies whose final list is not in. */
+  awaited: z.array(z.string()).optional(),
 })
 export type HoldsOfEvent = z.infer<typeof holdsOfEvent>
 

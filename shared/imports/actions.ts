@@ -3,5 +3,9 @@ import { number, text } from '../base/action-fields'
 
 const part = z.object({ kind: text, count: number })
 
-/** Each transaction of an import has one of these. */
-export const importActions = { 'rows-imported': part, 'rows-taken-back': part }
+export const importActions = {
+  /** Each transaction of an import has one of these two. */
+  'rows-imported': part,
+  'rows-taken-back': part,
+  'agency-list-set': z.object({ agency: text, isFinal: z.boolean() }),
+}

@@ -2,17 +2,18 @@ import { z } from 'zod'
 import { id, nameId } from '../base/ids'
 import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
-import { instant, planVersionId } from '../events/event'
+import { instant } from '../events/event'
 import { entriesShape, kinds } from './entries'
+import { houseTerms } from './house-terms'
 
 /** So many entries go in one call. */
 export const partAtMost = 1_000
 
 /**
  * What becomes of an entry. A `namesake` is new, beside somebody of the same name. What is `kept` differs from the file, but
- * the house has used or changed it since it came.
+ * the house has used or changed it since it came. A cancelled ticket that the house never had is `void`.
  */
-const fate = z.enum(['new', 'namesake', 'changed', 'same', 'kept'])
+const fate = z.enum(['new', 'namesake', 'changed', 'same', 'kept', 'void', 'refused'])
 export type Fate = z.infer<typeof fate>
 
 export const importRecord = z.looseObject({
@@ -28,13 +29,28 @@ export const importRecord = z.looseObject({
 })
 export type ImportRecord = z.infer<typeof importRecord>
 
-/** What a file leaves to the house. */
-const houseTerms = z.looseObject({
-  timeZone: z.string(),
-  currency: z.string(),
-  layouts: z.array(z.looseObject({ hall: z.string(), layout: z.string(), plan: planVersionId })),
+/** Why the house cannot take the entry `n`. `ticket` counts its tickets; `other` is whoever has that place or barcode. */
+const refusedEntry = z.object({
+  n: z.number(),
+  reason: z.enum(['seat-taken', 'code-taken', 'full', 'no-places', 'called-off', 'currency']),
+  ticket: z.number(),
+  other: z.string(),
 })
-export type HouseTerms = z.infer<typeof houseTerms>
+export type RefusedEntry = z.infer<typeof refusedEntry>
+
+const ofAgency = z.strictObject({ operationId: id, agency: nameId, eventId: id })
+
+/** What an agency has of one performance. */
+const quota = z.looseObject({
+  agency: z.string(),
+  eventId: id,
+  held: z.number(),
+  sold: z.number(),
+  /** What its lists say that it took. */
+  owesMinor: z.number(),
+  isFinal: z.boolean(),
+})
+export type Quota = z.infer<typeof quota>
 
 export const importsContract = {
   /** The imports so far, the newest first. */
@@ -55,7 +71,7 @@ export const importsContract = {
         part: entriesShape(partAtMost),
       }),
     )
-    .output(z.looseObject({ fates: z.array(fate) }))
+    .output(z.looseObject({ fates: z.array(fate), refused: z.array(refusedEntry) }))
     .errors(refusing('EDITED_MEANWHILE', 'NOT_FOUND', 'LIMIT_EXCEEDED')),
   /** Removes what an import made, and undoes what it changed. `stay` names what was used or changed since. */
   takeBack: writes('manager')
@@ -66,4 +82,21 @@ export const importsContract = {
   all: writes('manager')
     .input(z.strictObject({ kind: z.enum(kinds) }))
     .output(entriesShape(Number.MAX_SAFE_INTEGER)),
+
+  quotas: reads('manager')
+    .input(z.strictObject({}))
+    .output(z.looseObject({ quotas: z.array(quota) })),
+  /** The places that an agency holds, of all performances. From now on its final lists are awaited. */
+  handOutQuota: writes('manager')
+    .input(z.strictObject({ agency: nameId }))
+    .output(entriesShape(Number.MAX_SAFE_INTEGER)),
+  /** Puts on sale what is left of a quota. */
+  takeQuotaBack: writes('manager')
+    .input(ofAgency)
+    .output(z.looseObject({}))
+    .errors(refusing('NOT_BLOCKED', 'EDITED_MEANWHILE')),
+  setFinalList: writes('manager')
+    .input(ofAgency.extend({ isFinal: z.boolean() }))
+    .output(z.looseObject({}))
+    .errors(refusing('EDITED_MEANWHILE')),
 }

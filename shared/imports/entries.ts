@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { nameId } from '../base/ids'
+import { id, nameId } from '../base/ids'
 import { mailAddress } from '../base/mail-address'
 import { amountMinor, currency, priceMinor } from '../base/money'
 import { voucherSettings } from '../codes/contract'
@@ -22,6 +22,9 @@ const customer = z.strictObject({
   /** How many rows before it have the same name and postal address, and neither e-mail nor telephone. */
   namesakes: z.number().int().min(1).optional(),
 })
+
+/** The area of a performance that an import makes without a plan. */
+export const floorId = 'floor'
 
 const { name, presenter, type, location, description } = eventDetails.shape
 const event = z.strictObject({
@@ -53,7 +56,49 @@ const giftCard = z.strictObject({
 })
 const voucher = voucherSettings.omit({ eventIds: true }).extend({ code: nameId })
 
-export const entryShapes = { customers: customer, events: event, 'gift-cards': giftCard, vouchers: voucher }
+/** So many tickets may stand in one row. */
+export const ticketsInRow = 2_000
+
+/** The tickets of one row. They come in together, or not at all. */
+const sold = z.strictObject({
+  /** The rows of one order have the same. `key` is the same in every file that has the order. */
+  order: z.strictObject({
+    key: z.string().min(1).max(1_000),
+    number: z.string().min(1).max(80).optional(),
+    at: instant.optional(),
+    buyer: customer.optional(),
+    notes: z.string().optional(),
+  }),
+  /** Absent for the house's earlier system. */
+  agency: z.strictObject({ name: nameId, isFinal: z.boolean() }).optional(),
+  /** One of the house's, or one that the import makes. */
+  performance: z.union([id, event]),
+  state: z.enum(['paid', 'unpaid', 'cancelled']),
+  currency,
+  priceName: z.string().min(1).max(80).optional(),
+  /** The name of the package that it is a season ticket of. */
+  season: z.string().min(1).max(70).optional(),
+  tickets: z
+    .array(
+      z.strictObject({
+        /** Without an area, any free seat will do. Without a slot, any place of the area. */
+        areaId: id.optional(),
+        slot: z.number().int().min(0).max(999_999).optional(),
+        code: z.string().min(1).max(400).optional(),
+        priceMinor,
+      }),
+    )
+    .min(1)
+    .max(ticketsInRow),
+})
+
+export const entryShapes = {
+  customers: customer,
+  events: event,
+  tickets: sold,
+  'gift-cards': giftCard,
+  vouchers: voucher,
+}
 
 export type Kind = keyof typeof entryShapes
 export const kinds = Object.keys(entryShapes) as [Kind, ...Kind[]]
@@ -65,5 +110,11 @@ export type Entries = { [K in Kind]: { kind: K; entries: Entry<K>[] } }[Kind]
 export function entriesShape(most: number) {
   const of = <K extends Kind>(kind: K) =>
     z.strictObject({ kind: z.literal(kind), entries: z.array(entryShapes[kind]).max(most) })
-  return z.discriminatedUnion('kind', [of('customers'), of('events'), of('gift-cards'), of('vouchers')])
+  return z.discriminatedUnion('kind', [
+    of('customers'),
+    of('events'),
+    of('tickets'),
+    of('gift-cards'),
+    of('vouchers'),
+  ])
 }

@@ -1,10 +1,10 @@
 import { newId } from '../base/ids'
 import type { Input } from '../contract/service'
-import { type Fate, partAtMost } from './contract'
+import { type Fate, partAtMost, type RefusedEntry } from './contract'
 import type { Entries } from './entries'
 
 export interface Bringing {
-  bring(part: Input<'imports', 'bring'>): Promise<{ fates: Fate[] }>
+  bring(part: Input<'imports', 'bring'>): Promise<{ fates: Fate[]; refused: RefusedEntry[] }>
   fileName: string
   isTrial: boolean
   /** Told after each part. The import stops if it answers `false`. */
@@ -12,24 +12,34 @@ export interface Bringing {
 }
 
 /** A performance and a gift card each take a transaction, so their parts are smaller. */
-const partSizes = { customers: partAtMost, events: 20, 'gift-cards': 200, vouchers: 200 }
+const partSizes = { customers: partAtMost, events: 20, tickets: 300, 'gift-cards': 200, vouchers: 200 }
+
+/** Whether the entry after `n` belongs to the same order. Such entries are written together. */
+export const goesOnAfter = ({ kind, entries }: Entries, n: number): boolean =>
+  kind === 'tickets' && n + 1 < entries.length && entries[n]?.order.key === entries[n + 1]?.order.key
 
 /** Sends a file's entries to the till. @returns the fates of those that were sent */
-export async function bringInParts(
-  { kind, entries }: Entries,
-  { bring, goesOn, fileName, isTrial }: Bringing,
-) {
+export async function bringInParts(found: Entries, { bring, goesOn, fileName, isTrial }: Bringing) {
+  const { kind, entries } = found
   const importId = newId()
   const fates: Fate[] = []
+  const refused: RefusedEntry[] = []
   while (fates.length < entries.length) {
-    const until = fates.length + partSizes[kind]
-    const part = { kind, entries: entries.slice(fates.length, until) } as Entries
+    const from = fates.length
+    let until = from + partSizes[kind]
+    while (until < from + partAtMost && goesOnAfter(found, until - 1)) until++
+    const part = { kind, entries: entries.slice(from, until) } as Entries
     const isLast = until >= entries.length
-    fates.push(...(await bring({ importId, fileName: fileName.slice(0, 200), isTrial, isLast, part })).fates)
+    const answer = await bring({ importId, fileName: fileName.slice(0, 200), isTrial, isLast, part })
+    fates.push(...answer.fates)
+    refused.push(...answer.refused.map(own => ({ ...own, n: from + own.n })))
     if (!goesOn(fates.length)) break
   }
-  return { importId, fates }
+  return { importId, fates, refused }
 }
+
+/** What the house has said of a file's entries. */
+export type Verdicts = Omit<Awaited<ReturnType<typeof bringInParts>>, 'importId'>
 
 export const countOf = (fates: readonly Fate[], ...wanted: Fate[]): number =>
   fates.filter(fate => wanted.includes(fate)).length

@@ -4,6 +4,7 @@ import { amountMinor, currency } from '../base/money'
 import { shiftMark } from '../drawers/shift-mark'
 import { instant } from '../events/event'
 import { seatKind } from '../halls/seat-kind'
+import { brought } from '../imports/brought'
 import { invoice } from './invoice'
 import { orderState } from './order-states'
 
@@ -69,6 +70,10 @@ export const ticketLine = place.extend({
       card: z.number().int().min(1).max(255).optional(),
       /** The house has reserved it unasked, for last season's subscriber. */
       isRenewal: z.boolean().optional(),
+      /** The `holderId` of the season ticket that it renews. */
+      renews: id.optional(),
+      /** The subscriber's own seat, where this date has another one. */
+      insteadOf: z.looseObject({ areaName: z.string(), placeLabel: z.string() }).optional(),
     })
     .optional(),
   /** Its production has a tax or a fee of its own. The ticket then bears these, and neither of the house's. */
@@ -104,7 +109,10 @@ export const goodsLine = z.looseObject({
 })
 export type GoodsLine = z.infer<typeof goodsLine>
 
-/** The ways to pay. `donation` is only for a refund that the guest leaves to the house; `other` is one from a later release. */
+/**
+ * The ways to pay. `donation` is only for a refund that the guest leaves to the house. Only an import books `before`, which
+ * the house's earlier system took, and `agency`, which another seller took. `other` is one from a later release.
+ */
 export const paymentMethod = z.enum([
   'cash',
   'card',
@@ -113,6 +121,8 @@ export const paymentMethod = z.enum([
   'invoice',
   'transfer',
   'donation',
+  'before',
+  'agency',
   'other',
 ])
 export type PaymentMethod = z.infer<typeof paymentMethod>
@@ -281,6 +291,25 @@ const adjustment = z.looseObject({
   isOwn: z.boolean().optional(),
 })
 
+/** A ticket as another system or seller has listed it. `code` is the barcode on its paper. */
+const oldTicket = place.extend({
+  code: z.string().max(400).optional(),
+  priceName: z.string().optional(),
+  priceMinor: amountMinor,
+  /** The package whose season ticket it belongs to. */
+  season: z.looseObject({ packageId: id, name: z.string() }).optional(),
+  isCancelled: z.boolean().optional(),
+})
+export type OldTicket = z.infer<typeof oldTicket>
+
+/** Where an imported order was sold. Steps at the counter change the order's lines, and never these tickets. */
+const elsewhere = z.looseObject({
+  /** Absent for the house's earlier system. */
+  agency: z.string().optional(),
+  number: z.string().optional(),
+  tickets: z.array(oldTicket),
+})
+
 /** A sale, from its first try on. `number` is for people (`T03-000123`); the page generates `orderId`. */
 export const order = z.looseObject({
   orderId: id,
@@ -350,6 +379,8 @@ export const order = z.looseObject({
   steps: z.array(orderStep).optional(),
   /** For a purchase from TickETCD: its date as it was spelled there, and its place in its buyer's list. */
   imported: z.looseObject({ date: z.string(), n: z.number() }).optional(),
+  elsewhere: elsewhere.optional(),
+  brought: brought.optional(),
 })
 export type Order = z.infer<typeof order>
 

@@ -8,6 +8,7 @@ export const usualAccounts = {
   card: '1300',
   transit: '1360',
   otherMoney: '1390',
+  agencies: '1400',
   ticketsOwed: '2100',
   giftsOwed: '2200',
   deposits: '2300',

@@ -22,17 +22,39 @@ export const seasonTicketOf = <Line extends Pick<TicketLine, 'season'>>(
   { season }: Line,
 ): Line[] => (season ? lines.filter(other => other.season?.holderId === season.holderId) : [])
 
+/** The tickets among `lines` that the same card stands for as for `line`. */
+export const onSameCard = (lines: readonly TicketLine[], line: TicketLine): TicketLine[] =>
+  line.season?.card ? seasonTicketOf(lines, line).filter(own => own.season?.card) : []
+
 /** The tickets that get a paper: of those on one card, only the first. */
 export const withOnePaperEach = (lines: readonly TicketLine[]): TicketLine[] =>
-  lines.filter(line => !line.season?.card || seasonTicketOf(lines, line)[0] === line)
+  lines.filter(line => !line.season?.card || onSameCard(lines, line)[0] === line)
+
+/** A card admits one person to a performance. So a further ticket for it gets a paper of its own. */
+export const besideCards = (kept: readonly TicketLine[], added: readonly TicketLine[]): TicketLine[] =>
+  added.map((line, n) => {
+    const isSecond = onSameCard([...kept, ...added.slice(0, n)], line).some(
+      own => own.eventId === line.eventId,
+    )
+    return isSecond && line.season ? { ...line, season: { ...line.season, card: undefined } } : line
+  })
 
 export const seatName = ({ areaName, placeLabel }: Pick<TicketLine, 'areaName' | 'placeLabel'>): string =>
   `${areaName}\n${placeLabel}`.toLowerCase()
 
-/** A ticket for the seat that a subscriber has on most dates. */
-export function usualSeatOf<Line extends TicketLine>(lines: readonly Line[]): Line | undefined {
-  const times = (line: Line) => lines.filter(other => seatName(other) === seatName(line)).length
-  return lines.toSorted((one, other) => times(other) - times(one))[0]
+type Seated = Pick<TicketLine, 'areaName' | 'placeLabel' | 'season'>
+
+/** The subscriber's own seat, as one of her dates says. */
+export const ownSeatOn = ({ areaName, placeLabel, season }: Seated) =>
+  season?.insteadOf ?? { areaName, placeLabel }
+
+/** A ticket for the subscriber's own seat. She gets another one by changing seats on most of her dates. */
+export function usualSeatOf(lines: readonly TicketLine[]): TicketLine | undefined {
+  const ownName = (line: Seated) => seatName(ownSeatOn(line))
+  const times = (line: Seated) => lines.filter(other => ownName(other) === ownName(line)).length
+  const isOdd = (line: Seated) => Number(ownName(line) !== seatName(line))
+  const [line] = lines.toSorted((one, other) => times(other) - times(one) || isOdd(one) - isOdd(other))
+  return line && isOdd(line) ? { ...line, ...ownSeatOn(line), door: undefined, viewNote: undefined } : line
 }
 
 /** The other dates of each season ticket that has a date among `chosen`. */

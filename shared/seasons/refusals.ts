@@ -15,6 +15,9 @@ const reason = z.enum([
   'whole',
   /** Only a package with fixed dates that follows another can be renewed. */
   'no-renewal',
+  /** A renewal's deadline lies before the first date, and never before an earlier deadline. */
+  'late-deadline',
+  'earlier-deadline',
   /** A package with subscribers stays. */
   'in-use',
 ])

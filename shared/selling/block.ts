@@ -89,3 +89,7 @@ export function rangesOf(places: readonly { areaId: string; slot: number }[]): S
   }
   return ranges
 }
+
+/** The agency that sells a held place. A quota without a name, or in the promoter's own, is the promoter's. */
+export const agencyOf = ({ kind, holder }: BlockWhy, { presenter }: { presenter?: string | undefined }) =>
+  kind === 'quota' && holder && holder !== presenter ? holder : undefined

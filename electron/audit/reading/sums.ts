@@ -1,5 +1,6 @@
 import type { Figures } from '#shared/drawers/posting'
 import type { Section } from '#shared/drawers/report'
+import { isElsewhere } from '#shared/orders/elsewhere'
 import type { Order } from '#shared/orders/order'
 import type { Sums } from './drawer-facts'
 
@@ -77,7 +78,8 @@ export function* moneyPosted(posting: Figures): Amounts {
 }
 
 /** The same, from the order. A charge that is due back is in the house, and has bought nothing. */
-export function* moneyOf({ status, payments, refunds: all }: Order): Amounts {
+export function* moneyOf({ status, payments: every, refunds: all }: Order): Amounts {
+  const payments = every.filter(own => !isElsewhere(own))
   // What a guest has left as a donation stays in the drawer, and in the turnover.
   const refunds = all.filter(own => own.method !== 'donation')
   const taken = payments.filter(own => own.status === 'captured' || own.status === 'refund-due')

@@ -1,4 +1,5 @@
 import { coded } from '#shared/languages/coded'
+import { isElsewhere, tillElsewhere } from '#shared/orders/elsewhere'
 import type { Order } from '#shared/orders/order'
 import { keyspace } from '../../keyspace'
 import type { Facts, Skipped } from '../reading/facts'
@@ -42,7 +43,7 @@ const reservationEnd: Rule<Read<Order>> = {
 const receiptGiven: Rule<Read<Order>> = {
   name: 'receipt-given',
   *findings({ key, value: { payments, refunds } }) {
-    const taken = payments.filter(({ status }) => status === 'captured')
+    const taken = payments.filter(own => own.status === 'captured' && !isElsewhere(own))
     const returned = refunds.filter(({ status }) => status !== 'due')
     for (const { receipt = '', amountMinor } of [...taken, ...returned])
       if (!receiptForm.test(receipt))
@@ -60,7 +61,8 @@ const orderNumbers: Rule<Facts> = {
   name: 'order-numbers',
   *findings(facts) {
     const given = new Numbers()
-    for (const { key, number } of facts.orders.values()) given.add(orderNumberForm, number, key)
+    for (const { key, number, terminalId } of facts.orders.values())
+      if (terminalId !== tillElsewhere) given.add(orderNumberForm, number, key)
     yield* given.findings(facts, 'order', ledger => ledger.lastOrder)
   },
 }

@@ -1,5 +1,6 @@
 import { isAction } from '#shared/contract/actions'
 import { coded } from '#shared/languages/coded'
+import { tillElsewhere } from '#shared/orders/elsewhere'
 import { keyspace } from '../../keyspace'
 import { byHandText, type Facts, ownersOf } from '../reading/facts'
 import type { Rule } from '../rule'
@@ -7,8 +8,12 @@ import type { Rule } from '../rule'
 const numberRecord: Rule<Facts> = {
   name: 'number-record',
   *findings({ orders, numberRecords, chains, ledgers, evidence }) {
-    for (const { key, number, receipts, invoice, createRevision } of orders.values())
-      for (const text of [number, ...receipts, ...(invoice === undefined ? [] : [invoice])]) {
+    for (const { key, number, receipts, invoice, createRevision, terminalId } of orders.values())
+      for (const text of [
+        ...(terminalId === tillElsewhere ? [] : [number]),
+        ...receipts,
+        ...(invoice === undefined ? [] : [invoice]),
+      ]) {
         if (!evidence.isDue('numbers', text.slice(0, text.lastIndexOf('-')), createRevision)) continue
         const record = numberRecords.get(text)
         if (!record) yield { keys: [key], detail: coded.finding.numberUnrecorded(text) }

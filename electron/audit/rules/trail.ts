@@ -1,5 +1,6 @@
 import type { ActionName } from '#shared/contract/actions'
 import { coded } from '#shared/languages/coded'
+import { tillElsewhere } from '#shared/orders/elsewhere'
 import { type AuditRecord, keyspace } from '../../keyspace'
 import { type ChainEnd, type Facts, type Given, nothingGiven } from '../reading/facts'
 import type { Read } from '../reading/read'
@@ -85,7 +86,8 @@ const saleAudit: Rule<Facts> = {
   name: 'sale-audit',
   *findings({ orders, sales }) {
     for (const { key, status, soldBy, soldForMinor } of orders.values()) {
-      if (status !== 'sold') continue
+      // An import records its transactions, and not each sale.
+      if (status !== 'sold' || soldBy === tillElsewhere) continue
       const records = sales.get(key) ?? []
       const [first, ...more] = records
       if (!first) yield { keys: [key], detail: coded.finding.saleUnrecorded() }

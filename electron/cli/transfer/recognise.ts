@@ -1,8 +1,6 @@
 import { open } from 'node:fs/promises'
 import { textOf } from '#shared/halls/files/text'
 import { kindOf } from '#shared/imports/file/columns'
-import { importsText } from '#shared/languages/en/imports'
-import { CommandFailure } from '../command'
 import { tableIn } from './lists/import-list'
 
 const sampleBytes = 64_000
@@ -14,10 +12,7 @@ export async function kindOfFile(path: string): Promise<string | undefined> {
   if (/^(\{\s*)?"?(user|event|ticket):|"key"\s*:|"kvs"\s*:/m.test(start)) return 'ticketcd'
   if (/^\s*[{[]/.test(start)) return /"(zones|layout|categories)"/.test(start) ? 'plan' : 'ticketcd'
   if (/^\s*</.test(start)) return 'plan'
-  const kind = kindOf(await tableIn(path))
-  if (kind === 'tickets')
-    throw new CommandFailure(`${importsText.elsewhere.tickets} Add --as customers for them.`)
-  return kind
+  return kindOf(await tableIn(path))
 }
 
 async function beginningOf(path: string): Promise<string | undefined> {

@@ -2,7 +2,8 @@ import type { ApiKey } from '#shared/api/api-keys'
 import type { ApiOrder } from '#shared/api/http/order'
 import { forOldDate } from '#shared/cancelling/called-off'
 import { restMinor, runsOutAt } from '#shared/orders/deposits'
-import type { Order, Payment, Refund } from '#shared/orders/order'
+import { isElsewhere } from '#shared/orders/elsewhere'
+import type { Order, Payment, PaymentMethod, Refund } from '#shared/orders/order'
 import { dueBackMinor, isSomething, keptLines, returnedMinor } from '#shared/orders/order-rules'
 import { stateOf } from '#shared/orders/order-states'
 import { paymentBehind, shopThatPays } from '#shared/orders/shop-money'
@@ -46,18 +47,22 @@ export async function shownOrder(
     returnedTickets: all.filter(line => !tickets.includes(line)),
     cancelledEventIds: eventIds.filter(isCancelled),
     postponedEventIds: eventIds.filter(isPostponed),
-    payments: order.payments.filter(isWayToPay).map(withoutGiftCode),
+    payments: order.payments.map(own => ({
+      ...withoutGiftCode(own),
+      method: knownWay(own.method === 'donation' ? 'other' : own.method),
+    })),
     refunds: order.refunds.filter(isSomething).map(refund => shownRefund(order, key, refund)),
   }
 }
 
 const shownRefund = (order: Order, key: ApiKey, refund: Refund): ApiOrder['refunds'][number] => ({
   ...withoutGiftCode(refund),
+  method: knownWay(refund.method),
   status: refund.status ?? 'paid',
   isYours: shopThatPays(order, refund) === key.name,
   paymentId: paymentBehind(order, refund)?.paymentId,
 })
 
-/** Only a refund can be a donation. */
-const isWayToPay = (payment: Payment): payment is Payment & Pick<ApiOrder['payments'][number], 'method'> =>
-  payment.method !== 'donation'
+/** Programs know the ways to pay that their release had. */
+const knownWay = <Way extends PaymentMethod>(method: Way) =>
+  (isElsewhere({ method }) ? 'other' : method) as Exclude<Way, 'before' | 'agency'> | 'other'

@@ -2,6 +2,7 @@ import { nameId } from '#shared/base/ids'
 import type { KnownCode } from '#shared/codes/contract'
 import type { Connection } from '../../cluster/model'
 import { keyspace } from '../../keyspace'
+import { ordersWithOldCode } from '../orders'
 import { storedCode } from './stored-code'
 
 export interface RecogniseOptions {
@@ -25,5 +26,8 @@ export async function recognise(
       if (isLocked?.(kind, code) || (await connection.get(keyspace[kind].key(code))))
         return { kind, reading, code }
     }
+  for (const reading of readings)
+    if ((await ordersWithOldCode(connection, reading)).length > 0)
+      return { kind: 'ticket', reading, code: reading }
   return undefined
 }

@@ -1,14 +1,8 @@
 import { readTicketCode } from '#shared/codes/ticket-code'
 import type { Verdict } from '#shared/door/contract'
 import type { DoorResult } from '#shared/door/entry'
-import {
-  type ListedOrder,
-  type ListedTicket,
-  type Paper,
-  placeId,
-  standIn,
-  ticketOn,
-} from '#shared/door/listed-order'
+import { type ListedTicket, type Paper, placeId, standIn, ticketOn } from '#shared/door/listed-order'
+import { oldCodesIn } from '#shared/orders/elsewhere'
 import { holderOnCard } from '#shared/seasons/card'
 import { verifyTicket } from '../codes'
 import { clockSlackMs, type DoorList } from './list'
@@ -20,6 +14,8 @@ export interface Comer extends Pick<Verdict, 'doubt' | 'isUnlisted'> {
   holds?: { eventId: string; ticketId: string; paper?: Paper }
   ticket?: ListedTicket | undefined
   flaw?: DoorResult | undefined
+  /** What they showed, if the list does not know it. It may be the old barcode of an order that the list lacks. */
+  unknown?: readonly string[]
 }
 
 /**
@@ -52,23 +48,17 @@ export const byName =
 /** Of a scan's readings, the one with the first of these outcomes counts. */
 const telling = ['genuine', 'ask', 'revoked', 'changed', 'unknown-terminal']
 
-/** The ticket that a subscriber's card stands for at this door: that of a performance which it serves, or else her next. */
-function ticketOnCard(
-  list: DoorList,
-  order: ListedOrder | undefined,
-  holderId: string,
-  eventId: string | undefined,
-) {
+/** Sorts the tickets that one card stands for: first that of a performance which this door serves, and then the guest's next. */
+function byTurn(list: DoorList, eventId: string | undefined) {
+  type Ticket = { eventId: string; gone?: string | undefined }
   const served = [...list.admitting(eventId), ...list.hosting(eventId)].map(own => own.eventId)
-  const rankOf = (ticket: ListedTicket) => {
+  const rankOf = (ticket: Ticket) => {
     const at = served.indexOf(ticket.eventId)
     if (at >= 0) return at + (ticket.gone ? served.length : 0)
     const aheadMs = Date.parse(list.performance(ticket.eventId)?.start ?? '') - list.now()
     return !ticket.gone && aheadMs > 0 ? 2 * served.length + aheadMs : Number.MAX_SAFE_INTEGER
   }
-  return order?.tickets
-    .filter(({ card }) => card?.holderId === holderId)
-    .sort((one, other) => rankOf(one) - rankOf(other))[0]
+  return (one: Ticket, other: Ticket) => rankOf(one) - rankOf(other)
 }
 
 /** @param served the performance that the door is set to */
@@ -82,7 +72,8 @@ export function byCode(list: DoorList, readings: readonly string[], served?: str
         : []
     })
     .sort((one, other) => telling.indexOf(one.signed) - telling.indexOf(other.signed))
-  if (!best) return byNumber(list, readings)
+  if (!best)
+    return isFresh => [byOldCode(list, readings, served, isFresh) ?? byNumber(list, readings, isFresh)]
   const { code, signed } = best
   const { orderId, areaId, slot, issue } = code
   const holderId = holderOnCard(code)
@@ -91,7 +82,10 @@ export function byCode(list: DoorList, readings: readonly string[], served?: str
 
   function comerOf(isFresh: boolean): Comer {
     const order = list.orders.get(orderId)
-    const { card } = (holderId && ticketOnCard(list, order, holderId, served)) || {}
+    const { card } =
+      (holderId &&
+        order?.tickets.filter(own => own.card?.holderId === holderId).sort(byTurn(list, served))[0]) ||
+      {}
     // An earlier card is an earlier paper of that ticket.
     const paper = card
       ? { ...card.paper, issue: card.paper.issue + issue - card.issue }
@@ -114,18 +108,51 @@ export function byCode(list: DoorList, readings: readonly string[], served?: str
   return isFresh => [comerOf(isFresh)]
 }
 
+/** A ticket from another system has no signature, so only the list makes it valid. */
+function byOldCode(
+  list: DoorList,
+  readings: readonly string[],
+  served: string | undefined,
+  isFresh: boolean,
+): Comer | undefined {
+  const orders = [...list.orders.values()].filter(({ oldPapers }) => oldPapers)
+  for (const code of readings.flatMap(oldCodesIn)) {
+    const [first] = orders
+      .flatMap(order =>
+        (order.oldPapers ?? [])
+          .filter(own => own.code === code)
+          .map(({ paper, isCancelled }) => {
+            const { ticket, flaw } = isCancelled
+              ? { ticket: undefined, flaw: 'refunded' as const }
+              : ticketOn(order, paper)
+            return {
+              order,
+              paper,
+              ticket,
+              eventId: paper.eventId,
+              gone: flaw === 'unlisted' ? ('replaced' as const) : flaw,
+            }
+          }),
+      )
+      .sort(byTurn(list, served))
+    if (!first) continue
+    const { order, paper, ticket, eventId, gone } = first
+    const holds = { eventId, ticketId: ticket?.ticketId ?? placeId(paper), paper }
+    const comer: Comer = { orderId: order.orderId, ticket, holds, flaw: gone }
+    return gone || order.isPaid ? comer : { ...comer, ...unpaid(isFresh) }
+  }
+  return undefined
+}
+
 /** A receipt, a reservation's slip and a guest's code for collecting have the order's number. None of them is a ticket. */
-function byNumber(list: DoorList, readings: readonly string[]): Comers {
+function byNumber(list: DoorList, readings: readonly string[], isFresh: boolean): Comer {
   const numbers = readings.map(text =>
     text
       .trim()
       .toUpperCase()
       .replace(/(?<=\d{6})-[A-Z2-7]{8}$/, ''),
   )
-  const { orderId } = [...list.orders.values()].find(({ number }) => numbers.includes(number)) ?? {}
-  return isFresh => {
-    const order = orderId && list.orders.get(orderId)
-    if (!order) return [{ flaw: 'unreadable' }]
-    return [{ orderId, flaw: order.isPaid || !isFresh ? 'receipt' : 'unpaid' }]
-  }
+  const order = [...list.orders.values()].find(({ number }) => numbers.includes(number))
+  if (!order) return { flaw: 'unreadable', unknown: readings }
+  return { orderId: order.orderId, flaw: order.isPaid || !isFresh ? 'receipt' : 'unpaid' }
 }

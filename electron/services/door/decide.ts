@@ -12,6 +12,8 @@ export interface Link {
   isLive(): boolean
   /** Reads these orders and entries into the list. */
   refresh(orderIds: readonly string[], keys: readonly string[]): Promise<Read>
+  /** Reads the orders that have one of these old barcodes into the list. */
+  lookUp(codes: readonly string[]): Promise<void>
   /** Adds the passages to their entries. @returns false if one has changed since `read`; the list then has it */
   write(scans: readonly Scan[], read: Read): Promise<boolean>
   /** Hands the waiting scans in soon. */
@@ -44,6 +46,8 @@ export async function decide(
   const inTime = <T>(work: Promise<T>) => Promise.race([late, work.catch(() => undefined)])
 
   try {
+    const unknown = comers(false)[0]?.unknown
+    if (link && unknown) await inTime(link.lookUp(unknown))
     for (;;) {
       const orderId = comers(false)[0]?.orderId
       const keys = judgeAll(false).flatMap(({ key }) => key ?? [])

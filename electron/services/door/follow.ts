@@ -76,7 +76,8 @@ export function followCluster(options: FollowOptions): Duty {
       for (const { order, name } of await orders.partiesAt(followed[0] ?? '', left.splice(0, ordersAtOnce))) {
         if (order.buyer) buyers.set(order.orderId, order.buyer)
         const listed = listedOrder(order, name)
-        if ([...listed.tickets, listed.blank].some(one => one && followed.includes(one.eventId))) yield listed
+        const all = [...listed.tickets, listed.blank, ...(listed.oldPapers ?? []).map(({ paper }) => paper)]
+        if (all.some(one => one && followed.includes(one.eventId))) yield listed
       }
   }
 
@@ -164,7 +165,12 @@ export function followCluster(options: FollowOptions): Duty {
     const due = [...changed]
     changed.clear()
     try {
-      for await (const order of read(due)) list.takeOrder(order)
+      const missing = new Set(due)
+      for await (const order of read(due)) {
+        list.takeOrder(order)
+        missing.delete(order.orderId)
+      }
+      for (const orderId of missing) list.dropImported(orderId)
     } catch (error) {
       for (const orderId of due) changed.add(orderId)
       throw error

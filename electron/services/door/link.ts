@@ -6,7 +6,7 @@ import { get, put, unchanged, valueAt } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { type Duty, duty } from '../../terminal/duty'
 import type { Uses } from '../../terminal/uses'
-import { orderIn, orderKey } from '../orders'
+import { orderIn, orderKey, ordersWithOldCode } from '../orders'
 import { type Link, type Read, scansAtOnce } from './decide'
 import type { Knowledge } from './judge'
 import { keyOf, type Scan } from './own-scans'
@@ -27,6 +27,7 @@ export function createLink(
     for (const orderId of new Set(orderIds)) {
       const order = orderIn(read.get(orderKey(orderId)))
       if (order) list.takeOrder(listedOrder(order, nameOn(order) ?? list.orders.get(orderId)?.name))
+      else list.dropImported(orderId)
     }
     for (const kv of keys.flatMap(key => read.get(key) ?? [])) list.takeEntry(kv)
     return read
@@ -98,6 +99,10 @@ export function createLink(
 
   return {
     refresh,
+    async lookUp(codes) {
+      const orderIds = (await Promise.all(codes.map(code => ordersWithOldCode(connection, code)))).flat()
+      if (orderIds.length > 0) await refresh(orderIds, [])
+    },
     write,
     handingIn,
     wake: () => handingIn.soon(100),

@@ -7,6 +7,7 @@ import { createGuestLists } from './guest-lists'
 import { createRules, releaseByRules } from './rules'
 import { createRuns } from './runs'
 
+export { agenciesAt } from './agencies'
 export { heldPlaces, isHoldGoing, wouldStayHeld } from './held-places'
 
 export const holdsCapability = capability({

@@ -13,6 +13,7 @@ import { editRecord, found } from '../../terminal/edit-record'
 import { houseClockMs } from '../../terminal/house-clock'
 import type { TerminalParts } from '../../terminal/uses'
 import type { Selling } from '../selling'
+import { agenciesAt } from './agencies'
 import { dueAmong, type HeldPlace, heldPlaces } from './held-places'
 import { restOfRun } from './runs'
 
@@ -36,7 +37,13 @@ export function createRules(options: TerminalParts): Service<'holds', 'list' | '
         ranges: rangesOf(own),
         due: rangesOf(own.filter(place => due.has(place))),
       }))
-      return { holds, rules: holdRulesOf(state), otherDates: restOfRun(options, event).length }
+      const awaited = agenciesAt(state, eventId).flatMap(({ agency, isFinal }) => (isFinal ? [] : agency))
+      return {
+        holds,
+        rules: holdRulesOf(state),
+        otherDates: restOfRun(options, event).length,
+        ...(awaited.length > 0 && { awaited }),
+      }
     },
 
     async setRules(by, { operationId, seen, wanted: rules }) {

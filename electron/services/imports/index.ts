@@ -1,8 +1,12 @@
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Routes } from '../../terminal/routes'
+import type { Selling } from '../selling'
 import { createImports } from './lists/service'
+import { createQuotas } from './quotas'
 
 export const importsCapability = capability({
-  start: (terminal: Terminal) => ({ imports: createImports(terminal) }),
+  start: (terminal: Terminal & { selling: Selling }) => ({
+    imports: { ...createImports(terminal), ...createQuotas(terminal) },
+  }),
   routes: ({ imports }): Routes<'imports'> => ({ imports }),
 })

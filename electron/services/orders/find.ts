@@ -1,3 +1,4 @@
+import { readCollectCode } from '#shared/audience/collect-code'
 import { answersTo } from '#shared/base/folded'
 import { scannedTicket } from '#shared/codes/ticket-code'
 import type { FindOrders, FoundOrders, OrderRow } from '#shared/orders/find-orders'
@@ -9,6 +10,7 @@ import { lostSalesIn, withEventsNow } from '../../replica'
 import type { Uses } from '../../terminal/uses'
 import { createCancelledSeats } from './cancelled-seats'
 import { createKeptNames } from './kept-names'
+import { ordersWithOldCode } from './old-codes'
 import { mentions, type Reading, readingsOf, terminalForm } from './readings'
 import { orderRow } from './rows'
 import { type SeatsFound, seatsNamed } from './seats'
@@ -76,8 +78,9 @@ export function createOrderSearch(options: FindOptions): (asked: FindOrders) => 
     if (scanned)
       return { candidates: [{ orderKey: keyspace.order.key(scanned.orderId), matched: 'code' }], notSold: [] }
     const notSold: SeatsFound['notSold'] = []
-    const found = await Promise.all(
-      readingsOf(text).map(async (reading): Promise<Candidate[]> => {
+    const found = await Promise.all([
+      byOldCode(options, readCollectCode(text)?.number ?? text),
+      ...readingsOf(text).map(async (reading): Promise<Candidate[]> => {
         switch (reading.by) {
           case 'id':
             return [{ orderKey: keyspace.order.key(reading.orderId), matched: 'code' }]
@@ -108,7 +111,7 @@ export function createOrderSearch(options: FindOptions): (asked: FindOrders) => 
           }
         }
       }),
-    )
+    ])
     return { candidates: found.flat(), notSold }
   }
 
@@ -213,6 +216,11 @@ async function byBuyer(
     .flat()
     .sort((one, other) => (one.at < other.at ? 1 : -1))
     .map(({ orderId }) => ({ orderKey: keyspace.order.key(orderId), matched: 'buyer' }))
+}
+
+async function byOldCode({ connection }: FindOptions, text: string): Promise<Candidate[]> {
+  const orderIds = await ordersWithOldCode(connection, text)
+  return orderIds.map(orderId => ({ orderKey: keyspace.order.key(orderId), matched: 'code' }))
 }
 
 async function byPlaces({ connection }: FindOptions, places: readonly Place[]): Promise<Candidate[]> {

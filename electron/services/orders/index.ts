@@ -7,6 +7,7 @@ export { collectCode, ensureCollectSecret } from './collect-code'
 export { cameOf, type Entered, readEarlierEntries, readEntries, strayTicketId } from './entries'
 export { asFirstPaid } from './first-paid'
 export { blankOrderIds, orderIdsOf, orderIdsToRefund, type Party } from './of-event'
+export { ordersWithOldCode } from './old-codes'
 export { openBooks, orderEntries, type PastSale, saleEntries, type TillBooks } from './past-sales'
 export {
   allOrders,

@@ -10,6 +10,7 @@ import { type HouseState, placeAt, type ReplicaState, shownState } from '../../r
 import { caughtUp } from '../../terminal/caught-up'
 import { found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
+import { isPromoters } from './quota'
 import { eventsOf } from './right'
 
 interface AllottingOptions extends Uses<'connection' | 'replica' | 'clock'> {
@@ -25,7 +26,7 @@ function placesOf(state: ReplicaState, house: HouseState, type: TicketType): { q
     for (let slot = 0; slot < (kept.area?.value.capacity ?? 0); slot++) {
       const place = placeAt(state, house, { areaId, slot })
       if (!place || !isSoldBy(type, place)) continue
-      if (kept.claims.blocks.get(slot)?.kind === 'quota') quota.push({ areaId, slot })
+      if (isPromoters(kept.claims.blocks.get(slot), house)) quota.push({ areaId, slot })
       else if ((place.kind ?? 'seat') === 'seat' && shownState(kept, slot) === slotState.free)
         free.push({ areaId, slot })
     }

@@ -5,8 +5,10 @@ import { pricesForOrganisers } from '#shared/events/outsider-prices'
 import { isSoldBy } from '#shared/events/sold-by'
 import type { Order } from '#shared/orders/order'
 import type { QuotaOrder, QuotaPart } from '#shared/organisers/contract'
+import { agencyOf, type BlockWhy } from '#shared/selling/block'
 import { untilAnswered } from '../../cluster/until-answered'
 import { keyspace, prefixEnd } from '../../keyspace'
+import type { HouseState } from '../../replica'
 import { placeAt, type ReplicaState } from '../../replica'
 import { found } from '../../terminal/edit-record'
 import { isUnanswered } from '../../terminal/refusing'
@@ -23,14 +25,17 @@ export interface QuotaOptions extends Uses<'connection' | 'replica' | 'clock' | 
 
 const dueInMs = 14 * 86_400_000
 
-/** An event's blocks of the kind `quota`, with what they can be sold as. */
+export const isPromoters = (why: BlockWhy | undefined, { event }: HouseState): boolean =>
+  why?.kind === 'quota' && !agencyOf(why, event?.value ?? {})
+
+/** The promoter's quota of an event, with what it can be sold as. */
 export function quotaOf(state: ReplicaState, eventId: string): QuotaPart[] {
   const house = state.houses.get(eventId)
   if (!house) return []
   const types = [...house.ticketTypes.values()].map(({ value }) => value).sort((a, b) => a.rank - b.rank)
   return [...house.areas].flatMap(([areaId, { claims }]) => {
     const blocked = [...claims.blocks]
-      .flatMap(([slot, { kind }]) => (kind === 'quota' && placeAt(state, house, { areaId, slot })) || [])
+      .flatMap(([slot, why]) => (isPromoters(why, house) && placeAt(state, house, { areaId, slot })) || [])
       .sort((one, other) => one.slot - other.slot)
     return types.flatMap(type => {
       const [own, prices] = [blocked.filter(place => isSoldBy(type, place)), pricesForOrganisers(type)]
@@ -91,6 +96,10 @@ export async function sellFromQuota(
   if (made) return made
   if (await wasGivenUp(options.connection, orderId)) throw new Refusal('ORDER_ABANDONED', { orderId })
   requirePrice(options.replica.state, event, { ticketType, priceType, priceMinor })
+  const blocks = options.replica.state.houses.get(eventId)?.areas.get(areaId)?.claims.blocks
+  const isAgencys = (why: BlockWhy | undefined) => why && agencyOf(why, event)
+  const places = slots.filter(slot => isAgencys(blocks?.get(slot))).map(slot => ({ eventId, areaId, slot }))
+  if (places.length > 0) throw new Refusal('NOT_BLOCKED', { places })
   const terminal = await options.unattended()
   const { selling } = terminal
   // A person's name stands only in their own record, so orders and claims name the presenter.

@@ -77,3 +77,33 @@ it('reserves last season’s seats for their owners, and puts on sale what nobod
   expect((await staff.seasons.subscribers({ packageId: 'next' })).before).toMatchObject({ sold: 7, new: 7 })
   expect(await refusalOf(staff.seasons.remove({ packageId: 'next' }))).toMatchObject({ reason: 'in-use' })
 }, 90_000)
+
+it('keeps a subscriber’s own seat and the counts through a cancelled date, an erasure and an undone merge, and has one deadline', async () => {
+  await using foyer = await startFoyer(keys => openDates(keys, [...old, ...next]))
+  const { staff } = foyer
+  const last = await openPackage(staff, 'old', old)
+  for (const [slot, name] of ['ada', 'dan', 'daniel'].entries()) {
+    await staff.customers.create({ username: name, name })
+    await last.sell(last.wishOf(slot), { buyer: name })
+  }
+  await staff.customerRecords.merge({ username: 'daniel', into: 'dan' })
+  await openPackage(staff, 'next', next, { follows: 'old' })
+  await holdSingle(staff, 'next-1', 0)
+  const renew = (hours: number) =>
+    staff.seasons.renew({ packageId: 'next', until: new Date(Date.now() + hours * hourMs).toISOString() })
+  expect(await refusalOf(renew(8 * 24))).toMatchObject({ reason: 'late-deadline' })
+  await renew(5)
+  expect(await refusalOf(renew(2))).toMatchObject({ reason: 'earlier-deadline' })
+  await staff.customerRecords.split({ username: 'daniel' })
+  expect(await renew(6)).toMatchObject({ held: 0, notRenewed: [] })
+
+  const read = () => staff.seasons.subscribers({ packageId: 'next' })
+  const ada = async () => (await read()).subscribers.find(own => own.name === 'ada')
+  const order = () => ada().then(own => staff.orders.get({ orderId: own?.orderId ?? '' }))
+  await staff.events.cancel({ eventId: 'next-2' })
+  await expect.poll(async () => (await order()).lines.length).toBe(2)
+  expect(await ada()).toMatchObject({ seats: ['Stalls, Row 1, seat 1'], hasOtherSeat: true })
+  await staff.orders.collect({ ...stepOn(await order()), payments: cash((await order()).totalMinor) })
+  await staff.customerRecords.erase({ operationId: newId(), username: 'ada' })
+  expect((await read()).figures).toMatchObject({ renewed: 1, new: 0, waiting: 2, lost: 0 })
+}, 60_000)

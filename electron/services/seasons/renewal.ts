@@ -18,7 +18,7 @@ import { nightsOf, typeNamed } from './nights'
 import { type Parts, packageOf, packagesIn } from './parts'
 import { freeOrderId } from './renewal-id'
 import { fewestNights, freeNights } from './seating'
-import { type Owner, ownersOf, paidOf, seatsOf } from './subscribers'
+import { asRenewed, type Owner, ownersOf, paidOf, seatsOf } from './subscribers'
 import { asHold, oddNightsOf, type Person, type SeasonTicket, ticketsFor } from './tickets'
 
 /* A renewal is a reservation in its owner's name. So it is found, paid, reminded of and released like any other. */
@@ -43,12 +43,15 @@ export function createRenewal(parts: Parts): Service<'seasons', 'renew', Approve
       const pack = packageOf(replica.state, packageId)
       if (!pack.follows || pack.choose) throw new Refusal('SEASON_REFUSED', { reason: 'no-renewal' })
       if (Date.parse(until) <= nowMs(parts)) throw new Refusal('IN_THE_PAST', {})
-      nightsOf(replica.state, pack, pack.eventIds, nowMs(parts))
-      const [before, now] = await Promise.all([
+      const [first] = nightsOf(replica.state, pack, pack.eventIds, nowMs(parts))
+      if (Date.parse(until) > Date.parse(first.event.start))
+        throw new Refusal('SEASON_REFUSED', { reason: 'late-deadline' })
+      const [last, now] = await Promise.all([
         ownersOf(parts, packageOf(replica.state, pack.follows)),
         ownersOf(parts, pack),
       ])
       await noteDeadline(parts, by, pack, until)
+      const before = asRenewed(last, now)
       const served = new Set(now.map(({ key }) => key))
       const waiting = before.filter(owner => paidOf(owner).length > 0 && !served.has(owner.key))
       const renewal = {
@@ -120,14 +123,16 @@ const noteDeadline = (parts: Parts, by: Approved, { packageId, name }: Package, 
   editRecord(
     parts,
     { kind: keyspace.package, key: keyspace.package.key(packageId), by, what: name },
-    stored => ({
-      value: {
-        ...found(stored, 'package', packageId),
-        renewsUntil: [stored?.renewsUntil ?? until, until].sort().at(-1),
-      },
-      action: 'renewal-begun',
-      detail: { name, until },
-    }),
+    stored => {
+      // All subscribers have one deadline, and some have been told of it.
+      if (Date.parse(until) < Date.parse(stored?.renewsUntil ?? until))
+        throw new Refusal('SEASON_REFUSED', { reason: 'earlier-deadline' })
+      return {
+        value: { ...found(stored, 'package', packageId), renewsUntil: until },
+        action: 'renewal-begun',
+        detail: { name, until },
+      }
+    },
   )
 
 async function renewFor(
@@ -179,10 +184,11 @@ async function holdFor(
   const held = paidOf(owner)
   const people = held.map(({ usual }): Person => {
     const priceType = usual.season?.priceType ?? usual.priceType
+    const renews = usual.season?.holderId
     const own = first.seat(seatName(usual))
-    if (own && freeNights(nights, own) >= fewestNights(nights)) return { priceType, own }
+    if (own && freeNights(nights, own) >= fewestNights(nights)) return { priceType, renews, own }
     if (!own && typeNamed(first, usual.ticketName)?.sells.by === 'area')
-      return { priceType, zone: usual.ticketName }
+      return { priceType, renews, zone: usual.ticketName }
     throw new Refusal('SEASON_REFUSED', { reason: 'no-seats' })
   })
   const marks = { isRenewal: true as const, ...(held[0]?.usual.season?.card && { card: 1 }) }

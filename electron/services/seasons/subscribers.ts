@@ -47,7 +47,7 @@ export async function ownersOf({ connection }: Parts, { packageId, eventIds }: P
       phone = order.customerPhone,
       name = order.buyer ? undefined : order.customerName,
     } = buyers[n] ?? {}
-    const key = username ?? (name ? `name ${folded(name)}` : `order ${order.orderId}`)
+    const key = username ?? order.buyer ?? (name ? `name ${folded(name)}` : `order ${order.orderId}`)
     const kept = keptLines(order).filter(({ season }) => season?.packageId === packageId)
     for (const first of kept.filter(line => seasonTicketOf(kept, line)[0] === line)) {
       const lines = seasonTicketOf(kept, first)
@@ -57,6 +57,21 @@ export async function ownersOf({ connection }: Parts, { packageId, eventIds }: P
     }
   }
   return [...owners.values()]
+}
+
+/**
+ * Last season's owners, with each renewed season ticket under whoever has its renewal. So the two seasons fit each other
+ * also after an erasure, or after a merge was undone.
+ */
+export function asRenewed(before: readonly Owner[], now: readonly Owner[]): Owner[] {
+  const renewing = new Map(now.flatMap(owner => owner.held.map(({ usual }) => [usual.season?.renews, owner])))
+  const owners = new Map<string, Owner>()
+  for (const first of before)
+    for (const held of first.held) {
+      const owner = renewing.get(held.usual.season?.holderId ?? '') ?? first
+      owners.set(owner.key, { ...owner, held: [held, ...(owners.get(owner.key)?.held ?? [])] })
+    }
+  return [...owners.values()].map(owner => ({ ...owner, held: owner.held.toReversed() as Owner['held'] }))
 }
 
 export const paidOf = (owner: Owner | undefined): Held[] =>
@@ -90,7 +105,8 @@ export async function subscribersOf(parts: Parts, pack: Package) {
 }
 
 /** As many of an owner's season tickets count as renewed as she had before, wherever she sits now. */
-function compared(now: readonly Owner[], before: readonly Owner[]): Subscriber[] {
+function compared(now: readonly Owner[], last: readonly Owner[]): Subscriber[] {
+  const before = asRenewed(last, now)
   const [today, then] = [now, before].map(owners => new Map(owners.map(own => [own.key, own])))
   return [...new Map([...before, ...now].map(own => [own.key, own])).values()].flatMap(
     ({ key, name, username, email, phone }) => {
@@ -107,7 +123,8 @@ function compared(now: readonly Owner[], before: readonly Owner[]): Subscriber[]
         const seats = seatsOf([first, ...more])
         const { orderId, number } = first.order
         const hasOtherSeat =
-          state !== 'lost' && [first, ...more].some(({ lines }) => new Set(lines.map(seatName)).size > 1)
+          state !== 'lost' &&
+          [first, ...more].some(({ lines, usual }) => lines.some(line => seatName(line) !== seatName(usual)))
         return {
           name,
           username,

@@ -4,6 +4,7 @@ import type { Price, TicketType } from '#shared/events/event'
 import { coded } from '#shared/languages/coded'
 import type { TicketLine } from '#shared/orders/order'
 import { sum } from '#shared/orders/worth'
+import { seatName } from '#shared/seasons/card'
 import type { SeasonProposal } from '#shared/seasons/contract'
 import { type Package, type PackagePrice, packageLimits } from '#shared/seasons/package'
 import { sharesOf } from '#shared/seasons/shares'
@@ -15,11 +16,16 @@ import { noPrice, priceIn, seatsOn } from './seating'
 export interface SeasonTicket {
   price: PackagePrice
   own: NightSeat | undefined
+  /** The `holderId` of last season's ticket. */
+  renews?: string | undefined
   dates: { night: Night; seat: NightSeat | undefined; type: TicketType; single: Price }[]
 }
 
 /** Who wants the package: with a seat of the first date's plan, or standing in a zone. */
-export type Person = { priceType: string } & ({ own: NightSeat } | { own?: undefined; zone: string })
+export type Person = { priceType: string; renews?: string | undefined } & (
+  | { own: NightSeat }
+  | { own?: undefined; zone: string }
+)
 
 /** The season tickets of a party. @throws Refusal `SEASON_REFUSED`, `LIMIT_EXCEEDED` */
 export function ticketsFor(
@@ -46,7 +52,7 @@ export function ticketsFor(
       if (!type || !single) throw noPrice(`${night.event.name}, ${zone}`)
       return { night, seat, type, single }
     })
-    return { price, own: person.own, dates }
+    return { price, own: person.own, renews: person.renews, dates }
   })
 }
 
@@ -88,20 +94,34 @@ export function asHold(
         : { pick: 'any', ...kind, count: 1 }
     },
   )
-  const holders = tickets.map(({ price }) => ({ price, holderId: newId() }))
+  const holders = tickets.map(ticket => ({ ...ticket, holderId: newId() }))
   const asPackage = (lines: readonly TicketLine[]) =>
     byDate(
-      holders.map(({ price: { priceType, priceName, priceMinor }, holderId }, n) => {
+      holders.map(({ price: { priceType, priceName, priceMinor }, holderId, renews, own: seat }, n) => {
         const own = lines.filter((_, at) => at % holders.length === n)
         const shares = sharesOf(
           priceMinor,
           own.map(line => line.priceMinor),
         )
-        const season = { packageId, name, holderId, priceType, priceName, dates: own.length, ...marks }
+        const season = {
+          packageId,
+          name,
+          holderId,
+          priceType,
+          priceName,
+          dates: own.length,
+          renews,
+          ...marks,
+        }
+        const insteadOf = seat && { areaName: seat.areaName, placeLabel: seat.placeLabel }
         return own.map(({ party: _, partyMinor: __, fromCount: ___, isComp: ____, ...line }, at) => ({
           ...line,
           priceMinor: shares[at] ?? 0,
-          season: { ...season, singleMinor: line.priceMinor },
+          season: {
+            ...season,
+            singleMinor: line.priceMinor,
+            ...(seat?.name !== seatName(line) && { insteadOf }),
+          },
         }))
       }),
     )

@@ -113,8 +113,10 @@ function orderRow(order: Order, ticketCount: number, momentOf: MomentOf): OrderR
 /** A ticket that leaves is no longer owed at all, even if the house keeps some of its price. */
 function ticketRows(order: Order, momentOf: MomentOf): TicketRow[] {
   const owed = new Map<TicketLine, number>()
+  const isBefore = order.payments[0]?.method === 'before'
   return flowsOf(order).map(flow => {
-    const { line, quantity, worth } = flow
+    const { kind, line, quantity, worth } = flow
+    if (isBefore && kind === 'sale') return { ...ticketRow(order, flow, 0, momentOf), cause: 'before' }
     if (quantity > 0) owed.set(line, worth.paidMinor - worth.feeMinor)
     return ticketRow(order, flow, quantity * (owed.get(line) ?? 0), momentOf)
   })

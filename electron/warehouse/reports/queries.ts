@@ -188,7 +188,7 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
   received: `
     SELECT method, times, if(is_money, gross, 0), if(is_money, refunds, 0), if(is_money, net, 0), if(is_money, 0, net)
     FROM (
-      SELECT *, method NOT IN ('gift', 'voucher', 'donation') AS is_money
+      SELECT *, method NOT IN ('gift', 'voucher', 'donation', 'before', 'agency') AS is_money
       FROM (${byMethod('(FROM chosen_payments UNION ALL FROM chosen_strays)')}) AS own(method, times, gross, refunds, net))
     ORDER BY is_money DESC, net DESC, method`,
   'by-goods': `

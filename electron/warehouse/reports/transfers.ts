@@ -4,7 +4,7 @@ import { type Account, accountNames } from '#shared/reports/accounts'
 /*
  * The books; docs/office/accountant.md has their rules. Everything that happens is a transfer from one account to another, so
  * each day balances. An order's money goes to `deposits` first, and from there to what it buys. So that account keeps
- * only what has bought nothing yet.
+ * only what has bought nothing yet. What the house's earlier system sold is in that system's books, and so not in these.
  */
 
 const accountByMethod: Partial<Record<PaymentMethod, Account>> = {
@@ -13,6 +13,7 @@ const accountByMethod: Partial<Record<PaymentMethod, Account>> = {
   transfer: 'bank',
   gift: 'giftsOwed',
   donation: 'donations',
+  agency: 'agencies',
 }
 const ofMethod = `CASE method ${Object.entries(accountByMethod)
   .map(([method, account]) => `WHEN '${method}' THEN '${account}'`)
@@ -171,10 +172,10 @@ export const lines = (since?: string) => `
           SELECT currency, day, event_id, event_day, tax_rate, cause, ${total('paid_minor')} + ${total('due_minor')} AS kept,
             ${total('due_minor')} AS due, ${total('fee_minor')} AS fees, ${total('owed_minor')} AS owed,
             ${total('tax_minor')} AS kept_tax
-          FROM tickets ${since ? `WHERE ${isSoldOrPlayedSince(since)}` : ''} GROUP BY ALL) AS own LEFT JOIN events USING (event_id)),
+          FROM tickets WHERE cause <> 'before' ${since ? `AND (${isSoldOrPlayedSince(since)})` : ''} GROUP BY ALL) AS own LEFT JOIN events USING (event_id)),
       paid AS MATERIALIZED (
         SELECT currency, day, shift, method, cause, sum(amount_minor) AS amount_minor, sum(rounding_minor) AS rounding_minor
-        FROM payments GROUP BY ALL),
+        FROM payments WHERE method <> 'before' GROUP BY ALL),
       cash_taken AS (
         SELECT shift, currency, sum(amount_minor + rounding_minor) AS taken FROM paid WHERE method = 'cash' GROUP BY ALL),
       transfers AS (${transfers.map(selecting).join(' UNION ALL ')}),

@@ -24,7 +24,7 @@ export function HoldsSummary({ event: { eventId, start, status, blocked, left } 
   )
   const wanted = useFigures(({ lists }) => lists?.find(list => list.eventId === eventId)?.places ?? 0)
   if (!answer || state.status === 'failed' || status === 'cancelled') return <EveningFigure />
-  const { holds, rules } = answer
+  const { holds, rules, awaited = [] } = answer
   const due = slotCount(holds.flatMap(hold => hold.due))
   const late = placesIn(holds.filter(({ why }) => goesAfterStart(why, start)))
   const coming = holds
@@ -40,6 +40,7 @@ export function HoldsSummary({ event: { eventId, start, status, blocked, left } 
   )
   const said = [
     text.held,
+    ...awaited.map(text.awaited),
     due > 0 && text.due(due),
     next.length > 0 && (next.every(hold => hold.goesByItself) ? text.go : text.dueAt)(placesIn(next), when()),
     late > 0 && text.late(late),
@@ -47,7 +48,7 @@ export function HoldsSummary({ event: { eventId, start, status, blocked, left } 
     unowned > 0 && text.noOwner(unowned),
   ]
   return (
-    <EveningFigure value={placesIn(holds)} isDue={due + late > 0}>
+    <EveningFigure value={placesIn(holds)} isDue={due + late + awaited.length > 0}>
       {said.filter(Boolean).join(', ')}
     </EveningFigure>
   )

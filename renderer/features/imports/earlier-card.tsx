@@ -6,7 +6,7 @@ import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { fullMoment } from '../../ui/dates'
-import { Doubt, unlessDoubtful } from '../../ui/doubt'
+import { unlessDoubtful } from '../../ui/doubt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { importsText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
@@ -25,7 +25,6 @@ export function EarlierCard({ imports, onChanged }: { imports: readonly ImportRe
   return (
     <Card title={text.title} className="shrink-0">
       <div className="wrap-anywhere grid grid-cols-1 gap-2 p-4">
-        <Doubt answers={text.answers} />
         <FailureCallout state={takeBack.state} />
         {taken && (
           <Callout tone={taken.stay.length > 0 ? 'warn' : 'ok'} title={text.takenBack(taken.undone)}>

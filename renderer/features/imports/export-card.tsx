@@ -1,7 +1,7 @@
-import type { HouseTerms } from '#shared/imports/contract'
 import { type Kind, kinds } from '#shared/imports/entries'
 import { archiveOf } from '#shared/imports/file/everything'
 import { csvOf } from '#shared/imports/file/write'
+import type { HouseTerms } from '#shared/imports/house-terms'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'

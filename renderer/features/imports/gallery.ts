@@ -1,9 +1,38 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { ImportRecord } from '#shared/imports/contract'
+import type { HouseTerms } from '#shared/imports/house-terms'
 import type { State } from '../../gallery/state'
 
 const path = '/manage/import'
-const house = { timeZone: 'Europe/Dublin', currency: 'EUR', layouts: [] }
+const seatsOf = (y: number) =>
+  Array.from({ length: 14 }, (_, x) => ({ label: `${x + 1}`, slot: 14 * y + x, x, y: 1.3 * y }))
+const house: HouseTerms = {
+  timeZone: 'Europe/Dublin',
+  currency: 'EUR',
+  layouts: [],
+  performances: [
+    {
+      eventId: 'nachtzug',
+      name: 'Nachtzug',
+      start: '2029-03-20T19:30:00.000Z',
+      location: 'Saal',
+      currency: 'EUR',
+      areas: [{ areaId: 'parkett', name: 'Parkett', sectionId: 'parkett' }],
+      agencies: [],
+    },
+  ],
+  sections: { parkett: [...'ABCDEF'].map((label, y) => ({ label, seats: seatsOf(y) })) },
+}
+const quotas = [
+  { agency: 'Kartenhaus', eventId: 'nachtzug', held: 12, sold: 8, owesMinor: 224_00, isFinal: false },
+]
+const sold = [
+  'Auftrag\tStrichcode\tVorstellung\tDatum\tPlatz\tPreis\tKunde',
+  ...['B3', 'B4', 'Z7', 'Z8'].map(
+    (seat, n) => `10${n}\t77001${n}\tNachtzug\t20.03.2029 19:30\t${seat}\t28,00\tIda Varga`,
+  ),
+].join('\n')
+const refused = [{ n: 1, reason: 'seat-taken' as const, ticket: 0, other: 'Ole Brandt, T01-000012' }]
 const record = { at: '2026-03-11T18:00:00.000Z', by: 'aoife', changed: 0 }
 const imports: ImportRecord[] = [
   { ...record, importId: 'b', kind: 'gift-cards', fileName: 'karten.xlsx', made: 50, state: 'begun' },
@@ -17,7 +46,7 @@ const imports: ImportRecord[] = [
     state: 'done',
   },
 ]
-const none = { 'imports.list': { imports: [], house } }
+const none = { 'imports.list': { imports: [], house }, 'imports.quotas': { quotas: [] } }
 const pastes = [
   'Code\tGuthaben\tAblauf\tKasse',
   '0004711\t25,00\t04/05/2029\t1',
@@ -26,13 +55,23 @@ const pastes = [
 ].join('\n')
 
 export const states: Record<string, State> = {
-  'moving-in/full': { path, answers: { 'imports.list': { imports, house } }, shows: () => 'kunden.csv' },
+  'moving-in/full': {
+    path,
+    answers: { 'imports.list': { imports, house }, 'imports.quotas': { quotas } },
+    shows: () => 'Kartenhaus',
+  },
   'moving-in/empty': { path, answers: none, shows: ({ importsText }) => importsText.earlier.none },
   'moving-in/trial': {
     path,
     pastes,
-    answers: { ...none, 'imports.bring': { fates: ['new', 'same'] } },
+    answers: { ...none, 'imports.bring': { fates: ['new', 'same'], refused: [] } },
     shows: ({ importsText }) => importsText.fates.same,
+  },
+  'moving-in/tickets': {
+    path,
+    pastes: sold,
+    answers: { ...none, 'imports.bring': { fates: ['new', 'refused'], refused } },
+    shows: ({ importsText }) => importsText.proof.title,
   },
   'moving-in/failing': {
     path,

@@ -2,10 +2,13 @@ import { useRef, useState } from 'react'
 import { beginningBytes, checkBeginning } from '#shared/halls/files/open'
 import { refusalIn } from '#shared/imports/file/as-read'
 import { openTable, type Table } from '#shared/imports/file/table'
+import { useTerminal } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
+import { Card } from '../../ui/card'
 import { classes } from '../../ui/classes'
+import { Doubt } from '../../ui/doubt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { Kbd } from '../../ui/kbd'
 import { Page } from '../../ui/page'
@@ -13,9 +16,12 @@ import { importsText as text } from '../../ui/text/later'
 import { bytesOf, useBroughtFile } from '../../ui/use-brought-file'
 import { useRead } from '../../ui/use-latest'
 import { usePageKeys } from '../../ui/use-page-keys'
+import { AgenciesCard } from './agencies-card'
 import { EarlierCard } from './earlier-card'
+import { exampleFile } from './example'
 import { ExportCard } from './export-card'
-import { TrialView } from './trial-view'
+import { differs, ProofSheet } from './proof-sheet'
+import { type Outcome, TrialView } from './trial-view'
 
 let files = 0
 
@@ -33,13 +39,14 @@ async function opened(content: File): Promise<{ name: string; n?: number; table?
 export function ImportPage() {
   const { answer, state, run } = useRead(() => terminal.imports.list({}))
   const { brought, bring, isOver, forget } = useBroughtFile(opened, text.pasted)
-  const [outcome, setOutcome] = useState<string>()
+  const [outcome, setOutcome] = useState<Outcome>()
+  const isDemonstration = useTerminal(({ welcome }) => Boolean(welcome?.demoUsers.length))
   const input = useRef<HTMLInputElement>(null)
   const choose = () => input.current?.click()
   usePageKeys({ 'Ctrl+O': choose })
-  function leave(said?: string) {
+  function leave(ended?: Outcome) {
     forget()
-    setOutcome(said)
+    setOutcome(ended)
     void run()
   }
   return (
@@ -71,7 +78,7 @@ export function ImportPage() {
               {brought.name}
             </Callout>
           )}
-          {outcome && !brought && <Callout tone={outcome === text.stopped ? 'warn' : 'ok'} title={outcome} />}
+          {outcome && !brought && <Ended {...outcome} />}
           <div
             className={classes(
               'grid shrink-0 justify-items-center gap-2 rounded-card border-2 border-dashed px-4 py-6 text-center low:py-3',
@@ -90,15 +97,38 @@ export function ImportPage() {
             >
               {text.choose}
             </Button>
+            {isDemonstration && answer && (
+              <Button kind="quiet" onClick={() => void bring(exampleFile(answer.house))}>
+                {text.example}
+              </Button>
+            )}
           </div>
           {answer && (
             <>
+              <Doubt answers={text.earlier.answers} />
               <EarlierCard imports={answer.imports} onChanged={() => leave()} />
+              <AgenciesCard house={answer.house} version={JSON.stringify(answer.imports)} />
               <ExportCard house={answer.house} />
             </>
           )}
         </div>
       )}
     </Page>
+  )
+}
+
+function Ended({ said, proof }: Outcome) {
+  const isShort = proof?.some(differs)
+  return (
+    <>
+      <Callout tone={said === text.stopped || isShort ? 'warn' : 'ok'} title={said}>
+        {proof && text.proof[isShort ? 'differs' : 'agrees']}
+      </Callout>
+      {proof && (
+        <Card className="shrink-0 p-4">
+          <ProofSheet rows={proof} />
+        </Card>
+      )}
+    </>
   )
 }

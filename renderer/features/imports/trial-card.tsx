@@ -1,15 +1,19 @@
-import type { Fate, HouseTerms } from '#shared/imports/contract'
+import type { Fate } from '#shared/imports/contract'
 import type { Entries } from '#shared/imports/entries'
-import { answerText, linesOf } from '#shared/imports/file/as-read'
-import type { Question } from '#shared/imports/file/reading'
-import { totalOf, type Understood } from '#shared/imports/file/understand'
-import { countOf } from '#shared/imports/in-parts'
+import { answerText, linesOf, rejectionText } from '#shared/imports/file/as-read'
+import { comesIn, proofOf, totalOf } from '#shared/imports/file/outcome'
+import type { Question, Rejection } from '#shared/imports/file/reading'
+import type { Understood } from '#shared/imports/file/understand'
+import type { HouseTerms } from '#shared/imports/house-terms'
+import { countOf, type Verdicts } from '#shared/imports/in-parts'
 import { Callout } from '../../ui/banner'
 import { Card } from '../../ui/card'
 import { classes } from '../../ui/classes'
 import { Select } from '../../ui/select'
 import { count, formatMoney } from '../../ui/text'
 import { importsText as text } from '../../ui/text/later'
+import { ProofSheet } from './proof-sheet'
+import { RowPicker } from './row-picker'
 
 const shown = { entries: 5, rejected: 50 }
 
@@ -17,22 +21,22 @@ interface TrialCardProps {
   understood: Understood
   house: HouseTerms
   /** Absent while the trial runs. */
-  fates: readonly Fate[] | undefined
+  verdicts: Verdicts | undefined
+  rejected: readonly Rejection[]
   onAnswer(key: string, answer: string): void
 }
 
 /** What would come, what is unclear, and what cannot come. */
-export function TrialCard({
-  understood: { found, read, rejected, questions },
-  house,
-  fates = [],
-  onAnswer,
-}: TrialCardProps) {
+export function TrialCard({ understood, house, verdicts, rejected, onAnswer }: TrialCardProps) {
+  const { found, read, questions } = understood
+  const { fates = [] } = verdicts ?? {}
   const lines = (wanted?: Fate) => {
     const entries = found.entries.filter((_, n) => !wanted || fates[n] === wanted).slice(0, shown.entries)
     return linesOf({ ...found, entries } as Entries, house, text, formatMoney)
   }
-  const sums = Object.entries(totalOf(found) ?? {}).map(([currency, minor]) => formatMoney(minor, currency))
+  const sums = Object.entries((verdicts && totalOf(understood, verdicts)) ?? {}).map(([currency, minor]) =>
+    formatMoney(minor, currency),
+  )
   return (
     <Card title={text.trial} aside={text.read(read)} className="flex min-h-0 flex-col">
       <section
@@ -43,7 +47,7 @@ export function TrialCard({
       >
         <div>
           {(Object.keys(text.fates) as Fate[])
-            .filter(fate => fates.includes(fate))
+            .filter(fate => fate !== 'refused' && fates.includes(fate))
             .map(fate => (
               <details key={fate}>
                 <summary className="text-label">{`${text.fates[fate]}: ${count(countOf(fates, fate))}`}</summary>
@@ -57,7 +61,7 @@ export function TrialCard({
             <Lines
               lines={rejected
                 .slice(0, shown.rejected)
-                .map(own => text.atLine(own.line, text.rejected[own.reason](own.value)))}
+                .map(own => text.atLine(own.line, rejectionText(own, text)))}
               of={rejected.length}
             />
           </Callout>
@@ -65,6 +69,7 @@ export function TrialCard({
         {questions.map(question => (
           <Asked key={question.key} {...{ question, house, onAnswer }} />
         ))}
+        {verdicts && <ProofSheet rows={proofOf(understood, verdicts, house, comesIn)} />}
         {found.entries.length > 0 && (
           <div>
             <h3 className="text-label">{text.asRead}</h3>
@@ -89,13 +94,17 @@ function Asked({
 }: { question: Question } & Pick<TrialCardProps, 'house' | 'onAnswer'>) {
   const { id, key, about, answers, answer, isOpen, count: n, examples } = question
   const ask = text.questions[id].ask(n, about)
-  const options = answers.map(value => ({ value, label: answerText(question, value, house, text) }))
+  const options = answers.map(value => ({ value, label: answerText(question, value, text) }))
   return (
     <div
-      className={classes('grid grid-cols-1 gap-1 border-l-2 pl-3', isOpen ? 'border-warn' : 'border-line')}
+      data-question={key}
+      className={classes(
+        'grid grid-cols-1 gap-1 border-l-2 pl-3',
+        isOpen || answer === 'none' ? 'border-warn' : 'border-line',
+      )}
     >
       <p className="text-label">{ask}</p>
-      <p className="text-ink-soft text-meta">{examples.join(' · ')}</p>
+      {examples.length > 0 && <p className="text-ink-soft text-meta">{examples.join(' · ')}</p>}
       {isOpen || answers.length > 1 ? (
         <Select
           label={ask}
@@ -106,6 +115,9 @@ function Asked({
         />
       ) : (
         <p>{options[0]?.label}</p>
+      )}
+      {question.unknown && (
+        <RowPicker {...question.unknown} house={house} chosen={answer} onChoose={row => onAnswer(key, row)} />
       )}
     </div>
   )

@@ -1,7 +1,8 @@
 import { useEffect, useMemo, useState } from 'react'
-import type { HouseTerms } from '#shared/imports/contract'
+import { type ProofRow, proofOf, rejectedOf } from '#shared/imports/file/outcome'
 import type { Table } from '#shared/imports/file/table'
 import { understand } from '#shared/imports/file/understand'
+import type { HouseTerms } from '#shared/imports/house-terms'
 import { writtenOf } from '#shared/imports/in-parts'
 import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
@@ -15,12 +16,18 @@ import { TrialCard } from './trial-card'
 import { useChoices } from './use-choices'
 import { useRun } from './use-run'
 
+export interface Outcome {
+  said: string
+  /** For tickets: what the house has of the file, read after the import. */
+  proof?: ProofRow[] | undefined
+}
+
 interface TrialViewProps {
   fileName: string
   table: Table
   house: HouseTerms
-  /** @param said what became of the file; absent if nothing was written */
-  onLeave(said?: string): void
+  /** @param outcome absent if nothing was written */
+  onLeave(outcome?: Outcome): void
 }
 
 /** A file's columns on the left, and on the right what it would bring. */
@@ -31,20 +38,29 @@ export function TrialView({ fileName, table, house, onLeave }: TrialViewProps) {
     () => columns && understand(table, { ...columns, answers, fileName, house, nowMs: Date.now() }),
     [table, columns, answers, fileName, house],
   )
-  const { run, write, stop } = useRun(understood?.found, fileName)
+  const { run, write, tryAgain, stop } = useRun(understood?.found, fileName)
   const [allowsRejected, setAllowsRejected] = useState(false)
-  const isWriting = run?.isTrial === false && run.state.status === 'busy'
+  const [isWriting, setWriting] = useState(false)
   const hasFailed = run?.isTrial === false && run.state.status === 'failed'
   const rows = understood?.found.entries.length ?? 0
-  const coming = hasFailed ? rows : writtenOf(run?.fates ?? [])
-  const isClear =
-    understood?.questions.every(own => !own.isOpen) && (allowsRejected || understood.rejected.length === 0)
+  const coming = hasFailed ? rows : writtenOf(run?.verdicts?.fates ?? [])
+  const verdicts = run?.verdicts
+  const rejected = useMemo(
+    () => (understood && verdicts ? rejectedOf(understood, verdicts, house) : (understood?.rejected ?? [])),
+    [understood, verdicts, house],
+  )
+  const isClear = understood?.questions.every(own => !own.isOpen) && (allowsRejected || rejected.length === 0)
   const canBegin = isClear && coming > 0 && !isWriting
 
   async function begin() {
     choices.remember()
-    const fates = await write()
-    if (fates) onLeave(fates.length < rows ? text.stopped : text.done(writtenOf(fates)))
+    setWriting(true)
+    const { fates } = (await write()) ?? {}
+    const after = fates?.length === rows && understood?.found.kind === 'tickets' && (await tryAgain())
+    setWriting(false)
+    const proof = after && understood ? proofOf(understood, after, house, fate => fate === 'same') : undefined
+    if (fates)
+      onLeave(fates.length < rows ? { said: text.stopped } : { said: text.done(writtenOf(fates)), proof })
   }
   // The key may come before the trial has ended.
   const [isWanted, setWanted] = useState(false)
@@ -64,7 +80,7 @@ export function TrialView({ fileName, table, house, onLeave }: TrialViewProps) {
       >
         <ColumnsCard {...{ table, choices }} />
         {understood && understood.missing.length === 0 ? (
-          <TrialCard {...{ understood, house }} fates={run?.fates} onAnswer={choices.answer} />
+          <TrialCard {...{ understood, house, verdicts, rejected }} onAnswer={choices.answer} />
         ) : (
           <div>
             <Callout
@@ -72,7 +88,7 @@ export function TrialView({ fileName, table, house, onLeave }: TrialViewProps) {
               title={
                 understood
                   ? text.missing(understood.missing.map(field => text.fields[field]).join(', '))
-                  : text.elsewhere[seems === 'tickets' || seems === 'plan' ? seems : 'unknown']
+                  : text.elsewhere[seems === 'plan' ? seems : 'unknown']
               }
             />
           </div>
@@ -87,7 +103,7 @@ export function TrialView({ fileName, table, house, onLeave }: TrialViewProps) {
               <Meter share={run.done / rows} tone="accent" />
             </p>
           ) : (
-            understood?.rejected[0] && (
+            rejected[0] && (
               <CheckBox label={text.without} checked={allowsRejected} onChecked={setAllowsRejected} />
             )
           )}

@@ -9,8 +9,16 @@ import type { Table } from '#shared/imports/file/table'
 const storageKey = 'ticketcd.import-columns'
 const rememberedAtMost = 20
 const remembered = z.array(
-  z.object({ headings: z.string(), kind: z.enum(kinds), match: z.array(z.string()) }),
+  z.object({
+    headings: z.string(),
+    kind: z.enum(kinds),
+    match: z.array(z.string()),
+    answers: z.record(z.string(), z.string()).default({}),
+  }),
 )
+
+/** These answers say nothing about the next file. */
+const ofOneFile = /^(sums|final|new-performances|performance)$/
 
 function earlier(): z.infer<typeof remembered> {
   try {
@@ -20,12 +28,14 @@ function earlier(): z.infer<typeof remembered> {
   }
 }
 
-/** What a manager says of a file. This computer remembers the columns for the next file with the same headings. */
+/** What a manager says of a file. This computer remembers the columns and the answers for the next file with the same headings. */
 export function useChoices(table: Table) {
   const headings = table.headings.join('\n')
   const [seems] = useState(() => kindOf(table))
+  const [last] = useState(() =>
+    table.headings.some(Boolean) ? earlier().find(own => own.headings === headings) : undefined,
+  )
   const [columns, setColumns] = useState((): { kind: Kind; match: Match } | undefined => {
-    const last = table.headings.some(Boolean) && earlier().find(own => own.headings === headings)
     if (last)
       return {
         kind: last.kind,
@@ -34,7 +44,7 @@ export function useChoices(table: Table) {
     const kind = kinds.find(own => own === seems)
     return kind && { kind, match: matchOf(table, kind) }
   })
-  const [answers, setAnswers] = useState<Answers>({})
+  const [answers, setAnswers] = useState<Answers>(last?.answers ?? {})
   return {
     seems,
     columns,
@@ -44,10 +54,11 @@ export function useChoices(table: Table) {
       setColumns(columns && { ...columns, match: columns.match.with(column, field) }),
     answer: (key: string, answer: string) => setAnswers({ ...answers, [key]: answer }),
     remember() {
+      const lasting = Object.fromEntries(Object.entries(answers).filter(([key]) => !ofOneFile.test(key)))
       const others = earlier().filter(own => own.headings !== headings)
       localStorage.setItem(
         storageKey,
-        JSON.stringify([{ headings, ...columns }, ...others].slice(0, rememberedAtMost)),
+        JSON.stringify([{ headings, ...columns, answers: lasting }, ...others].slice(0, rememberedAtMost)),
       )
     },
   }

@@ -1,7 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
-import type { Fate } from '#shared/imports/contract'
 import type { Entries } from '#shared/imports/entries'
-import { bringInParts } from '#shared/imports/in-parts'
+import { bringInParts, type Verdicts } from '#shared/imports/in-parts'
 import { terminal } from '../../transport'
 import type { ActionState } from '../../ui/use-action'
 
@@ -10,7 +9,7 @@ interface Run {
   isTrial: boolean
   done: number
   /** Once it has ended. */
-  fates?: Fate[]
+  verdicts?: Verdicts
   state: ActionState
 }
 
@@ -26,7 +25,7 @@ export function useRun(found: Entries | undefined, fileName: string) {
       setRun({ found: entries, isTrial, done: 0, state: { status: 'busy' }, ...now })
     show({})
     try {
-      const { fates } = await bringInParts(entries, {
+      const verdicts = await bringInParts(entries, {
         bring: part => terminal.imports.bring(part),
         fileName,
         isTrial,
@@ -35,8 +34,8 @@ export function useRun(found: Entries | undefined, fileName: string) {
           return goesOn()
         },
       })
-      if (goesOn()) show({ fates, state: { status: 'idle' } })
-      return fates
+      if (goesOn()) show({ verdicts, state: { status: 'idle' } })
+      return verdicts
     } catch (failure) {
       if (goesOn() || !isTrial) show({ state: { status: 'failed', failure } })
       return undefined
@@ -55,5 +54,6 @@ export function useRun(found: Entries | undefined, fileName: string) {
     run: run?.found === found ? run : undefined,
     stop,
     write: async () => found && start(found, false),
+    tryAgain: async () => found && start(found, true),
   }
 }

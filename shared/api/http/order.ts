@@ -2,6 +2,7 @@ import { z } from 'zod'
 import { id, nameId } from '../../base/ids'
 import { amountMinor, currency } from '../../base/money'
 import { instant } from '../../events/event'
+import { methodsElsewhere } from '../../orders/elsewhere'
 import { paymentMethod, payment as storedPayment, ticketLine } from '../../orders/order'
 import { orderState } from '../../orders/order-states'
 
@@ -29,7 +30,7 @@ export const ticket = z
 export const payment = z
   .object({
     ...storedPayment.pick({ paymentId: true, status: true, amountMinor: true, at: true }).shape,
-    method: paymentMethod.exclude(['donation']),
+    method: paymentMethod.exclude(['donation', ...methodsElsewhere]),
     reference: z.string().optional(),
   })
   .meta({ title: 'Payment' })
@@ -44,7 +45,7 @@ const refund = z
     paymentId: id
       .optional()
       .describe('The payment that a shop gives back. Once it is paid, only if the shop took just one.'),
-    method: paymentMethod,
+    method: paymentMethod.exclude(methodsElsewhere),
     amountMinor,
     at: instant,
     reference: z.string().optional(),

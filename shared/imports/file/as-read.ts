@@ -1,10 +1,12 @@
 import { localAt } from '../../base/local-time'
 import { UnreadableFile } from '../../halls/files/unreadable'
 import type { Catalogue } from '../../languages/index'
-import type { HouseTerms } from '../contract'
 import type { Entries } from '../entries'
-import { layoutKey } from './read-events'
-import type { Question } from './reading'
+import type { HouseTerms } from '../house-terms'
+import type { ProofRow } from './outcome'
+import type { Question, Rejection } from './reading'
+import { performanceOf, placeText } from './tickets/names'
+import { dated } from './tickets/performances'
 
 /* How the page and the command word a trial. */
 
@@ -12,12 +14,8 @@ type Words = Catalogue['importsText']
 type Money = (minor: number, currency: string) => string
 
 /** Each entry in one line, as it was understood. */
-export function linesOf(
-  found: Entries,
-  { timeZone, currency }: HouseTerms,
-  words: Words,
-  money: Money,
-): string[] {
+export function linesOf(found: Entries, house: HouseTerms, words: Words, money: Money): string[] {
+  const { timeZone, currency } = house
   const at = (instant: string) => localAt(Date.parse(instant), timeZone).replace('T', ' ')
   const until = (instant: string | undefined) => instant && `${words.fields.until} ${at(instant)}`
   const line = (...parts: (string | false | undefined)[]) =>
@@ -36,6 +34,17 @@ export function linesOf(
           own.priceMinor !== undefined && money(own.priceMinor, own.currency),
         ),
       )
+    case 'tickets':
+      return found.entries.map(own =>
+        line(
+          own.order.buyer?.name,
+          dated(performanceOf(own, house), timeZone),
+          own.tickets.length > 1 && `${own.tickets.length} ×`,
+          placeText(own, 0, house),
+          money(own.tickets[0]?.priceMinor ?? 0, own.currency),
+          own.state !== 'paid' && words.questions.status.answers[own.state],
+        ),
+      )
     case 'gift-cards':
       return found.entries.map(own => line(own.code, money(own.balanceMinor, own.currency), until(own.until)))
     case 'vouchers':
@@ -51,11 +60,25 @@ export function linesOf(
   }
 }
 
-export function answerText({ id }: Question, answer: string, { layouts }: HouseTerms, words: Words): string {
+export function answerText({ id, labels }: Question, answer: string, words: Words): string {
   const answers: Record<string, string> = words.questions[id].answers
-  const layout = layouts.find(own => layoutKey(own) === answer)
-  return layout ? `${layout.hall}, ${layout.layout}` : (answers[answer] ?? answer)
+  return labels[answer] ?? answers[answer] ?? answer
 }
+
+export const rejectionText = ({ reason, value, buyers = ['', ''] }: Rejection, words: Words): string =>
+  words.rejected[reason](value, buyers[0] || words.nobody, buyers[1] || words.nobody)
+
+/** The proof as a table under its headings. */
+export const proofTable = (rows: readonly ProofRow[], words: Words, money: Money): string[][] => [
+  words.proof.headings,
+  ...rows.map(({ performance, currency, old, new: now }) => [
+    performance,
+    ...[old, now, { tickets: now.tickets - old.tickets, minor: now.minor - old.minor }].flatMap(own => [
+      String(own.tickets),
+      money(own.minor, currency),
+    ]),
+  ]),
+]
 
 /** Why a whole file was refused. */
 export const refusalIn = (error: unknown, words: Words): string =>

@@ -10,6 +10,7 @@ import {
   seatHeadings,
   systems,
   ticketHeadings,
+  ticketNumberHeadings,
 } from './fields'
 
 /** The field of each column; an empty text for one that is not read. */
@@ -45,14 +46,16 @@ export const samplesOf = ({ rows }: Columns, column: number): string[] =>
 const isDay = (cell: string) =>
   dayIn(cell, 'day-first') !== undefined || dayIn(cell, 'month-first') !== undefined
 
+const isMailAddress = (cell: string) => /^\S+@\S+\.\S+$/.test(cell)
+
 /** What a column's cells look like, for the fields that can be told by that. */
 const looks: { [K in Kind]?: Partial<Record<Field<K>, (cell: string) => boolean>> } = {
   customers: {
-    email: cell => /^\S+@\S+\.\S+$/.test(cell),
+    email: isMailAddress,
     phone: cell => /^(\+|\(?0)[\d\s()/-]{7,}$/.test(cell) && /\D/.test(cell) && !isDay(cell),
   },
   events: { start: isDay, time: cell => timeIn(cell) !== undefined },
-  'gift-cards': {},
+  tickets: { email: isMailAddress },
 }
 
 /** Matches by heading, and then by content: for a column without a known heading, and for one whose heading misleads. */
@@ -70,6 +73,7 @@ export function matchOf(table: Columns, kind: Kind): Match {
     )
     if (at >= 0) match[at] = field
   }
+  if (kind === 'tickets') refineTickets(table, match)
   // Beside a first name, `Name` is the last.
   if (match.includes('firstName') && !match.includes('lastName') && match.includes('name')) {
     const [first, at] = [match.indexOf('firstName'), match.indexOf('name')]
@@ -79,6 +83,33 @@ export function matchOf(table: Columns, kind: Kind): Match {
   return match
 }
 
+/** Lists of tickets have many columns, and the same heading means different things in different systems. */
+function refineTickets(table: Columns, match: Match): void {
+  const headings = table.headings.map(plain)
+  const isPurchasers = (n: number) => /^(purchaser|buyer|kaufer)/.test(headings[n] ?? '')
+  for (const [n, field] of match.entries()) {
+    const samples = samplesOf(table, n)
+    const isSecond = !isPurchasers(n) && match.some((own, at) => own === field && isPurchasers(at))
+    // pretix has the performance's name under `Date`, and a part of the address under `State`.
+    if (field === 'start' && samples.length > 0 && !samples.some(isDay))
+      match[n] = samples.every(timeIn)
+        ? 'time'
+        : samples.some(cell => /\d[./-]\d/.test(cell))
+          ? field
+          : 'event'
+    else if (field === 'isPaid' && samples.some(cell => /\d[.,]?\d/.test(cell))) match[n] = 'total'
+    else if (field === 'soldAt' && !samples.some(isDay)) match[n] = ''
+    else if (headings[n] === 'state' && headings.includes('status')) match[n] = ''
+    else if (field === 'order' && match.indexOf(field) < n) match[n] = ''
+    else if (isSecond) match[n] = ''
+  }
+  const isTicketNumber = (heading: string, n: number) =>
+    ticketNumberHeadings.test(heading) &&
+    (heading !== 'id' || samplesOf(table, n).every(cell => cell.length >= 8))
+  const number = headings.findIndex(isTicketNumber)
+  if (number >= 0 && !match.includes('barcode')) match[number] = 'barcode'
+}
+
 /** The first field of each group that the match lacks. */
 export const missingFields = (kind: Kind, match: Match): Field[] =>
   neededFields[kind].flatMap(group => (group.some(field => match.includes(field)) ? [] : (group[0] ?? [])))
@@ -86,10 +117,11 @@ export const missingFields = (kind: Kind, match: Match): Field[] =>
 export const systemOf = ({ headings }: Columns): string | undefined =>
   Object.entries(systems).find(([, sign]) => headings.some(heading => sign.test(plain(heading))))?.[0]
 
-/** What a file is a list of. Sold tickets and seats are recognised, so that they do not pass for something else. */
-export function kindOf(table: Columns): Kind | 'tickets' | 'plan' | undefined {
+/** What a file is a list of. Seats are recognised, so that they do not pass for something else. */
+export function kindOf(table: Columns): Kind | 'plan' | undefined {
   const count = (pattern: RegExp) => table.headings.filter(heading => pattern.test(plain(heading))).length
   const [best] = kinds
+    .filter(kind => kind !== 'tickets')
     .map(kind => ({ kind, match: matchOf(table, kind) }))
     .filter(({ kind, match }) => missingFields(kind, match).length === 0)
     .map(({ kind, match }) => ({
@@ -101,7 +133,11 @@ export function kindOf(table: Columns): Kind | 'tickets' | 'plan' | undefined {
   // A list of tickets names a voucher in only some of its rows.
   const codes = best && samplesOf(table, best.match.indexOf('code')).length
   if (codes && codes > 0.8 * Math.min(table.rows.length, sampleRows)) return best.kind
-  if (count(ticketHeadings) > 0) return 'tickets'
+  const sold = matchOf(table, 'tickets')
+  const isSold =
+    sold.includes('seat') &&
+    (['event', 'start', 'email', 'lastName'] as const).some(own => sold.includes(own))
+  if (count(ticketHeadings) > 0 || isSold) return 'tickets'
   return count(seatHeadings) > 1 || (count(seatHeadings) > 0 && !best) ? 'plan' : best?.kind
 }
 

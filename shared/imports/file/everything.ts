@@ -1,6 +1,6 @@
 import { strToU8, zipSync } from 'fflate'
-import type { HouseTerms } from '../contract'
 import type { Entries } from '../entries'
+import type { HouseTerms } from '../house-terms'
 import { csvOf } from './write'
 
 /** A ZIP archive with a CSV file for each kind. */

@@ -1,42 +1,50 @@
 import type { Kind } from '../entries'
 
+const ofCustomers = {
+  oldId: /^((customer|client|patron|contact|kunden?)(id|no|nr|number|nummer|ref)|id)$/,
+  name: /^((full|customer|contact|attendee|display)?name|customer|kunde|vollstandigername)$/,
+  firstName: /^(first(name)?|givenname|forename|vorname)$/,
+  middleName: /^middlename$/,
+  lastName: /^(last(name)?|surname|familyname|nachname|familienname)$/,
+  company: /^(company(name)?|organi[sz]ation(name)?|firma)$/,
+  email: /^e?mail\d?(address|adresse|value)?$/,
+  phone:
+    /^((home|mobile|business|cell)?(tele)?phone\d?(number|no|value)?|mobile?(number|no)?|tel|telefon(nummer)?|handy)$/,
+  address: /^((home|postal)?(address|street)(line)?\d?(street)?|strasse|adresse|anschrift)$/,
+  postalCode: /^((home|address1)?(post(al)?code(zip)?|zip(code)?)|plz|postleitzahl)$/,
+  city: /^((home|address1)?(city|town)|ort|stadt|wohnort)$/,
+  country: /^((home|address1)?country(region|code)?|land)$/,
+  language: /^(language|locale|sprache)$/,
+  accessNeeds: /^(access(needs|requirements)?|barrierefreiheit)$/,
+  notes: /^(notes?|comments?|remarks?|notiz(en)?|bemerkung(en)?)$/,
+  newsletter:
+    /^(newsletter(consent)?|(e?mail)?(marketing)?(optin|consent)|(accepts|optedinto|email)marketing|marketing|mailinglist|subscribed|einwilligung)$/,
+  newsletterAt: /^((newsletter|consent|optin|confirm)(date|time)|einwilligungam)$/,
+  newsletterSource: /^((newsletter|consent|optin)source|quelle)$/,
+  leftAt: /^(unsub(scribed?)?(time|date|at)|abgemeldetam)$/,
+  post: /^(post(al)?(consent|optin)|programmebypost)$/,
+  postAt: /^postconsentdate$/,
+  postSource: /^postconsentsource$/,
+  telephone: /^(tele)?phone(consent|optin)$/,
+  telephoneAt: /^telephoneconsentdate$/,
+  telephoneSource: /^telephoneconsentsource$/,
+  presenters: /^(promoters?|thirdparty)(consent|optin)$/,
+  presentersAt: /^promoterconsentdate$/,
+  presentersSource: /^promoterconsentsource$/,
+}
+
+/** As a list of tickets may name its buyer's field. */
+const ofBuyer = ({ source }: RegExp) =>
+  new RegExp(
+    `^(purchaser(billing)?|buyer|billing|invoiceaddress|attendee|customer|kaufer)?${source.slice(1)}`,
+  )
+
 /**
  * The fields that a column can be, with the headings that mean them. A heading is compared in lower case, without accents,
  * spaces and signs.
  */
 export const headingsOf = {
-  customers: {
-    oldId: /^((customer|client|patron|contact|kunden?)(id|no|nr|number|nummer|ref)|id)$/,
-    name: /^((full|customer|contact|attendee|display)?name|customer|kunde|vollstandigername)$/,
-    firstName: /^(first(name)?|givenname|forename|vorname)$/,
-    middleName: /^middlename$/,
-    lastName: /^(last(name)?|surname|familyname|nachname|familienname)$/,
-    company: /^(company(name)?|organi[sz]ation(name)?|firma)$/,
-    email: /^e?mail\d?(address|adresse|value)?$/,
-    phone:
-      /^((home|mobile|business|cell)?(tele)?phone\d?(number|no|value)?|mobile?(number|no)?|tel|telefon(nummer)?|handy)$/,
-    address: /^((home|postal)?(address|street)(line)?\d?(street)?|strasse|adresse|anschrift)$/,
-    postalCode: /^((home|address1)?(post(al)?code(zip)?|zip(code)?)|plz|postleitzahl)$/,
-    city: /^((home|address1)?(city|town)|ort|stadt|wohnort)$/,
-    country: /^((home|address1)?country(region|code)?|land)$/,
-    language: /^(language|locale|sprache)$/,
-    accessNeeds: /^(access(needs|requirements)?|barrierefreiheit)$/,
-    notes: /^(notes?|comments?|remarks?|notiz(en)?|bemerkung(en)?)$/,
-    newsletter:
-      /^(newsletter(consent)?|(e?mail)?(marketing)?(optin|consent)|(accepts|optedinto|email)marketing|marketing|mailinglist|subscribed|einwilligung)$/,
-    newsletterAt: /^((newsletter|consent|optin|confirm)(date|time)|einwilligungam)$/,
-    newsletterSource: /^((newsletter|consent|optin)source|quelle)$/,
-    leftAt: /^(unsub(scribed?)?(time|date|at)|abgemeldetam)$/,
-    post: /^(post(al)?(consent|optin)|programmebypost)$/,
-    postAt: /^postconsentdate$/,
-    postSource: /^postconsentsource$/,
-    telephone: /^(tele)?phone(consent|optin)$/,
-    telephoneAt: /^telephoneconsentdate$/,
-    telephoneSource: /^telephoneconsentsource$/,
-    presenters: /^(promoters?|thirdparty)(consent|optin)$/,
-    presentersAt: /^promoterconsentdate$/,
-    presentersSource: /^promoterconsentsource$/,
-  },
+  customers: ofCustomers,
   events: {
     oldId: /^((performance|instance)?id|uid)$/,
     name: /^((event|show|performance)?(name|title)|event|show|performance|veranstaltung|vorstellung|titel|stuck)$/,
@@ -54,6 +62,45 @@ export const headingsOf = {
     price: /^((ticket|adult|full)?price|preis|eintritt)$/,
     currency: /^(currency|wahrung)$/,
     status: /^(status|state)$/,
+  },
+  tickets: {
+    order:
+      /^(order(id|code|no|nr|number|ref(erence)?)?|(booking|reservation|transaction)(id|no|number|ref(erence)?)|booking|(bestell|auftrags|buchungs)(nummer|nr)|auftrag)$/,
+    barcode:
+      /^((ticket)?(bar|qr|strich)codes?(no|number)?|(ticket)?secret|publicid|ticketcode|ticketgeheimnis)$/,
+    event:
+      /^((event|show|performance)(name|title)?|title|production|veranstaltung|vorstellung|titel|stuck|produktion)$/,
+    eventId: /^(event|performance|instance)(id|slug)$/,
+    start:
+      /^((event|performance|instance)?(start(s|date|datetime)?|date(time|andtime)?)|when|datum|termin|beginn|startdatum)$/,
+    time: /^((event|performance|start)?time|curtain|uhrzeit|zeit|startzeit)$/,
+    area: /^((seat(ing)?)?(area|section|zone)|block|bereich|rang)$/,
+    row: /^((seat)?row|(sitz)?reihe)$/,
+    seat: /^(seats?(number|no|name)?|(sitz)?platz(nummer|nr|e)?|sitz)$/,
+    seatId: /^seat(id|guid)$/,
+    priceName:
+      /^((ticket|price)(type|class|name|option|category)|type|category|product(name)?|variation|concession|orderitems|preis(art|gruppe)|ermassigung|kartenart|produkt)$/,
+    quantity: /^(quantity|qty|tickets(purchased)?|numberoftickets|count|anzahl|menge|karten)$/,
+    price: /^((ticket|unit|paid)?price(paid)?|(einzel|karten)?preis)$/,
+    total: /^(total(paid|price)?|amount(paid|collected)?|betrag|summe|gesamt(preis|betrag)?)$/,
+    refunded: /^(refunded(amount)?|amountrefunded|erstattet)$/,
+    currency: /^(currency|wahrung)$/,
+    status: /^((order|ticket|attendee|payment|zahlungs?)?status|state)$/,
+    isPaid: /^(paid|bezahlt)$/,
+    isCancelled: /^((order)?cancel+ed|storniert|storno)$/,
+    soldAt:
+      /^((order|sale|purchase|booking|created)(date|time)?(on|at)?|(sold|purchased|booked)(on|at)|confirmation|(bestell|kauf|verkaufs)datum|verkauftam)$/,
+    season: /^(subscription|package|series|seasonticket|abo(nnement)?)$/,
+    oldId: /^(customer|client|patron|contact|kunden?)(id|no|nr|number|nummer|ref)$/,
+    name: /^(purchaser|buyer|guest|kaufer|(purchaser|buyer|invoiceaddress|full|customer|contact|attendee)?name|customer|kunde)$/,
+    firstName: ofBuyer(ofCustomers.firstName),
+    lastName: ofBuyer(ofCustomers.lastName),
+    email: ofBuyer(ofCustomers.email),
+    phone: ofBuyer(ofCustomers.phone),
+    address: ofBuyer(ofCustomers.address),
+    postalCode: ofBuyer(ofCustomers.postalCode),
+    city: ofBuyer(ofCustomers.city),
+    notes: /^((order)?(notes?|comments?)|remarks?|notiz(en)?|bemerkung(en)?)$/,
   },
   'gift-cards': {
     code: /^(((gift)?(card|voucher|certificate)|gutschein|karten?)?(code|number|no|nummer|nr)|(gift)?card|gutschein)$/,
@@ -88,6 +135,7 @@ export const fieldsOf = <K extends Kind>(kind: K) => Object.keys(headingsOf[kind
 export const neededFields: { [K in Kind]: Field<K>[][] } = {
   customers: [['name', 'lastName', 'firstName', 'company', 'email']],
   events: [['name', 'production'], ['start']],
+  tickets: [['barcode', 'order', 'seat', 'quantity', 'name', 'lastName']],
   'gift-cards': [['code'], ['balance', 'value']],
   vouchers: [['code'], ['discount', 'percent', 'setPrice']],
 }
@@ -105,5 +153,7 @@ export const systems = {
 }
 
 export const ticketHeadings =
-  /^(barcode|(ticket)?secret|ticket(id|type|class|spurchased)|order(id|code|no|number)?|reservationid|publicid|registrationid\w*|bestellnummer)$/
+  /^(barcodes?|strichcode|(ticket)?secret|ticket(id|type|class|spurchased)|order(id|code|no|number)?|reservationid|publicid|registrationid\w*|bestellnummer)$/
+/** These are the barcode, if no column has a better claim. */
+export const ticketNumberHeadings = /^((ticket|karten)(id|no|nr|number|nummer)|code|id)$/
 export const seatHeadings = /^(rows?|seats?(number)?|reihe|platz|sitz)$/

@@ -1,37 +1,25 @@
 import { joined } from '../../base/folded'
 import type { Entry } from '../entries'
+import { printedCodes } from './printed-codes'
 import { type Reading, Rejection } from './reading'
-import { isSpoiled, type Reader, type Row } from './row'
+import type { Reader, Row } from './row'
 
 type CodeRow = Row<'gift-cards'> | Row<'vouchers'>
 
 const withdrawn = /^(cancel+ed|void(ed)?|disabled|inactive|blocked|deleted|storniert|gesperrt|inaktiv)$/
 
-/**
- * Reads the codes of one file. A code stays as it was printed, so `0004711` and `4711` are two.
- * @param read gives the entry of a row, without its code
- */
+/** @param read gives the entry of a row, without its code */
 function withCodes<R extends CodeRow, Rest extends { until?: string | undefined }>(
   reading: Reading,
   codes: readonly string[],
   read: (row: R, code: string) => Rest | undefined,
 ) {
-  const lengths = codes.filter(code => /^\d+$/.test(code)).map(code => code.length)
-  const longest = lengths.reduce((most, own) => Math.max(most, own), 0)
-  const mayLackZeros =
-    codes.some(code => /^0\d+$/.test(code)) ||
-    lengths.filter(own => own === longest).length > lengths.length / 2
-  const written = new Set(codes)
+  const asPrinted = printedCodes(reading, codes)
   const seen = new Map<string, string>()
   return (row: R) => {
-    let code = row.text('code')
-    if (!code || !joined(code)) throw new Rejection('no-code')
-    // A spreadsheet has made a date of `1-2`.
-    if (isSpoiled(code) || /^\d{4}-\d\d-\d\d(T|$)|^\d\d?[-. ]+\p{Lu}\p{Ll}{2}$/u.test(code))
-      throw new Rejection('spoiled', code)
-    const padded = code.padStart(longest, '0')
-    const isShort = mayLackZeros && /^[1-9]\d*$/.test(code) && padded !== code
-    if (isShort && reading.ask('lost-zeros', code) === 'pad' && !written.has(padded)) code = padded
+    const cell = row.text('code')
+    if (!cell || !joined(cell)) throw new Rejection('no-code')
+    const code = asPrinted(cell)
     const rest = read(row, code)
     if (!rest || withdrawn.test(joined(row.text('status') ?? ''))) return void reading.ask('unusable', code)
     const hasEnded = rest.until !== undefined && Date.parse(rest.until) <= reading.house.nowMs

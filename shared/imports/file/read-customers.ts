@@ -1,4 +1,3 @@
-import { countryOfTimeZone } from '../../base/countries'
 import { folded, joined } from '../../base/folded'
 import { mailAddress } from '../../base/mail-address'
 import { nationalNumber } from '../../base/national-number'
@@ -59,7 +58,7 @@ function joinInto(first: Customer, { consents, email: _, ...more }: Customer): v
   }
 }
 
-function customerIn(row: CustomerRow, reading: Reading): Customer {
+export function customerIn(row: CustomerRow, reading: Reading): Customer {
   const addresses = row.all('email').flatMap(cell => cell.split(/ ::: |[;,\n] ?(?=\S+@)/))
   const numbers = row.all('phone').flatMap(cell => cell.split(/ ::: |\n/))
   const valid = addresses.map(text => mailAddress.safeParse(text.replace(/^mailto:|^.*<|>$/g, '')).data)
@@ -96,9 +95,9 @@ function nameIn(row: CustomerRow): string | undefined {
   return row.text('name') ?? (parts.join(' ') || row.text('company'))
 }
 
-function addressIn(row: CustomerRow, { house }: Reading): string | undefined {
+function addressIn(row: CustomerRow, { country }: Reading): string | undefined {
   const [city = '', postalCode] = [row.text('city'), row.text('postalCode')]
-  const town = city || postalCode ? townLine({ city, postalCode }, countryOfTimeZone(house.timeZone)) : ''
+  const town = city || postalCode ? townLine({ city, postalCode }, country) : ''
   return [...row.all('address'), town, row.text('country')].filter(Boolean).join('\n') || undefined
 }
 

@@ -1,7 +1,7 @@
 import { folded, joined } from '../../base/folded'
 import { localAt } from '../../base/local-time'
-import type { HouseTerms } from '../contract'
 import type { Entry } from '../entries'
+import type { HouseTerms } from '../house-terms'
 import { hasTime, timeIn } from './dates'
 import { type Reading, Rejection } from './reading'
 import type { Reader, Row } from './row'
@@ -10,8 +10,7 @@ const dayMs = 86_400_000
 const descriptionAtMost = 4_000
 
 /** The answer that stands for a layout. */
-export const layoutKey = ({ plan }: HouseTerms['layouts'][number]): string =>
-  `${plan.hallId}/${plan.layoutId}`
+const layoutKey = ({ plan }: HouseTerms['layouts'][number]): string => `${plan.hallId}/${plan.layoutId}`
 
 export const eventReader: Reader<'events', Entry<'events'>> = {
   dates: ['start', 'end', 'doors'],
@@ -85,10 +84,9 @@ function planFor(reading: Reading, location: string | undefined, shown: string, 
   const usual = layouts.find(({ hall }) =>
     location ? folded(hall) === folded(location) : isOneHall && !hasCapacity,
   )
-  const answers = ['none', ...layouts.map(layoutKey)]
-  const answer = reading.askAbout('hall', shown, {
-    ...(location && { about: location }),
-    answers,
+  const { answer } = reading.askAbout('hall', shown, {
+    about: location,
+    named: () => layouts.map(own => [layoutKey(own), `${own.hall}, ${own.layout}`]),
     usual: usual && layoutKey(usual),
   })
   const { hallId, layoutId, version } = layouts.find(own => layoutKey(own) === answer)?.plan ?? {}

@@ -1,4 +1,6 @@
-import type { HouseTerms } from '../contract'
+import { countryOfTimeZone } from '../../base/countries'
+import type { RefusedEntry } from '../contract'
+import type { HouseArea, HouseTerms } from '../house-terms'
 
 /** Each question that a file can leave open, with its answers. The first is the usual one. */
 export const answersTo = {
@@ -17,14 +19,37 @@ export const answersTo = {
   past: ['bring', 'leave-out'],
   'on-sale': ['yes', 'draft'],
   drafts: ['draft'],
-  /** Its other answers are the house's layouts. */
+  status: ['paid', 'unpaid', 'cancelled'],
+  cancelled: ['no-seat'],
+  unpaid: ['reservations'],
+  'no-price': ['free'],
+  undated: ['day-before'],
+  history: ['make', 'leave-out'],
+  'new-performances': ['none', 'make'],
+  final: ['no', 'yes'],
+  unsold: ['leave-out', 'sold'],
+  /* These have further answers, which name something of the house. */
   hall: ['none'],
+  seller: ['before'],
+  performance: ['none', 'make'],
+  area: ['any'],
+  row: ['none', 'free'],
+  'no-seat': ['note', 'free'],
 } as const
 export type QuestionId = keyof typeof answersTo
 export type AnswerTo<Id extends QuestionId> = (typeof answersTo)[Id][number]
 
+export const namesTheHouse: readonly QuestionId[] = [
+  'hall',
+  'seller',
+  'performance',
+  'area',
+  'row',
+  'no-seat',
+]
+
 /** These have no usual answer: nothing is written until somebody gives one. */
-const mustBeAnswered: readonly QuestionId[] = ['date-order', 'sums', 'plain-discount']
+const mustBeAnswered: readonly QuestionId[] = ['date-order', 'sums', 'plain-discount', 'status', 'seller']
 
 /** The answers that somebody has chosen, by the keys of their questions. */
 export type Answers = Partial<Record<string, string>>
@@ -36,7 +61,11 @@ export interface Question {
   key: string
   about?: string | undefined
   answers: readonly string[]
+  /** The words for those answers that name something of the house. */
+  labels: Record<string, string>
   answer: string
+  /** For a row that is not on the plan: the plan's areas, and the numbers of the seats that wait for a row. */
+  unknown?: { areas: readonly HouseArea[]; seats: Set<string> }
   isOpen: boolean
   count: number
   examples: string[]
@@ -55,10 +84,18 @@ export type RejectionReason =
   | 'spoiled'
   | 'other-values'
   | 'unfit'
+  | 'no-performance'
+  | 'no-seat'
+  | 'counts'
+  | RefusedEntry['reason']
 
 /** A row that cannot come in. A reader throws it. */
 export class Rejection {
   line = 0
+  /** For a row of tickets, as far as it could be read. */
+  sale?: { performance: string; tickets: number; minor: number; currency: string }
+  /** Its buyer, and whoever else has its place or barcode. */
+  buyers?: [own: string, other: string]
   constructor(
     readonly reason: RejectionReason,
     readonly value = '',
@@ -73,28 +110,47 @@ export const shortened = (text: string) =>
 /** One pass through a file. It gives out the answers, and notes each question. */
 export class Reading {
   readonly questions = new Map<string, Question>()
+  /** The house's. */
+  readonly country: string
 
   constructor(
     readonly house: HouseTerms & { nowMs: number },
     /** The system that wrote the file, or else the file's name. */
     readonly origin: string,
     private readonly given: Answers,
-  ) {}
+  ) {
+    this.country = countryOfTimeZone(house.timeZone)
+  }
+
+  /** Whether somebody has answered a question, which may not have come up. */
+  isAnswered = (id: QuestionId): boolean => this.given[id] !== undefined
 
   /** Notes that a question concerns one more thing. */
   ask<Id extends QuestionId>(id: Id, example: string): AnswerTo<Id> {
-    return this.askAbout(id, example, { answers: answersTo[id] }) as AnswerTo<Id>
+    return this.askAbout(id, example, {}).answer as AnswerTo<Id>
   }
 
-  /** As `ask`, where each value has a question and answers of its own. */
+  /** As `ask`, where each value has a question of its own. `named` gives its further answers with their words. */
   askAbout(
     id: QuestionId,
     example: string,
-    { about, answers, usual }: { about?: string; answers: readonly string[]; usual?: string | undefined },
-  ): string {
+    {
+      about,
+      named,
+      usual,
+      own = answersTo[id],
+    }: {
+      about?: string | undefined
+      named?(): [string, string][]
+      usual?: string | undefined
+      own?: readonly string[] | undefined
+    },
+  ): Question {
     const key = about ? `${id}:${about.toLowerCase().replace(/[\s,=]+/g, '-')}` : id
     let question = this.questions.get(key)
     if (!question) {
+      const further = named?.() ?? []
+      const answers = [...own, ...further.map(([answer]) => answer)]
       const chosen = answers.find(one => one === (this.given[key] ?? this.given[id]))
       const isOpen = !chosen && mustBeAnswered.includes(id)
       question = {
@@ -102,6 +158,7 @@ export class Reading {
         key,
         about,
         answers,
+        labels: Object.fromEntries(further),
         answer: chosen ?? usual ?? answers[0] ?? '',
         isOpen,
         count: 0,
@@ -111,8 +168,8 @@ export class Reading {
     }
     question.count++
     const shown = shortened(example)
-    if (question.examples.length < examplesAtMost(id) && !question.examples.includes(shown))
+    if (shown && question.examples.length < examplesAtMost(id) && !question.examples.includes(shown))
       question.examples.push(shown)
-    return question.answer
+    return question
   }
 }

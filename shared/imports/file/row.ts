@@ -48,11 +48,11 @@ export class Row<K extends Kind> {
     throw new Rejection('number', cell)
   }
 
-  /** That of the column `currency`, of the sum's own sign, or else the house's. */
-  currency(sum = ''): string {
+  /** That of the column `currency`, of the sum's own sign, or else the usual one. */
+  currency(sum = '', usual = this.reading.house.currency): string {
     const named =
       this.columns.get('currency')?.map(column => this.cells[column])[0] || /[€£]|\b[A-Z]{3}\b/.exec(sum)?.[0]
-    const code = named ? (signs[named] ?? named.toUpperCase()) : this.reading.house.currency
+    const code = named ? (signs[named] ?? named.toUpperCase()) : usual
     if (!currencyCode.safeParse(code).success) throw new Rejection('unfit', code)
     return code
   }
@@ -63,6 +63,9 @@ export class Row<K extends Kind> {
     if (minor === '' || (cell && minor === undefined)) throw new Rejection('sum', cell)
     return minor
   }
+
+  /** The same row, read as one of another kind. The fields that it lacks are empty. */
+  as = <Other extends Kind>() => this as unknown as Row<Other>
 
   /** @param usualTime for a day without a time */
   instant(cell: string | undefined, usualTime?: string): string | undefined {
@@ -88,4 +91,6 @@ export interface Reader<K extends Kind, Entry> {
   sums?: Field<K>[]
   /** @param column gives all filled cells of a field */
   begin(reading: Reading, column: (field: Field<K>) => string[]): (row: Row<K>) => Entry | undefined
+  /** Puts the entries in the order in which the house must get them. */
+  inOrder?<Read extends { entry: Entry }>(rows: Read[]): Read[]
 }

@@ -1,19 +1,22 @@
 import { strToU8, zipSync } from 'fflate'
 import { expect, it } from 'vitest'
-import type { HouseTerms } from '../contract'
 import { kinds } from '../entries'
+import type { HouseTerms } from '../house-terms'
 import { kindOf, matchOf } from './columns'
 import { instantIn } from './dates'
+import { totalOf } from './outcome'
 import type { Answers } from './reading'
 import { openTable } from './table'
-import { totalOf, understand } from './understand'
+import { understand } from './understand'
 import { csvOf } from './write'
 
 const plan = { hallId: 'main', layoutId: 'usual', version: 2 }
 const house: HouseTerms = {
   timeZone: 'Europe/Berlin',
   currency: 'EUR',
-  layouts: [{ hall: 'Main House', layout: 'Usual', plan }],
+  layouts: [{ hall: 'Main House', layout: 'Usual', plan, areas: [] }],
+  performances: [],
+  sections: {},
 }
 const nowMs = Date.parse('2027-01-01T12:00:00Z')
 
@@ -49,12 +52,17 @@ it.each([
   ],
   ['report', `Gift cards of the house\n\n${cards}\nCode,Balance,Expiry date\nTotal,"1,037.90",\n`],
 ])('reads gift cards from a %s file, and keeps 0004711 and 4711 apart', (_, text) => {
-  const { entries, found, reasons, asked } = read(text, { 'lost-zeros': 'pad' })
+  const understood = read(text, { 'lost-zeros': 'pad' })
+  const { entries, reasons, asked } = understood
   expect(entries).toEqual([
     { code: '0004711', balanceMinor: 1025_50, currency: 'EUR', until: '2028-12-31T22:59:00.000Z' },
     { code: '4711', balanceMinor: 12_40, currency: 'EUR' },
   ])
-  expect([totalOf(found), reasons, asked]).toEqual([{ EUR: 1037_90 }, [], { 'lost-zeros': 1 }])
+  expect([totalOf(understood, { fates: [], refused: [] }), reasons, asked]).toEqual([
+    { EUR: 1037_90 },
+    [],
+    { 'lost-zeros': 1 },
+  ])
 })
 
 it('names each row that a spreadsheet has spoiled or that breaks off, and asks about what is unclear', () => {

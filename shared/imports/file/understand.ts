@@ -1,7 +1,7 @@
 import { joined } from '../../base/folded'
 import type { Line } from '../../halls/files/sheets/sheet'
-import type { HouseTerms } from '../contract'
 import { type Entries, type Entry, entryShapes, type Kind } from '../entries'
+import type { HouseTerms } from '../house-terms'
 import { type Match, missingFields, samplesOf, systemOf } from './columns'
 import { type DateOrder, ordersIn } from './dates'
 import type { Field } from './fields'
@@ -11,10 +11,12 @@ import { eventReader } from './read-events'
 import { type Answers, type Question, Reading, Rejection, shortened } from './reading'
 import { minorIn, type Reader, Row } from './row'
 import type { Table } from './table'
+import { ticketReader } from './tickets'
 
 const readers: { [K in Kind]: Reader<K, Entry<K>> } = {
   customers: customerReader,
   events: eventReader,
+  tickets: ticketReader,
   'gift-cards': giftCardReader,
   vouchers: voucherReader,
 }
@@ -22,6 +24,8 @@ const readers: { [K in Kind]: Reader<K, Entry<K>> } = {
 /** What a file says, before the house is asked what it has. */
 export interface Understood {
   found: Entries
+  /** The line of each entry. */
+  lines: number[]
   /** Its rows, without those of sums. Each is an entry, is rejected, or is left out by a question. */
   read: number
   rejected: Rejection[]
@@ -63,30 +67,37 @@ export function understand(
   const order = dateOrder(reading, reader.dates.flatMap(column), answers)
   checkSums(reading, table.rows, sums, reader.sums?.flatMap(field => columns.get(field) ?? []) ?? [])
   const read = reader.begin(reading, column)
-  const entries: Entry[] = []
+  const taken: { entry: Entry; line: number }[] = []
   const rejected: Rejection[] = []
   for (const row of missing.length > 0 ? [] : rows)
     try {
       if (table.isCut && row === table.rows.at(-1)) throw new Rejection('cut')
       if (row.cells.length > match.length) throw new Rejection('more-cells', row.cells.at(-1))
       const entry = read(new Row(row.cells, columns, reading, order))
-      if (entry) entries.push(fitting(kind, entry))
+      if (entry) taken.push({ entry: fitting(kind, entry), line: row.number })
     } catch (error) {
       if (!(error instanceof Rejection)) throw error
-      rejected.push(Object.assign(new Rejection(error.reason, shortened(error.value)), { line: row.number }))
+      rejected.push(
+        Object.assign(new Rejection(error.reason, shortened(error.value)), {
+          line: row.number,
+          sale: error.sale,
+        }),
+      )
     }
   for (const [n, field] of match.entries())
     if (!field && (samplesOf(table, n).length > 0 || rows.some(({ cells }) => cells[n])))
       reading.ask('unread-columns', table.headings[n] || `${n + 1}`)
   const questions = [...reading.questions.values()].sort((a, b) => Number(b.isOpen) - Number(a.isOpen))
-  return { found: { kind, entries } as Entries, read: rows.length, rejected, questions, missing }
+  const inOrder = reader.inOrder?.(taken) ?? taken
+  const found = { kind, entries: inOrder.map(({ entry }) => entry) } as Entries
+  return { found, lines: inOrder.map(({ line }) => line), read: rows.length, rejected, questions, missing }
 }
 
 /** @throws Rejection for a value that the house cannot keep, such as a text that is too long */
 function fitting(kind: Kind, entry: Entry): Entry {
-  const [field] = entryShapes[kind].safeParse(entry).error?.issues[0]?.path ?? []
-  if (field === undefined) return entry
-  const value: unknown = entry[field as keyof Entry]
+  const path = entryShapes[kind].safeParse(entry).error?.issues[0]?.path
+  if (!path) return entry
+  const value = path.reduce<unknown>((part, field) => (part as Record<PropertyKey, unknown>)[field], entry)
   throw new Rejection(
     'unfit',
     typeof value === 'object' ? Object.values(value ?? {}).join(' ') : String(value),
@@ -119,13 +130,4 @@ function checkSums(
       since = sums.has(line) ? 0 : since + (minor ?? 0)
     }
   }
-}
-
-/** What the gift cards among the entries are worth, by currency. */
-export function totalOf(found: Entries): Record<string, number> | undefined {
-  if (found.kind !== 'gift-cards') return undefined
-  const total: Record<string, number> = {}
-  for (const { currency, balanceMinor } of found.entries)
-    total[currency] = (total[currency] ?? 0) + balanceMinor
-  return total
 }

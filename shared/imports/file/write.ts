@@ -2,8 +2,9 @@ import { csvFile, csvText } from '../../base/csv'
 import { localAt } from '../../base/local-time'
 import { amountText } from '../../base/money'
 import type { Purpose } from '../../customers/profile'
-import type { HouseTerms } from '../contract'
 import type { Entries, Entry, Kind } from '../entries'
+import type { HouseTerms } from '../house-terms'
+import { performanceOf, placeOf } from './tickets/names'
 
 type Cell = string | number | undefined
 type Column<K extends Kind> = [heading: string, cell: (entry: Entry<K>, house: HouseTerms) => Cell]
@@ -52,6 +53,26 @@ const columnsOf: { [K in Kind]: Column<K>[] } = {
     ['Currency', own => own.currency],
     ['Status', own => (own.isOnSale ? 'on sale' : 'draft')],
   ],
+  tickets: [
+    ['Order', own => own.order.number],
+    ['Barcode', own => own.tickets[0]?.code],
+    ['Event', (own, house) => performanceOf(own, house).name],
+    ['Start', (own, house) => local(performanceOf(own, house).start, house)],
+    ...['Section', 'Row', 'Seat'].map(
+      (heading, n): Column<'tickets'> => [heading, (own, house) => placeOf(own, 0, house)[n]],
+    ),
+    ['Price type', own => own.priceName],
+    ['Price', own => amountText(own.tickets[0]?.priceMinor ?? 0, own.currency)],
+    ['Currency', own => own.currency],
+    ['Status', own => own.state],
+    ['Sold at', (own, house) => local(own.order.at, house)],
+    ['Subscription', own => own.season],
+    ['Customer ID', own => own.order.buyer?.oldId],
+    ['Name', own => own.order.buyer?.name],
+    ['E-mail', own => own.order.buyer?.email],
+    ['Telephone', own => own.order.buyer?.phone],
+    ['Notes', own => own.order.notes],
+  ],
   'gift-cards': [
     ['Gift card code', own => own.code],
     ['Balance', own => amountText(own.balanceMinor, own.currency)],
@@ -78,9 +99,16 @@ const columnsOf: { [K in Kind]: Column<K>[] } = {
   ],
 }
 
-/** Entries as a CSV file that an import reads. */
-export function csvOf({ kind, entries }: Entries, house: HouseTerms): string {
-  const columns = columnsOf[kind] as Column<Kind>[]
+/** An agency fills in the barcode and the buyer of what it sells. */
+export const notInQuota = ['Status', 'Sold at', 'Subscription', 'Customer ID', 'Notes']
+
+/** Entries as a CSV file that an import reads. An entry of tickets has one ticket here. */
+export function csvOf(
+  { kind, entries }: Entries,
+  house: HouseTerms,
+  without: readonly string[] = [],
+): string {
+  const columns = (columnsOf[kind] as Column<Kind>[]).filter(([heading]) => !without.includes(heading))
   const rows = entries.map(entry => columns.map(([, cell]) => csvText(String(cell(entry, house) ?? ''))))
   return csvFile([columns.map(([heading]) => heading), ...rows], { decimalMark: '.' })
 }

@@ -46,6 +46,8 @@ export const methodWords: Catalogue['methodWords'] = {
   voucher: 'Gutschein',
   gift: 'Geschenkkarte',
   invoice: 'Rechnung',
+  before: 'Vorher verkauft',
+  agency: 'Vorverkaufsstelle',
   donation: 'Spende',
   transfer: 'Überweisung',
   other: 'Sonstiges',

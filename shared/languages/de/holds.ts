@@ -10,6 +10,7 @@ export const holdsText: Catalogue['holdsText'] = {
   places: seats,
   summary: {
     held: 'gesperrt',
+    awaited: agency => `die letzte Liste von ${agency} fehlt`,
     due: n => `${count(n)} jetzt freigeben`,
     go: (n, time) => `${count(n)} frei ab ${time}`,
     dueAt: (n, time) => `${count(n)} fällig ab ${time}`,

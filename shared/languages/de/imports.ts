@@ -9,16 +9,20 @@ export const importsText: Catalogue['importsText'] = {
   title: 'Import und Export',
   intro: 'Übernehmen Sie Ihre Listen aus einem anderen System. Zuerst sehen Sie eine Probe.',
   usualType: 'Veranstaltung',
+  soldBefore: 'Vorher verkauft',
+  nobody: 'ohne Namen',
   kinds: {
     customers: 'Kunden',
     events: 'Vorstellungen',
+    tickets: 'Verkaufte Tickets',
     'gift-cards': 'Geschenkkarten',
     vouchers: 'Gutscheine',
   },
   invitation: 'Legen Sie eine Datei hier ab, oder fügen Sie Zellen einer Tabelle ein',
   forms:
-    'Kunden, Vorstellungen, Geschenkkarten oder Gutscheine, als CSV, XLSX oder ODS. Ein Spielplan darf eine Kalenderdatei sein.',
+    'Kunden, Vorstellungen, verkaufte Tickets, Geschenkkarten oder Gutscheine, als CSV, XLSX oder ODS. Ein Spielplan darf eine Kalenderdatei sein.',
   choose: 'Datei wählen',
+  example: 'Ein Beispiel probieren',
   pasted: 'Eingefügte Zellen',
   unreadable: {
     empty: () => 'Die Datei ist leer.',
@@ -32,8 +36,6 @@ export const importsText: Catalogue['importsText'] = {
   },
   noList: `Das ist keine Liste. ${asList}`,
   elsewhere: {
-    tickets:
-      'Das sieht nach verkauften Karten aus. Sie lassen sich noch nicht importieren, ihre Käufer aber schon.',
     plan: 'Das sieht nach einer Platzliste aus. Importieren Sie sie im Plan des Saals, unter Säle.',
     unknown: 'Die Überschriften sagen nicht, was die Liste enthält. Wählen Sie es aus.',
   },
@@ -86,6 +88,22 @@ export const importsText: Catalogue['importsText'] = {
     price: 'Preis',
     currency: 'Währung',
     status: 'Zustand',
+    order: 'Auftragsnummer',
+    barcode: 'Strichcode',
+    event: 'Vorstellung',
+    eventId: 'Nummer der Vorstellung',
+    area: 'Bereich',
+    row: 'Reihe',
+    seat: 'Platz',
+    seatId: 'Platzkennung',
+    priceName: 'Preisart',
+    quantity: 'Zahl der Tickets',
+    total: 'Summe der Zeile',
+    refunded: 'Erstatteter Betrag',
+    isPaid: 'Bezahlt: ja oder nein',
+    isCancelled: 'Storniert: ja oder nein',
+    soldAt: 'Verkauft am',
+    season: 'Abo',
     code: 'Code',
     balance: 'Guthaben',
     value: 'Wert, wenn das Guthaben fehlt',
@@ -107,6 +125,8 @@ export const importsText: Catalogue['importsText'] = {
     changed: 'Geändert oder ergänzt',
     same: 'Schon vorhanden',
     kept: 'Hier anders, und so belassen',
+    void: 'Storniert, nichts zu tun',
+    refused: 'Hier ohne Platz',
   },
   worth: sums => `Im Wert von ${sums}`,
   asRead: 'Die ersten Zeilen, wie sie verstanden wurden',
@@ -176,6 +196,60 @@ export const importsText: Catalogue['importsText'] = {
       ask: n => `Entwürfe, oder ohne Preis oder Plätze: ${shows(n)}.`,
       answers: { draft: 'Sie sind Entwürfe; ergänzen Sie sie unter Veranstaltungen' },
     },
+    status: {
+      ask: (n, about) => `Was bedeutet „${about}“, in ${rows(n)}?`,
+      answers: { paid: 'Bezahlt', unpaid: 'Reserviert, nicht bezahlt', cancelled: 'Storniert' },
+    },
+    cancelled: {
+      ask: n => `Storniert, erstattet oder nie abgeholt: ${rows(n)}.`,
+      answers: { 'no-seat': 'Sie belegen keinen Platz' },
+    },
+    unpaid: {
+      ask: n => `Nicht bezahlt: ${rows(n)}.`,
+      answers: { reservations: 'Sie werden bis zum Beginn reserviert' },
+    },
+    'no-price': {
+      ask: n => `Ohne Preis: ${rows(n)}.`,
+      answers: { free: 'Sie kosten nichts, und es wird nichts erstattet' },
+    },
+    undated: {
+      ask: n => `Ohne Verkaufsdatum: ${rows(n)}.`,
+      answers: { 'day-before': 'In Berichten gelten sie als gestern verkauft' },
+    },
+    history: {
+      ask: n => `Für vergangene Vorstellungen, die das Haus nicht hat: ${rows(n)}.`,
+      answers: { make: 'Die Vorstellungen für die Berichte anlegen', 'leave-out': 'Weglassen' },
+    },
+    'new-performances': {
+      ask: n => `Für kommende Vorstellungen, die das Haus nicht hat: ${rows(n)}.`,
+      answers: { none: 'Nicht übernehmen', make: 'Die Vorstellungen als Entwürfe anlegen' },
+    },
+    final: {
+      ask: () => 'Ist das die letzte Liste der Vorverkaufsstelle?',
+      answers: { no: 'Nein, es kann mehr kommen', yes: 'Ja, sie verkauft nichts mehr' },
+    },
+    unsold: {
+      ask: n => `Ohne Strichcode, Auftrag und Käufer: ${rows(n)}.`,
+      answers: { 'leave-out': 'Sie sind nicht verkauft', sold: 'Sie sind verkauft' },
+    },
+    seller: { ask: () => 'Wer hat diese Tickets verkauft?', answers: { before: 'Wir, im früheren System' } },
+    performance: {
+      ask: (n, about) => `Welche Vorstellung ist ${about ? `„${about}“` : 'gemeint'}, in ${rows(n)}?`,
+      answers: { none: 'Nicht gewählt: nicht übernehmen', make: 'Eine neue' },
+    },
+    area: {
+      ask: (n, about) => `Welcher Bereich ist „${about}“, in ${rows(n)}?`,
+      answers: { any: 'Der, der einen solchen Platz hat' },
+    },
+    row: {
+      ask: (n, about) =>
+        `Nicht im Plan gefunden: ${counted(n, 'Platz', 'Plätze')}${about ? ` in „${about}“` : ''}. Welche Reihe ist es?`,
+      answers: { none: 'Nicht gewählt: nicht übernehmen', free: 'Beliebige freie Plätze geben' },
+    },
+    'no-seat': {
+      ask: (n, about) => `Ohne Platz: ${rows(n)}${about ? ` mit „${about}“` : ''}. Wohin gehören sie?`,
+      answers: { note: 'Es sind keine Tickets: im Auftrag notieren', free: 'Auf beliebige freie Plätze' },
+    },
     hall: {
       ask: (n, about) => `Welcher Plan gilt für ${shows(n)}${about ? ` in „${about}“` : ''}?`,
       answers: { none: 'Kein Plan' },
@@ -198,6 +272,19 @@ export const importsText: Catalogue['importsText'] = {
     spoiled: value =>
       `Eine Tabelle hat den Code „${value}“ verdorben. Exportieren Sie die Datei neu, und öffnen Sie sie nicht.`,
     'other-values': value => `Eine frühere Zeile hat den Code „${value}“ mit anderen Werten.`,
+    'no-performance': value =>
+      value ? `Das Haus hat keine Vorstellung „${value}“.` : 'Sie nennt keine Vorstellung.',
+    'no-seat': value => `Der Plan hat keinen Platz „${value}“, oder mehrere.`,
+    counts: value =>
+      `Ihre Plätze oder Strichcodes passen nicht zu ${value} Tickets, oder es sind mehr als 2.000.`,
+    'seat-taken': (seat, buyer, other) => `${seat}: bestimmt für ${buyer}, aber belegt von ${other}.`,
+    'code-taken': (code, buyer, other) =>
+      `Der Strichcode „${code}“ von ${buyer} steht auch auf einem Ticket von ${other}.`,
+    full: (place, buyer) => `${place}: Für ${buyer} ist kein Platz frei.`,
+    'no-places': place =>
+      `${place}: Diesen Platz hat die Vorstellung nicht. Geben Sie ihr zuerst einen Plan oder Stehplätze.`,
+    'called-off': place => `${place}: Die Vorstellung ist abgesagt.`,
+    currency: place => `${place}: Die Vorstellung wird in einer anderen Währung verkauft.`,
     unfit: value => `„${value}“ ist zu lang, oder hier nicht erlaubt.`,
   },
   atLine: (line, why) => `Zeile ${count(line)}: ${why}`,
@@ -209,6 +296,35 @@ export const importsText: Catalogue['importsText'] = {
   stop: 'Anhalten',
   stopped: 'Angehalten. Importieren Sie dieselbe Datei noch einmal, um fortzufahren.',
   done: n => `Importiert: ${rows(n)}.`,
+  onPlan: 'Klicken Sie im Plan auf die Reihe.',
+  proof: {
+    title: 'Alte und neue Summen',
+    headings: [
+      'Vorstellung',
+      'Tickets alt',
+      'Summe alt',
+      'Tickets neu',
+      'Summe neu',
+      'Tickets, Differenz',
+      'Differenz',
+    ],
+    agrees: 'Das Haus hat jedes gültige Ticket der Datei.',
+    differs: 'Dem Haus fehlen Tickets der Datei, oder es hat sie seither geändert.',
+    save: 'Als CSV speichern',
+    fileName: 'Abgleich',
+  },
+  agencies: {
+    title: 'Vorverkaufsstellen',
+    about:
+      'Ein Kontingent ist eine Sperre auf den Namen der Vorverkaufsstelle. Legen Sie jede ihrer Listen oben ab.',
+    owes: sums => `schuldet ${sums}`,
+    handOut: 'Kontingent exportieren',
+    state: (held, sold, sum) => `${count(held)} gesperrt · ${count(sold)} verkauft für ${sum}`,
+    isFinal: 'Die letzte Liste ist da',
+    takeBack: 'Kontingent zurücknehmen',
+    ask: (n, agency) =>
+      `${counted(n, 'Platz', 'Plätze')} in den Verkauf geben? Beenden Sie zuerst den Verkauf bei ${agency}, und lesen Sie die neueste Liste ein.`,
+  },
   earlier: {
     title: 'Bisherige Importe',
     none: 'Es wurde noch nichts importiert.',

@@ -35,6 +35,7 @@ export const seasonsText: Catalogue['seasonsText'] = {
     noPrice: key => `Dieses Abo hat keinen Preis auf ${key}.`,
     wheelchair: 'Klicken Sie im Plan auf einen Rollstuhlplatz.',
     typeSeat: 'Ein Platz, etwa F 12',
+    oneSeat: 'Tippen Sie nur einen Platz. Die anderen sitzen daneben.',
     noSuchSeat: typed => `Den Platz „${typed}“ gibt es nicht.`,
     taken: 'Eine andere Kasse war schneller. Diese Plätze sind jetzt frei.',
     seats: {
@@ -125,6 +126,9 @@ export const seasonsText: Catalogue['seasonsText'] = {
     noDeadline: 'Geben Sie einen Tag ein, der noch kommt.',
     begin: 'Plätze reservieren',
     ask: when => `Die Plätze bis ${when} reservieren und ihren Inhabern schreiben?`,
+    askAgain: when =>
+      `Offene Reservierungen bis ${when} halten, und für alle reservieren, die noch keine hatten? Nur diese erhalten eine E-Mail.`,
+    noneMore: 'Es wurden keine weiteren Plätze reserviert.',
     answers: { yes: 'Reservieren und schreiben', no: 'Noch nicht' },
     done: (held, owners) =>
       `${counted(held, 'Abo', 'Abos')} für ${counted(owners, 'Abonnenten', 'Abonnenten')} reserviert.`,

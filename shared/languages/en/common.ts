@@ -57,6 +57,8 @@ export const methodWords = {
   voucher: 'Voucher',
   gift: 'Gift card',
   invoice: 'Invoice',
+  before: 'Sold before',
+  agency: 'Agency',
   donation: 'Donation',
   transfer: 'Transfer',
   other: 'Other',

@@ -10,6 +10,7 @@ export const holdsText = {
   places,
   summary: {
     held: 'held',
+    awaited: (agency: string) => `the final list of ${agency} is not in`,
     due: (n: number) => `release ${count(n)} now`,
     go: (n: number, time: string) => `${count(n)} ${isOne(n) ? 'goes' : 'go'} at ${time}`,
     dueAt: (n: number, time: string) => `${count(n)} due at ${time}`,

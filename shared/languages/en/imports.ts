@@ -66,13 +66,67 @@ const questions: Questions = {
     ask: n => `Drafts, or without a price or places: ${counted(n, 'performance')}.`,
     answers: { draft: 'They are drafts; finish them under Events' },
   },
+  status: {
+    ask: (n, about) => `What does “${about}” mean, in ${rows(n)}?`,
+    answers: { paid: 'Paid', unpaid: 'Reserved, not paid', cancelled: 'Cancelled' },
+  },
+  cancelled: {
+    ask: n => `Cancelled, refunded or never collected: ${rows(n)}.`,
+    answers: { 'no-seat': 'They take no seat' },
+  },
+  unpaid: {
+    ask: n => `Not paid: ${rows(n)}.`,
+    answers: { reservations: 'They are reservations, kept until the start' },
+  },
+  'no-price': {
+    ask: n => `Without a price: ${rows(n)}.`,
+    answers: { free: 'They cost nothing, and a refund gives nothing back' },
+  },
+  undated: {
+    ask: n => `Without a date of sale: ${rows(n)}.`,
+    answers: { 'day-before': 'Reports count them as sold yesterday' },
+  },
+  history: {
+    ask: n => `For past performances that the house does not have: ${rows(n)}.`,
+    answers: { make: 'Make the performances, as history', 'leave-out': 'Leave them out' },
+  },
+  'new-performances': {
+    ask: n => `For coming performances that the house does not have: ${rows(n)}.`,
+    answers: { none: 'They cannot come in', make: 'Make the performances, as drafts' },
+  },
+  final: {
+    ask: () => 'Is this the agency’s final list?',
+    answers: { no: 'No, more may come', yes: 'Yes, it sells no more' },
+  },
+  unsold: {
+    ask: n => `Without a barcode, an order or a buyer: ${rows(n)}.`,
+    answers: { 'leave-out': 'The agency has not sold them', sold: 'They are sold' },
+  },
+  seller: { ask: () => 'Who has sold these tickets?', answers: { before: 'We, in our earlier system' } },
+  performance: {
+    ask: (n, about) => `Which performance ${about ? `is “${about}”, in` : 'is meant in'} ${rows(n)}?`,
+    answers: { none: 'Not chosen: they cannot come in', make: 'A new one' },
+  },
+  area: {
+    ask: (n, about) => `Which section is “${about}”, in ${rows(n)}?`,
+    answers: { any: 'The one that has such a seat' },
+  },
+  row: {
+    ask: (n, about) =>
+      `${counted(n, 'seat')}${about ? ` of “${about}”` : ''} cannot be found on the plan. Which row is it?`,
+    answers: { none: 'Not chosen: they cannot come in', free: 'Give them any free seats' },
+  },
+  'no-seat': {
+    ask: (n, about) => `Without a seat: ${rows(n)}${about ? ` of “${about}”` : ''}. Where do they go?`,
+    answers: { note: 'They are no tickets: note them on their orders', free: 'On any free seats' },
+  },
   hall: {
     ask: (n, about) => `Which plan is for ${counted(n, 'performance')}${about ? ` at “${about}”` : ''}?`,
     answers: { none: 'No plan' },
   },
 }
 
-const rejected: Record<RejectionReason, (value: string) => string> = {
+const rejected: Record<RejectionReason, (value: string, buyer: string, other: string) => string> = {
   cut: () => 'The file breaks off in this row. Save or download it again.',
   'more-cells': value => `It has more cells than there are headings, such as “${value}”.`,
   'no-name': () => 'It has no name.',
@@ -85,6 +139,17 @@ const rejected: Record<RejectionReason, (value: string) => string> = {
   spoiled: value =>
     `A spreadsheet has spoiled the code “${value}”. Export the file again, and do not open it.`,
   'other-values': value => `An earlier row has the code “${value}” with other values.`,
+  'no-performance': value =>
+    value ? `The house has no performance “${value}”.` : 'It names no performance.',
+  'no-seat': value => `The plan has no seat “${value}”, or more than one.`,
+  counts: value => `Its seats or barcodes do not fit its ${value} tickets, or it has more than 2,000.`,
+  'seat-taken': (seat, buyer, other) => `${seat}: wanted for ${buyer}, but taken by ${other}.`,
+  'code-taken': (code, buyer, other) => `The barcode “${code}” of ${buyer} is also on a ticket of ${other}.`,
+  full: (place, buyer) => `${place}: no place is free for ${buyer}.`,
+  'no-places': place =>
+    `${place}: the performance has no such place. Give it a plan or standing places first.`,
+  'called-off': place => `${place}: the performance is cancelled.`,
+  currency: place => `${place}: the performance is sold in another currency.`,
   unfit: value => `“${value}” is too long, or is not allowed here.`,
 }
 
@@ -104,21 +169,25 @@ export const importsText = {
   intro: 'Bring your lists from another system. You see a trial before anything changes.',
   /** The type of a performance whose file names none. */
   usualType: 'Event',
+  /** Stands for the seller of what the house’s earlier system sold. */
+  soldBefore: 'Sold before',
+  nobody: 'no name',
   kinds: {
     customers: 'Customers',
     events: 'Performances',
+    tickets: 'Sold tickets',
     'gift-cards': 'Gift cards',
     vouchers: 'Vouchers',
   } satisfies Record<Kind, string>,
   invitation: 'Drop a file here, or paste cells from a spreadsheet',
   forms:
-    'Customers, performances, gift cards or vouchers, as CSV, XLSX or ODS. A programme may be a calendar file.',
+    'Customers, performances, sold tickets, gift cards or vouchers, as CSV, XLSX or ODS. A programme may be a calendar file.',
   choose: 'Choose a file',
+  example: 'Try an example',
   pasted: 'Pasted cells',
   unreadable,
   noList: `This is no list. ${asList}`,
   elsewhere: {
-    tickets: 'This looks like a list of sold tickets. They cannot be imported yet, but their buyers can.',
     plan: 'This looks like a list of seats. Import it in the hall’s plan, under Halls.',
     unknown: 'The headings do not say what this is a list of. Choose it.',
   },
@@ -171,6 +240,22 @@ export const importsText = {
     price: 'Price',
     currency: 'Currency',
     status: 'State',
+    order: 'Order number',
+    barcode: 'Barcode',
+    event: 'Performance',
+    eventId: 'Number of the performance',
+    area: 'Section',
+    row: 'Row',
+    seat: 'Seat',
+    seatId: 'Seat ID',
+    priceName: 'Price type',
+    quantity: 'Number of tickets',
+    total: 'Sum of the row',
+    refunded: 'Refunded sum',
+    isPaid: 'Paid: yes or no',
+    isCancelled: 'Cancelled: yes or no',
+    soldAt: 'Sold on',
+    season: 'Package',
     code: 'Code',
     balance: 'Balance',
     value: 'Value, if there is no balance',
@@ -192,6 +277,8 @@ export const importsText = {
     changed: 'Changed or completed',
     same: 'Here already',
     kept: 'Different here, and left as they are',
+    void: 'Cancelled, with nothing to do',
+    refused: 'Without room here',
   } satisfies Record<Fate, string>,
   worth: (sums: string) => `Worth ${sums}`,
   asRead: 'The first rows, as they were understood',
@@ -208,6 +295,36 @@ export const importsText = {
   stop: 'Stop',
   stopped: 'Stopped. Import the same file again to go on.',
   done: (n: number) => `Imported: ${rows(n)}.`,
+  onPlan: 'Click the row on the plan.',
+  proof: {
+    title: 'Old and new totals',
+    headings: [
+      'Performance',
+      'Old tickets',
+      'Old total',
+      'New tickets',
+      'New total',
+      'Tickets, difference',
+      'Difference',
+    ],
+    agrees: 'The house has every valid ticket of the file.',
+    differs: 'The house lacks tickets of the file, or has changed them since.',
+    save: 'Save as CSV',
+    fileName: 'proof',
+  },
+  agencies: {
+    title: 'Agencies',
+    about:
+      'A quota is a hold for “Another seller” in the agency’s name. Drop its list above, as often as one comes.',
+    owes: (sums: string) => `owes ${sums}`,
+    handOut: 'Export the quota',
+    state: (held: number, sold: number, sum: string) =>
+      `${count(held)} held · ${count(sold)} sold for ${sum}`,
+    isFinal: 'The final list is in',
+    takeBack: 'Take the quota back',
+    ask: (n: number, agency: string) =>
+      `Put ${counted(n, 'place')} on sale? First stop ${agency} from selling, and read its latest list.`,
+  },
   earlier: {
     title: 'Imports so far',
     none: 'Nothing has been imported yet.',

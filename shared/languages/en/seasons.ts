@@ -35,6 +35,7 @@ export const seasonsText = {
     noPrice: (key: string) => `This package has no price on ${key}.`,
     wheelchair: 'Click a wheelchair place on the map.',
     typeSeat: 'A seat, such as F 12',
+    oneSeat: 'Type only one seat. The others of the party sit beside it.',
     noSuchSeat: (typed: string) => `There is no seat “${typed}”.`,
     taken: 'Another till was faster. These are the seats that are free now.',
     seats: { chosen: 'Chosen', all: 'Free on all dates', most: 'Free on most dates', none: 'Not to be had' },
@@ -121,6 +122,9 @@ export const seasonsText = {
     noDeadline: 'Type a day that is still to come.',
     begin: 'Reserve the seats',
     ask: (when: string) => `Reserve the seats until ${when}, and write to their owners?`,
+    askAgain: (when: string) =>
+      `Keep the open reservations until ${when}, and reserve for those who have had none? Only these get an e-mail.`,
+    noneMore: 'No further seats were reserved.',
     answers: { yes: 'Reserve and write', no: 'Not yet' },
     done: (held: number, owners: number) =>
       `${seasonTickets(held)} reserved for ${counted(owners, 'subscriber')}.`,

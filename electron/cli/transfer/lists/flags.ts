@@ -2,7 +2,7 @@ import { joined } from '#shared/base/folded'
 import type { Kind } from '#shared/imports/entries'
 import { type Match, matchOf } from '#shared/imports/file/columns'
 import { fieldsOf } from '#shared/imports/file/fields'
-import { type Answers, answersTo } from '#shared/imports/file/reading'
+import { type Answers, answersTo, namesTheHouse } from '#shared/imports/file/reading'
 import type { Table } from '#shared/imports/file/table'
 import { type Command, CommandFailure, type Invocation } from '../../command'
 import { shopFlags, shopOptions } from '../ticketcd/flags'
@@ -13,6 +13,8 @@ export const listOptions = {
   ...shared,
   answers: { type: 'string' },
   columns: { type: 'string' },
+  agency: { type: 'string' },
+  final: { type: 'boolean' },
 } satisfies Command['options']
 
 export type ListFlags = ReturnType<typeof listFlags>
@@ -34,10 +36,13 @@ export function listFlags(invocation: Invocation) {
     const [id] = key.split(':')
     const offered: readonly string[] | undefined = Object.entries(answersTo).find(([own]) => own === id)?.[1]
     if (!offered) throw new CommandFailure(`--answers knows ${Object.keys(answersTo).join(', ')}.`, 2)
-    if (id !== 'hall' && !offered.includes(answer))
+    if (!namesTheHouse.some(own => own === id) && !offered.includes(answer))
       throw new CommandFailure(`The answers to ${id} are ${offered.join(', ')}.`, 2)
     answers[key] = answer
   }
+  const { agency, final } = invocation.values
+  if (final && !agency) throw new CommandFailure('--final needs --agency.', 2)
+  if (agency) Object.assign(answers, { seller: `agency:${agency}`, final: final ? 'yes' : 'no' })
   return { ...flags, terms, answers, columns: pairsIn(invocation.values.columns) }
 }
 

@@ -2,12 +2,12 @@ import { existsSync } from 'node:fs'
 import { readFile, stat } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { checkSize } from '#shared/halls/files/unreadable'
-import type { HouseTerms } from '#shared/imports/contract'
 import type { Kind as ListKind } from '#shared/imports/entries'
 import { refusalIn } from '#shared/imports/file/as-read'
 import { kindOf } from '#shared/imports/file/columns'
 import { openTable, type Table } from '#shared/imports/file/table'
 import { understand } from '#shared/imports/file/understand'
+import { noHouse } from '#shared/imports/house-terms'
 import { bringInParts, writtenOf } from '#shared/imports/in-parts'
 import { importsText as text } from '#shared/languages/en/imports'
 import type { Imports } from '../../../services/imports/lists/service'
@@ -19,17 +19,19 @@ import { type ListFlags, listFlags, listOptions, matchWith } from './flags'
 import { withImports } from './house'
 import { plainReport, reportOf } from './report'
 
-const help = `--as customers, events, gift-cards or vouchers reads a list from another system, as CSV, XLSX or ODS, or a programme as
+const help = `--as customers, events, tickets, gift-cards or vouchers reads a list from another system, as CSV, XLSX or ODS, or a programme as
 ICS. If a row cannot come in or a question is open, it is named, nothing is written, and the exit status is 1. If the command is
 stopped, run it again. A later file changes what has changed.
 
   --allow-rejected   brings the rest in although some rows cannot come in
+  --agency NAME      the tickets are this agency's; add --final for its final list
   --answers LIST     such as ended=bring,lost-zeros=pad
   --columns LIST     such as "Tel 2=phone,7=notes"; a heading or a number, and its field
   --dates ORDER, --currency CODE, --time-zone ZONE   for what the file does not say
   --take-back        undoes the last import of FILE, or the import with that id
 
-With --json the last line is {"kind","read","written","rejected","unchanged","questions":[…],"rejections":[…],"ok"}.`
+With --json the last line is {"kind","read","written","rejected","unchanged","questions":[…],"rejections":[…],"ok"}.
+Tickets and gift cards add "totalMinor", and tickets add "proof".`
 
 export const importList = (kind: ListKind): Kind['import'] => ({
   help,
@@ -78,8 +80,6 @@ interface ListFile extends Pick<Invocation, 'signal'> {
   flags: ListFlags
 }
 
-const noHouse: HouseTerms = { timeZone: 'UTC', currency: 'EUR', layouts: [] }
-
 /** Without `imports`, the trial sees only the file. */
 async function bring(
   { kind, name: fileName, table, flags, signal }: ListFile,
@@ -100,7 +100,10 @@ async function bring(
   // The buyers in a list of tickets are customers.
   const isOther =
     seems && seems !== kind && !(seems === 'tickets' && kind === 'customers') && flags.columns.length === 0
-  if (missing.length > 0 || (isOther && (kind === 'customers' || seems === 'tickets' || seems === 'plan'))) {
+  if (
+    missing.length > 0 ||
+    (isOther && (kind === 'customers' || kind === 'tickets' || seems === 'tickets' || seems === 'plan'))
+  ) {
     const lacks = missing.length > 0 ? `No column says: ${missing.join(', ')}. ` : ''
     return plainReport(
       [`${lacks}${isOther ? `The file looks like ${seems}, not ${kind}. ` : ''}--columns names the columns.`],
@@ -108,31 +111,37 @@ async function bring(
     )
   }
   const isOpen = questions.some(own => own.isOpen)
-  const ok = !isOpen && (rejected.length === 0 || flags.allowsRejected)
-  const isTrial = flags.isTrial || !ok
   const by = commandActor()
-  const { importId, fates } = imports
-    ? await bringInParts(found, {
-        bring: part => imports.bring(by, part),
-        fileName,
-        isTrial,
-        goesOn: () => !signal.aborted,
-      })
-    : { importId: undefined, fates: found.entries.map(() => 'new' as const) }
+  const send = async (isTrial: boolean) =>
+    imports
+      ? bringInParts(found, {
+          bring: part => imports.bring(by, part),
+          fileName,
+          isTrial,
+          goesOn: () => !signal.aborted,
+        })
+      : { importId: undefined, fates: found.entries.map(() => 'new' as const), refused: [] }
+  // Only the house knows whether a seat is taken.
+  const tried = kind === 'tickets' && !flags.allowsRejected ? await send(true) : undefined
+  const ok = !isOpen && (flags.allowsRejected || rejected.length + (tried?.refused.length ?? 0) === 0)
+  const isTrial = flags.isTrial || !ok
+  const { importId, ...verdicts } = (isTrial && tried) || (await send(isTrial))
+  const { fates } = verdicts
+  const isWhole = flags.allowsRejected || verdicts.refused.length === 0
   const isWritten = !isTrial && writtenOf(fates) > 0
   const isStopped = fates.length < found.entries.length
   const notes = [
     !imports && 'There is no house in this data folder, so the trial saw only the file.',
-    !ok && !isOpen && 'Mend these rows, or add --allow-rejected to bring the rest in.',
+    !(ok && isWhole) && !isOpen && 'Mend these rows, or add --allow-rejected to bring the rest in.',
     isStopped ? text.stopped : isWritten ? `Done, as import ${importId}.` : 'Nothing was written.',
   ].filter(note => note !== false)
   return reportOf({
     understood,
     house,
-    fates,
+    verdicts,
     importId: isWritten ? importId : undefined,
     isTrial,
-    ok: ok && !isStopped,
+    ok: ok && isWhole && !isStopped,
     notes,
   })
 }

@@ -1,42 +1,27 @@
-import { mkdtemp, readFile, rm, truncate, writeFile } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
+import { readFile, truncate } from 'node:fs/promises'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { checkFigures } from '../../../book-keeper'
 import { allUnder } from '../../../cluster/all-under'
 import { keyspace } from '../../../keyspace'
-import { type Foyer, refusalOf, startFoyer } from '../../../testing/foyer'
+import { type Foyer, refusalOf } from '../../../testing/foyer'
 import { openHall } from '../../../testing/hall'
 import { quietLog } from '../../../testing/log'
 import { holdSingle } from '../../../testing/season-house'
 import { cash, newSale } from '../../../testing/terminal'
-import { workerCluster } from '../../../testing/worker-cluster'
-import { answerOf } from '../../testing'
+import { type Importing, startImporting } from './testing'
 
 let foyer: Foyer
 let folder: string
+let run: Importing['run']
+let imported: Importing['imported']
+let takenBack: Importing['takenBack']
 beforeEach(async () => {
-  foyer = await startFoyer(keys => openHall(keys, { eventId: 'play', rows: 2, blocks: [4] }))
-  folder = await mkdtemp(join(tmpdir(), 'lists-'))
+  const house = await startImporting(keys => openHall(keys, { eventId: 'play', rows: 2, blocks: [4] }))
+  ;({ foyer, folder, run, imported, takenBack } = house)
+  return house.close
 })
-afterEach(async () => {
-  await foyer[Symbol.asyncDispose]()
-  await rm(folder, { recursive: true, force: true })
-})
-
-async function run(command: string, ...args: string[]) {
-  const where = ['--endpoints', (await workerCluster()).endpoints.join(), '--namespace', foyer.keys.namespace]
-  const { status, out, err } = await answerOf([command, ...where, ...args, '--json'])
-  return { status, said: err.join('\n'), ...JSON.parse(out.at(-1) ?? '{}') }
-}
-
-async function imported(name: string, lines: string[], ...flags: string[]) {
-  await writeFile(join(folder, name), `${lines.join('\n')}\n`)
-  return run('import', join(folder, name), ...flags)
-}
-
-const takenBack = (name: string) => run('import', join(folder, name), '--take-back')
 
 async function customers() {
   const users = (await allUnder(foyer.keys, keyspace.user.prefix())).map(kv => keyspace.user.read(kv))

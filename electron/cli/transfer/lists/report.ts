@@ -1,12 +1,14 @@
-import type { Fate, HouseTerms } from '#shared/imports/contract'
-import { answerText, linesOf } from '#shared/imports/file/as-read'
-import { totalOf, type Understood } from '#shared/imports/file/understand'
-import { countOf, writtenOf } from '#shared/imports/in-parts'
+import type { Fate } from '#shared/imports/contract'
+import { answerText, linesOf, proofTable, rejectionText } from '#shared/imports/file/as-read'
+import { comesIn, proofOf, rejectedOf, totalOf } from '#shared/imports/file/outcome'
+import type { Understood } from '#shared/imports/file/understand'
+import type { HouseTerms } from '#shared/imports/house-terms'
+import { countOf, type Verdicts, writtenOf } from '#shared/imports/in-parts'
 import { formatMoney } from '#shared/languages/en/format'
 import { importsText as text } from '#shared/languages/en/imports'
 import { harmless, type Imported } from '../kind'
 
-const shown = { entries: 5, rejected: 20 }
+const shown = { entries: 5, rejected: 20, answers: 12 }
 
 export const plainReport = (lines: string[], ok: boolean): Imported => ({
   lines: lines.map(harmless),
@@ -16,7 +18,7 @@ export const plainReport = (lines: string[], ok: boolean): Imported => ({
 export interface Outcome {
   understood: Understood
   house: HouseTerms
-  fates: readonly Fate[]
+  verdicts: Verdicts
   /** Absent if nothing was written. */
   importId?: string | undefined
   isTrial: boolean
@@ -24,9 +26,12 @@ export interface Outcome {
   notes: string[]
 }
 
-export function reportOf({ understood, house, fates, importId, isTrial, ok, notes }: Outcome): Imported {
-  const { found, read, rejected } = understood
-  const totalMinor = totalOf(found)
+export function reportOf({ understood, house, verdicts, importId, isTrial, ok, notes }: Outcome): Imported {
+  const { found, read } = understood
+  const { fates } = verdicts
+  const rejected = rejectedOf(understood, verdicts, house)
+  const totalMinor = totalOf(understood, verdicts)
+  const proof = found.kind === 'tickets' ? proofOf(understood, verdicts, house, comesIn) : undefined
   const questions = understood.questions.map(own => ({
     id: own.key,
     text: text.questions[own.id].ask(own.count, own.about),
@@ -34,11 +39,12 @@ export function reportOf({ understood, house, fates, importId, isTrial, ok, note
     examples: own.examples,
     answer: own.isOpen ? null : own.answer,
     answers: own.answers,
+    ...(Object.keys(own.labels).length > 0 && { labels: own.labels }),
   }))
-  const refused = rejected.map(({ line, reason, value }) => ({
-    line,
-    reason,
-    text: text.rejected[reason](value),
+  const refused = rejected.map(own => ({
+    line: own.line,
+    reason: own.reason,
+    text: rejectionText(own, text),
   }))
   const counts = Object.entries(text.fates).map(
     ([fate, name]) => [name, countOf(fates, fate as Fate)] as const,
@@ -56,11 +62,14 @@ export function reportOf({ understood, house, fates, importId, isTrial, ok, note
     ),
     ...understood.questions.map((own, n) => {
       const choice =
-        own.answers.length > 1 || own.isOpen ? ` (--answers ${own.key}=${own.answers.join('|')})` : ''
-      return `${questions[n]?.text} ${own.examples.join('; ')} → ${own.isOpen ? text.notAnswered : answerText(own, own.answer, house, text)}${choice}`
+        own.answers.length > 1 || own.isOpen
+          ? ` (--answers ${own.key}=${own.answers.slice(0, shown.answers).join('|')}${own.answers.length > shown.answers ? '|…' : ''})`
+          : ''
+      return `${questions[n]?.text} ${own.examples.join('; ')} → ${own.isOpen ? text.notAnswered : answerText(own, own.answer, text)}${choice}`
     }),
     ...refused.slice(0, shown.rejected).map(own => text.atLine(own.line, own.text)),
     ...(refused.length > shown.rejected ? [text.more(refused.length - shown.rejected)] : []),
+    ...(proof?.length ? proofTable(proof, text, formatMoney).map(cells => cells.join(' | ')) : []),
     ...counts.flatMap(([name, n]) => (n > 0 ? `${name}: ${n}.` : [])),
     ...notes,
   ]
@@ -69,8 +78,9 @@ export function reportOf({ understood, house, fates, importId, isTrial, ok, note
     written: isTrial ? 0 : writtenOf(fates),
     ...(isTrial && { wouldWrite: writtenOf(fates) }),
     rejected: rejected.length,
-    unchanged: countOf(fates, 'same', 'kept'),
+    unchanged: countOf(fates, 'same', 'kept', 'void'),
     totalMinor,
+    proof,
     questions,
     rejections: refused.slice(0, 1_000),
     importId,

@@ -50,6 +50,11 @@ export class DoorList {
     this.isChanged = true
   }
 
+  /** For an order that the cluster lacks. Only an import is ever taken back; any other was lost in a restore, and stays. */
+  dropImported(orderId: string): void {
+    if (this.orders.get(orderId)?.oldPapers) this.isChanged = this.orders.delete(orderId)
+  }
+
   takeEntry({ key, value, modRevision: revision }: KeyValue, into = this.entries): void {
     if (revision <= (into.get(key)?.revision ?? 0)) return
     const decoded = keyspace.entry.decode(value)

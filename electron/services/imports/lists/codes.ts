@@ -14,7 +14,6 @@ import {
   readAll,
   type Shelf,
   type Stored,
-  type Taken,
 } from './shelf'
 
 const { gift, voucher } = keyspace
@@ -60,7 +59,7 @@ export async function giftShelf({
   return {
     records,
     nameOf: codeOf,
-    take({ code, balanceMinor, currency, until }): Taken {
+    take({ code, balanceMinor, currency, until }) {
       const fields = { balanceMinor, issuedMinor: balanceMinor, until }
       const held = known.get(joined(code))
       if (!held || isBlank(held.value, currency)) {
@@ -108,7 +107,7 @@ export async function voucherShelf({
   return {
     records,
     nameOf: codeOf,
-    take({ code, name, discount, maxUses, from, until }): Taken {
+    take({ code, name, discount, maxUses, from, until }) {
       const fields = { name, discount, maxUses, from, until }
       const held = known.get(joined(code))
       if (!held) {

@@ -46,13 +46,13 @@ export async function customerShelf({
   /** By address, telephone number, old number and name, each with a sign of its own in front. */
   const index = new Map<string, Person[]>()
   const under = (sign: string, text: string | undefined) => (text && index.get(sign + text)) || []
-  function list(held: Person) {
-    const { email, phone, name, brought } = held.value
+  function list(held: Person, person = personKey(held.value.name)) {
+    const { email, phone, brought } = held.value
     for (const [sign, text] of [
       ['@', email?.toLowerCase()],
       ['+', phoneEnd(phone)],
       ['#', brought?.oldId],
-      [' ', personKey(name)],
+      [' ', person],
     ] as const)
       if (text && !under(sign, text).includes(held) && !index.get(sign + text)?.push(held))
         index.set(sign + text, [held])
@@ -106,9 +106,9 @@ export async function customerShelf({
     return Object.keys(consents).length > 0 ? consents : undefined
   }
 
-  function saved(held: Person, value: User, before: string | undefined): () => Write {
+  function saved(held: Person, value: User, before: string | undefined, person?: string): () => Write {
     held.value = value
-    list(held)
+    list(held, person)
     const [from, to] = [addressKey(before), addressKey(value.email)]
     const isMoved = from !== to
     return () => ({
@@ -140,7 +140,8 @@ export async function customerShelf({
       const found = find(entry)
       const isFree = ownerOf(said.email) === undefined
       if (!found) {
-        const isNamesake = under(' ', personKey(said.name)).length > 0
+        const person = personKey(said.name)
+        const isNamesake = under(' ', person).length > 0
         const reach = isFree
           ? {}
           : { email: undefined, notes: [said.email, said.notes].filter(Boolean).join('\n').slice(0, 2_000) }
@@ -152,8 +153,9 @@ export async function customerShelf({
           createdAt: instantOf(clock),
         }
         const value = made<User>({ ...fresh, v: 1, role: 'customer', state: 'active' }, { importId, oldId })
-        const write = saved(newHeld(user.key(value.username), value), value, undefined)
-        return { fate: isNamesake ? 'namesake' : 'new', write: () => ({ ...write(), isFresh: true }) }
+        const held = newHeld(user.key(value.username), value)
+        const write = saved(held, value, undefined, person)
+        return { fate: isNamesake ? 'namesake' : 'new', held, write: () => ({ ...write(), isFresh: true }) }
       }
       const held = keptOf(found)
       const had = held.value
@@ -170,8 +172,9 @@ export async function customerShelf({
       }
       if (!isFree && !had.email && had.notes?.startsWith(said.email ?? '')) delete fields.notes
       const value = changed(had, fields, importId)
-      if (value) return { fate: 'changed', write: saved(held, value, had.email) }
+      if (value) return { fate: 'changed', held, write: saved(held, value, had.email) }
       return {
+        held,
         fate: details.some(field => field !== 'notes' && said[field] && said[field] !== had[field])
           ? 'kept'
           : 'same',

@@ -7,7 +7,7 @@ import type { Event } from '#shared/events/event'
 import { slugOf } from '#shared/events/event-details'
 import type { NewArea, NewTicketType } from '#shared/events/new-event'
 import { productionOf } from '#shared/events/production-of'
-import type { Entry } from '#shared/imports/entries'
+import { type Entry, floorId } from '#shared/imports/entries'
 import { catalogues } from '#shared/languages/all'
 import { put, remove } from '../../../cluster/txn'
 import { keyspace, planKey } from '../../../keyspace'
@@ -127,7 +127,7 @@ export async function eventShelf({
           const { compare, also } = await partsOfNew(parts, by, value, placesOf(replica.state, entry))
           return { held: own, ops: [...saved(own).ops, ...also], guards: compare, isLarge: true }
         }
-        return { fate: 'new', write }
+        return { fate: 'new', held: own, write }
       }
       const had = held.value
       const {
@@ -149,11 +149,11 @@ export async function eventShelf({
         held.modRevision > 0 &&
         entry.priceMinor !== singlePrice(replica.state, had)
       const hasOtherHall = entry.plan !== undefined && entry.plan.hallId !== had.plan?.hallId
-      if (!value) return { fate: hasOtherPrice || hasOtherHall ? 'kept' : 'same' }
+      if (!value) return { fate: hasOtherPrice || hasOtherHall ? 'kept' : 'same', held }
       const guard = isFromFiles(had) && (await unsold(had))
-      if (!guard) return { fate: 'kept' }
+      if (!guard) return { fate: 'kept', held }
       held.value = value
-      return { fate: 'changed', write: () => ({ ...saved(held), guards: [guard] }) }
+      return { fate: 'changed', held, write: () => ({ ...saved(held), guards: [guard] }) }
     },
 
     async restore(held, value) {
@@ -208,7 +208,7 @@ function singlePrice({ houses }: ReplicaState, { eventId }: Event): number | und
 /** With a price, each zone and each standing area gets a ticket at that price. */
 function placesOf(state: ReplicaState, { plan, capacity, priceMinor }: Performance) {
   const version = plan && state.plans.get(planKey(plan))?.value
-  const floor = { kind: 'general-admission', areaId: 'floor', name: firstNames(state).area } as const
+  const floor = { kind: 'general-admission', areaId: floorId, name: firstNames(state).area } as const
   const areas = !plan && capacity ? [{ ...floor, capacity } satisfies NewArea] : []
   if (priceMinor === undefined) return { areas, ticketTypes: [] }
   const { priceType, priceName, venueId } = termsOf(state, {})

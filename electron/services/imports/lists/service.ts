@@ -1,25 +1,29 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Input, Service } from '#shared/contract/service'
-import type { Fate, HouseTerms, ImportRecord } from '#shared/imports/contract'
+import type { Fate, ImportRecord, RefusedEntry } from '#shared/imports/contract'
 import type { Entries, Entry, Kind } from '#shared/imports/entries'
+import { goesOnAfter } from '#shared/imports/in-parts'
 import { allUnder } from '../../../cluster/all-under'
 import { keyspace, levels } from '../../../keyspace'
-import type { ReplicaState } from '../../../replica'
 import type { Actor } from '../../../terminal/book'
+import { caughtUp } from '../../../terminal/caught-up'
 import { instantOf } from '../../../terminal/clock'
 import { editTries, found } from '../../../terminal/edit-record'
 import { reaches } from '../../../terminal/house-level'
 import { raiseFor } from '../../../terminal/raise-level'
-import { termsOf } from '../house/terms'
 import { giftShelf, voucherShelf } from './codes'
 import { customerShelf } from './customers'
 import { eventShelf } from './events'
+import { houseTermsOf } from './house-terms'
+import type { Records, Taken } from './shelf'
 import { isUntouched, type Occasion, type Parts, type Shelf, unchangedFrom } from './shelf'
+import { ticketShelf } from './tickets'
 import { Outdated, openWriter, type Writer } from './writer'
 
 const shelves = {
   customers: customerShelf,
   events: eventShelf,
+  tickets: ticketShelf,
   'gift-cards': giftShelf,
   vouchers: voucherShelf,
 } satisfies Record<Kind, unknown>
@@ -28,7 +32,7 @@ const openShelf = (kind: Kind, occasion: Occasion) => shelves[kind](occasion) as
 
 const keptMs = 30_000
 
-export type Imports = Service<'imports'>
+export type Imports = Service<'imports', 'list' | 'bring' | 'takeBack' | 'all'>
 
 /** Lists that a house brings from another system. The page or the command has read the file, and sends its entries. */
 export function createImports(parts: Parts): Imports {
@@ -69,20 +73,32 @@ export function createImports(parts: Parts): Imports {
       state: 'begun',
     }
     const fates: Fate[] = []
+    const refused: RefusedEntry[] = []
     await patiently(fileName, async () => {
       const writer =
         last?.importId === importId ? last.writer : await openWriter(occasion, record, 'rows-imported')
       const shelf = last?.writer === writer ? last.shelf : await openShelf(kind, occasion)
       keep(isLast ? undefined : { importId, writer, shelf })
-      // After a transaction that failed, the entries that it had are taken again, and the earlier ones are the same.
-      for (const [n, entry] of entries.entries()) {
-        const { fate, write } = await shelf.take(entry)
-        if (write || fates[n] === undefined) fates[n] = fate
+      async function writeFirst({ write }: Pick<Taken, 'write'>) {
         if (write && !isTrial) await writer.add(await write())
+      }
+      refused.length = 0
+      let rows = { made: 0, changed: 0 }
+      for (const [n, entry] of entries.entries()) {
+        const taken = await shelf.take(entry, { goesOn: goesOnAfter(part, n), writeFirst })
+        const { fate, write } = taken
+        // After a transaction that failed, all entries are taken again, and those that were written are the same.
+        if (fate !== 'same' || fates[n] === undefined) fates[n] = fate
+        if (taken.refused) refused.push({ ...taken.refused, n })
+        if (fate === 'new' || fate === 'namesake') rows.made++
+        if (fate === 'changed') rows.changed++
+        if (!write || isTrial) continue
+        await writer.add({ ...(await write()), rows })
+        rows = { made: 0, changed: 0 }
       }
       if (!isTrial) await writer.flush(isLast ? 'done' : 'begun')
     })
-    return { fates }
+    return { fates, refused }
   }
 
   /** A shelf can be large, so that of an import which was stopped is let go. */
@@ -96,7 +112,7 @@ export function createImports(parts: Parts): Imports {
   return {
     list: async () => ({
       imports: (await stored()).sort((a, b) => b.at.localeCompare(a.at)),
-      house: houseTermsOf(replica.state),
+      house: houseTermsOf(await caughtUp(parts)),
     }),
     bring,
 
@@ -108,17 +124,30 @@ export function createImports(parts: Parts): Imports {
       return patiently(importId, async () => {
         const writer = await openWriter(occasion, { ...found(record, 'import', importId) }, 'rows-taken-back')
         const shelf = await openShelf(kind, occasion)
-        const own = shelf.records.filter(({ value }) => value.brought?.importId === importId)
-        brought ??= own.length
         const stay: string[] = []
-        for (const held of own) {
-          const name = shelf.nameOf(held)
-          const write = isUntouched(held.value) && (await shelf.restore(held, unchangedFrom(held.value)))
-          if (write) await writer.add(write)
-          else stay.push(name)
+        /** @returns how many rows stay */
+        async function undo(kept: Records) {
+          let staying = 0
+          for (const held of kept.records.filter(({ value }) => value.brought?.importId === importId)) {
+            const [name, count] = [kept.nameOf(held), kept.rowsOf?.(held) ?? 1]
+            const write = isUntouched(held.value) && (await kept.restore(held, unchangedFrom(held.value)))
+            if (write) await writer.add(write)
+            else {
+              stay.push(name)
+              staying += count
+            }
+          }
+          return staying
+        }
+        const own = shelf.records.filter(({ value }) => value.brought?.importId === importId)
+        brought ??= own.reduce((all, held) => all + (shelf.rowsOf?.(held) ?? 1), 0)
+        const staying = await undo(shelf)
+        for (const open of shelf.others ?? []) {
+          await writer.flush()
+          await undo(await open())
         }
         await writer.flush('taken-back')
-        return { undone: brought - stay.length, stay }
+        return { undone: brought - staying, stay: stay.filter(Boolean) }
       })
     },
 
@@ -129,22 +158,12 @@ export function createImports(parts: Parts): Imports {
         action: 'customer-exported',
         detail: {},
       } as const
-      if (kind === 'customers') await book.administer({ compare: [], success: [], entry })
-      return { kind, entries: (await openShelf(kind, { parts, by, importId: '' })).entries() } as Entries
+      if (kind === 'customers' || kind === 'tickets')
+        await book.administer({ compare: [], success: [], entry })
+      return {
+        kind,
+        entries: await (await openShelf(kind, { parts, by, importId: '' })).entries(),
+      } as Entries
     },
   }
-}
-
-function houseTermsOf(state: ReplicaState): HouseTerms {
-  const { timeZone, currency } = termsOf(state, {})
-  const layouts = [...state.plans.values()].flatMap(
-    ({ value: { hallId, layoutId, version, state: stands } }) => {
-      const hall = state.halls.get(hallId)?.value
-      const layout = hall?.layouts.find(own => own.layoutId === layoutId)
-      return hall && layout && stands === 'published'
-        ? { hall: hall.name, layout: layout.name, plan: { hallId, layoutId, version } }
-        : []
-    },
-  )
-  return { timeZone, currency, layouts }
 }

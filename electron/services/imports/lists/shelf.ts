@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto'
 import type { Brought } from '#shared/imports/brought'
-import type { Fate } from '#shared/imports/contract'
+import type { Fate, RefusedEntry } from '#shared/imports/contract'
 import type { Compare, Connection, KeyValue, Op } from '../../../cluster/model'
 import type { Decoded } from '../../../keyspace'
 import type { Actor, Entry } from '../../../terminal/book'
@@ -24,26 +24,47 @@ export interface Write {
   entries?: Entry[]
   /** Its key was just drawn, so nobody else can have written it. */
   isFresh?: true
+  /** The rows that are in once it is written. */
+  rows?: { made: number; changed: number }
   /** It gets a transaction of its own. */
   isLarge?: true
 }
 
-export interface Taken {
+export interface Taken<Value extends Stored = Stored> {
   fate: Fate
+  refused?: Omit<RefusedEntry, 'n'> | undefined
+  /** The record that the entry is, for those shelves that others build on. */
+  held?: Held<Value>
   /** Not called in a trial. */
   write?(): Write | Promise<Write>
 }
 
-/** All records of one kind, read at the start of an import. */
-export interface Shelf<Entry, Value extends Stored = Stored> {
+/** Where an entry stands in its import. */
+export interface Turn {
+  /** The next entry belongs to the same record, which may wait for it. */
+  goesOn: boolean
+  /** Writes another record that the entry needs, unless this is a trial. */
+  writeFirst(taken: Pick<Taken, 'write'>): Promise<void>
+}
+
+/** What taking an import back needs of one kind of record. */
+export interface Records<Value extends Stored = Stored> {
   records: readonly Held<Value>[]
-  /** Decides what becomes of an entry. From then on the shelf is as if it had been written. */
-  take(entry: Entry): Taken | Promise<Taken>
   /** Gives the record these values again, or removes it without any. @returns undefined if the house has used it */
   restore(held: Held<Value>, value: Value | undefined): Promise<Write | undefined>
   nameOf(held: Held<Value>): string
+  /** How many rows an import's change of the record stands for, if not one. */
+  rowsOf?(held: Held<Value>): number
+}
+
+/** All records of one kind, read at the start of an import. */
+export interface Shelf<Entry, Value extends Stored = Stored> extends Records<Value> {
+  /** Decides what becomes of an entry. From then on the shelf is as if it had been written. */
+  take(entry: Entry, turn: Turn): Taken<Value> | Promise<Taken<Value>>
   /** The records as an export has them. */
-  entries(): Entry[]
+  entries(): Entry[] | Promise<Entry[]>
+  /** Opens the other kinds of record that its imports write, in the order in which they are taken back. */
+  others?: (() => Promise<Records>)[]
 }
 
 export interface Occasion {
@@ -72,14 +93,18 @@ export const newHeld = <Value extends Stored>(key: string, value: Value): Held<V
   createRevision: 0,
 })
 
-const inOrder = (_: string, value: unknown) =>
-  value && typeof value === 'object' && !Array.isArray(value)
-    ? Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)))
-    : value
+/** JSON with sorted names. */
+function textOf(value: unknown): string {
+  if (typeof value !== 'object' || value === null) return JSON.stringify(value)
+  if (Array.isArray(value)) return `[${value.map(textOf)}]`
+  const fields = value as Record<string, unknown>
+  let text = ''
+  for (const name of Object.keys(fields).sort())
+    if (fields[name] !== undefined) text += `,"${name}":${textOf(fields[name])}`
+  return `{${text.slice(1)}}`
+}
 
-const textOf = (value: unknown) => JSON.stringify(value, inOrder)
-
-const markOf = ({ brought: _, v: __, ...fields }: Stored) =>
+const markOf = ({ brought: _, v: __, since: ___, ...fields }: Stored) =>
   hash('sha256', textOf(fields), 'base64url').slice(0, 16)
 
 /** Whether the house has left a record as the last import left it. */

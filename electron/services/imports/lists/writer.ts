@@ -28,19 +28,19 @@ export async function openWriter(
   let { revision } = opened
   let record: ImportRecord = opened.kvs[0] ? keyspace.listImport.edit(opened.kvs[0]) : first
   let waiting: Write[] = []
-  let guards: Compare[] = []
+  /** By their texts: many writes have the same guard. */
+  const guards = new Map<string, Compare>()
   const written = new Set<string>()
 
   async function flush(state = record.state): Promise<void> {
     if (waiting.length === 0 && (state === record.state || record === first)) return
-    const [writes, compare] = [waiting, guards]
+    const [writes, compare] = [waiting, [...guards.values()]]
     waiting = []
-    guards = []
+    guards.clear()
     written.clear()
-    const madeNow =
-      action === 'rows-imported' ? writes.filter(({ held }) => !held.value.brought?.before).length : 0
-    const changedNow = action === 'rows-imported' ? writes.length - madeNow : 0
-    const next = { ...record, state, made: record.made + madeNow, changed: record.changed + changedNow }
+    const rows = (what: 'made' | 'changed') =>
+      writes.reduce((all, own) => all + (own.rows?.[what] ?? 0), record[what])
+    const next = { ...record, state, made: rows('made'), changed: rows('changed') }
     const alone: Compare = {
       key: prefix,
       rangeEnd: prefixEnd(prefix),
@@ -71,12 +71,16 @@ export async function openWriter(
       const { held, isLarge, ops } = write
       const keys = ops.flatMap(op => ('key' in op ? op.key : []))
       const isFull =
-        guards.length + (write.guards?.length ?? 0) >= guardsAtMost || waiting.length >= writesAtMost
+        guards.size + (write.guards?.length ?? 0) >= guardsAtMost || waiting.length >= writesAtMost
       // A transaction writes each key once.
       if (isLarge || isFull || keys.some(own => written.has(own))) await flush()
       for (const own of keys) written.add(own)
       waiting.push(write)
-      guards.push(...(write.isFresh ? [] : [unchanged(held.key, held.modRevision)]), ...(write.guards ?? []))
+      for (const guard of [
+        ...(write.isFresh ? [] : [unchanged(held.key, held.modRevision)]),
+        ...(write.guards ?? []),
+      ])
+        guards.set(JSON.stringify(guard), guard)
       if (isLarge) await flush()
     },
   }

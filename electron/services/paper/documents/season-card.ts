@@ -2,8 +2,9 @@ import { catalogues } from '#shared/languages/all'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { keptLines, paidPricesMinor } from '#shared/orders/order-rules'
 import { sum } from '#shared/orders/worth'
-import { cardCode, seasonTicketOf, seatName, usualSeatOf } from '#shared/seasons/card'
+import { cardCode, onSameCard, seatName, usualSeatOf } from '#shared/seasons/card'
 import type { Signer } from '../../codes'
+import { whereabouts } from './places'
 import type { TicketPaper } from './ticket'
 import { wordingOf } from './wording'
 
@@ -19,9 +20,7 @@ export function seasonPaper(
 ): TicketPaper {
   const { season } = line
   if (!season) return paperOf(line)
-  const lines = seasonTicketOf(keptLines(order), line).sort((a, b) =>
-    a.eventStart.localeCompare(b.eventStart),
-  )
+  const lines = onSameCard(keptLines(order), line).sort((a, b) => a.eventStart.localeCompare(b.eventStart))
   const usual = (season.card && usualSeatOf(lines)) || line
   const paper = paperOf(usual)
   const { named, shortDate, timeOfDay, formatMoney } = wordingOf(paper.house)
@@ -31,8 +30,6 @@ export function seasonPaper(
   const paid = paidPricesMinor(order)
   const days = [lines[0], lines.at(-1)].map(own => shortDate(own?.eventStart ?? line.eventStart)).join(' – ')
   const odd = lines.filter(own => seatName(own) !== seatName(usual))
-  const placeOf = ({ areaName, placeLabel }: TicketLine) =>
-    [...new Set([areaName, placeLabel])].map(named).join(', ')
   return {
     ...paper,
     eventName: named(season.name),
@@ -40,7 +37,7 @@ export function seasonPaper(
     dates: lines.map(own =>
       [
         `${shortDate(own.eventStart)}, ${timeOfDay(own.eventStart)}`,
-        ...(odd.includes(own) ? [placeOf(own)] : []),
+        ...(odd.includes(own) ? [whereabouts([own], paper.house)] : []),
         named(own.eventName),
         ...[paperOf(own).location].filter(location => location && location !== paper.location),
       ].join(' · '),

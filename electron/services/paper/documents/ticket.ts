@@ -8,6 +8,7 @@ import { seatOnPaper } from '#shared/moves/moved-tickets'
 import type { Order, TicketLine } from '#shared/orders/order'
 import type { Signer } from '../../codes'
 import type { PaperHouse } from './house'
+import { whereabouts } from './places'
 import { wordingOf } from './wording'
 
 /** The text of one ticket. The roll and the PDF each have their own layout. */
@@ -168,5 +169,4 @@ export function footOf({ house, dates }: TicketPaper): string {
 }
 
 /** A season card's seat, in one line. */
-export const usualPlaceOf = ({ areaName, placeLabel }: TicketPaper): string =>
-  [...new Set([areaName, placeLabel])].join(', ')
+export const usualPlaceOf = (paper: TicketPaper): string => whereabouts([paper], paper.house)

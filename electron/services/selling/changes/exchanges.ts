@@ -6,6 +6,7 @@ import { placeNow } from '#shared/moves/moved-tickets'
 import type { Order, Place, TicketLine } from '#shared/orders/order'
 import { isSamePlace, keptLines, withLinesInstead } from '#shared/orders/order-rules'
 import { waysBack } from '#shared/orders/way-back'
+import { besideCards } from '#shared/seasons/card'
 import type { Connection } from '../../../cluster/model'
 import { put, remove } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
@@ -53,9 +54,10 @@ export function exchangePlan(
       order,
       from.map(place => placeNow(order, place)),
     )
-    const taken = withSharesOf(given, basket.stored.lines)
     const kept = keptLines(order)
-    requirePricesMet([...kept.filter(line => !given.some(one => isSamePlace(one, line))), ...taken], kept)
+    const staying = kept.filter(line => !given.some(one => isSamePlace(one, line)))
+    const taken = besideCards(staying, withSharesOf(given, basket.stored.lines))
+    requirePricesMet([...staying, ...taken], kept)
     const exchangedBefore = (order.exchanges ?? []).reduce((sum, one) => sum + tickets(one), 0)
     if (exchangedBefore + tickets({ from: given, to: taken }) > exchangedAtMost)
       throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.exchangesOfOrder(), limit: exchangedAtMost })

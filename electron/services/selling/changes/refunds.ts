@@ -2,6 +2,7 @@ import { isBlankDueBack } from '#shared/cancelling/called-off'
 import { keptGoods, leftForTicketsMinor } from '#shared/codes/goods'
 import { Refusal } from '#shared/contract/refusals'
 import { depositedMinor } from '#shared/orders/deposits'
+import { wasPaidElsewhere } from '#shared/orders/elsewhere'
 import type { GoodsLine, Order, Place, Refund, TicketLine } from '#shared/orders/order'
 import { goodsMinor, isSamePlace, keptLines, refundableMinor } from '#shared/orders/order-rules'
 import { wayBack, waysBack } from '#shared/orders/way-back'
@@ -99,7 +100,8 @@ export function voidPlan(
   return async (order, numbers): Promise<StepPlan> => {
     requireStatus(order, 'sold')
     const isDueBack = isBlankDueBack(order)
-    if ((order.refunds.length > 0 && !isDueBack) || order.exchanges) throw notPlain(order)
+    if ((order.refunds.length > 0 && !isDueBack) || order.exchanges || wasPaidElsewhere(order))
+      throw notPlain(order)
     const { payments } = await asFirstPaid(connection, order)
     const captured = payments.filter(({ status }) => status === 'captured')
     // Typing a blank in charged no card, so its void refunds none.

@@ -3,7 +3,7 @@ import { Refusal } from '#shared/contract/refusals'
 import { coded } from '#shared/languages/coded'
 import type { Order, Place, TicketLine } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
-import { seasonTicketOf } from '#shared/seasons/card'
+import { onSameCard } from '#shared/seasons/card'
 import { claimKey } from '../../../keyspace'
 import { requireKept, requireStatus } from './refunds'
 import type { PlanStep } from './step-plan'
@@ -63,8 +63,7 @@ export function reissuePlan({ places }: { places: readonly Place[] }): PlanStep 
     requireStatus(order, 'sold')
     const again = new Set(requireKept(order, places))
     // A card is the paper of all its tickets.
-    for (const line of [...again])
-      if (line.season?.card) for (const own of seasonTicketOf(keptLines(order), line)) again.add(own)
+    for (const line of [...again]) for (const own of onSameCard(keptLines(order), line)) again.add(own)
     const lines = order.lines.map(line => (again.has(line) ? printedAgain(line) : line))
     if (lines.some(({ issue = 1, season }) => Math.max(issue, season?.card ?? 1) > lastIssue))
       throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.reprintsOf(order.number), limit: lastIssue })

@@ -40,7 +40,7 @@ export function DonationRow({ currency, dueMinor, donationMinor, onDonation }: D
     if (changeMinor > donationMinor) take(changeMinor, clearDigits)
     else setTyped(donationMinor > 0 ? amountText(donationMinor, currency) : '')
   }
-  usePageKeys({ 'Ctrl+D': takesDonations && begin })
+  usePageKeys({ 'Ctrl+D': takesDonations && begin }, { keepsFocus: true })
   if (!takesDonations) return null
   if (typed === undefined)
     return (

@@ -1,8 +1,15 @@
 import { useState } from 'react'
 import { typedMinor } from '#shared/base/money'
 import { leftForTicketsMinor } from '#shared/codes/goods'
+import { wasPaidElsewhere } from '#shared/orders/elsewhere'
 import type { GoodsLine } from '#shared/orders/order'
-import { feesBorneMinor, goodsMinor, keptLines, refundableMinor } from '#shared/orders/order-rules'
+import {
+  feesBorneMinor,
+  goodsMinor,
+  keptLines,
+  paidPricesMinor,
+  refundableMinor,
+} from '#shared/orders/order-rules'
 import { waysBack } from '#shared/orders/way-back'
 import { sum } from '#shared/orders/worth'
 import { restOfSeasonTickets } from '#shared/seasons/card'
@@ -28,7 +35,10 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
   const brokenMinor = brokenTermsMinor(view, chosen)
   const offeredMinor = Math.max(0, mostMinor - brokenMinor)
   const staying = restOfSeasonTickets(keptLines(order), chosen)
-  const savedMinor = sum(staying.map(line => (line.season?.singleMinor ?? 0) - line.priceMinor))
+  const paid = paidPricesMinor(order)
+  const savedMinor = sum(
+    staying.map(line => (line.season?.singleMinor ?? 0) - (paid[order.lines.indexOf(line)] ?? 0)),
+  )
   const [typed, setTyped] = useState<string>()
   const [reason, setReason] = useState('')
   const ticketsMinor =
@@ -39,6 +49,7 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
   const amountMinor = (ticketsMinor ?? 0) + forGoodsMinor
   const hasGoods = chosenGoods.length > 0
   const back = useWayBack(waysBack({ ...order, payments }, amountMinor), currency, {
+    wantsOtherWay: wasPaidElsewhere(order),
     isDonation: goods.some(({ kind }) => kind === 'donation'),
   })
   const { way, to } = back
@@ -69,11 +80,13 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
       confirm={
         amountMinor === 0 && !isWrong
           ? ordersText.confirm.noMoney
-          : way
-            ? ordersText.confirm.refund(amountMinor, currency, way)
-            : ordersText.confirm.asPaid(amountMinor, currency)
+          : back.isUnchosen
+            ? ordersText.confirm.chooseWay
+            : way
+              ? ordersText.confirm.refund(amountMinor, currency, way)
+              : ordersText.confirm.asPaid(amountMinor, currency)
       }
-      disabled={isWrong || back.isCodeMissing}
+      disabled={isWrong || back.isCodeMissing || (back.isUnchosen && amountMinor > 0)}
       busy={busy}
       supervisor={supervisor}
       onConfirm={confirm}

@@ -1,12 +1,12 @@
 import { useState } from 'react'
 import { linesLost } from '#shared/cancelling/called-off'
-import { scannedTicket } from '#shared/codes/ticket-code'
 import { scannedPaper, seatOnPaper } from '#shared/moves/moved-tickets'
 import type { OrderView } from '#shared/orders/find-orders'
 import { keptLines } from '#shared/orders/order-rules'
 import { Callout } from '../../../ui/banner'
 import { ordersText } from '../../../ui/text/later'
 import { placeWords } from '../rules/place-words'
+import { scannedIn } from '../rules/scanned-in'
 
 const text = ordersText.paper
 
@@ -21,7 +21,7 @@ export function PaperCallout({
   view: OrderView
   code: string | undefined
 }) {
-  const ticket = code === undefined ? undefined : scannedTicket(code)
+  const ticket = scannedIn(order, code)
   // A ticket that a cancellation took still stands for its money.
   const cancelled = (losses ?? [])
     .filter(({ eventId, isCancelled }) => isCancelled && eventId === ticket?.place.eventId)

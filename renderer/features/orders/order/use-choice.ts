@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react'
 import { keptGoods } from '#shared/codes/goods'
-import { scannedTicket } from '#shared/codes/ticket-code'
 import { scannedPaper } from '#shared/moves/moved-tickets'
 import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { inListOrder } from '#shared/seasons/card'
 import { steps } from '../acts/steps'
+import { scannedIn } from '../rules/scanned-in'
 import { ticketKey } from '../rules/ticket-key'
 
 /** The tickets and goods that the next act is for. The ticket whose `code` was scanned is marked, but not chosen. */
@@ -55,7 +55,7 @@ export function useChoice(order: Order, code: string | undefined) {
 export type Choice = ReturnType<typeof useChoice>
 
 function scannedKey(order: Order, code: string | undefined): string | undefined {
-  const ticket = code === undefined ? undefined : scannedTicket(code)
+  const ticket = scannedIn(order, code)
   const paper = ticket && scannedPaper(order, ticket)
   return paper && paper.is !== 'given-up' ? ticketKey(paper.line) : undefined
 }

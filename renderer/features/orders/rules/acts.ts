@@ -1,6 +1,7 @@
 import { dueCalledOff, isBlankDueBack } from '#shared/cancelling/called-off'
 import { keptGoods } from '#shared/codes/goods'
 import { depositedMinor } from '#shared/orders/deposits'
+import { wasPaidElsewhere } from '#shared/orders/elsewhere'
 import type { OrderView } from '#shared/orders/find-orders'
 import type { Order, Payment } from '#shared/orders/order'
 import { dueBackMinor, keptLines, openCard, withoutLines } from '#shared/orders/order-rules'
@@ -131,7 +132,8 @@ function namesFor(order: Order): ActName[] {
       return [
         ...settle,
         ...due,
-        ...(isKept ? (['exchange', 'refund', 'reprint', 'void'] as const) : []),
+        ...(isKept ? (['exchange', 'refund', 'reprint'] as const) : []),
+        ...(isKept && !wasPaidElsewhere(order) ? (['void'] as const) : []),
         ...(!isKept && keptGoods(order).length > 0 ? (['refund', 'void'] as const) : []),
         ...(isBlankDueBack(order) ? (['void'] as const) : []),
         ...tendered,

@@ -1,4 +1,5 @@
 import { Link } from 'wouter'
+import { methodsElsewhere } from '#shared/orders/elsewhere'
 import type { ReportPage } from '#shared/reports/contract'
 import { valueInWords } from '#shared/reports/reports'
 import { Card } from '../../../ui/card'
@@ -17,13 +18,12 @@ const [net, spent] = [columnOf('received', 'net'), columnOf('received', 'spent')
 export function ReceivedCard({ now, asked }: { now: ReportPage; asked: Asked }) {
   const rows = rowsOf(now, 'received')
   const { beside } = figuresOf(now)
-  const leftMinor =
-    0 -
+  const paidBy = (...methods: string[]) =>
     sumOf(
-      rows.filter(([method]) => method === 'donation'),
+      rows.filter(([method]) => methods.includes(String(method))),
       spent,
     )
-  const spentMinor = sumOf(rows, spent) + leftMinor
+  const [leftMinor, spentMinor] = [0 - paidBy('donation'), paidBy('gift', 'voucher')]
   const money = (minor: number) => moneyText(minor, now.currency)
   const line = (name: string, minor: number, href: string) => (
     <Link
@@ -54,6 +54,15 @@ export function ReceivedCard({ now, asked }: { now: ReportPage; asked: Asked }) 
         {spentMinor !== 0 && <p className="py-1.5">{text.spent(money(spentMinor))}</p>}
         {leftMinor !== 0 &&
           line(text.refundsDonated, leftMinor, addressOf(pathOf('orders'), { ...asked, method: 'donation' }))}
+        {methodsElsewhere
+          .filter(method => paidBy(method) !== 0)
+          .map(method =>
+            line(
+              valueInWords(method, booksText),
+              paidBy(method),
+              addressOf(pathOf('orders'), { ...asked, method }),
+            ),
+          )}
         {beside !== 0 && line(text.extras, beside, addressOf(pathOf('by-goods'), asked))}
       </div>
     </Card>

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { Link } from 'wouter'
-import { instantAt } from '#shared/base/local-time'
+import { instantAt, localAt } from '#shared/base/local-time'
 import type { Renewed } from '#shared/seasons/contract'
 import type { Package } from '#shared/seasons/package'
 import { useTimeZone } from '../../../stores/terminal'
@@ -31,7 +31,7 @@ export function RenewalCard({
   onRenewed(): unknown
 }) {
   const timeZone = useTimeZone()
-  const [typed, setTyped] = useState('')
+  const [typed, setTyped] = useState(pack.renewsUntil ? localAt(Date.parse(pack.renewsUntil), timeZone) : '')
   const [done, setDone] = useState<Renewed>()
   const untilMs = instantAt(typed, timeZone) ?? 0
   const renew = useAction(async () => {
@@ -44,7 +44,8 @@ export function RenewalCard({
   })
   const { problems, submit } = useChecked(
     () => (untilMs > Date.now() ? {} : { until: text.noDeadline }),
-    () => unlessDoubtful(text.ask(fullMoment(untilMs, timeZone)), renew.run),
+    () =>
+      unlessDoubtful((pack.renewsUntil ? text.askAgain : text.ask)(fullMoment(untilMs, timeZone)), renew.run),
   )
   return (
     <Card title={text.title} className="shrink-0 print:hidden">
@@ -70,7 +71,7 @@ export function RenewalCard({
         <FailureCallout state={renew.state} />
         {done && (
           <>
-            <Callout tone="ok" title={text.done(done.held, done.owners)}>
+            <Callout tone="ok" title={done.held > 0 ? text.done(done.held, done.owners) : text.noneMore}>
               {done.extended > 0 && text.extended(done.extended)}
             </Callout>
             <Names

@@ -19,6 +19,7 @@ export function SeatField({ map, sitAt, refuse }: Pick<Wish, 'map' | 'sitAt' | '
   const [typed, setTyped] = useState('')
   /** The seats of that name, if several sections have one. */
   const [offered, setOffered] = useState<number[]>([])
+  const [marked, mark] = useState(0)
   const field = useRef<HTMLInputElement>(null)
   useEffect(() => {
     const onKey = (key: KeyboardEvent) =>
@@ -37,6 +38,12 @@ export function SeatField({ map, sitAt, refuse }: Pick<Wish, 'map' | 'sitAt' | '
     field.current?.blur()
   }
   function find() {
+    const [, first] = /^(.*\p{L}.*?\d) ?[-–,+] ?\d[\d\s,+–-]*$/u.exec(typed) ?? []
+    if (first) {
+      setTyped(first)
+      return refuse(text.oneSeat)
+    }
+    mark(0)
     const fits = seeksSeat(typed)
     const all = [...Array(plan.count).keys()].filter(index =>
       fits({
@@ -48,8 +55,8 @@ export function SeatField({ map, sitAt, refuse }: Pick<Wish, 'map' | 'sitAt' | '
       index => map?.areas[placeOf(index).areaId]?.[placeOf(index).slot] !== seatStates.none,
     )
     if (all.length === 0) refuse(text.noSuchSeat(typed))
-    else if (free.length > 1) setOffered(free.slice(0, 6))
-    else end(free[0] ?? all[0])
+    else if (all.length > 1) setOffered([...new Set([...free, ...all])].slice(0, 6))
+    else end(all[0])
   }
   return (
     <div data-takes-letters className="flex flex-wrap items-center gap-1.5 border-line border-b p-2">
@@ -59,19 +66,27 @@ export function SeatField({ map, sitAt, refuse }: Pick<Wish, 'map' | 'sitAt' | '
         placeholder={text.typeSeat}
         autoComplete="off"
         value={typed}
-        onChange={({ target }) => setTyped(target.value)}
+        onChange={({ target }) => {
+          setTyped(target.value)
+          setOffered([])
+        }}
         onKeyDown={event => {
-          if (!typed || !['Enter', 'Escape'].includes(event.key)) return
+          const step = { ArrowDown: 1, ArrowUp: -1 }[event.key]
+          if (!typed || !(step || ['Enter', 'Escape'].includes(event.key))) return
+          event.preventDefault()
           event.stopPropagation()
-          if (event.key === 'Enter') find()
-          else end()
+          if (step) mark(Math.max(0, Math.min(offered.length - 1, marked + step)))
+          else if (event.key === 'Escape') end()
+          else if (offered.length > 0) end(offered[marked])
+          else find()
         }}
         className={`${controlLook} h-8 max-w-56`}
       />
-      {offered.map(index => (
+      {offered.map((index, n) => (
         <Button
           key={index}
           size="small"
+          {...(n === marked && { kind: 'primary', keys: 'Enter' })}
           onKeyDown={event => event.key === 'Enter' && event.stopPropagation()}
           onClick={() => end(index)}
         >

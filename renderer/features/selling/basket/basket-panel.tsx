@@ -39,11 +39,12 @@ import { CutShortStrips } from './cut-short/cut-short-strips'
 import { LastSaleStrip } from './last-sale-strip'
 import { LostAnswerCard } from './lost-answer-card'
 import { OpenPayments } from './open-payments'
-import { RecallList } from './recall-list'
 import { RestrictedViews } from './restricted-views'
 import { BasketTools, RecallButton } from './tools'
 import { UndoStrip } from './undo-strip'
 import { YesForm } from './yes-form'
+
+const RecallList = loadedBeside('RecallList', () => import('./recall-list'))
 
 const GoodsList = loadedBeside('GoodsList', () => import('../goods/goods-list'))
 const CashCorrection = loadedBeside('CashCorrection', () => import('./cash-correction'))

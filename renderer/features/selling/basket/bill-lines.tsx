@@ -40,7 +40,12 @@ function GoodsLines({ bill: { goods, currency = '' } }: { bill: Bill }) {
           tile={`${count}×`}
           tileLook="bg-accent-soft text-accent"
           title={goodsName(line)}
-          detail={line.code ?? basketText.goods.each(formatMoney(line.priceMinor, currency))}
+          detail={
+            line.code ??
+            (line.kind === 'donation' && count === 1
+              ? ''
+              : basketText.goods.each(formatMoney(line.priceMinor, currency)))
+          }
           name={goodsName(line)}
           totalMinor={sumMinor}
           currency={currency}

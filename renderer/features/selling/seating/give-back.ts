@@ -23,7 +23,7 @@ export function givenBack(
   const last = ofPrice.at(-1)
   if (!last) return undefined
   // A party leaves as a whole, so none of its seats can go to somebody else.
-  if (last.party) return { drop: last }
+  if (last.party || last.season) return { drop: last }
   const lineAt = (piece: Piece, slot: number | undefined) =>
     lines.find(line => line.areaId === piece.areaId && line.slot === slot)
   const smallest = pieces.at(-1)

@@ -264,7 +264,10 @@ async function giveBack(house: PlannedHouse, priceType: string) {
   const group = useDesk.getState().group
   const chosen = groupLines(group)
   const all = (currentBasket()?.lines ?? []).filter(line => line.eventId === eventId)
-  const lines = chosen.some(line => line.priceType === priceType) ? chosen : all
+  // A season ticket leaves with all its dates, so it goes last.
+  const singles = (those: TicketLine[]) => those.filter(line => !line.season)
+  const hasPrice = (those: TicketLine[]) => those.some(line => line.priceType === priceType)
+  const lines = [singles(chosen), singles(all), chosen].find(hasPrice) ?? all
   const seats = lines.filter(isNumbered)
   const given = givenBack(seatingIn(house, seats).pieces, seats.length > 0 ? seats : lines, priceType)
   if (!given) return

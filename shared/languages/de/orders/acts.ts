@@ -10,6 +10,8 @@ export const inMethod = {
   invoice: 'auf Rechnung',
   donation: 'als Spende',
   transfer: 'per Überweisung',
+  before: 'im früheren System',
+  agency: 'bei einer Vorverkaufsstelle',
   other: 'auf anderem Weg',
 }
 

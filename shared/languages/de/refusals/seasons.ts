@@ -26,6 +26,14 @@ const reasons: Record<SeasonReason, (name: string) => Sentence> = {
     what: `Ein Abo ändert sich nur im Ganzen.`,
     next: 'Entfernen Sie es aus dem Warenkorb, und wählen Sie es neu.',
   }),
+  'late-deadline': () => ({
+    what: 'Diese Frist endet nach dem ersten Termin des Abos.',
+    next: 'Wählen Sie eine frühere, damit sich Plätze noch verkaufen lassen.',
+  }),
+  'earlier-deadline': () => ({
+    what: 'Die Abonnenten haben schon eine spätere Frist.',
+    next: 'Behalten Sie sie, oder wählen Sie eine spätere.',
+  }),
   'no-renewal': () => ({
     what: `Nur ein Abo mit festen Terminen lässt sich verlängern.`,
     next: 'Es muss auch das Abo der letzten Spielzeit nennen.',

@@ -206,6 +206,7 @@ export const accountsText: Catalogue['accountsText'] = {
     bank: 'Überweisungen',
     card: 'Kartenzahlungen',
     transit: 'Geldtransit',
+    agencies: 'Forderungen an Vorverkaufsstellen',
     otherMoney: 'Sonstige Zahlungen',
     ticketsOwed: 'Tickets für spätere Vorstellungen',
     giftsOwed: 'Geschenkkarten',

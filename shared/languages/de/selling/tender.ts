@@ -183,6 +183,8 @@ export const tenderText: Catalogue['tenderText'] = {
     invoice: 'auf Rechnung',
     transfer: 'per Überweisung',
     donation: 'als Spende',
+    before: 'im früheren System',
+    agency: 'bei einer Vorverkaufsstelle',
     other: 'auf anderem Weg',
   },
   lastPaid: 'Letzter Verkauf, bezahlt',

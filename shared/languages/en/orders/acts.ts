@@ -10,6 +10,8 @@ export const inMethod: Record<PaymentMethod, string> = {
   invoice: 'on an invoice',
   donation: 'as a donation',
   transfer: 'by transfer',
+  before: 'in the earlier system',
+  agency: 'at an agency',
   other: 'in another way',
 }
 

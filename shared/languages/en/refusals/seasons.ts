@@ -26,6 +26,14 @@ const reasons: Record<SeasonReason, (name: string) => Sentence> = {
     what: `A season ticket changes only as a whole.`,
     next: 'Remove it from the basket, and choose it again.',
   }),
+  'late-deadline': () => ({
+    what: 'This deadline is after the package’s first date.',
+    next: 'Choose an earlier one, so that seats can still be sold.',
+  }),
+  'earlier-deadline': () => ({
+    what: 'Subscribers have been given a later deadline.',
+    next: 'Keep it, or choose a later one.',
+  }),
   'no-renewal': () => ({
     what: `Only a package with fixed dates can be renewed.`,
     next: 'It must also name last season’s package.',

@@ -214,6 +214,7 @@ export const accountsText = {
     bank: 'Bank transfers',
     card: 'Card payments',
     transit: 'Cash to and from the bank',
+    agencies: 'Owed by agencies',
     otherMoney: 'Other payments',
     ticketsOwed: 'Tickets for later performances',
     giftsOwed: 'Gift cards',

@@ -11,6 +11,8 @@ const way: Record<PaymentMethod, string> = {
   gift: 'on the gift card',
   donation: 'as a donation',
   transfer: 'by transfer',
+  before: 'in the earlier system',
+  agency: 'at an agency',
   other: 'in another way',
   voucher: 'as a voucher',
   invoice: 'on the invoice',

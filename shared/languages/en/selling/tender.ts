@@ -191,6 +191,8 @@ export const tenderText = {
     invoice: 'invoice',
     transfer: 'by transfer',
     donation: 'as a donation',
+    before: 'in the earlier system',
+    agency: 'at an agency',
     other: 'in another way',
   } satisfies Record<PaymentMethod, string>,
 

@@ -1,0 +1,310 @@
+import { join } from 'node:path'
+import { beforeEach, expect, it, vi } from 'vitest'
+import { newId } from '#shared/base/ids'
+import { csvOf, notInQuota } from '#shared/imports/file/write'
+import { checkFigures } from '../../../book-keeper'
+import { allUnder } from '../../../cluster/all-under'
+import { put } from '../../../cluster/txn'
+import { keyspace } from '../../../keyspace'
+import { refusalOf } from '../../../testing/foyer'
+import { stepOn } from '../../../testing/goods-house'
+import { quietLog } from '../../../testing/log'
+import { holdSingle, openDates, openPackage } from '../../../testing/season-house'
+import { cash } from '../../../testing/terminal'
+import { type Importing, startImporting } from './testing'
+
+const dates = ['play', 'gala', 'next-1', 'next-2']
+const dayMs = 86_400_000
+
+let house: Importing
+beforeEach(async () => {
+  house = await startImporting(async keys => {
+    await openDates(keys, dates)
+    for (const [n, kv] of (await allUnder(keys, keyspace.event.prefix())).entries()) {
+      const event = keyspace.event.read(kv)
+      const start = new Date(Date.now() + (event.eventId === 'play' ? 0.1 : 9 + n) * dayMs).toISOString()
+      const named = keyspace.event.encode({ ...event, name: event.eventId, start })
+      if (dates.includes(event.eventId)) await keys.txn({ compare: [], success: [put(kv.key, named)] })
+    }
+  })
+  return house.close
+})
+
+const headings = 'Order,Barcode,Event,Row,Seat,Price,Status,Name,Email,Order date'
+const ida = 'Ida Varga,ida@example.org,2026-01-05'
+const sold = [
+  headings,
+  `K1,aB/c=,play,1,1,28.00,paid,${ida}`,
+  'K2,0002,play,1,3,28.00,canceled,Ole Brandt,,2026-01-05',
+  `K1,0001,play,1,2,14.00,paid,${ida}`,
+  'K3,0003,play,1,3,20.00,pending,Noor Haddad,,2026-01-06',
+  'K4,0004,gala,2,1,40.00,paid,=1+1,,2026-01-06',
+]
+
+async function orderWith(text: string) {
+  const { orders } = house.foyer.staff
+  const { rows } = await orders.find({ of: { by: 'text', text } })
+  expect(rows, text).toHaveLength(1)
+  return orders.get({ orderId: rows[0]?.orderId ?? '' })
+}
+
+async function scan(code: string) {
+  const { door } = house.foyer.staff
+  await vi.waitFor(() => door.open({ eventId: 'play', admitsSales: false }), 10_000)
+  // A program waits for the cluster, and an usher for only 50 ms.
+  return vi.waitFor(async () => {
+    const { verdicts } = await door.scan({ scanId: newId(), way: 'in', readings: [code] })
+    if (code !== 'nonsense') expect(verdicts[0]?.result).not.toMatch(/unreadable|ask/)
+    return verdicts[0]?.result
+  }, 10_000)
+}
+
+async function contents() {
+  const kinds = [
+    keyspace.order,
+    keyspace.claim,
+    keyspace.purchase,
+    keyspace.oldCode,
+    keyspace.lent,
+    keyspace.package,
+    keyspace.event,
+    keyspace.email,
+  ]
+  const all = await Promise.all(kinds.map(kind => allUnder(house.foyer.keys, kind.prefix())))
+  return Object.fromEntries(all.flat().map(({ key, value }) => [key, JSON.parse(value)]))
+}
+
+const agreesWithBookKeeper = async () =>
+  expect((await checkFigures(house.foyer.keys, quietLog)).differences).toEqual([])
+
+it('brings sold tickets whose old barcodes open their orders and get in, and keeps what was used when it is taken back', async () => {
+  const { imported, takenBack, foyer } = house
+  const { staff } = foyer
+  const empty = await contents()
+  const totalMinor = { EUR: 102_00 }
+  expect(await imported('a.csv', sold, '--trial')).toMatchObject({
+    kind: 'tickets',
+    read: 5,
+    written: 0,
+    wouldWrite: 4,
+    totalMinor,
+  })
+  expect(await contents()).toEqual(empty)
+  expect(await imported('a.csv', sold)).toMatchObject({ written: 4, totalMinor, ok: true })
+  expect(await imported('a.csv', sold)).toMatchObject({ written: 0, unchanged: 5, ok: true })
+
+  const order = await orderWith('aB/c=')
+  expect(order).toMatchObject({ status: 'sold', totalMinor: 42_00, payments: [{ method: 'before' }] })
+  for (const text of ['K1', order.number, 'Varga'])
+    expect((await orderWith(text)).orderId).toBe(order.orderId)
+  expect((await staff.codes.recognise({ readings: ['0001'] })).known).toMatchObject({ kind: 'ticket' })
+  expect(await refusalOf(holdSingle(staff, 'play', 0))).toMatchObject({ code: 'SEAT_TAKEN' })
+
+  const results = []
+  for (const code of ['Ab/C=', 'aB/c=', '0003', '0004', 'nonsense']) results.push(await scan(code))
+  expect(results).toEqual(['admitted', 'already-in', 'unpaid', 'other-performance', 'unreadable'])
+  await staff.orders.collect({ ...stepOn(await orderWith('0003')), payments: cash(20_00) })
+  await expect.poll(() => scan('0003')).toBe('admitted')
+
+  expect(await takenBack('a.csv')).toMatchObject({
+    undone: 1,
+    stay: expect.arrayContaining([expect.stringContaining('K1'), 'Ida Varga']),
+  })
+  await holdSingle(staff, 'gala', 6)
+  await agreesWithBookKeeper()
+})
+
+it('refunds and exchanges such a ticket, and books only that', async () => {
+  const { staff } = house.foyer
+  await house.imported('a.csv', sold)
+  const order = await orderWith('K1')
+  const [first, second] = order.lines.map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
+  if (!first || !second) throw new Error('The order lacks a ticket')
+  expect(await refusalOf(staff.orders.void(stepOn(order)))).toMatchObject({ code: 'ORDER_IS' })
+  await staff.orders.refund({
+    ...stepOn(order),
+    places: [first],
+    amountMinor: 28_00,
+    to: { method: 'transfer' },
+  })
+  const { basketId } = await holdSingle(staff, 'gala', 0)
+  await staff.orders.exchange({ ...stepOn(order), from: [second], basketId, payments: cash(16_00) })
+  expect([await scan('aB/c='), await scan('0001')]).toEqual(['refunded', 'replaced'])
+  expect(await house.imported('a.csv', sold)).toMatchObject({ written: 0, ok: true })
+  await agreesWithBookKeeper()
+
+  const report = async (...args: string[]) =>
+    (await house.run('report', ...args, '--from', '2020-01-01', '--until', '2099-01-01')).rows
+  expect(await report('received')).toMatchObject([
+    { method: 'cash', net: 16_00 },
+    { method: 'transfer', net: -28_00 },
+    { method: 'before', net: 0, spent: 82_00 },
+  ])
+})
+
+it('names both buyers of a seat, and both tickets of a barcode', async () => {
+  const { staff } = house.foyer
+  await staff.customers.create({ username: 'ben', name: 'Ben Roth' })
+  await staff.selling.commit({ ...(await holdSingle(staff, 'play', 0)), buyer: 'ben', payments: cash(30_00) })
+  const clashing = [
+    ...sold,
+    'K5,0005,play,1,2,14.00,paid,Una Pell,,',
+    'K6,0004,gala,2,2,40.00,paid,Tom Lund,,',
+    'K7,0007,gala,9,1,5.00,paid,,,',
+  ]
+  const before = await contents()
+  const refused = await house.imported('a.csv', clashing)
+  expect([refused.status, await contents()]).toEqual([1, before])
+  expect(refused.rejections).toMatchObject([
+    {
+      line: 2,
+      text: expect.stringMatching(/Stalls 1 1: wanted for Ida Varga, K1, but taken by Ben Roth, T01-000001/),
+    },
+    { line: 7, text: expect.stringMatching(/Una Pell.*Ida Varga/) },
+    { line: 8, reason: 'code-taken' },
+    { line: 9, reason: 'no-seat' },
+  ])
+  expect(await house.imported('a.csv', clashing, '--allow-rejected')).toMatchObject({
+    written: 3,
+    totalMinor: { EUR: 74_00 },
+    proof: [
+      { old: { tickets: 4, minor: 76_00 }, new: { tickets: 2, minor: 34_00 } },
+      { old: { tickets: 3, minor: 85_00 }, new: { tickets: 1, minor: 40_00 } },
+    ],
+  })
+})
+
+it('follows a later file, takes each import back to the letter, and reads its own export as unchanged', async () => {
+  const { imported, takenBack, run, folder, foyer } = house
+  const ranges = [{ areaId: 'stalls', first: 1, last: 1 }]
+  await foyer.staff.blocks.block({ operationId: newId(), eventId: 'play', ranges, kind: 'press', reason: '' })
+  await foyer.staff.selling.commit({ ...(await holdSingle(foyer.staff, 'gala', 0)), payments: cash(30_00) })
+  const empty = await contents()
+  await imported('a.csv', sold)
+  const first = await contents()
+  await run('export', 'tickets', join(folder, 'out.csv'))
+  expect(await run('import', join(folder, 'out.csv'))).toMatchObject({
+    kind: 'tickets',
+    read: 5,
+    written: 0,
+    ok: true,
+  })
+
+  const later = [
+    headings,
+    'K5,0005,play,1,2,14.00,paid,Una Pell,,',
+    `K1,0001,play,1,2,14.00,refunded,${ida}`,
+    'K3,0003,play,1,3,20.00,paid,Noor Haddad,,2026-01-06',
+    'K4,0004,gala,2,5,45.00,paid,,,',
+  ]
+  expect(await imported('b.csv', later)).toMatchObject({ written: 4, ok: true })
+  expect([await orderWith('K1'), await orderWith('K3'), await orderWith('K4')]).toMatchObject([
+    { totalMinor: 28_00 },
+    { status: 'sold' },
+    { totalMinor: 45_00, lines: [{ slot: 10 }] },
+  ])
+  expect(await scan('0001')).toBe('refunded')
+  expect(await takenBack('b.csv')).toMatchObject({ undone: 4, stay: [] })
+  expect(await contents()).toEqual(first)
+  expect(await takenBack('a.csv')).toMatchObject({ undone: 4, stay: [] })
+  expect(await contents()).toEqual(empty)
+  await expect
+    .poll(
+      async () =>
+        (await foyer.staff.door.scan({ scanId: newId(), way: 'in', readings: ['aB/c='] })).verdicts[0]
+          ?.result,
+    )
+    .toBe('unreadable')
+})
+
+it('brings last season as history, whose subscribers can renew, and a large group', async () => {
+  const { staff } = house.foyer
+  const empty = await contents()
+  const season = [
+    'Customer Id,Last Name,First Name,Subscription,Event,Date,Seat,Quantity,Ticket Type,Price,Barcode',
+    ...['play', 'gala'].flatMap(event => [
+      `1,Yates,Sol,Fridays,${event},,2/1,1,Child,21,CARD1`,
+      `2,Zane,Tia,Fridays,${event},,2/2,1,Subscriber,21,`,
+    ]),
+    '3,School,,,Old Gig,2020-02-01 19:30,,130,Pupil,5,',
+  ]
+  expect(await house.imported('s.csv', season)).toMatchObject({ written: 5, totalMinor: { EUR: 734_00 } })
+  expect(await house.imported('s.csv', season)).toMatchObject({ written: 0, ok: true })
+  expect(await scan('CARD1')).toBe('admitted')
+  await agreesWithBookKeeper()
+  const [last] = Object.entries(await contents()).flatMap(([key, value]) =>
+    key.startsWith('package:') ? value : [],
+  )
+  expect(last).toMatchObject({ name: 'Fridays', eventIds: ['play', 'gala'] })
+  await openPackage(staff, 'next', ['next-1', 'next-2'], { follows: last.packageId })
+  expect(
+    await staff.seasons.renew({ packageId: 'next', until: new Date(Date.now() + dayMs).toISOString() }),
+  ).toMatchObject({ held: 2, notRenewed: [] })
+  expect(await house.takenBack('s.csv')).toMatchObject({ undone: 132 })
+  expect(Object.keys(await contents()).filter(key => key.startsWith('event:'))).toEqual(
+    Object.keys(empty).filter(key => key.startsWith('event:')),
+  )
+})
+
+it('doubles no ticket when two imports of one file meet', async () => {
+  const lines = [
+    'Order,Event,Date,Name',
+    ...Array.from({ length: 400 }, (_, n) => `${n},Old Gig,2020-02-01 19:30,Guest ${n}`),
+  ]
+  await house.imported('a.csv', lines, '--trial')
+  const both = await Promise.all([0, 1].map(() => house.run('import', join(house.folder, 'a.csv'))))
+  expect(both.map(own => own.status)).toContain(0)
+  await house.imported('a.csv', lines)
+  expect(await allUnder(house.foyer.keys, keyspace.order.prefix())).toHaveLength(400)
+})
+
+it('hands an agency its quota, reads its lists, shows what it owes, and warns until the final one', async () => {
+  const { staff } = house.foyer
+  const [agency, eventId] = ['Ticketline', 'play']
+  const ranges = [{ areaId: 'stalls', first: 0, last: 3 }]
+  await staff.blocks.block({
+    operationId: newId(),
+    eventId,
+    ranges,
+    kind: 'quota',
+    holder: agency,
+    reason: '',
+  })
+  const awaited = async () => (await staff.holds.list({ eventId })).awaited
+  const quota = async () => (await staff.imports.quotas({})).quotas[0]
+  const handed = csvOf(
+    await staff.imports.handOutQuota({ agency }),
+    (await staff.imports.list({})).house,
+    notInQuota,
+  )
+  const list = handed
+    .trim()
+    .split('\r\n')
+    .map((line, n) => (n === 1 || n === 2 ? line.replace(',', `A${n},TL${n}`) : line))
+  expect(await house.imported('l.csv', list)).toMatchObject({
+    status: 1,
+    questions: expect.arrayContaining([expect.objectContaining({ id: 'seller', answer: null })]),
+  })
+  expect(await house.imported('l.csv', list, '--agency', agency)).toMatchObject({ written: 2, ok: true })
+  expect([await quota(), await awaited(), await scan('TL1')]).toMatchObject([
+    { held: 2, sold: 2, owesMinor: 60_00 },
+    [agency],
+    'admitted',
+  ])
+
+  const cancelled = ['Order,Barcode,Event,Row,Seat,Price,Status', 'A2,TL2,play,1,2,30,cancelled']
+  await house.imported('m.csv', cancelled, '--agency', agency)
+  expect(await quota()).toMatchObject({ held: 3, sold: 1, owesMinor: 30_00 })
+  await staff.imports.takeQuotaBack({ operationId: newId(), agency, eventId })
+  await staff.selling.commit({ ...(await holdSingle(staff, eventId, 2)), payments: cash(30_00) })
+  expect([await quota(), await awaited()]).toMatchObject([{ held: 0 }, [agency]])
+
+  const final = [...cancelled, 'A3,TL3,play,1,3,30,paid', 'A4,TL4,play,1,4,30,paid']
+  const last = await house.imported('n.csv', final, '--agency', agency, '--final', '--allow-rejected')
+  expect(last.rejections).toMatchObject([{ line: 3, reason: 'seat-taken' }])
+  expect([await quota(), await awaited()]).toMatchObject([
+    { sold: 2, owesMinor: 60_00, isFinal: true },
+    undefined,
+  ])
+  await agreesWithBookKeeper()
+})

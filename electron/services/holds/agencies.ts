@@ -1,0 +1,24 @@
+import { agencyOf } from '#shared/selling/block'
+import { keyspace } from '../../keyspace'
+import { keptOf, type ReplicaState } from '../../replica'
+import { type HeldPlace, heldPlaces } from './held-places'
+
+export interface AgencyAt {
+  agency: string
+  /** What is left of its quota. */
+  held: HeldPlace[]
+  isFinal: boolean
+}
+
+/** The agencies that have a quota of a performance, or have had one. */
+export function agenciesAt(state: ReplicaState, eventId: string): AgencyAt[] {
+  const event = state.houses.get(eventId)?.event?.value ?? {}
+  const lists = [...keptOf(state, keyspace.agencyList).values()].filter(own => own.eventId === eventId)
+  const places = heldPlaces(state, eventId)
+  const names = [...lists.map(own => own.agency), ...places.flatMap(({ why }) => agencyOf(why, event) ?? [])]
+  return [...new Set(names)].map(agency => ({
+    agency,
+    held: places.filter(({ why }) => agencyOf(why, event) === agency),
+    isFinal: lists.some(own => own.agency === agency && own.isFinal),
+  }))
+}

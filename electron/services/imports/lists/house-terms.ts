@@ -1,0 +1,48 @@
+import { areaIdOf } from '#shared/halls/venue'
+import type { HouseArea, HouseTerms } from '#shared/imports/house-terms'
+import { keyspace } from '../../../keyspace'
+import type { ReplicaState } from '../../../replica'
+import { agenciesAt } from '../../holds'
+import { termsOf } from '../house/terms'
+
+export function houseTermsOf(state: ReplicaState): HouseTerms {
+  const { timeZone, currency, venueId } = termsOf(state, {})
+  const sections: HouseTerms['sections'] = {}
+  function seated(sectionId: string) {
+    const section = state.sections.get(keyspace.section.key(venueId, sectionId))?.value
+    sections[sectionId] ??= (section?.rows ?? []).map(({ label: row, seats }) => ({
+      label: row,
+      seats: seats.map(({ label, slot, seatId, x, y }) => ({ label, slot, seatId, x, y })),
+    }))
+    return { sectionId, areaId: section ? areaIdOf(section) : sectionId }
+  }
+
+  const layouts = [...state.plans.values()].flatMap(({ value: { hallId, layoutId, version, ...plan } }) => {
+    const hall = state.halls.get(hallId)?.value
+    const layout = hall?.layouts.find(own => own.layoutId === layoutId)
+    if (!hall || !layout || plan.state !== 'published') return []
+    const areas = [
+      ...plan.sections.map(({ sectionId, name }) => ({ ...seated(sectionId), name })),
+      ...plan.standing.map(({ areaId, name }) => ({ areaId, name })),
+    ]
+    return { hall: hall.name, layout: layout.name, plan: { hallId, layoutId, version }, areas }
+  })
+
+  const performances = [...state.houses.values()].flatMap(house => {
+    if (!house.event) return []
+    const { eventId, name, start, location, brought, postponement } = house.event.value
+    const areas = [...house.areas].flatMap(([areaId, { area }]): HouseArea | [] =>
+      area
+        ? { ...(area.value.kind === 'seated' && seated(area.value.sectionId)), areaId, name: area.value.name }
+        : [],
+    )
+    const agencies = agenciesAt(state, eventId).map(({ agency }) => agency)
+    const known = {
+      oldId: brought?.oldId,
+      postponedFrom: postponement?.from,
+      currency: house.event.value.currency,
+    }
+    return { eventId, name, start, location, ...known, areas, agencies }
+  })
+  return { timeZone, currency, layouts, performances, sections }
+}

@@ -1,0 +1,121 @@
+import { isSameName } from '#shared/events/house-lists'
+import type { Entry } from '#shared/imports/entries'
+import { packageLimits } from '#shared/seasons/package'
+import { put, remove } from '../../../../cluster/txn'
+import { keyspace } from '../../../../keyspace'
+import { orderIdsOf, readOrders } from '../../../orders'
+import {
+  changed,
+  type Held,
+  isFromFiles,
+  made,
+  newHeld,
+  type Occasion,
+  readAll,
+  type Stored,
+  type Taken,
+} from '../shelf'
+import { shortHash } from './order'
+
+/* The small records that an import of tickets writes beside its orders. */
+
+function saved<Value extends Stored>(
+  kind: { encode(value: Value): string },
+  held: Held<Value>,
+  value: Value,
+) {
+  held.value = value
+  return () => ({ held, ops: [put(held.key, kind.encode(value))] })
+}
+
+type StoredPackage = ReturnType<typeof keyspace.package.read>
+
+/** A season is shorter than this, so a package of the same name on later dates is the next season's. */
+const seasonMs = 330 * 86_400_000
+
+/** The packages that subscribers have. One that the house lacks is made, without prices and not on sale, so that it can be renewed. */
+export async function openPackages({ parts: { connection, replica }, importId }: Occasion) {
+  const kind = keyspace.package
+  const records = await readAll(connection, kind)
+  const starts = new Map<string, string>()
+  const startOf = (eventId: string) =>
+    starts.get(eventId) ?? replica.state.houses.get(eventId)?.event?.value.start ?? ''
+  return {
+    records,
+    nameOf: ({ value }: Held<StoredPackage>) => value.name,
+    async restore(held: Held<StoredPackage>, value: StoredPackage | undefined) {
+      const { packageId, eventIds } = held.value
+      const isFollowed = records.some(own => own.value.follows === packageId)
+      if (value) return saved(kind, held, value)()
+      for (const eventId of eventIds) if (await hasSubscribers(eventId, packageId)) return undefined
+      return isFollowed ? undefined : { held, ops: [remove(held.key)] }
+    },
+    take(
+      name: string,
+      { eventId, start, currency }: { eventId: string; start: string; currency: string },
+    ): Taken<StoredPackage> & { held: Held<StoredPackage> } {
+      starts.set(eventId, start)
+      const named = records.filter(({ value }) => isSameName(value.brought?.oldId ?? value.name, name))
+      const known = named.find(({ value }) => value.eventIds.includes(eventId))
+      if (known) return { fate: 'same', held: known }
+      const held = named.find(
+        ({ value }) =>
+          isFromFiles(value) &&
+          value.eventIds.length < packageLimits.listed &&
+          value.eventIds.every(own => Math.abs(Date.parse(startOf(own)) - Date.parse(start)) < seasonMs),
+      )
+      // A package has at least two dates, so it is written with its second.
+      if (held) {
+        const value =
+          changed(held.value, { eventIds: [...held.value.eventIds, eventId] }, importId) ?? held.value
+        return { fate: 'changed', held, write: saved(kind, held, value) }
+      }
+      const terms = {
+        name: named.length > 0 ? `${name} ${start.slice(0, 4)}` : name,
+        currency,
+        eventIds: [eventId],
+      }
+      const value = made<StoredPackage>(
+        { v: 1, packageId: shortHash(name, eventId), ...terms, prices: [], isOnSale: false },
+        { importId, oldId: name },
+      )
+      const fresh = newHeld(kind.key(value.packageId), value)
+      records.push(fresh)
+      return { fate: 'new', held: fresh }
+    },
+  }
+
+  async function hasSubscribers(eventId: string, packageId: string): Promise<boolean> {
+    const orders = await readOrders(connection, await orderIdsOf(connection, eventId))
+    return orders.some(({ order }) => order.lines.some(({ season }) => season?.packageId === packageId))
+  }
+}
+
+type StoredList = ReturnType<typeof keyspace.agencyList.read>
+
+/** Whose lists have come, and which were final. */
+export async function openLists({ parts: { connection }, importId }: Occasion) {
+  const kind = keyspace.agencyList
+  const records = await readAll(connection, kind)
+  return {
+    records,
+    nameOf: () => '',
+    // The record stays, because the agency still has tickets to tell of.
+    restore: async (held: Held<StoredList>, value: StoredList | undefined) =>
+      saved(kind, held, value ?? { ...held.value, isFinal: false, brought: undefined })(),
+    take(
+      eventId: string,
+      { name: agency, isFinal }: NonNullable<Entry<'tickets'>['agency']>,
+    ): Taken<StoredList> {
+      const key = kind.key(eventId, agency)
+      const held = records.find(own => own.key === key)
+      if (held) {
+        const value = isFinal && changed(held.value, { isFinal }, importId)
+        return value ? { fate: 'changed', write: saved(kind, held, value) } : { fate: 'same' }
+      }
+      const fresh = newHeld(key, made<StoredList>({ v: 1, eventId, agency, isFinal }, { importId }))
+      records.push(fresh)
+      return { fate: isFinal ? 'changed' : 'same', write: saved(kind, fresh, fresh.value) }
+    },
+  }
+}

@@ -1,0 +1,45 @@
+import type { Entry } from '#shared/imports/entries'
+import { isSamePlace, keptLines, nameOn, paidPricesMinor } from '#shared/orders/order-rules'
+import { hasValidTickets, stateOf } from '#shared/orders/order-states'
+import { keyspace } from '../../../../keyspace'
+import { allOrders } from '../../../orders'
+import { type Parts, readAll } from '../shelf'
+
+/** Every ticket that is sold or reserved. Only an old barcode can be written: the house's own are signed when they are printed. */
+export async function allTickets({ connection }: Parts): Promise<Entry<'tickets'>[]> {
+  const users = new Map(
+    (await readAll(connection, keyspace.user)).map(({ value }) => [value.username, value]),
+  )
+  const entries: Entry<'tickets'>[] = []
+  for await (const { order } of allOrders(connection)) {
+    if (stateOf(order).keepsPlacesAs === 'none') continue
+    const { number, currency, elsewhere } = order
+    const first = users.get(order.buyer ?? '')
+    const user = users.get(first?.mergedInto ?? '') ?? first
+    const name = user?.erasedAt ? undefined : (user?.name ?? nameOn(order))
+    const buyer = name
+      ? {
+          oldId: user && (user.brought?.oldId ?? user.username),
+          name,
+          email: user?.email,
+          phone: user?.phone ?? order.customerPhone,
+        }
+      : undefined
+    const prices = paidPricesMinor(order)
+    for (const line of keptLines(order)) {
+      const { eventId, areaId, slot, issue = 1 } = line
+      const old =
+        issue === 1 ? elsewhere?.tickets.find(own => !own.isCancelled && isSamePlace(own, line)) : undefined
+      entries.push({
+        order: { key: number, number, at: order.settledAt ?? order.startedAt, buyer, notes: order.note },
+        performance: eventId,
+        state: hasValidTickets(order) ? 'paid' : 'unpaid',
+        currency,
+        priceName: (old?.priceName ?? line.priceName).slice(0, 80) || undefined,
+        season: line.season?.name.slice(0, 70),
+        tickets: [{ areaId, slot, code: old?.code, priceMinor: prices[order.lines.indexOf(line)] ?? 0 }],
+      })
+    }
+  }
+  return entries
+}

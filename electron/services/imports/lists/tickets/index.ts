@@ -1,0 +1,324 @@
+import type { Entry } from '#shared/imports/entries'
+import type { OldTicket, Order, Place } from '#shared/orders/order'
+import { isSamePlace, keptLines, nameOn } from '#shared/orders/order-rules'
+import { stateOf } from '#shared/orders/order-states'
+import { keyspace } from '../../../../keyspace'
+import { placeAt } from '../../../../replica'
+import { caughtUp } from '../../../../terminal/caught-up'
+import { buyerNamed } from '../../../customers'
+import { orderKey, readOrders } from '../../../orders'
+import { customerShelf } from '../customers'
+import { eventShelf } from '../events'
+import {
+  changed,
+  made,
+  newHeld,
+  type Occasion,
+  type Records,
+  type Shelf,
+  type Stored,
+  type Taken,
+  type Turn,
+} from '../shelf'
+import { openLists, openPackages } from './beside'
+import { allTickets } from './export'
+import { type Match, matchOf } from './matching'
+import { idStart, orderOf, shortHash } from './order'
+import { type HeldOrder, type Known, openOrders, orderWrite } from './orders'
+import { type Holder, openPlaces } from './places'
+
+type Sold = Entry<'tickets'>
+type Verdict = Pick<Taken, 'fate' | 'refused'>
+type Performance = { eventId: string; start: string; currency: string }
+
+/** One transaction compares the claims of so many tickets. A larger order becomes several. */
+const ticketsInOrder = 40
+const dayMs = 86_400_000
+
+/** Calls `open` when it is first needed. */
+function once<T>(open: () => Promise<T>): () => Promise<T> {
+  let opened: Promise<T> | undefined
+  return () => (opened ??= open())
+}
+
+/** Tickets that were sold elsewhere. The rows of an order change a draft of it, and the last of them writes it. */
+export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order & Stored>> {
+  const { parts, importId } = occasion
+  const { connection, replica, clock } = parts
+  await caughtUp(parts)
+  const orders = await openOrders(parts)
+  const places = openPlaces(parts)
+  const customers = once(() => customerShelf(occasion))
+  const events = once(() => eventShelf(occasion))
+  const packages = once(() => openPackages(occasion))
+  const lists = once(() => openLists(occasion))
+  const matched = new WeakSet<OldTicket>()
+  const drafts = new Set<Known>()
+  let buyer: { key: string; username: string | undefined } | undefined
+
+  async function performanceOf({ performance }: Sold, turn: Turn) {
+    if (typeof performance === 'string') return replica.state.houses.get(performance)?.event?.value
+    const taken = await (await events()).take(performance, turn)
+    await turn.writeFirst(taken)
+    return taken.held?.value
+  }
+
+  /** The orders that one order of the file has become, and the id for a further one. */
+  async function familyOf({ order: { key, number }, agency, tickets }: Sold, eventId: string) {
+    const family: Known[] = []
+    const idAt = (n: number) => idStart + shortHash(agency?.name, key, n)
+    for (let own = orders.byId.get(idAt(0)); own; own = orders.byId.get(idAt(family.length))) family.push(own)
+    const nextId = idAt(family.length)
+    const numbered = number && (await orders.numbered(number, eventId))
+    // Where one of the two has no order number, the barcode shows that they are the same.
+    const withCode = tickets
+      .flatMap(({ code = '' }) => orders.byCode.get(code) ?? [])
+      .filter(({ elsewhere: own }) => own.agency === agency?.name && !(number && own.number))
+      .filter(own => own.elsewhere.tickets.some(old => old.eventId === eventId))
+    return { family, nextId, meant: [...new Set([...family, ...(numbered ? [numbered] : []), ...withCode])] }
+  }
+
+  async function nameOf(holder: Holder): Promise<string> {
+    if ('name' in holder) return holder.name
+    const known = orders.byId.get(holder.orderId)
+    const { order } = (known ? undefined : await readOrders(connection, [holder.orderId]))?.[0] ?? {}
+    const username = (known ?? order)?.buyer
+    const name =
+      known?.buyerName ?? (username ? (await buyerNamed(connection, username))?.name : order && nameOn(order))
+    return [name, known?.elsewhere.agency, known?.elsewhere.number ?? (known ?? order)?.number]
+      .filter(Boolean)
+      .join(', ')
+  }
+
+  /** The order that a new ticket joins. */
+  async function orderFor(entry: Sold, { eventId, start }: Performance, turn: Turn): Promise<Known> {
+    const { order, agency, currency } = entry
+    if (buyer?.key !== order.key) {
+      const taken = order.buyer && (await (await customers()).take(order.buyer, turn))
+      if (taken) await turn.writeFirst(taken)
+      buyer = { key: order.key, username: taken?.held?.value.username }
+    }
+    const { username } = buyer
+    const isPaid = entry.state === 'paid'
+    const { family, nextId } = await familyOf(entry, eventId)
+    const fits = (own: Known) =>
+      own.isOpen &&
+      own.isPaid === isPaid &&
+      own.currency === currency &&
+      own.buyer === username &&
+      own.elsewhere.tickets.length < ticketsInOrder
+    // Without a date, what the earlier system sold must count on no day that the house has sold on since.
+    const undatedMs = agency ? clock.now() : Math.min(Date.parse(start), clock.now() - dayMs)
+    const at = order.at && Date.parse(order.at) <= clock.now() ? order.at : new Date(undatedMs).toISOString()
+    return (
+      family.find(fits) ??
+      orders.list({
+        orderId: nextId,
+        number: orders.nextNumber(),
+        currency,
+        buyer: username,
+        buyerName: order.buyer?.name,
+        note: [order.number, order.notes].filter(Boolean).join(': ').slice(0, 500) || undefined,
+        elsewhere: { agency: agency?.name, number: order.number, tickets: [] },
+        isPaid,
+        isOpen: true,
+        at,
+      })
+    )
+  }
+
+  function replace(order: Known, old: OldTicket | undefined, ticket: OldTicket): void {
+    const { tickets } = order.elsewhere
+    tickets[old ? tickets.indexOf(old) : tickets.length] = ticket
+    if (old && !old.isCancelled) places.plan(old)
+    if (!ticket.isCancelled) places.plan(ticket, order.orderId)
+    matched.add(ticket)
+    drafts.add(orders.list(order))
+  }
+
+  function cancel(matches: readonly (Match | undefined)[]): Verdict {
+    const known = matches.filter(own => own !== undefined)
+    const valid = known.filter(({ old }) => !old.isCancelled)
+    if (valid.some(({ order }) => !order.isOpen)) return { fate: 'kept' }
+    for (const { order, old } of valid) replace(order, old, { ...old, isCancelled: true })
+    return { fate: valid.length > 0 ? 'changed' : 'void' }
+  }
+
+  /** Finds a place for each ticket of a row that has none yet, or has moved. It keeps none of them unless it finds all. */
+  async function seat(
+    entry: Sold,
+    eventId: string,
+    matches: readonly (Match | undefined)[],
+    meant: readonly Known[],
+  ): Promise<Place[] | Verdict> {
+    const house = replica.state.houses.get(eventId)
+    const agency = entry.agency?.name
+    const found: Place[] = []
+    const fresh: Place[] = []
+    let verdict: Verdict | undefined
+    for (const [n, { areaId, slot, code = '' }] of entry.tickets.entries()) {
+      const refused = async (
+        reason: NonNullable<Taken['refused']>['reason'],
+        holder: Holder = { name: '' },
+      ): Promise<Verdict> => ({
+        fate: 'refused',
+        refused: { reason, ticket: n, other: await nameOf(holder) },
+      })
+      const { old } = matches[n] ?? {}
+      const named = areaId !== undefined && slot !== undefined ? { eventId, areaId, slot } : undefined
+      const stays = old && !old.isCancelled && (!named || isSamePlace(old, named)) ? old : undefined
+      const place = stays ?? named ?? places.pick(eventId, areaId, agency)
+      const holder = place && !stays ? places.holderOf(place, agency) : undefined
+      const owner = orders.byCode.get(code)
+      const hasCode = (own: OldTicket) =>
+        own !== old &&
+        own.code === code &&
+        !own.isCancelled &&
+        (own.eventId === eventId || !(owner && meant.includes(owner)))
+      if (owner?.elsewhere.tickets.some(hasCode)) verdict = await refused('code-taken', owner)
+      else if (code && entry.tickets.findIndex(own => own.code === code) < n)
+        verdict = await refused('code-taken')
+      else if (!place) verdict = await refused(house?.areas.size === 0 ? 'no-places' : 'full')
+      else if (house && !placeAt(replica.state, house, place)) verdict = await refused('no-places')
+      // The house has given one of this order's tickets that seat, or another plan.
+      else if (
+        holder &&
+        'orderId' in holder &&
+        meant.some(own => own.orderId === holder.orderId && !own.isOpen)
+      )
+        verdict = { fate: 'kept' }
+      else if (holder) verdict = await refused('seat-taken', holder)
+      if (verdict || !place) break
+      found.push(place)
+      if (stays) continue
+      fresh.push(place)
+      places.plan(place, 'this row')
+    }
+    if (verdict) for (const place of fresh) places.plan(place)
+    return verdict ?? found
+  }
+
+  async function decide(entry: Sold, turn: Turn): Promise<Verdict> {
+    const refusal = (reason: 'called-off' | 'currency' | 'no-places'): Verdict => ({
+      fate: 'refused',
+      refused: { reason, ticket: 0, other: '' },
+    })
+    const event = await performanceOf(entry, turn)
+    if (!event) return refusal('no-places')
+    const { eventId } = event
+    await places.load(eventId)
+    const { meant } = await familyOf(entry, eventId)
+    const isCancelled = entry.state === 'cancelled'
+    const matches = entry.tickets.map(ticket => {
+      const match = matchOf(meant, eventId, ticket, { isCancelled, isMatched: old => matched.has(old) })
+      if (match) matched.add(match.old)
+      return match
+    })
+    if (isCancelled) return cancel(matches)
+
+    const isPaid = entry.state === 'paid'
+    const differs = entry.tickets.map(({ areaId, slot, code, priceMinor }, n) => {
+      const { order, old } = matches[n] ?? {}
+      if (!order || !old) return true
+      const hasMoved = slot !== undefined && (slot !== old.slot || areaId !== old.areaId)
+      const hasOtherPrice = order.isOpen && priceMinor !== old.priceMinor
+      return Boolean(
+        old.isCancelled ||
+          hasMoved ||
+          hasOtherPrice ||
+          (code && code !== old.code) ||
+          (order.isOpen && isPaid !== order.isPaid),
+      )
+    })
+    if (!differs.includes(true))
+      return { fate: matches.every(own => own && isStillThere(own)) ? 'same' : 'kept' }
+    if (matches.some((own, n) => differs[n] && own?.order.isOpen === false)) return { fate: 'kept' }
+    if (event.status === 'cancelled') return refusal('called-off')
+    if (event.currency !== entry.currency) return refusal('currency')
+    const seated = await seat(entry, eventId, matches, meant)
+    if (!Array.isArray(seated)) return seated
+
+    const pack = entry.season ? (await packages()).take(entry.season, event) : undefined
+    if (pack) await turn.writeFirst(pack)
+    const season = pack && { packageId: pack.held.value.packageId, name: pack.held.value.name }
+    for (const [n, { code, priceMinor }] of entry.tickets.entries()) {
+      const { areaId = '', slot = 0 } = seated[n] ?? {}
+      if (!differs[n]) continue
+      const { order = await orderFor(entry, event, turn), old } = matches[n] ?? {}
+      order.isPaid = isPaid
+      const said = {
+        code: code ?? old?.code,
+        priceName: entry.priceName ?? old?.priceName,
+        season: season ?? old?.season,
+      }
+      replace(order, old, { eventId, areaId, slot, priceMinor, ...said })
+    }
+    return { fate: matches.some(Boolean) ? 'changed' : 'new' }
+  }
+
+  function write(draft: Known) {
+    const { held: had, isOpen: _, buyerName: __, ...said } = draft
+    const order = orderOf(replica.state, {
+      ...said,
+      elsewhere: { ...said.elsewhere, tickets: [...said.elsewhere.tickets] },
+    })
+    const before = had?.value
+    const value = before ? (changed(before, order, importId) ?? before) : made(order, { importId })
+    draft.held = Object.assign(had ?? newHeld(orderKey(order.orderId), value), { value })
+    return orderWrite(places, draft.held, before, value)
+  }
+
+  const entered = once(async () => {
+    const orderIds = new Set<string>()
+    for await (const { kvs } of connection.pages(keyspace.entry.prefix(), { keysOnly: true }))
+      for (const { key } of kvs) orderIds.add(keyspace.entry.parts(key)?.[2] ?? '')
+    return orderIds
+  })
+
+  return {
+    // Taking back removes orders first, because an order that it restores may need one of their seats.
+    records: orders.records.toSorted(
+      (a, b) => Number(Boolean(a.value.brought?.before)) - Number(Boolean(b.value.brought?.before)),
+    ),
+    nameOf: ({ value: { number, elsewhere, lines } }) =>
+      [number, elsewhere?.number, lines[0]?.eventName].filter(Boolean).join(', '),
+    rowsOf: ({ value: { elsewhere, brought } }) => {
+      const before =
+        (brought?.before?.elsewhere as Order['elsewhere'])?.tickets.map(own => JSON.stringify(own)) ?? []
+      return Math.max(1, elsewhere?.tickets.filter(own => !before.includes(JSON.stringify(own))).length ?? 0)
+    },
+    entries: () => allTickets(parts),
+    others: [lists, packages, customers, events] as (() => Promise<Records>)[],
+
+    async take(entry, turn) {
+      let { fate, refused } = await decide(entry, turn)
+      if (entry.agency && typeof entry.performance === 'string') {
+        const list = (await lists()).take(entry.performance, entry.agency)
+        await turn.writeFirst(list)
+        // A final list is news, even if its tickets are not.
+        if (fate === 'same' || fate === 'void') fate = list.fate === 'changed' ? list.fate : fate
+      }
+      const due = turn.goesOn ? [] : [...drafts]
+      const last = due.pop()
+      if (!last) return { fate, refused }
+      drafts.clear()
+      for (const draft of due) await turn.writeFirst({ write: () => write(draft) })
+      return { fate, refused, write: () => write(last) }
+    },
+
+    async restore(held: HeldOrder, value) {
+      if ((await entered()).has(held.value.orderId)) return undefined
+      for (const { eventId } of held.value.elsewhere?.tickets ?? []) await places.load(eventId)
+      const regained =
+        value?.lines.filter(line => !held.value.lines.some(own => isSamePlace(own, line))) ?? []
+      if (regained.some(line => places.holderOf(line, value?.elsewhere?.agency))) return undefined
+      return orderWrite(places, held, held.value, value)
+    },
+  }
+}
+
+/** Whether the house has left a ticket on its place. */
+const isStillThere = ({ order: { held, isOpen }, old }: Match): boolean =>
+  isOpen ||
+  !held ||
+  (stateOf(held.value).keepsPlacesAs !== 'none' && keptLines(held.value).some(line => isSamePlace(line, old)))

@@ -1,0 +1,165 @@
+import { hash } from 'node:crypto'
+import { languageFor } from '#shared/base/house-languages'
+import { isSameName } from '#shared/events/house-lists'
+import { seatOf } from '#shared/halls/place-label'
+import { catalogues } from '#shared/languages/all'
+import { priceElsewhere, tillElsewhere } from '#shared/orders/elsewhere'
+import { type OldTicket, type Order, type TicketLine, ticketsMinor } from '#shared/orders/order'
+import { seatName } from '#shared/seasons/card'
+import { charged, ticketCharges } from '#shared/selling/charges'
+import { houseCharges, placeAt, type ReplicaState, settingOf, typesSelling } from '../../../../replica'
+import { found } from '../../../../terminal/edit-record'
+import { entriesOf } from '../../../events'
+import { termsOf } from '../../house/terms'
+
+/** What files say of an order. All else follows from this and from the house. */
+export interface Said extends Pick<Order, 'orderId' | 'number' | 'currency' | 'buyer' | 'note'> {
+  elsewhere: NonNullable<Order['elsewhere']>
+  isPaid: boolean
+  /** When it was sold. */
+  at: string
+}
+
+/** The ids of imported orders begin with this, so that they can be read without the others. */
+export const idStart = 'x.'
+
+export const shortHash = (...parts: unknown[]): string => hash('sha256', JSON.stringify(parts)).slice(0, 16)
+
+export function saidOf({
+  orderId,
+  number,
+  currency,
+  buyer,
+  note,
+  elsewhere,
+  status,
+  startedAt,
+}: Order): Said {
+  const tickets = [...(elsewhere?.tickets ?? [])]
+  return {
+    orderId,
+    number,
+    currency,
+    buyer,
+    note,
+    elsewhere: { ...elsewhere, tickets },
+    isPaid: status !== 'reserved',
+    at: startedAt,
+  }
+}
+
+/** The order as the house keeps it. It bears no fee, and the tax that its prices include today. */
+export function orderOf(state: ReplicaState, { isPaid, at, ...said }: Said): Order {
+  const { orderId, currency, elsewhere } = said
+  const words = catalogues[languageFor('books', settingOf(state, 'venue')?.languages)].importsText
+  const seller = elsewhere.agency ?? words.soldBefore
+  const { tax, productions } = houseCharges(state)
+  const valid = elsewhere.tickets.filter(own => !own.isCancelled)
+  const lines = withSeasons(
+    state,
+    orderId,
+    valid,
+    valid.map(own => lineOf(state, own, isPaid ? seller : undefined)),
+  )
+  const totalMinor = ticketsMinor(lines)
+  const status = lines.length === 0 ? 'released' : isPaid ? 'sold' : 'reserved'
+  const method = elsewhere.agency ? 'agency' : 'before'
+  return {
+    ...said,
+    status,
+    terminalId: tillElsewhere,
+    seller,
+    sellerName: seller,
+    startedAt: at,
+    settledAt: status === 'sold' ? at : undefined,
+    reservedUntil: status === 'reserved' ? lines.map(line => line.eventStart).sort()[0] : undefined,
+    lines,
+    discounts: [],
+    ...charged({ currency, lines, discounts: [] }, { tax, productions }),
+    totalMinor,
+    payments:
+      status === 'sold'
+        ? [
+            {
+              paymentId: `${orderId}.1`,
+              method,
+              status: 'captured',
+              amountMinor: totalMinor,
+              reference: elsewhere.agency,
+              at,
+            },
+          ]
+        : [],
+    refunds: [],
+    operations: [],
+  }
+}
+
+/** @param seller stands in the name of the price, so that every report by price sets these tickets apart */
+function lineOf(state: ReplicaState, ticket: OldTicket, seller: string | undefined): TicketLine {
+  const { eventId, areaId, slot, priceMinor } = ticket
+  const house = found(state.houses.get(eventId), 'event', eventId)
+  const event = found(house.event, 'event', eventId).value
+  const { area, placeLabel, kind, door, viewNote } = found(
+    placeAt(state, house, ticket),
+    'place',
+    `${areaId} ${slot}`,
+  )
+  const [type] = typesSelling(state, ticket)
+  const own = ticket.priceName ?? termsOf(state, {}).priceName
+  const priceName = seller && !own.endsWith(`(${seller})`) ? `${own} (${seller})` : own
+  const { charges } = ticketCharges(event, houseCharges(state))
+  return {
+    eventId,
+    areaId,
+    slot,
+    areaName: area.name,
+    placeLabel,
+    eventName: event.name,
+    eventStart: event.start,
+    ticketType: type?.type ?? areaId,
+    ticketName: type?.name ?? area.name,
+    priceType: priceElsewhere + shortHash(priceName),
+    priceName,
+    priceMinor,
+    ...(charges && { charges: { tax: charges.tax } }),
+    ...(kind && kind !== 'seat' && { seatKind: kind }),
+    door,
+    viewNote,
+  }
+}
+
+/** A season ticket is one seat on all dates of a package. Where the seats differ, the first of each date is one person's, and so on. */
+function withSeasons(
+  state: ReplicaState,
+  orderId: string,
+  tickets: readonly OldTicket[],
+  lines: TicketLine[],
+): TicketLine[] {
+  if (!tickets.some(own => own.season)) return lines
+  const timesOf = (line: TicketLine) =>
+    seatOf(line.placeLabel) ? lines.filter(other => seatName(other) === seatName(line)).length : 0
+  const inTurn = lines.toSorted((a, b) => timesOf(b) - timesOf(a) || seatName(a).localeCompare(seatName(b)))
+  const seasonOf = (line: TicketLine) => tickets[lines.indexOf(line)]?.season
+  const holderOf = (line: TicketLine) => {
+    const together = inTurn.filter(
+      own => own.eventId === line.eventId && seasonOf(own)?.packageId === seasonOf(line)?.packageId,
+    )
+    return shortHash(orderId, seasonOf(line)?.packageId, together.indexOf(line))
+  }
+  const holders = lines.map(holderOf)
+  const priceTypes = entriesOf(state, 'priceTypes', Date.now())
+  return lines.map((line, n) => {
+    const { season, priceName = '' } = tickets[n] ?? {}
+    if (!season) return line
+    const usual = termsOf(state, {})
+    const { priceType = usual.priceType, name = usual.priceName } =
+      priceTypes.find(own => isSameName(own.name, priceName)) ?? {}
+    const holderId = holders[n] ?? ''
+    const dates = Math.max(2, holders.filter(own => own === holderId).length)
+    return {
+      ...line,
+      season: { ...season, holderId, priceType, priceName: name, dates, singleMinor: line.priceMinor },
+    }
+  })
+}

@@ -1,0 +1,103 @@
+import { tillElsewhere } from '#shared/orders/elsewhere'
+import { numberText } from '#shared/orders/numbers'
+import type { Order } from '#shared/orders/order'
+import { keptLines } from '#shared/orders/order-rules'
+import { put, remove } from '../../../../cluster/txn'
+import { keyspace, oldCodeKeys, purchasesOf } from '../../../../keyspace'
+import { orderIdsOf, orderKey, putOrder, readOrders } from '../../../orders'
+import { type Held, isUntouched, type Parts, readAll, type Stored, type Write } from '../shelf'
+import { idStart, type Said, saidOf } from './order'
+import type { Places } from './places'
+
+export type HeldOrder = Held<Order & Stored>
+
+/** An order that a file may speak of. */
+export interface Known extends Said {
+  /** Absent until it is first written, and for an order that the house has sold itself. */
+  held?: HeldOrder
+  /** Only files have made it, so a file may change it. */
+  isOpen: boolean
+  buyerName?: string | undefined
+}
+
+export async function readImported({ connection }: Pick<Parts, 'connection'>): Promise<HeldOrder[]> {
+  const all = await readAll(connection, {
+    ...keyspace.order,
+    prefix: () => keyspace.order.prefix() + idStart,
+  })
+  return all.filter((held): held is typeof held & HeldOrder => 'elsewhere' in held.value)
+}
+
+/** The imported orders, by their ids, numbers and barcodes. */
+export async function openOrders(parts: Parts) {
+  const { connection } = parts
+  const records = await readImported(parts)
+  const [byId, byNumber, byCode] = [
+    new Map<string, Known>(),
+    new Map<string, Known>(),
+    new Map<string, Known>(),
+  ]
+  const searched = new Set<string>()
+  let last = 0
+  function list(known: Known): Known {
+    byId.set(known.orderId, known)
+    byNumber.set(known.number, known)
+    for (const { code, isCancelled } of known.elsewhere.tickets)
+      if (code && !(isCancelled && byCode.has(code))) byCode.set(code, known)
+    return known
+  }
+  for (const held of records) {
+    list({ ...saidOf(held.value), held, isOpen: isUntouched(held.value) })
+    last = Math.max(last, Number(held.value.number.split('-')[1]))
+  }
+  return {
+    records,
+    list,
+    byId,
+    byCode,
+    nextNumber: () => numberText(tillElsewhere, 'order', ++last),
+    /** The order that has this as its number here, as in the house's own export. */
+    async numbered(number: string, eventId: string): Promise<Known | undefined> {
+      if (/^\w+-\d{6,}$/.test(number) && !byNumber.has(number) && !searched.has(eventId)) {
+        searched.add(eventId)
+        const orderIds = [...(await orderIdsOf(connection, eventId))].filter(own => !byId.has(own))
+        for (const { order } of await readOrders(connection, orderIds))
+          list({
+            ...saidOf(order),
+            elsewhere: { tickets: keptLines(order).map(({ season: _, ...line }) => line) },
+            isOpen: false,
+          })
+      }
+      return byNumber.get(number)
+    },
+  }
+}
+
+/** Takes an order from one state to another, with its claims and its indexes. Undefined stands for no order. */
+export function orderWrite(
+  places: Places,
+  held: HeldOrder,
+  before: Order | undefined,
+  after: Order | undefined,
+): Write {
+  const [had, has] = [before, after].map(
+    order =>
+      new Map(
+        order && [
+          ...purchasesOf(order),
+          ...[...oldCodeKeys(order)].map(key => [key, keyspace.oldCode.encode({})] as const),
+        ],
+      ),
+  )
+  const { ops, guards } = places.moved(before, after)
+  return {
+    held,
+    guards,
+    ops: [
+      after ? putOrder(after) : remove(orderKey(held.value.orderId)),
+      ...ops,
+      ...[...(has ?? [])].flatMap(([key, text]) => (had?.get(key) === text ? [] : put(key, text))),
+      ...[...(had?.keys() ?? [])].flatMap(key => (has?.has(key) ? [] : remove(key))),
+    ],
+  }
+}

@@ -1,0 +1,155 @@
+import type { Order, Place } from '#shared/orders/order'
+import { agencyOf } from '#shared/selling/block'
+import { slotState } from '#shared/selling/occupancy'
+import { allUnder } from '../../../../cluster/all-under'
+import type { Compare, Op } from '../../../../cluster/model'
+import { absent, put, remove, unchanged } from '../../../../cluster/txn'
+import { type Claim, claimKey, claimsOf, keyspace, lentKey } from '../../../../keyspace'
+import { placeAt, rivalsOf, shownState } from '../../../../replica'
+import type { Parts } from '../shelf'
+
+const { claim, lent } = keyspace
+
+/** Who has a place: an order, or else somebody with this name. */
+export type Holder = { orderId: string } | { name: string }
+
+export type Places = ReturnType<typeof openPlaces>
+
+/** Who has the places of the performances that an import touches, as it will be once the import's orders are written. */
+export function openPlaces({ connection, replica }: Parts) {
+  const loaded = new Set<string>()
+  /** The texts of the claims in the cluster, and the blocks that sold places go back to. */
+  const [stored, blocksBehind] = [new Map<string, string>(), new Map<string, string>()]
+  /** The orders that have taken places since. An empty text frees a place. */
+  const planned = new Map<string, string>()
+  /** Where the search for a free place goes on. */
+  const reached = new Map<string, number>()
+
+  /** An unreadable claim still takes its place. */
+  function read(text: string | undefined): Claim | undefined {
+    const decoded = text === undefined ? undefined : claim.decode(text)
+    return (
+      decoded &&
+      (decoded.ok ? decoded.value : { v: 1, state: 'block', kind: 'withdrawn', reason: '', by: '?' })
+    )
+  }
+  function claimAt(place: Place): Claim | { state: 'planned'; orderId: string } | undefined {
+    const key = claimKey(place)
+    const [orderId, now] = [planned.get(key), read(stored.get(key))]
+    if (orderId) return { state: 'planned', orderId }
+    return orderId === undefined || now?.state === 'block' ? now : read(blocksBehind.get(key))
+  }
+  const houseOf = (eventId: string) => replica.state.houses.get(eventId)
+  const agencyAt = (place: Place, own = claimAt(place)) =>
+    own?.state === 'block' ? agencyOf(own, houseOf(place.eventId)?.event?.value ?? {}) : undefined
+  const rivals = (place: Place) => rivalsOf(replica.state, { ...place, placeLabel: '' })
+
+  /** A sold ticket outweighs a hold of the house, but not another agency's quota. */
+  function holderOf(place: Place, agency: string | undefined): Holder | undefined {
+    for (const own of [place, ...rivals(place)]) {
+      const found = claimAt(own)
+      if (found?.state === 'hold') return { name: found.sellerName }
+      if (found && found.state !== 'block') return { orderId: found.orderId }
+      if (!found) continue
+      const other = agencyAt(own, found)
+      if (other && other !== agency) return { name: other }
+      if (found.kind === 'withdrawn' || found.lostSale || found.keptInsteadOf) return { name: found.reason }
+    }
+    return undefined
+  }
+
+  /** A place of the agency's quota, or else a free one. Without an area, an ordinary seat. */
+  function pick(eventId: string, wanted: string | undefined, agency: string | undefined): Place | undefined {
+    const house = houseOf(eventId)
+    const next = (name: string, end: number, fits: (slot: number) => boolean) => {
+      let slot = reached.get(name) ?? 0
+      while (slot < end && !fits(slot)) slot++
+      reached.set(name, slot)
+      return slot < end ? slot : undefined
+    }
+    // In a trial, a performance that the import would make has room for all.
+    if (!house) {
+      const place = { eventId, areaId: wanted ?? 'any' }
+      return { ...place, slot: next(eventId, Infinity, slot => !claimAt({ ...place, slot })) ?? 0 }
+    }
+    const areas = [...house.areas].filter(([areaId, { area }]) =>
+      wanted ? areaId === wanted : area?.value.kind === 'seated',
+    )
+    for (const from of new Set([agency, undefined]))
+      for (const [areaId, kept] of areas) {
+        const slot = next(`${eventId} ${areaId} ${from}`, kept.area?.value.capacity ?? 0, at => {
+          const [place, found] = [
+            { eventId, areaId, slot: at },
+            placeAt(replica.state, house, { areaId, slot: at }),
+          ]
+          if (!found || holderOf(place, agency)) return false
+          if (from) return agencyAt(place) === from
+          const isFree = planned.has(claimKey(place)) || shownState(kept, at) === slotState.free
+          return isFree && !claimAt(place) && (found.kind ?? 'seat') === 'seat'
+        })
+        if (slot !== undefined) return { eventId, areaId, slot }
+      }
+    return undefined
+  }
+
+  /** Writes the claims that differ between two states of an order. A block that it takes comes back when it lets go. */
+  function moved(before: Order | undefined, after: Order | undefined): { ops: Op[]; guards: Compare[] } {
+    const [had, has] = [before, after].map(order => (order ? claimsOf(order) : new Map<string, string>()))
+    const [ops, guards]: [Op[], Compare[]] = [[], []]
+    for (const line of before?.lines ?? []) {
+      const key = claimKey(line)
+      if (has?.has(key)) continue
+      const block = blocksBehind.get(key)
+      ops.push(...(block ? [put(key, block), remove(lentKey(line))] : [remove(key)]))
+      blocksBehind.delete(key)
+      if (block) stored.set(key, block)
+      else stored.delete(key)
+    }
+    for (const line of after?.lines ?? []) {
+      const key = claimKey(line)
+      const [text = '', was] = [has?.get(key), stored.get(key)]
+      if (text !== had?.get(key)) ops.push(put(key, text))
+      stored.set(key, text)
+      if (had?.has(key)) continue
+      const block = read(was)
+      if (was && block?.state === 'block') {
+        guards.push({ key, target: 'value', is: '=', value: was })
+        ops.push(put(lentKey(line), lent.encode(block)))
+        blocksBehind.set(key, was)
+      } else guards.push(absent(key))
+      for (const rival of rivals(line).map(claimKey)) {
+        const value = stored.get(rival)
+        guards.push(value ? { key: rival, target: 'value', is: '=', value } : absent(rival))
+      }
+      const house = houseOf(line.eventId)
+      guards.push(
+        unchanged(keyspace.event.key(line.eventId), house?.event?.modRevision ?? 0),
+        unchanged(
+          keyspace.area.key(line.eventId, line.areaId),
+          house?.areas.get(line.areaId)?.area?.modRevision ?? 0,
+        ),
+      )
+    }
+    return { ops, guards: [...new Map(guards.map(own => [own.key, own])).values()] }
+  }
+
+  return {
+    holderOf,
+    pick,
+    moved,
+    /** Gives a place to an order, or frees it. */
+    plan(place: Place, orderId = ''): void {
+      planned.set(claimKey(place), orderId)
+      if (!orderId) reached.clear()
+    },
+    async load(eventId: string): Promise<void> {
+      if (loaded.has(eventId)) return
+      loaded.add(eventId)
+      for (const { key, value } of await allUnder(connection, claim.prefix(eventId))) stored.set(key, value)
+      for (const kv of await allUnder(connection, lent.prefix(eventId))) {
+        const { since: _ofItsKind, ...block } = lent.read(kv)
+        blocksBehind.set(claim.prefix() + kv.key.slice(lent.prefix().length), claim.encode(block))
+      }
+    },
+  }
+}

@@ -1,0 +1,100 @@
+import { newId } from '#shared/base/ids'
+import type { Quota } from '#shared/imports/contract'
+import { csvOf, notInQuota } from '#shared/imports/file/write'
+import type { HouseTerms } from '#shared/imports/house-terms'
+import { terminal } from '../../transport'
+import { Button } from '../../ui/button'
+import { Card } from '../../ui/card'
+import { CheckBox } from '../../ui/check-box'
+import { fullMoment } from '../../ui/dates'
+import { saveFile } from '../../ui/documents'
+import { unlessDoubtful } from '../../ui/doubt'
+import { FailureCallout } from '../../ui/failure-callout'
+import { namePartOf } from '../../ui/name-part'
+import { formatMoney } from '../../ui/text'
+import { importsText } from '../../ui/text/later'
+import { useAction } from '../../ui/use-action'
+import { useRead } from '../../ui/use-latest'
+
+const text = importsText.agencies
+
+/** What each agency holds, has sold and owes. @param version changes with each import */
+export function AgenciesCard({ house, version }: { house: HouseTerms; version: string }) {
+  const { answer, state, run } = useRead(() => terminal.imports.quotas({}), version)
+  const step = useAction(async (work: () => Promise<unknown>) => void (await work().finally(run)))
+  const rows = (answer?.quotas ?? [])
+    .flatMap(quota =>
+      house.performances.flatMap(own => (own.eventId === quota.eventId ? { ...own, ...quota } : [])),
+    )
+    .sort((a, b) => Number(a.isFinal) - Number(b.isFinal) || a.start.localeCompare(b.start))
+  const of = ({ agency, eventId }: Quota) => ({ operationId: newId(), agency, eventId })
+  const handOut = async (agency: string) =>
+    saveFile(
+      csvOf(await terminal.imports.handOutQuota({ agency }), house, notInQuota),
+      `${namePartOf(agency).join('')}.csv`,
+    )
+
+  return (
+    <Card title={text.title} className="shrink-0">
+      <div className="wrap-anywhere grid grid-cols-1 gap-3 p-4">
+        <p className="text-ink-soft">{text.about}</p>
+        <FailureCallout state={step.state.status === 'failed' ? step.state : state} />
+        {[...new Set(rows.map(({ agency }) => agency))].map(agency => {
+          const own = rows.filter(row => row.agency === agency)
+          const owed = [...new Set(own.map(({ currency }) => currency))].map(currency =>
+            formatMoney(
+              own.reduce((all, row) => all + (row.currency === currency ? row.owesMinor : 0), 0),
+              currency,
+            ),
+          )
+          return (
+            <section key={agency} aria-label={agency} className="grid grid-cols-1 gap-1">
+              <div className="flex items-center justify-between gap-3">
+                <h3 className="text-label">{`${agency} ${text.owes(owed.join(' + '))}`}</h3>
+                {own.some(({ held }) => held > 0) && (
+                  <Button size="small" busy={step.busy} onClick={() => void step.run(() => handOut(agency))}>
+                    {text.handOut}
+                  </Button>
+                )}
+              </div>
+              <ul>
+                {own.map(row => (
+                  <li key={row.eventId} className="flex items-center gap-3 border-line border-t py-1">
+                    <p className="min-w-0 grow">
+                      <span className="block">{`${row.name}, ${fullMoment(row.start, house.timeZone)}`}</span>
+                      <span className="text-ink-soft text-meta">
+                        {text.state(row.held, row.sold, formatMoney(row.owesMinor, row.currency))}
+                      </span>
+                    </p>
+                    {row.held > 0 && (
+                      <Button
+                        size="small"
+                        busy={step.busy}
+                        onClick={() =>
+                          unlessDoubtful(text.ask(row.held, agency), () =>
+                            step.run(() => terminal.imports.takeQuotaBack(of(row))),
+                          )
+                        }
+                      >
+                        {text.takeBack}
+                      </Button>
+                    )}
+                    <div className="shrink-0">
+                      <CheckBox
+                        label={text.isFinal}
+                        checked={row.isFinal}
+                        onChecked={isFinal =>
+                          void step.run(() => terminal.imports.setFinalList({ ...of(row), isFinal }))
+                        }
+                      />
+                    </div>
+                  </li>
+                ))}
+              </ul>
+            </section>
+          )
+        })}
+      </div>
+    </Card>
+  )
+}

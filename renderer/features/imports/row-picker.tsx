@@ -1,0 +1,77 @@
+import { labelKey, rowKey } from '#shared/imports/file/tickets/seats'
+import type { HouseArea, HouseTerms } from '#shared/imports/house-terms'
+import { importsText as text } from '../../ui/text/later'
+
+interface RowPickerProps {
+  house: HouseTerms
+  areas: readonly HouseArea[]
+  /** The numbers of the seats that wait for a row. */
+  seats: ReadonlySet<string>
+  chosen: string
+  onChoose(row: string): void
+}
+
+/** A larger plan is too small to click on here, and has only the list. */
+const seatsAtMost = 3_000
+
+/** The plan's rows, for the mouse. Each marks where the file's seats would be; the list above it serves the keyboard. */
+export function RowPicker({ house, areas, seats, chosen, onChoose }: RowPickerProps) {
+  const rows = areas.flatMap(area =>
+    (house.sections[area.sectionId ?? ''] ?? []).map(row => ({ ...row, key: rowKey(area, row), area })),
+  )
+  const all = rows.flatMap(row => row.seats)
+  if (all.length === 0 || all.length > seatsAtMost) return null
+  const steps = rows.flatMap(({ seats: [one, next] }) =>
+    one && next ? Math.hypot(one.x - next.x, one.y - next.y) : [],
+  )
+  const pitch = steps.sort((a, b) => a - b)[Math.floor(steps.length / 2)] || 1
+  const [xs, ys] = [all.map(({ x }) => x), all.map(({ y }) => y)]
+  const [left, top] = [Math.min(...xs) - 3 * pitch, Math.min(...ys) - pitch]
+  return (
+    <figure className="grid gap-1">
+      <svg
+        aria-hidden
+        viewBox={[left, top, Math.max(...xs) + pitch - left, Math.max(...ys) + pitch - top].join(' ')}
+        className="max-h-56 w-full rounded-card bg-sunken"
+      >
+        {rows.map(({ key, label, area, seats: own }) => {
+          const [first] = own.toSorted((a, b) => a.x - b.x)
+          return (
+            // biome-ignore lint/a11y/noStaticElementInteractions: the list above offers the same choice
+            <g key={key} data-row={key} onClick={() => onChoose(key)} className="group cursor-pointer">
+              <title>{`${area.name} ${label}`}</title>
+              <text
+                x={(first?.x ?? 0) - pitch}
+                y={first?.y}
+                fontSize={pitch}
+                textAnchor="end"
+                dominantBaseline="central"
+                className="fill-ink-soft"
+              >
+                {label}
+              </text>
+              {own.map(({ slot, x, y, label: number }) => (
+                <circle
+                  key={slot}
+                  cx={x}
+                  cy={y}
+                  r={pitch * 0.4}
+                  stroke="transparent"
+                  strokeWidth={pitch * 0.4}
+                  className={
+                    !seats.has(labelKey(number))
+                      ? 'fill-line-strong group-hover:fill-ink-faint'
+                      : key === chosen
+                        ? 'fill-accent'
+                        : 'fill-warn opacity-40 group-hover:opacity-100'
+                  }
+                />
+              ))}
+            </g>
+          )
+        })}
+      </svg>
+      <figcaption className="text-ink-soft text-meta">{text.onPlan}</figcaption>
+    </figure>
+  )
+}

@@ -1,0 +1,93 @@
+import { sum } from '../../orders/worth'
+import type { Fate } from '../contract'
+import type { Entry } from '../entries'
+import type { HouseTerms } from '../house-terms'
+import type { Verdicts } from '../in-parts'
+import { Rejection } from './reading'
+import { performanceOf, placeText } from './tickets/names'
+import { dated } from './tickets/performances'
+import type { Understood } from './understand'
+
+/* What a file comes to, once the house has said what it can take. */
+
+/** The rows that cannot be read, and those that the house refuses, by their lines. */
+export function rejectedOf(
+  { found, lines, rejected }: Understood,
+  { refused }: Verdicts,
+  house: HouseTerms,
+): Rejection[] {
+  const byHouse = refused.flatMap(({ n, reason, ticket, other }) => {
+    const entry = found.kind === 'tickets' && found.entries[n]
+    if (!entry) return []
+    const place = [dated(performanceOf(entry, house), house.timeZone), placeText(entry, ticket, house)]
+    const value = reason === 'code-taken' ? entry.tickets[ticket]?.code : place.filter(Boolean).join(', ')
+    const own = [entry.order.buyer?.name, entry.order.number].filter(Boolean).join(', ')
+    return Object.assign(new Rejection(reason, value), { line: lines[n], buyers: [own, other] })
+  })
+  return [...rejected, ...byHouse].sort((a, b) => a.line - b.line)
+}
+
+const worthOf = ({ tickets, state }: Entry<'tickets'>) =>
+  state === 'cancelled' ? 0 : sum(tickets.map(own => own.priceMinor))
+
+/** What the valid tickets or gift cards are worth, by currency. */
+export function totalOf({ found }: Understood, { fates }: Verdicts): Record<string, number> | undefined {
+  if (found.kind !== 'gift-cards' && found.kind !== 'tickets') return undefined
+  const total: Record<string, number> = {}
+  for (const [n, entry] of found.entries.entries())
+    if (fates[n] !== 'refused')
+      total[entry.currency] =
+        (total[entry.currency] ?? 0) + ('balanceMinor' in entry ? entry.balanceMinor : worthOf(entry))
+  return total
+}
+
+interface Tally {
+  tickets: number
+  minor: number
+}
+
+/** One performance's tickets in the file, and those of them that the house has. */
+export interface ProofRow {
+  performance: string
+  currency: string
+  old: Tally
+  new: Tally
+}
+
+/** @param isHad whether a fate counts for the house. Before an import, those that will be written do. */
+export function proofOf(
+  { found, rejected }: Understood,
+  { fates }: Verdicts,
+  house: HouseTerms,
+  isHad: (fate: Fate) => boolean,
+): ProofRow[] {
+  const rows = new Map<string, ProofRow>()
+  function add({ performance, currency, tickets, minor }: NonNullable<Rejection['sale']>, isHere: boolean) {
+    const key = `${performance.slice(-16)} ${performance} ${currency}`
+    const row = rows.get(key) ?? {
+      performance,
+      currency,
+      old: { tickets: 0, minor: 0 },
+      new: { tickets: 0, minor: 0 },
+    }
+    rows.set(key, row)
+    for (const tally of isHere ? [row.old, row.new] : [row.old]) {
+      tally.tickets += tickets
+      tally.minor += minor
+    }
+  }
+  for (const [n, entry] of found.kind === 'tickets' ? found.entries.entries() : []) {
+    const performance = dated(performanceOf(entry, house), house.timeZone)
+    const sale = {
+      performance,
+      currency: entry.currency,
+      tickets: entry.tickets.length,
+      minor: worthOf(entry),
+    }
+    if (entry.state !== 'cancelled') add(sale, isHad(fates[n] ?? 'refused'))
+  }
+  for (const { sale } of rejected) if (sale) add(sale, false)
+  return [...rows].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, row]) => row)
+}
+
+export const comesIn = (fate: Fate): boolean => fate !== 'refused' && fate !== 'kept'

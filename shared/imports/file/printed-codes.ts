@@ -1,0 +1,25 @@
+import { type Reading, Rejection } from './reading'
+import { isSpoiled } from './row'
+
+/** A spreadsheet makes a date of `1-2`. */
+export const isMadeDate = (cell: string): boolean =>
+  /^\d{4}-\d\d-\d\d(T|$)|^\d\d?[-. ]+\p{Lu}\p{Ll}{2}$/u.test(cell)
+
+/**
+ * Reads the codes of one file. A code stays as it was printed, so `0004711` and `4711` are two. The returned function throws a
+ * `Rejection` for one that a spreadsheet has spoiled.
+ */
+export function printedCodes(reading: Reading, codes: readonly string[]): (cell: string) => string {
+  const lengths = codes.filter(code => /^\d+$/.test(code)).map(code => code.length)
+  const longest = lengths.reduce((most, own) => Math.max(most, own), 0)
+  const mayLackZeros =
+    codes.some(code => /^0\d+$/.test(code)) ||
+    lengths.filter(own => own === longest).length > lengths.length / 2
+  const written = new Set(codes)
+  return code => {
+    if (isSpoiled(code) || isMadeDate(code)) throw new Rejection('spoiled', code)
+    const padded = code.padStart(longest, '0')
+    const isShort = mayLackZeros && /^[1-9]\d*$/.test(code) && padded !== code
+    return isShort && reading.ask('lost-zeros', code) === 'pad' && !written.has(padded) ? padded : code
+  }
+}

@@ -1,0 +1,228 @@
+import { folded, joined } from '../../../base/folded'
+import { personKey } from '../../../customers/surname'
+import { sharesOf } from '../../../seasons/shares'
+import { type Entry, floorId, ticketsInRow } from '../../entries'
+import { printedCodes } from '../printed-codes'
+import { customerIn } from '../read-customers'
+import { type Reading, Rejection } from '../reading'
+import { isSpoiled, type Reader, type Row } from '../row'
+import { dated, type Meant, performanceFinder, performanceSaid } from './performances'
+import { type SeatSaid, seatOnPlan, seatsLike, seatsSaid, seatText } from './seats'
+import { stateOf } from './state'
+
+type Sold = Entry<'tickets'>
+type TicketRow = Row<'tickets'>
+
+const articles =
+  /\b(program(me|mheft)?s?|merch\w*|shirt|parking|drinks?|donation|spende|fees?|gebuhr|shipping|postage|versand)\b/
+
+const codesIn = (cell: string) => cell.split(/[,;|]\s*|\n/).filter(Boolean)
+
+export const ticketReader: Reader<'tickets', Sold> = {
+  dates: ['start', 'soldAt'],
+  sums: ['price', 'total'],
+
+  begin(reading, column) {
+    const performanceOf = performanceFinder(reading)
+    const asPrinted = printedCodes(reading, column('barcode').flatMap(codesIn))
+    const orderOf = orderFinder(reading)
+    const seen = new Set<string>()
+
+    function read(
+      row: TicketRow,
+      state: Sold['state'],
+      sale: NonNullable<Rejection['sale']>,
+    ): Sold | undefined {
+      const meant = performanceOf(row)
+      if (!meant) return undefined
+      const performance = dated(meant, reading.house.timeZone)
+      sale.performance = performance
+      const codes = codesIn(row.all('barcode')[0] ?? '').map(asPrinted)
+      const seats = seatsSaid(row)
+      sale.tickets = Math.max(sale.tickets, seats.length, codes.length, 1)
+      Object.assign(sale, sumOf(row, sale.tickets, meant.currency))
+      if (
+        [seats, codes].some(({ length }) => length > 0 && length !== sale.tickets) ||
+        sale.tickets > ticketsInRow
+      )
+        throw new Rejection('counts', String(sale.tickets))
+      const priceName =
+        [...new Set(row.all('priceName'))]
+          .join(', ')
+          .replace(/^\d+ ?[x×] /, '')
+          .slice(0, 80) || undefined
+      const shown = [performance, ...seats.map(seatText)].join(', ')
+      const isOver = Date.parse(meant.start) <= reading.house.nowMs
+      const isVoid = state === 'cancelled' || (state === 'unpaid' && isOver)
+      if (isVoid && meant.is === undefined) return void reading.ask('cancelled', shown)
+      const agency = agencyOf(reading, meant)
+      const order = orderOf(row, performance, codes)
+      if (
+        agency &&
+        row.has('barcode') &&
+        !codes[0] &&
+        !order.buyer &&
+        !order.number &&
+        reading.ask('unsold', shown) !== 'sold'
+      )
+        return undefined
+
+      const is = meant.is ?? plan(reading, meant, seats[0], sale.currency)
+      const isOnPlan = seats.length > 0 && meant.areas.some(({ sectionId }) => sectionId)
+      const anywhere = isOnPlan ? {} : areaFor(reading, meant, row.text('area'), priceName)
+      if (!anywhere) {
+        const article = [priceName, row.text('total') ?? row.text('price')].filter(Boolean).join(' ')
+        if (!isVoid) order.notes = [order.notes, article].filter(Boolean).join('; ')
+        return undefined
+      }
+      const tickets = sharesOf(sale.minor, Array(sale.tickets).fill(1)).map((priceMinor, n) => ({
+        ...(isOnPlan && seats[n] ? seatOnPlan(reading, meant.areas, seats[n]) : anywhere),
+        code: codes[n],
+        priceMinor,
+      }))
+      const same = JSON.stringify([order.key, performance, state, tickets])
+      if ((codes[0] || isOnPlan) && seen.has(same)) return void reading.ask('twice', shown)
+      seen.add(same)
+      if (isVoid) reading.ask('cancelled', shown)
+      else {
+        if (state === 'unpaid') reading.ask('unpaid', shown)
+        if (!row.text('price') && !row.text('total')) reading.ask('no-price', shown)
+        if (!order.at && !agency && !isOver && state === 'paid') reading.ask('undated', '')
+        if (typeof is !== 'string' && !is.plan) is.capacity = (is.capacity ?? 0) + sale.tickets
+      }
+      const season = row.text('season')?.slice(0, 70)
+      return {
+        order,
+        agency,
+        performance: is,
+        state: isVoid ? 'cancelled' : state,
+        currency: sale.currency,
+        priceName,
+        season,
+        tickets,
+      }
+    }
+
+    return row => {
+      const state = stateOf(row, reading)
+      const sale = {
+        performance: performanceSaid(row),
+        tickets: 1,
+        minor: 0,
+        currency: reading.house.currency,
+      }
+      try {
+        sale.tickets = row.count('quantity') ?? 1
+        Object.assign(sale, sumOf(row, sale.tickets))
+        const isRefunded = sale.minor === 0 && Boolean(row.minor('refunded', sale.currency))
+        return read(row, isRefunded || sale.tickets === 0 ? 'cancelled' : state, sale)
+      } catch (error) {
+        if (!(error instanceof Rejection)) throw error
+        // What takes no seat need not be understood.
+        if (state === 'cancelled') return void reading.ask('cancelled', sale.performance)
+        throw Object.assign(error, { sale })
+      }
+    }
+  },
+
+  /** An order's rows stand together. Orders with a cancelled row come first, because a later one may have its seat. */
+  inOrder(rows) {
+    const orders = new Map<string, typeof rows>()
+    for (const row of rows)
+      if (!orders.get(row.entry.order.key)?.push(row)) orders.set(row.entry.order.key, [row])
+    const isCancelled = ({ entry }: (typeof rows)[number]) => entry.state === 'cancelled'
+    return [...orders.values()]
+      .sort((one, other) => Number(other.some(isCancelled)) - Number(one.some(isCancelled)))
+      .flatMap(own => own.sort((one, other) => Number(isCancelled(one)) - Number(isCancelled(other))))
+  },
+}
+
+/** What the house has kept for a row. `price` is for one ticket, and `total` for all. */
+function sumOf(row: TicketRow, tickets: number, usual?: string) {
+  const currency = row.currency(row.text('price') ?? row.text('total'), usual)
+  const [price, total, refunded = 0] = (['price', 'total', 'refunded'] as const).map(field =>
+    row.minor(field, currency),
+  )
+  const paid = price !== undefined && (tickets === 1 || total === undefined) ? price * tickets : (total ?? 0)
+  return { minor: Math.max(0, paid - refunded), currency }
+}
+
+/** Gives the rows of one order the same object. Without a number, an order is what one buyer has of one performance or package. */
+function orderFinder(reading: Reading) {
+  const orders = new Map<string, Sold['order']>()
+  const cards = new Map<string, string>()
+  return (row: TicketRow, performance: string, [code]: readonly string[]): Sold['order'] => {
+    const number = row.text('order')
+    if (number && isSpoiled(number)) throw new Rejection('spoiled', number)
+    const at = row.instant(row.text('soldAt'), '12:00')
+    const isNamed = (['name', 'lastName', 'firstName', 'email'] as const).some(field => row.text(field))
+    const buyerIn = () =>
+      isNamed ? { ...customerIn(row.as<'customers'>(), reading), notes: undefined } : undefined
+    let key = `#${number}`
+    if (!number) {
+      const buyer = buyerIn()
+      const person = buyer && (buyer.oldId ?? `${buyer.email?.toLowerCase()} ${personKey(buyer.name)}`)
+      key = [person ?? code, row.text('season') ?? performance, at].join('|')
+      // One barcode may be a subscriber's card for several dates.
+      if (code && person) key = cards.get(`${person} ${code}`) ?? key
+      if (code && person) cards.set(`${person} ${code}`, key)
+    }
+    const order = orders.get(key) ?? { key, number, at, notes: row.all('notes').join(' ') || undefined }
+    order.buyer ??= buyerIn()
+    orders.set(key, order)
+    return order
+  }
+}
+
+function agencyOf(reading: Reading, { agencies }: Meant): Sold['agency'] {
+  if (agencies.length === 0 && !reading.isAnswered('seller')) return undefined
+  const all = () => [...new Set(reading.house.performances.flatMap(own => own.agencies))]
+  const { answer, labels } = reading.askAbout('seller', '', {
+    named: () => all().map(name => [`agency:${name}`, name]),
+  })
+  const name = labels[answer]
+  return name === undefined ? undefined : { name, isFinal: reading.ask('final', '') === 'yes' }
+}
+
+/** A performance that the import makes gets the first plan that has its first seat, or else a standing place for each ticket. */
+function plan(
+  { house }: Reading,
+  meant: Meant,
+  seat: SeatSaid | undefined,
+  currency: string,
+): Entry<'events'> {
+  const fitting = house.layouts.filter(({ areas }) => seat && seatsLike(house, areas, seat).length > 0)
+  const layout =
+    fitting.find(({ areas }) => areas.some(({ name }) => joined(name) === joined(seat?.area ?? ''))) ??
+    fitting[0]
+  const { name, start } = meant
+  const { hallId = '', layoutId = '', version = 0 } = layout?.plan ?? {}
+  const places = layout && { plan: { hallId, layoutId, version } }
+  meant.areas = layout?.areas ?? [{ areaId: floorId, name: '' }]
+  meant.currency = currency
+  meant.is = { name, production: folded(name) || name, start, currency, isOnSale: false, ...places }
+  return meant.is
+}
+
+/** Where the tickets of a row without a seat go. @returns undefined for an article, and no area for any free seat */
+function areaFor(
+  reading: Reading,
+  { areas }: Meant,
+  area: string | undefined,
+  priceName = '',
+): { areaId?: string | undefined } | undefined {
+  const standing = areas.filter(({ sectionId }) => !sectionId)
+  const named = standing.find(
+    ({ name }) => name && [area ?? '', priceName].some(text => joined(text).includes(joined(name))),
+  )
+  const isArticle = !named && articles.test(folded(priceName))
+  const sure = named ?? (areas.length === 1 && !isArticle ? standing[0] : undefined)
+  if (sure || areas.length === 0) return { areaId: sure?.areaId }
+  const { answer } = reading.askAbout('no-seat', '', {
+    about: area ?? priceName,
+    own: standing.length < areas.length ? undefined : ['note'],
+    named: () => standing.map(own => [own.areaId, own.name || priceName]),
+    usual: isArticle ? 'note' : (standing[0]?.areaId ?? 'free'),
+  })
+  return answer === 'note' ? undefined : { areaId: standing.find(own => own.areaId === answer)?.areaId }
+}

@@ -1,0 +1,105 @@
+import { folded } from '../../../base/folded'
+import { localAt } from '../../../base/local-time'
+import type { Entry } from '../../entries'
+import type { HouseArea, HousePerformance } from '../../house-terms'
+import { hasTime, timeIn } from '../dates'
+import { type Reading, Rejection } from '../reading'
+import type { Row } from '../row'
+
+/** The performance that rows of a file are for. `is` is absent until the first of them has shown which plan a new one needs. */
+export interface Meant {
+  is?: Entry<'tickets'>['performance']
+  name: string
+  start: string
+  areas: readonly HouseArea[]
+  currency?: string
+  agencies: readonly string[]
+}
+
+export const dated = ({ name, start }: Pick<Meant, 'name' | 'start'>, timeZone: string): string =>
+  `${name}, ${localAt(Date.parse(start), timeZone).replace('T', ' ')}`
+
+/** What a row says of its performance, for a message. */
+export const performanceSaid = (row: Row<'tickets'>): string =>
+  [row.text('event') ?? row.text('eventId'), row.text('start'), row.text('time')].filter(Boolean).join(', ')
+
+/** `The Glass Orchard` is `Glass Orchard`, and `glass-orchard`. */
+function areAlike(one: string, other: string): boolean {
+  const [a, b] = [` ${folded(one)} `, ` ${folded(other)} `]
+  return a.trim() !== '' && b.trim() !== '' && (a.includes(b) || b.includes(a))
+}
+
+const minuteOf = (at: string) => Math.floor(Date.parse(at) / 60_000)
+
+const offeredAtMost = 200
+
+/**
+ * Finds each row's performance, and asks where that is not certain. The returned function gives undefined for one that is left
+ * out, and throws a `Rejection` for one that nobody knows.
+ */
+export function performanceFinder(reading: Reading): (row: Row<'tickets'>) => Meant | undefined {
+  const { performances, timeZone, nowMs } = reading.house
+  const dayOf = (at: string) => localAt(Date.parse(at), timeZone).slice(0, 10)
+  const meantAs = (own: HousePerformance): Meant => ({ ...own, is: own.eventId })
+  const known = new Map<string, () => Meant | undefined>()
+
+  /** @returns what gives the performance. It notes each row under the question, if there is one. */
+  function search(row: Row<'tickets'>, said: string): () => Meant | undefined {
+    const [oldId, day, written] = [row.text('eventId'), row.text('start'), row.text('time')]
+    const name = row.text('event') ?? oldId
+    const time = written && timeIn(written)
+    const start = row.instant(day, time || '12:00')
+    const isTimed = Boolean(day && (time || hasTime(day)))
+    const startsOf = (own: HousePerformance) => [own.start, own.postponedFrom ?? own.start]
+    const onDay = performances.filter(own => !start || startsOf(own).some(at => dayOf(at) === dayOf(start)))
+    const then = onDay.filter(
+      own => !isTimed || startsOf(own).some(at => minuteOf(at) === minuteOf(start ?? '')),
+    )
+    const isNamed = (own: HousePerformance) => name !== undefined && areAlike(own.name, name)
+    const [sure] =
+      [
+        then.filter(own => oldId && [own.oldId, own.eventId].includes(oldId)),
+        then.filter(own => name && folded(own.name) === folded(name)),
+        then.filter(isNamed),
+        row.text('event') || !start ? [] : then,
+      ].find(those => those.length === 1) ?? []
+    if (sure) return () => meantAs(sure)
+
+    const made: Meant | undefined =
+      name && start && isTimed ? { name, start, areas: [], agencies: [] } : undefined
+    const near = start ? onDay.filter(own => then.includes(own) || isNamed(own)) : []
+    const orReject = (meant: Meant | undefined) => {
+      if (!meant) throw new Rejection('no-performance', said)
+      return meant
+    }
+    if (made && near.length === 0)
+      return Date.parse(made.start) <= nowMs
+        ? () => (reading.ask('history', dated(made, timeZone)) === 'make' ? made : undefined)
+        : () => orReject(reading.ask('new-performances', dated(made, timeZone)) === 'make' ? made : undefined)
+    const awayMs = (own: HousePerformance) =>
+      Math.abs(Date.parse(own.start) - (start ? Date.parse(start) : nowMs))
+    const offered = (near.length > 0 ? near : performances)
+      .toSorted((a, b) => Number(isNamed(b)) - Number(isNamed(a)) || awayMs(a) - awayMs(b))
+      .slice(0, offeredAtMost)
+    const question = {
+      about: said,
+      own: made ? undefined : ['none'],
+      named: () =>
+        offered.map((own): [string, string] => [own.eventId, `${dated(own, timeZone)}, ${own.location}`]),
+      usual: !start && performances.length === 1 ? performances[0]?.eventId : undefined,
+    }
+    return () => {
+      const { answer } = reading.askAbout('performance', '', question)
+      const chosen = offered.find(own => own.eventId === answer)
+      return orReject(chosen ? meantAs(chosen) : answer === 'make' ? made : undefined)
+    }
+  }
+
+  return row => {
+    const said = performanceSaid(row)
+    const key = `${row.text('eventId')} ${said}`
+    const find = known.get(key) ?? search(row, said)
+    known.set(key, find)
+    return find()
+  }
+}

@@ -1,0 +1,136 @@
+import { folded, joined } from '../../../base/folded'
+import { noRow } from '../../../halls/place-label'
+import type { HouseArea, HouseRow, HouseTerms } from '../../house-terms'
+import { isMadeDate } from '../printed-codes'
+import { type Reading, Rejection } from '../reading'
+import type { Row } from '../row'
+
+/** A seat as a file names it. */
+export interface SeatSaid {
+  area: string
+  row: string
+  seat: string
+  seatId?: string | undefined
+}
+
+export interface Seat {
+  areaId: string
+  slot: number
+}
+
+const fillers = /\b(rows?|seats?|no|nr|reihe|platz|sitz|table|tisch)\b/g
+
+/** `Row 07` and `7` are the same. */
+export const labelKey = (label: string): string =>
+  (folded(label).replace(fillers, '').replaceAll(' ', '') || joined(label)).replace(/^0+(?=.)/, '')
+
+const rangeAtMost = 100
+
+/** `12, 13`, `12-14` and `F12-F14` are several seats. */
+function eachIn(cell: string, hasRow: boolean): string[] {
+  const [, row = '', from, to] = /^([a-z]{0,2}) ?(\d+) ?[-–] ?\1?(\d+)$/i.exec(cell) ?? []
+  const count = Number(to) - Number(from) + 1
+  if ((hasRow || row) && count > 1 && count <= rangeAtMost)
+    return Array.from({ length: count }, (_, n) => `${row}${Number(from) + n}`)
+  const parts = cell.split(/ ?[,;+&] ?/)
+  return parts.every(part => (hasRow ? /^\d+[a-z]?$/i : /^[a-z]{1,2} ?\d+[a-z]?$/i).test(part))
+    ? parts
+    : [cell]
+}
+
+/** The seats that a row names: in columns of their own, or as `F12` or `Stalls, Row C, Seat 7`. */
+export function seatsSaid(row: Row<'tickets'>): SeatSaid[] {
+  const [area = '', label, cell] = [row.text('area'), row.text('row'), row.all('seat').at(-1)]
+  if (!cell || !/\d/.test(cell)) return []
+  if (isMadeDate(cell)) throw new Rejection('spoiled', cell)
+  const each = eachIn(cell, label !== undefined)
+  return each.map(text => {
+    const words = text
+      .replace(/(?<=\p{L})(?=\d)/gu, ' ')
+      .split(/[^\p{L}\d]+/u)
+      .filter(word => word.toLowerCase().replace(fillers, ''))
+    const seat = words.pop() ?? ''
+    const said = words.pop() ?? ''
+    const seatId = each.length === 1 ? row.text('seatId') : undefined
+    return { area: area || words.join(' '), row: label ?? said, seat, seatId }
+  })
+}
+
+export const seatText = ({ area, row, seat }: SeatSaid): string => [area, row, seat].filter(Boolean).join(' ')
+
+const indexed = new WeakMap<readonly HouseRow[], Map<string, number>>()
+
+/** The slots of a section, by `row seat` and by `#id`. */
+function slotsOf({ sections }: HouseTerms, { sectionId = '' }: HouseArea): Map<string, number> {
+  const rows = sections[sectionId] ?? []
+  const slots =
+    indexed.get(rows) ??
+    new Map(
+      rows.flatMap(({ label, seats }) =>
+        seats.flatMap(({ label: own, seatId, slot }): [string, number][] => [
+          [`${label === noRow ? '' : labelKey(label)} ${labelKey(own)}`, slot],
+          [`#${seatId}`, slot],
+        ]),
+      ),
+    )
+  indexed.set(rows, slots)
+  return slots
+}
+
+/** The seats of these areas that fit, whatever area the file names. */
+export function seatsLike(house: HouseTerms, areas: readonly HouseArea[], { row, seat }: SeatSaid): Seat[] {
+  const key = `${labelKey(row)} ${labelKey(seat)}`
+  return areas.flatMap(area => {
+    const slot = slotsOf(house, area).get(key)
+    return slot === undefined ? [] : { areaId: area.areaId, slot }
+  })
+}
+
+/** The answer that stands for a row of the plan. */
+export const rowKey = ({ areaId }: HouseArea, { label }: HouseRow): string => `${areaId}/${labelKey(label)}`
+
+/** Finds a seat on a plan, and asks for the area or the row that it cannot find. @returns no seat if any free one will do */
+export function seatOnPlan(reading: Reading, all: readonly HouseArea[], said: SeatSaid): Partial<Seat> {
+  const { house } = reading
+  const seated = all.filter(({ sectionId }) => sectionId)
+  for (const area of said.seatId ? seated : []) {
+    const slot = slotsOf(house, area).get(`#${said.seatId}`)
+    if (slot !== undefined) return { areaId: area.areaId, slot }
+  }
+  const named = (text: string) => seated.filter(({ name }) => joined(name) === joined(text))
+  // A box has no rows, so its name may stand in the place of one.
+  const [inBox] = [said.area + said.row, said.row].flatMap(box =>
+    seatsLike(house, named(box), { ...said, row: '' }),
+  )
+  if (inBox) return inBox
+  let areas = named(said.area)
+  if (said.area && areas.length === 0 && seated.length > 1) {
+    const question = {
+      about: said.area,
+      named: () => seated.map((own): [string, string] => [own.areaId, own.name]),
+    }
+    const { answer } = reading.askAbout('area', seatText(said), question)
+    areas = seated.filter(({ areaId }) => areaId === answer)
+  }
+  const [found, other] = seatsLike(house, areas.length > 0 ? areas : seated, said)
+  if (found && !other) return found
+
+  const rows = seated.flatMap(area =>
+    (house.sections[area.sectionId ?? ''] ?? []).map(row => ({ area, row })),
+  )
+  const question = reading.askAbout('row', seatText(said), {
+    about: [said.area, said.row].filter(Boolean).join(' '),
+    named: () =>
+      rows.map(({ area, row }) => [
+        rowKey(area, row),
+        row.label === noRow ? area.name : `${area.name} ${row.label}`,
+      ]),
+  })
+  question.unknown ??= { areas: seated, seats: new Set() }
+  question.unknown.seats.add(labelKey(said.seat))
+  if (question.answer === 'free') return {}
+  const { area, row } = rows.find(own => rowKey(own.area, own.row) === question.answer) ?? {}
+  const slot = row?.seats.find(({ label }) => labelKey(label) === labelKey(said.seat))?.slot
+  if (!area || slot === undefined) throw new Rejection('no-seat', seatText(said))
+  return { areaId: area.areaId, slot }
+}

@@ -1,0 +1,36 @@
+import { joined } from '../../../base/folded'
+import type { Entry } from '../../entries'
+import type { Reading } from '../reading'
+import type { Row } from '../row'
+
+type State = Entry<'tickets'>['state']
+
+/** The first that fits counts. */
+const words: [State, RegExp][] = [
+  ['paid', /^part(ial)?ly/],
+  [
+    'cancelled',
+    /cancel|refunded|expired|void|notattending|deleted|released|invalid|declined|failed|storn|abgelaufen|erstattet|ungultig/,
+  ],
+  [
+    'unpaid',
+    /pending|unpaid|notpaid|awaiting|tobepaid|incomplete|reserv|^open$|^offen$|unbezahlt|nichtbezahlt|ausstehend/,
+  ],
+  [
+    'paid',
+    /paid|sold|^active$|acquired|attending|check(ed)?in|complete|valid|confirmed|issued|^used$|^ok$|bezahlt|verkauft|gultig/,
+  ],
+]
+
+/** Whether a row's tickets are paid. Of several columns, the one that says the least counts. */
+export function stateOf(row: Row<'tickets'>, reading: Reading): State {
+  const said = row
+    .all('status')
+    .map(
+      cell =>
+        words.find(([, own]) => own.test(joined(cell)))?.[0] ??
+        reading.askAbout('status', '', { about: cell }).answer,
+    )
+  if (said.includes('cancelled') || row.flag('isCancelled')) return 'cancelled'
+  return said.includes('unpaid') || row.flag('isPaid') === false ? 'unpaid' : 'paid'
+}

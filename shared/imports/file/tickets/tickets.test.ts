@@ -1,0 +1,174 @@
+import { strToU8 } from 'fflate'
+import { expect, it } from 'vitest'
+import type { Entry } from '../../entries'
+import type { HouseTerms } from '../../house-terms'
+import { kindOf, matchOf } from '../columns'
+import type { Answers } from '../reading'
+import { openTable } from '../table'
+import { understand } from '../understand'
+import { placeText } from './names'
+
+const rowsOf = (labels: string[]) =>
+  labels.map((label, y) => ({
+    label,
+    seats: Array.from({ length: 14 }, (_, x) => ({
+      label: `${x + 1}`,
+      slot: 14 * y + x,
+      seatId: `${label}.${x + 1}`,
+      x,
+      y,
+    })),
+  }))
+const seated = ['Stalls', 'Circle', 'Box 1'].map(name => ({
+  areaId: name.replace(' ', ''),
+  name,
+  sectionId: name[0] ?? '',
+}))
+const performance = (
+  eventId: string,
+  name: string,
+  start: string,
+  areas: HouseTerms['performances'][number]['areas'],
+) => ({
+  eventId,
+  name,
+  start,
+  areas,
+  location: 'Main',
+  currency: 'EUR',
+  agencies: eventId === 'gala' ? ['Ticketline'] : [],
+})
+const house: HouseTerms = {
+  timeZone: 'Europe/Berlin',
+  currency: 'EUR',
+  layouts: [
+    { hall: 'Main', layout: 'Usual', plan: { hallId: 'main', layoutId: 'usual', version: 1 }, areas: seated },
+  ],
+  performances: [
+    performance('play', 'The Salt Road', '2027-03-27T18:30:00.000Z', seated),
+    performance('gala', 'Gala', '2027-04-30T18:00:00.000Z', seated),
+    performance('gig', 'Loud Night', '2027-05-20T19:00:00.000Z', [{ areaId: 'floor', name: 'Floor' }]),
+  ],
+  sections: { S: rowsOf(['A', 'F', '3']), C: rowsOf(['A']), B: rowsOf(['–']) },
+}
+
+function read(lines: string[], answers: Answers = {}) {
+  const table = openTable(strToU8(`${lines.join('\n')}\n`))
+  expect(kindOf(table)).toBe('tickets')
+  const choices = { match: matchOf(table, 'tickets'), answers, fileName: 'old.csv', house }
+  const { found, questions, rejected } = understand(table, {
+    kind: 'tickets',
+    ...choices,
+    nowMs: Date.parse('2027-01-01'),
+  })
+  const entries = found.entries as Entry<'tickets'>[]
+  return {
+    entries,
+    seats: entries.flatMap(own => own.tickets.map((_, n) => placeText(own, n, house))),
+    asked: Object.fromEntries(questions.map(own => [own.key, own.isOpen ? 'open' : own.answer])),
+    reasons: rejected.map(own => `${own.line} ${own.reason}`),
+  }
+}
+
+const withSeat = (cell: string, answers?: Answers) =>
+  read(['Event,Date,Seat,Price', `Salt Road,27.03.2027 19:30,"${cell}",20`], answers)
+
+it.each([
+  ['F12', ['Stalls F 12']],
+  ['f-012', ['Stalls F 12']],
+  ['3/12', ['Stalls 3 12']],
+  ['Reihe 3, Platz 7', ['Stalls 3 7']],
+  ['Circle, Row A, Seat 2', ['Circle A 2']],
+  ['Box 1 seat 2', ['Box 1 2']],
+  ['F12, F13', ['Stalls F 12', 'Stalls F 13']],
+  ['F12-14', ['Stalls F 12', 'Stalls F 13', 'Stalls F 14']],
+])('finds the seats of “%s”', (cell, seats) => {
+  expect(withSeat(cell)).toMatchObject({ seats, reasons: [] })
+})
+
+it('asks for a row that is unknown or in two sections, and notices a seat that became a date', () => {
+  expect(withSeat('A 2')).toMatchObject({ asked: { 'row:a': 'none' }, reasons: ['2 no-seat'] })
+  expect(withSeat('A 2', { 'row:a': 'Circle/a' }).seats).toEqual(['Circle A 2'])
+  expect(withSeat('Z 2', { 'row:z': 'Stalls/f' }).seats).toEqual(['Stalls F 2'])
+  expect(withSeat('Z 99', { 'row:z': 'Stalls/f' }).reasons).toEqual(['2 no-seat'])
+  expect(withSeat('03-Dec').reasons).toEqual(['2 spoiled'])
+})
+
+it('reads orders of many rows: a name under “Date”, articles, and cancelled and unpaid rows', () => {
+  const at = 'The Salt Road,2027-03-27 19:30:00'
+  const { entries, asked, reasons } = read([
+    'Event slug,Order code,Status,Email,Order date,Date,Start date,Product,Variation,Price,State,Ticket secret,Seat ID,Seat zone,Seat row,Seat number,Invoice address name',
+    `spring,K1,paid,ida@example.org,2026-11-14,${at},Ticket,Child,14.00,Bavaria,==aB/c,,Stalls,F,7,Ida Varga`,
+    `spring,K2,pending,ole@example.org,2026-11-14,${at},Ticket,,28.00,,xyz,F.9,,Q,1,Ole Brandt`,
+    `spring,K1,paid,ida@example.org,2026-11-14,${at},Programme,,4.00,,pqr,,,,,Ida Varga`,
+    `spring,K3,canceled,,2026-11-14,${at},Ticket,,28.00,,old,,Stalls,F,7,`,
+    `spring,K4,paid,,2026-11-14,${at},Ticket,,28.00,,8.1E+17,,Stalls,F,1,`,
+  ])
+  expect(entries).toMatchObject([
+    { state: 'cancelled', order: { number: 'K3' } },
+    {
+      state: 'paid',
+      performance: 'play',
+      priceName: 'Ticket, Child',
+      order: {
+        number: 'K1',
+        notes: 'Programme 4.00',
+        buyer: { name: 'Ida Varga', email: 'ida@example.org' },
+      },
+      tickets: [{ areaId: 'Stalls', slot: 20, code: '==aB/c', priceMinor: 14_00 }],
+    },
+    { state: 'unpaid', tickets: [{ slot: 22 }] },
+  ])
+  expect([asked['no-seat:programme'], reasons]).toEqual(['note', ['6 spoiled']])
+})
+
+it('shares the sum of a row among its tickets, less what was refunded', () => {
+  const { entries } = read([
+    'Order ID,Name,Event name,Event start,Tickets purchased,Order items,Total paid,Refunded amount,Order cancelled',
+    '1,Nell,Loud Night,"Thu May 20, 2027 9:00 PM",3,3 x Standard,72.00,22.00,0',
+    '2,Omar,Loud Night,"Thu May 20, 2027 9:00 PM",1,1 x Standard,18.00,18.00,0',
+  ])
+  expect(entries).toMatchObject([
+    { state: 'cancelled' },
+    {
+      priceName: 'Standard',
+      tickets: [16_67, 16_67, 16_66].map(priceMinor => ({ areaId: 'floor', priceMinor })),
+    },
+  ])
+})
+
+it('never guesses a performance, a state or a seller', () => {
+  const nameless = ['Order #,Email,Barcode #,Status', '1,a@example.org,77001,n']
+  expect(read(nameless)).toMatchObject({
+    asked: { performance: 'none', 'status:n': 'open' },
+    reasons: ['2 no-performance'],
+  })
+  expect(read(nameless, { performance: 'gig', status: 'unpaid' }).entries).toMatchObject([
+    { performance: 'gig', state: 'unpaid' },
+  ])
+  const matinee = ['Event,Date,Seat', 'The Salt Road,2027-03-27 15:00,F1']
+  expect(read(matinee).reasons).toEqual(['2 no-performance'])
+  expect(read(matinee, { performance: 'play' }).seats).toEqual(['Stalls F 1'])
+  const quota = ['Event,Date,Seat,Barcode', 'Gala,2027-04-30,F1,T1', 'Gala,2027-04-30,F2,']
+  expect(read(quota).asked.seller).toBe('open')
+  expect(read(quota, { seller: 'agency:Ticketline' }).entries).toMatchObject([
+    { agency: { name: 'Ticketline', isFinal: false } },
+  ])
+})
+
+it('makes past performances as history, on the plan that has their seats or with a place for each ticket', () => {
+  const lines = [
+    'Order,Event,Date,Seat,Quantity',
+    '1,Old Play,2025-02-01 19:30,F1,1',
+    '2,Old Gig,2025-03-01 19:30,,2',
+    '3,Old Gig,2025-03-01 19:30,,5',
+    '4,Next Play,2028-02-01 19:30,F1,1',
+  ]
+  const { entries, reasons } = read(lines)
+  expect(entries.map(own => own.performance)).toMatchObject([
+    { plan: { hallId: 'main' } },
+    { capacity: 7 },
+    { capacity: 7 },
+  ])
+  expect([reasons, read(lines, { 'new-performances': 'make' }).reasons]).toEqual([['5 no-performance'], []])
+})

@@ -1,0 +1,51 @@
+import { z } from 'zod'
+import { id } from '../base/ids'
+import { instant, planVersionId } from '../events/event'
+
+/** An area without a section has standing places. */
+const area = z.looseObject({ areaId: id, name: z.string(), sectionId: id.optional() })
+export type HouseArea = z.infer<typeof area>
+
+const seat = z.looseObject({
+  label: z.string(),
+  slot: z.number(),
+  seatId: id.optional(),
+  x: z.number(),
+  y: z.number(),
+})
+const row = z.looseObject({ label: z.string(), seats: z.array(seat) })
+export type HouseRow = z.infer<typeof row>
+
+const performance = z.looseObject({
+  eventId: id,
+  oldId: z.string().optional(),
+  name: z.string(),
+  start: instant,
+  postponedFrom: instant.optional(),
+  location: z.string(),
+  currency: z.string(),
+  areas: z.array(area),
+  agencies: z.array(z.string()),
+})
+export type HousePerformance = z.infer<typeof performance>
+
+/** What a file leaves to the house, and the names by which it can mean the house's performances and seats. */
+export const houseTerms = z.looseObject({
+  timeZone: z.string(),
+  currency: z.string(),
+  layouts: z.array(
+    z.looseObject({ hall: z.string(), layout: z.string(), plan: planVersionId, areas: z.array(area) }),
+  ),
+  performances: z.array(performance),
+  /** The rows of each section. */
+  sections: z.record(id, z.array(row)),
+})
+export type HouseTerms = z.infer<typeof houseTerms>
+
+export const noHouse: HouseTerms = {
+  timeZone: 'UTC',
+  currency: 'EUR',
+  layouts: [],
+  performances: [],
+  sections: {},
+}

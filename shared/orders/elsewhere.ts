@@ -1,0 +1,36 @@
+import type { OldTicket, Order, PaymentMethod } from './order'
+
+/* Orders that an import has brought from the house's earlier system, or from an agency. */
+
+/** Stands for the till in such an order. Its numbers are in no ledger, and may have gaps. */
+export const tillElsewhere = 'X00'
+
+/** Their price types begin with this, and are in no price list. */
+export const priceElsewhere = 'elsewhere.'
+
+/** Money that came through no drawer, card terminal or account of a till. */
+export const methodsElsewhere = ['before', 'agency'] as const satisfies PaymentMethod[]
+
+export const isElsewhere = ({ method }: { method: string }): boolean =>
+  methodsElsewhere.some(own => own === method)
+
+export const wasPaidElsewhere = ({ payments }: Pick<Order, 'payments'>): boolean => payments.some(isElsewhere)
+
+const withCapsLock = (text: string) =>
+  text.replace(/[a-z]/gi, letter => (letter < 'a' ? letter.toLowerCase() : letter.toUpperCase()))
+
+/** The barcodes that a scanned text can stand for, the likeliest first. alf.io prints a signature after the exported id. */
+export const oldCodesIn = (scanned: string): string[] =>
+  [scanned.trim(), withCapsLock(scanned.trim())].flatMap(text => [
+    text,
+    ...(/^[0-9a-f-]{36}(?=\/)/i.exec(text) ?? []),
+  ])
+
+/** The tickets that have a scanned barcode. A subscriber's card stands for several. */
+export function ticketsWithCode<Ticket extends Pick<OldTicket, 'code'>>(
+  tickets: readonly Ticket[],
+  scanned: string,
+): Ticket[] {
+  const code = oldCodesIn(scanned).find(text => tickets.some(own => own.code === text))
+  return code === undefined ? [] : tickets.filter(own => own.code === code)
+}

@@ -1,7 +1,4 @@
 import { useRef, useState } from 'react'
-import { beginningBytes, checkBeginning } from '#shared/halls/files/open'
-import { refusalIn } from '#shared/imports/file/as-read'
-import { openTable, type Table } from '#shared/imports/file/table'
 import { useTerminal } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
@@ -13,27 +10,17 @@ import { FailureCallout } from '../../ui/failure-callout'
 import { Kbd } from '../../ui/kbd'
 import { Page } from '../../ui/page'
 import { importsText as text } from '../../ui/text/later'
-import { bytesOf, useBroughtFile } from '../../ui/use-brought-file'
+import { useBroughtFile } from '../../ui/use-brought-file'
 import { useRead } from '../../ui/use-latest'
 import { usePageKeys } from '../../ui/use-page-keys'
 import { AgenciesCard } from './agencies-card'
 import { EarlierCard } from './earlier-card'
 import { exampleFile } from './example'
 import { ExportCard } from './export-card'
+import { opened } from './opened'
+import { PlanOffer } from './plan-offer'
 import { differs, ProofSheet } from './proof-sheet'
 import { type Outcome, TrialView } from './trial-view'
-
-let files = 0
-
-async function opened(content: File): Promise<{ name: string; n?: number; table?: Table; refusal?: string }> {
-  const { name, size } = content
-  try {
-    checkBeginning(size, await bytesOf(content.slice(0, beginningBytes)))
-    return { name, n: ++files, table: openTable(await bytesOf(content)) }
-  } catch (error) {
-    return { name, refusal: refusalIn(error, text) }
-  }
-}
 
 /** Takes a file and shows its trial. Without one, it lists the imports so far and the ways out. */
 export function ImportPage() {
@@ -63,10 +50,10 @@ export function ImportPage() {
         }}
       />
       <FailureCallout state={state} />
-      {answer && brought?.table ? (
+      {answer && brought?.table && brought.file ? (
         <TrialView
           key={brought.n}
-          fileName={brought.name}
+          file={brought.file}
           table={brought.table}
           house={answer.house}
           onLeave={leave}
@@ -78,6 +65,7 @@ export function ImportPage() {
               {brought.name}
             </Callout>
           )}
+          {brought?.isPlan && brought.file && <PlanOffer file={brought.file} />}
           {outcome && !brought && <Ended {...outcome} />}
           <div
             className={classes(
@@ -92,7 +80,7 @@ export function ImportPage() {
             <Button
               kind="primary"
               keys="Ctrl+O"
-              busy={brought !== undefined && !brought.refusal}
+              busy={brought !== undefined && !brought.file}
               onClick={choose}
             >
               {text.choose}

@@ -3,6 +3,7 @@ import type { Entries } from '#shared/imports/entries'
 import { answerText, linesOf, rejectionText } from '#shared/imports/file/as-read'
 import { comesIn, proofOf, totalOf } from '#shared/imports/file/outcome'
 import type { Question, Rejection } from '#shared/imports/file/reading'
+import { mustBeAnswered } from '#shared/imports/file/reading'
 import type { Understood } from '#shared/imports/file/understand'
 import type { HouseTerms } from '#shared/imports/house-terms'
 import { countOf, type Verdicts } from '#shared/imports/in-parts'
@@ -16,6 +17,10 @@ import { ProofSheet } from './proof-sheet'
 import { RowPicker } from './row-picker'
 
 const shown = { entries: 5, rejected: 50 }
+
+/** Such a question can keep rows out, so it stands above them. It stays there when it is answered. */
+const isPressing = ({ id }: Question) =>
+  [...mustBeAnswered, 'performance', 'new-performances', 'row'].includes(id)
 
 interface TrialCardProps {
   understood: Understood
@@ -34,6 +39,8 @@ export function TrialCard({ understood, house, verdicts, rejected, onAnswer }: T
     const entries = found.entries.filter((_, n) => !wanted || fates[n] === wanted).slice(0, shown.entries)
     return linesOf({ ...found, entries } as Entries, house, text, formatMoney)
   }
+  const asked = (those: readonly Question[]) =>
+    those.map(question => <Asked key={question.key} {...{ question, house, onAnswer }} />)
   const sums = Object.entries((verdicts && totalOf(understood, verdicts)) ?? {}).map(([currency, minor]) =>
     formatMoney(minor, currency),
   )
@@ -56,6 +63,7 @@ export function TrialCard({ understood, house, verdicts, rejected, onAnswer }: T
             ))}
           {sums.length > 0 && <p>{text.worth(sums.join(' + '))}</p>}
         </div>
+        {asked(questions.filter(isPressing))}
         {rejected.length > 0 && (
           <Callout tone="danger" title={text.rejectedTitle(rejected.length)}>
             <Lines
@@ -66,9 +74,7 @@ export function TrialCard({ understood, house, verdicts, rejected, onAnswer }: T
             />
           </Callout>
         )}
-        {questions.map(question => (
-          <Asked key={question.key} {...{ question, house, onAnswer }} />
-        ))}
+        {asked(questions.filter(own => !isPressing(own)))}
         {verdicts && <ProofSheet rows={proofOf(understood, verdicts, house, comesIn)} />}
         {found.entries.length > 0 && (
           <div>

@@ -12,6 +12,7 @@ import { Meter } from '../../ui/meter'
 import { importsText as text } from '../../ui/text/later'
 import { usePageKeys } from '../../ui/use-page-keys'
 import { ColumnsCard } from './columns-card'
+import { PlanOffer } from './plan-offer'
 import { TrialCard } from './trial-card'
 import { useChoices } from './use-choices'
 import { useRun } from './use-run'
@@ -23,7 +24,7 @@ export interface Outcome {
 }
 
 interface TrialViewProps {
-  fileName: string
+  file: File
   table: Table
   house: HouseTerms
   /** @param outcome absent if nothing was written */
@@ -31,7 +32,8 @@ interface TrialViewProps {
 }
 
 /** A file's columns on the left, and on the right what it would bring. */
-export function TrialView({ fileName, table, house, onLeave }: TrialViewProps) {
+export function TrialView({ file, table, house, onLeave }: TrialViewProps) {
+  const fileName = file.name
   const choices = useChoices(table)
   const { columns, answers, seems } = choices
   const understood = useMemo(
@@ -83,14 +85,18 @@ export function TrialView({ fileName, table, house, onLeave }: TrialViewProps) {
           <TrialCard {...{ understood, house, verdicts, rejected }} onAnswer={choices.answer} />
         ) : (
           <div>
-            <Callout
-              tone="warn"
-              title={
-                understood
-                  ? text.missing(understood.missing.map(field => text.fields[field]).join(', '))
-                  : text.elsewhere[seems === 'plan' ? seems : 'unknown']
-              }
-            />
+            {!understood && seems === 'plan' ? (
+              <PlanOffer file={file} />
+            ) : (
+              <Callout
+                tone="warn"
+                title={
+                  understood
+                    ? text.missing(understood.missing.map(field => text.fields[field]).join(', '))
+                    : text.unknown
+                }
+              />
+            )}
           </div>
         )}
       </div>

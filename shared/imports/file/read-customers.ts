@@ -65,7 +65,7 @@ export function customerIn(row: CustomerRow, reading: Reading): Customer {
   const email = valid.find(Boolean)
   const phone = numbers.find(text => text.length <= 40 && /(\d\D*){4}/.test(text) && !isSpoiled(text))
   const name = nameIn(row) ?? email
-  if (!name) throw new Rejection('no-name')
+  if (!name || !joined(name)) throw new Rejection('no-name')
   const spoken = row.text('language')
   const language = spoken && Object.entries(languages).find(([, named]) => named.test(folded(spoken)))?.[0]
   const odd = [

@@ -26,6 +26,7 @@ export const answersTo = {
   undated: ['day-before'],
   history: ['make', 'leave-out'],
   'new-performances': ['none', 'make'],
+  'no-plan': ['standing'],
   final: ['no', 'yes'],
   unsold: ['leave-out', 'sold'],
   /* These have further answers, which name something of the house. */
@@ -49,7 +50,13 @@ export const namesTheHouse: readonly QuestionId[] = [
 ]
 
 /** These have no usual answer: nothing is written until somebody gives one. */
-const mustBeAnswered: readonly QuestionId[] = ['date-order', 'sums', 'plain-discount', 'status', 'seller']
+export const mustBeAnswered: readonly QuestionId[] = [
+  'date-order',
+  'sums',
+  'plain-discount',
+  'status',
+  'seller',
+]
 
 /** The answers that somebody has chosen, by the keys of their questions. */
 export type Answers = Partial<Record<string, string>>

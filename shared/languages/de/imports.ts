@@ -35,9 +35,13 @@ export const importsText: Catalogue['importsText'] = {
       `Ein Anführungszeichen in Zeile ${count(line)} wird nie geschlossen. Vielleicht ist die Datei abgeschnitten.`,
   },
   noList: `Das ist keine Liste. ${asList}`,
-  elsewhere: {
-    plan: 'Das sieht nach einer Platzliste aus. Importieren Sie sie im Plan des Saals, unter Säle.',
-    unknown: 'Die Überschriften sagen nicht, was die Liste enthält. Wählen Sie es aus.',
+  unknown: 'Die Überschriften sagen nicht, was das für eine Liste ist. Wählen Sie es.',
+  ticketcd:
+    'Das sieht nach Daten von TickETCD aus. Ein Admin übernimmt sie mit dem Befehl „ticketcd-box-office import DATEI“.',
+  plan: {
+    is: 'Das ist ein Saalplan.',
+    chooseHall: 'Seinen Saal wählen',
+    waits: file => `Öffnen Sie den Saal für „${file}“, oder legen Sie einen neuen an. Dann folgt die Probe.`,
   },
   listOf: 'Die Liste enthält',
   writtenBy: system => `Geschrieben von ${system}`,
@@ -223,6 +227,10 @@ export const importsText: Catalogue['importsText'] = {
     'new-performances': {
       ask: n => `Für kommende Vorstellungen, die das Haus nicht hat: ${rows(n)}.`,
       answers: { none: 'Nicht übernehmen', make: 'Die Vorstellungen als Entwürfe anlegen' },
+    },
+    'no-plan': {
+      ask: n => `Mit Sitzplatz, für eine Vorstellung ohne Saalplan: ${rows(n)}.`,
+      answers: { standing: 'Sie erhalten Stehplätze' },
     },
     final: {
       ask: () => 'Ist das die letzte Liste der Vorverkaufsstelle?',

@@ -94,6 +94,10 @@ const questions: Questions = {
     ask: n => `For coming performances that the house does not have: ${rows(n)}.`,
     answers: { none: 'They cannot come in', make: 'Make the performances, as drafts' },
   },
+  'no-plan': {
+    ask: n => `With a seat, for a performance without a seating plan: ${rows(n)}.`,
+    answers: { standing: 'They get standing places' },
+  },
   final: {
     ask: () => 'Is this the agency’s final list?',
     answers: { no: 'No, more may come', yes: 'Yes, it sells no more' },
@@ -187,9 +191,13 @@ export const importsText = {
   pasted: 'Pasted cells',
   unreadable,
   noList: `This is no list. ${asList}`,
-  elsewhere: {
-    plan: 'This looks like a list of seats. Import it in the hall’s plan, under Halls.',
-    unknown: 'The headings do not say what this is a list of. Choose it.',
+  unknown: 'The headings do not say what this is a list of. Choose it.',
+  ticketcd:
+    'This looks like TickETCD’s data. An admin brings it in with the command “ticketcd-box-office import FILE”.',
+  plan: {
+    is: 'This is a hall’s plan.',
+    chooseHall: 'Choose its hall',
+    waits: (file: string) => `Open the hall that “${file}” is for, or make a new one. Its trial follows.`,
   },
   listOf: 'This is a list of',
   writtenBy: (system: string) => `Written by ${system}`,

@@ -90,7 +90,7 @@ async function bring(
   const understood = understand(table, {
     kind,
     match,
-    answers: flags.answers,
+    answers: imports ? flags.answers : { 'new-performances': 'make', ...flags.answers },
     fileName,
     house,
     nowMs: Date.now(),

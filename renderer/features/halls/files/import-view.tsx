@@ -1,4 +1,4 @@
-import { useMemo, useRef, useState } from 'react'
+import { useEffect, useMemo, useRef, useState } from 'react'
 import type { PlanFile } from '#shared/halls/files/open'
 import type { Answers } from '#shared/halls/files/reading'
 import { openQuestionsOf, type Trial, trialOf, unreadIn } from '#shared/halls/files/trial'
@@ -10,6 +10,7 @@ import { PlanPreview } from '../editor/plan-preview'
 import { Invitation } from './invitation'
 import { TrialReport } from './trial-report'
 import { refusalOf, useBrought } from './use-brought'
+import { takeWaitingPlan } from './waiting-plan'
 
 export interface ImportViewProps {
   /** The plan that the file will replace. */
@@ -22,6 +23,7 @@ export interface ImportViewProps {
 /** The trial of an import: shows a file's plan and its open questions before anything is written. */
 export function ImportView({ plan, licensedCapacity, onDone, onCancel }: ImportViewProps) {
   const { brought, bring, isOver } = useBrought()
+  useEffect(() => void bring(takeWaitingPlan()), [bring])
   const { name = '', file } = brought ?? {}
   // A file that is mended and brought again keeps its answers.
   const [given, setGiven] = useState<Record<string, Answers>>({})

@@ -8,6 +8,7 @@ import { LevelCallout } from '../../settings/parts/level-callout'
 import { HallEditor } from '../editor/hall-editor'
 import { ExportMenu } from '../files/export-menu'
 import { ImportView } from '../files/import-view'
+import { useWaitingPlan } from '../files/waiting-plan'
 import { type LayoutId, layoutPath, newEventPath } from '../paths'
 import { FailureBanner, LeftOver, OtherEditor, Published } from './banners'
 import { isUnsaved, shownPlan } from './editing'
@@ -34,7 +35,7 @@ function Layout(found: FoundLayout) {
   const id = { hallId, layoutId: layout.layoutId }
   const [newest] = layout.versions
   const { editing, state, other } = useEditing(hall, layout.layoutId, newest?.textId)
-  const [chosen, choose] = useState<View>()
+  const [chosen, choose] = useState<View | undefined>(() => useWaitingPlan.getState().file && 'import')
   const takenAt = useRef(Number.NEGATIVE_INFINITY)
   // What became of publishing is shown until the plan changes.
   const [tried, setTried] = useState<HallPlan>()

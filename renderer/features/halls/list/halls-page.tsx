@@ -11,6 +11,7 @@ import { Page } from '../../../ui/page'
 import { eventsText, hallsText as text } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
 import { draftFrom } from '../draft-from'
+import { WaitingPlan } from '../files/waiting-plan'
 import { layoutPath } from '../paths'
 import { HallCard } from './hall-card'
 import { HallForm } from './hall-form'
@@ -22,6 +23,7 @@ export function HallsPage() {
   const hasNoHouse = choices && choices.venueId === undefined
   return (
     <Page title={text.title} intro={text.intro}>
+      <WaitingPlan />
       {hasNoHouse && (
         <Callout tone="warn" title={eventsText.noHouse.title}>
           {text.noHouse}{' '}

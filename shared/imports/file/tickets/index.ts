@@ -69,6 +69,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
 
       const is = meant.is ?? plan(reading, meant, seats[0], sale.currency)
       const isOnPlan = seats.length > 0 && meant.areas.some(({ sectionId }) => sectionId)
+      if (seats.length > 0 && !isOnPlan && meant.areas.length > 0) reading.ask('no-plan', shown)
       const anywhere = isOnPlan ? {} : areaFor(reading, meant, row.text('area'), priceName)
       if (!anywhere) {
         const article = [priceName, row.text('total') ?? row.text('price')].filter(Boolean).join(' ')

@@ -40,7 +40,9 @@ function eachIn(cell: string, hasRow: boolean): string[] {
 
 /** The seats that a row names: in columns of their own, or as `F12` or `Stalls, Row C, Seat 7`. */
 export function seatsSaid(row: Row<'tickets'>): SeatSaid[] {
-  const [area = '', label, cell] = [row.text('area'), row.text('row'), row.all('seat').at(-1)]
+  const [area = '', label, cell] = [row.text('area'), row.text('row'), row.all('seat').at(-1)].map(text =>
+    text?.replace(/^(\d+)\.0$/, '$1'),
+  )
   if (!cell || !/\d/.test(cell)) return []
   if (isMadeDate(cell)) throw new Rejection('spoiled', cell)
   const each = eachIn(cell, label !== undefined)

@@ -1,12 +1,10 @@
 import type { Entry } from '#shared/imports/entries'
-import type { OldTicket, Order, Place } from '#shared/orders/order'
-import { isSamePlace, keptLines, nameOn } from '#shared/orders/order-rules'
+import type { OldTicket, Order } from '#shared/orders/order'
+import { isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { stateOf } from '#shared/orders/order-states'
 import { keyspace } from '../../../../keyspace'
-import { placeAt } from '../../../../replica'
 import { caughtUp } from '../../../../terminal/caught-up'
-import { buyerNamed } from '../../../customers'
-import { orderKey, readOrders } from '../../../orders'
+import { orderKey } from '../../../orders'
 import { customerShelf } from '../customers'
 import { eventShelf } from '../events'
 import {
@@ -17,7 +15,6 @@ import {
   type Records,
   type Shelf,
   type Stored,
-  type Taken,
   type Turn,
 } from '../shelf'
 import { openLists, openPackages } from './beside'
@@ -25,10 +22,10 @@ import { allTickets } from './export'
 import { type Match, matchOf } from './matching'
 import { idStart, orderOf, shortHash } from './order'
 import { type HeldOrder, type Known, openOrders, orderWrite } from './orders'
-import { type Holder, openPlaces } from './places'
+import { openPlaces } from './places'
+import { createSeating, type Verdict } from './seating'
 
 type Sold = Entry<'tickets'>
-type Verdict = Pick<Taken, 'fate' | 'refused'>
 type Performance = { eventId: string; start: string; currency: string }
 
 /** One transaction compares the claims of so many tickets. A larger order becomes several. */
@@ -52,6 +49,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   const events = once(() => eventShelf(occasion))
   const packages = once(() => openPackages(occasion))
   const lists = once(() => openLists(occasion))
+  const seat = createSeating(parts, orders, places)
   const matched = new WeakSet<OldTicket>()
   const drafts = new Set<Known>()
   let buyer: { key: string; username: string | undefined } | undefined
@@ -76,18 +74,6 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       .filter(({ elsewhere: own }) => own.agency === agency?.name && !(number && own.number))
       .filter(own => own.elsewhere.tickets.some(old => old.eventId === eventId))
     return { family, nextId, meant: [...new Set([...family, ...(numbered ? [numbered] : []), ...withCode])] }
-  }
-
-  async function nameOf(holder: Holder): Promise<string> {
-    if ('name' in holder) return holder.name
-    const known = orders.byId.get(holder.orderId)
-    const { order } = (known ? undefined : await readOrders(connection, [holder.orderId]))?.[0] ?? {}
-    const username = (known ?? order)?.buyer
-    const name =
-      known?.buyerName ?? (username ? (await buyerNamed(connection, username))?.name : order && nameOn(order))
-    return [name, known?.elsewhere.agency, known?.elsewhere.number ?? (known ?? order)?.number]
-      .filter(Boolean)
-      .join(', ')
   }
 
   /** The order that a new ticket joins. */
@@ -142,60 +128,6 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     if (valid.some(({ order }) => !order.isOpen)) return { fate: 'kept' }
     for (const { order, old } of valid) replace(order, old, { ...old, isCancelled: true })
     return { fate: valid.length > 0 ? 'changed' : 'void' }
-  }
-
-  /** Finds a place for each ticket of a row that has none yet, or has moved. It keeps none of them unless it finds all. */
-  async function seat(
-    entry: Sold,
-    eventId: string,
-    matches: readonly (Match | undefined)[],
-    meant: readonly Known[],
-  ): Promise<Place[] | Verdict> {
-    const house = replica.state.houses.get(eventId)
-    const agency = entry.agency?.name
-    const found: Place[] = []
-    const fresh: Place[] = []
-    let verdict: Verdict | undefined
-    for (const [n, { areaId, slot, code = '' }] of entry.tickets.entries()) {
-      const refused = async (
-        reason: NonNullable<Taken['refused']>['reason'],
-        holder: Holder = { name: '' },
-      ): Promise<Verdict> => ({
-        fate: 'refused',
-        refused: { reason, ticket: n, other: await nameOf(holder) },
-      })
-      const { old } = matches[n] ?? {}
-      const named = areaId !== undefined && slot !== undefined ? { eventId, areaId, slot } : undefined
-      const stays = old && !old.isCancelled && (!named || isSamePlace(old, named)) ? old : undefined
-      const place = stays ?? named ?? places.pick(eventId, areaId, agency)
-      const holder = place && !stays ? places.holderOf(place, agency) : undefined
-      const owner = orders.byCode.get(code)
-      const hasCode = (own: OldTicket) =>
-        own !== old &&
-        own.code === code &&
-        !own.isCancelled &&
-        (own.eventId === eventId || !(owner && meant.includes(owner)))
-      if (owner?.elsewhere.tickets.some(hasCode)) verdict = await refused('code-taken', owner)
-      else if (code && entry.tickets.findIndex(own => own.code === code) < n)
-        verdict = await refused('code-taken')
-      else if (!place) verdict = await refused(house?.areas.size === 0 ? 'no-places' : 'full')
-      else if (house && !placeAt(replica.state, house, place)) verdict = await refused('no-places')
-      // The house has given one of this order's tickets that seat, or another plan.
-      else if (
-        holder &&
-        'orderId' in holder &&
-        meant.some(own => own.orderId === holder.orderId && !own.isOpen)
-      )
-        verdict = { fate: 'kept' }
-      else if (holder) verdict = await refused('seat-taken', holder)
-      if (verdict || !place) break
-      found.push(place)
-      if (stays) continue
-      fresh.push(place)
-      places.plan(place, 'this row')
-    }
-    if (verdict) for (const place of fresh) places.plan(place)
-    return verdict ?? found
   }
 
   async function decide(entry: Sold, turn: Turn): Promise<Verdict> {

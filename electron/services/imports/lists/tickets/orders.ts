@@ -28,6 +28,8 @@ export async function readImported({ connection }: Pick<Parts, 'connection'>): P
   return all.filter((held): held is typeof held & HeldOrder => 'elsewhere' in held.value)
 }
 
+export type Orders = Awaited<ReturnType<typeof openOrders>>
+
 /** The imported orders, by their ids, numbers and barcodes. */
 export async function openOrders(parts: Parts) {
   const { connection } = parts

@@ -1,0 +1,80 @@
+import type { Entry } from '#shared/imports/entries'
+import type { OldTicket, Place } from '#shared/orders/order'
+import { isSamePlace, nameOn } from '#shared/orders/order-rules'
+import { placeAt } from '../../../../replica'
+import { buyerNamed } from '../../../customers'
+import { readOrders } from '../../../orders'
+import type { Parts, Taken } from '../shelf'
+import type { Match } from './matching'
+import type { Known, Orders } from './orders'
+import type { Holder, Places } from './places'
+
+export type Verdict = Pick<Taken, 'fate' | 'refused'>
+
+/** Finds a place for each ticket of a row that has none yet, or has moved. It keeps none of them unless it finds all. */
+export function createSeating({ connection, replica }: Parts, orders: Orders, places: Places) {
+  async function nameOf(holder: Holder): Promise<string> {
+    if ('name' in holder) return holder.name
+    const known = orders.byId.get(holder.orderId)
+    const { order } = (known ? undefined : await readOrders(connection, [holder.orderId]))?.[0] ?? {}
+    const username = (known ?? order)?.buyer
+    const name =
+      known?.buyerName ?? (username ? (await buyerNamed(connection, username))?.name : order && nameOn(order))
+    return [name, known?.elsewhere.agency, known?.elsewhere.number ?? (known ?? order)?.number]
+      .filter(Boolean)
+      .join(', ')
+  }
+
+  return async function seat(
+    entry: Entry<'tickets'>,
+    eventId: string,
+    matches: readonly (Match | undefined)[],
+    meant: readonly Known[],
+  ): Promise<Place[] | Verdict> {
+    const house = replica.state.houses.get(eventId)
+    const agency = entry.agency?.name
+    const found: Place[] = []
+    const fresh: Place[] = []
+    let verdict: Verdict | undefined
+    for (const [n, { areaId, slot, code = '' }] of entry.tickets.entries()) {
+      const refused = async (
+        reason: NonNullable<Taken['refused']>['reason'],
+        holder: Holder = { name: '' },
+      ): Promise<Verdict> => ({
+        fate: 'refused',
+        refused: { reason, ticket: n, other: await nameOf(holder) },
+      })
+      const { old } = matches[n] ?? {}
+      const named = areaId !== undefined && slot !== undefined ? { eventId, areaId, slot } : undefined
+      const stays = old && !old.isCancelled && (!named || isSamePlace(old, named)) ? old : undefined
+      const place = stays ?? named ?? places.pick(eventId, areaId, agency)
+      const holder = place && !stays ? places.holderOf(place, agency) : undefined
+      const owner = orders.byCode.get(code)
+      const hasCode = (own: OldTicket) =>
+        own !== old &&
+        own.code === code &&
+        !own.isCancelled &&
+        (own.eventId === eventId || !(owner && meant.includes(owner)))
+      if (owner?.elsewhere.tickets.some(hasCode)) verdict = await refused('code-taken', owner)
+      else if (code && entry.tickets.findIndex(own => own.code === code) < n)
+        verdict = await refused('code-taken')
+      else if (!place) verdict = await refused(house?.areas.size === 0 ? 'no-places' : 'full')
+      else if (house && !placeAt(replica.state, house, place)) verdict = await refused('no-places')
+      // The house has given one of this order's tickets that seat, or another plan.
+      else if (
+        holder &&
+        'orderId' in holder &&
+        meant.some(own => own.orderId === holder.orderId && !own.isOpen)
+      )
+        verdict = { fate: 'kept' }
+      else if (holder) verdict = await refused('seat-taken', holder)
+      if (verdict || !place) break
+      found.push(place)
+      if (stays) continue
+      fresh.push(place)
+      places.plan(place, 'this row')
+    }
+    if (verdict) for (const place of fresh) places.plan(place)
+    return verdict ?? found
+  }
+}

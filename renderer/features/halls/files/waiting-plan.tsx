@@ -1,0 +1,26 @@
+import { create } from 'zustand'
+import { Callout } from '../../../ui/banner'
+import { Button } from '../../../ui/button'
+import { importsText } from '../../../ui/text/later'
+
+/** A plan that was dropped on the import's page. The next layout that is opened tries it. */
+export const useWaitingPlan = create<{ file?: File | undefined }>(() => ({}))
+
+export function takeWaitingPlan(): File | undefined {
+  const { file } = useWaitingPlan.getState()
+  useWaitingPlan.setState({ file: undefined })
+  return file
+}
+
+export function WaitingPlan() {
+  const { file } = useWaitingPlan()
+  return (
+    file && (
+      <Callout tone="ok" title={importsText.plan.waits(file.name)}>
+        <Button size="small" onClick={takeWaitingPlan}>
+          {importsText.cancel}
+        </Button>
+      </Callout>
+    )
+  )
+}

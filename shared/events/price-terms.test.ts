@@ -69,3 +69,30 @@ it('keeps a guest’s ticket free at another seat, but not a dearer one, a furth
   expect(pricesFor(1, { priceMinor: 20_00 })).toEqual([20_00])
   expect(pricesFor(1, { priceMinor: 15_00 }, 'stalls', 'june')).toEqual([15_00])
 })
+
+it('gives each subscriber of a couple the new ticket at their own price', () => {
+  const ticket = (priceType: string, priceMinor: number) => ({
+    eventId: 'may',
+    ticketType: 'a',
+    priceType,
+    priceName: '',
+    priceMinor,
+  })
+  const held = (priceType: string, shareMinor: number, singleMinor: number) => ({
+    ...ticket(priceType, shareMinor),
+    season: {
+      packageId: 'p',
+      name: '',
+      holderId: priceType,
+      priceType,
+      priceName: '',
+      dates: 5,
+      singleMinor,
+    },
+  })
+  const given = [held('adult', 30_76, 38_00), held('child', 24_66, 33_00)]
+  expect(withSharesOf(given, [ticket('child', 33_00), ticket('adult', 38_00)])).toMatchObject([
+    { priceMinor: 24_66, season: { holderId: 'child' } },
+    { priceMinor: 30_76, season: { holderId: 'adult' } },
+  ])
+})

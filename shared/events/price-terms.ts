@@ -81,12 +81,19 @@ export function withSharesOf<Line extends Ticket>(
     const at = left.findIndex(fits)
     return at < 0 ? undefined : left.splice(at, 1)[0]
   }
-  return taken.map(line => {
+  return taken.map((line, n) => {
     if (line.repriced || line.season) return line
-    const subscribed = line.party
-      ? undefined
-      : (replaced(old => Boolean(old.season) && old.eventId === line.eventId) ??
-        replaced(old => Boolean(old.season)))
+    const hasOwn = (old: Ticket) => taken.slice(n + 1).some(later => later.priceType === old.priceType)
+    const wishes = [
+      (old: Ticket) => old.priceType === line.priceType,
+      (old: Ticket) => !hasOwn(old),
+      () => true,
+    ]
+    // Each person keeps their own: first on the same date, and first by their price.
+    const [fitting] = [(old: Ticket) => old.eventId === line.eventId, () => true].flatMap(isOnDate =>
+      wishes.flatMap(fits => left.filter(old => old.season && isOnDate(old) && fits(old))),
+    )
+    const subscribed = line.party ? undefined : replaced(old => old === fitting)
     if (subscribed?.season) {
       const { season, priceMinor: shareMinor } = subscribed
       const priceMinor = Math.max(0, shareMinor + line.priceMinor - season.singleMinor)

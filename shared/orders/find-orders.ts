@@ -28,6 +28,8 @@ const eventInShort = z.looseObject({
   eventName: z.string(),
   eventStart: z.string(),
   areaName: z.string(),
+  /** Set if its places are in several areas. */
+  otherAreas: z.array(z.string()).optional(),
   places: z.array(z.string()),
   tickets: z.number(),
 })

@@ -58,6 +58,8 @@ const subscriber = z.looseObject({
   number: z.string().optional(),
   /** On some date, a seat is not the usual one. */
   hasOtherSeat: z.boolean().optional(),
+  /** Somebody else whose seats this renewal has, because a merge was undone since. */
+  seatsOf: z.string().optional(),
   /** Of a lost subscriber: whether they had a reservation. */
   wasOffered: z.boolean().optional(),
   state: z.enum(['renewed', 'new', 'waiting', 'lost']),
@@ -81,7 +83,9 @@ export type SeasonFigures = z.infer<typeof figures>
 const notRenewed = z.looseObject({
   name: z.string().optional(),
   orderId: z.string(),
+  /** The seats that `why` is true of. An owner gets all her seats or none, so `others` more were not reserved. */
   seats: z.array(z.string()),
+  others: z.number(),
   why: z.enum(['no-name', 'declined', 'no-price', 'no-seats']),
 })
 export type NotRenewed = z.infer<typeof notRenewed>

@@ -61,13 +61,18 @@ export function orderIn(kv: Pick<KeyValue, 'value'> | undefined): Order | undefi
 
 /**
  * Every readable order of the house.
+ * @param options.idStart only those whose id begins with it
  * @param options.where chooses keys before they are parsed, which is most of the cost
  */
 export async function* allOrders(
   connection: Connection,
-  { where = () => true, ...at }: { where?(kv: KeyValue): boolean; revision?: number } = {},
+  {
+    where = () => true,
+    idStart = '',
+    ...at
+  }: { idStart?: string; where?(kv: KeyValue): boolean; revision?: number } = {},
 ): AsyncGenerator<OrderRecord> {
-  for await (const { kvs } of connection.pages(keyspace.order.prefix(), at))
+  for await (const { kvs } of connection.pages(keyspace.order.prefix() + idStart, at))
     for (const kv of kvs.filter(where)) {
       const order = orderIn(kv)
       if (order) yield { kv, order }

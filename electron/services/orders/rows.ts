@@ -48,6 +48,7 @@ function eventsOf(order: Order): OrderRow['events'] {
     const event = events.get(eventId) ?? { eventId, eventName, eventStart, areaName, places: [], tickets: 0 }
     events.set(eventId, event)
     event.tickets++
+    if (areaName !== event.areaName) event.otherAreas = [...new Set([...(event.otherAreas ?? []), areaName])]
     if (event.places.length < namedPlaces) event.places.push(placeLabel)
   }
   return [...events.values()]

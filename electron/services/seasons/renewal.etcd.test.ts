@@ -99,6 +99,7 @@ it('keeps a subscriber’s own seat and the counts through a cancelled date, an 
 
   const read = () => staff.seasons.subscribers({ packageId: 'next' })
   const ada = async () => (await read()).subscribers.find(own => own.name === 'ada')
+  expect((await read()).subscribers.find(own => own.name === 'dan')).toMatchObject({ seatsOf: 'daniel' })
   const order = () => ada().then(own => staff.orders.get({ orderId: own?.orderId ?? '' }))
   await staff.events.cancel({ eventId: 'next-2' })
   await expect.poll(async () => (await order()).lines.length).toBe(2)

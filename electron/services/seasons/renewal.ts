@@ -3,7 +3,7 @@ import { newId } from '#shared/base/ids'
 import { knownLanguage } from '#shared/base/language'
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
-import type { Order } from '#shared/orders/order'
+import type { Order, TicketLine } from '#shared/orders/order'
 import { seatName } from '#shared/seasons/card'
 import type { NotRenewed, Renewed } from '#shared/seasons/contract'
 import { type Package, packageLimits } from '#shared/seasons/package'
@@ -14,6 +14,7 @@ import { editRecord, found } from '../../terminal/edit-record'
 import { houseClockMs } from '../../terminal/house-clock'
 import { sendOrder } from '../mail'
 import type { Approved } from '../selling'
+import type { Night } from './nights'
 import { nightsOf, typeNamed } from './nights'
 import { type Parts, packageOf, packagesIn } from './parts'
 import { freeOrderId } from './renewal-id'
@@ -76,7 +77,16 @@ export function createRenewal(parts: Parts): Service<'seasons', 'renew', Approve
           } = owner
           const made = name ? await renewFor(parts, renewal, owner) : 'no-name'
           if (typeof made === 'string') {
-            done.notRenewed.push({ name, orderId: last.orderId, seats: seatsOf(paidOf(owner)), why: made })
+            const all = paidOf(owner)
+            const faulty = all.filter(held => whyNotAlone(parts, renewal, held) === made)
+            const seats = seatsOf(faulty.length > 0 ? faulty : all)
+            done.notRenewed.push({
+              name,
+              orderId: last.orderId,
+              seats,
+              others: all.length - seats.length,
+              why: made,
+            })
             continue
           }
           const {
@@ -162,13 +172,39 @@ async function renewFor(
       return { order, tickets }
     } catch (error) {
       await selling.release(basketId)
-      if (isRefusal(error, 'SEASON_REFUSED'))
-        return error.data.reason === 'no-price' ? 'no-price' : 'no-seats'
+      if (isRefusal(error, 'SEASON_REFUSED')) return reasonOf(error)
       if (isRefusal(error, 'ORDER_EXISTS')) return 'declined'
       if (!isRefusal(error, 'SEAT_TAKEN') && !isRefusal(error, 'SOLD_OUT')) throw error
       if (attempt === tries) return 'no-seats'
       await replica.reached((await parts.connection.txn({ compare: [], success: [] })).revision)
     }
+  }
+}
+
+/** @throws Refusal `SEASON_REFUSED` if the seat is missing, or taken on most dates */
+function personOf(nights: [Night, ...Night[]], usual: TicketLine): Person {
+  const [first] = nights
+  const priceType = usual.season?.priceType ?? usual.priceType
+  const renews = usual.season?.holderId
+  const own = first.seat(seatName(usual))
+  if (own && freeNights(nights, own) >= fewestNights(nights)) return { priceType, renews, own }
+  if (!own && typeNamed(first, usual.ticketName)?.sells.by === 'area')
+    return { priceType, renews, zone: usual.ticketName }
+  throw new Refusal('SEASON_REFUSED', { reason: 'no-seats' })
+}
+
+const reasonOf = ({ data }: Refusal<'SEASON_REFUSED'>) =>
+  data.reason === 'no-price' ? 'no-price' : 'no-seats'
+
+/** Why one season ticket could not be renewed even by itself. */
+function whyNotAlone(parts: Parts, { pack, spared }: Renewal, { usual }: Owner['held'][number]) {
+  try {
+    const nights = nightsOf(parts.replica.state, pack, pack.eventIds, nowMs(parts))
+    ticketsFor(pack, nights, [personOf(nights, usual)], spared)
+    return undefined
+  } catch (error) {
+    if (isRefusal(error, 'SEASON_REFUSED')) return reasonOf(error)
+    throw error
   }
 }
 
@@ -180,17 +216,8 @@ async function holdFor(
   ids: { basketId: string; orderId: string },
 ) {
   const nights = nightsOf(parts.replica.state, pack, pack.eventIds, nowMs(parts))
-  const [first] = nights
   const held = paidOf(owner)
-  const people = held.map(({ usual }): Person => {
-    const priceType = usual.season?.priceType ?? usual.priceType
-    const renews = usual.season?.holderId
-    const own = first.seat(seatName(usual))
-    if (own && freeNights(nights, own) >= fewestNights(nights)) return { priceType, renews, own }
-    if (!own && typeNamed(first, usual.ticketName)?.sells.by === 'area')
-      return { priceType, renews, zone: usual.ticketName }
-    throw new Refusal('SEASON_REFUSED', { reason: 'no-seats' })
-  })
+  const people = held.map(({ usual }) => personOf(nights, usual))
   const marks = { isRenewal: true as const, ...(held[0]?.usual.season?.card && { card: 1 }) }
   const most = Math.floor(packageLimits.places / nights.length)
   const all: SeasonTicket[] = []

@@ -1,7 +1,7 @@
 import { folded } from '#shared/base/folded'
 import { bySurname } from '#shared/customers/surname'
 import type { Order, TicketLine } from '#shared/orders/order'
-import { keptLines } from '#shared/orders/order-rules'
+import { keptLines, paidPricesMinor } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
 import { sum } from '#shared/orders/worth'
 import { seasonTicketOf, seatName, usualSeatOf } from '#shared/seasons/card'
@@ -107,6 +107,9 @@ export async function subscribersOf(parts: Parts, pack: Package) {
 /** As many of an owner's season tickets count as renewed as she had before, wherever she sits now. */
 function compared(now: readonly Owner[], last: readonly Owner[]): Subscriber[] {
   const before = asRenewed(last, now)
+  const lastOwner = new Map(
+    last.flatMap(owner => owner.held.map(({ usual }) => [usual.season?.holderId, owner])),
+  )
   const [today, then] = [now, before].map(owners => new Map(owners.map(own => [own.key, own])))
   return [...new Map([...before, ...now].map(own => [own.key, own])).values()].flatMap(
     ({ key, name, username, email, phone }) => {
@@ -135,6 +138,9 @@ function compared(now: readonly Owner[], last: readonly Owner[]): Subscriber[] {
           orderId,
           number,
           hasOtherSeat,
+          seatsOf: [first, ...more]
+            .map(({ usual }) => lastOwner.get(usual.season?.renews ?? ''))
+            .find(own => own && own.key !== key)?.name,
         }
       })
     },
@@ -144,13 +150,16 @@ function compared(now: readonly Owner[], last: readonly Owner[]): Subscriber[] {
 function figuresOf(subscribers: readonly Subscriber[], owners: readonly Owner[]): SeasonFigures {
   const count = (state: Subscriber['state']) =>
     sum(subscribers.map(own => (own.state === state ? own.seats.length : 0)))
-  const lines = owners.flatMap(paidOf).flatMap(own => own.lines)
+  const shares = owners.flatMap(paidOf).flatMap(({ order, lines }) => {
+    const paid = paidPricesMinor(order)
+    return lines.map(line => paid[order.lines.indexOf(line)] ?? 0)
+  })
   return {
     sold: count('renewed') + count('new'),
     renewed: count('renewed'),
     new: count('new'),
     waiting: count('waiting'),
     lost: count('lost'),
-    salesMinor: sum(lines.map(line => line.priceMinor)),
+    salesMinor: sum(shares),
   }
 }

@@ -76,7 +76,9 @@ export const seasonsText: Catalogue['seasonsText'] = {
     prices: 'Preis für eine Person',
     dearer: (price, singles) => `${price} kostet mehr als die Einzeltickets für ${singles}. Stimmt das?`,
     pricesHint: 'Lassen Sie leer, was Sie nicht anbieten. Grau steht die Summe der Einzeltickets.',
-    noZones: 'Kreuzen Sie erst die Termine an. Anbieten lassen sich Tickets, die an allen gleich heißen.',
+    noDates: 'Kreuzen Sie zuerst die Termine an.',
+    noZones:
+      'Diese Termine haben kein Ticket gleichen Namens, also gibt es keinen Preis. Lassen Sie die mit anderen Tickets weg.',
     save: 'Speichern',
     problems: {
       name: 'Geben Sie dem Abo einen Namen mit bis zu 80 Zeichen.',
@@ -107,6 +109,7 @@ export const seasonsText: Catalogue['seasonsText'] = {
       offered: 'abgelehnt oder zu spät',
       notOffered: 'hatte keine Reservierung',
       noEmail: 'keine E-Mail-Adresse',
+      seatsOf: name => `hat die Plätze von ${name}`,
       otherSeat: 'an einem Termin ein anderer Platz',
     },
     noName: 'Ohne Namen',
@@ -137,6 +140,7 @@ export const seasonsText: Catalogue['seasonsText'] = {
       `Frühere Reservierungen, die jetzt diese Frist haben: ${count(n)}. Niemand wurde benachrichtigt.`,
     unwritten: 'Diese bekommen keine E-Mail. Bitte rufen Sie an, oder schreiben Sie:',
     notRenewed: 'Nichts reserviert wurde für:',
+    others: n => `Darum auch nicht reserviert: ${counted(n, 'weiterer Platz', 'weitere Plätze')}.`,
     why: {
       'no-name': 'der Auftrag hat keinen Namen, oder sein Kunde wurde gelöscht',
       declined: 'hatte schon eine Reservierung',

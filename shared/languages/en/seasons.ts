@@ -72,7 +72,9 @@ export const seasonsText = {
     dearer: (price: string, singles: string) =>
       `${price} costs more than its single tickets, which are ${singles}. Is that right?`,
     pricesHint: 'Leave a price empty if you do not offer it. The grey sum is that of single tickets.',
-    noZones: 'Tick the dates first. Only tickets that have the same name on all of them can be offered.',
+    noDates: 'Tick the dates first.',
+    noZones:
+      'These dates have no ticket of the same name, so no price can be offered. Leave out those with other tickets.',
     save: 'Save',
     problems: {
       name: 'Give the package a name of up to 80 characters.',
@@ -103,6 +105,7 @@ export const seasonsText = {
       offered: 'declined, or too late',
       notOffered: 'had no reservation',
       noEmail: 'no e-mail address',
+      seatsOf: (name: string) => `has the seats of ${name}`,
       otherSeat: 'another seat on some date',
     },
     noName: 'Without a name',
@@ -133,6 +136,7 @@ export const seasonsText = {
       `Earlier reservations that now have this deadline: ${count(n)}. Nobody was told.`,
     unwritten: 'These get no e-mail. Please call or write:',
     notRenewed: 'Nothing was reserved for:',
+    others: (n: number) => `So ${counted(n, 'other seat')} of theirs could not be reserved either.`,
     why: {
       'no-name': 'the order has no name, or its customer was erased',
       declined: 'has had a reservation already',

@@ -7,10 +7,11 @@ import { allUnder } from '../../../cluster/all-under'
 import { keyspace } from '../../../keyspace'
 import { type Foyer, refusalOf } from '../../../testing/foyer'
 import { openHall } from '../../../testing/hall'
+import { type Importing, startImporting } from '../../../testing/importing'
 import { quietLog } from '../../../testing/log'
 import { holdSingle } from '../../../testing/season-house'
 import { cash, newSale } from '../../../testing/terminal'
-import { type Importing, startImporting } from './testing'
+import { answerOf } from '../../testing'
 
 let foyer: Foyer
 let folder: string
@@ -18,7 +19,9 @@ let run: Importing['run']
 let imported: Importing['imported']
 let takenBack: Importing['takenBack']
 beforeEach(async () => {
-  const house = await startImporting(keys => openHall(keys, { eventId: 'play', rows: 2, blocks: [4] }))
+  const house = await startImporting(answerOf, keys =>
+    openHall(keys, { eventId: 'play', rows: 2, blocks: [4] }),
+  )
   ;({ foyer, folder, run, imported, takenBack } = house)
   return house.close
 })

@@ -8,17 +8,18 @@ import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import { refusalOf } from '../../../testing/foyer'
 import { stepOn } from '../../../testing/goods-house'
+import { type Importing, startImporting } from '../../../testing/importing'
 import { quietLog } from '../../../testing/log'
 import { holdSingle, openDates, openPackage } from '../../../testing/season-house'
 import { cash } from '../../../testing/terminal'
-import { type Importing, startImporting } from './testing'
+import { answerOf } from '../../testing'
 
 const dates = ['play', 'gala', 'next-1', 'next-2']
 const dayMs = 86_400_000
 
 let house: Importing
 beforeEach(async () => {
-  house = await startImporting(async keys => {
+  house = await startImporting(answerOf, async keys => {
     await openDates(keys, dates)
     for (const [n, kv] of (await allUnder(keys, keyspace.event.prefix())).entries()) {
       const event = keyspace.event.read(kv)

@@ -310,6 +310,10 @@ function paymentName({ method, cardLastFour, reference }: Payment, house: PaperH
 }
 
 /** Receipts of the money that was taken, each once. */
-function receiptNumbers({ payments }: Order): string {
-  return [...new Set(payments.flatMap(({ receipt }) => (receipt ? [receipt] : [])))].join(', ')
+function receiptNumbers({ payments, refunds, exchanges = [] }: Order): string {
+  // An exchange for less changes the total, so its receipt heads the paper too.
+  const lowering = refunds.filter(own => exchanges.some(({ operationId }) => operationId === own.operationId))
+  return [...new Set([...payments, ...lowering].flatMap(({ receipt }) => (receipt ? [receipt] : [])))].join(
+    ', ',
+  )
 }

@@ -50,7 +50,7 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
   const hasGoods = chosenGoods.length > 0
   const back = useWayBack(waysBack({ ...order, payments }, amountMinor), currency, {
     wantsOtherWay: wasPaidElsewhere(order),
-    isDonation: goods.some(({ kind }) => kind === 'donation'),
+    isDonation: chosen.length === 0 && goods.some(({ kind }) => kind === 'donation'),
   })
   const { way, to } = back
   const feesMinor = feesBorneMinor(order, chosen)

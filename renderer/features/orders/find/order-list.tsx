@@ -181,7 +181,8 @@ function Row({ row }: { row: OrderRow }) {
 }
 
 /** Seats by their names; standing places, which have none, by their area and how many. */
-function placesInShort({ areaName, places, tickets }: OrderRow['events'][number]): string {
+function placesInShort({ areaName, otherAreas, places, tickets }: OrderRow['events'][number]): string {
+  if (otherAreas) return ordersText.standing([areaName, ...otherAreas].map(named).join(', '), tickets)
   return places.every(place => place === areaName)
     ? ordersText.standing(named(areaName), tickets)
     : `${named(areaName)} · ${placesInWords(places, tickets)}`

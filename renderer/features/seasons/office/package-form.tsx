@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { useRef, useState } from 'react'
 import { useLocation } from 'wouter'
 import { newId } from '#shared/base/ids'
 import { typedPrice } from '#shared/base/money'
@@ -43,7 +43,9 @@ export function PackageForm({
   const houseCurrency = useHouseCurrency()
   const currenciesOf = ({ eventIds }: Draft) =>
     eventIds.map(eventId => byId.get(eventId)?.currency ?? pack?.currency ?? houseCurrency)
-  const read = (typed: Draft) => readDraft(typed, offered, currenciesOf(typed))
+  // The prices on offer follow from the draft, and the form checks the draft before they are known.
+  const lastOffered = useRef<Offered[]>([])
+  const read = (typed: Draft) => readDraft(typed, lastOffered.current, currenciesOf(typed))
   const { draft, set, field, problems, submit, action } = useForm<Draft, void>({
     blank: () => draftOf(pack),
     keptAs: `package ${pack?.packageId}`,
@@ -68,6 +70,7 @@ export function PackageForm({
   const offered: Offered[] = [
     ...new Map([...(pack?.prices ?? []), ...(common.answer ?? [])].map(own => [fieldOf(own), own])).values(),
   ]
+  lastOffered.current = offered
   const [currency = houseCurrency] = currenciesOf(draft)
   const share = Math.min(1, (typedCount(draft.choose) || eventIds.length) / eventIds.length)
   const singlesOf = ({ singlesMinor = 0 }: Offered) => Math.round(singlesMinor * share)
@@ -127,7 +130,11 @@ export function PackageForm({
         <Card title={text.prices} className="shrink-0">
           <div className="grid grid-cols-4 narrow:grid-cols-3 items-start gap-3 p-4">
             <p className="col-span-full text-ink-soft">
-              {offered.length > 0 ? text.pricesHint : text.noZones}
+              {offered.length > 0
+                ? text.pricesHint
+                : eventIds.length > 0 && common.answer
+                  ? text.noZones
+                  : text.noDates}
             </p>
             {offered.map(own => {
               const name = fieldOf(own)

@@ -137,12 +137,13 @@ export function PackagePage({
 }
 
 /** A subscriber's state, and what a manager may have to do about it. */
-const stateText = ({ state, email, hasOtherSeat, wasOffered }: Subscriber) =>
+const stateText = ({ state, email, hasOtherSeat, wasOffered, seatsOf }: Subscriber) =>
   [
     text.figures[state],
     wasOffered !== undefined && (wasOffered ? text.marks.offered : text.marks.notOffered),
     state === 'waiting' && !email && text.marks.noEmail,
     hasOtherSeat && text.marks.otherSeat,
+    seatsOf && text.marks.seatsOf(seatsOf),
   ]
     .filter(Boolean)
     .join(' · ')

@@ -78,7 +78,7 @@ export function RenewalCard({
               title={text.notRenewed}
               rows={done.notRenewed.map(own => ({
                 ...own,
-                why: `${own.seats.map(named).join('; ')}: ${text.why[own.why]}`,
+                why: `${own.seats.map(named).join('; ')}: ${text.why[own.why]}${own.others > 0 ? `. ${text.others(own.others)}` : ''}`,
               }))}
             />
             <Names title={text.moved} rows={done.moved} />

@@ -10,6 +10,8 @@ export const buyerText: Catalogue['buyerText'] = {
   unconfirmed: email => `Unbestätigt: ${email}`,
   found: 'Kunden',
   make: name => `Neuer Kunde „${name.length > 40 ? `${name.slice(0, 40)}…` : name}“`,
+  nameFirst: 'Erst der Name, dann das Geld. Mit Esc verkaufen Sie ohne Namen.',
+  unsaved: 'Noch nicht gespeichert. Enter speichert diesen Kunden.',
   newCustomer: 'Neuer Kunde',
   name: 'Name',
   nameMissing: 'Geben Sie den Namen ein.',

@@ -9,6 +9,8 @@ export const buyerText = {
   unconfirmed: (email: string) => `Not confirmed: ${email}`,
   found: 'Customers',
   make: (name: string) => `New customer “${name.length > 40 ? `${name.slice(0, 40)}…` : name}”`,
+  nameFirst: 'The subscriber’s name comes before the cash. Esc sells without one.',
+  unsaved: 'Not saved yet. Enter saves this customer.',
   newCustomer: 'New customer',
   name: 'Name',
   nameMissing: 'Type the name.',

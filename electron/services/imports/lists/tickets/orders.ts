@@ -4,8 +4,8 @@ import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { put, remove } from '../../../../cluster/txn'
 import { keyspace, oldCodeKeys, purchasesOf } from '../../../../keyspace'
-import { orderIdsOf, orderKey, putOrder, readOrders } from '../../../orders'
-import { type Held, isUntouched, type Parts, readAll, type Stored, type Write } from '../shelf'
+import { allOrders, orderIdsOf, orderKey, putOrder, readOrders } from '../../../orders'
+import { type Held, isUntouched, type Parts, type Stored, type Write } from '../shelf'
 import { idStart, type Said, saidOf } from './order'
 import type { Places } from './places'
 
@@ -21,11 +21,11 @@ export interface Known extends Said {
 }
 
 export async function readImported({ connection }: Pick<Parts, 'connection'>): Promise<HeldOrder[]> {
-  const all = await readAll(connection, {
-    ...keyspace.order,
-    prefix: () => keyspace.order.prefix() + idStart,
-  })
-  return all.filter((held): held is typeof held & HeldOrder => 'elsewhere' in held.value)
+  const all: HeldOrder[] = []
+  for await (const { kv, order } of allOrders(connection, { idStart }))
+    if (order.elsewhere)
+      all.push({ key: kv.key, modRevision: kv.modRevision, createRevision: kv.createRevision, value: order })
+  return all
 }
 
 export type Orders = Awaited<ReturnType<typeof openOrders>>

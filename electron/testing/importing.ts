@@ -1,13 +1,15 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { Connection } from '../../../cluster/model'
-import { startFoyer } from '../../../testing/foyer'
-import { workerCluster } from '../../../testing/worker-cluster'
-import { answerOf } from '../../testing'
+import type { Connection } from '../cluster/model'
+import { startFoyer } from './foyer'
+import { workerCluster } from './worker-cluster'
 
 /** A till that is audited at the end, and the commands `import` and `export` for its house. */
-export async function startImporting(prepare: (keys: Connection) => Promise<unknown>) {
+export async function startImporting(
+  answerOf: (args: string[]) => Promise<{ status: number; out: string[]; err: string[] }>,
+  prepare: (keys: Connection) => Promise<unknown>,
+) {
   const foyer = await startFoyer(prepare)
   const folder = await mkdtemp(join(tmpdir(), 'lists-'))
 

@@ -91,7 +91,8 @@ function bookTicket(
   { line, tickets, kept, fee, ...booked }: TicketEntry,
   { add, book, when }: Books,
 ): void {
-  const { eventId, ticketType, priceType } = line
+  const { eventId, ticketType } = line
+  const priceType = [line.priceType, ...(line.oldPrice ? [line.oldPrice] : [])].join('.')
   book(order, booked, { tickets, net: kept })
   for (const report of ['by-event', 'with-comps'] as const)
     add(report, eventId, { tickets, net: kept }, booked)

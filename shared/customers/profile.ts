@@ -10,7 +10,13 @@ export type Purpose = (typeof purposes)[number]
 export const consentSources = ['counter', 'telephone', 'letter', 'window', 'program'] as const
 export type ConsentSource = (typeof consentSources)[number]
 
-export const consent = z.looseObject({ isGiven: z.boolean(), at: instant, source: z.string().max(40) })
+export const consent = z.looseObject({
+  /** A file gave it without a date, and `at` is when it was imported. */
+  isUndated: z.boolean().optional(),
+  isGiven: z.boolean(),
+  at: instant,
+  source: z.string().max(40),
+})
 
 export const longestAddress = 300
 

@@ -11,9 +11,10 @@ export const partAtMost = 1_000
 
 /**
  * What becomes of an entry. A `namesake` is new, beside somebody of the same name. What is `kept` differs from the file, but
- * the house has used or changed it since it came. A cancelled ticket that the house never had is `void`.
+ * the house has used or changed it since it came. A cancelled ticket that the house never had is `void`. A row
+ * that `replaces` ends an order of which an earlier file had other tickets.
  */
-const fate = z.enum(['new', 'namesake', 'changed', 'same', 'kept', 'void', 'refused'])
+const fate = z.enum(['new', 'namesake', 'changed', 'replaces', 'same', 'kept', 'void', 'refused'])
 export type Fate = z.infer<typeof fate>
 
 export const importRecord = z.looseObject({
@@ -68,6 +69,8 @@ export const importsContract = {
         fileName: importRecord.shape.fileName,
         isTrial: z.boolean(),
         isLast: z.boolean(),
+        /** The performances that the whole file has tickets for. */
+        eventIds: z.array(id).optional(),
         part: entriesShape(partAtMost),
       }),
     )

@@ -12,6 +12,9 @@ import { eventDetails } from '../events/event-details'
 /** The old system's number for it. */
 const oldId = z.string().min(1).max(200).optional()
 
+/** The old system has withdrawn it. It is not made, but one that an earlier file brought is withdrawn here too. */
+const isCancelled = z.literal(true).optional()
+
 const customer = z.strictObject({
   ...profile.pick({ name: true, phone: true, language: true, address: true, accessNeeds: true, notes: true })
     .shape,
@@ -46,6 +49,9 @@ const event = z.strictObject({
   /** One price for every place. */
   priceMinor: priceMinor.optional(),
   isOnSale: z.boolean(),
+  isCancelled,
+  /** The house's performance whose time has changed to this one. */
+  eventId: id.optional(),
 })
 
 const giftCard = z.strictObject({
@@ -53,8 +59,9 @@ const giftCard = z.strictObject({
   balanceMinor: amountMinor,
   currency,
   until: instant.optional(),
+  isCancelled,
 })
-const voucher = voucherSettings.omit({ eventIds: true }).extend({ code: nameId })
+const voucher = voucherSettings.omit({ eventIds: true }).extend({ code: nameId, isCancelled })
 
 /** So many tickets may stand in one row. */
 export const ticketsInRow = 2_000
@@ -68,6 +75,8 @@ const sold = z.strictObject({
     at: instant.optional(),
     buyer: customer.optional(),
     notes: z.string().optional(),
+    /** The file has all that the order has of the file's performances. What an earlier file had beyond that is cancelled. */
+    isWhole: z.boolean().optional(),
   }),
   /** Absent for the house's earlier system. */
   agency: z.strictObject({ name: nameId, isFinal: z.boolean() }).optional(),

@@ -37,6 +37,8 @@ export const houseTerms = z.looseObject({
     z.looseObject({ hall: z.string(), layout: z.string(), plan: planVersionId, areas: z.array(area) }),
   ),
   performances: z.array(performance),
+  /** An earlier file has brought tickets. */
+  hasOldTickets: z.boolean().optional(),
   /** The rows of each section. */
   sections: z.record(id, z.array(row)),
 })

@@ -24,13 +24,22 @@ export async function bringInParts(found: Entries, { bring, goesOn, fileName, is
   const importId = newId()
   const fates: Fate[] = []
   const refused: RefusedEntry[] = []
+  const sold = found.kind === 'tickets' ? found.entries : []
+  const eventIds = [...new Set(sold.flatMap(({ performance: own }) => (typeof own === 'string' ? own : [])))]
   while (fates.length < entries.length) {
     const from = fates.length
     let until = from + partSizes[kind]
     while (until < from + partAtMost && goesOnAfter(found, until - 1)) until++
     const part = { kind, entries: entries.slice(from, until) } as Entries
     const isLast = until >= entries.length
-    const answer = await bring({ importId, fileName: fileName.slice(0, 200), isTrial, isLast, part })
+    const answer = await bring({
+      importId,
+      fileName: fileName.slice(0, 200),
+      isTrial,
+      isLast,
+      eventIds,
+      part,
+    })
     fates.push(...answer.fates)
     refused.push(...answer.refused.map(own => ({ ...own, n: from + own.n })))
     if (!goesOn(fates.length)) break
@@ -44,4 +53,5 @@ export type Verdicts = Omit<Awaited<ReturnType<typeof bringInParts>>, 'importId'
 export const countOf = (fates: readonly Fate[], ...wanted: Fate[]): number =>
   fates.filter(fate => wanted.includes(fate)).length
 
-export const writtenOf = (fates: readonly Fate[]): number => countOf(fates, 'new', 'namesake', 'changed')
+export const writtenOf = (fates: readonly Fate[]): number =>
+  countOf(fates, 'new', 'namesake', 'changed', 'replaces')

@@ -5,9 +5,6 @@ import type { OldTicket, Order, PaymentMethod } from './order'
 /** Stands for the till in such an order. Its numbers are in no ledger, and may have gaps. */
 export const tillElsewhere = 'X00'
 
-/** Their price types begin with this, and are in no price list. */
-export const priceElsewhere = 'elsewhere.'
-
 /** Money that came through no drawer, card terminal or account of a till. */
 export const methodsElsewhere = ['before', 'agency'] as const satisfies PaymentMethod[]
 

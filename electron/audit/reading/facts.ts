@@ -47,6 +47,8 @@ export interface Order extends Owner {
   terminalId: string
   buyer: string | undefined
   isListedWithoutEvent?: boolean | undefined
+  /** A file gave it prices, which need be in no price list. */
+  hasOldPrices?: boolean
   startedAt: string
   totalMinor: number
   /** The terminal that took the money, and the total before any exchange. */

@@ -114,6 +114,7 @@ function orderOf({ key, value, createRevision }: Read<StoredOrder>, book: Notebo
     terminalId,
     buyer,
     isListedWithoutEvent: value.isListedWithoutEvent,
+    hasOldPrices: value.lines.some(line => line.oldPrice),
     startedAt,
     currency,
     totalMinor,

@@ -1,6 +1,5 @@
 import { isAction } from '#shared/contract/actions'
 import { coded } from '#shared/languages/coded'
-import { priceElsewhere } from '#shared/orders/elsewhere'
 import { keyspace } from '../../keyspace'
 import { type Area, type Claim, claimKeyOf, type Facts, isLeaving, zoneAt } from '../reading/facts'
 import type { Rule } from '../rule'
@@ -45,7 +44,7 @@ const claimTicketType: Rule<Facts> = {
       ...(facts.pricesRemoved.get(typeKey) ?? []),
     ]
     for (const [key, claim] of facts.claims) {
-      if (claim.state === 'block' || claim.priceType.startsWith(priceElsewhere)) continue
+      if (claim.state === 'block' || facts.orders.get(claim.owner)?.hasOldPrices) continue
       const typeKey = keyspace.ticketType.key(claim.eventId, claim.ticketType)
       const type = facts.ticketTypes.get(typeKey)
       const area = areaOf(facts, claim)

@@ -157,7 +157,7 @@ function ticketRow(order: Order, movement: TicketFlow, owedMinor: number, moment
     ticket_type: line.ticketType,
     price_type: line.priceType,
     price_name: line.priceName,
-    price_key: `${line.eventId}:${line.ticketType}:${line.priceType}`,
+    price_key: `${line.eventId}:${line.ticketType}:${line.priceType}${line.oldPrice ? `.${line.oldPrice}` : ''}`,
     is_comp:
       line.priceMinor === 0 &&
       (line.repriced !== undefined || line.isComp === true || line.priceType === 'comp'),

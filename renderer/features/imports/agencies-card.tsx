@@ -8,7 +8,7 @@ import { Card } from '../../ui/card'
 import { CheckBox } from '../../ui/check-box'
 import { fullMoment } from '../../ui/dates'
 import { saveFile } from '../../ui/documents'
-import { unlessDoubtful } from '../../ui/doubt'
+import { Doubt, unlessDoubtful } from '../../ui/doubt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { namePartOf } from '../../ui/name-part'
 import { formatMoney } from '../../ui/text'
@@ -57,6 +57,9 @@ export function AgenciesCard({ house, version }: { house: HouseTerms; version: s
                   </Button>
                 )}
               </div>
+              {[...new Set(own.map(({ held }) => text.ask(held, agency)))].map(question => (
+                <Doubt key={question} only={question} answers={importsText.earlier.answers} />
+              ))}
               <ul>
                 {own.map(row => (
                   <li key={row.eventId} className="flex items-center gap-3 border-line border-t py-1">

@@ -16,11 +16,13 @@ import { importsText as text } from '../../ui/text/later'
 import { ProofSheet } from './proof-sheet'
 import { RowPicker } from './row-picker'
 
-const shown = { entries: 5, rejected: 50 }
+const shown = { entries: 5, listed: 200, rejected: 50 }
 
 /** Such a question can keep rows out, so it stands above them. It stays there when it is answered. */
 const isPressing = ({ id }: Question) =>
   [...mustBeAnswered, 'performance', 'new-performances', 'row'].includes(id)
+
+const needsLook = (fate: Fate) => fate === 'kept' || fate === 'replaces'
 
 interface TrialCardProps {
   understood: Understood
@@ -36,7 +38,9 @@ export function TrialCard({ understood, house, verdicts, rejected, onAnswer }: T
   const { found, read, questions } = understood
   const { fates = [] } = verdicts ?? {}
   const lines = (wanted?: Fate) => {
-    const entries = found.entries.filter((_, n) => !wanted || fates[n] === wanted).slice(0, shown.entries)
+    const entries = found.entries
+      .filter((_, n) => !wanted || fates[n] === wanted)
+      .slice(0, wanted ? shown.listed : shown.entries)
     return linesOf({ ...found, entries } as Entries, house, text, formatMoney)
   }
   const asked = (those: readonly Question[]) =>
@@ -56,7 +60,7 @@ export function TrialCard({ understood, house, verdicts, rejected, onAnswer }: T
           {(Object.keys(text.fates) as Fate[])
             .filter(fate => fate !== 'refused' && fates.includes(fate))
             .map(fate => (
-              <details key={fate}>
+              <details key={fate} open={needsLook(fate)} className={classes(needsLook(fate) && 'text-warn')}>
                 <summary className="text-label">{`${text.fates[fate]}: ${count(countOf(fates, fate))}`}</summary>
                 <Lines lines={lines(fate)} of={countOf(fates, fate)} />
               </details>
@@ -64,7 +68,7 @@ export function TrialCard({ understood, house, verdicts, rejected, onAnswer }: T
           {sums.length > 0 && <p>{text.worth(sums.join(' + '))}</p>}
         </div>
         {asked(questions.filter(isPressing))}
-        {rejected.length > 0 && (
+        {rejected.length > 0 && !questions.some(own => own.isOpen) && (
           <Callout tone="danger" title={text.rejectedTitle(rejected.length)}>
             <Lines
               lines={rejected

@@ -103,6 +103,18 @@ function refineTickets(table: Columns, match: Match): void {
     else if (field === 'order' && match.indexOf(field) < n) match[n] = ''
     else if (isSecond) match[n] = ''
   }
+  // Without its date, a ticket could land on the wrong performance, so the content may tell it.
+  for (const [field, fits] of [
+    ['start', isDay],
+    ['time', timeIn],
+  ] as const) {
+    const isIt = (heading: string, n: number) =>
+      !match[n] &&
+      !/order|sale|sold|book|purchas|creat|updat|check|end|birth|valid|bestell|kauf/.test(heading) &&
+      samplesOf(table, n).length > 0 &&
+      samplesOf(table, n).every(fits)
+    if (!match.includes(field) && headings.some(isIt)) match[headings.findIndex(isIt)] = field
+  }
   const isTicketNumber = (heading: string, n: number) =>
     ticketNumberHeadings.test(heading) &&
     (heading !== 'id' || samplesOf(table, n).every(cell => cell.length >= 8))

@@ -50,8 +50,8 @@ export const headingsOf = {
     name: /^((event|show|performance)?(name|title)|event|show|performance|veranstaltung|vorstellung|titel|stuck)$/,
     production: /^(production|produktion)$/,
     start:
-      /^((event|performance|instance)?(start(s|date|datetime)?|date(time|andtime)?)|when|datum|termin|beginn|startdatum)$/,
-    time: /^((event|performance|start)?time|curtain|uhrzeit|zeit|startzeit)$/,
+      /^((event|perf(ormance)?|show|instance)?(start(s|date|datetime)?|date(time|andtime)?)|when|datum|termin|beginn|startdatum)$/,
+    time: /^((event|perf(ormance)?|show|start)?time|curtain|uhrzeit|zeit|startzeit)$/,
     end: /^((event)?end(s|date|time)?|ende)$/,
     doors: /^(doors?(open|time)?|einlass)$/,
     location: /^(location|venue|hall|room|space|ort|saal|raum|spielstatte|spielort)$/,
@@ -72,8 +72,8 @@ export const headingsOf = {
       /^((event|show|performance)(name|title)?|title|production|veranstaltung|vorstellung|titel|stuck|produktion)$/,
     eventId: /^(event|performance|instance)(id|slug)$/,
     start:
-      /^((event|performance|instance)?(start(s|date|datetime)?|date(time|andtime)?)|when|datum|termin|beginn|startdatum)$/,
-    time: /^((event|performance|start)?time|curtain|uhrzeit|zeit|startzeit)$/,
+      /^((event|perf(ormance)?|show|instance)?(start(s|date|datetime)?|date(time|andtime)?)|when|datum|termin|beginn|startdatum)$/,
+    time: /^((event|perf(ormance)?|show|start)?time|curtain|uhrzeit|zeit|startzeit)$/,
     area: /^((seat(ing)?)?(area|section|zone)|block|bereich|rang)$/,
     row: /^((seat)?row|(sitz)?reihe)$/,
     seat: /^(seats?(number|no|name)?|(sitz)?platz(nummer|nr|e)?|sitz)$/,

@@ -37,7 +37,8 @@ export function totalOf({ found }: Understood, { fates }: Verdicts): Record<stri
   for (const [n, entry] of found.entries.entries())
     if (fates[n] !== 'refused')
       total[entry.currency] =
-        (total[entry.currency] ?? 0) + ('balanceMinor' in entry ? entry.balanceMinor : worthOf(entry))
+        (total[entry.currency] ?? 0) +
+        ('balanceMinor' in entry ? (entry.isCancelled ? 0 : entry.balanceMinor) : worthOf(entry))
   return total
 }
 

@@ -6,7 +6,18 @@ import type { Reader, Row } from './row'
 
 type CodeRow = Row<'gift-cards'> | Row<'vouchers'>
 
-const withdrawn = /^(cancel+ed|void(ed)?|disabled|inactive|blocked|deleted|storniert|gesperrt|inaktiv)$/
+const withdrawn =
+  /^(cancel+ed|void(ed)?|disabled|inactive|blocked|deleted|expired|lost|stolen|storniert|gesperrt|inaktiv|abgelaufen)$/
+const valid =
+  /^(active|valid|issued|enabled|open|unused|(part(ial)?ly)?(used|redeemed)|aktiv|gultig|offen|(teil)?eingelost)$/
+
+function isWithdrawn(row: CodeRow, reading: Reading): boolean {
+  const about = row.text('status')
+  if (!about || valid.test(joined(about))) return false
+  return (
+    withdrawn.test(joined(about)) || reading.askAbout('code-status', '', { about }).answer === 'cancelled'
+  )
+}
 
 /** @param read gives the entry of a row, without its code */
 function withCodes<R extends CodeRow, Rest extends { until?: string | undefined }>(
@@ -21,7 +32,11 @@ function withCodes<R extends CodeRow, Rest extends { until?: string | undefined 
     if (!cell || !joined(cell)) throw new Rejection('no-code')
     const code = asPrinted(cell)
     const rest = read(row, code)
-    if (!rest || withdrawn.test(joined(row.text('status') ?? ''))) return void reading.ask('unusable', code)
+    if (!rest) return void reading.ask('unusable', code)
+    if (isWithdrawn(row, reading)) {
+      reading.ask('withdrawn', code)
+      return { code, ...rest, isCancelled: true as const }
+    }
     const hasEnded = rest.until !== undefined && Date.parse(rest.until) <= reading.house.nowMs
     if (hasEnded && reading.ask('ended', code) === 'leave-out') return undefined
     const [earlier, values] = [seen.get(joined(code)), JSON.stringify(rest)]

@@ -8,6 +8,9 @@ import type { Reader, Row } from './row'
 
 const dayMs = 86_400_000
 const descriptionAtMost = 4_000
+/** Any other state makes a draft. */
+const selling =
+  /^(|onsale|selling|confirmed|active|live|published|open|scheduled|soldout|imverkauf|aktiv|bestatigt|ausverkauft)$/
 
 /** The answer that stands for a layout. */
 const layoutKey = ({ plan }: HouseTerms['layouts'][number]): string => `${plan.hallId}/${plan.layoutId}`
@@ -22,7 +25,19 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
       const times = timesIn(row, reading)
       const shown = `${name}, ${localAt(Date.parse(times.start), reading.house.timeZone).replace('T', ' ')}`
       const status = joined(row.text('status') ?? '')
-      if (/^(cancel+ed|abgesagt)$/.test(status)) return void reading.ask('unusable', shown)
+      if (/^(cancel+ed|abgesagt)$/.test(status)) {
+        reading.ask('withdrawn', shown)
+        const { currency } = reading.house
+        return {
+          oldId: row.text('oldId'),
+          name,
+          production: name,
+          ...times,
+          currency,
+          isOnSale: false,
+          isCancelled: true,
+        }
+      }
       const isPast = Date.parse(times.start) <= reading.house.nowMs
       if (isPast && reading.ask('past', shown) === 'leave-out') return undefined
       const location = row.text('location')
@@ -33,8 +48,7 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
       const capacity = row.count('capacity') || undefined
       seen.add(key)
       const plan = planFor(reading, location, shown, capacity !== undefined)
-      const canSell =
-        priceMinor !== undefined && (plan ?? capacity) !== undefined && !/^(draft|entwurf)$/.test(status)
+      const canSell = priceMinor !== undefined && (plan ?? capacity) !== undefined && selling.test(status)
       if (!canSell && !isPast) reading.ask('drafts', shown)
       return {
         oldId: row.text('oldId'),
@@ -52,10 +66,33 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
       }
     }
   },
+
+  /** Without an id, only the manager knows whether another time on the same day is a change. */
+  finish(rows, reading) {
+    const { performances, timeZone } = reading.house
+    const keyOf = ({ name, start }: { name: string; start: string }) =>
+      `${folded(name)} ${localAt(Date.parse(start), timeZone)}`
+    const dayOf = (key: string) => key.slice(0, -6)
+    const [had, listed] = [performances, rows.map(({ entry }) => entry)].map(all => new Set(all.map(keyOf)))
+    const unlisted = performances
+      .map(own => ({ ...own, key: keyOf(own) }))
+      .filter(({ key }) => !listed?.has(key))
+    for (const { entry } of rows) {
+      const key = keyOf(entry)
+      const at =
+        entry.oldId || entry.isCancelled || had?.has(key)
+          ? -1
+          : unlisted.findIndex(own => dayOf(own.key) === dayOf(key))
+      const [other] = at < 0 ? [] : unlisted.splice(at, 1)
+      const shown = other && `${entry.name}, ${other.key.slice(-16).replace('T', ' ')} → ${key.slice(-5)}`
+      if (shown && reading.ask('other-time', shown) === 'moved') entry.eventId = other.eventId
+    }
+    return rows
+  },
 }
 
 function timesIn(row: Row<'events'>, { house }: Reading) {
-  const [day, written] = [row.text('start'), row.text('time')]
+  const [day, written] = [row.clock('start'), row.clock('time')]
   if (!day) throw new Rejection('date')
   const time = written && timeIn(written)
   if (written && !time && !hasTime(day)) throw new Rejection('no-time', written)
@@ -64,7 +101,7 @@ function timesIn(row: Row<'events'>, { house }: Reading) {
   /** A time alone is on the start's day. */
   const beside = (cell: string | undefined) =>
     cell && timeIn(cell) ? row.instant(startDay, timeIn(cell)) : row.instant(cell, '23:59')
-  const [ends, doors] = [beside(row.text('end')), beside(row.text('doors'))]
+  const [ends, doors] = [beside(row.text('end')), beside(row.clock('doors'))]
   const isOvernight = ends && ends < start && timeIn(row.text('end') ?? '')
   const end = isOvernight
     ? new Date(Date.parse(ends) + dayMs).toISOString()

@@ -20,6 +20,11 @@ export const answersTo = {
   'on-sale': ['yes', 'draft'],
   drafts: ['draft'],
   status: ['paid', 'unpaid', 'cancelled'],
+  'code-status': ['valid', 'cancelled'],
+  withdrawn: ['withdraw'],
+  'early-time': ['pm', 'am'],
+  'other-time': ['moved', 'further'],
+  'later-file': ['whole', 'adds'],
   cancelled: ['no-seat'],
   unpaid: ['reservations'],
   'no-price': ['free'],
@@ -55,6 +60,9 @@ export const mustBeAnswered: readonly QuestionId[] = [
   'sums',
   'plain-discount',
   'status',
+  'code-status',
+  'early-time',
+  'other-time',
   'seller',
 ]
 
@@ -92,6 +100,7 @@ export type RejectionReason =
   | 'other-values'
   | 'unfit'
   | 'no-performance'
+  | 'which-date'
   | 'no-seat'
   | 'counts'
   | RefusedEntry['reason']

@@ -64,6 +64,13 @@ export class Row<K extends Kind> {
     return minor
   }
 
+  /** The text of a performance's day or time. It asks whether a time such as `7.30` is in the evening. */
+  clock(field: Field<K>): string | undefined {
+    return this.text(field)?.replace(/(?<=^|\s)[1-8][:.]\d\d$/, time =>
+      this.reading.ask('early-time', time) === 'pm' ? `${time}pm` : time,
+    )
+  }
+
   /** The same row, read as one of another kind. The fields that it lacks are empty. */
   as = <Other extends Kind>() => this as unknown as Row<Other>
 
@@ -91,6 +98,6 @@ export interface Reader<K extends Kind, Entry> {
   sums?: Field<K>[]
   /** @param column gives all filled cells of a field */
   begin(reading: Reading, column: (field: Field<K>) => string[]): (row: Row<K>) => Entry | undefined
-  /** Puts the entries in the order in which the house must get them. */
-  inOrder?<Read extends { entry: Entry }>(rows: Read[]): Read[]
+  /** Sees all entries at the end, and puts them in the order in which the house must get them. */
+  finish?<Read extends { entry: Entry }>(rows: Read[], reading: Reading): Read[]
 }

@@ -87,8 +87,8 @@ export function understand(
   for (const [n, field] of match.entries())
     if (!field && (samplesOf(table, n).length > 0 || rows.some(({ cells }) => cells[n])))
       reading.ask('unread-columns', table.headings[n] || `${n + 1}`)
+  const inOrder = reader.finish?.(taken, reading) ?? taken
   const questions = [...reading.questions.values()].sort((a, b) => Number(b.isOpen) - Number(a.isOpen))
-  const inOrder = reader.inOrder?.(taken) ?? taken
   const found = { kind, entries: inOrder.map(({ entry }) => entry) } as Entries
   return { found, lines: inOrder.map(({ line }) => line), read: rows.length, rejected, questions, missing }
 }

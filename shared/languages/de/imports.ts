@@ -127,9 +127,10 @@ export const importsText: Catalogue['importsText'] = {
     new: 'Neu',
     namesake: 'Neu, neben jemandem gleichen Namens',
     changed: 'Geändert oder ergänzt',
+    replaces: 'Ihre Aufträge verlieren Tickets, die dieser Datei fehlen',
     same: 'Schon vorhanden',
     kept: 'Hier anders, und so belassen',
-    void: 'Storniert, nichts zu tun',
+    void: 'Storniert, und hier nicht vorhanden',
     refused: 'Hier ohne Platz',
   },
   worth: sums => `Im Wert von ${sums}`,
@@ -181,7 +182,7 @@ export const importsText: Catalogue['importsText'] = {
       answers: { 'leave-out': 'Weglassen', bring: 'Übernehmen, ohne Ablauf' },
     },
     unusable: {
-      ask: n => `Storniert, aufgebraucht oder nur zur Probe: ${count(n)}.`,
+      ask: n => `Aufgebraucht, oder nur ein Test: ${count(n)}.`,
       answers: { 'leave-out': 'Weggelassen' },
     },
     'plain-discount': {
@@ -204,9 +205,36 @@ export const importsText: Catalogue['importsText'] = {
       ask: (n, about) => `Was bedeutet „${about}“, in ${rows(n)}?`,
       answers: { paid: 'Bezahlt', unpaid: 'Reserviert, nicht bezahlt', cancelled: 'Storniert' },
     },
+    'code-status': {
+      ask: (n, about) => `Was bedeutet „${about}“, in ${rows(n)}?`,
+      answers: { valid: 'Sie sind gültig', cancelled: 'Sie sind gesperrt' },
+    },
+    withdrawn: {
+      ask: n => `Abgesagt oder gesperrt: ${count(n)}.`,
+      answers: {
+        withdraw:
+          'Sie werden nicht übernommen. Was eine frühere Datei gebracht hat, wird zurückgezogen, wenn es hier nicht benutzt oder geändert wurde',
+      },
+    },
+    'early-time': {
+      ask: () => 'Sind diese Zeiten abends oder früh am Morgen?',
+      answers: { pm: 'Nachmittags oder abends: 7.30 ist 19:30', am: 'Morgens: 7.30 ist 07:30' },
+    },
+    'other-time': {
+      ask: n => `Das Haus hat ${shows(n)} am selben Tag, zu einer Zeit, die der Datei fehlt.`,
+      answers: { moved: 'Die Zeit hat sich geändert', further: 'Es sind weitere Vorstellungen' },
+    },
+    'later-file': {
+      ask: () =>
+        'Eine frühere Datei hat Tickets gebracht. Was gilt, wenn einer ihrer Aufträge jetzt andere hat?',
+      answers: {
+        whole: 'Diese Datei: Was ihr fehlt, ist storniert',
+        adds: 'Diese Datei fügt nur Tickets hinzu',
+      },
+    },
     cancelled: {
       ask: n => `Storniert, erstattet oder nie abgeholt: ${rows(n)}.`,
-      answers: { 'no-seat': 'Sie belegen keinen Platz' },
+      answers: { 'no-seat': 'Sie belegen keinen Platz, außer ihr Auftrag wurde hier geändert' },
     },
     unpaid: {
       ask: n => `Nicht bezahlt: ${rows(n)}.`,
@@ -282,9 +310,10 @@ export const importsText: Catalogue['importsText'] = {
     'other-values': value => `Eine frühere Zeile hat den Code „${value}“ mit anderen Werten.`,
     'no-performance': value =>
       value ? `Das Haus hat keine Vorstellung „${value}“.` : 'Sie nennt keine Vorstellung.',
+    'which-date': value => `„${value}“ hat mehrere Termine, und keine Spalte sagt, welchen.`,
     'no-seat': value => `Der Plan hat keinen Platz „${value}“, oder mehrere.`,
     counts: value =>
-      `Ihre Plätze oder Strichcodes passen nicht zu ${value} Tickets, oder es sind mehr als 2.000.`,
+      `Ihre Plätze oder Strichcodes passen nicht zu ${value} Tickets. Jedes braucht eigene, und eine Zeile fasst bis zu 2.000.`,
     'seat-taken': (seat, buyer, other) => `${seat}: bestimmt für ${buyer}, aber belegt von ${other}.`,
     'code-taken': (code, buyer, other) =>
       `Der Strichcode „${code}“ von ${buyer} steht auch auf einem Ticket von ${other}.`,

@@ -47,7 +47,7 @@ const questions: Questions = {
     answers: { 'leave-out': 'Leave them out', bring: 'Bring them in, without an end' },
   },
   unusable: {
-    ask: n => `Cancelled, used up or only a test: ${count(n)}.`,
+    ask: n => `Used up, or only a test: ${count(n)}.`,
     answers: { 'leave-out': 'Left out' },
   },
   'plain-discount': {
@@ -70,9 +70,35 @@ const questions: Questions = {
     ask: (n, about) => `What does “${about}” mean, in ${rows(n)}?`,
     answers: { paid: 'Paid', unpaid: 'Reserved, not paid', cancelled: 'Cancelled' },
   },
+  'code-status': {
+    ask: (n, about) => `What does “${about}” mean, in ${rows(n)}?`,
+    answers: { valid: 'They can be used', cancelled: 'They are blocked' },
+  },
+  withdrawn: {
+    ask: n => `Cancelled or blocked: ${count(n)}.`,
+    answers: {
+      withdraw:
+        'They do not come in. Those that an earlier file brought are withdrawn, unless they were used or changed here',
+    },
+  },
+  'early-time': {
+    ask: () => 'Are these times in the evening, or early in the morning?',
+    answers: { pm: 'Afternoon or evening: 7.30 is 19:30', am: 'Morning: 7.30 is 07:30' },
+  },
+  'other-time': {
+    ask: n => `The house has ${counted(n, 'performance')} on the same day, at a time that the file lacks.`,
+    answers: { moved: 'The time has changed', further: 'These are further performances' },
+  },
+  'later-file': {
+    ask: () => 'An earlier file has brought tickets. What if one of its orders has other tickets now?',
+    answers: {
+      whole: 'This file is right: those that it lacks are cancelled',
+      adds: 'This file only adds tickets',
+    },
+  },
   cancelled: {
     ask: n => `Cancelled, refunded or never collected: ${rows(n)}.`,
-    answers: { 'no-seat': 'They take no seat' },
+    answers: { 'no-seat': 'They take no seat, unless their order has been changed here' },
   },
   unpaid: {
     ask: n => `Not paid: ${rows(n)}.`,
@@ -136,7 +162,8 @@ const rejected: Record<RejectionReason, (value: string, buyer: string, other: st
   'no-name': () => 'It has no name.',
   'no-code': () => 'It has no code.',
   'no-time': value => `“${value}” has no time of day.`,
-  date: value => (value ? `“${value}” is no date, or does not fit the start.` : 'It has no date.'),
+  date: value =>
+    value ? `“${value}” is no whole date, or lies on the wrong side of the start.` : 'It has no date.',
   sum: value => (value ? `“${value}” is no sum in this currency, or can mean two.` : 'It has no sum.'),
   number: value => `“${value}” is no whole number.`,
   'yes-no': value => `“${value}” is neither yes nor no.`,
@@ -145,8 +172,10 @@ const rejected: Record<RejectionReason, (value: string, buyer: string, other: st
   'other-values': value => `An earlier row has the code “${value}” with other values.`,
   'no-performance': value =>
     value ? `The house has no performance “${value}”.` : 'It names no performance.',
+  'which-date': value => `“${value}” has several dates, and no column says which.`,
   'no-seat': value => `The plan has no seat “${value}”, or more than one.`,
-  counts: value => `Its seats or barcodes do not fit its ${value} tickets, or it has more than 2,000.`,
+  counts: value =>
+    `Its seats or barcodes do not fit its ${value} tickets. Each ticket needs its own, and a row takes up to 2,000.`,
   'seat-taken': (seat, buyer, other) => `${seat}: wanted for ${buyer}, but taken by ${other}.`,
   'code-taken': (code, buyer, other) => `The barcode “${code}” of ${buyer} is also on a ticket of ${other}.`,
   full: (place, buyer) => `${place}: no place is free for ${buyer}.`,
@@ -283,9 +312,10 @@ export const importsText = {
     new: 'New',
     namesake: 'New, beside somebody of the same name',
     changed: 'Changed or completed',
+    replaces: 'Their orders lose tickets that this file lacks',
     same: 'Here already',
     kept: 'Different here, and left as they are',
-    void: 'Cancelled, with nothing to do',
+    void: 'Cancelled, and not here',
     refused: 'Without room here',
   } satisfies Record<Fate, string>,
   worth: (sums: string) => `Worth ${sums}`,

@@ -228,3 +228,34 @@ it('refuses a file of 1 GB, and one of another kind', async () => {
     said: expect.stringContaining('looks like gift-cards'),
   })
 })
+
+it('follows a later file that says no, blocks a card, corrects a time or cancels a date', async () => {
+  const consents = (...rows: string[]) => ['Name,Email,Newsletter,Consent date', ...rows]
+  await imported('a.csv', consents('Una,una@example.org,Y,', 'Vic,vic@example.org,Y,2020-01-01'))
+  await imported('b.csv', consents('Una,una@example.org,N,2021-01-01', 'Vic,vic@example.org,N,2020-01-01'))
+  expect((await customers()).map(own => own.consents?.newsletter?.isGiven)).toEqual([false, false])
+
+  await imported('g.csv', ['Code,Balance,Status', 'A,10,Active', 'B,5,Active'])
+  const cards = ['Code,Balance,Status', 'A,10,Blocked', 'C,7,Frozen']
+  expect(await imported('h.csv', cards)).toMatchObject({ written: 0, ok: false })
+  expect(await imported('h.csv', cards, '--answers', 'code-status=cancelled')).toMatchObject({ written: 1 })
+  expect((await foyer.staff.codes.giftsOwed({})).owedMinor).toEqual({ EUR: 5_00 })
+
+  const programme = (...rows: string[]) => [
+    'Show,Date,Time,Status,Capacity,Price',
+    ...rows.map(row => `Lear,${row},80,20`),
+  ]
+  const first = programme('2099-03-01,7.30,', '2099-03-02,19:30,On sale', '2099-03-03,19:30,Postponed')
+  expect(await imported('p.csv', first)).toMatchObject({ ok: false })
+  await imported('p.csv', first, '--answers', 'early-time=pm')
+  await imported(
+    'q.csv',
+    programme('2099-03-01,20:00,', '2099-03-02,19:30,Cancelled'),
+    '--answers',
+    'other-time=moved',
+  )
+  const events = (await allUnder(foyer.keys, keyspace.event.prefix())).map(kv => keyspace.event.read(kv))
+  expect(
+    events.flatMap(({ name, start, status }) => (name === 'Lear' ? `${start.slice(8, 16)} ${status}` : [])),
+  ).toEqual(['01T20:00 on-sale', '02T19:30 draft', '03T19:30 draft'])
+})

@@ -309,3 +309,48 @@ it('hands an agency its quota, reads its lists, shows what it owes, and warns un
   ])
   await agreesWithBookKeeper()
 })
+
+it('moves or lessens an order that a later file has changed, unless that file only adds or has a bad row of it', async () => {
+  const file = (...rows: string[]) => ['Order,Barcode,Event,Seat,Price', ...rows]
+  const held = async (number: string) =>
+    (await orderWith(number)).lines.map(({ eventId, slot }) => `${eventId} ${slot}`)
+  await house.imported(
+    'a.csv',
+    file('A,77,play,1/1,20', 'B,,play,1/2,20', 'B,,play,1/3,20', 'B,,next-1,1/3,20', 'C,,play,2/1,20'),
+  )
+  await house.imported(
+    'b.csv',
+    file('A,77,gala,1/1,20', 'B,,play,1/6,20', 'C,,play,2/2,20', 'C,,play,9/9,20'),
+    '--allow-rejected',
+  )
+  expect([await held('A'), await held('B'), await held('C')]).toEqual([
+    ['gala 0'],
+    ['next-1 2', 'play 5'],
+    ['play 6', 'play 7'],
+  ])
+  await house.imported('c.csv', file('B,,play,1/5,20'), '--answers', 'later-file=adds')
+  expect(await held('B')).toHaveLength(3)
+})
+
+it('lets an old barcode follow a ticket that is collected alone, and keeps its price type and its cashier', async () => {
+  const { staff } = house.foyer
+  const file = (state: string) => [
+    'Order,Barcode,Event,Seat,Ticket type,Price,Status',
+    `R,71,play,1/1,Child,9,${state}`,
+    `R,72,play,1/2,Friend,9,${state}`,
+    'S,73,play,1/3,Child,9,refunded',
+  ]
+  await house.imported('a.csv', file('reserved'))
+  const whole = await orderWith('R')
+  expect(whole.lines.map(line => line.priceType)).toEqual(['child', 'adult'])
+  const places = [{ eventId: 'play', areaId: 'stalls', slot: 0 }]
+  await staff.orders.splitReservation({ orderId: whole.orderId, places, newOrderId: newId() })
+  await staff.orders.collect({ ...stepOn(await orderWith('71')), payments: cash(9_00) })
+  expect([await scan('71'), await scan('72'), await scan('73')]).toEqual(['admitted', 'unpaid', 'refunded'])
+  expect((await house.imported('a.csv', file('paid'))).said).toContain(
+    'Different here, and left as they are: 2',
+  )
+  await staff.orders.collect({ ...stepOn(await orderWith('72')), payments: cash(9_00) })
+  expect((await orderWith('72')).seller).toBe((await orderWith('71')).seller)
+  await agreesWithBookKeeper()
+})

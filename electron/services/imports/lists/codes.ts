@@ -3,6 +3,7 @@ import type { Entry } from '#shared/imports/entries'
 import { put, remove } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import type { Entry as Deed } from '../../../terminal/book'
+import { instantOf } from '../../../terminal/clock'
 import { isBlank, type StoredGift } from '../../codes'
 import {
   changed,
@@ -59,10 +60,12 @@ export async function giftShelf({
   return {
     records,
     nameOf: codeOf,
-    take({ code, balanceMinor, currency, until }) {
+    take({ code, currency, until, isCancelled, ...said }) {
+      const balanceMinor = isCancelled ? 0 : said.balanceMinor
       const fields = { balanceMinor, issuedMinor: balanceMinor, until }
       const held = known.get(joined(code))
       if (!held || isBlank(held.value, currency)) {
+        if (isCancelled) return { fate: 'void' }
         const value = made<StoredGift>({ v: 1, ...fields, currency }, { importId })
         const own = held ?? newHeld(gift.key(code), value)
         known.set(joined(code), own)
@@ -107,10 +110,18 @@ export async function voucherShelf({
   return {
     records,
     nameOf: codeOf,
-    take({ code, name, discount, maxUses, from, until }) {
-      const fields = { name, discount, maxUses, from, until }
+    take({ code, name, discount, maxUses, from, until, isCancelled }) {
       const held = known.get(joined(code))
+      const now = instantOf(parts.clock)
+      const ended = [now, held?.value.until ?? now].sort()[0]
+      const fields = {
+        name,
+        discount,
+        maxUses,
+        ...(isCancelled ? { from: undefined, until: ended } : { from, until }),
+      }
       if (!held) {
+        if (isCancelled) return { fate: 'void' }
         const value = made<StoredVoucher>({ v: 1, uses: 0, ...fields }, { importId })
         const own = newHeld(voucher.key(code), value)
         known.set(joined(code), own)

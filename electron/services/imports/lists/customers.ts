@@ -36,6 +36,12 @@ const isAlike = (one: Customer, other: User) =>
   personKey(one.name) === personKey(other.name) ||
   areAlike(wordsOf(one.name), wordsOf(other.name))
 
+const answerOf = ({ isGiven, at, source, isUndated }: NonNullable<User['consents']>[string]) => ({
+  isGiven,
+  source,
+  ...(!isUndated && { at }),
+})
+
 export async function customerShelf({
   parts: { connection, clock },
   importId,
@@ -98,9 +104,11 @@ export async function customerShelf({
     for (const purpose of purposes) {
       const [answer, last] = [answers[purpose], consents[purpose]]
       if (!answer || (!answer.at && answer.isGiven === last?.isGiven)) continue
-      const dated = { ...answer, at: answer.at ?? instantOf(clock) }
-      // A yes without a date never undoes a no.
-      if (answer.at ? outweighs(dated, last) && answer.at !== last?.at : !last || !answer.isGiven)
+      const dated = { ...answer, at: answer.at ?? instantOf(clock), ...(!answer.at && { isUndated: true }) }
+      const isNews = answer.at !== last?.at || answer.isGiven !== last?.isGiven
+      // A yes without a date never undoes a no, in whichever order they come.
+      const beatsUndated = !answer.isGiven && last?.isGiven && last.isUndated
+      if (answer.at ? beatsUndated || (outweighs(dated, last) && isNews) : !last || !answer.isGiven)
         consents[purpose] = dated
     }
     return Object.keys(consents).length > 0 ? consents : undefined
@@ -206,7 +214,7 @@ export async function customerShelf({
             .find(Boolean),
           consents: Object.fromEntries(
             purposes.flatMap(purpose =>
-              value.consents?.[purpose] ? [[purpose, value.consents[purpose]]] : [],
+              value.consents?.[purpose] ? [[purpose, answerOf(value.consents[purpose])]] : [],
             ),
           ),
         })),

@@ -52,7 +52,8 @@ export async function eventShelf({
   records.forEach(list)
 
   /** Another system may use the same number, so the name or the start must fit too. */
-  const find = ({ oldId, location, ...entry }: Performance) =>
+  const find = ({ oldId, location, eventId, ...entry }: Performance) =>
+    (eventId ? records.find(({ value }) => value.eventId === eventId) : undefined) ??
     index
       .get(`#${oldId}`)
       ?.find(({ value }) => folded(value.name) === folded(entry.name) || value.start === entry.start) ??
@@ -120,6 +121,7 @@ export async function eventShelf({
     async take(entry) {
       const held = find(entry)
       if (!held) {
+        if (entry.isCancelled) return { fate: 'void' }
         const value = eventOf(entry)
         const own = newHeld(keyspace.event.key(value.eventId), value)
         list(own)
@@ -143,7 +145,12 @@ export async function eventShelf({
         Date.parse(start) === Date.parse(had.start)
           ? { ...(end && { end }), ...(doors && { doors }) }
           : { start, end, doors }
-      const value = changed(had, { name, presenter, description, type, ...times }, importId)
+      const withdrawn = had.status === 'on-sale' ? { status: 'draft' as const } : {}
+      const value = changed(
+        had,
+        entry.isCancelled ? withdrawn : { name, presenter, description, type, ...times },
+        importId,
+      )
       const hasOtherPrice =
         entry.priceMinor !== undefined &&
         held.modRevision > 0 &&

@@ -55,7 +55,10 @@ export function createImports(parts: Parts): Imports {
     throw new Refusal('EDITED_MEANWHILE', { what })
   }
 
-  async function bring(by: Actor, { importId, fileName, isTrial, isLast, part }: Input<'imports', 'bring'>) {
+  async function bring(
+    by: Actor,
+    { importId, fileName, isTrial, isLast, eventIds = [], part }: Input<'imports', 'bring'>,
+  ) {
     const { kind, entries } = part
     const isRaised = isTrial
       ? reaches(replica.state, levels.changes)
@@ -85,13 +88,13 @@ export function createImports(parts: Parts): Imports {
       refused.length = 0
       let rows = { made: 0, changed: 0 }
       for (const [n, entry] of entries.entries()) {
-        const taken = await shelf.take(entry, { goesOn: goesOnAfter(part, n), writeFirst })
+        const taken = await shelf.take(entry, { goesOn: goesOnAfter(part, n), eventIds, writeFirst })
         const { fate, write } = taken
         // After a transaction that failed, all entries are taken again, and those that were written are the same.
         if (fate !== 'same' || fates[n] === undefined) fates[n] = fate
         if (taken.refused) refused.push({ ...taken.refused, n })
         if (fate === 'new' || fate === 'namesake') rows.made++
-        if (fate === 'changed') rows.changed++
+        if (fate === 'changed' || fate === 'replaces') rows.changed++
         if (!write || isTrial) continue
         await writer.add({ ...(await write()), rows })
         rows = { made: 0, changed: 0 }
@@ -110,10 +113,11 @@ export function createImports(parts: Parts): Imports {
   }
 
   return {
-    list: async () => ({
-      imports: (await stored()).sort((a, b) => b.at.localeCompare(a.at)),
-      house: houseTermsOf(await caughtUp(parts)),
-    }),
+    async list() {
+      const imports = (await stored()).sort((a, b) => b.at.localeCompare(a.at))
+      const hasOldTickets = imports.some(({ kind, state }) => kind === 'tickets' && state !== 'taken-back')
+      return { imports, house: { ...houseTermsOf(await caughtUp(parts)), hasOldTickets } }
+    },
     bring,
 
     async takeBack(by, { importId }) {

@@ -1,6 +1,7 @@
 import type { Action } from '#shared/contract/actions'
 import type { DoneAlone } from '#shared/drawers/alone'
 import { type OrderChange, settlesWaitingCash } from '#shared/drawers/posted-step'
+import { tillElsewhere } from '#shared/orders/elsewhere'
 import { numberText } from '#shared/orders/numbers'
 import type { Order, StepId } from '#shared/orders/order'
 import { withCashRounded } from '#shared/selling/cash'
@@ -72,7 +73,7 @@ export async function planned(
   const alone = approval.approvedBy && by.aloneBecause
   const entry = entryOf(by, step, { operationId, ...(alone ? { alone } : approval) })
   const operations = [...before.order.operations, operationId]
-  const rounded = withCashRounded(step.order, houseCharges(options.replica.state), before.order)
+  const rounded = withCashRounded(withSeller(step, by), houseCharges(options.replica.state), before.order)
   const change = { before: before.order, after: { ...rounded, operations }, operationId }
   const { shift, other } = await shiftOfStep(options, ledger, step, change)
   const steps = [...(before.order.steps ?? []), { ...mark(step.action), ...(shift && { shift }) }]
@@ -108,6 +109,12 @@ export async function planned(
   const made = txnOf(options, before, latest, ledger, { ...entry, posting }, { order, others })
   return { order, deal, others, ...made }
 }
+
+/** An imported reservation has no seller in the house, until one takes its money. */
+const withSeller = ({ order, action }: StepPlan, by: Approved): Order =>
+  action === 'sale' && order.terminalId === tillElsewhere
+    ? { ...order, seller: by.username, sellerName: by.name }
+    : order
 
 function awaitingApproval(done: DoneAlone): Other {
   const key = aloneKey(done)

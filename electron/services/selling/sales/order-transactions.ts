@@ -42,7 +42,7 @@ export type Making =
       customerName?: string | undefined
       customerPhone?: string | undefined
       /** For tickets that are split off a reservation: what they keep of it. */
-      keeps?: Pick<Order, 'splitFrom' | 'note' | 'fees' | 'taxes' | 'totalMinor'>
+      keeps?: Pick<Order, 'splitFrom' | 'note' | 'fees' | 'taxes' | 'totalMinor' | 'elsewhere'>
     }
   | { status: 'reserved'; invoice: Pick<Invoice, 'dueAt' | 'buyer'> }
 

@@ -16,6 +16,7 @@ import type { Approved } from '../seller'
 import type { OrderMaker } from './make-order'
 import { commitTxn, type Sale } from './order-transactions'
 import type { SalesOptions } from './sale'
+import { withOldCodes } from './split-old-codes'
 
 /**
  * Makes a new reservation of some tickets of another one. It is made as any order is, so it has a number and an audit
@@ -38,11 +39,19 @@ export function splitReservation(
   const make = async () => {
     let parts = await read()
     return orders.make(newOrderId, () => {
-      const { kv, whole, stays, goes } = parts
+      const { kv, whole } = parts
+      const { stays, goes, reindexed } = withOldCodes(whole, parts.stays, parts.goes, newOrderId)
       const { number: splitFrom, note, customerName, customerPhone } = whole
       const { lines, fees, taxes, totalMinor } = goes
       const until = keptUntil(replica.state, whole, lines, clock.now())
-      const keeps = { splitFrom, note, fees, taxes, totalMinor }
+      const keeps = {
+        splitFrom,
+        note,
+        fees,
+        taxes,
+        totalMinor,
+        ...(goes.elsewhere && { elsewhere: goes.elsewhere }),
+      }
       const making = { status: 'reserved', until, customerName, customerPhone, keeps } as const
       const { currency, buyer, language } = whole
       return {
@@ -85,7 +94,7 @@ export function splitReservation(
               {
                 key: kv.key,
                 modRevision: kv.modRevision,
-                ops: [put(kv.key, keyspace.order.encode(after)), ...changed],
+                ops: [put(kv.key, keyspace.order.encode(after)), ...changed, ...reindexed],
               },
             ],
           }

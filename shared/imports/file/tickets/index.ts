@@ -1,11 +1,10 @@
 import { folded, joined } from '../../../base/folded'
-import { personKey } from '../../../customers/surname'
 import { sharesOf } from '../../../seasons/shares'
 import { type Entry, floorId, ticketsInRow } from '../../entries'
 import { printedCodes } from '../printed-codes'
-import { customerIn } from '../read-customers'
 import { type Reading, Rejection } from '../reading'
-import { isSpoiled, type Reader, type Row } from '../row'
+import type { Reader, Row } from '../row'
+import { orderFinder } from './orders'
 import { dated, type Meant, performanceFinder, performanceSaid } from './performances'
 import { type SeatSaid, seatOnPlan, seatsLike, seatsSaid, seatText } from './seats'
 import { stateOf } from './state'
@@ -56,7 +55,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
       const isVoid = state === 'cancelled' || (state === 'unpaid' && isOver)
       if (isVoid && meant.is === undefined) return void reading.ask('cancelled', shown)
       const agency = agencyOf(reading, meant)
-      const order = orderOf(row, performance, codes)
+      const order = orderOf.row(row, performance, codes)
       if (
         agency &&
         row.has('barcode') &&
@@ -121,13 +120,14 @@ export const ticketReader: Reader<'tickets', Sold> = {
         if (!(error instanceof Rejection)) throw error
         // What takes no seat need not be understood.
         if (state === 'cancelled') return void reading.ask('cancelled', sale.performance)
+        orderOf.lacksRow(row.text('order'))
         throw Object.assign(error, { sale })
       }
     }
   },
 
   /** An order's rows stand together. Orders with a cancelled row come first, because a later one may have its seat. */
-  inOrder(rows) {
+  finish(rows) {
     const orders = new Map<string, typeof rows>()
     for (const row of rows)
       if (!orders.get(row.entry.order.key)?.push(row)) orders.set(row.entry.order.key, [row])
@@ -146,33 +146,6 @@ function sumOf(row: TicketRow, tickets: number, usual?: string) {
   )
   const paid = price !== undefined && (tickets === 1 || total === undefined) ? price * tickets : (total ?? 0)
   return { minor: Math.max(0, paid - refunded), currency }
-}
-
-/** Gives the rows of one order the same object. Without a number, an order is what one buyer has of one performance or package. */
-function orderFinder(reading: Reading) {
-  const orders = new Map<string, Sold['order']>()
-  const cards = new Map<string, string>()
-  return (row: TicketRow, performance: string, [code]: readonly string[]): Sold['order'] => {
-    const number = row.text('order')
-    if (number && isSpoiled(number)) throw new Rejection('spoiled', number)
-    const at = row.instant(row.text('soldAt'), '12:00')
-    const isNamed = (['name', 'lastName', 'firstName', 'email'] as const).some(field => row.text(field))
-    const buyerIn = () =>
-      isNamed ? { ...customerIn(row.as<'customers'>(), reading), notes: undefined } : undefined
-    let key = `#${number}`
-    if (!number) {
-      const buyer = buyerIn()
-      const person = buyer && (buyer.oldId ?? `${buyer.email?.toLowerCase()} ${personKey(buyer.name)}`)
-      key = [person ?? code, row.text('season') ?? performance, at].join('|')
-      // One barcode may be a subscriber's card for several dates.
-      if (code && person) key = cards.get(`${person} ${code}`) ?? key
-      if (code && person) cards.set(`${person} ${code}`, key)
-    }
-    const order = orders.get(key) ?? { key, number, at, notes: row.all('notes').join(' ') || undefined }
-    order.buyer ??= buyerIn()
-    orders.set(key, order)
-    return order
-  }
 }
 
 function agencyOf(reading: Reading, { agencies }: Meant): Sold['agency'] {

@@ -45,7 +45,7 @@ export function performanceFinder(reading: Reading): (row: Row<'tickets'>) => Me
 
   /** @returns what gives the performance. It notes each row under the question, if there is one. */
   function search(row: Row<'tickets'>, said: string): () => Meant | undefined {
-    const [oldId, day, written] = [row.text('eventId'), row.text('start'), row.text('time')]
+    const [oldId, day, written] = [row.text('eventId'), row.clock('start'), row.clock('time')]
     const name = row.text('event') ?? oldId
     const time = written && timeIn(written)
     const start = row.instant(day, time || '12:00')
@@ -69,7 +69,8 @@ export function performanceFinder(reading: Reading): (row: Row<'tickets'>) => Me
       name && start && isTimed ? { name, start, areas: [], agencies: [] } : undefined
     const near = start ? onDay.filter(own => then.includes(own) || isNamed(own)) : []
     const orReject = (meant: Meant | undefined) => {
-      if (!meant) throw new Rejection('no-performance', said)
+      if (!meant)
+        throw new Rejection(!start && performances.some(isNamed) ? 'which-date' : 'no-performance', said)
       return meant
     }
     if (made && near.length === 0)

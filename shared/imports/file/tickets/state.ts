@@ -6,8 +6,10 @@ import type { Row } from '../row'
 type State = Entry<'tickets'>['state']
 
 /** The first that fits counts. */
-const words: [State, RegExp][] = [
-  ['paid', /^part(ial)?ly/],
+const words: [State | undefined, RegExp][] = [
+  ['paid', /^part(ial)?(ly)?refunded/],
+  // Nothing says how much of it is paid.
+  [undefined, /^part|deposit|anzahl|angezahlt|^teil/],
   [
     'cancelled',
     /cancel|refunded|expired|void|notattending|deleted|released|invalid|declined|failed|storn|abgelaufen|erstattet|ungultig/,

@@ -36,7 +36,7 @@ export const ordersText: Catalogue['ordersText'] = {
   nothingHint: 'Prüfen Sie die Nummer, oder suchen Sie den Kunden oder den Platz: Reihe F 9.',
   nothingScanned:
     'Kein Auftrag hat diesen Code. Vielleicht ist es das Ticket eines anderen Hauses oder gar keines.',
-  nothingYet: 'Noch wurde nichts verkauft',
+  nothingYet: 'Hier wurde noch nichts verkauft',
   nothingYetHint: 'Neue Aufträge erscheinen hier sofort.',
   notSold: {
     free: place => `${place} ist frei.`,

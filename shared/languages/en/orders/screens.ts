@@ -40,7 +40,7 @@ export const ordersText = {
   nothing: (text: string) => `Nothing found for “${text.length > 60 ? `${text.slice(0, 60)}…` : text}”`,
   nothingHint: 'Check the number, or try the name of the customer or the seat: Row F 9.',
   nothingScanned: 'No order has this code. It may be another venue’s ticket, or not a ticket at all.',
-  nothingYet: 'Nothing has been sold yet',
+  nothingYet: 'Nothing has been sold here yet',
   nothingYetHint: 'Orders appear here as they are made.',
   notSold: {
     free: (place: string) => `${place} is free: nobody has it.`,

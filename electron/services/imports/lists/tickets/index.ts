@@ -52,6 +52,9 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   const seat = createSeating(parts, orders, places)
   const matched = new WeakSet<OldTicket>()
   const drafts = new Set<Known>()
+  /** The last order with a valid row, and the last with one that did not come in. */
+  let listed: string | undefined
+  let lacking: string | undefined
   let buyer: { key: string; username: string | undefined } | undefined
 
   async function performanceOf({ performance }: Sold, turn: Turn) {
@@ -67,7 +70,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     const idAt = (n: number) => idStart + shortHash(agency?.name, key, n)
     for (let own = orders.byId.get(idAt(0)); own; own = orders.byId.get(idAt(family.length))) family.push(own)
     const nextId = idAt(family.length)
-    const numbered = number && (await orders.numbered(number, eventId))
+    const numbered = number && eventId && (await orders.numbered(number, eventId))
     // Where one of the two has no order number, the barcode shows that they are the same.
     const withCode = tickets
       .flatMap(({ code = '' }) => orders.byCode.get(code) ?? [])
@@ -85,7 +88,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       buyer = { key: order.key, username: taken?.held?.value.username }
     }
     const { username } = buyer
-    const isPaid = entry.state === 'paid'
+    const isPaid = entry.state !== 'unpaid'
     const { family, nextId } = await familyOf(entry, eventId)
     const fits = (own: Known) =>
       own.isOpen &&
@@ -142,29 +145,49 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     const { meant } = await familyOf(entry, eventId)
     const isCancelled = entry.state === 'cancelled'
     const matches = entry.tickets.map(ticket => {
-      const match = matchOf(meant, eventId, ticket, { isCancelled, isMatched: old => matched.has(old) })
+      const match = matchOf(meant, eventId, ticket, {
+        isCancelled,
+        mayHaveMoved: Boolean(entry.order.isWhole) && !isCancelled,
+        isMatched: old => matched.has(old),
+      })
       if (match) matched.add(match.old)
       return match
     })
-    if (isCancelled) return cancel(matches)
+    if (isCancelled) {
+      // A door must know a cancelled barcode, so that it can turn it away.
+      for (const [n, { code = '', areaId = '-', slot = 0, priceMinor }] of entry.tickets.entries())
+        if (code && !matches[n] && !orders.byCode.has(code) && Date.parse(event.start) > clock.now() - dayMs)
+          replace(await orderFor(entry, event, turn), undefined, {
+            eventId,
+            areaId,
+            slot,
+            code,
+            priceMinor,
+            isCancelled,
+          })
+      return cancel(matches)
+    }
 
     const isPaid = entry.state === 'paid'
     const differs = entry.tickets.map(({ areaId, slot, code, priceMinor }, n) => {
       const { order, old } = matches[n] ?? {}
       if (!order || !old) return true
-      const hasMoved = slot !== undefined && (slot !== old.slot || areaId !== old.areaId)
-      const hasOtherPrice = order.isOpen && priceMinor !== old.priceMinor
-      return Boolean(
-        old.isCancelled ||
-          hasMoved ||
-          hasOtherPrice ||
-          (code && code !== old.code) ||
-          (order.isOpen && isPaid !== order.isPaid),
-      )
+      const hasMoved =
+        old.eventId !== eventId || (slot !== undefined && (slot !== old.slot || areaId !== old.areaId))
+      // A ticket that the house has sold itself comes from its own export.
+      const hasOtherMoney =
+        (order.isOpen || order.held) && (priceMinor !== old.priceMinor || isPaid !== order.isPaid)
+      return Boolean(old.isCancelled || hasMoved || hasOtherMoney || (code && code !== old.code))
     })
     if (!differs.includes(true))
       return { fate: matches.every(own => own && isStillThere(own)) ? 'same' : 'kept' }
     if (matches.some((own, n) => differs[n] && own?.order.isOpen === false)) return { fate: 'kept' }
+    // The file may have moved a ticket that the house has changed since. A further one would double it.
+    const isChangedHere = (own: Known) =>
+      !own.isOpen &&
+      own.elsewhere.tickets.some(old => !matched.has(old) && !old.isCancelled && old.eventId === eventId)
+    if (entry.order.isWhole && meant.some(isChangedHere)) return { fate: 'kept' }
+    for (const own of matches) if (own) await places.load(own.old.eventId)
     if (event.status === 'cancelled') return refusal('called-off')
     if (event.currency !== entry.currency) return refusal('currency')
     const seated = await seat(entry, eventId, matches, meant)
@@ -186,6 +209,20 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       replace(order, old, { eventId, areaId, slot, priceMinor, ...said })
     }
     return { fate: matches.some(Boolean) ? 'changed' : 'new' }
+  }
+
+  /** Cancels what an earlier file had of an order, and this one lacks. @returns whether there was any */
+  async function cancelRest(entry: Sold, { eventIds }: Turn): Promise<boolean> {
+    const { family } = await familyOf(entry, '')
+    const rest = family.flatMap(order =>
+      order.elsewhere.tickets.flatMap(old =>
+        order.isOpen && !old.isCancelled && !matched.has(old) && eventIds.includes(old.eventId)
+          ? { order, old }
+          : [],
+      ),
+    )
+    for (const { old } of rest) await places.load(old.eventId)
+    return cancel(rest).fate === 'changed'
   }
 
   function write(draft: Known) {
@@ -217,13 +254,18 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     rowsOf: ({ value: { elsewhere, brought } }) => {
       const before =
         (brought?.before?.elsewhere as Order['elsewhere'])?.tickets.map(own => JSON.stringify(own)) ?? []
-      return Math.max(1, elsewhere?.tickets.filter(own => !before.includes(JSON.stringify(own))).length ?? 0)
+      const valid = elsewhere?.tickets.filter(own => before.length > 0 || !own.isCancelled) ?? []
+      return valid.filter(own => !before.includes(JSON.stringify(own))).length
     },
     entries: () => allTickets(parts),
     others: [lists, packages, customers, events] as (() => Promise<Records>)[],
 
     async take(entry, turn) {
       let { fate, refused } = await decide(entry, turn)
+      if (fate === 'refused' || fate === 'kept') lacking = entry.order.key
+      else if (entry.state !== 'cancelled') listed = entry.order.key
+      const isWhole = entry.order.isWhole && !turn.goesOn && listed === entry.order.key && lacking !== listed
+      if (isWhole && (await cancelRest(entry, turn))) fate = 'replaces'
       if (entry.agency && typeof entry.performance === 'string') {
         const list = (await lists()).take(entry.performance, entry.agency)
         await turn.writeFirst(list)

@@ -1,9 +1,9 @@
 import { hash } from 'node:crypto'
+import { folded } from '#shared/base/folded'
 import { languageFor } from '#shared/base/house-languages'
-import { isSameName } from '#shared/events/house-lists'
 import { seatOf } from '#shared/halls/place-label'
 import { catalogues } from '#shared/languages/all'
-import { priceElsewhere, tillElsewhere } from '#shared/orders/elsewhere'
+import { isElsewhere, tillElsewhere } from '#shared/orders/elsewhere'
 import { type OldTicket, type Order, type TicketLine, ticketsMinor } from '#shared/orders/order'
 import { seatName } from '#shared/seasons/card'
 import { charged, ticketCharges } from '#shared/selling/charges'
@@ -33,6 +33,7 @@ export function saidOf({
   note,
   elsewhere,
   status,
+  payments,
   startedAt,
 }: Order): Said {
   const tickets = [...(elsewhere?.tickets ?? [])]
@@ -43,7 +44,7 @@ export function saidOf({
     buyer,
     note,
     elsewhere: { ...elsewhere, tickets },
-    isPaid: status !== 'reserved',
+    isPaid: status === 'released' || payments.some(isElsewhere),
     at: startedAt,
   }
 }
@@ -95,6 +96,16 @@ export function orderOf(state: ReplicaState, { isPaid, at, ...said }: Said): Ord
   }
 }
 
+/** The house's price type that a file's name for a price has in it, or else the usual one. Doors and exchanges go by it. */
+function priceTypeOf(state: ReplicaState, said: string) {
+  const usual = termsOf(state, {})
+  const named = entriesOf(state, 'priceTypes', Date.now())
+    .filter(({ name, party }) => !party && ` ${folded(said)} `.includes(` ${folded(name)} `))
+    .sort((a, b) => b.name.length - a.name.length)
+  const { priceType = usual.priceType, name = usual.priceName } = named[0] ?? {}
+  return { priceType, priceName: name }
+}
+
 /** @param seller stands in the name of the price, so that every report by price sets these tickets apart */
 function lineOf(state: ReplicaState, ticket: OldTicket, seller: string | undefined): TicketLine {
   const { eventId, areaId, slot, priceMinor } = ticket
@@ -119,8 +130,10 @@ function lineOf(state: ReplicaState, ticket: OldTicket, seller: string | undefin
     eventStart: event.start,
     ticketType: type?.type ?? areaId,
     ticketName: type?.name ?? area.name,
-    priceType: priceElsewhere + shortHash(priceName),
+    priceType: priceTypeOf(state, own).priceType,
     priceName,
+    oldPrice: shortHash(priceName),
+    ...(priceMinor === 0 && /\b(comp|frei|ehrenk)/i.test(own) && { isComp: true }),
     priceMinor,
     ...(charges && { charges: { tax: charges.tax } }),
     ...(kind && kind !== 'seat' && { seatKind: kind }),
@@ -148,18 +161,14 @@ function withSeasons(
     return shortHash(orderId, seasonOf(line)?.packageId, together.indexOf(line))
   }
   const holders = lines.map(holderOf)
-  const priceTypes = entriesOf(state, 'priceTypes', Date.now())
   return lines.map((line, n) => {
     const { season, priceName = '' } = tickets[n] ?? {}
     if (!season) return line
-    const usual = termsOf(state, {})
-    const { priceType = usual.priceType, name = usual.priceName } =
-      priceTypes.find(own => isSameName(own.name, priceName)) ?? {}
     const holderId = holders[n] ?? ''
     const dates = Math.max(2, holders.filter(own => own === holderId).length)
     return {
       ...line,
-      season: { ...season, holderId, priceType, priceName: name, dates, singleMinor: line.priceMinor },
+      season: { ...season, holderId, ...priceTypeOf(state, priceName), dates, singleMinor: line.priceMinor },
     }
   })
 }

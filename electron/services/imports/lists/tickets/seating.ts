@@ -46,7 +46,10 @@ export function createSeating({ connection, replica }: Parts, orders: Orders, pl
       })
       const { old } = matches[n] ?? {}
       const named = areaId !== undefined && slot !== undefined ? { eventId, areaId, slot } : undefined
-      const stays = old && !old.isCancelled && (!named || isSamePlace(old, named)) ? old : undefined
+      const stays =
+        old && !old.isCancelled && old.eventId === eventId && (!named || isSamePlace(old, named))
+          ? old
+          : undefined
       const place = stays ?? named ?? places.pick(eventId, areaId, agency)
       const holder = place && !stays ? places.holderOf(place, agency) : undefined
       const owner = orders.byCode.get(code)

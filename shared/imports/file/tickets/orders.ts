@@ -1,0 +1,58 @@
+import { joined } from '../../../base/folded'
+import { personKey } from '../../../customers/surname'
+import type { Entry } from '../../entries'
+import { customerIn } from '../read-customers'
+import { type Reading, Rejection } from '../reading'
+import { isSpoiled, type Row } from '../row'
+
+type Sold = Entry<'tickets'>
+
+const nobody = /^(walk(up|in)|anonymous|unknown|door|cashsale|abendkasse|laufkunde|anonym)$/
+
+/** Gives the rows of one order the same object. Without a number, an order is what one buyer has of one performance or package. */
+export function orderFinder(reading: Reading) {
+  const orders = new Map<string, Sold['order']>()
+  const cards = new Map<string, string>()
+  /** The numbers of the orders that lack a row. Undefined stands for all without a number. */
+  const lacking = new Set<string | undefined>()
+
+  function ofRow(row: Row<'tickets'>, performance: string, [code]: readonly string[]): Sold['order'] {
+    const number = row.text('order')
+    if (number && isSpoiled(number)) throw new Rejection('spoiled', number)
+    const at = row.instant(row.text('soldAt'), '12:00')
+    const isNamed = (['name', 'lastName', 'firstName', 'email'] as const).some(
+      field => row.text(field) && !nobody.test(joined(row.text(field) ?? '')),
+    )
+    const buyerIn = () =>
+      isNamed ? { ...customerIn(row.as<'customers'>(), reading), notes: undefined } : undefined
+    let key = `#${number}`
+    if (!number) {
+      const buyer = buyerIn()
+      const person = buyer && (buyer.oldId ?? `${buyer.email?.toLowerCase()} ${personKey(buyer.name)}`)
+      key = [person ?? code, row.text('season') ?? performance, at].join('|')
+      // One barcode may be a subscriber's card for several dates.
+      if (code && person) key = cards.get(`${person} ${code}`) ?? key
+      if (code && person) cards.set(`${person} ${code}`, key)
+    }
+    const order = orders.get(key) ?? { key, number, at, notes: row.all('notes').join(' ') || undefined }
+    order.buyer ??= buyerIn()
+    if (reading.house.hasOldTickets && (number || order.buyer))
+      order.isWhole ??= reading.ask('later-file', '') === 'whole' && !lacking.has(number)
+    orders.set(key, order)
+    return order
+  }
+
+  return {
+    row: ofRow,
+    /** A row of this order cannot come in, so the file does not have the order whole. */
+    lacksRow(number: string | undefined) {
+      const those = number
+        ? [orders.get(`#${number}`)]
+        : lacking.has(number)
+          ? []
+          : [...orders.values()].filter(own => !own.number)
+      for (const order of those) if (order?.isWhole) order.isWhole = false
+      lacking.add(number)
+    },
+  }
+}

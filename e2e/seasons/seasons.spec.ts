@@ -75,7 +75,7 @@ test(
     await expect(page.getByRole('button', { name: /Six/ })).toBeVisible()
     await hand.press('ArrowDown', 'ArrowDown', '1', '2', 'F1')
     await expect(page.getByText('One step takes up to 10 people.')).toBeVisible()
-    await hand.press('F1', ...'T 1', 'Enter')
+    await hand.press('F1', ...'1T', 'Enter')
     await expect(page.getByRole('complementary', { name: 'People' })).toContainText('Balcony, Row T, seat 1')
     await hand.press('Enter')
     await expect(basket.getByRole('combobox')).toBeFocused()

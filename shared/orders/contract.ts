@@ -150,6 +150,8 @@ export const ordersContract = {
     .input(
       step.extend({
         without: places.optional(),
+        /** The guest no longer wants to give what the reservation has as a donation. */
+        withoutDonations: z.boolean().optional(),
         basketId: id.optional(),
         retype: z.strictObject({ places, priceType: id }).optional(),
       }),

@@ -16,8 +16,10 @@ const seasonWish = forDates.extend({
   /** One for each person. */
   priceTypes: z.array(id).min(1).max(packageLimits.people),
   zone: z.string().max(80).optional(),
-  /** A seat on the plan of the first date. The others sit beside it. */
-  at: z.strictObject({ areaId: id, slot: z.number().int().min(0) }).optional(),
+  /** A seat on the plan of the first date. The others sit beside it. Its `name` finds it also when another date comes first. */
+  at: z
+    .strictObject({ areaId: id, slot: z.number().int().min(0), name: z.string().max(200).optional() })
+    .optional(),
 })
 export type SeasonWish = z.infer<typeof seasonWish>
 
@@ -86,7 +88,7 @@ const notRenewed = z.looseObject({
   /** The seats that `why` is true of. An owner gets all her seats or none, so `others` more were not reserved. */
   seats: z.array(z.string()),
   others: z.number(),
-  why: z.enum(['no-name', 'declined', 'no-price', 'no-seats']),
+  why: z.enum(['no-name', 'declined', 'bought', 'no-price', 'no-seats']),
 })
 export type NotRenewed = z.infer<typeof notRenewed>
 

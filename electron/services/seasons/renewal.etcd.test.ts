@@ -108,3 +108,27 @@ it('keeps a subscriber’s own seat and the counts through a cancelled date, an 
   await staff.customerRecords.erase({ operationId: newId(), username: 'ada' })
   expect((await read()).figures).toMatchObject({ renewed: 1, new: 0, waiting: 2, lost: 0 })
 }, 60_000)
+
+it('lists who has bought fewer by herself, and names the seat that a subscriber has given up', async () => {
+  await using foyer = await startFoyer(keys => openDates(keys, [...old, ...next]))
+  const { staff } = foyer
+  const last = await openPackage(staff, 'old', old)
+  for (const [n, name] of ['ada', 'carl'].entries()) {
+    await staff.customers.create({ username: name, name })
+    await last.sell(last.wishOf(6 * n, ['adult', 'adult']), { buyer: name })
+  }
+  const now = await openPackage(staff, 'next', next, { follows: 'old' })
+  await now.sell(now.wishOf(15), { buyer: 'carl' })
+  expect((await staff.seasons.renew({ packageId: 'next', until: inAnHour() })).notRenewed).toMatchObject([
+    { name: 'carl', why: 'bought' },
+  ])
+  const ada = async () =>
+    (await staff.seasons.subscribers({ packageId: 'next' })).subscribers.filter(own => own.name === 'ada')
+  const order = await staff.orders.get({ orderId: (await ada())[0]?.orderId ?? '' })
+  const without = next.map(eventId => ({ eventId, areaId: 'stalls', slot: 0 }))
+  await staff.orders.changeReservation({ ...stepOn(order), without })
+  expect((await ada()).map(({ state, seats }) => `${state} ${seats}`)).toEqual([
+    'waiting Stalls, Row 1, seat 2',
+    'lost Stalls, Row 1, seat 1',
+  ])
+}, 60_000)

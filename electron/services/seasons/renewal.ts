@@ -45,13 +45,14 @@ export function createRenewal(parts: Parts): Service<'seasons', 'renew', Approve
       if (!pack.follows || pack.choose) throw new Refusal('SEASON_REFUSED', { reason: 'no-renewal' })
       if (Date.parse(until) <= nowMs(parts)) throw new Refusal('IN_THE_PAST', {})
       const [first] = nightsOf(replica.state, pack, pack.eventIds, nowMs(parts))
-      if (Date.parse(until) > Date.parse(first.event.start))
+      const { start } = first.event
+      if (Date.parse(until) > Date.parse(start))
         throw new Refusal('SEASON_REFUSED', { reason: 'late-deadline' })
       const [last, now] = await Promise.all([
         ownersOf(parts, packageOf(replica.state, pack.follows)),
         ownersOf(parts, pack),
       ])
-      await noteDeadline(parts, by, pack, until)
+      await noteDeadline(parts, by, pack, { until, start })
       const before = asRenewed(last, now)
       const served = new Set(now.map(({ key }) => key))
       const waiting = before.filter(owner => paidOf(owner).length > 0 && !served.has(owner.key))
@@ -64,10 +65,10 @@ export function createRenewal(parts: Parts): Service<'seasons', 'renew', Approve
       const done: Renewed = {
         held: 0,
         owners: 0,
-        extended: await extendOpen(parts, renewal, now),
+        extended: await extendOpen(parts, renewal, now, start),
         moved: [],
         unwritten: [],
-        notRenewed: [],
+        notRenewed: before.flatMap(owner => boughtFewer(owner, now)),
       }
       async function serve() {
         for (let owner = waiting.shift(); owner; owner = waiting.shift()) {
@@ -106,20 +107,30 @@ export function createRenewal(parts: Parts): Service<'seasons', 'renew', Approve
   }
 }
 
+/** Whoever has bought by herself gets no reservation. If that was fewer than she had, somebody should ask her. */
+function boughtFewer(owner: Owner, now: readonly Owner[]): NotRenewed | [] {
+  const [had, has] = [paidOf(owner), now.find(({ key }) => key === owner.key)?.held]
+  if (!has || has.length >= had.length || has.some(({ usual }) => usual.season?.isRenewal)) return []
+  return { name: owner.name, orderId: has[0].order.orderId, seats: seatsOf(had), others: 0, why: 'bought' }
+}
+
 const nowMs = ({ replica, clock }: Parts) => houseClockMs(replica.state.presences, clock.now())
 
-/** Gives the later deadline to the renewals that are still open. @returns how many those are */
+/** Gives the deadline to the open renewals that end before it, or after the first date's `start`. @returns how many those are */
 async function extendOpen(
   { selling }: Parts,
   { by, until }: Renewal,
   owners: readonly Owner[],
+  start: string,
 ): Promise<number> {
   const orders = new Set(
     owners.flatMap(({ held }) => held.flatMap(({ order, usual }) => (usual.season?.isRenewal ? order : []))),
   )
   let extended = 0
   for (const { orderId, status, invoice, reservedUntil = until } of orders) {
-    if (status !== 'reserved' || invoice || Date.parse(reservedUntil) >= Date.parse(until)) continue
+    const fits =
+      Date.parse(until) <= Date.parse(reservedUntil) && Date.parse(reservedUntil) <= Date.parse(start)
+    if (status !== 'reserved' || invoice || fits) continue
     extended += await selling.extendReservation(by, { orderId, operationId: newId(), until }).then(
       () => 1,
       // It was paid or released just now.
@@ -129,13 +140,19 @@ async function extendOpen(
   return extended
 }
 
-const noteDeadline = (parts: Parts, by: Approved, { packageId, name }: Package, until: string) =>
+const noteDeadline = (
+  parts: Parts,
+  by: Approved,
+  { packageId, name }: Package,
+  { until, start }: { until: string; start: string },
+) =>
   editRecord(
     parts,
     { kind: keyspace.package, key: keyspace.package.key(packageId), by, what: name },
     stored => {
-      // All subscribers have one deadline, and some have been told of it.
-      if (Date.parse(until) < Date.parse(stored?.renewsUntil ?? until))
+      // All subscribers have one deadline, and some have been told of it. It must give way if the first date was brought forward.
+      const toldMs = Date.parse(stored?.renewsUntil ?? until)
+      if (Date.parse(until) < toldMs && toldMs <= Date.parse(start))
         throw new Refusal('SEASON_REFUSED', { reason: 'earlier-deadline' })
       return {
         value: { ...found(stored, 'package', packageId), renewsUntil: until },

@@ -198,3 +198,22 @@ it('prints one card that opens the door on each date once, until it is printed a
   const [again] = await cardOf()
   expect([await scan(third, card), await scan(third, again)]).toEqual(['replaced', 'admitted'])
 })
+
+it('keeps a chosen seat when the dates change, and takes an unpaid donation off', async () => {
+  const { staff } = foyer
+  const { wishOf } = await openPackage(staff, 'any', [first, second, 'wide'], { choose: 2 })
+  const at = { areaId: 'stalls', slot: 9, name: 'stalls\nrow 2, seat 2' }
+  const { people } = await staff.seasons.propose({ ...wishOf(), eventIds: [first, second], at })
+  expect(people[0]?.seat).toMatchObject({ slot: 7 })
+
+  const goods = [{ kind: 'donation' as const, priceMinor: 50_00 }]
+  const until = new Date(Date.now() + 3_600_000).toISOString()
+  const { order } = await staff.selling.reserve({
+    ...(await holdSingle(staff, first, 0)),
+    goods,
+    until,
+    customerName: 'Ada',
+  })
+  const changed = await staff.orders.changeReservation({ ...stepOn(order), withoutDonations: true })
+  expect([order.totalMinor, changed.totalMinor, changed.goods]).toEqual([80_00, 30_00, undefined])
+})

@@ -55,7 +55,10 @@ export function ownSeats(pack: Package, nights: Nights, { priceTypes, zone, at }
   const count = priceTypes.length
   const isPriced = (seat: NightSeat) =>
     priceTypes.every(priceType => priceIn(pack, first.typeOf(seat)?.name, priceType))
-  const clicked = at && seats.find(({ areaId, slot }) => areaId === at.areaId && slot === at.slot)
+  const clicked = at?.name
+    ? first.seat(at.name)
+    : seats.find(({ areaId, slot }) => areaId === at?.areaId && slot === at.slot)
+  if (at && !clicked) throw new Refusal('SEASON_REFUSED', { reason: 'no-seats' })
   if (clicked) {
     if (!isPriced(clicked)) throw noPrice(first.typeOf(clicked)?.name ?? clicked.areaName)
     const scoreOf = (run: NightSeat[]) =>

@@ -115,11 +115,15 @@ function compared(now: readonly Owner[], last: readonly Owner[]): Subscriber[] {
     ({ key, name, username, email, phone }) => {
       const [paid, had] = [paidOf(today?.get(key)), paidOf(then?.get(key))]
       const all = today?.get(key)?.held ?? []
+      const goesOn = ({ usual: old }: Held) =>
+        all.some(
+          ({ usual }) => usual.season?.renews === old.season?.holderId || seatName(usual) === seatName(old),
+        )
       const parts = {
         renewed: paid.slice(0, had.length),
         new: paid.slice(had.length),
         waiting: all.filter(own => !paid.includes(own)),
-        lost: had.slice(all.length),
+        lost: had.toSorted((a, b) => Number(goesOn(b)) - Number(goesOn(a))).slice(all.length),
       }
       return Object.entries(parts).flatMap(([state, [first, ...more]]): Subscriber | [] => {
         if (!first) return []

@@ -31,7 +31,7 @@ export const seasonsText: Catalogue['seasonsText'] = {
         ? `Dieser Platz oder seine Nachbarn sind an den meisten Terminen vergeben; ${count(n)} können dort nicht zusammen sitzen.`
         : 'Dieser Platz ist an den meisten Terminen vergeben.',
     tooMany: most =>
-      `Ein Schritt nimmt bis zu ${count(most)} Personen. Legen Sie diese zuerst in den Warenkorb.`,
+      `Ein Schritt nimmt bis zu ${count(most)} Personen. Verkaufen Sie eine größere Gruppe in zwei Schritten.`,
     noPrice: key => `Dieses Abo hat keinen Preis auf ${key}.`,
     wheelchair: 'Klicken Sie im Plan auf einen Rollstuhlplatz.',
     typeSeat: 'Ein Platz, etwa F 12',
@@ -125,6 +125,8 @@ export const seasonsText: Catalogue['seasonsText'] = {
       `Reserviert die Plätze von ${name} für ihre Inhaber und schreibt ihnen. Was bis zur Frist nicht bezahlt ist, geht in den Verkauf.`,
     running: when =>
       `Die Frist ist ${when}. Eine spätere verlängert die offenen Reservierungen. Niemand bekommt eine zweite.`,
+    tooLate:
+      'Der erste Termin liegt jetzt vor der Frist. Setzen Sie eine frühere, und sagen Sie es den Abonnenten.',
     until: 'Frist',
     noDeadline: 'Geben Sie einen Tag ein, der noch kommt.',
     begin: 'Plätze reservieren',
@@ -143,6 +145,7 @@ export const seasonsText: Catalogue['seasonsText'] = {
     others: n => `Darum auch nicht reserviert: ${counted(n, 'weiterer Platz', 'weitere Plätze')}.`,
     why: {
       'no-name': 'der Auftrag hat keinen Namen, oder sein Kunde wurde gelöscht',
+      bought: 'hat dieses Abo schon gekauft, aber weniger Plätze; fragen Sie nach dem Rest',
       declined: 'hatte schon eine Reservierung',
       'no-price': 'dieses Abo hat keinen Preis für den Platz',
       'no-seats': 'der Platz ist vergeben oder fehlt',

@@ -31,7 +31,8 @@ export const seasonsText = {
       n > 1
         ? `That seat or its neighbours are taken on most dates, so ${count(n)} cannot sit there together.`
         : 'That seat is taken on most dates.',
-    tooMany: (most: number) => `One step takes up to ${count(most)} people. Put these into the basket first.`,
+    tooMany: (most: number) =>
+      `One step takes up to ${count(most)} people. Sell a larger party in two steps.`,
     noPrice: (key: string) => `This package has no price on ${key}.`,
     wheelchair: 'Click a wheelchair place on the map.',
     typeSeat: 'A seat, such as F 12',
@@ -121,6 +122,8 @@ export const seasonsText = {
       `Reserves the seats of ${name} for their owners, and writes to them. What is not paid by the deadline goes on sale.`,
     running: (when: string) =>
       `The deadline is ${when}. A later one extends the open reservations. Nobody gets a second one.`,
+    tooLate:
+      'The first date now lies before the deadline. Set an earlier deadline, and tell the subscribers.',
     until: 'Deadline',
     noDeadline: 'Type a day that is still to come.',
     begin: 'Reserve the seats',
@@ -139,6 +142,7 @@ export const seasonsText = {
     others: (n: number) => `So ${counted(n, 'other seat')} of theirs could not be reserved either.`,
     why: {
       'no-name': 'the order has no name, or its customer was erased',
+      bought: 'has bought fewer season tickets of this package already, so please ask about the rest',
       declined: 'has had a reservation already',
       'no-price': 'this package has no price for this zone or price type',
       'no-seats': 'the seat is taken or missing',

@@ -143,7 +143,7 @@ it('gives a price one line, also if it was sold before and after a postponement'
 it('does not call money due that was paid back', () => {
   const report = { ...closing.report, sections: [{ ...euros, heldMinor: -66_00 }] }
   expect(sectionsOf({ is: 'z', closing: { ...closing, report } }).Sales).toContain(
-    'Paid back, or deposits used −€66.00',
+    'Refunds due and deposits, net −€66.00',
   )
 })
 

@@ -9,7 +9,7 @@ import {
 } from '#shared/events/price-terms'
 import { coded } from '#shared/languages/coded'
 import type { Order, TicketLine } from '#shared/orders/order'
-import { withLinesInstead } from '#shared/orders/order-rules'
+import { goodsMinor, withLinesInstead } from '#shared/orders/order-rules'
 import { largestGroup } from '#shared/selling/group'
 import { isComp } from '#shared/users/yes'
 import type { ReplicaState } from '../../../replica'
@@ -23,7 +23,9 @@ import { requireNoInvoice } from './invoices'
 import { requireKept, requireStatus } from './refunds'
 import type { PlanStep } from './step-plan'
 
-type Change = Pick<Input<'orders', 'changeReservation'>, 'without' | 'retype'> & { basket?: OpenBasket }
+type Change = Pick<Input<'orders', 'changeReservation'>, 'without' | 'retype' | 'withoutDonations'> & {
+  basket?: OpenBasket
+}
 
 /**
  * Takes tickets out of a reservation, adds those of a basket, or gives some another price type. Deposits above the new
@@ -33,9 +35,10 @@ type Change = Pick<Input<'orders', 'changeReservation'>, 'without' | 'retype'> &
 export function changeReservationPlan(
   { connection, replica, baskets }: Uses<'connection' | 'replica'> & { baskets: OpenBaskets },
   by: Seller,
-  { without = [], retype, basket }: Change,
+  { without = [], retype, basket, withoutDonations }: Change,
 ): PlanStep {
-  return async (order, numbers) => {
+  return async (reserved, numbers) => {
+    const order = withoutDonations ? lessDonations(reserved) : reserved
     requireStatus(order, 'reserved')
     requireNoInvoice(order)
     if (basket && basket.stored.currency !== order.currency) throw new Refusal('ONE_CURRENCY', {})
@@ -62,6 +65,12 @@ export function changeReservationPlan(
       others: basket ? [basketOf(baskets, basket), ...others] : others,
     }
   }
+}
+
+function lessDonations({ goods = [], ...order }: Order): Order {
+  const staying = goods.filter(({ kind }) => kind !== 'donation')
+  const totalMinor = order.totalMinor - goodsMinor(goods) + goodsMinor(staying)
+  return { ...order, ...(staying.length > 0 && { goods: staying }), totalMinor }
 }
 
 /** @throws Refusal `NOT_FOUND` if the ticket's type has no such price */

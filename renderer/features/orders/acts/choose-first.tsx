@@ -17,9 +17,11 @@ export function ChooseFirst(props: ActFormProps & { title: string; onChooseAll()
       onConfirm={onChosen}
       onLeave={onLeave}
     >
-      <p className="text-ink-soft">{view.order.goods ? ordersText.nothingChosen : ordersText.noneChosen}</p>
+      <p className="text-ink-soft">
+        {view.order.goods && view.order.status === 'sold' ? ordersText.nothingChosen : ordersText.noneChosen}
+      </p>
       <Button size="touch" keys="0" onClick={onChooseAll}>
-        {keptGoods(view.order).length > 0
+        {keptGoods(view.order).length > 0 && view.order.status === 'sold'
           ? ordersText.everything
           : ordersText.allOf(keptLines(view.order).length)}
       </Button>

@@ -5,6 +5,7 @@ import { amountMinor } from '#shared/base/money'
 import { goodsRows } from '#shared/codes/goods'
 import { type Article, article } from '#shared/codes/goods-contract'
 import { restMinor } from '#shared/orders/deposits'
+import type { Order } from '#shared/orders/order'
 import { goodsMinor, keptLines } from '#shared/orders/order-rules'
 import { usePaper } from '../../../stores/paper'
 import { useTerminal } from '../../../stores/terminal'
@@ -15,13 +16,14 @@ import { Button, IconButton } from '../../../ui/button'
 import { CheckBox } from '../../../ui/check-box'
 import { Kbd } from '../../../ui/kbd'
 import { Money } from '../../../ui/money'
-import { counterText, formatMoney, named } from '../../../ui/text'
+import { basketText, counterText, formatMoney, named } from '../../../ui/text'
 import { laterText, ordersText } from '../../../ui/text/later'
 import { usePageKeys } from '../../../ui/use-page-keys'
 import { partsKept } from '../../selling/tender/tender-store'
 import type { ActFormProps } from './act-form-props'
 import { DonationRow } from './donation-row'
 import { Sum } from './form'
+import { steps } from './steps'
 import { TakeMoney } from './take-money'
 
 /** Takes the money for a reservation or an invoice, which sells the order. A reservation's guest may buy articles too. */
@@ -63,6 +65,7 @@ export function CollectForm({ view: { order }, chosen, busy, onLeave }: ActFormP
     >
       {isSomeChosen && <Callout tone="warn" title={ordersText.change.paysAll(tickets)} />}
       {!invoice && <Articles currency={currency} added={added} onAdded={setAdded} />}
+      {!invoice && <Promised order={order} />}
       {!invoice && <DonationRow {...{ currency, dueMinor, donationMinor }} onDonation={setDonation} />}
       {!invoice && (
         <div className="-my-2 flex items-center gap-2">
@@ -78,6 +81,28 @@ export function CollectForm({ view: { order }, chosen, busy, onLeave }: ActFormP
         <Money minor={totalMinor} currency={currency} />
       </Sum>
     </TakeMoney>
+  )
+}
+
+/** The donation that the reservation has already. Until it is paid, the guest may think again. */
+function Promised({ order }: { order: Order }) {
+  const { orderId, currency, goods = [] } = order
+  const minor = goodsMinor(goods.filter(({ kind }) => kind === 'donation'))
+  const name = basketText.goods.donation
+  const remove = () =>
+    steps.run({ orderId, act: 'fewer', did: ordersText.donationRemoved }, ids =>
+      terminal.orders.changeReservation({ ...ids, withoutDonations: true }),
+    )
+  return (
+    minor > 0 && (
+      <p className="flex items-center gap-2">
+        <span className="grow">{name}</span>
+        <Money {...{ minor, currency }} />
+        <IconButton label={counterText.remove(name)} size="small" onClick={() => void remove()}>
+          <X size={14} aria-hidden />
+        </IconButton>
+      </p>
+    )
   )
 }
 

@@ -3,15 +3,8 @@ import { typedMinor } from '#shared/base/money'
 import { leftForTicketsMinor } from '#shared/codes/goods'
 import { wasPaidElsewhere } from '#shared/orders/elsewhere'
 import type { GoodsLine } from '#shared/orders/order'
-import {
-  feesBorneMinor,
-  goodsMinor,
-  keptLines,
-  paidPricesMinor,
-  refundableMinor,
-} from '#shared/orders/order-rules'
+import { feesBorneMinor, goodsMinor, keptLines, refundableMinor } from '#shared/orders/order-rules'
 import { waysBack } from '#shared/orders/way-back'
-import { sum } from '#shared/orders/worth'
 import { restOfSeasonTickets } from '#shared/seasons/card'
 import { useSupervisor } from '../../../stores/approvals'
 import { goodsInShort } from '../../../till/rules/goods'
@@ -21,6 +14,7 @@ import { TextField } from '../../../ui/field'
 import { amountText, formatMoney } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 import { brokenTermsMinor, placesOf } from '../rules/refund'
+import { savedOn } from '../rules/season-saving'
 import type { ActFormProps } from './act-form-props'
 import { Form, Sum } from './form'
 import { leaveWhenDone, steps, withStoredCode } from './steps'
@@ -35,10 +29,7 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
   const brokenMinor = brokenTermsMinor(view, chosen)
   const offeredMinor = Math.max(0, mostMinor - brokenMinor)
   const staying = restOfSeasonTickets(keptLines(order), chosen)
-  const paid = paidPricesMinor(order)
-  const savedMinor = sum(
-    staying.map(line => (line.season?.singleMinor ?? 0) - (paid[order.lines.indexOf(line)] ?? 0)),
-  )
+  const savedMinor = savedOn(order, staying)
   const [typed, setTyped] = useState<string>()
   const [reason, setReason] = useState('')
   const ticketsMinor =

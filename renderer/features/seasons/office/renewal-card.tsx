@@ -3,6 +3,7 @@ import { Link } from 'wouter'
 import { instantAt, localAt } from '#shared/base/local-time'
 import type { Renewed } from '#shared/seasons/contract'
 import type { Package } from '#shared/seasons/package'
+import { useEvents } from '../../../stores/events'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
@@ -34,6 +35,11 @@ export function RenewalCard({
   const [typed, setTyped] = useState(pack.renewsUntil ? localAt(Date.parse(pack.renewsUntil), timeZone) : '')
   const [done, setDone] = useState<Renewed>()
   const untilMs = instantAt(typed, timeZone) ?? 0
+  const isTooLate = useEvents(({ byId }) =>
+    pack.eventIds.some(
+      eventId => Date.parse(byId.get(eventId)?.start ?? '') < Date.parse(pack.renewsUntil ?? ''),
+    ),
+  )
   const renew = useAction(async () => {
     setDone(undefined)
     setDone(
@@ -53,6 +59,7 @@ export function RenewalCard({
         <p className="text-ink-soft">
           {pack.renewsUntil ? text.running(fullMoment(pack.renewsUntil, timeZone)) : text.about(before.name)}
         </p>
+        {isTooLate && <Callout tone="warn" title={text.tooLate} />}
         <div className="flex items-start gap-3">
           <DateTimeField
             name="until"

@@ -30,13 +30,12 @@ const priceKeys = ['F1', 'F2', 'F3', 'F4', 'F5', 'F6', 'F7', 'F8'] as const
 
 /** Who subscribes, where they sit and what they pay. From here the tickets go into the counter's basket. */
 export function Party({ pack, wished, listed }: { pack: Package; wished: Wish; listed: string[] }) {
-  const { wish, shown, isCurrent, failed, hasDates, refused, refuse, removeAt, setZone } = wished
+  const { wish, shown, isCurrent, failed, hasDates, refused, refuse, removeAt, setZone, times, setTimes } =
+    wished
   const [, navigate] = useLocation()
   const [isOnCard, setOnCard] = useState(false)
   // An Enter that comes before its seats waits for them.
   const [isWanted, setWanted] = useState(false)
-  /** The digits before a price key. */
-  const [times, setTimes] = useState('')
   function add(priceType: string) {
     wished.add(priceType, Number(times) || 1)
     setTimes('')

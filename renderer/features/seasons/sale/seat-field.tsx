@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
+import { flushSync } from 'react-dom'
 import { seatLabel } from '#shared/halls/place-label'
 import { seeksSeat } from '#shared/halls/typed-seat'
 import { seatStates } from '#shared/seasons/contract'
@@ -14,7 +15,7 @@ import type { Wish } from './use-wish'
 const text = seasonsText.sale
 
 /** Takes a seat by its name. A letter that is typed anywhere begins it; digits count people. */
-export function SeatField({ map, sitAt, refuse }: Pick<Wish, 'map' | 'sitAt' | 'refuse'>) {
+export function SeatField({ map, sitAt, refuse, times, setTimes }: Wish) {
   const plan = useSeatPlan()
   const [typed, setTyped] = useState('')
   /** The seats of that name, if several sections have one. */
@@ -22,14 +23,16 @@ export function SeatField({ map, sitAt, refuse }: Pick<Wish, 'map' | 'sitAt' | '
   const [marked, mark] = useState(0)
   const field = useRef<HTMLInputElement>(null)
   useEffect(() => {
-    const onKey = (key: KeyboardEvent) =>
-      isWriting(key) &&
-      /\D/.test(key.key) &&
-      !document.querySelector('[role$=dialog]') &&
+    function onKey(key: KeyboardEvent) {
+      if (!isWriting(key) || /\d/.test(key.key) || document.querySelector('[role$=dialog]')) return
+      // In `12F` the digits were the seat's, and no number of people.
+      if (times) flushSync(() => setTyped(times))
+      setTimes('')
       field.current?.focus()
+    }
     window.addEventListener('keydown', onKey, { capture: true })
     return () => window.removeEventListener('keydown', onKey, { capture: true })
-  }, [])
+  }, [times, setTimes])
   const placeOf = (index: number) => ({ areaId: areaOf(plan, index).areaId, slot: plan.slot[index] ?? 0 })
   function end(index?: number) {
     if (index !== undefined) void sitAt(placeOf(index))
@@ -54,8 +57,10 @@ export function SeatField({ map, sitAt, refuse }: Pick<Wish, 'map' | 'sitAt' | '
     const free = all.filter(
       index => map?.areas[placeOf(index).areaId]?.[placeOf(index).slot] !== seatStates.none,
     )
-    if (all.length === 0) refuse(text.noSuchSeat(typed))
-    else if (all.length > 1) setOffered([...new Set([...free, ...all])].slice(0, 6))
+    if (all.length === 0) {
+      refuse(text.noSuchSeat(typed))
+      field.current?.select()
+    } else if (all.length > 1) setOffered([...new Set([...free, ...all])].slice(0, 6))
     else end(all[0])
   }
   return (

@@ -1,5 +1,6 @@
 import { useState } from 'react'
 import { isRefusal } from '#shared/contract/refusals'
+import { seatName } from '#shared/seasons/card'
 import type { SeasonWish } from '#shared/seasons/contract'
 import { datesIn, type Package, packageLimits } from '#shared/seasons/package'
 import { useEvents } from '../../../stores/events'
@@ -20,6 +21,8 @@ export function useWish(pack: Package) {
   const choice = choices[packageId] ?? { eventIds: pack.choose ? [] : pack.eventIds }
   /** Why the last key or click has changed nothing. */
   const [refused, refuse] = useState<string>()
+  /** The digits before a price key, or before the letter of a seat. */
+  const [times, setTimes] = useState('')
   const { eventIds } = choice
   const hasDates = eventIds.length === datesIn(pack)
   const placesLeft = useEvents(({ byId }) =>
@@ -49,13 +52,14 @@ export function useWish(pack: Package) {
       zone: undefined,
       priceTypes: priceTypes[0] ? priceTypes : pack.prices.slice(0, 1).map(own => own.priceType),
     }
-    const failure = await terminal.seasons.propose(asked).then(
-      () => undefined,
-      (error: unknown) => error,
-    )
-    if (isRefusal(failure, 'SEASON_REFUSED') && failure.data.reason === 'no-seats')
-      refuse(text.notThere(asked.priceTypes.length))
-    else change({ at, zone: undefined })
+    const answer = await terminal.seasons
+      .propose(asked)
+      .catch((failure: unknown) => ({ failure, people: [] }))
+    if (isRefusal(answer.failure, 'SEASON_REFUSED') && answer.failure.data.reason === 'no-seats')
+      return refuse(text.notThere(asked.priceTypes.length))
+    const { seat } =
+      answer.people.find(own => own.seat.areaId === at?.areaId && own.seat.slot === at.slot) ?? {}
+    change({ at: at && { ...at, name: seat && seatName(seat) }, zone: undefined })
   }
   return {
     wish,
@@ -80,8 +84,10 @@ export function useWish(pack: Package) {
     removeAt: (n: number) => setPeople(now => now.filter((_, at) => at !== n)),
     setZone: (zone: string) => change({ zone: zone || undefined, at: undefined }),
     sitAt,
-    // Another first date may have another plan.
-    setDates: (dates: string[]) => change({ eventIds: dates, at: undefined }),
+    // Another first date may have another plan, on which only a seat's name holds.
+    setDates: (dates: string[]) => change({ eventIds: dates, ...(!choice.at?.name && { at: undefined }) }),
+    times,
+    setTimes,
   }
 }
 export type Wish = ReturnType<typeof useWish>

@@ -109,6 +109,7 @@ export const actsText = {
   asPaid: 'Wie bezahlt',
   packageBroken: (minor, currency) =>
     `Das Abo hat dann weniger Termine als vereinbart.${minor > 0 ? ` Die anderen behalten ihre Ersparnis von ${formatMoney(minor, currency)}. Um davon etwas einzubehalten, senken Sie den Betrag.` : ''}`,
+  donationRemoved: 'Die Spende ist herausgenommen.',
   wholeSeasonTicket: 'Ein Abo bleibt ganz. Wählen Sie alle seine Termine, oder keinen.',
   seasonPrice: 'Ein Abo hat seinen festen Preis. Für einen anderen geben Sie es frei und verkaufen es neu.',
   termsBroken: (minor, currency) =>

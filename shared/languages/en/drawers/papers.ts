@@ -54,9 +54,9 @@ export const drawerPaperText = {
   revenue: 'Revenue',
   giftCards: 'Gift cards',
   held: 'Deposits and refunds due',
-  heldLess: 'Paid back, or deposits used',
+  heldLess: 'Refunds due and deposits, net',
   heldLessNote:
-    'Paid back: money that was due, as for a cancelled performance. A cancellation lowers the revenue in the reports, not that of a shift.',
+    'Deposits taken, less those used and less what was paid back of money that was due, as for a cancelled performance. A cancellation lowers the revenue in the reports, not that of a shift.',
   rounding: 'Cash rounding',
   balance: 'Payments less refunds',
   donations: 'Donations',

@@ -109,6 +109,7 @@ export const actsText = {
   asPaid: 'As it was paid',
   packageBroken: (minor: number, currency: string) =>
     `The season ticket then has fewer dates than its package.${minor > 0 ? ` The other dates still cost ${formatMoney(minor, currency)} less than single tickets. To charge for that, lower the amount.` : ''}`,
+  donationRemoved: 'The donation is taken off.',
   wholeSeasonTicket: 'A season ticket stays whole. Choose all its dates, or none.',
   seasonPrice: 'A season ticket has its package’s price. For another one, release it and sell it anew.',
   termsBroken: (minor: number, currency: string) =>

@@ -53,9 +53,9 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
   revenue: 'Umsatz',
   giftCards: 'Geschenkkarten',
   held: 'Anzahlungen, offene Erstattungen',
-  heldLess: 'Erstattet, Anzahlung verrechnet',
+  heldLess: 'Offenes und Anzahlungen, netto',
   heldLessNote:
-    'Erstattet: Geld, das offen war, etwa nach einer Absage. Eine Absage mindert den Umsatz in den Berichten, nicht den einer Schicht.',
+    'Anzahlungen, abzüglich der verrechneten und des erstatteten Geldes, das offen war, etwa nach einer Absage. Eine Absage mindert den Umsatz in den Berichten, nicht den einer Schicht.',
   rounding: 'Barrundung',
   balance: 'Zahlungen minus Erstattungen',
   donations: 'Spenden',

@@ -6,9 +6,10 @@ import { seatMinor, sellSeats, startPrintingTill } from '../../testing/printing-
 it('gives out each receipt once as the original, on the roll or as a document, and then as a copy', async () => {
   await using till = await startPrintingTill({ printsTickets: false })
   const { page, printer } = till
-  async function markOfNext(orderId: string) {
+  const markOfNext = (orderId: string) => markAfter(() => page.paper.printReceipt({ orderId }))
+  async function markAfter(act: () => Promise<unknown>) {
     const before = printer.sheets.length
-    await page.paper.printReceipt({ orderId })
+    await act()
     await printer.printed(before + 1)
     return /COPY|KOPIE/.exec(printer.sheets[before]?.lines.join() ?? '')?.[0]
   }
@@ -16,14 +17,16 @@ it('gives out each receipt once as the original, on the roll or as a document, a
   expect([await markOfNext(orderId), await markOfNext(orderId)]).toEqual([undefined, 'COPY'])
 
   const places = lines.slice(1).map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
-  await page.orders.refund({
-    orderId,
-    operationId: newId(),
-    places,
-    amountMinor: seatMinor,
-    to: { method: 'cash' },
-  })
-  expect([await markOfNext(orderId), await markOfNext(orderId)]).toEqual([undefined, 'COPY'])
+  // A refund prints its receipt by itself.
+  const refund = () =>
+    page.orders.refund({
+      orderId,
+      operationId: newId(),
+      places,
+      amountMinor: seatMinor,
+      to: { method: 'cash' },
+    })
+  expect([await markAfter(refund), await markOfNext(orderId)]).toEqual([undefined, 'COPY'])
 
   const { order } = await sellSeats(page, 2)
   await page.paper.pdf({ orderId: order.orderId, what: 'receipt' })

@@ -354,3 +354,18 @@ it('lets an old barcode follow a ticket that is collected alone, and keeps its p
   expect((await orderWith('72')).seller).toBe((await orderWith('71')).seller)
   await agreesWithBookKeeper()
 })
+
+it('keeps an erased buyer erased, and owes a cancelled night’s money, when the file comes again', async () => {
+  const { staff } = house.foyer
+  await house.imported('a.csv', sold)
+  const { buyer: username = '' } = await orderWith('K1')
+  await staff.customerRecords.erase({ operationId: newId(), username })
+  await staff.events.cancel({ eventId: 'gala' })
+  await expect
+    .poll(async () => (await orderWith('K4')).refunds, { timeout: 20_000 })
+    .toMatchObject([{ status: 'due', amountMinor: 40_00 }])
+  expect(await house.imported('a.csv', sold)).toMatchObject({ written: 0, ok: true })
+  expect(JSON.stringify(await allUnder(house.foyer.keys, keyspace.user.prefix()))).not.toContain('Varga')
+  expect(await scan('0001')).toBe('admitted')
+  await agreesWithBookKeeper()
+})

@@ -52,9 +52,11 @@ export function PackagesPage({ packages }: { packages: Package[] }) {
               id: 'from',
               title: text.from,
               align: 'end',
-              cell: ({ prices, currency }) => (
-                <Money minor={Math.min(...prices.map(own => own.priceMinor))} currency={currency} />
-              ),
+              // An imported package has no prices.
+              cell: ({ prices, currency }) =>
+                prices.length > 0 && (
+                  <Money minor={Math.min(...prices.map(own => own.priceMinor))} currency={currency} />
+                ),
             },
             {
               id: 'state',

@@ -60,6 +60,7 @@ export const checks: Record<ReportName, Checked | null> = {
   'statement-holds': null,
   'due-back': { by: ['orderId'] },
   'by-goods': { by: ['what'] },
+  donors: null,
   'by-shift': null,
   'cash-without-shift': null,
   'card-payments': null,

@@ -100,3 +100,9 @@ export function goodsRows<Line extends Pick<GoodsLine, 'articleId' | 'code' | 'p
   }
   return [...rows.values()]
 }
+
+export const hasDonation = ({
+  goods = [],
+}: {
+  goods?: readonly Pick<GoodsLine, 'kind'>[] | undefined
+}): boolean => goods.some(({ kind }) => kind === 'donation')

@@ -22,6 +22,13 @@ export const seasonTicketOf = <Line extends Pick<TicketLine, 'season'>>(
   { season }: Line,
 ): Line[] => (season ? lines.filter(other => other.season?.holderId === season.holderId) : [])
 
+/** The dates of each season ticket among `lines`. */
+export const seasonTicketsIn = (lines: readonly TicketLine[]): [TicketLine, ...TicketLine[]][] =>
+  lines.flatMap(line => {
+    const [first, ...more] = seasonTicketOf(lines, line)
+    return first === line ? [[first, ...more]] : []
+  })
+
 /** The tickets among `lines` that the same card stands for as for `line`. */
 export const onSameCard = (lines: readonly TicketLine[], line: TicketLine): TicketLine[] =>
   line.season?.card ? seasonTicketOf(lines, line).filter(own => own.season?.card) : []

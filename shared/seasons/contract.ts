@@ -62,8 +62,10 @@ const subscriber = z.looseObject({
   hasOtherSeat: z.boolean().optional(),
   /** Somebody else whose seats this renewal has, because a merge was undone since. */
   seatsOf: z.string().optional(),
-  /** Of a lost subscriber: whether they had a reservation. */
-  wasOffered: z.boolean().optional(),
+  /** Of a lost subscriber: they had no reservation, let its deadline pass, or had one and gave it up. */
+  offer: z.enum(['not-made', 'missed', 'made']).optional(),
+  /** The e-mail about their reservation was refused. */
+  hasBounced: z.boolean().optional(),
   state: z.enum(['renewed', 'new', 'waiting', 'lost']),
   /** One for each season ticket. Those of a lost subscriber are last season's. */
   seats: z.array(z.string()),
@@ -160,9 +162,11 @@ export const seasonsContract = {
       ...refusing('SEAT_TAKEN', 'SOLD_OUT', 'ONE_CURRENCY', 'BASKET_CHANGED', 'BASKET_TAKEN', 'HOLD_EXPIRED'),
     }),
 
+  /** What `renew` would do now. It writes nothing. */
+  foresee: reads('manager').input(ofPackage).output(renewed).errors(cannotSeat),
   /**
    * Reserves last season's seats for their owners until a deadline, and writes to them. Called again, it goes on with those
-   * who have no reservation yet, and extends the open ones to a later deadline.
+   * who have had no reservation or have missed its deadline, and extends the open ones to a later deadline.
    */
   renew: writes('manager')
     .input(ofPackage.extend({ until: instant }))

@@ -10,7 +10,7 @@ import { createMail } from './service'
 
 export { framed } from './compose'
 export { letterParts } from './letter-parts'
-export { addressOfOrder, typedMailsOf } from './order-address'
+export { addressOfOrder, hasBounced, typedMailsOf } from './order-address'
 export { type Letter, mailKind, type Reader, type Writer } from './outbox'
 export { addressFromShop, readerOf } from './readers'
 export { sendOrder } from './send-order'

@@ -19,6 +19,10 @@ const papersIn = (kvs: readonly KeyValue[]): StoredMail[] =>
 export const papersMailed = async (connection: Connection, orderId: string): Promise<StoredMail[]> =>
   papersIn(await allUnder(connection, keyspace.mail.prefix(orderId)))
 
+/** Whether the last message with an order's documents was refused. */
+export const hasBounced = async (connection: Connection, orderId: string): Promise<boolean> =>
+  (await papersMailed(connection, orderId))[0]?.state === 'bounced'
+
 /** After a bounce or a withdrawal, a message's address may be wrong. */
 export const isInDoubt = ({ state, problem }: StoredMail): boolean =>
   state === 'bounced' || problem?.cause === 'withdrawn'

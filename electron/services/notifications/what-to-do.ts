@@ -4,6 +4,7 @@ import type { Event } from '#shared/events/event'
 import { catalogues } from '#shared/languages/all'
 import { movesOf } from '#shared/moves/moved-tickets'
 import type { News, NewsOf } from '#shared/notifications/news'
+import { depositedMinor } from '#shared/orders/deposits'
 import type { Order, Refund } from '#shared/orders/order'
 import { isSomething, keptLines } from '#shared/orders/order-rules'
 import { shopThatPays, shopThatTook } from '#shared/orders/shop-money'
@@ -56,7 +57,11 @@ export function whatToDo(
       { amountMinor: kept.length > 0 ? calledOffMinor(order, kept) : 0 },
     ].filter(isSomething)
     const facts = paid.length > 0 ? [text.ofOrder(order.number, ways(order, paid).join(' '))] : []
-    if (due.length === 0) return { facts: paid.length > 0 ? facts : [text.nothingPaid(order.number)] }
+    const deposit = { amountMinor: order.status === 'reserved' ? depositedMinor(order) : 0 }
+    const nothingDue = isSomething(deposit)
+      ? text.depositStays(order.number, money(order, [deposit]))
+      : text.nothingPaid(order.number)
+    if (due.length === 0) return { facts: paid.length > 0 ? facts : [nothingDue] }
     return {
       facts: [...facts, newsText.dueBack(order.number, money(order, due))],
       advice: isPaidAtShop(order) ? text.askShop : text.choose(choices(event)),
@@ -84,8 +89,14 @@ export function whatToDo(
   function refunded(order: Order, { refundIds, isDue, isDonated }: NewsOf<'refunded'>): Told {
     const refunds = order.refunds.filter(own => refundIds.includes(own.refundId))
     const hasReturned = order.status === 'void' || refunds.some(own => own.lines.length > 0)
+    const donations = (order.goods ?? [])
+      .filter(
+        ({ kind, returnedIn }) => kind === 'donation' && refunds.some(own => own.operationId === returnedIn),
+      )
+      .map(({ priceMinor }) => ({ amountMinor: priceMinor }))
     const facts = [
       ...(isDue || isDonated ? [] : ways(order, refunds)),
+      ...(donations.length > 0 ? [text.donationBack(money(order, donations))] : []),
       ...(hasReturned ? [text.returned(keptLines(order).length)] : []),
     ]
     const isShops = refunds

@@ -1,6 +1,7 @@
 import PostalMime from 'postal-mime'
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
+import type { Renewed } from '#shared/seasons/contract'
 import { refusalOf, startFoyer } from '../../testing/foyer'
 import { stepOn } from '../../testing/goods-house'
 import { account } from '../../testing/mail-server'
@@ -38,7 +39,14 @@ it('reserves last season’s seats for their owners, and puts on sale what nobod
   await holdSingle(staff, 'next-2', 2)
 
   const renew = () => staff.seasons.renew({ packageId: 'next', until: inAnHour() })
+  const foreseen = await staff.seasons.foresee({ packageId: 'next' })
   const done = await renew()
+  const told = ({ held, owners, moved, unwritten, notRenewed }: Renewed) => [
+    held,
+    owners,
+    ...[moved, unwritten, notRenewed].map(those => those.map(({ name }) => name).sort()),
+  ]
+  expect(told(foreseen)).toEqual(told(done))
   expect(done).toMatchObject({ held: 4, moved: [{ name: 'ben' }], owners: 3, unwritten: [{ name: 'ben' }] })
   expect(done.notRenewed.map(own => `${own.name} ${own.why}`).sort()).toEqual([
     'eve no-seats',
@@ -64,16 +72,24 @@ it('reserves last season’s seats for their owners, and puts on sale what nobod
   await staff.orders.collect({ ...stepOn(ada), payments: cash(110_00) })
   const figures = async () => (await staff.seasons.subscribers({ packageId: 'next' })).figures
   expect(await figures()).toEqual({ sold: 3, renewed: 2, new: 1, waiting: 2, lost: 3, salesMinor: 180_00 })
+  await staff.orders.releaseReservation(stepOn(await orderOf('cleo')))
   foyer.pass(2 * hourMs)
   await expect.poll(figures, { timeout: 30_000 }).toMatchObject({ sold: 3, waiting: 0, lost: 5 })
   const { subscribers } = await staff.seasons.subscribers({ packageId: 'next' })
-  expect(subscribers.filter(own => own.wasOffered).map(own => own.name)).toEqual(['ben', 'cleo'])
-  await holdSingle(staff, 'next-1', 2)
+  expect(subscribers.flatMap(({ name, offer }) => (name && offer ? `${name} ${offer}` : []))).toEqual([
+    'ben missed',
+    'cleo made',
+    'eve not-made',
+  ])
+  await holdSingle(staff, 'next-1', 3)
   const later = await staff.seasons.renew({
     packageId: 'next',
     until: new Date(Date.now() + 9 * hourMs).toISOString(),
   })
-  expect(later.notRenewed.filter(({ why }) => why === 'declined')).toHaveLength(2)
+  expect(later.notRenewed.filter(({ why }) => why === 'declined')).toMatchObject([{ name: 'cleo' }])
+  expect(await orderOf('ben'), 'who missed the deadline gets a second offer').toMatchObject({
+    status: 'reserved',
+  })
   expect((await staff.seasons.subscribers({ packageId: 'next' })).before).toMatchObject({ sold: 7, new: 7 })
   expect(await refusalOf(staff.seasons.remove({ packageId: 'next' }))).toMatchObject({ reason: 'in-use' })
 }, 90_000)

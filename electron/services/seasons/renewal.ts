@@ -3,24 +3,30 @@ import { newId } from '#shared/base/ids'
 import { knownLanguage } from '#shared/base/language'
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
-import type { Order, TicketLine } from '#shared/orders/order'
-import { seatName } from '#shared/seasons/card'
-import type { NotRenewed, Renewed } from '#shared/seasons/contract'
-import { type Package, packageLimits } from '#shared/seasons/package'
+import type { Order } from '#shared/orders/order'
+import type { NotRenewed } from '#shared/seasons/contract'
+import type { Package } from '#shared/seasons/package'
 import { keyspace } from '../../keyspace'
 import { settingOf } from '../../replica'
 import { type Duty, duty } from '../../terminal/duty'
 import { editRecord, found } from '../../terminal/edit-record'
-import { houseClockMs } from '../../terminal/house-clock'
 import { sendOrder } from '../mail'
 import type { Approved } from '../selling'
-import type { Night } from './nights'
-import { nightsOf, typeNamed } from './nights'
-import { type Parts, packageOf, packagesIn } from './parts'
-import { freeOrderId } from './renewal-id'
-import { fewestNights, freeNights } from './seating'
-import { asRenewed, type Owner, ownersOf, paidOf, seatsOf } from './subscribers'
-import { asHold, oddNightsOf, type Person, type SeasonTicket, ticketsFor } from './tickets'
+import { offerTo } from './offer'
+import { type Parts, packagesIn } from './parts'
+import {
+  foresee,
+  nightsNow,
+  noteHeld,
+  noteRefused,
+  nowMs,
+  type Plan,
+  partiesOf,
+  planOf,
+  reasonOf,
+} from './renewal-plan'
+import { type Owner, paidOf } from './subscribers'
+import { asHold, type SeasonTicket, ticketsFor } from './tickets'
 
 /* A renewal is a reservation in its owner's name. So it is found, paid, reminded of and released like any other. */
 
@@ -29,108 +35,75 @@ const atOnce = 8
 /** Two owners may want the same seat for an odd night. */
 const tries = 4
 
-interface Renewal {
+interface Renewal extends Plan {
   by: Approved
-  pack: Package
   until: string
-  /** The names of last season's seats. Nobody gets one of them for an odd night. */
-  spared: ReadonlySet<string>
 }
 
-export function createRenewal(parts: Parts): Service<'seasons', 'renew', Approved> {
-  const { replica } = parts
+export function createRenewal(parts: Parts): Service<'seasons', 'renew' | 'foresee', Approved> {
   return {
+    foresee: ({ packageId }) => foresee(parts, packageId),
     async renew(by, { packageId, until }) {
-      const pack = packageOf(replica.state, packageId)
-      if (!pack.follows || pack.choose) throw new Refusal('SEASON_REFUSED', { reason: 'no-renewal' })
+      const renewal = { ...(await planOf(parts, packageId)), by, until }
+      const { pack, outcome } = renewal
       if (Date.parse(until) <= nowMs(parts)) throw new Refusal('IN_THE_PAST', {})
-      const [first] = nightsOf(replica.state, pack, pack.eventIds, nowMs(parts))
-      const { start } = first.event
+      const { start } = nightsNow(parts, pack)[0].event
       if (Date.parse(until) > Date.parse(start))
         throw new Refusal('SEASON_REFUSED', { reason: 'late-deadline' })
-      const [last, now] = await Promise.all([
-        ownersOf(parts, packageOf(replica.state, pack.follows)),
-        ownersOf(parts, pack),
-      ])
       await noteDeadline(parts, by, pack, { until, start })
-      const before = asRenewed(last, now)
-      const served = new Set(now.map(({ key }) => key))
-      const waiting = before.filter(owner => paidOf(owner).length > 0 && !served.has(owner.key))
-      const renewal = {
-        by,
-        pack,
-        until,
-        spared: new Set(waiting.flatMap(paidOf).map(({ usual }) => seatName(usual))),
-      }
-      const done: Renewed = {
-        held: 0,
-        owners: 0,
-        extended: await extendOpen(parts, renewal, now, start),
-        moved: [],
-        unwritten: [],
-        notRenewed: before.flatMap(owner => boughtFewer(owner, now)),
-      }
-      async function serve() {
-        for (let owner = waiting.shift(); owner; owner = waiting.shift()) {
-          const {
-            name,
-            held: [{ order: last }],
-          } = owner
-          const made = name ? await renewFor(parts, renewal, owner) : 'no-name'
-          if (typeof made === 'string') {
-            const all = paidOf(owner)
-            const faulty = all.filter(held => whyNotAlone(parts, renewal, held) === made)
-            const seats = seatsOf(faulty.length > 0 ? faulty : all)
-            done.notRenewed.push({
-              name,
-              orderId: last.orderId,
-              seats,
-              others: all.length - seats.length,
-              why: made,
-            })
-            continue
-          }
-          const {
-            order: { orderId },
-            tickets,
-          } = made
-          done.owners++
-          done.held += tickets.length
-          if (tickets.some(ticket => oddNightsOf(ticket).length > 0))
-            done.moved.push({ name: name ?? '', orderId })
-          if (!(await writeTo(parts, by, orderId))) done.unwritten.push({ name: name ?? '', orderId })
-        }
-      }
-      await Promise.all(Array.from({ length: atOnce }, serve))
-      return done
+      const open = openRenewalsOf(renewal.served)
+      outcome.extended = await extendOpen(parts, renewal, open, start)
+      const reserved: { name: string; orderId: string }[] = []
+      await sideBySide(renewal.waiting, async owner => {
+        const { name = '' } = owner
+        const made = name ? await renewFor(parts, renewal, owner) : 'no-name'
+        if (typeof made === 'string') return noteRefused(parts, renewal, owner, made)
+        reserved.push({ name, orderId: made.order.orderId })
+        noteHeld(renewal, { name, orderId: made.order.orderId }, made.tickets)
+      })
+      // The letters come last, because writing them would slow the holds. A step that was cut off has left some unwritten.
+      await sideBySide(open, ({ orderId }) => writeTo(parts, by, orderId))
+      await sideBySide(reserved, async own => {
+        if (!(await writeTo(parts, by, own.orderId))) outcome.unwritten.push(own)
+      })
+      return outcome
     },
   }
 }
 
-/** Whoever has bought by herself gets no reservation. If that was fewer than she had, somebody should ask her. */
-function boughtFewer(owner: Owner, now: readonly Owner[]): NotRenewed | [] {
-  const [had, has] = [paidOf(owner), now.find(({ key }) => key === owner.key)?.held]
-  if (!has || has.length >= had.length || has.some(({ usual }) => usual.season?.isRenewal)) return []
-  return { name: owner.name, orderId: has[0].order.orderId, seats: seatsOf(had), others: 0, why: 'bought' }
+async function sideBySide<Item>(
+  items: readonly Item[],
+  work: (item: Item) => Promise<unknown>,
+): Promise<void> {
+  const left = items.values()
+  await Promise.all(
+    Array.from({ length: atOnce }, async () => {
+      for (const item of left) await work(item)
+    }),
+  )
 }
 
-const nowMs = ({ replica, clock }: Parts) => houseClockMs(replica.state.presences, clock.now())
+const openRenewalsOf = (owners: readonly Owner[]): Order[] =>
+  [
+    ...new Set(
+      owners.flatMap(({ held }) =>
+        held.flatMap(({ order, usual }) => (usual.season?.isRenewal ? order : [])),
+      ),
+    ),
+  ].filter(({ status, invoice }) => status === 'reserved' && !invoice)
 
 /** Gives the deadline to the open renewals that end before it, or after the first date's `start`. @returns how many those are */
 async function extendOpen(
   { selling }: Parts,
   { by, until }: Renewal,
-  owners: readonly Owner[],
+  orders: readonly Order[],
   start: string,
 ): Promise<number> {
-  const orders = new Set(
-    owners.flatMap(({ held }) => held.flatMap(({ order, usual }) => (usual.season?.isRenewal ? order : []))),
-  )
   let extended = 0
-  for (const { orderId, status, invoice, reservedUntil = until } of orders) {
+  for (const { orderId, reservedUntil = until } of orders) {
     const fits =
       Date.parse(until) <= Date.parse(reservedUntil) && Date.parse(reservedUntil) <= Date.parse(start)
-    if (status !== 'reserved' || invoice || fits) continue
+    if (fits) continue
     extended += await selling.extendReservation(by, { orderId, operationId: newId(), until }).then(
       () => 1,
       // It was paid or released just now.
@@ -170,8 +143,9 @@ async function renewFor(
   const { selling, replica } = parts
   const { by, pack, until } = renewal
   const { order: last } = owner.held[0]
-  const orderId = await freeOrderId(parts, pack, owner.key)
-  if (!orderId) return 'declined'
+  const offer = await offerTo(parts, pack, owner.key)
+  if (offer.was === 'made') return 'declined'
+  const { orderId } = offer
   for (let attempt = 1; ; attempt++) {
     const basketId = newId()
     try {
@@ -198,33 +172,6 @@ async function renewFor(
   }
 }
 
-/** @throws Refusal `SEASON_REFUSED` if the seat is missing, or taken on most dates */
-function personOf(nights: [Night, ...Night[]], usual: TicketLine): Person {
-  const [first] = nights
-  const priceType = usual.season?.priceType ?? usual.priceType
-  const renews = usual.season?.holderId
-  const own = first.seat(seatName(usual))
-  if (own && freeNights(nights, own) >= fewestNights(nights)) return { priceType, renews, own }
-  if (!own && typeNamed(first, usual.ticketName)?.sells.by === 'area')
-    return { priceType, renews, zone: usual.ticketName }
-  throw new Refusal('SEASON_REFUSED', { reason: 'no-seats' })
-}
-
-const reasonOf = ({ data }: Refusal<'SEASON_REFUSED'>) =>
-  data.reason === 'no-price' ? 'no-price' : 'no-seats'
-
-/** Why one season ticket could not be renewed even by itself. */
-function whyNotAlone(parts: Parts, { pack, spared }: Renewal, { usual }: Owner['held'][number]) {
-  try {
-    const nights = nightsOf(parts.replica.state, pack, pack.eventIds, nowMs(parts))
-    ticketsFor(pack, nights, [personOf(nights, usual)], spared)
-    return undefined
-  } catch (error) {
-    if (isRefusal(error, 'SEASON_REFUSED')) return reasonOf(error)
-    throw error
-  }
-}
-
 /** Holds an owner's seats, in as many steps as they need. @throws Refusal `SEASON_REFUSED` if one is not hers to have */
 async function holdFor(
   parts: Parts,
@@ -232,14 +179,12 @@ async function holdFor(
   owner: Owner,
   ids: { basketId: string; orderId: string },
 ) {
-  const nights = nightsOf(parts.replica.state, pack, pack.eventIds, nowMs(parts))
+  const nights = nightsNow(parts, pack)
   const held = paidOf(owner)
-  const people = held.map(({ usual }) => personOf(nights, usual))
   const marks = { isRenewal: true as const, ...(held[0]?.usual.season?.card && { card: 1 }) }
-  const most = Math.floor(packageLimits.places / nights.length)
   const all: SeasonTicket[] = []
-  for (let from = 0; from < people.length; from += most) {
-    const tickets = ticketsFor(pack, nights, people.slice(from, from + most), spared)
+  for (const people of partiesOf(nights, held)) {
+    const tickets = ticketsFor(pack, nights, people, spared)
     await parts.selling.hold(by, { ...ids, ...asHold(pack, tickets, marks) })
     all.push(...tickets)
   }
@@ -251,7 +196,8 @@ async function writeTo(parts: Parts, by: Approved, orderId: string): Promise<boo
   if (!settingOf(parts.replica.state, 'mail')) return false
   return sendOrder(parts, by, { orderId, operationId: v5(`${orderId} renewal`, v5.URL) }).then(
     () => true,
-    (error: unknown) => (isRefusal(error, 'NO_MAIL_ADDRESS') ? false : Promise.reject(error)),
+    (error: unknown) =>
+      isRefusal(error, 'NO_MAIL_ADDRESS') || isRefusal(error, 'ORDER_IS') ? false : Promise.reject(error),
   )
 }
 

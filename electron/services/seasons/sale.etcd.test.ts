@@ -172,6 +172,23 @@ async function startSoon(eventId: string) {
   await foyer.keys.txn({ compare: [], success: [put(kv.key, keyspace.event.encode(soon))] })
 }
 
+it('names the subscriber on the card, and the donor on the receipt', async () => {
+  const { staff } = foyer
+  const { sell, wishOf } = await openPackage(staff, 'spring', dates)
+  await staff.customers.create({ username: 'ada', name: 'Ada Byrne' })
+  const order = await sell(wishOf(0), { isOnCard: true, buyer: 'ada' })
+  const goods = [{ kind: 'donation' as const, priceMinor: 5_00 }]
+  const orderId = newId()
+  await staff.selling.sellGoods({ orderId, currency: 'EUR', goods, payments: cash(5_00), buyer: 'ada' })
+  for (const asked of [
+    { orderId: order.orderId, what: 'tickets' },
+    { orderId, what: 'receipt' },
+  ] as const) {
+    const [page] = await printedPages(Buffer.from((await staff.paper.pdf(asked)).base64, 'base64'))
+    expect(page?.text, asked.what).toContain('AdaByrne')
+  }
+})
+
 it('prints one card that opens the door on each date once, until it is printed again', async () => {
   const { staff } = foyer
   const { sell, wishOf } = await openPackage(staff, 'spring', dates)

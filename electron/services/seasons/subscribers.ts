@@ -4,13 +4,14 @@ import type { Order, TicketLine } from '#shared/orders/order'
 import { keptLines, paidPricesMinor } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
 import { sum } from '#shared/orders/worth'
-import { seasonTicketOf, seatName, usualSeatOf } from '#shared/seasons/card'
+import { seasonTicketsIn, seatName, usualSeatOf } from '#shared/seasons/card'
 import type { SeasonFigures, Subscriber } from '#shared/seasons/contract'
 import type { Package } from '#shared/seasons/package'
 import { buyerNamed } from '../customers'
+import { hasBounced } from '../mail'
 import { orderIdsOf, readOrders } from '../orders'
+import { offerTo } from './offer'
 import { type Parts, packagesIn } from './parts'
-import { freeOrderId } from './renewal-id'
 
 /** One person's season ticket in an order. `usual` is a ticket for her own seat. */
 interface Held {
@@ -49,9 +50,8 @@ export async function ownersOf({ connection }: Parts, { packageId, eventIds }: P
     } = buyers[n] ?? {}
     const key = username ?? order.buyer ?? (name ? `name ${folded(name)}` : `order ${order.orderId}`)
     const kept = keptLines(order).filter(({ season }) => season?.packageId === packageId)
-    for (const first of kept.filter(line => seasonTicketOf(kept, line)[0] === line)) {
-      const lines = seasonTicketOf(kept, first)
-      const held = { order, lines, usual: usualSeatOf(lines) ?? first }
+    for (const lines of seasonTicketsIn(kept)) {
+      const held = { order, lines, usual: usualSeatOf(lines) ?? lines[0] }
       const known = owners.get(key)
       owners.set(key, { key, name, username, email, phone, held: known ? [...known.held, held] : [held] })
     }
@@ -91,11 +91,12 @@ export async function subscribersOf(parts: Parts, pack: Package) {
   )
   const keyOf = new Map(before.flatMap(({ key, held }) => held.map(({ order }) => [order.orderId, key])))
   const subscribers = await Promise.all(
-    compared(now, before).map(async own =>
-      own.state === 'lost' && pack.renewsUntil
-        ? { ...own, wasOffered: !(await freeOrderId(parts, pack, keyOf.get(own.orderId) ?? '')) }
-        : own,
-    ),
+    compared(now, before).map(async (own): Promise<Subscriber> => {
+      if (own.state === 'waiting')
+        return { ...own, hasBounced: await hasBounced(parts.connection, own.orderId) }
+      if (own.state !== 'lost' || !pack.renewsUntil) return own
+      return { ...own, offer: (await offerTo(parts, pack, keyOf.get(own.orderId) ?? '')).was }
+    }),
   )
   return {
     subscribers: subscribers.sort(bySurname),

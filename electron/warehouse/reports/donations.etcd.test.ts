@@ -48,6 +48,7 @@ it('books donations on their own account, without tax or fee, and never as ticke
   })
   await house.books(async read => {
     expect(await read('by-goods', 0)).toEqual([['donations', 2, 100_001_00, 0, 100_001_00]])
+    expect((await read('donors', 0)).map(row => row.at(-1))).toEqual([2_00 + 15_00 + 32_00, 99_999_00])
     expect((await read('by-shift', 0)).map(row => row[3]).sort(), 'as in a Z report').toEqual([
       'card',
       'cash',

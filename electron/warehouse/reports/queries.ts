@@ -200,6 +200,16 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
         sum(held_minor - due_minor)
       FROM chosen_deposits HAVING count(*) > 0)
     ORDER BY 5 DESC, 1`,
+  donors: `
+    , given AS (
+        SELECT day, order_id, sum(amount) AS amount
+        FROM (
+          SELECT day, order_id, paid_minor AS amount FROM chosen_goods WHERE kind = 'donation'
+          UNION ALL SELECT day, order_id, -amount_minor FROM chosen_payments WHERE method = 'donation')
+        GROUP BY ALL)
+    SELECT given.day, order_id, number, coalesce(people.name, orders.name), coalesce(orders.phone, people.phone), amount
+    FROM given JOIN orders USING (order_id) LEFT JOIN people ON username = customer
+    WHERE amount <> 0 ORDER BY given.day, number`,
   'by-day': `SELECT day, ${summed} FROM chosen GROUP BY day ORDER BY day`,
   'by-time': `SELECT hour, ${summed} FROM chosen GROUP BY hour ORDER BY hour`,
   'by-order': `

@@ -67,6 +67,15 @@ const reportStates = Object.entries(reports).map(([name, filter]): [string, Stat
 
 export const states: Record<string, State> = {
   ...audienceStates,
+  'reports/donors': {
+    path: '/reports/donors',
+    change: ({ reports }) =>
+      reports.splice(0, reports.length, ...reports.filter(({ name }) => name !== 'donors'), {
+        name: 'donors',
+        rows: [['2026-03-12', 'order', 'T01-000042', 'Maura Cotter', '021 496 0000', 25_00]],
+      }),
+    shows: () => 'Maura Cotter',
+  },
   'day/full': {
     ...day,
     change: afterClosing,

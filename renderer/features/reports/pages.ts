@@ -95,6 +95,7 @@ export const reportPages = planned({
     chart: { as: 'bars', by: ['what'], value: 'net' },
     leadsTo: { report: 'orders', by: { extra: 'what' } },
   },
+  donors: { none: reportsText.none.donors, leadsTo: { order: 'orderId' } },
   orders: { isCut: true, leadsTo: { order: 'orderId' } },
   occupancy: {
     byProduction: 'occupancy-by-production',

@@ -33,6 +33,7 @@ const views: Record<keyof typeof reportsText.topics, readonly [View, ...View[]]>
     plain('by-event-type'),
     plain('by-day'),
     plain('by-goods'),
+    plain('donors'),
     plain('orders'),
   ],
 

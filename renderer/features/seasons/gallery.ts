@@ -1,5 +1,5 @@
 import { Refusal } from '#shared/contract/refusals'
-import type { SeasonProposal, Subscriber } from '#shared/seasons/contract'
+import type { Renewed, SeasonProposal, Subscriber } from '#shared/seasons/contract'
 import type { Package } from '#shared/seasons/package'
 import type { Recording } from '../../gallery/recording'
 import type { State } from '../../gallery/state'
@@ -51,6 +51,15 @@ const subscribers = (
 )
 const figures = { sold: 2, renewed: 1, new: 1, waiting: 1, lost: 1, salesMinor: 340_00 }
 const before = { sold: 3, renewed: 0, new: 3, waiting: 0, lost: 0, salesMinor: 480_00 }
+
+const foreseen: Renewed = {
+  held: 1,
+  owners: 1,
+  extended: 0,
+  moved: [],
+  unwritten: [{ name: 'Con Tansey', orderId: 'Con Tansey' }],
+  notRenewed: [],
+}
 
 const mapOf = ({ seated: { value } }: Recording) => ({
   eventId: value.event.eventId,
@@ -105,8 +114,12 @@ export const states: Record<string, State> = {
   },
   'packages/subscribers': {
     path: packagePath('spring'),
-    answers: { ...listed, 'seasons.subscribers': { subscribers, figures, before } },
-    shows: () => 'Con Tansey',
+    answers: {
+      ...listed,
+      'seasons.subscribers': { subscribers, figures, before },
+      'seasons.foresee': foreseen,
+    },
+    shows: () => 'Tansey, Con',
   },
   'packages/failing': {
     path: packagePath('gone'),

@@ -55,11 +55,12 @@ export function isNumbered(line: TicketLine): boolean {
   return line.placeLabel !== line.areaName
 }
 
-/** What the cashier can choose in the basket: each seat, and one of the held standing places at each price. */
+/** What the cashier can choose in the basket: each season ticket, each other seat, and one of the held standing places at each price. */
 export const choosableLines = (held: readonly TicketLine[]): TicketLine[] => [
   ...new Map(
     held.map(line => [
-      isNumbered(line) ? line : `${line.eventId} ${line.ticketType} ${line.priceType}`,
+      line.season?.holderId ??
+        (isNumbered(line) ? line : `${line.eventId} ${line.ticketType} ${line.priceType}`),
       line,
     ]),
   ).values(),
@@ -135,7 +136,11 @@ function addHeld(group: BillGroup, line: TicketLine) {
   }
   const priceMinor = line.repriced ? line.priceMinor : (line.partyMinor ?? line.priceMinor)
   const known = group.lines.findIndex(
-    own => own.kind === 'places' && sameKind(own.of, line) && own.of.priceMinor === priceMinor,
+    own =>
+      own.kind === 'places' &&
+      sameKind(own.of, line) &&
+      own.of.priceMinor === priceMinor &&
+      !own.held[0]?.season === !line.season,
   )
   const own = group.lines[known]
   if (own?.kind === 'places') group.lines[known] = { ...own, count: own.count + 1, held: [...own.held, line] }

@@ -117,7 +117,7 @@ export const cancellingText: Catalogue['cancellingText'] = {
     'other-date': 'Anderer Termin',
     'other-date-ended': 'Anderer Termin zurückgegeben',
     waiting: 'Warteliste',
-    released: 'Nichts bezahlt',
+    released: 'Nichts zu erstatten',
   },
   bank: {
     total: (n, sum) => `Zusammen ${sum} für ${orders(n)}`,

@@ -8,6 +8,8 @@ export const guestMailText: Catalogue['guestMailText'] = {
   ofOrder: (number, says) => `Auftrag ${number}: ${says}`,
   nothingPaid: number =>
     `Auftrag ${number}: Sie haben für diese Tickets nichts bezahlt und müssen nichts bezahlen.`,
+  depositStays: (number, amount) =>
+    `Auftrag ${number}: Für diese Tickets müssen Sie nichts bezahlen. Ihre Anzahlung von ${amount} gilt für die übrigen.`,
   unsettled: number =>
     `Auftrag ${number}: Was Sie für diese Tickets bezahlt haben, erhalten Sie zurück. Bitte fragen Sie an der Kasse nach.`,
   ways: {
@@ -25,6 +27,7 @@ export const guestMailText: Catalogue['guestMailText'] = {
   offerRunsOut: when =>
     `Die Reservierung verfällt am ${when}, wenn Sie bis dahin weder bezahlen noch zusagen.`,
   donated: amount => `Danke, dass Sie dem Haus ${amount} gespendet haben.`,
+  donationBack: amount => `Darin ist Ihre Spende von ${amount} enthalten.`,
   otherDate: amount => `${amount} wurden für Ihren anderen Termin gutgeschrieben.`,
   returned: kept =>
     `Die erstatteten Tickets gelten nicht mehr.${kept > 0 ? ` In diesem Auftrag haben Sie noch ${tickets(kept)}.` : ''}`,

@@ -105,9 +105,13 @@ export const seasonsText: Catalogue['seasonsText'] = {
     email: 'E-Mail',
     phone: 'Telefon',
     order: 'Auftrag',
+    offers: {
+      made: 'hat die Plätze aufgegeben',
+      missed: 'hat die Frist versäumt',
+      'not-made': 'hatte keine Reservierung',
+    },
     marks: {
-      offered: 'abgelehnt oder zu spät',
-      notOffered: 'hatte keine Reservierung',
+      bounced: 'die E-Mail kam nicht an',
       noEmail: 'keine E-Mail-Adresse',
       seatsOf: name => `hat die Plätze von ${name}`,
       otherSeat: 'an einem Termin ein anderer Platz',
@@ -124,15 +128,27 @@ export const seasonsText: Catalogue['seasonsText'] = {
     about: name =>
       `Reserviert die Plätze von ${name} für ihre Inhaber und schreibt ihnen. Was bis zur Frist nicht bezahlt ist, geht in den Verkauf.`,
     running: when =>
-      `Die Frist ist ${when}. Eine spätere verlängert die offenen Reservierungen. Niemand bekommt eine zweite.`,
+      `Die Frist ist ${when}. Eine spätere verlängert die offenen Reservierungen, und wer sie versäumt hat, bekommt eine neue.`,
     tooLate:
       'Der erste Termin liegt jetzt vor der Frist. Setzen Sie eine frühere, und sagen Sie es den Abonnenten.',
     until: 'Frist',
     noDeadline: 'Geben Sie einen Tag ein, der noch kommt.',
+    afterFirst: when => `Der erste Termin ist ${when}. Geben Sie eine frühere Frist ein.`,
+    beforeTold:
+      'Den Abonnenten wurde eine spätere Frist genannt. Behalten Sie diese, oder geben Sie eine spätere ein.',
+    would: (held, owners) =>
+      held > 0
+        ? `Das reserviert ${counted(held, 'Abo', 'Abos')} für ${counted(owners, 'Abonnenten', 'Abonnenten')}.`
+        : 'Es gibt keine weiteren Plätze zu reservieren.',
+    foreseen: {
+      notRenewed: 'Nichts reserviert wird für:',
+      moved: 'Diese werden an einem Termin einen anderen Platz haben:',
+      unwritten: 'Diese werden keine E-Mail bekommen:',
+    },
     begin: 'Plätze reservieren',
     ask: when => `Die Plätze bis ${when} reservieren und ihren Inhabern schreiben?`,
     askAgain: when =>
-      `Offene Reservierungen bis ${when} halten, und für alle reservieren, die noch keine hatten? Nur diese erhalten eine E-Mail.`,
+      `Offene Reservierungen bis ${when} halten, und für alle reservieren, die noch keine hatten oder die Frist versäumt haben? Nur diese erhalten eine E-Mail.`,
     noneMore: 'Es wurden keine weiteren Plätze reserviert.',
     answers: { yes: 'Reservieren und schreiben', no: 'Noch nicht' },
     done: (held, owners) =>
@@ -146,7 +162,7 @@ export const seasonsText: Catalogue['seasonsText'] = {
     why: {
       'no-name': 'der Auftrag hat keinen Namen, oder sein Kunde wurde gelöscht',
       bought: 'hat dieses Abo schon gekauft, aber weniger Plätze; fragen Sie nach dem Rest',
-      declined: 'hatte schon eine Reservierung',
+      declined: 'hat die Plätze aufgegeben',
       'no-price': 'dieses Abo hat keinen Preis für den Platz',
       'no-seats': 'der Platz ist vergeben oder fehlt',
     },

@@ -118,7 +118,7 @@ export const cancellingText = {
     'other-date': 'Another date',
     'other-date-ended': 'Other date given back',
     waiting: 'Waiting list',
-    released: 'Paid nothing',
+    released: 'Nothing due back',
   },
   bank: {
     total: (n: number, sum: string) => `${sum} in all, for ${orders(n)}`,

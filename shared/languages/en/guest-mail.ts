@@ -6,6 +6,8 @@ export const guestMailText = {
   ofOrder: (number: string, says: string) => `Order ${number}: ${says}`,
   nothingPaid: (number: string) =>
     `Order ${number}: you have paid nothing for these tickets, and owe nothing for them.`,
+  depositStays: (number: string, amount: string) =>
+    `Order ${number}: you owe nothing for these tickets. Your deposit of ${amount} counts for the others.`,
   unsettled: (number: string) =>
     `Order ${number}: whatever you have paid for these tickets is due back to you. Please ask the box office.`,
   ways: {
@@ -23,6 +25,7 @@ export const guestMailText = {
   offerRunsOut: (when: string) =>
     `The reservation runs out on ${when}, unless you pay by then, or tell us that you are coming.`,
   donated: (amount: string) => `Thank you for leaving ${amount} to the house as a donation.`,
+  donationBack: (amount: string) => `That includes your donation of ${amount}.`,
   otherDate: (amount: string) => `${amount} was credited for your other date.`,
   returned: (kept: number) =>
     `The refunded tickets are no longer valid.${kept > 0 ? ` You still have ${tickets(kept)} in this order.` : ''}`,

@@ -102,9 +102,9 @@ export const seasonsText = {
     email: 'E-mail',
     phone: 'Telephone',
     order: 'Order',
+    offers: { made: 'gave the seats up', missed: 'missed the deadline', 'not-made': 'had no reservation' },
     marks: {
-      offered: 'declined, or too late',
-      notOffered: 'had no reservation',
+      bounced: 'the e-mail did not arrive',
       noEmail: 'no e-mail address',
       seatsOf: (name: string) => `has the seats of ${name}`,
       otherSeat: 'another seat on some date',
@@ -121,15 +121,26 @@ export const seasonsText = {
     about: (name: string) =>
       `Reserves the seats of ${name} for their owners, and writes to them. What is not paid by the deadline goes on sale.`,
     running: (when: string) =>
-      `The deadline is ${when}. A later one extends the open reservations. Nobody gets a second one.`,
+      `The deadline is ${when}. A later one extends the open reservations, and gives those who missed it a new one.`,
     tooLate:
       'The first date now lies before the deadline. Set an earlier deadline, and tell the subscribers.',
     until: 'Deadline',
     noDeadline: 'Type a day that is still to come.',
+    afterFirst: (when: string) => `The first date is ${when}. Type an earlier deadline.`,
+    beforeTold: 'Subscribers have been given a later deadline. Keep it, or type a later one.',
+    would: (held: number, owners: number) =>
+      held > 0
+        ? `This will reserve ${seasonTickets(held)} for ${counted(owners, 'subscriber')}.`
+        : 'There are no further seats to reserve.',
+    foreseen: {
+      notRenewed: 'Nothing will be reserved for:',
+      moved: 'These will have another seat on some date:',
+      unwritten: 'These will get no e-mail:',
+    },
     begin: 'Reserve the seats',
     ask: (when: string) => `Reserve the seats until ${when}, and write to their owners?`,
     askAgain: (when: string) =>
-      `Keep the open reservations until ${when}, and reserve for those who have had none? Only these get an e-mail.`,
+      `Keep the open reservations until ${when}, and reserve for those who have had none or missed the deadline? Only these get an e-mail.`,
     noneMore: 'No further seats were reserved.',
     answers: { yes: 'Reserve and write', no: 'Not yet' },
     done: (held: number, owners: number) =>
@@ -143,7 +154,7 @@ export const seasonsText = {
     why: {
       'no-name': 'the order has no name, or its customer was erased',
       bought: 'has bought fewer season tickets of this package already, so please ask about the rest',
-      declined: 'has had a reservation already',
+      declined: 'has given the seats up',
       'no-price': 'this package has no price for this zone or price type',
       'no-seats': 'the seat is taken or missing',
     },

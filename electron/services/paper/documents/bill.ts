@@ -1,5 +1,5 @@
 import { townLine } from '#shared/base/postal-address'
-import { goodsRows } from '#shared/codes/goods'
+import { goodsRows, hasDonation } from '#shared/codes/goods'
 import type { PaperLine } from '#shared/drawers/paper/index'
 import { depositedMinor, restMinor } from '#shared/orders/deposits'
 import { feesByName } from '#shared/orders/fees'
@@ -93,7 +93,7 @@ export function receiptPaper(order: Order, house: PaperHouse): BillPaper {
       { label: text.servedBy, value: order.sellerName },
       { label: text.till, value: order.settledBy ?? order.terminalId },
     ],
-    billTo: stateOf(order).owes && name ? [name] : [],
+    billTo: (stateOf(order).owes || hasDonation(order)) && name ? [name] : [],
     closing: until ? text.keptUntil(when(until)) : thanksFor(order, house),
   }
 }

@@ -1,5 +1,6 @@
 import { languageFor } from '#shared/base/house-languages'
 import { knownLanguage } from '#shared/base/language'
+import { hasDonation } from '#shared/codes/goods'
 import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import { catalogues } from '#shared/languages/all'
@@ -87,7 +88,7 @@ export function documentsOf(options: {
     const house = houseOf(order)
     return {
       ...((refund && refundPaper(order, house, refund.number)) ??
-        receiptPaper(asServed(replica.state, order), house)),
+        receiptPaper(asServed(replica.state, await withName(order)), house)),
       ...(asCopy && { copy: catalogues[house.language].drawerPaperText.copy }),
       signatures: await receiptSignatures(signing, order, house),
       madeWith: book.version && wordingOf(house).text.version(book.version),
@@ -106,9 +107,9 @@ export function documentsOf(options: {
     )
   const ticketOf = (order: Order, line: TicketLine, paid = paidPricesMinor(order)): TicketPaper =>
     seasonPaper(order, line, own => singleOf(order, own, paid), signer())
-  const papersOf = (order: Order, places?: readonly Place[]) => {
-    const paid = paidPricesMinor(order)
-    return withOnePaperEach(ticketsOf(order, places)).map(line => ticketOf(order, line, paid))
+  const papersOf = async (order: Order, places?: readonly Place[]) => {
+    const [named, paid] = [await withName(order), paidPricesMinor(order)]
+    return withOnePaperEach(ticketsOf(order, places)).map(line => ticketOf(named, line, paid))
   }
   const singleOf = (order: Order, line: TicketLine, paid: readonly number[]): TicketPaper => {
     const event = replica.state.houses.get(line.eventId)?.event?.value
@@ -130,15 +131,20 @@ export function documentsOf(options: {
     if (missing.length > 0) throw new Refusal('NOT_ITS_TICKETS', { number: order.number, places: missing })
     return found.filter(line => line !== undefined)
   }
-  const headerOf = async (order: Order) => {
-    const [party] = await options.orders.partiesAt(order.lines[0]?.eventId ?? '', [order.orderId])
-    return headerPaper(withEventsNow(replica.state, order), party?.name, houseOf(order))
-  }
+  const buyerOf = async (order: Order) =>
+    (await options.orders.partiesAt(order.lines[0]?.eventId ?? '', [order.orderId]))[0]?.name
+  /** A season card names its subscriber, and a receipt its donor. */
+  const withName = async (order: Order): Promise<Order> =>
+    order.buyer && (hasDonation(order) || order.lines.some(line => line.season?.card))
+      ? { ...order, customerName: await buyerOf(order) }
+      : order
+  const headerOf = async (order: Order) =>
+    headerPaper(withEventsNow(replica.state, order), await buyerOf(order), houseOf(order))
   return {
     ticketsOf,
     async envelopesPdf(orders) {
       const papers = []
-      for (const order of orders) papers.push(await headerOf(order), ...papersOf(order))
+      for (const order of orders) papers.push(await headerOf(order), ...(await papersOf(order)))
       return ticketsPdf(papers, true)
     },
     codedTickets(order) {
@@ -158,7 +164,7 @@ export function documentsOf(options: {
       const line = keptLines(order).find(
         one => isSamePlace(one, place) && (one.issue ?? 1) === (place.issue ?? 1),
       )
-      return line && { is: 'ticket', paper: ticketOf(order, line) }
+      return line && { is: 'ticket', paper: ticketOf(line.season ? await withName(order) : order, line) }
     },
     reservation(order, code) {
       const house = forGuest(order, houseOf(order))
@@ -173,7 +179,7 @@ export function documentsOf(options: {
       const papers: TicketPaper[] = []
       for (const { orderId, places } of orders) {
         const order = withEventsNow(replica.state, await readOrder(connection, orderId))
-        papers.push(...papersOf(order, places))
+        papers.push(...(await papersOf(order, places)))
       }
       const bytes = await ticketsPdf(papers, true)
       return { fileName: `tickets-${papers[0]?.orderNumber}-etc.pdf`, base64: bytes.toString('base64') }
@@ -184,7 +190,7 @@ export function documentsOf(options: {
         // A released reservation has no tickets, but its deposit may have become a gift card.
         const isCreditOnly = !places && !hasValidTickets(order) && creditsOf(order).length > 0
         const papers = [
-          ...(isCreditOnly ? [] : papersOf(order, places)),
+          ...(isCreditOnly ? [] : await papersOf(order, places)),
           ...(places ? [] : allGiftsOf(order).map(position => giftOf(order, position))),
         ]
         if (papers.length > 0) {

@@ -1,6 +1,6 @@
 import { catalogues } from '#shared/languages/all'
 import type { Order, TicketLine } from '#shared/orders/order'
-import { keptLines, paidPricesMinor } from '#shared/orders/order-rules'
+import { keptLines, nameOn, paidPricesMinor } from '#shared/orders/order-rules'
 import { sum } from '#shared/orders/worth'
 import { cardCode, onSameCard, seatName, usualSeatOf } from '#shared/seasons/card'
 import type { Signer } from '../../codes'
@@ -33,7 +33,7 @@ export function seasonPaper(
   return {
     ...paper,
     eventName: named(season.name),
-    byline: [text.title, paper.location].filter(Boolean).join(' · '),
+    byline: [text.title, nameOn(order), paper.location].filter(Boolean).join(' · '),
     dates: lines.map(own =>
       [
         `${shortDate(own.eventStart)}, ${timeOfDay(own.eventStart)}`,

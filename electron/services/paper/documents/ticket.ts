@@ -168,5 +168,6 @@ export function footOf({ house, dates }: TicketPaper): string {
   return house.note ?? (dates ? text.admitsEachDate : text.admitsOne)
 }
 
-/** A season card's seat, in one line. */
-export const usualPlaceOf = (paper: TicketPaper): string => whereabouts([paper], paper.house)
+/** A season card's seat and its warning, in one line. */
+export const usualPlaceOf = (paper: TicketPaper): string =>
+  [whereabouts([paper], paper.house), paper.warning].filter(Boolean).join(' · ')

@@ -111,7 +111,7 @@ export function PriceForm(props: ActFormProps) {
     const price = pricesOf(line).find(own => own.priceType === priceType)
     return price ? atPrice(line, price) : line
   })
-  if (chosen.some(line => line.season))
+  if (chosen.some(line => line.season) || props.view.order.lines.every(line => line.season))
     return <Refused {...props} title={ordersText.acts.price} why={ordersText.seasonPrice} />
   return (
     <ChangeForm

@@ -29,9 +29,9 @@ export function useChoice(order: Order, code: string | undefined) {
   const isSingle = kept.length + goods.length === 1
   const tickets = kept.filter(line => isSingle || ticked.has(ticketKey(line)))
   const chosenGoods = goods.filter(n => isSingle || tickedGoods.includes(n))
-  const set = (all: boolean) => {
+  const set = (all: boolean, those = goods) => {
     setTicked(new Set(all ? kept.map(ticketKey) : []))
-    setTickedGoods(all ? goods : [])
+    setTickedGoods(all ? those : [])
   }
   const toggle = (key: string) =>
     setTicked(now => new Set(now.has(key) ? [...now].filter(own => own !== key) : [...now, key]))
@@ -44,10 +44,12 @@ export function useChoice(order: Order, code: string | undefined) {
     setGoods: setTickedGoods,
     setTickets: setTicked,
     all: () => set(true),
-    /** A digit ticks the ticket at that place of the list, and 0 ticks everything. */
+    /** A digit ticks the ticket at that place of the list, and 0 ticks everything but a donation beside it. */
     byDigit(digit: number) {
       const line = kept[digit - 1]
-      if (digit === 0) set(tickets.length + chosenGoods.length < kept.length + goods.length)
+      const bought = goods.filter(n => order.goods?.[n]?.kind !== 'donation')
+      const usual = kept.length + bought.length > 0 ? bought : goods
+      if (digit === 0) set(tickets.length < kept.length || usual.some(n => !chosenGoods.includes(n)), usual)
       else if (line) toggle(ticketKey(line))
     },
   }

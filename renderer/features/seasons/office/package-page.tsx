@@ -1,5 +1,6 @@
 import { Link, useLocation } from 'wouter'
 import { csvFile, csvText } from '#shared/base/csv'
+import { surnameFirst } from '#shared/customers/surname'
 import type { SeasonFigures, Subscriber } from '#shared/seasons/contract'
 import type { Package } from '#shared/seasons/package'
 import { terminal } from '../../../transport'
@@ -116,9 +117,9 @@ export function PackagePage({
                 id: 'name',
                 title: text.name,
                 className: 'wrap-anywhere',
-                cell: ({ name = text.noName, orderId }) => (
+                cell: ({ name, orderId }) => (
                   <Link href={orderPath(orderId)} className="text-accent">
-                    {name}
+                    {name ? surnameFirst(name) : text.noName}
                   </Link>
                 ),
               },
@@ -137,10 +138,11 @@ export function PackagePage({
 }
 
 /** A subscriber's state, and what a manager may have to do about it. */
-const stateText = ({ state, email, hasOtherSeat, wasOffered, seatsOf }: Subscriber) =>
+const stateText = ({ state, email, hasOtherSeat, offer, hasBounced, seatsOf }: Subscriber) =>
   [
     text.figures[state],
-    wasOffered !== undefined && (wasOffered ? text.marks.offered : text.marks.notOffered),
+    offer && text.offers[offer],
+    hasBounced && text.marks.bounced,
     state === 'waiting' && !email && text.marks.noEmail,
     hasOtherSeat && text.marks.otherSeat,
     seatsOf && text.marks.seatsOf(seatsOf),

@@ -18,6 +18,7 @@ import { named } from '../../../ui/text'
 import { seasonsText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useChecked } from '../../../ui/use-form'
+import { useRead } from '../../../ui/use-latest'
 
 const text = seasonsText.renewal
 
@@ -35,11 +36,19 @@ export function RenewalCard({
   const [typed, setTyped] = useState(pack.renewsUntil ? localAt(Date.parse(pack.renewsUntil), timeZone) : '')
   const [done, setDone] = useState<Renewed>()
   const untilMs = instantAt(typed, timeZone) ?? 0
-  const isTooLate = useEvents(({ byId }) =>
-    pack.eventIds.some(
-      eventId => Date.parse(byId.get(eventId)?.start ?? '') < Date.parse(pack.renewsUntil ?? ''),
+  const firstMs = useEvents(({ byId }) =>
+    Math.min(
+      ...pack.eventIds.flatMap(eventId => byId.get(eventId) ?? []).map(({ start }) => Date.parse(start)),
     ),
   )
+  const toldMs = Date.parse(pack.renewsUntil ?? '')
+  const isTooLate = firstMs < toldMs
+  const foreseen = useRead(() => terminal.seasons.foresee({ packageId: pack.packageId }))
+  function problemOfDeadline() {
+    if (untilMs <= Date.now()) return text.noDeadline
+    if (untilMs > firstMs) return text.afterFirst(fullMoment(firstMs, timeZone))
+    return untilMs < toldMs && !isTooLate ? text.beforeTold : undefined
+  }
   const renew = useAction(async () => {
     setDone(undefined)
     setDone(
@@ -49,7 +58,10 @@ export function RenewalCard({
     )
   })
   const { problems, submit } = useChecked(
-    () => (untilMs > Date.now() ? {} : { until: text.noDeadline }),
+    () => {
+      const until = problemOfDeadline()
+      return until ? { until } : {}
+    },
     () =>
       unlessDoubtful((pack.renewsUntil ? text.askAgain : text.ask)(fullMoment(untilMs, timeZone)), renew.run),
   )
@@ -81,19 +93,34 @@ export function RenewalCard({
             <Callout tone="ok" title={done.held > 0 ? text.done(done.held, done.owners) : text.noneMore}>
               {done.extended > 0 && text.extended(done.extended)}
             </Callout>
-            <Names
-              title={text.notRenewed}
-              rows={done.notRenewed.map(own => ({
-                ...own,
-                why: `${own.seats.map(named).join('; ')}: ${text.why[own.why]}${own.others > 0 ? `. ${text.others(own.others)}` : ''}`,
-              }))}
-            />
-            <Names title={text.moved} rows={done.moved} />
-            <Names title={text.unwritten} rows={done.unwritten} />
+            <Exceptions outcome={done} titles={text} />
+          </>
+        )}
+        {renew.state.status === 'idle' && foreseen.answer && (
+          <>
+            <p className="text-label">{text.would(foreseen.answer.held, foreseen.answer.owners)}</p>
+            <Exceptions outcome={foreseen.answer} titles={text.foreseen} />
           </>
         )}
       </form>
     </Card>
+  )
+}
+
+/** Those who need a manager's hand. */
+function Exceptions({ outcome, titles }: { outcome: Renewed; titles: typeof text.foreseen }) {
+  return (
+    <>
+      <Names
+        title={titles.notRenewed}
+        rows={outcome.notRenewed.map(own => ({
+          ...own,
+          why: `${own.seats.map(named).join('; ')}: ${text.why[own.why]}${own.others > 0 ? `. ${text.others(own.others)}` : ''}`,
+        }))}
+      />
+      <Names title={titles.moved} rows={outcome.moved} />
+      <Names title={titles.unwritten} rows={outcome.unwritten} />
+    </>
   )
 }
 

@@ -3,7 +3,9 @@ import type { Package } from '#shared/seasons/package'
 import { useEvents } from '../../../stores/events'
 import { useTimeZone } from '../../../stores/terminal'
 import { CheckBox } from '../../../ui/check-box'
+import { Kbd } from '../../../ui/kbd'
 import { seasonsText } from '../../../ui/text/later'
+import { usePageKeys } from '../../../ui/use-page-keys'
 import { dateName } from '../words'
 import type { Wish } from './use-wish'
 
@@ -21,6 +23,17 @@ export function Dates({
     .flatMap(eventId => byId.get(eventId) ?? [])
     .sort((a, b) => a.start.localeCompare(b.start))
   const chosen = wish.eventIds
+  const keys = new Map(
+    events
+      .filter(({ status }) => choose && status === 'on-sale')
+      .slice(0, 9)
+      .map(({ eventId }, n) => [eventId, `Alt+${n + 1}`]),
+  )
+  function toggle(eventId: string) {
+    if (chosen.includes(eventId)) setDates(chosen.filter(own => own !== eventId))
+    else if (chosen.length < (choose ?? 0)) setDates([...chosen, eventId])
+  }
+  usePageKeys(Object.fromEntries([...keys].map(([eventId, key]) => [key, () => toggle(eventId)])))
   return (
     <section aria-label={text.dates} className="grid gap-1 border-line border-t p-3">
       <h2 className="flex justify-between text-label">
@@ -38,16 +51,16 @@ export function Dates({
           )
         return (
           status === 'on-sale' && (
-            <CheckBox
-              key={eventId}
-              label={name}
-              onKeyDown={moveAmongBoxes}
-              checked={chosen.includes(eventId)}
-              disabled={chosen.length >= choose && !chosen.includes(eventId)}
-              onChecked={isIn =>
-                setDates(isIn ? [...chosen, eventId] : chosen.filter(own => own !== eventId))
-              }
-            />
+            <div key={eventId} className="flex items-center justify-between gap-1">
+              <CheckBox
+                label={name}
+                onKeyDown={moveAmongBoxes}
+                checked={chosen.includes(eventId)}
+                disabled={chosen.length >= choose && !chosen.includes(eventId)}
+                onChecked={() => toggle(eventId)}
+              />
+              {keys.has(eventId) && <Kbd>{keys.get(eventId)}</Kbd>}
+            </div>
           )
         )
       })}

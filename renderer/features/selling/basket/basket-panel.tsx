@@ -1,4 +1,5 @@
 import { ShoppingBasket } from 'lucide-react'
+import { hasDonation } from '#shared/codes/goods'
 import { useDrawerQuestion } from '../../../stores/drawers'
 import { addsGoods, useBasketTool } from '../../../till/basket-tool'
 import {
@@ -133,7 +134,7 @@ export function BasketPanel() {
       </div>
       {bill.ticketCount > 0 && basket && <RestrictedViews lines={basket.lines} />}
       {bill.ticketCount > 0 && !isForm && !exchange && <CollectorLine />}
-      {(bill.ticketCount > 0 || hasBuyer || tool === 'buyer') &&
+      {(bill.ticketCount > 0 || hasDonation(bill) || hasBuyer || tool === 'buyer') &&
         sale.step === 'open' &&
         !isForm &&
         (tool ?? 'buyer') === 'buyer' &&

@@ -1,5 +1,4 @@
-import { X } from 'lucide-react'
-import { memo, type ReactNode, useEffect, useRef } from 'react'
+import { memo } from 'react'
 import { goodsRows } from '#shared/codes/goods'
 import { type TicketLine, ticketsMinor } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
@@ -8,10 +7,7 @@ import { places, useTill } from '../../../till/page-till'
 import { type Bill, type BillLine, seatNumber, ticketsIn } from '../../../till/rules/bill'
 import { goodsName } from '../../../till/rules/goods'
 import { listedPrice } from '../../../till/rules/picks'
-import { seasonNameOf } from '../../../till/rules/season-name'
-import { IconButton } from '../../../ui/button'
-import { classes } from '../../../ui/classes'
-import { Money } from '../../../ui/money'
+import { loadedBeside } from '../../../ui/loaded-later'
 import { basketText, counterText, formatMoney, named } from '../../../ui/text'
 import { useDesk } from '../desk'
 import { takeGoodsAway } from '../goods/acts'
@@ -20,16 +16,27 @@ import { whereInWords } from '../seating/seating-words'
 import { EventHeading } from './event-heading'
 import { foldedLines } from './folded-lines'
 import { FoldedSeats } from './folded-seats'
+import { Line } from './line'
 
-/** The basket's lines: tickets grouped by event, then goods. */
+const SeasonLines = loadedBeside('SeasonLines', () => import('./season-lines'))
+
+/** The basket's lines: season tickets, single tickets grouped by event, then goods. */
 export function BillLines({ bill }: { bill: Bill }) {
+  const dates = bill.groups.flatMap(({ lines }) => lines.flatMap(seasonDatesIn))
+  const singles = bill.groups
+    .map(group => ({ ...group, lines: group.lines.filter(line => seasonDatesIn(line).length === 0) }))
+    .filter(({ lines }) => lines.length > 0)
   return (
     <>
-      <TicketLines bill={bill} />
+      {dates.length > 0 && <SeasonLines lines={dates} currency={bill.currency ?? ''} />}
+      <TicketLines bill={{ ...bill, groups: singles }} />
       {bill.goods.length > 0 && <GoodsLines bill={bill} />}
     </>
   )
 }
+
+const seasonDatesIn = (line: BillLine) =>
+  (line.kind === 'seat' ? [line.seat] : line.held).filter(own => own.season)
 
 function GoodsLines({ bill: { goods, currency = '' } }: { bill: Bill }) {
   return (
@@ -146,82 +153,10 @@ function useListedMinor(kind: Parameters<typeof listedPrice>[0]): number | undef
   )
 }
 
-/** Why a ticket differs from its list price: it was repriced, or is a date of a package. */
+/** Why a ticket differs from its list price: it was repriced. */
 function whyRepriced(line: TicketLine | undefined, currency: string): string | undefined {
-  if (!line?.repriced) return line && seasonNameOf(line)
+  if (!line?.repriced) return undefined
   const { listedMinor, reason } = line.repriced
   const { why, whyReduced } = basketText.price
   return line.priceMinor === 0 ? why(reason) : whyReduced(formatMoney(listedMinor, currency), reason)
-}
-
-function Line(props: {
-  tile: ReactNode
-  tileLook: string
-  title: string
-  detail: string
-  isWarning?: boolean
-  price?: ReactNode
-  /** The whole line in words. */
-  name: string
-  totalMinor: number
-  currency: string
-  isGoing: boolean
-  /** The next price key changes this line's price type. */
-  isChosen?: boolean
-  onRemove: () => void
-}) {
-  const { tile, tileLook, title, detail, price, name, totalMinor, currency } = props
-  const { isWarning = false, isGoing, isChosen = false, onRemove } = props
-  const row = useRef<HTMLLIElement>(null)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: what was just added or changed comes into sight.
-  useEffect(() => {
-    row.current?.scrollIntoView({ block: 'nearest' })
-  }, [totalMinor, isChosen])
-  return (
-    <li
-      ref={row}
-      aria-label={name}
-      aria-current={isChosen || undefined}
-      aria-busy={isGoing || undefined}
-      className={classes(
-        isChosen && 'bg-accent-soft shadow-[inset_3px_0_0_var(--color-accent-fill)]',
-        'grid h-9 any-pointer-coarse:h-11 scroll-mt-8 grid-cols-[auto_minmax(0,1fr)_auto_auto_--spacing(9)] items-center gap-x-1.5 pl-4',
-        isGoing && 'text-ink-off',
-      )}
-    >
-      <span
-        aria-hidden
-        className={classes(
-          'grid h-6 min-w-6.5 place-items-center rounded-key px-1 font-[650] text-meta tabular-nums',
-          tileLook,
-        )}
-      >
-        {tile}
-      </span>
-      <span className="min-w-0">
-        <span className="block truncate text-label leading-4.25">{title}</span>
-        <span
-          title={detail}
-          className={classes(
-            'block truncate text-meta leading-3.75',
-            isWarning ? 'font-semibold text-warn' : 'text-ink-faint',
-          )}
-        >
-          {detail}
-        </span>
-      </span>
-      <span>{price}</span>
-      <span className="min-w-13.5 text-right text-label tabular-nums">
-        <Money minor={totalMinor} currency={currency} />
-      </span>
-      <IconButton
-        label={counterText.remove(name)}
-        className="justify-self-end any-pointer-coarse:size-11"
-        disabled={isGoing}
-        onClick={onRemove}
-      >
-        <X size={16} aria-hidden />
-      </IconButton>
-    </li>
-  )
 }

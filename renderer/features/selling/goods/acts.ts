@@ -32,19 +32,18 @@ export function donate(priceMinor: number, currency: string, correct = () => tog
 }
 
 /** The change for the cash that is typed, if the guest can leave it. With it, the total is that cash to the cent. */
-export function changeToKeep(
-  typed: string,
-  { totalMinor, currency = '', itemCount, exchange }: Bill,
-): number {
-  const isPossible = itemCount > 0 && !exchange && useTerminal.getState().welcome?.goods?.takesDonations
+export function changeToKeep(typed: string, { totalMinor, currency = '', exchange }: Bill): number {
+  const isPossible = !exchange && useTerminal.getState().welcome?.goods?.takesDonations
   return isPossible ? Math.max(0, (typedMinor(typed, currency) ?? 0) - totalMinor) : 0
 }
 
-/** Makes the change for the typed cash a donation. Without any, it asks for a sum. */
+/** Makes the change for the typed cash a donation; at an empty basket, that is all of it. Without any, it asks for a sum. */
 export function keepChange(): void {
   const bill = currentBill()
-  const changeMinor = changeToKeep(useDesk.getState().typed, bill)
-  if (changeMinor > 0) donate(changeMinor, bill.currency ?? '', clearDigits)
+  const { typed } = useDesk.getState()
+  const currency = bill.currency ?? useTerminal.getState().welcome?.goods?.currency ?? ''
+  const changeMinor = changeToKeep(typed, { ...bill, currency })
+  if (changeMinor > 0) donate(changeMinor, currency, clearDigits)
   else toggleTool('donation')
 }
 

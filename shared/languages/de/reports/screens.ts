@@ -33,6 +33,7 @@ export const reportsText: Catalogue['reportsText'] = {
     'by-terminal': 'Kassen',
     'by-method': 'Zahlarten',
     'by-goods': 'Extras',
+    donors: 'Spenden',
     day: 'Tagesprüfung',
     bookings: 'Buchungszeilen',
     tax: 'Steuer nach Satz',
@@ -71,6 +72,10 @@ export const reportsText: Catalogue['reportsText'] = {
     doorExceptions: {
       title: 'Niemand kam doppelt oder ohne gültiges Ticket herein',
       body: 'Eine Tür ohne Netz meldet sich, sobald sie es wieder hat.',
+    },
+    donors: {
+      title: 'In diesem Zeitraum hat niemand gespendet',
+      body: 'An der Kasse fügt Strg+D einem Verkauf eine Spende hinzu.',
     },
     goods: {
       title: 'Es wurden keine Extras verkauft',

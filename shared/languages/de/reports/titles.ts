@@ -212,6 +212,12 @@ export const reportTitles: Catalogue['booksText']['reports'] = {
     question: 'Welche Extras verkaufen sich?',
     about: 'Mit Steuer. Geschenkkarten und Anzahlungen sind Schulden, kein Erlös.',
   },
+  donors: {
+    sheet: 'Spenden',
+    question: 'Wer hat gespendet?',
+    about:
+      'Mit den Erstattungen, die Gäste dem Haus überlassen haben. Eine zurückgegebene Spende zählt negativ.',
+  },
   'by-shift': {
     sheet: 'Nach Schicht',
     question: 'Wie viel Geld nahm jede Schicht ein?',

@@ -35,6 +35,7 @@ export const reportsText = {
     'by-terminal': 'Tills',
     'by-method': 'Payment methods',
     'by-goods': 'Extras',
+    donors: 'Donations',
     day: 'Daily check',
     bookings: 'Booking lines',
     tax: 'Tax by rate',
@@ -74,6 +75,10 @@ export const reportsText = {
     doorExceptions: {
       title: 'Nobody got in twice or without a valid ticket',
       body: 'A door without the network reports when it is back.',
+    },
+    donors: {
+      title: 'Nobody has donated in this period',
+      body: 'At the counter, Ctrl+D adds a donation to a sale.',
     },
     goods: {
       title: 'No extras were sold',

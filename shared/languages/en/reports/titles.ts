@@ -208,6 +208,11 @@ export const reportTitles = {
     question: 'Which extras sell?',
     about: 'Tax included. Gift cards and deposits are owed, not earned.',
   },
+  donors: {
+    sheet: 'Donations',
+    question: 'Who has donated?',
+    about: 'With the refunds that guests left to the house. A donation that went back counts below zero.',
+  },
   'by-shift': {
     sheet: 'By shift',
     question: 'How much money did each shift take?',

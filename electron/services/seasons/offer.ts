@@ -1,0 +1,28 @@
+import { v5 } from 'uuid'
+import type { Order } from '#shared/orders/order'
+import type { Package } from '#shared/seasons/package'
+import { readOrders, wasGivenUp } from '../orders'
+import type { Parts } from './parts'
+
+/** How an owner's offer stands. Whoever only missed the deadline can get another. */
+type Offer = { was: 'made' } | { was: 'not-made' | 'missed'; orderId: string }
+
+/** The deadline released it, and not the subscriber. */
+const wasMissed = ({ status, reservedUntil = '', steps = [] }: Order) =>
+  status === 'released' && Date.parse(steps.at(-1)?.at ?? '') >= Date.parse(reservedUntil)
+
+/** The id of an owner's next renewal is the same at every till, so that she gets only one. A try that was given up uses its id up. */
+export async function offerTo(
+  { connection }: Parts,
+  { packageId }: Package,
+  ownerKey: string,
+): Promise<Offer> {
+  let was: Offer['was'] = 'not-made'
+  for (let n = 0; ; n++) {
+    const orderId = v5(`renewal ${packageId} ${ownerKey} ${n}`, v5.URL)
+    const [renewal] = await readOrders(connection, [orderId])
+    if (renewal && !wasMissed(renewal.order)) return { was: 'made' }
+    if (renewal) was = 'missed'
+    else if (!(await wasGivenUp(connection, orderId))) return { was, orderId }
+  }
+}

@@ -1,0 +1,131 @@
+import { isRefusal, Refusal } from '#shared/contract/refusals'
+import type { TicketLine } from '#shared/orders/order'
+import { seatName } from '#shared/seasons/card'
+import type { NotRenewed, Renewed } from '#shared/seasons/contract'
+import { type Package, packageLimits } from '#shared/seasons/package'
+import { settingOf } from '../../replica'
+import { houseClockMs } from '../../terminal/house-clock'
+import { type Night, nightsOf, typeNamed } from './nights'
+import { offerTo } from './offer'
+import { type Parts, packageOf } from './parts'
+import { fewestNights, freeNights } from './seating'
+import { asRenewed, type Owner, ownersOf, paidOf, seatsOf } from './subscribers'
+import { oddNightsOf, type Person, type SeasonTicket, ticketsFor } from './tickets'
+
+/** Whom a renewal concerns. Making it writes nothing. */
+export interface Plan {
+  pack: Package
+  /** Those who have the new package already, paid or not. */
+  served: Owner[]
+  /** Last season's other owners. */
+  waiting: Owner[]
+  /** The names of their seats. Nobody gets one of them for an odd night. */
+  spared: ReadonlySet<string>
+  /** What the manager is told. It grows as the owners are served. */
+  outcome: Renewed
+}
+
+export const nowMs = ({ replica, clock }: Parts) => houseClockMs(replica.state.presences, clock.now())
+
+/** @throws Refusal `SEASON_REFUSED` unless the package has fixed dates and follows another */
+export async function planOf(parts: Parts, packageId: string): Promise<Plan> {
+  const pack = packageOf(parts.replica.state, packageId)
+  if (!pack.follows || pack.choose) throw new Refusal('SEASON_REFUSED', { reason: 'no-renewal' })
+  const [last, served] = await Promise.all([
+    ownersOf(parts, packageOf(parts.replica.state, pack.follows)),
+    ownersOf(parts, pack),
+  ])
+  const before = asRenewed(last, served)
+  const keys = new Set(served.map(({ key }) => key))
+  const waiting = before.filter(owner => paidOf(owner).length > 0 && !keys.has(owner.key))
+  const notRenewed = before.flatMap(owner => boughtFewer(owner, served))
+  return {
+    pack,
+    served,
+    waiting,
+    spared: new Set(waiting.flatMap(paidOf).map(({ usual }) => seatName(usual))),
+    outcome: { held: 0, owners: 0, extended: 0, moved: [], unwritten: [], notRenewed },
+  }
+}
+
+/** Whoever has bought by herself gets no reservation. If that was fewer than she had, somebody should ask her. */
+function boughtFewer(owner: Owner, now: readonly Owner[]): NotRenewed | [] {
+  const [had, has] = [paidOf(owner), now.find(({ key }) => key === owner.key)?.held]
+  if (!has || has.length >= had.length || has.some(({ usual }) => usual.season?.isRenewal)) return []
+  return { name: owner.name, orderId: has[0].order.orderId, seats: seatsOf(had), others: 0, why: 'bought' }
+}
+
+/** What the renewal would do now. Its names lead to last season's orders. */
+export async function foresee(parts: Parts, packageId: string): Promise<Renewed> {
+  const plan = await planOf(parts, packageId)
+  const nights = nightsNow(parts, plan.pack)
+  const hasMail = settingOf(parts.replica.state, 'mail') !== undefined
+  const offers = await Promise.all(plan.waiting.map(({ key }) => offerTo(parts, plan.pack, key)))
+  for (const [n, owner] of plan.waiting.entries()) {
+    const { name = '', email, held } = owner
+    const { orderId } = held[0].order
+    const made = !name
+      ? 'no-name'
+      : offers[n]?.was === 'made'
+        ? 'declined'
+        : tryOut(plan, nights, paidOf(owner))
+    if (typeof made === 'string') noteRefused(parts, plan, owner, made)
+    else {
+      noteHeld(plan, { name, orderId }, made)
+      if (!hasMail || !email) plan.outcome.unwritten.push({ name, orderId })
+    }
+  }
+  return plan.outcome
+}
+
+export function noteHeld({ outcome }: Plan, owner: Renewed['moved'][number], tickets: SeasonTicket[]): void {
+  outcome.owners++
+  outcome.held += tickets.length
+  if (tickets.some(ticket => oddNightsOf(ticket).length > 0)) outcome.moved.push(owner)
+}
+
+/** Names the seats that could not be renewed even by themselves, or else all. */
+export function noteRefused(parts: Parts, plan: Plan, owner: Owner, why: NotRenewed['why']): void {
+  const all = paidOf(owner)
+  const faulty = all.filter(held => tryOut(plan, nightsNow(parts, plan.pack), [held]) === why)
+  const seats = seatsOf(faulty.length > 0 ? faulty : all)
+  const { orderId } = owner.held[0].order
+  plan.outcome.notRenewed.push({ name: owner.name, orderId, seats, others: all.length - seats.length, why })
+}
+
+type Nights = [Night, ...Night[]]
+
+export const nightsNow = (parts: Parts, pack: Package): Nights =>
+  nightsOf(parts.replica.state, pack, pack.eventIds, nowMs(parts))
+
+/** The people of these season tickets, in groups that one step can hold. @throws Refusal `SEASON_REFUSED` */
+export function partiesOf(nights: Nights, held: readonly { usual: TicketLine }[]): Person[][] {
+  const people = held.map(({ usual }) => personOf(nights, usual))
+  const most = Math.floor(packageLimits.places / nights.length)
+  return people.flatMap((_, from) => (from % most === 0 ? [people.slice(from, from + most)] : []))
+}
+
+/** The new season tickets for these, or why there are none. */
+function tryOut({ pack, spared }: Plan, nights: Nights, held: readonly { usual: TicketLine }[]) {
+  try {
+    return partiesOf(nights, held).flatMap(people => ticketsFor(pack, nights, people, spared))
+  } catch (error) {
+    if (isRefusal(error, 'SEASON_REFUSED')) return reasonOf(error)
+    throw error
+  }
+}
+
+/** @throws Refusal `SEASON_REFUSED` if the seat is missing, or taken on most dates */
+function personOf(nights: Nights, usual: TicketLine): Person {
+  const [first] = nights
+  const priceType = usual.season?.priceType ?? usual.priceType
+  const renews = usual.season?.holderId
+  const own = first.seat(seatName(usual))
+  if (own && freeNights(nights, own) >= fewestNights(nights)) return { priceType, renews, own }
+  if (!own && typeNamed(first, usual.ticketName)?.sells.by === 'area')
+    return { priceType, renews, zone: usual.ticketName }
+  throw new Refusal('SEASON_REFUSED', { reason: 'no-seats' })
+}
+
+export const reasonOf = ({ data }: Refusal<'SEASON_REFUSED'>) =>
+  data.reason === 'no-price' ? 'no-price' : 'no-seats'

@@ -1,0 +1,79 @@
+import { X } from 'lucide-react'
+import { type ReactNode, useEffect, useRef } from 'react'
+import { IconButton } from '../../../ui/button'
+import { classes } from '../../../ui/classes'
+import { Money } from '../../../ui/money'
+import { counterText } from '../../../ui/text'
+
+/** One line of the basket, with its sum and the button that removes it. */
+export function Line(props: {
+  tile: ReactNode
+  tileLook: string
+  title: string
+  detail: string
+  isWarning?: boolean
+  price?: ReactNode
+  /** The whole line in words. */
+  name: string
+  totalMinor: number
+  currency: string
+  isGoing: boolean
+  /** The next price key changes this line's price type. */
+  isChosen?: boolean
+  onRemove: () => void
+}) {
+  const { tile, tileLook, title, detail, price, name, totalMinor, currency } = props
+  const { isWarning = false, isGoing, isChosen = false, onRemove } = props
+  const row = useRef<HTMLLIElement>(null)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: what was just added or changed comes into sight.
+  useEffect(() => {
+    row.current?.scrollIntoView({ block: 'nearest' })
+  }, [totalMinor, isChosen])
+  return (
+    <li
+      ref={row}
+      aria-label={name}
+      aria-current={isChosen || undefined}
+      aria-busy={isGoing || undefined}
+      className={classes(
+        isChosen && 'bg-accent-soft shadow-[inset_3px_0_0_var(--color-accent-fill)]',
+        'grid h-9 any-pointer-coarse:h-11 scroll-mt-8 grid-cols-[auto_minmax(0,1fr)_auto_auto_--spacing(9)] items-center gap-x-1.5 pl-4',
+        isGoing && 'text-ink-off',
+      )}
+    >
+      <span
+        aria-hidden
+        className={classes(
+          'grid h-6 min-w-6.5 place-items-center rounded-key px-1 font-[650] text-meta tabular-nums',
+          tileLook,
+        )}
+      >
+        {tile}
+      </span>
+      <span className="min-w-0">
+        <span className="block truncate text-label leading-4.25">{title}</span>
+        <span
+          title={detail}
+          className={classes(
+            'block truncate text-meta leading-3.75',
+            isWarning ? 'font-semibold text-warn' : 'text-ink-faint',
+          )}
+        >
+          {detail}
+        </span>
+      </span>
+      <span>{price}</span>
+      <span className="min-w-13.5 text-right text-label tabular-nums">
+        <Money minor={totalMinor} currency={currency} />
+      </span>
+      <IconButton
+        label={counterText.remove(name)}
+        className="justify-self-end any-pointer-coarse:size-11"
+        disabled={isGoing}
+        onClick={onRemove}
+      >
+        <X size={16} aria-hidden />
+      </IconButton>
+    </li>
+  )
+}

@@ -1,0 +1,64 @@
+import { type TicketLine, ticketsMinor } from '#shared/orders/order'
+import { isSamePlace } from '#shared/orders/order-rules'
+import { seasonTicketsIn, seatName, usualSeatOf } from '#shared/seasons/card'
+import { useTimeZone } from '../../../stores/terminal'
+import { places } from '../../../till/page-till'
+import { isNumbered, seatNumber } from '../../../till/rules/bill'
+import { seasonNameOf } from '../../../till/rules/season-name'
+import { fullMoment } from '../../../ui/dates'
+import { named } from '../../../ui/text'
+import { seasonsText } from '../../../ui/text/later'
+import { useDesk } from '../desk'
+import { Line } from './line'
+
+/** A line for each season ticket, under the name of its package. */
+export function SeasonLines({ lines, currency }: { lines: TicketLine[]; currency: string }) {
+  const tickets = seasonTicketsIn(lines)
+  const headingOf = ([first, ...more]: Dates) =>
+    `${seasonNameOf(first)} · ${seasonsText.fixed(more.length + 1)}`
+  return [...new Set(tickets.map(headingOf))].map(heading => (
+    <div key={heading}>
+      <h3 className="truncate border-line border-y bg-sunken px-4 py-0.5 font-[550] text-ink-soft text-meta">
+        {heading}
+      </h3>
+      <ul className="divide-y divide-line">
+        {tickets
+          .filter(dates => headingOf(dates) === heading)
+          .map(dates => (
+            <SeasonLine key={dates[0].season?.holderId} {...{ dates, currency }} />
+          ))}
+      </ul>
+    </div>
+  ))
+}
+
+type Dates = [TicketLine, ...TicketLine[]]
+
+function SeasonLine({ dates, currency }: { dates: Dates; currency: string }) {
+  const timeZone = useTimeZone()
+  const usual = usualSeatOf(dates) ?? dates[0]
+  const isChosen = useDesk(({ line }) => line !== undefined && dates.some(own => isSamePlace(own, line)))
+  const price = named(usual.season?.priceName ?? usual.priceName)
+  return (
+    <>
+      <Line
+        tile={isNumbered(usual) ? seatNumber(usual) : '1×'}
+        tileLook="bg-seat-ours text-on-seat-ours"
+        title={named(usual.placeLabel)}
+        detail={`${price} · ${named(usual.ticketName)}`}
+        name={`${seasonNameOf(usual)}, ${named(usual.placeLabel)}, ${price}`}
+        totalMinor={ticketsMinor(dates)}
+        isGoing={false}
+        onRemove={() => void places.drop(dates)}
+        {...{ currency, isChosen }}
+      />
+      {dates
+        .filter(own => seatName(own) !== seatName(usual))
+        .map(({ eventId, eventStart, placeLabel }) => (
+          <li key={eventId} className="py-0.5 pr-2 pl-12 text-meta text-warn">
+            {seasonsText.sale.oddNight(fullMoment(eventStart, timeZone), named(placeLabel))}
+          </li>
+        ))}
+    </>
+  )
+}

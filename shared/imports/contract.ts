@@ -5,6 +5,7 @@ import { refusing } from '../contract/refusals'
 import { instant } from '../events/event'
 import { entriesShape, kinds } from './entries'
 import { houseTerms } from './house-terms'
+import { shopContract, shopRecord } from './ticketcd'
 
 /** So many entries go in one call. */
 export const partAtMost = 1_000
@@ -57,7 +58,13 @@ export const importsContract = {
   /** The imports so far, the newest first. */
   list: reads('manager')
     .input(z.strictObject({}))
-    .output(z.looseObject({ imports: z.array(importRecord), house: houseTerms })),
+    .output(
+      z.looseObject({
+        imports: z.array(importRecord),
+        shops: z.array(shopRecord).optional(),
+        house: houseTerms,
+      }),
+    ),
   /**
    * Brings in the next part of a file, or only tries it. What the house has already is not written twice, so a part may
    * be sent again. Refused with `EDITED_MEANWHILE` if another till imports the same kind.
@@ -85,6 +92,8 @@ export const importsContract = {
   all: writes('manager')
     .input(z.strictObject({ kind: z.enum(kinds) }))
     .output(entriesShape(Number.MAX_SAFE_INTEGER)),
+
+  ...shopContract,
 
   quotas: reads('manager')
     .input(z.strictObject({}))

@@ -1,12 +1,13 @@
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Routes } from '../../terminal/routes'
 import type { Selling } from '../selling'
+import { createShopImports } from './house/service'
 import { createImports } from './lists/service'
 import { createQuotas } from './quotas'
 
 export const importsCapability = capability({
   start: (terminal: Terminal & { selling: Selling }) => ({
-    imports: { ...createImports(terminal), ...createQuotas(terminal) },
+    imports: { ...createImports(terminal), ...createShopImports(terminal), ...createQuotas(terminal) },
   }),
   routes: ({ imports }): Routes<'imports'> => ({ imports }),
 })

@@ -1,5 +1,6 @@
 import { useState } from 'react'
 import type { ImportRecord } from '#shared/imports/contract'
+import type { ShopRecord } from '#shared/imports/ticketcd'
 import { useTimeZone } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
@@ -15,39 +16,55 @@ import { Lines } from './trial-card'
 const text = importsText.earlier
 const namesShown = 200
 
-export function EarlierCard({ imports, onChanged }: { imports: readonly ImportRecord[]; onChanged(): void }) {
+interface EarlierCardProps {
+  imports: readonly ImportRecord[]
+  shops: readonly ShopRecord[]
+  onChanged(): void
+}
+
+/** The imports so far, the newest first, each with the button that takes it back. */
+export function EarlierCard({ imports, shops, onChanged }: EarlierCardProps) {
   const timeZone = useTimeZone()
-  const [taken, setTaken] = useState<{ undone: number; stay: string[] }>()
+  const [taken, setTaken] = useState<{ said: string; stay: string[]; isWhole: boolean }>()
   const takeBack = useAction(async (importId: string) => {
     setTaken(undefined)
-    setTaken(await terminal.imports.takeBack({ importId }).finally(onChanged))
+    if (shops.some(own => own.importId === importId)) {
+      const { isBuiltOn } = await terminal.imports.takeShopBack({ importId }).finally(onChanged)
+      return setTaken({
+        said: importsText.shop[isBuiltOn ? 'builtOn' : 'takenBack'],
+        stay: [],
+        isWhole: !isBuiltOn,
+      })
+    }
+    const { undone, stay } = await terminal.imports.takeBack({ importId }).finally(onChanged)
+    setTaken({ said: text.takenBack(undone), stay, isWhole: stay.length === 0 })
   })
+  const all = [
+    ...imports.map(own => ({
+      ...own,
+      what: [own.kind !== 'other' && importsText.kinds[own.kind], text.rows(own.made, own.changed)],
+    })),
+    ...shops.map(own => ({ ...own, fileName: importsText.shop.title, what: [own.importId] })),
+  ].sort((a, b) => b.at.localeCompare(a.at))
   return (
     <Card title={text.title} className="shrink-0">
       <div className="wrap-anywhere grid grid-cols-1 gap-2 p-4">
         <FailureCallout state={takeBack.state} />
         {taken && (
-          <Callout tone={taken.stay.length > 0 ? 'warn' : 'ok'} title={text.takenBack(taken.undone)}>
+          <Callout tone={taken.isWhole ? 'ok' : 'warn'} title={taken.said}>
             {taken.stay.length > 0 && (
               <Lines lines={[text.stay, ...taken.stay.slice(0, namesShown)]} of={taken.stay.length + 1} />
             )}
           </Callout>
         )}
-        {imports.length === 0 && <p className="text-ink-soft">{text.none}</p>}
+        {all.length === 0 && <p className="text-ink-soft">{text.none}</p>}
         <ul className="grid gap-2">
-          {imports.map(({ importId, kind, fileName, at, made, changed, state }) => (
+          {all.map(({ importId, fileName, at, what, state }) => (
             <li key={importId} className="flex items-center justify-between gap-3">
               <p className="min-w-0">
                 <span className="block text-label">{fileName}</span>
                 <span className="text-ink-soft text-meta">
-                  {[
-                    kind !== 'other' && importsText.kinds[kind],
-                    fullMoment(at, timeZone),
-                    text.rows(made, changed),
-                    text.states[state],
-                  ]
-                    .filter(Boolean)
-                    .join(' · ')}
+                  {[fullMoment(at, timeZone), ...what, text.states[state]].filter(Boolean).join(' · ')}
                 </span>
               </p>
               {state !== 'taken-back' && (

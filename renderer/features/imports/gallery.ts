@@ -73,6 +73,24 @@ export const states: Record<string, State> = {
     answers: { ...none, 'imports.bring': { fates: ['new', 'refused'], refused } },
     shows: ({ importsText }) => importsText.proof.title,
   },
+  'moving-in/ticketcd': {
+    path,
+    pastes: '{"user:ida": {"name": "Ida Varga"}}',
+    answers: {
+      ...none,
+      'imports.bringShop': {
+        state: 'tried',
+        users: 12,
+        purchases: 30,
+        events: [{ name: 'Fado', start: '2026-05-04T19:00:00.000Z' }],
+        questions: [
+          { id: 'date-order', line: 20, key: 'event:1' },
+          { id: 'twice', line: 2, key: 'user:ida' },
+        ],
+      },
+    },
+    shows: ({ importsText }) => importsText.shop.unclear(1),
+  },
   'moving-in/failing': {
     path,
     pastes,

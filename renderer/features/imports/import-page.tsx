@@ -20,6 +20,7 @@ import { ExportCard } from './export-card'
 import { opened } from './opened'
 import { PlanOffer } from './plan-offer'
 import { differs, ProofSheet } from './proof-sheet'
+import { ShopTrial } from './shop-trial'
 import { type Outcome, TrialView } from './trial-view'
 
 /** Takes a file and shows its trial. Without one, it lists the imports so far and the ways out. */
@@ -66,6 +67,7 @@ export function ImportPage() {
             </Callout>
           )}
           {brought?.isPlan && brought.file && <PlanOffer file={brought.file} />}
+          {brought?.shop && <ShopTrial key={brought.n} packed={brought.shop} onLeave={leave} />}
           {outcome && !brought && <Ended {...outcome} />}
           <div
             className={classes(
@@ -94,7 +96,7 @@ export function ImportPage() {
           {answer && (
             <>
               <Doubt answers={text.earlier.answers} />
-              <EarlierCard imports={answer.imports} onChanged={() => leave()} />
+              <EarlierCard imports={answer.imports} shops={answer.shops ?? []} onChanged={() => leave()} />
               <AgenciesCard house={answer.house} version={JSON.stringify(answer.imports)} />
               <ExportCard house={answer.house} />
             </>

@@ -1,11 +1,13 @@
+import { deflateSync, strFromU8 } from 'fflate'
 import { beginningBytes, checkBeginning } from '#shared/halls/files/open'
 import { refusalIn } from '#shared/imports/file/as-read'
 import { kindOfText } from '#shared/imports/file/not-a-list'
 import { openTable, type Table } from '#shared/imports/file/table'
+import { shopLimits } from '#shared/imports/ticketcd'
 import { importsText as text } from '../../ui/text/later'
 import { bytesOf } from '../../ui/use-brought-file'
 
-/** A list has a `table`. A file that is neither a list nor a plan has a `refusal`. */
+/** A list has a `table`. A file that cannot come in has a `refusal`. */
 export interface Opened {
   name: string
   /** Counts the files, so that the same one can be tried again. */
@@ -13,6 +15,8 @@ export interface Opened {
   file: File
   table?: Table
   isPlan?: boolean
+  /** TickETCD's data, as it is sent. */
+  shop?: string
   refusal?: string
 }
 
@@ -25,9 +29,14 @@ export async function opened(file: File): Promise<Opened> {
     checkBeginning(file.size, beginning)
     const bytes = await bytesOf(file)
     const kind = kindOfText(bytes)
-    if (kind === 'ticketcd') return { ...known, refusal: text.ticketcd }
+    if (kind === 'ticketcd') return { ...known, ...asShop(bytes) }
     return kind ? { ...known, isPlan: true } : { ...known, table: openTable(bytes) }
   } catch (error) {
     return { ...known, refusal: refusalIn(error, text) }
   }
+}
+
+function asShop(bytes: Uint8Array): Pick<Opened, 'shop' | 'refusal'> {
+  const shop = bytes.length <= shopLimits.bytes && btoa(strFromU8(deflateSync(bytes), true))
+  return shop && shop.length <= shopLimits.packed ? { shop } : { refusal: text.shop.tooLarge }
 }

@@ -1,7 +1,7 @@
+import { UnreadableFile } from '../../files/unreadable'
 import { type PlanSeat, seatsAtMost } from '../plan'
 import type { Point } from '../seating-blocks'
 import type { Fixture } from '../venue'
-import { UnreadableFile } from './unreadable'
 
 export type Marks = Partial<
   Pick<PlanSeat, 'kind' | 'door' | 'viewNote' | 'grade' | 'heldFor' | 'isRemovable'>

@@ -1,8 +1,8 @@
 import { strToU8, Zip, ZipDeflate, zipSync } from 'fflate'
 import { expect, it } from 'vitest'
+import { bytesAtMost, type Unreadable } from '../../files/unreadable'
 import { tried } from '../../testing/plan-files'
 import { checkBeginning } from './open'
-import { bytesAtMost, type Unreadable } from './unreadable'
 
 const binary = (text: string) => strToU8(text, true)
 const zones = Array.from({ length: 201 }, (_, n) => `A,${n},Zone ${n}`).join('\n')

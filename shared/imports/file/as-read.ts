@@ -1,5 +1,5 @@
 import { localAt } from '../../base/local-time'
-import { UnreadableFile } from '../../halls/files/unreadable'
+import { UnreadableFile } from '../../files/unreadable'
 import type { Catalogue } from '../../languages/index'
 import type { Entries } from '../entries'
 import type { HouseTerms } from '../house-terms'

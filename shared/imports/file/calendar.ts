@@ -1,7 +1,7 @@
 import ICAL from 'ical.js'
 import { isTimeZone } from '../../base/local-time'
-import { newSheet, type Sheet } from '../../halls/files/sheets/sheet'
-import { UnreadableFile } from '../../halls/files/unreadable'
+import { newSheet, type Sheet } from '../../files/sheet'
+import { UnreadableFile } from '../../files/unreadable'
 
 /** An event that repeats without an end gives so many dates. */
 const repeatsAtMost = 366

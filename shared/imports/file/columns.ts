@@ -1,5 +1,5 @@
 import { joined } from '../../base/folded'
-import type { Line } from '../../halls/files/sheets/sheet'
+import type { Line } from '../../files/sheet'
 import { type Kind, kinds } from '../entries'
 import { dayIn, timeIn } from './dates'
 import {

@@ -1,4 +1,4 @@
-import { textOf } from '../../halls/files/text'
+import { textOf } from '../../files/text'
 
 export const tellingBytes = 64_000
 

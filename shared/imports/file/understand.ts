@@ -1,5 +1,5 @@
 import { joined } from '../../base/folded'
-import type { Line } from '../../halls/files/sheets/sheet'
+import type { Line } from '../../files/sheet'
 import { type Entries, type Entry, entryShapes, type Kind } from '../entries'
 import type { HouseTerms } from '../house-terms'
 import { type Match, missingFields, samplesOf, systemOf } from './columns'

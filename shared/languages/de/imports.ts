@@ -36,8 +36,34 @@ export const importsText: Catalogue['importsText'] = {
   },
   noList: `Das ist keine Liste. ${asList}`,
   unknown: 'Die Überschriften sagen nicht, was das für eine Liste ist. Wählen Sie es.',
-  ticketcd:
-    'Das sieht nach Daten von TickETCD aus. Ein Admin übernimmt sie mit dem Befehl „ticketcd-box-office import DATEI“.',
+  shop: {
+    title: 'Daten von TickETCD',
+    tooLarge:
+      'Das sind Daten von TickETCD, und für diese Seite sind sie zu groß. Ein Admin übernimmt sie mit dem Befehl „ticketcd-box-office import DATEI“.',
+    unreadable: 'Die Datei ist abgeschnitten oder stammt nicht von TickETCD. Speichern Sie sie noch einmal.',
+    known: 'Das Haus hat schon alles davon.',
+    has: (users, events, purchases) =>
+      `${counted(users, 'Kunde', 'Kunden')}, ${counted(events, 'Veranstaltung', 'Veranstaltungen')}, ${counted(purchases, 'Kauf', 'Käufe')}`,
+    unclear: n => `Zeilen, die nicht stimmen: ${count(n)}`,
+    why: {
+      unreadable: 'Sie ist nicht lesbar und wird ausgelassen.',
+      'unknown-key': 'TickETCD hat keinen solchen Eintrag. Er wird ausgelassen.',
+      twice: 'Sie kommt weiter unten noch einmal, und diese gilt.',
+      address:
+        'Die E-Mail-Adresse ist falsch oder gehört jemand anderem. Die Person wird ohne sie übernommen.',
+      'unknown-user': 'Ihr Benutzer fehlt in der Datei. Sie wird ausgelassen.',
+      'unknown-event': 'Ihre Veranstaltung fehlt in der Datei. Sie wird ausgelassen.',
+      'unknown-type': 'Ihre Ticketart fehlt in der Datei. Sie wird ausgelassen.',
+      oversold: 'Es wurden mehr Tickets gekauft, als es gibt. Dieser Kauf wird ausgelassen.',
+      count: 'Die Zahl der freien Tickets passt nicht zu den Käufen.',
+      'known-event': 'Das Haus hat diese Veranstaltung schon. Ihre neuen Käufe werden ausgelassen.',
+    },
+    begin: 'Importieren',
+    done: 'Importiert. Alle wurden als Kunden übernommen. Löschen Sie die Datei, wenn sie Passwörter enthält.',
+    takenBack: 'Zurückgenommen.',
+    builtOn:
+      'Nichts wurde zurückgenommen, weil Veranstaltungen, Aufträge oder Kunden daraus inzwischen benutzt oder geändert wurden.',
+  },
   plan: {
     is: 'Das ist ein Saalplan.',
     chooseHall: 'Seinen Saal wählen',

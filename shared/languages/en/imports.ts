@@ -1,8 +1,9 @@
-import type { Unreadable } from '../../halls/files/unreadable'
+import type { Unreadable } from '../../files/unreadable'
 import type { Fate } from '../../imports/contract'
 import type { Kind } from '../../imports/entries'
 import type { Field } from '../../imports/file/fields'
 import type { AnswerTo, QuestionId, RejectionReason } from '../../imports/file/reading'
+import type { ShopQuestion } from '../../imports/ticketcd'
 import { bytes, count, counted } from './format'
 
 /** `ask` takes the number of rows that the question concerns, and the value that it is about. */
@@ -221,8 +222,33 @@ export const importsText = {
   unreadable,
   noList: `This is no list. ${asList}`,
   unknown: 'The headings do not say what this is a list of. Choose it.',
-  ticketcd:
-    'This looks like TickETCD’s data. An admin brings it in with the command “ticketcd-box-office import FILE”.',
+  shop: {
+    title: 'TickETCD’s data',
+    tooLarge:
+      'This is TickETCD’s data, and too large for this page. An admin brings it in with the command “ticketcd-box-office import FILE”.',
+    unreadable: 'The file is cut off, or is not TickETCD’s data. Save it again.',
+    known: 'The house has all of it already.',
+    has: (users: number, events: number, purchases: number) =>
+      `${counted(users, 'customer')}, ${counted(events, 'event')}, ${counted(purchases, 'purchase')}`,
+    unclear: (n: number) => `Lines that do not add up: ${count(n)}`,
+    why: {
+      unreadable: 'It cannot be read, and is left out.',
+      'unknown-key': 'TickETCD has no such entry. It is left out.',
+      twice: 'It comes again further down, and that one counts.',
+      address: 'The e-mail address is wrong or somebody else’s. The person comes in without it.',
+      'unknown-user': 'Its user is not in the file. It is left out.',
+      'unknown-event': 'Its event is not in the file. It is left out.',
+      'unknown-type': 'Its ticket type is not in the file. It is left out.',
+      oversold: 'More tickets were bought than there are. That purchase is left out.',
+      count: 'The number of free tickets does not fit the purchases.',
+      'known-event': 'The house has this event already. Its new purchases are left out.',
+    } satisfies Record<Exclude<ShopQuestion, 'date-order'>, string>,
+    begin: 'Import',
+    done: 'Imported. Everybody came in as a customer. Delete the file if it holds passwords.',
+    takenBack: 'Taken back.',
+    builtOn:
+      'Nothing was taken back, because some of its events, orders or customers were used or changed since.',
+  },
   plan: {
     is: 'This is a hall’s plan.',
     chooseHall: 'Choose its hall',

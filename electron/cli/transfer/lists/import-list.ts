@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { readFile, stat } from 'node:fs/promises'
 import { basename } from 'node:path'
-import { checkSize } from '#shared/halls/files/unreadable'
+import { checkSize } from '#shared/files/unreadable'
 import type { Kind as ListKind } from '#shared/imports/entries'
 import { refusalIn } from '#shared/imports/file/as-read'
 import { kindOf } from '#shared/imports/file/columns'

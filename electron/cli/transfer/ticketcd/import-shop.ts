@@ -1,22 +1,24 @@
-import { hash } from 'node:crypto'
 import { readFile, stat } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { counted } from '#shared/languages/en/format'
-import { allUnder } from '../../../cluster/all-under'
 import type { Connection } from '../../../cluster/model'
-import { keyspace } from '../../../keyspace'
 import type { StoredImport } from '../../../keyspace/imports'
 import type { Log } from '../../../logging/log'
 import { ImportFailure } from '../../../services/imports/failure'
 import { type Line, linesOf, noAggregates } from '../../../services/imports/file/lines'
 import { readShop } from '../../../services/imports/file/read-shop'
 import { kindOfKey } from '../../../services/imports/file/shapes'
-import { bringIn } from '../../../services/imports/house/bring-in'
+import {
+  type Checked,
+  findImport,
+  fingerprintOf,
+  importInto,
+  mustAsk,
+} from '../../../services/imports/house/import'
 import { fullHashesAtMost } from '../../../services/imports/house/people'
 import { openRun } from '../../../services/imports/house/run'
-import { type Missing, missingOf } from '../../../services/imports/house/survey'
 import { takeBack } from '../../../services/imports/house/take-back'
-import { houseNow, prepareHouse, termsOf } from '../../../services/imports/house/terms'
+import { houseNow } from '../../../services/imports/house/terms'
 import { withCluster } from '../../cluster-access'
 import { CommandFailure, type Invocation } from '../../command'
 import { whyNot } from '../../file-argument'
@@ -24,7 +26,7 @@ import { commandActor, commandBook } from '../../trail'
 import type { Imported, Kind } from '../kind'
 import { datesAsRead } from './as-read'
 import { type ShopFlags, shopFlags, shopOptions } from './flags'
-import { type Checked, plainReport, reportOf } from './report'
+import { plainReport, reportOf } from './report'
 
 const bytesAtMost = 200_000_000
 const builtOnShown = 10
@@ -51,7 +53,7 @@ With --json the last line is {"kind":"ticketcd","read","written","rejected","use
       const lines = await linesIn(path)
       if (flags.isTrial) return trialOf(lines, flags)
       return await withCluster({ ...invocation, makesFolder: true }, (connection, log) =>
-        importInto({ connection, log, signal: invocation.signal }, lines, flags),
+        imported({ connection, log, signal: invocation.signal }, lines, flags),
       )
     } catch (error) {
       if (error instanceof ImportFailure || (error instanceof CommandFailure && error.exitStatus === 1))
@@ -72,21 +74,11 @@ async function linesIn(path: string): Promise<Line[]> {
   return lines
 }
 
-function fingerprintOf(lines: readonly Line[]): string {
-  const pairs = lines.map(({ key, value }) => [key, value])
-  return hash(
-    'sha256',
-    JSON.stringify(pairs, (name, value) => (name === 'password' ? undefined : value)),
-  )
-}
-
 const importerAt = (connection: Connection) => ({
   connection,
   book: commandBook(connection),
   by: commandActor(),
 })
-
-const mustAsk = ({ questions }: Checked, flags: ShopFlags) => questions.length > 0 && !flags.allowsRejected
 
 function unwritten(checked: Checked, flags: ShopFlags, asRead: string[] = []): Imported {
   const ok = !mustAsk(checked, flags)
@@ -111,48 +103,17 @@ function trialOf(lines: readonly Line[], flags: ShopFlags): Imported {
   )
 }
 
-/** The stored import that `isIt` and was not taken back, and the id that a new one would get. */
-async function findImport(connection: Connection, isIt: (record: StoredImport) => boolean) {
-  const all = await allUnder(connection, keyspace.importRun.prefix())
-  const kv = all.find(
-    one => keyspace.importRun.read(one).state !== 'taken-back' && isIt(keyspace.importRun.read(one)),
-  )
-  return { kv, nextId: `TCD${all.length + 1}` }
-}
-
-async function importInto(
+async function imported(
   { connection, log, signal }: { connection: Connection; log: Log; signal: AbortSignal },
   lines: readonly Line[],
   flags: ShopFlags,
 ): Promise<Imported> {
-  const house = await houseNow(connection, log)
-  const fingerprint = fingerprintOf(lines)
-  const { kv, nextId: importId } = await findImport(connection, record => record.fingerprint === fingerprint)
-  const startedAt = new Date().toISOString()
-  const terms = termsOf(house, flags.locale)
-  const fresh = { importId, fingerprint, state: 'writing' as const, startedAt, terms, revisions: [] }
-  const run = openRun(importerAt(connection), kv ? { kv } : { fresh }, signal)
-  const shop = readShop(lines, run.record.terms)
-  const missing = await missingOf(shop, run)
-  // An import that has begun keeps its reading of the dates.
-  const asked = shop.questions.filter(({ id }) => !kv || id !== 'date-order')
-  const checked = { read: lines.length, shop, questions: [...asked, ...missing.questions] }
+  const into = { ...importerAt(connection), house: await houseNow(connection, log), signal }
+  const { checked, isWritten, hashesFully, record } = await importInto(into, lines, flags)
   if (mustAsk(checked, flags)) return unwritten(checked, flags)
-  if (kv ? run.record.state === 'done' : isNothing(missing))
-    return reportOf(checked, { sentences: ['The house has all of it already.'], isWritten: false, ok: true })
-
-  const hashesFully = flags.hashesFully || missing.users.length <= fullHashesAtMost
-  await prepareHouse(connection, house, run.record.terms, shop.lists)
-  await bringIn(run, missing, hashesFully)
-  return reportOf(checked, {
-    sentences: notesOn(checked, run.record, hashesFully),
-    isWritten: true,
-    ok: true,
-  })
+  const sentences = isWritten ? notesOn(checked, record, hashesFully) : ['The house has all of it already.']
+  return reportOf(checked, { sentences, isWritten, ok: true })
 }
-
-const isNothing = ({ users, events, favourites, notifications }: Missing) =>
-  [users, events, favourites, notifications].every(things => things.length === 0)
 
 function notesOn({ shop }: Checked, { importId, terms }: StoredImport, hashesFully: boolean): string[] {
   const admins = shop.users.filter(({ role }) => /^\s*admin/i.test(role)).map(({ oldName }) => oldName)

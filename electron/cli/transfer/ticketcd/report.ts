@@ -1,13 +1,6 @@
 import { counted } from '#shared/languages/en/format'
-import type { Question, Shop } from '../../../services/imports/file/shop'
+import type { Checked } from '../../../services/imports/house/import'
 import { harmless, type Imported } from '../kind'
-
-/** A file, and all that does not add up in it or beside the house. */
-export interface Checked {
-  read: number
-  shop: Shop
-  questions: Question[]
-}
 
 /** @param end what has become of the file */
 export function reportOf(

@@ -1,5 +1,5 @@
-import { textOf } from '#shared/halls/files/text'
-import { UnreadableFile } from '#shared/halls/files/unreadable'
+import { textOf } from '#shared/files/text'
+import { UnreadableFile } from '#shared/files/unreadable'
 import { ImportFailure } from '../failure'
 
 /** One aggregate of a file. */

@@ -1,3 +1,4 @@
+import type { ShopQuestion } from '#shared/imports/ticketcd'
 import type { Line } from './lines'
 import type { listKeys, Value } from './shapes'
 
@@ -6,18 +7,7 @@ export type Where = Pick<Line, 'line' | 'key'>
 
 /** What does not add up in a line, and what becomes of the line if the rest comes in. */
 export interface Question extends Where {
-  id:
-    | 'unreadable'
-    | 'unknown-key'
-    | 'twice'
-    | 'address'
-    | 'unknown-user'
-    | 'unknown-event'
-    | 'unknown-type'
-    | 'oversold'
-    | 'count'
-    | 'date-order'
-    | 'known-event'
+  id: ShopQuestion
   text: string
 }
 

@@ -9,7 +9,7 @@ import type { Actor, Book } from '../../../terminal/book'
 import { ImportFailure } from '../failure'
 import { batchesOf, type Unit } from './batches'
 
-interface Importer {
+export interface Importer {
   connection: Connection
   book: Book
   by: Actor

@@ -11,6 +11,7 @@ import { instantOf } from '../../../terminal/clock'
 import { editTries, found } from '../../../terminal/edit-record'
 import { reaches } from '../../../terminal/house-level'
 import { raiseFor } from '../../../terminal/raise-level'
+import { shopImportsOf } from '../house/import'
 import { giftShelf, voucherShelf } from './codes'
 import { customerShelf } from './customers'
 import { eventShelf } from './events'
@@ -116,7 +117,11 @@ export function createImports(parts: Parts): Imports {
     async list() {
       const imports = (await stored()).sort((a, b) => b.at.localeCompare(a.at))
       const hasOldTickets = imports.some(({ kind, state }) => kind === 'tickets' && state !== 'taken-back')
-      return { imports, house: { ...houseTermsOf(await caughtUp(parts)), hasOldTickets } }
+      return {
+        imports,
+        shops: await shopImportsOf(connection),
+        house: { ...houseTermsOf(await caughtUp(parts)), hasOldTickets },
+      }
     },
     bring,
 

@@ -1,5 +1,5 @@
+import { UnreadableFile } from '#shared/files/unreadable'
 import { beginningBytes, checkBeginning, openPlanFile, type PlanFile } from '#shared/halls/files/open'
-import { UnreadableFile } from '#shared/halls/files/unreadable'
 import type { Sentence } from '../../../ui/text'
 import { planFilesText as text } from '../../../ui/text/later'
 import { bytesOf, useBroughtFile } from '../../../ui/use-brought-file'

@@ -1,5 +1,5 @@
+import { type Line, type Sheet, tidied } from '../../../files/sheet'
 import { pairsOf } from '../geometry'
-import { type Line, type Sheet, tidied } from '../sheets/sheet'
 import { isSumWord, rowNamedBy } from '../words'
 import { type Cell, type DrawnLine, numbered, type Part } from './cells'
 import { takeSideBlocks } from './side-blocks'

@@ -1,4 +1,4 @@
-import { newSheet, type Sheet } from '../sheets/sheet'
+import { newSheet, type Sheet } from '../../../files/sheet'
 import { isStageWord } from '../words'
 
 /** A row's label, then one character for each seat or gap. Web seat charts put quotes and commas around it. */

@@ -1,5 +1,5 @@
+import { type Sheet, tidied } from '../../../files/sheet'
 import type { Reading } from '../reading'
-import { type Sheet, tidied } from '../sheets/sheet'
 import { isSumWord, rowNamedBy } from '../words'
 import { type Column, type Columns, columnsOf } from './columns'
 

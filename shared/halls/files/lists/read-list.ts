@@ -1,7 +1,7 @@
+import type { Sheet } from '../../../files/sheet'
 import { noRow } from '../../place-label'
 import { type Draft, type DraftSeat, emptyDraft } from '../draft'
 import type { Reading } from '../reading'
-import type { Sheet } from '../sheets/sheet'
 import { guessedMeaning, settleKinds } from '../steps/kinds'
 import { isBoxName, numberIn } from '../words'
 import { blocksOf, withBoxes, withLabels } from './blocks'

@@ -1,11 +1,11 @@
 import type { z } from 'zod'
 import { joined } from '../../../base/folded'
+import type { Sheet } from '../../../files/sheet'
+import { UnreadableFile } from '../../../files/unreadable'
 import { newIdFor, newSeatIds } from '../../ids'
 import { type HallPlan, hallPlan, type PlanRow, type PlanSection, zonesAtMost } from '../../plan'
 import { checkSeatCount } from '../draft'
 import type { Reading } from '../reading'
-import type { Sheet } from '../sheets/sheet'
-import { UnreadableFile } from '../unreadable'
 import { isSumWord } from '../words'
 import { columns, type Fields, isOwnHeading } from './format'
 

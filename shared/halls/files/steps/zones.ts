@@ -1,9 +1,9 @@
+import { UnreadableFile } from '../../../files/unreadable'
 import { newIdFor } from '../../ids'
 import { zonesAtMost } from '../../plan'
 import type { Zone } from '../../venue'
 import { type Draft, groupsOf } from '../draft'
 import type { Reading } from '../reading'
-import { UnreadableFile } from '../unreadable'
 import { inCountingOrder, kindHintedBy } from '../words'
 
 export const zoneKey = (name = ''): string => name.trim().toLowerCase()

@@ -1,4 +1,5 @@
 import { joined } from '../../../base/folded'
+import { UnreadableFile } from '../../../files/unreadable'
 import type { Point } from '../../seating-blocks'
 import {
   checkSeatCount,
@@ -12,7 +13,6 @@ import {
 import { boxOf, isInside, middleOf, Nearby } from '../geometry'
 import { letterRows, numberSeats, zonesByColour } from '../labelling'
 import type { Reading } from '../reading'
-import { UnreadableFile } from '../unreadable'
 import { isStageWord, rowNamedBy } from '../words'
 import { findRows, pitchOf } from './find-rows'
 import { addressOf, rowOfGroup, sectionNamer, withRowGroups } from './names'

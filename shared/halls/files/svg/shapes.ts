@@ -9,11 +9,11 @@ import {
   type Matrix,
   translate,
 } from 'transformation-matrix'
+import { UnreadableFile } from '../../../files/unreadable'
+import { childrenOf, elementsIn, tagOf } from '../../../files/xml'
 import { seatsAtMost } from '../../plan'
 import type { Point } from '../../seating-blocks'
 import { boxOf, ellipse, middleOf, rectangle } from '../geometry'
-import { UnreadableFile } from '../unreadable'
-import { childrenOf, elementsIn, tagOf } from '../xml'
 
 /** Something that an SVG draws, at its place on the page. `x` and `y` are its middle. */
 export interface Shape extends Point {

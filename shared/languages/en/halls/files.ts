@@ -1,6 +1,6 @@
+import type { Unreadable } from '../../../files/unreadable'
 import type { PlanFile } from '../../../halls/files/open'
 import type { AnswerTo, QuestionId, RejectionReason } from '../../../halls/files/reading'
-import type { Unreadable } from '../../../halls/files/unreadable'
 import type { Sentence } from '../../sentence'
 import { bytes, count, counted, isOne, seats } from '../format'
 import { placeText } from './places'

@@ -1,6 +1,6 @@
 import { dsvFormat } from 'd3-dsv'
-import { UnreadableFile } from '../unreadable'
 import { newSheet, type Sheet } from './sheet'
+import { UnreadableFile } from './unreadable'
 
 /** The comma comes last, because it also stands in decimals and titles. */
 const separators = ['\t', ';', '|', ',']

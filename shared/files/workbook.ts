@@ -1,10 +1,10 @@
 import type { XmlElement } from '@rgrove/parse-xml'
 import { strFromU8, Unzip, UnzipInflate } from 'fflate'
-import { bytesAtMost, UnreadableFile } from '../unreadable'
-import { xmlOf } from '../xml'
 import { odsSheets } from './ods'
 import type { Sheet } from './sheet'
+import { bytesAtMost, UnreadableFile } from './unreadable'
 import { xlsxSheets } from './xlsx'
+import { xmlOf } from './xml'
 
 const wanted =
   /^(content\.xml|xl\/(workbook|styles|sharedStrings|_rels\/workbook|worksheets\/[^/]+)\.xml(\.rels)?)$/

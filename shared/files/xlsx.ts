@@ -1,6 +1,6 @@
 import type { XmlElement } from '@rgrove/parse-xml'
-import { childrenOf, elementsIn, tagOf } from '../xml'
 import { columnsAtMost, newSheet, type Sheet } from './sheet'
+import { childrenOf, elementsIn, tagOf } from './xml'
 
 interface Style {
   fill: string | undefined

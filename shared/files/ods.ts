@@ -1,6 +1,6 @@
 import { type XmlElement, XmlText } from '@rgrove/parse-xml'
-import { childrenOf, elementsIn, tagOf } from '../xml'
 import { columnsAtMost, newSheet, type Sheet } from './sheet'
+import { childrenOf, elementsIn, tagOf } from './xml'
 
 /** @param content the file `content.xml` of an OpenDocument spreadsheet */
 export function odsSheets(content: XmlElement): Sheet[] {

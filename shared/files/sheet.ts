@@ -1,5 +1,4 @@
-import { seatsAtMost } from '../../plan'
-import { UnreadableFile } from '../unreadable'
+import { UnreadableFile } from './unreadable'
 
 /** A line of a table that is not blank. `number` counts from 1, as a spreadsheet shows it. */
 export interface Line {
@@ -19,10 +18,11 @@ export interface Sheet {
 
 /** Cells further right are not read. */
 export const columnsAtMost = 2_000
-const cellsAtMost = 50 * seatsAtMost
-const linesAtMost = 2 * seatsAtMost
+/** Twice the seats of the largest plan. */
+const linesAtMost = 120_000
+const cellsAtMost = 25 * linesAtMost
 
-/** Collects a sheet's lines, and drops the blank ones. `add` throws UnreadableFile once no plan could be that large. */
+/** Collects a sheet's lines, and drops the blank ones. `add` throws UnreadableFile once the sheet is too large. */
 export function newSheet(name = '') {
   const sheet: Sheet = { name, lines: [] }
   let cellCount = 0
@@ -33,7 +33,7 @@ export function newSheet(name = '') {
       if (length === 0) return
       cellCount += length
       if (cellCount > cellsAtMost || sheet.lines.length >= linesAtMost)
-        throw new UnreadableFile('too-many-seats', seatsAtMost)
+        throw new UnreadableFile('too-many-seats', linesAtMost / 2)
       sheet.lines.push({ ...line, cells: line.cells.slice(0, length) })
     },
   }

@@ -1,0 +1,91 @@
+import { hash } from 'node:crypto'
+import type { ShopRecord } from '#shared/imports/ticketcd'
+import { allUnder } from '../../../cluster/all-under'
+import type { Connection } from '../../../cluster/model'
+import { keyspace } from '../../../keyspace'
+import type { StoredImport } from '../../../keyspace/imports'
+import type { ReplicaState } from '../../../replica'
+import type { Line } from '../file/lines'
+import { readShop } from '../file/read-shop'
+import type { Locale } from '../file/shapes'
+import type { Question, Shop } from '../file/shop'
+import { bringIn } from './bring-in'
+import { fullHashesAtMost } from './people'
+import { type Importer, openRun } from './run'
+import { type Missing, missingOf } from './survey'
+import { prepareHouse, termsOf } from './terms'
+
+/** A file, and all that does not add up in it or beside the house. */
+export interface Checked {
+  read: number
+  shop: Shop
+  questions: Question[]
+}
+
+export interface Choices {
+  locale: Partial<Locale>
+  isTrial: boolean
+  allowsRejected: boolean
+  hashesFully: boolean
+}
+
+export const mustAsk = ({ questions }: Checked, { allowsRejected }: Choices): boolean =>
+  questions.length > 0 && !allowsRejected
+
+export function fingerprintOf(lines: readonly Line[]): string {
+  const pairs = lines.map(({ key, value }) => [key, value])
+  return hash(
+    'sha256',
+    JSON.stringify(pairs, (name, value) => (name === 'password' ? undefined : value)),
+  )
+}
+
+/** The stored import that `isIt` and was not taken back, and the id that a new one would get. */
+export async function findImport(connection: Connection, isIt: (record: StoredImport) => boolean) {
+  const all = await allUnder(connection, keyspace.importRun.prefix())
+  const kv = all.find(
+    one => keyspace.importRun.read(one).state !== 'taken-back' && isIt(keyspace.importRun.read(one)),
+  )
+  return { kv, nextId: `TCD${all.length + 1}` }
+}
+
+/**
+ * Compares TickETCD's data with the house, and writes what is missing, unless it is a trial or something must be asked.
+ * @throws ImportFailure
+ */
+export async function importInto(
+  { house, signal, ...importer }: Importer & { house: ReplicaState; signal: AbortSignal },
+  lines: readonly Line[],
+  choices: Choices,
+) {
+  const { connection } = importer
+  const fingerprint = fingerprintOf(lines)
+  const { kv, nextId: importId } = await findImport(connection, record => record.fingerprint === fingerprint)
+  const startedAt = new Date().toISOString()
+  const terms = termsOf(house, choices.locale)
+  const fresh = { importId, fingerprint, state: 'writing' as const, startedAt, terms, revisions: [] }
+  const run = openRun(importer, kv ? { kv } : { fresh }, signal)
+  const shop = readShop(lines, run.record.terms)
+  const missing = await missingOf(shop, run)
+  // An import that has begun keeps its reading of the dates.
+  const asked = shop.questions.filter(({ id }) => !kv || id !== 'date-order')
+  const checked: Checked = { read: lines.length, shop, questions: [...asked, ...missing.questions] }
+  const isKnown = kv ? run.record.state === 'done' : isNothing(missing)
+  const hashesFully = choices.hashesFully || missing.users.length <= fullHashesAtMost
+  const isWritten = !isKnown && !choices.isTrial && !mustAsk(checked, choices)
+  if (isWritten) {
+    await prepareHouse(connection, house, run.record.terms, shop.lists)
+    await bringIn(run, missing, hashesFully)
+  }
+  return { checked, isKnown, isWritten, hashesFully, record: run.record }
+}
+
+const isNothing = ({ users, events, favourites, notifications }: Missing) =>
+  [users, events, favourites, notifications].every(things => things.length === 0)
+
+export async function shopImportsOf(connection: Connection): Promise<ShopRecord[]> {
+  return (await allUnder(connection, keyspace.importRun.prefix())).map(kv => {
+    const { importId, startedAt: at, state } = keyspace.importRun.read(kv)
+    return { importId, at, state: state === 'done' || state === 'taken-back' ? state : 'begun' }
+  })
+}

@@ -122,7 +122,7 @@ test('an usher scans, overrules and finds a party by keyboard, and a phone helps
   await scan(page, code, { computer: 'german', end: '\r\n' })
   await shows(page, 'In')
   await scan(page, code.slice(0, 60))
-  await shows(page, 'Scan again')
+  await shows(page, 'Code not known')
   await scan(page, code)
   await expect(lightOf(page)).toContainText(/Already in.*Used at 2\d:\d\d/)
   await press('F2')

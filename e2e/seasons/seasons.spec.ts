@@ -1,5 +1,6 @@
 import { newId } from '#shared/base/ids'
 import { countKeys } from '../drivers/counted-keys'
+import { scan } from '../drivers/scanner'
 import { secondLine } from '../drivers/second-line'
 import { expect, test } from '../fixtures'
 import { journey } from '../hosts'
@@ -149,7 +150,12 @@ test('a manager makes next season’s package and renews, and a cashier takes th
   await page.getByRole('textbox', { name: /Cash received/ }).click()
   for (const key of ['4', '0', 'Control+d']) await page.keyboard.press(key)
   await expect(page.getByRole('button', { name: /Donation: €10.00/ })).toBeVisible()
+  await page.keyboard.press('Escape')
+  await scan(page, 'RAFFLE-50')
+  await expect(page.getByText(/Gift card.*50/).first()).toBeVisible()
+  await expect(page.getByRole('textbox', { name: /Gift card code/ })).toBeHidden()
   await page.keyboard.press('Enter')
+  await expect(page.getByText(/€40.00 (by|with|from a|on a) gift card/i).first()).toBeVisible()
   await expect(page.getByRole('button', { name: /^Refund/ })).toBeVisible()
   await page.goBack()
   await expect(subscribers).toContainText(/Cotter, Maura.*Renewed/)

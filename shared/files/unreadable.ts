@@ -9,6 +9,7 @@ export type Unreadable =
   | 'picture'
   | 'pdf'
   | 'old-workbook'
+  | 'archive'
   | 'broken'
   | 'open-quote'
   | 'no-plan'

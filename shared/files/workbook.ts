@@ -28,6 +28,7 @@ function unzipped(bytes: Uint8Array): Map<string, Uint8Array> {
   const files = new Map<string, Uint8Array>()
   let unpacked = 0
   const archive = new Unzip(file => {
+    if (file.name.endsWith('.csv')) throw new UnreadableFile('archive')
     if (!wanted.test(file.name)) return
     const pieces: Uint8Array[] = []
     file.ondata = (error, piece, isLast) => {

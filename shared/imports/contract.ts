@@ -12,10 +12,20 @@ export const partAtMost = 1_000
 
 /**
  * What becomes of an entry. A `namesake` is new, beside somebody of the same name. What is `kept` differs from the file, but
- * the house has used or changed it since it came. A cancelled ticket that the house never had is `void`. A row
+ * the house has used or changed it since it came. A ticket that is `unpaid-here` is such a one that only the file calls paid. A cancelled ticket that the house never had is `void`. A row
  * that `replaces` ends an order of which an earlier file had other tickets.
  */
-const fate = z.enum(['new', 'namesake', 'changed', 'replaces', 'same', 'kept', 'void', 'refused'])
+const fate = z.enum([
+  'new',
+  'namesake',
+  'changed',
+  'replaces',
+  'same',
+  'kept',
+  'unpaid-here',
+  'void',
+  'refused',
+])
 export type Fate = z.infer<typeof fate>
 
 export const importRecord = z.looseObject({

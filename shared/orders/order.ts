@@ -301,6 +301,10 @@ const oldTicket = place.extend({
   /** The package whose season ticket it belongs to. */
   season: z.looseObject({ packageId: id, name: z.string() }).optional(),
   isCancelled: z.boolean().optional(),
+  /** When a later file cancelled it. */
+  cancelledAt: instant.optional(),
+  /** It was collected alone, and so is in another order now. */
+  isSplitOff: z.boolean().optional(),
 })
 export type OldTicket = z.infer<typeof oldTicket>
 

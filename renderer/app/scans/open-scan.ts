@@ -1,5 +1,6 @@
 import { flushSync } from 'react-dom'
 import { possibleNow } from '../../features/selling/keys/commands'
+import { keyOf } from '../../features/selling/keys/keys'
 import { terminal } from '../../transport'
 import { foundOrderPath } from '../../ui/paths'
 import type { Scan } from '../../ui/scanner/bursts'
@@ -26,12 +27,16 @@ export async function openScan(scan: Scan): Promise<Opened | 'filled'> {
   }
 }
 
-/** During a sale, a gift card pays and a voucher counts, as if their key had been pressed first. */
+/** During a sale or an order's payment, a gift card pays and a voucher counts, as if their key had been pressed first. */
 async function usedInSale(scanned: Recognised): Promise<boolean> {
   const isAtCounter = location.hash.startsWith('#/counter')
   const key = isAtCounter && possibleNow().find(({ row }) => row.does === scanned.is)
-  if (!key) return false
-  flushSync(key.run)
+  const button = document.querySelector<HTMLElement>(
+    `[data-takes-money] [aria-keyshortcuts="${keyOf('gift')}"]`,
+  )
+  if (key) flushSync(key.run)
+  else if (scanned.is === 'gift' && button) flushSync(() => button.click())
+  else return false
   return fill(scanned)
 }
 

@@ -37,7 +37,14 @@ export function EarlierCard({ imports, shops, onChanged }: EarlierCardProps) {
       })
     }
     const { undone, stay } = await terminal.imports.takeBack({ importId }).finally(onChanged)
-    setTaken({ said: text.takenBack(undone), stay, isWhole: stay.length === 0 })
+    setTaken({
+      said: text.takenBack(
+        undone,
+        imports.some(own => own.importId === importId && own.kind === 'tickets'),
+      ),
+      stay,
+      isWhole: stay.length === 0,
+    })
   })
   const all = [
     ...imports.map(own => ({

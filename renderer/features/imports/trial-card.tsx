@@ -20,9 +20,9 @@ const shown = { entries: 5, listed: 200, rejected: 50 }
 
 /** Such a question can keep rows out, so it stands above them. It stays there when it is answered. */
 const isPressing = ({ id }: Question) =>
-  [...mustBeAnswered, 'performance', 'new-performances', 'row'].includes(id)
+  [...mustBeAnswered, 'performance', 'new-performances', 'row', 'telling-columns', 'other-day'].includes(id)
 
-const needsLook = (fate: Fate) => fate === 'kept' || fate === 'replaces'
+const needsLook = (fate: Fate) => fate === 'kept' || fate === 'unpaid-here' || fate === 'replaces'
 
 interface TrialCardProps {
   understood: Understood

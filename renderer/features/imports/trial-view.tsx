@@ -60,7 +60,10 @@ export function TrialView({ file, table, house, onLeave }: TrialViewProps) {
     const { fates } = (await write()) ?? {}
     const after = fates?.length === rows && understood?.found.kind === 'tickets' && (await tryAgain())
     setWriting(false)
-    const proof = after && understood ? proofOf(understood, after, house, fate => fate === 'same') : undefined
+    const proof =
+      after && understood
+        ? proofOf(understood, after, house, fate => fate === 'same' || fate === 'unpaid-here')
+        : undefined
     if (fates)
       onLeave(fates.length < rows ? { said: text.stopped } : { said: text.done(writtenOf(fates)), proof })
   }
@@ -109,7 +112,8 @@ export function TrialView({ file, table, house, onLeave }: TrialViewProps) {
               <Meter share={run.done / rows} tone="accent" />
             </p>
           ) : (
-            rejected[0] && (
+            rejected[0] &&
+            understood?.questions.every(own => !own.isOpen) && (
               <CheckBox label={text.without} checked={allowsRejected} onChecked={setAllowsRejected} />
             )
           )}

@@ -46,7 +46,14 @@ export function linesOf(found: Entries, house: HouseTerms, words: Words, money: 
         ),
       )
     case 'gift-cards':
-      return found.entries.map(own => line(own.code, money(own.balanceMinor, own.currency), until(own.until)))
+      return found.entries.map(own =>
+        line(
+          own.code,
+          money(own.balanceMinor, own.currency),
+          until(own.until),
+          own.isCancelled && words.questions.status.answers.cancelled,
+        ),
+      )
     case 'vouchers':
       return found.entries.map(({ code, discount: off, ...own }) =>
         line(

@@ -8,7 +8,9 @@ import {
   headingsOf,
   neededFields,
   seatHeadings,
+  singleFields,
   systems,
+  tellingHeadings,
   ticketHeadings,
   ticketNumberHeadings,
 } from './fields'
@@ -46,6 +48,9 @@ export const samplesOf = ({ rows }: Columns, column: number): string[] =>
 const isDay = (cell: string) =>
   dayIn(cell, 'day-first') !== undefined || dayIn(cell, 'month-first') !== undefined
 
+/** `12.50` may be a price, so only a heading can make it a time. */
+const isClock = (cell: string) => timeIn(cell) !== undefined && !/^\d+\.\d\d$/.test(cell)
+
 const isMailAddress = (cell: string) => /^\S+@\S+\.\S+$/.test(cell)
 
 /** What a column's cells look like, for the fields that can be told by that. */
@@ -54,7 +59,7 @@ const looks: { [K in Kind]?: Partial<Record<Field<K>, (cell: string) => boolean>
     email: isMailAddress,
     phone: cell => /^(\+|\(?0)[\d\s()/-]{7,}$/.test(cell) && /\D/.test(cell) && !isDay(cell),
   },
-  events: { start: isDay, time: cell => timeIn(cell) !== undefined },
+  events: { start: isDay, time: isClock },
   tickets: { email: isMailAddress },
 }
 
@@ -65,12 +70,16 @@ export function matchOf(table: Columns, kind: Kind): Match {
     const samples = samplesOf(table, column)
     return samples.filter(fits).length / samples.length
   }
+  // `Performance` may be its name or its date.
+  for (const [n, field] of match.entries())
+    if (field === (kind === 'events' ? 'name' : 'event') && share(n, isDay) > 0.6) match[n] = 'start'
   for (const [field, fits] of Object.entries(looks[kind] ?? {}) as [Field, (cell: string) => boolean][]) {
     // `Address` may be the e-mail's, and `Start` only a time.
     const misled = field === 'email' ? 'address' : field === 'time' ? 'start' : undefined
-    const at = match.findIndex(
-      (own, n) => (own === misled || (own === '' && !match.includes(field))) && share(n, fits) > 0.6,
-    )
+    const isMisled = (own: string, n: number) =>
+      own === misled && share(n, field === 'time' ? cell => Boolean(timeIn(cell)) : fits) > 0.6
+    const isUnnamed = (own: string, n: number) => own === '' && !match.includes(field) && share(n, fits) > 0.6
+    const at = match.findIndex(match.some(isMisled) ? isMisled : isUnnamed)
     if (at >= 0) match[at] = field
   }
   if (kind === 'tickets') refineTickets(table, match)
@@ -97,7 +106,7 @@ function refineTickets(table: Columns, match: Match): void {
         : samples.some(cell => /\d[./-]\d/.test(cell))
           ? field
           : 'event'
-    else if (field === 'isPaid' && samples.some(cell => /\d[.,]?\d/.test(cell))) match[n] = 'total'
+    else if (field === 'isPaid' && samples.some(cell => /\d[.,]?\d/.test(cell))) match[n] = 'paidSum'
     else if (field === 'soldAt' && !samples.some(isDay)) match[n] = ''
     else if (headings[n] === 'state' && headings.includes('status')) match[n] = ''
     else if (field === 'order' && match.indexOf(field) < n) match[n] = ''
@@ -106,11 +115,13 @@ function refineTickets(table: Columns, match: Match): void {
   // Without its date, a ticket could land on the wrong performance, so the content may tell it.
   for (const [field, fits] of [
     ['start', isDay],
-    ['time', timeIn],
+    ['time', isClock],
   ] as const) {
     const isIt = (heading: string, n: number) =>
       !match[n] &&
-      !/order|sale|sold|book|purchas|creat|updat|check|end|birth|valid|bestell|kauf/.test(heading) &&
+      !/order|sale|sold|book|purchas|creat|updat|cancel|refund|paid|check|end|birth|valid|bestell|kauf/.test(
+        heading,
+      ) &&
       samplesOf(table, n).length > 0 &&
       samplesOf(table, n).every(fits)
     if (!match.includes(field) && headings.some(isIt)) match[headings.findIndex(isIt)] = field
@@ -159,4 +170,16 @@ function signsOf({ headings }: Columns, kind: Kind, match: Match): number {
   if (kind === 'gift-cards') return match.includes('balance') || says(/gift/) ? 10 : 0
   if (kind === 'vouchers') return says(/^(discount|percent|promo|coupon|rabatt|prozent|setprice)/) ? 10 : 0
   return kind === 'customers' && match.includes('email') ? 1 : 0
+}
+
+/** The filled columns that are not read. One that `tells` may change what its rows mean. */
+export function unreadColumns({ headings, rows }: Columns, match: Match) {
+  return match.flatMap((field, n) => {
+    const first = match.indexOf(field)
+    const isPassedOver = ({ cells }: Line) =>
+      cells[n] &&
+      (!field || (singleFields.includes(field) && first < n && cells[first] && cells[first] !== cells[n]))
+    const heading = headings[n] || `${n + 1}`
+    return rows.some(isPassedOver) ? { heading, tells: tellingHeadings.test(plain(heading)) } : []
+  })
 }

@@ -22,6 +22,8 @@ const ofCustomers = {
   newsletterAt: /^((newsletter|consent|optin|confirm)(date|time)|einwilligungam)$/,
   newsletterSource: /^((newsletter|consent|optin)source|quelle)$/,
   leftAt: /^(unsub(scribed?)?(time|date|at)|abgemeldetam)$/,
+  isOptedOut:
+    /^(do(not|nt)(contact|e?mail|post|call|phone|market)|no(contact|e?mail|marketing)|opt(ed)?out|unsubscribed|deceased|werbesperre|keinewerbung|verstorben)$/,
   post: /^(post(al)?(consent|optin)|programmebypost)$/,
   postAt: /^postconsentdate$/,
   postSource: /^postconsentsource$/,
@@ -31,6 +33,11 @@ const ofCustomers = {
   presenters: /^(promoters?|thirdparty)(consent|optin)$/,
   presentersAt: /^promoterconsentdate$/,
   presentersSource: /^promoterconsentsource$/,
+}
+
+const ofCodes = {
+  isActive: /^((is)?(active|enabled|valid)|aktiv|gultig)$/,
+  isCancelled: /^((date)?(cancel+ed|void(ed)?|blocked|disabled)(on|at|date)?|storniert|gesperrt)$/,
 }
 
 /** As a list of tickets may name its buyer's field. */
@@ -51,7 +58,7 @@ export const headingsOf = {
     production: /^(production|produktion)$/,
     start:
       /^((event|perf(ormance)?|show|instance)?(start(s|date|datetime)?|date(time|andtime)?)|when|datum|termin|beginn|startdatum)$/,
-    time: /^((event|perf(ormance)?|show|start)?time|curtain|uhrzeit|zeit|startzeit)$/,
+    time: /^((event|perf(ormance)?|show|start)?time|curtain(up)?|uhrzeit|zeit|startzeit)$/,
     end: /^((event)?end(s|date|time)?|ende)$/,
     doors: /^(doors?(open|time)?|einlass)$/,
     location: /^(location|venue|hall|room|space|ort|saal|raum|spielstatte|spielort)$/,
@@ -59,7 +66,7 @@ export const headingsOf = {
     presenter: /^(presenter|promoter|company|organi[sz]er|veranstalter)$/,
     description: /^(description|beschreibung)$/,
     capacity: /^(capacity|places|seats|kapazitat|platze)$/,
-    price: /^((ticket|adult|full)?price|preis|eintritt)$/,
+    price: /^((ticket|adult|full|standard)?price|adults?|full|standard|preis|normalpreis|eintritt)$/,
     currency: /^(currency|wahrung)$/,
     status: /^(status|state)$/,
   },
@@ -73,7 +80,7 @@ export const headingsOf = {
     eventId: /^(event|performance|instance)(id|slug)$/,
     start:
       /^((event|perf(ormance)?|show|instance)?(start(s|date|datetime)?|date(time|andtime)?)|when|datum|termin|beginn|startdatum)$/,
-    time: /^((event|perf(ormance)?|show|start)?time|curtain|uhrzeit|zeit|startzeit)$/,
+    time: /^((event|perf(ormance)?|show|start)?time|curtain(up)?|uhrzeit|zeit|startzeit)$/,
     area: /^((seat(ing)?)?(area|section|zone)|block|bereich|rang)$/,
     row: /^((seat)?row|(sitz)?reihe)$/,
     seat: /^(seats?(number|no|name)?|(sitz)?platz(nummer|nr|e)?|sitz)$/,
@@ -82,12 +89,16 @@ export const headingsOf = {
       /^((ticket|price)(type|class|name|option|category)|type|category|product(name)?|variation|concession|orderitems|preis(art|gruppe)|ermassigung|kartenart|produkt)$/,
     quantity: /^(quantity|qty|tickets(purchased)?|numberoftickets|count|anzahl|menge|karten)$/,
     price: /^((ticket|unit|paid)?price(paid)?|(einzel|karten)?preis)$/,
-    total: /^(total(paid|price)?|amount(paid|collected)?|betrag|summe|gesamt(preis|betrag)?)$/,
+    total: /^(total(price)?|amount|betrag|summe|gesamt(preis|betrag)?)$/,
+    paidSum: /^((total|amount)(paid|collected)|paidamount|deposit(paid)?|gezahlt|anzahlung)$/,
+    outstanding:
+      /^((amount|balance|total)?(outstanding|due|owed|owing|unpaid)|outstanding(amount|balance)|balance|topay|offen(erbetrag)?|restbetrag)$/,
     refunded: /^(refunded(amount)?|amountrefunded|erstattet)$/,
     currency: /^(currency|wahrung)$/,
     status: /^((order|ticket|attendee|payment|zahlungs?)?status|state)$/,
     isPaid: /^(paid|bezahlt)$/,
-    isCancelled: /^((order)?cancel+ed|storniert|storno)$/,
+    isCancelled:
+      /^((order|date)?(cancel+ed|voided)(on|at|date)?|cancel+ationdate|void|storniert(am)?|storno(datum)?)$/,
     soldAt:
       /^((order|sale|purchase|booking|created)(date|time)?(on|at)?|(sold|purchased|booked)(on|at)|confirmation|(bestell|kauf|verkaufs)datum|verkauftam)$/,
     season: /^(subscription|package|series|seasonticket|abo(nnement)?)$/,
@@ -109,7 +120,10 @@ export const headingsOf = {
     value: /^((initial|original)?(value|amount)|wert|betrag)$/,
     currency: /^(currency|wahrung)$/,
     until: /^(expir(y|es|ation)(date|on|at)?|(valid)?(until|to)|end(date)?|gultigbis|ablauf(datum)?)$/,
+    spent:
+      /^((amount|value|date)?(used|redeemed|spent)(amount|value|on|at|date)?|eingelost(am)?|verbraucht)$/,
     isTest: /^test(mode)?(card|gutschein)?$/,
+    ...ofCodes,
     status: /^(status|state)$/,
   },
   vouchers: {
@@ -121,6 +135,9 @@ export const headingsOf = {
     mode: /^((price|discount)?(mode|effect|type)|art)$/,
     maxUses: /^(max(imum)?(uses|usages)|(usage)?limit|uses(left|allowed)|einlosungen)$/,
     uses: /^((times)?(used|redeemed)|eingelost)$/,
+    onlyFor:
+      /^(events?|shows?|productions?|performances?|validfor|appliesto|min(imum)?(spend|order|amount|tickets)(value)?|veranstaltung|mindestbestellwert)$/,
+    ...ofCodes,
     from: /^((valid)?from|start(s|date)?|gultigab)$/,
     until: /^(expir(y|es|ation)(date|on|at)?|(valid)?(until|to)|end(s|date)?|gultigbis|ablauf(datum)?)$/,
     status: /^(status|state)$/,
@@ -157,3 +174,23 @@ export const ticketHeadings =
 /** These are the barcode, if no column has a better claim. */
 export const ticketNumberHeadings = /^((ticket|karten)(id|no|nr|number|nummer)|code|id)$/
 export const seatHeadings = /^(rows?|seats?(number)?|reihe|platz|sitz)$/
+
+/** A column with such a heading may say that its row no longer holds, or holds only in part. */
+export const tellingHeadings =
+  /^(in)?activ|enabled|disabled|cancel|void|blocked|refund|return|redeem|used|spent|^owe|owing|outstanding|balance|deposit|minimum|donot|optout|unsubscribed|deceased|storn|gesperrt|erstatt|eingelost|anzahlung/
+
+/** Of several columns for one of these fields, only the first that is filled is read. */
+export const singleFields: readonly Field[] = [
+  'event',
+  'start',
+  'time',
+  'price',
+  'total',
+  'quantity',
+  'barcode',
+  'code',
+  'balance',
+  'value',
+  'discount',
+  'until',
+]

@@ -2,18 +2,22 @@ import { joined } from '../../base/folded'
 import type { Entry } from '../entries'
 import { printedCodes } from './printed-codes'
 import { type Reading, Rejection } from './reading'
-import type { Reader, Row } from './row'
+import { minorIn, type Reader, type Row } from './row'
 
 type CodeRow = Row<'gift-cards'> | Row<'vouchers'>
 
 const withdrawn =
   /^(cancel+ed|void(ed)?|disabled|inactive|blocked|deleted|expired|lost|stolen|storniert|gesperrt|inaktiv|abgelaufen)$/
-const valid =
-  /^(active|valid|issued|enabled|open|unused|(part(ial)?ly)?(used|redeemed)|aktiv|gultig|offen|(teil)?eingelost)$/
+const usedUp = /^((fully)?(used|redeemed|spent)(up)?|depleted|empty|eingelost|verbraucht)$/
+const partlyUsed = /^(part(ial)?(ly)?(used|redeemed|spent)|teil(weise)?eingelost)$/
+const valid = /^(active|valid|issued|enabled|open|unused|unredeemed|live|new|aktiv|gultig|offen)$/
+
+const stateOf = (row: CodeRow) => joined(row.text('status') ?? '')
 
 function isWithdrawn(row: CodeRow, reading: Reading): boolean {
   const about = row.text('status')
-  if (!about || valid.test(joined(about))) return false
+  if (row.isMarked('isCancelled') || row.flag('isActive') === false) return true
+  if (!about || [valid, usedUp, partlyUsed].some(own => own.test(joined(about)))) return false
   return (
     withdrawn.test(joined(about)) || reading.askAbout('code-status', '', { about }).answer === 'cancelled'
   )
@@ -48,18 +52,36 @@ function withCodes<R extends CodeRow, Rest extends { until?: string | undefined 
   }
 }
 
-const lastMinute = '23:59'
+const noEnd = /^(never|none|no(expiry|end)(date)?|unlimited|nie|keine?|unbefristet|unbegrenzt)$/
+
+/** The last minute of the day, or of a month such as `12/27`. */
+function endOf(row: CodeRow): string | undefined {
+  const cell = row.text('until')
+  if (noEnd.test(joined(cell ?? ''))) return undefined
+  const [, month, year] = /^(0?[1-9]|1[0-2])\/(?:20)?(\d\d)$/.exec(cell ?? '') ?? []
+  const lastDay =
+    month && new Date(Date.UTC(2000 + Number(year), Number(month), 0)).toISOString().slice(0, 10)
+  return row.instant(lastDay ?? cell, '23:59')
+}
+
+/** Without a column for the balance, it is the value less what was spent. */
+function balanceOf(row: Row<'gift-cards'>, currency: string): number {
+  const minor = row.minor(row.has('balance') ? 'balance' : 'value', currency)
+  if (minor === undefined) throw new Rejection('sum')
+  if (row.has('balance')) return minor
+  const spentMinor = minorIn(row.text('spent') ?? '', currency)
+  if (spentMinor) return Math.max(0, minor - spentMinor)
+  if (partlyUsed.test(stateOf(row))) throw new Rejection('no-balance')
+  return usedUp.test(stateOf(row)) || (spentMinor === undefined && row.isMarked('spent')) ? 0 : minor
+}
 
 export const giftCardReader: Reader<'gift-cards', Entry<'gift-cards'>> = {
   dates: ['until'],
   sums: ['balance', 'value'],
   begin: (reading, column) =>
     withCodes(reading, column('code'), (row: Row<'gift-cards'>) => {
-      const field = row.has('balance') ? 'balance' : 'value'
-      const currency = row.currency(row.text(field))
-      const balanceMinor = row.minor(field, currency)
-      if (balanceMinor === undefined) throw new Rejection('sum')
-      const until = row.instant(row.text('until'), lastMinute)
+      const currency = row.currency(row.text('balance') ?? row.text('value'))
+      const [balanceMinor, until] = [balanceOf(row, currency), endOf(row)]
       return row.flag('isTest') ? undefined : { balanceMinor, currency, until }
     }),
 }
@@ -70,13 +92,17 @@ export const voucherReader: Reader<'vouchers', Entry<'vouchers'>> = {
     withCodes(reading, column('code'), (row: Row<'vouchers'>, code) => {
       const most = row.count('maxUses')
       const maxUses = most && most - (row.count('uses') ?? 0)
-      if (most && (maxUses ?? 0) <= 0) return undefined
+      if (most ? (maxUses ?? 0) <= 0 : usedUp.test(stateOf(row))) return undefined
+      const [limit] = row
+        .all('onlyFor')
+        .filter(cell => !/^(all|any|alle)(events|shows)?$|^0+$/.test(joined(cell)))
+      if (limit && !isWithdrawn(row, reading)) throw new Rejection('only-for', limit)
       return {
         name: row.text('name') ?? code,
         discount: discountIn(row, reading),
         maxUses: maxUses || undefined,
         from: row.instant(row.text('from'), '00:00'),
-        until: row.instant(row.text('until'), lastMinute),
+        until: endOf(row),
       }
     }),
 }

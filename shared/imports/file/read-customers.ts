@@ -111,14 +111,15 @@ function consentsIn(row: CustomerRow, reading: Reading, name: string): Customer[
   for (const purpose of purposes) {
     const isNews = purpose === 'newsletter'
     const leftAt = isNews ? latest(row.all('leftAt')) : undefined
-    const at = leftAt ?? latest(row.all(`${purpose}At`))
+    const at = leftAt ?? (row.isMarked('isOptedOut') ? undefined : latest(row.all(`${purpose}At`)))
     // A newsletter service's list has no column for the yes: whoever is on it has agreed.
     const isListed = isNews && !row.has('newsletter') && !row.has('leftAt') && row.has('newsletterAt')
-    const isGiven = leftAt
-      ? false
-      : isListed
-        ? reading.ask('subscribed', name) === 'yes' || undefined
-        : row.flag(purpose)
+    const isGiven =
+      leftAt || row.isMarked('isOptedOut')
+        ? false
+        : isListed
+          ? reading.ask('subscribed', name) === 'yes' || undefined
+          : row.flag(purpose)
     const source = (row.text(`${purpose}Source`) ?? reading.origin).slice(0, 40)
     if (isGiven !== undefined) consents[purpose] = { isGiven, ...(at && { at }), source }
   }

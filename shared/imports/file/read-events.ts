@@ -67,7 +67,7 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
     }
   },
 
-  /** Without an id, only the manager knows whether another time on the same day is a change. */
+  /** Without an id, only the manager knows whether another time or day is a change. */
   finish(rows, reading) {
     const { performances, timeZone } = reading.house
     const keyOf = ({ name, start }: { name: string; start: string }) =>
@@ -77,16 +77,30 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
     const unlisted = performances
       .map(own => ({ ...own, key: keyOf(own) }))
       .filter(({ key }) => !listed?.has(key))
-    for (const { entry } of rows) {
-      const key = keyOf(entry)
-      const at =
-        entry.oldId || entry.isCancelled || had?.has(key)
-          ? -1
-          : unlisted.findIndex(own => dayOf(own.key) === dayOf(key))
-      const [other] = at < 0 ? [] : unlisted.splice(at, 1)
-      const shown = other && `${entry.name}, ${other.key.slice(-16).replace('T', ' ')} → ${key.slice(-5)}`
-      if (shown && reading.ask('other-time', shown) === 'moved') entry.eventId = other.eventId
-    }
+    const added = rows
+      .map(({ entry }) => entry)
+      .filter(entry => !entry.oldId && !entry.isCancelled && !had?.has(keyOf(entry)))
+    const isAhead = ({ start }: { start: string }) => Date.parse(start) > reading.house.nowMs
+    /** Pairs each added performance with one that the file lacks. @returns those that have none */
+    const pair = (
+      id: 'other-time' | 'other-day',
+      entries: typeof added,
+      fits: (entry: Entry<'events'>, own: (typeof unlisted)[number]) => boolean,
+    ) =>
+      entries.filter(entry => {
+        const at = unlisted.findIndex(own => fits(entry, own))
+        const [other] = at < 0 ? [] : unlisted.splice(at, 1)
+        const [from, to] = [other?.key, keyOf(entry)].map(key => key?.slice(-16).replace('T', ' '))
+        if (other && reading.ask(id, `${entry.name}, ${from} → ${to}`) === 'moved')
+          entry.eventId = other.eventId
+        return !other
+      })
+    const left = pair('other-time', added, (entry, own) => dayOf(own.key) === dayOf(keyOf(entry)))
+    pair(
+      'other-day',
+      left,
+      (entry, own) => folded(own.name) === folded(entry.name) && isAhead(own) && isAhead(entry),
+    )
     return rows
   },
 }
@@ -108,8 +122,8 @@ function timesIn(row: Row<'events'>, { house }: Reading) {
     : ends === start
       ? undefined
       : ends
-  if (end && end < start) throw new Rejection('date', row.text('end'))
-  if (doors && doors > start) throw new Rejection('date', row.text('doors'))
+  if (end && end < start) throw new Rejection('time-order', row.text('end'))
+  if (doors && doors > start) throw new Rejection('time-order', row.text('doors'))
   return { start, end, doors }
 }
 

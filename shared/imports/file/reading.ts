@@ -8,6 +8,7 @@ export const answersTo = {
   sums: ['rows'],
   sheets: ['ignore'],
   'unread-columns': ['ignore'],
+  'telling-columns': ['none'],
   twice: ['once'],
   'shared-address': ['first'],
   'odd-details': ['notes'],
@@ -20,10 +21,12 @@ export const answersTo = {
   'on-sale': ['yes', 'draft'],
   drafts: ['draft'],
   status: ['paid', 'unpaid', 'cancelled'],
+  'part-paid': ['unpaid', 'paid'],
   'code-status': ['valid', 'cancelled'],
   withdrawn: ['withdraw'],
   'early-time': ['pm', 'am'],
   'other-time': ['moved', 'further'],
+  'other-day': ['further', 'moved'],
   'later-file': ['whole', 'adds'],
   cancelled: ['no-seat'],
   unpaid: ['reservations'],
@@ -60,6 +63,7 @@ export const mustBeAnswered: readonly QuestionId[] = [
   'sums',
   'plain-discount',
   'status',
+  'part-paid',
   'code-status',
   'early-time',
   'other-time',
@@ -93,6 +97,9 @@ export type RejectionReason =
   | 'no-code'
   | 'no-time'
   | 'date'
+  | 'time-order'
+  | 'no-balance'
+  | 'only-for'
   | 'sum'
   | 'number'
   | 'yes-no'
@@ -118,7 +125,7 @@ export class Rejection {
   ) {}
 }
 
-const examplesAtMost = (id: QuestionId) => (id === 'unread-columns' ? 40 : 3)
+const examplesAtMost = (id: QuestionId) => (id.endsWith('-columns') ? 40 : 3)
 
 export const shortened = (text: string) =>
   (text.length > 60 ? `${text.slice(0, 59)}…` : text).replaceAll('\n', ' ')

@@ -41,6 +41,9 @@ export class Row<K extends Kind> {
     throw new Rejection('yes-no', cell)
   }
 
+  /** Whether a column of the field has a mark, such as a yes or a date. */
+  isMarked = (field: Field<K>): boolean => this.all(field).some(cell => !no.test(joined(cell)))
+
   count(field: Field<K>): number | undefined {
     const cell = this.text(field)?.replace(/[.,]0{1,2}$/, '')
     if (cell === undefined || /^\d{1,3}([.,' ]?\d{3})*$/.test(cell))

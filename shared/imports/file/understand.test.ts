@@ -217,3 +217,39 @@ it.each([
   const again = read(written)
   expect([again.found, again.reasons, found.entries.length > 0]).toEqual([found, [], true])
 })
+
+it('reads what a card has left, and what has switched a code or a customer off', () => {
+  const left = (text: string) =>
+    read(text).entries.map(own => ('isCancelled' in own ? 'off' : 'balanceMinor' in own && own.balanceMinor))
+  const states = 'Gift card,Amount,Status\nA1,50,Unused\nA2,25,Redeemed\nA3,20,Partially redeemed\n'
+  expect([left(states), read(states).reasons]).toEqual([[50_00, 0], ['4 no-balance']])
+  expect(left('Gift card,Value,Amount used,Active\nA1,50,30.00,Yes\nA2,40,0.00,No\nA3,9,0.00,Yes\n')).toEqual(
+    [20_00, 'off', 9_00],
+  )
+  expect(left('Gift card,Value,Redeemed\nA1,50,\nA2,25,Yes\nA3,20,14/11/2026\nA4,5,No\n')).toEqual([
+    50_00, 0, 0, 5_00,
+  ])
+  expect(read('Gift card,Value,Expiry\nA1,5,Never\nA2,5,02/28\n').entries).toMatchObject([
+    { until: undefined },
+    { until: '2028-02-29T22:59:00.000Z' },
+  ])
+  expect(read('Promo code,Discount,Show,Status\nA,10%,All,\nB,10%,Hamlet,\nC,10%,,Used\n')).toMatchObject({
+    entries: [{ code: 'A' }],
+    reasons: ['3 only-for'],
+  })
+  expect(read('Name,Email,Newsletter,Deceased\nVic Gone,vic@example.org,Yes,Yes\n').entries).toMatchObject([
+    { consents: { newsletter: { isGiven: false }, post: { isGiven: false } } },
+  ])
+  expect(read('Gift card,Value,Sent for refund,Till\nA1,5,x,1\n').asked).toEqual({
+    'telling-columns': 1,
+    'unread-columns': 1,
+  })
+})
+
+it('takes no price for a time, and no archive for an empty file', () => {
+  for (const heading of ['Performance starts', 'Lights down'])
+    expect(
+      read(`Show,Date,Adult,Circle,${heading}\nCats,20/07/2027,15.00,18.50,7.30pm\n`).entries,
+    ).toMatchObject([{ start: '2027-07-20T17:30:00.000Z', priceMinor: 15_00 }])
+  expect(() => read(zipSync({ 'customers.csv': strToU8('Name') }))).toThrow('archive')
+})

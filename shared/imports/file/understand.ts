@@ -2,7 +2,7 @@ import { joined } from '../../base/folded'
 import type { Line } from '../../files/sheet'
 import { type Entries, type Entry, entryShapes, type Kind } from '../entries'
 import type { HouseTerms } from '../house-terms'
-import { type Match, missingFields, samplesOf, systemOf } from './columns'
+import { type Match, missingFields, systemOf, unreadColumns } from './columns'
 import { type DateOrder, ordersIn } from './dates'
 import type { Field } from './fields'
 import { giftCardReader, voucherReader } from './read-codes'
@@ -84,9 +84,8 @@ export function understand(
         }),
       )
     }
-  for (const [n, field] of match.entries())
-    if (!field && (samplesOf(table, n).length > 0 || rows.some(({ cells }) => cells[n])))
-      reading.ask('unread-columns', table.headings[n] || `${n + 1}`)
+  for (const { heading, tells } of unreadColumns({ ...table, rows }, match))
+    reading.ask(tells ? 'telling-columns' : 'unread-columns', heading)
   const inOrder = reader.finish?.(taken, reading) ?? taken
   const questions = [...reading.questions.values()].sort((a, b) => Number(b.isOpen) - Number(a.isOpen))
   const found = { kind, entries: inOrder.map(({ entry }) => entry) } as Entries

@@ -29,6 +29,8 @@ export const importsText: Catalogue['importsText'] = {
     'too-large': most => `Die Datei ist größer als ${bytes(most)}. Teilen Sie sie.`,
     'unpacks-too-large': most => `Entpackt hat die Datei mehr als ${bytes(most)}. Speichern Sie sie als CSV.`,
     'too-many-seats': () => 'Die Datei hat mehr als 120.000 Zeilen oder 3 Millionen Zellen. Teilen Sie sie.',
+    archive: () =>
+      'Das ist ein Archiv mit mehreren Dateien. Entpacken Sie es, und importieren Sie jede Datei.',
     'old-workbook': () => `Das ist eine alte oder geschützte Office-Datei. ${asList}`,
     broken: () => 'Die Datei ist beschädigt oder unvollständig. Speichern oder laden Sie sie noch einmal.',
     'open-quote': line =>
@@ -130,6 +132,12 @@ export const importsText: Catalogue['importsText'] = {
     quantity: 'Zahl der Tickets',
     total: 'Summe der Zeile',
     refunded: 'Erstatteter Betrag',
+    paidSum: 'Bezahlter Betrag',
+    outstanding: 'Noch zu zahlen',
+    spent: 'Eingelöst: Betrag, Ja oder Datum',
+    isActive: 'Aktiv: ja oder nein',
+    onlyFor: 'Nur für',
+    isOptedOut: 'Nicht kontaktieren',
     isPaid: 'Bezahlt: ja oder nein',
     isCancelled: 'Storniert: ja oder nein',
     soldAt: 'Verkauft am',
@@ -156,6 +164,7 @@ export const importsText: Catalogue['importsText'] = {
     replaces: 'Ihre Aufträge verlieren Tickets, die dieser Datei fehlen',
     same: 'Schon vorhanden',
     kept: 'Hier anders, und so belassen',
+    'unpaid-here': 'In der Datei bezahlt, aber ihre Reservierung wurde hier geändert: Prüfen Sie die Zahlung',
     void: 'Storniert, und hier nicht vorhanden',
     refused: 'Hier ohne Platz',
   },
@@ -180,6 +189,22 @@ export const importsText: Catalogue['importsText'] = {
     'unread-columns': {
       ask: n => `${counted(n, 'Spalte', 'Spalten')} ohne Feld:`,
       answers: { ignore: 'Nicht gelesen' },
+    },
+    'telling-columns': {
+      ask: () =>
+        'Diese Spalten sagen vielleicht, dass eine Zeile nicht mehr gilt. Wählen Sie dann links ihr Feld.',
+      answers: { none: 'Nicht gelesen: Jede Zeile wird als gültig übernommen' },
+    },
+    'part-paid': {
+      ask: n => `Weniger bezahlt als der Preis: ${rows(n)}. Was sind sie?`,
+      answers: {
+        unpaid: 'Reservierungen: Tragen Sie ihre Anzahlungen danach hier ein',
+        paid: 'Ganz bezahlt',
+      },
+    },
+    'other-day': {
+      ask: n => `Vorstellungen dieser Produktionen an einem Tag, der in der Datei fehlt: ${count(n)}.`,
+      answers: { further: 'Das sind weitere Vorstellungen', moved: 'Der Tag hat sich geändert' },
     },
     twice: {
       ask: n => `Mehrmals in der Datei: ${count(n)}.`,
@@ -325,8 +350,11 @@ export const importsText: Catalogue['importsText'] = {
     'no-name': () => 'Sie hat keinen Namen.',
     'no-code': () => 'Sie hat keinen Code.',
     'no-time': value => `„${value}“ hat keine Uhrzeit.`,
-    date: value =>
-      value ? `„${value}“ ist kein Datum, oder passt nicht zum Beginn.` : 'Sie hat kein Datum.',
+    date: value => (value ? `„${value}“ ist kein vollständiges Datum.` : 'Sie hat kein Datum.'),
+    'time-order': value => `„${value}“ liegt auf der falschen Seite des Beginns.`,
+    'no-balance': () => 'Die Karte ist teilweise eingelöst, und keine Spalte nennt den Rest.',
+    'only-for': value =>
+      `Er ist durch „${value}“ eingeschränkt, was ein Import nicht übernehmen kann. Legen Sie ihn von Hand an.`,
     sum: value =>
       value ? `„${value}“ ist kein Betrag in dieser Währung, oder ist zweideutig.` : 'Sie hat keinen Betrag.',
     number: value => `„${value}“ ist keine ganze Zahl.`,
@@ -396,7 +424,8 @@ export const importsText: Catalogue['importsText'] = {
     takeBack: 'Zurücknehmen',
     ask: file => `Alles zurücknehmen, was „${file}“ gebracht hat? Was seither benutzt wurde, bleibt.`,
     answers: { yes: 'Zurücknehmen', no: 'Behalten' },
-    takenBack: n => `Zurückgenommen: ${rows(n)}.`,
+    takenBack: (n, areTickets) =>
+      `Zurückgenommen: ${areTickets ? counted(n, 'Ticket', 'Tickets') : rows(n)}.`,
     stay: 'Diese wurden seither benutzt oder geändert, und bleiben:',
   },
   out: {

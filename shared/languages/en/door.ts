@@ -15,7 +15,7 @@ export const doorText = {
     'other-day': 'Another day',
     'other-door': 'Another door',
     forged: 'Forged',
-    unreadable: 'Scan again',
+    unreadable: 'Code not known',
     receipt: 'Not a ticket',
     ask: 'Please ask',
     'not-in': 'Was not in',
@@ -31,7 +31,8 @@ export const doorText = {
     cancelled: 'This performance does not take place.',
     'other-day': 'This pass is not valid today.',
     forged: 'No till of this house has printed this code.',
-    unreadable: 'That was a part of a code, or no ticket. You can also type the name or the seat.',
+    unreadable:
+      'Scan once more, or type the name or the seat. If that fails, send the guest to the box office.',
     receipt: 'This is an order’s number. Ask for the tickets or the name.',
     'not-in': 'No door has let this ticket in.',
     'no-reentry': 'Guests who leave this performance cannot come in again.',

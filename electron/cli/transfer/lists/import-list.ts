@@ -154,7 +154,10 @@ async function takeBack(imports: Imports, kind: ListKind, name: string): Promise
   if (!isIt) throw new CommandFailure(`The house has no import of ${name}, or it was taken back.`)
   const { undone, stay } = await imports.takeBack(commandActor(), { importId: isIt.importId })
   const { lines, result } = plainReport(
-    [text.earlier.takenBack(undone), ...(stay.length > 0 ? [text.earlier.stay, ...stay] : [])],
+    [
+      text.earlier.takenBack(undone, kind === 'tickets'),
+      ...(stay.length > 0 ? [text.earlier.stay, ...stay] : []),
+    ],
     true,
   )
   return { lines, result: { ...result, undone, stay } }

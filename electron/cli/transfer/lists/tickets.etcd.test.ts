@@ -347,11 +347,16 @@ it('lets an old barcode follow a ticket that is collected alone, and keeps its p
   await staff.orders.splitReservation({ orderId: whole.orderId, places, newOrderId: newId() })
   await staff.orders.collect({ ...stepOn(await orderWith('71')), payments: cash(9_00) })
   expect([await scan('71'), await scan('72'), await scan('73')]).toEqual(['admitted', 'unpaid', 'refunded'])
-  expect((await house.imported('a.csv', file('paid'))).said).toContain(
-    'Different here, and left as they are: 2',
-  )
+  for (const state of ['reserved', 'paid'])
+    expect(await house.imported('a.csv', file(state))).toMatchObject({
+      written: 0,
+      proof: [{ old: { tickets: 2 }, new: { tickets: 2 } }],
+    })
   await staff.orders.collect({ ...stepOn(await orderWith('72')), payments: cash(9_00) })
-  expect((await orderWith('72')).seller).toBe((await orderWith('71')).seller)
+  expect(await orderWith('72')).toMatchObject({
+    seller: (await orderWith('71')).seller,
+    sellerName: 'Sold before',
+  })
   await agreesWithBookKeeper()
 })
 

@@ -31,7 +31,12 @@ export function houseTermsOf(state: ReplicaState): HouseTerms {
   const performances = [...state.houses.values()].flatMap(house => {
     if (!house.event) return []
     const { eventId, name, start, location, brought, postponement } = house.event.value
-    const areas = [...house.areas].flatMap(([areaId, { area }]): HouseArea | [] =>
+    // The largest comes first, and is the usual one for a ticket without a seat.
+    const bySize = [...house.areas].sort(
+      ([a, one], [b, other]) =>
+        (other.area?.value.capacity ?? 0) - (one.area?.value.capacity ?? 0) || a.localeCompare(b),
+    )
+    const areas = bySize.flatMap(([areaId, { area }]): HouseArea | [] =>
       area
         ? { ...(area.value.kind === 'seated' && seated(area.value.sectionId)), areaId, name: area.value.name }
         : [],

@@ -6,5 +6,5 @@ export function asServed({ staff }: Pick<ReplicaState, 'staff'>, order: Order): 
   const { paymentId = '' } = order.payments.findLast(({ receipt }) => receipt) ?? {}
   const by =
     order.steps?.find(({ operationId }) => paymentId.startsWith(`${operationId}.`))?.by ?? order.seller
-  return by === order.seller ? order : { ...order, sellerName: staff.get(by)?.name ?? by }
+  return by === order.seller && !order.elsewhere ? order : { ...order, sellerName: staff.get(by)?.name ?? by }
 }

@@ -110,11 +110,9 @@ export async function planned(
   return { order, deal, others, ...made }
 }
 
-/** An imported reservation has no seller in the house, until one takes its money. */
+/** An imported reservation has no seller in the house, until one takes its money. It goes on naming who made it. */
 const withSeller = ({ order, action }: StepPlan, by: Approved): Order =>
-  action === 'sale' && order.terminalId === tillElsewhere
-    ? { ...order, seller: by.username, sellerName: by.name }
-    : order
+  action === 'sale' && order.terminalId === tillElsewhere ? { ...order, seller: by.username } : order
 
 function awaitingApproval(done: DoneAlone): Other {
   const key = aloneKey(done)

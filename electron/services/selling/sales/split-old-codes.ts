@@ -16,7 +16,9 @@ export function withOldCodes<Goes extends Pick<Order, 'lines'>>(
     own => !own.isCancelled && goes.lines.some(line => isSamePlace(line, own)),
   )
   // The old order goes on listing them, so that a later file does not bring them again.
-  const tickets = elsewhere.tickets.map(own => (going.includes(own) ? { ...own, code: undefined } : own))
+  const tickets = elsewhere.tickets.map(own =>
+    going.includes(own) ? { ...own, code: undefined, isSplitOff: true } : own,
+  )
   const prefixes = new Set(going.flatMap(({ code }) => (code ? oldCodePrefix(code) : [])))
   const isLeft = (prefix: string) => tickets.some(({ code }) => code && oldCodePrefix(code) === prefix)
   return {

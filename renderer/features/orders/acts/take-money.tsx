@@ -56,7 +56,7 @@ export function TakeMoney({
     return isDone
   }
   return (
-    <section aria-label={title} className="grid grid-cols-1 gap-3">
+    <section aria-label={title} data-takes-money className="grid grid-cols-1 gap-3">
       <header className="flex items-center justify-between gap-2">
         <h2 className="text-panel">{title}</h2>
         <Button kind="quiet" size="small" keys={ordersText.keys.escape} onClick={onLeave}>

@@ -4,7 +4,7 @@ import type { MovedSeat, Order, OrderStep, Payment, Refund } from '#shared/order
 import { beganUnpaid, madeAt } from '#shared/orders/order-rules'
 
 /** How an order began. */
-export type Beginning = 'sold' | 'reserved' | 'invoiced' | 'begun'
+export type Beginning = 'sold' | 'reserved' | 'invoiced' | 'begun' | 'imported'
 
 /** One entry of an order's history, as data; the page puts it into words. */
 export interface Happening {
@@ -38,7 +38,7 @@ export function timelineOf({
   const name = (username: string) => people[username] ?? username
   const happened = steps.map(step => happeningOf(order, step, name, said[step.operationId] ?? {}))
   const known = new Set(steps.map(({ operationId }) => operationId))
-  return [beginningOf(order), ...happened, ...unrecorded(order, known, name)]
+  return [beginningOf(order), ...cancelledByFiles(order), ...happened, ...unrecorded(order, known, name)]
     .reverse()
     .sort((one, other) => (one.at < other.at ? 1 : one.at > other.at ? -1 : 0))
 }
@@ -61,8 +61,30 @@ function beginningOf(order: Order): Happening {
     payments: what === 'sold' || what === 'begun' ? payments.filter(isOf(orderId)).map(asFirstBooked) : [],
     // The order no longer says how many tickets a changed reservation began with.
     tickets:
-      (!wasChanged && lines.length + (order.cancelled ?? []).flatMap(own => own.lines).length) || undefined,
+      (!wasChanged &&
+        lines.length +
+          (order.cancelled ?? []).flatMap(own => own.lines).length +
+          cancelledTimes(order).length) ||
+      undefined,
   }
+}
+
+const cancelledTimes = ({ elsewhere }: Order) =>
+  elsewhere?.tickets.flatMap(own => own.cancelledAt ?? []) ?? []
+
+function cancelledByFiles(order: Order): Happening[] {
+  const times = cancelledTimes(order)
+  return [...new Set(times)].map(at => ({
+    id: at,
+    at,
+    what: 'cancelled-by-file',
+    who: order.sellerName,
+    terminalId: undefined,
+    payments: [],
+    refunds: [],
+    said: {},
+    tickets: times.filter(own => own === at).length,
+  }))
 }
 
 /** The ids of the initial payments begin with the order's id; those of a step's payments, with the step's id. */
@@ -77,6 +99,8 @@ function asFirstBooked(payment: Payment): Payment {
 function howItBegan(order: Order): Beginning {
   const { status, invoice, steps = [] } = order
   if (invoice) return 'invoiced'
+  // An imported order does not keep whether its cancelled tickets were paid.
+  if (order.elsewhere && order.lines.length === 0) return 'imported'
   if (beganUnpaid(order)) return 'reserved'
   const waited = status === 'paying' || steps.some(({ action }) => isAction(action, ...settlements))
   return waited ? 'begun' : 'sold'

@@ -13,8 +13,8 @@ import { useExchangeNow } from '../exchange'
 import { keyOf } from '../keys/keys'
 import { closeTool, toggleTool } from './basket-tool'
 import { LineForm } from './line-form'
-import { PriceForm } from './price-form'
 
+const PriceForm = loadedBeside('PriceForm', () => import('./price-form'))
 const HouseTool = loadedBeside('HouseTool', () => import('../house-seats/house-tool'))
 
 /** What can be done with the basket besides paying it. */

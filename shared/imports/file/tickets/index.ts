@@ -19,7 +19,7 @@ const codesIn = (cell: string) => cell.split(/[,;|]\s*|\n/).filter(Boolean)
 
 export const ticketReader: Reader<'tickets', Sold> = {
   dates: ['start', 'soldAt'],
-  sums: ['price', 'total'],
+  sums: ['price', 'total', 'paidSum'],
 
   begin(reading, column) {
     const performanceOf = performanceFinder(reading)
@@ -71,7 +71,9 @@ export const ticketReader: Reader<'tickets', Sold> = {
       if (seats.length > 0 && !isOnPlan && meant.areas.length > 0) reading.ask('no-plan', shown)
       const anywhere = isOnPlan ? {} : areaFor(reading, meant, row.text('area'), priceName)
       if (!anywhere) {
-        const article = [priceName, row.text('total') ?? row.text('price')].filter(Boolean).join(' ')
+        const article = [priceName, row.text('total') ?? row.text('paidSum') ?? row.text('price')]
+          .filter(Boolean)
+          .join(' ')
         if (!isVoid) order.notes = [order.notes, article].filter(Boolean).join('; ')
         return undefined
       }
@@ -86,7 +88,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
       if (isVoid) reading.ask('cancelled', shown)
       else {
         if (state === 'unpaid') reading.ask('unpaid', shown)
-        if (!row.text('price') && !row.text('total')) reading.ask('no-price', shown)
+        if (!row.text('price') && !row.text('total') && !row.text('paidSum')) reading.ask('no-price', shown)
         if (!order.at && !agency && !isOver && state === 'paid') reading.ask('undated', '')
         if (typeof is !== 'string' && !is.plan) is.capacity = (is.capacity ?? 0) + sale.tickets
       }
@@ -140,10 +142,11 @@ export const ticketReader: Reader<'tickets', Sold> = {
 
 /** What the house has kept for a row. `price` is for one ticket, and `total` for all. */
 function sumOf(row: TicketRow, tickets: number, usual?: string) {
-  const currency = row.currency(row.text('price') ?? row.text('total'), usual)
-  const [price, total, refunded = 0] = (['price', 'total', 'refunded'] as const).map(field =>
-    row.minor(field, currency),
-  )
+  const currency = row.currency(row.text('price') ?? row.text('total') ?? row.text('paidSum'), usual)
+  const [price, given, paidSoFar, outstanding = 0, refunded = 0] = (
+    ['price', 'total', 'paidSum', 'outstanding', 'refunded'] as const
+  ).map(field => row.minor(field, currency))
+  const total = given ?? (paidSoFar === undefined ? undefined : paidSoFar + outstanding || undefined)
   const paid = price !== undefined && (tickets === 1 || total === undefined) ? price * tickets : (total ?? 0)
   return { minor: Math.max(0, paid - refunded), currency }
 }

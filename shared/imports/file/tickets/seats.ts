@@ -26,13 +26,19 @@ export const labelKey = (label: string): string =>
 
 const rangeAtMost = 100
 
-/** `12, 13`, `12-14` and `F12-F14` are several seats. */
+/** `12, 13`, `12-14` and `Stalls F12-F14` are several seats. */
 function eachIn(cell: string, hasRow: boolean): string[] {
+  const [, before, seats = ''] =
+    /^(\D*\p{L}{3}(?:,? row [a-z]{1,2})?(?:,? seats?)?)[,:]? (.+)$/iu.exec(cell) ?? []
+  const several = before ? eachIn(seats, hasRow || /\b(row|reihe)\b/i.test(before)) : []
+  if (several.length > 1) return several.map(own => `${before} ${own}`)
   const [, row = '', from, to] = /^([a-z]{0,2}) ?(\d+) ?[-–] ?\1?(\d+)$/i.exec(cell) ?? []
   const count = Number(to) - Number(from) + 1
   if ((hasRow || row) && count > 1 && count <= rangeAtMost)
     return Array.from({ length: count }, (_, n) => `${row}${Number(from) + n}`)
-  const parts = cell.split(/ ?[,;+&] ?/)
+  const [first = '', ...more] = cell.split(/ ?[,;+&] ?| and | und /)
+  const ofFirst = /^[a-z]{1,2}(?= ?\d)/i.exec(first)?.[0] ?? ''
+  const parts = [first, ...more.map(part => (/^\d/.test(part) ? ofFirst + part : part))]
   return parts.every(part => (hasRow ? /^\d+[a-z]?$/i : /^[a-z]{1,2} ?\d+[a-z]?$/i).test(part))
     ? parts
     : [cell]

@@ -1,7 +1,7 @@
 import { joined } from '../../../base/folded'
 import type { Entry } from '../../entries'
 import type { Reading } from '../reading'
-import type { Row } from '../row'
+import { minorIn, type Row } from '../row'
 
 type State = Entry<'tickets'>['state']
 
@@ -33,6 +33,13 @@ export function stateOf(row: Row<'tickets'>, reading: Reading): State {
         words.find(([, own]) => own.test(joined(cell)))?.[0] ??
         reading.askAbout('status', '', { about: cell }).answer,
     )
-  if (said.includes('cancelled') || row.flag('isCancelled')) return 'cancelled'
-  return said.includes('unpaid') || row.flag('isPaid') === false ? 'unpaid' : 'paid'
+  if (said.includes('cancelled') || row.isMarked('isCancelled')) return 'cancelled'
+  if (said.includes('unpaid') || row.flag('isPaid') === false) return 'unpaid'
+  const [price, total, paid, outstanding] = (['price', 'total', 'paidSum', 'outstanding'] as const).map(
+    field => minorIn(row.text(field) ?? '', row.currency(row.text(field))),
+  )
+  if (outstanding && paid === 0) return 'unpaid'
+  const isShort = said.length === 0 && paid !== undefined && paid < (total ?? price ?? 0)
+  const isInDoubt = outstanding ?? isShort
+  return isInDoubt ? reading.ask('part-paid', row.text('order') ?? row.text('name') ?? '') : 'paid'
 }

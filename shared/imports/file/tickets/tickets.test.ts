@@ -81,6 +81,9 @@ it.each([
   ['Circle, Row A, Seat 2', ['Circle A 2']],
   ['Box 1 seat 2', ['Box 1 2']],
   ['F12, F13', ['Stalls F 12', 'Stalls F 13']],
+  ['Stalls F9-F10', ['Stalls F 9', 'Stalls F 10']],
+  ['Circle A1, 2', ['Circle A 1', 'Circle A 2']],
+  ['Circle, Row A, Seats 1-2', ['Circle A 1', 'Circle A 2']],
   ['F12-14', ['Stalls F 12', 'Stalls F 13', 'Stalls F 14']],
 ])('finds the seats of “%s”', (cell, seats) => {
   expect(withSeat(cell)).toMatchObject({ seats, reasons: [] })
@@ -171,4 +174,25 @@ it('makes past performances as history, on the plan that has their seats or with
     { capacity: 7 },
   ])
   expect([reasons, read(lines, { 'new-performances': 'make' }).reasons]).toEqual([['5 no-performance'], []])
+})
+
+it('takes a column of dates for the date, whatever its heading', () => {
+  expect(read(['Show,Performance,Seat,Price', 'Salt Road,28.03.2027 19:30,F1,20']).reasons).toEqual([
+    '2 no-performance',
+  ])
+})
+
+it('makes a reservation of what is outstanding, asks about a part, and reads a date of cancellation', () => {
+  const lines = [
+    'Order,Event,Seats,Price,Amount paid,Outstanding,Date cancelled',
+    'A,Salt Road,F1,12.50,12.50,0.00,',
+    'B,Salt Road,F2-3,25.00,0.00,25.00,',
+    'C,Salt Road,F4-5,25.00,10.00,15.00,',
+    'D,Salt Road,F6,12.50,12.50,0.00,20.12.2026',
+  ]
+  expect(read(lines).asked['part-paid']).toBe('open')
+  const { entries } = read(lines, { 'part-paid': 'unpaid' })
+  expect(entries.map(own => `${own.order.number} ${own.state} ${own.tickets[0]?.priceMinor}`).sort()).toEqual(
+    ['A paid 1250', 'B unpaid 1250', 'C unpaid 1250', 'D cancelled 1250'],
+  )
 })

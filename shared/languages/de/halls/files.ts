@@ -204,6 +204,10 @@ const unreadable: Text['unreadable'] = {
     what: 'Das ist ein PDF; daraus lassen sich keine Plätze lesen.',
     next: 'Bitten Sie um die Zeichnung als SVG, oder zeichnen Sie im Editor ein Bild davon nach.',
   }),
+  archive: () => ({
+    what: 'Das ist ein Archiv mit mehreren Dateien.',
+    next: 'Entpacken Sie es, und wählen Sie die Datei des Plans.',
+  }),
   'old-workbook': () => ({
     what: 'Das ist eine alte oder passwortgeschützte Office-Datei.',
     next: 'Speichern Sie sie als .xlsx ohne Passwort oder als CSV.',

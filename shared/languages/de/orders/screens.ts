@@ -149,6 +149,8 @@ export const ordersText: Catalogue['ordersText'] = {
     reserved: 'Reserviert',
     invoiced: 'In Rechnung gestellt',
     begun: 'Verkauf begonnen',
+    imported: 'Bestellt',
+    'cancelled-by-file': 'Durch eine importierte Liste storniert',
     'payment-begun': 'Kartenzahlung begonnen',
     sale: 'Bezahlt',
     deposit: 'Angezahlt',

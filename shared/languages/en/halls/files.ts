@@ -194,6 +194,10 @@ const unreadable: Record<Unreadable, (figure: number) => Sentence> = {
     what: 'This is a PDF, and seats cannot be read from it.',
     next: 'Ask for the drawing as SVG, or trace a picture of it in the editor.',
   }),
+  archive: () => ({
+    what: 'This is an archive of several files.',
+    next: 'Unpack it, and choose the plan’s file.',
+  }),
   'old-workbook': () => ({
     what: 'This is an old or a password-protected Office file.',
     next: 'Save it as .xlsx without a password, or as CSV.',

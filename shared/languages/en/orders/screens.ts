@@ -161,6 +161,8 @@ export const ordersText = {
     reserved: 'Reserved',
     invoiced: 'Put on an invoice',
     begun: 'Sale begun',
+    imported: 'Ordered',
+    'cancelled-by-file': 'Cancelled by an imported list',
     'payment-begun': 'Card payment started',
     sale: 'Paid',
     deposit: 'Deposit paid',
@@ -191,7 +193,13 @@ export const ordersText = {
     'seats-moved': 'Moved with the performance to a new plan',
     'brought-back': 'Recovered after it had gone missing',
   } satisfies Record<
-    'sold' | 'reserved' | 'invoiced' | 'begun' | Exclude<OrderActionName, 'reservation' | 'invoice-issued'>,
+    | 'sold'
+    | 'reserved'
+    | 'invoiced'
+    | 'begun'
+    | 'imported'
+    | 'cancelled-by-file'
+    | Exclude<OrderActionName, 'reservation' | 'invoice-issued'>,
     string
   > as Record<string, string>,
   otherStep: 'Changed',

@@ -4,6 +4,7 @@ import { isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { stateOf } from '#shared/orders/order-states'
 import { keyspace } from '../../../../keyspace'
 import { caughtUp } from '../../../../terminal/caught-up'
+import { instantOf } from '../../../../terminal/clock'
 import { orderKey } from '../../../orders'
 import { customerShelf } from '../customers'
 import { eventShelf } from '../events'
@@ -50,6 +51,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   const packages = once(() => openPackages(occasion))
   const lists = once(() => openLists(occasion))
   const seat = createSeating(parts, orders, places)
+  const began = instantOf(clock)
   const matched = new WeakSet<OldTicket>()
   const drafts = new Set<Known>()
   /** The last order with a valid row, and the last with one that did not come in. */
@@ -129,7 +131,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     const known = matches.filter(own => own !== undefined)
     const valid = known.filter(({ old }) => !old.isCancelled)
     if (valid.some(({ order }) => !order.isOpen)) return { fate: 'kept' }
-    for (const { order, old } of valid) replace(order, old, { ...old, isCancelled: true })
+    for (const { order, old } of valid) replace(order, old, { ...old, isCancelled: true, cancelledAt: began })
     return { fate: valid.length > 0 ? 'changed' : 'void' }
   }
 
@@ -169,18 +171,22 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     }
 
     const isPaid = entry.state === 'paid'
-    const differs = entry.tickets.map(({ areaId, slot, code, priceMinor }, n) => {
+    const isOther = entry.tickets.map(({ areaId, slot, code, priceMinor }, n) => {
       const { order, old } = matches[n] ?? {}
       if (!order || !old) return true
       const hasMoved =
         old.eventId !== eventId || (slot !== undefined && (slot !== old.slot || areaId !== old.areaId))
-      // A ticket that the house has sold itself comes from its own export.
-      const hasOtherMoney =
-        (order.isOpen || order.held) && (priceMinor !== old.priceMinor || isPaid !== order.isPaid)
-      return Boolean(old.isCancelled || hasMoved || hasOtherMoney || (code && code !== old.code))
+      const hasOtherPrice = isImported(order) && priceMinor !== old.priceMinor
+      const hasOtherCode = code && code !== old.code && !old.isSplitOff
+      return Boolean(old.isCancelled || hasMoved || hasOtherPrice || hasOtherCode)
     })
-    if (!differs.includes(true))
-      return { fate: matches.every(own => own && isStillThere(own)) ? 'same' : 'kept' }
+    const differs = matches.map(
+      (own, n) => isOther[n] || (own && isImported(own.order) && own.order.isPaid !== isPaid),
+    )
+    const isThere = matches.every(own => own && isStillThere(own))
+    if (!differs.includes(true)) return { fate: isThere ? 'same' : 'kept' }
+    if (isThere && !isOther.includes(true) && matches.some(own => !own?.order.isOpen))
+      return { fate: 'unpaid-here' }
     if (matches.some((own, n) => differs[n] && own?.order.isOpen === false)) return { fate: 'kept' }
     // The file may have moved a ticket that the house has changed since. A further one would double it.
     const isChangedHere = (own: Known) =>
@@ -262,7 +268,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
 
     async take(entry, turn) {
       let { fate, refused } = await decide(entry, turn)
-      if (fate === 'refused' || fate === 'kept') lacking = entry.order.key
+      if (fate === 'refused' || fate === 'kept' || fate === 'unpaid-here') lacking = entry.order.key
       else if (entry.state !== 'cancelled') listed = entry.order.key
       const isWhole = entry.order.isWhole && !turn.goesOn && listed === entry.order.key && lacking !== listed
       if (isWhole && (await cancelRest(entry, turn))) fate = 'replaces'
@@ -291,8 +297,12 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   }
 }
 
+/** Any other order is the house's own, and its rows come from the house's export. */
+const isImported = ({ isOpen, held }: Known) => isOpen || held !== undefined
+
 /** Whether the house has left a ticket on its place. */
 const isStillThere = ({ order: { held, isOpen }, old }: Match): boolean =>
   isOpen ||
   !held ||
+  old.isSplitOff === true ||
   (stateOf(held.value).keepsPlacesAs !== 'none' && keptLines(held.value).some(line => isSamePlace(line, old)))

@@ -1,0 +1,116 @@
+import { expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
+import { type Entry, floorId } from '#shared/imports/entries'
+import { bringInParts } from '#shared/imports/in-parts'
+import { auditKeyspace } from '../../../audit/audit-keyspace'
+import { checkFigures } from '../../../book-keeper'
+import { allUnder } from '../../../cluster/all-under'
+import { keyspace } from '../../../keyspace'
+import { createReplica } from '../../../replica'
+import { createImports } from '../../../services/imports/lists/service'
+import type { Book } from '../../../terminal/book'
+import { systemClock } from '../../../terminal/clock'
+import { stepOn } from '../../../testing/goods-house'
+import { startImporting } from '../../../testing/importing'
+import { quietLog } from '../../../testing/log'
+import { openDates } from '../../../testing/season-house'
+import { answerOf } from '../../testing'
+import { commandActor, commandBook } from '../../trail'
+
+const start = () => startImporting(answerOf, keys => openDates(keys, ['play', 'gala']))
+
+const past = {
+  name: 'Old Gig',
+  production: 'old gig',
+  start: '2020-02-01T19:30:00.000Z',
+  currency: 'EUR',
+  capacity: 2,
+  isOnSale: false,
+}
+const entries = ['play', 'gala', past].flatMap((performance, n) =>
+  [0, 1].map(
+    (slot): Entry<'tickets'> => ({
+      order: {
+        key: `K${slot}${n}`,
+        buyer: { name: `Guest ${slot}`, email: `guest${slot}@example.org` },
+      },
+      performance,
+      state: 'paid',
+      currency: 'EUR',
+      season: slot > 0 ? 'Fridays' : undefined,
+      tickets: [
+        { areaId: performance === past ? floorId : 'stalls', slot, code: `${n}${slot}`, priceMinor: 20_00 },
+      ],
+    }),
+  ),
+)
+
+it('leaves a sound house wherever the power is cut, and doubles nothing when the file comes again', async () => {
+  const house = await start()
+  await using _ = { [Symbol.asyncDispose]: house.close }
+  const { keys: connection, staff } = house.foyer
+  await staff.imports.bring({
+    importId: newId(),
+    fileName: 'a.csv',
+    isTrial: false,
+    isLast: true,
+    part: { kind: 'customers', entries: [{ name: 'Guest 0', email: 'guest0@example.org' }] },
+  })
+  /** A new process, which dies after its first transaction. @returns whether it had none to send */
+  async function isDone() {
+    const replica = createReplica({ connection, log: quietLog, now: systemClock.now })
+    await replica.ready
+    const whole = commandBook(connection)
+    const cut = new Error('The power is cut')
+    const book: Book = {
+      ...whole,
+      administer: change => whole.administer(change).then(() => Promise.reject(cut)),
+    }
+    const imports = createImports({ connection, replica, book, clock: systemClock })
+    const bring = { fileName: 'b.csv', isTrial: false, goesOn: () => true }
+    return bringInParts(
+      { kind: 'tickets', entries },
+      { ...bring, bring: part => imports.bring(commandActor(), part) },
+    )
+      .then(
+        () => true,
+        (error: unknown) => (error === cut ? false : Promise.reject(error)),
+      )
+      .finally(() => replica.close())
+  }
+  let cuts = 0
+  for (; !(await isDone()); cuts++) expect((await auditKeyspace(connection)).violations).toEqual([])
+  expect(cuts).toBeGreaterThan(1)
+  const count = async (prefix: string) => (await allUnder(connection, prefix)).length
+  const kinds = [keyspace.order, keyspace.claim, keyspace.package, keyspace.email]
+  expect(await Promise.all(kinds.map(kind => count(kind.prefix())))).toEqual([6, 6, 1, 2])
+}, 60_000)
+
+it('follows an imported order through a merge and a postponement, also when the file comes again', async () => {
+  const house = await start()
+  await using _ = { [Symbol.asyncDispose]: house.close }
+  const { staff, keys } = house.foyer
+  const file = ['Order,Barcode,Event ID,Seat,Price,Name,Email', 'K1,71,play,1/1,28,Ida Varga,ida@example.org']
+  await house.imported('a.csv', file)
+  async function orderWith(text: string) {
+    const { rows } = await staff.orders.find({ of: { by: 'text', text } })
+    return staff.orders.get({ orderId: rows[0]?.orderId ?? '' })
+  }
+  const order = await orderWith('71')
+  await staff.customers.create({ username: 'ida', name: 'Ida Lindqvist' })
+  await staff.customerRecords.merge({ username: order.buyer ?? '', into: 'ida' })
+  expect((await orderWith('Lindqvist')).orderId).toBe(order.orderId)
+
+  const eventId = 'play'
+  const seenStart = order.lines[0]?.eventStart ?? ''
+  const later = new Date(Date.parse(seenStart) + 9 * 86_400_000).toISOString()
+  await staff.cancelling.postpone({ eventId, seenStart, start: later })
+  expect(await house.imported('a.csv', file)).toMatchObject({ written: 0, ok: true })
+  await staff.cancelling.giveUp({
+    ...stepOn(order),
+    eventId,
+    places: [{ eventId, areaId: 'stalls', slot: 0 }],
+  })
+  expect((await orderWith('71')).refunds).toMatchObject([{ status: 'due', amountMinor: 28_00 }])
+  expect((await checkFigures(keys, quietLog)).differences).toEqual([])
+})

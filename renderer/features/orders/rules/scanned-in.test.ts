@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest'
+import { scannedPaper } from '#shared/moves/moved-tickets'
+import { anOrder } from '../testing/order'
+import { scannedIn } from './scanned-in'
+import { timelineOf } from './timeline'
+
+const sold = anOrder()
+const [line] = sold.lines
+if (!line) throw new Error('The order has no ticket')
+const place = { eventId: line.eventId, areaId: line.areaId, slot: line.slot, priceMinor: 20_00 }
+const cancelledAt = '2099-01-01T10:00:00.000Z'
+const tickets = [
+  { ...place, code: '71', isCancelled: true, cancelledAt },
+  { ...place, code: '72' },
+]
+const order = { ...sold, elsewhere: { tickets } }
+
+it('takes a cancelled barcode for no ticket, even if a valid one has its place', () => {
+  const papers = ['71', '72']
+    .map(code => scannedIn(order, code))
+    .map(own => own && scannedPaper(order, own).is)
+  expect(papers).toEqual(['given-up', 'valid'])
+})
+
+it('keeps in the history what a later file has cancelled', () => {
+  expect(timelineOf({ order, people: {}, said: {} })).toMatchObject([
+    { what: 'cancelled-by-file', at: cancelledAt, tickets: 1 },
+    { what: 'sold', tickets: sold.lines.length + 1 },
+  ])
+})

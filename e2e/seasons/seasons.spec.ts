@@ -55,6 +55,19 @@ test(
       subscribers: [{ name: 'Maura Cotter', state: 'new' }],
       figures: { sold: 2, salesMinor: 200_02 },
     })
+    const ids = { basketId: newId(), orderId: newId() }
+    await terminal.seasons.hold({
+      ...ids,
+      packageId: 'six',
+      eventIds,
+      priceTypes: ['adult'],
+      isOnCard: false,
+    })
+    await terminal.selling.reserve({
+      ...ids,
+      buyer: 'maura',
+      until: new Date(Date.now() + 600_000).toISOString(),
+    })
     await close()
 
     await counter.openEvent('Night Freight')
@@ -81,6 +94,15 @@ test(
     await page.getByRole('button', { name: /Pick Three/ }).click()
     await hand.press('Alt+1', 'Alt+2', 'Alt+4', 'Alt+5')
     await expect(page.getByText('3 of 3 chosen')).toBeVisible()
+    await hand.press('Escape')
+
+    await hand.press('Control+s')
+    await page.getByRole('button', { name: /Six/ }).click()
+    await hand.press('F1', 'Enter')
+    await basket.getByRole('combobox').fill('Maura Cotter')
+    await expect(page.getByRole('option', { name: /Maura Cotter/ }).first()).toBeVisible()
+    await hand.press('Enter')
+    await expect(basket).toContainText('Maura Cotter has a reservation of this package')
     await hand.press('Escape')
 
     // A season ticket that was let go does not come back as single tickets.
@@ -134,6 +156,7 @@ test('a manager makes next season’s package and renews, and a cashier takes th
   await page.getByRole('button', { name: 'Reserve the seats' }).click()
   await page.getByRole('button', { name: 'Reserve and write' }).click()
   await expect(page.getByText('1 season ticket reserved for 1 subscriber.')).toBeVisible()
+  await expect(page.getByText(/This will reserve/)).toBeHidden()
   const subscribers = page.getByRole('table', { name: 'Subscribers' })
   await expect(subscribers).toContainText(/Cotter, Maura.*Not paid yet/)
 

@@ -101,6 +101,7 @@ export function goodsRows<Line extends Pick<GoodsLine, 'articleId' | 'code' | 'p
   return [...rows.values()]
 }
 
+/** Whether the goods have a donation. */
 export const hasDonation = ({
   goods = [],
 }: {

@@ -178,14 +178,24 @@ it('names the subscriber on the card, and the donor on the receipt', async () =>
   await staff.customers.create({ username: 'ada', name: 'Ada Byrne' })
   const order = await sell(wishOf(0), { isOnCard: true, buyer: 'ada' })
   const goods = [{ kind: 'donation' as const, priceMinor: 5_00 }]
+  const places = order.lines.slice(0, 1).map(placeOf)
+  await staff.orders.refund({
+    orderId: order.orderId,
+    operationId: newId(),
+    places,
+    amountMinor: 20_00,
+    to: { method: 'donation' },
+  })
   const orderId = newId()
   await staff.selling.sellGoods({ orderId, currency: 'EUR', goods, payments: cash(5_00), buyer: 'ada' })
   for (const asked of [
     { orderId: order.orderId, what: 'tickets' },
     { orderId, what: 'receipt' },
+    { orderId: order.orderId, what: 'refund' },
   ] as const) {
     const [page] = await printedPages(Buffer.from((await staff.paper.pdf(asked)).base64, 'base64'))
     expect(page?.text, asked.what).toContain('AdaByrne')
+    expect(page?.text).not.toContain('−€20')
   }
 })
 

@@ -30,7 +30,9 @@ it('books donations on their own account, without tax or fee, and never as ticke
     goods: donation(2_00),
     payments: card(50_00),
   })
-  await page.selling.sellGoods(alone(99_999_00))
+  for (const username of ['klara', 'clara']) await page.customers.create({ username, name: username })
+  await page.selling.sellGoods({ ...alone(99_999_00), buyer: 'klara' })
+  await page.customerRecords.merge({ username: 'klara', into: 'clara' })
   await expect(page.selling.sellGoods(alone(0))).rejects.toMatchObject({ code: 'BAD_REQUEST' })
   const to = { method: 'donation' as const }
   await page.orders.refund({ ...on(order), places: placesOf(order), amountMinor: 15_00, to })
@@ -49,6 +51,7 @@ it('books donations on their own account, without tax or fee, and never as ticke
   await house.books(async read => {
     expect(await read('by-goods', 0)).toEqual([['donations', 2, 100_001_00, 0, 100_001_00]])
     expect((await read('donors', 0)).map(row => row.at(-1))).toEqual([2_00 + 15_00 + 32_00, 99_999_00])
+    expect((await read('donors', 0)).at(-1)).toContain('clara')
     expect((await read('by-shift', 0)).map(row => row[3]).sort(), 'as in a Z report').toEqual([
       'card',
       'cash',

@@ -76,6 +76,14 @@ export function chosen(filter: ReportFilter, isOneOfMany: boolean): string {
     counted AS NOT MATERIALIZED (${countedFor(filter)})`
 }
 
+/** Joins an order's buyer as `people`. After a merge, that is the record that was kept. */
+const buyerToday = `
+    LEFT JOIN (
+      WITH RECURSIVE kept AS (
+        SELECT username, name, phone FROM people WHERE merged_into IS NULL
+        UNION ALL SELECT people.username, kept.name, kept.phone FROM people JOIN kept ON merged_into = kept.username)
+      FROM kept) AS people ON username = customer`
+
 /** What a row of `goods` is listed under. */
 const extraName = "CASE kind WHEN 'gift' THEN 'gift-cards' WHEN 'donation' THEN 'donations' ELSE name END"
 
@@ -208,7 +216,7 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
           UNION ALL SELECT day, order_id, -amount_minor FROM chosen_payments WHERE method = 'donation')
         GROUP BY ALL)
     SELECT given.day, order_id, number, coalesce(people.name, orders.name), coalesce(orders.phone, people.phone), amount
-    FROM given JOIN orders USING (order_id) LEFT JOIN people ON username = customer
+    FROM given JOIN orders USING (order_id) ${buyerToday}
     WHERE amount <> 0 ORDER BY given.day, number`,
   'by-day': `SELECT day, ${summed} FROM chosen GROUP BY day ORDER BY day`,
   'by-time': `SELECT hour, ${summed} FROM chosen GROUP BY hour ORDER BY hour`,
@@ -303,7 +311,7 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
         ) LEFT JOIN events USING (event_id) WHERE due_minor <> 0 GROUP BY order_id)
     SELECT order_id, number, coalesce(people.name, orders.name), coalesce(orders.phone, people.phone), events,
       coalesce(due, 0), mischarged_minor
-    FROM orders LEFT JOIN owed USING (order_id) LEFT JOIN people ON username = customer
+    FROM orders LEFT JOIN owed USING (order_id) ${buyerToday}
     WHERE currency = $currency AND (due > 0 OR (mischarged_minor > 0 AND ${isWholeHouse})) ORDER BY number`,
   'due-by-date': `
     , owed AS (
@@ -315,7 +323,7 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
         GROUP BY ALL)
     SELECT order_id, number, coalesce(people.name, orders.name), coalesce(orders.phone, people.phone),
       coalesce(events.name, event_id), due, wrong, event_id, starts_at
-    FROM owed JOIN orders USING (order_id) LEFT JOIN people ON username = customer LEFT JOIN events USING (event_id)
+    FROM owed JOIN orders USING (order_id) ${buyerToday} LEFT JOIN events USING (event_id)
     WHERE orders.currency = $currency AND (due <> 0 OR wrong > 0) ORDER BY number, starts_at`,
   pace: `
     , days AS (

@@ -25,6 +25,10 @@ export const seasonsText: Catalogue['seasonsText'] = {
     saves: amount => `${amount} weniger als Einzeltickets`,
     oddNight: (when, seat) => `Am ${when}: ${seat}`,
     total: 'Summe, ohne Gebühren',
+    hasReservation: name =>
+      `${name} hat dieses Abo schon reserviert. Zum Verlängern leeren Sie den Warenkorb und kassieren die Reservierung.`,
+    openReservation: number => `${number} öffnen`,
+    enoughDates: 'Das sind schon alle Termine. Wählen Sie einen ab, um einen anderen zu wählen.',
     toBasket: 'In den Warenkorb',
     notThere: n =>
       n > 1

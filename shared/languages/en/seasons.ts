@@ -26,6 +26,10 @@ export const seasonsText = {
     saves: (amount: string) => `${amount} less than single tickets`,
     oddNight: (when: string, seat: string) => `On ${when}: ${seat}`,
     total: 'Total, without fees',
+    hasReservation: (name: string) =>
+      `${name} has a reservation of this package. To renew, empty the basket and take its payment.`,
+    openReservation: (number: string) => `Open ${number}`,
+    enoughDates: 'These are all the dates. Untick one to choose another.',
     toBasket: 'Into the basket',
     notThere: (n: number) =>
       n > 1

@@ -1,5 +1,5 @@
 import { townLine } from '#shared/base/postal-address'
-import { goodsRows, hasDonation } from '#shared/codes/goods'
+import { goodsRows, hasDonation, leftAsDonationMinor } from '#shared/codes/goods'
 import type { PaperLine } from '#shared/drawers/paper/index'
 import { depositedMinor, restMinor } from '#shared/orders/deposits'
 import { feesByName } from '#shared/orders/fees'
@@ -93,7 +93,8 @@ export function receiptPaper(order: Order, house: PaperHouse): BillPaper {
       { label: text.servedBy, value: order.sellerName },
       { label: text.till, value: order.settledBy ?? order.terminalId },
     ],
-    billTo: (stateOf(order).owes || hasDonation(order)) && name ? [name] : [],
+    billTo:
+      (stateOf(order).owes || hasDonation(order) || leftAsDonationMinor(order) > 0) && name ? [name] : [],
     closing: until ? text.keptUntil(when(until)) : thanksFor(order, house),
   }
 }
@@ -264,10 +265,14 @@ function settlementOf(order: Order, house: PaperHouse): Sum[] {
   const visits = [...new Set(taken.map(({ receipt }) => receipt))].map(number =>
     taken.filter(({ receipt }) => receipt === number),
   )
-  const refundName = (method: Payment['method'], isDue: boolean) =>
-    method === 'donation'
-      ? text.leftAsDonation
+  /** A refund that the guest has left to the house moves no money, so its sum stands outside the column. */
+  const refunded = (method: Payment['method'], isDue: boolean, minor: number, receipt?: string): Sum => {
+    const isLeft = method === 'donation'
+    const name = isLeft
+      ? `${text.leftAsDonation}: ${money(minor)}`
       : (isDue ? text.refundDue : text.refunded)(methodWords[method])
+    return { name: [name, receipt].filter(Boolean).join(' · '), amount: isLeft ? '' : `−${money(minor)}` }
+  }
   const toPay = {
     name: depositedMinor(order) > 0 ? text.leftToPay : text.toPay,
     amount: money(restMinor(order)),
@@ -287,13 +292,10 @@ function settlementOf(order: Order, house: PaperHouse): Sum[] {
     ]),
     ...payments.flatMap(({ method, status: stands, amountMinor }) =>
       stands === 'refund-due' || stands === 'refunded'
-        ? [{ name: refundName(method, stands === 'refund-due'), amount: `−${money(amountMinor)}` }]
+        ? [refunded(method, stands === 'refund-due', amountMinor)]
         : [],
     ),
-    ...refunds.map(({ method, status: stands, amountMinor, receipt }) => ({
-      name: [refundName(method, stands === 'due'), ...(receipt ? [receipt] : [])].join(' · '),
-      amount: `−${money(amountMinor)}`,
-    })),
+    ...refunds.map(own => refunded(own.method, own.status === 'due', own.amountMinor, own.receipt)),
     ...refunds.flatMap(({ roundingMinor = 0 }) => rounding(-roundingMinor)),
     ...(stateOf(order).owes ? [toPay] : []),
   ]

@@ -1,6 +1,6 @@
 import { languageFor } from '#shared/base/house-languages'
 import { knownLanguage } from '#shared/base/language'
-import { hasDonation } from '#shared/codes/goods'
+import { hasDonation, leftAsDonationMinor } from '#shared/codes/goods'
 import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import { catalogues } from '#shared/languages/all'
@@ -85,10 +85,10 @@ export function documentsOf(options: {
     refund?: OfRefund,
     asCopy = isCopy(order, refund),
   ): Promise<BillPaper> => {
-    const house = houseOf(order)
+    const [house, named] = [houseOf(order), await withName(order)]
     return {
-      ...((refund && refundPaper(order, house, refund.number)) ??
-        receiptPaper(asServed(replica.state, await withName(order)), house)),
+      ...((refund && refundPaper(named, house, refund.number)) ??
+        receiptPaper(asServed(replica.state, named), house)),
       ...(asCopy && { copy: catalogues[house.language].drawerPaperText.copy }),
       signatures: await receiptSignatures(signing, order, house),
       madeWith: book.version && wordingOf(house).text.version(book.version),
@@ -135,7 +135,8 @@ export function documentsOf(options: {
     (await options.orders.partiesAt(order.lines[0]?.eventId ?? '', [order.orderId]))[0]?.name
   /** A season card names its subscriber, and a receipt its donor. */
   const withName = async (order: Order): Promise<Order> =>
-    order.buyer && (hasDonation(order) || order.lines.some(line => line.season?.card))
+    order.buyer &&
+    (hasDonation(order) || leftAsDonationMinor(order) > 0 || order.lines.some(line => line.season?.card))
       ? { ...order, customerName: await buyerOf(order) }
       : order
   const headerOf = async (order: Order) =>

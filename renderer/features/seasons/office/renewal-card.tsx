@@ -54,7 +54,7 @@ export function RenewalCard({
     setDone(
       await terminal.seasons
         .renew({ packageId: pack.packageId, until: new Date(untilMs).toISOString() })
-        .finally(onRenewed),
+        .finally(() => Promise.all([onRenewed(), foreseen.run()])),
     )
   })
   const { problems, submit } = useChecked(
@@ -96,7 +96,7 @@ export function RenewalCard({
             <Exceptions outcome={done} titles={text} />
           </>
         )}
-        {renew.state.status === 'idle' && foreseen.answer && (
+        {!done && !renew.busy && foreseen.answer && (
           <>
             <p className="text-label">{text.would(foreseen.answer.held, foreseen.answer.owners)}</p>
             <Exceptions outcome={foreseen.answer} titles={text.foreseen} />

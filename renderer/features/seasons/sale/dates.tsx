@@ -16,7 +16,8 @@ export function Dates({
   pack: { eventIds, choose },
   wish,
   setDates,
-}: Pick<Wish, 'wish' | 'setDates'> & { pack: Package }) {
+  refuse,
+}: Pick<Wish, 'wish' | 'setDates' | 'refuse'> & { pack: Package }) {
   const timeZone = useTimeZone()
   const byId = useEvents(state => state.byId)
   const events = eventIds
@@ -32,6 +33,7 @@ export function Dates({
   function toggle(eventId: string) {
     if (chosen.includes(eventId)) setDates(chosen.filter(own => own !== eventId))
     else if (chosen.length < (choose ?? 0)) setDates([...chosen, eventId])
+    else refuse(text.enoughDates)
   }
   usePageKeys(Object.fromEntries([...keys].map(([eventId, key]) => [key, () => toggle(eventId)])))
   return (

@@ -43,7 +43,8 @@ export function SeatField({ map, sitAt, refuse, times, setTimes }: Wish) {
   function find() {
     const [, first] = /^(.*\p{L}.*?\d) ?[-–,+] ?\d[\d\s,+–-]*$/u.exec(typed) ?? []
     if (first) {
-      setTyped(first)
+      flushSync(() => setTyped(first))
+      field.current?.select()
       return refuse(text.oneSeat)
     }
     mark(0)

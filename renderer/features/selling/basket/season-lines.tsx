@@ -5,18 +5,20 @@ import { useTimeZone } from '../../../stores/terminal'
 import { places } from '../../../till/page-till'
 import { isNumbered, seatNumber } from '../../../till/rules/bill'
 import { seasonNameOf } from '../../../till/rules/season-name'
-import { fullMoment } from '../../../ui/dates'
+import { shortDay } from '../../../ui/dates'
 import { named } from '../../../ui/text'
 import { seasonsText } from '../../../ui/text/later'
 import { useDesk } from '../desk'
+import { whereInWords } from '../seating/seating-words'
 import { Line } from './line'
+import { OpenRenewals } from './open-renewals'
 
 /** A line for each season ticket, under the name of its package. */
 export function SeasonLines({ lines, currency }: { lines: TicketLine[]; currency: string }) {
   const tickets = seasonTicketsIn(lines)
   const headingOf = ([first, ...more]: Dates) =>
     `${seasonNameOf(first)} · ${seasonsText.fixed(more.length + 1)}`
-  return [...new Set(tickets.map(headingOf))].map(heading => (
+  const packages = [...new Set(tickets.map(headingOf))].map(heading => (
     <div key={heading}>
       <h3 className="truncate border-line border-y bg-sunken px-4 py-0.5 font-[550] text-ink-soft text-meta">
         {heading}
@@ -30,6 +32,12 @@ export function SeasonLines({ lines, currency }: { lines: TicketLine[]; currency
       </ul>
     </div>
   ))
+  return (
+    <>
+      <OpenRenewals lines={lines} />
+      {packages}
+    </>
+  )
 }
 
 type Dates = [TicketLine, ...TicketLine[]]
@@ -45,7 +53,7 @@ function SeasonLine({ dates, currency }: { dates: Dates; currency: string }) {
         tile={isNumbered(usual) ? seatNumber(usual) : '1×'}
         tileLook="bg-seat-ours text-on-seat-ours"
         title={named(usual.placeLabel)}
-        detail={`${price} · ${named(usual.ticketName)}`}
+        detail={`${price} · ${whereInWords(usual)}`}
         name={`${seasonNameOf(usual)}, ${named(usual.placeLabel)}, ${price}`}
         totalMinor={ticketsMinor(dates)}
         isGoing={false}
@@ -54,9 +62,12 @@ function SeasonLine({ dates, currency }: { dates: Dates; currency: string }) {
       />
       {dates
         .filter(own => seatName(own) !== seatName(usual))
-        .map(({ eventId, eventStart, placeLabel }) => (
-          <li key={eventId} className="py-0.5 pr-2 pl-12 text-meta text-warn">
-            {seasonsText.sale.oddNight(fullMoment(eventStart, timeZone), named(placeLabel))}
+        .map(own => (
+          <li key={own.eventId} className="py-0.5 pr-2 pl-12 text-meta text-warn">
+            {seasonsText.sale.oddNight(
+              shortDay(own.eventStart, timeZone),
+              `${named(own.placeLabel)} · ${whereInWords(own)}`,
+            )}
           </li>
         ))}
     </>

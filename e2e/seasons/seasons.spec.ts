@@ -40,6 +40,7 @@ test(
     await page.keyboard.press('Enter')
     await expect(basket.getByRole('form', { name: 'New customer' })).toBeVisible()
     await basket.getByRole('button', { name: /^Card/ }).click()
+    await page.keyboard.press('F9')
     await expect(basket.getByRole('alert')).toContainText('Not saved yet')
     await page.keyboard.press('Escape')
     await basket.getByRole('combobox').fill('Maura Cotter')

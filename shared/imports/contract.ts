@@ -12,7 +12,8 @@ export const partAtMost = 1_000
 
 /**
  * What becomes of an entry. A `namesake` is new, beside somebody of the same name. What is `kept` differs from the file, but
- * the house has used or changed it since it came. A ticket that is `unpaid-here` is such a one that only the file calls paid. A cancelled ticket that the house never had is `void`. A row
+ * the house has used or changed it since it came. A ticket that is `unpaid-here` is such a one that only the file calls paid, and one that `came-in` is not cancelled.
+ * An agency's new ticket may be `beyond-quota`. A cancelled ticket that the house never had is `void`. A row
  * that `replaces` ends an order of which an earlier file had other tickets.
  */
 const fate = z.enum([
@@ -23,6 +24,8 @@ const fate = z.enum([
   'same',
   'kept',
   'unpaid-here',
+  'came-in',
+  'beyond-quota',
   'void',
   'refused',
 ])

@@ -3,7 +3,13 @@ import { id } from '../base/ids'
 import { instant, planVersionId } from '../events/event'
 
 /** An area without a section has standing places. */
-const area = z.looseObject({ areaId: id, name: z.string(), sectionId: id.optional() })
+const area = z.looseObject({
+  areaId: id,
+  name: z.string(),
+  sectionId: id.optional(),
+  /** What the counter calls its tickets. */
+  ticketNames: z.array(z.string()).optional(),
+})
 export type HouseArea = z.infer<typeof area>
 
 const seat = z.looseObject({

@@ -53,5 +53,7 @@ export type Verdicts = Omit<Awaited<ReturnType<typeof bringInParts>>, 'importId'
 export const countOf = (fates: readonly Fate[], ...wanted: Fate[]): number =>
   fates.filter(fate => wanted.includes(fate)).length
 
+export const isNew = (fate: Fate): boolean => fate === 'new' || fate === 'namesake' || fate === 'beyond-quota'
+
 export const writtenOf = (fates: readonly Fate[]): number =>
-  countOf(fates, 'new', 'namesake', 'changed', 'replaces')
+  fates.filter(isNew).length + countOf(fates, 'changed', 'replaces')

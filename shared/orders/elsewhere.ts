@@ -13,21 +13,21 @@ export const isElsewhere = ({ method }: { method: string }): boolean =>
 
 export const wasPaidElsewhere = ({ payments }: Pick<Order, 'payments'>): boolean => payments.some(isElsewhere)
 
-const withCapsLock = (text: string) =>
-  text.replace(/[a-z]/gi, letter => (letter < 'a' ? letter.toLowerCase() : letter.toUpperCase()))
-
 /** The barcodes that a scanned text can stand for, the likeliest first. alf.io prints a signature after the exported id. */
-export const oldCodesIn = (scanned: string): string[] =>
-  [scanned.trim(), withCapsLock(scanned.trim())].flatMap(text => [
-    text,
-    ...(/^[0-9a-f-]{36}(?=\/)/i.exec(text) ?? []),
-  ])
+export const oldCodesIn = (scanned: string): string[] => [
+  scanned.trim(),
+  ...(/^[0-9a-f-]{36}(?=\/)/i.exec(scanned.trim()) ?? []),
+]
 
-/** The tickets that have a scanned barcode. A subscriber's card stands for several. */
+/** The tickets that have a scanned barcode. A subscriber's card stands for several. A scanner may get capitals wrong. */
 export function ticketsWithCode<Ticket extends Pick<OldTicket, 'code'>>(
   tickets: readonly Ticket[],
   scanned: string,
 ): Ticket[] {
-  const code = oldCodesIn(scanned).find(text => tickets.some(own => own.code === text))
-  return code === undefined ? [] : tickets.filter(own => own.code === code)
+  const texts = oldCodesIn(scanned)
+  const { code } =
+    tickets.find(own => texts.includes(own.code ?? '')) ??
+    tickets.find(own => texts.some(text => text.toLowerCase() === own.code?.toLowerCase())) ??
+    {}
+  return code ? tickets.filter(own => own.code === code) : []
 }

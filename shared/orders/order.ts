@@ -301,8 +301,10 @@ const oldTicket = place.extend({
   /** The package whose season ticket it belongs to. */
   season: z.looseObject({ packageId: id, name: z.string() }).optional(),
   isCancelled: z.boolean().optional(),
-  /** When a later file cancelled it. */
-  cancelledAt: instant.optional(),
+  /** Set if it was valid until a later file cancelled it. */
+  cancelled: z
+    .looseObject({ at: instant, wasPaid: z.boolean(), placeLabel: z.string().optional() })
+    .optional(),
   /** It was collected alone, and so is in another order now. */
   isSplitOff: z.boolean().optional(),
 })

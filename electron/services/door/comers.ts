@@ -2,7 +2,7 @@ import { readTicketCode } from '#shared/codes/ticket-code'
 import type { Verdict } from '#shared/door/contract'
 import type { DoorResult } from '#shared/door/entry'
 import { type ListedTicket, type Paper, placeId, standIn, ticketOn } from '#shared/door/listed-order'
-import { oldCodesIn } from '#shared/orders/elsewhere'
+import { ticketsWithCode } from '#shared/orders/elsewhere'
 import { holderOnCard } from '#shared/seasons/card'
 import { verifyTicket } from '../codes'
 import { clockSlackMs, type DoorList } from './list'
@@ -115,25 +115,23 @@ function byOldCode(
   served: string | undefined,
   isFresh: boolean,
 ): Comer | undefined {
-  const orders = [...list.orders.values()].filter(({ oldPapers }) => oldPapers)
-  for (const code of readings.flatMap(oldCodesIn)) {
-    const [first] = orders
-      .flatMap(order =>
-        (order.oldPapers ?? [])
-          .filter(own => own.code === code)
-          .map(({ paper, isCancelled }) => {
-            const { ticket, flaw } = isCancelled
-              ? { ticket: undefined, flaw: 'refunded' as const }
-              : ticketOn(order, paper)
-            return {
-              order,
-              paper,
-              ticket,
-              eventId: paper.eventId,
-              gone: flaw === 'unlisted' ? ('replaced' as const) : flaw,
-            }
-          }),
-      )
+  const papers = [...list.orders.values()].flatMap(order =>
+    (order.oldPapers ?? []).map(own => ({ ...own, order })),
+  )
+  for (const reading of readings) {
+    const [first] = ticketsWithCode(papers, reading)
+      .map(({ order, paper, isCancelled }) => {
+        const { ticket, flaw } = isCancelled
+          ? { ticket: undefined, flaw: 'refunded' as const }
+          : ticketOn(order, paper)
+        return {
+          order,
+          paper,
+          ticket,
+          eventId: paper.eventId,
+          gone: flaw === 'unlisted' ? ('replaced' as const) : flaw,
+        }
+      })
       .sort(byTurn(list, served))
     if (!first) continue
     const { order, paper, ticket, eventId, gone } = first

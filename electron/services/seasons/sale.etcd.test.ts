@@ -199,6 +199,19 @@ it('names the subscriber on the card, and the donor on the receipt', async () =>
   }
 })
 
+it('has one item on the receipt for a season ticket, also with another seat on one date', async () => {
+  const { sell, wishOf } = await openPackage(foyer.staff, 'spring', dates)
+  await holdSingle(foyer.staff, second, 0)
+  await expect
+    .poll(async () => (await foyer.staff.seasons.propose(wishOf(0))).people[0]?.oddNights)
+    .toHaveLength(1)
+  const { orderId } = await sell(wishOf(0))
+  const { base64 } = await foyer.staff.paper.pdf({ orderId, what: 'receipt' })
+  const [page] = await printedPages(Buffer.from(base64, 'base64'))
+  expect(page?.text).toMatch(/row1:1.*:Stalls,row\d:\d/)
+  expect(page?.text).not.toContain('€20.00')
+})
+
 it('prints one card that opens the door on each date once, until it is printed again', async () => {
   const { staff } = foyer
   const { sell, wishOf } = await openPackage(staff, 'spring', dates)

@@ -1,4 +1,5 @@
 import { flushSync } from 'react-dom'
+import { hasEnded } from '#shared/codes/gift-end'
 import { possibleNow } from '../../features/selling/keys/commands'
 import { keyOf } from '../../features/selling/keys/keys'
 import { terminal } from '../../transport'
@@ -49,8 +50,9 @@ async function open({ is, code }: Recognised): Promise<Opened> {
       return row ? { path: foundOrderPath(row, code) } : { says: text.opensNothing(told(code)) }
     }
     case 'gift': {
-      const { balanceMinor, currency } = await terminal.codes.gift({ code })
-      return { says: text.gift(formatMoney(balanceMinor, currency)) }
+      const gift = await terminal.codes.gift({ code })
+      const isOver = gift.state === 'cancelled' || hasEnded(gift, Date.now())
+      return { says: isOver ? text.giftOver : text.gift(formatMoney(gift.balanceMinor, gift.currency)) }
     }
     case 'voucher':
     case 'product':

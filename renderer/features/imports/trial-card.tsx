@@ -22,7 +22,8 @@ const shown = { entries: 5, listed: 200, rejected: 50 }
 const isPressing = ({ id }: Question) =>
   [...mustBeAnswered, 'performance', 'new-performances', 'row', 'telling-columns', 'other-day'].includes(id)
 
-const needsLook = (fate: Fate) => fate === 'kept' || fate === 'unpaid-here' || fate === 'replaces'
+const needsLook = (fate: Fate) =>
+  ['kept', 'unpaid-here', 'came-in', 'beyond-quota', 'replaces'].includes(fate)
 
 interface TrialCardProps {
   understood: Understood
@@ -41,6 +42,10 @@ export function TrialCard({ understood, house, verdicts, rejected, onAnswer }: T
     const entries = found.entries
       .filter((_, n) => !wanted || fates[n] === wanted)
       .slice(0, wanted ? shown.listed : shown.entries)
+      // A later file changes no price.
+      .map(entry =>
+        wanted === 'changed' && found.kind === 'events' ? { ...entry, priceMinor: undefined } : entry,
+      )
     return linesOf({ ...found, entries } as Entries, house, text, formatMoney)
   }
   const asked = (those: readonly Question[]) =>

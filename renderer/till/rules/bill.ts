@@ -211,6 +211,8 @@ export interface ExchangePart {
   givenMinor: number
   /** The change in fees and discounts. */
   besidesMinor: number
+  /** What a season ticket takes off the new tickets' prices. */
+  savingMinor?: number
   /** For a reservation: what it costs afterwards. Nothing is paid now. */
   reservedMinor?: number
 }

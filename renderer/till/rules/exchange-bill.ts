@@ -1,5 +1,5 @@
 import { unmetPrice, withSharesOf } from '#shared/events/price-terms'
-import type { Order, TicketLine } from '#shared/orders/order'
+import { type Order, type TicketLine, ticketsMinor } from '#shared/orders/order'
 import { isSamePlace, keptLines, withLinesInstead } from '#shared/orders/order-rules'
 import { type Bill, ticketsIn } from './bill'
 
@@ -16,7 +16,8 @@ export function exchangeBill(bill: Bill, order: Order, given: readonly TicketLin
   const staying = before.filter(line => !given.some(own => isSamePlace(own, line)))
   const differenceMinor = withLinesInstead(order, given, taken).totalMinor - order.totalMinor
   const givenMinor = given.reduce((sum, { priceMinor }) => sum + priceMinor, 0)
-  const besidesMinor = differenceMinor - bill.ticketsMinor + givenMinor
+  const savingMinor = given.some(line => line.season) ? ticketsMinor(taken) - bill.ticketsMinor : 0
+  const besidesMinor = differenceMinor - bill.ticketsMinor + givenMinor - savingMinor
   const isReserved = order.status === 'reserved'
   return {
     ...bill,
@@ -30,6 +31,7 @@ export function exchangeBill(bill: Bill, order: Order, given: readonly TicketLin
       given,
       givenMinor,
       besidesMinor,
+      ...(savingMinor !== 0 && { savingMinor }),
       ...(isReserved && { reservedMinor: order.totalMinor + differenceMinor }),
     },
   }

@@ -22,6 +22,8 @@ export function goodsInShort(goods: readonly Pick<GoodsLine, 'kind'>[]): string 
 /** What an order in a list has beside its tickets. */
 export const extrasOf = ({ goods, donatedMinor, currency }: OrderRow): string[] => [
   ...(goods ? [basketText.goods.count(goods)] : []),
+  // An order with no article among its goods had a donation, which went back.
+  ...(goods === 0 && !donatedMinor ? [basketText.goods.donation] : []),
   ...(donatedMinor ? [`${basketText.goods.donation} ${formatMoney(donatedMinor, currency)}`] : []),
 ]
 

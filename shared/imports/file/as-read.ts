@@ -37,6 +37,7 @@ export function linesOf(found: Entries, house: HouseTerms, words: Words, money: 
     case 'tickets':
       return found.entries.map(own =>
         line(
+          own.order.number,
           own.order.buyer?.name,
           dated(performanceOf(own, house), timeZone),
           own.tickets.length > 1 && `${own.tickets.length} ×`,

@@ -23,7 +23,10 @@ const ofCustomers = {
   newsletterSource: /^((newsletter|consent|optin)source|quelle)$/,
   leftAt: /^(unsub(scribed?)?(time|date|at)|abgemeldetam)$/,
   isOptedOut:
-    /^(do(not|nt)(contact|e?mail|post|call|phone|market)|no(contact|e?mail|marketing)|opt(ed)?out|unsubscribed|deceased|werbesperre|keinewerbung|verstorben)$/,
+    /^((donot|dont|no)(contact|market(ing)?)|opt(ed)?out|deceased|werbesperre|keinewerbung|verstorben)$/,
+  noEmail: /^((donot|dont|no)email|unsubscribed)$/,
+  noPost: /^(donot|dont|no)(mail|post)$/,
+  noCalls: /^(donot|dont|no)(calls?|phone)$/,
   post: /^(post(al)?(consent|optin)|programmebypost)$/,
   postAt: /^postconsentdate$/,
   postSource: /^postconsentsource$/,
@@ -114,7 +117,7 @@ export const headingsOf = {
     notes: /^((order)?(notes?|comments?)|remarks?|notiz(en)?|bemerkung(en)?)$/,
   },
   'gift-cards': {
-    code: /^(((gift)?(card|voucher|certificate)|gutschein|karten?)?(code|number|no|nummer|nr)|(gift)?card|gutschein)$/,
+    code: /^(((gift)?(card|voucher|certificate)|gutschein|karten?)?(code|number|no|nummer|nr)|(gift)?card|giftvoucher|gutschein)$/,
     balance:
       /^((current|remaining)?balance|(current|remaining)(value|amount)|remaining|left|guthaben|rest(wert|betrag|guthaben)?|aktuellerwert|saldo)$/,
     value: /^((initial|original)?(value|amount)|wert|betrag)$/,
@@ -135,6 +138,7 @@ export const headingsOf = {
     mode: /^((price|discount)?(mode|effect|type)|art)$/,
     maxUses: /^(max(imum)?(uses|usages)|(usage)?limit|uses(left|allowed)|einlosungen)$/,
     uses: /^((times)?(used|redeemed)|eingelost)$/,
+    isSingleUse: /^(singleuse|onetime(use)?|onceonly|einmalig)$/,
     onlyFor:
       /^(events?|shows?|productions?|performances?|validfor|appliesto|min(imum)?(spend|order|amount|tickets)(value)?|veranstaltung|mindestbestellwert)$/,
     ...ofCodes,

@@ -17,7 +17,9 @@ const stateOf = (row: CodeRow) => joined(row.text('status') ?? '')
 function isWithdrawn(row: CodeRow, reading: Reading): boolean {
   const about = row.text('status')
   if (row.isMarked('isCancelled') || row.flag('isActive') === false) return true
-  if (!about || [valid, usedUp, partlyUsed].some(own => own.test(joined(about)))) return false
+  const hasBalance = /[1-9]/.test(row.as<'gift-cards'>().text('balance') ?? '')
+  const known = hasBalance ? [valid, partlyUsed] : [valid, partlyUsed, usedUp]
+  if (!about || known.some(own => own.test(joined(about)))) return false
   return (
     withdrawn.test(joined(about)) || reading.askAbout('code-status', '', { about }).answer === 'cancelled'
   )
@@ -64,11 +66,15 @@ function endOf(row: CodeRow): string | undefined {
   return row.instant(lastDay ?? cell, '23:59')
 }
 
-/** Without a column for the balance, it is the value less what was spent. */
+/** Without a balance, it is the value less what was spent. */
 function balanceOf(row: Row<'gift-cards'>, currency: string): number {
-  const minor = row.minor(row.has('balance') ? 'balance' : 'value', currency)
+  const [balance, minor] = [
+    row.minor('balance', currency),
+    row.text('balance') ? 0 : row.minor('value', currency),
+  ]
+  if (balance !== undefined) return balance
   if (minor === undefined) throw new Rejection('sum')
-  if (row.has('balance')) return minor
+  if (row.has('balance') && !row.text('spent') && !row.text('status')) throw new Rejection('no-balance')
   const spentMinor = minorIn(row.text('spent') ?? '', currency)
   if (spentMinor) return Math.max(0, minor - spentMinor)
   if (partlyUsed.test(stateOf(row))) throw new Rejection('no-balance')
@@ -90,7 +96,7 @@ export const voucherReader: Reader<'vouchers', Entry<'vouchers'>> = {
   dates: ['from', 'until'],
   begin: (reading, column) =>
     withCodes(reading, column('code'), (row: Row<'vouchers'>, code) => {
-      const most = row.count('maxUses')
+      const most = row.isMarked('isSingleUse') ? 1 : row.count('maxUses')
       const maxUses = most && most - (row.count('uses') ?? 0)
       if (most ? (maxUses ?? 0) <= 0 : usedUp.test(stateOf(row))) return undefined
       const [limit] = row
@@ -113,6 +119,8 @@ function discountIn(row: Row<'vouchers'>, reading: Reading): Entry<'vouchers'>['
   const cell = field && row.text(field)
   if (!field || !cell) throw new Rejection('sum')
   const mode = field === 'discount' ? joined(row.text('mode') ?? '') : field.toLowerCase()
+  if (/perticket|proticket|prokarte/.test(mode) && !/percent|prozent|price|preis/.test(mode))
+    throw new Rejection('only-for', row.text('mode'))
   const isPlain = !/percent|prozent|set|fixed|amount|subtract|betrag/.test(mode) && /^[\d.,]+$/.test(cell)
   if (
     cell.includes('%') ||
@@ -124,5 +132,7 @@ function discountIn(row: Row<'vouchers'>, reading: Reading): Entry<'vouchers'>['
     return { kind: 'percentage', basisPoints: Math.round(100 * Number(percent.replace(',', '.'))) }
   }
   const minor = row.minor(field, currency) ?? 0
-  return /^set/.test(mode) ? { kind: 'set-price', priceMinor: minor } : { kind: 'amount', amountMinor: minor }
+  return /^set|fixedprice|festpreis/.test(mode)
+    ? { kind: 'set-price', priceMinor: minor }
+    : { kind: 'amount', amountMinor: minor }
 }

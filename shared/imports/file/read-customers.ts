@@ -13,6 +13,14 @@ type CustomerRow = Row<'customers'>
 
 const languages = { en: /^(en|eng|english|englisch)\b/, de: /^(de|ger|german|deutsch)\b/ }
 
+/** The columns whose mark is a no. */
+const refusedBy = {
+  newsletter: ['isOptedOut', 'noEmail'],
+  post: ['isOptedOut', 'noPost'],
+  telephone: ['isOptedOut', 'noCalls'],
+  presenters: ['isOptedOut'],
+} as const
+
 export const customerReader: Reader<'customers', Customer> = {
   dates: ['leftAt', ...purposes.map(purpose => `${purpose}At` as const)],
   begin(reading) {
@@ -74,6 +82,7 @@ export function customerIn(row: CustomerRow, reading: Reading): Customer {
   ]
   if (spoken && !language) odd.push(spoken)
   if (odd.length > 0) reading.ask('odd-details', `${name}: ${odd.join(', ')}`)
+  const address = addressIn(row, reading)
   const company = row.text('company')
   return {
     oldId: row.text('oldId'),
@@ -81,7 +90,8 @@ export function customerIn(row: CustomerRow, reading: Reading): Customer {
     email,
     phone,
     language: language || undefined,
-    address: addressIn(row, reading),
+    address,
+    ...(address && !row.text('address') && { isAddressPart: true as const }),
     accessNeeds: row.text('accessNeeds'),
     notes:
       [...(company && company !== name ? [company] : []), ...row.all('notes'), ...odd].join('\n') ||
@@ -110,12 +120,13 @@ function consentsIn(row: CustomerRow, reading: Reading, name: string): Customer[
       .at(-1)
   for (const purpose of purposes) {
     const isNews = purpose === 'newsletter'
+    const isRefused = refusedBy[purpose].some(row.isMarked)
     const leftAt = isNews ? latest(row.all('leftAt')) : undefined
-    const at = leftAt ?? (row.isMarked('isOptedOut') ? undefined : latest(row.all(`${purpose}At`)))
+    const at = leftAt ?? (isRefused ? undefined : latest(row.all(`${purpose}At`)))
     // A newsletter service's list has no column for the yes: whoever is on it has agreed.
     const isListed = isNews && !row.has('newsletter') && !row.has('leftAt') && row.has('newsletterAt')
     const isGiven =
-      leftAt || row.isMarked('isOptedOut')
+      leftAt || isRefused
         ? false
         : isListed
           ? reading.ask('subscribed', name) === 'yes' || undefined

@@ -74,6 +74,18 @@ export class Row<K extends Kind> {
     )
   }
 
+  /** The same row without the minus signs of these fields; undefined if they have none. */
+  reversed(fields: readonly Field<K>[]): Row<K> | undefined {
+    const columns = fields.flatMap(field => this.columns.get(field) ?? [])
+    const cells = this.cells.map((cell, n) =>
+      columns.includes(n)
+        ? cell.replace(/^(\D{0,4})[-−](?=\D{0,4}\d)/, '$1').replace(/^\((.*)\)$/, '$1')
+        : cell,
+    )
+    const isNegative = columns.some(n => cells[n] !== this.cells[n] && /[1-9]/.test(cells[n] ?? ''))
+    return isNegative ? new Row(cells, this.columns, this.reading, this.order) : undefined
+  }
+
   /** The same row, read as one of another kind. The fields that it lacks are empty. */
   as = <Other extends Kind>() => this as unknown as Row<Other>
 

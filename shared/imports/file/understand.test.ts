@@ -253,3 +253,20 @@ it('takes no price for a time, and no archive for an empty file', () => {
     ).toMatchObject([{ start: '2027-07-20T17:30:00.000Z', priceMinor: 15_00 }])
   expect(() => read(zipSync({ 'customers.csv': strToU8('Name') }))).toThrow('archive')
 })
+
+it('keeps a no to its own channel, and a voucher to its meaning', () => {
+  const [bo] = read(
+    'Name,Email,Newsletter,Do not call\nBo Lind,bo@example.org,Yes,Yes\nTotal: 1 customer\n',
+  ).entries
+  expect(bo).toMatchObject({ consents: { newsletter: { isGiven: true }, telephone: { isGiven: false } } })
+  expect(
+    read('Promo code,Discount,Type,Single use\nA,10,Fixed price,Yes\nB,2,Amount per ticket,\n'),
+  ).toMatchObject({
+    entries: [{ discount: { kind: 'set-price' }, maxUses: 1 }],
+    reasons: ['3 only-for'],
+  })
+  expect(read('Gift card,Value,Used,Balance,Status\nA1,50,20,,\nA2,50,,50,Redeemed\n')).toMatchObject({
+    entries: [{ balanceMinor: 30_00 }, {}],
+    asked: { 'code-status:redeemed': 'open' },
+  })
+})

@@ -53,7 +53,7 @@ export function understand(
   const missing = missingFields(kind, match)
   const reading = new Reading({ ...house, nowMs }, systemOf(table) ?? fileName, answers)
   const isSum = ({ cells }: Line) =>
-    sumWords.test(joined(cells.find(Boolean) ?? '')) &&
+    sumWords.test(joined(cells.find(Boolean)?.replace(/(?<=: ?\d+) \p{L}+$/u, '') ?? '')) &&
     cells.filter(cell => /\p{L}{4}/u.test(cell)).length < 2
   const sums = new Set(table.rows.filter(isSum))
   const rows = table.rows.filter(row => !sums.has(row))

@@ -114,3 +114,29 @@ it('follows an imported order through a merge and a postponement, also when the 
   expect((await orderWith('71')).refunds).toMatchObject([{ status: 'due', amountMinor: 28_00 }])
   expect((await checkFigures(keys, quietLog)).differences).toEqual([])
 })
+
+it('lets no part of an address and no old order replace a customer’s details, and takes imports back in any order', async () => {
+  const house = await start()
+  await using _ = { [Symbol.asyncDispose]: house.close }
+  const bob = async () =>
+    (await house.foyer.staff.imports.all({ kind: 'customers' })).entries.find(
+      own => 'oldId' in own && own.oldId === '7',
+    )
+  await house.imported('a.csv', [
+    'Customer no,Name,Street,Town,Email',
+    '7,Bob Neill,1 High St,Ludlow,bob@example.org',
+  ])
+  await house.imported('t.csv', [
+    'Order,Event ID,Seat,Customer no,Name,Email',
+    'K1,play,1/1,7,B Neill,old@example.org',
+  ])
+  await house.imported('b.csv', ['Customer no,Name,Town,Phone', '7,Bob Neill,Hereford,01584 000000'])
+  expect(await bob()).toMatchObject({
+    name: 'Bob Neill',
+    email: 'bob@example.org',
+    address: '1 High St\nLudlow',
+  })
+  expect(await house.takenBack('a.csv')).toMatchObject({ undone: 0, stay: ['Bob Neill'] })
+  for (const name of ['b.csv', 't.csv']) await house.takenBack(name)
+  expect([(await house.takenBack('a.csv')).undone, await bob()]).toEqual([1, undefined])
+})

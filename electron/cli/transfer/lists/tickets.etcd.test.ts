@@ -102,7 +102,7 @@ it('brings sold tickets whose old barcodes open their orders and get in, and kee
   expect(await refusalOf(holdSingle(staff, 'play', 0))).toMatchObject({ code: 'SEAT_TAKEN' })
 
   const results = []
-  for (const code of ['Ab/C=', 'aB/c=', '0003', '0004', 'nonsense']) results.push(await scan(code))
+  for (const code of ['ab/c=', 'aB/c=', '0003', '0004', 'nonsense']) results.push(await scan(code))
   expect(results).toEqual(['admitted', 'already-in', 'unpaid', 'other-performance', 'unreadable'])
   await staff.orders.collect({ ...stepOn(await orderWith('0003')), payments: cash(20_00) })
   await expect.poll(() => scan('0003')).toBe('admitted')
@@ -296,6 +296,10 @@ it('hands an agency its quota, reads its lists, shows what it owes, and warns un
   const cancelled = ['Order,Barcode,Event,Row,Seat,Price,Status', 'A2,TL2,play,1,2,30,cancelled']
   await house.imported('m.csv', cancelled, '--agency', agency)
   expect(await quota()).toMatchObject({ held: 3, sold: 1, owesMinor: 30_00 })
+  const odd = [cancelled[0] ?? '', 'A1,TL1,play,1,1,30,cancelled', 'A9,TL9,play,2,1,30,paid']
+  expect((await house.imported('o.csv', odd, '--agency', agency, '--trial')).said).toMatch(
+    /has come in: they stay sold: 1.*not in the agency’s quota.*: 1/s,
+  )
   await staff.imports.takeQuotaBack({ operationId: newId(), agency, eventId })
   await staff.selling.commit({ ...(await holdSingle(staff, eventId, 2)), payments: cash(30_00) })
   expect([await quota(), await awaited()]).toMatchObject([{ held: 0 }, [agency]])

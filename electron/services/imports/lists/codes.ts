@@ -74,7 +74,7 @@ export async function giftShelf({
       const had = held.value
       if (!isFromFiles(had) || had.currency !== currency)
         return { fate: had.balanceMinor === balanceMinor && had.currency === currency ? 'same' : 'kept' }
-      const value = changed(had, fields, importId)
+      const value = changed(had, { ...fields, state: isCancelled ? 'cancelled' : undefined }, importId)
       return value ? { fate: 'changed', write: saved(held, value) } : { fate: 'same' }
     },
     async restore(held, value) {

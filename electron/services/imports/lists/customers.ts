@@ -42,10 +42,11 @@ const answerOf = ({ isGiven, at, source, isUndated }: NonNullable<User['consents
   ...(!isUndated && { at }),
 })
 
-export async function customerShelf({
-  parts: { connection, clock },
-  importId,
-}: Occasion): Promise<Shelf<Customer, User>> {
+/** @param fillsOnly no row replaces what a customer has, as in a list of tickets, whose orders may be old */
+export async function customerShelf(
+  { parts: { connection, clock }, importId }: Occasion,
+  { fillsOnly = false } = {},
+): Promise<Shelf<Customer, User>> {
   const all = await readAll(connection, user)
   const records = all.filter(({ value }) => value.role === 'customer' && !value.erasedAt)
   const byName = new Map(records.map(held => [held.value.username, held]))
@@ -144,7 +145,7 @@ export async function customerShelf({
     nameOf: ({ value }) => value.name,
 
     take(entry) {
-      const { oldId, namesakes: _, consents: __, ...said } = entry
+      const { oldId, isAddressPart, namesakes: _, consents: __, ...said } = entry
       const found = find(entry)
       const isFree = ownerOf(said.email) === undefined
       if (!found) {
@@ -169,7 +170,12 @@ export async function customerShelf({
       const had = held.value
       // What the house has typed stays, and only its gaps are filled.
       const replaces =
-        isFromFiles(had) && held === found && (oldId === undefined || oldId === had.brought?.oldId)
+        !fillsOnly &&
+        isFromFiles(had) &&
+        held === found &&
+        (oldId === undefined || oldId === had.brought?.oldId)
+      const hasMore = isAddressPart || joined(had.address ?? '').includes(joined(said.address ?? ''))
+      if (had.address && hasMore && said.address !== had.address) said.address = undefined
       const given = details.filter(field => said[field] && (replaces || !had[field]))
       const takesName = !isNameless(said) && (isNameless(had) || (replaces && oldId !== undefined))
       const fields: Partial<User> = {

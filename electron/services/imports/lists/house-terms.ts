@@ -31,6 +31,10 @@ export function houseTermsOf(state: ReplicaState): HouseTerms {
   const performances = [...state.houses.values()].flatMap(house => {
     if (!house.event) return []
     const { eventId, name, start, location, brought, postponement } = house.event.value
+    const ticketsFor = (areaId: string) =>
+      [...house.ticketTypes.values()].flatMap(({ value: { name: own, sells } }) =>
+        sells.by === 'area' && sells.areaId === areaId ? own : [],
+      )
     // The largest comes first, and is the usual one for a ticket without a seat.
     const bySize = [...house.areas].sort(
       ([a, one], [b, other]) =>
@@ -38,7 +42,12 @@ export function houseTermsOf(state: ReplicaState): HouseTerms {
     )
     const areas = bySize.flatMap(([areaId, { area }]): HouseArea | [] =>
       area
-        ? { ...(area.value.kind === 'seated' && seated(area.value.sectionId)), areaId, name: area.value.name }
+        ? {
+            ...(area.value.kind === 'seated' && seated(area.value.sectionId)),
+            areaId,
+            name: area.value.name,
+            ticketNames: ticketsFor(areaId),
+          }
         : [],
     )
     const agencies = agenciesAt(state, eventId).map(({ agency }) => agency)

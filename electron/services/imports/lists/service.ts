@@ -2,7 +2,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Input, Service } from '#shared/contract/service'
 import type { Fate, ImportRecord, RefusedEntry } from '#shared/imports/contract'
 import type { Entries, Entry, Kind } from '#shared/imports/entries'
-import { goesOnAfter } from '#shared/imports/in-parts'
+import { goesOnAfter, isNew } from '#shared/imports/in-parts'
 import { allUnder } from '../../../cluster/all-under'
 import { keyspace, levels } from '../../../keyspace'
 import type { Actor } from '../../../terminal/book'
@@ -17,7 +17,7 @@ import { customerShelf } from './customers'
 import { eventShelf } from './events'
 import { houseTermsOf } from './house-terms'
 import type { Records, Taken } from './shelf'
-import { isUntouched, type Occasion, type Parts, type Shelf, unchangedFrom } from './shelf'
+import { isUntouched, type Occasion, type Parts, type Shelf, unchangedFrom, wasChangedAfter } from './shelf'
 import { ticketShelf } from './tickets'
 import { Outdated, openWriter, type Writer } from './writer'
 
@@ -94,7 +94,7 @@ export function createImports(parts: Parts): Imports {
         // After a transaction that failed, all entries are taken again, and those that were written are the same.
         if (fate !== 'same' || fates[n] === undefined) fates[n] = fate
         if (taken.refused) refused.push({ ...taken.refused, n })
-        if (fate === 'new' || fate === 'namesake') rows.made++
+        if (isNew(fate)) rows.made++
         if (fate === 'changed' || fate === 'replaces') rows.changed++
         if (!write || isTrial) continue
         await writer.add({ ...(await write()), rows })
@@ -134,9 +134,13 @@ export function createImports(parts: Parts): Imports {
         const writer = await openWriter(occasion, { ...found(record, 'import', importId) }, 'rows-taken-back')
         const shelf = await openShelf(kind, occasion)
         const stay: string[] = []
+        let hasLater = false
         /** @returns how many rows stay */
         async function undo(kept: Records) {
           let staying = 0
+          const later = kept.records.filter(({ value }) => wasChangedAfter(value, importId))
+          stay.push(...later.map(held => kept.nameOf(held)))
+          hasLater ||= later.length > 0
           for (const held of kept.records.filter(({ value }) => value.brought?.importId === importId)) {
             const [name, count] = [kept.nameOf(held), kept.rowsOf?.(held) ?? 1]
             const write = isUntouched(held.value) && (await kept.restore(held, unchangedFrom(held.value)))
@@ -155,7 +159,8 @@ export function createImports(parts: Parts): Imports {
           await writer.flush()
           await undo(await open())
         }
-        await writer.flush('taken-back')
+        // The rest can be taken back after the later import.
+        await writer.flush(hasLater ? undefined : 'taken-back')
         return { undone: brought - staying, stay: stay.filter(Boolean) }
       })
     },

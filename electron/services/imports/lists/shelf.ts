@@ -163,3 +163,9 @@ export function unchangedFrom<Value extends Stored>(value: Value): Value | undef
     }
   )
 }
+
+/** Whether that import has written a record, and a later one has changed it. */
+export function wasChangedAfter(value: Stored, importId: string): boolean {
+  const earlier = value.brought?.before?.brought as Brought | null | undefined
+  return earlier ? earlier.importId === importId || wasChangedAfter({ brought: earlier }, importId) : false
+}

@@ -8,7 +8,7 @@ import { type Order, type Payment, type TicketLine, ticketsMinor } from '#shared
 import { goodsMinor, keptLines, nameOn } from '#shared/orders/order-rules'
 import { hasValidTickets, stateOf } from '#shared/orders/order-states'
 import { rateOn, taxesIn, taxOn } from '#shared/orders/taxes'
-import { seasonTicketOf, seatName } from '#shared/seasons/card'
+import { seasonTicketOf, seasonTicketsIn, seatName, usualSeatOf } from '#shared/seasons/card'
 import { handedMinor, movedMinor } from '#shared/selling/cash'
 import { issuerOf, type PaperHouse } from './house'
 import { whereabouts } from './places'
@@ -174,11 +174,10 @@ function itemsOf(order: Order, house: PaperHouse): Item[] {
   // An invoice stays as it was issued.
   const kept = new Set(hasValidTickets(order) && !order.invoice ? keptLines(order) : order.lines)
   const hasSeveralRates = new Set(order.lines.map(line => rateOn(line, order))).size > 1
-  // A season ticket is one item while it has one seat on all its dates, unless each date must name its tax.
-  const whole = [...kept].filter(line => {
-    const alike = seasonTicketOf([...kept], line).filter(own => seatName(own) === seatName(line))
-    return !hasSeveralRates && alike.length === line.season?.dates
-  })
+  // A season ticket is one item while it has all its dates, unless each date must name its tax.
+  const whole = [...kept].filter(
+    line => !hasSeveralRates && seasonTicketOf([...kept], line).length === line.season?.dates,
+  )
   for (const line of order.lines.filter(own => !whole.includes(own))) {
     const { eventId, ticketType, priceType, priceMinor } = line
     const kind = [
@@ -220,9 +219,9 @@ function itemsOf(order: Order, house: PaperHouse): Item[] {
 
 function seasonItemsOf(all: readonly TicketLine[], currency: string, house: PaperHouse): Item[] {
   const { formatMoney, named, shortDate } = wordingOf(house)
-  return all.flatMap(line => {
-    const lines = seasonTicketOf(all, line)
-    if (!line.season || lines[0] !== line) return []
+  return seasonTicketsIn(all).flatMap(lines => {
+    const line = usualSeatOf(lines) ?? lines[0]
+    if (!line.season) return []
     const days = lines
       .map(own => own.eventStart)
       .sort()
@@ -232,6 +231,9 @@ function seasonItemsOf(all: readonly TicketLine[], currency: string, house: Pape
       `${named(line.ticketName)}, ${named(line.season.priceName)}`,
       whereabouts([line], house),
       days.length > daysNamed ? `${days[0]} – ${days.at(-1)}` : days.join(', '),
+      ...lines.flatMap(own =>
+        seatName(own) === seatName(line) ? [] : `${shortDate(own.eventStart)}: ${whereabouts([own], house)}`,
+      ),
     ]
     return { quantity: 1, name: named(line.season.name), detail: detail.join(' · '), each: amount, amount }
   })

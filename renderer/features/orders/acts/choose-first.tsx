@@ -1,4 +1,4 @@
-import { keptGoods } from '#shared/codes/goods'
+import { hasDonation, keptGoods } from '#shared/codes/goods'
 import { keptLines } from '#shared/orders/order-rules'
 import { Button } from '../../../ui/button'
 import { ordersText } from '../../../ui/text/later'
@@ -8,6 +8,10 @@ import { Form } from './form'
 /** Stands before the form of an act that needs its tickets chosen. Digits go on choosing them until Enter. */
 export function ChooseFirst(props: ActFormProps & { title: string; onChooseAll(): void; onChosen(): void }) {
   const { view, chosen, chosenGoods, title, onChooseAll, onChosen, onLeave } = props
+  const goods = keptGoods(view.order)
+  const keepsDonation =
+    hasDonation({ goods }) &&
+    (keptLines(view.order).length > 0 || goods.some(({ kind }) => kind !== 'donation'))
   return (
     <Form
       title={title}
@@ -21,8 +25,10 @@ export function ChooseFirst(props: ActFormProps & { title: string; onChooseAll()
         {view.order.goods && view.order.status === 'sold' ? ordersText.nothingChosen : ordersText.noneChosen}
       </p>
       <Button size="touch" keys="0" onClick={onChooseAll}>
-        {keptGoods(view.order).length > 0 && view.order.status === 'sold'
-          ? ordersText.everything
+        {goods.length > 0 && view.order.status === 'sold'
+          ? keepsDonation
+            ? ordersText.allButDonation
+            : ordersText.everything
           : ordersText.allOf(keptLines(view.order).length)}
       </Button>
     </Form>

@@ -1,3 +1,5 @@
+import { keptLines } from '#shared/orders/order-rules'
+import { onSameCard } from '#shared/seasons/card'
 import { usePaper } from '../../../stores/paper'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
@@ -12,8 +14,9 @@ import { leaveWhenDone, steps } from './steps'
  * Reprints tickets for a customer who lost them, which invalidates the old ones. So the form first says whether this
  * till can print; without a printer, the new tickets open as a document.
  */
-export function ReprintForm({ view: { order }, chosen, busy, onLeave }: ActFormProps) {
+export function ReprintForm({ view: { order }, chosen: ticked, busy, onLeave }: ActFormProps) {
   const { orderId } = order
+  const chosen = [...new Set(ticked.flatMap(line => [line, ...onSameCard(keptLines(order), line)]))]
   const printer = usePaper(paper => (paper.known ? paper.printer.state : 'unknown'))
   const hasPrinter = printer !== 'none'
   const isReady = printer === 'ready' || printer === 'unknown'
@@ -54,6 +57,7 @@ export function ReprintForm({ view: { order }, chosen, busy, onLeave }: ActFormP
           {ordersText.printerWaitsWhy}
         </Callout>
       )}
+      {chosen.some(line => line.season?.card) && <p className="text-label">{ordersText.wholeCard}</p>}
       <p className="text-ink-soft">{ordersText.reprintWhy}</p>
     </Form>
   )

@@ -4,7 +4,7 @@ import { isSomething } from '#shared/orders/order-rules'
 import { useTimeZone } from '../../../stores/terminal'
 import { Dot, type Tone } from '../../../ui/chip'
 import { clockTime, dayAndTime, dayKey, dayName } from '../../../ui/dates'
-import { formatMoney } from '../../../ui/text'
+import { formatMoney, named } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
 import { placeWords } from '../rules/place-words'
@@ -81,7 +81,7 @@ function detailsOf(
   when: (instant: string) => string,
 ): string[] {
   const { currency } = order
-  const { payments, refunds, tickets, said, what, approver, moved = [], paidBack = [] } = happening
+  const { payments, refunds, tickets, said, what, approver, listed, moved = [], paidBack = [] } = happening
   const record = { action: what, detail: said }
   const { from, to } = detailOf(record, 'payment-corrected') ?? {}
   const { fromMinor, toMinor } = detailOf(record, 'tendered-corrected') ?? {}
@@ -104,6 +104,9 @@ function detailsOf(
         ? detail.tickets(tickets)
         : detail.now(tickets, changed.totalMinor, currency)),
     ...new Set(moved.slice(0, movesNamed).map(one => detail.moved(placeWords(one.from), placeWords(one.to)))),
+    ...(listed
+      ? [...listed.places.slice(0, movesNamed).map(named), formatMoney(listed.worthMinor, currency)]
+      : []),
     ...payments
       .filter(isSomething)
       .map(({ amountMinor, method }) => detail.money(amountMinor, currency, method)),

@@ -29,9 +29,12 @@ export function useChoice(order: Order, code: string | undefined) {
   const isSingle = kept.length + goods.length === 1
   const tickets = kept.filter(line => isSingle || ticked.has(ticketKey(line)))
   const chosenGoods = goods.filter(n => isSingle || tickedGoods.includes(n))
-  const set = (all: boolean, those = goods) => {
+  // A donation beside a purchase goes back only if it is ticked by itself.
+  const bought = goods.filter(n => order.goods?.[n]?.kind !== 'donation')
+  const usual = kept.length + bought.length > 0 ? bought : goods
+  const set = (all: boolean) => {
     setTicked(new Set(all ? kept.map(ticketKey) : []))
-    setTickedGoods(all ? those : [])
+    setTickedGoods(all ? usual : [])
   }
   const toggle = (key: string) =>
     setTicked(now => new Set(now.has(key) ? [...now].filter(own => own !== key) : [...now, key]))
@@ -47,9 +50,7 @@ export function useChoice(order: Order, code: string | undefined) {
     /** A digit ticks the ticket at that place of the list, and 0 ticks everything but a donation beside it. */
     byDigit(digit: number) {
       const line = kept[digit - 1]
-      const bought = goods.filter(n => order.goods?.[n]?.kind !== 'donation')
-      const usual = kept.length + bought.length > 0 ? bought : goods
-      if (digit === 0) set(tickets.length < kept.length || usual.some(n => !chosenGoods.includes(n)), usual)
+      if (digit === 0) set(tickets.length < kept.length || usual.some(n => !chosenGoods.includes(n)))
       else if (line) toggle(ticketKey(line))
     },
   }

@@ -10,7 +10,7 @@ if (!line) throw new Error('The order has no ticket')
 const place = { eventId: line.eventId, areaId: line.areaId, slot: line.slot, priceMinor: 20_00 }
 const cancelledAt = '2099-01-01T10:00:00.000Z'
 const tickets = [
-  { ...place, code: '71', isCancelled: true, cancelledAt },
+  { ...place, code: '71', isCancelled: true, cancelled: { at: cancelledAt, wasPaid: true } },
   { ...place, code: '72' },
 ]
 const order = { ...sold, elsewhere: { tickets } }
@@ -24,7 +24,7 @@ it('takes a cancelled barcode for no ticket, even if a valid one has its place',
 
 it('keeps in the history what a later file has cancelled', () => {
   expect(timelineOf({ order, people: {}, said: {} })).toMatchObject([
-    { what: 'cancelled-by-file', at: cancelledAt, tickets: 1 },
-    { what: 'sold', tickets: sold.lines.length + 1 },
+    { what: 'cancelled-by-file', at: cancelledAt, tickets: 1, listed: { worthMinor: 20_00 } },
+    { what: 'sold', tickets: sold.lines.length + 1, listed: { worthMinor: sold.totalMinor + 20_00 } },
   ])
 })

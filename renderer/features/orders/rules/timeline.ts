@@ -1,6 +1,13 @@
 import { detailOf, isAction, orderActionNames } from '#shared/contract/actions'
 import type { OrderView } from '#shared/orders/find-orders'
-import type { MovedSeat, Order, OrderStep, Payment, Refund } from '#shared/orders/order'
+import {
+  type MovedSeat,
+  type Order,
+  type OrderStep,
+  type Payment,
+  type Refund,
+  ticketsMinor,
+} from '#shared/orders/order'
 import { beganUnpaid, madeAt } from '#shared/orders/order-rules'
 
 /** How an order began. */
@@ -22,6 +29,8 @@ export interface Happening {
   tickets: number | undefined
   /** For a move to another plan: each ticket's old and new seat. */
   moved?: MovedSeat[] | undefined
+  /** For an imported order: what files have said of these tickets. */
+  listed?: { worthMinor: number; places: string[] }
   /** Who approved the step: the name if known, else the username. */
   approver?: string | undefined
   /** The detail of the step's audit record. */
@@ -46,6 +55,7 @@ export function timelineOf({
 function beginningOf(order: Order): Happening {
   const { orderId, sellerName, terminalId, payments, lines } = order
   const what = howItBegan(order)
+  const cancelled = cancelledOf(order)
   const wasChanged = order.steps?.some(({ action }) =>
     isAction(action, 'reservation-changed', 'reservation-split'),
   )
@@ -58,33 +68,46 @@ function beginningOf(order: Order): Happening {
     terminalId,
     refunds: [],
     said: {},
-    payments: what === 'sold' || what === 'begun' ? payments.filter(isOf(orderId)).map(asFirstBooked) : [],
+    // An imported order's payment shrinks with each ticket that a file cancels.
+    ...(cancelled.length > 0 && { listed: { ...listed([...lines, ...cancelled]), places: [] } }),
+    payments:
+      (what === 'sold' || what === 'begun') && cancelled.length === 0
+        ? payments.filter(isOf(orderId)).map(asFirstBooked)
+        : [],
     // The order no longer says how many tickets a changed reservation began with.
     tickets:
       (!wasChanged &&
-        lines.length +
-          (order.cancelled ?? []).flatMap(own => own.lines).length +
-          cancelledTimes(order).length) ||
+        lines.length + (order.cancelled ?? []).flatMap(own => own.lines).length + cancelled.length) ||
       undefined,
   }
 }
 
-const cancelledTimes = ({ elsewhere }: Order) =>
-  elsewhere?.tickets.flatMap(own => own.cancelledAt ?? []) ?? []
+/** The tickets of an imported order that later files have cancelled. */
+const cancelledOf = ({ elsewhere }: Order) =>
+  elsewhere?.tickets.flatMap(({ cancelled, priceMinor }) =>
+    cancelled ? { ...cancelled, priceMinor } : [],
+  ) ?? []
+
+const listed = (tickets: readonly { priceMinor: number; placeLabel?: string | undefined }[]) => ({
+  worthMinor: ticketsMinor(tickets),
+  places: [...new Set(tickets.flatMap(own => own.placeLabel ?? []))],
+})
 
 function cancelledByFiles(order: Order): Happening[] {
-  const times = cancelledTimes(order)
-  return [...new Set(times)].map(at => ({
-    id: at,
-    at,
-    what: 'cancelled-by-file',
-    who: order.sellerName,
-    terminalId: undefined,
-    payments: [],
-    refunds: [],
-    said: {},
-    tickets: times.filter(own => own === at).length,
-  }))
+  const all = cancelledOf(order)
+  return [...new Set(all.map(own => own.at))].map(at => {
+    const tickets = all.filter(own => own.at === at)
+    const none = { terminalId: undefined, payments: [], refunds: [], said: {} }
+    return {
+      id: at,
+      at,
+      what: 'cancelled-by-file',
+      who: order.sellerName,
+      ...none,
+      tickets: tickets.length,
+      listed: listed(tickets),
+    }
+  })
 }
 
 /** The ids of the initial payments begin with the order's id; those of a step's payments, with the step's id. */
@@ -99,8 +122,9 @@ function asFirstBooked(payment: Payment): Payment {
 function howItBegan(order: Order): Beginning {
   const { status, invoice, steps = [] } = order
   if (invoice) return 'invoiced'
-  // An imported order does not keep whether its cancelled tickets were paid.
-  if (order.elsewhere && order.lines.length === 0) return 'imported'
+  const [cancelled] = cancelledOf(order)
+  if (order.elsewhere && order.lines.length === 0)
+    return !cancelled ? 'imported' : cancelled.wasPaid ? 'sold' : 'reserved'
   if (beganUnpaid(order)) return 'reserved'
   const waited = status === 'paying' || steps.some(({ action }) => isAction(action, ...settlements))
   return waited ? 'begun' : 'sold'

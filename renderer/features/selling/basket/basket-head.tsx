@@ -19,7 +19,9 @@ export function BasketHead({ bill, basket }: { bill: Bill; basket: OpenBasket | 
     <header className="flex min-h-9 shrink-0 flex-wrap items-center gap-x-2 px-4">
       <h2 className="whitespace-nowrap text-panel">
         {bill.ticketCount === 0
-          ? basketText.goods.count(bill.goods.length)
+          ? bill.goods.every(({ kind }) => kind === 'donation')
+            ? basketText.goods.donation
+            : basketText.goods.count(bill.goods.length)
           : onlySeats
             ? counterText.seats(bill.ticketCount)
             : counterText.tickets(bill.ticketCount)}

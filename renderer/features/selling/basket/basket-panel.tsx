@@ -43,10 +43,10 @@ import { OpenPayments } from './open-payments'
 import { RestrictedViews } from './restricted-views'
 import { BasketTools, RecallButton } from './tools'
 import { UndoStrip } from './undo-strip'
-import { YesForm } from './yes-form'
 
 const RecallList = loadedBeside('RecallList', () => import('./recall-list'))
 
+const YesForm = loadedBeside('YesForm', () => import('./yes-form'))
 const GoodsList = loadedBeside('GoodsList', () => import('../goods/goods-list'))
 const CashCorrection = loadedBeside('CashCorrection', () => import('./cash-correction'))
 const MailLine = loadedBeside('MailLine', () => import('../paper/mail-line'))

@@ -46,7 +46,7 @@ export function ExchangeTender({ bill }: { bill: Bill }) {
 export function ExchangeSums({ bill, currency }: { bill: Bill; currency: string }) {
   const { exchange, ticketsMinor, ticketCount } = bill
   if (!exchange || ticketCount === 0) return null
-  const { given, givenMinor, besidesMinor, reservedMinor } = exchange
+  const { given, givenMinor, besidesMinor, savingMinor, reservedMinor } = exchange
   const signed = (minor: number) => `${minor < 0 ? '−' : ''}${formatMoney(Math.abs(minor), currency)}`
   return (
     <dl className="grid grid-cols-[minmax(0,1fr)_auto] gap-x-3 text-ink-soft text-meta leading-4.25">
@@ -58,9 +58,15 @@ export function ExchangeSums({ bill, currency }: { bill: Bill; currency: string 
           <dd className="text-right tabular-nums">{signed(-givenMinor)}</dd>
         </>
       )}
+      {savingMinor !== undefined && (
+        <>
+          <dt>{exchangeText.seasonSaving}</dt>
+          <dd className="text-right tabular-nums">{signed(savingMinor)}</dd>
+        </>
+      )}
       {besidesMinor !== 0 && (
         <>
-          <dt>{given.some(line => line.season) ? exchangeText.seasonSaving : exchangeText.besides}</dt>
+          <dt>{exchangeText.besides}</dt>
           <dd className="text-right tabular-nums">{signed(besidesMinor)}</dd>
         </>
       )}

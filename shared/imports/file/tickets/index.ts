@@ -38,7 +38,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
       sale.performance = performance
       const codes = codesIn(row.all('barcode')[0] ?? '').map(asPrinted)
       const seats = seatsSaid(row)
-      sale.tickets = Math.max(sale.tickets, seats.length, codes.length, 1)
+      if (!row.count('quantity')) sale.tickets = Math.max(seats.length, codes.length, 1)
       Object.assign(sale, sumOf(row, sale.tickets, meant.currency))
       if (
         [seats, codes].some(({ length }) => length > 0 && length !== sale.tickets) ||
@@ -105,8 +105,23 @@ export const ticketReader: Reader<'tickets', Sold> = {
       }
     }
 
-    return row => {
-      const state = stateOf(row, reading)
+    /** The valid rows so far. A row with a minus takes one of them back. */
+    const valid = new Map<string, Sold[]>()
+    function unlessReversed(entry: Sold | undefined, isReversal: boolean): Sold | undefined {
+      if (!entry || (entry.state === 'cancelled' && !isReversal)) return entry
+      const key = JSON.stringify([entry.order.key, entry.performance, entry.tickets], (name, value) =>
+        name === 'capacity' ? undefined : value,
+      )
+      const sold = isReversal ? valid.get(key)?.pop() : undefined
+      if (sold) sold.state = 'cancelled'
+      else if (!isReversal) valid.set(key, [...(valid.get(key) ?? []), entry])
+      return sold ? undefined : entry
+    }
+
+    return given => {
+      const reversal = given.reversed(['quantity', 'price', 'total', 'paidSum'])
+      const row = reversal ?? given
+      let state: Sold['state'] | undefined
       const sale = {
         performance: performanceSaid(row),
         tickets: 1,
@@ -114,13 +129,21 @@ export const ticketReader: Reader<'tickets', Sold> = {
         currency: reading.house.currency,
       }
       try {
-        sale.tickets = row.count('quantity') ?? 1
-        Object.assign(sale, sumOf(row, sale.tickets))
+        try {
+          state = reversal ? 'cancelled' : stateOf(row, reading)
+        } finally {
+          // The proof counts a row whose state cannot be read, too.
+          sale.tickets = row.count('quantity') ?? 1
+          Object.assign(sale, sumOf(row, sale.tickets))
+        }
         const isRefunded = sale.minor === 0 && Boolean(row.minor('refunded', sale.currency))
-        return read(row, isRefunded || sale.tickets === 0 ? 'cancelled' : state, sale)
+        const entry = read(row, isRefunded || sale.tickets === 0 ? 'cancelled' : state, sale)
+        return unlessReversed(entry, reversal !== undefined)
       } catch (error) {
         if (!(error instanceof Rejection)) throw error
-        // What takes no seat need not be understood.
+        // What takes no seat need not be understood, unless it may end a ticket that an earlier file has brought.
+        if (state === 'cancelled' && reading.house.hasOldTickets && error.reason !== 'no-performance')
+          throw error
         if (state === 'cancelled') return void reading.ask('cancelled', sale.performance)
         orderOf.lacksRow(row.text('order'))
         throw Object.assign(error, { sale })
@@ -189,9 +212,13 @@ function areaFor(
   priceName = '',
 ): { areaId?: string | undefined } | undefined {
   const standing = areas.filter(({ sectionId }) => !sectionId)
-  const named = standing.find(
-    ({ name }) => name && [area ?? '', priceName].some(text => joined(text).includes(joined(name))),
-  )
+  // `Gallery bench` has the name of the gallery in it too, so the longest name counts.
+  const [{ own: named } = { own: undefined }] = standing
+    .flatMap(own =>
+      [own.name, ...(own.ticketNames ?? [])].map(name => ({ own, name: joined(name.split(' · ')[0] ?? '') })),
+    )
+    .filter(({ name }) => name && [area ?? '', priceName].some(text => joined(text).includes(name)))
+    .sort((a, b) => b.name.length - a.name.length)
   const isArticle = !named && articles.test(folded(priceName))
   const sure = named ?? (areas.length === 1 && !isArticle ? standing[0] : undefined)
   if (sure || areas.length === 0) return { areaId: sure?.areaId }

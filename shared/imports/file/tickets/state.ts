@@ -5,18 +5,15 @@ import { minorIn, type Row } from '../row'
 
 type State = Entry<'tickets'>['state']
 
-/** The first that fits counts. */
-const words: [State | undefined, RegExp][] = [
-  ['paid', /^part(ial)?(ly)?refunded/],
-  // Nothing says how much of it is paid.
-  [undefined, /^part|deposit|anzahl|angezahlt|^teil/],
+/** An earlier state's words have a later one's in them, such as `unpaid`. */
+const words: [State, RegExp][] = [
   [
     'cancelled',
     /cancel|refunded|expired|void|notattending|deleted|released|invalid|declined|failed|storn|abgelaufen|erstattet|ungultig/,
   ],
   [
     'unpaid',
-    /pending|unpaid|notpaid|awaiting|tobepaid|incomplete|reserv|^open$|^offen$|unbezahlt|nichtbezahlt|ausstehend/,
+    /pending|unpaid|not(yet)?paid|awaiting|tobepaid|incomplete|reserv|^open$|^offen$|unbezahlt|nichtbezahlt|ausstehend/,
   ],
   [
     'paid',
@@ -24,15 +21,24 @@ const words: [State | undefined, RegExp][] = [
   ],
 ]
 
+/** Undefined for a phrase that may mean two things, such as `Reserved, paid` or `Refund declined`. */
+function stateIn(cell: string): State | undefined {
+  let rest = joined(cell)
+  if (/^part(ial)?(ly)?refunded/.test(rest)) return 'paid'
+  const found = words.filter(([, own]) => {
+    const had = rest
+    rest = rest.replace(new RegExp(own, 'g'), ' ')
+    return rest !== had
+  })
+  const isInDoubt = /not|nicht|refund|part|deposit|anzahl|angezahlt|teil/.test(rest)
+  return found.length === 1 && !isInDoubt ? found[0]?.[0] : undefined
+}
+
 /** Whether a row's tickets are paid. Of several columns, the one that says the least counts. */
 export function stateOf(row: Row<'tickets'>, reading: Reading): State {
   const said = row
     .all('status')
-    .map(
-      cell =>
-        words.find(([, own]) => own.test(joined(cell)))?.[0] ??
-        reading.askAbout('status', '', { about: cell }).answer,
-    )
+    .map(cell => stateIn(cell) ?? reading.askAbout('status', '', { about: cell }).answer)
   if (said.includes('cancelled') || row.isMarked('isCancelled')) return 'cancelled'
   if (said.includes('unpaid') || row.flag('isPaid') === false) return 'unpaid'
   const [price, total, paid, outstanding] = (['price', 'total', 'paidSum', 'outstanding'] as const).map(

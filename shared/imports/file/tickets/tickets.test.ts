@@ -46,6 +46,10 @@ const house: HouseTerms = {
   ],
   performances: [
     performance('play', 'The Salt Road', '2027-03-27T18:30:00.000Z', seated),
+    performance('club', 'Late Club', '2027-06-20T19:00:00.000Z', [
+      { areaId: 'floor', name: 'Floor' },
+      { areaId: 'benches', name: 'Benches', ticketNames: ['Floor bench · green'] },
+    ]),
     performance('gala', 'Gala', '2027-04-30T18:00:00.000Z', seated),
     performance('gig', 'Loud Night', '2027-05-20T19:00:00.000Z', [{ areaId: 'floor', name: 'Floor' }]),
   ],
@@ -195,4 +199,44 @@ it('makes a reservation of what is outstanding, asks about a part, and reads a d
   expect(entries.map(own => `${own.order.number} ${own.state} ${own.tickets[0]?.priceMinor}`).sort()).toEqual(
     ['A paid 1250', 'B unpaid 1250', 'C unpaid 1250', 'D cancelled 1250'],
   )
+})
+
+it('takes a row with a minus for a refund, also of a row above it', () => {
+  const { entries } = read([
+    'Order,Barcode,Event,Seat,Quantity,Price',
+    'A,71,Salt Road,F1,1,18.00',
+    'A,71,Salt Road,F1,-1,-18.00',
+    'B,72,Salt Road,F2,1,(18.00)',
+    'C,73,Salt Road,F3,1,"18,-"',
+  ])
+  expect(entries.map(own => `${own.order.number} ${own.state}`)).toEqual([
+    'A cancelled',
+    'B cancelled',
+    'C paid',
+  ])
+})
+
+it('finds standing places by the name that the counter has for them', () => {
+  const areaOf = (name: string) =>
+    read(['Order,Event,Area', `A,Late Club,${name}`]).entries[0]?.tickets[0]?.areaId
+  expect(['Floor', 'Floor bench'].map(areaOf)).toEqual(['floor', 'benches'])
+})
+
+it.each([
+  ['Not yet paid', 'unpaid'],
+  ['Cancelled and refunded', 'cancelled'],
+  ['Pending payment', 'unpaid'],
+  ['Paid - awaiting collection', 'asked'],
+  ['Reserved (paid)', 'asked'],
+  ['Not fully paid', 'asked'],
+  ['Not cancelled', 'asked'],
+  ['Refund pending', 'asked'],
+  ['Refund declined', 'asked'],
+])('takes the state “%s” as %s', (status, state) => {
+  const { entries, asked } = read(['Event,Seat,Status', `Salt Road,F1,${status}`])
+  expect(Object.values(asked).includes('open') ? 'asked' : entries[0]?.state).toBe(state)
+})
+
+it('refuses more seats than tickets', () => {
+  expect(read(['Event,Seat,Quantity', 'Salt Road,F1-3,2']).reasons).toEqual(['2 counts'])
 })

@@ -101,6 +101,8 @@ export const actsText = {
   reasonMissingPlain: 'Nennen Sie den Grund.',
   noneChosen: 'Welche Tickets? Haken Sie sie links an, oder drücken Sie ihre Ziffern.',
   nothingChosen: 'Wählen Sie links, was zurückkommt.',
+  allButDonation: 'Alles außer der Spende',
+  wholeCard: 'Eine Abokarte wird für alle ihre Termine ersetzt.',
   everything: 'Alles',
   allOf: n => `Alle ${tickets(n)}`,
   until: 'Reserviert bis',

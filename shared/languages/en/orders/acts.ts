@@ -101,6 +101,8 @@ export const actsText = {
   reasonMissingPlain: 'Say why.',
   noneChosen: 'Which tickets? Tick them on the left, or press their digits.',
   nothingChosen: 'Choose on the left what comes back.',
+  allButDonation: 'All but the donation',
+  wholeCard: 'A season card is replaced for all its dates.',
   everything: 'Everything',
   allOf: (n: number) => `All ${tickets(n)}`,
   until: 'Kept until',

@@ -1,3 +1,4 @@
+import { placeId } from '#shared/door/listed-order'
 import type { Entry } from '#shared/imports/entries'
 import type { OldTicket, Order } from '#shared/orders/order'
 import { isSamePlace, keptLines } from '#shared/orders/order-rules'
@@ -46,7 +47,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   await caughtUp(parts)
   const orders = await openOrders(parts)
   const places = openPlaces(parts)
-  const customers = once(() => customerShelf(occasion))
+  const customers = once(() => customerShelf(occasion, { fillsOnly: true }))
   const events = once(() => eventShelf(occasion))
   const packages = once(() => openPackages(occasion))
   const lists = once(() => openLists(occasion))
@@ -127,11 +128,21 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     drafts.add(orders.list(order))
   }
 
-  function cancel(matches: readonly (Match | undefined)[]): Verdict {
+  async function cancel(matches: readonly (Match | undefined)[]): Promise<Verdict> {
     const known = matches.filter(own => own !== undefined)
     const valid = known.filter(({ old }) => !old.isCancelled)
     if (valid.some(({ order }) => !order.isOpen)) return { fate: 'kept' }
-    for (const { order, old } of valid) replace(order, old, { ...old, isCancelled: true, cancelledAt: began })
+    for (const { order, old } of valid)
+      if ((await entered()).get(order.orderId)?.includes(`${old.eventId} ${placeId(old)}`))
+        return { fate: 'came-in' }
+    for (const { order, old } of valid) {
+      const { placeLabel } = order.held?.value.lines.find(line => isSamePlace(line, old)) ?? {}
+      replace(order, old, {
+        ...old,
+        isCancelled: true,
+        cancelled: { at: began, wasPaid: order.isPaid, placeLabel },
+      })
+    }
     return { fate: valid.length > 0 ? 'changed' : 'void' }
   }
 
@@ -214,7 +225,9 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       }
       replace(order, old, { eventId, areaId, slot, priceMinor, ...said })
     }
-    return { fate: matches.some(Boolean) ? 'changed' : 'new' }
+    if (matches.some(Boolean)) return { fate: 'changed' }
+    const { name } = entry.agency ?? {}
+    return { fate: name && seated.some(place => !places.isInQuota(place, name)) ? 'beyond-quota' : 'new' }
   }
 
   /** Cancels what an earlier file had of an order, and this one lacks. @returns whether there was any */
@@ -228,7 +241,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       ),
     )
     for (const { old } of rest) await places.load(old.eventId)
-    return cancel(rest).fate === 'changed'
+    return (await cancel(rest)).fate === 'changed'
   }
 
   function write(draft: Known) {
@@ -243,11 +256,15 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     return orderWrite(places, draft.held, before, value)
   }
 
+  /** By order, the performance and the place of each ticket that has come in. */
   const entered = once(async () => {
-    const orderIds = new Set<string>()
+    const tickets = new Map<string, string[]>()
     for await (const { kvs } of connection.pages(keyspace.entry.prefix(), { keysOnly: true }))
-      for (const { key } of kvs) orderIds.add(keyspace.entry.parts(key)?.[2] ?? '')
-    return orderIds
+      for (const { key } of kvs) {
+        const [eventId, , orderId = '', ticketId] = keyspace.entry.parts(key) ?? []
+        tickets.set(orderId, [...(tickets.get(orderId) ?? []), `${eventId} ${ticketId}`])
+      }
+    return tickets
   })
 
   return {

@@ -135,6 +135,9 @@ export function openPlaces({ connection, replica }: Parts) {
 
   return {
     holderOf,
+    /** Whether the place is the agency's, or was until one of its tickets took it. */
+    isInQuota: (place: Place, agency: string) =>
+      [stored, blocksBehind].some(texts => agencyAt(place, read(texts.get(claimKey(place)))) === agency),
     pick,
     moved,
     /** Gives a place to an order, or frees it. */

@@ -37,10 +37,10 @@ export function NewCustomerForm(props: { name: string; onMade(customer: BuyerNam
   const [email, setEmail] = useState('')
   const [phone, setPhone] = useState('')
   const [checked, setChecked] = useState(false)
-  /** What would drop the typed customer is stopped once. */
+  /** What would drop the typed customer is stopped. */
   const [isWarned, setWarned] = useState(false)
   const form = useOwnKeys<HTMLFormElement>({
-    ...Object.fromEntries(isWarned ? [] : leaving.map(does => [keyOf(does), () => setWarned(true)])),
+    ...Object.fromEntries(leaving.map(does => [keyOf(does), () => setWarned(true)])),
     Escape: onBack,
     Enter: () => form.current?.requestSubmit(),
     ArrowDown: () => focusChoice(form.current, 1),
@@ -50,7 +50,6 @@ export function NewCustomerForm(props: { name: string; onMade(customer: BuyerNam
     function stop(event: MouseEvent) {
       const button = event.target instanceof Element && event.target.closest('button')
       if (
-        isWarned ||
         !button ||
         form.current?.contains(button) ||
         !form.current?.closest('aside, section')?.contains(button)
@@ -61,7 +60,7 @@ export function NewCustomerForm(props: { name: string; onMade(customer: BuyerNam
     }
     window.addEventListener('click', stop, { capture: true })
     return () => window.removeEventListener('click', stop, { capture: true })
-  }, [isWarned, form])
+  }, [form])
   const isNamed = name.trim() !== ''
   const isAddress = email.trim() === '' || newCustomer.shape.email.safeParse(email.trim()).success
   useEffect(() => form.current?.querySelector<HTMLInputElement>('[name=email]')?.focus(), [form])

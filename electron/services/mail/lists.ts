@@ -56,6 +56,14 @@ async function listOf(sources: Sources, messages: readonly StoredMail[]): Promis
   }
 }
 
+/** A message keeps no customer's address. Once its customer is merged, today's address may not be the one that it went to. */
+async function mayHaveGoneElsewhere({ connection }: Sources, { state, address, username }: StoredMail) {
+  if (address || !username || state === 'waiting') return false
+  const kv = await connection.get(keyspace.user.key(username))
+  const decoded = kv && keyspace.user.decode(kv.value)
+  return decoded?.ok === true && decoded.value.mergedInto !== undefined
+}
+
 async function rowOf(sources: Sources, message: StoredMail): Promise<MailRow> {
   const { about, mailId, kind, state, queuedAt, changedAt, tries, problem, isSettled, dueAt } = message
   const { address, name } = await readerOf(sources, message)
@@ -70,7 +78,7 @@ async function rowOf(sources: Sources, message: StoredMail): Promise<MailRow> {
     problem,
     isSettled,
     name,
-    address: dueAt && address,
+    address: (await mayHaveGoneElsewhere(sources, message)) ? undefined : dueAt && address,
     nextTryAt: state === 'waiting' && problem ? dueAt : undefined,
     order: mailedOrder.safeParse(message.data).data,
   }

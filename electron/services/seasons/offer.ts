@@ -5,7 +5,15 @@ import { readOrders, wasGivenUp } from '../orders'
 import type { Parts } from './parts'
 
 /** How an owner's offer stands. Whoever only missed the deadline can get another. */
-type Offer = { was: 'made' } | { was: 'not-made' | 'missed'; orderId: string }
+export type Offer =
+  | { was: 'made' }
+  | { was: 'not-made'; orderId: string }
+  /** `open` has last season's holders whose seats were still reserved at the deadline. */
+  | { was: 'missed'; orderId: string; open: string[] }
+
+/** How the offer stands for one of last season's tickets. */
+export const offerFor = (offer: Offer, holderId = ''): Offer['was'] =>
+  offer.was === 'missed' && !offer.open.includes(holderId) ? 'made' : offer.was
 
 /** The deadline released it, and not the subscriber. */
 const wasMissed = ({ status, reservedUntil = '', steps = [] }: Order) =>
@@ -17,12 +25,13 @@ export async function offerTo(
   { packageId }: Package,
   ownerKey: string,
 ): Promise<Offer> {
-  let was: Offer['was'] = 'not-made'
+  let open: string[] | undefined
   for (let n = 0; ; n++) {
     const orderId = v5(`renewal ${packageId} ${ownerKey} ${n}`, v5.URL)
     const [renewal] = await readOrders(connection, [orderId])
     if (renewal && !wasMissed(renewal.order)) return { was: 'made' }
-    if (renewal) was = 'missed'
-    else if (!(await wasGivenUp(connection, orderId))) return { was, orderId }
+    if (renewal) open = renewal.order.lines.flatMap(({ season }) => season?.renews ?? [])
+    else if (!(await wasGivenUp(connection, orderId)))
+      return open ? { was: 'missed', orderId, open } : { was: 'not-made', orderId }
   }
 }

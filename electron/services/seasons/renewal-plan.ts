@@ -6,7 +6,7 @@ import { type Package, packageLimits } from '#shared/seasons/package'
 import { settingOf } from '../../replica'
 import { houseClockMs } from '../../terminal/house-clock'
 import { type Night, nightsOf, typeNamed } from './nights'
-import { offerTo } from './offer'
+import { type Offer, offerFor, offerTo } from './offer'
 import { type Parts, packageOf } from './parts'
 import { fewestNights, freeNights } from './seating'
 import { asRenewed, type Owner, ownersOf, paidOf, seatsOf } from './subscribers'
@@ -64,11 +64,8 @@ export async function foresee(parts: Parts, packageId: string): Promise<Renewed>
   for (const [n, owner] of plan.waiting.entries()) {
     const { name = '', email, held } = owner
     const { orderId } = held[0].order
-    const made = !name
-      ? 'no-name'
-      : offers[n]?.was === 'made'
-        ? 'declined'
-        : tryOut(plan, nights, paidOf(owner))
+    const wanted = stillWanted(owner, offers[n] ?? { was: 'made' })
+    const made = !name ? 'no-name' : wanted.length === 0 ? 'declined' : tryOut(plan, nights, wanted)
     if (typeof made === 'string') noteRefused(parts, plan, owner, made)
     else {
       noteHeld(plan, { name, orderId }, made)
@@ -77,6 +74,10 @@ export async function foresee(parts: Parts, packageId: string): Promise<Renewed>
   }
   return plan.outcome
 }
+
+/** Last season's tickets whose seats the owner has not given up. */
+export const stillWanted = (owner: Owner, offer: Offer) =>
+  paidOf(owner).filter(({ usual }) => offerFor(offer, usual.season?.holderId) !== 'made')
 
 export function noteHeld({ outcome }: Plan, owner: Renewed['moved'][number], tickets: SeasonTicket[]): void {
   outcome.owners++

@@ -69,6 +69,11 @@ it('reserves last season’s seats for their owners, and puts on sale what nobod
   await expect.poll(letter, { timeout: 30_000 }).toBeDefined()
   expect((await PostalMime.parse(letter() ?? '')).text).toMatch(/keeping your seats for next.*€110.00/s)
 
+  await staff.customers.create({ username: 'adah', name: 'ada', email: 'other@example.test' })
+  await staff.customerRecords.merge({ username: 'ada', into: 'adah' })
+  const mails = await staff.mail.ofOrder({ orderId: ada.orderId })
+  expect(JSON.stringify((await mails.next()).value)).not.toContain('other@')
+  await mails.return(undefined)
   await staff.orders.collect({ ...stepOn(ada), payments: cash(110_00) })
   const figures = async () => (await staff.seasons.subscribers({ packageId: 'next' })).figures
   expect(await figures()).toEqual({ sold: 3, renewed: 2, new: 1, waiting: 2, lost: 3, salesMinor: 180_00 })
@@ -147,4 +152,12 @@ it('lists who has bought fewer by herself, and names the seat that a subscriber 
     'waiting Stalls, Row 1, seat 2',
     'lost Stalls, Row 1, seat 1',
   ])
+  foyer.pass(2 * hourMs)
+  const offers = async () => (await ada()).map(({ offer, seats }) => `${offer} ${seats}`).sort()
+  await expect
+    .poll(offers, { timeout: 30_000 })
+    .toEqual(['made Stalls, Row 1, seat 1', 'missed Stalls, Row 1, seat 2'])
+  await expect.poll(async () => (await staff.seasons.foresee({ packageId: 'next' })).held).toBe(1)
+  const until = new Date(Date.now() + 9 * hourMs).toISOString()
+  expect(await staff.seasons.renew({ packageId: 'next', until })).toMatchObject({ held: 1 })
 }, 60_000)

@@ -24,8 +24,9 @@ import {
   partiesOf,
   planOf,
   reasonOf,
+  stillWanted,
 } from './renewal-plan'
-import { type Owner, paidOf } from './subscribers'
+import type { Held, Owner } from './subscribers'
 import { asHold, type SeasonTicket, ticketsFor } from './tickets'
 
 /* A renewal is a reservation in its owner's name. So it is found, paid, reminded of and released like any other. */
@@ -144,12 +145,13 @@ async function renewFor(
   const { by, pack, until } = renewal
   const { order: last } = owner.held[0]
   const offer = await offerTo(parts, pack, owner.key)
-  if (offer.was === 'made') return 'declined'
+  const held = stillWanted(owner, offer)
+  if (offer.was === 'made' || held.length === 0) return 'declined'
   const { orderId } = offer
   for (let attempt = 1; ; attempt++) {
     const basketId = newId()
     try {
-      const tickets = await holdFor(parts, renewal, owner, { basketId, orderId })
+      const tickets = await holdFor(parts, renewal, held, { basketId, orderId })
       const who = owner.username
         ? { buyer: owner.username }
         : { customerName: owner.name, customerPhone: last.customerPhone }
@@ -176,11 +178,10 @@ async function renewFor(
 async function holdFor(
   parts: Parts,
   { by, pack, spared }: Renewal,
-  owner: Owner,
+  held: readonly Held[],
   ids: { basketId: string; orderId: string },
 ) {
   const nights = nightsNow(parts, pack)
-  const held = paidOf(owner)
   const marks = { isRenewal: true as const, ...(held[0]?.usual.season?.card && { card: 1 }) }
   const all: SeasonTicket[] = []
   for (const people of partiesOf(nights, held)) {

@@ -10,11 +10,11 @@ import type { Package } from '#shared/seasons/package'
 import { buyerNamed } from '../customers'
 import { hasBounced } from '../mail'
 import { orderIdsOf, readOrders } from '../orders'
-import { offerTo } from './offer'
+import { offerFor, offerTo } from './offer'
 import { type Parts, packagesIn } from './parts'
 
 /** One person's season ticket in an order. `usual` is a ticket for her own seat. */
-interface Held {
+export interface Held {
   order: Order
   lines: TicketLine[]
   usual: TicketLine
@@ -90,14 +90,21 @@ export async function subscribersOf(parts: Parts, pack: Package) {
     [pack, last, packageBefore(parts, last)].map(own => (own ? ownersOf(parts, own) : [])),
   )
   const keyOf = new Map(before.flatMap(({ key, held }) => held.map(({ order }) => [order.orderId, key])))
-  const subscribers = await Promise.all(
-    compared(now, before).map(async (own): Promise<Subscriber> => {
+  const rows = await Promise.all(
+    compared(now, before).map(async ({ holderIds, ...own }): Promise<Subscriber | Subscriber[]> => {
       if (own.state === 'waiting')
         return { ...own, hasBounced: await hasBounced(parts.connection, own.orderId) }
       if (own.state !== 'lost' || !pack.renewsUntil) return own
-      return { ...own, offer: (await offerTo(parts, pack, keyOf.get(own.orderId) ?? '')).was }
+      const all = await offerTo(parts, pack, keyOf.get(own.orderId) ?? '')
+      const offers = holderIds.map(holderId => offerFor(all, holderId))
+      return [...new Set(offers)].map(offer => ({
+        ...own,
+        offer,
+        seats: own.seats.filter((_, n) => offers[n] === offer),
+      }))
     }),
   )
+  const subscribers = rows.flat()
   return {
     subscribers: subscribers.sort(bySurname),
     figures: figuresOf(subscribers, now),
@@ -105,8 +112,11 @@ export async function subscribersOf(parts: Parts, pack: Package) {
   }
 }
 
+/** `holderIds` has one for each of its seats. */
+type Row = Subscriber & { holderIds: (string | undefined)[] }
+
 /** As many of an owner's season tickets count as renewed as she had before, wherever she sits now. */
-function compared(now: readonly Owner[], last: readonly Owner[]): Subscriber[] {
+function compared(now: readonly Owner[], last: readonly Owner[]): Row[] {
   const before = asRenewed(last, now)
   const lastOwner = new Map(
     last.flatMap(owner => owner.held.map(({ usual }) => [usual.season?.holderId, owner])),
@@ -126,7 +136,7 @@ function compared(now: readonly Owner[], last: readonly Owner[]): Subscriber[] {
         waiting: all.filter(own => !paid.includes(own)),
         lost: had.toSorted((a, b) => Number(goesOn(b)) - Number(goesOn(a))).slice(all.length),
       }
-      return Object.entries(parts).flatMap(([state, [first, ...more]]): Subscriber | [] => {
+      return Object.entries(parts).flatMap(([state, [first, ...more]]): Row | [] => {
         if (!first) return []
         const seats = seatsOf([first, ...more])
         const { orderId, number } = first.order
@@ -140,6 +150,7 @@ function compared(now: readonly Owner[], last: readonly Owner[]): Subscriber[] {
           phone,
           state: state as keyof typeof parts,
           seats,
+          holderIds: [first, ...more].map(({ usual }) => usual.season?.holderId),
           orderId,
           number,
           hasOtherSeat,

@@ -29,6 +29,8 @@ export interface ReportPage {
   period?: NamedPeriod | 'none'
   /** The message for an empty report whose rows are not sales. */
   none?: { title: string; body: string }
+  /** Its figures belong to no production, so it cannot be narrowed to one. */
+  isOfHouse?: true
   /** It is about one event: without one, the page asks for it. */
   needsEvent?: true
   /** Shows a seat map above the table, coloured by when each seat was sold. */
@@ -95,7 +97,7 @@ export const reportPages = planned({
     chart: { as: 'bars', by: ['what'], value: 'net' },
     leadsTo: { report: 'orders', by: { extra: 'what' } },
   },
-  donors: { none: reportsText.none.donors, leadsTo: { order: 'orderId' } },
+  donors: { isOfHouse: true, none: reportsText.none.donors, leadsTo: { order: 'orderId' } },
   orders: { isCut: true, leadsTo: { order: 'orderId' } },
   occupancy: {
     byProduction: 'occupancy-by-production',

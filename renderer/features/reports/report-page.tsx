@@ -19,7 +19,7 @@ import { HouseSoldNote } from './house-sold-note'
 import { NothingToShow } from './nothing-to-show'
 import { type PlainReport, reportPages, usualPeriod } from './pages'
 import { ReportHead } from './report-head'
-import { filterOf } from './rules/asked'
+import { filterOf, ofWholeHouse } from './rules/asked'
 import { chosenIn, marksIn } from './rules/choices'
 import type { Period } from './rules/days'
 import { comparedIn } from './rules/last-like'
@@ -44,7 +44,8 @@ function heightOf(chart: ChartData): number {
 /** The page of any report: its question, a chart and the table. pages.ts has the specifics of each report. */
 export function ReportPage({ view, opening }: { view: PlainReport; opening?: Period }) {
   const page = reportPages[view]
-  const [asked, ask] = useAsked(opening)
+  const [given, ask] = useAsked(opening)
+  const asked = useMemo(() => (page.isOfHouse ? ofWholeHouse(given) : given), [page, given])
   const { day: today } = useHouseMoment()
   const choices = useChoices()
   const { event, other } = comparedIn(choices.events, page, asked)
@@ -99,6 +100,7 @@ export function ReportPage({ view, opening }: { view: PlainReport; opening?: Per
       <FilterBar
         {...{ asked, today, choices, currency: answer?.currency }}
         onAsk={ask}
+        isOfHouse={page.isOfHouse}
         usual={isOfNow ? 'none' : usualPeriod(page)}
       >
         {page.choosesTicket && <TicketField asked={asked} onAsk={ask} />}

@@ -159,7 +159,7 @@ export const mailText: Catalogue['mailText'] = {
     attached: papers => `Im Anhang finden Sie ${listOf(papers.map(paper => attached[paper]))}.`,
     tickets,
     renewalMoved:
-      'Ihre gewohnten Plätze sind nicht an jedem Termin frei. Dort haben Sie die nächstgelegenen, wie unten angegeben.',
+      'Ihre gewohnten Plätze sind nicht an jedem Termin frei. Dort haben Sie die nächstgelegenen, möglichst nebeneinander, wie unten angegeben.',
     renewalSubject: name => `Ihre Plätze für ${name}`,
     renewal: name =>
       `Wir halten Ihre Plätze für ${name} frei. Zum Verlängern nennen Sie an der Kasse Ihren Namen und bezahlen.`,

@@ -164,7 +164,7 @@ export const mailText = {
     attached: (papers: readonly Paper[]) => `Please find your ${listOf(papers)} attached.`,
     tickets,
     renewalMoved:
-      'Your usual seats are not free on every date. Where they are not, you have the nearest ones, as shown below.',
+      'Your usual seats are not free on every date. Where one is not, you have the nearest ones, together if possible, as shown below.',
     renewalSubject: (name: string) => `Your seats for ${name}`,
     renewal: (name: string) =>
       `We are keeping your seats for ${name}. To renew, give the box office your name, and pay.`,

@@ -30,6 +30,8 @@ export interface FilterBarProps {
   today: string
   /** The page's currency. */
   currency: string | undefined
+  /** The page has no choice of production. */
+  isOfHouse?: boolean | undefined
   children?: ReactNode
 }
 
@@ -37,7 +39,16 @@ const text = reportsText.filter
 const all = ''
 
 /** Chooses the page's days, production, date and currency. Every choice is stored in the address. */
-export function FilterBar({ asked, onAsk, usual, today, currency, choices, children }: FilterBarProps) {
+export function FilterBar({
+  asked,
+  onAsk,
+  usual,
+  today,
+  currency,
+  choices,
+  isOfHouse,
+  children,
+}: FilterBarProps) {
   const { productions, types, currencies } = choices
   const { production } = chosenIn(choices, asked)
   const { eventType: _type, ...anyType } = asked
@@ -56,13 +67,15 @@ export function FilterBar({ asked, onAsk, usual, today, currency, choices, child
           onPeriod={period => onAsk({ ...asked, period })}
         />
       )}
-      <ProductionField
-        label={text.production}
-        none={text.allProductions}
-        productions={productions}
-        productionId={production?.productionId}
-        onProduction={productionId => onAsk({ ...anew, ...(productionId && { productionId }) })}
-      />
+      {!isOfHouse && (
+        <ProductionField
+          label={text.production}
+          none={text.allProductions}
+          productions={productions}
+          productionId={production?.productionId}
+          onProduction={productionId => onAsk({ ...anew, ...(productionId && { productionId }) })}
+        />
+      )}
       {production && production.dates.length > 1 && (
         <EventField
           isShort
@@ -75,7 +88,7 @@ export function FilterBar({ asked, onAsk, usual, today, currency, choices, child
           }
         />
       )}
-      {types.length > 1 && !production && (
+      {types.length > 1 && !production && !isOfHouse && (
         <div className="w-36">
           <Select
             label={text.type}

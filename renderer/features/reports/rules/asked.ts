@@ -66,3 +66,9 @@ export function carriedOn(asked: Asked, setAside: Asked = {}): Asked {
   const { against: _against, rows: _rows, extra: _extra, ...carried } = whole
   return carried
 }
+
+/** Only the days and the currency. */
+export const ofWholeHouse = ({ period, currency }: Asked): Asked => ({
+  ...(period && { period }),
+  ...(currency && { currency }),
+})

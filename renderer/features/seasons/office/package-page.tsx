@@ -110,7 +110,7 @@ export function PackagePage({
           <Table<Subscriber>
             caption={text.title}
             rows={subscribers}
-            rowKey={own => `${own.orderId} ${own.state}`}
+            rowKey={own => `${own.orderId} ${own.state} ${own.offer}`}
             empty={answer ? text.none : ''}
             columns={[
               {

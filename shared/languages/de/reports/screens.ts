@@ -249,7 +249,7 @@ export const reportsText: Catalogue['reportsText'] = {
     about: 'Kassenladen und Bank, für Tickets und Extras',
     extras: 'Extras im Zeitraum',
     donations: (left, all) =>
-      `Gäste haben außerdem ${left} ihrer Erstattungen gespendet. Spenden insgesamt: ${all}.`,
+      `Das ganze Haus hat in diesem Zeitraum ${all} an Spenden. Davon sind ${left} gespendete Erstattungen.`,
     refundsDonated: 'Gespendete Erstattungen',
     spent: sum => `Mit Geschenkkarten und Gutscheinen wurden ${sum} bezahlt. Das ist kein neues Geld.`,
     gifts: (spent, left) =>

@@ -216,7 +216,7 @@ export const reportTitles: Catalogue['booksText']['reports'] = {
     sheet: 'Spenden',
     question: 'Wer hat gespendet?',
     about:
-      'Mit den Erstattungen, die Gäste dem Haus überlassen haben. Eine zurückgegebene Spende zählt negativ.',
+      'Mit den Erstattungen, die Gäste dem Haus überlassen haben. Eine an einem späteren Tag zurückgegebene Spende zählt negativ.',
   },
   'by-shift': {
     sheet: 'Nach Schicht',

@@ -262,7 +262,7 @@ export const reportsText = {
     about: 'Drawers and bank, for tickets and extras',
     extras: 'Extras in this period',
     donations: (left: string, all: string) =>
-      `Guests also left ${left} of their refunds. Donations in all: ${all}.`,
+      `The whole house has ${all} of donations in this period. Of that, guests left ${left} of their refunds.`,
     refundsDonated: 'Refunds left as donations',
     spent: (sum: string) => `Gift cards and vouchers paid for ${sum}. That is no new money.`,
     gifts: (spent: string, left: string) =>

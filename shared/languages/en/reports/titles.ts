@@ -211,7 +211,8 @@ export const reportTitles = {
   donors: {
     sheet: 'Donations',
     question: 'Who has donated?',
-    about: 'With the refunds that guests left to the house. A donation that went back counts below zero.',
+    about:
+      'With the refunds that guests left to the house. One that went back on a later day counts below zero.',
   },
   'by-shift': {
     sheet: 'By shift',

@@ -72,8 +72,9 @@ test(
     await close()
 
     await counter.openEvent('Night Freight')
-    await hand.press('F1', ...'20', 'Control+d')
+    await hand.press('F1', ...'200', 'Control+d', 'Escape', ...'20', 'Control+d')
     await expect(basket).toContainText(/Donation.*€4.00/)
+    await counter.expectTotal('€20.00')
     await hand.press('Enter')
     await counter.orderNumber(number)
     await expect(lastSale).toContainText('paid €20')

@@ -56,14 +56,18 @@ const event = z.strictObject({
   eventId: id.optional(),
 })
 
+/** A code that is past its end. It is not made, but one that an earlier file brought gets that end. */
+const isLeftOut = z.literal(true).optional()
+
 const giftCard = z.strictObject({
   code: nameId,
   balanceMinor: amountMinor,
   currency,
   until: instant.optional(),
   isCancelled,
+  isLeftOut,
 })
-const voucher = voucherSettings.omit({ eventIds: true }).extend({ code: nameId, isCancelled })
+const voucher = voucherSettings.omit({ eventIds: true }).extend({ code: nameId, isCancelled, isLeftOut })
 
 /** So many tickets may stand in one row. */
 export const ticketsInRow = 2_000

@@ -9,7 +9,7 @@ import { type Night, nightsOf, typeNamed } from './nights'
 import { type Offer, offerFor, offerTo } from './offer'
 import { type Parts, packageOf } from './parts'
 import { fewestNights, freeNights } from './seating'
-import { asRenewed, type Owner, ownersOf, paidOf, seatsOf } from './subscribers'
+import { asRenewed, type Held, type Owner, ownersOf, paidOf, seatsOf } from './subscribers'
 import { oddNightsOf, type Person, type SeasonTicket, ticketsFor } from './tickets'
 
 /** Whom a renewal concerns. Making it writes nothing. */
@@ -17,7 +17,7 @@ export interface Plan {
   pack: Package
   /** Those who have the new package already, paid or not. */
   served: Owner[]
-  /** Last season's other owners. */
+  /** Last season's owners, with the season tickets that are still to be renewed. */
   waiting: Owner[]
   /** The names of their seats. Nobody gets one of them for an odd night. */
   spared: ReadonlySet<string>
@@ -36,8 +36,22 @@ export async function planOf(parts: Parts, packageId: string): Promise<Plan> {
     ownersOf(parts, pack),
   ])
   const before = asRenewed(last, served)
-  const keys = new Set(served.map(({ key }) => key))
-  const waiting = before.filter(owner => paidOf(owner).length > 0 && !keys.has(owner.key))
+  const heldBy = new Map(served.map(({ key, held }) => [key, held]))
+  const lacking = await Promise.all(
+    before.map(async owner => {
+      const has = heldBy.get(owner.key) ?? []
+      const isRenewed = ({ usual }: Held) =>
+        has.some(own => own.usual.season?.renews === usual.season?.holderId)
+      const [first, ...more] = paidOf(owner).filter(own => !isRenewed(own))
+      if (!first || has.some(({ usual }) => !usual.season?.isRenewal)) return []
+      const rest: Owner = { ...owner, held: [first, ...more] }
+      if (has.length === 0) return rest
+      // Whoever has paid for some seats may have missed the deadline for the others.
+      const offer = await offerTo(parts, pack, owner.key)
+      return offer.was === 'missed' && stillWanted(rest, offer).length > 0 ? rest : []
+    }),
+  )
+  const waiting = lacking.flat()
   const notRenewed = before.flatMap(owner => boughtFewer(owner, served))
   return {
     pack,

@@ -3,6 +3,7 @@ import { newId } from '#shared/base/ids'
 import { knownLanguage } from '#shared/base/language'
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
+import { depositedMinor } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
 import type { NotRenewed } from '#shared/seasons/contract'
 import type { Package } from '#shared/seasons/package'
@@ -101,7 +102,8 @@ async function extendOpen(
   start: string,
 ): Promise<number> {
   let extended = 0
-  for (const { orderId, reservedUntil = until } of orders) {
+  // A reservation with a deposit does not run out.
+  for (const { orderId, reservedUntil = until } of orders.filter(order => depositedMinor(order) === 0)) {
     const fits =
       Date.parse(until) <= Date.parse(reservedUntil) && Date.parse(reservedUntil) <= Date.parse(start)
     if (fits) continue

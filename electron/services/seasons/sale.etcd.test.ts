@@ -212,6 +212,22 @@ it('has one item on the receipt for a season ticket, also with another seat on o
   expect(page?.text).not.toContain('€20.00')
 })
 
+it('gives another price to a whole season ticket', async () => {
+  const { wishOf } = await openPackage(foyer.staff, 'spring', dates)
+  const sale = newSale()
+  const { lines } = await foyer.staff.seasons.hold({ ...wishOf(0), ...sale, isOnCard: false })
+  const step = {
+    operationId: newId(),
+    basketId: sale.basketId,
+    reason: 'Friend',
+    places: lines.slice(2).map(placeOf),
+  }
+  const basket = await foyer.staff.selling.reprice({ ...step, priceMinor: 35_00 })
+  expect(basket.lines.map(line => line.priceMinor)).toEqual([10_00, 10_00, 15_00])
+  await foyer.staff.selling.commit({ ...sale, payments: cash(35_00) })
+  expect((await checkFigures(foyer.keys, quietLog)).differences).toEqual([])
+})
+
 it('prints one card that opens the door on each date once, until it is printed again', async () => {
   const { staff } = foyer
   const { sell, wishOf } = await openPackage(staff, 'spring', dates)

@@ -38,7 +38,11 @@ export function totalOf({ found }: Understood, { fates }: Verdicts): Record<stri
     if (fates[n] !== 'refused')
       total[entry.currency] =
         (total[entry.currency] ?? 0) +
-        ('balanceMinor' in entry ? (entry.isCancelled ? 0 : entry.balanceMinor) : worthOf(entry))
+        ('balanceMinor' in entry
+          ? entry.isCancelled || entry.isLeftOut
+            ? 0
+            : entry.balanceMinor
+          : worthOf(entry))
   return total
 }
 

@@ -26,7 +26,7 @@ function isWithdrawn(row: CodeRow, reading: Reading): boolean {
 }
 
 /** @param read gives the entry of a row, without its code */
-function withCodes<R extends CodeRow, Rest extends { until?: string | undefined }>(
+function withCodes<R extends CodeRow, Rest extends { until?: string | undefined; isCancelled?: true }>(
   reading: Reading,
   codes: readonly string[],
   read: (row: R, code: string) => Rest | undefined,
@@ -39,12 +39,14 @@ function withCodes<R extends CodeRow, Rest extends { until?: string | undefined 
     const code = asPrinted(cell)
     const rest = read(row, code)
     if (!rest) return void reading.ask('unusable', code)
+    if (rest.isCancelled) return { code, ...rest }
     if (isWithdrawn(row, reading)) {
       reading.ask('withdrawn', code)
       return { code, ...rest, isCancelled: true as const }
     }
     const hasEnded = rest.until !== undefined && Date.parse(rest.until) <= reading.house.nowMs
-    if (hasEnded && reading.ask('ended', code) === 'leave-out') return undefined
+    if (hasEnded && reading.ask('ended', code) === 'leave-out')
+      return { code, ...rest, isLeftOut: true as const }
     const [earlier, values] = [seen.get(joined(code)), JSON.stringify(rest)]
     if (earlier === values) return void reading.ask('twice', code)
     if (earlier) throw new Rejection('other-values', code)
@@ -74,7 +76,8 @@ function balanceOf(row: Row<'gift-cards'>, currency: string): number {
   ]
   if (balance !== undefined) return balance
   if (minor === undefined) throw new Rejection('sum')
-  if (row.has('balance') && !row.text('spent') && !row.text('status')) throw new Rejection('no-balance')
+  if (row.has('balance') && !row.text('spent') && !usedUp.test(stateOf(row)) && stateOf(row) !== 'unused')
+    throw new Rejection('no-balance')
   const spentMinor = minorIn(row.text('spent') ?? '', currency)
   if (spentMinor) return Math.max(0, minor - spentMinor)
   if (partlyUsed.test(stateOf(row))) throw new Rejection('no-balance')
@@ -98,7 +101,14 @@ export const voucherReader: Reader<'vouchers', Entry<'vouchers'>> = {
     withCodes(reading, column('code'), (row: Row<'vouchers'>, code) => {
       const most = row.isMarked('isSingleUse') ? 1 : row.count('maxUses')
       const maxUses = most && most - (row.count('uses') ?? 0)
-      if (most ? (maxUses ?? 0) <= 0 : usedUp.test(stateOf(row))) return undefined
+      if (most ? (maxUses ?? 0) <= 0 : usedUp.test(stateOf(row))) {
+        reading.ask('unusable', code)
+        return {
+          name: row.text('name') ?? code,
+          discount: discountIn(row, reading),
+          isCancelled: true as const,
+        }
+      }
       const [limit] = row
         .all('onlyFor')
         .filter(cell => !/^(all|any|alle)(events|shows)?$|^0+$/.test(joined(cell)))

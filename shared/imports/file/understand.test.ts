@@ -82,7 +82,7 @@ it('names each row that a spreadsheet has spoiled or that breaks off, and asks a
   const { reasons, asked, entries } = read(['Code,Balance,Expires', ...rows].join('\n'))
   expect(reasons).toEqual(['2 spoiled', '3 spoiled', '4 sum', '6 other-values', '12 cut'])
   expect(asked).toEqual({ 'date-order': 'open', sums: 'open', ended: 1 })
-  expect(entries).toHaveLength(4)
+  expect(entries.filter(own => !('isLeftOut' in own))).toHaveLength(4)
 })
 
 it.each([
@@ -234,7 +234,7 @@ it('reads what a card has left, and what has switched a code or a customer off',
     { until: '2028-02-29T22:59:00.000Z' },
   ])
   expect(read('Promo code,Discount,Show,Status\nA,10%,All,\nB,10%,Hamlet,\nC,10%,,Used\n')).toMatchObject({
-    entries: [{ code: 'A' }],
+    entries: [{ code: 'A' }, { code: 'C', isCancelled: true }],
     reasons: ['3 only-for'],
   })
   expect(read('Name,Email,Newsletter,Deceased\nVic Gone,vic@example.org,Yes,Yes\n').entries).toMatchObject([

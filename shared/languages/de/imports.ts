@@ -171,7 +171,7 @@ export const importsText: Catalogue['importsText'] = {
     'unpaid-here': 'In der Datei bezahlt, aber ihre Reservierung wurde hier geändert: Prüfen Sie die Zahlung',
     'came-in': 'In der Datei storniert, aber der Gast war schon da: Sie bleiben verkauft',
     'beyond-quota': 'Neu, aber nicht im Kontingent der Agentur: Sie belegen Plätze des Hauses',
-    void: 'Storniert, und hier nicht vorhanden',
+    void: 'Storniert oder vorbei, und nicht hier',
     refused: 'Hier ohne Platz',
   },
   worth: sums => `Im Wert von ${sums}`,
@@ -200,6 +200,10 @@ export const importsText: Catalogue['importsText'] = {
       ask: () =>
         'Diese Spalten sagen vielleicht, dass eine Zeile nicht mehr gilt. Wählen Sie dann links ihr Feld.',
       answers: { none: 'Nicht gelesen: Jede Zeile wird als gültig übernommen' },
+    },
+    unticked: {
+      ask: n => `Ohne Eintrag unter „Bezahlt“: ${rows(n)}. Was sind sie?`,
+      answers: { unpaid: 'Reserviert, nicht bezahlt', paid: 'Bezahlt' },
     },
     'part-paid': {
       ask: n => `Weniger bezahlt als der Preis: ${rows(n)}. Was sind sie?`,
@@ -240,7 +244,7 @@ export const importsText: Catalogue['importsText'] = {
     },
     unusable: {
       ask: n => `Aufgebraucht, oder nur ein Test: ${count(n)}.`,
-      answers: { 'leave-out': 'Weggelassen' },
+      answers: { 'leave-out': 'Weggelassen. Was eine frühere Datei gebracht hat, endet auch hier' },
     },
     'plain-discount': {
       ask: () => 'Diese Rabatte sind bloße Zahlen. Was bedeuten sie?',
@@ -358,7 +362,8 @@ export const importsText: Catalogue['importsText'] = {
     'no-time': value => `„${value}“ hat keine Uhrzeit oder mehr als eine.`,
     date: value => (value ? `„${value}“ ist kein vollständiges Datum.` : 'Sie hat kein Datum.'),
     'time-order': value => `„${value}“ liegt auf der falschen Seite des Beginns.`,
-    'no-balance': () => 'Keine Spalte sagt, was auf der Karte übrig ist.',
+    'no-balance': () =>
+      'Das Guthaben ist leer. Tragen Sie ein, was auf der Karte übrig ist, auch wenn das 0 ist.',
     'only-for': value =>
       `Er ist durch „${value}“ eingeschränkt, was ein Import nicht übernehmen kann. Legen Sie ihn von Hand an.`,
     sum: value =>

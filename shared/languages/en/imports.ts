@@ -29,6 +29,10 @@ const questions: Questions = {
     ask: () => 'These columns may say that a row no longer holds. If so, choose their field on the left.',
     answers: { none: 'Not read: every row comes in as valid' },
   },
+  unticked: {
+    ask: n => `With nothing under “Paid”: ${rows(n)}. What are they?`,
+    answers: { unpaid: 'Reserved, not paid', paid: 'Paid' },
+  },
   'part-paid': {
     ask: n => `Paid less than the price: ${rows(n)}. What are they?`,
     answers: { unpaid: 'Reservations: enter their deposits here afterwards', paid: 'Paid in full' },
@@ -61,7 +65,7 @@ const questions: Questions = {
   },
   unusable: {
     ask: n => `Used up, or only a test: ${count(n)}.`,
-    answers: { 'leave-out': 'Left out' },
+    answers: { 'leave-out': 'Left out. One that an earlier file brought ends here too' },
   },
   'plain-discount': {
     ask: () => 'These discounts are plain numbers. What do they mean?',
@@ -177,7 +181,7 @@ const rejected: Record<RejectionReason, (value: string, buyer: string, other: st
   'no-time': value => `“${value}” has no time of day, or more than one.`,
   date: value => (value ? `“${value}” is no whole date.` : 'It has no date.'),
   'time-order': value => `“${value}” lies on the wrong side of the start.`,
-  'no-balance': () => 'No column says what is left on the card.',
+  'no-balance': () => 'Its balance is empty. Type what is left on the card, also if that is 0.',
   'only-for': value => `It is limited by “${value}”, which an import cannot keep. Make it under Vouchers.`,
   sum: value => (value ? `“${value}” is no sum in this currency, or can mean two.` : 'It has no sum.'),
   number: value => `“${value}” is no whole number.`,
@@ -369,7 +373,7 @@ export const importsText = {
     'unpaid-here': 'Paid in the file, but their reservation was changed here: check the payment',
     'came-in': 'Cancelled in the file, but the guest has come in: they stay sold',
     'beyond-quota': 'New, but not in the agency’s quota: they take places of the house',
-    void: 'Cancelled, and not here',
+    void: 'Cancelled or over, and not here',
     refused: 'Without room here',
   } satisfies Record<Fate, string>,
   worth: (sums: string) => `Worth ${sums}`,

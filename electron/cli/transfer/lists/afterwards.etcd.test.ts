@@ -140,3 +140,20 @@ it('lets no part of an address and no old order replace a customer’s details, 
   for (const name of ['b.csv', 't.csv']) await house.takenBack(name)
   expect([(await house.takenBack('a.csv')).undone, await bob()]).toEqual([1, undefined])
 })
+
+it('follows a later file that names another buyer, uses a voucher up, or ends a card', async () => {
+  const house = await start()
+  await using _ = { [Symbol.asyncDispose]: house.close }
+  const { orders, codes } = house.foyer.staff
+  const both = async (headings: string, ...rows: string[]) => {
+    for (const row of rows)
+      expect(await house.imported('a.csv', [headings, row]), row).toMatchObject({ written: 1 })
+  }
+  await both('Order,Event ID,Seat,Name', 'K1,play,1/1,Priya Nair', 'K1,play,1/1,Owen Price')
+  expect((await orders.find({ of: { by: 'text', text: 'K1' } })).rows).toMatchObject([
+    { buyer: { name: 'Owen Price' } },
+  ])
+  await both('Promo code,Discount,Max uses,Times used', 'FIVER,5%,20,18', 'FIVER,5%,20,20')
+  await both('Gift card,Balance,Expiry', 'GV1,10,2099-01-01', 'GV1,10,2020-01-01')
+  expect((await codes.gift({ code: 'GV1' })).until).toMatch(/^2020/)
+})

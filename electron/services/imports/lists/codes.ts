@@ -60,12 +60,12 @@ export async function giftShelf({
   return {
     records,
     nameOf: codeOf,
-    take({ code, currency, until, isCancelled, ...said }) {
+    take({ code, currency, until, isCancelled, isLeftOut, ...said }) {
       const balanceMinor = isCancelled ? 0 : said.balanceMinor
       const fields = { balanceMinor, issuedMinor: balanceMinor, until }
       const held = known.get(joined(code))
       if (!held || isBlank(held.value, currency)) {
-        if (isCancelled) return { fate: 'void' }
+        if (isCancelled || isLeftOut) return { fate: 'void' }
         const value = made<StoredGift>({ v: 1, ...fields, currency }, { importId })
         const own = held ?? newHeld(gift.key(code), value)
         known.set(joined(code), own)
@@ -110,7 +110,7 @@ export async function voucherShelf({
   return {
     records,
     nameOf: codeOf,
-    take({ code, name, discount, maxUses, from, until, isCancelled }) {
+    take({ code, name, discount, maxUses, from, until, isCancelled, isLeftOut }) {
       const held = known.get(joined(code))
       const now = instantOf(parts.clock)
       const ended = [now, held?.value.until ?? now].sort()[0]
@@ -121,7 +121,7 @@ export async function voucherShelf({
         ...(isCancelled ? { from: undefined, until: ended } : { from, until }),
       }
       if (!held) {
-        if (isCancelled) return { fate: 'void' }
+        if (isCancelled || isLeftOut) return { fate: 'void' }
         const value = made<StoredVoucher>({ v: 1, uses: 0, ...fields }, { importId })
         const own = newHeld(voucher.key(code), value)
         known.set(joined(code), own)

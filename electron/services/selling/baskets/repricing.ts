@@ -1,6 +1,8 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Place, TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
+import { restOfSeasonTickets, seasonTicketOf } from '#shared/seasons/card'
+import { sharesOf } from '#shared/seasons/shares'
 import { get, put, unchanged } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import type { Book } from '../../../terminal/book'
@@ -13,7 +15,7 @@ export interface RepriceInput {
   operationId: string
   basketId: string
   places: readonly Place[]
-  /** The new price of each ticket: 0 for a comp, undefined for the listed price. */
+  /** The new price of each ticket or season ticket: 0 for a comp, undefined for the listed price. */
   priceMinor?: number | undefined
   reason: string
 }
@@ -33,10 +35,14 @@ export function createRepricing({ book, baskets }: { book: Book; baskets: OpenBa
       return book.inTurn(() =>
         baskets.withBasket(input.basketId, async basket => {
           if (basket.stored.stepId === operationId) return basket
-          const meant = basket.stored.lines.filter(line => places.some(place => isSamePlace(place, line)))
-          if (meant.length < places.length) throw new Refusal('BASKET_CHANGED', {})
-          const lines = basket.stored.lines.map(line =>
-            meant.includes(line) ? atPrice(line, priceMinor, { reason, approvedBy }) : line,
+          const all = basket.stored.lines
+          const named = all.filter(line => places.some(place => isSamePlace(place, line)))
+          if (named.length < places.length) throw new Refusal('BASKET_CHANGED', {})
+          const meant = [...named, ...restOfSeasonTickets(all, named)]
+          const lines = all.map(line =>
+            meant.includes(line)
+              ? atPrice(line, priceMinor && shareOf(all, line, priceMinor), { reason, approvedBy })
+              : line,
           )
           const next = { ...basket.stored, lines, stepId: operationId }
           try {
@@ -76,6 +82,13 @@ export function createRepricing({ book, baskets }: { book: Book; baskets: OpenBa
 }
 
 const sum = (lines: readonly TicketLine[]) => lines.reduce((total, { priceMinor }) => total + priceMinor, 0)
+
+/** A season ticket gets the price as a whole, and shares it among its dates as before. */
+function shareOf(all: readonly TicketLine[], line: TicketLine, priceMinor: number): number {
+  const dates = seasonTicketOf(all, line)
+  const weights = dates.map(own => own.repriced?.listedMinor ?? own.priceMinor)
+  return dates.length > 0 ? (sharesOf(priceMinor, weights)[dates.indexOf(line)] ?? 0) : priceMinor
+}
 
 function actionOf(priceMinor: number | undefined) {
   if (priceMinor === undefined) return 'price-restored'

@@ -40,7 +40,7 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
   const amountMinor = (ticketsMinor ?? 0) + forGoodsMinor
   const hasGoods = chosenGoods.length > 0
   const back = useWayBack(waysBack({ ...order, payments }, amountMinor), currency, {
-    wantsOtherWay: wasPaidElsewhere(order),
+    mustChoose: wasPaidElsewhere(order),
     isDonation: chosen.length === 0 && goods.some(({ kind }) => kind === 'donation'),
   })
   const { way, to } = back

@@ -16,14 +16,17 @@ const usualWays: readonly Way[] = ['cash', 'card', 'gift', 'transfer']
 /**
  * A form's choice of how money goes back. `way` and `to` are undefined while several parts go back as they `came`.
  * @param wantsOtherWay it begins with cash, or with no way if the money came in cash
+ * @param mustChoose it begins with no way, because nobody here knows how the money came
  * @param isDonation the money is a donation already
  */
 export function useWayBack(
   came: ReturnType<typeof waysBack>,
   currency: string,
-  { wantsOtherWay = false, isDonation = false } = {},
+  { wantsOtherWay = false, mustChoose = false, isDonation = false } = {},
 ) {
-  const [isUnchosen, setUnchosen] = useState(wantsOtherWay && came.every(({ to }) => to.method === 'cash'))
+  const [isUnchosen, setUnchosen] = useState(
+    mustChoose || (wantsOtherWay && came.every(({ to }) => to.method === 'cash')),
+  )
   /** The way that the cashier has chosen instead of those by which the money came. */
   const [other, setOther] = useState<{ way: Way; reference: string } | undefined>(
     wantsOtherWay && !isUnchosen ? { way: 'cash', reference: '' } : undefined,

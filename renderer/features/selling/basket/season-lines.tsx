@@ -53,7 +53,7 @@ function SeasonLine({ dates, currency }: { dates: Dates; currency: string }) {
         tile={isNumbered(usual) ? seatNumber(usual) : '1×'}
         tileLook="bg-seat-ours text-on-seat-ours"
         title={named(usual.placeLabel)}
-        detail={`${price} · ${whereInWords(usual)}`}
+        detail={`${usual.repriced?.reason ?? price} · ${whereInWords(usual)}`}
         name={`${seasonNameOf(usual)}, ${named(usual.placeLabel)}, ${price}`}
         totalMinor={ticketsMinor(dates)}
         isGoing={false}

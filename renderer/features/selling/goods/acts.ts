@@ -22,11 +22,12 @@ export function addArticle(article: Omit<Piece, 'kind'>): void {
 }
 
 /** Adds a donation. A large one may be a slip, so the till asks first. */
-export function donate(priceMinor: number, currency: string, correct = () => toggleTool('donation')): void {
+export function donate(piece: Piece, correct = () => toggleTool('donation')): void {
+  const { priceMinor, currency } = piece
   closeTool()
   unlessDoubtful(
     isOddChange(priceMinor, currency) && basketText.goods.largeDonation(formatMoney(priceMinor, currency)),
-    () => addGoods([{ kind: 'donation', priceMinor, currency }]),
+    () => addGoods([piece]),
     correct,
   )
 }
@@ -37,14 +38,24 @@ export function changeToKeep(typed: string, { totalMinor, currency = '', exchang
   return isPossible ? Math.max(0, (typedMinor(typed, currency) ?? 0) - totalMinor) : 0
 }
 
-/** Makes the change for the typed cash a donation; at an empty basket, that is all of it. Without any, it asks for a sum. */
+/** The donation that the last `keepChange` has added. */
+let keptChange: Piece | undefined
+
+/**
+ * Makes the change for the typed cash a donation; at an empty basket, that is all of it. Other cash replaces the change that was
+ * kept before. Without any, it asks for a sum.
+ */
 export function keepChange(): void {
-  const bill = currentBill()
   const { typed } = useDesk.getState()
-  const currency = bill.currency ?? useTerminal.getState().welcome?.goods?.currency ?? ''
-  const changeMinor = changeToKeep(typed, { ...bill, currency })
-  if (changeMinor > 0) donate(changeMinor, currency, clearDigits)
-  else toggleTool('donation')
+  const before = useTill.getState().goods.find(own => own === keptChange)
+  const currency = currentBill().currency ?? useTerminal.getState().welcome?.goods?.currency ?? ''
+  if (before && typed !== '' && typedMinor(typed, currency) !== currentBill().totalMinor)
+    takeGoodsAway(before)
+  const priceMinor = changeToKeep(typed, { ...currentBill(), currency })
+  if (priceMinor > 0) {
+    keptChange = { kind: 'donation', priceMinor, currency }
+    donate(keptChange, clearDigits)
+  } else toggleTool('donation')
 }
 
 export function addGoods(more: readonly Piece[]): void {

@@ -22,7 +22,7 @@ export function DonationForm({ currency }: { currency: string }) {
         const priceMinor =
           typedPrice(typed, currency) ??
           typedPrice(typed.replace(/(?<=^\D?[1-9]\d{0,2})[.,](?=\d{3}$)/, ''), currency)
-        if (priceMinor) donate(priceMinor, currency)
+        if (priceMinor) donate({ kind: 'donation', priceMinor, currency })
         else setWrong(true)
       }}
     />

@@ -184,7 +184,7 @@ function WhatLineBecomes({ line }: { line: PlaceId }) {
   return (
     <>
       <strong className="shrink-0 font-semibold text-ink">{seat && named(seat.placeLabel)}</strong>
-      <KeyDoes name="F1…F8" what={counterText.retypes} />
+      <KeyDoes name={seat?.season ? keyOf('reprice') : 'F1…F8'} what={counterText.retypes} />
       <KeyDoes name={keys.delete} what={counterText.givesBack} />
     </>
   )

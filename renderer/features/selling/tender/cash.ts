@@ -17,7 +17,8 @@ export function typedTender(
 ): TypedTender {
   const totalMinor = inCash(exactMinor, currency) - spareMinor
   const tenderedMinor = typed === '' ? Math.max(0, totalMinor) : typedMinor(typed, currency)
-  if (tenderedMinor === undefined) return { says: 'no-amount' }
+  // Zeros in front come from a card's code that the scanner has sent too slowly.
+  if (tenderedMinor === undefined || /^0\d/.test(typed)) return { says: 'no-amount' }
   if (tenderedMinor < totalMinor) return { says: 'too-little', missingMinor: totalMinor - tenderedMinor }
   return { says: 'enough', tenderedMinor, changeMinor: tenderedMinor - totalMinor }
 }

@@ -69,7 +69,9 @@ export const ticketReader: Reader<'tickets', Sold> = {
       const is = meant.is ?? plan(reading, meant, seats[0], sale.currency)
       const isOnPlan = seats.length > 0 && meant.areas.some(({ sectionId }) => sectionId)
       if (seats.length > 0 && !isOnPlan && meant.areas.length > 0) reading.ask('no-plan', shown)
-      const anywhere = isOnPlan ? {} : areaFor(reading, meant, row.text('area'), priceName)
+      const anywhere = isOnPlan
+        ? {}
+        : areaFor(reading, meant, row.text('area') ?? (seats[0] ? undefined : row.text('seat')), priceName)
       if (!anywhere) {
         const article = [priceName, row.text('total') ?? row.text('paidSum') ?? row.text('price')]
           .filter(Boolean)
@@ -83,7 +85,8 @@ export const ticketReader: Reader<'tickets', Sold> = {
         priceMinor,
       }))
       const same = JSON.stringify([order.key, performance, state, tickets])
-      if ((codes[0] || isOnPlan) && seen.has(same)) return void reading.ask('twice', shown)
+      if ((codes[0] || isOnPlan) && seen.has(same))
+        return void reading.ask('twice', [order.number, codes[0], shown].filter(Boolean).join(', '))
       seen.add(same)
       if (isVoid) reading.ask('cancelled', shown)
       else {
@@ -102,6 +105,17 @@ export const ticketReader: Reader<'tickets', Sold> = {
         priceName,
         season,
         tickets,
+      }
+    }
+
+    /** The performance of a row that cannot come in, as the proof names it. */
+    function nameOf(row: TicketRow): string {
+      try {
+        const meant = performanceOf(row)
+        return meant ? dated(meant, reading.house.timeZone) : performanceSaid(row)
+      } catch (error) {
+        if (error instanceof Rejection) return performanceSaid(row)
+        throw error
       }
     }
 
@@ -145,6 +159,8 @@ export const ticketReader: Reader<'tickets', Sold> = {
         if (state === 'cancelled' && reading.house.hasOldTickets && error.reason !== 'no-performance')
           throw error
         if (state === 'cancelled') return void reading.ask('cancelled', sale.performance)
+        if (sale.performance === performanceSaid(row) && error.reason !== 'no-performance')
+          sale.performance = nameOf(row)
         orderOf.lacksRow(row.text('order'))
         throw Object.assign(error, { sale })
       }

@@ -30,7 +30,7 @@ function stateIn(cell: string): State | undefined {
     rest = rest.replace(new RegExp(own, 'g'), ' ')
     return rest !== had
   })
-  const isInDoubt = /not|nicht|refund|part|deposit|anzahl|angezahlt|teil/.test(rest)
+  const isInDoubt = /not|nicht|refund|part|deposit|anzahl|angezahlt|teil|(un|re|non) /.test(rest)
   return found.length === 1 && !isInDoubt ? found[0]?.[0] : undefined
 }
 
@@ -41,6 +41,8 @@ export function stateOf(row: Row<'tickets'>, reading: Reading): State {
     .map(cell => stateIn(cell) ?? reading.askAbout('status', '', { about: cell }).answer)
   if (said.includes('cancelled') || row.isMarked('isCancelled')) return 'cancelled'
   if (said.includes('unpaid') || row.flag('isPaid') === false) return 'unpaid'
+  if (said.length === 0 && row.has('isPaid') && !row.text('isPaid'))
+    return reading.ask('unticked', row.text('order') ?? row.text('name') ?? '')
   const [price, total, paid, outstanding] = (['price', 'total', 'paidSum', 'outstanding'] as const).map(
     field => minorIn(row.text(field) ?? '', row.currency(row.text(field))),
   )

@@ -220,6 +220,7 @@ it('finds standing places by the name that the counter has for them', () => {
   const areaOf = (name: string) =>
     read(['Order,Event,Area', `A,Late Club,${name}`]).entries[0]?.tickets[0]?.areaId
   expect(['Floor', 'Floor bench'].map(areaOf)).toEqual(['floor', 'benches'])
+  expect(read(['Order,Event,Seat', 'A,Late Club,Benches']).seats).toEqual(['Benches'])
 })
 
 it.each([
@@ -230,6 +231,8 @@ it.each([
   ['Reserved (paid)', 'asked'],
   ['Not fully paid', 'asked'],
   ['Not cancelled', 'asked'],
+  ['Unconfirmed', 'asked'],
+  ['Resold', 'asked'],
   ['Refund pending', 'asked'],
   ['Refund declined', 'asked'],
 ])('takes the state “%s” as %s', (status, state) => {
@@ -239,4 +242,10 @@ it.each([
 
 it('refuses more seats than tickets', () => {
   expect(read(['Event,Seat,Quantity', 'Salt Road,F1-3,2']).reasons).toEqual(['2 counts'])
+})
+
+it('asks what an empty cell under “Paid” means', () => {
+  const lines = ['Event,Seat,Paid', 'Salt Road,F1,Y', 'Salt Road,F2,']
+  expect(read(lines).asked.unticked).toBe('open')
+  expect(read(lines, { unticked: 'unpaid' }).entries.map(own => own.state)).toEqual(['paid', 'unpaid'])
 })

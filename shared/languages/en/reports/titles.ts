@@ -206,7 +206,8 @@ export const reportTitles = {
   'by-goods': {
     sheet: 'Extras',
     question: 'Which extras sell?',
-    about: 'Tax included. Gift cards and deposits are owed, not earned.',
+    about:
+      'Tax included. Gift cards and deposits are owed, not earned. “Deposits” also has what is still due back for an extra.',
   },
   donors: {
     sheet: 'Donations',

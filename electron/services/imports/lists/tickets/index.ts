@@ -1,3 +1,4 @@
+import { personKey } from '#shared/customers/surname'
 import { placeId } from '#shared/door/listed-order'
 import type { Entry } from '#shared/imports/entries'
 import type { OldTicket, Order } from '#shared/orders/order'
@@ -11,6 +12,7 @@ import { customerShelf } from '../customers'
 import { eventShelf } from '../events'
 import {
   changed,
+  isFromFiles,
   made,
   newHeld,
   type Occasion,
@@ -82,15 +84,35 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     return { family, nextId, meant: [...new Set([...family, ...(numbered ? [numbered] : []), ...withCode])] }
   }
 
-  /** The order that a new ticket joins. */
-  async function orderFor(entry: Sold, { eventId, start }: Performance, turn: Turn): Promise<Known> {
-    const { order, agency, currency } = entry
+  async function buyerOf({ order }: Sold, turn: Turn): Promise<string | undefined> {
     if (buyer?.key !== order.key) {
       const taken = order.buyer && (await (await customers()).take(order.buyer, turn))
       if (taken) await turn.writeFirst(taken)
       buyer = { key: order.key, username: taken?.held?.value.username }
     }
-    const { username } = buyer
+    return buyer.username
+  }
+
+  const people = once(
+    async () => new Map((await customers()).records.map(({ value }) => [value.username, value])),
+  )
+
+  /** Gives an order that only files have made to the buyer whom this one names. @returns whether that is somebody else */
+  async function passOn(order: Known, entry: Sold, turn: Turn): Promise<boolean> {
+    const { name } = entry.order.buyer ?? {}
+    if (!name || !order.isOpen) return false
+    const had = order.buyer ? (await people()).get(order.buyer) : undefined
+    if (order.buyer && (!had || !isFromFiles(had) || personKey(had.name) === personKey(name))) return false
+    const username = await buyerOf(entry, turn)
+    if (username === order.buyer) return false
+    drafts.add(Object.assign(order, { buyer: username, buyerName: name }))
+    return true
+  }
+
+  /** The order that a new ticket joins. */
+  async function orderFor(entry: Sold, { eventId, start }: Performance, turn: Turn): Promise<Known> {
+    const { order, agency, currency } = entry
+    const username = await buyerOf(entry, turn)
     const isPaid = entry.state !== 'unpaid'
     const { family, nextId } = await familyOf(entry, eventId)
     const fits = (own: Known) =>
@@ -195,7 +217,8 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       (own, n) => isOther[n] || (own && isImported(own.order) && own.order.isPaid !== isPaid),
     )
     const isThere = matches.every(own => own && isStillThere(own))
-    if (!differs.includes(true)) return { fate: isThere ? 'same' : 'kept' }
+    const isPassedOn = matches[0] && (await passOn(matches[0].order, entry, turn))
+    if (!differs.includes(true)) return { fate: isPassedOn ? 'changed' : isThere ? 'same' : 'kept' }
     if (isThere && !isOther.includes(true) && matches.some(own => !own?.order.isOpen))
       return { fate: 'unpaid-here' }
     if (matches.some((own, n) => differs[n] && own?.order.isOpen === false)) return { fate: 'kept' }

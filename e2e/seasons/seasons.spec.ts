@@ -173,7 +173,7 @@ test('a manager makes next season’s package and renews, and a cashier takes th
   await page.keyboard.press('Enter')
   await expect(page.getByRole('button', { name: /Donation: €5.00/ })).toBeVisible()
   await page.getByRole('textbox', { name: /Cash received/ }).click()
-  for (const key of ['4', '0', 'Control+d']) await page.keyboard.press(key)
+  for (const key of ['9', '0', 'Control+d', 'Escape', '4', '0', 'Control+d']) await page.keyboard.press(key)
   await expect(page.getByRole('button', { name: /Donation: €10.00/ })).toBeVisible()
   await page.keyboard.press('Escape')
   await scan(page, 'RAFFLE-50')

@@ -1,4 +1,5 @@
 import { create } from 'zustand'
+import type { PaymentMethod } from '#shared/orders/order'
 import type { StepName } from '#shared/users/yes'
 import type { Notice } from './rules/notices'
 
@@ -7,6 +8,8 @@ export interface AskedYes {
   step: StepName
   /** The order that the step changes or creates. */
   about: string
+  /** How an exchange gives money back, if not as it was paid. */
+  backBy?: PaymentMethod | undefined
   /** Sends the request again with the approval, or without one if a manager is now signed in. */
   go(approval: string | undefined): void
 }

@@ -1,37 +1,55 @@
 import { v5 } from 'uuid'
-import type { Order } from '#shared/orders/order'
+import type { Order, TicketLine } from '#shared/orders/order'
+import type { Subscriber } from '#shared/seasons/contract'
 import type { Package } from '#shared/seasons/package'
 import { readOrders, wasGivenUp } from '../orders'
 import type { Parts } from './parts'
 
-/** How an owner's offer stands. Whoever only missed the deadline can get another. */
-export type Offer =
-  | { was: 'made' }
-  | { was: 'not-made'; orderId: string }
-  /** `open` has last season's holders whose seats were still reserved at the deadline. */
-  | { was: 'missed'; orderId: string; open: string[] }
+/** One of last season's tickets, with its order. */
+type Last = { order: Order; usual: TicketLine }
 
-/** How the offer stands for one of last season's tickets. */
-export const offerFor = (offer: Offer, holderId = ''): Offer['was'] =>
-  offer.was === 'missed' && !offer.open.includes(holderId) ? 'made' : offer.was
+/** What an owner has been offered. */
+export interface Offer {
+  /** The id of her next renewal. It is the same at every till, so that she gets only one. */
+  orderId: string
+  /** A ticket whose offer was `made` is reserved, paid or given up. One that `missed` the deadline can get another. */
+  of(last: Last): NonNullable<Subscriber['offer']>
+}
 
 /** The deadline released it, and not the subscriber. */
 const wasMissed = ({ status, reservedUntil = '', steps = [] }: Order) =>
   status === 'released' && Date.parse(steps.at(-1)?.at ?? '') >= Date.parse(reservedUntil)
 
-/** The id of an owner's next renewal is the same at every till, so that she gets only one. A try that was given up uses its id up. */
-export async function offerTo(
-  { connection }: Parts,
-  { packageId }: Package,
-  ownerKey: string,
-): Promise<Offer> {
-  let open: string[] | undefined
+/** The last renewal under one name, and the id of the next. A try that was given up uses its id up. */
+async function renewalsOf({ connection }: Parts, { packageId }: Package, key: string) {
+  let latest: Order | undefined
   for (let n = 0; ; n++) {
-    const orderId = v5(`renewal ${packageId} ${ownerKey} ${n}`, v5.URL)
+    const orderId = v5(`renewal ${packageId} ${key} ${n}`, v5.URL)
     const [renewal] = await readOrders(connection, [orderId])
-    if (renewal && !wasMissed(renewal.order)) return { was: 'made' }
-    if (renewal) open = renewal.order.lines.flatMap(({ season }) => season?.renews ?? [])
-    else if (!(await wasGivenUp(connection, orderId)))
-      return open ? { was: 'missed', orderId, open } : { was: 'not-made', orderId }
+    if (renewal) latest = renewal.order
+    else if (!(await wasGivenUp(connection, orderId))) return { latest, orderId }
+  }
+}
+
+/** A customer who was merged since has her renewal under her old name, so last season's buyers count too. */
+export async function offerTo(
+  parts: Parts,
+  pack: Package,
+  { key, held }: { key: string; held: readonly Last[] },
+): Promise<Offer> {
+  const own = await renewalsOf(parts, pack, key)
+  const latest = new Map([[key, own.latest]])
+  for (const { buyer = key } of held.map(({ order }) => order))
+    if (!latest.has(buyer)) latest.set(buyer, (await renewalsOf(parts, pack, buyer)).latest)
+  return {
+    orderId: own.orderId,
+    of({ order: { buyer = key }, usual }) {
+      const renewals = [own.latest, latest.get(buyer)].filter(renewal => renewal !== undefined)
+      const withIt = renewals.find(({ lines }) =>
+        lines.some(({ season }) => season?.renews === usual.season?.holderId),
+      )
+      if (withIt) return wasMissed(withIt) ? 'missed' : 'made'
+      return renewals.length > 0 ? 'made' : 'not-made'
+    },
   }
 }

@@ -6,7 +6,7 @@ import { type Package, packageLimits } from '#shared/seasons/package'
 import { settingOf } from '../../replica'
 import { houseClockMs } from '../../terminal/house-clock'
 import { type Night, nightsOf, typeNamed } from './nights'
-import { type Offer, offerFor, offerTo } from './offer'
+import { type Offer, offerTo } from './offer'
 import { type Parts, packageOf } from './parts'
 import { fewestNights, freeNights } from './seating'
 import { asRenewed, type Held, type Owner, ownersOf, paidOf, seatsOf } from './subscribers'
@@ -47,8 +47,8 @@ export async function planOf(parts: Parts, packageId: string): Promise<Plan> {
       const rest: Owner = { ...owner, held: [first, ...more] }
       if (has.length === 0) return rest
       // Whoever has paid for some seats may have missed the deadline for the others.
-      const offer = await offerTo(parts, pack, owner.key)
-      return offer.was === 'missed' && stillWanted(rest, offer).length > 0 ? rest : []
+      const offer = await offerTo(parts, pack, owner)
+      return rest.held.some(own => offer.of(own) === 'missed') ? rest : []
     }),
   )
   const waiting = lacking.flat()
@@ -74,11 +74,13 @@ export async function foresee(parts: Parts, packageId: string): Promise<Renewed>
   const plan = await planOf(parts, packageId)
   const nights = nightsNow(parts, plan.pack)
   const hasMail = settingOf(parts.replica.state, 'mail') !== undefined
-  const offers = await Promise.all(plan.waiting.map(({ key }) => offerTo(parts, plan.pack, key)))
-  for (const [n, owner] of plan.waiting.entries()) {
+  const offers = await Promise.all(
+    plan.waiting.map(async owner => ({ owner, offer: await offerTo(parts, plan.pack, owner) })),
+  )
+  for (const { owner, offer } of offers) {
     const { name = '', email, held } = owner
     const { orderId } = held[0].order
-    const wanted = stillWanted(owner, offers[n] ?? { was: 'made' })
+    const wanted = stillWanted(owner, offer)
     const made = !name ? 'no-name' : wanted.length === 0 ? 'declined' : tryOut(plan, nights, wanted)
     if (typeof made === 'string') noteRefused(parts, plan, owner, made)
     else {
@@ -91,7 +93,7 @@ export async function foresee(parts: Parts, packageId: string): Promise<Renewed>
 
 /** Last season's tickets whose seats the owner has not given up. */
 export const stillWanted = (owner: Owner, offer: Offer) =>
-  paidOf(owner).filter(({ usual }) => offerFor(offer, usual.season?.holderId) !== 'made')
+  paidOf(owner).filter(held => offer.of(held) !== 'made')
 
 export function noteHeld({ outcome }: Plan, owner: Renewed['moved'][number], tickets: SeasonTicket[]): void {
   outcome.owners++

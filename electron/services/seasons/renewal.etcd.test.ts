@@ -162,12 +162,14 @@ it('lists who has bought fewer by herself, and names the seat that a subscriber 
   expect(await staff.seasons.renew({ packageId: 'next', until })).toMatchObject({ held: 1 })
 }, 60_000)
 
-it('offers the missed seat again to a subscriber who has paid for her other one, and leaves a deposit alone', async () => {
+it('offers the missed seat again to a subscriber who has paid for her other one or was merged, and leaves a deposit alone', async () => {
   await using foyer = await startFoyer(keys => openDates(keys, [...old, ...next]))
   const { staff } = foyer
   const last = await openPackage(staff, 'old', old)
-  for (const name of ['ada', 'ben']) await staff.customers.create({ username: name, name })
+  for (const name of ['ada', 'ben', 'cleo', 'dora']) await staff.customers.create({ username: name, name })
   await last.sell(last.wishOf(0, ['adult', 'adult']), { buyer: 'ada' })
+  await last.sell(last.wishOf(8), { buyer: 'cleo' })
+  await last.sell(last.wishOf(9), { buyer: 'dora' })
   await last.sell(last.wishOf(6), { buyer: 'ben' })
   await openPackage(staff, 'next', next, { follows: 'old' })
   await staff.seasons.renew({ packageId: 'next', until: inAnHour() })
@@ -177,9 +179,10 @@ it('offers the missed seat again to a subscriber who has paid for her other one,
   await staff.orders.splitReservation({ orderId: ada, places, newOrderId: orderId })
   await staff.orders.collect({ orderId, operationId: newId(), payments: cash(70_00) })
   await staff.orders.deposit({ orderId: ben, operationId: newId(), payments: cash(10_00) })
+  await staff.customerRecords.merge({ username: 'dora', into: 'cleo' })
   foyer.pass(2 * hourMs)
-  await expect.poll(async () => (await read()).figures.lost, { timeout: 30_000 }).toBe(1)
-  await expect.poll(async () => (await staff.seasons.foresee({ packageId: 'next' })).held).toBe(1)
+  await expect.poll(async () => (await read()).figures.lost, { timeout: 30_000 }).toBe(3)
+  await expect.poll(async () => (await staff.seasons.foresee({ packageId: 'next' })).held).toBe(3)
   const until = new Date(Date.now() + 9 * hourMs).toISOString()
-  expect(await staff.seasons.renew({ packageId: 'next', until })).toMatchObject({ held: 1, extended: 0 })
+  expect(await staff.seasons.renew({ packageId: 'next', until })).toMatchObject({ held: 3, extended: 0 })
 }, 60_000)

@@ -146,9 +146,9 @@ async function renewFor(
   const { selling, replica } = parts
   const { by, pack, until } = renewal
   const { order: last } = owner.held[0]
-  const offer = await offerTo(parts, pack, owner.key)
+  const offer = await offerTo(parts, pack, owner)
   const held = stillWanted(owner, offer)
-  if (offer.was === 'made' || held.length === 0) return 'declined'
+  if (held.length === 0) return 'declined'
   const { orderId } = offer
   for (let attempt = 1; ; attempt++) {
     const basketId = newId()

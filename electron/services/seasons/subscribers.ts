@@ -10,7 +10,7 @@ import type { Package } from '#shared/seasons/package'
 import { buyerNamed } from '../customers'
 import { hasBounced } from '../mail'
 import { orderIdsOf, readOrders } from '../orders'
-import { offerFor, offerTo } from './offer'
+import { offerTo } from './offer'
 import { type Parts, packagesIn } from './parts'
 
 /** One person's season ticket in an order. `usual` is a ticket for her own seat. */
@@ -89,14 +89,12 @@ export async function subscribersOf(parts: Parts, pack: Package) {
   const [now = [], before = [], earlier = []] = await Promise.all(
     [pack, last, packageBefore(parts, last)].map(own => (own ? ownersOf(parts, own) : [])),
   )
-  const keyOf = new Map(before.flatMap(({ key, held }) => held.map(({ order }) => [order.orderId, key])))
   const rows = await Promise.all(
-    compared(now, before).map(async ({ holderIds, ...own }): Promise<Subscriber | Subscriber[]> => {
+    compared(now, before).map(async ({ key, held, ...own }): Promise<Subscriber | Subscriber[]> => {
       if (own.state === 'waiting')
         return { ...own, hasBounced: await hasBounced(parts.connection, own.orderId) }
       if (own.state !== 'lost' || !pack.renewsUntil) return own
-      const all = await offerTo(parts, pack, keyOf.get(own.orderId) ?? '')
-      const offers = holderIds.map(holderId => offerFor(all, holderId))
+      const offers = held.map((await offerTo(parts, pack, { key, held })).of)
       return [...new Set(offers)].map(offer => ({
         ...own,
         offer,
@@ -112,8 +110,8 @@ export async function subscribersOf(parts: Parts, pack: Package) {
   }
 }
 
-/** `holderIds` has one for each of its seats. */
-type Row = Subscriber & { holderIds: (string | undefined)[] }
+/** `held` has one for each of its seats. */
+type Row = Subscriber & { key: string; held: Held[] }
 
 /** As many of an owner's season tickets count as renewed as she had before, wherever she sits now. */
 function compared(now: readonly Owner[], last: readonly Owner[]): Row[] {
@@ -138,7 +136,10 @@ function compared(now: readonly Owner[], last: readonly Owner[]): Row[] {
       }
       return Object.entries(parts).flatMap(([state, [first, ...more]]): Row | [] => {
         if (!first) return []
-        const seats = seatsOf([first, ...more])
+        const held = [first, ...more].sort((a, b) =>
+          seatName(a.usual).localeCompare(seatName(b.usual), 'en', { numeric: true }),
+        )
+        const seats = seatsOf(held)
         const { orderId, number } = first.order
         const hasOtherSeat =
           state !== 'lost' &&
@@ -150,7 +151,8 @@ function compared(now: readonly Owner[], last: readonly Owner[]): Row[] {
           phone,
           state: state as keyof typeof parts,
           seats,
-          holderIds: [first, ...more].map(({ usual }) => usual.season?.holderId),
+          key,
+          held,
           orderId,
           number,
           hasOtherSeat,

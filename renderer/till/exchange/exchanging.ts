@@ -29,8 +29,13 @@ export function createExchanging(options: ExchangingOptions) {
   const { till, exchanges, orders, basket, extend, notify, askYes, now, outcomes } = options
   const { current, stand, takeTill, backToChoosing, held, givesAway } = exchangeMoves(options)
 
-  const askForYes = (orderId: string, go: AskedYes['go']) =>
-    askYes({ step: current()?.isReserved ? 'reservation-changed' : 'exchange', about: orderId, go })
+  const askForYes = (orderId: string, { to }: Settlement, go: AskedYes['go']) =>
+    askYes({
+      step: current()?.isReserved ? 'reservation-changed' : 'exchange',
+      about: orderId,
+      backBy: to?.method,
+      go,
+    })
 
   async function send(settlement: Settlement, approval?: string) {
     const exchange = current()
@@ -68,7 +73,7 @@ export function createExchanging(options: ExchangingOptions) {
       else backToChoosing()
       const again = (yes?: string) => void (isCharged ? charged({}, yes) : settle(settlement, yes))
       if (lacksShift(end)) void askForShift().then(hasShift => hasShift && again(approval))
-      else askForYes(exchange.orderId, again)
+      else askForYes(exchange.orderId, settlement, again)
       return
     }
     // No refusal: a check found the step not done. No delayed copy can take effect now, and a retry needs a new id.
@@ -143,7 +148,7 @@ export function createExchanging(options: ExchangingOptions) {
     // Get the approval before charging, too.
     if (approval === undefined && givesAway()) {
       backToChoosing()
-      askForYes(orderId, yes => void settle(settlement, yes))
+      askForYes(orderId, settlement, yes => void settle(settlement, yes))
       return
     }
     approvedBefore = approval

@@ -277,7 +277,12 @@ export function letGoNotice(all: readonly TicketLine[], besides: Besides): Notic
   const lines = singlesOf(all)
   const rest = picked + besides.goods.length
   if (all.length > 0 && lines.length + rest === 0) return notice
-  const label = lines.length > 0 ? tillText.holdAgain(lines.length + picked) : tillText.takeAgain(rest)
+  const label =
+    lines.length > 0
+      ? tillText.holdAgain(lines.length + picked)
+      : picked > 0 || all.length === 0
+        ? tillText.takeAgain(picked || rest)
+        : tillText.extrasAgain
   return { ...notice, remedy: { does: 'hold-again', lines, besides, label } }
 }
 

@@ -67,8 +67,11 @@ export function PackageForm({
     async () => (eventIds.length > 0 ? (await terminal.seasons.zones({ eventIds })).prices : []),
     eventIds.join(),
   )
+  const isLeftOver = (price: Offered) => !common.answer?.some(own => fieldOf(own) === fieldOf(price))
   const offered: Offered[] = [
-    ...new Map([...(pack?.prices ?? []), ...(common.answer ?? [])].map(own => [fieldOf(own), own])).values(),
+    ...new Map(
+      [...(common.answer ?? []), ...(pack?.prices ?? []).filter(isLeftOver)].map(own => [fieldOf(own), own]),
+    ).values(),
   ]
   lastOffered.current = offered
   const [currency = houseCurrency] = currenciesOf(draft)

@@ -5,7 +5,7 @@ import type { AskedYes } from '../../../till/prompts'
 import { ApprovalFields } from '../../../ui/approval-fields'
 import { Button } from '../../../ui/button'
 import { FormFoot } from '../../../ui/form-foot'
-import { approvalText, basketText, counterText } from '../../../ui/text'
+import { approvalText, basketText, counterText, exchangeText, formatMoney } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { useFormAction } from '../../../ui/use-form-action'
 import { useOwnKeys } from '../../../ui/use-own-keys'
@@ -20,7 +20,7 @@ const leave = () => askYes(undefined)
 export function YesForm({ asked }: { asked: AskedYes }) {
   const supervisor = useSupervisor(asked.step, { comps: 1, backMinor: 1, isLate: true })
   const [checked, setChecked] = useState(false)
-  const { totalMinor, ticketCount } = useBill()
+  const { totalMinor, ticketCount, currency = '' } = useBill()
   const [about] = useState({ totalMinor, ticketCount })
   useEffect(() => {
     if (about.totalMinor !== totalMinor || about.ticketCount !== ticketCount) leave()
@@ -51,6 +51,11 @@ export function YesForm({ asked }: { asked: AskedYes }) {
     >
       <h2 className="text-panel">{text.title}</h2>
       <p className="text-ink-soft">{asked.step === 'sale' ? text.comps : text.money}</p>
+      {asked.step === 'exchange' && totalMinor < 0 && (
+        <p className="text-label">
+          {`${exchangeText.giveBack}: ${formatMoney(-totalMinor, currency)} · ${asked.backBy ? exchangeText.inWay[asked.backBy] : exchangeText.asPaid}`}
+        </p>
+      )}
       <div ref={pinField}>
         <ApprovalFields
           {...supervisor.fields}

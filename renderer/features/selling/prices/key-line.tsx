@@ -5,7 +5,7 @@ import { useEvent } from '../../../stores/events'
 import { type HouseFacts, useHouse } from '../../../stores/house'
 import { inCash } from '../../../stores/terminal'
 import { useStaleSince } from '../../../stores/use-selling'
-import { useBill, useCurrentBasket, useNotice, useTill } from '../../../till/page-till'
+import { useAskedYes, useBill, useCurrentBasket, useNotice, useTill } from '../../../till/page-till'
 import { eventStanding } from '../../../till/rules/availability'
 import type { Bill } from '../../../till/rules/bill'
 import { unmetNotice } from '../../../till/rules/notices'
@@ -62,9 +62,10 @@ function WhatEnterDoes({ house }: { house: HouseFacts }): ReactNode {
   const { typed, isWalking, line } = useDesk()
   const sale = useTill(state => state.sale)
   const bill = useBill()
+  const isAsking = useAskedYes(state => state.asked !== undefined)
   const { keys } = counterText
   if (sale.step === 'checking') return counterText.locked.checking
-  if (sale.step === 'exchanging') return null
+  if (sale.step === 'exchanging' || (bill.exchange && isAsking)) return null
   if (sale.step === 'device' || sale.step === 'settling') return counterText.cardFirst
   if (sale.step === 'not-sold') return <KeyDoes name={keys.enter} what={counterText.moneyIsBack} />
   if (isWalking)

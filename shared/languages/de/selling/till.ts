@@ -63,6 +63,7 @@ export const tillText: Catalogue['tillText'] = {
     what: 'Die Zeit ist abgelaufen: Die Plätze sind wieder im Verkauf.',
     next: 'Halten Sie sie erneut, oder wählen Sie andere.',
   },
+  extrasAgain: 'Nur die Extras erneut nehmen',
   takeAgain: n => (isOne(n) ? 'Erneut nehmen' : `${count(n)} erneut nehmen`),
   letGo: n => ({ what: `Der Warenkorb wurde geleert${n > 0 ? `: ${tickets(n)}` : ''}.`, next: '' }),
   tender: {

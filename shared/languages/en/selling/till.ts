@@ -67,6 +67,7 @@ export const tillText = {
     what: 'The time to pay ran out: the places are on sale again.',
     next: 'Hold them again, or choose others.',
   },
+  extrasAgain: 'Take only the extras again',
   takeAgain: (n: number) => (isOne(n) ? 'Take it again' : `Take ${count(n)} again`),
   letGo: (n: number) => ({ what: `The basket was emptied${n > 0 ? `: ${tickets(n)}` : ''}.`, next: '' }),
 

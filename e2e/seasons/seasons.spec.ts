@@ -73,7 +73,7 @@ test(
 
     await counter.openEvent('Night Freight')
     await hand.press('F1', ...'200', 'Control+d', 'Escape', ...'20', 'Control+d')
-    await expect(basket).toContainText(/Donation.*€4.00/)
+    await expect(basket).toContainText(/Donation.*The change, kept.*€4.00/)
     await counter.expectTotal('€20.00')
     await hand.press('Enter')
     await counter.orderNumber(number)

@@ -135,12 +135,12 @@ function tryOut({ pack, spared }: Plan, nights: Nights, held: readonly { usual: 
 /** @throws Refusal `SEASON_REFUSED` if the seat is missing, or taken on most dates */
 function personOf(nights: Nights, usual: TicketLine): Person {
   const [first] = nights
-  const priceType = usual.season?.priceType ?? usual.priceType
-  const renews = usual.season?.holderId
+  const { priceType = usual.priceType, holderId: renews, card } = usual.season ?? {}
+  const person = { priceType, renews, wasCard: card !== undefined }
   const own = first.seat(seatName(usual))
-  if (own && freeNights(nights, own) >= fewestNights(nights)) return { priceType, renews, own }
+  if (own && freeNights(nights, own) >= fewestNights(nights)) return { ...person, own }
   if (!own && typeNamed(first, usual.ticketName)?.sells.by === 'area')
-    return { priceType, renews, zone: usual.ticketName }
+    return { ...person, zone: usual.ticketName }
   throw new Refusal('SEASON_REFUSED', { reason: 'no-seats' })
 }
 

@@ -168,7 +168,7 @@ it('offers the missed seat again to a subscriber who has paid for her other one 
   const last = await openPackage(staff, 'old', old)
   for (const name of ['ada', 'ben', 'cleo', 'dora']) await staff.customers.create({ username: name, name })
   await last.sell(last.wishOf(0, ['adult', 'adult']), { buyer: 'ada' })
-  await last.sell(last.wishOf(8), { buyer: 'cleo' })
+  await last.sell(last.wishOf(8), { buyer: 'cleo', isOnCard: true })
   await last.sell(last.wishOf(9), { buyer: 'dora' })
   await last.sell(last.wishOf(6), { buyer: 'ben' })
   await openPackage(staff, 'next', next, { follows: 'old' })
@@ -185,4 +185,9 @@ it('offers the missed seat again to a subscriber who has paid for her other one 
   await expect.poll(async () => (await staff.seasons.foresee({ packageId: 'next' })).held).toBe(3)
   const until = new Date(Date.now() + 9 * hourMs).toISOString()
   expect(await staff.seasons.renew({ packageId: 'next', until })).toMatchObject({ held: 3, extended: 0 })
+  const cleo = (await read()).subscribers.find(own => own.name === 'cleo')
+  const { lines } = await staff.orders.get({ orderId: cleo?.orderId ?? '' })
+  expect(new Set(lines.map(line => `${line.slot} ${line.season?.card}`))).toEqual(
+    new Set(['8 1', '9 undefined']),
+  )
 }, 60_000)

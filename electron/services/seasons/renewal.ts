@@ -184,11 +184,10 @@ async function holdFor(
   ids: { basketId: string; orderId: string },
 ) {
   const nights = nightsNow(parts, pack)
-  const marks = { isRenewal: true as const, ...(held[0]?.usual.season?.card && { card: 1 }) }
   const all: SeasonTicket[] = []
   for (const people of partiesOf(nights, held)) {
     const tickets = ticketsFor(pack, nights, people, spared)
-    await parts.selling.hold(by, { ...ids, ...asHold(pack, tickets, marks) })
+    await parts.selling.hold(by, { ...ids, ...asHold(pack, tickets, { isRenewal: true }) })
     all.push(...tickets)
   }
   return all

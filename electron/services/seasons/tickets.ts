@@ -18,11 +18,13 @@ export interface SeasonTicket {
   own: NightSeat | undefined
   /** The `holderId` of last season's ticket. */
   renews?: string | undefined
+  /** Last season's was a card. */
+  wasCard?: boolean | undefined
   dates: { night: Night; seat: NightSeat | undefined; type: TicketType; single: Price }[]
 }
 
 /** Who wants the package: with a seat of the first date's plan, or standing in a zone. */
-export type Person = { priceType: string; renews?: string | undefined } & (
+export type Person = { priceType: string; renews?: string | undefined; wasCard?: boolean } & (
   | { own: NightSeat }
   | { own?: undefined; zone: string }
 )
@@ -52,7 +54,7 @@ export function ticketsFor(
       if (!type || !single) throw noPrice(`${night.event.name}, ${zone}`)
       return { night, seat, type, single }
     })
-    return { price, own: person.own, renews: person.renews, dates }
+    return { price, own: person.own, renews: person.renews, wasCard: person.wasCard, dates }
   })
 }
 
@@ -97,33 +99,36 @@ export function asHold(
   const holders = tickets.map(ticket => ({ ...ticket, holderId: newId() }))
   const asPackage = (lines: readonly TicketLine[]) =>
     byDate(
-      holders.map(({ price: { priceType, priceName, priceMinor }, holderId, renews, own: seat }, n) => {
-        const own = lines.filter((_, at) => at % holders.length === n)
-        const shares = sharesOf(
-          priceMinor,
-          own.map(line => line.priceMinor),
-        )
-        const season = {
-          packageId,
-          name,
-          holderId,
-          priceType,
-          priceName,
-          dates: own.length,
-          renews,
-          ...marks,
-        }
-        const insteadOf = seat && { areaName: seat.areaName, placeLabel: seat.placeLabel }
-        return own.map(({ party: _, partyMinor: __, fromCount: ___, isComp: ____, ...line }, at) => ({
-          ...line,
-          priceMinor: shares[at] ?? 0,
-          season: {
-            ...season,
-            singleMinor: line.priceMinor,
-            ...(seat?.name !== seatName(line) && { insteadOf }),
-          },
-        }))
-      }),
+      holders.map(
+        ({ price: { priceType, priceName, priceMinor }, holderId, renews, wasCard, own: seat }, n) => {
+          const own = lines.filter((_, at) => at % holders.length === n)
+          const shares = sharesOf(
+            priceMinor,
+            own.map(line => line.priceMinor),
+          )
+          const season = {
+            packageId,
+            name,
+            holderId,
+            priceType,
+            priceName,
+            dates: own.length,
+            renews,
+            ...(wasCard && { card: 1 }),
+            ...marks,
+          }
+          const insteadOf = seat && { areaName: seat.areaName, placeLabel: seat.placeLabel }
+          return own.map(({ party: _, partyMinor: __, fromCount: ___, isComp: ____, ...line }, at) => ({
+            ...line,
+            priceMinor: shares[at] ?? 0,
+            season: {
+              ...season,
+              singleMinor: line.priceMinor,
+              ...(seat?.name !== seatName(line) && { insteadOf }),
+            },
+          }))
+        },
+      ),
     )
   return { wanted, asPackage }
 }

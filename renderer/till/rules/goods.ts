@@ -1,12 +1,12 @@
-import type { z } from 'zod'
+import { z } from 'zod'
 import { currency } from '#shared/base/money'
 import type { WantedPiece } from '#shared/codes/goods-contract'
 import type { OrderRow } from '#shared/orders/find-orders'
 import { type GoodsLine, goodsLine } from '#shared/orders/order'
 import { basketText, formatMoney, named } from '../../ui/text'
 
-/** An article, a gift card or a donation. Only the page knows of it until the sale. */
-export const piece = goodsLine.extend({ currency })
+/** An article, a gift card or a donation. Only the page knows of it until the sale. A donation may be the change of typed cash. */
+export const piece = goodsLine.extend({ currency, isChange: z.boolean().optional() })
 export type Piece = z.infer<typeof piece>
 
 export const goodsName = ({ kind, name }: Partial<Pick<GoodsLine, 'kind' | 'name'>>): string =>

@@ -74,6 +74,7 @@ export function SeatField({ map, sitAt, refuse, times, setTimes }: Wish) {
         value={typed}
         onChange={({ target }) => {
           setTyped(target.value)
+          refuse(undefined)
           setOffered([])
         }}
         onKeyDown={event => {

@@ -49,6 +49,7 @@ function GoodsLines({ bill: { goods, currency = '' } }: { bill: Bill }) {
           title={goodsName(line)}
           detail={
             line.code ??
+            (line.isChange ? basketText.goods.changeKept : undefined) ??
             (line.kind === 'donation' && count === 1
               ? ''
               : basketText.goods.each(formatMoney(line.priceMinor, currency)))

@@ -68,7 +68,13 @@ export function PriceForm({ currency }: { currency: string }) {
       aria-label={text.title}
       className="grid gap-1.5 border-line border-t bg-sunken px-4 py-2"
     >
-      <p className="text-label">{seat ? text.of(named(seat.placeLabel)) : text.ofAll}</p>
+      <p className="text-label">
+        {seat
+          ? text.of(named(seat.placeLabel))
+          : lines.some(line => line.season)
+            ? text.ofAllSeasons
+            : text.ofAll}
+      </p>
       <div className="grid grid-cols-[--spacing(27)_minmax(0,1fr)] items-start gap-1.5">
         <MoneyField
           ref={field}

@@ -38,24 +38,19 @@ export function changeToKeep(typed: string, { totalMinor, currency = '', exchang
   return isPossible ? Math.max(0, (typedMinor(typed, currency) ?? 0) - totalMinor) : 0
 }
 
-/** The donation that the last `keepChange` has added. */
-let keptChange: Piece | undefined
-
 /**
  * Makes the change for the typed cash a donation; at an empty basket, that is all of it. Other cash replaces the change that was
  * kept before. Without any, it asks for a sum.
  */
 export function keepChange(): void {
   const { typed } = useDesk.getState()
-  const before = useTill.getState().goods.find(own => own === keptChange)
+  const before = useTill.getState().goods.find(own => own.isChange)
   const currency = currentBill().currency ?? useTerminal.getState().welcome?.goods?.currency ?? ''
   if (before && typed !== '' && typedMinor(typed, currency) !== currentBill().totalMinor)
     takeGoodsAway(before)
   const priceMinor = changeToKeep(typed, { ...currentBill(), currency })
-  if (priceMinor > 0) {
-    keptChange = { kind: 'donation', priceMinor, currency }
-    donate(keptChange, clearDigits)
-  } else toggleTool('donation')
+  if (priceMinor > 0) donate({ kind: 'donation', priceMinor, currency, isChange: true }, clearDigits)
+  else toggleTool('donation')
 }
 
 export function addGoods(more: readonly Piece[]): void {

@@ -1,7 +1,8 @@
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
 import { typedPrice } from '#shared/base/money'
 import { basketText } from '../../../ui/text'
 import { LineForm } from '../basket/line-form'
+import { clearDigits, useDesk } from '../desk'
 import { donate } from './acts'
 
 const text = basketText.goods
@@ -9,8 +10,12 @@ const text = basketText.goods
 /** A donation of any sum for the basket. */
 export function DonationForm({ currency }: { currency: string }) {
   const [isWrong, setWrong] = useState(false)
+  // Digits that left no change were meant for this field.
+  const [suggested] = useState(() => useDesk.getState().typed)
+  useEffect(clearDigits, [])
   return (
     <LineForm
+      suggested={suggested}
       label={text.donation}
       hint={text.donationHint}
       action={text.add}

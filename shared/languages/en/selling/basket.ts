@@ -22,6 +22,7 @@ export const basketText = {
     donationHint: 'It bears no tax and no fee.',
     noDonation: 'Type a sum above zero, such as 25 or 12.50.',
     largeDonation: (amount: string) => `Is the donation really ${amount}?`,
+    changeKept: 'The change, kept',
     keepChange: 'Keep the change',
     noAmount: 'Type a sum.',
     printedCode: 'Pre-printed code',
@@ -44,6 +45,8 @@ export const basketText = {
     tool: 'Price',
     title: 'Another price',
     of: (seat: string) => `Another price for ${seat}`,
+    ofAllSeasons:
+      'Another price for each whole season ticket, and for each single ticket. Shift+↓ chooses one.',
     ofAll: 'Another price for each ticket',
     each: 'Each',
     reason: 'Reason',

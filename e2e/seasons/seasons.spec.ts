@@ -73,7 +73,10 @@ test(
 
     await counter.openEvent('Night Freight')
     await hand.press('F1', ...'200', 'Control+d', 'Escape', ...'20', 'Control+d')
-    await expect(basket).toContainText(/Donation.*The change, kept.*€4.00/)
+    await expect(basket).toContainText(/Donation.*The change from €20.00.*€4.00/)
+    await hand.press('F1')
+    await expect(basket).toContainText('No longer the change from €20.00')
+    await hand.press('Shift+F1')
     await counter.expectTotal('€20.00')
     await hand.press('Enter')
     await counter.orderNumber(number)

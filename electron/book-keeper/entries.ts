@@ -190,3 +190,7 @@ export const bookedEntries = (order: Order): TicketEntry[] =>
   ticketEntries(order).filter(
     ({ tickets, at }) => tickets < 0 || !order.payments.some(own => own.method === 'before' && own.at === at),
   )
+
+/** A season ticket's date counts under the name of its package. */
+export const priceNameOf = ({ season, priceName }: TicketLine): string =>
+  [season?.name ?? [], priceName].flat().join(', ')

@@ -92,7 +92,7 @@ function bookTicket(
   { add, book, when }: Books,
 ): void {
   const { eventId, ticketType } = line
-  const priceType = [line.priceType, ...(line.oldPrice ? [line.oldPrice] : [])].join('.')
+  const priceType = [line.priceType, line.oldPrice ?? [], line.season?.packageId ?? []].flat().join('.')
   book(order, booked, { tickets, net: kept })
   for (const report of ['by-event', 'with-comps'] as const)
     add(report, eventId, { tickets, net: kept }, booked)

@@ -1,5 +1,5 @@
 import type { Order } from '#shared/orders/order'
-import { ticketEntries, total, wasPaid } from './entries'
+import { priceNameOf, ticketEntries, total, wasPaid } from './entries'
 import { withoutGoods } from './goods'
 import { addTo, type Figures } from './reported'
 
@@ -9,9 +9,9 @@ export function statementFigures(orders: readonly Order[]): Figures {
   for (const order of orders.filter(wasPaid)) {
     const byEvent = new Map<string, number>()
     for (const { line, tickets, kept, fee } of ticketEntries(withoutGoods(order))) {
-      const { eventId, priceName, priceMinor, repriced } = line
+      const { eventId, priceMinor, repriced } = line
       const isComp = priceMinor === 0 && (repriced || line.isComp || line.priceType === 'comp')
-      addTo(figures, 'statement-sales', `${priceName} ${repriced?.listedMinor ?? priceMinor}`, {
+      addTo(figures, 'statement-sales', `${priceNameOf(line)} ${repriced?.listedMinor ?? priceMinor}`, {
         sold: isComp ? 0 : tickets,
         comps: isComp ? tickets : 0,
         takings: kept - fee,

@@ -1,5 +1,5 @@
 import type { Order } from '#shared/orders/order'
-import { type Dated, ticketEntries, wasPaid } from './entries'
+import { type Dated, priceNameOf, ticketEntries, wasPaid } from './entries'
 import { withoutGoods } from './goods'
 import { type Programme, placesOf } from './places'
 import { addTo, type Figures } from './reported'
@@ -40,7 +40,7 @@ export function yieldFigures(
     if (!date) continue
     const amounts = { sold: tickets, comps: line.priceMinor === 0 ? tickets : 0, sales: kept - fee }
     date.add(date.zoneOf(line), amounts)
-    addTo(figures, 'run-prices', line.priceName, amounts)
+    addTo(figures, 'run-prices', priceNameOf(line), amounts)
     const production = date.event.productionId ?? line.eventId
     for (const column of ['sold', 'sales'] as const) {
       const total = (soFar.get(`${production} ${column}`) ?? 0) + amounts[column]

@@ -42,12 +42,12 @@ export function totalOf(all: readonly Partial<Figures>[]): Figures {
     tickets: merged(
       all.flatMap(own => own.tickets ?? []),
       tallied,
-      row => `${row.eventId} ${row.priceType} ${row.way} ${row.isFree} ${row.isAdvance}`,
+      row => `${row.eventId} ${row.priceType} ${row.way} ${row.isFree} ${row.isAdvance} ${row.isOfSeason}`,
     ),
     goods: merged(
       all.flatMap(own => own.goods ?? []),
       tallied,
-      ({ kind, articleId, way }) => `${kind} ${articleId} ${way}`,
+      ({ kind, articleId, way, isLeft }) => `${kind} ${articleId} ${way} ${isLeft}`,
     ),
     taxes: merged(
       all.flatMap(own => own.taxes ?? []),

@@ -73,6 +73,7 @@ export function figuresOf(change: OrderChange, isAdvance: (eventStart: string) =
         .map(flow => ticketRow(flow, isAdvance)),
       goods: donated.map(own => ({
         kind: 'donation',
+        isLeft: true,
         way: 'sold',
         count: 1,
         amountMinor: 0 - own.amountMinor,
@@ -118,6 +119,7 @@ const ticketRow = (
   way: quantity > 0 ? 'sold' : 'back',
   ...(line.priceMinor === 0 && { isFree: true }),
   ...(isAdvance(line.eventStart) && { isAdvance: true }),
+  ...(line.season && { isOfSeason: true }),
   count: Math.abs(quantity),
   amountMinor: worth.paidMinor - worth.feeMinor,
 })

@@ -26,12 +26,16 @@ export const figures = z.looseObject({
       isFree: z.boolean().optional(),
       /** Its performance is on a later business day. */
       isAdvance: z.boolean().optional(),
+      /** It is a date of a season ticket. */
+      isOfSeason: z.boolean().optional(),
     }),
   ),
   goods: z.array(
     tally.extend({
       kind: z.enum(['gift-card', 'article', 'donation']),
       articleId: id.optional(),
+      /** A donation that the guest has left of a refund. */
+      isLeft: z.boolean().optional(),
       way: z.enum(['sold', 'back']),
     }),
   ),

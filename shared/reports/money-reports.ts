@@ -38,7 +38,12 @@ export const moneyReports = {
     net: sum('balance', 'money'),
   },
   /** Each order's donations on each day, with the refunds that were left to the house, and less what went back. */
-  donors: { day: { heading: 'day', kind: 'day' }, ...buyer, amount: sum('amount', 'money') },
+  donors: {
+    day: { heading: 'day', kind: 'day' },
+    ...buyer,
+    ofRefunds: { ...sum('leftOfRefunds', 'money'), isRare: true },
+    amount: sum('amount', 'money'),
+  },
   /** Money as it changed hands, so with its rounding, and with cards that were charged in error. */
   'by-shift': {
     shift: { heading: 'shift', kind: 'count' },

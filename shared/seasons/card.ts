@@ -75,3 +75,11 @@ export const inListOrder = (lines: readonly TicketLine[]): readonly TicketLine[]
   lines.some(line => line.season)
     ? lines.toSorted((a, b) => a.eventStart.localeCompare(b.eventStart) || a.eventId.localeCompare(b.eventId))
     : lines
+
+/** How many season tickets of each package these tickets make, if any. */
+export function seasonsIn(lines: readonly TicketLine[]): { seasons?: { name: string; count: number }[] } {
+  const holders = new Map(lines.flatMap(({ season }) => (season ? [[season.holderId, season.name]] : [])))
+  const names = [...holders.values()]
+  const seasons = [...new Set(names)].map(name => ({ name, count: names.filter(own => own === name).length }))
+  return seasons.length > 0 ? { seasons } : {}
+}

@@ -81,6 +81,8 @@ const figures = z.looseObject({
   waiting: z.number(),
   lost: z.number(),
   salesMinor: z.number(),
+  /** What the unpaid ones will bring. */
+  openMinor: z.number(),
 })
 export type SeasonFigures = z.infer<typeof figures>
 

@@ -31,9 +31,10 @@ const standingBasket = z.looseObject({
   /** Nobody put it aside: its till died. So it has only its places. */
   isOfDeadTill: z.boolean().optional(),
   extensions: z.number(),
+  /** Without the dates of its season tickets. */
   places: z.array(placesOf),
-  /** How many articles and gift cards were put aside with it. */
-  goodsCount: z.number().optional(),
+  seasons: z.array(z.looseObject({ name: z.string(), count: z.number() })).optional(),
+  goods: z.array(goodsLine.pick({ kind: true })).optional(),
   /** The total is without them. */
   vouchers: z.array(z.string()).optional(),
   currency: z.string(),

@@ -2,7 +2,7 @@ import { donatedMinor, keptGoods, leftAsDonationMinor } from '#shared/codes/good
 import type { BuyerName, OrderRow } from '#shared/orders/find-orders'
 import type { Order } from '#shared/orders/order'
 import { dueBackMinor, keptLines, leftMinor, madeAt, nameOn, refundedMinor } from '#shared/orders/order-rules'
-import { inListOrder } from '#shared/seasons/card'
+import { inListOrder, seasonsIn } from '#shared/seasons/card'
 
 /** How many places of an event a list names. */
 const namedPlaces = 8
@@ -33,7 +33,7 @@ export function orderRow(order: Order, matched: OrderRow['matched'], buyer: Buye
     ...(donatedMinor(order) > 0 && { donatedMinor: donatedMinor(order) }),
     returnedMinor: refundedMinor(order),
     ...(leftAsDonationMinor(order) > 0 && { leftAsDonationMinor: leftAsDonationMinor(order) }),
-    ...seasonsOf(order),
+    ...seasonsIn(keptLines(order)),
     ...(status === 'reserved' && { toPayMinor: Math.max(0, totalMinor - leftMinor(order)) }),
     dueBackMinor: dueBackMinor(order),
   }
@@ -52,13 +52,4 @@ function eventsOf(order: Order): OrderRow['events'] {
     if (event.places.length < namedPlaces) event.places.push(placeLabel)
   }
   return [...events.values()]
-}
-
-/** How many season tickets it has of each package. */
-function seasonsOf(order: Order): Pick<OrderRow, 'seasons'> {
-  const kept = keptLines(order)
-  const holders = new Map(kept.flatMap(({ season }) => (season ? [[season.holderId, season.name]] : [])))
-  const names = [...holders.values()]
-  const seasons = [...new Set(names)].map(name => ({ name, count: names.filter(own => own === name).length }))
-  return seasons.length > 0 ? { seasons } : {}
 }

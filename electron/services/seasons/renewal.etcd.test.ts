@@ -76,7 +76,15 @@ it('reserves last season’s seats for their owners, and puts on sale what nobod
   await mails.return(undefined)
   await staff.orders.collect({ ...stepOn(ada), payments: cash(110_00) })
   const figures = async () => (await staff.seasons.subscribers({ packageId: 'next' })).figures
-  expect(await figures()).toEqual({ sold: 3, renewed: 2, new: 1, waiting: 2, lost: 3, salesMinor: 180_00 })
+  expect(await figures()).toEqual({
+    sold: 3,
+    renewed: 2,
+    new: 1,
+    waiting: 2,
+    lost: 3,
+    salesMinor: 180_00,
+    openMinor: 140_00,
+  })
   await staff.orders.releaseReservation(stepOn(await orderOf('cleo')))
   foyer.pass(2 * hourMs)
   await expect.poll(figures, { timeout: 30_000 }).toMatchObject({ sold: 3, waiting: 0, lost: 5 })

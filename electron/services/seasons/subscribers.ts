@@ -168,16 +168,21 @@ function compared(now: readonly Owner[], last: readonly Owner[]): Row[] {
 function figuresOf(subscribers: readonly Subscriber[], owners: readonly Owner[]): SeasonFigures {
   const count = (state: Subscriber['state']) =>
     sum(subscribers.map(own => (own.state === state ? own.seats.length : 0)))
-  const shares = owners.flatMap(paidOf).flatMap(({ order, lines }) => {
-    const paid = paidPricesMinor(order)
-    return lines.map(line => paid[order.lines.indexOf(line)] ?? 0)
-  })
+  const worthOf = (held: readonly Held[]) =>
+    sum(
+      held.flatMap(({ order, lines }) => {
+        const paid = paidPricesMinor(order)
+        return lines.map(line => paid[order.lines.indexOf(line)] ?? 0)
+      }),
+    )
+  const salesMinor = worthOf(owners.flatMap(paidOf))
   return {
     sold: count('renewed') + count('new'),
     renewed: count('renewed'),
     new: count('new'),
     waiting: count('waiting'),
     lost: count('lost'),
-    salesMinor: sum(shares),
+    salesMinor,
+    openMinor: worthOf(owners.flatMap(({ held }) => held)) - salesMinor,
   }
 }

@@ -156,8 +156,8 @@ function ticketRow(order: Order, movement: TicketFlow, owedMinor: number, moment
     place: line.placeLabel,
     ticket_type: line.ticketType,
     price_type: line.priceType,
-    price_name: line.priceName,
-    price_key: `${line.eventId}:${line.ticketType}:${line.priceType}${line.oldPrice ? `.${line.oldPrice}` : ''}`,
+    price_name: line.season ? `${line.season.name}, ${line.priceName}` : line.priceName,
+    price_key: `${line.eventId}:${line.ticketType}:${[line.priceType, line.oldPrice, line.season?.packageId].filter(Boolean).join('.')}`,
     is_comp:
       line.priceMinor === 0 &&
       (line.repriced !== undefined || line.isComp === true || line.priceType === 'comp'),

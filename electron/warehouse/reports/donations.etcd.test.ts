@@ -50,7 +50,10 @@ it('books donations on their own account, without tax or fee, and never as ticke
   })
   await house.books(async read => {
     expect(await read('by-goods', 0)).toEqual([['donations', 2, 100_001_00, 0, 100_001_00]])
-    expect((await read('donors', 0)).map(row => row.at(-1))).toEqual([2_00 + 15_00 + 32_00, 99_999_00])
+    expect((await read('donors', 0)).map(row => row.slice(-2))).toEqual([
+      [15_00 + 32_00, 2_00 + 15_00 + 32_00],
+      [0, 99_999_00],
+    ])
     expect((await read('donors', 0)).at(-1)).toContain('clara')
     expect((await read('by-shift', 0)).map(row => row[3]).sort(), 'as in a Z report').toEqual([
       'card',
@@ -87,6 +90,6 @@ it('counts a donated refund among a shift’s donations, and as no money', async
   })
   const [figures] = (await closeWith(manager, shift, order.totalMinor)).report.sections
   expect(figures?.money).toMatchObject([{ method: 'cash', amountMinor: order.totalMinor }])
-  expect(figures?.goods).toMatchObject([{ kind: 'donation', amountMinor: order.totalMinor }])
+  expect(figures?.goods).toMatchObject([{ kind: 'donation', isLeft: true, amountMinor: order.totalMinor }])
   expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
 })

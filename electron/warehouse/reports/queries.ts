@@ -210,12 +210,13 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
     ORDER BY 5 DESC, 1`,
   donors: `
     , given AS (
-        SELECT day, order_id, sum(amount) AS amount
+        SELECT day, order_id, sum(amount) AS amount, sum(of_refunds) AS of_refunds
         FROM (
-          SELECT day, order_id, paid_minor AS amount FROM chosen_goods WHERE kind = 'donation'
-          UNION ALL SELECT day, order_id, -amount_minor FROM chosen_payments WHERE method = 'donation')
+          SELECT day, order_id, paid_minor AS amount, 0 AS of_refunds FROM chosen_goods WHERE kind = 'donation'
+          UNION ALL SELECT day, order_id, -amount_minor, -amount_minor FROM chosen_payments WHERE method = 'donation')
         GROUP BY ALL)
-    SELECT given.day, order_id, number, coalesce(people.name, orders.name), coalesce(orders.phone, people.phone), amount
+    SELECT given.day, order_id, number, coalesce(people.name, orders.name), coalesce(orders.phone, people.phone),
+      of_refunds, amount
     FROM given JOIN orders USING (order_id) ${buyerToday}
     WHERE amount <> 0 ORDER BY given.day, number`,
   'by-day': `SELECT day, ${summed} FROM chosen GROUP BY day ORDER BY day`,

@@ -72,7 +72,7 @@ export const states: Record<string, State> = {
     change: ({ reports }) =>
       reports.splice(0, reports.length, ...reports.filter(({ name }) => name !== 'donors'), {
         name: 'donors',
-        rows: [['2026-03-12', 'order', 'T01-000042', 'Maura Cotter', '021 496 0000', 25_00]],
+        rows: [['2026-03-12', 'order', 'T01-000042', 'Maura Cotter', '021 496 0000', 10_00, 25_00]],
       }),
     shows: () => 'Maura Cotter',
   },

@@ -49,8 +49,8 @@ const subscribers = (
     seats: [`Stalls centre, Row E, seat ${n + 1}`],
   }),
 )
-const figures = { sold: 2, renewed: 1, new: 1, waiting: 1, lost: 1, salesMinor: 340_00 }
-const before = { sold: 3, renewed: 0, new: 3, waiting: 0, lost: 0, salesMinor: 480_00 }
+const figures = { sold: 2, renewed: 1, new: 1, waiting: 1, lost: 1, salesMinor: 340_00, openMinor: 170_00 }
+const before = { sold: 3, renewed: 0, new: 3, waiting: 0, lost: 0, salesMinor: 480_00, openMinor: 0 }
 
 const foreseen: Renewed = {
   held: 1,

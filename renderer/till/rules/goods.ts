@@ -5,8 +5,8 @@ import type { OrderRow } from '#shared/orders/find-orders'
 import { type GoodsLine, goodsLine } from '#shared/orders/order'
 import { basketText, formatMoney, named } from '../../ui/text'
 
-/** An article, a gift card or a donation. Only the page knows of it until the sale. A donation may be the change of typed cash. */
-export const piece = goodsLine.extend({ currency, isChange: z.boolean().optional() })
+/** An article, a gift card or a donation. Only the page knows of it until the sale. A donation that is the change of typed cash has that cash. */
+export const piece = goodsLine.extend({ currency, changeOfMinor: z.number().optional() })
 export type Piece = z.infer<typeof piece>
 
 export const goodsName = ({ kind, name }: Partial<Pick<GoodsLine, 'kind' | 'name'>>): string =>

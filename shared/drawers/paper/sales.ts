@@ -38,6 +38,7 @@ export function salesSections(figures: Section, writer: Writer): PaperSection[] 
   const { tickets, goods, feesMinor, discountsMinor, heldMinor } = figures
   if (figures.money.length + tickets.length + goods.length === 0) return []
   const articles = goods.filter(({ kind }) => kind === 'article')
+  const donations = goods.filter(({ kind }) => kind === 'donation')
   const giftMinor = amountOf(figures.money.filter(({ method }) => method === 'gift'))
   return section(text.sales, [
     ...tally(text.ticketsSold, sold(tickets)),
@@ -47,7 +48,12 @@ export function salesSections(figures: Section, writer: Writer): PaperSection[] 
     ...ifAny(text.fees, feesMinor),
     total(text.revenue, amountOf([...tickets, ...articles]) + feesMinor),
     ...ifAny(text.giftCards, amountOf(giftCards(figures))),
-    ...ifAny(text.donations, amountOf(goods.filter(({ kind }) => kind === 'donation'))),
+    ...tally(text.donations, sold(donations.filter(({ isLeft }) => !isLeft))),
+    ...tally(
+      text.donationsLeft,
+      donations.filter(({ isLeft }) => isLeft),
+    ),
+    ...tally(text.donationsBack, back(donations)),
     ...ifAny(heldMinor < 0 ? text.heldLess : text.held, heldMinor),
     ...ifAny(text.rounding, figures.roundingMinor),
     total(text.balance, amountOf(figures.money)),
@@ -104,6 +110,10 @@ export function ticketSections(figures: Section, labels: Closing['labels'], writ
         text.free,
         soldWith(row => row.isFree),
       ),
+      ...tally(
+        text.ofSeasons,
+        soldWith(row => row.isOfSeason),
+      ),
       ...tally(text.ticketsBack, back(tickets)),
       ...(reprints > 0 ? [{ label: text.reprints, value: format.count(reprints) }] : []),
     ]),
@@ -118,10 +128,10 @@ function performanceLines(rows: Ticket[], label: Closing['labels'][string] | und
   const name: PaperLine = { label: named(label?.name ?? rows[0]?.eventId ?? ''), look: 'head' }
   const start: PaperLine[] = label ? [{ label: time(label.start), look: 'text' }] : []
   // A postponed performance has rows for the day and rows in advance.
-  const prices = merged(rows, tallied, row => `${row.priceType} ${row.way} ${row.isFree}`)
+  const prices = merged(rows, tallied, row => `${row.priceType} ${row.way} ${row.isFree} ${row.isOfSeason}`)
   const lines = [...sold(prices), ...back(prices)].flatMap(row => {
     const price = named(label?.prices[row.priceType] ?? row.priceType)
-    const kind = row.isFree ? text.freeOf(price) : price
+    const kind = row.isFree ? text.freeOf(price) : row.isOfSeason ? text.seasonOf(price) : price
     return tally(row.way === 'back' ? text.backOf(kind) : kind, [row])
   })
   return [name, ...start, ...lines]

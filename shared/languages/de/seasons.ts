@@ -97,13 +97,16 @@ export const seasonsText: Catalogue['seasonsText'] = {
   subscribers: {
     title: 'Abonnenten',
     none: 'Noch hat niemand abonniert.',
+    counting: 'Die Abos werden gezählt…',
+    terms: 'Termine und Preise',
     figures: {
       sold: 'Abos',
       renewed: 'Verlängert',
       new: 'Neu',
       waiting: 'Noch nicht bezahlt',
       lost: 'Nicht verlängert',
-      salesMinor: 'Wert ihrer Termine',
+      salesMinor: 'Bezahlte Termine',
+      openMinor: 'Offene Termine',
     },
     name: 'Kunde',
     email: 'E-Mail',

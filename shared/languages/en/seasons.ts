@@ -94,13 +94,16 @@ export const seasonsText = {
   subscribers: {
     title: 'Subscribers',
     none: 'Nobody has subscribed yet.',
+    counting: 'Counting the subscribers…',
+    terms: 'Dates and prices',
     figures: {
       sold: 'Season tickets',
       renewed: 'Renewed',
       new: 'New',
       waiting: 'Not paid yet',
       lost: 'Not renewed',
-      salesMinor: 'Value of their dates',
+      salesMinor: 'Paid dates',
+      openMinor: 'Unpaid dates',
     },
     name: 'Name',
     email: 'E-mail',

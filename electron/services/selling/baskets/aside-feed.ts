@@ -1,4 +1,5 @@
 import { goodsMinor } from '#shared/orders/order-rules'
+import { seasonsIn } from '#shared/seasons/card'
 import type { StandingBasket, StandingBaskets } from '#shared/selling/baskets-contract'
 import { basketSums } from '#shared/selling/charges'
 import type { StoredBasket } from '../../../keyspace'
@@ -42,7 +43,7 @@ function standing(state: ReplicaState, basket: StoredBasket): StandingBasket {
   const { terminalId, basketId, sellerName, openedAt, openUntil, aside, lines, currency } = basket
   const goods = aside && basket.goods
   const places = new Map<string, StandingBasket['places'][number]>()
-  for (const { eventName, eventStart, areaName, ticketName } of lines) {
+  for (const { eventName, eventStart, areaName, ticketName } of lines.filter(line => !line.season)) {
     const kind = `${eventName}\n${eventStart}\n${areaName}\n${ticketName}`
     const known = places.get(kind)
     if (known) known.count++
@@ -57,7 +58,8 @@ function standing(state: ReplicaState, basket: StoredBasket): StandingBasket {
     ...(!aside && { isOfDeadTill: true }),
     extensions: basket.extensions ?? 0,
     places: [...places.values()],
-    ...(goods && { goodsCount: goods.length }),
+    ...seasonsIn(lines),
+    ...(goods && { goods: goods.map(({ kind }) => ({ kind })) }),
     vouchers: basket.entered?.vouchers,
     currency,
     totalMinor: basketSums(basket, houseCharges(state)).totalMinor + goodsMinor(goods),

@@ -178,7 +178,7 @@ it('keeps the goods of a basket that is put aside, for whichever till recalls it
   })
   const { cashier: other } = await house.start()
   for await (const item of await other.baskets.aside({})) {
-    expect(item.value.baskets).toMatchObject([{ goodsCount: 2, totalMinor: 49_50 }])
+    expect(item.value.baskets).toMatchObject([{ goods: [{}, {}], totalMinor: 49_50 }])
     break
   }
   const recall = { terminalId: 'T01', basketId: aside.basketId, newBasketId: newId(), orderId: newId() }

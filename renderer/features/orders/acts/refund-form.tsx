@@ -44,6 +44,7 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
     isDonation: chosen.length === 0 && goods.some(({ kind }) => kind === 'donation'),
   })
   const { way, to } = back
+  const keptMinor = typed === undefined ? 0 : mostMinor - (ticketsMinor ?? mostMinor)
   const feesMinor = feesBorneMinor(order, chosen)
 
   function confirm() {
@@ -97,7 +98,13 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
             value={typed ?? amountText(offeredMinor, currency)}
             onValue={setTyped}
             error={isWrong ? ordersText.amountWrong(mostMinor, currency) : undefined}
-            hint={feesMinor > 0 ? ordersText.feesKept(feesMinor, currency) : undefined}
+            hint={
+              keptMinor > 0
+                ? ordersText.restKept(keptMinor, currency)
+                : feesMinor > 0
+                  ? ordersText.feesKept(feesMinor, currency)
+                  : undefined
+            }
             className="figures text-tender"
           />
         )}

@@ -4,7 +4,7 @@ import { flowsOf } from '#shared/orders/ticket-flows'
 import { sum } from '#shared/orders/worth'
 import { seasonTicketOf } from '#shared/seasons/card'
 
-/** What these dates of season tickets cost less than single tickets. What the house kept of earlier refunds has paid for some of that. */
+/** What these dates of season tickets cost less than single tickets, vouchers apart. What the house kept of earlier refunds has paid for some of that. */
 export function savedOn(order: Order, staying: readonly TicketLine[]): number {
   const paid = paidPricesMinor(order)
   const paidFor = (line: TicketLine) => paid[order.lines.indexOf(line)] ?? 0
@@ -14,5 +14,5 @@ export function savedOn(order: Order, staying: readonly TicketLine[]): number {
         kind === 'refund' && quantity < 0 && seasonTicketOf(staying, line).length > 0,
     )
     .map(({ line, worth }) => paidFor(line) + worth.paidMinor - worth.feeMinor)
-  return Math.max(0, sum(staying.map(line => (line.season?.singleMinor ?? 0) - paidFor(line))) - sum(kept))
+  return Math.max(0, sum(staying.map(line => (line.season?.singleMinor ?? 0) - line.priceMinor)) - sum(kept))
 }

@@ -22,6 +22,7 @@ import { datesText } from '../words'
 import { useHasCancelled } from './has-cancelled'
 import { packagePath, packagesPath } from './paths'
 import { RenewalCard } from './renewal-card'
+import { TermsCard } from './terms-card'
 
 const { packages: words, subscribers: text } = seasonsText
 const figureNames = Object.keys(text.figures) as (keyof typeof text.figures)[]
@@ -75,7 +76,7 @@ export function PackagePage({
             caption={pack.name}
             rows={seasons}
             rowKey={({ of }) => of.packageId}
-            empty=""
+            empty={text.counting}
             columns={[
               {
                 id: 'name',
@@ -88,7 +89,7 @@ export function PackagePage({
                 title: text.figures[name],
                 align: 'end' as const,
                 cell: ({ of, figures }: (typeof seasons)[number]) =>
-                  name === 'salesMinor' ? formatMoney(figures[name], of.currency) : count(figures[name]),
+                  name.endsWith('Minor') ? formatMoney(figures[name], of.currency) : count(figures[name]),
               })),
             ]}
           />
@@ -132,6 +133,7 @@ export function PackagePage({
             ]}
           />
         </Card>
+        <TermsCard pack={pack} />
       </div>
     </Page>
   )

@@ -14,10 +14,13 @@ export const basketsAside: Finder['find'] = async text =>
     .getState()
     .baskets.filter(({ customerName = '' }) => answersTo(text, customerName))
     .slice(0, mostOfAKind)
-    .map(({ basketId, customerName = '', places, vouchers = [], totalMinor, currency }) => ({
+    .map(({ basketId, customerName = '', places, seasons = [], vouchers = [], totalMinor, currency }) => ({
       id: basketId,
       title: customerName,
-      detail: [...new Set(places.map(place => performanceName(place, timeZoneNow())))].join(' · '),
+      detail: [
+        ...seasons.map(({ name }) => name),
+        ...new Set(places.map(place => performanceName(place, timeZoneNow()))),
+      ].join(' · '),
       aside:
         `${formatMoney(totalMinor, currency)} ${vouchers.length > 0 ? basketText.lessVoucher : ''}`.trim(),
       path: '/counter',

@@ -1,8 +1,8 @@
 import { goodsRows } from '#shared/codes/goods'
 import type { DevicePayment } from '../../../till/payment/device-payment'
 import { type BillLine, billOf } from '../../../till/rules/bill'
-import { goodsName } from '../../../till/rules/goods'
-import { basketText, counterText, named } from '../../../ui/text'
+import { goodsInShort, goodsName } from '../../../till/rules/goods'
+import { counterText, named } from '../../../ui/text'
 import { EventHeading } from './event-heading'
 
 /** The tickets and goods being paid at a card device. They are already an order, so they are read-only. */
@@ -11,7 +11,7 @@ export function AtDevice({ payment }: { payment: DevicePayment }) {
   return (
     <section aria-label={number}>
       <h2 className="flex h-11 items-center gap-2 px-4 text-panel">
-        {lines.length > 0 ? counterText.tickets(lines.length) : basketText.goods.count(goods.length)}
+        {lines.length > 0 ? counterText.tickets(lines.length) : goodsInShort(goods)}
         <span className="select-text font-normal text-ink-faint text-meta">{number}</span>
       </h2>
       {billOf({ lines, currency }, []).groups.map(group => (

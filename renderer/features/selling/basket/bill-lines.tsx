@@ -38,29 +38,37 @@ export function BillLines({ bill }: { bill: Bill }) {
 const seasonDatesIn = (line: BillLine) =>
   (line.kind === 'seat' ? [line.seat] : line.held).filter(own => own.season)
 
-function GoodsLines({ bill: { goods, currency = '' } }: { bill: Bill }) {
+function GoodsLines({ bill: { goods, totalMinor, currency = '' } }: { bill: Bill }) {
   return (
     <ul className="divide-y divide-line border-line border-t">
-      {goodsRows(goods).map(({ line, count, sumMinor }) => (
-        <Line
-          key={`${line.articleId} ${line.code} ${line.priceMinor}`}
-          tile={`${count}×`}
-          tileLook="bg-accent-soft text-accent"
-          title={goodsName(line)}
-          detail={
-            line.code ??
-            (line.isChange ? basketText.goods.changeKept : undefined) ??
-            (line.kind === 'donation' && count === 1
-              ? ''
-              : basketText.goods.each(formatMoney(line.priceMinor, currency)))
-          }
-          name={goodsName(line)}
-          totalMinor={sumMinor}
-          currency={currency}
-          isGoing={false}
-          onRemove={() => takeGoodsAway(line)}
-        />
-      ))}
+      {goodsRows(goods).map(({ line, count, sumMinor }) => {
+        const { changeOfMinor: cashMinor } = line
+        const isStale = cashMinor !== undefined && cashMinor !== totalMinor
+        const change =
+          cashMinor &&
+          basketText.goods[isStale ? 'changeStale' : 'changeKept'](formatMoney(cashMinor, currency))
+        return (
+          <Line
+            key={`${line.articleId} ${line.code} ${line.priceMinor}`}
+            tile={`${count}×`}
+            tileLook="bg-accent-soft text-accent"
+            title={goodsName(line)}
+            detail={
+              line.code ??
+              (change || undefined) ??
+              (line.kind === 'donation' && count === 1
+                ? ''
+                : basketText.goods.each(formatMoney(line.priceMinor, currency)))
+            }
+            isWarning={isStale}
+            name={goodsName(line)}
+            totalMinor={sumMinor}
+            currency={currency}
+            isGoing={false}
+            onRemove={() => takeGoodsAway(line)}
+          />
+        )
+      })}
     </ul>
   )
 }

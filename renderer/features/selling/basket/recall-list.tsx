@@ -3,6 +3,7 @@ import { navigate } from 'wouter/use-hash-location'
 import { useAside } from '../../../stores/aside'
 import { useTimeZone } from '../../../stores/terminal'
 import { basketActs } from '../../../till/page-till'
+import { goodsInShort } from '../../../till/rules/goods'
 import { Button } from '../../../ui/button'
 import { performanceName, timeOfDay } from '../../../ui/dates'
 import { useHelpTopic } from '../../../ui/help-topic'
@@ -63,7 +64,8 @@ export function RecallList() {
             customerName = '',
             openUntil,
             places,
-            goodsCount,
+            seasons = [],
+            goods,
             vouchers = [],
             totalMinor,
             currency,
@@ -86,7 +88,10 @@ export function RecallList() {
                       ({ count, ticketName, ...of }) =>
                         `${count} × ${performanceName(of, timeZone)}, ${named(ticketName)}`,
                     )
-                    .concat(goodsCount ? basketText.goods.count(goodsCount) : [])
+                    .concat(
+                      seasons.map(({ count, name }) => `${count} × ${named(name)}`),
+                      goods ? goodsInShort(goods) : [],
+                    )
                     .join('; ')}
                 </span>
                 <span className="text-right text-ink-faint text-meta">

@@ -44,12 +44,16 @@ export function changeToKeep(typed: string, { totalMinor, currency = '', exchang
  */
 export function keepChange(): void {
   const { typed } = useDesk.getState()
-  const before = useTill.getState().goods.find(own => own.isChange)
+  const before = useTill.getState().goods.find(own => own.changeOfMinor)
   const currency = currentBill().currency ?? useTerminal.getState().welcome?.goods?.currency ?? ''
   if (before && typed !== '' && typedMinor(typed, currency) !== currentBill().totalMinor)
     takeGoodsAway(before)
   const priceMinor = changeToKeep(typed, { ...currentBill(), currency })
-  if (priceMinor > 0) donate({ kind: 'donation', priceMinor, currency, isChange: true }, clearDigits)
+  if (priceMinor > 0)
+    donate(
+      { kind: 'donation', priceMinor, currency, changeOfMinor: typedMinor(typed, currency) },
+      clearDigits,
+    )
   else toggleTool('donation')
 }
 

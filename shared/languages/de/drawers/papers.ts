@@ -59,6 +59,8 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
   rounding: 'Barrundung',
   balance: 'Zahlungen minus Erstattungen',
   donations: 'Spenden',
+  donationsLeft: 'Gespendete Erstattungen',
+  donationsBack: 'Spenden zurück',
   byGiftCard: 'Mit Geschenkkarten bezahlt',
   received: 'Geldeingang',
   discounts: amount => `Nach Rabatten von ${amount}.`,
@@ -76,6 +78,8 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
   free: 'Davon Freikarten',
   reprints: 'Nachgedruckt',
   byPerformance: 'Nach Vorstellung',
+  ofSeasons: 'Davon im Abo',
+  seasonOf: price => `${price}, Abo`,
   freeOf: price => `${price}, gratis`,
   backOf: price => `${price}, zurück`,
 

@@ -107,6 +107,7 @@ export const actsText = {
   allOf: n => `Alle ${tickets(n)}`,
   until: 'Reserviert bis',
   untilQuick: { hour: 'Eine Stunde länger', tonight: 'Bis eine Stunde vor Beginn', day: 'Einen Tag länger' },
+  restKept: (minor, currency) => `Die übrigen ${formatMoney(minor, currency)} bleiben im Ticketumsatz.`,
   feesKept: (minor, currency) => `Gebühren von ${formatMoney(minor, currency)} werden einbehalten.`,
   asPaid: 'Wie bezahlt',
   packageBroken: (minor, currency) =>

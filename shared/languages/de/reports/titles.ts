@@ -210,8 +210,7 @@ export const reportTitles: Catalogue['booksText']['reports'] = {
   'by-goods': {
     sheet: 'Extras',
     question: 'Welche Extras verkaufen sich?',
-    about:
-      'Mit Steuer. Geschenkkarten und Anzahlungen sind Schulden, kein Erlös. Unter „Anzahlungen“ steht auch, was für ein Extra noch zu erstatten ist.',
+    about: 'Mit Steuer. Geschenkkarten und Anzahlungen sind Schulden, kein Erlös.',
   },
   donors: {
     sheet: 'Spenden',

@@ -60,6 +60,8 @@ export const drawerPaperText = {
   rounding: 'Cash rounding',
   balance: 'Payments less refunds',
   donations: 'Donations',
+  donationsLeft: 'Refunds left as donations',
+  donationsBack: 'Donations given back',
   byGiftCard: 'Paid with gift cards',
   received: 'Money received',
   discounts: (amount: string) => `After discounts of ${amount}.`,
@@ -77,6 +79,8 @@ export const drawerPaperText = {
   free: 'Of these, free',
   reprints: 'Printed again',
   byPerformance: 'By performance',
+  ofSeasons: 'Of these, on season tickets',
+  seasonOf: (price: string) => `${price}, season ticket`,
   freeOf: (price: string) => `${price}, free`,
   backOf: (price: string) => `${price}, returned`,
 

@@ -206,8 +206,7 @@ export const reportTitles = {
   'by-goods': {
     sheet: 'Extras',
     question: 'Which extras sell?',
-    about:
-      'Tax included. Gift cards and deposits are owed, not earned. “Deposits” also has what is still due back for an extra.',
+    about: 'Tax included. Gift cards and deposits are owed, not earned.',
   },
   donors: {
     sheet: 'Donations',

@@ -45,6 +45,8 @@ export default defineConfig({
   test: {
     sequence: { sequencer: SlowestFirst },
     globalSetup: 'electron/testing/seed.ts',
+    // Each run would otherwise compile the whole application again.
+    experimental: { fsModuleCache: true },
     projects: [
       // `npm test` runs these three. `unit` needs only Node.
       {

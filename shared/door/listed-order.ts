@@ -38,6 +38,8 @@ export interface ListedOrder {
   /** Tells the later of two readings. */
   steps: number
   tickets: ListedTicket[]
+  /** Its number at another system or seller. */
+  oldNumber?: string | undefined
   /** The papers that another system or seller has printed for it. */
   oldPapers?: { code: string; paper: Paper; isCancelled?: boolean | undefined }[]
 }
@@ -68,6 +70,7 @@ export function listedOrder(order: Order, name: string | undefined): ListedOrder
     steps: order.operations.length,
     tickets,
     ...(order.elsewhere && {
+      oldNumber: order.elsewhere.number,
       oldPapers: order.elsewhere.tickets.flatMap(({ code, eventId, areaId, slot, isCancelled }) =>
         code ? { code, paper: { eventId, areaId, slot, issue: 1 }, isCancelled } : [],
       ),

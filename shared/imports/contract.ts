@@ -3,7 +3,7 @@ import { id, nameId } from '../base/ids'
 import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { instant } from '../events/event'
-import { entriesShape, kinds } from './entries'
+import { type Entry, entriesShape, kinds } from './entries'
 import { houseTerms } from './house-terms'
 import { shopContract, shopRecord } from './ticketcd'
 
@@ -14,13 +14,14 @@ export const partAtMost = 1_000
  * What becomes of an entry. A `namesake` is new, beside somebody of the same name. What is `kept` differs from the file, but
  * the house has used or changed it since it came. A ticket that is `unpaid-here` is such a one that only the file calls paid, and one that `came-in` is not cancelled.
  * An agency's new ticket may be `beyond-quota`. A cancelled ticket that the house never had is `void`. A row
- * that `replaces` ends an order of which an earlier file had other tickets.
+ * that `replaces` ends an order of which an earlier file had other tickets. One that is `final` changes nothing but that its agency's list is the last.
  */
 const fate = z.enum([
   'new',
   'namesake',
   'changed',
   'replaces',
+  'final',
   'same',
   'kept',
   'unpaid-here',
@@ -52,6 +53,23 @@ const refusedEntry = z.object({
   other: z.string(),
 })
 export type RefusedEntry = z.infer<typeof refusedEntry>
+
+/** A trial lists so many entries of one fate. */
+export const listedAtMost = 200
+
+/** Only the till makes these entries, from records that need not fit the limits of a file. */
+const ofHouse = z.custom<Entry>()
+
+/** What the house says of entries. Only a trial has `here` and `unlisted`. */
+const verdicts = z.looseObject({
+  fates: z.array(fate),
+  refused: z.array(refusedEntry),
+  /** What the house has now, for the first entries that differ from it. */
+  here: z.array(z.object({ n: z.number(), entry: ofHouse })),
+  /** The tickets of an agency that its final list lacks. */
+  unlisted: z.array(ofHouse),
+})
+export type Verdicts = z.infer<typeof verdicts>
 
 const ofAgency = z.strictObject({ operationId: id, agency: nameId, eventId: id })
 
@@ -94,7 +112,7 @@ export const importsContract = {
         part: entriesShape(partAtMost),
       }),
     )
-    .output(z.looseObject({ fates: z.array(fate), refused: z.array(refusedEntry) }))
+    .output(verdicts)
     .errors(refusing('EDITED_MEANWHILE', 'NOT_FOUND', 'LIMIT_EXCEEDED')),
   /** Removes what an import made, and undoes what it changed. `stay` names what was used or changed since. */
   takeBack: writes('manager')

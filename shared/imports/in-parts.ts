@@ -1,10 +1,10 @@
 import { newId } from '../base/ids'
 import type { Input } from '../contract/service'
-import { type Fate, partAtMost, type RefusedEntry } from './contract'
+import { type Fate, partAtMost, type Verdicts } from './contract'
 import type { Entries } from './entries'
 
 export interface Bringing {
-  bring(part: Input<'imports', 'bring'>): Promise<{ fates: Fate[]; refused: RefusedEntry[] }>
+  bring(part: Input<'imports', 'bring'>): Promise<Verdicts>
   fileName: string
   isTrial: boolean
   /** Told after each part. The import stops if it answers `false`. */
@@ -22,8 +22,8 @@ export const goesOnAfter = ({ kind, entries }: Entries, n: number): boolean =>
 export async function bringInParts(found: Entries, { bring, goesOn, fileName, isTrial }: Bringing) {
   const { kind, entries } = found
   const importId = newId()
-  const fates: Fate[] = []
-  const refused: RefusedEntry[] = []
+  const all = noVerdicts()
+  const { fates } = all
   const sold = found.kind === 'tickets' ? found.entries : []
   const eventIds = [...new Set(sold.flatMap(({ performance: own }) => (typeof own === 'string' ? own : [])))]
   while (fates.length < entries.length) {
@@ -41,14 +41,15 @@ export async function bringInParts(found: Entries, { bring, goesOn, fileName, is
       part,
     })
     fates.push(...answer.fates)
-    refused.push(...answer.refused.map(own => ({ ...own, n: from + own.n })))
+    all.refused.push(...answer.refused.map(own => ({ ...own, n: from + own.n })))
+    all.here.push(...answer.here.map(own => ({ ...own, n: from + own.n })))
+    all.unlisted.push(...answer.unlisted)
     if (!goesOn(fates.length)) break
   }
-  return { importId, fates, refused }
+  return { importId, ...all }
 }
 
-/** What the house has said of a file's entries. */
-export type Verdicts = Omit<Awaited<ReturnType<typeof bringInParts>>, 'importId'>
+export const noVerdicts = (): Verdicts => ({ fates: [], refused: [], here: [], unlisted: [] })
 
 export const countOf = (fates: readonly Fate[], ...wanted: Fate[]): number =>
   fates.filter(fate => wanted.includes(fate)).length
@@ -56,4 +57,4 @@ export const countOf = (fates: readonly Fate[], ...wanted: Fate[]): number =>
 export const isNew = (fate: Fate): boolean => fate === 'new' || fate === 'namesake' || fate === 'beyond-quota'
 
 export const writtenOf = (fates: readonly Fate[]): number =>
-  fates.filter(isNew).length + countOf(fates, 'changed', 'replaces')
+  fates.filter(isNew).length + countOf(fates, 'changed', 'replaces', 'final')

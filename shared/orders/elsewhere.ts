@@ -1,4 +1,5 @@
-import type { OldTicket, Order, PaymentMethod } from './order'
+import type { OldTicket } from './old-ticket'
+import type { Order, PaymentMethod } from './order'
 
 /* Orders that an import has brought from the house's earlier system, or from an agency. */
 

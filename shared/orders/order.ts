@@ -6,11 +6,11 @@ import { instant } from '../events/event'
 import { seatKind } from '../halls/seat-kind'
 import { brought } from '../imports/brought'
 import { invoice } from './invoice'
+import { elsewhere } from './old-ticket'
 import { orderState } from './order-states'
+import { type Place, place } from './place'
 
-/** One place of an event: the key of a claim without its prefix. */
-export const place = z.looseObject({ eventId: id, areaId: id, slot: z.number().int().min(0).max(999_999) })
-export type Place = z.infer<typeof place>
+export { type Place, place }
 
 const includedTax = z.looseObject({ name: z.string().max(80), basisPoints: z.number().int().min(0) })
 
@@ -291,31 +291,6 @@ const adjustment = z.looseObject({
   perTicketMinor: amountMinor.optional(),
   /** For a fee: it sums up the tickets whose own `charges` name it. */
   isOwn: z.boolean().optional(),
-})
-
-/** A ticket as another system or seller has listed it. `code` is the barcode on its paper. */
-const oldTicket = place.extend({
-  code: z.string().max(400).optional(),
-  priceName: z.string().optional(),
-  priceMinor: amountMinor,
-  /** The package whose season ticket it belongs to. */
-  season: z.looseObject({ packageId: id, name: z.string() }).optional(),
-  isCancelled: z.boolean().optional(),
-  /** Set if it was valid until a later file cancelled it. */
-  cancelled: z
-    .looseObject({ at: instant, wasPaid: z.boolean(), placeLabel: z.string().optional() })
-    .optional(),
-  /** It was collected alone, and so is in another order now. */
-  isSplitOff: z.boolean().optional(),
-})
-export type OldTicket = z.infer<typeof oldTicket>
-
-/** Where an imported order was sold. Steps at the counter change the order's lines, and never these tickets. */
-const elsewhere = z.looseObject({
-  /** Absent for the house's earlier system. */
-  agency: z.string().optional(),
-  number: z.string().optional(),
-  tickets: z.array(oldTicket),
 })
 
 /** A sale, from its first try on. `number` is for people (`T03-000123`); the page generates `orderId`. */

@@ -108,8 +108,10 @@ function notForHere(list: DoorList, { holds, flaw }: Comer): Verdict {
   const performance = list.performance(holds.eventId)
   if (!performance) return { result: 'other-performance' }
   if (performance.isCancelled) return { result: 'cancelled', performance }
+  // A reservation can still be paid before its own night.
+  const bar = flaw === 'unpaid' ? undefined : flaw
   return {
-    result: flaw ?? (list.awaitsNewDate(performance) ? 'postponed' : 'other-performance'),
+    result: bar ?? (list.awaitsNewDate(performance) ? 'postponed' : 'other-performance'),
     performance,
   }
 }

@@ -1,6 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { ImportRecord } from '#shared/imports/contract'
 import type { HouseTerms } from '#shared/imports/house-terms'
+import { noVerdicts } from '#shared/imports/in-parts'
 import type { State } from '../../gallery/state'
 
 const path = '/manage/import'
@@ -64,13 +65,20 @@ export const states: Record<string, State> = {
   'moving-in/trial': {
     path,
     pastes,
-    answers: { ...none, 'imports.bring': { fates: ['new', 'same'], refused: [] } },
-    shows: ({ importsText }) => importsText.fates.same,
+    answers: {
+      ...none,
+      'imports.bring': {
+        ...noVerdicts(),
+        fates: ['new', 'kept'],
+        here: [{ n: 1, entry: { code: '4712', balanceMinor: 5_00, currency: 'EUR' } }],
+      },
+    },
+    shows: ({ importsText }) => importsText.here('4712').trim(),
   },
   'moving-in/tickets': {
     path,
     pastes: sold,
-    answers: { ...none, 'imports.bring': { fates: ['new', 'refused'], refused } },
+    answers: { ...none, 'imports.bring': { ...noVerdicts(), fates: ['new', 'refused'], refused } },
     shows: ({ importsText }) => importsText.proof.title,
   },
   'moving-in/ticketcd': {

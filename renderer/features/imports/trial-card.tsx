@@ -1,12 +1,12 @@
-import type { Fate } from '#shared/imports/contract'
-import type { Entries } from '#shared/imports/entries'
-import { answerText, linesOf, rejectionText } from '#shared/imports/file/as-read'
+import { type Fate, listedAtMost, type Verdicts } from '#shared/imports/contract'
+import type { Entries, Entry } from '#shared/imports/entries'
+import { answerText, linesOf, linesWith, rejectionText } from '#shared/imports/file/as-read'
 import { comesIn, proofOf, totalOf } from '#shared/imports/file/outcome'
 import type { Question, Rejection } from '#shared/imports/file/reading'
 import { mustBeAnswered } from '#shared/imports/file/reading'
 import type { Understood } from '#shared/imports/file/understand'
 import type { HouseTerms } from '#shared/imports/house-terms'
-import { countOf, type Verdicts } from '#shared/imports/in-parts'
+import { countOf } from '#shared/imports/in-parts'
 import { Callout } from '../../ui/banner'
 import { Card } from '../../ui/card'
 import { classes } from '../../ui/classes'
@@ -16,7 +16,7 @@ import { importsText as text } from '../../ui/text/later'
 import { ProofSheet } from './proof-sheet'
 import { RowPicker } from './row-picker'
 
-const shown = { entries: 5, listed: 200, rejected: 50 }
+const shown = { entries: 5, rejected: 50 }
 
 /** Such a question can keep rows out, so it stands above them. It stays there when it is answered. */
 const isPressing = ({ id }: Question) =>
@@ -37,17 +37,9 @@ interface TrialCardProps {
 /** What would come, what is unclear, and what cannot come. */
 export function TrialCard({ understood, house, verdicts, rejected, onAnswer }: TrialCardProps) {
   const { found, read, questions } = understood
-  const { fates = [] } = verdicts ?? {}
-  const lines = (wanted?: Fate) => {
-    const entries = found.entries
-      .filter((_, n) => !wanted || fates[n] === wanted)
-      .slice(0, wanted ? shown.listed : shown.entries)
-      // A later file changes no price.
-      .map(entry =>
-        wanted === 'changed' && found.kind === 'events' ? { ...entry, priceMinor: undefined } : entry,
-      )
-    return linesOf({ ...found, entries } as Entries, house, text, formatMoney)
-  }
+  const { fates = [], unlisted = [] } = verdicts ?? {}
+  const lines = (entries: readonly Entry[]) =>
+    linesOf({ ...found, entries } as Entries, house, text, formatMoney)
   const asked = (those: readonly Question[]) =>
     those.map(question => <Asked key={question.key} {...{ question, house, onAnswer }} />)
   const sums = Object.entries((verdicts && totalOf(understood, verdicts)) ?? {}).map(([currency, minor]) =>
@@ -67,13 +59,18 @@ export function TrialCard({ understood, house, verdicts, rejected, onAnswer }: T
             .map(fate => (
               <details key={fate} open={needsLook(fate)} className={classes(needsLook(fate) && 'text-warn')}>
                 <summary className="text-label">{`${text.fates[fate]}: ${count(countOf(fates, fate))}`}</summary>
-                <Lines lines={lines(fate)} of={countOf(fates, fate)} />
+                {verdicts && (
+                  <Lines
+                    lines={linesWith(fate, { found, verdicts, house, words: text, money: formatMoney })}
+                    of={countOf(fates, fate)}
+                  />
+                )}
               </details>
             ))}
           {sums.length > 0 && <p>{text.worth(sums.join(' + '))}</p>}
         </div>
         {asked(questions.filter(isPressing))}
-        {rejected.length > 0 && !questions.some(own => own.isOpen) && (
+        {rejected.length > 0 && (
           <Callout tone="danger" title={text.rejectedTitle(rejected.length)}>
             <Lines
               lines={rejected
@@ -81,6 +78,13 @@ export function TrialCard({ understood, house, verdicts, rejected, onAnswer }: T
                 .map(own => text.atLine(own.line, rejectionText(own, text)))}
               of={rejected.length}
             />
+            {questions.some(own => own.isOpen) && text.mayChange}
+          </Callout>
+        )}
+        {unlisted.length > 0 && (
+          <Callout tone="warn" title={text.unlisted(unlisted.length)}>
+            <Lines lines={lines(unlisted.slice(0, listedAtMost))} of={unlisted.length} />
+            {text.unlistedNext}
           </Callout>
         )}
         {asked(questions.filter(own => !isPressing(own)))}
@@ -88,7 +92,7 @@ export function TrialCard({ understood, house, verdicts, rejected, onAnswer }: T
         {found.entries.length > 0 && (
           <div>
             <h3 className="text-label">{text.asRead}</h3>
-            <Lines lines={lines()} of={0} />
+            <Lines lines={lines(found.entries.slice(0, shown.entries))} of={0} />
           </div>
         )}
       </section>
@@ -97,7 +101,7 @@ export function TrialCard({ understood, house, verdicts, rejected, onAnswer }: T
 }
 
 export const Lines = ({ lines, of }: { lines: readonly string[]; of: number }) => (
-  <p className="whitespace-pre-line text-meta">
+  <p className="whitespace-pre-wrap text-meta">
     {[...lines, ...(of > lines.length ? [text.more(of - lines.length)] : [])].join('\n')}
   </p>
 )

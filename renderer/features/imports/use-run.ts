@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
+import type { Verdicts } from '#shared/imports/contract'
 import type { Entries } from '#shared/imports/entries'
-import { bringInParts, type Verdicts } from '#shared/imports/in-parts'
+import { bringInParts } from '#shared/imports/in-parts'
 import { terminal } from '../../transport'
 import type { ActionState } from '../../ui/use-action'
 

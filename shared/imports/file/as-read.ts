@@ -1,10 +1,12 @@
 import { localAt } from '../../base/local-time'
+import { purposes } from '../../customers/profile'
 import { UnreadableFile } from '../../files/unreadable'
 import type { Catalogue } from '../../languages/index'
-import type { Entries } from '../entries'
+import { type Fate, listedAtMost, type Verdicts } from '../contract'
+import type { Entries, Entry } from '../entries'
 import type { HouseTerms } from '../house-terms'
 import type { ProofRow } from './outcome'
-import type { Question, Rejection } from './reading'
+import { type Question, type Rejection, shortened } from './reading'
 import { performanceOf, placeText } from './tickets/names'
 import { dated } from './tickets/performances'
 
@@ -23,13 +25,26 @@ export function linesOf(found: Entries, house: HouseTerms, words: Words, money: 
   switch (found.kind) {
     case 'customers':
       return found.entries.map(own =>
-        line(own.name, own.email !== own.name && own.email, own.phone, own.address),
+        line(
+          own.name,
+          own.email !== own.name && own.email,
+          own.phone,
+          own.address,
+          own.accessNeeds,
+          ...purposes.map(
+            purpose =>
+              own.consents?.[purpose] &&
+              words.consent(words.purposes[purpose], own.consents[purpose].isGiven),
+          ),
+          own.notes && shortened(own.notes),
+        ),
       )
     case 'events':
       return found.entries.map(own =>
         line(
           own.name,
           at(own.start),
+          own.isCancelled && words.questions.status.answers.cancelled,
           own.location,
           own.priceMinor !== undefined && money(own.priceMinor, own.currency),
         ),
@@ -43,6 +58,7 @@ export function linesOf(found: Entries, house: HouseTerms, words: Words, money: 
           own.tickets.length > 1 && `${own.tickets.length} ×`,
           placeText(own, 0, house),
           money(own.tickets[0]?.priceMinor ?? 0, own.currency),
+          own.tickets[0]?.code && shortened(own.tickets[0].code),
           own.state !== 'paid' && words.questions.status.answers[own.state],
         ),
       )
@@ -62,10 +78,35 @@ export function linesOf(found: Entries, house: HouseTerms, words: Words, money: 
           off.kind === 'percentage' && `−${off.basisPoints / 100} %`,
           off.kind === 'amount' && `−${money(off.amountMinor, currency)}`,
           off.kind === 'set-price' && `${words.fields.setPrice} ${money(off.priceMinor, currency)}`,
+          own.maxUses !== undefined && words.uses(own.maxUses),
           until(own.until),
         ),
       )
   }
+}
+
+interface Trial {
+  found: Entries
+  verdicts: Verdicts
+  house: HouseTerms
+  words: Words
+  money: Money
+}
+
+/** The first entries of one fate. Below each stands what the house has now, if that reads differently. */
+export function linesWith(fate: Fate, { found, verdicts, house, words, money }: Trial): string[] {
+  const here = new Map(verdicts.here.map(({ n, entry }) => [n, entry]))
+  // A later file changes no price of a performance.
+  const unsaid = fate === 'changed' && found.kind === 'events' && { priceMinor: undefined }
+  const lineOf = (entry: Entry) =>
+    linesOf({ ...found, entries: [{ ...entry, ...unsaid }] } as Entries, house, words, money).join()
+  return [...found.entries.entries()]
+    .filter(([n]) => verdicts.fates[n] === fate)
+    .slice(0, listedAtMost)
+    .map(([n, entry]) => {
+      const [line, had] = [lineOf(entry), lineOf(here.get(n) ?? entry)]
+      return had === line ? line : `${line}\n${words.here(had)}`
+    })
 }
 
 export function answerText({ id, labels }: Question, answer: string, words: Words): string {

@@ -51,6 +51,8 @@ const isDay = (cell: string) =>
 /** `12.50` may be a price, so only a heading can make it a time. */
 const isClock = (cell: string) => timeIn(cell) !== undefined && !/^\d+\.\d\d$/.test(cell)
 
+const isSalutation = (cell: string) => /^(mrs?|ms|mx|miss|dr|prof|rev|sir|fr|herr|frau)$/.test(joined(cell))
+
 const isMailAddress = (cell: string) => /^\S+@\S+\.\S+$/.test(cell)
 
 /** What a column's cells look like, for the fields that can be told by that. */
@@ -106,6 +108,7 @@ function refineTickets(table: Columns, match: Match): void {
         : samples.some(cell => /\d[./-]\d/.test(cell))
           ? field
           : 'event'
+    else if (field === 'event' && samples.length > 0 && samples.every(isSalutation)) match[n] = ''
     else if (field === 'isPaid' && samples.some(cell => /\d[.,]?\d/.test(cell))) match[n] = 'paidSum'
     else if (field === 'soldAt' && !samples.some(isDay)) match[n] = ''
     else if (headings[n] === 'state' && headings.includes('status')) match[n] = ''

@@ -58,6 +58,18 @@ export function dayIn(cell: string, order: DateOrder): string | undefined {
   return checked(year, months.findIndex(month => month.test(name)) + 1, before ?? after ?? '')
 }
 
+/** The last day of a month, such as `12/27`, `2027-12` or `Dec 2027`. */
+export function lastDayOf(cell: string): string | undefined {
+  const [, month = '', year = ''] =
+    /^(\d\d?|\p{L}{3,9})\.?[ /.-](?:20)?(\d\d)$/u.exec(
+      cell.toLowerCase().replace(/^(\d{4})-(\d\d)$/, '$2/$1'),
+    ) ?? []
+  // With a dot and two digits, it is a day without its year.
+  if (/^\d+\.\d\d$/.test(cell)) return undefined
+  const n = Number(month) || months.findIndex(own => own.test(month)) + 1
+  return ['31', '30', '29', '28'].map(day => checked(year, n, day)).find(Boolean)
+}
+
 function checked(year: string, month: number | string, day: string): string | undefined {
   const text = `${year.length === 2 ? `20${year}` : year}-${two(month)}-${two(day)}`
   return /^\d{4}-/.test(text) && new Date(`${text}T00:00Z`).toJSON()?.startsWith(text) ? text : undefined

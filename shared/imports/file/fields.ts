@@ -11,14 +11,15 @@ const ofCustomers = {
   phone:
     /^((home|mobile|business|cell)?(tele)?phone\d?(number|no|value)?|mobile?(number|no)?|tel|telefon(nummer)?|handy)$/,
   address: /^((home|postal)?(address|street)(line)?\d?(street)?|strasse|adresse|anschrift)$/,
-  postalCode: /^((home|address1)?(post(al)?code(zip)?|zip(code)?)|plz|postleitzahl)$/,
-  city: /^((home|address1)?(city|town)|ort|stadt|wohnort)$/,
+  postalCode: /^((home|address1)?(post(al)?code(zip)?|zip(code)?)|eircode|plz|postleitzahl)$/,
+  city: /^((home|address1)?(city|town|towncity|citytown)|ort|stadt|wohnort)$/,
+  county: /^((home|address1)?(county|province|region)(state)?|stateprovince|bundesland)$/,
   country: /^((home|address1)?country(region|code)?|land)$/,
   language: /^(language|locale|sprache)$/,
   accessNeeds: /^(access(needs|requirements)?|barrierefreiheit)$/,
   notes: /^(notes?|comments?|remarks?|notiz(en)?|bemerkung(en)?)$/,
   newsletter:
-    /^(newsletter(consent)?|(e?mail)?(marketing)?(optin|consent)|(accepts|optedinto|email)marketing|marketing|mailinglist|subscribed|einwilligung)$/,
+    /^(e?news(letter)?(consent|optin|ok)?|(e?mail|gdpr)?(marketing)?(optin|consent)|(email|marketing)ok|okto(e?mail)|(accepts|optedinto|email)marketing|marketing|mailinglist|subscribed|einwilligung)$/,
   newsletterAt: /^((newsletter|consent|optin|confirm)(date|time)|einwilligungam)$/,
   newsletterSource: /^((newsletter|consent|optin)source|quelle)$/,
   leftAt: /^(unsub(scribed?)?(time|date|at)|abgemeldetam)$/,
@@ -119,10 +120,12 @@ export const headingsOf = {
   'gift-cards': {
     code: /^(((gift)?(card|voucher|certificate)|gutschein|karten?)?(code|number|no|nummer|nr)|(gift)?card|giftvoucher|gutschein)$/,
     balance:
-      /^((current|remaining)?balance|(current|remaining)(value|amount)|remaining|left|guthaben|rest(wert|betrag|guthaben)?|aktuellerwert|saldo)$/,
-    value: /^((initial|original)?(value|amount)|wert|betrag)$/,
+      /^((current|remaining)?balance|(current|remaining)(value|amount)|(balance|value|amount)(left|remaining)|remaining|left|guthaben|rest(wert|betrag|guthaben)?|aktuellerwert|saldo)$/,
+    value:
+      /^((initial|original|face|issued?|start(ing)?|opening)?(value|amount)(issued)?|(initial|original|start(ing)?|opening)balance|wert|betrag|nennwert)$/,
     currency: /^(currency|wahrung)$/,
-    until: /^(expir(y|es|ation)(date|on|at)?|(valid)?(until|to)|end(date)?|gultigbis|ablauf(datum)?)$/,
+    until:
+      /^(expir(y|es|ation)(date|on|at)?|(valid)?(until|to|thru|through)|validtill|useby|end(date)?|gultigbis|ablauf(datum)?)$/,
     spent:
       /^((amount|value|date)?(used|redeemed|spent)(amount|value|on|at|date)?|eingelost(am)?|verbraucht)$/,
     isTest: /^test(mode)?(card|gutschein)?$/,

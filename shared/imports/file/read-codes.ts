@@ -1,5 +1,6 @@
 import { joined } from '../../base/folded'
 import type { Entry } from '../entries'
+import { lastDayOf } from './dates'
 import { printedCodes } from './printed-codes'
 import { type Reading, Rejection } from './reading'
 import { minorIn, type Reader, type Row } from './row'
@@ -62,10 +63,7 @@ const noEnd = /^(never|none|no(expiry|end)(date)?|unlimited|nie|keine?|unbefrist
 function endOf(row: CodeRow): string | undefined {
   const cell = row.text('until')
   if (noEnd.test(joined(cell ?? ''))) return undefined
-  const [, month, year] = /^(0?[1-9]|1[0-2])\/(?:20)?(\d\d)$/.exec(cell ?? '') ?? []
-  const lastDay =
-    month && new Date(Date.UTC(2000 + Number(year), Number(month), 0)).toISOString().slice(0, 10)
-  return row.instant(lastDay ?? cell, '23:59')
+  return row.instant(lastDayOf(cell ?? '') ?? cell, '23:59')
 }
 
 /** Without a balance, it is the value less what was spent. */

@@ -108,7 +108,10 @@ function nameIn(row: CustomerRow): string | undefined {
 function addressIn(row: CustomerRow, { country }: Reading): string | undefined {
   const [city = '', postalCode] = [row.text('city'), row.text('postalCode')]
   const town = city || postalCode ? townLine({ city, postalCode }, country) : ''
-  return [...row.all('address'), town, row.text('country')].filter(Boolean).join('\n') || undefined
+  return (
+    [...row.all('address'), town, row.text('county'), row.text('country')].filter(Boolean).join('\n') ||
+    undefined
+  )
 }
 
 function consentsIn(row: CustomerRow, reading: Reading, name: string): Customer['consents'] {

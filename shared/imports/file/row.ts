@@ -5,8 +5,10 @@ import { type DateOrder, hasTime, instantIn } from './dates'
 import type { Field } from './fields'
 import { type Reading, Rejection } from './reading'
 
-const yes = /^(y(es)?|true|1|x|ja?|wahr|subscribed|optedin|optin|ok)$/
-const no = /^(no?|false|0|nein|falsch|unsubscribed|optedout|optout)$/
+const yes = /^(y(es)?|t(rue)?|1|x|ja?|wahr|on|subscribed|optedin|optin|ok|agreed|given|granted|consented)$/
+const no = /^(no?|f(alse)?|0|nein|falsch|off|unsubscribed|optedout|optout|declined|refused|withdrawn)$/
+const noAnswer = /^(|unknown|notasked|notset|unbekannt)$/
+const tick = /^[✓✔☑✅]/
 const signs: Record<string, string> = { '€': 'EUR', '£': 'GBP' }
 
 /** `8.1E+17`, or more digits than a spreadsheet keeps, with zeros in place of the rest. */
@@ -37,12 +39,15 @@ export class Row<K extends Kind> {
   flag(field: Field<K>): boolean | undefined {
     const cell = this.text(field)
     if (cell === undefined) return undefined
-    if (yes.test(joined(cell)) || no.test(joined(cell))) return yes.test(joined(cell))
+    if (tick.test(cell) || yes.test(joined(cell))) return true
+    if (no.test(joined(cell)) || /^[✗✘❌☐]/.test(cell)) return false
+    if (noAnswer.test(joined(cell))) return undefined
     throw new Rejection('yes-no', cell)
   }
 
   /** Whether a column of the field has a mark, such as a yes or a date. */
-  isMarked = (field: Field<K>): boolean => this.all(field).some(cell => !no.test(joined(cell)))
+  isMarked = (field: Field<K>): boolean =>
+    this.all(field).some(cell => !no.test(joined(cell)) && !/^[☐?]/.test(cell))
 
   count(field: Field<K>): number | undefined {
     const cell = this.text(field)?.replace(/[.,]0{1,2}$/, '')

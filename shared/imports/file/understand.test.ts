@@ -2,6 +2,7 @@ import { strToU8, zipSync } from 'fflate'
 import { expect, it } from 'vitest'
 import { kinds } from '../entries'
 import type { HouseTerms } from '../house-terms'
+import { noVerdicts } from '../in-parts'
 import { kindOf, matchOf } from './columns'
 import { instantIn } from './dates'
 import { totalOf } from './outcome'
@@ -58,7 +59,7 @@ it.each([
     { code: '0004711', balanceMinor: 1025_50, currency: 'EUR', until: '2028-12-31T22:59:00.000Z' },
     { code: '4711', balanceMinor: 12_40, currency: 'EUR' },
   ])
-  expect([totalOf(understood, { fates: [], refused: [] }), reasons, asked]).toEqual([
+  expect([totalOf(understood, noVerdicts()), reasons, asked]).toEqual([
     { EUR: 1037_90 },
     [],
     { 'lost-zeros': 1 },
@@ -269,4 +270,18 @@ it('keeps a no to its own channel, and a voucher to its meaning', () => {
     entries: [{ balanceMinor: 30_00 }, {}],
     asked: { 'code-status:redeemed': 'open' },
   })
+})
+
+it('ends a card with the last day of a month, however that is written', () => {
+  const ends = ['02/28', 'Feb 2028', '2028-02', 'Feb-28', '02.2028']
+  const { entries } = read(['Code,Balance,Use by', ...ends.map((end, n) => `C${n},5,${end}`), ''].join('\n'))
+  expect(entries).toMatchObject(ends.map(() => ({ until: '2028-02-29T22:59:00.000Z' })))
+})
+
+it('reads a tick as a yes and “unknown” as no answer, and keeps the county', () => {
+  const { entries } = read('Name,Address,County,GDPR consent\nAda Roe,1 Quay,Cork,✓\nBen Roe,,,unknown\n')
+  expect(entries).toMatchObject([
+    { address: '1 Quay\nCork', consents: { newsletter: { isGiven: true } } },
+    { consents: undefined },
+  ])
 })

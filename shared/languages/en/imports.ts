@@ -2,208 +2,11 @@ import type { Unreadable } from '../../files/unreadable'
 import type { Fate } from '../../imports/contract'
 import type { Kind } from '../../imports/entries'
 import type { Field } from '../../imports/file/fields'
-import type { AnswerTo, QuestionId, RejectionReason } from '../../imports/file/reading'
 import type { ShopQuestion } from '../../imports/ticketcd'
 import { bytes, count, counted } from './format'
+import { questions, rejected, rows } from './import-trial'
 
-/** `ask` takes the number of rows that the question concerns, and the value that it is about. */
-type Questions = {
-  [Id in QuestionId]: { ask(n: number, about?: string): string; answers: Record<AnswerTo<Id>, string> }
-}
-
-const rows = (n: number) => counted(n, 'row')
 const asList = 'Save the list as CSV, XLSX or ODS.'
-
-const questions: Questions = {
-  'date-order': {
-    ask: () => 'These dates can mean two days. Which comes first?',
-    answers: { 'day-first': 'The day: 04/05 is 4 May', 'month-first': 'The month: 04/05 is 5 April' },
-  },
-  sums: {
-    ask: () => 'A total in the file differs from its rows. Rows may be missing.',
-    answers: { rows: 'Go by the rows' },
-  },
-  sheets: { ask: () => 'Only one sheet is read. Import these separately:', answers: { ignore: 'Not read' } },
-  'unread-columns': { ask: n => `${counted(n, 'column')} without a field:`, answers: { ignore: 'Not read' } },
-  'telling-columns': {
-    ask: () => 'These columns may say that a row no longer holds. If so, choose their field on the left.',
-    answers: { none: 'Not read: every row comes in as valid' },
-  },
-  unticked: {
-    ask: n => `With nothing under “Paid”: ${rows(n)}. What are they?`,
-    answers: { unpaid: 'Reserved, not paid', paid: 'Paid' },
-  },
-  'part-paid': {
-    ask: n => `Paid less than the price: ${rows(n)}. What are they?`,
-    answers: { unpaid: 'Reservations: enter their deposits here afterwards', paid: 'Paid in full' },
-  },
-  'other-day': {
-    ask: n => `The house has ${counted(n, 'performance')} of these productions on a day that the file lacks.`,
-    answers: { further: 'These are further performances', moved: 'The day has changed' },
-  },
-  twice: { ask: n => `In the file more than once: ${count(n)}.`, answers: { once: 'Each comes in once' } },
-  'shared-address': {
-    ask: n => `With the e-mail address of an earlier row: ${count(n)}.`,
-    answers: { first: 'The first keeps it; the others have it in their notes' },
-  },
-  'odd-details': {
-    ask: n => `With a further or unusable address, number or language: ${count(n)}.`,
-    answers: { notes: 'It goes into their notes' },
-  },
-  subscribed: {
-    ask: n =>
-      `This looks like a newsletter’s list of ${counted(n, 'subscriber')}. Have they agreed to news by e-mail?`,
-    answers: { yes: 'Yes, they have', unknown: 'Record no answer' },
-  },
-  'lost-zeros': {
-    ask: n => `Shorter than the others: ${counted(n, 'code')}. Has a spreadsheet dropped zeros in front?`,
-    answers: { keep: 'No, they are printed like this', pad: 'Yes, put the zeros back' },
-  },
-  ended: {
-    ask: n => `Past their end: ${count(n)}.`,
-    answers: { 'leave-out': 'Leave them out', bring: 'Bring them in, without an end' },
-  },
-  unusable: {
-    ask: n => `Used up, or only a test: ${count(n)}.`,
-    answers: { 'leave-out': 'Left out. One that an earlier file brought ends here too' },
-  },
-  'plain-discount': {
-    ask: () => 'These discounts are plain numbers. What do they mean?',
-    answers: { amount: 'An amount off', percent: 'A percentage off' },
-  },
-  past: {
-    ask: n => `Already over: ${counted(n, 'performance')}.`,
-    answers: { bring: 'Bring them in, as history', 'leave-out': 'Leave them out' },
-  },
-  'on-sale': {
-    ask: n => `With places and a price: ${counted(n, 'performance')}. Put them on sale?`,
-    answers: { yes: 'Yes, at once', draft: 'No, keep them as drafts' },
-  },
-  drafts: {
-    ask: n => `Drafts, or without a price or places: ${counted(n, 'performance')}.`,
-    answers: { draft: 'They are drafts; finish them under Events' },
-  },
-  status: {
-    ask: (n, about) => `What does “${about}” mean, in ${rows(n)}?`,
-    answers: { paid: 'Paid', unpaid: 'Reserved, not paid', cancelled: 'Cancelled' },
-  },
-  'code-status': {
-    ask: (n, about) => `What does “${about}” mean, in ${rows(n)}?`,
-    answers: { valid: 'They can be used', cancelled: 'They are blocked' },
-  },
-  withdrawn: {
-    ask: n => `Cancelled or blocked: ${count(n)}.`,
-    answers: {
-      withdraw:
-        'They do not come in. Those that an earlier file brought are withdrawn, unless they were used or changed here',
-    },
-  },
-  'early-time': {
-    ask: () => 'Are these times in the evening, or early in the morning?',
-    answers: { pm: 'Afternoon or evening: 7.30 is 19:30', am: 'Morning: 7.30 is 07:30' },
-  },
-  'other-time': {
-    ask: n => `The house has ${counted(n, 'performance')} on the same day, at a time that the file lacks.`,
-    answers: { moved: 'The time has changed', further: 'These are further performances' },
-  },
-  'later-file': {
-    ask: () => 'An earlier file has brought tickets. What if one of its orders has other tickets now?',
-    answers: {
-      whole: 'This file is right: those that it lacks are cancelled',
-      adds: 'This file only adds tickets',
-    },
-  },
-  cancelled: {
-    ask: n => `Cancelled, refunded or never collected: ${rows(n)}.`,
-    answers: { 'no-seat': 'They take no seat, unless their order has been changed here' },
-  },
-  unpaid: {
-    ask: n => `Not paid: ${rows(n)}.`,
-    answers: { reservations: 'They are reservations, kept until the start' },
-  },
-  'no-price': {
-    ask: n => `Without a price: ${rows(n)}.`,
-    answers: { free: 'They cost nothing, and a refund gives nothing back' },
-  },
-  undated: {
-    ask: n => `Without a date of sale: ${rows(n)}.`,
-    answers: { 'day-before': 'Reports count them as sold yesterday' },
-  },
-  history: {
-    ask: n => `For past performances that the house does not have: ${rows(n)}.`,
-    answers: { make: 'Make the performances, as history', 'leave-out': 'Leave them out' },
-  },
-  'new-performances': {
-    ask: n => `For coming performances that the house does not have: ${rows(n)}.`,
-    answers: { none: 'They cannot come in', make: 'Make the performances, as drafts' },
-  },
-  'no-plan': {
-    ask: n => `With a seat, for a performance without a seating plan: ${rows(n)}.`,
-    answers: { standing: 'They get standing places' },
-  },
-  final: {
-    ask: () => 'Is this the agency’s final list?',
-    answers: { no: 'No, more may come', yes: 'Yes, it sells no more' },
-  },
-  unsold: {
-    ask: n => `Without a barcode, an order or a buyer: ${rows(n)}.`,
-    answers: { 'leave-out': 'The agency has not sold them', sold: 'They are sold' },
-  },
-  seller: { ask: () => 'Who has sold these tickets?', answers: { before: 'We, in our earlier system' } },
-  performance: {
-    ask: (n, about) => `Which performance ${about ? `is “${about}”, in` : 'is meant in'} ${rows(n)}?`,
-    answers: { none: 'Not chosen: they cannot come in', make: 'A new one' },
-  },
-  area: {
-    ask: (n, about) => `Which section is “${about}”, in ${rows(n)}?`,
-    answers: { any: 'The one that has such a seat' },
-  },
-  row: {
-    ask: (n, about) =>
-      `${counted(n, 'seat')}${about ? ` of “${about}”` : ''} cannot be found on the plan. Which row is it?`,
-    answers: { none: 'Not chosen: they cannot come in', free: 'Give them any free seats' },
-  },
-  'no-seat': {
-    ask: (n, about) => `Without a seat: ${rows(n)}${about ? ` of “${about}”` : ''}. Where do they go?`,
-    answers: { note: 'They are no tickets: note them on their orders', free: 'On any free seats' },
-  },
-  hall: {
-    ask: (n, about) => `Which plan is for ${counted(n, 'performance')}${about ? ` at “${about}”` : ''}?`,
-    answers: { none: 'No plan' },
-  },
-}
-
-const rejected: Record<RejectionReason, (value: string, buyer: string, other: string) => string> = {
-  cut: () => 'The file breaks off in this row. Save or download it again.',
-  'more-cells': value => `It has more cells than there are headings, such as “${value}”.`,
-  'no-name': () => 'It has no name.',
-  'no-code': () => 'It has no code.',
-  'no-time': value => `“${value}” has no time of day, or more than one.`,
-  date: value => (value ? `“${value}” is no whole date.` : 'It has no date.'),
-  'time-order': value => `“${value}” lies on the wrong side of the start.`,
-  'no-balance': () => 'Its balance is empty. Type what is left on the card, also if that is 0.',
-  'only-for': value => `It is limited by “${value}”, which an import cannot keep. Make it under Vouchers.`,
-  sum: value => (value ? `“${value}” is no sum in this currency, or can mean two.` : 'It has no sum.'),
-  number: value => `“${value}” is no whole number.`,
-  'yes-no': value => `“${value}” is neither yes nor no.`,
-  spoiled: value =>
-    `A spreadsheet has spoiled the code “${value}”. Export the file again, and do not open it.`,
-  'other-values': value => `An earlier row has the code “${value}” with other values.`,
-  'no-performance': value =>
-    value ? `The house has no performance “${value}”.` : 'It names no performance.',
-  'which-date': value => `“${value}” has several dates, and no column says which.`,
-  'no-seat': value => `The plan has no seat “${value}”, or more than one.`,
-  counts: value =>
-    `Its seats or barcodes do not fit its ${value} tickets. Each ticket needs its own, and a row takes up to 2,000.`,
-  'seat-taken': (seat, buyer, other) => `${seat}: wanted for ${buyer}, but taken by ${other}.`,
-  'code-taken': (code, buyer, other) => `The barcode “${code}” of ${buyer} is also on a ticket of ${other}.`,
-  full: (place, buyer) => `${place}: no place is free for ${buyer}.`,
-  'no-places': place =>
-    `${place}: the performance has no such place. Give it a plan or standing places first.`,
-  'called-off': place => `${place}: the performance is cancelled.`,
-  currency: place => `${place}: the performance is sold in another currency.`,
-  unfit: value => `“${value}” is too long, or is not allowed here.`,
-}
 
 const unreadable: Partial<Record<Unreadable, (figure: number) => string>> = {
   empty: () => 'The file is empty.',
@@ -224,6 +27,9 @@ export const importsText = {
   usualType: 'Event',
   /** Stands for the seller of what the house’s earlier system sold. */
   soldBefore: 'Sold before',
+  /** Begins the note of an imported order. */
+  oldOrder: (number: string) => `Old order ${number}`,
+  agencyOrder: (agency: string, number: string) => `Order ${number} at ${agency}`,
   nobody: 'no name',
   kinds: {
     customers: 'Customers',
@@ -292,6 +98,7 @@ export const importsText = {
     address: 'Street or address',
     postalCode: 'Postcode',
     city: 'Town',
+    county: 'County or state',
     country: 'Country',
     language: 'Language',
     accessNeeds: 'Access needs',
@@ -368,6 +175,7 @@ export const importsText = {
     namesake: 'New, beside somebody of the same name',
     changed: 'Changed or completed',
     replaces: 'These stay, and their orders lose the tickets that this file lacks',
+    final: 'Here already; this row marks the list as final',
     same: 'Here already',
     kept: 'Different here, and left as they are',
     'unpaid-here': 'Paid in the file, but their reservation was changed here: check the payment',
@@ -376,6 +184,14 @@ export const importsText = {
     void: 'Cancelled or over, and not here',
     refused: 'Without room here',
   } satisfies Record<Fate, string>,
+  here: (line: string) => `    Here now: ${line}`,
+  unlisted: (n: number) => `Sold by an earlier list, but not in this final one: ${counted(n, 'ticket')}`,
+  unlistedNext:
+    'They stay sold, and the agency owes them. If it has cancelled them, add them to the file with the state “cancelled”.',
+  mayChange: 'Your answers above may change this.',
+  consent: (purpose: string, isGiven: boolean) => `${purpose}: ${isGiven ? 'yes' : 'no'}`,
+  purposes: { newsletter: 'News by e-mail', post: 'Post', telephone: 'Calls', presenters: 'Promoters' },
+  uses: (n: number) => counted(n, 'use'),
   worth: (sums: string) => `Worth ${sums}`,
   asRead: 'The first rows, as they were understood',
   questions,

@@ -8,7 +8,7 @@ import { kindOf } from '#shared/imports/file/columns'
 import { openTable, type Table } from '#shared/imports/file/table'
 import { understand } from '#shared/imports/file/understand'
 import { noHouse } from '#shared/imports/house-terms'
-import { bringInParts, writtenOf } from '#shared/imports/in-parts'
+import { bringInParts, noVerdicts, writtenOf } from '#shared/imports/in-parts'
 import { importsText as text } from '#shared/languages/en/imports'
 import type { Imports } from '../../../services/imports/lists/service'
 import { CommandFailure, type Invocation } from '../../command'
@@ -120,7 +120,7 @@ async function bring(
           isTrial,
           goesOn: () => !signal.aborted,
         })
-      : { importId: undefined, fates: found.entries.map(() => 'new' as const), refused: [] }
+      : { ...noVerdicts(), importId: undefined, fates: found.entries.map(() => 'new' as const) }
   // Only the house knows whether a seat is taken.
   const tried = kind === 'tickets' && !flags.allowsRejected ? await send(true) : undefined
   const ok = !isOpen && (flags.allowsRejected || rejected.length + (tried?.refused.length ?? 0) === 0)

@@ -1,9 +1,9 @@
-import type { Fate } from '#shared/imports/contract'
-import { answerText, linesOf, proofTable, rejectionText } from '#shared/imports/file/as-read'
+import type { Fate, Verdicts } from '#shared/imports/contract'
+import { answerText, linesOf, linesWith, proofTable, rejectionText } from '#shared/imports/file/as-read'
 import { comesIn, proofOf, rejectedOf, totalOf } from '#shared/imports/file/outcome'
 import type { Understood } from '#shared/imports/file/understand'
 import type { HouseTerms } from '#shared/imports/house-terms'
-import { countOf, type Verdicts, writtenOf } from '#shared/imports/in-parts'
+import { countOf, writtenOf } from '#shared/imports/in-parts'
 import { formatMoney } from '#shared/languages/en/format'
 import { importsText as text } from '#shared/languages/en/imports'
 import { harmless, type Imported } from '../kind'
@@ -49,6 +49,7 @@ export function reportOf({ understood, house, verdicts, importId, isTrial, ok, n
   const counts = Object.entries(text.fates).map(
     ([fate, name]) => [name, countOf(fates, fate as Fate)] as const,
   )
+  const unlisted = linesOf({ ...found, entries: verdicts.unlisted } as typeof found, house, text, formatMoney)
   const lines = [
     `${text.kinds[found.kind]}: ${text.read(read)}.`,
     ...linesOf(
@@ -71,6 +72,15 @@ export function reportOf({ understood, house, verdicts, importId, isTrial, ok, n
     ...(refused.length > shown.rejected ? [text.more(refused.length - shown.rejected)] : []),
     ...(proof?.length ? proofTable(proof, text, formatMoney).map(cells => cells.join(' | ')) : []),
     ...counts.flatMap(([name, n]) => (n > 0 ? `${name}: ${n}.` : [])),
+    ...(['changed', 'kept'] as const).flatMap(fate =>
+      isTrial
+        ? linesWith(fate, { found, verdicts, house, words: text, money: formatMoney }).slice(
+            0,
+            shown.rejected,
+          )
+        : [],
+    ),
+    ...(unlisted.length > 0 ? [text.unlisted(unlisted.length), ...unlisted, text.unlistedNext] : []),
     ...notes,
   ]
   const result = {
@@ -86,5 +96,5 @@ export function reportOf({ understood, house, verdicts, importId, isTrial, ok, n
     importId,
     ok,
   }
-  return { lines: lines.map(harmless), result }
+  return { lines: lines.flatMap(own => own.split('\n')).map(harmless), result }
 }

@@ -104,6 +104,8 @@ it('brings sold tickets whose old barcodes open their orders and get in, and kee
   const results = []
   for (const code of ['ab/c=', 'aB/c=', '0003', '0004', 'nonsense']) results.push(await scan(code))
   expect(results).toEqual(['admitted', 'already-in', 'unpaid', 'other-performance', 'unreadable'])
+  for (const text of ['k1', '0001'])
+    expect((await staff.door.find({ text })).parties, text).toMatchObject([{ number: order.number }])
   await staff.orders.collect({ ...stepOn(await orderWith('0003')), payments: cash(20_00) })
   await expect.poll(() => scan('0003')).toBe('admitted')
 
@@ -198,6 +200,9 @@ it('follows a later file, takes each import back to the letter, and reads its ow
     'K3,0003,play,1,3,20.00,paid,Noor Haddad,,2026-01-06',
     'K4,0004,gala,2,5,45.00,paid,,,',
   ]
+  expect((await imported('b.csv', later, '--trial')).said).toMatch(
+    /K4 · gala.* · Stalls 2 5 · €45.00 · 0004\n +Here now: K4 · =1\+1 · gala.* · Stalls 2 1 · €40.00/,
+  )
   expect(await imported('b.csv', later)).toMatchObject({ written: 4, ok: true })
   expect([await orderWith('K1'), await orderWith('K3'), await orderWith('K4')]).toMatchObject([
     { totalMinor: 28_00 },
@@ -305,6 +310,9 @@ it('hands an agency its quota, reads its lists, shows what it owes, and warns un
   expect([await quota(), await awaited()]).toMatchObject([{ held: 0 }, [agency]])
 
   const final = [...cancelled, 'A3,TL3,play,1,3,30,paid', 'A4,TL4,play,1,4,30,paid']
+  expect((await house.imported('n.csv', final, '--agency', agency, '--final', '--trial')).said).toMatch(
+    /marks the list as final: 1.*not in this final one: 1 ticket\nA1 · play/s,
+  )
   const last = await house.imported('n.csv', final, '--agency', agency, '--final', '--allow-rejected')
   expect(last.rejections).toMatchObject([{ line: 3, reason: 'seat-taken' }])
   expect([await quota(), await awaited()]).toMatchObject([

@@ -34,6 +34,11 @@ export async function giftShelf({
   const records = await readAll(parts.connection, gift)
   const { codeOf, known } = byCode(records, gift)
 
+  const entryOf = (held: Held<StoredGift>) => {
+    const { balanceMinor, currency, until } = held.value
+    return { code: codeOf(held), balanceMinor, currency, until }
+  }
+
   /** The books learn what is owed from the audit trail, as for a card that a manager issues. */
   function owed({ key }: Held<StoredGift>, moreMinor: number, currency: string): Deed[] {
     const detail = { amountMinor: Math.abs(moreMinor), currency }
@@ -72,10 +77,13 @@ export async function giftShelf({
         return { fate: 'new', write: saved(own, value, 0) }
       }
       const had = held.value
+      const here = entryOf(held)
       if (!isFromFiles(had) || had.currency !== currency)
-        return { fate: had.balanceMinor === balanceMinor && had.currency === currency ? 'same' : 'kept' }
+        return had.balanceMinor === balanceMinor && had.currency === currency
+          ? { fate: 'same' }
+          : { fate: 'kept', here }
       const value = changed(had, { ...fields, state: isCancelled ? 'cancelled' : undefined }, importId)
-      return value ? { fate: 'changed', write: saved(held, value) } : { fate: 'same' }
+      return value ? { fate: 'changed', here, write: saved(held, value) } : { fate: 'same' }
     },
     async restore(held, value) {
       if (value) return saved(held, value)()
@@ -86,14 +94,7 @@ export async function giftShelf({
       return { held, ops: [remove(held.key)], entries: owed(held, -issuedMinor, currency) }
     },
     entries: () =>
-      records
-        .filter(({ value }) => value.state === undefined || value.balanceMinor > 0)
-        .map(held => ({
-          code: codeOf(held),
-          balanceMinor: held.value.balanceMinor,
-          currency: held.value.currency,
-          until: held.value.until,
-        })),
+      records.filter(({ value }) => value.state === undefined || value.balanceMinor > 0).map(entryOf),
   }
 }
 
@@ -103,6 +104,17 @@ export async function voucherShelf({
 }: Occasion): Promise<Shelf<Entry<'vouchers'>, StoredVoucher>> {
   const records = await readAll(parts.connection, voucher)
   const { codeOf, known } = byCode(records, voucher)
+  function entryOf(held: Held<StoredVoucher>) {
+    const { name, discount, maxUses, uses, from, until } = held.value
+    return {
+      code: codeOf(held),
+      name: name || codeOf(held),
+      discount,
+      maxUses: maxUses && maxUses - uses,
+      from,
+      until,
+    }
+  }
   function saved(held: Held<StoredVoucher>, value: StoredVoucher) {
     held.value = value
     return () => ({ held, ops: [put(held.key, voucher.encode(value))] })
@@ -129,23 +141,18 @@ export async function voucherShelf({
       }
       const value = changed(held.value, fields, importId)
       if (!value) return { fate: 'same' }
-      return isFromFiles(held.value) ? { fate: 'changed', write: saved(held, value) } : { fate: 'kept' }
+      const here = entryOf(held)
+      return isFromFiles(held.value)
+        ? { fate: 'changed', here, write: saved(held, value) }
+        : { fate: 'kept', here }
     },
     restore: async (held, value) => (value ? saved(held, value)() : { held, ops: [remove(held.key)] }),
     // A file cannot say for which events a voucher is, and without them it would be worth more.
     entries: () =>
       records.flatMap(held => {
-        const { name, discount, maxUses, uses, from, until, eventIds } = held.value
+        const { discount, maxUses, uses, eventIds } = held.value
         const isNothing = discount.kind === 'percentage' && discount.basisPoints === 0
-        if (eventIds || uses === maxUses || isNothing) return []
-        return {
-          code: codeOf(held),
-          name: name || codeOf(held),
-          discount,
-          maxUses: maxUses && maxUses - uses,
-          from,
-          until,
-        }
+        return eventIds || uses === maxUses || isNothing ? [] : entryOf(held)
       }),
   }
 }

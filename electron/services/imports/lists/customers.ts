@@ -131,6 +131,18 @@ export async function customerShelf(
     })
   }
 
+  const entryOf = (value: User): Customer => ({
+    ...Object.fromEntries(details.map(field => [field, value[field]])),
+    oldId: value.brought?.oldId ?? value.username,
+    name: value.name,
+    email: [value.username, ...(value.doubles ?? [])].map(own => byName.get(own)?.value.email).find(Boolean),
+    consents: Object.fromEntries(
+      purposes.flatMap(purpose =>
+        value.consents?.[purpose] ? [[purpose, answerOf(value.consents[purpose])]] : [],
+      ),
+    ),
+  })
+
   let used: Promise<Set<string>> | undefined
   async function usersWithKeys() {
     const names = new Set<string>()
@@ -186,13 +198,9 @@ export async function customerShelf(
       }
       if (!isFree && !had.email && had.notes?.startsWith(said.email ?? '')) delete fields.notes
       const value = changed(had, fields, importId)
-      if (value) return { fate: 'changed', held, write: saved(held, value, had.email) }
-      return {
-        held,
-        fate: details.some(field => field !== 'notes' && said[field] && said[field] !== had[field])
-          ? 'kept'
-          : 'same',
-      }
+      if (value) return { fate: 'changed', held, here: entryOf(had), write: saved(held, value, had.email) }
+      const differs = details.some(field => field !== 'notes' && said[field] && said[field] !== had[field])
+      return differs ? { fate: 'kept', held, here: entryOf(had) } : { fate: 'same', held }
     },
 
     async restore(held, value) {
@@ -211,18 +219,6 @@ export async function customerShelf(
     entries: () =>
       records
         .filter(({ value }) => !value.mergedInto && value.state === 'active')
-        .map(({ value }) => ({
-          ...Object.fromEntries(details.map(field => [field, value[field]])),
-          oldId: value.brought?.oldId ?? value.username,
-          name: value.name,
-          email: [value.username, ...(value.doubles ?? [])]
-            .map(own => byName.get(own)?.value.email)
-            .find(Boolean),
-          consents: Object.fromEntries(
-            purposes.flatMap(purpose =>
-              value.consents?.[purpose] ? [[purpose, answerOf(value.consents[purpose])]] : [],
-            ),
-          ),
-        })),
+        .map(({ value }) => entryOf(value)),
   }
 }

@@ -156,11 +156,12 @@ export async function eventShelf({
         held.modRevision > 0 &&
         entry.priceMinor !== singlePrice(replica.state, had)
       const hasOtherHall = entry.plan !== undefined && entry.plan.hallId !== had.plan?.hallId
-      if (!value) return { fate: hasOtherPrice || hasOtherHall ? 'kept' : 'same', held }
-      const guard = isFromFiles(had) && (await unsold(had))
-      if (!guard) return { fate: 'kept', held }
+      if (!value && !hasOtherPrice && !hasOtherHall) return { fate: 'same', held }
+      const here = entryOf(replica.state, had)
+      const guard = value && isFromFiles(had) && (await unsold(had))
+      if (!guard) return { fate: 'kept', held, here }
       held.value = value
-      return { fate: 'changed', held, write: () => ({ ...saved(held), guards: [guard] }) }
+      return { fate: 'changed', held, here, write: () => ({ ...saved(held), guards: [guard] }) }
     },
 
     async restore(held, value) {
@@ -180,27 +181,29 @@ export async function eventShelf({
         .map(({ value }) => value)
         .filter(({ status }) => status !== 'cancelled')
         .sort((a, b) => a.start.localeCompare(b.start))
-        .map(event => {
-          const { name, presenter, type, location, description, start, end, doors, currency, plan } = event
-          const areas = [...(replica.state.houses.get(event.eventId)?.areas.values() ?? [])]
-          const capacity = plan ? 0 : areas.reduce((all, { area }) => all + (area?.value.capacity ?? 0), 0)
-          return {
-            name,
-            presenter,
-            type: type || undefined,
-            location: location || undefined,
-            description,
-            start,
-            end,
-            doors,
-            currency,
-            oldId: event.brought?.oldId ?? event.eventId,
-            production: event.brought?.production ?? productionOf(event),
-            capacity: capacity || undefined,
-            priceMinor: singlePrice(replica.state, event),
-            isOnSale: event.status === 'on-sale',
-          }
-        }),
+        .map(event => entryOf(replica.state, event)),
+  }
+}
+
+function entryOf(state: ReplicaState, event: StoredEvent): Performance {
+  const { name, presenter, type, location, description, start, end, doors, currency, plan } = event
+  const areas = [...(state.houses.get(event.eventId)?.areas.values() ?? [])]
+  const capacity = plan ? 0 : areas.reduce((all, { area }) => all + (area?.value.capacity ?? 0), 0)
+  return {
+    name,
+    presenter,
+    type: type || undefined,
+    location: location || undefined,
+    description,
+    start,
+    end,
+    doors,
+    currency,
+    oldId: event.brought?.oldId ?? event.eventId,
+    production: event.brought?.production ?? productionOf(event),
+    capacity: capacity || undefined,
+    priceMinor: singlePrice(state, event),
+    isOnSale: event.status === 'on-sale',
   }
 }
 

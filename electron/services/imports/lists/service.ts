@@ -1,8 +1,8 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Input, Service } from '#shared/contract/service'
-import type { Fate, ImportRecord, RefusedEntry } from '#shared/imports/contract'
+import { type ImportRecord, listedAtMost } from '#shared/imports/contract'
 import type { Entries, Entry, Kind } from '#shared/imports/entries'
-import { goesOnAfter, isNew } from '#shared/imports/in-parts'
+import { goesOnAfter, isNew, noVerdicts } from '#shared/imports/in-parts'
 import { allUnder } from '../../../cluster/all-under'
 import { keyspace, levels } from '../../../keyspace'
 import type { Actor } from '../../../terminal/book'
@@ -76,8 +76,8 @@ export function createImports(parts: Parts): Imports {
       changed: 0,
       state: 'begun',
     }
-    const fates: Fate[] = []
-    const refused: RefusedEntry[] = []
+    const verdicts = noVerdicts()
+    const { fates, refused, here } = verdicts
     await patiently(fileName, async () => {
       const writer =
         last?.importId === importId ? last.writer : await openWriter(occasion, record, 'rows-imported')
@@ -94,6 +94,7 @@ export function createImports(parts: Parts): Imports {
         // After a transaction that failed, all entries are taken again, and those that were written are the same.
         if (fate !== 'same' || fates[n] === undefined) fates[n] = fate
         if (taken.refused) refused.push({ ...taken.refused, n })
+        if (isTrial && taken.here && here.length < listedAtMost) here.push({ n, entry: taken.here })
         if (isNew(fate)) rows.made++
         if (fate === 'changed' || fate === 'replaces') rows.changed++
         if (!write || isTrial) continue
@@ -101,8 +102,9 @@ export function createImports(parts: Parts): Imports {
         rows = { made: 0, changed: 0 }
       }
       if (!isTrial) await writer.flush(isLast ? 'done' : 'begun')
+      else if (isLast) verdicts.unlisted = (await shelf.unlisted?.(eventIds)) ?? []
     })
-    return { fates, refused }
+    return verdicts
   }
 
   /** A shelf can be large, so that of an import which was stopped is let go. */

@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto'
 import type { Brought } from '#shared/imports/brought'
 import type { Fate, RefusedEntry } from '#shared/imports/contract'
+import type { Entry as ListEntry } from '#shared/imports/entries'
 import type { Compare, Connection, KeyValue, Op } from '../../../cluster/model'
 import type { Decoded } from '../../../keyspace'
 import type { Actor, Entry } from '../../../terminal/book'
@@ -33,6 +34,8 @@ export interface Write {
 export interface Taken<Value extends Stored = Stored> {
   fate: Fate
   refused?: Omit<RefusedEntry, 'n'> | undefined
+  /** What the house had before, if the entry differs from it. */
+  here?: ListEntry | undefined
   /** The record that the entry is, for those shelves that others build on. */
   held?: Held<Value>
   /** Not called in a trial. */
@@ -63,6 +66,8 @@ export interface Records<Value extends Stored = Stored> {
 export interface Shelf<Entry, Value extends Stored = Stored> extends Records<Value> {
   /** Decides what becomes of an entry. From then on the shelf is as if it had been written. */
   take(entry: Entry, turn: Turn): Taken<Value> | Promise<Taken<Value>>
+  /** After the last entry: what the file should have had of these performances, and lacks. */
+  unlisted?(eventIds: readonly string[]): Promise<Entry[]>
   /** The records as an export has them. */
   entries(): Entry[] | Promise<Entry[]>
   /** Opens the other kinds of record that its imports write, in the order in which they are taken back. */

@@ -45,6 +45,7 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
   })
   const { way, to } = back
   const keptMinor = typed === undefined ? 0 : mostMinor - (ticketsMinor ?? mostMinor)
+  const agency = wasPaidElsewhere(order) && order.elsewhere?.agency
   const feesMinor = feesBorneMinor(order, chosen)
 
   function confirm() {
@@ -86,6 +87,7 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
     >
       {brokenMinor > 0 && <Callout tone="warn" title={ordersText.termsBroken(brokenMinor, currency)} />}
       {staying.length > 0 && <Callout tone="warn" title={ordersText.packageBroken(savedMinor, currency)} />}
+      {agency && <Callout tone="warn" title={ordersText.soldByAgency(agency)} />}
       {back.choices}
       {hasGoods && <Sum name={goodsInShort(goods)}>{formatMoney(forGoodsMinor, currency)}</Sum>}
       <div className="grid auto-cols-fr grid-flow-col items-start gap-1.5">

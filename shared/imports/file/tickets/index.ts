@@ -85,8 +85,12 @@ export const ticketReader: Reader<'tickets', Sold> = {
         priceMinor,
       }))
       const same = JSON.stringify([order.key, performance, state, tickets])
-      if ((codes[0] || isOnPlan) && seen.has(same))
-        return void reading.ask('twice', [order.number, codes[0], shown].filter(Boolean).join(', '))
+      if ((codes[0] || isOnPlan) && seen.has(same)) {
+        const named = [order.number, codes[0], shown].filter(Boolean).join(', ')
+        if (isOnPlan || isVoid) return void reading.ask('twice', named)
+        if (reading.ask('same-code', named) === 'once') return undefined
+        for (const ticket of tickets) ticket.code = undefined
+      }
       seen.add(same)
       if (isVoid) reading.ask('cancelled', shown)
       else {

@@ -249,3 +249,12 @@ it('asks what an empty cell under “Paid” means', () => {
   expect(read(lines).asked.unticked).toBe('open')
   expect(read(lines, { unticked: 'unpaid' }).entries.map(own => own.state)).toEqual(['paid', 'unpaid'])
 })
+
+it('asks whether a second standing row with the same barcode is a further ticket, and takes no Mrs for a title', () => {
+  const lines = ['Order,Title,Barcode,Event,Price', 'K1,Mrs,77,Loud Night,20', 'K1,Mrs,77,Loud Night,20']
+  expect(read(lines).asked).toMatchObject({ 'same-code': 'open' })
+  expect(read(lines, { 'same-code': 'each' }).entries).toMatchObject([
+    { performance: 'gig', tickets: [{ code: '77' }] },
+    { performance: 'gig', tickets: [{ code: undefined }] },
+  ])
+})

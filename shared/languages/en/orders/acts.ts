@@ -107,6 +107,8 @@ export const actsText = {
   allOf: (n: number) => `All ${tickets(n)}`,
   until: 'Kept until',
   untilQuick: { hour: 'One more hour', tonight: 'Until an hour before the start', day: 'One more day' },
+  soldByAgency: (agency: string) =>
+    `${agency} took the money for this order, and still owes it to the house after this refund. If ${agency} refunds the guest, import its list instead.`,
   restKept: (minor: number, currency: string) =>
     `The other ${formatMoney(minor, currency)} stay in the ticket sales.`,
   feesKept: (minor: number, currency: string) => `Fees of ${formatMoney(minor, currency)} are kept.`,

@@ -1,7 +1,8 @@
 import { personKey } from '#shared/customers/surname'
 import { placeId } from '#shared/door/listed-order'
 import type { Entry } from '#shared/imports/entries'
-import type { OldTicket, Order } from '#shared/orders/order'
+import type { OldTicket } from '#shared/orders/old-ticket'
+import type { Order } from '#shared/orders/order'
 import { isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { stateOf } from '#shared/orders/order-states'
 import { keyspace } from '../../../../keyspace'
@@ -24,7 +25,7 @@ import {
 import { openLists, openPackages } from './beside'
 import { allTickets } from './export'
 import { type Match, matchOf } from './matching'
-import { idStart, orderOf, shortHash } from './order'
+import { idStart, noteOf, orderOf, shortHash } from './order'
 import { type HeldOrder, type Known, openOrders, orderWrite } from './orders'
 import { openPlaces } from './places'
 import { createSeating, type Verdict } from './seating'
@@ -60,6 +61,10 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   /** The last order with a valid row, and the last with one that did not come in. */
   let listed: string | undefined
   let lacking: string | undefined
+  /** What the house had of the last row. */
+  let here: Sold | undefined
+  /** The agency whose final list this is. */
+  let closing: string | undefined
   let buyer: { key: string; username: string | undefined } | undefined
 
   async function performanceOf({ performance }: Sold, turn: Turn) {
@@ -97,6 +102,17 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     async () => new Map((await customers()).records.map(({ value }) => [value.username, value])),
   )
 
+  async function entryOf({ order, old }: Match): Promise<Sold> {
+    const name = order.buyerName ?? (order.buyer && (await people()).get(order.buyer)?.name)
+    return {
+      order: { key: order.orderId, number: order.elsewhere.number, ...(name && { buyer: { name } }) },
+      performance: old.eventId,
+      state: old.isCancelled ? 'cancelled' : order.isPaid ? 'paid' : 'unpaid',
+      currency: order.currency,
+      tickets: [old],
+    }
+  }
+
   /** Gives an order that only files have made to the buyer whom this one names. @returns whether that is somebody else */
   async function passOn(order: Known, entry: Sold, turn: Turn): Promise<boolean> {
     const { name } = entry.order.buyer ?? {}
@@ -132,7 +148,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
         currency,
         buyer: username,
         buyerName: order.buyer?.name,
-        note: [order.number, order.notes].filter(Boolean).join(': ').slice(0, 500) || undefined,
+        note: noteOf(replica.state, entry),
         elsewhere: { agency: agency?.name, number: order.number, tickets: [] },
         isPaid,
         isOpen: true,
@@ -188,6 +204,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       if (match) matched.add(match.old)
       return match
     })
+    here = matches[0]?.order.isOpen ? await entryOf(matches[0]) : undefined
     if (isCancelled) {
       // A door must know a cancelled barcode, so that it can turn it away.
       for (const [n, { code = '', areaId = '-', slot = 0, priceMinor }] of entry.tickets.entries())
@@ -307,6 +324,8 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     others: [lists, packages, customers, events] as (() => Promise<Records>)[],
 
     async take(entry, turn) {
+      here = undefined
+      if (entry.agency?.isFinal) closing = entry.agency.name
       let { fate, refused } = await decide(entry, turn)
       if (fate === 'refused' || fate === 'kept' || fate === 'unpaid-here') lacking = entry.order.key
       else if (entry.state !== 'cancelled') listed = entry.order.key
@@ -316,15 +335,25 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
         const list = (await lists()).take(entry.performance, entry.agency)
         await turn.writeFirst(list)
         // A final list is news, even if its tickets are not.
-        if (fate === 'same' || fate === 'void') fate = list.fate === 'changed' ? list.fate : fate
+        if (fate === 'same' || fate === 'void') fate = list.fate === 'changed' ? 'final' : fate
       }
       const due = turn.goesOn ? [] : [...drafts]
       const last = due.pop()
-      if (!last) return { fate, refused }
+      const verdict = { fate, refused, here: fate === 'changed' ? here : undefined }
+      if (!last) return verdict
       drafts.clear()
       for (const draft of due) await turn.writeFirst({ write: () => write(draft) })
-      return { fate, refused, write: () => write(last) }
+      return { ...verdict, write: () => write(last) }
     },
+
+    unlisted: eventIds =>
+      Promise.all(
+        [...orders.byId.values()]
+          .filter(({ elsewhere }) => closing && elsewhere.agency === closing)
+          .flatMap(order => order.elsewhere.tickets.map(old => ({ order, old })))
+          .filter(({ old }) => !old.isCancelled && !matched.has(old) && eventIds.includes(old.eventId))
+          .map(entryOf),
+      ),
 
     async restore(held: HeldOrder, value) {
       if ((await entered()).has(held.value.orderId)) return undefined

@@ -1,5 +1,5 @@
 import type { Entry } from '#shared/imports/entries'
-import type { OldTicket } from '#shared/orders/order'
+import type { OldTicket } from '#shared/orders/old-ticket'
 import type { Known } from './orders'
 
 type Ticket = Entry<'tickets'>['tickets'][number]

@@ -2,9 +2,11 @@ import { hash } from 'node:crypto'
 import { folded } from '#shared/base/folded'
 import { languageFor } from '#shared/base/house-languages'
 import { seatOf } from '#shared/halls/place-label'
+import type { Entry } from '#shared/imports/entries'
 import { catalogues } from '#shared/languages/all'
 import { isElsewhere, tillElsewhere } from '#shared/orders/elsewhere'
-import { type OldTicket, type Order, type TicketLine, ticketsMinor } from '#shared/orders/order'
+import type { OldTicket } from '#shared/orders/old-ticket'
+import { type Order, type TicketLine, ticketsMinor } from '#shared/orders/order'
 import { seatName } from '#shared/seasons/card'
 import { charged, ticketCharges } from '#shared/selling/charges'
 import { houseCharges, placeAt, type ReplicaState, settingOf, typesSelling } from '../../../../replica'
@@ -49,11 +51,20 @@ export function saidOf({
   }
 }
 
+const wordsOf = (state: ReplicaState) =>
+  catalogues[languageFor('books', settingOf(state, 'venue')?.languages)].importsText
+
+/** The counter finds an order by its note, so that has the old number. */
+export function noteOf(state: ReplicaState, { order: { number, notes }, agency }: Entry<'tickets'>) {
+  const words = wordsOf(state)
+  const origin = number && (agency ? words.agencyOrder(agency.name, number) : words.oldOrder(number))
+  return [origin, notes].filter(Boolean).join(' · ').slice(0, 500) || undefined
+}
+
 /** The order as the house keeps it. It bears no fee, and the tax that its prices include today. */
 export function orderOf(state: ReplicaState, { isPaid, at, ...said }: Said): Order {
   const { orderId, currency, elsewhere } = said
-  const words = catalogues[languageFor('books', settingOf(state, 'venue')?.languages)].importsText
-  const seller = elsewhere.agency ?? words.soldBefore
+  const seller = elsewhere.agency ?? wordsOf(state).soldBefore
   const { tax, productions } = houseCharges(state)
   const valid = elsewhere.tickets.filter(own => !own.isCancelled)
   const lines = withSeasons(

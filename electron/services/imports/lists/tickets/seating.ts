@@ -1,5 +1,6 @@
 import type { Entry } from '#shared/imports/entries'
-import type { OldTicket, Place } from '#shared/orders/order'
+import type { OldTicket } from '#shared/orders/old-ticket'
+import type { Place } from '#shared/orders/order'
 import { isSamePlace, nameOn } from '#shared/orders/order-rules'
 import { placeAt } from '../../../../replica'
 import { buyerNamed } from '../../../customers'

@@ -1,0 +1,227 @@
+import type { Catalogue } from '..'
+import { count, counted } from './format'
+
+type Words = Catalogue['importsText']
+
+export const rows = (n: number) => counted(n, 'Zeile', 'Zeilen')
+const shows = (n: number) => counted(n, 'Vorstellung', 'Vorstellungen')
+
+export const questions: Words['questions'] = {
+  'date-order': {
+    ask: () => 'Diese Daten können zwei Tage meinen. Was steht vorn?',
+    answers: {
+      'day-first': 'Der Tag: 04/05 ist der 4. Mai',
+      'month-first': 'Der Monat: 04/05 ist der 5. April',
+    },
+  },
+  sums: {
+    ask: () => 'Eine Summe der Datei weicht von ihren Zeilen ab. Vielleicht fehlen Zeilen.',
+    answers: { rows: 'Die Zeilen gelten' },
+  },
+  sheets: {
+    ask: () => 'Nur ein Blatt wird gelesen. Importieren Sie diese einzeln:',
+    answers: { ignore: 'Nicht gelesen' },
+  },
+  'unread-columns': {
+    ask: n => `${counted(n, 'Spalte', 'Spalten')} ohne Feld:`,
+    answers: { ignore: 'Nicht gelesen' },
+  },
+  'telling-columns': {
+    ask: () =>
+      'Diese Spalten sagen vielleicht, dass eine Zeile nicht mehr gilt. Wählen Sie dann links ihr Feld.',
+    answers: { none: 'Nicht gelesen: Jede Zeile wird als gültig übernommen' },
+  },
+  unticked: {
+    ask: n => `Ohne Eintrag unter „Bezahlt“: ${rows(n)}. Was sind sie?`,
+    answers: { unpaid: 'Reserviert, nicht bezahlt', paid: 'Bezahlt' },
+  },
+  'part-paid': {
+    ask: n => `Weniger bezahlt als der Preis: ${rows(n)}. Was sind sie?`,
+    answers: {
+      unpaid: 'Reservierungen: Tragen Sie ihre Anzahlungen danach hier ein',
+      paid: 'Ganz bezahlt',
+    },
+  },
+  'other-day': {
+    ask: n => `Vorstellungen dieser Produktionen an einem Tag, der in der Datei fehlt: ${count(n)}.`,
+    answers: { further: 'Das sind weitere Vorstellungen', moved: 'Der Tag hat sich geändert' },
+  },
+  'same-code': {
+    ask: n => `Ohne Platz und mit dem Barcode einer früheren Zeile ihrer Bestellung: ${rows(n)}.`,
+    answers: {
+      once: 'Dasselbe Ticket doppelt: Es kommt einmal',
+      each: 'Weitere Tickets: Einlass über den Namen oder nach einem Nachdruck',
+    },
+  },
+  twice: {
+    ask: n => `Mehrmals in der Datei: ${count(n)}.`,
+    answers: { once: 'Sie werden einmal übernommen' },
+  },
+  'shared-address': {
+    ask: n => `Mit der E-Mail-Adresse einer früheren Zeile: ${count(n)}.`,
+    answers: { first: 'Die erste behält sie; bei den anderen steht sie in den Notizen' },
+  },
+  'odd-details': {
+    ask: n => `Mit weiterer oder unbrauchbarer Adresse, Nummer oder Sprache: ${count(n)}.`,
+    answers: { notes: 'Sie kommt in die Notizen' },
+  },
+  subscribed: {
+    ask: n =>
+      `Das sieht nach einem Verteiler mit ${counted(n, 'Adresse', 'Adressen')} aus. Haben alle Neuigkeiten per E-Mail zugestimmt?`,
+    answers: { yes: 'Ja', unknown: 'Keine Antwort eintragen' },
+  },
+  'lost-zeros': {
+    ask: n =>
+      `Kürzer als die anderen: ${counted(n, 'Code', 'Codes')}. Hat eine Tabelle führende Nullen entfernt?`,
+    answers: { keep: 'Nein, sie sind so gedruckt', pad: 'Ja, die Nullen ergänzen' },
+  },
+  ended: {
+    ask: n => `Abgelaufen: ${count(n)}.`,
+    answers: { 'leave-out': 'Weglassen', bring: 'Übernehmen, ohne Ablauf' },
+  },
+  unusable: {
+    ask: n => `Aufgebraucht, oder nur ein Test: ${count(n)}.`,
+    answers: { 'leave-out': 'Weggelassen. Was eine frühere Datei gebracht hat, endet auch hier' },
+  },
+  'plain-discount': {
+    ask: () => 'Diese Rabatte sind bloße Zahlen. Was bedeuten sie?',
+    answers: { amount: 'Einen Betrag', percent: 'Prozent' },
+  },
+  past: {
+    ask: n => `Schon vorbei: ${shows(n)}.`,
+    answers: { bring: 'Für die Berichte übernehmen', 'leave-out': 'Weglassen' },
+  },
+  'on-sale': {
+    ask: n => `Mit Plätzen und Preis: ${shows(n)}. In den Verkauf geben?`,
+    answers: { yes: 'Ja, sofort', draft: 'Nein, als Entwürfe' },
+  },
+  drafts: {
+    ask: n => `Entwürfe, oder ohne Preis oder Plätze: ${shows(n)}.`,
+    answers: { draft: 'Sie sind Entwürfe; ergänzen Sie sie unter Veranstaltungen' },
+  },
+  status: {
+    ask: (n, about) => `Was bedeutet „${about}“, in ${rows(n)}?`,
+    answers: { paid: 'Bezahlt', unpaid: 'Reserviert, nicht bezahlt', cancelled: 'Storniert' },
+  },
+  'code-status': {
+    ask: (n, about) => `Was bedeutet „${about}“, in ${rows(n)}?`,
+    answers: { valid: 'Sie sind gültig', cancelled: 'Sie sind gesperrt' },
+  },
+  withdrawn: {
+    ask: n => `Abgesagt oder gesperrt: ${count(n)}.`,
+    answers: {
+      withdraw:
+        'Sie werden nicht übernommen. Was eine frühere Datei gebracht hat, wird zurückgezogen, wenn es hier nicht benutzt oder geändert wurde',
+    },
+  },
+  'early-time': {
+    ask: () => 'Sind diese Zeiten abends oder früh am Morgen?',
+    answers: { pm: 'Nachmittags oder abends: 7.30 ist 19:30', am: 'Morgens: 7.30 ist 07:30' },
+  },
+  'other-time': {
+    ask: n => `Das Haus hat ${shows(n)} am selben Tag, zu einer Zeit, die der Datei fehlt.`,
+    answers: { moved: 'Die Zeit hat sich geändert', further: 'Es sind weitere Vorstellungen' },
+  },
+  'later-file': {
+    ask: () =>
+      'Eine frühere Datei hat Tickets gebracht. Was gilt, wenn einer ihrer Aufträge jetzt andere hat?',
+    answers: {
+      whole: 'Diese Datei: Was ihr fehlt, ist storniert',
+      adds: 'Diese Datei fügt nur Tickets hinzu',
+    },
+  },
+  cancelled: {
+    ask: n => `Storniert, erstattet oder nie abgeholt: ${rows(n)}.`,
+    answers: { 'no-seat': 'Sie belegen keinen Platz, außer ihr Auftrag wurde hier geändert' },
+  },
+  unpaid: {
+    ask: n => `Nicht bezahlt: ${rows(n)}.`,
+    answers: { reservations: 'Sie werden bis zum Beginn reserviert' },
+  },
+  'no-price': {
+    ask: n => `Ohne Preis: ${rows(n)}.`,
+    answers: { free: 'Sie kosten nichts, und es wird nichts erstattet' },
+  },
+  undated: {
+    ask: n => `Ohne Verkaufsdatum: ${rows(n)}.`,
+    answers: { 'day-before': 'In Berichten gelten sie als gestern verkauft' },
+  },
+  history: {
+    ask: n => `Für vergangene Vorstellungen, die das Haus nicht hat: ${rows(n)}.`,
+    answers: { make: 'Die Vorstellungen für die Berichte anlegen', 'leave-out': 'Weglassen' },
+  },
+  'new-performances': {
+    ask: n => `Für kommende Vorstellungen, die das Haus nicht hat: ${rows(n)}.`,
+    answers: { none: 'Nicht übernehmen', make: 'Die Vorstellungen als Entwürfe anlegen' },
+  },
+  'no-plan': {
+    ask: n => `Mit Sitzplatz, für eine Vorstellung ohne Saalplan: ${rows(n)}.`,
+    answers: { standing: 'Sie erhalten Stehplätze' },
+  },
+  final: {
+    ask: () => 'Ist das die letzte Liste der Vorverkaufsstelle?',
+    answers: { no: 'Nein, es kann mehr kommen', yes: 'Ja, sie verkauft nichts mehr' },
+  },
+  unsold: {
+    ask: n => `Ohne Strichcode, Auftrag und Käufer: ${rows(n)}.`,
+    answers: { 'leave-out': 'Sie sind nicht verkauft', sold: 'Sie sind verkauft' },
+  },
+  seller: { ask: () => 'Wer hat diese Tickets verkauft?', answers: { before: 'Wir, im früheren System' } },
+  performance: {
+    ask: (n, about) => `Welche Vorstellung ist ${about ? `„${about}“` : 'gemeint'}, in ${rows(n)}?`,
+    answers: { none: 'Nicht gewählt: nicht übernehmen', make: 'Eine neue' },
+  },
+  area: {
+    ask: (n, about) => `Welcher Bereich ist „${about}“, in ${rows(n)}?`,
+    answers: { any: 'Der, der einen solchen Platz hat' },
+  },
+  row: {
+    ask: (n, about) =>
+      `Nicht im Plan gefunden: ${counted(n, 'Platz', 'Plätze')}${about ? ` in „${about}“` : ''}. Welche Reihe ist es?`,
+    answers: { none: 'Nicht gewählt: nicht übernehmen', free: 'Beliebige freie Plätze geben' },
+  },
+  'no-seat': {
+    ask: (n, about) => `Ohne Platz: ${rows(n)}${about ? ` mit „${about}“` : ''}. Wohin gehören sie?`,
+    answers: { note: 'Es sind keine Tickets: im Auftrag notieren', free: 'Auf beliebige freie Plätze' },
+  },
+  hall: {
+    ask: (n, about) => `Welcher Plan gilt für ${shows(n)}${about ? ` in „${about}“` : ''}?`,
+    answers: { none: 'Kein Plan' },
+  },
+}
+
+export const rejected: Words['rejected'] = {
+  cut: () => 'Die Datei bricht in dieser Zeile ab. Speichern oder laden Sie sie noch einmal.',
+  'more-cells': value => `Sie hat mehr Zellen, als es Überschriften gibt, etwa „${value}“.`,
+  'no-name': () => 'Sie hat keinen Namen.',
+  'no-code': () => 'Sie hat keinen Code.',
+  'no-time': value => `„${value}“ hat keine Uhrzeit oder mehr als eine.`,
+  date: value => (value ? `„${value}“ ist kein vollständiges Datum.` : 'Sie hat kein Datum.'),
+  'time-order': value => `„${value}“ liegt auf der falschen Seite des Beginns.`,
+  'no-balance': () =>
+    'Das Guthaben ist leer. Tragen Sie ein, was auf der Karte übrig ist, auch wenn das 0 ist.',
+  'only-for': value =>
+    `Er ist durch „${value}“ eingeschränkt, was ein Import nicht übernehmen kann. Legen Sie ihn von Hand an.`,
+  sum: value =>
+    value ? `„${value}“ ist kein Betrag in dieser Währung, oder ist zweideutig.` : 'Sie hat keinen Betrag.',
+  number: value => `„${value}“ ist keine ganze Zahl.`,
+  'yes-no': value => `„${value}“ ist weder ja noch nein.`,
+  spoiled: value =>
+    `Eine Tabelle hat den Code „${value}“ verdorben. Exportieren Sie die Datei neu, und öffnen Sie sie nicht.`,
+  'other-values': value => `Eine frühere Zeile hat den Code „${value}“ mit anderen Werten.`,
+  'no-performance': value =>
+    value ? `Das Haus hat keine Vorstellung „${value}“.` : 'Sie nennt keine Vorstellung.',
+  'which-date': value => `„${value}“ hat mehrere Termine, und keine Spalte sagt, welchen.`,
+  'no-seat': value => `Der Plan hat keinen Platz „${value}“, oder mehrere.`,
+  counts: value =>
+    `Ihre Plätze oder Strichcodes passen nicht zu ${value} Tickets. Jedes braucht eigene, und eine Zeile fasst bis zu 2.000.`,
+  'seat-taken': (seat, buyer, other) => `${seat}: bestimmt für ${buyer}, aber belegt von ${other}.`,
+  'code-taken': (code, buyer, other) =>
+    `Der Strichcode „${code}“ von ${buyer} steht auch auf einem Ticket von ${other}.`,
+  full: (place, buyer) => `${place}: Für ${buyer} ist kein Platz frei.`,
+  'no-places': place =>
+    `${place}: Diesen Platz hat die Vorstellung nicht. Geben Sie ihr zuerst einen Plan oder Stehplätze.`,
+  'called-off': place => `${place}: Die Vorstellung ist abgesagt.`,
+  currency: place => `${place}: Die Vorstellung wird in einer anderen Währung verkauft.`,
+  unfit: value => `„${value}“ ist zu lang, oder hier nicht erlaubt.`,
+}

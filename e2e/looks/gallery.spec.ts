@@ -72,7 +72,7 @@ for (const { name, capability, shows } of states.filter(({ name }) => pictured.i
 const screenOf = (name: string) => name.split('/')[0]
 
 for (const { name, shows } of states) {
-  // Axe is slow, and a screen's states share most of their parts. The soak checks them all.
+  // Axe and the largest window are slow, and a screen's states share most of their parts. The soak checks them all.
   const isFirst = states.find(other => screenOf(other.name) === screenOf(name))?.name === name
   const withAxe = soaking || isFirst || pictured.includes(name)
   test(`${name} is whole in German, and fits${withAxe ? ' and passes axe' : ''}`, async ({
@@ -81,7 +81,7 @@ for (const { name, shows } of states) {
     await open(name, 'de', shows(catalogues.de))
     if (withAxe) await expectAccessible(page, { isMain: inBothThemes.includes(name) })
     expect(await doubledKeys(page)).toEqual([])
-    for (const size of sizes) {
+    for (const size of withAxe ? sizes : sizes.filter(({ width }) => width <= 1280)) {
       await page.setViewportSize(size)
       await expect.poll(async () => (await cutOff(page)).spilled, `at ${size.width}`).toEqual([])
     }

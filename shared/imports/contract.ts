@@ -10,15 +10,12 @@ import { shopContract, shopRecord } from './ticketcd'
 /** So many entries go in one call. */
 export const partAtMost = 1_000
 
-/**
- * What becomes of an entry. A `namesake` is new, beside somebody of the same name. What is `kept` differs from the file, but
- * the house has used or changed it since it came. A ticket that is `unpaid-here` is such a one that only the file calls paid, and one that `came-in` is not cancelled.
- * An agency's new ticket may be `beyond-quota`. A cancelled ticket that the house never had is `void`. A row
- * that `replaces` ends an order of which an earlier file had other tickets. One that is `final` changes nothing but that its agency's list is the last.
- */
+/** What becomes of an entry. `importsText.fates` explains each. */
 const fate = z.enum([
   'new',
   'namesake',
+  'same-number',
+  'joins',
   'changed',
   'replaces',
   'final',

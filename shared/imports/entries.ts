@@ -83,6 +83,8 @@ const sold = z.strictObject({
     notes: z.string().optional(),
     /** The file has all that the order has of the file's performances. What an earlier file had beyond that is cancelled. */
     isWhole: z.boolean().optional(),
+    /** That goes for the coming performances that the file lacks, too. */
+    hasAllDates: z.boolean().optional(),
   }),
   /** Absent for the house's earlier system. */
   agency: z.strictObject({ name: nameId, isFinal: z.boolean() }).optional(),

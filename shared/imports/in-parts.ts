@@ -54,7 +54,8 @@ export const noVerdicts = (): Verdicts => ({ fates: [], refused: [], here: [], u
 export const countOf = (fates: readonly Fate[], ...wanted: Fate[]): number =>
   fates.filter(fate => wanted.includes(fate)).length
 
-export const isNew = (fate: Fate): boolean => fate === 'new' || fate === 'namesake' || fate === 'beyond-quota'
+export const isNew = (fate: Fate): boolean =>
+  ['new', 'namesake', 'same-number', 'joins', 'beyond-quota'].includes(fate)
 
 export const writtenOf = (fates: readonly Fate[]): number =>
   fates.filter(isNew).length + countOf(fates, 'changed', 'replaces', 'final')

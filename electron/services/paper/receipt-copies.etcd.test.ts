@@ -34,6 +34,27 @@ it('gives out each receipt once as the original, on the roll or as a document, a
 })
 
 it.skipIf(spawnSync('pdftotext', ['-v']).error)(
+  'calls the order’s receipt a copy after a refund, if that of its payment is out (needs pdftotext)',
+  async () => {
+    await using till = await startPrintingTill({ printsTickets: false })
+    const { page } = till
+    await page.paper.setPrinter({ operationId: newId(), printer: null })
+    const { orderId, lines } = (await sellSeats(page, 0, 1)).order
+    await page.paper.pdf({ orderId, what: 'receipt' })
+    const places = lines.slice(1).map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
+    await page.orders.refund({
+      orderId,
+      operationId: newId(),
+      places,
+      amountMinor: seatMinor,
+      to: { method: 'cash' },
+    })
+    const input = Buffer.from((await page.paper.pdf({ orderId, what: 'receipt' })).base64, 'base64')
+    expect(spawnSync('pdftotext', ['-', '-'], { input, encoding: 'utf8' }).stdout).toContain('COPY')
+  },
+)
+
+it.skipIf(spawnSync('pdftotext', ['-v']).error)(
   'keeps the original of a refund’s receipt when the order’s is opened (needs pdftotext)',
   async () => {
     await using till = await startPrintingTill({ printsTickets: false })

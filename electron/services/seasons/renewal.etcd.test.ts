@@ -132,7 +132,7 @@ it('keeps a subscriber’s own seat and the counts through a cancelled date, an 
   const order = () => ada().then(own => staff.orders.get({ orderId: own?.orderId ?? '' }))
   await staff.events.cancel({ eventId: 'next-2' })
   await expect.poll(async () => (await order()).lines.length).toBe(2)
-  expect(await ada()).toMatchObject({ seats: ['Stalls, Row 1, seat 1'], hasOtherSeat: true })
+  expect(await ada()).toMatchObject({ seats: ['Stalls, Row 1, seat 1'], otherSeats: [expect.anything()] })
   await staff.orders.collect({ ...stepOn(await order()), payments: cash((await order()).totalMinor) })
   await staff.customerRecords.erase({ operationId: newId(), username: 'ada' })
   expect((await read()).figures).toMatchObject({ renewed: 1, new: 0, waiting: 2, lost: 0 })

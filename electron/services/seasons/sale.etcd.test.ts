@@ -161,14 +161,20 @@ it('splits a reservation between season tickets, and never within one', async ()
   expect(await refusalOf(split(lines.filter(line => line.eventId === first)))).toMatchObject({
     reason: 'whole',
   })
-  expect((await split(lines.filter(line => line.slot === 0))).totalMinor).toBe(70_00)
+  await startSoon(first, 2 * 3_600_000)
+  await staff.orders.deposit({ orderId: sale.orderId, operationId: newId(), payments: cash(10_00) })
+  const part = await split(lines.filter(line => line.slot === 0))
+  expect(part.totalMinor).toBe(70_00)
+  expect(Date.parse(part.reservedUntil ?? '') - Date.now(), 'until the first date').toBeLessThan(
+    2 * 3_600_000,
+  )
 })
 
 /** A door knows only the performances of today and tomorrow. */
-async function startSoon(eventId: string) {
+async function startSoon(eventId: string, inMs = 20 * 60_000) {
   const kv = await foyer.keys.get(keyspace.event.key(eventId))
   if (!kv) throw new Error(`There is no ${eventId}`)
-  const soon = { ...keyspace.event.read(kv), start: new Date(Date.now() + 20 * 60_000).toISOString() }
+  const soon = { ...keyspace.event.read(kv), start: new Date(Date.now() + inMs).toISOString() }
   await foyer.keys.txn({ compare: [], success: [put(kv.key, keyspace.event.encode(soon))] })
 }
 

@@ -134,16 +134,27 @@ function compared(now: readonly Owner[], last: readonly Owner[]): Row[] {
         waiting: all.filter(own => !paid.includes(own)),
         lost: had.toSorted((a, b) => Number(goesOn(b)) - Number(goesOn(a))).slice(all.length),
       }
-      return Object.entries(parts).flatMap(([state, [first, ...more]]): Row | [] => {
+      // Each open reservation has a deadline and an e-mail of its own.
+      const groups = Object.entries(parts).flatMap(([state, held]) =>
+        state === 'waiting'
+          ? [...new Set(held.map(own => own.order))].map(order => ({
+              state,
+              held: held.filter(own => own.order === order),
+            }))
+          : { state, held },
+      )
+      return groups.flatMap(({ state, held: [first, ...more] }): Row | [] => {
         if (!first) return []
         const held = [first, ...more].sort((a, b) =>
           seatName(a.usual).localeCompare(seatName(b.usual), 'en', { numeric: true }),
         )
         const seats = seatsOf(held)
         const { orderId, number } = first.order
-        const hasOtherSeat =
-          state !== 'lost' &&
-          [first, ...more].some(({ lines, usual }) => lines.some(line => seatName(line) !== seatName(usual)))
+        const otherSeats = (state === 'lost' ? [] : held).flatMap(({ lines, usual }) =>
+          lines
+            .filter(line => seatName(line) !== seatName(usual))
+            .map(({ eventStart, placeLabel }) => ({ eventStart, placeLabel })),
+        )
         return {
           name,
           username,
@@ -155,7 +166,7 @@ function compared(now: readonly Owner[], last: readonly Owner[]): Row[] {
           held,
           orderId,
           number,
-          hasOtherSeat,
+          otherSeats,
           seatsOf: [first, ...more]
             .map(({ usual }) => lastOwner.get(usual.season?.renews ?? ''))
             .find(own => own && own.key !== key)?.name,

@@ -20,10 +20,20 @@ const shown = { entries: 5, rejected: 50 }
 
 /** Such a question can keep rows out, so it stands above them. It stays there when it is answered. */
 const isPressing = ({ id }: Question) =>
-  [...mustBeAnswered, 'performance', 'new-performances', 'row', 'telling-columns', 'other-day'].includes(id)
+  [
+    ...mustBeAnswered,
+    'performance',
+    'new-performances',
+    'row',
+    'telling-columns',
+    'other-day',
+    'price-of',
+    'no-seat',
+    'later-file',
+  ].includes(id)
 
 const needsLook = (fate: Fate) =>
-  ['kept', 'unpaid-here', 'came-in', 'beyond-quota', 'replaces'].includes(fate)
+  ['kept', 'unpaid-here', 'came-in', 'beyond-quota', 'replaces', 'joins', 'same-number'].includes(fate)
 
 interface TrialCardProps {
   understood: Understood

@@ -1,4 +1,4 @@
-import { answersTo } from '#shared/base/folded'
+import { answersTo, folded } from '#shared/base/folded'
 import { type Found, mostOfAKind } from '../../ui/finder'
 import { booksText, reportsText } from '../../ui/text/later'
 import { pathOf } from './pages'
@@ -9,14 +9,17 @@ const all = topics.flatMap(topic =>
     const questions = [at === 0 && topic.question, !view.Component && booksText.reports[view.path].question]
     const words = [view.name, topic.name, ...questions, view.words, reportsText.alsoCalled[view.path]]
     const found = { id: view.path, title: view.name, detail: topic.question, path: pathOf(view.path) }
-    return { found, words: words.filter(Boolean).join(' ') }
+    return { found, topic: at === 0 ? topic.name : '', words: words.filter(Boolean).join(' ') }
   }),
 )
 
-/** The views whose name, page or question has the typed words; those of that name first. */
+/** The views whose name, page or question has the typed words; those of that name first. A topic's whole name means its first view. */
 export function findReports(typed: string): Found[] {
   if (typed.trim() === '') return []
+  const whole = all.find(({ topic }) => topic && folded(topic) === folded(typed.trim()))
   const named = all.filter(({ found }) => answersTo(typed, found.title))
   const others = all.filter(({ words }) => answersTo(typed, words))
-  return [...new Set([...named, ...others])].slice(0, mostOfAKind).map(({ found }) => found)
+  return [...new Set([whole ?? [], named, others].flat())]
+    .slice(0, mostOfAKind)
+    .map(own => (own === whole ? { ...own.found, title: own.topic } : own.found))
 }

@@ -39,7 +39,8 @@ export function salesSections(figures: Section, writer: Writer): PaperSection[] 
   if (figures.money.length + tickets.length + goods.length === 0) return []
   const articles = goods.filter(({ kind }) => kind === 'article')
   const donations = goods.filter(({ kind }) => kind === 'donation')
-  const giftMinor = amountOf(figures.money.filter(({ method }) => method === 'gift'))
+  const gifts = figures.money.filter(({ method }) => method === 'gift')
+  const [giftMinor, creditedMinor] = [amountOf(gifts), amountOf(gifts.filter(({ way }) => way === 'out'))]
   return section(text.sales, [
     ...tally(text.ticketsSold, sold(tickets)),
     ...tally(text.ticketsBack, back(tickets)),
@@ -57,8 +58,9 @@ export function salesSections(figures: Section, writer: Writer): PaperSection[] 
     ...ifAny(heldMinor < 0 ? text.heldLess : text.held, heldMinor),
     ...ifAny(text.rounding, figures.roundingMinor),
     total(text.balance, amountOf(figures.money)),
-    ...ifAny(text.byGiftCard, -giftMinor),
-    ...(giftMinor === 0 ? [] : [total(text.received, amountOf(figures.money) - giftMinor)]),
+    ...ifAny(text.byGiftCard, creditedMinor - giftMinor),
+    ...ifAny(text.ontoGiftCards, 0 - creditedMinor),
+    ...(gifts.length === 0 ? [] : [total(text.received, amountOf(figures.money) - giftMinor)]),
     ...(heldMinor < 0 ? [{ label: text.heldLessNote, look: 'text' as const }] : []),
     ...(discountsMinor > 0 ? [{ label: text.discounts(money(discountsMinor)), look: 'text' as const }] : []),
   ])

@@ -109,6 +109,8 @@ function refineTickets(table: Columns, match: Match): void {
           ? field
           : 'event'
     else if (field === 'event' && samples.length > 0 && samples.every(isSalutation)) match[n] = ''
+    // Beside the sum of its own row, a price is that before a discount.
+    else if (field === 'price' && headings.some(own => /^(line|row)total/.test(own))) match[n] = ''
     else if (field === 'isPaid' && samples.some(cell => /\d[.,]?\d/.test(cell))) match[n] = 'paidSum'
     else if (field === 'soldAt' && !samples.some(isDay)) match[n] = ''
     else if (headings[n] === 'state' && headings.includes('status')) match[n] = ''

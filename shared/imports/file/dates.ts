@@ -21,6 +21,7 @@ const two = (n: number | string) => String(n).padStart(2, '0')
 
 /** `19:30` for `19:30:00`, `7.30pm`, `7 PM` and `19.30 Uhr`. */
 export function timeIn(text: string): string | undefined {
+  if (/^(12 ?)?noon$/i.test(text)) return '12:00'
   const [, hours, minutes, half] =
     /^(\d\d?)(?:[:.h](\d\d)(?::\d\d(?:\.\d+)?)?)? ?(?:([ap])\.?m\.?|uhr|h)?$/.exec(text.toLowerCase()) ?? []
   if (hours === undefined || /^\d+$/.test(text) || (half && (Number(hours) > 12 || Number(hours) < 1)))
@@ -56,6 +57,18 @@ export function dayIn(cell: string, order: DateOrder): string | undefined {
       day,
     ) ?? []
   return checked(year, months.findIndex(month => month.test(name)) + 1, before ?? after ?? '')
+}
+
+/** False if the cell names a weekday, and its date is on another. */
+export function fitsWeekday(cell: string, order: DateOrder): boolean {
+  const [, said] = weekday.exec(cell.toLowerCase()) ?? []
+  const names = ['su so', 'mo', 'tu di', 'we mi', 'th do', 'fr', 'sa']
+  // `Sonnabend` is a Saturday.
+  return (
+    !said ||
+    /^sonna/i.test(cell) ||
+    Boolean(names[new Date(`${dayIn(cell, order)}T12:00Z`).getUTCDay()]?.includes(said))
+  )
 }
 
 /** The last day of a month, such as `12/27`, `2027-12` or `Dec 2027`. */

@@ -25,10 +25,10 @@ const ofCustomers = {
   leftAt: /^(unsub(scribed?)?(time|date|at)|abgemeldetam)$/,
   isOptedOut:
     /^((donot|dont|no)(contact|market(ing)?)|opt(ed)?out|deceased|werbesperre|keinewerbung|verstorben)$/,
-  noEmail: /^((donot|dont|no)email|unsubscribed)$/,
+  noEmail: /^((donot|dont|no)(emails?|newsletters?)|(email|newsletter)opt(ed)?out|unsubscribed)$/,
   noPost: /^(donot|dont|no)(mail|post)$/,
   noCalls: /^(donot|dont|no)(calls?|phone)$/,
-  post: /^(post(al)?(consent|optin)|programmebypost)$/,
+  post: /^(post(al)?(consent|optin|marketing)|(programme|marketing|contact)bypost)$/,
   postAt: /^postconsentdate$/,
   postSource: /^postconsentsource$/,
   telephone: /^(tele)?phone(consent|optin)$/,
@@ -37,6 +37,7 @@ const ofCustomers = {
   presenters: /^(promoters?|thirdparty)(consent|optin)$/,
   presentersAt: /^promoterconsentdate$/,
   presentersSource: /^promoterconsentsource$/,
+  status: /^(customer|contact|patron)?status$/,
 }
 
 const ofCodes = {
@@ -57,7 +58,7 @@ const ofBuyer = ({ source }: RegExp) =>
 export const headingsOf = {
   customers: ofCustomers,
   events: {
-    oldId: /^((performance|instance)?id|uid)$/,
+    oldId: /^((perf(ormance)?|instance)?id|perf(ormance)?(no|ref|code)|uid)$/,
     name: /^((event|show|performance)?(name|title)|event|show|performance|veranstaltung|vorstellung|titel|stuck)$/,
     production: /^(production|produktion)$/,
     start:
@@ -81,7 +82,7 @@ export const headingsOf = {
       /^((ticket)?(bar|qr|strich)codes?(no|number)?|(ticket)?secret|publicid|ticketcode|ticketgeheimnis)$/,
     event:
       /^((event|show|performance)(name|title)?|title|production|veranstaltung|vorstellung|titel|stuck|produktion)$/,
-    eventId: /^(event|performance|instance)(id|slug)$/,
+    eventId: /^(event|perf(ormance)?|instance)(id|slug)$/,
     start:
       /^((event|perf(ormance)?|show|instance)?(start(s|date|datetime)?|date(time|andtime)?)|when|datum|termin|beginn|startdatum)$/,
     time: /^((event|perf(ormance)?|show|start)?time|curtain(up)?|uhrzeit|zeit|startzeit)$/,
@@ -93,7 +94,7 @@ export const headingsOf = {
       /^((ticket|price)(type|class|name|option|category)|type|category|product(name)?|variation|concession|orderitems|preis(art|gruppe)|ermassigung|kartenart|produkt)$/,
     quantity: /^(quantity|qty|tickets(purchased)?|numberoftickets|count|anzahl|menge|karten)$/,
     price: /^((ticket|unit|paid)?price(paid)?|(einzel|karten)?preis)$/,
-    total: /^(total(price)?|amount|betrag|summe|gesamt(preis|betrag)?)$/,
+    total: /^((line|row)?total(price)?|amount|betrag|summe|gesamt(preis|betrag)?)$/,
     paidSum: /^((total|amount)(paid|collected)|paidamount|deposit(paid)?|gezahlt|anzahlung)$/,
     outstanding:
       /^((amount|balance|total)?(outstanding|due|owed|owing|unpaid)|outstanding(amount|balance)|balance|topay|offen(erbetrag)?|restbetrag)$/,
@@ -104,7 +105,7 @@ export const headingsOf = {
     isCancelled:
       /^((order|date)?(cancel+ed|voided)(on|at|date)?|cancel+ationdate|void|storniert(am)?|storno(datum)?)$/,
     soldAt:
-      /^((order|sale|purchase|booking|created)(date|time)?(on|at)?|(sold|purchased|booked)(on|at)|confirmation|(bestell|kauf|verkaufs)datum|verkauftam)$/,
+      /^((order|sale|purchase|booking|created)(date|time)?(on|at)?|(date)?(sold|purchased|booked|ordered)(on|at)?|confirmation|(bestell|kauf|verkaufs)datum|verkauftam)$/,
     season: /^(subscription|package|series|seasonticket|abo(nnement)?)$/,
     oldId: /^(customer|client|patron|contact|kunden?)(id|no|nr|number|nummer|ref)$/,
     name: /^(purchaser|buyer|guest|kaufer|(purchaser|buyer|invoiceaddress|full|customer|contact|attendee)?name|customer|kunde)$/,

@@ -135,7 +135,7 @@ function discountIn(row: Row<'vouchers'>, reading: Reading): Entry<'vouchers'>['
     /percent|prozent/.test(mode) ||
     (isPlain && reading.ask('plain-discount', cell) === 'percent')
   ) {
-    const percent = /^(\d{1,3}(?:[.,]\d\d?)?) ?%?$/.exec(cell)?.[1]
+    const percent = /^(\d{1,3}(?:[.,]\d\d?)?) ?%?(?: off)?$/i.exec(cell)?.[1]
     if (!percent) throw new Rejection('sum', cell)
     return { kind: 'percentage', basisPoints: Math.round(100 * Number(percent.replace(',', '.'))) }
   }

@@ -5,6 +5,7 @@ import { townLine } from '../../base/postal-address'
 import { purposes } from '../../customers/profile'
 import { personKey } from '../../customers/surname'
 import type { Entry } from '../entries'
+import { headingsOf } from './fields'
 import { type Reading, Rejection } from './reading'
 import { isSpoiled, type Reader, type Row } from './row'
 
@@ -94,8 +95,12 @@ export function customerIn(row: CustomerRow, reading: Reading): Customer {
     ...(address && !row.text('address') && { isAddressPart: true as const }),
     accessNeeds: row.text('accessNeeds'),
     notes:
-      [...(company && company !== name ? [company] : []), ...row.all('notes'), ...odd].join('\n') ||
-      undefined,
+      [
+        ...(company && company !== name ? [company] : []),
+        ...row.all('notes'),
+        ...row.all('status').filter(own => !/^a[ck]tive?$/i.test(own)),
+        ...odd,
+      ].join('\n') || undefined,
     consents: consentsIn(row, reading, name),
   }
 }
@@ -116,6 +121,8 @@ function addressIn(row: CustomerRow, { country }: Reading): string | undefined {
 
 function consentsIn(row: CustomerRow, reading: Reading, name: string): Customer['consents'] {
   const consents: NonNullable<Customer['consents']> = {}
+  // A state says no in the words of those columns' headings, such as `Deceased`.
+  const status = joined(row.text('status') ?? '')
   const latest = (cells: string[]) =>
     cells
       .map(cell => row.instant(cell, '00:00'))
@@ -123,7 +130,10 @@ function consentsIn(row: CustomerRow, reading: Reading, name: string): Customer[
       .at(-1)
   for (const purpose of purposes) {
     const isNews = purpose === 'newsletter'
-    const isRefused = refusedBy[purpose].some(row.isMarked)
+    const isRefused =
+      refusedBy[purpose].some(row.isMarked) ||
+      headingsOf.customers.isOptedOut.test(status) ||
+      (isNews && headingsOf.customers.noEmail.test(status))
     const leftAt = isNews ? latest(row.all('leftAt')) : undefined
     const at = leftAt ?? (isRefused ? undefined : latest(row.all(`${purpose}At`)))
     // A newsletter service's list has no column for the yes: whoever is on it has agreed.

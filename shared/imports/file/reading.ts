@@ -11,6 +11,8 @@ export const answersTo = {
   'telling-columns': ['none'],
   twice: ['once'],
   'same-code': ['once', 'each'],
+  'one-code': ['first'],
+  'price-of': ['each', 'row'],
   'shared-address': ['first'],
   'odd-details': ['notes'],
   subscribed: ['yes', 'unknown'],
@@ -29,7 +31,7 @@ export const answersTo = {
   'early-time': ['pm', 'am'],
   'other-time': ['moved', 'further'],
   'other-day': ['further', 'moved'],
-  'later-file': ['whole', 'adds'],
+  'later-file': ['whole', 'all', 'adds'],
   cancelled: ['no-seat'],
   unpaid: ['reservations'],
   'no-price': ['free'],
@@ -101,6 +103,7 @@ export type RejectionReason =
   | 'no-code'
   | 'no-time'
   | 'date'
+  | 'weekday'
   | 'time-order'
   | 'no-balance'
   | 'only-for'
@@ -166,11 +169,14 @@ export class Reading {
       named,
       usual,
       own = answersTo[id],
+      isInDoubt = mustBeAnswered.includes(id),
     }: {
       about?: string | undefined
       named?(): [string, string][]
       usual?: string | undefined
       own?: readonly string[] | undefined
+      /** The file speaks against the usual answer, so somebody must give one. */
+      isInDoubt?: boolean
     },
   ): Question {
     const key = about ? `${id}:${about.toLowerCase().replace(/[\s,=]+/g, '-')}` : id
@@ -179,7 +185,7 @@ export class Reading {
       const further = named?.() ?? []
       const answers = [...own, ...further.map(([answer]) => answer)]
       const chosen = answers.find(one => one === (this.given[key] ?? this.given[id]))
-      const isOpen = !chosen && mustBeAnswered.includes(id)
+      const isOpen = !chosen && isInDoubt
       question = {
         id,
         key,

@@ -1,7 +1,7 @@
 import { joined } from '../../base/folded'
 import { currency as currencyCode, typedMinor } from '../../base/money'
 import type { Kind } from '../entries'
-import { type DateOrder, hasTime, instantIn } from './dates'
+import { type DateOrder, fitsWeekday, hasTime, instantIn } from './dates'
 import type { Field } from './fields'
 import { type Reading, Rejection } from './reading'
 
@@ -100,6 +100,7 @@ export class Row<K extends Kind> {
     const { timeZone } = this.reading.house
     const day = hasTime(cell) ? cell : cell.replace(/[ T]00:00(:00(\.0+)?)?$/, '')
     const instant = instantIn(day, this.order, timeZone, usualTime)
+    if (instant && !fitsWeekday(day, this.order)) throw new Rejection('weekday', cell)
     if (instant) return instant
     throw new Rejection(instantIn(day, this.order, timeZone, '12:00') ? 'no-time' : 'date', cell)
   }
@@ -117,7 +118,11 @@ export interface Reader<K extends Kind, Entry> {
   dates: Field<K>[]
   sums?: Field<K>[]
   /** @param column gives all filled cells of a field */
-  begin(reading: Reading, column: (field: Field<K>) => string[]): (row: Row<K>) => Entry | undefined
+  begin(
+    reading: Reading,
+    column: (field: Field<K>) => string[],
+    rows: readonly Row<K>[],
+  ): (row: Row<K>) => Entry | undefined
   /** Sees all entries at the end, and puts them in the order in which the house must get them. */
   finish?<Read extends { entry: Entry }>(rows: Read[], reading: Reading): Read[]
 }

@@ -285,3 +285,12 @@ it('reads a tick as a yes and “unknown” as no answer, and keeps the county',
     { consents: undefined },
   ])
 })
+
+it('takes a customer’s state for a no where it is one', () => {
+  const { entries } = read(
+    'Name,Newsletter,No emails,Status\nA Roe,Y,Y,Active\nB Roe,Y,,Deceased\nC Roe,Y,,Lapsed\n',
+  )
+  expect(entries).toMatchObject(
+    [false, false, true].map(isGiven => ({ consents: { newsletter: { isGiven } } })),
+  )
+})

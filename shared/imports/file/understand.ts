@@ -66,14 +66,15 @@ export function understand(
   for (const name of table.otherSheets) reading.ask('sheets', name)
   const order = dateOrder(reading, reader.dates.flatMap(column), answers)
   checkSums(reading, table.rows, sums, reader.sums?.flatMap(field => columns.get(field) ?? []) ?? [])
-  const read = reader.begin(reading, column)
+  const byField = rows.map(({ cells }) => new Row(cells, columns, reading, order))
+  const read = reader.begin(reading, column, byField)
   const taken: { entry: Entry; line: number }[] = []
   const rejected: Rejection[] = []
-  for (const row of missing.length > 0 ? [] : rows)
+  for (const [n, row] of missing.length > 0 ? [] : rows.entries())
     try {
       if (table.isCut && row === table.rows.at(-1)) throw new Rejection('cut')
       if (row.cells.length > match.length) throw new Rejection('more-cells', row.cells.at(-1))
-      const entry = read(new Row(row.cells, columns, reading, order))
+      const entry = byField[n] && read(byField[n])
       if (entry) taken.push({ entry: fitting(kind, entry), line: row.number })
     } catch (error) {
       if (!(error instanceof Rejection)) throw error

@@ -153,6 +153,7 @@ export const cancellingText: Catalogue['cancellingText'] = {
     places: { same: 'Dieselben Plätze', other: 'Andere Plätze' },
     wheelchair: place => `${place} ist ein Rollstuhlplatz`,
     book: when => `${when} buchen`,
+    hasThatDate: 'Die Bestellung hat diesen Termin schon',
     samePrice: 'Der Gast zahlt nichts dazu. Ist der Termin günstiger, kommt der Rest auf eine Geschenkkarte.',
     noDate:
       'Diese Produktion hat keinen anderen Termin im Verkauf. Eine Geschenkkarte gilt für jede Veranstaltung.',

@@ -53,6 +53,17 @@ export const questions: Words['questions'] = {
       each: 'Weitere Tickets: Einlass über den Namen oder nach einem Nachdruck',
     },
   },
+  'price-of': {
+    ask: n => `Mit mehreren Tickets und einem Preis: ${rows(n)}. Wofür gilt der Preis?`,
+    answers: { each: 'Für jedes Ticket', row: 'Für alle Tickets der Zeile' },
+  },
+  'one-code': {
+    ask: n => `Mit mehreren Tickets und einem Barcode: ${rows(n)}.`,
+    answers: {
+      first:
+        'Er öffnet die Bestellung und lässt einen Gast ein. Die anderen kommen über den Namen oder nach einem Nachdruck hinein',
+    },
+  },
   twice: {
     ask: n => `Mehrmals in der Datei: ${count(n)}.`,
     answers: { once: 'Sie werden einmal übernommen' },
@@ -126,7 +137,8 @@ export const questions: Words['questions'] = {
     ask: () =>
       'Eine frühere Datei hat Tickets gebracht. Was gilt, wenn einer ihrer Aufträge jetzt andere hat?',
     answers: {
-      whole: 'Diese Datei: Was ihr fehlt, ist storniert',
+      whole: 'Diese Datei gilt für ihre Vorstellungen: Was ihr davon fehlt, wird storniert',
+      all: 'Diese Datei gilt für alle kommenden Vorstellungen: Was ihr von so einer Bestellung fehlt, wird storniert',
       adds: 'Diese Datei fügt nur Tickets hinzu',
     },
   },
@@ -197,6 +209,7 @@ export const rejected: Words['rejected'] = {
   'no-code': () => 'Sie hat keinen Code.',
   'no-time': value => `„${value}“ hat keine Uhrzeit oder mehr als eine.`,
   date: value => (value ? `„${value}“ ist kein vollständiges Datum.` : 'Sie hat kein Datum.'),
+  weekday: value => `In „${value}“ passt der Wochentag nicht zum Datum.`,
   'time-order': value => `„${value}“ liegt auf der falschen Seite des Beginns.`,
   'no-balance': () =>
     'Das Guthaben ist leer. Tragen Sie ein, was auf der Karte übrig ist, auch wenn das 0 ist.',

@@ -167,6 +167,10 @@ export const importsText: Catalogue['importsText'] = {
     new: 'Neu',
     namesake: 'Neu, neben jemandem gleichen Namens',
     changed: 'Geändert oder ergänzt',
+    joins:
+      'Neu, in einer Bestellung, die ihre Tickets für eine Vorstellung behält, die dieser Datei fehlt. Wurde umgebucht, ändern Sie die Antwort unten',
+    'same-number':
+      'Neu, obwohl jemand mit anderem Namen diese Nummer hat. Ist es dieselbe Person, führen Sie beide danach zusammen',
     replaces: 'Diese bleiben, und ihre Aufträge verlieren die Tickets, die in dieser Datei fehlen',
     final: 'Schon hier; diese Zeile markiert die Liste als endgültig',
     same: 'Schon vorhanden',

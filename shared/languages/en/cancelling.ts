@@ -156,6 +156,7 @@ export const cancellingText = {
     places: { same: 'The same places', other: 'Other seats' },
     wheelchair: (place: string) => `${place} is a wheelchair place`,
     book: (when: string) => `Book ${when}`,
+    hasThatDate: 'The order has this date already',
     samePrice: 'The guest pays nothing more. If the date is cheaper, the rest goes on a gift card.',
     noDate: 'This production has no other date on sale. A gift card pays for any event.',
     noPlaces: 'No other date has such places. Give a gift card, and choose places at the counter.',

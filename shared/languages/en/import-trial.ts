@@ -44,6 +44,16 @@ export const questions: Questions = {
       each: 'Further tickets: they get in by name, or after a reprint',
     },
   },
+  'price-of': {
+    ask: n => `With several tickets and one price: ${rows(n)}. What is the price for?`,
+    answers: { each: 'For each ticket', row: 'For all tickets of the row' },
+  },
+  'one-code': {
+    ask: n => `With several tickets and one barcode: ${rows(n)}.`,
+    answers: {
+      first: 'It opens the order, and lets one guest in. The others get in by name, or after a reprint',
+    },
+  },
   twice: { ask: n => `In the file more than once: ${count(n)}.`, answers: { once: 'Each comes in once' } },
   'shared-address': {
     ask: n => `With the e-mail address of an earlier row: ${count(n)}.`,
@@ -112,7 +122,8 @@ export const questions: Questions = {
   'later-file': {
     ask: () => 'An earlier file has brought tickets. What if one of its orders has other tickets now?',
     answers: {
-      whole: 'This file is right: those that it lacks are cancelled',
+      whole: 'This file is right for its own performances: what it lacks of those is cancelled',
+      all: 'This file is right for all coming performances: whatever it lacks of such an order is cancelled',
       adds: 'This file only adds tickets',
     },
   },
@@ -183,6 +194,7 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
   'no-code': () => 'It has no code.',
   'no-time': value => `“${value}” has no time of day, or more than one.`,
   date: value => (value ? `“${value}” is no whole date.` : 'It has no date.'),
+  weekday: value => `In “${value}”, the weekday does not fit the date.`,
   'time-order': value => `“${value}” lies on the wrong side of the start.`,
   'no-balance': () => 'Its balance is empty. Type what is left on the card, also if that is 0.',
   'only-for': value => `It is limited by “${value}”, which an import cannot keep. Make it under Vouchers.`,

@@ -174,6 +174,10 @@ export const importsText = {
     new: 'New',
     namesake: 'New, beside somebody of the same name',
     changed: 'Changed or completed',
+    joins:
+      'New, in an order that keeps its tickets for a performance which this file lacks. If they have moved, change the answer below',
+    'same-number':
+      'New, although somebody of another name has this number. If they are one, merge them afterwards',
     replaces: 'These stay, and their orders lose the tickets that this file lacks',
     final: 'Here already; this row marks the list as final',
     same: 'Here already',

@@ -342,6 +342,12 @@ it('moves or lessens an order that a later file has changed, unless that file on
   ])
   await house.imported('c.csv', file('B,,play,1/5,20'), '--answers', 'later-file=adds')
   expect(await held('B')).toHaveLength(3)
+  const moved = file('B,,next-2,1/1,20')
+  expect((await house.imported('d.csv', moved, '--trial')).said).toMatch(
+    /a performance which this file lacks.*: 1/,
+  )
+  await house.imported('d.csv', moved, '--answers', 'later-file=all')
+  expect(await held('B')).toEqual(['next-2 0'])
 })
 
 it('lets an old barcode follow a ticket that is collected alone, and keeps its price type and its cashier', async () => {

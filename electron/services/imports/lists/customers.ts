@@ -163,6 +163,7 @@ export async function customerShelf(
       if (!found) {
         const person = personKey(said.name)
         const isNamesake = under(' ', person).length > 0
+        const [numbered] = customers(under('#', oldId))
         const reach = isFree
           ? {}
           : { email: undefined, notes: [said.email, said.notes].filter(Boolean).join('\n').slice(0, 2_000) }
@@ -176,7 +177,13 @@ export async function customerShelf(
         const value = made<User>({ ...fresh, v: 1, role: 'customer', state: 'active' }, { importId, oldId })
         const held = newHeld(user.key(value.username), value)
         const write = saved(held, value, undefined, person)
-        return { fate: isNamesake ? 'namesake' : 'new', held, write: () => ({ ...write(), isFresh: true }) }
+        const fate = numbered ? 'same-number' : isNamesake ? 'namesake' : 'new'
+        return {
+          fate,
+          held,
+          here: numbered && entryOf(numbered.value),
+          write: () => ({ ...write(), isFresh: true }),
+        }
       }
       const held = keptOf(found)
       const had = held.value

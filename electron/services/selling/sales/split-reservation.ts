@@ -114,18 +114,21 @@ const dayMs = 86_400_000
 
 /**
  * The end of the new reservation. With a deposit the old one does not expire. The new one has no deposit and must have an
- * end, so it gets the start of its last performance. If that has begun or lasts for days, it gets the performance's end.
+ * end, so it gets the start of its first performance. If that has begun or lasts for days, it gets the performance's end. A renewal keeps
+ * its deadline, unless that has passed.
  */
 function keptUntil(state: ReplicaState, whole: Order, lines: readonly TicketLine[], nowMs: number): string {
   const { reservedUntil = whole.startedAt } = whole
-  if (depositedMinor(whole) === 0) return reservedUntil
+  const hasDeadline = lines.some(({ season }) => season?.isRenewal) && Date.parse(reservedUntil) > nowMs
+  if (depositedMinor(whole) === 0 || hasDeadline) return reservedUntil
   const ends = lines.map(({ eventId, eventStart }) => {
     const { start = eventStart, end } = state.houses.get(eventId)?.event?.value ?? {}
     const startMs = Date.parse(start)
     const endMs = end ? Date.parse(end) : startMs + dayMs
     return startMs > nowMs && endMs - startMs <= dayMs ? startMs : endMs
   })
-  return new Date(Math.max(Date.parse(reservedUntil), ...ends)).toISOString()
+  const firstMs = Math.min(...ends.filter(endMs => endMs > nowMs))
+  return new Date(Math.max(Date.parse(reservedUntil), Number.isFinite(firstMs) ? firstMs : 0)).toISOString()
 }
 
 /** The reservation without these tickets, and the bill of these tickets alone. Each keeps its discount and fee. */

@@ -103,7 +103,7 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
       const act = acts.find(({ key }) => key === chord && !(key === 'Delete' && isTyping()))
       const isIdleEnter = chord === 'Enter' && focusPlace(document.activeElement) === 'page'
       const isCounterKey =
-        !isLocked && !act && !opened && (isIdleEnter || /^(F[1-9]|F10|Ctrl\+Z)$/.test(chord))
+        !isLocked && !act && !opened && (isIdleEnter || /^(F[1-9]|F10|Ctrl\+[DZ])$/.test(chord))
       setIdleKey(isCounterKey ? ordersText.actFirst : act?.whyNot && whyNotText(act.whyNot))
       if (act) {
         event.preventDefault()

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { useLocation } from 'wouter'
 import { calledOffMinor, unplaced } from '#shared/cancelling/called-off'
-import { isSamePlace } from '#shared/orders/order-rules'
+import { isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { useTimeZone } from '../../../stores/terminal'
 import { placesBySection } from '../../../till/rules/row-seats'
 import { terminal } from '../../../transport'
@@ -60,7 +60,9 @@ export function OtherDateForm({ view: { order, losses }, onLeave }: ActFormProps
   const { answer, state } = useRead(() => terminal.cancelling.otherDates(loss), lostIn)
   const [chosenId, setChosenId] = useState<string>()
   const [day, setDay] = useState('')
-  const dates = (answer?.dates ?? []).flatMap(({ eventId: value, start, places, seats }) =>
+  const isHad = (date: { eventId: string }) => keptLines(order).some(line => line.eventId === date.eventId)
+  const inTurn = (answer?.dates ?? []).toSorted((a, b) => Number(isHad(a)) - Number(isHad(b)))
+  const dates = inTurn.flatMap(({ eventId: value, start, places, seats }) =>
     places === 'none'
       ? []
       : {
@@ -68,6 +70,7 @@ export function OtherDateForm({ view: { order, losses }, onLeave }: ActFormProps
           day: Number(dayKey(start, timeZone).slice(-2)),
           label: `${shortDay(start, timeZone)} ${timeOfDay(start, timeZone)}`,
           hint: [
+            ...(isHad({ eventId: value }) ? [text.hasThatDate] : []),
             ordersText.tickets(seats.length),
             `${text.places[places]}: ${placesBySection(seats)}`,
             ...seats.flatMap(seat => (seat.isWheelchair ? text.wheelchair(seat.placeLabel) : [])),

@@ -1,5 +1,5 @@
 import { HandHeart } from 'lucide-react'
-import { useState } from 'react'
+import { useRef, useState } from 'react'
 import { amountText, typedMinor, typedPrice } from '#shared/base/money'
 import { isOddChange } from '#shared/drawers/plausible'
 import { useTerminal } from '../../../stores/terminal'
@@ -8,6 +8,7 @@ import { unlessDoubtful } from '../../../ui/doubt'
 import { MoneyField } from '../../../ui/money-field'
 import { basketText, formatMoney } from '../../../ui/text'
 import { usePageKeys } from '../../../ui/use-page-keys'
+import { KeepsTyped } from '../../selling/basket/keeps-typed'
 import { clearDigits, useDesk } from '../../selling/desk'
 
 const text = basketText.goods
@@ -26,11 +27,19 @@ export function DonationRow({ currency, dueMinor, donationMinor, onDonation }: D
   /** The sum in the field, while that is open. */
   const [typed, setTyped] = useState<string>()
   const typedNow = typed?.trim() ? typedPrice(typed.trim(), currency) : 0
+  const isUsual = (minor: number | undefined) =>
+    minor !== undefined && (minor === donationMinor || !isOddChange(minor, currency))
+  const field = useRef<HTMLDivElement>(null)
+  /** A usual sum counts at once, so that the next key or click can take the money. */
+  function type(sum: string) {
+    setTyped(sum)
+    const minor = typedPrice(sum.trim(), currency)
+    onDonation(minor && !isOddChange(minor, currency) ? minor : 0)
+  }
   function take(minor: number, correct = () => setTyped('')) {
     setTyped(undefined)
-    const isOdd = minor !== donationMinor && isOddChange(minor, currency)
     unlessDoubtful(
-      isOdd && text.largeDonation(formatMoney(minor, currency)),
+      !isUsual(minor) && text.largeDonation(formatMoney(minor, currency)),
       () => onDonation(minor),
       correct,
     )
@@ -56,22 +65,24 @@ export function DonationRow({ currency, dueMinor, donationMinor, onDonation }: D
       </Button>
     )
   return (
-    <MoneyField
-      name="donation"
-      label={text.donation}
-      currency={currency}
-      autoFocus
-      value={typed}
-      error={typedNow === undefined ? text.noDonation : undefined}
-      onValue={setTyped}
-      onBlur={() => typedNow === undefined || take(typedNow)}
-      onKeyDown={event => {
-        if (event.key !== 'Enter') return
-        // This Enter ends the field, and the next one takes the money.
-        event.preventDefault()
-        event.stopPropagation()
-        if (typedNow !== undefined) take(typedNow)
-      }}
-    />
+    <div ref={field}>
+      <MoneyField
+        name="donation"
+        label={text.donation}
+        currency={currency}
+        autoFocus
+        value={typed}
+        error={typedNow === undefined ? text.noDonation : undefined}
+        onValue={type}
+        onKeyDown={event => {
+          if (event.key !== 'Enter') return
+          // This Enter ends the field, and the next one takes the money.
+          event.preventDefault()
+          event.stopPropagation()
+          if (typedNow !== undefined) take(typedNow)
+        }}
+      />
+      {!isUsual(typedNow) && <KeepsTyped form={field} />}
+    </div>
   )
 }

@@ -3,10 +3,12 @@ import { csvFile, csvText } from '#shared/base/csv'
 import { surnameFirst } from '#shared/customers/surname'
 import type { SeasonFigures, Subscriber } from '#shared/seasons/contract'
 import type { Package } from '#shared/seasons/package'
+import { timeZoneNow } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
+import { shortDay } from '../../../ui/dates'
 import { saveFile } from '../../../ui/documents'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { namePartOf } from '../../../ui/name-part'
@@ -140,13 +142,15 @@ export function PackagePage({
 }
 
 /** A subscriber's state, and what a manager may have to do about it. */
-const stateText = ({ state, email, hasOtherSeat, offer, hasBounced, seatsOf }: Subscriber) =>
+const stateText = ({ state, email, otherSeats = [], offer, hasBounced, seatsOf }: Subscriber) =>
   [
     text.figures[state],
     offer && text.offers[offer],
     hasBounced && text.marks.bounced,
     state === 'waiting' && !email && text.marks.noEmail,
-    hasOtherSeat && text.marks.otherSeat,
+    ...otherSeats.map(own =>
+      seasonsText.sale.oddNight(shortDay(own.eventStart, timeZoneNow()), named(own.placeLabel)),
+    ),
     seatsOf && text.marks.seatsOf(seatsOf),
   ]
     .filter(Boolean)

@@ -14,6 +14,7 @@ import { letGo } from '../letting-go'
 
 /** How many tickets, and how long they are held. */
 export function BasketHead({ bill, basket }: { bill: Bill; basket: OpenBasket | undefined }) {
+  const holders = new Set(basket?.lines.map(line => line.season?.holderId))
   const onlySeats = basket?.lines.every(isNumbered) === true && basket.lines.length === bill.ticketCount
   return (
     <header className="flex min-h-9 shrink-0 flex-wrap items-center gap-x-2 px-4">
@@ -22,9 +23,11 @@ export function BasketHead({ bill, basket }: { bill: Bill; basket: OpenBasket | 
           ? bill.goods.every(({ kind }) => kind === 'donation')
             ? basketText.goods.donation
             : basketText.goods.count(bill.goods.length)
-          : onlySeats
-            ? counterText.seats(bill.ticketCount)
-            : counterText.tickets(bill.ticketCount)}
+          : holders.size > 0 && !holders.has(undefined) && basket?.lines.length === bill.ticketCount
+            ? basketText.seasonTickets(holders.size)
+            : onlySeats
+              ? counterText.seats(bill.ticketCount)
+              : counterText.tickets(bill.ticketCount)}
       </h2>
       {basket ? (
         <HoldRing basket={basket} />

@@ -39,6 +39,7 @@ import { useCorrecting } from './correcting'
 import { CutShortStrips } from './cut-short/cut-short-strips'
 import { LastSaleStrip } from './last-sale-strip'
 import { LostAnswerCard } from './lost-answer-card'
+import { MoreToSell } from './more-to-sell'
 import { OpenPayments } from './open-payments'
 import { RestrictedViews } from './restricted-views'
 import { BasketTools, RecallButton } from './tools'
@@ -159,6 +160,7 @@ function EmptyBasket() {
       <div className="mt-3 grid justify-items-center gap-1.5">
         <BuyerButton />
         <GoodsButton />
+        <MoreToSell />
         <RecallButton />
       </div>
     </div>

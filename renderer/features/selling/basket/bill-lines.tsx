@@ -41,34 +41,36 @@ const seasonDatesIn = (line: BillLine) =>
 function GoodsLines({ bill: { goods, totalMinor, currency = '' } }: { bill: Bill }) {
   return (
     <ul className="divide-y divide-line border-line border-t">
-      {goodsRows(goods).map(({ line, count, sumMinor }) => {
-        const { changeOfMinor: cashMinor } = line
-        const isStale = cashMinor !== undefined && cashMinor !== totalMinor
-        const change =
-          cashMinor &&
-          basketText.goods[isStale ? 'changeStale' : 'changeKept'](formatMoney(cashMinor, currency))
-        return (
-          <Line
-            key={`${line.articleId} ${line.code} ${line.priceMinor}`}
-            tile={`${count}×`}
-            tileLook="bg-accent-soft text-accent"
-            title={goodsName(line)}
-            detail={
-              line.code ??
-              (change || undefined) ??
-              (line.kind === 'donation' && count === 1
-                ? ''
-                : basketText.goods.each(formatMoney(line.priceMinor, currency)))
-            }
-            isWarning={isStale}
-            name={goodsName(line)}
-            totalMinor={sumMinor}
-            currency={currency}
-            isGoing={false}
-            onRemove={() => takeGoodsAway(line)}
-          />
-        )
-      })}
+      {[false, true]
+        .flatMap(isChange => goodsRows(goods.filter(own => isChange === 'changeOfMinor' in own)))
+        .map(({ line, count, sumMinor }) => {
+          const { changeOfMinor: cashMinor } = line
+          const isStale = cashMinor !== undefined && cashMinor !== totalMinor
+          const change =
+            cashMinor &&
+            basketText.goods[isStale ? 'changeStale' : 'changeKept'](formatMoney(cashMinor, currency))
+          return (
+            <Line
+              key={`${line.articleId} ${line.code} ${line.priceMinor} ${cashMinor}`}
+              tile={`${count}×`}
+              tileLook="bg-accent-soft text-accent"
+              title={goodsName(line)}
+              detail={
+                line.code ??
+                (change || undefined) ??
+                (line.kind === 'donation' && count === 1
+                  ? ''
+                  : basketText.goods.each(formatMoney(line.priceMinor, currency)))
+              }
+              isWarning={isStale}
+              name={goodsName(line)}
+              totalMinor={sumMinor}
+              currency={currency}
+              isGoing={false}
+              onRemove={() => takeGoodsAway(line)}
+            />
+          )
+        })}
     </ul>
   )
 }

@@ -4,6 +4,7 @@ import { controlLook } from '../../../ui/field'
 import { basketText, counterText } from '../../../ui/text'
 import { useOwnKeys } from '../../../ui/use-own-keys'
 import { closeTool } from './basket-tool'
+import { KeepsTyped } from './keeps-typed'
 
 /**
  * A one-line form to type or scan into. Esc closes it; Enter submits it wherever the focus is. Refused text stays in
@@ -58,6 +59,7 @@ export function LineForm(props: {
           </Button>
         </span>
       </label>
+      {text.trim() !== '' && !problem && !busy && <KeepsTyped form={root} />}
       <div className="flex items-center justify-between gap-2">
         {problem ? (
           <p role="alert" className="line-clamp-3 text-danger text-meta [overflow-wrap:anywhere]">

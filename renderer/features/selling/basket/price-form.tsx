@@ -15,6 +15,7 @@ import { useFormAction } from '../../../ui/use-form-action'
 import { useOwnKeys } from '../../../ui/use-own-keys'
 import { useDesk } from '../desk'
 import { closeTool } from './basket-tool'
+import { KeepsTyped } from './keeps-typed'
 
 const text = basketText.price
 
@@ -97,6 +98,7 @@ export function PriceForm({ currency }: { currency: string }) {
       {supervisor.isNeeded && (
         <ApprovalFields {...supervisor.fields} error={checked && !failure ? problems.pin : undefined} />
       )}
+      {(reason !== '' || priceMinor !== 0) && !busy && <KeepsTyped form={root} />}
       <FormFoot failure={failure} onLeave={closeTool}>
         {isRepriced && (
           <Button size="touch" busy={busy} onClick={() => apply(undefined)}>

@@ -13,14 +13,18 @@ import { whereInWords } from '../seating/seating-words'
 import { Line } from './line'
 import { OpenRenewals } from './open-renewals'
 
+/** The heading names up to so many dates, so that the cashier can read them back. */
+const namedDates = 6
+
 /** A line for each season ticket, under the name of its package. */
 export function SeasonLines({ lines, currency }: { lines: TicketLine[]; currency: string }) {
   const tickets = seasonTicketsIn(lines)
-  const headingOf = ([first, ...more]: Dates) =>
-    `${seasonNameOf(first)} · ${seasonsText.fixed(more.length + 1)}`
+  const timeZone = useTimeZone()
+  const headingOf = (dates: Dates) =>
+    `${seasonNameOf(dates[0])} · ${dates.length > namedDates ? seasonsText.fixed(dates.length) : dates.map(own => shortDay(own.eventStart, timeZone)).join(', ')}`
   const packages = [...new Set(tickets.map(headingOf))].map(heading => (
     <div key={heading}>
-      <h3 className="truncate border-line border-y bg-sunken px-4 py-0.5 font-[550] text-ink-soft text-meta">
+      <h3 className="wrap-anywhere border-line border-y bg-sunken px-4 py-0.5 font-[550] text-ink-soft text-meta">
         {heading}
       </h3>
       <ul className="divide-y divide-line">

@@ -15,6 +15,7 @@ import { failureSentence } from '../../../ui/text/failures'
 import { useFormAction } from '../../../ui/use-form-action'
 import { useOwnKeys } from '../../../ui/use-own-keys'
 import { closeTool } from '../basket/basket-tool'
+import { KeepsTyped } from '../basket/keeps-typed'
 import { addGoods } from './acts'
 
 const text = basketText.goods
@@ -71,6 +72,7 @@ export function GiftSaleForm({ currency }: { currency: string }) {
           onValue={setCode}
         />
       </div>
+      {amount + printed !== '' && !busy && <KeepsTyped form={root} />}
       <FormFoot
         failure={state.status === 'failed' ? failureSentence(state.failure) : undefined}
         onLeave={closeTool}

@@ -88,7 +88,10 @@ export function Instead({
   const tender = typedTender(typed, cardMinor, currency, spareMinor)
   const money = (minor: number) => formatMoney(minor, currency)
   const missingMinor = inCash(cardMinor, currency) - spareMinor
-  const cash = useCashKeys(currency, [keyOf('reserve'), keyOf('invoice'), keyOf('putAside')])
+  const cash = useCashKeys(
+    currency,
+    (['reserve', 'invoice', 'putAside', 'donation', 'goods', 'voucher', 'reprice'] as const).map(keyOf),
+  )
   const payCash = () => {
     if (tender.says !== 'enough' || !cash.isMeant()) return
     const { tenderedMinor, changeMinor } = tender

@@ -8,12 +8,13 @@ import { orderFinder } from './orders'
 import { dated, type Meant, performanceFinder, performanceSaid } from './performances'
 import { type SeatSaid, seatOnPlan, seatsLike, seatsSaid, seatText } from './seats'
 import { stateOf } from './state'
+import { sumFinder } from './sums'
 
 type Sold = Entry<'tickets'>
 type TicketRow = Row<'tickets'>
 
 const articles =
-  /\b(program(me|mheft)?s?|merch\w*|shirt|parking|drinks?|donation|spende|fees?|gebuhr|shipping|postage|versand)\b/
+  /\b(program(me|mheft)?s?|merch\w*|shirt|parking|drinks?|donation|spende|fees?|gebuhr|shipping|postage|versand|levy|ice cream|wine|prosecco|membership|gift (card|voucher)|insurance)\b/
 
 const codesIn = (cell: string) => cell.split(/[,;|]\s*|\n/).filter(Boolean)
 
@@ -21,7 +22,12 @@ export const ticketReader: Reader<'tickets', Sold> = {
   dates: ['start', 'soldAt'],
   sums: ['price', 'total', 'paidSum'],
 
-  begin(reading, column) {
+  begin(reading, column, rows) {
+    const sumOf = sumFinder(reading, rows)
+    /** The names of the prices that rows with a seat have. */
+    const seatedPrices = new Set(
+      rows.filter(row => /\d/.test(row.text('seat') ?? '')).map(row => row.text('priceName')),
+    )
     const performanceOf = performanceFinder(reading)
     const asPrinted = printedCodes(reading, column('barcode').flatMap(codesIn))
     const orderOf = orderFinder(reading)
@@ -40,8 +46,10 @@ export const ticketReader: Reader<'tickets', Sold> = {
       const seats = seatsSaid(row)
       if (!row.count('quantity')) sale.tickets = Math.max(seats.length, codes.length, 1)
       Object.assign(sale, sumOf(row, sale.tickets, meant.currency))
+      const hasOneCode = codes.length === 1 && sale.tickets > 1
+      if (hasOneCode) reading.ask('one-code', codes[0] ?? '')
       if (
-        [seats, codes].some(({ length }) => length > 0 && length !== sale.tickets) ||
+        [seats, hasOneCode ? [] : codes].some(({ length }) => length > 0 && length !== sale.tickets) ||
         sale.tickets > ticketsInRow
       )
         throw new Rejection('counts', String(sale.tickets))
@@ -71,7 +79,13 @@ export const ticketReader: Reader<'tickets', Sold> = {
       if (seats.length > 0 && !isOnPlan && meant.areas.length > 0) reading.ask('no-plan', shown)
       const anywhere = isOnPlan
         ? {}
-        : areaFor(reading, meant, row.text('area') ?? (seats[0] ? undefined : row.text('seat')), priceName)
+        : areaFor(
+            reading,
+            meant,
+            row.text('area') ?? (seats[0] ? undefined : row.text('seat')),
+            priceName,
+            seatedPrices.size > 0 && !seatedPrices.has(row.text('priceName')),
+          )
       if (!anywhere) {
         const article = [priceName, row.text('total') ?? row.text('paidSum') ?? row.text('price')]
           .filter(Boolean)
@@ -183,17 +197,6 @@ export const ticketReader: Reader<'tickets', Sold> = {
   },
 }
 
-/** What the house has kept for a row. `price` is for one ticket, and `total` for all. */
-function sumOf(row: TicketRow, tickets: number, usual?: string) {
-  const currency = row.currency(row.text('price') ?? row.text('total') ?? row.text('paidSum'), usual)
-  const [price, given, paidSoFar, outstanding = 0, refunded = 0] = (
-    ['price', 'total', 'paidSum', 'outstanding', 'refunded'] as const
-  ).map(field => row.minor(field, currency))
-  const total = given ?? (paidSoFar === undefined ? undefined : paidSoFar + outstanding || undefined)
-  const paid = price !== undefined && (tickets === 1 || total === undefined) ? price * tickets : (total ?? 0)
-  return { minor: Math.max(0, paid - refunded), currency }
-}
-
 function agencyOf(reading: Reading, { agencies }: Meant): Sold['agency'] {
   if (agencies.length === 0 && !reading.isAnswered('seller')) return undefined
   const all = () => [...new Set(reading.house.performances.flatMap(own => own.agencies))]
@@ -224,12 +227,17 @@ function plan(
   return meant.is
 }
 
-/** Where the tickets of a row without a seat go. @returns undefined for an article, and no area for any free seat */
+/**
+ * Where the tickets of a row without a seat go.
+ * @param isUnlikeSeated other rows have seats, and none of them has this kind of price
+ * @returns undefined for an article, and no area for any free seat
+ */
 function areaFor(
   reading: Reading,
   { areas }: Meant,
   area: string | undefined,
   priceName = '',
+  isUnlikeSeated = false,
 ): { areaId?: string | undefined } | undefined {
   const standing = areas.filter(({ sectionId }) => !sectionId)
   // `Gallery bench` has the name of the gallery in it too, so the longest name counts.
@@ -239,13 +247,14 @@ function areaFor(
     )
     .filter(({ name }) => name && [area ?? '', priceName].some(text => joined(text).includes(name)))
     .sort((a, b) => b.name.length - a.name.length)
-  const isArticle = !named && articles.test(folded(priceName))
+  const isArticle = !named && articles.test(folded(`${priceName} ${area ?? ''}`))
   const sure = named ?? (areas.length === 1 && !isArticle ? standing[0] : undefined)
   if (sure || areas.length === 0) return { areaId: sure?.areaId }
   const { answer } = reading.askAbout('no-seat', '', {
     about: area ?? priceName,
     own: standing.length < areas.length ? undefined : ['note'],
     named: () => standing.map(own => [own.areaId, own.name || priceName]),
+    isInDoubt: isUnlikeSeated && !isArticle && standing.length === 0,
     usual: isArticle ? 'note' : (standing[0]?.areaId ?? 'free'),
   })
   return answer === 'note' ? undefined : { areaId: standing.find(own => own.areaId === answer)?.areaId }

@@ -36,8 +36,11 @@ export function orderFinder(reading: Reading) {
     }
     const order = orders.get(key) ?? { key, number, at, notes: row.all('notes').join(' ') || undefined }
     order.buyer ??= buyerIn()
-    if (reading.house.hasOldTickets && (number || order.buyer))
-      order.isWhole ??= reading.ask('later-file', '') === 'whole' && !lacking.has(number)
+    if (reading.house.hasOldTickets && (number || order.buyer) && order.isWhole === undefined) {
+      const answer = reading.ask('later-file', '')
+      order.isWhole = answer !== 'adds' && !lacking.has(number)
+      order.hasAllDates = answer === 'all'
+    }
     orders.set(key, order)
     return order
   }

@@ -36,7 +36,12 @@ function eachIn(cell: string, hasRow: boolean): string[] {
   const count = Number(to) - Number(from) + 1
   if ((hasRow || row) && count > 1 && count <= rangeAtMost)
     return Array.from({ length: count }, (_, n) => `${row}${Number(from) + n}`)
-  const [first = '', ...more] = cell.split(/ ?[,;+&] ?| and | und /)
+  // In `D5/6` the numbers follow each other. In `3/12` the first is the row.
+  const numbers = cell.split('/').map(part => Number(/\d+$/.exec(part.trim())?.[0]))
+  const areNeighbours = numbers.slice(1).every((own, n) => [1, 2].includes(own - (numbers[n] ?? 0)))
+  const [first = '', ...more] = cell.split(
+    areNeighbours ? / ?[,;+&/] ?| and | und / : / ?[,;+&] ?| and | und /,
+  )
   const ofFirst = /^[a-z]{1,2}(?= ?\d)/i.exec(first)?.[0] ?? ''
   const parts = [first, ...more.map(part => (/^\d/.test(part) ? ofFirst + part : part))]
   return parts.every(part => (hasRow ? /^\d+[a-z]?$/i : /^[a-z]{1,2} ?\d+[a-z]?$/i).test(part))
@@ -59,6 +64,9 @@ export function seatsSaid(row: Row<'tickets'>): SeatSaid[] {
       .filter(word => word.toLowerCase().replace(fillers, ''))
     const seat = words.pop() ?? ''
     const said = words.pop() ?? ''
+    // `E10-2` is no seat 2 in a row 10.
+    if (area && words.some(word => word.length < 3 && !folded(area).split(' ').includes(folded(word))))
+      throw new Rejection('no-seat', cell)
     const seatId = each.length === 1 ? row.text('seatId') : undefined
     return { area: area || words.join(' '), row: label ?? said, seat, seatId }
   })

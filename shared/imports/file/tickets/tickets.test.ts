@@ -258,3 +258,28 @@ it('asks whether a second standing row with the same barcode is a further ticket
     { performance: 'gig', tickets: [{ code: undefined }] },
   ])
 })
+
+it('asks what a price is for where it grows with the seats, and gives a booking’s one barcode to its first ticket', () => {
+  const lines = [
+    'Event,Seats,Price,Barcode',
+    'Salt Road,F1-F4,88,77',
+    'Salt Road,F5/6,44,',
+    'Salt Road,F9,22,',
+  ]
+  expect(read(lines).asked).toMatchObject({ 'price-of': 'open', 'one-code': 'first' })
+  const tickets = read(lines, { 'price-of': 'row' }).entries.flatMap(own => own.tickets)
+  expect(tickets.map(own => own.priceMinor)).toEqual(Array(7).fill(22_00))
+  expect(tickets.flatMap(own => own.code ?? [])).toEqual(['77'])
+})
+
+it('guesses no seat, no weekday and no place for what may be an article, and goes by a line’s total', () => {
+  const { reasons, asked, entries } = read([
+    'Event,Date,Section,Seat,Type,Price,Line total',
+    'Salt Road,Sat 27.03.2027 19:30,Stalls,F1,Adult,20,10',
+    'Salt Road,Fri 27.03.2027 19:30,Stalls,F2,Adult,20,20',
+    'Salt Road,27.03.2027 19:30,Stalls,F3-2,Adult,20,20',
+    'Salt Road,27.03.2027 19:30,,,Cushion,2,2',
+  ])
+  expect(reasons).toEqual(['3 weekday', '4 no-seat'])
+  expect([asked['no-seat:cushion'], entries[0]?.tickets[0]?.priceMinor]).toEqual(['open', 10_00])
+})

@@ -61,6 +61,7 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
   donations: 'Spenden',
   donationsLeft: 'Gespendete Erstattungen',
   donationsBack: 'Spenden zurück',
+  ontoGiftCards: 'Auf Geschenkkarten erstattet',
   byGiftCard: 'Mit Geschenkkarten bezahlt',
   received: 'Geldeingang',
   discounts: amount => `Nach Rabatten von ${amount}.`,

@@ -109,6 +109,7 @@ export const actsText = {
   untilQuick: { hour: 'Eine Stunde länger', tonight: 'Bis eine Stunde vor Beginn', day: 'Einen Tag länger' },
   soldByAgency: agency =>
     `${agency} hat das Geld für diese Bestellung eingenommen und schuldet es dem Haus auch nach dieser Erstattung. Erstattet ${agency} selbst, importieren Sie stattdessen die Liste.`,
+  insteadOf: seat => `statt ${seat}`,
   restKept: (minor, currency) => `Die übrigen ${formatMoney(minor, currency)} bleiben im Ticketumsatz.`,
   feesKept: (minor, currency) => `Gebühren von ${formatMoney(minor, currency)} werden einbehalten.`,
   asPaid: 'Wie bezahlt',

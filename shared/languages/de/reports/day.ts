@@ -138,7 +138,8 @@ export const dayPageText: Catalogue['dayPageText'] = {
     cash: 'Bar',
     cards: 'Kartenzahlungen',
     other: 'Sonstige',
-    byGiftCard: sum => `Daneben wurden ${sum} mit Geschenkkarten bezahlt. Die Schichten unten enthalten das.`,
+    byGiftCard: sum =>
+      `Daneben Geschenkkarten, abzüglich der Erstattungen darauf: ${sum}. Die Schichten unten enthalten das.`,
     difference: 'Kassendifferenz',
   },
   alone: { title: 'Ohne Aufsicht', refund: number => `Erstattung, ${number}`, cashOut: 'Entnahme' },

@@ -251,9 +251,10 @@ export const reportsText: Catalogue['reportsText'] = {
     donations: (left, all) =>
       `Das ganze Haus hat in diesem Zeitraum ${all} an Spenden. Davon sind ${left} gespendete Erstattungen.`,
     refundsDonated: 'Gespendete Erstattungen',
-    spent: sum => `Mit Geschenkkarten und Gutscheinen wurden ${sum} bezahlt. Das ist kein neues Geld.`,
+    spent: sum =>
+      `Geschenkkarten und Gutscheine, abzüglich der Erstattungen darauf: ${sum}. Das ist kein neues Geld.`,
     gifts: (spent, left) =>
-      `Von allen Geschenkkarten im Zeitraum eingelöst: ${spent}. Guthaben an dessen Ende: ${left}.`,
+      `Von allen Geschenkkarten im Zeitraum eingelöst, abzüglich der Erstattungen darauf: ${spent}. Guthaben an dessen Ende: ${left}.`,
   },
   cards: {
     types: 'Erlös nach Sparte',

@@ -5,6 +5,8 @@ export const basketText: Catalogue['basketText'] = {
   tools: 'Werkzeuge des Warenkorbs',
   extend: 'Verlängern',
   voucher: 'Rabatt',
+  notEntered: 'Das ist noch nicht übernommen. Enter übernimmt es, Esc verwirft es.',
+  seasonTickets: n => counted(n, 'Abo', 'Abos'),
   voucherCode: 'Gutschein- oder Rabattcode',
   voucherHint: 'Scannen, oder eingeben und Enter drücken',
   apply: 'Einlösen',

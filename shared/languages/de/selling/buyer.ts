@@ -11,7 +11,6 @@ export const buyerText: Catalogue['buyerText'] = {
   found: 'Kunden',
   make: name => `Neuer Kunde „${name.length > 40 ? `${name.slice(0, 40)}…` : name}“`,
   nameFirst: 'Erst der Name, dann das Geld. Mit Esc verkaufen Sie ohne Namen.',
-  unsaved: 'Noch nicht gespeichert. Enter speichert diesen Kunden, Esc geht zurück.',
   newCustomer: 'Neuer Kunde',
   name: 'Name',
   nameMissing: 'Geben Sie den Namen ein.',

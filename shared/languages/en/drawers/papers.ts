@@ -62,6 +62,7 @@ export const drawerPaperText = {
   donations: 'Donations',
   donationsLeft: 'Refunds left as donations',
   donationsBack: 'Donations given back',
+  ontoGiftCards: 'Refunded onto gift cards',
   byGiftCard: 'Paid with gift cards',
   received: 'Money received',
   discounts: (amount: string) => `After discounts of ${amount}.`,

@@ -109,6 +109,7 @@ export const actsText = {
   untilQuick: { hour: 'One more hour', tonight: 'Until an hour before the start', day: 'One more day' },
   soldByAgency: (agency: string) =>
     `${agency} took the money for this order, and still owes it to the house after this refund. If ${agency} refunds the guest, import its list instead.`,
+  insteadOf: (seat: string) => `instead of ${seat}`,
   restKept: (minor: number, currency: string) =>
     `The other ${formatMoney(minor, currency)} stay in the ticket sales.`,
   feesKept: (minor: number, currency: string) => `Fees of ${formatMoney(minor, currency)} are kept.`,

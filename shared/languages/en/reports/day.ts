@@ -142,7 +142,8 @@ export const dayPageText = {
     cash: 'Cash',
     cards: 'Cards',
     other: 'Transfers and other',
-    byGiftCard: (sum: string) => `Beside this, gift cards paid ${sum}. The shifts below include that.`,
+    byGiftCard: (sum: string) =>
+      `Beside this, gift cards less the refunds onto them: ${sum}. The shifts below include that.`,
     difference: 'Cash difference',
   },
   alone: {

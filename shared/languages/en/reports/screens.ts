@@ -264,9 +264,10 @@ export const reportsText = {
     donations: (left: string, all: string) =>
       `The whole house has ${all} of donations in this period. Of that, guests left ${left} of their refunds.`,
     refundsDonated: 'Refunds left as donations',
-    spent: (sum: string) => `Gift cards and vouchers paid for ${sum}. That is no new money.`,
+    spent: (sum: string) =>
+      `Gift cards and vouchers, less the refunds onto them: ${sum}. That is no new money.`,
     gifts: (spent: string, left: string) =>
-      `Spent from all gift cards in this period: ${spent}. Left on them at its end: ${left}.`,
+      `Spent from all gift cards in this period, less the refunds onto them: ${spent}. Left on them at its end: ${left}.`,
   },
   cards: {
     types: 'Net sales by event type',

@@ -6,6 +6,8 @@ export const basketText = {
   extend: 'Extend',
 
   voucher: 'Discount',
+  notEntered: 'This is not entered yet. Enter takes it, and Esc drops it.',
+  seasonTickets: (n: number) => counted(n, 'season ticket'),
   voucherCode: 'Voucher or discount code',
   voucherHint: 'Scan it, or type it and press Enter',
   apply: 'Apply',

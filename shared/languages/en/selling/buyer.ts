@@ -10,7 +10,6 @@ export const buyerText = {
   found: 'Customers',
   make: (name: string) => `New customer “${name.length > 40 ? `${name.slice(0, 40)}…` : name}”`,
   nameFirst: 'The subscriber’s name comes before the cash. Esc sells without one.',
-  unsaved: 'Not saved yet. Enter saves this customer, and Esc goes back.',
   newCustomer: 'New customer',
   name: 'Name',
   nameMissing: 'Type the name.',

@@ -266,20 +266,36 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       replace(order, old, { eventId, areaId, slot, priceMinor, ...said })
     }
     if (matches.some(Boolean)) return { fate: 'changed' }
+    const [other] = entry.order.isWhole && !entry.order.hasAllDates ? onOtherDates(meant, turn) : []
+    if (other) {
+      here = await entryOf(other)
+      return { fate: 'joins' }
+    }
     const { name } = entry.agency ?? {}
     return { fate: name && seated.some(place => !places.isInQuota(place, name)) ? 'beyond-quota' : 'new' }
   }
 
-  /** Cancels what an earlier file had of an order, and this one lacks. @returns whether there was any */
-  async function cancelRest(entry: Sold, { eventIds }: Turn): Promise<boolean> {
-    const { family } = await familyOf(entry, '')
-    const rest = family.flatMap(order =>
-      order.elsewhere.tickets.flatMap(old =>
-        order.isOpen && !old.isCancelled && !matched.has(old) && eventIds.includes(old.eventId)
-          ? { order, old }
-          : [],
-      ),
+  /** The valid tickets of these orders that no row has meant so far. */
+  const unmatched = (those: Iterable<Known>): Match[] =>
+    [...those].flatMap(order =>
+      order.elsewhere.tickets.flatMap(old => (old.isCancelled || matched.has(old) ? [] : { order, old })),
     )
+
+  /** Those for coming performances that the file has no row for. */
+  const onOtherDates = (those: readonly Known[], { eventIds }: Turn) =>
+    unmatched(those.filter(own => own.isOpen)).filter(
+      ({ old: { eventId } }) =>
+        !eventIds.includes(eventId) &&
+        Date.parse(replica.state.houses.get(eventId)?.event?.value.start ?? '') > clock.now(),
+    )
+
+  /** Cancels what an earlier file had of an order, and this one lacks. @returns whether there was any */
+  async function cancelRest(entry: Sold, turn: Turn): Promise<boolean> {
+    const { family } = await familyOf(entry, '')
+    const rest = [
+      ...unmatched(family).filter(({ order, old }) => order.isOpen && turn.eventIds.includes(old.eventId)),
+      ...(entry.order.hasAllDates ? onOtherDates(family, turn) : []),
+    ]
     for (const { old } of rest) await places.load(old.eventId)
     return (await cancel(rest)).fate === 'changed'
   }
@@ -339,7 +355,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       }
       const due = turn.goesOn ? [] : [...drafts]
       const last = due.pop()
-      const verdict = { fate, refused, here: fate === 'changed' ? here : undefined }
+      const verdict = { fate, refused, here: fate === 'changed' || fate === 'joins' ? here : undefined }
       if (!last) return verdict
       drafts.clear()
       for (const draft of due) await turn.writeFirst({ write: () => write(draft) })
@@ -348,10 +364,11 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
 
     unlisted: eventIds =>
       Promise.all(
-        [...orders.byId.values()]
-          .filter(({ elsewhere }) => closing && elsewhere.agency === closing)
-          .flatMap(order => order.elsewhere.tickets.map(old => ({ order, old })))
-          .filter(({ old }) => !old.isCancelled && !matched.has(old) && eventIds.includes(old.eventId))
+        unmatched(orders.byId.values())
+          .filter(
+            ({ order, old }) =>
+              closing && order.elsewhere.agency === closing && eventIds.includes(old.eventId),
+          )
           .map(entryOf),
       ),
 

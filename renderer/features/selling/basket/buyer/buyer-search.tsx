@@ -11,6 +11,7 @@ import { buyerText } from '../../../../ui/text'
 import { failureSentence } from '../../../../ui/text/failures'
 import { useFormAction } from '../../../../ui/use-form-action'
 import { useOwnKeys } from '../../../../ui/use-own-keys'
+import { KeepsTyped } from '../keeps-typed'
 import { takeLanguageOf } from '../ticket-language'
 import { NewCustomerForm } from './new-customer-form'
 
@@ -108,6 +109,7 @@ export function BuyerSearch({ onClose }: { onClose(): void }) {
           {failureSentence(problem).what}
         </p>
       )}
+      {isListed && <KeepsTyped form={root} />}
       {isCash && (
         <p role="alert" className="mt-1 text-meta text-warn">
           {buyerText.nameFirst}

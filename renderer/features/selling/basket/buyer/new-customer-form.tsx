@@ -13,20 +13,8 @@ import { buyerText } from '../../../../ui/text'
 import { useAction } from '../../../../ui/use-action'
 import { keysWaitForForm } from '../../../../ui/use-form-action'
 import { useOwnKeys } from '../../../../ui/use-own-keys'
-import { keyOf } from '../../keys/keys'
+import { KeepsTyped } from '../keeps-typed'
 import { isPhoneOrEmpty, PhoneField } from './phone-field'
-
-const leaving = [
-  'card',
-  'split',
-  'gift',
-  'reserve',
-  'invoice',
-  'donation',
-  'goods',
-  'voucher',
-  'putAside',
-] as const
 
 /** Creates a customer from a name and optional contact details, after showing who else it might be. */
 export function NewCustomerForm(props: { name: string; onMade(customer: BuyerName): void; onBack(): void }) {
@@ -37,30 +25,12 @@ export function NewCustomerForm(props: { name: string; onMade(customer: BuyerNam
   const [email, setEmail] = useState('')
   const [phone, setPhone] = useState('')
   const [checked, setChecked] = useState(false)
-  /** What would drop the typed customer is stopped. */
-  const [isWarned, setWarned] = useState(false)
   const form = useOwnKeys<HTMLFormElement>({
-    ...Object.fromEntries(leaving.map(does => [keyOf(does), () => setWarned(true)])),
     Escape: onBack,
     Enter: () => form.current?.requestSubmit(),
     ArrowDown: () => focusChoice(form.current, 1),
     ArrowUp: () => focusChoice(form.current, -1),
   })
-  useEffect(() => {
-    function stop(event: MouseEvent) {
-      const button = event.target instanceof Element && event.target.closest('button')
-      if (
-        !button ||
-        form.current?.contains(button) ||
-        !form.current?.closest('aside, section')?.contains(button)
-      )
-        return
-      event.stopPropagation()
-      setWarned(true)
-    }
-    window.addEventListener('click', stop, { capture: true })
-    return () => window.removeEventListener('click', stop, { capture: true })
-  }, [form])
   const isNamed = name.trim() !== ''
   const isAddress = email.trim() === '' || newCustomer.shape.email.safeParse(email.trim()).success
   useEffect(() => form.current?.querySelector<HTMLInputElement>('[name=email]')?.focus(), [form])
@@ -120,11 +90,7 @@ export function NewCustomerForm(props: { name: string; onMade(customer: BuyerNam
         <PhoneField value={phone} onValue={setPhone} checked={checked} />
       </div>
       <CustomerChoices title={buyerText.likelyDoubles} customers={doubles} onChoose={onMade} />
-      {isWarned && (
-        <p role="alert" className="text-label text-warn">
-          {buyerText.unsaved}
-        </p>
-      )}
+      <KeepsTyped form={form} />
       <FailureCallout state={state} />
       <div className="grid grid-cols-[minmax(0,1fr)_auto] gap-1.5">
         <Button type="submit" kind="primary" size="touch" busy={busy} keys={buyerText.keys.enter}>

@@ -1,0 +1,47 @@
+import { type Reading, Rejection } from '../reading'
+import type { Row } from '../row'
+import { seatsSaid } from './seats'
+
+type TicketRow = Row<'tickets'>
+
+const currencyOf = (row: TicketRow, usual?: string) =>
+  row.currency(row.text('price') ?? row.text('total') ?? row.text('paidSum'), usual)
+
+/** Whether a file's prices, divided by the tickets of their rows, come to fewer different ones. */
+function looksLikeTotals(rows: readonly TicketRow[]): boolean {
+  const [whole, divided] = [new Set<number>(), new Set<number>()]
+  for (const row of rows)
+    try {
+      const minor = row.minor('price', currencyOf(row)) ?? 0
+      whole.add(minor)
+      divided.add(minor / (row.count('quantity') || seatsSaid(row).length || 1))
+    } catch (error) {
+      // The row is rejected when its turn comes.
+      if (!(error instanceof Rejection)) throw error
+    }
+  return divided.size < whole.size
+}
+
+/** Gives what the house has kept for a row. `total` is for all its tickets, and `price` for one, unless the manager says otherwise. */
+export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
+  let isInDoubt: boolean | undefined
+  const answers = new WeakMap<TicketRow, string>()
+  function isForEach(row: TicketRow, tickets: number): boolean {
+    isInDoubt ??= looksLikeTotals(rows)
+    const example = [row.text('order'), `${tickets} ×`, row.text('price')].filter(Boolean).join(' ')
+    if (!answers.has(row)) answers.set(row, reading.askAbout('price-of', example, { isInDoubt }).answer)
+    return answers.get(row) === 'each'
+  }
+  return (row: TicketRow, tickets: number, usual?: string) => {
+    const currency = currencyOf(row, usual)
+    const [price, given, paidSoFar, outstanding = 0, refunded = 0] = (
+      ['price', 'total', 'paidSum', 'outstanding', 'refunded'] as const
+    ).map(field => row.minor(field, currency))
+    const total = given ?? (paidSoFar === undefined ? undefined : paidSoFar + outstanding || undefined)
+    const paid =
+      price === undefined || (tickets !== 1 && total !== undefined)
+        ? (total ?? 0)
+        : price * (tickets > 1 && price > 0 && !isForEach(row, tickets) ? 1 : tickets)
+    return { minor: Math.max(0, paid - refunded), currency }
+  }
+}

@@ -127,6 +127,8 @@ export const ushersContract = {
       calledOff: z.array(verdict).optional(),
       /** The ticket for the typed seat was refunded or exchanged. */
       isSeatGivenBack: z.boolean().optional(),
+      /** The text is a barcode of another system. It is checked like a scan. */
+      isOldCode: z.boolean().optional(),
       more: z.boolean(),
     }),
   ),

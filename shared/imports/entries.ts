@@ -81,6 +81,8 @@ const sold = z.strictObject({
     at: instant.optional(),
     buyer: customer.optional(),
     notes: z.string().optional(),
+    /** What was paid of a reservation. It is only noted. */
+    paidMinor: amountMinor.optional(),
     /** The file has all that the order has of the file's performances. What an earlier file had beyond that is cancelled. */
     isWhole: z.boolean().optional(),
     /** That goes for the coming performances that the file lacks, too. */

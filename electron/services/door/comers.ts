@@ -108,6 +108,9 @@ export function byCode(list: DoorList, readings: readonly string[], served?: str
   return isFresh => [comerOf(isFresh)]
 }
 
+export const isOldCode = (list: DoorList, text: string): boolean =>
+  byOldCode(list, [text], undefined, false) !== undefined
+
 /** A ticket from another system has no signature, so only the list makes it valid. */
 function byOldCode(
   list: DoorList,

@@ -4,7 +4,7 @@ import { mayCall } from '#shared/users/roles'
 import type { SessionUser } from '#shared/users/session-contract'
 import { found } from '../../terminal/edit-record'
 import type { OutpostRoutes } from '../../terminal/outpost'
-import { byCode, byName, type Comers } from './comers'
+import { byCode, byName, type Comers, isOldCode } from './comers'
 import type { Knowledge, Wish } from './judge'
 import type { Performance } from './list/house'
 import type { Looks } from './looks'
@@ -93,7 +93,10 @@ export function doorRoutes(parts: DoorParts): OutpostRoutes<'door'> {
       looks.wake()
       return { isOvertaken: !isTakenBack }
     },
-    find: async ({ text }) => findParties(parts, list.hosting(requireOpen().choice.eventId), text),
+    find: async ({ text }) => ({
+      ...findParties(parts, list.hosting(requireOpen().choice.eventId), text),
+      ...(isOldCode(list, text) && { isOldCode: true }),
+    }),
     async open(choice, user) {
       requireStaff(user)
       const { eventId } = choice

@@ -91,8 +91,8 @@ export function doorsOf(list: DoorList, performance: Performance): string[] {
 export function findParties({ list, own }: Knowledge, performances: readonly Performance[], text: string) {
   const typed = joined(text)
   const seeks = seeker(text)
-  const isNamed = ({ name, number, oldNumber = '', oldPapers = [] }: ListedOrder) =>
-    [number, oldNumber, ...oldPapers.map(({ code }) => code)].some(own => own && joined(own) === typed) ||
+  const isNamed = ({ name, number, oldNumber = '' }: ListedOrder) =>
+    [number, oldNumber].some(own => own && joined(own) === typed) ||
     isTypedNumber(text, number) ||
     // A surname of two letters is found when it is typed whole.
     (name &&

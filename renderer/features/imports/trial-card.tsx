@@ -75,6 +75,9 @@ export function TrialCard({ understood, house, verdicts, rejected, onAnswer }: T
                     of={countOf(fates, fate)}
                   />
                 )}
+                {fate === 'kept' && found.kind === 'tickets' && (
+                  <p className="text-meta">{text.keptTickets}</p>
+                )}
               </details>
             ))}
           {sums.length > 0 && <p>{text.worth(sums.join(' + '))}</p>}

@@ -34,7 +34,7 @@ interface TrialViewProps {
 /** A file's columns on the left, and on the right what it would bring. */
 export function TrialView({ file, table, house, onLeave }: TrialViewProps) {
   const fileName = file.name
-  const choices = useChoices(table)
+  const choices = useChoices(table, house)
   const { columns, answers, seems } = choices
   const understood = useMemo(
     () => columns && understand(table, { ...columns, answers, fileName, house, nowMs: Date.now() }),

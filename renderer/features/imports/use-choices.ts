@@ -5,6 +5,7 @@ import { kindOf, type Match, matchOf } from '#shared/imports/file/columns'
 import { fieldsOf } from '#shared/imports/file/fields'
 import type { Answers } from '#shared/imports/file/reading'
 import type { Table } from '#shared/imports/file/table'
+import type { HouseTerms } from '#shared/imports/house-terms'
 
 const storageKey = 'ticketcd.import-columns'
 const rememberedAtMost = 20
@@ -18,7 +19,7 @@ const remembered = z.array(
 )
 
 /** These answers say nothing about the next file. */
-const ofOneFile = /^(sums|final|new-performances|performance)$/
+const ofOneFile = /^(sums|final|new-performances|performance|same-code)$/
 
 function earlier(): z.infer<typeof remembered> {
   try {
@@ -29,7 +30,7 @@ function earlier(): z.infer<typeof remembered> {
 }
 
 /** What a manager says of a file. This computer remembers the columns and the answers for the next file with the same headings. */
-export function useChoices(table: Table) {
+export function useChoices(table: Table, { performances }: HouseTerms) {
   const headings = table.headings.join('\n')
   const [seems] = useState(() => kindOf(table))
   const [last] = useState(() =>
@@ -44,7 +45,11 @@ export function useChoices(table: Table) {
     const kind = kinds.find(own => own === seems)
     return kind && { kind, match: matchOf(table, kind) }
   })
-  const [answers, setAnswers] = useState<Answers>(last?.answers ?? {})
+  const [answers, setAnswers] = useState((): Answers => {
+    // The lists of several agencies may look alike.
+    const hasSeveral = new Set(performances.flatMap(own => own.agencies)).size > 1
+    return { ...last?.answers, ...(hasSeveral && { seller: undefined }) }
+  })
   return {
     seems,
     columns,

@@ -11,6 +11,7 @@ export const answersTo = {
   'telling-columns': ['none'],
   twice: ['once'],
   'same-code': ['once', 'each'],
+  'short-codes': ['typed'],
   'one-code': ['first'],
   'price-of': ['each', 'row'],
   'shared-address': ['first'],

@@ -101,6 +101,7 @@ export const doorText: Catalogue['doorText'] = {
     label: 'Name oder Platz',
     hint: 'Drei Buchstaben eines Namens oder ein Platz wie F 12',
     nobody: 'Dazu steht niemand auf der Liste.',
+    oldCode: 'Das ist ein Barcode. Enter prüft ihn.',
     givenBack: 'Das Ticket für diesen Platz wurde zurückgegeben, und niemand hat ein neues.',
     more: 'Es gibt weitere. Tippen Sie weiter.',
     needsNoScan: 'Zählt als eingelassen',

@@ -38,7 +38,7 @@ export const questions: Words['questions'] = {
   'part-paid': {
     ask: n => `Weniger bezahlt als der Preis: ${rows(n)}. Was sind sie?`,
     answers: {
-      unpaid: 'Reservierungen: Tragen Sie ihre Anzahlungen danach hier ein',
+      unpaid: 'Reservierungen: Die Notiz der Bestellung nennt das Bezahlte',
       paid: 'Ganz bezahlt',
     },
   },
@@ -63,6 +63,10 @@ export const questions: Words['questions'] = {
       first:
         'Er öffnet die Bestellung und lässt einen Gast ein. Die anderen kommen über den Namen oder nach einem Nachdruck hinein',
     },
+  },
+  'short-codes': {
+    ask: n => `Mit einem Barcode aus weniger als sechs Zeichen: ${rows(n)}.`,
+    answers: { typed: 'Die Kasse hält so einen Scan für einen Betrag. Drücken Sie vorher Strg+K' },
   },
   twice: {
     ask: n => `Mehrmals in der Datei: ${count(n)}.`,

@@ -1,5 +1,5 @@
 import type { Catalogue } from '..'
-import { bytes, count, counted } from './format'
+import { bytes, count, counted, formatMoney } from './format'
 import { questions, rejected, rows } from './import-trial'
 
 const asList = 'Speichern Sie die Liste als CSV, XLSX oder ODS.'
@@ -11,6 +11,7 @@ export const importsText: Catalogue['importsText'] = {
   soldBefore: 'Vorher verkauft',
   oldOrder: number => `Alte Bestellung ${number}`,
   agencyOrder: (agency, number) => `Bestellung ${number} bei ${agency}`,
+  paidBefore: (minor, currency) => `${formatMoney(minor, currency)} wurden schon im alten System bezahlt`,
   nobody: 'ohne Namen',
   kinds: {
     customers: 'Kunden',
@@ -186,6 +187,8 @@ export const importsText: Catalogue['importsText'] = {
     `In einer früheren Liste verkauft, aber nicht in dieser endgültigen: ${counted(n, 'Ticket', 'Tickets')}`,
   unlistedNext:
     'Sie bleiben verkauft, und die Agentur schuldet sie. Hat sie storniert, ergänzen Sie die Tickets in der Datei mit dem Status „storniert“.',
+  keptTickets:
+    'Das Haus hat bei ihren Bestellungen erstattet, umgetauscht oder geändert. Hat die Datei recht, ändern Sie sie an der Kasse.',
   mayChange: 'Ihre Antworten oben können das noch ändern.',
   consent: (purpose, isGiven) => `${purpose}: ${isGiven ? 'ja' : 'nein'}`,
   purposes: {

@@ -100,6 +100,7 @@ export const doorText = {
     label: 'Name or seat',
     hint: 'Three letters of a name, or a seat such as F 12',
     nobody: 'Nobody on the list fits.',
+    oldCode: 'That is a barcode. Enter checks it.',
     givenBack: 'The ticket for this seat was given back, and nobody has a new one.',
     more: 'There are more. Type on.',
     needsNoScan: 'Counts as in',

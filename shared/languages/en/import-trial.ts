@@ -31,7 +31,7 @@ export const questions: Questions = {
   },
   'part-paid': {
     ask: n => `Paid less than the price: ${rows(n)}. What are they?`,
-    answers: { unpaid: 'Reservations: enter their deposits here afterwards', paid: 'Paid in full' },
+    answers: { unpaid: 'Reservations: each order’s note says what was paid', paid: 'Paid in full' },
   },
   'other-day': {
     ask: n => `The house has ${counted(n, 'performance')} of these productions on a day that the file lacks.`,
@@ -53,6 +53,10 @@ export const questions: Questions = {
     answers: {
       first: 'It opens the order, and lets one guest in. The others get in by name, or after a reprint',
     },
+  },
+  'short-codes': {
+    ask: n => `With a barcode of fewer than six characters: ${rows(n)}.`,
+    answers: { typed: 'The counter takes such a scan for a sum. Press Ctrl+K before you scan one' },
   },
   twice: { ask: n => `In the file more than once: ${count(n)}.`, answers: { once: 'Each comes in once' } },
   'shared-address': {

@@ -3,7 +3,7 @@ import type { Fate } from '../../imports/contract'
 import type { Kind } from '../../imports/entries'
 import type { Field } from '../../imports/file/fields'
 import type { ShopQuestion } from '../../imports/ticketcd'
-import { bytes, count, counted } from './format'
+import { bytes, count, counted, formatMoney } from './format'
 import { questions, rejected, rows } from './import-trial'
 
 const asList = 'Save the list as CSV, XLSX or ODS.'
@@ -30,6 +30,8 @@ export const importsText = {
   /** Begins the note of an imported order. */
   oldOrder: (number: string) => `Old order ${number}`,
   agencyOrder: (agency: string, number: string) => `Order ${number} at ${agency}`,
+  paidBefore: (minor: number, currency: string) =>
+    `${formatMoney(minor, currency)} was paid already, in the earlier system`,
   nobody: 'no name',
   kinds: {
     customers: 'Customers',
@@ -192,6 +194,8 @@ export const importsText = {
   unlisted: (n: number) => `Sold by an earlier list, but not in this final one: ${counted(n, 'ticket')}`,
   unlistedNext:
     'They stay sold, and the agency owes them. If it has cancelled them, add them to the file with the state “cancelled”.',
+  keptTickets:
+    'The house has refunded, exchanged or changed their orders. If the file is right, change these at the counter.',
   mayChange: 'Your answers above may change this.',
   consent: (purpose: string, isGiven: boolean) => `${purpose}: ${isGiven ? 'yes' : 'no'}`,
   purposes: { newsletter: 'News by e-mail', post: 'Post', telephone: 'Calls', presenters: 'Promoters' },

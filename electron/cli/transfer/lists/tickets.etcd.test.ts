@@ -104,8 +104,8 @@ it('brings sold tickets whose old barcodes open their orders and get in, and kee
   const results = []
   for (const code of ['ab/c=', 'aB/c=', '0003', '0004', 'nonsense']) results.push(await scan(code))
   expect(results).toEqual(['admitted', 'already-in', 'unpaid', 'other-performance', 'unreadable'])
-  for (const text of ['k1', '0001'])
-    expect((await staff.door.find({ text })).parties, text).toMatchObject([{ number: order.number }])
+  expect((await staff.door.find({ text: 'k1' })).parties).toMatchObject([{ number: order.number }])
+  expect(await staff.door.find({ text: '0001' })).toMatchObject({ parties: [], isOldCode: true })
   await staff.orders.collect({ ...stepOn(await orderWith('0003')), payments: cash(20_00) })
   await expect.poll(() => scan('0003')).toBe('admitted')
 
@@ -298,6 +298,9 @@ it('hands an agency its quota, reads its lists, shows what it owes, and warns un
     'admitted',
   ])
 
+  const noted = await orderWith('A2')
+  await staff.orders.setNote({ ...stepOn(noted), seen: noted.note ?? '', note: 'A2 needs an aisle' })
+  await staff.paper.reprint({ ...stepOn(noted), places: [{ eventId, areaId: 'stalls', slot: 1 }] })
   const cancelled = ['Order,Barcode,Event,Row,Seat,Price,Status', 'A2,TL2,play,1,2,30,cancelled']
   await house.imported('m.csv', cancelled, '--agency', agency)
   expect(await quota()).toMatchObject({ held: 3, sold: 1, owesMinor: 30_00 })
@@ -305,6 +308,9 @@ it('hands an agency its quota, reads its lists, shows what it owes, and warns un
   expect((await house.imported('o.csv', odd, '--agency', agency, '--trial')).said).toMatch(
     /has come in: they stay sold: 1.*not in the agency’s quota.*: 1/s,
   )
+  await house.imported('g.csv', [cancelled[0] ?? '', 'G1,TLG,gala,1,1,30,paid'], '--agency', agency)
+  await house.takenBack('g.csv')
+  expect((await staff.imports.quotas({})).quotas).toHaveLength(1)
   await staff.imports.takeQuotaBack({ operationId: newId(), agency, eventId })
   await staff.selling.commit({ ...(await holdSingle(staff, eventId, 2)), payments: cash(30_00) })
   expect([await quota(), await awaited()]).toMatchObject([{ held: 0 }, [agency]])

@@ -67,7 +67,11 @@ export function PartySearch({
   const calledOff =
     answer?.calledOff?.filter(own => !parties.some(({ number }) => number === own.number)) ?? []
   // An Enter that is faster than the answer opens the party when that comes.
-  const party = isOpened && answer?.sought === typed ? parties[at] : undefined
+  const isEntered = isOpened && answer?.sought === typed
+  const party = isEntered && !answer.isOldCode ? parties[at] : undefined
+  const isCodeEntered = isEntered && answer.isOldCode
+  // biome-ignore lint/correctness/useExhaustiveDependencies: once for each Enter
+  useEffect(() => void (isCodeEntered && props.onChosen({ readings: [typed] })), [isCodeEntered])
 
   useEffect(() => {
     const timer = setTimeout(setSought, typingMs, typed)
@@ -158,7 +162,13 @@ export function PartySearch({
       </ul>
       {answer?.more && <p className="text-ink-soft">{text.find.more}</p>}
       {answer && answer.sought.length > 2 && parties.length + calledOff.length === 0 && (
-        <p className="text-ink-soft">{answer.isSeatGivenBack ? text.find.givenBack : text.find.nobody}</p>
+        <p className="text-ink-soft">
+          {answer.isOldCode
+            ? text.find.oldCode
+            : answer.isSeatGivenBack
+              ? text.find.givenBack
+              : text.find.nobody}
+        </p>
       )}
     </>
   )

@@ -16,6 +16,9 @@ type TicketRow = Row<'tickets'>
 const articles =
   /\b(program(me|mheft)?s?|merch\w*|shirt|parking|drinks?|donation|spende|fees?|gebuhr|shipping|postage|versand|levy|ice cream|wine|prosecco|membership|gift (card|voucher)|insurance)\b/
 
+/** The counter takes fewer keys for typing. */
+const shortestScan = 6
+
 const codesIn = (cell: string) => cell.split(/[,;|]\s*|\n/).filter(Boolean)
 
 export const ticketReader: Reader<'tickets', Sold> = {
@@ -109,6 +112,9 @@ export const ticketReader: Reader<'tickets', Sold> = {
       if (isVoid) reading.ask('cancelled', shown)
       else {
         if (state === 'unpaid') reading.ask('unpaid', shown)
+        const paidMinor = state === 'unpaid' && row.minor('paidSum', sale.currency)
+        if (paidMinor && paidMinor < sale.minor) order.paidMinor = (order.paidMinor ?? 0) + paidMinor
+        if (codes.some(code => code.length < shortestScan)) reading.ask('short-codes', codes.join(', '))
         if (!row.text('price') && !row.text('total') && !row.text('paidSum')) reading.ask('no-price', shown)
         if (!order.at && !agency && !isOver && state === 'paid') reading.ask('undated', '')
         if (typeof is !== 'string' && !is.plan) is.capacity = (is.capacity ?? 0) + sale.tickets

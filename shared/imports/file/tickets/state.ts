@@ -40,14 +40,14 @@ export function stateOf(row: Row<'tickets'>, reading: Reading): State {
     .all('status')
     .map(cell => stateIn(cell) ?? reading.askAbout('status', '', { about: cell }).answer)
   if (said.includes('cancelled') || row.isMarked('isCancelled')) return 'cancelled'
-  if (said.includes('unpaid') || row.flag('isPaid') === false) return 'unpaid'
-  if (said.length === 0 && row.has('isPaid') && !row.text('isPaid'))
-    return reading.ask('unticked', row.text('order') ?? row.text('name') ?? '')
   const [price, total, paid, outstanding] = (['price', 'total', 'paidSum', 'outstanding'] as const).map(
     field => minorIn(row.text(field) ?? '', row.currency(row.text(field))),
   )
+  const example = row.text('order') ?? row.text('name') ?? ''
+  const isShort = paid !== undefined && paid < (total ?? price ?? 0) && !row.text('refunded')
+  const isUnpaid = said.includes('unpaid') || row.flag('isPaid') === false
+  if (isUnpaid) return paid && isShort ? reading.ask('part-paid', example) : 'unpaid'
+  if (said.length === 0 && row.has('isPaid') && !row.text('isPaid')) return reading.ask('unticked', example)
   if (outstanding && paid === 0) return 'unpaid'
-  const isShort = said.length === 0 && paid !== undefined && paid < (total ?? price ?? 0)
-  const isInDoubt = outstanding ?? isShort
-  return isInDoubt ? reading.ask('part-paid', row.text('order') ?? row.text('name') ?? '') : 'paid'
+  return (outstanding ?? isShort) ? reading.ask('part-paid', example) : 'paid'
 }

@@ -283,3 +283,9 @@ it('guesses no seat, no weekday and no place for what may be an article, and goe
   expect(reasons).toEqual(['3 weekday', '4 no-seat'])
   expect([asked['no-seat:cushion'], entries[0]?.tickets[0]?.priceMinor]).toEqual(['open', 10_00])
 })
+
+it('asks about a part payment whatever the state says, and keeps its sum for the order’s note', () => {
+  const lines = ['Order,Event,Price,Amount paid,Status', ...Array(2).fill('K1,Loud Night,20,5,Reserved')]
+  expect(read(lines).asked).toMatchObject({ 'part-paid': 'open' })
+  expect(read(lines, { 'part-paid': 'unpaid' }).entries[0]?.order.paidMinor).toBe(10_00)
+})

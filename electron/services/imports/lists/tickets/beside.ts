@@ -16,6 +16,7 @@ import {
   type Taken,
 } from '../shelf'
 import { shortHash } from './order'
+import { readImported } from './orders'
 
 /* The small records that an import of tickets writes beside its orders. */
 
@@ -96,13 +97,22 @@ type StoredList = ReturnType<typeof keyspace.agencyList.read>
 /** Whose lists have come, and which were final. */
 export async function openLists({ parts: { connection }, importId }: Occasion) {
   const kind = keyspace.agencyList
+  let orders: ReturnType<typeof readImported> | undefined
   const records = await readAll(connection, kind)
   return {
     records,
     nameOf: () => '',
-    // The record stays, because the agency still has tickets to tell of.
-    restore: async (held: Held<StoredList>, value: StoredList | undefined) =>
-      saved(kind, held, value ?? { ...held.value, isFinal: false, brought: undefined })(),
+    async restore(held: Held<StoredList>, value: StoredList | undefined) {
+      const { eventId, agency } = held.value
+      orders ??= readImported({ connection })
+      const hasTickets = (await orders).some(
+        ({ value: { elsewhere, lines } }) =>
+          elsewhere?.agency === agency && lines.some(line => line.eventId === eventId),
+      )
+      // While the agency has tickets, its final list is awaited.
+      const kept = value ?? (hasTickets && { ...held.value, isFinal: false, brought: undefined })
+      return kept ? saved(kind, held, kept)() : { held, ops: [remove(held.key)] }
+    },
     take(
       eventId: string,
       { name: agency, isFinal }: NonNullable<Entry<'tickets'>['agency']>,

@@ -25,7 +25,7 @@ import {
 import { openLists, openPackages } from './beside'
 import { allTickets } from './export'
 import { type Match, matchOf } from './matching'
-import { idStart, noteOf, orderOf, shortHash } from './order'
+import { idStart, noteOf, orderOf, shortHash, withStepsOf } from './order'
 import { type HeldOrder, type Known, openOrders, orderWrite } from './orders'
 import { openPlaces } from './places'
 import { createSeating, type Verdict } from './seating'
@@ -58,6 +58,8 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   const began = instantOf(clock)
   const matched = new WeakSet<OldTicket>()
   const drafts = new Set<Known>()
+  /** The orders that this file has made paid or unpaid. That changes all their rows. */
+  const repaid = new WeakSet<Known>()
   /** The last order with a valid row, and the last with one that did not come in. */
   let listed: string | undefined
   let lacking: string | undefined
@@ -107,7 +109,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     return {
       order: { key: order.orderId, number: order.elsewhere.number, ...(name && { buyer: { name } }) },
       performance: old.eventId,
-      state: old.isCancelled ? 'cancelled' : order.isPaid ? 'paid' : 'unpaid',
+      state: old.isCancelled ? 'cancelled' : order.isPaid === repaid.has(order) ? 'unpaid' : 'paid',
       currency: order.currency,
       tickets: [old],
     }
@@ -231,7 +233,9 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       return Boolean(old.isCancelled || hasMoved || hasOtherPrice || hasOtherCode)
     })
     const differs = matches.map(
-      (own, n) => isOther[n] || (own && isImported(own.order) && own.order.isPaid !== isPaid),
+      (own, n) =>
+        isOther[n] ||
+        (own && isImported(own.order) && (own.order.isPaid !== isPaid || repaid.has(own.order))),
     )
     const isThere = matches.every(own => own && isStillThere(own))
     const isPassedOn = matches[0] && (await passOn(matches[0].order, entry, turn))
@@ -257,6 +261,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       const { areaId = '', slot = 0 } = seated[n] ?? {}
       if (!differs[n]) continue
       const { order = await orderFor(entry, event, turn), old } = matches[n] ?? {}
+      if (order.isPaid !== isPaid) repaid.add(order)
       order.isPaid = isPaid
       const said = {
         code: code ?? old?.code,
@@ -307,7 +312,9 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       elsewhere: { ...said.elsewhere, tickets: [...said.elsewhere.tickets] },
     })
     const before = had?.value
-    const value = before ? (changed(before, order, importId) ?? before) : made(order, { importId })
+    const value = before
+      ? (changed(before, withStepsOf(before, order), importId) ?? before)
+      : made(order, { importId })
     draft.held = Object.assign(had ?? newHeld(orderKey(order.orderId), value), { value })
     return orderWrite(places, draft.held, before, value)
   }

@@ -7,6 +7,7 @@ import { catalogues } from '#shared/languages/all'
 import { isElsewhere, tillElsewhere } from '#shared/orders/elsewhere'
 import type { OldTicket } from '#shared/orders/old-ticket'
 import { type Order, type TicketLine, ticketsMinor } from '#shared/orders/order'
+import { isSamePlace } from '#shared/orders/order-rules'
 import { seatName } from '#shared/seasons/card'
 import { charged, ticketCharges } from '#shared/selling/charges'
 import { houseCharges, placeAt, type ReplicaState, settingOf, typesSelling } from '../../../../replica'
@@ -55,10 +56,18 @@ const wordsOf = (state: ReplicaState) =>
   catalogues[languageFor('books', settingOf(state, 'venue')?.languages)].importsText
 
 /** The counter finds an order by its note, so that has the old number. */
-export function noteOf(state: ReplicaState, { order: { number, notes }, agency }: Entry<'tickets'>) {
+export function noteOf(
+  state: ReplicaState,
+  { order: { number, notes, paidMinor }, agency, currency }: Entry<'tickets'>,
+) {
   const words = wordsOf(state)
   const origin = number && (agency ? words.agencyOrder(agency.name, number) : words.oldOrder(number))
-  return [origin, notes].filter(Boolean).join(' · ').slice(0, 500) || undefined
+  return (
+    [paidMinor && words.paidBefore(paidMinor, currency), origin, notes]
+      .filter(Boolean)
+      .join(' · ')
+      .slice(0, 500) || undefined
+  )
 }
 
 /** The order as the house keeps it. It bears no fee, and the tax that its prices include today. */
@@ -105,6 +114,15 @@ export function orderOf(state: ReplicaState, { isPaid, at, ...said }: Said): Ord
     refunds: [],
     operations: [],
   }
+}
+
+/** A new state of an order, with the steps and the reprints that it has had here. */
+export function withStepsOf({ operations, lines }: Order, order: Order): Order {
+  const printed = (line: TicketLine) => {
+    const { issue } = lines.find(own => isSamePlace(own, line)) ?? {}
+    return issue ? { ...line, issue } : line
+  }
+  return { ...order, operations, lines: order.lines.map(printed) }
 }
 
 /** The house's price type that a file's name for a price has in it, or else the usual one. Doors and exchanges go by it. */

@@ -15,7 +15,7 @@ export type HeldOrder = Held<Order & Stored>
 export interface Known extends Said {
   /** Absent until it is first written, and for an order that the house has sold itself. */
   held?: HeldOrder
-  /** Only files have made it, so a file may change it. */
+  /** Its tickets and its money are as files made them, so a file may change it. */
   isOpen: boolean
   buyerName?: string | undefined
 }
@@ -27,6 +27,13 @@ export async function readImported({ connection }: Pick<Parts, 'connection'>): P
       all.push({ key: kv.key, modRevision: kv.modRevision, createRevision: kv.createRevision, value: order })
   return all
 }
+
+/** Whether the house has only written a note on it, or printed tickets again. */
+const hasSameTickets = ({ steps = [], operations, erasedAt, moves, cancelled }: Order): boolean =>
+  steps.length > 0 &&
+  steps.length === operations.length &&
+  steps.every(({ action }) => action === 'note-set' || action === 'reprint') &&
+  !(erasedAt ?? moves ?? cancelled)
 
 export type Orders = Awaited<ReturnType<typeof openOrders>>
 
@@ -49,7 +56,7 @@ export async function openOrders(parts: Parts) {
     return known
   }
   for (const held of records) {
-    list({ ...saidOf(held.value), held, isOpen: isUntouched(held.value) })
+    list({ ...saidOf(held.value), held, isOpen: isUntouched(held.value) || hasSameTickets(held.value) })
     last = Math.max(last, Number(held.value.number.split('-')[1]))
   }
   return {

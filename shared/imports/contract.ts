@@ -37,6 +37,8 @@ export const importRecord = z.looseObject({
   by: nameId,
   made: z.number().int(),
   changed: z.number().int(),
+  /** How many records stayed when it was taken back. */
+  stayed: z.number().int().optional(),
   /** An import that was stopped stays `begun`. */
   state: z.enum(['begun', 'done', 'taken-back', 'other']),
 })

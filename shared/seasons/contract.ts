@@ -59,7 +59,7 @@ const subscriber = z.looseObject({
   phone: z.string().optional(),
   number: z.string().optional(),
   /** The dates on which a seat is not the usual one. */
-  otherSeats: z.array(z.looseObject({ eventStart: instant, placeLabel: z.string() })).optional(),
+  otherSeats: z.array(z.looseObject({ eventStart: instant, seat: z.string() })).optional(),
   /** Somebody else whose seats this renewal has, because a merge was undone since. */
   seatsOf: z.string().optional(),
   /** Of a lost subscriber: they had no reservation, let its deadline pass, or had one and gave it up. */

@@ -33,17 +33,21 @@ export function orderRow(order: Order, matched: OrderRow['matched'], buyer: Buye
     ...(donatedMinor(order) > 0 && { donatedMinor: donatedMinor(order) }),
     returnedMinor: refundedMinor(order),
     ...(leftAsDonationMinor(order) > 0 && { leftAsDonationMinor: leftAsDonationMinor(order) }),
-    ...seasonsIn(keptLines(order)),
+    ...seasonsIn(shownLines(order)),
     ...(status === 'reserved' && { toPayMinor: Math.max(0, totalMinor - leftMinor(order)) }),
     dueBackMinor: dueBackMinor(order),
   }
 }
 
-function eventsOf(order: Order): OrderRow['events'] {
+/** If the order has no tickets left, a list shows those that it had. */
+function shownLines(order: Order) {
   const kept = keptLines(order)
+  return kept.length > 0 ? kept : order.lines
+}
+
+function eventsOf(order: Order): OrderRow['events'] {
   const events = new Map<string, OrderRow['events'][number]>()
-  // If the order has no tickets left, show the tickets that it had.
-  for (const line of inListOrder(kept.length > 0 ? kept : order.lines)) {
+  for (const line of inListOrder(shownLines(order))) {
     const { eventId, eventName, eventStart, areaName, placeLabel } = line
     const event = events.get(eventId) ?? { eventId, eventName, eventStart, areaName, places: [], tickets: 0 }
     events.set(eventId, event)

@@ -34,7 +34,7 @@ it('gives out each receipt once as the original, on the roll or as a document, a
 })
 
 it.skipIf(spawnSync('pdftotext', ['-v']).error)(
-  'calls the order’s receipt a copy after a refund, if that of its payment is out (needs pdftotext)',
+  'says on the order’s receipt that a refund has changed it (needs pdftotext)',
   async () => {
     await using till = await startPrintingTill({ printsTickets: false })
     const { page } = till
@@ -50,7 +50,9 @@ it.skipIf(spawnSync('pdftotext', ['-v']).error)(
       to: { method: 'cash' },
     })
     const input = Buffer.from((await page.paper.pdf({ orderId, what: 'receipt' })).base64, 'base64')
-    expect(spawnSync('pdftotext', ['-', '-'], { input, encoding: 'utf8' }).stdout).toContain('COPY')
+    expect(spawnSync('pdftotext', ['-', '-'], { input, encoding: 'utf8' }).stdout).toMatch(
+      /Receipt, updated.*Last change/is,
+    )
   },
 )
 

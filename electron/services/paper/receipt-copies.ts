@@ -3,8 +3,6 @@ import { hostOf } from '../../terminal/hosted'
 import type { Uses } from '../../terminal/uses'
 import { certainMs, type PrintJournal, piecesOf } from './journal'
 
-type Parts = Uses<'terminalId' | 'clock' | 'replica'> & { journal: PrintJournal }
-
 /** Asks for a refund's own receipt: that with this number, or the last. */
 export type OfRefund = { number?: string | undefined }
 
@@ -24,22 +22,20 @@ export function lastReceipt(
 /**
  * Only the till that numbered a receipt gives out its original, and only once. It also does so for its unattended
  * terminal, which makes no paper. A paper without a number is no copy.
- * @param refund the paper is a refund's own, which the customer signs: no other paper uses up its original. The
- * order's receipt after a refund repeats that of its payment, and so is a copy once that is out
+ * @param refund the paper is a refund's own, which the customer signs: no other paper uses up its original
  */
-export function isReceiptCopy(parts: Parts, order: Order, refund: OfRefund | undefined): boolean {
-  const ofExchanges = order.refunds.filter(own =>
-    order.exchanges?.some(({ operationId }) => operationId === own.operationId),
-  )
-  const paid = refund ? undefined : lastReceipt({ ...order, refunds: ofExchanges })
-  return [lastReceipt(order, refund?.number), paid].some(own => own && isOut(parts, own, refund))
-}
-
-function isOut(
-  { journal, terminalId, clock, replica }: Parts,
-  last: { number: string; at: string },
+export function isReceiptCopy(
+  {
+    journal,
+    terminalId,
+    clock,
+    replica,
+  }: Uses<'terminalId' | 'clock' | 'replica'> & { journal: PrintJournal },
+  order: Order,
   refund: OfRefund | undefined,
 ): boolean {
+  const last = lastReceipt(order, refund?.number)
+  if (!last) return false
   const wasOut = [...journal.jobs.values()].some(
     ({ job, sent }) =>
       job.receiptNumber === last.number && (job.isRefund || !refund) && sent >= piecesOf(job),

@@ -279,3 +279,36 @@ it('keeps a chosen seat when the dates change, and takes an unpaid donation off'
   const changed = await staff.orders.changeReservation({ ...stepOn(order), withoutDonations: true })
   expect([order.totalMinor, changed.totalMinor, changed.goods]).toEqual([80_00, 30_00, undefined])
 })
+
+it('gives a reserved season ticket another price type of its package, and only as a whole', async () => {
+  const { staff } = foyer
+  const { wishOf } = await openPackage(staff, 'spring', dates)
+  const { basketId, orderId } = newSale()
+  const { lines } = await staff.seasons.hold({
+    ...wishOf(0, ['adult', 'adult']),
+    basketId,
+    orderId,
+    isOnCard: true,
+  })
+  await staff.selling.reserve({
+    basketId,
+    orderId,
+    customerName: 'Ada',
+    until: new Date(Date.now() + 3_600_000).toISOString(),
+  })
+  const retype = (chosen: TicketLine[]) =>
+    staff.orders.changeReservation({
+      orderId,
+      operationId: newId(),
+      retype: { places: chosen.map(placeOf), priceType: 'child' },
+    })
+  const own = lines.filter(line => line.slot === 0)
+  expect(await refusalOf(retype(own.slice(1)))).toMatchObject({ code: 'NOT_FOUND' })
+  await retype(own)
+  const order = await staff.orders.get({ orderId })
+  expect(order.totalMinor).toBe(70_00 + 40_00)
+  // The last date has only a price for adults.
+  expect(order.lines.filter(line => line.slot === 0)).toMatchObject(
+    [8_00, 8_00, 24_00].map(priceMinor => ({ priceMinor, season: { priceType: 'child', card: 1 } })),
+  )
+})

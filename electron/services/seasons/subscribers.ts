@@ -77,8 +77,9 @@ export function asRenewed(before: readonly Owner[], now: readonly Owner[]): Owne
 export const paidOf = (owner: Owner | undefined): Held[] =>
   owner?.held.filter(({ order }) => hasValidTickets(order)) ?? []
 
-export const seatsOf = (held: readonly Held[]): string[] =>
-  held.map(({ usual }) => [...new Set([usual.areaName, usual.placeLabel])].join(', '))
+const seatText = ({ areaName, placeLabel }: TicketLine) => [...new Set([areaName, placeLabel])].join(', ')
+
+export const seatsOf = (held: readonly Held[]): string[] => held.map(({ usual }) => seatText(usual))
 
 const packageBefore = ({ replica }: Parts, pack: Package | undefined) =>
   packagesIn(replica.state).find(({ packageId }) => packageId === pack?.follows)
@@ -153,7 +154,7 @@ function compared(now: readonly Owner[], last: readonly Owner[]): Row[] {
         const otherSeats = (state === 'lost' ? [] : held).flatMap(({ lines, usual }) =>
           lines
             .filter(line => seatName(line) !== seatName(usual))
-            .map(({ eventStart, placeLabel }) => ({ eventStart, placeLabel })),
+            .map(line => ({ eventStart: line.eventStart, seat: seatText(line) })),
         )
         return {
           name,

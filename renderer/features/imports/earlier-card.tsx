@@ -49,7 +49,11 @@ export function EarlierCard({ imports, shops, onChanged }: EarlierCardProps) {
   const all = [
     ...imports.map(own => ({
       ...own,
-      what: [own.kind !== 'other' && importsText.kinds[own.kind], text.rows(own.made, own.changed)],
+      what: [
+        own.kind !== 'other' && importsText.kinds[own.kind],
+        text.rows(own.made, own.changed),
+        own.stayed && text.stayed(own.stayed),
+      ],
     })),
     ...shops.map(own => ({ ...own, fileName: importsText.shop.title, what: [own.importId] })),
   ].sort((a, b) => b.at.localeCompare(a.at))

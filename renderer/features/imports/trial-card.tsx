@@ -75,9 +75,7 @@ export function TrialCard({ understood, house, verdicts, rejected, onAnswer }: T
                     of={countOf(fates, fate)}
                   />
                 )}
-                {fate === 'kept' && found.kind === 'tickets' && (
-                  <p className="text-meta">{text.keptTickets}</p>
-                )}
+                <p className="text-ink-soft text-meta">{text.besides[`${found.kind} ${fate}`]}</p>
               </details>
             ))}
           {sums.length > 0 && <p>{text.worth(sums.join(' + '))}</p>}

@@ -16,7 +16,7 @@ export const goodsName = ({ kind, name }: Partial<Pick<GoodsLine, 'kind' | 'name
 export function goodsInShort(goods: readonly Pick<GoodsLine, 'kind'>[]): string {
   const others = goods.filter(({ kind }) => kind !== 'donation').length
   const { count, donation } = basketText.goods
-  return [others > 0 && count(others), others < goods.length && donation].filter(Boolean).join(', ')
+  return [others > 0 && count(others), others < goods.length && donation].filter(Boolean).join(' + ')
 }
 
 /** What an order in a list has beside its tickets. */

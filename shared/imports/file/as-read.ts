@@ -45,6 +45,7 @@ export function linesOf(found: Entries, house: HouseTerms, words: Words, money: 
           own.name,
           at(own.start),
           own.isCancelled && words.questions.status.answers.cancelled,
+          !own.isOnSale && !own.isCancelled && words.draft,
           own.location,
           own.priceMinor !== undefined && money(own.priceMinor, own.currency),
         ),
@@ -97,10 +98,8 @@ interface Trial {
 /** The first entries of one fate. Below each stands what the house has now, if that reads differently. */
 export function linesWith(fate: Fate, { found, verdicts, house, words, money }: Trial): string[] {
   const here = new Map(verdicts.here.map(({ n, entry }) => [n, entry]))
-  // A later file changes no price of a performance.
-  const unsaid = fate === 'changed' && found.kind === 'events' && { priceMinor: undefined }
   const lineOf = (entry: Entry) =>
-    linesOf({ ...found, entries: [{ ...entry, ...unsaid }] } as Entries, house, words, money).join()
+    linesOf({ ...found, entries: [entry] } as Entries, house, words, money).join()
   return [...found.entries.entries()]
     .filter(([n]) => verdicts.fates[n] === fate)
     .slice(0, listedAtMost)

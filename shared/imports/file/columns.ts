@@ -1,7 +1,7 @@
 import { joined } from '../../base/folded'
 import type { Line } from '../../files/sheet'
 import { type Kind, kinds } from '../entries'
-import { dayIn, timeIn } from './dates'
+import { dayIn, timeIn, withYear } from './dates'
 import {
   type Field,
   fieldsOf,
@@ -53,6 +53,9 @@ const isClock = (cell: string) => timeIn(cell) !== undefined && !/^\d+\.\d\d$/.t
 
 const isSalutation = (cell: string) => /^(mrs?|ms|mx|miss|dr|prof|rev|sir|fr|herr|frau)$/.test(joined(cell))
 
+const areCounts = (cells: readonly string[]) =>
+  cells.length > 0 && cells.every(cell => /^\d{1,3}$/.test(cell))
+
 const isMailAddress = (cell: string) => /^\S+@\S+\.\S+$/.test(cell)
 
 /** What a column's cells look like, for the fields that can be told by that. */
@@ -102,7 +105,7 @@ function refineTickets(table: Columns, match: Match): void {
     const samples = samplesOf(table, n)
     const isSecond = !isPurchasers(n) && match.some((own, at) => own === field && isPurchasers(at))
     // pretix has the performance's name under `Date`, and a part of the address under `State`.
-    if (field === 'start' && samples.length > 0 && !samples.some(isDay))
+    if (field === 'start' && samples.length > 0 && !samples.some(cell => isDay(withYear(cell, 2028) ?? cell)))
       match[n] = samples.every(timeIn)
         ? 'time'
         : samples.some(cell => /\d[./-]\d/.test(cell))
@@ -111,6 +114,8 @@ function refineTickets(table: Columns, match: Match): void {
     else if (field === 'event' && samples.length > 0 && samples.every(isSalutation)) match[n] = ''
     // Beside the sum of its own row, a price is that before a discount.
     else if (field === 'price' && headings.some(own => /^(line|row)total/.test(own))) match[n] = ''
+    else if (field === 'people' && !areCounts(samples)) match[n] = ''
+    else if (field === 'priceName' && headings[n] === 'concession' && areCounts(samples)) match[n] = 'people'
     else if (field === 'isPaid' && samples.some(cell => /\d[.,]?\d/.test(cell))) match[n] = 'paidSum'
     else if (field === 'soldAt' && !samples.some(isDay)) match[n] = ''
     else if (headings[n] === 'state' && headings.includes('status')) match[n] = ''
@@ -165,7 +170,10 @@ export function kindOf(table: Columns): Kind | 'plan' | undefined {
   const isSold =
     sold.includes('seat') &&
     (['event', 'start', 'email', 'lastName'] as const).some(own => sold.includes(own))
-  if (count(ticketHeadings) > 0 || isSold) return 'tickets'
+  const has = (...fields: Field<'tickets'>[]) => fields.some(own => sold.includes(own))
+  const isBooked =
+    has('event') && has('name', 'lastName', 'email') && has('quantity', 'people', 'total', 'paidSum')
+  if (count(ticketHeadings) > 0 || isSold || isBooked) return 'tickets'
   return count(seatHeadings) > 1 || (count(seatHeadings) > 0 && !best) ? 'plan' : best?.kind
 }
 

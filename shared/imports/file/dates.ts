@@ -59,6 +59,15 @@ export function dayIn(cell: string, order: DateOrder): string | undefined {
   return checked(year, months.findIndex(month => month.test(name)) + 1, before ?? after ?? '')
 }
 
+/** A cell such as `Fri 15 Jan 19:30` or `15/01`, in this year. Undefined if it has a year, or is no day. */
+export function withYear(cell: string, year: number): string | undefined {
+  const [, day, mark = ' ', time = ''] =
+    /^((?:\p{L}+\.?,? )?(?:\d\d?(?:st|nd|rd|th|\.)?[ -]\p{L}{3,9}\.?|\p{L}{3,9} \d\d?(?:st|nd|rd|th)?|\d\d?(\/)\d\d?))(,? (?:at )?\d\d?(?:[:.]\d\d.*| ?[ap]m))?$/iu.exec(
+      cell,
+    ) ?? []
+  return day && `${day}${mark}${year}${time}`
+}
+
 /** False if the cell names a weekday, and its date is on another. */
 export function fitsWeekday(cell: string, order: DateOrder): boolean {
   const [, said] = weekday.exec(cell.toLowerCase()) ?? []

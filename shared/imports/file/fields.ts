@@ -24,10 +24,10 @@ const ofCustomers = {
   newsletterSource: /^((newsletter|consent|optin)source|quelle)$/,
   leftAt: /^(unsub(scribed?)?(time|date|at)|abgemeldetam)$/,
   isOptedOut:
-    /^((donot|dont|no)(contact|market(ing)?)|opt(ed)?out|deceased|werbesperre|keinewerbung|verstorben)$/,
+    /^((donot|dont|no)(contact|market(ing)?)|(marketing)?opt(ed)?out|deceased|werbesperre|keinewerbung|verstorben)$/,
   noEmail: /^((donot|dont|no)(emails?|newsletters?)|(email|newsletter)opt(ed)?out|unsubscribed)$/,
-  noPost: /^(donot|dont|no)(mail|post)$/,
-  noCalls: /^(donot|dont|no)(calls?|phone)$/,
+  noPost: /^((donot|dont|no)(mail|post)|post(al)?opt(ed)?out)$/,
+  noCalls: /^((donot|dont|no)(calls?|phone)|(tele)?phoneopt(ed)?out)$/,
   post: /^(post(al)?(consent|optin|marketing)|(programme|marketing|contact)bypost)$/,
   postAt: /^postconsentdate$/,
   postSource: /^postconsentsource$/,
@@ -77,7 +77,7 @@ export const headingsOf = {
   },
   tickets: {
     order:
-      /^(order(id|code|no|nr|number|ref(erence)?)?|(booking|reservation|transaction)(id|no|number|ref(erence)?)|booking|(bestell|auftrags|buchungs)(nummer|nr)|auftrag)$/,
+      /^(order(id|code|no|nr|number|ref(erence)?)?|(booking|reservation|transaction)(id|no|number|ref(erence)?)|booking|ref(erence)?(no)?|(bestell|auftrags|buchungs)(nummer|nr)|auftrag)$/,
     barcode:
       /^((ticket)?(bar|qr|strich)codes?(no|number)?|(ticket)?secret|publicid|ticketcode|ticketgeheimnis)$/,
     event:
@@ -92,6 +92,8 @@ export const headingsOf = {
     seatId: /^seat(id|guid)$/,
     priceName:
       /^((ticket|price)(type|class|name|option|category)|type|category|product(name)?|variation|concession|orderitems|preis(art|gruppe)|ermassigung|kartenart|produkt)$/,
+    people:
+      /^(adults?|child(ren)?|kids|concessions?|concs?|seniors?|students?|comps?|erwachsene|kinder|ermassigte?)$/,
     quantity: /^(quantity|qty|tickets(purchased)?|numberoftickets|count|anzahl|menge|karten)$/,
     price: /^((ticket|unit|paid)?price(paid)?|(einzel|karten)?preis)$/,
     total: /^((line|row)?total(price)?|amount|betrag|summe|gesamt(preis|betrag)?)$/,

@@ -40,6 +40,12 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
       }
       const isPast = Date.parse(times.start) <= reading.house.nowMs
       if (isPast && reading.ask('past', shown) === 'leave-out') return undefined
+      const isRun =
+        times.end &&
+        !hasTime(row.text('end') ?? '') &&
+        Date.parse(times.end) - Date.parse(times.start) > dayMs
+      if (isRun && reading.ask('run', `${shown} – ${row.text('end')}`) === 'each')
+        throw new Rejection('run', name)
       const location = row.text('location')
       const key = [folded(name), times.start, folded(location ?? '')].join()
       if (seen.has(key)) return void reading.ask('twice', shown)

@@ -12,6 +12,7 @@ export const answersTo = {
   twice: ['once'],
   'same-code': ['once', 'each'],
   'short-codes': ['typed'],
+  run: ['one', 'each'],
   'one-code': ['first'],
   'price-of': ['each', 'row'],
   'shared-address': ['first'],
@@ -68,6 +69,7 @@ export const mustBeAnswered: readonly QuestionId[] = [
   'sums',
   'plain-discount',
   'same-code',
+  'run',
   'status',
   'unticked',
   'part-paid',
@@ -105,6 +107,7 @@ export type RejectionReason =
   | 'no-time'
   | 'date'
   | 'weekday'
+  | 'run'
   | 'time-order'
   | 'no-balance'
   | 'only-for'

@@ -1,7 +1,8 @@
 import { joined } from '../../base/folded'
 import { currency as currencyCode, typedMinor } from '../../base/money'
+import { sum } from '../../orders/worth'
 import type { Kind } from '../entries'
-import { type DateOrder, fitsWeekday, hasTime, instantIn } from './dates'
+import { type DateOrder, dayIn, fitsWeekday, hasTime, instantIn, withYear } from './dates'
 import type { Field } from './fields'
 import { type Reading, Rejection } from './reading'
 
@@ -89,6 +90,24 @@ export class Row<K extends Kind> {
     )
     const isNegative = columns.some(n => cells[n] !== this.cells[n] && /[1-9]/.test(cells[n] ?? ''))
     return isNegative ? new Row(cells, this.columns, this.reading, this.order) : undefined
+  }
+
+  /** The number of its tickets: from one column, or from a column for each price. */
+  tickets(): number | undefined {
+    const row = this.as<'tickets'>()
+    const counts = row.all('people')
+    const odd = counts.find(cell => !/^\d+$/.test(cell))
+    if (odd) throw new Rejection('number', odd)
+    return row.count('quantity') ?? (counts.length > 0 ? sum(counts.map(Number)) : undefined)
+  }
+
+  /** A day without a year gets the nearest year in which it is one of these days. */
+  inYearOf(cell: string, days: readonly string[]): string {
+    const year = new Date(this.reading.house.nowMs).getUTCFullYear()
+    const dated = [year, year + 1, year - 1].flatMap(own => withYear(cell, own) ?? [])
+    return (
+      dated.find(own => days.includes(dayIn(own, this.order) ?? '') && fitsWeekday(own, this.order)) ?? cell
+    )
   }
 
   /** The same row, read as one of another kind. The fields that it lacks are empty. */

@@ -294,3 +294,8 @@ it('takes a customer’s state for a no where it is one', () => {
     [false, false, true].map(isGiven => ({ consents: { newsletter: { isGiven } } })),
   )
 })
+
+it('asks whether a row that ends days later is a run', () => {
+  const file = 'Event,Start date,End date,Time\nMacbeth,13.04.2027,17.04.2027,19:30\n'
+  expect([read(file).asked.run, read(file, { run: 'each' }).reasons]).toEqual(['open', ['2 run']])
+})

@@ -55,7 +55,14 @@ export function understand(
   const isSum = ({ cells }: Line) =>
     sumWords.test(joined(cells.find(Boolean)?.replace(/(?<=: ?\d+) \p{L}+$/u, '') ?? '')) &&
     cells.filter(cell => /\p{L}{4}/u.test(cell)).length < 2
-  const sums = new Set(table.rows.filter(isSum))
+  const summed: readonly string[] = [...(readers[kind].sums ?? []), 'quantity', 'people']
+  /** The last row may have sums without a word. */
+  const isBareSum = (row: Line) =>
+    row === table.rows.at(-1) &&
+    !table.isCut &&
+    table.rows.length > 1 &&
+    row.cells.every((cell, n) => !cell || summed.includes(match[n] ?? ''))
+  const sums = new Set(table.rows.filter(row => isSum(row) || isBareSum(row)))
   const rows = table.rows.filter(row => !sums.has(row))
   const columns = new Map<string, number[]>()
   for (const [n, field] of match.entries()) if (field) columns.set(field, [...(columns.get(field) ?? []), n])

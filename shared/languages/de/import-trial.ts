@@ -68,6 +68,13 @@ export const questions: Words['questions'] = {
     ask: n => `Mit einem Barcode aus weniger als sechs Zeichen: ${rows(n)}.`,
     answers: { typed: 'Die Kasse hält so einen Scan für einen Betrag. Drücken Sie vorher Strg+K' },
   },
+  run: {
+    ask: n => `Mit einem Ende an einem späteren Tag: ${rows(n)}. Was ist gemeint?`,
+    answers: {
+      one: 'Eine Veranstaltung über mehrere Tage',
+      each: 'Eine Serie mit einer Vorstellung an jedem Tag',
+    },
+  },
   twice: {
     ask: n => `Mehrmals in der Datei: ${count(n)}.`,
     answers: { once: 'Sie werden einmal übernommen' },
@@ -213,6 +220,8 @@ export const rejected: Words['rejected'] = {
   'no-code': () => 'Sie hat keinen Code.',
   'no-time': value => `„${value}“ hat keine Uhrzeit oder mehr als eine.`,
   date: value => (value ? `„${value}“ ist kein vollständiges Datum.` : 'Sie hat kein Datum.'),
+  run: name =>
+    `„${name}“ ist eine Serie. Geben Sie jeder Vorstellung eine Zeile, oder legen Sie die Serie unter Veranstaltungen an.`,
   weekday: value => `In „${value}“ passt der Wochentag nicht zum Datum.`,
   'time-order': value => `„${value}“ liegt auf der falschen Seite des Beginns.`,
   'no-balance': () =>

@@ -132,6 +132,7 @@ export const importsText: Catalogue['importsText'] = {
     seat: 'Platz',
     seatId: 'Platzkennung',
     priceName: 'Preisart',
+    people: 'Anzahl der Tickets zu einem Preis',
     quantity: 'Zahl der Tickets',
     total: 'Summe der Zeile',
     refunded: 'Erstatteter Betrag',
@@ -187,8 +188,13 @@ export const importsText: Catalogue['importsText'] = {
     `In einer früheren Liste verkauft, aber nicht in dieser endgültigen: ${counted(n, 'Ticket', 'Tickets')}`,
   unlistedNext:
     'Sie bleiben verkauft, und die Agentur schuldet sie. Hat sie storniert, ergänzen Sie die Tickets in der Datei mit dem Status „storniert“.',
-  keptTickets:
-    'Das Haus hat bei ihren Bestellungen erstattet, umgetauscht oder geändert. Hat die Datei recht, ändern Sie sie an der Kasse.',
+  draft: 'Entwurf',
+  besides: {
+    'tickets kept':
+      'Das Haus hat bei ihren Bestellungen erstattet, umgetauscht oder geändert. Hat die Datei recht, ändern Sie sie an der Kasse.',
+    'customers changed': 'Eine leere Zelle löscht nichts.',
+    'events changed': 'Preise und Saalpläne bleiben, wie sie hier sind.',
+  },
   mayChange: 'Ihre Antworten oben können das noch ändern.',
   consent: (purpose, isGiven) => `${purpose}: ${isGiven ? 'ja' : 'nein'}`,
   purposes: {
@@ -246,6 +252,7 @@ export const importsText: Catalogue['importsText'] = {
     title: 'Bisherige Importe',
     none: 'Es wurde noch nichts importiert.',
     rows: (made, changed) => `${count(made)} neu, ${count(changed)} geändert`,
+    stayed: n => `${count(n)} geblieben`,
     states: { begun: 'Angehalten', done: 'Fertig', 'taken-back': 'Zurückgenommen', other: 'Unbekannt' },
     takeBack: 'Zurücknehmen',
     ask: file => `Alles zurücknehmen, was „${file}“ gebracht hat? Was seither benutzt wurde, bleibt.`,

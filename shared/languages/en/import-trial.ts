@@ -58,6 +58,10 @@ export const questions: Questions = {
     ask: n => `With a barcode of fewer than six characters: ${rows(n)}.`,
     answers: { typed: 'The counter takes such a scan for a sum. Press Ctrl+K before you scan one' },
   },
+  run: {
+    ask: n => `With an end on a later day: ${rows(n)}. What are they?`,
+    answers: { one: 'One event that lasts several days', each: 'A run with a performance on each day' },
+  },
   twice: { ask: n => `In the file more than once: ${count(n)}.`, answers: { once: 'Each comes in once' } },
   'shared-address': {
     ask: n => `With the e-mail address of an earlier row: ${count(n)}.`,
@@ -198,6 +202,7 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
   'no-code': () => 'It has no code.',
   'no-time': value => `“${value}” has no time of day, or more than one.`,
   date: value => (value ? `“${value}” is no whole date.` : 'It has no date.'),
+  run: name => `“${name}” is a run. Give each performance a row, or make the run under Events.`,
   weekday: value => `In “${value}”, the weekday does not fit the date.`,
   'time-order': value => `“${value}” lies on the wrong side of the start.`,
   'no-balance': () => 'Its balance is empty. Type what is left on the card, also if that is 0.',

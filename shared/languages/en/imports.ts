@@ -140,6 +140,7 @@ export const importsText = {
     seat: 'Seat',
     seatId: 'Seat ID',
     priceName: 'Price type',
+    people: 'Number of tickets at one price',
     quantity: 'Number of tickets',
     total: 'Sum of the row',
     refunded: 'Refunded sum',
@@ -194,8 +195,14 @@ export const importsText = {
   unlisted: (n: number) => `Sold by an earlier list, but not in this final one: ${counted(n, 'ticket')}`,
   unlistedNext:
     'They stay sold, and the agency owes them. If it has cancelled them, add them to the file with the state “cancelled”.',
-  keptTickets:
-    'The house has refunded, exchanged or changed their orders. If the file is right, change these at the counter.',
+  draft: 'draft',
+  /** What stands below the rows of a kind and a fate. */
+  besides: {
+    'tickets kept':
+      'The house has refunded, exchanged or changed their orders. If the file is right, change these at the counter.',
+    'customers changed': 'An empty cell deletes nothing.',
+    'events changed': 'Prices and plans stay as they are here.',
+  } as Partial<Record<`${Kind} ${Fate}`, string>>,
   mayChange: 'Your answers above may change this.',
   consent: (purpose: string, isGiven: boolean) => `${purpose}: ${isGiven ? 'yes' : 'no'}`,
   purposes: { newsletter: 'News by e-mail', post: 'Post', telephone: 'Calls', presenters: 'Promoters' },
@@ -249,6 +256,7 @@ export const importsText = {
     title: 'Imports so far',
     none: 'Nothing has been imported yet.',
     rows: (made: number, changed: number) => `${count(made)} new, ${count(changed)} changed`,
+    stayed: (n: number) => `${count(n)} stayed`,
     states: { begun: 'Stopped', done: 'Done', 'taken-back': 'Taken back', other: 'Unknown' },
     takeBack: 'Take back',
     ask: (file: string) => `Take back all that “${file}” brought? What was used since stays.`,

@@ -82,6 +82,8 @@ export async function customerShelf(
     const { oldId, email, phone, name, address = '', namesakes = 0, consents } = entry
     const atAddress = customers([ownerOf(email)].filter(held => held !== undefined))
     const hasOtherId = ({ value }: Person) => oldId && value.brought?.oldId && value.brought.oldId !== oldId
+    // A buyer who has only a name is not the customer who had a number.
+    const isNumbered = ({ value }: Person) => fillsOnly && !oldId && !address && value.brought?.oldId
     const hasOtherAddress = ({ value }: Person) => email && value.email
     const isReached = ({ value }: Person) =>
       (email && value.email === email) || (phone && value.phone === phone)
@@ -97,7 +99,9 @@ export async function customerShelf(
       address
         ? joined(value.address ?? '') === joined(address)
         : value.brought && !value.email && !value.phone && !value.address
-    return customers(under(' ', personKey(name))).filter(held => isBare(held) && !hasOtherId(held))[namesakes]
+    return customers(under(' ', personKey(name))).filter(
+      held => isBare(held) && !hasOtherId(held) && !isNumbered(held),
+    )[namesakes]
   }
 
   function consentsOf({ consents: answers = {} }: Customer, had: User | undefined): User['consents'] {

@@ -146,9 +146,12 @@ export async function eventShelf({
           ? { ...(end && { end }), ...(doors && { doors }) }
           : { start, end, doors }
       const withdrawn = had.status === 'on-sale' ? { status: 'draft' as const } : {}
+      const isDraft = entry.isOnSale && had.status === 'draft'
+      const opened = isDraft &&
+        singlePrice(replica.state, had) !== undefined && { status: 'on-sale' as const }
       const value = changed(
         had,
-        entry.isCancelled ? withdrawn : { name, presenter, description, type, ...times },
+        entry.isCancelled ? withdrawn : { name, presenter, description, type, ...times, ...opened },
         importId,
       )
       const hasOtherPrice =
@@ -156,7 +159,7 @@ export async function eventShelf({
         held.modRevision > 0 &&
         entry.priceMinor !== singlePrice(replica.state, had)
       const hasOtherHall = entry.plan !== undefined && entry.plan.hallId !== had.plan?.hallId
-      if (!value && !hasOtherPrice && !hasOtherHall) return { fate: 'same', held }
+      if (!value && !hasOtherPrice && !hasOtherHall && !isDraft) return { fate: 'same', held }
       const here = entryOf(replica.state, had)
       const guard = value && isFromFiles(had) && (await unsold(had))
       if (!guard) return { fate: 'kept', held, here }

@@ -162,7 +162,7 @@ export function createImports(parts: Parts): Imports {
           await undo(await open())
         }
         // The rest can be taken back after the later import.
-        await writer.flush(hasLater ? undefined : 'taken-back')
+        await writer.flush(hasLater ? undefined : 'taken-back', staying)
         return { undone: brought - staying, stay: stay.filter(Boolean) }
       })
     },

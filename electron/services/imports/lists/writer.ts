@@ -32,7 +32,7 @@ export async function openWriter(
   const guards = new Map<string, Compare>()
   const written = new Set<string>()
 
-  async function flush(state = record.state): Promise<void> {
+  async function flush(state = record.state, stayed = record.stayed): Promise<void> {
     if (waiting.length === 0 && (state === record.state || record === first)) return
     const [writes, compare] = [waiting, [...guards.values()]]
     waiting = []
@@ -40,7 +40,7 @@ export async function openWriter(
     written.clear()
     const rows = (what: 'made' | 'changed') =>
       writes.reduce((all, own) => all + (own.rows?.[what] ?? 0), record[what])
-    const next = { ...record, state, made: rows('made'), changed: rows('changed') }
+    const next = { ...record, state, stayed, made: rows('made'), changed: rows('changed') }
     const alone: Compare = {
       key: prefix,
       rangeEnd: prefixEnd(prefix),

@@ -73,6 +73,11 @@ export function receiptPaper(order: Order, house: PaperHouse): BillPaper {
   const at = deposit?.at ?? order.settledAt ?? order.startedAt
   const when = (instant: string) => `${shortDate(instant)}, ${timeOfDay(instant)}`
   const exchanges = hasValidTickets(order) ? (order.exchanges ?? []) : []
+  const changedAt = [...exchanges, ...order.refunds]
+    .map(own => own.at)
+    .filter(own => own > at)
+    .sort()
+    .at(-1)
   const bill = common(order, house)
   const givenUp = exchanges.flatMap(({ from, at: exchangedAt }) =>
     itemsOf({ ...order, lines: from, refunds: [] }, house).map(item => ({
@@ -85,11 +90,18 @@ export function receiptPaper(order: Order, house: PaperHouse): BillPaper {
   return {
     ...bill,
     items: [...bill.items, ...givenUp],
-    title: hasValidTickets(order) ? text.receipt : deposit ? text.depositReceipt : stateWords[order.status],
+    title: hasValidTickets(order)
+      ? changedAt
+        ? text.updatedReceipt
+        : text.receipt
+      : deposit
+        ? text.depositReceipt
+        : stateWords[order.status],
     number: deposit?.receipt ?? (receiptNumbers(order) || order.number),
     facts: [
       { label: text.order, value: order.number },
       { label: text.date, value: when(at) },
+      ...(changedAt ? [{ label: text.lastChange, value: when(changedAt) }] : []),
       { label: text.servedBy, value: order.sellerName },
       { label: text.till, value: order.settledBy ?? order.terminalId },
     ],

@@ -66,7 +66,7 @@ export function refundPaper(order: Order, house: PaperHouse, receipt?: string): 
   const isDonated = last.method === 'donation'
   return {
     ...bill,
-    title: text.refundReceipt,
+    title: isDonated ? text.donatedReceipt : text.refundReceipt,
     number: last.receipt,
     facts: [
       { label: text.order, value: order.number },
@@ -78,7 +78,10 @@ export function refundPaper(order: Order, house: PaperHouse, receipt?: string): 
       ...fees.map(fee => ({ name: named(fee.name), amount: money(fee.amountMinor) })),
       ...deductions.flatMap(({ name, minor }) => (minor > 0 ? { name, amount: `−${money(minor)}` } : [])),
     ],
-    total: { name: text.refundTotal, amount: money(backMinor - elsewhereMinor) },
+    total: {
+      name: isDonated ? text.leftAsDonation : text.refundTotal,
+      amount: money(backMinor - elsewhereMinor),
+    },
     taxes: isFirst ? [...taxes].map(([tax, minor]) => ({ name: tax, amount: money(minor) })) : [],
     ...(!isDonated && { toSign: text.customerSigns }),
     closing: last.reason ?? (isDonated ? text.plainThanks : ''),

@@ -2,6 +2,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
 import {
   atPrice,
+  isPaidByOne,
   requirePricesMet,
   unmetPrice,
   withPartyShares,
@@ -9,10 +10,13 @@ import {
 } from '#shared/events/price-terms'
 import { coded } from '#shared/languages/coded'
 import type { Order, TicketLine } from '#shared/orders/order'
-import { goodsMinor, withLinesInstead } from '#shared/orders/order-rules'
+import { goodsMinor, isSamePlace, withLinesInstead } from '#shared/orders/order-rules'
+import { seasonTicketsIn } from '#shared/seasons/card'
+import { atPackagePrice, pricesFor } from '#shared/seasons/retyped'
 import { largestGroup } from '#shared/selling/group'
 import { isComp } from '#shared/users/yes'
-import type { ReplicaState } from '../../../replica'
+import { keyspace } from '../../../keyspace'
+import { keptOf, type ReplicaState } from '../../../replica'
 import type { Uses } from '../../../terminal/uses'
 import { freeToAll } from '../../settings'
 import type { OpenBasket, OpenBaskets } from '../baskets/open-basket'
@@ -43,13 +47,11 @@ export function changeReservationPlan(
     requireNoInvoice(order)
     if (basket && basket.stored.currency !== order.currency) throw new Refusal('ONE_CURRENCY', {})
     const gone = requireKept(order, [...without, ...(retype?.places ?? [])])
-    const retyped = gone
-      .slice(without.length)
-      .map(line => withPriceType(replica.state, line, retype?.priceType))
+    const retyped = retype ? withPriceTypes(replica.state, gone.slice(without.length), retype.priceType) : []
     const added = withSharesOf(gone.slice(0, without.length), basket?.stored.lines ?? [])
     const changed: Order = {
       ...order,
-      ...withLinesInstead(order, gone, [...withPartyShares(retyped), ...added]),
+      ...withLinesInstead(order, gone, [...retyped, ...added]),
     }
     const { lines, totalMinor, currency } = changed
     if (lines.length === 0) throw new Refusal('NO_TICKET_LEFT', {})
@@ -73,9 +75,30 @@ function lessDonations({ goods = [], ...order }: Order): Order {
   return { ...order, ...(staying.length > 0 && { goods: staying }), totalMinor }
 }
 
+/** Season tickets change as a whole, to their package's price. */
+function withPriceTypes(state: ReplicaState, lines: readonly TicketLine[], priceType: string): TicketLine[] {
+  const packages = [...keptOf(state, keyspace.package).values()]
+  const alone = (line: TicketLine) => {
+    const price = pricesOf(state, line).find(own => own.priceType === priceType && isPaidByOne(own))
+    return price ? atPrice(line, price) : { ...line, priceMinor: line.season?.singleMinor ?? 0 }
+  }
+  const ofSeasons = seasonTicketsIn(lines).flatMap(dates => {
+    const price = pricesFor(dates, packages).find(own => own.priceType === priceType)
+    if (!price) throw new Refusal('NOT_FOUND', { what: 'price', id: priceType })
+    return atPackagePrice(dates, price, alone)
+  })
+  const singles = withPartyShares(
+    lines.filter(line => !line.season).map(line => withPriceType(state, line, priceType)),
+  )
+  return lines.flatMap(line => [...singles, ...ofSeasons].find(own => isSamePlace(own, line)) ?? [])
+}
+
+const pricesOf = (state: ReplicaState, { eventId, ticketType }: TicketLine) =>
+  state.houses.get(eventId)?.ticketTypes.get(ticketType)?.value.prices ?? []
+
 /** @throws Refusal `NOT_FOUND` if the ticket's type has no such price */
-function withPriceType(state: ReplicaState, line: TicketLine, priceType = line.priceType): TicketLine {
-  const { prices = [] } = state.houses.get(line.eventId)?.ticketTypes.get(line.ticketType)?.value ?? {}
+function withPriceType(state: ReplicaState, line: TicketLine, priceType: string): TicketLine {
+  const prices = pricesOf(state, line)
   const price = prices.find(own => own.priceType === priceType)
   if (!price) throw new Refusal('NOT_FOUND', { what: 'price', id: priceType })
   return { ...atPrice(line, price), ...(isComp({ priceType, prices }, freeToAll(state)) && { isComp: true }) }

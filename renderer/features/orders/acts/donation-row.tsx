@@ -47,8 +47,10 @@ export function DonationRow({ currency, dueMinor, donationMinor, onDonation }: D
   function begin() {
     const changeMinor = (typedMinor(useDesk.getState().typed, currency) ?? 0) - dueMinor
     // Cash that differs from the last replaces the change that was kept of that.
-    if (changeMinor > 0 && changeMinor !== donationMinor) take(changeMinor, clearDigits)
-    else setTyped(donationMinor > 0 ? amountText(donationMinor, currency) : '')
+    if (changeMinor > 0) {
+      clearDigits()
+      take(changeMinor, clearDigits)
+    } else setTyped(donationMinor > 0 ? amountText(donationMinor, currency) : '')
   }
   usePageKeys({ 'Ctrl+D': takesDonations && begin }, { keepsFocus: true })
   if (!takesDonations) return null

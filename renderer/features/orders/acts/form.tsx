@@ -82,7 +82,11 @@ export function Form(props: {
   }
 
   function onKeyDown(event: FormKey) {
-    setTried(event.key === 'Enter' && supervisor?.missing !== undefined)
+    const lacksPin = event.key === 'Enter' && supervisor?.missing !== undefined
+    setTried(lacksPin)
+    // Otherwise the PIN would be typed into the reason.
+    if (lacksPin && isText(document.activeElement))
+      form.current?.querySelector<HTMLElement>('[type=password]')?.focus()
     if (event.key === 'Enter' && !enter.isMeant()) event.preventDefault()
   }
 

@@ -1,19 +1,22 @@
 import { useState } from 'react'
 import { navigate } from 'wouter/use-hash-location'
 import { isRefusal } from '#shared/contract/refusals'
-import type { Price } from '#shared/events/event'
 import { atPrice, withPartyShares } from '#shared/events/price-terms'
 import { depositedMinor } from '#shared/orders/deposits'
-import type { Order } from '#shared/orders/order'
+import type { TicketLine } from '#shared/orders/order'
 import { keptLines, withLinesInstead, withoutLines } from '#shared/orders/order-rules'
-import { restOfSeasonTickets } from '#shared/seasons/card'
+import { restOfSeasonTickets, seasonTicketOf, seasonTicketsIn } from '#shared/seasons/card'
+import { atPackagePrice, pricesFor } from '#shared/seasons/retyped'
 import { useSupervisor } from '../../../stores/approvals'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { Money } from '../../../ui/money'
+import { KeysWait } from '../../../ui/next-screen'
 import { orderPath } from '../../../ui/paths'
-import { formatMoney, named } from '../../../ui/text'
+import { basketText, formatMoney, named } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
+import { useRead } from '../../../ui/use-latest'
 import { usePageKeys } from '../../../ui/use-page-keys'
 import { placesOf } from '../rules/refund'
 import type { ActFormProps } from './act-form-props'
@@ -91,34 +94,69 @@ export function FewerForm(props: ActFormProps) {
   )
 }
 
-/** Gives the chosen tickets another price type. The function keys choose it. */
+/** A price type that some tickets can get, and those tickets then. */
+interface Retyping {
+  priceType: string
+  name: string
+  priceMinor: number
+  lines: TicketLine[]
+}
+
+/** Gives the chosen tickets another price type. One date stands for its whole season ticket. */
 export function PriceForm(props: ActFormProps) {
   const { view, chosen } = props
-  const { order, priceLists = [] } = view
-  const pricesOf = ({ eventId, ticketType }: Order['lines'][number]) =>
-    priceLists.find(own => own.eventId === eventId && own.ticketType === ticketType)?.prices ?? []
-  const isAmong = (prices: Price[], { priceType }: Price) => prices.some(own => own.priceType === priceType)
-  const offered = chosen
-    .map(pricesOf)
-    .reduce((all, own) => all.filter(price => isAmong(own, price)), chosen[0] ? pricesOf(chosen[0]) : [])
+  if (chosen.some(line => line.season)) return <SeasonPriceForm {...props} />
+  const pricesOf = ({ eventId, ticketType }: TicketLine) =>
+    view.priceLists?.find(own => own.eventId === eventId && own.ticketType === ticketType)?.prices ?? []
+  const offered = (chosen[0] ? pricesOf(chosen[0]) : []).flatMap(price => {
+    const lines = chosen.flatMap(line =>
+      pricesOf(line).flatMap(own => (own.priceType === price.priceType ? atPrice(line, own) : [])),
+    )
+    return lines.length === chosen.length ? { ...price, lines: withPartyShares(lines) } : []
+  })
+  return <RetypeForm {...props} offered={offered} what={ordersText.tickets(chosen.length)} />
+}
+
+function SeasonPriceForm(props: ActFormProps) {
+  const { answer, state } = useRead(() => terminal.seasons.list({}))
+  const tickets = seasonTicketsIn(
+    keptLines(props.view.order).filter(line => seasonTicketOf(props.chosen, line).length > 0),
+  )
+  const pricesOf = (dates: readonly TicketLine[]) => pricesFor(dates, answer?.packages ?? [])
+  const chosen = tickets.flat()
+  const offered = pricesOf(tickets[0] ?? []).flatMap(({ priceType, priceName: name, priceMinor }) => {
+    const lines = tickets.flatMap(dates =>
+      pricesOf(dates).flatMap(own =>
+        own.priceType === priceType ? atPackagePrice(dates, own, line => line) : [],
+      ),
+    )
+    return lines.length === chosen.length ? { priceType, name, priceMinor, lines } : []
+  })
+  if (!answer) return state.status === 'failed' ? <FailureCallout state={state} /> : <KeysWait />
+  if (offered.length === 0 || props.chosen.some(line => !line.season))
+    return <Refused {...props} title={ordersText.acts.price} why={ordersText.seasonPrice} />
+  return <RetypeForm {...props} {...{ chosen, offered }} what={basketText.seasonTickets(tickets.length)} />
+}
+
+/** The function keys choose the price type. */
+function RetypeForm({ offered, what, ...props }: ActFormProps & { offered: Retyping[]; what: string }) {
+  const {
+    view: { order },
+    chosen,
+  } = props
   const [priceType, setPriceType] = useState<string>()
   const keyAt = (n: number) => (n < 8 ? `F${n + 1}` : undefined)
   usePageKeys(
     Object.fromEntries(offered.map((price, n) => [keyAt(n), () => setPriceType(price.priceType)])),
     { keepsFocus: true },
   )
-  const retyped = chosen.map(line => {
-    const price = pricesOf(line).find(own => own.priceType === priceType)
-    return price ? atPrice(line, price) : line
-  })
-  if (chosen.some(line => line.season) || props.view.order.lines.every(line => line.season))
-    return <Refused {...props} title={ordersText.acts.price} why={ordersText.seasonPrice} />
+  const retyped = offered.find(own => own.priceType === priceType)?.lines ?? chosen
   return (
     <ChangeForm
       {...props}
-      title={`${ordersText.acts.price}: ${ordersText.tickets(chosen.length)}`}
+      title={`${ordersText.acts.price}: ${what}`}
       confirm={ordersText.acts.price}
-      totalMinor={withLinesInstead(order, chosen, withPartyShares(retyped)).totalMinor}
+      totalMinor={withLinesInstead(order, chosen, retyped).totalMinor}
       change={priceType ? { retype: { places: placesOf(chosen), priceType } } : undefined}
     >
       <Choices

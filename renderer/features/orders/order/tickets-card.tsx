@@ -120,10 +120,10 @@ function TicketRow({
   const title = placeLabel === areaName ? ticketName : placeLabel
   const about = [
     seasonNameOf(line),
-    line.season?.insteadOf && ordersText.insteadOf(named(line.season.insteadOf.placeLabel)),
     named(areaName),
     line.door && ordersText.door(line.door),
     onPaper ? ordersText.onPaper(placeWords(onPaper)) : title !== ticketName && named(ticketName),
+    line.season?.insteadOf && ordersText.insteadOf(placeWords(line.season.insteadOf)),
   ]
   const Row = onToggle ? 'label' : 'div'
   return (

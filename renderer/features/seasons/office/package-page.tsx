@@ -149,7 +149,7 @@ const stateText = ({ state, email, otherSeats = [], offer, hasBounced, seatsOf }
     hasBounced && text.marks.bounced,
     state === 'waiting' && !email && text.marks.noEmail,
     ...otherSeats.map(own =>
-      seasonsText.sale.oddNight(shortDay(own.eventStart, timeZoneNow()), named(own.placeLabel)),
+      seasonsText.sale.oddNight(shortDay(own.eventStart, timeZoneNow()), named(own.seat)),
     ),
     seatsOf && text.marks.seatsOf(seatsOf),
   ]

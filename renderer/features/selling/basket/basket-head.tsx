@@ -14,17 +14,20 @@ import { letGo } from '../letting-go'
 
 /** How many tickets, and how long they are held. */
 export function BasketHead({ bill, basket }: { bill: Bill; basket: OpenBasket | undefined }) {
-  const holders = new Set(basket?.lines.map(line => line.season?.holderId))
+  const dates = basket?.lines.flatMap(line => line.season?.holderId ?? []) ?? []
+  const [holders, singles] = [new Set(dates), bill.ticketCount - dates.length]
   const onlySeats = basket?.lines.every(isNumbered) === true && basket.lines.length === bill.ticketCount
   return (
     <header className="flex min-h-9 shrink-0 flex-wrap items-center gap-x-2 px-4">
-      <h2 className="whitespace-nowrap text-panel">
+      <h2 className="text-panel">
         {bill.ticketCount === 0
           ? bill.goods.every(({ kind }) => kind === 'donation')
             ? basketText.goods.donation
             : basketText.goods.count(bill.goods.length)
-          : holders.size > 0 && !holders.has(undefined) && basket?.lines.length === bill.ticketCount
-            ? basketText.seasonTickets(holders.size)
+          : holders.size > 0
+            ? [basketText.seasonTickets(holders.size), singles > 0 && counterText.tickets(singles)]
+                .filter(Boolean)
+                .join(', ')
             : onlySeats
               ? counterText.seats(bill.ticketCount)
               : counterText.tickets(bill.ticketCount)}

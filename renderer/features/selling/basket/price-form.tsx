@@ -1,4 +1,5 @@
 import { type FormEvent, useEffect, useRef, useState } from 'react'
+import { flushSync } from 'react-dom'
 import { typedPrice } from '#shared/base/money'
 import { isSamePlace } from '#shared/orders/order-rules'
 import { useSupervisor } from '../../../stores/approvals'
@@ -51,13 +52,18 @@ export function PriceForm({ currency }: { currency: string }) {
     await repricing.reprice({ basketId, places, priceMinor: toMinor, reason: reason.trim(), approval })
     closeTool()
   })
+  /** The next keys go into the field that is complained about, so that a PIN never lands in the reason. */
+  function showProblems() {
+    flushSync(() => setChecked(true))
+    root.current?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus()
+  }
   const apply = (toMinor: number | undefined) => {
-    setChecked(true)
-    if (!problems.reason && !problems.pin) void run(toMinor)
+    if (problems.reason || problems.pin) showProblems()
+    else void run(toMinor)
   }
   const submit = (event: FormEvent) => {
     event.preventDefault()
-    if (problems.amount) setChecked(true)
+    if (problems.amount) showProblems()
     else apply(priceMinor)
   }
   const failure = state.status === 'failed' ? failureSentence(state.failure) : undefined

@@ -49,12 +49,13 @@ export function keepChange(): void {
   if (before && typed !== '' && typedMinor(typed, currency) !== currentBill().totalMinor)
     takeGoodsAway(before)
   const priceMinor = changeToKeep(typed, { ...currentBill(), currency })
-  if (priceMinor > 0)
-    donate(
-      { kind: 'donation', priceMinor, currency, changeOfMinor: typedMinor(typed, currency) },
-      clearDigits,
-    )
-  else toggleTool('donation')
+  if (priceMinor === 0) {
+    toggleTool('donation')
+    return
+  }
+  // The total is that cash now, and the next digit begins a new number.
+  clearDigits()
+  donate({ kind: 'donation', priceMinor, currency, changeOfMinor: typedMinor(typed, currency) }, clearDigits)
 }
 
 export function addGoods(more: readonly Piece[]): void {

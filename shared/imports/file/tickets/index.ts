@@ -47,7 +47,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
       sale.performance = performance
       const codes = codesIn(row.all('barcode')[0] ?? '').map(asPrinted)
       const seats = seatsSaid(row)
-      if (!row.count('quantity')) sale.tickets = Math.max(seats.length, codes.length, 1)
+      if (!row.tickets()) sale.tickets = Math.max(seats.length, codes.length, 1)
       Object.assign(sale, sumOf(row, sale.tickets, meant.currency))
       const hasOneCode = codes.length === 1 && sale.tickets > 1
       if (hasOneCode) reading.ask('one-code', codes[0] ?? '')
@@ -171,7 +171,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
           state = reversal ? 'cancelled' : stateOf(row, reading)
         } finally {
           // The proof counts a row whose state cannot be read, too.
-          sale.tickets = row.count('quantity') ?? 1
+          sale.tickets = row.tickets() ?? 1
           Object.assign(sale, sumOf(row, sale.tickets))
         }
         const isRefunded = sale.minor === 0 && Boolean(row.minor('refunded', sale.currency))
@@ -183,7 +183,10 @@ export const ticketReader: Reader<'tickets', Sold> = {
         if (state === 'cancelled' && reading.house.hasOldTickets && error.reason !== 'no-performance')
           throw error
         if (state === 'cancelled') return void reading.ask('cancelled', sale.performance)
-        if (sale.performance === performanceSaid(row) && error.reason !== 'no-performance')
+        if (
+          sale.performance === performanceSaid(row) &&
+          !['no-performance', 'which-date'].includes(error.reason)
+        )
           sale.performance = nameOf(row)
         orderOf.lacksRow(row.text('order'))
         throw Object.assign(error, { sale })

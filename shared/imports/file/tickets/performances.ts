@@ -25,7 +25,7 @@ export const performanceSaid = (row: Row<'tickets'>): string =>
 
 /** `The Glass Orchard` is `Glass Orchard`, and `glass-orchard`. */
 function areAlike(one: string, other: string): boolean {
-  const [a, b] = [` ${folded(one)} `, ` ${folded(other)} `]
+  const [a = '', b = ''] = [one, other].map(name => ` ${folded(name)} `.replace(/ (and|und) /g, ' '))
   return a.trim() !== '' && b.trim() !== '' && (a.includes(b) || b.includes(a))
 }
 
@@ -45,8 +45,10 @@ export function performanceFinder(reading: Reading): (row: Row<'tickets'>) => Me
 
   /** @returns what gives the performance. It notes each row under the question, if there is one. */
   function search(row: Row<'tickets'>, said: string): () => Meant | undefined {
-    const [oldId, day, written] = [row.text('eventId'), row.clock('start'), row.clock('time')]
+    const [oldId, cell, written] = [row.text('eventId'), row.clock('start'), row.clock('time')]
     const name = row.text('event') ?? oldId
+    const days = performances.flatMap(own => (!name || areAlike(own.name, name) ? dayOf(own.start) : []))
+    const day = cell && row.inYearOf(cell, days)
     const time = written && timeIn(written)
     const start = row.instant(day, time || '12:00')
     const isTimed = Boolean(day && (time || hasTime(day)))

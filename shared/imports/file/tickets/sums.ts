@@ -14,7 +14,7 @@ function looksLikeTotals(rows: readonly TicketRow[]): boolean {
     try {
       const minor = row.minor('price', currencyOf(row)) ?? 0
       whole.add(minor)
-      divided.add(minor / (row.count('quantity') || seatsSaid(row).length || 1))
+      divided.add(minor / (row.tickets() || seatsSaid(row).length || 1))
     } catch (error) {
       // The row is rejected when its turn comes.
       if (!(error instanceof Rejection)) throw error

@@ -289,3 +289,18 @@ it('asks about a part payment whatever the state says, and keeps its sum for the
   expect(read(lines).asked).toMatchObject({ 'part-paid': 'open' })
   expect(read(lines, { 'part-paid': 'unpaid' }).entries[0]?.order.paidMinor).toBe(10_00)
 })
+
+it('reads a booking sheet with a count for each price, days without a year, and a bare total', () => {
+  const { entries, reasons, asked } = read([
+    'Name,Show,Date,Adults,Children,Total',
+    'Al Fry,Loud Night,Thu 20 May,2,1,45',
+    'Bo Fry,Late Club,20/06,2,,30',
+    'Cy Fry,Late Club,21 June,1,,15',
+    ',,,5,1,90',
+  ])
+  expect(entries.map(own => [own.performance, own.tickets.length])).toEqual([
+    ['gig', 3],
+    ['club', 2],
+  ])
+  expect([reasons, asked.sums]).toEqual([['4 date'], undefined])
+})

@@ -117,7 +117,8 @@ export const actsText = {
     `Das Abo hat dann weniger Termine als vereinbart.${minor > 0 ? ` Die anderen behalten ihre Ersparnis von ${formatMoney(minor, currency)}. Um davon etwas einzubehalten, senken Sie den Betrag.` : ''}`,
   donationRemoved: 'Die Spende ist herausgenommen.',
   wholeSeasonTicket: 'Ein Abo bleibt ganz. Wählen Sie alle seine Termine, oder keinen.',
-  seasonPrice: 'Ein Abo hat seinen festen Preis. Für einen anderen geben Sie es frei und verkaufen es neu.',
+  seasonPrice:
+    'Für diese Auswahl gibt es keinen Abopreis. Wählen Sie ein Abo nach dem anderen. Eines, dem ein Termin fehlt, behält seinen Preis, bis der Termin auch aus dem Angebot genommen ist.',
   termsBroken: (minor, currency) =>
     `Für den Gruppen- oder Familienpreis bleiben zu wenige. Zu Einzelpreisen kosten sie ${formatMoney(minor, currency)} mehr; das wird von der Erstattung abgezogen.`,
   whole: {

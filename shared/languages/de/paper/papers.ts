@@ -54,6 +54,7 @@ export const paperText: Catalogue['paperText'] = {
   stillDue: method => `Noch zu erstatten, ${method}`,
   givenInExchange: when => `In Tausch gegeben am ${when}`,
   leftAsDonation: 'Als Spende belassen',
+  donatedReceipt: 'Gespendete Erstattung',
   refundReceipt: 'Erstattungsbeleg',
   refundTotal: 'Erstattung',
   notRefunded: 'Rabatte und Einbehalt',
@@ -72,6 +73,8 @@ export const paperText: Catalogue['paperText'] = {
   giftDetail: tail => `···· ${tail} · ohne Steuer`,
   giftNote:
     'Zeigen Sie diesen Code beim Bezahlen. Ein Rest bleibt auf der Karte. Verwahren Sie sie wie Bargeld.',
+  updatedReceipt: 'Beleg, aktualisiert',
+  lastChange: 'Geändert',
   depositReceipt: 'Anzahlung',
   deposit: method => `Anzahlung, ${method}`,
   leftToPay: 'Noch zu zahlen',

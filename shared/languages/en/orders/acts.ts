@@ -118,7 +118,8 @@ export const actsText = {
     `The season ticket then has fewer dates than its package.${minor > 0 ? ` The other dates still cost ${formatMoney(minor, currency)} less than single tickets. To charge for that, lower the amount.` : ''}`,
   donationRemoved: 'The donation is taken off.',
   wholeSeasonTicket: 'A season ticket stays whole. Choose all its dates, or none.',
-  seasonPrice: 'A season ticket has its package’s price. For another one, release it and sell it anew.',
+  seasonPrice:
+    'The package has no price for all that is chosen. Choose one season ticket at a time. One that has lost a date keeps its price until the package has lost that date too.',
   termsBroken: (minor: number, currency: string) =>
     `Too few are left for the group or family price. At single prices they cost ${formatMoney(minor, currency)} more, which is taken off the refund.`,
   /** For acts that end the whole order. */

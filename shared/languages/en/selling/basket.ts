@@ -14,7 +14,7 @@ export const basketText = {
   removeVoucher: (code: string) => `Remove ${code}`,
   noSuchVoucher: (code: string) => `There is no voucher “${code}”. Check the code.`,
 
-  onCard: (name: string) => `Card: ${name}`,
+  onCard: (name: string) => `Season card: ${name}`,
   goods: {
     title: 'Article or gift card',
     count: (n: number) => counted(n, 'article', 'articles'),

@@ -95,7 +95,7 @@ export const headingsOf = {
     people:
       /^(adults?|child(ren)?|kids|concessions?|concs?|seniors?|students?|comps?|erwachsene|kinder|ermassigte?)$/,
     quantity: /^(quantity|qty|tickets(purchased)?|numberoftickets|count|anzahl|menge|karten)$/,
-    price: /^((ticket|unit|paid)?price(paid)?|(einzel|karten)?preis)$/,
+    price: /^((ticket|unit|paid)?price(paid|each|perticket)?|facevalue|(einzel|karten)?preis)$/,
     total: /^((line|row)?total(price)?|amount|betrag|summe|gesamt(preis|betrag)?)$/,
     paidSum: /^((total|amount)(paid|collected)|paidamount|deposit(paid)?|gezahlt|anzahlung)$/,
     outstanding:

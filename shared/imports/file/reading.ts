@@ -189,7 +189,6 @@ export class Reading {
       const further = named?.() ?? []
       const answers = [...own, ...further.map(([answer]) => answer)]
       const chosen = answers.find(one => one === (this.given[key] ?? this.given[id]))
-      const isOpen = !chosen && isInDoubt
       question = {
         id,
         key,
@@ -197,13 +196,15 @@ export class Reading {
         answers,
         labels: Object.fromEntries(further),
         answer: chosen ?? usual ?? answers[0] ?? '',
-        isOpen,
+        isOpen: false,
         count: 0,
         examples: [],
       }
       this.questions.set(key, question)
     }
     question.count++
+    question.isOpen ||=
+      isInDoubt && !question.answers.some(one => one === (this.given[key] ?? this.given[id]))
     const shown = shortened(example)
     if (shown && question.examples.length < examplesAtMost(id) && !question.examples.includes(shown))
       question.examples.push(shown)

@@ -179,7 +179,8 @@ export const importsText: Catalogue['importsText'] = {
     kept: 'Hier anders, und so belassen',
     'unpaid-here': 'In der Datei bezahlt, aber ihre Reservierung wurde hier geändert: Prüfen Sie die Zahlung',
     'came-in': 'In der Datei storniert, aber der Gast war schon da: Sie bleiben verkauft',
-    'beyond-quota': 'Neu, aber nicht im Kontingent der Agentur: Sie belegen Plätze des Hauses',
+    'beyond-quota':
+      'Neu, aber nicht im Kontingent der Agentur, oder erst nach dessen Rücknahme gemeldet: Sie belegen Plätze des Hauses',
     void: 'Storniert oder vorbei, und nicht hier',
     refused: 'Hier ohne Platz',
   },

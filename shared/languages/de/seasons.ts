@@ -106,7 +106,6 @@ export const seasonsText: Catalogue['seasonsText'] = {
       waiting: 'Noch nicht bezahlt',
       lost: 'Nicht verlängert',
       salesMinor: 'Bezahlte Termine',
-      openMinor: 'Offene Termine',
     },
     name: 'Kunde',
     email: 'E-Mail',

@@ -187,7 +187,8 @@ export const importsText = {
     kept: 'Different here, and left as they are',
     'unpaid-here': 'Paid in the file, but their reservation was changed here: check the payment',
     'came-in': 'Cancelled in the file, but the guest has come in: they stay sold',
-    'beyond-quota': 'New, but not in the agency’s quota: they take places of the house',
+    'beyond-quota':
+      'New, but not in the agency’s quota, or sold after it was taken back: they take places of the house',
     void: 'Cancelled or over, and not here',
     refused: 'Without room here',
   } satisfies Record<Fate, string>,

@@ -103,7 +103,6 @@ export const seasonsText = {
       waiting: 'Not paid yet',
       lost: 'Not renewed',
       salesMinor: 'Paid dates',
-      openMinor: 'Unpaid dates',
     },
     name: 'Name',
     email: 'E-mail',

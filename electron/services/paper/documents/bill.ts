@@ -101,9 +101,11 @@ export function receiptPaper(order: Order, house: PaperHouse): BillPaper {
     facts: [
       { label: text.order, value: order.number },
       { label: text.date, value: when(at) },
-      ...(changedAt ? [{ label: text.lastChange, value: when(changedAt) }] : []),
       { label: text.servedBy, value: order.sellerName },
-      { label: text.till, value: order.settledBy ?? order.terminalId },
+      // The paper has room for four, and a receipt's number names its till too.
+      changedAt
+        ? { label: text.lastChange, value: when(changedAt) }
+        : { label: text.till, value: order.settledBy ?? order.terminalId },
     ],
     billTo:
       (stateOf(order).owes || hasDonation(order) || leftAsDonationMinor(order) > 0) && name ? [name] : [],

@@ -1,5 +1,6 @@
 import { dueCalledOff } from '#shared/cancelling/called-off'
 import { amountOf } from '#shared/drawers/figures'
+import { wasPaidElsewhere } from '#shared/orders/elsewhere'
 import type { Order, PaymentMethod } from '#shared/orders/order'
 import { dueFromShops } from '#shared/orders/shop-money'
 import { sum } from '#shared/orders/worth'
@@ -28,9 +29,10 @@ export const dueInWords = (order: Order): string =>
     .map(([method, minor]) => ordersText.detail.money(minor, order.currency, method))
     .join(', ')
 
-/** A transfer, or a refund at a terminal that the till does not drive, must be made before it is booked. A shop's money needs a look first. */
+/** A transfer, or a refund at a terminal that the till does not drive, must be made before it is booked. Money that a shop, an agency or an earlier system took needs a look first. */
 export const leavesAtOnce = (order: Order): boolean =>
   dueFromShops(order).length === 0 &&
+  !wasPaidElsewhere(order) &&
   dueByMethod(order).every(([method]) => method === 'cash' || (method === 'card' && drivesCards()))
 
 export function payBack(order: Order): void {

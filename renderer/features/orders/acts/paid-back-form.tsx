@@ -1,5 +1,6 @@
 import { dueCalledOff } from '#shared/cancelling/called-off'
 import { amountOf } from '#shared/drawers/figures'
+import { wasPaidElsewhere } from '#shared/orders/elsewhere'
 import { dueFromShops } from '#shared/orders/shop-money'
 import { wayBack } from '#shared/orders/way-back'
 import { useSupervisor } from '../../../stores/approvals'
@@ -9,6 +10,7 @@ import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { ordersText } from '../../../ui/text/later'
 import type { ActFormProps } from './act-form-props'
+import { AgencyWarning } from './agency-warning'
 import { Form } from './form'
 import { Parts } from './parts'
 import { leaveWhenDone, steps, withStoredCode } from './steps'
@@ -31,7 +33,7 @@ export function MoneyBackForm({
   const back = useWayBack(
     due.map(own => ({ to: wayBack(own), amountMinor: own.amountMinor })),
     currency,
-    { wantsOtherWay },
+    { wantsOtherWay, mustChoose: due.length > 0 && wasPaidElsewhere(order) },
   )
   const shop = dueFromShops(order)[0]?.shop
   const { way, to } = back
@@ -87,6 +89,7 @@ export function MoneyBackForm({
       {...{ busy, supervisor, onLeave }}
       onConfirm={confirm}
     >
+      <AgencyWarning order={order} />
       <Parts parts={parts} currency={currency} />
       {due.length > 0 && (
         <>

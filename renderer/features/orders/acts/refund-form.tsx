@@ -16,6 +16,7 @@ import { ordersText } from '../../../ui/text/later'
 import { brokenTermsMinor, placesOf } from '../rules/refund'
 import { savedOn } from '../rules/season-saving'
 import type { ActFormProps } from './act-form-props'
+import { AgencyWarning } from './agency-warning'
 import { Form, Sum } from './form'
 import { leaveWhenDone, steps, withStoredCode } from './steps'
 import { useWayBack } from './use-way-back'
@@ -45,7 +46,6 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
   })
   const { way, to } = back
   const keptMinor = typed === undefined ? 0 : mostMinor - (ticketsMinor ?? mostMinor)
-  const agency = wasPaidElsewhere(order) && order.elsewhere?.agency
   const feesMinor = feesBorneMinor(order, chosen)
 
   function confirm() {
@@ -87,7 +87,7 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
     >
       {brokenMinor > 0 && <Callout tone="warn" title={ordersText.termsBroken(brokenMinor, currency)} />}
       {staying.length > 0 && <Callout tone="warn" title={ordersText.packageBroken(savedMinor, currency)} />}
-      {agency && <Callout tone="warn" title={ordersText.soldByAgency(agency)} />}
+      <AgencyWarning order={order} />
       {back.choices}
       {hasGoods && <Sum name={goodsInShort(goods)}>{formatMoney(forGoodsMinor, currency)}</Sum>}
       <div className="grid auto-cols-fr grid-flow-col items-start gap-1.5">

@@ -90,8 +90,7 @@ export function PackagePage({
                 id: name,
                 title: text.figures[name],
                 align: 'end' as const,
-                cell: ({ of, figures }: (typeof seasons)[number]) =>
-                  name.endsWith('Minor') ? formatMoney(figures[name], of.currency) : count(figures[name]),
+                cell: ({ of, figures }: (typeof seasons)[number]) => figureText(figures, name, of.currency),
               })),
             ]}
           />
@@ -139,6 +138,13 @@ export function PackagePage({
       </div>
     </Page>
   )
+}
+
+function figureText(figures: SeasonFigures, name: keyof typeof text.figures, currency: string): string {
+  if (name === 'salesMinor') return formatMoney(figures[name], currency)
+  const open =
+    name === 'waiting' && figures.waiting > 0 ? ` (${formatMoney(figures.openMinor, currency)})` : ''
+  return count(figures[name]) + open
 }
 
 /** A subscriber's state, and what a manager may have to do about it. */

@@ -21,6 +21,12 @@ const shortestScan = 6
 
 const codesIn = (cell: string) => cell.split(/[,;|]\s*|\n/).filter(Boolean)
 
+/** A space may be part of a barcode, so it parts only as many long ones as there are tickets. */
+function codesFor(cell: string, tickets: number): string[] {
+  const words = cell.split(/[,;|\s]+/)
+  return words.length === tickets && words.every(own => own.length >= shortestScan) ? words : codesIn(cell)
+}
+
 export const ticketReader: Reader<'tickets', Sold> = {
   dates: ['start', 'soldAt'],
   sums: ['price', 'total', 'paidSum'],
@@ -45,8 +51,8 @@ export const ticketReader: Reader<'tickets', Sold> = {
       if (!meant) return undefined
       const performance = dated(meant, reading.house.timeZone)
       sale.performance = performance
-      const codes = codesIn(row.all('barcode')[0] ?? '').map(asPrinted)
       const seats = seatsSaid(row)
+      const codes = codesFor(row.all('barcode')[0] ?? '', row.tickets() ?? seats.length).map(asPrinted)
       if (!row.tickets()) sale.tickets = Math.max(seats.length, codes.length, 1)
       Object.assign(sale, sumOf(row, sale.tickets, meant.currency))
       const hasOneCode = codes.length === 1 && sale.tickets > 1
@@ -207,10 +213,12 @@ export const ticketReader: Reader<'tickets', Sold> = {
 }
 
 function agencyOf(reading: Reading, { agencies }: Meant): Sold['agency'] {
-  if (agencies.length === 0 && !reading.isAnswered('seller')) return undefined
-  const all = () => [...new Set(reading.house.performances.flatMap(own => own.agencies))]
+  const { performances } = reading.house
+  if (!performances.some(own => own.agencies.length > 0) && !reading.isAnswered('seller')) return undefined
+  const all = () => [...new Set(performances.flatMap(own => own.agencies))]
   const { answer, labels } = reading.askAbout('seller', '', {
     named: () => all().map(name => [`agency:${name}`, name]),
+    isInDoubt: agencies.length > 0,
   })
   const name = labels[answer]
   return name === undefined ? undefined : { name, isFinal: reading.ask('final', '') === 'yes' }

@@ -304,3 +304,14 @@ it('reads a booking sheet with a count for each price, days without a year, and 
   ])
   expect([reasons, asked.sums]).toEqual([['4 date'], undefined])
 })
+
+it('parts two barcodes at a space, and reads a face value as the price', () => {
+  const { entries, asked } = read([
+    'Event,Qty,Barcode,Face value,Total paid',
+    'Loud Night,2,MB800007 MB800008,20,10',
+  ])
+  expect([entries[0]?.tickets.map(own => own.code), asked['part-paid']]).toEqual([
+    ['MB800007', 'MB800008'],
+    'open',
+  ])
+})

@@ -51,7 +51,7 @@ export const actsText = {
   placeOrMoney: 'Ein Platz oder das Geld',
   payOtherWay: 'Auf anderem Weg zurückzahlen',
   actHints: {
-    'money-back': 'So wie bezahlt wurde, ohne PIN.',
+    'money-back': 'Dieser Weg braucht keine PIN.',
     'other-date': 'Gleichwertige Plätze, ohne Aufpreis.',
     'gift-card': 'Eine neue Karte über den ganzen Betrag.',
     'give-up': 'Nimmt die Tickets samt Gebühren zurück.',
@@ -108,7 +108,7 @@ export const actsText = {
   until: 'Reserviert bis',
   untilQuick: { hour: 'Eine Stunde länger', tonight: 'Bis eine Stunde vor Beginn', day: 'Einen Tag länger' },
   soldByAgency: agency =>
-    `${agency} hat das Geld für diese Bestellung eingenommen und schuldet es dem Haus auch nach dieser Erstattung. Erstattet ${agency} selbst, importieren Sie stattdessen die Liste.`,
+    `${agency} hat das Geld für diese Bestellung eingenommen und schuldet es dem Haus auch nach dieser Erstattung. Zahlen Sie hier nichts aus, wenn ${agency} selbst erstattet.`,
   insteadOf: seat => `statt ${seat}`,
   restKept: (minor, currency) => `Die übrigen ${formatMoney(minor, currency)} bleiben im Ticketumsatz.`,
   feesKept: (minor, currency) => `Gebühren von ${formatMoney(minor, currency)} werden einbehalten.`,

@@ -293,7 +293,7 @@ export const counterText: Catalogue['counterText'] = {
   }),
   nothingToPay: {
     what: 'Der Warenkorb ist leer; der Betrag wurde verworfen.',
-    next: 'Alt+C korrigiert das Bargeld des letzten Verkaufs.',
+    next: 'Alt+C korrigiert das Bargeld des letzten Verkaufs. Strg+K findet eine Bestellung nach ihrer Nummer.',
   },
   idleKey: key => `${key} bewirkt in diesem Formular nichts.`,
   strayEnter: {

@@ -52,7 +52,7 @@ export const actsText = {
   placeOrMoney: 'A place, or the money',
   payOtherWay: 'Pay back another way',
   actHints: {
-    'money-back': 'The way it came, without a PIN.',
+    'money-back': 'This way needs no PIN.',
     'other-date': 'Places like these, at no extra cost.',
     'gift-card': 'A new card for the whole sum.',
     'give-up': 'Takes the tickets back, with their fees.',
@@ -108,7 +108,7 @@ export const actsText = {
   until: 'Kept until',
   untilQuick: { hour: 'One more hour', tonight: 'Until an hour before the start', day: 'One more day' },
   soldByAgency: (agency: string) =>
-    `${agency} took the money for this order, and still owes it to the house after this refund. If ${agency} refunds the guest, import its list instead.`,
+    `${agency} took the money for this order, and still owes it to the house after this refund. Pay nothing here if ${agency} refunds the guest.`,
   insteadOf: (seat: string) => `instead of ${seat}`,
   restKept: (minor: number, currency: string) =>
     `The other ${formatMoney(minor, currency)} stay in the ticket sales.`,

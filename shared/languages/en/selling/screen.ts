@@ -328,7 +328,7 @@ export const counterText = {
   }),
   nothingToPay: {
     what: 'The basket is empty, so that sum was dropped.',
-    next: 'Alt+C corrects the cash of the last sale.',
+    next: 'Alt+C corrects the cash of the last sale. Ctrl+K finds an order by its number.',
   },
   idleKey: (key: string) => `${key} does nothing in this form.`,
   strayEnter: {

@@ -76,7 +76,11 @@ export const basketsContract = {
       moved.extend({
         customerName: z.string().trim().min(1).max(80),
         forMs: z.number().int().min(60_000).max(86_400_000).optional(),
-        goods: z.array(z.strictObject(goodsLine.shape)).max(goodsLimits.pieces).optional(),
+        /** A donation that is the change of some cash has that cash. */
+        goods: z
+          .array(z.strictObject({ ...goodsLine.shape, changeOfMinor: z.number().int().optional() }))
+          .max(goodsLimits.pieces)
+          .optional(),
         entered: entered.strict().optional(),
       }),
     )

@@ -312,3 +312,31 @@ it('gives a reserved season ticket another price type of its package, and only a
     [8_00, 8_00, 24_00].map(priceMinor => ({ priceMinor, season: { priceType: 'child', card: 1 } })),
   )
 })
+
+it('keeps a donation out of the tax on the receipt, and on the paper of a donated refund', async () => {
+  const { staff } = foyer
+  const { selling: seen } = await staff.settings.read()
+  await staff.settings.setSelling({ seen, wanted: { ...seen, tax: { name: 'VAT', basisPoints: 2_500 } } })
+  await expect.poll(async () => (await staff.system.welcome()).charges?.tax).toBeDefined()
+  const goods = [{ kind: 'donation' as const, priceMinor: 4_00 }]
+  const { order } = await staff.selling.commit({
+    ...(await holdSingle(staff, first, 0)),
+    goods,
+    payments: cash(34_00),
+  })
+  const { orderId } = order
+  const textOf = async (what: 'receipt' | 'refund') =>
+    (await printedPages(Buffer.from((await staff.paper.pdf({ orderId, what })).base64, 'base64')))[0]?.text
+  expect(await textOf('receipt')).toMatch(/€24.00.*Donation,withouttax.*€4.00/s)
+  await staff.orders.refund({
+    orderId,
+    operationId: newId(),
+    places: order.lines.map(placeOf),
+    amountMinor: 30_00,
+    to: { method: 'donation' },
+  })
+  expect((await textOf('refund'))?.match(/Includes|Leftasadonation/g)).toEqual([
+    'Includes',
+    'Leftasadonation',
+  ])
+})

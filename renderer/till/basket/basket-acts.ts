@@ -88,7 +88,7 @@ export function createBasketActs(options: BasketActsOptions) {
         const basketId = await held()
         if (basketId === undefined) return
         const { vouchers, buyer, collector, language, goods: pieces } = till.getState()
-        const goods = pieces.map(({ currency: _, changeOfMinor: __, ...line }) => line)
+        const goods = pieces.map(({ currency: _, ...line }) => line)
         const entered = { vouchers: [...vouchers], buyer: buyer?.username, language, collector }
         const newBasketId = tries.idFor(['put aside', basketId, customerName, goods, entered])
         const aside = { basketId, newBasketId, customerName, entered, ...(goods.length > 0 && { goods }) }

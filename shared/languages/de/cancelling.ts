@@ -29,7 +29,7 @@ export const cancellingText: Catalogue['cancellingText'] = {
   },
   figures: {
     tickets: (n, reserved) =>
-      `Tickets, ${orders(n)}${reserved > 0 ? ` (${count(reserved)} reserviert)` : ''}`,
+      `Tickets${reserved > 0 ? ` (${count(reserved)} reserviert)` : ''}, ${orders(n)}`,
     taken: 'Wenn alle Geld bekommen',
     due: 'Noch zu erstatten',
     cash: 'Nötiges Bargeld',

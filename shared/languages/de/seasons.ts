@@ -37,6 +37,7 @@ export const seasonsText: Catalogue['seasonsText'] = {
     tooMany: most =>
       `Ein Schritt nimmt bis zu ${count(most)} Personen. Verkaufen Sie eine größere Gruppe in zwei Schritten.`,
     noPrice: key => `Dieses Abo hat keinen Preis auf ${key}.`,
+    basketFirst: 'Diese Taste gilt an der Kasse. Legen Sie die Abos zuerst mit Enter in den Warenkorb.',
     wheelchair: 'Klicken Sie im Plan auf einen Rollstuhlplatz.',
     typeSeat: 'Ein Platz, etwa F 12',
     oneSeat: 'Tippen Sie nur einen Platz. Die anderen sitzen daneben.',
@@ -62,7 +63,7 @@ export const seasonsText: Catalogue['seasonsText'] = {
     onSale: 'Im Verkauf',
     cancelled: 'Abgesagt',
     hasCancelled:
-      'Einer seiner Termine ist abgesagt, deshalb ist es nicht zu verkaufen. Nehmen Sie den Termin heraus, und senken Sie den Preis.',
+      'Einer seiner Termine ist abgesagt, deshalb ist es nicht zu verkaufen. Ersetzen Sie den Termin, oder nehmen Sie ihn heraus und senken den Preis. Ein Abo braucht zwei Termine.',
     dateCancelled: 'Ein Termin ist abgesagt',
     offSale: 'Nicht im Verkauf',
     change: 'Ändern',

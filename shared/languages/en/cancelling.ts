@@ -28,7 +28,7 @@ export const cancellingText = {
   },
   figures: {
     tickets: (n: number, reserved: number) =>
-      `Tickets, in ${orders(n)}${reserved > 0 ? ` (${count(reserved)} reserved)` : ''}`,
+      `Tickets${reserved > 0 ? ` (${count(reserved)} reserved)` : ''}, in ${orders(n)}`,
     taken: 'If all get their money',
     due: 'Still due back',
     cash: 'Cash the window needs',

@@ -38,6 +38,8 @@ export const seasonsText = {
     tooMany: (most: number) =>
       `One step takes up to ${count(most)} people. Sell a larger party in two steps.`,
     noPrice: (key: string) => `This package has no price on ${key}.`,
+    basketFirst:
+      'That key works at the counter. Press Enter first, to put the season tickets into the basket.',
     wheelchair: 'Click a wheelchair place on the map.',
     typeSeat: 'A seat, such as F 12',
     oneSeat: 'Type only one seat. The others of the party sit beside it.',
@@ -58,7 +60,7 @@ export const seasonsText = {
     onSale: 'On sale',
     cancelled: 'Cancelled',
     hasCancelled:
-      'One of its dates is cancelled, so it cannot be sold. Take that date out, and lower the price.',
+      'One of its dates is cancelled, so it cannot be sold. Replace that date, or take it out and lower the price. A package needs two dates.',
     dateCancelled: 'A date is cancelled',
     offSale: 'Not on sale',
     change: 'Change',

@@ -151,10 +151,17 @@ export function invoicePaper(order: Order, house: PaperHouse): BillPaper | undef
 }
 
 export function common(order: Order, house: PaperHouse) {
-  const { text, formatMoney, named } = wordingOf(house)
+  const { text, methodWords, formatMoney, named } = wordingOf(house)
   const money = (minor: number) => formatMoney(minor, order.currency)
   const less = (minor: number) => `−${money(minor)}`
   const fees = feesByName(order.fees)
+  const donatedMinor = goodsMinor(order.goods?.filter(({ kind }) => kind === 'donation'))
+  const donated = (name: string) => (donatedMinor > 0 ? [{ name, amount: money(donatedMinor) }] : [])
+  const othersMinor = goodsMinor(order.goods) - donatedMinor
+  const taxes = taxesIn(order).flatMap(({ name, basisPoints, amountMinor, grossMinor }) => [
+    { name: text.includes(named(name), basisPoints), amount: money(amountMinor) },
+    { name: text.net, amount: money(grossMinor - amountMinor) },
+  ])
   const adjusted = order.discounts.length + fees.length > 0
   return {
     house,
@@ -169,14 +176,12 @@ export function common(order: Order, house: PaperHouse) {
             amount: less(amountMinor),
           })),
           ...fees.map(({ name, amountMinor }) => ({ name: named(name), amount: money(amountMinor) })),
-          ...(order.goods ? [{ name: text.goods, amount: money(goodsMinor(order.goods)) }] : []),
+          ...(othersMinor > 0 ? [{ name: text.goods, amount: money(othersMinor) }] : []),
+          ...donated(methodWords.donation),
         ]
       : [],
     total: { name: text.total, amount: money(order.totalMinor) },
-    taxes: taxesIn(order).flatMap(({ name, basisPoints, amountMinor, grossMinor }) => [
-      { name: text.includes(named(name), basisPoints), amount: money(amountMinor) },
-      { name: text.net, amount: money(grossMinor - amountMinor) },
-    ]),
+    taxes: taxes.length > 0 ? [...taxes, ...donated(text.untaxedDonation)] : [],
     settlement: settlementOf(order, house),
     code: order.number,
   }

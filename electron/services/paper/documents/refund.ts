@@ -64,6 +64,8 @@ export function refundPaper(order: Order, house: PaperHouse, receipt?: string): 
   ]
   const name = nameOn(order)
   const isDonated = last.method === 'donation'
+  const included = isFirst ? [...taxes].map(([tax, minor]) => ({ name: tax, amount: money(minor) })) : []
+  const amount = money(backMinor - elsewhereMinor)
   return {
     ...bill,
     title: isDonated ? text.donatedReceipt : text.refundReceipt,
@@ -77,13 +79,12 @@ export function refundPaper(order: Order, house: PaperHouse, receipt?: string): 
     sums: [
       ...fees.map(fee => ({ name: named(fee.name), amount: money(fee.amountMinor) })),
       ...deductions.flatMap(({ name, minor }) => (minor > 0 ? { name, amount: `−${money(minor)}` } : [])),
+      // The tax is that of the tickets. A donation bears none.
+      ...(isDonated ? [{ name: text.refundTotal, amount }, ...included] : []),
     ],
-    total: {
-      name: isDonated ? text.leftAsDonation : text.refundTotal,
-      amount: money(backMinor - elsewhereMinor),
-    },
-    taxes: isFirst ? [...taxes].map(([tax, minor]) => ({ name: tax, amount: money(minor) })) : [],
-    ...(!isDonated && { toSign: text.customerSigns }),
+    total: { name: isDonated ? text.leftAsDonation : text.refundTotal, amount },
+    taxes: isDonated ? [] : included,
+    ...(isDonated ? { settlement: [] } : { toSign: text.customerSigns }),
     closing: last.reason ?? (isDonated ? text.plainThanks : ''),
   }
 }

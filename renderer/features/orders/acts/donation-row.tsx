@@ -30,6 +30,8 @@ export function DonationRow({ currency, dueMinor, donationMinor, onDonation }: D
   const isUsual = (minor: number | undefined) =>
     minor !== undefined && (minor === donationMinor || !isOddChange(minor, currency))
   const field = useRef<HTMLDivElement>(null)
+  /** The donation to which Esc returns. */
+  const before = useRef(0)
   /** A usual sum counts at once, so that the next key or click can take the money. */
   function type(sum: string) {
     setTyped(sum)
@@ -45,6 +47,7 @@ export function DonationRow({ currency, dueMinor, donationMinor, onDonation }: D
     )
   }
   function begin() {
+    if (typed === undefined) before.current = donationMinor
     const changeMinor = (typedMinor(useDesk.getState().typed, currency) ?? 0) - dueMinor
     // Cash that differs from the last replaces the change that was kept of that.
     if (changeMinor > 0) {
@@ -77,11 +80,14 @@ export function DonationRow({ currency, dueMinor, donationMinor, onDonation }: D
         error={typedNow === undefined ? text.noDonation : undefined}
         onValue={type}
         onKeyDown={event => {
-          if (event.key !== 'Enter') return
-          // This Enter ends the field, and the next one takes the money.
+          if (event.key !== 'Enter' && event.key !== 'Escape') return
+          // This key ends the field, and only the next one is for the form.
           event.preventDefault()
           event.stopPropagation()
-          if (typedNow !== undefined) take(typedNow)
+          if (event.key === 'Escape') {
+            setTyped(undefined)
+            onDonation(before.current)
+          } else if (typedNow !== undefined) take(typedNow)
         }}
       />
       {!isUsual(typedNow) && <KeepsTyped form={field} />}

@@ -100,6 +100,8 @@ interface Retyping {
   name: string
   priceMinor: number
   lines: TicketLine[]
+  /** Its place among the price keys, if not that in the list. */
+  at?: number | undefined
 }
 
 /** Gives the chosen tickets another price type. One date stands for its whole season ticket. */
@@ -130,7 +132,9 @@ function SeasonPriceForm(props: ActFormProps) {
         own.priceType === priceType ? atPackagePrice(dates, own, line => line) : [],
       ),
     )
-    return lines.length === chosen.length ? { priceType, name, priceMinor, lines } : []
+    return lines.length === chosen.length
+      ? { priceType, name, priceMinor, lines, at: answer?.priceTypes.indexOf(priceType) }
+      : []
   })
   if (!answer) return state.status === 'failed' ? <FailureCallout state={state} /> : <KeysWait />
   if (offered.length === 0 || props.chosen.some(line => !line.season))
@@ -145,7 +149,7 @@ function RetypeForm({ offered, what, ...props }: ActFormProps & { offered: Retyp
     chosen,
   } = props
   const [priceType, setPriceType] = useState<string>()
-  const keyAt = (n: number) => (n < 8 ? `F${n + 1}` : undefined)
+  const keyAt = (n: number, at = offered[n]?.at ?? n) => (at >= 0 && at < 8 ? `F${at + 1}` : undefined)
   usePageKeys(
     Object.fromEntries(offered.map((price, n) => [keyAt(n), () => setPriceType(price.priceType)])),
     { keepsFocus: true },

@@ -2,7 +2,7 @@ import { seatOnPaper } from '#shared/moves/moved-tickets'
 import type { NamedPlace, Order, TicketLine } from '#shared/orders/order'
 import { isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
-import { inListOrder } from '#shared/seasons/card'
+import { inListOrder, ownSeatOn, seatName } from '#shared/seasons/card'
 import { useTimeZone } from '../../../stores/terminal'
 import { seasonNameOf } from '../../../till/rules/season-name'
 import { Card } from '../../../ui/card'
@@ -118,12 +118,13 @@ function TicketRow({
 }) {
   const { areaName, placeLabel, ticketName, priceName, priceMinor } = line
   const title = placeLabel === areaName ? ticketName : placeLabel
+  const own = ownSeatOn(line)
   const about = [
     seasonNameOf(line),
     named(areaName),
     line.door && ordersText.door(line.door),
     onPaper ? ordersText.onPaper(placeWords(onPaper)) : title !== ticketName && named(ticketName),
-    line.season?.insteadOf && ordersText.insteadOf(placeWords(line.season.insteadOf)),
+    seatName(own) !== seatName(line) && ordersText.insteadOf(placeWords(own)),
   ]
   const Row = onToggle ? 'label' : 'div'
   return (

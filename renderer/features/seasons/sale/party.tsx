@@ -69,6 +69,7 @@ export function Party({ pack, wished, listed }: { pack: Package; wished: Wish; l
   })
   usePageKeys({
     ...Object.fromEntries(priceKeys.map(key => [key, () => refuse(text.noPrice(key))])),
+    ...Object.fromEntries(['Ctrl+D', 'Alt+U', 'F9', 'F10'].map(key => [key, () => refuse(text.basketFirst)])),
     'Alt+W': () => refuse(text.wheelchair),
     ...Object.fromEntries(
       kinds

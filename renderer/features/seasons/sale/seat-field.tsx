@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { seatLabel } from '#shared/halls/place-label'
 import { seeksSeat } from '#shared/halls/typed-seat'
@@ -64,6 +64,23 @@ export function SeatField({ map, sitAt, refuse, times, setTimes }: Wish) {
     } else if (all.length > 1) setOffered([...new Set([...free, ...all])].slice(0, 6))
     else end(all[0])
   }
+  // A typed seat waits for its Enter, also when a price key has taken the focus away.
+  useLayoutEffect(() => {
+    function onKey(event: KeyboardEvent) {
+      const step =
+        offered.length > 0 && { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 }[event.key]
+      const isHeld = ['Enter', 'Escape', 'ArrowDown', 'ArrowUp'].includes(event.key)
+      if (!typed || !(step || isHeld) || document.querySelector('[role$=dialog]')) return
+      event.preventDefault()
+      event.stopPropagation()
+      if (step) mark(Math.max(0, Math.min(offered.length - 1, marked + step)))
+      else if (event.key === 'Escape') end()
+      else if (event.key === 'Enter' && offered.length > 0) end(offered[marked])
+      else if (event.key === 'Enter') find()
+    }
+    window.addEventListener('keydown', onKey, { capture: true })
+    return () => window.removeEventListener('keydown', onKey, { capture: true })
+  })
   return (
     <div data-takes-letters className="flex flex-wrap items-center gap-1.5 border-line border-b p-2">
       <input
@@ -77,16 +94,6 @@ export function SeatField({ map, sitAt, refuse, times, setTimes }: Wish) {
           refuse(undefined)
           setOffered([])
         }}
-        onKeyDown={event => {
-          const step = { ArrowDown: 1, ArrowUp: -1 }[event.key]
-          if (!typed || !(step || ['Enter', 'Escape'].includes(event.key))) return
-          event.preventDefault()
-          event.stopPropagation()
-          if (step) mark(Math.max(0, Math.min(offered.length - 1, marked + step)))
-          else if (event.key === 'Escape') end()
-          else if (offered.length > 0) end(offered[marked])
-          else find()
-        }}
         className={`${controlLook} h-8 max-w-56`}
       />
       {offered.map((index, n) => (
@@ -94,7 +101,7 @@ export function SeatField({ map, sitAt, refuse, times, setTimes }: Wish) {
           key={index}
           size="small"
           {...(n === marked && { kind: 'primary', keys: 'Enter' })}
-          onKeyDown={event => event.key === 'Enter' && event.stopPropagation()}
+          onFocus={() => mark(n)}
           onClick={() => end(index)}
         >
           {seatName(plan, index)}

@@ -5,6 +5,7 @@ import { formatMoney, tenderText } from '../../../ui/text'
 /** Tells the cashier how an amount goes back to the customer. */
 export function moneyBackText(method: PaymentMethod, amountMinor: number, currency: string): string {
   const sum = formatMoney(amountMinor, currency)
+  if (method === 'gift') return tenderText.toGiftCard(sum)
   return method === 'card' && drivesCards()
     ? tenderText.toDrivenCard(sum)
     : tenderText.giveBack(sum, tenderText.method[method])

@@ -10,14 +10,13 @@ const text = basketText.goods
 /** A donation of any sum for the basket. */
 export function DonationForm({ currency }: { currency: string }) {
   const [isWrong, setWrong] = useState(false)
-  // Digits that left no change were meant for this field.
-  const [suggested] = useState(() => useDesk.getState().typed)
+  // Digits that left no change may be the cash or the donation, so the cashier says which.
+  const [dropped] = useState(() => useDesk.getState().typed)
   useEffect(clearDigits, [])
   return (
     <LineForm
-      suggested={suggested}
       label={text.donation}
-      hint={text.donationHint}
+      hint={dropped ? text.noChange(dropped) : text.donationHint}
       action={text.add}
       busy={false}
       problem={isWrong ? text.noDonation : undefined}

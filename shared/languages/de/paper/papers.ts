@@ -55,6 +55,7 @@ export const paperText: Catalogue['paperText'] = {
   givenInExchange: when => `In Tausch gegeben am ${when}`,
   leftAsDonation: 'Als Spende belassen',
   donatedReceipt: 'Gespendete Erstattung',
+  untaxedDonation: 'Spende, ohne Steuer',
   refundReceipt: 'Erstattungsbeleg',
   refundTotal: 'Erstattung',
   notRefunded: 'Rabatte und Einbehalt',

@@ -19,6 +19,7 @@ export const basketText: Catalogue['basketText'] = {
     each: price => `je ${price}`,
     gift: 'Geschenkkarte',
     donation: 'Spende',
+    noChange: cash => `Bei ${cash} bleibt kein Rest. Geben Sie die Spende ein, oder drücken Sie Esc.`,
     donationHint: 'Ohne Steuer und ohne Gebühr.',
     noDonation: 'Geben Sie einen Betrag über null ein, etwa 25 oder 12,50.',
     largeDonation: amount => `Beträgt die Spende wirklich ${amount}?`,

@@ -178,7 +178,7 @@ export const tenderText: Catalogue['tenderText'] = {
   method: {
     cash: 'in bar',
     card: 'am Kartenterminal',
-    gift: 'auf die Geschenkkarte, schon gebucht',
+    gift: 'auf die Geschenkkarte',
     voucher: 'als Gutschein',
     invoice: 'auf Rechnung',
     transfer: 'per Überweisung',
@@ -201,6 +201,7 @@ export const tenderText: Catalogue['tenderText'] = {
   undoing: number => `${number} wird storniert`,
   undone: number => `${number} ist storniert`,
   giveBack: (sum, how) => `${sum} zurück ${how}`,
+  toGiftCard: sum => `${sum} gehen von selbst auf die Geschenkkarte zurück`,
   toDrivenCard: sum => `Die Kasse erstattet ${sum} auf die Karte`,
   nothingBack: 'Es ist kein Geld zurückzugeben.',
   done: 'Fertig',

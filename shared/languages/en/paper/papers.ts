@@ -57,6 +57,7 @@ export const paperText = {
   givenInExchange: (when: string) => `Given in exchange on ${when}`,
   leftAsDonation: 'Left as a donation',
   donatedReceipt: 'Refund, donated',
+  untaxedDonation: 'Donation, without tax',
   refundReceipt: 'Refund receipt',
   refundTotal: 'Refund',
   notRefunded: 'Discounts and amounts kept',

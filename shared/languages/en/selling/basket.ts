@@ -21,6 +21,7 @@ export const basketText = {
     each: (price: string) => `${price} each`,
     gift: 'Gift card',
     donation: 'Donation',
+    noChange: (cash: string) => `${cash} leaves no change. Type the donation, or press Esc.`,
     donationHint: 'It bears no tax and no fee.',
     noDonation: 'Type a sum above zero, such as 25 or 12.50.',
     largeDonation: (amount: string) => `Is the donation really ${amount}?`,

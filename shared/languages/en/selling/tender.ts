@@ -186,7 +186,7 @@ export const tenderText = {
   method: {
     cash: 'cash',
     card: 'on the card terminal',
-    gift: 'on the gift card, already credited',
+    gift: 'on the gift card',
     voucher: 'voucher',
     invoice: 'invoice',
     transfer: 'by transfer',
@@ -212,6 +212,7 @@ export const tenderText = {
   undoing: (number: string) => `Undoing ${number}`,
   undone: (number: string) => `${number} was undone`,
   giveBack: (sum: string, how: string) => `Give back ${sum} ${how}`,
+  toGiftCard: (sum: string) => `${sum} goes back onto the gift card by itself`,
   toDrivenCard: (sum: string) => `The till returns ${sum} to the card`,
   nothingBack: 'There is no money to give back.',
   done: 'Done',

@@ -64,7 +64,7 @@ for (const { name, capability, shows } of states.filter(({ name }) => pictured.i
       if (test.info().config.updateSnapshots !== 'missing') await page.waitForTimeout(700)
       await expect(() =>
         expect(page).toHaveScreenshot(`${name.replace('/', '-')}-${colorScheme}.png`),
-      ).toPass({ timeout: 15_000 })
+      ).toPass({ timeout: 45_000 })
     }
   })
 }

@@ -134,6 +134,15 @@ test(
     await hand.press('Escape', 'Escape')
     await expect(counter.notice).toContainText('Choose season tickets anew')
     await expect(page.getByRole('button', { name: /Hold 6 again/ })).toBeHidden()
+
+    await scan(page, number)
+    await page
+      .getByRole('button', { name: /^All dates/ })
+      .first()
+      .click()
+    await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(6)
+    await hand.press('Alt+x')
+    await expect(page.getByText('other seats date by date')).toBeVisible()
   },
 )
 

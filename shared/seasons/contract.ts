@@ -58,6 +58,8 @@ const subscriber = z.looseObject({
   email: z.string().optional(),
   phone: z.string().optional(),
   number: z.string().optional(),
+  /** The package's dates that one of these season tickets never had, because they were added later. */
+  lacks: z.array(z.string()).optional(),
   /** The dates on which a seat is not the usual one. */
   otherSeats: z.array(z.looseObject({ eventStart: instant, seat: z.string() })).optional(),
   /** Somebody else whose seats this renewal has, because a merge was undone since. */

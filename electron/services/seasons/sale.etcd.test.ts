@@ -340,3 +340,40 @@ it('keeps a donation out of the tax on the receipt, and on the paper of a donate
     'Leftasadonation',
   ])
 })
+
+it('gives a reservation’s second seat on one date a ticket beside the card', async () => {
+  const { staff } = foyer
+  const { wishOf } = await openPackage(staff, 'spring', dates)
+  const sale = newSale()
+  const { orderId } = sale
+  const { lines } = await staff.seasons.hold({ ...wishOf(0), ...sale, isOnCard: true })
+  await staff.selling.reserve({
+    ...sale,
+    customerName: 'Ada',
+    until: new Date(Date.now() + 3_600_000).toISOString(),
+  })
+  const { basketId } = await holdSingle(staff, first, 5)
+  await staff.orders.changeReservation({
+    orderId,
+    operationId: newId(),
+    basketId,
+    without: lines.slice(1, 2).map(placeOf),
+  })
+  const onFirst = (await staff.orders.get({ orderId })).lines.filter(line => line.eventId === first)
+  expect(onFirst.map(line => line.season?.card)).toEqual([1, undefined])
+})
+
+it('names the date that a package got after a season ticket was sold', async () => {
+  const { staff } = foyer
+  const { sell, wishOf, terms } = await openPackage(staff, 'spring', dates.slice(0, 2))
+  await sell(wishOf(0))
+  await staff.seasons.set({
+    operationId: newId(),
+    packageId: 'spring',
+    seen: terms,
+    wanted: { ...terms, eventIds: [...dates] },
+  })
+  await expect
+    .poll(async () => (await staff.seasons.subscribers({ packageId: 'spring' })).subscribers)
+    .toMatchObject([{ lacks: dates.slice(2) }])
+})

@@ -4,7 +4,7 @@ import type { Order, TicketLine } from '#shared/orders/order'
 import { keptLines, paidPricesMinor } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
 import { sum } from '#shared/orders/worth'
-import { seasonTicketsIn, seatName, usualSeatOf } from '#shared/seasons/card'
+import { seasonTicketOf, seasonTicketsIn, seatName, usualSeatOf } from '#shared/seasons/card'
 import type { SeasonFigures, Subscriber } from '#shared/seasons/contract'
 import type { Package } from '#shared/seasons/package'
 import { buyerNamed } from '../customers'
@@ -91,7 +91,8 @@ export async function subscribersOf(parts: Parts, pack: Package) {
     [pack, last, packageBefore(parts, last)].map(own => (own ? ownersOf(parts, own) : [])),
   )
   const rows = await Promise.all(
-    compared(now, before).map(async ({ key, held, ...own }): Promise<Subscriber | Subscriber[]> => {
+    compared(now, before).map(async ({ key, held, ...row }): Promise<Subscriber | Subscriber[]> => {
+      const own = { ...row, lacks: row.state === 'lost' ? [] : datesLacking(pack, held) }
       if (own.state === 'waiting')
         return { ...own, hasBounced: await hasBounced(parts.connection, own.orderId) }
       if (own.state !== 'lost' || !pack.renewsUntil) return own
@@ -109,6 +110,18 @@ export async function subscribersOf(parts: Parts, pack: Package) {
     figures: figuresOf(subscribers, now),
     before: last && figuresOf(compared(before, earlier), before),
   }
+}
+
+/** A date that was given back or exchanged is not among them. */
+function datesLacking({ choose, eventIds }: Package, held: readonly Held[]): string[] {
+  const everHad = ({ order: { lines, exchanges = [], cancelled = [] }, usual }: Held) =>
+    seasonTicketOf(
+      [...lines, ...exchanges.flatMap(own => own.from), ...cancelled.flatMap(own => own.lines)],
+      usual,
+    )
+  return choose
+    ? []
+    : eventIds.filter(eventId => held.some(own => !everHad(own).some(line => line.eventId === eventId)))
 }
 
 /** `held` has one for each of its seats. */

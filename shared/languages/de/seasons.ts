@@ -98,6 +98,9 @@ export const seasonsText: Catalogue['seasonsText'] = {
   subscribers: {
     title: 'Abonnenten',
     none: 'Noch hat niemand abonniert.',
+    again: 'Neu zählen',
+    someLack:
+      'Manchen Abos fehlt ein Termin, den das Angebot jetzt hat. Ihre Plätze sind dafür nicht reserviert: Die Liste unten sagt, wem Sie ihn anbieten sollten.',
     counting: 'Die Abos werden gezählt…',
     terms: 'Termine und Preise',
     figures: {
@@ -118,6 +121,7 @@ export const seasonsText: Catalogue['seasonsText'] = {
       'not-made': 'hatte keine Reservierung',
     },
     marks: {
+      lacks: date => `kein Platz für ${date}`,
       bounced: 'die E-Mail kam nicht an',
       noEmail: 'keine E-Mail-Adresse',
       seatsOf: name => `hat die Plätze von ${name}`,

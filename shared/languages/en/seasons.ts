@@ -96,6 +96,9 @@ export const seasonsText = {
   subscribers: {
     title: 'Subscribers',
     none: 'Nobody has subscribed yet.',
+    again: 'Count again',
+    someLack:
+      'Some season tickets lack a date that the package has now. Their seats are not kept for it: the list below says whom to offer it.',
     counting: 'Counting the subscribers…',
     terms: 'Dates and prices',
     figures: {
@@ -112,6 +115,7 @@ export const seasonsText = {
     order: 'Order',
     offers: { made: 'gave the seats up', missed: 'missed the deadline', 'not-made': 'had no reservation' },
     marks: {
+      lacks: (date: string) => `no seat for ${date}`,
       bounced: 'the e-mail did not arrive',
       noEmail: 'no e-mail address',
       seatsOf: (name: string) => `has the seats of ${name}`,

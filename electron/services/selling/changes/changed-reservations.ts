@@ -11,7 +11,7 @@ import {
 import { coded } from '#shared/languages/coded'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { goodsMinor, isSamePlace, withLinesInstead } from '#shared/orders/order-rules'
-import { seasonTicketsIn } from '#shared/seasons/card'
+import { besideCards, seasonTicketsIn } from '#shared/seasons/card'
 import { atPackagePrice, pricesFor } from '#shared/seasons/retyped'
 import { largestGroup } from '#shared/selling/group'
 import { isComp } from '#shared/users/yes'
@@ -48,7 +48,10 @@ export function changeReservationPlan(
     if (basket && basket.stored.currency !== order.currency) throw new Refusal('ONE_CURRENCY', {})
     const gone = requireKept(order, [...without, ...(retype?.places ?? [])])
     const retyped = retype ? withPriceTypes(replica.state, gone.slice(without.length), retype.priceType) : []
-    const added = withSharesOf(gone.slice(0, without.length), basket?.stored.lines ?? [])
+    const added = besideCards(
+      [...order.lines.filter(line => !gone.includes(line)), ...retyped],
+      withSharesOf(gone.slice(0, without.length), basket?.stored.lines ?? []),
+    )
     const changed: Order = {
       ...order,
       ...withLinesInstead(order, gone, [...retyped, ...added]),

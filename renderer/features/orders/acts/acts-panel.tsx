@@ -128,7 +128,11 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
     steps.clear()
     setChoosing(false)
     if (forChosen.has(name) && isNoneChosen && choice.scanned) choice.toggle(ticketKey(choice.scanned))
-    if (name === 'exchange' || name === 'seats') choosePlaces(meant)
+    // The counter shows one performance, so all these dates would get their seats on that night.
+    const spansSeason = new Set(meant.flatMap(line => (line.season ? line.eventId : []))).size > 1
+    const movesSeats = name === 'exchange' || name === 'seats'
+    if (movesSeats && spansSeason) setIdleKey(ordersText.dateByDate)
+    else if (movesSeats) choosePlaces(meant)
     else if (name === 'more') choosePlaces([])
     else if (name === 'gift-card') giveGiftCard(view.order)
     else if (name === 'money-back' && leavesAtOnce(view.order)) payBack(view.order)

@@ -30,6 +30,8 @@ export function DonationRow({ currency, dueMinor, donationMinor, onDonation }: D
   const isUsual = (minor: number | undefined) =>
     minor !== undefined && (minor === donationMinor || !isOddChange(minor, currency))
   const field = useRef<HTMLDivElement>(null)
+  /** The cash whose change was kept. */
+  const [cashMinor, setCash] = useState<number>()
   /** The donation to which Esc returns. */
   const before = useRef(0)
   /** A usual sum counts at once, so that the next key or click can take the money. */
@@ -50,6 +52,7 @@ export function DonationRow({ currency, dueMinor, donationMinor, onDonation }: D
     if (typed === undefined) before.current = donationMinor
     const changeMinor = (typedMinor(useDesk.getState().typed, currency) ?? 0) - dueMinor
     // Cash that differs from the last replaces the change that was kept of that.
+    setCash(changeMinor > 0 ? dueMinor + changeMinor : undefined)
     if (changeMinor > 0) {
       clearDigits()
       take(changeMinor, clearDigits)
@@ -59,15 +62,22 @@ export function DonationRow({ currency, dueMinor, donationMinor, onDonation }: D
   if (!takesDonations) return null
   if (typed === undefined)
     return (
-      <Button
-        size="small"
-        className="justify-self-start"
-        icon={<HandHeart size={14} aria-hidden />}
-        keys="Ctrl+D"
-        onClick={begin}
-      >
-        {donationMinor > 0 ? `${text.donation}: ${formatMoney(donationMinor, currency)}` : text.donation}
-      </Button>
+      <>
+        <Button
+          size="small"
+          className="justify-self-start"
+          icon={<HandHeart size={14} aria-hidden />}
+          keys="Ctrl+D"
+          onClick={begin}
+        >
+          {donationMinor > 0 ? `${text.donation}: ${formatMoney(donationMinor, currency)}` : text.donation}
+        </Button>
+        {cashMinor !== undefined && donationMinor > 0 && cashMinor !== dueMinor + donationMinor && (
+          <p role="alert" className="text-label text-warn">
+            {text.changeStale(formatMoney(cashMinor, currency))}
+          </p>
+        )}
+      </>
     )
   return (
     <div ref={field}>

@@ -16,6 +16,7 @@ import { ordersText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
 import { placeWords } from '../rules/place-words'
 import { ticketKey } from '../rules/ticket-key'
+import { SeasonChoices } from './season-choices'
 import type { Choice } from './use-choice'
 
 const minuteMs = 60_000
@@ -59,6 +60,7 @@ export function TicketsCard({ order, choice }: { order: Order; choice: Choice })
         )
       }
     >
+      {hasBoxes && <SeasonChoices {...{ kept, choice }} />}
       {byEvent(ticketsOf(order)).map(({ eventId, eventName, eventStart, tickets }) => (
         <div key={eventId}>
           <h3 className="flex justify-between gap-2 bg-sunken px-4 py-1.5 font-[550] text-ink-soft text-meta">

@@ -3,6 +3,7 @@ import { csvFile, csvText } from '#shared/base/csv'
 import { surnameFirst } from '#shared/customers/surname'
 import type { SeasonFigures, Subscriber } from '#shared/seasons/contract'
 import type { Package } from '#shared/seasons/package'
+import { useEvents } from '../../../stores/events'
 import { timeZoneNow } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
@@ -20,7 +21,7 @@ import { seasonsText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useRead } from '../../../ui/use-latest'
 import { BackLink } from '../../settings/parts/back-link'
-import { datesText } from '../words'
+import { dateName, datesText } from '../words'
 import { useHasCancelled } from './has-cancelled'
 import { packagePath, packagesPath } from './paths'
 import { RenewalCard } from './renewal-card'
@@ -66,6 +67,7 @@ export function PackagePage({
               {words.remove}
             </Button>
           )}
+          <Button onClick={() => void run()}>{text.again}</Button>
           <Button onClick={() => navigate(`${packagePath(packageId)}/change`)}>{words.change}</Button>
         </>
       }
@@ -73,6 +75,7 @@ export function PackagePage({
       <div className="flex min-h-0 flex-col gap-3 overflow-y-auto">
         <FailureCallout state={remove.state.status === 'failed' ? remove.state : state} />
         {hasCancelled(pack) && <Callout tone="warn" title={words.hasCancelled} />}
+        {subscribers.some(own => own.lacks?.length) && <Callout tone="warn" title={text.someLack} />}
         <Card className="shrink-0 overflow-hidden">
           <Table<{ of: Package; figures: SeasonFigures }>
             caption={pack.name}
@@ -148,7 +151,7 @@ function figureText(figures: SeasonFigures, name: keyof typeof text.figures, cur
 }
 
 /** A subscriber's state, and what a manager may have to do about it. */
-const stateText = ({ state, email, otherSeats = [], offer, hasBounced, seatsOf }: Subscriber) =>
+const stateText = ({ state, email, otherSeats = [], lacks = [], offer, hasBounced, seatsOf }: Subscriber) =>
   [
     text.figures[state],
     offer && text.offers[offer],
@@ -157,6 +160,9 @@ const stateText = ({ state, email, otherSeats = [], offer, hasBounced, seatsOf }
     ...otherSeats.map(own =>
       seasonsText.sale.oddNight(shortDay(own.eventStart, timeZoneNow()), named(own.seat)),
     ),
+    ...lacks
+      .flatMap(eventId => useEvents.getState().byId.get(eventId) ?? [])
+      .map(date => text.marks.lacks(dateName(date, timeZoneNow()))),
     seatsOf && text.marks.seatsOf(seatsOf),
   ]
     .filter(Boolean)

@@ -110,6 +110,8 @@ export const actsText = {
   soldByAgency: agency =>
     `${agency} hat das Geld für diese Bestellung eingenommen und schuldet es dem Haus auch nach dieser Erstattung. Zahlen Sie hier nichts aus, wenn ${agency} selbst erstattet.`,
   insteadOf: seat => `statt ${seat}`,
+  allDatesOf: seat => `Alle Termine: ${seat}`,
+  dateByDate: 'Ein Abo bekommt andere Plätze Termin für Termin. Wählen Sie die Tickets eines Termins.',
   restKept: (minor, currency) => `Die übrigen ${formatMoney(minor, currency)} bleiben im Ticketumsatz.`,
   feesKept: (minor, currency) => `Gebühren von ${formatMoney(minor, currency)} werden einbehalten.`,
   asPaid: 'Wie bezahlt',
@@ -118,7 +120,7 @@ export const actsText = {
   donationRemoved: 'Die Spende ist herausgenommen.',
   wholeSeasonTicket: 'Ein Abo bleibt ganz. Wählen Sie alle seine Termine, oder keinen.',
   seasonPrice:
-    'Für diese Auswahl gibt es keinen Abopreis. Wählen Sie ein Abo nach dem anderen. Eines, dem ein Termin fehlt, behält seinen Preis, bis der Termin auch aus dem Angebot genommen ist.',
+    'Für diese Auswahl gibt es keinen Abopreis. Wählen Sie ein Abo nach dem anderen. Eines mit weniger oder mehr Terminen, als das Angebot jetzt hat, behält seinen Preis.',
   termsBroken: (minor, currency) =>
     `Für den Gruppen- oder Familienpreis bleiben zu wenige. Zu Einzelpreisen kosten sie ${formatMoney(minor, currency)} mehr; das wird von der Erstattung abgezogen.`,
   whole: {

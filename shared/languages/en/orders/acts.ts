@@ -110,6 +110,8 @@ export const actsText = {
   soldByAgency: (agency: string) =>
     `${agency} took the money for this order, and still owes it to the house after this refund. Pay nothing here if ${agency} refunds the guest.`,
   insteadOf: (seat: string) => `instead of ${seat}`,
+  allDatesOf: (seat: string) => `All dates: ${seat}`,
+  dateByDate: 'A season ticket gets other seats date by date. Choose the tickets of one date.',
   restKept: (minor: number, currency: string) =>
     `The other ${formatMoney(minor, currency)} stay in the ticket sales.`,
   feesKept: (minor: number, currency: string) => `Fees of ${formatMoney(minor, currency)} are kept.`,
@@ -119,7 +121,7 @@ export const actsText = {
   donationRemoved: 'The donation is taken off.',
   wholeSeasonTicket: 'A season ticket stays whole. Choose all its dates, or none.',
   seasonPrice:
-    'The package has no price for all that is chosen. Choose one season ticket at a time. One that has lost a date keeps its price until the package has lost that date too.',
+    'The package has no price for all that is chosen. Choose one season ticket at a time. One with fewer or more dates than its package has now keeps its price.',
   termsBroken: (minor: number, currency: string) =>
     `Too few are left for the group or family price. At single prices they cost ${formatMoney(minor, currency)} more, which is taken off the refund.`,
   /** For acts that end the whole order. */

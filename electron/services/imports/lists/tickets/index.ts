@@ -1,4 +1,3 @@
-import { personKey } from '#shared/customers/surname'
 import { placeId } from '#shared/door/listed-order'
 import type { Entry } from '#shared/imports/entries'
 import type { OldTicket } from '#shared/orders/old-ticket'
@@ -9,11 +8,9 @@ import { keyspace } from '../../../../keyspace'
 import { caughtUp } from '../../../../terminal/caught-up'
 import { instantOf } from '../../../../terminal/clock'
 import { orderKey } from '../../../orders'
-import { customerShelf } from '../customers'
 import { eventShelf } from '../events'
 import {
   changed,
-  isFromFiles,
   made,
   newHeld,
   type Occasion,
@@ -23,8 +20,10 @@ import {
   type Turn,
 } from '../shelf'
 import { openLists, openPackages } from './beside'
+import { openBuyers } from './buyers'
 import { allTickets } from './export'
 import { type Match, matchOf } from './matching'
+import { once } from './once'
 import { idStart, noteOf, orderOf, shortHash, withStepsOf } from './order'
 import { type HeldOrder, type Known, openOrders, orderWrite } from './orders'
 import { openPlaces } from './places'
@@ -37,12 +36,6 @@ type Performance = { eventId: string; start: string; currency: string }
 const ticketsInOrder = 40
 const dayMs = 86_400_000
 
-/** Calls `open` when it is first needed. */
-function once<T>(open: () => Promise<T>): () => Promise<T> {
-  let opened: Promise<T> | undefined
-  return () => (opened ??= open())
-}
-
 /** Tickets that were sold elsewhere. The rows of an order change a draft of it, and the last of them writes it. */
 export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order & Stored>> {
   const { parts, importId } = occasion
@@ -50,7 +43,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   await caughtUp(parts)
   const orders = await openOrders(parts)
   const places = openPlaces(parts)
-  const customers = once(() => customerShelf(occasion, { fillsOnly: true }))
+  const { customers, buyerOf, buyerNameOf, passOn } = openBuyers(occasion)
   const events = once(() => eventShelf(occasion))
   const packages = once(() => openPackages(occasion))
   const lists = once(() => openLists(occasion))
@@ -67,7 +60,6 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   let here: Sold | undefined
   /** The agency whose final list this is. */
   let closing: string | undefined
-  let buyer: { key: string; username: string | undefined } | undefined
 
   async function performanceOf({ performance }: Sold, turn: Turn) {
     if (typeof performance === 'string') return replica.state.houses.get(performance)?.event?.value
@@ -91,21 +83,8 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     return { family, nextId, meant: [...new Set([...family, ...(numbered ? [numbered] : []), ...withCode])] }
   }
 
-  async function buyerOf({ order }: Sold, turn: Turn): Promise<string | undefined> {
-    if (buyer?.key !== order.key) {
-      const taken = order.buyer && (await (await customers()).take(order.buyer, turn))
-      if (taken) await turn.writeFirst(taken)
-      buyer = { key: order.key, username: taken?.held?.value.username }
-    }
-    return buyer.username
-  }
-
-  const people = once(
-    async () => new Map((await customers()).records.map(({ value }) => [value.username, value])),
-  )
-
   async function entryOf({ order, old }: Match): Promise<Sold> {
-    const name = order.buyerName ?? (order.buyer && (await people()).get(order.buyer)?.name)
+    const name = await buyerNameOf(order)
     return {
       order: { key: order.orderId, number: order.elsewhere.number, ...(name && { buyer: { name } }) },
       performance: old.eventId,
@@ -113,18 +92,6 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       currency: order.currency,
       tickets: [old],
     }
-  }
-
-  /** Gives an order that only files have made to the buyer whom this one names. @returns whether that is somebody else */
-  async function passOn(order: Known, entry: Sold, turn: Turn): Promise<boolean> {
-    const { name } = entry.order.buyer ?? {}
-    if (!name || !order.isOpen) return false
-    const had = order.buyer ? (await people()).get(order.buyer) : undefined
-    if (order.buyer && (!had || !isFromFiles(had) || personKey(had.name) === personKey(name))) return false
-    const username = await buyerOf(entry, turn)
-    if (username === order.buyer) return false
-    drafts.add(Object.assign(order, { buyer: username, buyerName: name }))
-    return true
   }
 
   /** The order that a new ticket joins. */
@@ -239,6 +206,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     )
     const isThere = matches.every(own => own && isStillThere(own))
     const isPassedOn = matches[0] && (await passOn(matches[0].order, entry, turn))
+    if (matches[0] && isPassedOn) drafts.add(matches[0].order)
     if (!differs.includes(true)) return { fate: isPassedOn ? 'changed' : isThere ? 'same' : 'kept' }
     if (isThere && !isOther.includes(true) && matches.some(own => !own?.order.isOpen))
       return { fate: 'unpaid-here' }

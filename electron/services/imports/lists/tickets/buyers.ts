@@ -1,0 +1,45 @@
+import { personKey } from '#shared/customers/surname'
+import type { Entry } from '#shared/imports/entries'
+import { customerShelf } from '../customers'
+import { isFromFiles, type Occasion, type Turn } from '../shelf'
+import { once } from './once'
+import type { Known } from './orders'
+
+type Sold = Entry<'tickets'>
+
+/** The customers that the rows of a list of tickets name. They are read only if a row names one. */
+export function openBuyers(occasion: Occasion) {
+  const customers = once(() => customerShelf(occasion, { fillsOnly: true }))
+  const people = once(
+    async () => new Map((await customers()).records.map(({ value }) => [value.username, value])),
+  )
+  let last: { key: string; username: string | undefined } | undefined
+
+  /** Finds or makes the buyer of a row's order. @returns the username */
+  async function buyerOf({ order }: Sold, turn: Turn): Promise<string | undefined> {
+    if (last?.key !== order.key) {
+      const taken = order.buyer && (await (await customers()).take(order.buyer, turn))
+      if (taken) await turn.writeFirst(taken)
+      last = { key: order.key, username: taken?.held?.value.username }
+    }
+    return last.username
+  }
+
+  return {
+    customers,
+    buyerOf,
+    buyerNameOf: async (order: Known) =>
+      order.buyerName ?? (order.buyer && (await people()).get(order.buyer)?.name),
+    /** Gives an order that only files have made to the buyer whom this row names. @returns whether that is somebody else */
+    async passOn(order: Known, entry: Sold, turn: Turn): Promise<boolean> {
+      const { name } = entry.order.buyer ?? {}
+      if (!name || !order.isOpen) return false
+      const had = order.buyer ? (await people()).get(order.buyer) : undefined
+      if (order.buyer && (!had || !isFromFiles(had) || personKey(had.name) === personKey(name))) return false
+      const username = await buyerOf(entry, turn)
+      if (username === order.buyer) return false
+      Object.assign(order, { buyer: username, buyerName: name })
+      return true
+    },
+  }
+}

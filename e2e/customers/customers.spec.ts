@@ -71,8 +71,9 @@ test(
 
     await test.step('a manager reads her data, and erases her', async () => {
       const office = await till.openWindow()
-      await new SignInPage(office).signInAs('manager')
+      // Before the sign-in: afterwards the counter opens tonight's performance, and may replace the address.
       await office.evaluate(`location.hash = '${new URL(page.url()).hash}/export'`)
+      await new SignInPage(office).signInAs('manager')
       await expect(office.getByRole('article')).toContainText(number)
       await office.keyboard.press('Escape')
       await office.getByRole('button', { name: 'Erase…' }).click()

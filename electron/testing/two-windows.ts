@@ -15,6 +15,11 @@ import { workerCluster } from './worker-cluster'
 
 const { eventId } = smallHouse
 
+function zoneAtNoon(): string {
+  const hoursAfterNoon = new Date().getUTCHours() - 12
+  return `Etc/GMT${hoursAfterNoon < 0 ? '' : '+'}${hoursAfterNoon}`
+}
+
 export interface TwoWindows {
   /** The first till, which has a printer. */
   till: PrintingTill
@@ -42,14 +47,19 @@ export function twoWindowsForEachTest(take: (windows: TwoWindows) => void, clock
     expect(violations).toEqual([])
   })
 
-  /** Moves the performance's start, and waits until both tills know. */
+  /** Moves the performance's start, and waits until both tills know. The house moves to where it is noon, so that no day ends before the start. */
   async function startIn(minutes: number) {
     const { keys, till, other } = windows
     const kv = found(await keys.get(keyspace.event.key(eventId)), 'event', eventId)
+    const event = keyspace.event.read(kv)
+    const house = found(await keys.get(keyspace.venue.key(event.venueId)), 'venue', event.venueId)
     const start = new Date(Date.now() + minutes * 60_000).toISOString()
     const { revision } = await keys.txn({
       compare: [],
-      success: [put(kv.key, keyspace.event.encode({ ...keyspace.event.read(kv), start }))],
+      success: [
+        put(kv.key, keyspace.event.encode({ ...event, start })),
+        put(house.key, keyspace.venue.encode({ ...keyspace.venue.read(house), timeZone: zoneAtNoon() })),
+      ],
     })
     for (const page of [till.page, other]) await told(page.events.feed({}), item => item.revision >= revision)
   }

@@ -9,7 +9,7 @@ import {
   TriangleAlert,
 } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { keptGoods } from '#shared/codes/goods'
+import { keptGoods, leftAsDonationMinor } from '#shared/codes/goods'
 import type { OrderRow } from '#shared/orders/find-orders'
 import type { Order } from '#shared/orders/order'
 import { dueBackMinor, keptLines, refundedMinor } from '#shared/orders/order-rules'
@@ -28,19 +28,24 @@ const looks: Record<Status, { tone: Tone; icon: ReactNode }> = {
   void: { tone: 'neutral', icon: <Ban size={12} aria-hidden /> },
 }
 
-type Refunded = 'partly' | 'all' | 'due' | undefined
+type Refunded = 'partly' | 'all' | 'returned' | 'partly-returned' | undefined
 
-/** How much of a sale has come back. `due`: all of it, but its money has not been paid back yet. */
-export function refundedOf(
-  row: Pick<OrderRow, 'returnedMinor' | 'dueBackMinor' | 'keptTickets' | 'keptGoods'>,
-): Refunded {
-  const isAllBack = row.keptTickets + (row.keptGoods ?? 0) === 0
-  if (isAllBack && row.dueBackMinor > 0) return 'due'
-  return isAllBack ? 'all' : row.returnedMinor === 0 ? undefined : 'partly'
+type Returns = Pick<
+  OrderRow,
+  'returnedMinor' | 'dueBackMinor' | 'keptTickets' | 'keptGoods' | 'leftAsDonationMinor'
+>
+
+/** How much of a sale has come back. It is only `returned` while its money is due, or if the guest has donated that. */
+export function refundedOf(row: Returns): Refunded {
+  const isDonated = row.returnedMinor > 0 && paidBackMinor(row) === 0
+  if (row.keptTickets + (row.keptGoods ?? 0) === 0)
+    return row.dueBackMinor > 0 || isDonated ? 'returned' : 'all'
+  if (row.returnedMinor === 0) return undefined
+  return isDonated ? 'partly-returned' : 'partly'
 }
 
 /** What a customer has got back, without what they left as a donation. */
-export const paidBackMinor = ({ returnedMinor, leftAsDonationMinor = 0 }: OrderRow): number =>
+export const paidBackMinor = ({ returnedMinor, leftAsDonationMinor = 0 }: Returns): number =>
   Math.max(0, returnedMinor - leftAsDonationMinor)
 
 export const refundedIn = (order: Order): Refunded =>
@@ -49,11 +54,17 @@ export const refundedIn = (order: Order): Refunded =>
     dueBackMinor: dueBackMinor(order),
     keptTickets: keptLines(order).length,
     keptGoods: keptGoods(order).length,
+    leftAsDonationMinor: leftAsDonationMinor(order),
   })
 
 export const statusWords = (status: Status, refunded: Refunded): string =>
   status === 'sold' && refunded
-    ? { all: ordersText.refunded, partly: ordersText.partly, due: ordersText.gone.refunded }[refunded]
+    ? {
+        all: ordersText.refunded,
+        partly: ordersText.partly,
+        returned: ordersText.gone.refunded,
+        'partly-returned': ordersText.partlyReturned,
+      }[refunded]
     : stateWords[status]
 
 /** An order's state as words and a shape; the colour only supports them. */

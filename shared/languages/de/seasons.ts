@@ -81,6 +81,8 @@ export const seasonsText: Catalogue['seasonsText'] = {
     prices: 'Preis für eine Person',
     dearer: (price, singles) => `${price} kostet mehr als die Einzeltickets für ${singles}. Stimmt das?`,
     pricesHint: 'Lassen Sie leer, was Sie nicht anbieten. Grau steht die Summe der Einzeltickets.',
+    renewalsKeepPrice:
+      'Offene Verlängerungen behalten den Preis, der den Abonnenten genannt wurde. Für einen neuen Preis öffnen Sie die Reservierung und drücken Alt+P.',
     noDates: 'Kreuzen Sie zuerst die Termine an.',
     noZones:
       'Diese Termine haben kein Ticket gleichen Namens, also gibt es keinen Preis. Lassen Sie die mit anderen Tickets weg.',

@@ -79,6 +79,8 @@ export const seasonsText = {
     dearer: (price: string, singles: string) =>
       `${price} costs more than its single tickets, which are ${singles}. Is that right?`,
     pricesHint: 'Leave a price empty if you do not offer it. The grey sum is that of single tickets.',
+    renewalsKeepPrice:
+      'Open renewals keep the price that their owners were told. To give one a new price, open it and press Alt+P.',
     noDates: 'Tick the dates first.',
     noZones:
       'These dates have no ticket of the same name, so no price can be offered. Leave out those with other tickets.',

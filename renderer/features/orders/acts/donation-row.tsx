@@ -1,6 +1,6 @@
 import { HandHeart } from 'lucide-react'
 import { useRef, useState } from 'react'
-import { amountText, typedMinor, typedPrice } from '#shared/base/money'
+import { amountText, typedMinor } from '#shared/base/money'
 import { isOddChange } from '#shared/drawers/plausible'
 import { useTerminal } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
@@ -10,6 +10,7 @@ import { basketText, formatMoney } from '../../../ui/text'
 import { usePageKeys } from '../../../ui/use-page-keys'
 import { KeepsTyped } from '../../selling/basket/keeps-typed'
 import { clearDigits, useDesk } from '../../selling/desk'
+import { typedDonation } from '../../selling/goods/typed-donation'
 
 const text = basketText.goods
 
@@ -26,7 +27,7 @@ export function DonationRow({ currency, dueMinor, donationMinor, onDonation }: D
   const takesDonations = useTerminal(({ welcome }) => welcome?.goods?.takesDonations)
   /** The sum in the field, while that is open. */
   const [typed, setTyped] = useState<string>()
-  const typedNow = typed?.trim() ? typedPrice(typed.trim(), currency) : 0
+  const typedNow = typed?.trim() ? typedDonation(typed.trim(), currency) : 0
   const isUsual = (minor: number | undefined) =>
     minor !== undefined && (minor === donationMinor || !isOddChange(minor, currency))
   const field = useRef<HTMLDivElement>(null)
@@ -37,7 +38,7 @@ export function DonationRow({ currency, dueMinor, donationMinor, onDonation }: D
   /** A usual sum counts at once, so that the next key or click can take the money. */
   function type(sum: string) {
     setTyped(sum)
-    const minor = typedPrice(sum.trim(), currency)
+    const minor = typedDonation(sum.trim(), currency)
     onDonation(minor && !isOddChange(minor, currency) ? minor : 0)
   }
   function take(minor: number, correct = () => setTyped('')) {

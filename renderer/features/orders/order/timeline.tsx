@@ -56,10 +56,13 @@ export function Timeline({ view }: { view: OrderView }) {
   )
 }
 
-function titleOf({ id, what, refunds }: Happening, { rebooked }: OrderView['order']): string {
+function titleOf({ id, what, refunds, paidBack = [] }: Happening, { rebooked }: OrderView['order']): string {
   if (rebooked?.some(own => own.operationId === id)) return ordersText.acts['other-date']
   const isDue = what === 'refund' && refunds.some(({ status, dueSince }) => status === 'due' || dueSince)
-  return isDue ? ordersText.returnedAndDue : (ordersText.what[what] ?? ordersText.otherStep)
+  if (isDue) return ordersText.returnedAndDue
+  const money = what === 'refund' ? refunds : paidBack
+  const isDonated = money.length > 0 && money.every(({ method }) => method === 'donation')
+  return isDonated ? ordersText.leftAsDonation : (ordersText.what[what] ?? ordersText.otherStep)
 }
 
 /** A till that recovers or releases an order by itself acts under its own id. */

@@ -139,6 +139,7 @@ export function PackageForm({
                   ? text.noZones
                   : text.noDates}
             </p>
+            {pack?.renewsUntil && <p className="col-span-full text-warn">{text.renewalsKeepPrice}</p>}
             {offered.map(own => {
               const name = fieldOf(own)
               return (

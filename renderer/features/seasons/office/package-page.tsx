@@ -26,6 +26,7 @@ import { useHasCancelled } from './has-cancelled'
 import { packagePath, packagesPath } from './paths'
 import { RenewalCard } from './renewal-card'
 import { TermsCard } from './terms-card'
+import { useSalesMark } from './use-sales-mark'
 
 const { packages: words, subscribers: text } = seasonsText
 const figureNames = Object.keys(text.figures) as (keyof typeof text.figures)[]
@@ -42,7 +43,10 @@ export function PackagePage({
 }) {
   const { packageId } = pack
   const [, navigate] = useLocation()
-  const { answer, state, run } = useRead(() => terminal.seasons.subscribers({ packageId }))
+  const { answer, state, run } = useRead(
+    () => terminal.seasons.subscribers({ packageId }),
+    useSalesMark(pack),
+  )
   const before = packages.find(own => own.packageId === pack.follows)
   const remove = useAction(async () => {
     await terminal.seasons.remove({ packageId })

@@ -19,6 +19,7 @@ import { seasonsText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useChecked } from '../../../ui/use-form'
 import { useRead } from '../../../ui/use-latest'
+import { useSalesMark } from './use-sales-mark'
 
 const text = seasonsText.renewal
 
@@ -43,7 +44,7 @@ export function RenewalCard({
   )
   const toldMs = Date.parse(pack.renewsUntil ?? '')
   const isTooLate = firstMs < toldMs
-  const foreseen = useRead(() => terminal.seasons.foresee({ packageId: pack.packageId }))
+  const foreseen = useRead(() => terminal.seasons.foresee({ packageId: pack.packageId }), useSalesMark(pack))
   function problemOfDeadline() {
     if (untilMs <= Date.now()) return text.noDeadline
     if (untilMs > firstMs) return text.afterFirst(fullMoment(firstMs, timeZone))

@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react'
-import { typedPrice } from '#shared/base/money'
 import { basketText } from '../../../ui/text'
 import { LineForm } from '../basket/line-form'
 import { clearDigits, useDesk } from '../desk'
 import { donate } from './acts'
+import { typedDonation } from './typed-donation'
 
 const text = basketText.goods
 
@@ -22,10 +22,7 @@ export function DonationForm({ currency }: { currency: string }) {
       problem={isWrong ? text.noDonation : undefined}
       onType={() => setWrong(false)}
       onSubmit={typed => {
-        // `1,000` can only be a thousand here, and the till asks about so large a sum.
-        const priceMinor =
-          typedPrice(typed, currency) ??
-          typedPrice(typed.replace(/(?<=^\D?[1-9]\d{0,2})[.,](?=\d{3}$)/, ''), currency)
+        const priceMinor = typedDonation(typed, currency)
         if (priceMinor) donate({ kind: 'donation', priceMinor, currency })
         else setWrong(true)
       }}

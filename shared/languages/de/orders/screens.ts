@@ -45,6 +45,7 @@ export const ordersText: Catalogue['ordersText'] = {
   },
   keys: { slash: '/', enter: 'Enter', escape: 'Esc' },
   invoiced: 'Auf Rechnung',
+  partlyReturned: 'Teils zurückgegeben',
   partly: 'Teils erstattet',
   refunded: 'Erstattet',
   dueBack: 'Zu erstatten',

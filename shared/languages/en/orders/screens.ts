@@ -50,6 +50,7 @@ export const ordersText = {
   keys: { slash: '/', enter: 'Enter', escape: 'Esc' },
 
   invoiced: 'On invoice',
+  partlyReturned: 'Partly returned',
   partly: 'Partly refunded',
   refunded: 'Refunded',
   dueBack: 'Money due back',

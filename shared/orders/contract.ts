@@ -234,7 +234,7 @@ export const ordersContract = {
    */
   paidBack: changes('paid-back')
     .input(step.extend({ only: id.optional(), to: refundMethod.optional() }))
-    .errors(refusing('GIFT_TOO_LOW')),
+    .errors(refusing('GIFT_TOO_LOW', 'REFUND_TOO_HIGH')),
 
   /** Determines for certain whether a step whose answer was lost was carried out. */
   settleStep: writes('cashier')

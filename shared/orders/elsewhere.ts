@@ -1,5 +1,5 @@
 import type { OldTicket } from './old-ticket'
-import type { Order, PaymentMethod } from './order'
+import type { Order, Payment, PaymentMethod, Refund } from './order'
 
 /* Orders that an import has brought from the house's earlier system, or from an agency. */
 
@@ -13,6 +13,13 @@ export const isElsewhere = ({ method }: { method: string }): boolean =>
   methodsElsewhere.some(own => own === method)
 
 export const wasPaidElsewhere = ({ payments }: Pick<Order, 'payments'>): boolean => payments.some(isElsewhere)
+
+const byAgency = (money: readonly (Payment | Refund)[]): number =>
+  money.reduce((all, own) => all + (own.method === 'agency' ? own.amountMinor : 0), 0)
+
+/** What an agency has taken for an order, and has not refunded. */
+export const withAgencyMinor = ({ payments, refunds }: Pick<Order, 'payments' | 'refunds'>): number =>
+  byAgency(payments) - byAgency(refunds)
 
 /** The barcodes that a scanned text can stand for, the likeliest first. alf.io prints a signature after the exported id. */
 export const oldCodesIn = (scanned: string): string[] => [

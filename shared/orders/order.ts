@@ -113,7 +113,7 @@ export type GoodsLine = z.infer<typeof goodsLine>
 
 /**
  * The ways to pay. `donation` is only for a refund that the guest leaves to the house. Only an import books `before`, which
- * the house's earlier system took, and `agency`, which another seller took. `other` is one from a later release.
+ * the house's earlier system took, and `agency`, which another seller took and may refund. `other` is one from a later release.
  */
 export const paymentMethod = z.enum([
   'cash',

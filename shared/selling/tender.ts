@@ -25,11 +25,12 @@ export const collectTender = z.discriminatedUnion('method', [
   z.strictObject({ method: z.literal('transfer'), amountMinor, reference: reference.optional() }),
 ])
 
-/** How money is given back; a gift card is credited, and a donation stays with the house. */
+/** How money is given back; a gift card is credited, a donation stays with the house, and an agency refunds what it took itself. */
 export const refundMethod = z.discriminatedUnion('method', [
   z.strictObject({ method: z.literal('cash') }),
   z.strictObject({ method: z.literal('card'), reference: reference.optional() }),
   z.strictObject({ method: z.literal('gift'), code: reference }),
   z.strictObject({ method: z.literal('transfer'), reference: reference.optional() }),
   z.strictObject({ method: z.literal('donation') }),
+  z.strictObject({ method: z.literal('agency') }),
 ])

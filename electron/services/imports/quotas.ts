@@ -1,7 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import type { Entry } from '#shared/imports/entries'
-import { sum } from '#shared/orders/worth'
+import type { Order } from '#shared/orders/order'
 import { agencyOf, blockedAtOnce, rangesOf } from '#shared/selling/block'
 import { remove } from '../../cluster/txn'
 import { keyspace, levels } from '../../keyspace'
@@ -16,6 +16,29 @@ import type { Selling } from '../selling'
 import { readImported } from './lists/tickets/orders'
 
 const keysAtOnce = 100
+
+const noSales = { sold: 0, owesMinor: 0 }
+
+/** By performance and agency: the valid tickets of its lists, less those that it has refunded since. */
+function salesOf(orders: readonly Order[]) {
+  const sales = new Map<string, typeof noSales>()
+  for (const { elsewhere, payments, refunds } of orders) {
+    if (payments[0]?.method !== 'agency' || !elsewhere) continue
+    const add = (eventId: string | undefined, tickets: number, minor: number) => {
+      const key = `${eventId} ${elsewhere.agency}`
+      const { sold, owesMinor } = sales.get(key) ?? noSales
+      sales.set(key, { sold: sold + tickets, owesMinor: owesMinor + minor })
+    }
+    const valid = elsewhere.tickets.filter(own => !own.isCancelled)
+    for (const { eventId, priceMinor } of valid) add(eventId, 1, priceMinor)
+    for (const { lines, amountMinor } of refunds.filter(own => own.method === 'agency')) {
+      // A ticket may have been exchanged here before it came back.
+      const listed = valid.find(own => own.eventId === lines[0]?.eventId) ?? valid[0]
+      add(listed?.eventId, -lines.length, -amountMinor)
+    }
+  }
+  return sales
+}
 
 /** The places that agencies sell. A quota is a hold in the agency's name, and its lists come in as imports. */
 export function createQuotas(
@@ -38,20 +61,11 @@ export function createQuotas(
   return {
     async quotas() {
       const state = await caughtUp(parts)
-      const sold = new Map<string, number[]>()
-      for (const {
-        value: { elsewhere, payments },
-      } of await readImported(parts))
-        for (const { eventId, priceMinor, isCancelled } of payments[0]?.method === 'agency'
-          ? (elsewhere?.tickets ?? [])
-          : []) {
-          const key = `${eventId} ${elsewhere?.agency}`
-          if (!isCancelled && !sold.get(key)?.push(priceMinor)) sold.set(key, [priceMinor])
-        }
+      const sales = salesOf((await readImported(parts)).map(({ value }) => value))
       const quotas = [...state.houses.keys()].flatMap(eventId =>
         agenciesAt(state, eventId).map(({ agency, held, isFinal }) => {
-          const prices = sold.get(`${eventId} ${agency}`) ?? []
-          return { agency, eventId, held: held.length, sold: prices.length, owesMinor: sum(prices), isFinal }
+          const { sold, owesMinor } = sales.get(`${eventId} ${agency}`) ?? noSales
+          return { agency, eventId, held: held.length, sold, owesMinor, isFinal }
         }),
       )
       return { quotas }

@@ -34,6 +34,7 @@ export function whatToDo(
         : []
       if (paysOtherDate(order, own)) return text.otherDate(money(order, [own]))
       if (own.method === 'donation') return text.donated(money(order, [own]))
+      if (own.method === 'agency') return text.byAgency(money(order, [own]), order.sellerName)
       // Of the refunds that share a new card, the first has its whole sum.
       const isOnNewCard = paid.some(one => one.newGiftMinor && one.reference === own.reference)
       return isOnNewCard ? newGift : text.ways[wayBack(own).method](money(order, [own]))

@@ -184,11 +184,12 @@ export class Reading {
     },
   ): Question {
     const key = about ? `${id}:${about.toLowerCase().replace(/[\s,=]+/g, '-')}` : id
+    const given = this.given[key] ?? this.given[id]
     let question = this.questions.get(key)
     if (!question) {
       const further = named?.() ?? []
       const answers = [...own, ...further.map(([answer]) => answer)]
-      const chosen = answers.find(one => one === (this.given[key] ?? this.given[id]))
+      const chosen = answers.find(one => one === given)
       question = {
         id,
         key,
@@ -203,8 +204,8 @@ export class Reading {
       this.questions.set(key, question)
     }
     question.count++
-    question.isOpen ||=
-      isInDoubt && !question.answers.some(one => one === (this.given[key] ?? this.given[id]))
+    // An answer that the question does not have, such as a mistyped agency, must not turn into the usual one.
+    question.isOpen ||= given === undefined ? isInDoubt : !question.answers.includes(given)
     const shown = shortened(example)
     if (shown && question.examples.length < examplesAtMost(id) && !question.examples.includes(shown))
       question.examples.push(shown)

@@ -26,6 +26,7 @@ export const guestMailText: Catalogue['guestMailText'] = {
   runsOut: when => `Die Reservierung verfällt am ${when}, wenn Sie die Tickets bis dahin nicht abholen.`,
   offerRunsOut: when =>
     `Die Reservierung verfällt am ${when}, wenn Sie bis dahin weder bezahlen noch zusagen.`,
+  byAgency: (amount, agency) => `${amount} erstattet Ihnen ${agency}, wo Sie die Tickets gekauft haben.`,
   donated: amount => `Danke, dass Sie dem Haus ${amount} gespendet haben.`,
   donationBack: amount => `Darin ist Ihre Spende von ${amount} enthalten.`,
   otherDate: amount => `${amount} wurden für Ihren anderen Termin gutgeschrieben.`,

@@ -24,6 +24,8 @@ export const guestMailText = {
   runsOut: (when: string) => `The reservation runs out on ${when}, unless you collect the tickets by then.`,
   offerRunsOut: (when: string) =>
     `The reservation runs out on ${when}, unless you pay by then, or tell us that you are coming.`,
+  byAgency: (amount: string, agency: string) =>
+    `${amount} is refunded by ${agency}, where you bought the tickets.`,
   donated: (amount: string) => `Thank you for leaving ${amount} to the house as a donation.`,
   donationBack: (amount: string) => `That includes your donation of ${amount}.`,
   otherDate: (amount: string) => `${amount} was credited for your other date.`,

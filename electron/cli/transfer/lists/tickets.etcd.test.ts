@@ -1,34 +1,19 @@
 import { join } from 'node:path'
-import { beforeEach, expect, it, vi } from 'vitest'
+import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { csvOf, notInQuota } from '#shared/imports/file/write'
-import { checkFigures } from '../../../book-keeper'
 import { allUnder } from '../../../cluster/all-under'
-import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import { refusalOf } from '../../../testing/foyer'
 import { stepOn } from '../../../testing/goods-house'
-import { type Importing, startImporting } from '../../../testing/importing'
-import { quietLog } from '../../../testing/log'
-import { holdSingle, openDates, openPackage } from '../../../testing/season-house'
+import type { Importing } from '../../../testing/importing'
+import { holdSingle, openPackage } from '../../../testing/season-house'
 import { cash } from '../../../testing/terminal'
+import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
 import { answerOf } from '../../testing'
 
-const dates = ['play', 'gala', 'next-1', 'next-2']
-const dayMs = 86_400_000
-
 let house: Importing
-beforeEach(async () => {
-  house = await startImporting(answerOf, async keys => {
-    await openDates(keys, dates)
-    for (const [n, kv] of (await allUnder(keys, keyspace.event.prefix())).entries()) {
-      const event = keyspace.event.read(kv)
-      const start = new Date(Date.now() + (event.eventId === 'play' ? 0.1 : 9 + n) * dayMs).toISOString()
-      const named = keyspace.event.encode({ ...event, name: event.eventId, start })
-      if (dates.includes(event.eventId)) await keys.txn({ compare: [], success: [put(kv.key, named)] })
-    }
-  })
-  return house.close
+const { orderWith, scan, agreesWithBookKeeper } = ticketImportsForEachTest(answerOf, own => {
+  house = own
 })
 
 const headings = 'Order,Barcode,Event,Row,Seat,Price,Status,Name,Email,Order date'
@@ -41,24 +26,6 @@ const sold = [
   'K3,0003,play,1,3,20.00,pending,Noor Haddad,,2026-01-06',
   'K4,0004,gala,2,1,40.00,paid,=1+1,,2026-01-06',
 ]
-
-async function orderWith(text: string) {
-  const { orders } = house.foyer.staff
-  const { rows } = await orders.find({ of: { by: 'text', text } })
-  expect(rows, text).toHaveLength(1)
-  return orders.get({ orderId: rows[0]?.orderId ?? '' })
-}
-
-async function scan(code: string) {
-  const { door } = house.foyer.staff
-  await vi.waitFor(() => door.open({ eventId: 'play', admitsSales: false }), 10_000)
-  // A program waits for the cluster, and an usher for only 50 ms.
-  return vi.waitFor(async () => {
-    const { verdicts } = await door.scan({ scanId: newId(), way: 'in', readings: [code] })
-    if (code !== 'nonsense') expect(verdicts[0]?.result).not.toMatch(/unreadable|ask/)
-    return verdicts[0]?.result
-  }, 10_000)
-}
 
 async function contents() {
   const kinds = [
@@ -74,9 +41,6 @@ async function contents() {
   const all = await Promise.all(kinds.map(kind => allUnder(house.foyer.keys, kind.prefix())))
   return Object.fromEntries(all.flat().map(({ key, value }) => [key, JSON.parse(value)]))
 }
-
-const agreesWithBookKeeper = async () =>
-  expect((await checkFigures(house.foyer.keys, quietLog)).differences).toEqual([])
 
 it('brings sold tickets whose old barcodes open their orders and get in, and keeps what was used when it is taken back', async () => {
   const { imported, takenBack, foyer } = house
@@ -244,7 +208,7 @@ it('brings last season as history, whose subscribers can renew, and a large grou
   expect(last).toMatchObject({ name: 'Fridays', eventIds: ['play', 'gala'] })
   await openPackage(staff, 'next', ['next-1', 'next-2'], { follows: last.packageId })
   expect(
-    await staff.seasons.renew({ packageId: 'next', until: new Date(Date.now() + dayMs).toISOString() }),
+    await staff.seasons.renew({ packageId: 'next', until: new Date(Date.now() + 86_400_000).toISOString() }),
   ).toMatchObject({ held: 2, notRenewed: [] })
   expect(await house.takenBack('s.csv')).toMatchObject({ undone: 132 })
   expect(Object.keys(await contents()).filter(key => key.startsWith('event:'))).toEqual(
@@ -262,70 +226,6 @@ it('doubles no ticket when two imports of one file meet', async () => {
   expect(both.map(own => own.status)).toContain(0)
   await house.imported('a.csv', lines)
   expect(await allUnder(house.foyer.keys, keyspace.order.prefix())).toHaveLength(400)
-})
-
-it('hands an agency its quota, reads its lists, shows what it owes, and warns until the final one', async () => {
-  const { staff } = house.foyer
-  const [agency, eventId] = ['Ticketline', 'play']
-  const ranges = [{ areaId: 'stalls', first: 0, last: 3 }]
-  await staff.blocks.block({
-    operationId: newId(),
-    eventId,
-    ranges,
-    kind: 'quota',
-    holder: agency,
-    reason: '',
-  })
-  const awaited = async () => (await staff.holds.list({ eventId })).awaited
-  const quota = async () => (await staff.imports.quotas({})).quotas[0]
-  const handed = csvOf(
-    await staff.imports.handOutQuota({ agency }),
-    (await staff.imports.list({})).house,
-    notInQuota,
-  )
-  const list = handed
-    .trim()
-    .split('\r\n')
-    .map((line, n) => (n === 1 || n === 2 ? line.replace(',', `A${n},TL${n}`) : line))
-  expect(await house.imported('l.csv', list)).toMatchObject({
-    status: 1,
-    questions: expect.arrayContaining([expect.objectContaining({ id: 'seller', answer: null })]),
-  })
-  expect(await house.imported('l.csv', list, '--agency', agency)).toMatchObject({ written: 2, ok: true })
-  expect([await quota(), await awaited(), await scan('TL1')]).toMatchObject([
-    { held: 2, sold: 2, owesMinor: 60_00 },
-    [agency],
-    'admitted',
-  ])
-
-  const noted = await orderWith('A2')
-  await staff.orders.setNote({ ...stepOn(noted), seen: noted.note ?? '', note: 'A2 needs an aisle' })
-  await staff.paper.reprint({ ...stepOn(noted), places: [{ eventId, areaId: 'stalls', slot: 1 }] })
-  const cancelled = ['Order,Barcode,Event,Row,Seat,Price,Status', 'A2,TL2,play,1,2,30,cancelled']
-  await house.imported('m.csv', cancelled, '--agency', agency)
-  expect(await quota()).toMatchObject({ held: 3, sold: 1, owesMinor: 30_00 })
-  const odd = [cancelled[0] ?? '', 'A1,TL1,play,1,1,30,cancelled', 'A9,TL9,play,2,1,30,paid']
-  expect((await house.imported('o.csv', odd, '--agency', agency, '--trial')).said).toMatch(
-    /has come in: they stay sold: 1.*not in the agency’s quota.*: 1/s,
-  )
-  await house.imported('g.csv', [cancelled[0] ?? '', 'G1,TLG,gala,1,1,30,paid'], '--agency', agency)
-  await house.takenBack('g.csv')
-  expect((await staff.imports.quotas({})).quotas).toHaveLength(1)
-  await staff.imports.takeQuotaBack({ operationId: newId(), agency, eventId })
-  await staff.selling.commit({ ...(await holdSingle(staff, eventId, 2)), payments: cash(30_00) })
-  expect([await quota(), await awaited()]).toMatchObject([{ held: 0 }, [agency]])
-
-  const final = [...cancelled, 'A3,TL3,play,1,3,30,paid', 'A4,TL4,play,1,4,30,paid']
-  expect((await house.imported('n.csv', final, '--agency', agency, '--final', '--trial')).said).toMatch(
-    /marks the list as final: 1.*not in this final one: 1 ticket\nA1 · play/s,
-  )
-  const last = await house.imported('n.csv', final, '--agency', agency, '--final', '--allow-rejected')
-  expect(last.rejections).toMatchObject([{ line: 3, reason: 'seat-taken' }])
-  expect([await quota(), await awaited()]).toMatchObject([
-    { sold: 2, owesMinor: 60_00, isFinal: true },
-    undefined,
-  ])
-  await agreesWithBookKeeper()
 })
 
 it('moves or lessens an order that a later file has changed, unless that file only adds or has a bad row of it', async () => {

@@ -2,7 +2,7 @@ import { isBlankDueBack } from '#shared/cancelling/called-off'
 import { keptGoods, leftForTicketsMinor } from '#shared/codes/goods'
 import { Refusal } from '#shared/contract/refusals'
 import { depositedMinor } from '#shared/orders/deposits'
-import { wasPaidElsewhere } from '#shared/orders/elsewhere'
+import { wasPaidElsewhere, withAgencyMinor } from '#shared/orders/elsewhere'
 import type { GoodsLine, Order, Place, Refund, TicketLine } from '#shared/orders/order'
 import { goodsMinor, isSamePlace, keptLines, refundableMinor } from '#shared/orders/order-rules'
 import { wayBack, waysBack } from '#shared/orders/way-back'
@@ -39,6 +39,17 @@ export function requireLeft(order: Order, askedMinor: number, worthMinor = asked
   const atMostMinor = Math.min(worthMinor, leftForTicketsMinor(order))
   if (askedMinor > atMostMinor)
     throw new Refusal('REFUND_TOO_HIGH', { askedMinor, atMostMinor, currency: order.currency })
+}
+
+/** @throws Refusal `REFUND_TOO_HIGH` if a step lets an agency refund more than it has of the order's money */
+export function requireAgencyHas(before: Order, after: Order): void {
+  const [atMostMinor, leftMinor] = [withAgencyMinor(before), withAgencyMinor(after)]
+  if (leftMinor < 0)
+    throw new Refusal('REFUND_TOO_HIGH', {
+      askedMinor: atMostMinor - leftMinor,
+      atMostMinor,
+      currency: after.currency,
+    })
 }
 
 /** The order's goods at these positions. @throws Refusal `EDITED_MEANWHILE` when one has come back already */

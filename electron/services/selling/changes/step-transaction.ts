@@ -18,6 +18,7 @@ import { dealOfStep } from '../journal/deals'
 import { begunIn, joinShift, type PostingOptions, pausedShiftFor, posted, shiftFor } from '../posting'
 import { type Approved, approvalOf } from '../seller'
 import { withAsked } from './asked-cards'
+import { requireAgencyHas } from './refunds'
 import { giftsChanged } from './sold-gifts'
 import {
   merged,
@@ -67,6 +68,7 @@ export async function planned(
       return numberText(terminalId, 'receipt', ledger.lastReceipt)
     },
   })
+  requireAgencyHas(before.order, step.order)
   const { isLate = false, isOtherWay = false } = step
   const given = { ...givenBetween(before.order, step.order), isLate, isOtherWay }
   const approval = approvalOf(by, step.action, given)

@@ -1,6 +1,6 @@
 import { dueCalledOff } from '#shared/cancelling/called-off'
 import { amountOf } from '#shared/drawers/figures'
-import { wasPaidElsewhere } from '#shared/orders/elsewhere'
+import { wasPaidElsewhere, withAgencyMinor } from '#shared/orders/elsewhere'
 import { dueFromShops } from '#shared/orders/shop-money'
 import { wayBack } from '#shared/orders/way-back'
 import { useSupervisor } from '../../../stores/approvals'
@@ -33,7 +33,11 @@ export function MoneyBackForm({
   const back = useWayBack(
     due.map(own => ({ to: wayBack(own), amountMinor: own.amountMinor })),
     currency,
-    { wantsOtherWay, mustChoose: due.length > 0 && wasPaidElsewhere(order) },
+    {
+      wantsOtherWay,
+      mustChoose: due.length > 0 && wasPaidElsewhere(order),
+      isWithAgency: withAgencyMinor(order) > 0,
+    },
   )
   const shop = dueFromShops(order)[0]?.shop
   const { way, to } = back

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { typedMinor } from '#shared/base/money'
 import { leftForTicketsMinor } from '#shared/codes/goods'
-import { wasPaidElsewhere } from '#shared/orders/elsewhere'
+import { wasPaidElsewhere, withAgencyMinor } from '#shared/orders/elsewhere'
 import type { GoodsLine } from '#shared/orders/order'
 import { feesBorneMinor, goodsMinor, keptLines, refundableMinor } from '#shared/orders/order-rules'
 import { waysBack } from '#shared/orders/way-back'
@@ -42,6 +42,7 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
   const hasGoods = chosenGoods.length > 0
   const back = useWayBack(waysBack({ ...order, payments }, amountMinor), currency, {
     mustChoose: wasPaidElsewhere(order),
+    isWithAgency: withAgencyMinor(order) > 0,
     isDonation: chosen.length === 0 && goods.some(({ kind }) => kind === 'donation'),
   })
   const { way, to } = back

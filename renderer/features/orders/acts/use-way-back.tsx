@@ -10,7 +10,7 @@ import { useOwnKeys } from '../../../ui/use-own-keys'
 import { keyOf } from '../../selling/keys/keys'
 import { Choices } from './form'
 
-type Way = Extract<PaymentMethod, 'cash' | 'card' | 'gift' | 'transfer' | 'donation'>
+type Way = Extract<PaymentMethod, 'cash' | 'card' | 'gift' | 'transfer' | 'donation' | 'agency'>
 const usualWays: readonly Way[] = ['cash', 'card', 'gift', 'transfer']
 
 /**
@@ -18,11 +18,12 @@ const usualWays: readonly Way[] = ['cash', 'card', 'gift', 'transfer']
  * @param wantsOtherWay it begins with cash, or with no way if the money came in cash
  * @param mustChoose it begins with no way, because nobody here knows how the money came
  * @param isDonation the money is a donation already
+ * @param isWithAgency an agency has the money, and may refund it
  */
 export function useWayBack(
   came: ReturnType<typeof waysBack>,
   currency: string,
-  { wantsOtherWay = false, mustChoose = false, isDonation = false } = {},
+  { wantsOtherWay = false, mustChoose = false, isDonation = false, isWithAgency = false } = {},
 ) {
   const [isUnchosen, setUnchosen] = useState(
     mustChoose || (wantsOtherWay && came.every(({ to }) => to.method === 'cash')),
@@ -32,7 +33,11 @@ export function useWayBack(
     wantsOtherWay && !isUnchosen ? { way: 'cash', reference: '' } : undefined,
   )
   const takesDonations = useTerminal(({ welcome }) => welcome?.goods?.takesDonations)
-  const ways: readonly Way[] = takesDonations && !isDonation ? [...usualWays, 'donation'] : usualWays
+  const ways: readonly Way[] = [
+    ...usualWays,
+    ...(takesDonations && !isDonation ? (['donation'] as const) : []),
+    ...(isWithAgency ? (['agency'] as const) : []),
+  ]
   const [only] = came.length === 1 ? came : []
   const way = other?.way ?? only?.to.method
   const reference = other?.reference ?? (only?.to.method === 'gift' ? only.to.code : '')
@@ -46,7 +51,7 @@ export function useWayBack(
   const to =
     way === undefined
       ? undefined
-      : way === 'cash' || way === 'donation'
+      : way === 'cash' || way === 'donation' || way === 'agency'
         ? { method: way }
         : way === 'gift'
           ? { method: way, code: said }
@@ -79,7 +84,7 @@ export function useWayBack(
       onValue={chooseWay}
     />
   )
-  const referenceField = way && way !== 'cash' && way !== 'donation' && (
+  const referenceField = (way === 'card' || way === 'gift' || way === 'transfer') && (
     <TextField
       label={way === 'gift' ? ordersText.giftCode : ordersText.optionally(ordersText.reference)}
       hint={way === 'gift' ? ordersText.codeMissing : isDriven && ordersText.referenceByHand}

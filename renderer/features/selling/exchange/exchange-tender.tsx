@@ -1,4 +1,4 @@
-import { ArrowLeftRight, Banknote, CreditCard, Gift, HandHeart, Landmark } from 'lucide-react'
+import { ArrowLeftRight, Banknote, CreditCard, Gift, Landmark } from 'lucide-react'
 import { useTerminal } from '../../../stores/terminal'
 import { useSelling } from '../../../stores/use-selling'
 import type { Exchange, Settlement } from '../../../till/exchange/exchange-store'
@@ -18,14 +18,7 @@ import { showPanel, useTender } from '../tender/tender-store'
 import { exchangeAndGiveBack, leaveExchange, settleExchange } from '.'
 import { wayBackOf } from './words'
 
-type Way = NonNullable<Settlement['to']>['method']
-const icons: Record<Way, typeof Banknote> = {
-  cash: Banknote,
-  card: CreditCard,
-  gift: Gift,
-  transfer: Landmark,
-  donation: HandHeart,
-}
+const icons = { cash: Banknote, card: CreditCard, gift: Gift, transfer: Landmark }
 
 /** The tender's extra states in an exchange: nothing is due, money goes back, or a card is at the device or declined. */
 export function ExchangeTender({ bill }: { bill: Bill }) {

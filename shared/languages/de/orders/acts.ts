@@ -11,7 +11,7 @@ export const inMethod = {
   donation: 'als Spende',
   transfer: 'per Überweisung',
   before: 'im früheren System',
-  agency: 'bei einer Vorverkaufsstelle',
+  agency: 'über die Vorverkaufsstelle',
   other: 'auf anderem Weg',
 }
 
@@ -108,7 +108,7 @@ export const actsText = {
   until: 'Reserviert bis',
   untilQuick: { hour: 'Eine Stunde länger', tonight: 'Bis eine Stunde vor Beginn', day: 'Einen Tag länger' },
   soldByAgency: agency =>
-    `${agency} hat das Geld für diese Bestellung eingenommen und schuldet es dem Haus auch nach dieser Erstattung. Zahlen Sie hier nichts aus, wenn ${agency} selbst erstattet.`,
+    `${agency} hat das Geld für diesen Auftrag eingenommen. Wenn ${agency} selbst erstattet, wählen Sie „Vorverkaufsstelle“: Hier fließt dann kein Geld, und sie schuldet dem Haus weniger.`,
   insteadOf: seat => `statt ${seat}`,
   allDatesOf: seat => `Alle Termine: ${seat}`,
   dateByDate: 'Ein Abo bekommt andere Plätze Termin für Termin. Wählen Sie die Tickets eines Termins.',

@@ -11,7 +11,7 @@ export const inMethod: Record<PaymentMethod, string> = {
   donation: 'as a donation',
   transfer: 'by transfer',
   before: 'in the earlier system',
-  agency: 'at an agency',
+  agency: 'through the agency',
   other: 'in another way',
 }
 
@@ -108,7 +108,7 @@ export const actsText = {
   until: 'Kept until',
   untilQuick: { hour: 'One more hour', tonight: 'Until an hour before the start', day: 'One more day' },
   soldByAgency: (agency: string) =>
-    `${agency} took the money for this order, and still owes it to the house after this refund. Pay nothing here if ${agency} refunds the guest.`,
+    `${agency} took the money for this order. If ${agency} refunds the guest, choose “Agency”: no money leaves here, and it owes the house less.`,
   insteadOf: (seat: string) => `instead of ${seat}`,
   allDatesOf: (seat: string) => `All dates: ${seat}`,
   dateByDate: 'A season ticket gets other seats date by date. Choose the tickets of one date.',

@@ -1,0 +1,144 @@
+import { expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
+import { sinceClosing, takenIn } from '#shared/drawers/since-closing'
+import { csvOf, notInQuota } from '#shared/imports/file/write'
+import { closeWith, openShift } from '../../../testing/drawer-house'
+import { refusalOf } from '../../../testing/foyer'
+import { stepOn } from '../../../testing/goods-house'
+import type { Importing } from '../../../testing/importing'
+import { quietLog } from '../../../testing/log'
+import { holdSingle } from '../../../testing/season-house'
+import { cash } from '../../../testing/terminal'
+import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
+import { readNow } from '../../../warehouse/read-now'
+import { answerOf } from '../../testing'
+
+let house: Importing
+const { orderWith, scan, agreesWithBookKeeper } = ticketImportsForEachTest(answerOf, own => {
+  house = own
+})
+
+const agency = 'Ticketline'
+const ranges = [{ areaId: 'stalls', first: 0, last: 3 }]
+const holdQuota = (eventId: string) =>
+  house.foyer.staff.blocks.block({
+    operationId: newId(),
+    eventId,
+    ranges,
+    kind: 'quota',
+    holder: agency,
+    reason: '',
+  })
+
+it('hands an agency its quota, reads its lists, shows what it owes, and warns until the final one', async () => {
+  const { staff } = house.foyer
+  const eventId = 'play'
+  await holdQuota(eventId)
+  const awaited = async () => (await staff.holds.list({ eventId })).awaited
+  const quota = async () => (await staff.imports.quotas({})).quotas[0]
+  const handed = csvOf(
+    await staff.imports.handOutQuota({ agency }),
+    (await staff.imports.list({})).house,
+    notInQuota,
+  )
+  const list = handed
+    .trim()
+    .split('\r\n')
+    .map((line, n) => (n === 1 || n === 2 ? line.replace(',', `A${n},TL${n}`) : line))
+  expect(await house.imported('l.csv', list)).toMatchObject({
+    status: 1,
+    questions: expect.arrayContaining([expect.objectContaining({ id: 'seller', answer: null })]),
+  })
+  expect(await house.imported('l.csv', list, '--agency', agency)).toMatchObject({ written: 2, ok: true })
+  expect([await quota(), await awaited(), await scan('TL1')]).toMatchObject([
+    { held: 2, sold: 2, owesMinor: 60_00 },
+    [agency],
+    'admitted',
+  ])
+
+  const noted = await orderWith('A2')
+  await staff.orders.setNote({ ...stepOn(noted), seen: noted.note ?? '', note: 'A2 needs an aisle' })
+  await staff.paper.reprint({ ...stepOn(noted), places: [{ eventId, areaId: 'stalls', slot: 1 }] })
+  const cancelled = ['Order,Barcode,Event,Row,Seat,Price,Status', 'A2,TL2,play,1,2,30,cancelled']
+  await house.imported('m.csv', cancelled, '--agency', agency)
+  expect(await quota()).toMatchObject({ held: 3, sold: 1, owesMinor: 30_00 })
+  const odd = [cancelled[0] ?? '', 'A1,TL1,play,1,1,30,cancelled', 'A9,TL9,play,2,1,30,paid']
+  expect((await house.imported('o.csv', odd, '--agency', agency, '--trial')).said).toMatch(
+    /has come in: they stay sold: 1.*not in the agency’s quota.*: 1/s,
+  )
+  await house.imported('g.csv', [cancelled[0] ?? '', 'G1,TLG,gala,1,1,30,paid'], '--agency', agency)
+  await house.takenBack('g.csv')
+  expect((await staff.imports.quotas({})).quotas).toHaveLength(1)
+  await staff.imports.takeQuotaBack({ operationId: newId(), agency, eventId })
+  await staff.selling.commit({ ...(await holdSingle(staff, eventId, 2)), payments: cash(30_00) })
+  expect([await quota(), await awaited()]).toMatchObject([{ held: 0 }, [agency]])
+
+  const final = [...cancelled, 'A3,TL3,play,1,3,30,paid', 'A4,TL4,play,1,4,30,paid']
+  expect((await house.imported('n.csv', final, '--agency', agency, '--final', '--trial')).said).toMatch(
+    /marks the list as final: 1.*not in this final one: 1 ticket\nA1 · play/s,
+  )
+  const last = await house.imported('n.csv', final, '--agency', agency, '--final', '--allow-rejected')
+  expect(last.rejections).toMatchObject([{ line: 3, reason: 'seat-taken' }])
+  expect([await quota(), await awaited()]).toMatchObject([
+    { sold: 2, owesMinor: 60_00, isFinal: true },
+    undefined,
+  ])
+  await agreesWithBookKeeper()
+})
+
+it('lets an agency refund what it took: it owes less, and no money leaves the house', async () => {
+  const { staff, keys } = house.foyer
+  const list = [
+    'Order,Barcode,Event,Row,Seat,Price',
+    'A1,TL1,play,1,1,30',
+    'A2,TL2,gala,1,1,25',
+    'A3,TL3,gala,1,2,20',
+  ]
+  const imported = () => house.imported('l.csv', list, '--agency', agency)
+  expect(await imported(), 'the house does not know that agency').toMatchObject({ status: 1, written: 0 })
+  for (const eventId of ['play', 'gala']) await holdQuota(eventId)
+  await imported()
+  const to = { method: 'agency' } as const
+  const shift = await openShift(staff, 1, 100_00)
+  const { order: own } = await staff.selling.commit({
+    ...(await holdSingle(staff, 'play', 5)),
+    payments: cash(30_00),
+  })
+  const back = (slot: number) => ({
+    places: [{ eventId: 'play', areaId: 'stalls', slot }],
+    amountMinor: 30_00,
+    to,
+  })
+  expect(await refusalOf(staff.orders.refund({ ...stepOn(own), ...back(5) }))).toMatchObject({
+    code: 'REFUND_TOO_HIGH',
+    askedMinor: 30_00,
+    atMostMinor: 0,
+  })
+
+  await staff.orders.refund({ ...stepOn(await orderWith('A1')), ...back(0) })
+  await staff.events.cancel({ eventId: 'gala' })
+  for (const number of ['A2', 'A3'])
+    await expect
+      .poll(async () => (await orderWith(number)).refunds, { timeout: 20_000 })
+      .toMatchObject([{ status: 'due' }])
+  await staff.orders.paidBack({ ...stepOn(await orderWith('A2')), to })
+  await staff.orders.paidBack({ ...stepOn(await orderWith('A3')), to: { method: 'cash' } })
+  const { quotas } = await staff.imports.quotas({})
+  expect(Object.fromEntries(quotas.map(quota => [quota.eventId, quota.owesMinor]))).toEqual({
+    play: 0,
+    gala: 20_00,
+  })
+
+  const closing = await closeWith(staff, shift, 110_00)
+  const filter = { currency: 'EUR', from: '2020-01-01', until: '2099-01-01' }
+  const { reports } = await readNow(keys, { names: ['by-shift'], filter }, quietLog)
+  const books = { currency: 'EUR', taken: takenIn(reports[0]?.rows ?? []), movements: [] }
+  expect(sinceClosing(closing, books)).toMatchObject({ disagreesMinor: 0, leftMinor: 0 })
+  expect(
+    (await house.run('report', 'received', '--from', filter.from, '--until', filter.until)).rows,
+  ).toMatchObject([
+    { method: 'cash', net: 10_00 },
+    { method: 'agency', net: 0, spent: 20_00 },
+  ])
+  await agreesWithBookKeeper()
+})

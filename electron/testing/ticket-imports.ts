@@ -1,0 +1,56 @@
+import { beforeEach, expect, vi } from 'vitest'
+import { newId } from '#shared/base/ids'
+import { checkFigures } from '../book-keeper'
+import { allUnder } from '../cluster/all-under'
+import { put } from '../cluster/txn'
+import { keyspace } from '../keyspace'
+import { type Importing, startImporting } from './importing'
+import { quietLog } from './log'
+import { openDates } from './season-house'
+
+const dates = ['play', 'gala', 'next-1', 'next-2']
+const dayMs = 86_400_000
+
+/** For each test of the calling file, a house whose performances have their ids as names. `play` is in a few hours. */
+export function ticketImportsForEachTest(
+  answerOf: Parameters<typeof startImporting>[0],
+  take: (house: Importing) => void,
+) {
+  let house: Importing
+  beforeEach(async () => {
+    house = await startImporting(answerOf, async keys => {
+      await openDates(keys, dates)
+      for (const [n, kv] of (await allUnder(keys, keyspace.event.prefix())).entries()) {
+        const event = keyspace.event.read(kv)
+        const start = new Date(Date.now() + (event.eventId === 'play' ? 0.1 : 9 + n) * dayMs).toISOString()
+        const named = keyspace.event.encode({ ...event, name: event.eventId, start })
+        if (dates.includes(event.eventId)) await keys.txn({ compare: [], success: [put(kv.key, named)] })
+      }
+    })
+    take(house)
+    return house.close
+  })
+
+  async function orderWith(text: string) {
+    const { orders } = house.foyer.staff
+    const { rows } = await orders.find({ of: { by: 'text', text } })
+    expect(rows, text).toHaveLength(1)
+    return orders.get({ orderId: rows[0]?.orderId ?? '' })
+  }
+
+  async function scan(code: string) {
+    const { door } = house.foyer.staff
+    await vi.waitFor(() => door.open({ eventId: 'play', admitsSales: false }), 10_000)
+    // A program waits for the cluster, and an usher for only 50 ms.
+    return vi.waitFor(async () => {
+      const { verdicts } = await door.scan({ scanId: newId(), way: 'in', readings: [code] })
+      if (code !== 'nonsense') expect(verdicts[0]?.result).not.toMatch(/unreadable|ask/)
+      return verdicts[0]?.result
+    }, 10_000)
+  }
+
+  const agreesWithBookKeeper = async () =>
+    expect((await checkFigures(house.foyer.keys, quietLog)).differences).toEqual([])
+
+  return { orderWith, scan, agreesWithBookKeeper }
+}

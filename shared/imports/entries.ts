@@ -50,6 +50,11 @@ const event = z.strictObject({
   capacity: z.number().int().min(1).max(1_000_000).optional(),
   /** One price for every place. */
   priceMinor: priceMinor.optional(),
+  /** Beside it, such as a child's. */
+  otherPrices: z
+    .array(z.strictObject({ name: z.string().min(1).max(40), priceMinor }))
+    .max(7)
+    .optional(),
   isOnSale: z.boolean(),
   isCancelled,
   /** The house's performance whose time has changed to this one. */

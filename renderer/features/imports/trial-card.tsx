@@ -28,6 +28,9 @@ const isPressing = ({ id }: Question) =>
     'telling-columns',
     'other-day',
     'price-of',
+    'sum-of',
+    'no-balance',
+    'as-above',
     'no-seat',
     'later-file',
   ].includes(id)

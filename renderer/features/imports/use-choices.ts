@@ -19,7 +19,7 @@ const remembered = z.array(
 )
 
 /** These answers say nothing about the next file. */
-const ofOneFile = /^(sums|final|new-performances|performance|same-code)$/
+const ofOneFile = /^(sums|final|new-performances|performance|same-code|consent|noted-no)$/
 
 function earlier(): z.infer<typeof remembered> {
   try {

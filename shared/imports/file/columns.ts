@@ -1,14 +1,16 @@
 import { joined } from '../../base/folded'
 import type { Line } from '../../files/sheet'
 import { type Kind, kinds } from '../entries'
-import { dayIn, timeIn, withYear } from './dates'
+import { dayIn, isDate, timeIn } from './dates'
 import {
   type Field,
   fieldsOf,
   headingsOf,
   neededFields,
+  orderSumHeadings,
   seatHeadings,
   singleFields,
+  sumHeadings,
   systems,
   tellingHeadings,
   ticketHeadings,
@@ -24,9 +26,15 @@ interface Columns {
 }
 
 /** Without a unit in brackets, such as `Price (EUR)`. */
-const plain = (heading: string) => joined(heading.replace(/\s*[([].*/, '').replace('%', 'percent'))
+export const plain = (heading: string) =>
+  joined(
+    heading
+      .replace(/\s*[([].*/, '')
+      .replace('%', 'percent')
+      .replace('#', 'no'),
+  )
 
-function fieldNamed(kind: Kind, heading: string): Field | undefined {
+export function fieldNamed(kind: Kind, heading: string): Field | undefined {
   const patterns: Record<string, RegExp> = headingsOf[kind]
   const text = heading.length < 80 && !heading.includes('@') ? plain(heading) : ''
   return fieldsOf(kind).find(field => patterns[field]?.test(text))
@@ -87,6 +95,12 @@ export function matchOf(table: Columns, kind: Kind): Match {
     const at = match.findIndex(match.some(isMisled) ? isMisled : isUnnamed)
     if (at >= 0) match[at] = field
   }
+  // One column may have an address in some rows, and a number in others.
+  const contact = table.headings.findIndex(heading =>
+    /^(contact|kontakt)(details|info)?$/.test(plain(heading)),
+  )
+  if (kind in looks && kind !== 'events' && contact >= 0 && !match[contact])
+    match[contact] = share(contact, cell => /@|\d{3}/.test(cell)) > 0.6 ? 'email' : ''
   if (kind === 'tickets') refineTickets(table, match)
   // Beside a first name, `Name` is the last.
   if (match.includes('firstName') && !match.includes('lastName') && match.includes('name')) {
@@ -105,7 +119,7 @@ function refineTickets(table: Columns, match: Match): void {
     const samples = samplesOf(table, n)
     const isSecond = !isPurchasers(n) && match.some((own, at) => own === field && isPurchasers(at))
     // pretix has the performance's name under `Date`, and a part of the address under `State`.
-    if (field === 'start' && samples.length > 0 && !samples.some(cell => isDay(withYear(cell, 2028) ?? cell)))
+    if (field === 'start' && samples.length > 0 && !samples.some(isDate))
       match[n] = samples.every(timeIn)
         ? 'time'
         : samples.some(cell => /\d[./-]\d/.test(cell))
@@ -116,7 +130,11 @@ function refineTickets(table: Columns, match: Match): void {
     else if (field === 'price' && headings.some(own => /^(line|row)total/.test(own))) match[n] = ''
     else if (field === 'people' && !areCounts(samples)) match[n] = ''
     else if (field === 'priceName' && headings[n] === 'concession' && areCounts(samples)) match[n] = 'people'
-    else if (field === 'isPaid' && samples.some(cell => /\d[.,]?\d/.test(cell))) match[n] = 'paidSum'
+    else if (
+      field === 'isPaid' &&
+      samples.some(cell => /^\W{0,4}\d[\d ,.']*\d\W{0,4}$|^[€£$]\d/.test(cell) && !isDay(cell))
+    )
+      match[n] = 'paidSum'
     else if (field === 'soldAt' && !samples.some(isDay)) match[n] = ''
     else if (headings[n] === 'state' && headings.includes('status')) match[n] = ''
     else if (field === 'order' && match.indexOf(field) < n) match[n] = ''
@@ -135,6 +153,11 @@ function refineTickets(table: Columns, match: Match): void {
       samplesOf(table, n).length > 0 &&
       samplesOf(table, n).every(fits)
     if (!match.includes(field) && headings.some(isIt)) match[headings.findIndex(isIt)] = field
+  }
+  for (const named of [sumHeadings, orderSumHeadings]) {
+    const at = headings.findIndex(heading => named.test(heading))
+    if (at >= 0 && !match.some(own => own === 'price' || own === 'total' || own === 'paidSum'))
+      match[at] = 'total'
   }
   const isTicketNumber = (heading: string, n: number) =>
     ticketNumberHeadings.test(heading) &&

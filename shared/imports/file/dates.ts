@@ -35,7 +35,9 @@ function partsOf(cell: string) {
   const [, rest = '', offset, zone] =
     /^(.*?)(?:(?<=:\d\d(?:\.\d+)?) ?(Z|UTC|[+-]\d\d:?\d\d))?(?:\[(.+)\])?$/s.exec(cell) ?? []
   const [, day = rest, time] =
-    /^(.*?\d{2})(?:T|,? (?:at |um |- )?)(\d\d?(?:[:.h]\d\d\S*)?(?: ?(?:[ap]\.?m\.?|uhr))?)$/i.exec(rest) ?? []
+    /^(.*?\d{2})(?:T|,? (?:at |um |[-–@] )?)(\d\d?(?:[:.h]\d\d\S*)?(?: ?(?:[ap]\.?m\.?|uhr))?)$/i.exec(
+      rest,
+    ) ?? []
   const isTime = time !== undefined && !/^\d+$/.test(time)
   return {
     day: (isTime ? day : rest).toLowerCase().replace(weekday, ''),
@@ -62,11 +64,15 @@ export function dayIn(cell: string, order: DateOrder): string | undefined {
 /** A cell such as `Fri 15 Jan 19:30` or `15/01`, in this year. Undefined if it has a year, or is no day. */
 export function withYear(cell: string, year: number): string | undefined {
   const [, day, mark = ' ', time = ''] =
-    /^((?:\p{L}+\.?,? )?(?:\d\d?(?:st|nd|rd|th|\.)?[ -]\p{L}{3,9}\.?|\p{L}{3,9} \d\d?(?:st|nd|rd|th)?|\d\d?(\/)\d\d?))(,? (?:at )?\d\d?(?:[:.]\d\d.*| ?[ap]m))?$/iu.exec(
+    /^((?:\p{L}+\.?,? )?(?:\d\d?(?:st|nd|rd|th|\.)?[ -]\p{L}{3,9}\.?|\p{L}{3,9} \d\d?(?:st|nd|rd|th)?|\d\d?(\/)\d\d?))(,? (?:at |[-–@] )?\d\d?(?:[:.]\d\d.*| ?[ap]m))?$/iu.exec(
       cell,
     ) ?? []
   return day && `${day}${mark}${year}${time}`
 }
+
+/** Whether a cell is a day in some order, with or without its year and a time. */
+export const isDate = (cell: string): boolean =>
+  (['day-first', 'month-first'] as const).some(order => dayIn(withYear(cell, 2028) ?? cell, order))
 
 /** False if the cell names a weekday, and its date is on another. */
 export function fitsWeekday(cell: string, order: DateOrder): boolean {
@@ -97,12 +103,16 @@ function checked(year: string, month: number | string, day: string): string | un
   return /^\d{4}-/.test(text) && new Date(`${text}T00:00Z`).toJSON()?.startsWith(text) ? text : undefined
 }
 
-/** The orders in which these cells make sense. `doubtful` are the cells that mean two different days. */
-export function ordersIn(cells: readonly string[]) {
+/**
+ * The orders in which these cells make sense. `doubtful` are the cells that mean two different days.
+ * @param isYearless `04/05` is a day, and no month of a year
+ */
+export function ordersIn(cells: readonly string[], isYearless = false) {
   const shown = new Set<DateOrder>()
   const doubtful: string[] = []
-  for (const cell of new Set(cells.filter(own => /\d[/-]\d\d?[/-]\d/.test(own) && !/^\d{4}/.test(own)))) {
-    const [one, other] = [dayIn(cell, 'day-first'), dayIn(cell, 'month-first')]
+  for (const cell of new Set(cells.filter(own => /\d\/\d|\d-\d\d?-\d/.test(own) && !/^\d{4}/.test(own)))) {
+    const whole = (isYearless && withYear(cell, 2028)) || cell
+    const [one, other] = [dayIn(whole, 'day-first'), dayIn(whole, 'month-first')]
     if (one && other && one !== other) doubtful.push(cell)
     else if (Boolean(one) !== Boolean(other)) shown.add(one ? 'day-first' : 'month-first')
   }

@@ -1,16 +1,20 @@
 import type { Kind } from '../entries'
 
+const customerNumber = '((cust(omer)?|client|patron|kunden?|kd)(id|no|nr|number|nummer|ref)|contactid)'
+
 const ofCustomers = {
-  oldId: /^((customer|client|patron|contact|kunden?)(id|no|nr|number|nummer|ref)|id)$/,
-  name: /^((full|customer|contact|attendee|display)?name|customer|kunde|vollstandigername)$/,
-  firstName: /^(first(name)?|givenname|forename|vorname)$/,
+  oldId: new RegExp(`^(${customerNumber}|(member(ship)?|account)(id|no|number)|urn|id)$`),
+  name: /^((full|customer|contact|attendee|display|patron|member)?name|customer|patron|kunde|vollstandigername)$/,
+  firstName: /^(first(names?)?|(given|christian|fore|f)names?|vorname)$/,
   middleName: /^middlename$/,
-  lastName: /^(last(name)?|surname|familyname|nachname|familienname)$/,
+  lastName: /^(last(name)?|lname|surname|familyname|nachname|familienname)$/,
   company: /^(company(name)?|organi[sz]ation(name)?|firma)$/,
-  email: /^e?mail\d?(address|adresse|value)?$/,
+  email: /^(contact|primary|home|work)?e?mail\d?(addr|address|adresse|value)?$/,
   phone:
-    /^((home|mobile|business|cell)?(tele)?phone\d?(number|no|value)?|mobile?(number|no)?|tel|telefon(nummer)?|handy)$/,
-  address: /^((home|postal)?(address|street)(line)?\d?(street)?|strasse|adresse|anschrift)$/,
+    /^((home|mobile|business|work|cell|day(time)?|evening|contact)?((tele)?phone|tel(efon)?)\d?(number|nummer|no|nr|value|home|work|day|evening|mobile?|privat|dienstlich)?|(mobile?|cell|landline|handy)(number|nummer|no)?|contact(number|no)|festnetz)$/,
+  houseNumber: /^(house(name)?(or)?(no|number|name)|(haus|hs)(nummer|nr))$/,
+  address:
+    /^((home|postal|mailing|street)?(address|addr?|street)(line)?\d?(street)?|str(asse)?(und)?((haus)?(nr|nummer))?|adresse|anschrift)$/,
   postalCode: /^((home|address1)?(post(al)?code(zip)?|zip(code)?)|eircode|plz|postleitzahl)$/,
   city: /^((home|address1)?(city|town|towncity|citytown)|ort|stadt|wohnort)$/,
   county: /^((home|address1)?(county|province|region)(state)?|stateprovince|bundesland)$/,
@@ -19,8 +23,9 @@ const ofCustomers = {
   accessNeeds: /^(access(needs|requirements)?|barrierefreiheit)$/,
   notes: /^(notes?|comments?|remarks?|notiz(en)?|bemerkung(en)?)$/,
   newsletter:
-    /^(e?news(letter)?(consent|optin|ok)?|(e?mail|gdpr)?(marketing)?(optin|consent)|(email|marketing)ok|okto(e?mail)|(accepts|optedinto|email)marketing|marketing|mailinglist|subscribed|einwilligung)$/,
-  newsletterAt: /^((newsletter|consent|optin|confirm)(date|time)|einwilligungam)$/,
+    /^(e?news(letter)?(consent|optin|ok|signup|subscriber)?|(e?mail|gdpr)?(marketing)?(optin|optedin|consent|permission)|(email|marketing)ok|(okto|can|may|allow|contactby)(e?mail)|(accepts|optedinto|email)marketing|marketing(emails?)?|(on)?(e?mailing|email)list|subscribed|gdpr|einwilligung|werbung)$/,
+  newsletterAt:
+    /^((newsletter|(gdpr|marketing|email)?(consent|optin)|confirm|gdpr)(date|time)|dateof(consent|optin)|consented(on|at)|einwilligung(am|vom|sdatum))$/,
   newsletterSource: /^((newsletter|consent|optin)source|quelle)$/,
   leftAt: /^(unsub(scribed?)?(time|date|at)|abgemeldetam)$/,
   isOptedOut:
@@ -28,13 +33,14 @@ const ofCustomers = {
   noEmail: /^((donot|dont|no)(emails?|newsletters?)|(email|newsletter)opt(ed)?out|unsubscribed)$/,
   noPost: /^((donot|dont|no)(mail|post)|post(al)?opt(ed)?out)$/,
   noCalls: /^((donot|dont|no)(calls?|phone)|(tele)?phoneopt(ed)?out)$/,
-  post: /^(post(al)?(consent|optin|marketing)|(programme|marketing|contact)bypost)$/,
+  post: /^(post(al)?(marketing)?(consent|optin|marketing|permission|ok)|(programme|brochure|marketing|contact)bypost|(okto|can|may)post)$/,
   postAt: /^postconsentdate$/,
   postSource: /^postconsentsource$/,
-  telephone: /^(tele)?phone(consent|optin)$/,
+  telephone:
+    /^((tele)?phone(marketing)?(consent|optin|marketing|permission|ok)|(okto|can|may|contactby)(call|phone))$/,
   telephoneAt: /^telephoneconsentdate$/,
   telephoneSource: /^telephoneconsentsource$/,
-  presenters: /^(promoters?|thirdparty)(consent|optin)$/,
+  presenters: /^(promoters?|thirdparty|3rdparty|partners?)(consent|optin|sharing|marketing)$/,
   presentersAt: /^promoterconsentdate$/,
   presentersSource: /^promoterconsentsource$/,
   status: /^(customer|contact|patron)?status$/,
@@ -63,23 +69,25 @@ export const headingsOf = {
     production: /^(production|produktion)$/,
     start:
       /^((event|perf(ormance)?|show|instance)?(start(s|date|datetime)?|date(time|andtime)?)|when|datum|termin|beginn|startdatum)$/,
-    time: /^((event|perf(ormance)?|show|start)?time|curtain(up)?|uhrzeit|zeit|startzeit)$/,
-    end: /^((event)?end(s|date|time)?|ende)$/,
+    time: /^((event|perf(ormance)?|show|start)?times?|curtain(up)?|(matinee|evening)(time)?|uhrzeit|zeit|startzeit)$/,
+    end: /^((event)?end(s|date|time)?|finish(es|time)?|ende)$/,
     doors: /^(doors?(open|time)?|einlass)$/,
     location: /^(location|venue|hall|room|space|ort|saal|raum|spielstatte|spielort)$/,
     type: /^((event)?type|genre|category|art|sparte|kategorie)$/,
     presenter: /^(presenter|promoter|company|organi[sz]er|veranstalter)$/,
     description: /^(description|beschreibung)$/,
     capacity: /^(capacity|places|seats|kapazitat|platze)$/,
-    price: /^((ticket|adult|full|standard)?price|adults?|full|standard|preis|normalpreis|eintritt)$/,
+    price: /^((ticket|adult|full|standard)?prices?|adults?|full|standard|cost|preis|normalpreis|eintritt)$/,
+    otherPrice:
+      /^(price|preis)?(child(ren)?|kids?|conc(ession)?s?|reduced|seniors?|students?|members?|under\d\ds?|kind(er)?|ermassigt(er)?)(price|preis)?$/,
     currency: /^(currency|wahrung)$/,
     status: /^(status|state)$/,
   },
   tickets: {
     order:
-      /^(order(id|code|no|nr|number|ref(erence)?)?|(booking|reservation|transaction)(id|no|number|ref(erence)?)|booking|ref(erence)?(no)?|(bestell|auftrags|buchungs)(nummer|nr)|auftrag)$/,
+      /^(order(id|code|no|nr|number|ref(erence)?)?|(booking|reservation|transaction|agent|agency|confirmation)(id|no|number|ref(erence)?)|booking|ref(erence)?(no)?|(bestell|auftrags|buchungs)(nummer|nr)|auftrag)$/,
     barcode:
-      /^((ticket)?(bar|qr|strich)codes?(no|number)?|(ticket)?secret|publicid|ticketcode|ticketgeheimnis)$/,
+      /^((ticket)?(bar|qr|strich)codes?(no|number)?|qr|ean|(ticket)?secret|publicid|ticketcode|ticketgeheimnis)$/,
     event:
       /^((event|show|performance)(name|title)?|title|production|veranstaltung|vorstellung|titel|stuck|produktion)$/,
     eventId: /^(event|perf(ormance)?|instance)(id|slug)$/,
@@ -88,14 +96,17 @@ export const headingsOf = {
     time: /^((event|perf(ormance)?|show|start)?time|curtain(up)?|uhrzeit|zeit|startzeit)$/,
     area: /^((seat(ing)?)?(area|section|zone)|block|bereich|rang)$/,
     row: /^((seat)?row|(sitz)?reihe)$/,
-    seat: /^(seats?(number|no|name)?|(sitz)?platz(nummer|nr|e)?|sitz)$/,
+    seat: /^(seats?(numbers?|nos?|name|from)?|(first|from)seat|(sitz)?platz(nummer|nr|e|von)?|sitz)$/,
+    lastSeat: /^((last|to)seat|seatto|platzbis)$/,
     seatId: /^seat(id|guid)$/,
     priceName:
       /^((ticket|price)(type|class|name|option|category)|type|category|product(name)?|variation|concession|orderitems|preis(art|gruppe)|ermassigung|kartenart|produkt)$/,
     people:
       /^(adults?|child(ren)?|kids|concessions?|concs?|seniors?|students?|comps?|erwachsene|kinder|ermassigte?)$/,
-    quantity: /^(quantity|qty|tickets(purchased)?|numberoftickets|count|anzahl|menge|karten)$/,
-    price: /^((ticket|unit|paid)?price(paid|each|perticket)?|facevalue|(einzel|karten)?preis)$/,
+    quantity:
+      /^((ticket)?(quantity|qty|count)|(tickets|tix)(purchased|sold|booked)?|(number|num|no|qty)(of)?(tickets|tix|seats|people|guests)|partysize|pax|anzahl(karten|tickets)?|menge|karten)$/,
+    price:
+      /^((ticket|unit|paid|gross|seat)?(price|cost)(paid|each|perticket)?|(face|ticket)value|(einzel|karten)?preis)$/,
     total: /^((line|row)?total(price)?|amount|betrag|summe|gesamt(preis|betrag)?)$/,
     paidSum: /^((total|amount)(paid|collected)|paidamount|deposit(paid)?|gezahlt|anzahlung)$/,
     outstanding:
@@ -104,24 +115,26 @@ export const headingsOf = {
     currency: /^(currency|wahrung)$/,
     status: /^((order|ticket|attendee|payment|zahlungs?)?status|state)$/,
     isPaid: /^(paid|bezahlt)$/,
+    paidBy: /^(payment(method|type)?|(paid|pay)(by|with|method)|methodofpayment|zahl(ungs)?(art|weise))$/,
     isCancelled:
       /^((order|date)?(cancel+ed|voided)(on|at|date)?|cancel+ationdate|void|storniert(am)?|storno(datum)?)$/,
     soldAt:
       /^((order|sale|purchase|booking|created)(date|time)?(on|at)?|(date)?(sold|purchased|booked|ordered)(on|at)?|confirmation|(bestell|kauf|verkaufs)datum|verkauftam)$/,
     season: /^(subscription|package|series|seasonticket|abo(nnement)?)$/,
-    oldId: /^(customer|client|patron|contact|kunden?)(id|no|nr|number|nummer|ref)$/,
-    name: /^(purchaser|buyer|guest|kaufer|(purchaser|buyer|invoiceaddress|full|customer|contact|attendee)?name|customer|kunde)$/,
+    oldId: new RegExp(`^${customerNumber}$`),
+    name: /^(purchaser|buyer|guest|patron|(lead)?booker|kaufer|(purchaser|buyer|invoiceaddress|full|customer|contact|attendee|lead|booker|patron|guest)?name|customer|kunde)$/,
     firstName: ofBuyer(ofCustomers.firstName),
     lastName: ofBuyer(ofCustomers.lastName),
     email: ofBuyer(ofCustomers.email),
     phone: ofBuyer(ofCustomers.phone),
+    houseNumber: ofBuyer(ofCustomers.houseNumber),
     address: ofBuyer(ofCustomers.address),
     postalCode: ofBuyer(ofCustomers.postalCode),
     city: ofBuyer(ofCustomers.city),
     notes: /^((order)?(notes?|comments?)|remarks?|notiz(en)?|bemerkung(en)?)$/,
   },
   'gift-cards': {
-    code: /^(((gift)?(card|voucher|certificate)|gutschein|karten?)?(code|number|no|nummer|nr)|(gift)?card|giftvoucher|gutschein)$/,
+    code: /^(((gift)?(card|voucher|certificate)|gutschein|karten?)?(code|number|no|nummer|nr)|serial(number|no)?|(card|voucher)(id|ref)|(gift)?card|giftvoucher|gutschein)$/,
     balance:
       /^((current|remaining)?balance|(current|remaining)(value|amount)|(balance|value|amount)(left|remaining)|remaining|left|guthaben|rest(wert|betrag|guthaben)?|aktuellerwert|saldo)$/,
     value:
@@ -181,6 +194,10 @@ export const systems = {
 
 export const ticketHeadings =
   /^(barcodes?|strichcode|(ticket)?secret|ticket(id|type|class|spurchased)|order(id|code|no|number)?|reservationid|publicid|registrationid\w*|bestellnummer)$/
+/** These are the sum of a whole order. */
+export const orderSumHeadings = /^(order|booking|auftrags)(total|value|amount|summe)$/
+/** These are the sum of a row, if no column has a better claim. */
+export const sumHeadings = /^(gross(amount|sales)?|value|brutto)$/
 /** These are the barcode, if no column has a better claim. */
 export const ticketNumberHeadings = /^((ticket|karten)(id|no|nr|number|nummer)|code|id)$/
 export const seatHeadings = /^(rows?|seats?(number)?|reihe|platz|sitz)$/

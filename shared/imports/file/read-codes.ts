@@ -57,7 +57,7 @@ function withCodes<R extends CodeRow, Rest extends { until?: string | undefined;
   }
 }
 
-const noEnd = /^(never|none|no(expiry|end)(date)?|unlimited|nie|keine?|unbefristet|unbegrenzt)$/
+const noEnd = /^(never|none|no(expiry|end|limit)(date)?|unlimited|nie|keine?|unbefristet|unbegrenzt)$/
 
 /** The last minute of the day, or of a month such as `12/27`. */
 function endOf(row: CodeRow): string | undefined {
@@ -67,15 +67,18 @@ function endOf(row: CodeRow): string | undefined {
 }
 
 /** Without a balance, it is the value less what was spent. */
-function balanceOf(row: Row<'gift-cards'>, currency: string): number {
+function balanceOf(row: Row<'gift-cards'>, currency: string, reading: Reading): number {
   const [balance, minor] = [
     row.minor('balance', currency),
     row.text('balance') ? 0 : row.minor('value', currency),
   ]
   if (balance !== undefined) return balance
   if (minor === undefined) throw new Rejection('sum')
-  if (row.has('balance') && !row.text('spent') && !usedUp.test(stateOf(row)) && stateOf(row) !== 'unused')
-    throw new Rejection('no-balance')
+  if (row.has('balance') && !row.text('spent') && !usedUp.test(stateOf(row)) && stateOf(row) !== 'unused') {
+    const answer = reading.ask('no-balance', `${row.text('code')} ${row.text('value')}`)
+    if (answer === 'none') throw new Rejection('no-balance')
+    if (answer === 'empty') return 0
+  }
   const spentMinor = minorIn(row.text('spent') ?? '', currency)
   if (spentMinor) return Math.max(0, minor - spentMinor)
   if (partlyUsed.test(stateOf(row))) throw new Rejection('no-balance')
@@ -88,7 +91,7 @@ export const giftCardReader: Reader<'gift-cards', Entry<'gift-cards'>> = {
   begin: (reading, column) =>
     withCodes(reading, column('code'), (row: Row<'gift-cards'>) => {
       const currency = row.currency(row.text('balance') ?? row.text('value'))
-      const [balanceMinor, until] = [balanceOf(row, currency), endOf(row)]
+      const [balanceMinor, until] = [balanceOf(row, currency, reading), endOf(row)]
       return row.flag('isTest') ? undefined : { balanceMinor, currency, until }
     }),
 }
@@ -97,7 +100,8 @@ export const voucherReader: Reader<'vouchers', Entry<'vouchers'>> = {
   dates: ['from', 'until'],
   begin: (reading, column) =>
     withCodes(reading, column('code'), (row: Row<'vouchers'>, code) => {
-      const most = row.isMarked('isSingleUse') ? 1 : row.count('maxUses')
+      const isUnlimited = noEnd.test(joined(row.text('maxUses') ?? ''))
+      const most = row.isMarked('isSingleUse') ? 1 : isUnlimited ? undefined : row.count('maxUses')
       const maxUses = most && most - (row.count('uses') ?? 0)
       if (most ? (maxUses ?? 0) <= 0 : usedUp.test(stateOf(row))) {
         reading.ask('unusable', code)
@@ -139,7 +143,8 @@ function discountIn(row: Row<'vouchers'>, reading: Reading): Entry<'vouchers'>['
     if (!percent) throw new Rejection('sum', cell)
     return { kind: 'percentage', basisPoints: Math.round(100 * Number(percent.replace(',', '.'))) }
   }
-  const minor = row.minor(field, currency) ?? 0
+  const minor = minorIn(cell.replace(/ off$/i, ''), currency)
+  if (minor === undefined) throw new Rejection('sum', cell)
   return /^set|fixedprice|festpreis/.test(mode)
     ? { kind: 'set-price', priceMinor: minor }
     : { kind: 'amount', amountMinor: minor }

@@ -7,12 +7,18 @@ import { personKey } from '../../customers/surname'
 import type { Entry } from '../entries'
 import { headingsOf } from './fields'
 import { type Reading, Rejection } from './reading'
-import { isSpoiled, type Reader, type Row } from './row'
+import { flagIn, isSpoiled, type Reader, type Row } from './row'
 
 type Customer = Entry<'customers'>
 type CustomerRow = Row<'customers'>
 
 const languages = { en: /^(en|eng|english|englisch)\b/, de: /^(de|ger|german|deutsch)\b/ }
+
+const nothing = /^(none|no( e-?mail| phone)?|unknown|keine?|\?+)$/i
+
+/** A note with such words may be a no. */
+const notedNo =
+  /\b(deceased|died|verstorben|(do not|don t|dont) (contact|e? ?mail)|unsubscribed?|keine werbung)\b/
 
 /** The columns whose mark is a no. */
 const refusedBy = {
@@ -68,8 +74,15 @@ function joinInto(first: Customer, { consents, email: _, ...more }: Customer): v
 }
 
 export function customerIn(row: CustomerRow, reading: Reading): Customer {
-  const addresses = row.all('email').flatMap(cell => cell.split(/ ::: |[;,\n] ?(?=\S+@)/))
-  const numbers = row.all('phone').flatMap(cell => cell.split(/ ::: |\n/))
+  const contacts = row
+    .all('email')
+    .flatMap(cell => cell.split(/ ::: | \/ |[;,\n] ?(?=\S+@)|(?<=@\S+)[;,\n] ?/))
+  const isNumber = (text: string) => /^[\d\s()+/-]{7,}$/.test(text)
+  const addresses = contacts.map(text => text.trim()).filter(text => !isNumber(text) && !nothing.test(text))
+  const numbers = [
+    ...row.all('phone').flatMap(cell => cell.split(/ ::: |\n/)),
+    ...contacts.filter(isNumber),
+  ].filter(text => !nothing.test(text))
   const valid = addresses.map(text => mailAddress.safeParse(text.replace(/^mailto:|^.*<|>$/g, '')).data)
   const email = valid.find(Boolean)
   const phone = numbers.find(text => text.length <= 40 && /(\d\D*){4}/.test(text) && !isSpoiled(text))
@@ -113,9 +126,14 @@ function nameIn(row: CustomerRow): string | undefined {
 function addressIn(row: CustomerRow, { country }: Reading): string | undefined {
   const [city = '', postalCode] = [row.text('city'), row.text('postalCode')]
   const town = city || postalCode ? townLine({ city, postalCode }, country) : ''
+  const [street, ...more] = row.all('address')
+  const number = row.text('houseNumber')
+  const first =
+    /^(DE|AT|CH|NL|BE)$/.test(country) && /^\d/.test(number ?? '') ? [street, number] : [number, street]
   return (
-    [...row.all('address'), town, row.text('county'), row.text('country')].filter(Boolean).join('\n') ||
-    undefined
+    [first.filter(Boolean).join(' '), ...more, town, row.text('county'), row.text('country')]
+      .filter(Boolean)
+      .join('\n') || undefined
   )
 }
 
@@ -128,9 +146,17 @@ function consentsIn(row: CustomerRow, reading: Reading, name: string): Customer[
       .map(cell => row.instant(cell, '00:00'))
       .sort()
       .at(-1)
+  const note = row.text('newsletterAt') ? undefined : row.all('notes').find(own => notedNo.test(folded(own)))
+  const isNotedNo = note !== undefined && reading.ask('noted-no', `${name}: ${note}`) === 'no'
+  function answerTo(purpose: (typeof purposes)[number]) {
+    const cell = row.text(purpose) ?? ''
+    const said = flagIn(cell) ?? reading.ask('consent', `${name}: ${cell}`)
+    return said === 'none' ? undefined : said === 'yes'
+  }
   for (const purpose of purposes) {
     const isNews = purpose === 'newsletter'
     const isRefused =
+      isNotedNo ||
       refusedBy[purpose].some(row.isMarked) ||
       headingsOf.customers.isOptedOut.test(status) ||
       (isNews && headingsOf.customers.noEmail.test(status))
@@ -143,7 +169,7 @@ function consentsIn(row: CustomerRow, reading: Reading, name: string): Customer[
         ? false
         : isListed
           ? reading.ask('subscribed', name) === 'yes' || undefined
-          : row.flag(purpose)
+          : answerTo(purpose)
     const source = (row.text(`${purpose}Source`) ?? reading.origin).slice(0, 40)
     if (isGiven !== undefined) consents[purpose] = { isGiven, ...(at && { at }), source }
   }

@@ -4,7 +4,7 @@ import type { Entry } from '../entries'
 import type { HouseTerms } from '../house-terms'
 import { hasTime, timeIn } from './dates'
 import { type Reading, Rejection } from './reading'
-import type { Reader, Row } from './row'
+import { minorIn, type Reader, type Row } from './row'
 
 const dayMs = 86_400_000
 const descriptionAtMost = 4_000
@@ -41,20 +41,19 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
       const isPast = Date.parse(times.start) <= reading.house.nowMs
       if (isPast && reading.ask('past', shown) === 'leave-out') return undefined
       const isRun =
-        times.end &&
-        !hasTime(row.text('end') ?? '') &&
-        Date.parse(times.end) - Date.parse(times.start) > dayMs
+        times.end && !hasTime(endIn(row) ?? '') && Date.parse(times.end) - Date.parse(times.start) > dayMs
       if (isRun && reading.ask('run', `${shown} – ${row.text('end')}`) === 'each')
         throw new Rejection('run', name)
       const location = row.text('location')
       const key = [folded(name), times.start, folded(location ?? '')].join()
       if (seen.has(key)) return void reading.ask('twice', shown)
       const currency = row.currency(row.text('price'))
-      const priceMinor = row.minor('price', currency)
+      const prices = pricesIn(row, currency)
       const capacity = row.count('capacity') || undefined
       seen.add(key)
       const plan = planFor(reading, location, shown, capacity !== undefined)
-      const canSell = priceMinor !== undefined && (plan ?? capacity) !== undefined && selling.test(status)
+      const canSell =
+        prices.priceMinor !== undefined && (plan ?? capacity) !== undefined && selling.test(status)
       if (!canSell && !isPast) reading.ask('drafts', shown)
       return {
         oldId: row.text('oldId'),
@@ -67,7 +66,7 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
         ...times,
         currency,
         ...(plan ? { plan } : { capacity }),
-        priceMinor,
+        ...prices,
         isOnSale: canSell && (isPast || reading.ask('on-sale', shown) === 'yes'),
       }
     }
@@ -111,24 +110,50 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
   },
 }
 
+/** The end's day and its time may have a column each. */
+function endIn(row: Row<'events'>): string | undefined {
+  const [day, time] = [row.all('end').find(cell => !timeIn(cell)), row.all('end').find(timeIn)]
+  return day && time && !hasTime(day) ? `${day.replace(/[ T]00:00\S*$/, '')} ${time}` : (day ?? time)
+}
+
+/** `£10/£8` and `£10 (£8 conc)` are the full price and that of a concession. */
+function pricesIn(row: Row<'events'>, currency: string): Pick<Entry<'events'>, 'priceMinor' | 'otherPrices'> {
+  const minorOf = (cell: string) => minorIn(cell.trim(), currency)
+  const [, full = '', reduced = ''] =
+    /^([^/(]+)[/(] ?(?:conc\w*|erm\S*)?([^/()]+?)(?:conc\w*\.?|erm\S*?)?\)?$/i.exec(
+      row.text('price') ?? '',
+    ) ?? []
+  const isPair = (minorOf(reduced) ?? Infinity) < (minorOf(full) ?? 0)
+  const others = [...(isPair ? [{ heading: 'Concession', cell: reduced }] : []), ...row.headed('otherPrice')]
+  const otherPrices = others.map(({ heading, cell }) => {
+    const priceMinor = minorOf(cell)
+    if (priceMinor === undefined) throw new Rejection('sum', cell)
+    return { name: heading.replace(/\s*[([].*|\b(price|preis)\b/gi, '').trim() || heading, priceMinor }
+  })
+  return {
+    priceMinor: isPair ? minorOf(full) : row.minor('price', currency),
+    ...(others.length > 0 && { otherPrices }),
+  }
+}
+
 function timesIn(row: Row<'events'>, { house }: Reading) {
   const [day, written] = [row.clock('start'), row.clock('time')]
   if (!day) throw new Rejection('date')
   const time = written && timeIn(written)
   if (written && !time && !hasTime(day)) throw new Rejection('no-time', written)
-  const start = row.instant(day, time || undefined) ?? ''
+  const start = row.instant(row.inNextYear(day), time || undefined) ?? ''
   const startDay = localAt(Date.parse(start), house.timeZone).slice(0, 10)
   /** A time alone is on the start's day. */
   const beside = (cell: string | undefined) =>
     cell && timeIn(cell) ? row.instant(startDay, timeIn(cell)) : row.instant(cell, '23:59')
-  const [ends, doors] = [beside(row.text('end')), beside(row.clock('doors'))]
-  const isOvernight = ends && ends < start && timeIn(row.text('end') ?? '')
+  const [ends, doors] = [beside(endIn(row)), beside(row.clock('doors'))]
+  const isOvernight = ends && ends < start && timeIn(endIn(row) ?? '')
   const end = isOvernight
     ? new Date(Date.parse(ends) + dayMs).toISOString()
     : ends === start
       ? undefined
       : ends
-  if (end && end < start) throw new Rejection('time-order', row.text('end'))
+  if (end && end < start) throw new Rejection('time-order', endIn(row))
   if (doors && doors > start) throw new Rejection('time-order', row.text('doors'))
   return { start, end, doors }
 }

@@ -1,4 +1,5 @@
 import { joined } from '../../base/folded'
+import { localAt } from '../../base/local-time'
 import { currency as currencyCode, typedMinor } from '../../base/money'
 import { sum } from '../../orders/worth'
 import type { Kind } from '../entries'
@@ -12,6 +13,20 @@ const noAnswer = /^(|unknown|notasked|notset|unbekannt)$/
 const tick = /^[✓✔☑✅]/
 const signs: Record<string, string> = { '€': 'EUR', '£': 'GBP' }
 
+/** A date may follow the answer. Undefined for any other text. */
+export function flagIn(cell: string): 'yes' | 'no' | 'none' | undefined {
+  const word = joined(cell.replace(/(?<=^\p{L}+)[\s(,-]+[\d./-]{4,}\)?$/u, ''))
+  if (tick.test(cell) || yes.test(word)) return 'yes'
+  if (no.test(word) || /^[✗✘❌☐]/.test(cell)) return 'no'
+  return noAnswer.test(word) ? 'none' : undefined
+}
+
+/** The currency that a cell names by its sign or its code. */
+export function currencyIn(cell: string): string | undefined {
+  const [named] = /[€£]|\b[A-Z]{3}\b|^[a-z]{3}$/.exec(cell) ?? []
+  return currencyCode.safeParse(named && (signs[named] ?? named.toUpperCase())).data
+}
+
 /** `8.1E+17`, or more digits than a spreadsheet keeps, with zeros in place of the rest. */
 export const isSpoiled = (cell: string): boolean => /^\d([.,]\d+)?E\+\d+$|^[1-9]\d{14}0{3,}$/i.test(cell)
 
@@ -19,6 +34,7 @@ export const isSpoiled = (cell: string): boolean => /^\d([.,]\d+)?E\+\d+$|^[1-9]
 export class Row<K extends Kind> {
   constructor(
     private readonly cells: readonly string[],
+    private readonly headings: readonly string[],
     private readonly columns: ReadonlyMap<string, number[]>,
     private readonly reading: Reading,
     private readonly order: DateOrder,
@@ -32,6 +48,12 @@ export class Row<K extends Kind> {
     return this.columns.get(field)?.flatMap(column => this.cells[column] || []) ?? []
   }
 
+  /** The same, with the heading of each. */
+  headed(field: Field<K>): { heading: string; cell: string }[] {
+    const columns = this.columns.get(field)?.filter(column => this.cells[column]) ?? []
+    return columns.map(column => ({ heading: this.headings[column] ?? '', cell: this.cells[column] ?? '' }))
+  }
+
   /** In one line. */
   text(field: Field<K>): string | undefined {
     return this.all(field)[0]?.replaceAll('\n', ' ')
@@ -40,10 +62,9 @@ export class Row<K extends Kind> {
   flag(field: Field<K>): boolean | undefined {
     const cell = this.text(field)
     if (cell === undefined) return undefined
-    if (tick.test(cell) || yes.test(joined(cell))) return true
-    if (no.test(joined(cell)) || /^[✗✘❌☐]/.test(cell)) return false
-    if (noAnswer.test(joined(cell))) return undefined
-    throw new Rejection('yes-no', cell)
+    const said = flagIn(cell)
+    if (said === undefined) throw new Rejection('yes-no', cell)
+    return said === 'none' ? undefined : said === 'yes'
   }
 
   /** Whether a column of the field has a mark, such as a yes or a date. */
@@ -75,7 +96,14 @@ export class Row<K extends Kind> {
 
   /** The text of a performance's day or time. It asks whether a time such as `7.30` is in the evening. */
   clock(field: Field<K>): string | undefined {
-    return this.text(field)?.replace(/(?<=^|\s)[1-8][:.]\d\d$/, time =>
+    const text =
+      field === 'start'
+        ? this.text(field)
+        : this.text(field)?.replace(
+            /^(\d\d?)(\d\d)$|^(\d\d?)$/,
+            (_, hours, minutes, whole) => `${hours ?? whole}:${minutes ?? '00'}`,
+          )
+    return text?.replace(/(?<=^|\s)[1-8][:.]\d\d$/, time =>
       this.reading.ask('early-time', time) === 'pm' ? `${time}pm` : time,
     )
   }
@@ -89,7 +117,7 @@ export class Row<K extends Kind> {
         : cell,
     )
     const isNegative = columns.some(n => cells[n] !== this.cells[n] && /[1-9]/.test(cells[n] ?? ''))
-    return isNegative ? new Row(cells, this.columns, this.reading, this.order) : undefined
+    return isNegative ? new Row(cells, this.headings, this.columns, this.reading, this.order) : undefined
   }
 
   /** The number of its tickets: from one column, or from a column for each price. */
@@ -110,6 +138,17 @@ export class Row<K extends Kind> {
     )
   }
 
+  /** A day without a year is the next such day, or else a past one that has its weekday. */
+  inNextYear(cell: string): string {
+    const year = new Date(this.reading.house.nowMs).getUTCFullYear()
+    const today = localAt(this.reading.house.nowMs, this.reading.house.timeZone).slice(0, 10)
+    const dated = [year, year + 1, year - 1].flatMap(own => withYear(cell, own) ?? [])
+    const fitting = dated.filter(own => dayIn(own, this.order) && fitsWeekday(own, this.order))
+    const day = fitting.find(own => (dayIn(own, this.order) ?? '') >= today) ?? fitting[0]
+    if (day) this.reading.ask('no-year', `${cell} → ${dayIn(day, this.order)}`)
+    return day ?? dated[0] ?? cell
+  }
+
   /** The same row, read as one of another kind. The fields that it lacks are empty. */
   as = <Other extends Kind>() => this as unknown as Row<Other>
 
@@ -127,7 +166,7 @@ export class Row<K extends Kind> {
 
 /** Also `12,-`, `free`, and the `12.5000` of a database. */
 export const minorIn = (cell: string, currency: string): number | undefined =>
-  /^(free|frei|gratis|kostenlos)$/i.test(cell)
+  /^(free|comp(limentary)?|frei(karte)?|gratis|kostenlos)$/i.test(cell)
     ? 0
     : typedMinor(cell.replace(/[.,][-–]+|(?<=[.,]\d\d)00+$/, ''), currency)
 

@@ -11,6 +11,8 @@ import { knownHeadings } from './columns'
 export interface Table {
   /** A heading is empty where the file has none. */
   headings: string[]
+  /** The lines above the headings. */
+  titles: Line[]
   rows: Line[]
   /** The last row breaks off. */
   isCut: boolean
@@ -35,12 +37,13 @@ export function openTable(bytes: Uint8Array): Table {
   // A report repeats its headings on each page.
   const rows = sheet.lines
     .slice(at + 1)
-    .map(({ number, cells }) => ({ number, cells: cells.map(cleaned) }))
+    .map(cleanLine)
     .filter(({ cells }) => !named || cells[0] !== named[0] || cells.join() !== named.join())
   const headings =
     named ?? Array<string>(rows.reduce((most, row) => Math.max(most, row.cells.length), 0)).fill('')
   const otherSheets = sheets.filter(own => own !== sheet).map(own => own.name)
-  return { headings, rows, isCut: sheet.isCut ?? false, otherSheets }
+  const titles = sheet.lines.slice(0, Math.max(0, at)).map(cleanLine)
+  return { headings, titles, rows, isCut: sheet.isCut ?? false, otherSheets }
 }
 
 function textSheet(text: string): Sheet {
@@ -56,6 +59,8 @@ function headed(sheet: Sheet) {
   const known = Math.max(0, ...counts)
   return { sheet, known, at: known > 0 ? counts.indexOf(known) : -1 }
 }
+
+const cleanLine = ({ number, cells }: Line): Line => ({ number, cells: cells.map(cleaned) })
 
 /** A cell without invisible signs, and without the marks that keep it text in a spreadsheet. */
 const cleaned = (cell: string): string =>

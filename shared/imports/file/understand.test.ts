@@ -299,3 +299,67 @@ it('asks whether a row that ends days later is a run', () => {
   const file = 'Event,Start date,End date,Time\nMacbeth,13.04.2027,17.04.2027,19:30\n'
   expect([read(file).asked.run, read(file, { run: 'each' }).reasons]).toEqual(['open', ['2 run']])
 })
+
+it('reads a programme as it is typed: two times, a span, no year, a repeated show and further prices', () => {
+  const {
+    entries,
+    asked,
+    read: rows,
+  } = read(
+    [
+      'Show,Date,Time,Price,Child,ID',
+      'Hamlet,Sat 13 March,2.30pm & 7.30pm,18,9,41',
+      ',Sun 14 March,1700,,',
+      'Jazz,Thu 18 March,8-10pm,€10/€8,',
+      '',
+    ].join('\n'),
+  )
+  const child = [{ name: 'Child', priceMinor: 9_00 }]
+  expect(entries).toMatchObject([
+    { name: 'Hamlet', start: '2027-03-13T13:30:00.000Z', otherPrices: child },
+    { name: 'Hamlet', start: '2027-03-13T18:30:00.000Z', oldId: undefined },
+    { name: 'Hamlet', start: '2027-03-14T16:00:00.000Z', priceMinor: 18_00, otherPrices: child },
+    {
+      start: '2027-03-18T19:00:00.000Z',
+      end: '2027-03-18T21:00:00.000Z',
+      priceMinor: 10_00,
+      otherPrices: [{ name: 'Concession', priceMinor: 8_00 }],
+    },
+  ])
+  expect([rows, asked['no-year']]).toEqual([3, 4])
+  expect(
+    read('Event,Start date,Start time,End date,End time\nLate,2027-03-06,22:00,2027-03-07,02:00\n').entries,
+  ).toMatchObject([{ end: '2027-03-07T01:00:00.000Z' }])
+  expect(read('Show,Date,Time\nHamlet,04/05,19:30\n').asked).toMatchObject({ 'date-order': 'open' })
+})
+
+it('reads a house number, a column of mixed contacts, an odd consent, and a no in a note', () => {
+  const { entries, asked, reasons } = read(
+    [
+      'Patron #,Name,Street,House no,Contact,Newsletter,Comments',
+      '1,Al Bee,Ring,12a,0171 555123 / al@example.org,yes (2019),',
+      '2,Cy Dee,,,030 555124,post only,',
+      '3,Ed Fay,,,ed@example.org,Y,DECEASED',
+      '',
+    ].join('\n'),
+  )
+  expect(entries).toMatchObject([
+    {
+      oldId: '1',
+      address: 'Ring 12a',
+      email: 'al@example.org',
+      phone: '0171 555123',
+      consents: { newsletter: { isGiven: true } },
+    },
+    { phone: '030 555124', consents: undefined },
+    { consents: { newsletter: { isGiven: false } } },
+  ])
+  expect([asked, reasons]).toEqual([{ consent: 1, 'noted-no': 1 }, []])
+})
+
+it('lets the manager say what an empty balance means', () => {
+  const file = 'Serial,Value,Balance\nG1,25,\n'
+  expect(read(file).reasons).toEqual(['2 no-balance'])
+  expect(read(file, { 'no-balance': 'full' }).entries).toMatchObject([{ balanceMinor: 25_00 }])
+  expect(read(file, { 'no-balance': 'empty' }).entries).toMatchObject([{ balanceMinor: 0 }])
+})

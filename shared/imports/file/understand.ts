@@ -5,6 +5,8 @@ import type { HouseTerms } from '../house-terms'
 import { type Match, missingFields, systemOf, unreadColumns } from './columns'
 import { type DateOrder, ordersIn } from './dates'
 import type { Field } from './fields'
+import { asPlainRows } from './layout'
+import { columnsOf } from './layout/columns'
 import { giftCardReader, voucherReader } from './read-codes'
 import { customerReader } from './read-customers'
 import { eventReader } from './read-events'
@@ -63,24 +65,27 @@ export function understand(
     table.rows.length > 1 &&
     row.cells.every((cell, n) => !cell || summed.includes(match[n] ?? ''))
   const sums = new Set(table.rows.filter(row => isSum(row) || isBareSum(row)))
-  const rows = table.rows.filter(row => !sums.has(row))
+  const reader = readers[kind] as Reader<Kind, Entry>
+  checkSums(reading, table.rows, sums, columnsOf({ ...table, match }, ...(reader.sums ?? [])))
+  const listed = { ...table, match, rows: table.rows.filter(row => !sums.has(row)) }
+  const plain = asPlainRows(kind, listed, table.titles, reading)
+  const { rows } = plain
   const columns = new Map<string, number[]>()
-  for (const [n, field] of match.entries()) if (field) columns.set(field, [...(columns.get(field) ?? []), n])
+  for (const [n, field] of plain.match.entries())
+    if (field) columns.set(field, [...(columns.get(field) ?? []), n])
   const column = (field: string) =>
     (columns.get(field) ?? []).flatMap(n => rows.flatMap(({ cells }) => cells[n] || []))
 
-  const reader = readers[kind] as Reader<Kind, Entry>
   for (const name of table.otherSheets) reading.ask('sheets', name)
-  const order = dateOrder(reading, reader.dates.flatMap(column), answers)
-  checkSums(reading, table.rows, sums, reader.sums?.flatMap(field => columns.get(field) ?? []) ?? [])
-  const byField = rows.map(({ cells }) => new Row(cells, columns, reading, order))
+  const order = dateOrder(reading, ordersIn(reader.dates.flatMap(column), columns.has('start')), answers)
+  const byField = rows.map(({ cells }) => new Row(cells, plain.headings, columns, reading, order))
   const read = reader.begin(reading, column, byField)
   const taken: { entry: Entry; line: number }[] = []
   const rejected: Rejection[] = []
   for (const [n, row] of missing.length > 0 ? [] : rows.entries())
     try {
-      if (table.isCut && row === table.rows.at(-1)) throw new Rejection('cut')
-      if (row.cells.length > match.length) throw new Rejection('more-cells', row.cells.at(-1))
+      if (table.isCut && row.number === table.rows.at(-1)?.number) throw new Rejection('cut')
+      if (row.cells.length > plain.match.length) throw new Rejection('more-cells', row.cells.at(-1))
       const entry = byField[n] && read(byField[n])
       if (entry) taken.push({ entry: fitting(kind, entry), line: row.number })
     } catch (error) {
@@ -92,12 +97,13 @@ export function understand(
         }),
       )
     }
-  for (const { heading, tells } of unreadColumns({ ...table, rows }, match))
+  for (const { heading, tells } of unreadColumns(plain, plain.match))
     reading.ask(tells ? 'telling-columns' : 'unread-columns', heading)
   const inOrder = reader.finish?.(taken, reading) ?? taken
   const questions = [...reading.questions.values()].sort((a, b) => Number(b.isOpen) - Number(a.isOpen))
   const found = { kind, entries: inOrder.map(({ entry }) => entry) } as Entries
-  return { found, lines: inOrder.map(({ line }) => line), read: rows.length, rejected, questions, missing }
+  const lines = inOrder.map(({ line }) => line)
+  return { found, lines, read: new Set(rows.map(row => row.number)).size, rejected, questions, missing }
 }
 
 /** @throws Rejection for a value that the house cannot keep, such as a text that is too long */
@@ -112,8 +118,11 @@ function fitting(kind: Kind, entry: Entry): Entry {
 }
 
 /** One date such as `25/03/2027` settles the order for the whole file. */
-function dateOrder(reading: Reading, cells: readonly string[], answers: Answers): DateOrder {
-  const { shown, doubtful } = ordersIn(cells)
+function dateOrder(
+  reading: Reading,
+  { shown, doubtful }: ReturnType<typeof ordersIn>,
+  answers: Answers,
+): DateOrder {
   if (shown[0] && shown.length === 1 && !answers['date-order']) return shown[0]
   return doubtful.map(cell => reading.ask('date-order', cell))[0] ?? shown[0] ?? 'day-first'
 }

@@ -57,6 +57,32 @@ export const questions: Words['questions'] = {
     ask: n => `Mit mehreren Tickets und einem Preis: ${rows(n)}. Wofür gilt der Preis?`,
     answers: { each: 'Für jedes Ticket', row: 'Für alle Tickets der Zeile' },
   },
+  'sum-of': {
+    ask: n =>
+      `Mit mehreren Zeilen und einem Betrag: ${counted(n, 'Auftrag', 'Aufträge')}. Wofür gilt der Betrag?`,
+    answers: { row: 'Für jede Zeile', order: 'Für den ganzen Auftrag: Seine Tickets teilen ihn' },
+  },
+  'as-above': {
+    ask: n => `Mit leeren Zellen, wo die Zeile darüber Auftrag oder Vorstellung nennt: ${rows(n)}.`,
+    answers: { above: 'Es gilt die Zeile darüber', alone: 'Sie stehen für sich' },
+  },
+  'no-year': {
+    ask: n => `Ohne Jahr: ${counted(n, 'Termin', 'Termine')}.`,
+    answers: { next: 'Gemeint ist der nächste solche Tag' },
+  },
+  'no-balance': {
+    ask: n =>
+      `Mit Wert, aber leerem Guthaben: ${counted(n, 'Geschenkkarte', 'Geschenkkarten')}. Was ist noch darauf?`,
+    answers: { none: 'Nicht gewählt: Sie werden nicht übernommen', full: 'Der ganze Wert', empty: 'Nichts' },
+  },
+  consent: {
+    ask: n => `Weder Ja noch Nein: ${counted(n, 'Einwilligung', 'Einwilligungen')}.`,
+    answers: { none: 'Keine Antwort vermerken', yes: 'Sie gelten als Ja', no: 'Sie gelten als Nein' },
+  },
+  'noted-no': {
+    ask: n => `Mit einer Notiz, die vielleicht den Kontakt verbietet: ${counted(n, 'Kunde', 'Kunden')}.`,
+    answers: { no: 'Sie gilt als Nein zu allem', note: 'Sie ist nur eine Notiz' },
+  },
   'one-code': {
     ask: n => `Mit mehreren Tickets und einem Barcode: ${rows(n)}.`,
     answers: {

@@ -48,6 +48,30 @@ export const questions: Questions = {
     ask: n => `With several tickets and one price: ${rows(n)}. What is the price for?`,
     answers: { each: 'For each ticket', row: 'For all tickets of the row' },
   },
+  'sum-of': {
+    ask: n => `With several rows and one sum: ${counted(n, 'order')}. What is the sum for?`,
+    answers: { row: 'For each row', order: 'For the whole order: its tickets share it' },
+  },
+  'as-above': {
+    ask: n => `With empty cells where the row above has its order or performance: ${rows(n)}.`,
+    answers: { above: 'They are as the row above', alone: 'They stand alone' },
+  },
+  'no-year': {
+    ask: n => `Without a year: ${counted(n, 'date')}.`,
+    answers: { next: 'Each is the next such day' },
+  },
+  'no-balance': {
+    ask: n => `With a value, but an empty balance: ${counted(n, 'gift card')}. What is left on them?`,
+    answers: { none: 'Not chosen: they cannot come in', full: 'Their whole value', empty: 'Nothing' },
+  },
+  consent: {
+    ask: n => `Neither yes nor no: ${counted(n, 'consent')}.`,
+    answers: { none: 'Record no answer', yes: 'They are a yes', no: 'They are a no' },
+  },
+  'noted-no': {
+    ask: n => `With a note that may forbid contact: ${counted(n, 'customer')}.`,
+    answers: { no: 'It is a no to everything', note: 'It is only a note' },
+  },
   'one-code': {
     ask: n => `With several tickets and one barcode: ${rows(n)}.`,
     answers: {

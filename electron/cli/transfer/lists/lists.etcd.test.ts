@@ -155,8 +155,8 @@ it('owes imported gift cards in the books, takes them as printed until their end
 it('makes productions of a programme, sells it, and moves a date only while it has no tickets', async () => {
   const { staff } = foyer
   const programme = (time: string) => [
-    'ID,Show,Date,Time,Venue,Capacity,Price',
-    ...[1, 2].map(n => `${n},Gala,2099-03-0${n},${time},Yard,80,25`),
+    'ID,Show,Date,Time,Venue,Capacity,Price,Kids,Student price',
+    ...[1, 2].map(n => `${n},Gala,2099-03-0${n},${time},Yard,80,25,9,12`),
     '3,Talk,2099-03-05,18:00,Yard,,',
     '4,Gala,2001-03-01,19:30,Yard,80,20',
   ]
@@ -176,6 +176,12 @@ it('makes productions of a programme, sells it, and moves a date only while it h
     '2099-03-01T19:30:00.000Z',
   ])
   expect([second, past].map(own => own?.productionId === first?.productionId)).toEqual([true, false])
+  const [type] = await allUnder(foyer.keys, keyspace.ticketType.prefix(first?.eventId ?? ''))
+  expect(type && keyspace.ticketType.read(type).prices).toMatchObject([
+    { priceType: 'adult', priceMinor: 25_00 },
+    { priceType: 'child', name: 'Child', priceMinor: 9_00 },
+    { priceType: 'student', name: 'Student', priceMinor: 12_00 },
+  ])
 
   const wanted = [
     {

@@ -5,6 +5,7 @@ import { localAt } from '#shared/base/local-time'
 import { isRefusal } from '#shared/contract/refusals'
 import type { Event } from '#shared/events/event'
 import { slugOf } from '#shared/events/event-details'
+import { isSameName } from '#shared/events/house-lists'
 import type { NewArea, NewTicketType } from '#shared/events/new-event'
 import { productionOf } from '#shared/events/production-of'
 import { type Entry, floorId } from '#shared/imports/entries'
@@ -13,7 +14,7 @@ import { put, remove } from '../../../cluster/txn'
 import { keyspace, planKey } from '../../../keyspace'
 import { type ReplicaState, settingOf, venueOf } from '../../../replica'
 import { found } from '../../../terminal/edit-record'
-import { partsOfNew, partsRemoved, requireOnlyBlocks } from '../../events'
+import { entriesOf, partsOfNew, partsRemoved, requireOnlyBlocks } from '../../events'
 import { firstNames } from '../../settings'
 import { termsOf } from '../house/terms'
 import {
@@ -218,8 +219,24 @@ function singlePrice({ houses }: ReplicaState, { eventId }: Event): number | und
   return prices.size === 1 ? [...prices][0] : undefined
 }
 
+const usualPriceTypes = {
+  child: /^(child(ren)?|kids?|kind(er)?)$/,
+  concession: /^(conc(ession)?s?|reduced|ermassigt(er)?)$/,
+}
+
+/** The house's price type that a heading means, or else a new one. */
+function priceTypeFor(state: ReplicaState, heading: string) {
+  const [usual] = Object.entries(usualPriceTypes).find(([, named]) => named.test(folded(heading))) ?? []
+  const listed = entriesOf(state, 'priceTypes', Date.now())
+  const { priceType = usual ?? (slugOf(heading) || 'other'), name = heading } =
+    listed.find(own => isSameName(own.name, heading)) ??
+    listed.find(own => usual && own.priceType === usual) ??
+    {}
+  return { priceType, name }
+}
+
 /** With a price, each zone and each standing area gets a ticket at that price. */
-function placesOf(state: ReplicaState, { plan, capacity, priceMinor }: Performance) {
+function placesOf(state: ReplicaState, { plan, capacity, priceMinor, otherPrices = [] }: Performance) {
   const version = plan && state.plans.get(planKey(plan))?.value
   const floor = { kind: 'general-admission', areaId: floorId, name: firstNames(state).area } as const
   const areas = !plan && capacity ? [{ ...floor, capacity } satisfies NewArea] : []
@@ -240,7 +257,11 @@ function placesOf(state: ReplicaState, { plan, capacity, priceMinor }: Performan
       sells: { by: 'area' as const, areaId },
     })),
   ]
-  const prices = [{ priceType, name: priceName, priceMinor }]
+  const all = [
+    { priceType, name: priceName, priceMinor },
+    ...otherPrices.map(own => ({ ...own, ...priceTypeFor(state, own.name) })),
+  ]
+  const prices = all.filter(own => all.find(first => first.priceType === own.priceType) === own)
   return {
     areas,
     ticketTypes: sold.map((own, n) => ({

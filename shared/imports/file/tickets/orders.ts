@@ -34,7 +34,8 @@ export function orderFinder(reading: Reading) {
       if (code && person) key = cards.get(`${person} ${code}`) ?? key
       if (code && person) cards.set(`${person} ${code}`, key)
     }
-    const order = orders.get(key) ?? { key, number, at, notes: row.all('notes').join(' ') || undefined }
+    const notes = [...row.all('paidBy'), ...row.all('notes')].join(' · ') || undefined
+    const order = orders.get(key) ?? { key, number, at, notes }
     order.buyer ??= buyerIn()
     if (reading.house.hasOldTickets && (number || order.buyer) && order.isWhole === undefined) {
       const answer = reading.ask('later-file', '')

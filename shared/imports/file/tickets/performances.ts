@@ -24,7 +24,7 @@ export const performanceSaid = (row: Row<'tickets'>): string =>
   [row.text('event') ?? row.text('eventId'), row.text('start'), row.text('time')].filter(Boolean).join(', ')
 
 /** `The Glass Orchard` is `Glass Orchard`, and `glass-orchard`. */
-function areAlike(one: string, other: string): boolean {
+export function areAlike(one: string, other: string): boolean {
   const [a = '', b = ''] = [one, other].map(name => ` ${folded(name)} `.replace(/ (and|und) /g, ' '))
   return a.trim() !== '' && b.trim() !== '' && (a.includes(b) || b.includes(a))
 }

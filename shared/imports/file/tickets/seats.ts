@@ -26,6 +26,25 @@ export const labelKey = (label: string): string =>
 
 const rangeAtMost = 100
 
+/** What stands between the seats of two rows: after `A1` or `A 1-3`, and before a word that does not go on with that seat. */
+const betweenRows =
+  /(?<=(?:^|\P{L})\p{L}{1,2} ?\d+(?: ?[-–,&+/] ?\d+)*)(?: ?[,;+&/\n] ?| and | und )(?!(?:rows?|seats?|reihe|platz|sitz)\b)(?=\p{L}[\p{L} ]*\d)/iu
+
+/** `Circle D1-2, E3 to E4` as `Circle D1-2` and `Circle E3-E4`. A remark in brackets goes. */
+function groupsIn(cell: string): string[] {
+  let area = ''
+  return cell
+    .replace(/(?<=\d) ?\(\D*\)/g, '')
+    .replace(/(?<=\d) (?:to|thru|bis) (?=[a-z]{0,2} ?\d)/gi, '-')
+    .replace(/(?<=\b([a-z]{1,2})\d+) (?=\1\d)/gi, ', ')
+    .split(betweenRows)
+    .map(group => {
+      const [own] = /^.*\p{L}{3}(?: \d+)?[,:]? (?=\p{L}{1,2} ?\d)/u.exec(group) ?? []
+      area = own ?? area
+      return own ? group : area + group
+    })
+}
+
 /** `12, 13`, `12-14` and `Stalls F12-F14` are several seats. */
 function eachIn(cell: string, hasRow: boolean): string[] {
   const [, before, seats = ''] =
@@ -39,13 +58,14 @@ function eachIn(cell: string, hasRow: boolean): string[] {
   // In `D5/6` the numbers follow each other. In `3/12` the first is the row.
   const numbers = cell.split('/').map(part => Number(/\d+$/.exec(part.trim())?.[0]))
   const areNeighbours = numbers.slice(1).every((own, n) => [1, 2].includes(own - (numbers[n] ?? 0)))
-  const [first = '', ...more] = cell.split(
+  const [first = '', ...more] = (hasRow ? cell.replace(/(?<=\d)\s(?=\d)/g, ',') : cell).split(
     areNeighbours ? / ?[,;+&/] ?| and | und / : / ?[,;+&] ?| and | und /,
   )
   const ofFirst = /^[a-z]{1,2}(?= ?\d)/i.exec(first)?.[0] ?? ''
   const parts = [first, ...more.map(part => (/^\d/.test(part) ? ofFirst + part : part))]
-  return parts.every(part => (hasRow ? /^\d+[a-z]?$/i : /^[a-z]{1,2} ?\d+[a-z]?$/i).test(part))
-    ? parts
+  const each = more.length > 0 ? parts.flatMap(part => eachIn(part, hasRow)) : parts
+  return each.every(part => (hasRow ? /^[a-z]{0,2} ?\d+[a-z]?$/i : /^[a-z]{1,2} ?\d+[a-z]?$/i).test(part))
+    ? each
     : [cell]
 }
 
@@ -56,7 +76,10 @@ export function seatsSaid(row: Row<'tickets'>): SeatSaid[] {
   )
   if (!cell || !/\d/.test(cell)) return []
   if (isMadeDate(cell)) throw new Rejection('spoiled', cell)
-  const each = eachIn(cell, label !== undefined)
+  const last = row.text('lastSeat')?.replace(/\.0$/, '')
+  const each = groupsIn(last && last !== cell ? `${cell}-${last}` : cell).flatMap(group =>
+    eachIn(group, label !== undefined),
+  )
   return each.map(text => {
     const words = text
       .replace(/(?<=\p{L})(?=\d)/gu, ' ')
@@ -67,6 +90,7 @@ export function seatsSaid(row: Row<'tickets'>): SeatSaid[] {
     // `E10-2` is no seat 2 in a row 10.
     if (area && words.some(word => word.length < 3 && !folded(area).split(' ').includes(folded(word))))
       throw new Rejection('no-seat', cell)
+    if (label && /\d/.test(said) && labelKey(said) !== labelKey(label)) throw new Rejection('no-seat', cell)
     const seatId = each.length === 1 ? row.text('seatId') : undefined
     return { area: area || words.join(' '), row: label ?? said, seat, seatId }
   })
@@ -120,6 +144,9 @@ export function seatOnPlan(reading: Reading, all: readonly HouseArea[], said: Se
   )
   if (inBox) return inBox
   let areas = named(said.area)
+  // What is left before the last seat may be further seats, which must not pass for a section.
+  if (areas.length === 0 && /^\p{L}{1,2} \d|\d \p{L}{1,2} \d|\d \d/u.test(said.area))
+    throw new Rejection('no-seat', seatText(said))
   if (said.area && areas.length === 0 && seated.length > 1) {
     const question = {
       about: said.area,

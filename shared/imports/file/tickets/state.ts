@@ -1,7 +1,8 @@
 import { joined } from '../../../base/folded'
 import type { Entry } from '../../entries'
+import { isDate } from '../dates'
 import type { Reading } from '../reading'
-import { minorIn, type Row } from '../row'
+import { flagIn, minorIn, type Row } from '../row'
 
 type State = Entry<'tickets'>['state']
 
@@ -9,11 +10,11 @@ type State = Entry<'tickets'>['state']
 const words: [State, RegExp][] = [
   [
     'cancelled',
-    /cancel|refunded|expired|void|notattending|deleted|released|invalid|declined|failed|storn|abgelaufen|erstattet|ungultig/,
+    /cancel|refunded|^returned$|expired|void|notattending|deleted|released|invalid|declined|failed|storn|abgelaufen|erstattet|ungultig/,
   ],
   [
     'unpaid',
-    /pending|unpaid|not(yet)?paid|awaiting|tobepaid|incomplete|reserv|^open$|^offen$|unbezahlt|nichtbezahlt|ausstehend/,
+    /pending|unpaid|not(yet)?paid|awaiting|tobepaid|^topay|pay(on|at)(the)?(door|night|day|collection|arrival)|incomplete|reserv|^open$|^offen$|unbezahlt|nichtbezahlt|ausstehend/,
   ],
   [
     'paid',
@@ -34,20 +35,36 @@ function stateIn(cell: string): State | undefined {
   return found.length === 1 && !isInDoubt ? found[0]?.[0] : undefined
 }
 
+const wayToPay =
+  /^(cash|(credit|debit|gift)?card|che(ck|que)|bacs|(bank)?transfer|paypal|online|comp|free|bar|ec|karte|uberwiesen)/
+
+/** What the columns beside a row's state say of it: `Paid`, the way to pay, and a note where the file has no states. */
+function saidBeside(row: Row<'tickets'>, meaning: (cell: string) => string): string[] {
+  const [paid = '', by = '', note = ''] = [row.text('isPaid'), row.text('paidBy'), row.text('notes')]
+  const hasStates = row.has('status') || row.has('isCancelled')
+  const flag = flagIn(paid) ?? (isDate(paid) || wayToPay.test(joined(paid)) ? 'yes' : undefined)
+  const [noted] = /^(cancel+ed|refunded|void|storniert)\b/i.exec(hasStates ? '' : note) ?? []
+  const isByInDoubt = !hasStates && !paid && /invoice|rechnung|account|door|abendkasse/i.test(by)
+  return [
+    flag === 'no' ? 'unpaid' : !flag && (stateIn(paid) ?? meaning(paid)),
+    !hasStates && !paid && (stateIn(by) ?? (isByInDoubt && meaning(by))),
+    noted && meaning(noted),
+  ].flatMap(own => own || [])
+}
+
 /** Whether a row's tickets are paid. Of several columns, the one that says the least counts. */
 export function stateOf(row: Row<'tickets'>, reading: Reading): State {
-  const said = row
-    .all('status')
-    .map(cell => stateIn(cell) ?? reading.askAbout('status', '', { about: cell }).answer)
+  const meaning = (about: string) => reading.askAbout('status', '', { about }).answer
+  const said = [...row.all('status').map(cell => stateIn(cell) ?? meaning(cell)), ...saidBeside(row, meaning)]
   if (said.includes('cancelled') || row.isMarked('isCancelled')) return 'cancelled'
   const [price, total, paid, outstanding] = (['price', 'total', 'paidSum', 'outstanding'] as const).map(
     field => minorIn(row.text(field) ?? '', row.currency(row.text(field))),
   )
   const example = row.text('order') ?? row.text('name') ?? ''
   const isShort = paid !== undefined && paid < (total ?? price ?? 0) && !row.text('refunded')
-  const isUnpaid = said.includes('unpaid') || row.flag('isPaid') === false
-  if (isUnpaid) return paid && isShort ? reading.ask('part-paid', example) : 'unpaid'
-  if (said.length === 0 && row.has('isPaid') && !row.text('isPaid')) return reading.ask('unticked', example)
+  if (said.includes('unpaid')) return paid && isShort ? reading.ask('part-paid', example) : 'unpaid'
+  if (said.length === 0 && row.has('isPaid') && !row.text('isPaid') && (total ?? price) !== 0)
+    return reading.ask('unticked', example)
   if (outstanding && paid === 0) return 'unpaid'
   return (outstanding ?? isShort) ? reading.ask('part-paid', example) : 'paid'
 }

@@ -1,78 +1,6 @@
-import { strToU8 } from 'fflate'
 import { expect, it } from 'vitest'
-import type { Entry } from '../../entries'
-import type { HouseTerms } from '../../house-terms'
-import { kindOf, matchOf } from '../columns'
+import { read } from '../../../testing/ticket-sheets'
 import type { Answers } from '../reading'
-import { openTable } from '../table'
-import { understand } from '../understand'
-import { placeText } from './names'
-
-const rowsOf = (labels: string[]) =>
-  labels.map((label, y) => ({
-    label,
-    seats: Array.from({ length: 14 }, (_, x) => ({
-      label: `${x + 1}`,
-      slot: 14 * y + x,
-      seatId: `${label}.${x + 1}`,
-      x,
-      y,
-    })),
-  }))
-const seated = ['Stalls', 'Circle', 'Box 1'].map(name => ({
-  areaId: name.replace(' ', ''),
-  name,
-  sectionId: name[0] ?? '',
-}))
-const performance = (
-  eventId: string,
-  name: string,
-  start: string,
-  areas: HouseTerms['performances'][number]['areas'],
-) => ({
-  eventId,
-  name,
-  start,
-  areas,
-  location: 'Main',
-  currency: 'EUR',
-  agencies: eventId === 'gala' ? ['Ticketline'] : [],
-})
-const house: HouseTerms = {
-  timeZone: 'Europe/Berlin',
-  currency: 'EUR',
-  layouts: [
-    { hall: 'Main', layout: 'Usual', plan: { hallId: 'main', layoutId: 'usual', version: 1 }, areas: seated },
-  ],
-  performances: [
-    performance('play', 'The Salt Road', '2027-03-27T18:30:00.000Z', seated),
-    performance('club', 'Late Club', '2027-06-20T19:00:00.000Z', [
-      { areaId: 'floor', name: 'Floor' },
-      { areaId: 'benches', name: 'Benches', ticketNames: ['Floor bench · green'] },
-    ]),
-    performance('gala', 'Gala', '2027-04-30T18:00:00.000Z', seated),
-    performance('gig', 'Loud Night', '2027-05-20T19:00:00.000Z', [{ areaId: 'floor', name: 'Floor' }]),
-  ],
-  sections: { S: rowsOf(['A', 'F', '3']), C: rowsOf(['A']), B: rowsOf(['–']) },
-}
-
-function read(lines: string[], answers: Answers = {}) {
-  const table = openTable(strToU8(`${lines.join('\n')}\n`))
-  expect(kindOf(table)).toBe('tickets')
-  const choices = { match: matchOf(table, 'tickets'), answers, fileName: 'old.csv', house }
-  const { found, questions, rejected } = understand(table, {
-    kind: 'tickets',
-    ...choices,
-    nowMs: Date.parse('2027-01-01'),
-  })
-  const entries = found.entries as Entry<'tickets'>[]
-  return {
-    entries,
-    seats: entries.flatMap(own => own.tickets.map((_, n) => placeText(own, n, house))),
-    asked: Object.fromEntries(questions.map(own => [own.key, own.isOpen ? 'open' : own.answer])),
-    reasons: rejected.map(own => `${own.line} ${own.reason}`),
-  }
-}
 
 const withSeat = (cell: string, answers?: Answers) =>
   read(['Event,Date,Seat,Price', `Salt Road,27.03.2027 19:30,"${cell}",20`], answers)
@@ -89,6 +17,13 @@ it.each([
   ['Circle A1, 2', ['Circle A 1', 'Circle A 2']],
   ['Circle, Row A, Seats 1-2', ['Circle A 1', 'Circle A 2']],
   ['F12-14', ['Stalls F 12', 'Stalls F 13', 'Stalls F 14']],
+  ['F1 to F3', ['Stalls F 1', 'Stalls F 2', 'Stalls F 3']],
+  ['F5 F6', ['Stalls F 5', 'Stalls F 6']],
+  ['Row F 1,2', ['Stalls F 1', 'Stalls F 2']],
+  ['F1-2, 7', ['Stalls F 1', 'Stalls F 2', 'Stalls F 7']],
+  ['F8 (wheelchair)', ['Stalls F 8']],
+  ['Stalls A1-2, F4', ['Stalls A 1', 'Stalls A 2', 'Stalls F 4']],
+  ['Stalls A1; Circle A2', ['Stalls A 1', 'Circle A 2']],
 ])('finds the seats of “%s”', (cell, seats) => {
   expect(withSeat(cell)).toMatchObject({ seats, reasons: [] })
 })
@@ -98,6 +33,7 @@ it('asks for a row that is unknown or in two sections, and notices a seat that b
   expect(withSeat('A 2', { 'row:a': 'Circle/a' }).seats).toEqual(['Circle A 2'])
   expect(withSeat('Z 2', { 'row:z': 'Stalls/f' }).seats).toEqual(['Stalls F 2'])
   expect(withSeat('Z 99', { 'row:z': 'Stalls/f' }).reasons).toEqual(['2 no-seat'])
+  expect(withSeat('A2 or F3').reasons).toEqual(['2 no-seat'])
   expect(withSeat('03-Dec').reasons).toEqual(['2 spoiled'])
 })
 
@@ -314,4 +250,28 @@ it('parts two barcodes at a space, and reads a face value as the price', () => {
     ['MB800007', 'MB800008'],
     'open',
   ])
+})
+
+it('takes a first and a last seat', () => {
+  const lines = [
+    'Agent ref,Event,Row,First seat,Last seat,Qty,Face value',
+    'T1,Gala,F,1,3,3,20',
+    'T2,Gala,F,5,5,1,20',
+  ]
+  expect(read(lines).seats).toEqual(['Stalls F 1', 'Stalls F 2', 'Stalls F 3', 'Stalls F 5'])
+})
+
+it.each([
+  ['Payment method', 'Card', 'paid'],
+  ['Payment method', 'Pay on the door', 'unpaid'],
+  ['Payment method', 'Invoice', 'open'],
+  ['Paid?', 'cash', 'paid'],
+  ['Paid?', '14/12/2026', 'paid'],
+  ['Paid?', 'no', 'unpaid'],
+  ['Paid?', 'next week', 'open'],
+  ['Notes', 'CANCELLED by phone', 'open'],
+  ['Notes', 'Asks if it is cancelled', 'paid'],
+])('reads “%s: %s” as %s', (heading, cell, state) => {
+  const { entries, asked } = read([`Event,Seat,Price,${heading}`, `Salt Road,F1,20,${cell}`])
+  expect(Object.values(asked).includes('open') ? 'open' : entries[0]?.state).toBe(state)
 })

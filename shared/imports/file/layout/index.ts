@@ -1,0 +1,90 @@
+import type { Line } from '../../../files/sheet'
+import type { Kind } from '../../entries'
+import { fieldNamed } from '../columns'
+import type { Field } from '../fields'
+import type { Reading } from '../reading'
+import { columnsOf, type Matched, withCells } from './columns'
+import { withOrderSumsShared } from './order-sums'
+import { withDatesApart, withTitles } from './performances'
+import { withOneTimeEach } from './times'
+
+/** People lay a sheet out for the eye. The readers need rows that each say everything by themselves. */
+export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[], reading: Reading): Matched {
+  const table = withNotesNamed(kind, given)
+  if (kind === 'events') return withOneTimeEach(filledDown(table, reading, ofProduction))
+  if (kind !== 'tickets') return table
+  const dated = withDatesApart(withTitles(table, titles, reading))
+  const ordered = columnsOf(dated, ...performance).length > 0 ? filledDown(dated, reading, ofOrder) : dated
+  return withOrderSumsShared(filledDown(ordered, reading, ofPerformance), reading)
+}
+
+/** A row in which the columns of `when` are all empty has these fields from the row above. */
+interface Repeated {
+  needs: Field[]
+  when: Field[]
+  fields: Field[]
+}
+
+const performance: Field[] = ['event', 'eventId', 'start', 'time']
+const buyer: Field[] = ['oldId', 'name', 'firstName', 'lastName', 'email', 'phone']
+const ofPerformance: Repeated = { needs: performance, when: performance, fields: performance }
+const ofOrder: Repeated = {
+  needs: ['order'],
+  when: ['order', 'soldAt', ...buyer, ...performance],
+  fields: ['order', 'soldAt', 'status', 'isPaid', 'paidBy', ...buyer, ...performance],
+}
+const ofProduction: Repeated = {
+  needs: ['name', 'production'],
+  when: ['name', 'production'],
+  fields: [
+    'name',
+    'production',
+    'location',
+    'type',
+    'presenter',
+    'description',
+    'capacity',
+    'price',
+    'otherPrice',
+    'currency',
+  ],
+}
+
+function filledDown(table: Matched, reading: Reading, { needs, when, fields }: Repeated): Matched {
+  if (columnsOf(table, ...needs).length === 0) return table
+  const [empty, repeated] = [columnsOf(table, ...when), columnsOf(table, ...fields)]
+  const hasCell = ({ cells }: Line, columns: readonly number[]) => columns.some(n => cells[n])
+  let above: Line | undefined
+  const rows = table.rows.map(row => {
+    if (hasCell(row, empty)) above = row
+    const { cells = [] } = above ?? {}
+    const example = row.cells.filter(Boolean)
+    if (
+      above === row ||
+      !above ||
+      example.length < 2 ||
+      reading.ask('as-above', example.join(' ')) === 'alone'
+    )
+      return row
+    const lacking = repeated.filter(n => !hasCell(row, columnsOf(table, table.match[n] as Field)))
+    return withCells(
+      row,
+      lacking.map(n => [n, cells[n] ?? ''] as const),
+    )
+  })
+  return { ...table, rows }
+}
+
+/** A column that the manager has put into the notes keeps its heading there. */
+function withNotesNamed(kind: Kind, table: Matched): Matched {
+  const { headings } = table
+  const columns = columnsOf(table, 'notes').filter(
+    n => headings[n] && fieldNamed(kind, headings[n]) !== 'notes',
+  )
+  const named = (row: Line) =>
+    withCells(
+      row,
+      columns.filter(n => row.cells[n]).map(n => [n, `${headings[n]}: ${row.cells[n]}`] as const),
+    )
+  return columns.length > 0 ? { ...table, rows: table.rows.map(named) } : table
+}

@@ -1,0 +1,68 @@
+import { expect, it } from 'vitest'
+import { read } from '../../../testing/ticket-sheets'
+
+const performancesIn = (lines: string[]) => read(lines).entries.map(own => own.performance)
+
+it('takes each performance from the title above its rows, and puts no row under a title that it does not know', () => {
+  const lines = [
+    'Door list',
+    'The Salt Road - Sat 27 March 2027 7.30pm',
+    'Name,Seat,Price,Barcode',
+    'Ann Lee,F1,20,100001',
+    'Total,,20,',
+    'Gala',
+    'Fri 30 April 2027',
+    'Name,Seat,Price,Barcode',
+    'Cy Dee,F1,30,100002',
+    'Quiz night',
+    'Bo Ray,F2,30,100003',
+  ]
+  expect(read(lines)).toMatchObject({
+    entries: [{ performance: 'play' }, { performance: 'gala' }],
+    reasons: ['11 no-performance'],
+  })
+})
+
+it('finds a date beside the name of a performance', () => {
+  const rows = [
+    '"Gala (30 Apr 2027, 8pm)",F1,20',
+    '27/03/2027 19:30 Salt Road,F1,20',
+    'Gala - 01/05/2027 20:00,F2,20',
+  ]
+  expect(performancesIn(['Performance,Seat,Price', ...rows])).toEqual(['gala', 'play'])
+})
+
+it('repeats an order and a performance in empty cells, but gives a nameless sale to no earlier buyer', () => {
+  const { entries, asked } = read([
+    'Order,Name,Event,Seat,Price',
+    'K1,Ann Lee,Gala,F1,20',
+    ',,,F2,10',
+    'K2,Bo Ray,,F3,20',
+    ',,Gala,F4,20',
+  ])
+  expect(entries.map(({ order, performance }) => [order.number, order.buyer?.name, performance])).toEqual([
+    ['K1', 'Ann Lee', 'gala'],
+    ['K1', 'Ann Lee', 'gala'],
+    ['K2', 'Bo Ray', 'gala'],
+    [undefined, undefined, 'gala'],
+  ])
+  expect(asked).toMatchObject({ 'as-above': 'above' })
+})
+
+it('shares an order’s sum among its rows, and asks where that is not certain', () => {
+  const pricesIn = (heading: string, second: string, answer?: string) => {
+    const lines = [
+      `Order,Event,Seat,${heading}`,
+      'K1,Gala,F1,48.00',
+      `K1,Gala,F2,${second}`,
+      'K2,Gala,F3,24.00',
+    ]
+    const { entries, asked } = read(lines, { 'sum-of': answer })
+    return asked['sum-of'] === 'open' ? 'open' : entries.map(own => own.tickets[0]?.priceMinor)
+  }
+  expect(pricesIn('Order total', '48.00')).toEqual([24_00, 24_00, 24_00])
+  expect(pricesIn('Total', '')).toEqual([24_00, 24_00, 24_00])
+  expect(pricesIn('Total', '48.00')).toBe('open')
+  expect(pricesIn('Total', '48.00', 'row')).toEqual([48_00, 48_00, 24_00])
+  expect(pricesIn('Total', '12.00')).toEqual([48_00, 12_00, 24_00])
+})

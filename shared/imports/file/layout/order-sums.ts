@@ -1,0 +1,62 @@
+import { amountText } from '../../../base/money'
+import type { Line } from '../../../files/sheet'
+import { sharesOf } from '../../../seasons/shares'
+import { plain } from '../columns'
+import { orderSumHeadings } from '../fields'
+import type { Reading } from '../reading'
+import { currencyIn, minorIn } from '../row'
+import { columnsOf, type Matched, withCells } from './columns'
+
+/** A list without prices may have an order's sum in each of its rows, or in only one. Its tickets then share that sum. */
+export function withOrderSumsShared(table: Matched, reading: Reading): Matched {
+  const [[numberAt], [countAt = -1], [currencyAt = -1]] = [
+    columnsOf(table, 'order'),
+    columnsOf(table, 'quantity'),
+    columnsOf(table, 'currency'),
+  ]
+  const [sumAt] = [...columnsOf(table, 'total'), ...columnsOf(table, 'paidSum')]
+  if (numberAt === undefined || sumAt === undefined || columnsOf(table, 'price').length > 0) return table
+  const byNumber = new Map<string | number, Line[]>()
+  for (const row of table.rows) {
+    const key = row.cells[numberAt] || row.number
+    if (!byNumber.get(key)?.push(row)) byNumber.set(key, [row])
+  }
+  const sumsIn = (rows: readonly Line[], at: number) => [
+    ...new Set(rows.flatMap(({ cells }) => cells[at] || [])),
+  ]
+  const several = [...byNumber.values()].filter(rows => rows.length > 1)
+  if (several.length === 0 || several.some(rows => sumsIn(rows, sumAt).length > 1)) return table
+
+  const countsOf = (rows: readonly Line[]) => rows.map(({ cells }) => Number(cells[countAt]) || 1)
+  const sumOf = (rows: readonly Line[], at: number) => {
+    const [cell = '', other] = sumsIn(rows, at)
+    const currency = currencyIn(rows[0]?.cells[currencyAt] || cell) ?? reading.house.currency
+    return { currency, minor: other ? undefined : minorIn(cell, currency) }
+  }
+  /** How many different prices the tickets have, if each sum is that of these rows. */
+  const pricesIf = (groups: readonly (readonly Line[])[]) =>
+    new Set(
+      groups.map(rows => (sumOf(rows, sumAt).minor ?? 0) / countsOf(rows).reduce((all, own) => all + own)),
+    ).size
+  const isLikely =
+    orderSumHeadings.test(plain(table.headings[sumAt] ?? '')) ||
+    several.every(rows => rows.filter(({ cells }) => cells[sumAt]).length === 1)
+  const fewerPrices = pricesIf(table.rows.map(row => [row])) - pricesIf([...byNumber.values()])
+  if (!isLikely && fewerPrices < 0) return table
+  const question = { usual: isLikely ? 'order' : 'row', isInDoubt: !isLikely && fewerPrices > 0 }
+  const shared = new Map<Line, Line>()
+  for (const rows of several) {
+    const example = `${rows[0]?.cells[numberAt]}: ${sumsIn(rows, sumAt)}`
+    if (reading.askAbout('sum-of', example, question).answer === 'row') continue
+    for (const at of columnsOf(table, 'total', 'paidSum', 'outstanding', 'refunded')) {
+      const { minor, currency } = sumOf(rows, at)
+      const shares = minor === undefined ? [] : sharesOf(minor, countsOf(rows))
+      for (const [n, row] of rows.slice(0, shares.length).entries())
+        shared.set(
+          row,
+          withCells(shared.get(row) ?? row, [[at, `${amountText(shares[n] ?? 0, currency)} ${currency}`]]),
+        )
+    }
+  }
+  return { ...table, rows: table.rows.map(row => shared.get(row) ?? row) }
+}

@@ -1,0 +1,57 @@
+import type { Line } from '../../../files/sheet'
+import { isDate } from '../dates'
+import type { Reading } from '../reading'
+import { areAlike } from '../tickets/performances'
+import { columnsOf, type Matched, withCells, withColumn } from './columns'
+
+const textOf = ({ cells }: Line) => cells.filter(Boolean).join(' ')
+
+/** A list without a column for the performance may name it above its rows, and another one further down. */
+export function withTitles(table: Matched, titles: readonly Line[], { house }: Reading): Matched {
+  const isNamed = (text: string) => house.performances.some(({ name }) => areAlike(name, text))
+  const isTitle = ({ cells }: Line) => table.match.length > 2 && cells.filter(Boolean).length === 1
+  const titleIn = (texts: readonly string[]) => {
+    const name = texts.findLast(isNamed) ?? texts.findLast(text => !isDate(text)) ?? ''
+    return [name, apart(name).date ? undefined : texts.findLast(isDate)].filter(Boolean).join(' ')
+  }
+  const first = [...titles, ...table.rows.slice(0, 1).filter(isTitle)]
+  if (columnsOf(table, 'event', 'eventId').length > 0 || !first.map(textOf).some(isNamed)) return table
+  let above = titles.map(textOf)
+  let title = ''
+  const said: string[] = []
+  for (const row of table.rows)
+    if (isTitle(row)) above.push(textOf(row))
+    else {
+      // A date alone is another one of the same show.
+      if (above.length > 0) title = titleIn(above.every(isDate) ? [apart(title).name, ...above] : above)
+      above = []
+      said.push(title)
+    }
+  const rows = table.rows.filter(row => !isTitle(row))
+  return withColumn({ ...table, rows }, 'event', (_, n) => said[n] ?? '')
+}
+
+/** `Gala (30 Apr 2027, 8pm)` or `30/04/2027 20:00 Gala` as a name and a date. */
+function apart(text: string): { name: string; date: string } {
+  const words = text.split(' ')
+  const bare = (part: string[]) => part.join(' ').replace(/^[\s([,:|–-]+|[\s)\],:|–-]+$/g, '')
+  const cuts = [...words.keys()].slice(1)
+  const parts = [
+    ...cuts.map(n => ({ name: words.slice(0, n), date: words.slice(n) })),
+    ...cuts.reverse().map(n => ({ name: words.slice(n), date: words.slice(0, n) })),
+  ]
+  const found = parts.find(({ date }) => isDate(bare(date)))
+  return found ? { name: bare(found.name), date: bare(found.date) } : { name: text, date: '' }
+}
+
+/** Without a column for the date, that may stand beside the performance's name. */
+export function withDatesApart(table: Matched): Matched {
+  const [at] = columnsOf(table, 'event')
+  if (at === undefined || columnsOf(table, 'start').length > 0) return table
+  const texts = new Set(table.rows.map(({ cells }) => cells[at] ?? ''))
+  const parts = new Map([...texts].map(text => [text, apart(text)]))
+  const partsAt = (n: number) => parts.get(table.rows[n]?.cells[at] ?? '')
+  if (![...parts.values()].some(({ date }) => date)) return table
+  const rows = table.rows.map((row, n) => withCells(row, [[at, partsAt(n)?.name ?? '']]))
+  return withColumn({ ...table, rows }, 'start', (_, n) => partsAt(n)?.date ?? '')
+}

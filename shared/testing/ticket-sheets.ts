@@ -1,0 +1,75 @@
+import { strToU8 } from 'fflate'
+import type { Entry } from '../imports/entries'
+import { kindOf, matchOf } from '../imports/file/columns'
+import type { Answers } from '../imports/file/reading'
+import { openTable } from '../imports/file/table'
+import { placeText } from '../imports/file/tickets/names'
+import { understand } from '../imports/file/understand'
+import type { HouseTerms } from '../imports/house-terms'
+
+const rowsOf = (labels: string[]) =>
+  labels.map((label, y) => ({
+    label,
+    seats: Array.from({ length: 14 }, (_, x) => ({
+      label: `${x + 1}`,
+      slot: 14 * y + x,
+      seatId: `${label}.${x + 1}`,
+      x,
+      y,
+    })),
+  }))
+const seated = ['Stalls', 'Circle', 'Box 1'].map(name => ({
+  areaId: name.replace(' ', ''),
+  name,
+  sectionId: name[0] ?? '',
+}))
+const performance = (
+  eventId: string,
+  name: string,
+  start: string,
+  areas: HouseTerms['performances'][number]['areas'],
+) => ({
+  eventId,
+  name,
+  start,
+  areas,
+  location: 'Main',
+  currency: 'EUR',
+  agencies: eventId === 'gala' ? ['Ticketline'] : [],
+})
+const house: HouseTerms = {
+  timeZone: 'Europe/Berlin',
+  currency: 'EUR',
+  layouts: [
+    { hall: 'Main', layout: 'Usual', plan: { hallId: 'main', layoutId: 'usual', version: 1 }, areas: seated },
+  ],
+  performances: [
+    performance('play', 'The Salt Road', '2027-03-27T18:30:00.000Z', seated),
+    performance('club', 'Late Club', '2027-06-20T19:00:00.000Z', [
+      { areaId: 'floor', name: 'Floor' },
+      { areaId: 'benches', name: 'Benches', ticketNames: ['Floor bench · green'] },
+    ]),
+    performance('gala', 'Gala', '2027-04-30T18:00:00.000Z', seated),
+    performance('gig', 'Loud Night', '2027-05-20T19:00:00.000Z', [{ areaId: 'floor', name: 'Floor' }]),
+  ],
+  sections: { S: rowsOf(['A', 'F', '3']), C: rowsOf(['A']), B: rowsOf(['–']) },
+}
+
+/** Reads these lines as a list of tickets for a small house. */
+export function read(lines: string[], answers: Answers = {}) {
+  const table = openTable(strToU8(`${lines.join('\n')}\n`))
+  if (kindOf(table) !== 'tickets') throw new Error(`It is read as ${kindOf(table)}`)
+  const choices = { match: matchOf(table, 'tickets'), answers, fileName: 'old.csv', house }
+  const { found, questions, rejected } = understand(table, {
+    kind: 'tickets',
+    ...choices,
+    nowMs: Date.parse('2027-01-01'),
+  })
+  const entries = found.entries as Entry<'tickets'>[]
+  return {
+    entries,
+    seats: entries.flatMap(own => own.tickets.map((_, n) => placeText(own, n, house))),
+    asked: Object.fromEntries(questions.map(own => [own.key, own.isOpen ? 'open' : own.answer])),
+    reasons: rejected.map(own => `${own.line} ${own.reason}`),
+  }
+}

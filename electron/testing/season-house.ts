@@ -44,6 +44,13 @@ export async function openPackage(
   return {
     terms,
     wishOf,
+    async invoice(wish: SeasonWish, buyer: string): Promise<Order> {
+      const sale = newSale()
+      await page.seasons.hold({ ...wish, ...sale, isOnCard: false })
+      const to = { name: buyer, street: 'Rua Nova 1', postalCode: '1000-001', city: 'Lisbon', country: 'PT' }
+      const dueAt = new Date(Date.now() + 86_400_000).toISOString()
+      return (await page.selling.invoice({ ...sale, buyer, to, dueAt })).order
+    },
     async sell(
       wish: SeasonWish,
       { buyer, isOnCard = false }: { buyer?: string; isOnCard?: boolean } = {},

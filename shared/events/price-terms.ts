@@ -96,13 +96,19 @@ export function withSharesOf<Line extends Ticket>(
     const subscribed = line.party ? undefined : replaced(old => old === fitting)
     if (subscribed?.season) {
       const { season, priceMinor: shareMinor } = subscribed
-      const priceMinor = Math.max(0, shareMinor + line.priceMinor - season.singleMinor)
+      const savingMinor = season.singleMinor - shareMinor + (season.unusedMinor ?? 0)
+      const priceMinor = Math.max(0, line.priceMinor - savingMinor)
+      const unusedMinor = Math.max(0, savingMinor - line.priceMinor) || undefined
       // Another seat on the same date is the subscriber's choice. On another date, her own seat stays hers.
       const insteadOf =
         subscribed.eventId === line.eventId
           ? undefined
           : ownSeatOn({ areaName: '', placeLabel: '', ...subscribed })
-      return { ...line, priceMinor, season: { ...season, singleMinor: line.priceMinor, insteadOf } }
+      return {
+        ...line,
+        priceMinor,
+        season: { ...season, singleMinor: line.priceMinor, unusedMinor, insteadOf },
+      }
     }
     const member = replaced(old => Boolean(old.party) && partyName(old) === partyName(line))
     if (member) return { ...line, priceMinor: member.repriced?.listedMinor ?? member.priceMinor }

@@ -68,6 +68,8 @@ export const ticketLine = place.extend({
       dates: z.number().int().min(2),
       /** What this ticket costs alone. */
       singleMinor: amountMinor,
+      /** The part of its saving that this ticket, taken in an exchange, was too cheap for. The next exchange has it again. */
+      unusedMinor: amountMinor.optional(),
       /** One card stands for all its tickets. This is the card's valid printing. */
       card: z.number().int().min(1).max(255).optional(),
       /** The house has reserved it unasked, for last season's subscriber. */

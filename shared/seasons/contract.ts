@@ -94,7 +94,7 @@ const notRenewed = z.looseObject({
   /** The seats that `why` is true of. An owner gets all her seats or none, so `others` more were not reserved. */
   seats: z.array(z.string()),
   others: z.number(),
-  why: z.enum(['no-name', 'declined', 'bought', 'no-price', 'no-seats']),
+  why: z.enum(['no-name', 'declined', 'bought', 'unpaid', 'no-price', 'no-seats']),
 })
 export type NotRenewed = z.infer<typeof notRenewed>
 
@@ -138,6 +138,8 @@ export const seasonsContract = {
             singlesMinor: z.number(),
           }),
         ),
+        /** Without any price: the fewest dates that must go, so that the others have one. */
+        odd: z.array(z.string()).optional(),
       }),
     )
     .errors(refusing('NOT_FOUND')),

@@ -28,7 +28,13 @@ export function atPackagePrice(
   )
   return singles.map((line, n) => {
     const { season } = dates[n] ?? {}
-    const own = { priceType, priceName, dates: dates.length, singleMinor: line.priceMinor }
+    const own = {
+      priceType,
+      priceName,
+      dates: dates.length,
+      singleMinor: line.priceMinor,
+      unusedMinor: undefined,
+    }
     return { ...line, priceMinor: shares[n] ?? 0, season: season && { ...season, ...own } }
   })
 }

@@ -72,9 +72,15 @@ export function letterParts(
       return link ? [{ link, label: guestMailText.seeAccount }] : []
     },
 
-    /** What is to pay for a reservation, and by when. One with a deposit does not run out. */
+    /** What is to pay for a reservation, and by when. One with a deposit does not run out. An invoice gets them only once it is corrected. */
     terms(order: Order): LetterBlock[] {
-      const { number, currency } = order
+      const { number, currency, invoice } = order
+      if (invoice) {
+        const day = format.date(invoice.dueAt, timeZone, { dateStyle: 'long' })
+        return [
+          guestMailText.invoiceCorrected(invoice.number, format.formatMoney(restMinor(order), currency), day),
+        ]
+      }
       const until = runsOutAt(order)
       const isUnanswered = [...keptOf(state, keyspace.wish).values()].some(
         ({ orderId, call }) => orderId === order.orderId && call !== 'coming',

@@ -1,3 +1,4 @@
+import { donatedMinor } from '#shared/codes/goods'
 import type { Service } from '#shared/contract/service'
 import { catalogues } from '#shared/languages/all'
 import { mailedPapers } from '#shared/mail/mail'
@@ -19,7 +20,9 @@ export const orderWriter = (sources: OrderSources): Writer =>
     const order = await readOrder(sources.connection, orderId)
     const papers = mailedPapers(order)
     if (papers.length === 0) return undefined
-    const text = catalogues[reader.language].mailText.letter
+    const { mailText, guestMailText, format } = catalogues[reader.language]
+    const text = mailText.letter
+    const donated = hasValidTickets(order) ? donatedMinor(order) : 0
     const parts = letterParts(sources, reader)
     const lines = keptLines(order)
     const hasMoved = lines.some(line => seatOnPaper(order, line))
@@ -40,6 +43,9 @@ export const orderWriter = (sources: OrderSources): Writer =>
       body: [
         ...cancelled.map(eventId => text.cancelled(parts.title(eventId))),
         `${renewed ? text.renewal(renewed.name) : text.order[fate](order.number)} ${text.attached(names)}`,
+        ...(donated > 0
+          ? [guestMailText.thanksForDonation(format.formatMoney(donated, order.currency))]
+          : []),
         ...(renewed && lines.some(line => new Set(seasonTicketOf(lines, line).map(seatName)).size > 1)
           ? [text.renewalMoved]
           : []),

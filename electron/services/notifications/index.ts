@@ -5,7 +5,7 @@ import type { Cancelling } from '../cancelling'
 import type { Mail } from '../mail'
 import type { Orders } from '../orders'
 import type { Paper } from '../paper'
-import { newsLetter } from './letter'
+import { newsLetter, withInvoices } from './letter'
 import { mailTimesBy } from './mail-times'
 import { laterNewsMail, newsMail } from './news-mail'
 import { createNotifier } from './notifier'
@@ -56,7 +56,12 @@ export const notifierCapability = capability({
   ) {
     terminal.notifications.askForShutOut(shutOutAt(terminal.computer))
     for (const { writer } of [newsMail, laterNewsMail])
-      terminal.mail.addWriter(writer((queued, reader) => newsLetter(terminal, queued, reader)))
+      terminal.mail.addWriter(
+        writer(async (queued, reader) => {
+          const letter = await newsLetter(terminal, queued, reader)
+          return letter && withInvoices(terminal.paper, letter)
+        }),
+      )
     terminal.mail.onUnsubscribe(terminal.notifications.stopByReply)
     terminal.cancelling.askForMailTimes(mailTimesBy(terminal))
     return {}

@@ -1,4 +1,5 @@
 import { eventPath } from '#shared/audience/links'
+import type { Service } from '#shared/contract/service'
 import { catalogues } from '#shared/languages/all'
 import type { LetterBlock } from '#shared/mail/mail'
 import { isForGuests, type News } from '#shared/notifications/news'
@@ -27,12 +28,15 @@ interface Piece {
   orders: Order[]
 }
 
+/** `correctedInvoices` are the ids of the orders whose invoices go with it. */
+type NewsLetter = Letter & { correctedInvoices: string[] }
+
 /** Writes the e-mail of one or more notifications. It leaves out what is no longer true, or no longer the reader's concern. */
 export async function newsLetter(
   sources: Sources,
   queued: readonly News[],
   reader: Reader,
-): Promise<Letter | undefined> {
+): Promise<NewsLetter | undefined> {
   const { connection, replica, clock } = sources
   const usernames = reader.username ? await linkedUsernames(connection, reader.username) : []
   const pieces: Piece[] = []
@@ -50,12 +54,27 @@ export async function newsLetter(
   const { told, orders } = pieces[0]
   const subject = wordingIn(replica.state, reader.language).subject(told)
   const body = (await Promise.all(pieces.map(piece => blocksOf(sources, piece, reader)))).flat()
+  const invoiced = pieces.flatMap(piece =>
+    piece.orders.filter(order => order.invoice && isLessenedBy(piece.told, order)),
+  )
+  const correctedInvoices = [...new Set(invoiced.map(own => own.orderId))]
   const attachments = async () =>
     letterParts(sources, reader).calendars(isForGuests(told) ? [told.eventId] : [])
   const foot =
     orders.length === 0 && (await stoppable(sources, told.eventId ? 'subscriptions' : 'staff', reader))
-  return { subject, body, attachments, ...foot }
+  return { subject, body, attachments, correctedInvoices, ...foot }
 }
+
+export const withInvoices = (
+  paper: Service<'paper', 'pdf'>,
+  { correctedInvoices, ...letter }: NewsLetter,
+): Letter => ({
+  ...letter,
+  attachments: async () => [
+    ...(await Promise.all(correctedInvoices.map(orderId => paper.pdf({ orderId, what: 'invoice' })))),
+    ...((await letter.attachments?.()) ?? []),
+  ],
+})
 
 async function ordersAbout(
   { connection, replica }: Sources,
@@ -99,6 +118,13 @@ function reasonFor({ houses }: ReplicaState, { is, eventId }: News): string[] {
   return reason ? [reason] : []
 }
 
+/** What stays of a reservation or an invoice after a cancellation has a new price. */
+const isLessenedBy = ({ is, eventId }: News, order: Order): boolean =>
+  is === 'cancelled' &&
+  order.status === 'reserved' &&
+  keptLines(order).every(line => line.eventId !== eventId) &&
+  keptLines(order).length > 0
+
 /** The news, what follows for the reader, and the performance with their seats. */
 export async function blocksOf(
   sources: Sources,
@@ -121,14 +147,7 @@ export async function blocksOf(
   }
   if (typeof eventId !== 'string') return blocks
   if (is === 'cancelled') {
-    // What stays of a reservation has a new price, and still runs out.
-    const unpaid = orders.filter(
-      order =>
-        order.status === 'reserved' &&
-        !order.invoice &&
-        keptLines(order).every(line => line.eventId !== eventId) &&
-        keptLines(order).length > 0,
-    )
+    const unpaid = orders.filter(order => isLessenedBy(told, order))
     return [...blocks, ...unpaid.flatMap(order => parts.terms(order)), ...parts.performance(eventId)]
   }
 

@@ -70,8 +70,18 @@ export function whatToDo(
   }
 
   function whatStays(order: Order, { eventId }: Event): string[] {
-    const others = keptLines(order).filter(line => line.eventId !== eventId).length
-    return others > 0 ? [text.othersStay(order.number, others)] : []
+    const { number, invoice, cancelled = [] } = order
+    const { season } =
+      [...order.lines, ...cancelled.flatMap(own => own.lines)].find(
+        line => line.eventId === eventId && line.season,
+      ) ?? {}
+    const others = keptLines(order).filter(line => line.eventId !== eventId)
+    const isOfSeason = season && others.some(line => line.season?.packageId === season.packageId)
+    return [
+      invoice?.cancelled && text.invoiceCancelled(invoice.number),
+      others.length > 0 && text.othersStay(number, others.length),
+      isOfSeason && order.status === 'sold' && text.seasonStays(season.name),
+    ].flatMap(own => own || [])
   }
 
   /** A start that was only corrected gives no right to the money. */

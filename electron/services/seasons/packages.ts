@@ -25,7 +25,10 @@ export function createPackages(
       packages: packagesIn(replica.state).sort((one, other) => one.name.localeCompare(other.name)),
       priceTypes: settingOf(replica.state, 'priceTypes')?.types.map(own => own.priceType) ?? [],
     }),
-    zones: async ({ eventIds }) => ({ prices: commonPrices(replica.state, eventIds) }),
+    zones: async ({ eventIds }) => ({
+      prices: commonPrices(replica.state, eventIds),
+      odd: oddDates(replica.state, eventIds),
+    }),
     subscribers: ({ packageId }) => subscribersOf(parts, packageOf(replica.state, packageId)),
 
     async set(by, { operationId, packageId, seen, wanted }) {
@@ -80,4 +83,13 @@ function commonPrices(state: ReplicaState, eventIds: readonly string[]) {
       return { zone, priceType, priceName, singlesMinor }
     })
   })
+}
+
+/** The dates that lack the zone which most of them have. */
+function oddDates(state: ReplicaState, eventIds: readonly string[]): string[] {
+  const nights = eventIds.map(eventId => nightOf(state, eventId))
+  const lacking = nights.flatMap(({ types }) =>
+    types.map(({ name }) => nights.filter(night => !typeNamed(night, name))),
+  )
+  return (lacking.sort((a, b) => a.length - b.length)[0] ?? []).map(({ event }) => event.eventId)
 }

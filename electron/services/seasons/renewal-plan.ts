@@ -9,7 +9,7 @@ import { type Night, nightsOf, typeNamed } from './nights'
 import { type Offer, offerTo } from './offer'
 import { type Parts, packageOf } from './parts'
 import { fewestNights, freeNights } from './seating'
-import { asRenewed, type Held, type Owner, ownersOf, paidOf, seatsOf } from './subscribers'
+import { asRenewed, type Held, type Owner, ownersOf, renewableOf, seatsOf } from './subscribers'
 import { oddNightsOf, type Person, type SeasonTicket, ticketsFor } from './tickets'
 
 /** Whom a renewal concerns. Making it writes nothing. */
@@ -42,7 +42,7 @@ export async function planOf(parts: Parts, packageId: string): Promise<Plan> {
       const has = heldBy.get(owner.key) ?? []
       const isRenewed = ({ usual }: Held) =>
         has.some(own => own.usual.season?.renews === usual.season?.holderId)
-      const [first, ...more] = paidOf(owner).filter(own => !isRenewed(own))
+      const [first, ...more] = renewableOf(owner).filter(own => !isRenewed(own))
       if (!first || has.some(({ usual }) => !usual.season?.isRenewal)) return []
       const rest: Owner = { ...owner, held: [first, ...more] }
       if (has.length === 0) return rest
@@ -52,21 +52,30 @@ export async function planOf(parts: Parts, packageId: string): Promise<Plan> {
     }),
   )
   const waiting = lacking.flat()
-  const notRenewed = before.flatMap(owner => boughtFewer(owner, served))
+  const notRenewed = before.flatMap(owner => [boughtFewer(owner, served), onlyReserved(owner, served)].flat())
   return {
     pack,
     served,
     waiting,
-    spared: new Set(waiting.flatMap(paidOf).map(({ usual }) => seatName(usual))),
+    spared: new Set(waiting.flatMap(renewableOf).map(({ usual }) => seatName(usual))),
     outcome: { held: 0, owners: 0, extended: 0, moved: [], unwritten: [], notRenewed },
   }
 }
 
 /** Whoever has bought by herself gets no reservation. If that was fewer than she had, somebody should ask her. */
 function boughtFewer(owner: Owner, now: readonly Owner[]): NotRenewed | [] {
-  const [had, has] = [paidOf(owner), now.find(({ key }) => key === owner.key)?.held]
+  const [had, has] = [renewableOf(owner), now.find(({ key }) => key === owner.key)?.held]
   if (!has || has.length >= had.length || has.some(({ usual }) => usual.season?.isRenewal)) return []
   return { name: owner.name, orderId: has[0].order.orderId, seats: seatsOf(had), others: 0, why: 'bought' }
+}
+
+/** Nobody has paid for these yet, so they give no right to the seats. */
+function onlyReserved(owner: Owner, now: readonly Owner[]): NotRenewed | [] {
+  const isRenewable = new Set(renewableOf(owner))
+  const held = owner.held.filter(own => !isRenewable.has(own))
+  if (!held[0] || now.some(({ key, held: has }) => key === owner.key && has.length >= owner.held.length))
+    return []
+  return { name: owner.name, orderId: held[0].order.orderId, seats: seatsOf(held), others: 0, why: 'unpaid' }
 }
 
 /** What the renewal would do now. Its names lead to last season's orders. */
@@ -93,7 +102,7 @@ export async function foresee(parts: Parts, packageId: string): Promise<Renewed>
 
 /** Last season's tickets whose seats the owner has not given up. */
 export const stillWanted = (owner: Owner, offer: Offer) =>
-  paidOf(owner).filter(held => offer.of(held) !== 'made')
+  renewableOf(owner).filter(held => offer.of(held) !== 'made')
 
 export function noteHeld({ outcome }: Plan, owner: Renewed['moved'][number], tickets: SeasonTicket[]): void {
   outcome.owners++
@@ -103,7 +112,7 @@ export function noteHeld({ outcome }: Plan, owner: Renewed['moved'][number], tic
 
 /** Names the seats that could not be renewed even by themselves, or else all. */
 export function noteRefused(parts: Parts, plan: Plan, owner: Owner, why: NotRenewed['why']): void {
-  const all = paidOf(owner)
+  const all = renewableOf(owner)
   const faulty = all.filter(held => tryOut(plan, nightsNow(parts, plan.pack), [held]) === why)
   const seats = seatsOf(faulty.length > 0 ? faulty : all)
   const { orderId } = owner.held[0].order

@@ -7,7 +7,7 @@ import { stepOn } from '../../testing/goods-house'
 import { account } from '../../testing/mail-server'
 import { startProvider } from '../../testing/mail-server/provider'
 import { datesOf, holdSingle, openDates, openPackage } from '../../testing/season-house'
-import { cash } from '../../testing/terminal'
+import { cash, newSale } from '../../testing/terminal'
 
 const [old, next] = [datesOf('old'), datesOf('next')]
 const hourMs = 3_600_000
@@ -198,4 +198,23 @@ it('offers the missed seat again to a subscriber who has paid for her other one 
   expect(new Set(lines.map(line => `${line.slot} ${line.season?.card}`))).toEqual(
     new Set(['8 1', '9 undefined']),
   )
+}, 60_000)
+
+it('renews a season ticket that is on an invoice, and names one that is only reserved', async () => {
+  await using foyer = await startFoyer(keys => openDates(keys, [...old, ...next]))
+  const { staff } = foyer
+  const last = await openPackage(staff, 'old', old)
+  await last.invoice(
+    last.wishOf(0),
+    (await staff.customers.create({ username: 'otto', name: 'Otto' })).username,
+  )
+  const sale = newSale()
+  await staff.seasons.hold({ ...last.wishOf(1), ...sale, isOnCard: false })
+  await staff.selling.reserve({ ...sale, customerName: 'Petra', until: inAnHour() })
+  await openPackage(staff, 'next', next, { follows: 'old' })
+  expect(await staff.seasons.renew({ packageId: 'next', until: inAnHour() })).toMatchObject({
+    held: 1,
+    unwritten: [{ name: 'Otto' }],
+    notRenewed: [{ name: 'Petra', why: 'unpaid' }],
+  })
 }, 60_000)

@@ -141,9 +141,15 @@ it('keeps a date’s saving through an exchange', async () => {
   // A cheaper ticket gives the difference back, and the way back costs the same.
   const [given] = kept.filter(line => line.eventId === third)
   if (!given) throw new Error('The third date is gone')
-  const [cheaper] = withSharesOf([given], [{ ...given, season: undefined, priceMinor: 39_00 }])
-  const [back] = withSharesOf(cheaper ? [cheaper] : [], [{ ...given, season: undefined, priceMinor: 45_00 }])
-  expect([cheaper?.priceMinor, back?.priceMinor]).toEqual([24_00, 30_00])
+  const thereAndBack = (priceMinor: number) => {
+    const cheaper = withSharesOf([given], [{ ...given, season: undefined, priceMinor }])
+    const back = withSharesOf(cheaper, [{ ...given, season: undefined, priceMinor: 45_00 }])
+    return [...cheaper, ...back].map(line => line.priceMinor)
+  }
+  expect([thereAndBack(39_00), thereAndBack(8_00)]).toEqual([
+    [24_00, 30_00],
+    [0, 30_00],
+  ])
 })
 
 it('splits a reservation between season tickets, and never within one', async () => {

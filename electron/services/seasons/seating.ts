@@ -45,9 +45,20 @@ export function mapOf(pack: Package, nights: Nights): Record<string, string> {
 const runsIn = (row: readonly NightSeat[], count: number) =>
   row.slice(count - 1).map((_, n) => row.slice(n, n + count))
 
+/** The zones of these seats, those of one price together, and the dearest first. */
+function zonesByPrice(seats: readonly NightSeat[], priceOf: (seat: NightSeat) => number): string[][] {
+  const prices = [...new Map(seats.map(seat => [seat.zoneId, seat]))].map(([zoneId, seat]) => ({
+    zoneId,
+    minor: priceOf(seat),
+  }))
+  return [...new Set(prices.map(own => own.minor))]
+    .sort((a, b) => b - a)
+    .map(minor => prices.flatMap(own => (own.minor === minor ? own.zoneId : [])))
+}
+
 /**
  * The party's own seats, on the first date's plan: around the one that was clicked, or else the best that are free on the
- * most dates. @throws Refusal `SEASON_REFUSED`
+ * most dates, in the dearest zone that has them side by side. @throws Refusal `SEASON_REFUSED`
  */
 export function ownSeats(pack: Package, nights: Nights, { priceTypes, zone, at }: SeasonWish): NightSeat[] {
   const [first] = nights
@@ -81,13 +92,17 @@ export function ownSeats(pack: Package, nights: Nights, { priceTypes, zone, at }
   const byPlace = new Map(
     offered.map(seat => [`${seat.areaId} ${seat.slot}`, { seat, free: freeNights(nights, seat) }]),
   )
-  const zones = [...new Set(offered.map(({ zoneId }) => zoneId))]
+  const zones = zonesByPrice(
+    offered,
+    seat => priceIn(pack, first.typeOf(seat)?.name, priceTypes[0])?.priceMinor ?? 0,
+  )
   for (let least = nights.length; least >= fewestNights(nights); least--) {
     const parts = first.parts.map(part => ({
       ...part,
       isFree: (slot: number) => (byPlace.get(`${part.areaId} ${slot}`)?.free ?? 0) >= least,
     }))
-    const [group] = bestGroups(parts, { count, zones, most: 1 })
+    const bestIn = (those: string[]) => bestGroups(parts, { count, zones: those, most: 1 })[0]
+    const group = zones.map(bestIn).find(own => own?.pieces === 1) ?? bestIn(zones.flat())
     if (group)
       return group.seats.flatMap(({ areaId, seat }) => byPlace.get(`${areaId} ${seat.slot}`)?.seat ?? [])
   }

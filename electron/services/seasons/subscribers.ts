@@ -1,5 +1,6 @@
 import { folded } from '#shared/base/folded'
 import { bySurname } from '#shared/customers/surname'
+import { depositedMinor } from '#shared/orders/deposits'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { keptLines, paidPricesMinor } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
@@ -74,8 +75,13 @@ export function asRenewed(before: readonly Owner[], now: readonly Owner[]): Owne
   return [...owners.values()].map(owner => ({ ...owner, held: owner.held.toReversed() as Owner['held'] }))
 }
 
-export const paidOf = (owner: Owner | undefined): Held[] =>
+const paidOf = (owner: Owner | undefined): Held[] =>
   owner?.held.filter(({ order }) => hasValidTickets(order)) ?? []
+
+/** The season tickets that give a right to a renewal: paid, paid in part, or on an invoice. */
+export const renewableOf = (owner: Owner | undefined): Held[] =>
+  owner?.held.filter(({ order }) => hasValidTickets(order) || order.invoice || depositedMinor(order) > 0) ??
+  []
 
 const seatText = ({ areaName, placeLabel }: TicketLine) => [...new Set([areaName, placeLabel])].join(', ')
 
@@ -136,7 +142,7 @@ function compared(now: readonly Owner[], last: readonly Owner[]): Row[] {
   const [today, then] = [now, before].map(owners => new Map(owners.map(own => [own.key, own])))
   return [...new Map([...before, ...now].map(own => [own.key, own])).values()].flatMap(
     ({ key, name, username, email, phone }) => {
-      const [paid, had] = [paidOf(today?.get(key)), paidOf(then?.get(key))]
+      const [paid, had] = [paidOf(today?.get(key)), renewableOf(then?.get(key))]
       const all = today?.get(key)?.held ?? []
       const goesOn = ({ usual: old }: Held) =>
         all.some(

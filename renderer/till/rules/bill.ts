@@ -5,8 +5,9 @@ import { feesByName } from '#shared/orders/fees'
 import { type Order, type TicketLine, ticketsMinor } from '#shared/orders/order'
 import { owedMinor } from '#shared/orders/order-rules'
 import { taxesIn } from '#shared/orders/taxes'
+import { seasonTicketOf, seasonTicketsIn } from '#shared/seasons/card'
 import { type Charges, charged, ticketCharges } from '#shared/selling/charges'
-import { named, placeText, tillText } from '../../ui/text'
+import { basketText, formatMoney, named, placeText, tillText } from '../../ui/text'
 import { goodsName, type Piece } from './goods'
 import { type Picked, sameKind, ticketsOf } from './picks'
 
@@ -149,7 +150,11 @@ function addHeld(group: BillGroup, line: TicketLine) {
 
 /** What is in `bill` in a few words: `Row F, seats 9–11`, `2 × Floor standing`, or how many tickets; then goods. */
 export function labelOf(bill: Bill): string {
-  const goods = goodsRows(bill.goods).map(({ line, count }) => `${count} × ${goodsName(line)}`)
+  const goods = goodsRows(bill.goods).map(({ line, count, sumMinor }) =>
+    line.kind === 'donation'
+      ? `${goodsName(line)} ${formatMoney(sumMinor, line.currency)}`
+      : `${count} × ${goodsName(line)}`,
+  )
   return (bill.ticketCount === 0 && goods.length > 0 ? goods : [ticketsLabel(bill), ...goods]).join(', ')
 }
 
@@ -163,6 +168,10 @@ export const billOfOrder = ({
 
 function ticketsLabel(bill: Bill): string {
   const lines = bill.groups.flatMap(group => group.lines)
+  const held = lines.flatMap(line => (line.kind === 'seat' ? line.seat : line.held))
+  const isWhole = (line: TicketLine) => seasonTicketOf(held, line).length === line.season?.dates
+  if (held.length > 0 && held.filter(isWhole).length === bill.ticketCount)
+    return basketText.seasonTickets(seasonTicketsIn(held).length)
   const [first] = lines
   if (first?.kind === 'places' && lines.length === 1) return `${first.count} × ${named(first.of.ticketName)}`
   const seats = lines.flatMap(line => (line.kind === 'seat' ? [line.seat] : []))

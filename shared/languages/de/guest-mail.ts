@@ -28,11 +28,16 @@ export const guestMailText: Catalogue['guestMailText'] = {
     `Die Reservierung verfällt am ${when}, wenn Sie bis dahin weder bezahlen noch zusagen.`,
   byAgency: (amount, agency) => `${amount} erstattet Ihnen ${agency}, wo Sie die Tickets gekauft haben.`,
   donated: amount => `Danke, dass Sie dem Haus ${amount} gespendet haben.`,
+  thanksForDonation: amount => `Herzlichen Dank für Ihre Spende von ${amount}.`,
   donationBack: amount => `Darin ist Ihre Spende von ${amount} enthalten.`,
   otherDate: amount => `${amount} wurden für Ihren anderen Termin gutgeschrieben.`,
   returned: kept =>
     `Die erstatteten Tickets gelten nicht mehr.${kept > 0 ? ` In diesem Auftrag haben Sie noch ${tickets(kept)}.` : ''}`,
   othersStay: (number, n) => `Der Auftrag ${number} behält ${tickets(n)} für das, was nicht ausfällt.`,
+  seasonStays: name => `Ihr Abo ${name} gilt für die übrigen Termine weiter.`,
+  invoiceCancelled: number => `Die Rechnung ${number} ist storniert. Bitte bezahlen Sie sie nicht.`,
+  invoiceCorrected: (number, amount, day) =>
+    `Für die Rechnung ${number} sind jetzt bis zum ${day} ${amount} zu zahlen. Die berichtigte Rechnung hängt an.`,
   staysValid: number => `Der Auftrag ${number} gilt auch für den neuen Termin.`,
   mayHaveBack: amount => `Wenn Sie nicht kommen können, erhalten Sie ${amount} zurück.`,
   cannotCome: 'Wenn Sie nicht kommen können, sagen Sie bitte der Kasse Bescheid.',

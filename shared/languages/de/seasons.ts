@@ -84,8 +84,8 @@ export const seasonsText: Catalogue['seasonsText'] = {
     renewalsKeepPrice:
       'Offene Verlängerungen behalten den Preis, der den Abonnenten genannt wurde. Für einen neuen Preis öffnen Sie die Reservierung und drücken Alt+P.',
     noDates: 'Kreuzen Sie zuerst die Termine an.',
-    noZones:
-      'Diese Termine haben kein Ticket gleichen Namens, also gibt es keinen Preis. Lassen Sie die mit anderen Tickets weg.',
+    leaveOut: dates => `Lassen Sie weg: ${dates}.`,
+    noZones: 'Diese Termine haben kein Ticket gleichen Namens, also gibt es keinen Preis.',
     save: 'Speichern',
     problems: {
       name: 'Geben Sie dem Abo einen Namen mit bis zu 80 Zeichen.',
@@ -161,6 +161,8 @@ export const seasonsText: Catalogue['seasonsText'] = {
     ask: when => `Die Plätze bis ${when} reservieren und ihren Inhabern schreiben?`,
     askAgain: when =>
       `Offene Reservierungen bis ${when} halten, und für alle reservieren, die noch keine hatten oder die Frist versäumt haben? Nur diese erhalten eine E-Mail.`,
+    askEarlier: when =>
+      `Die offenen Reservierungen auf ${when} verkürzen? Die Abonnenten erhalten keine E-Mail; bitte sagen Sie es ihnen.`,
     noneMore: 'Es wurden keine weiteren Plätze reserviert.',
     answers: { yes: 'Reservieren und schreiben', no: 'Noch nicht' },
     done: (held, owners) =>
@@ -174,6 +176,7 @@ export const seasonsText: Catalogue['seasonsText'] = {
     why: {
       'no-name': 'der Auftrag hat keinen Namen, oder sein Kunde wurde gelöscht',
       bought: 'hat dieses Abo schon gekauft, aber weniger Plätze; fragen Sie nach dem Rest',
+      unpaid: 'das Abo der letzten Saison ist nur reserviert; reservieren Sie nach der Zahlung erneut',
       declined: 'hat die Plätze aufgegeben',
       'no-price': 'dieses Abo hat keinen Preis für den Platz',
       'no-seats': 'der Platz ist vergeben oder fehlt',

@@ -27,11 +27,16 @@ export const guestMailText = {
   byAgency: (amount: string, agency: string) =>
     `${amount} is refunded by ${agency}, where you bought the tickets.`,
   donated: (amount: string) => `Thank you for leaving ${amount} to the house as a donation.`,
+  thanksForDonation: (amount: string) => `Thank you very much for your donation of ${amount}.`,
   donationBack: (amount: string) => `That includes your donation of ${amount}.`,
   otherDate: (amount: string) => `${amount} was credited for your other date.`,
   returned: (kept: number) =>
     `The refunded tickets are no longer valid.${kept > 0 ? ` You still have ${tickets(kept)} in this order.` : ''}`,
   othersStay: (number: string, n: number) => `Order ${number} keeps ${tickets(n)} for what is not cancelled.`,
+  seasonStays: (name: string) => `Your season ticket ${name} stays valid for its other dates.`,
+  invoiceCancelled: (number: string) => `Invoice ${number} is cancelled. Please do not pay it.`,
+  invoiceCorrected: (number: string, amount: string, day: string) =>
+    `${amount} is now to pay for invoice ${number}, by ${day}. The corrected invoice is attached.`,
   staysValid: (number: string) => `Order ${number} stays valid for the new start.`,
   mayHaveBack: (amount: string) => `If you cannot come, you can have ${amount} back.`,
   cannotCome: 'If you cannot come, please tell the box office.',

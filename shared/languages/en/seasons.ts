@@ -82,8 +82,8 @@ export const seasonsText = {
     renewalsKeepPrice:
       'Open renewals keep the price that their owners were told. To give one a new price, open it and press Alt+P.',
     noDates: 'Tick the dates first.',
-    noZones:
-      'These dates have no ticket of the same name, so no price can be offered. Leave out those with other tickets.',
+    leaveOut: (dates: string) => `Leave out: ${dates}.`,
+    noZones: 'These dates have no ticket of the same name, so no price can be offered.',
     save: 'Save',
     problems: {
       name: 'Give the package a name of up to 80 characters.',
@@ -154,6 +154,8 @@ export const seasonsText = {
     ask: (when: string) => `Reserve the seats until ${when}, and write to their owners?`,
     askAgain: (when: string) =>
       `Keep the open reservations until ${when}, and reserve for those who have had none or missed the deadline? Only these get an e-mail.`,
+    askEarlier: (when: string) =>
+      `Shorten the open reservations to ${when}? Their owners get no e-mail, so you must tell them.`,
     noneMore: 'No further seats were reserved.',
     answers: { yes: 'Reserve and write', no: 'Not yet' },
     done: (held: number, owners: number) =>
@@ -167,6 +169,7 @@ export const seasonsText = {
     why: {
       'no-name': 'the order has no name, or its customer was erased',
       bought: 'has bought fewer season tickets of this package already, so please ask about the rest',
+      unpaid: 'last season’s ticket is only reserved; once it is paid, reserve the seats again',
       declined: 'has given the seats up',
       'no-price': 'this package has no price for this zone or price type',
       'no-seats': 'the seat is taken or missing',

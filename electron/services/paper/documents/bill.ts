@@ -79,12 +79,8 @@ export function receiptPaper(order: Order, house: PaperHouse): BillPaper {
     .sort()
     .at(-1)
   const bill = common(order, house)
-  const givenUp = exchanges.flatMap(({ from, at: exchangedAt }) =>
-    itemsOf({ ...order, lines: from, refunds: [] }, house).map(item => ({
-      ...item,
-      detail: `${text.givenInExchange(when(exchangedAt))} · ${item.detail}`,
-      amount: '–',
-    })),
+  const givenUp = exchanges.flatMap(own =>
+    goneItemsOf(order, own.from, text.givenInExchange(when(own.at)), house),
   )
   const until = order.status === 'reserved' && !deposit && !order.invoice && order.reservedUntil
   return {
@@ -113,6 +109,14 @@ export function receiptPaper(order: Order, house: PaperHouse): BillPaper {
   }
 }
 
+/** Tickets that the order had once, and that its total no longer counts. */
+const goneItemsOf = (order: Order, lines: TicketLine[], why: string, house: PaperHouse): Item[] =>
+  itemsOf({ ...order, lines, refunds: [] }, house).map(item => ({
+    ...item,
+    detail: `${why} · ${item.detail}`,
+    amount: '–',
+  }))
+
 /** The house's own note may wish a good show too, so an order that has ended does not get it. */
 function thanksFor(order: Order, house: PaperHouse): string {
   const { text } = wordingOf(house)
@@ -127,9 +131,16 @@ export function invoicePaper(order: Order, house: PaperHouse): BillPaper | undef
   if (!invoice) return undefined
   const { buyer } = invoice
   const dueDate = longDate(invoice.dueAt)
+  const bill = common(order, house)
+  // Only a cancelled performance changes an invoice.
+  const gone = (order.cancelled ?? []).flatMap(({ lines, at }) =>
+    goneItemsOf(order, lines, text.cancelledOn(shortDate(at)), house),
+  )
+  const closing = stateOf(order).owes ? text.payBy(dueDate) : thanksFor(order, house)
   return {
-    ...common(order, house),
-    title: invoice.cancelled ? text.cancelledInvoice : text.invoice,
+    ...bill,
+    items: [...bill.items, ...gone],
+    title: invoice.cancelled ? text.cancelledInvoice : gone.length > 0 ? text.correctedInvoice : text.invoice,
     number: invoice.number,
     facts: [
       { label: text.order, value: order.number },
@@ -146,7 +157,7 @@ export function invoicePaper(order: Order, house: PaperHouse): BillPaper | undef
       ],
       ...(buyer.taxId ? [text.taxId(buyer.taxId)] : []),
     ],
-    closing: stateOf(order).owes ? text.payBy(dueDate) : thanksFor(order, house),
+    closing: gone.length > 0 ? `${text.replacesInvoice(shortDate(invoice.issuedAt))} ${closing}` : closing,
   }
 }
 
@@ -261,12 +272,19 @@ function seasonItemsOf(all: readonly TicketLine[], currency: string, house: Pape
 /** So many fit into an item's detail. */
 const daysNamed = 8
 
-function goodsItemsOf({ goods = [], currency }: Order, house: PaperHouse): Item[] {
+function goodsItemsOf({ goods = [], currency, invoice }: Order, house: PaperHouse): Item[] {
   const { text, methodWords, formatMoney, named } = wordingOf(house)
-  return goodsRows(goods).map(({ line: { kind, name, code, tax, priceMinor }, count, sumMinor }) => ({
+  const back = invoice ? [] : goods.filter(own => own.returnedIn)
+  const rows = [goods.filter(own => !back.includes(own)), back].flatMap(goodsRows)
+  return rows.map(({ line, line: { kind, name, code, tax, priceMinor }, count, sumMinor }) => ({
     quantity: count,
     name: name ? named(name) : methodWords[kind === 'donation' ? kind : 'gift'],
-    detail: code ? text.giftDetail(tailOf(code)) : tax ? text.includes(named(tax.name), tax.basisPoints) : '',
+    detail: [
+      code ? text.giftDetail(tailOf(code)) : tax && text.includes(named(tax.name), tax.basisPoints),
+      back.includes(line) && text.returned,
+    ]
+      .filter(Boolean)
+      .join(' · '),
     each: formatMoney(priceMinor, currency),
     amount: formatMoney(sumMinor, currency),
   }))

@@ -8,6 +8,7 @@ import { TextField } from '../../../ui/field'
 import { Money } from '../../../ui/money'
 import { basketText } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
+import { usePageKeys } from '../../../ui/use-page-keys'
 import type { ActFormProps } from './act-form-props'
 import { Sum } from './form'
 import { TakeMoney } from './take-money'
@@ -28,6 +29,8 @@ export function DepositForm({ view: { order }, busy, onLeave }: ActFormProps) {
   const openMinor = restMinor(order)
   const amountMinor = typedMinor(typed.trim(), currency) ?? 0
   const isAmount = amountMinor > 0 && amountMinor < openMinor
+  const [wantsDonation, setWantsDonation] = useState(false)
+  usePageKeys({ 'Ctrl+D': () => setWantsDonation(true) }, { keepsFocus: true })
   const goOn = ({ key, currentTarget }: KeyboardEvent<HTMLInputElement>) =>
     key === 'Enter' && isAmount && currentTarget.blur()
   return (
@@ -41,6 +44,7 @@ export function DepositForm({ view: { order }, busy, onLeave }: ActFormProps) {
       send={terminal.orders.deposit}
     >
       {!isRaised && <Callout tone="warn" title={basketText.goods.notRaised} />}
+      {wantsDonation && <Callout tone="warn" title={text.noDonation} />}
       <Sum name={ordersText.openSum}>
         <Money minor={openMinor} currency={currency} />
       </Sum>

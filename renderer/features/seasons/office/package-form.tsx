@@ -4,6 +4,7 @@ import { newId } from '#shared/base/ids'
 import { typedPrice } from '#shared/base/money'
 import { type Package, termsOfPackage } from '#shared/seasons/package'
 import { useEvents } from '../../../stores/events'
+import { timeZoneNow } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
@@ -21,6 +22,7 @@ import { useForm } from '../../../ui/use-form'
 import { useRead } from '../../../ui/use-latest'
 import { BackLink } from '../../settings/parts/back-link'
 import { useHouseCurrency } from '../../settings/parts/use-house-currency'
+import { dateName } from '../words'
 import { DateChoice } from './date-choice'
 import { type Draft, draftOf, fieldOf, type Offered, readDraft } from './draft'
 import { packagePath, packagesPath } from './paths'
@@ -64,19 +66,25 @@ export function PackageForm({
   })
   const { eventIds } = draft
   const common = useRead(
-    async () => (eventIds.length > 0 ? (await terminal.seasons.zones({ eventIds })).prices : []),
+    async () => (eventIds.length > 0 ? terminal.seasons.zones({ eventIds }) : undefined),
     eventIds.join(),
   )
-  const isLeftOver = (price: Offered) => !common.answer?.some(own => fieldOf(own) === fieldOf(price))
+  const isLeftOver = (price: Offered) => !common.answer?.prices.some(own => fieldOf(own) === fieldOf(price))
   const offered: Offered[] = [
     ...new Map(
-      [...(common.answer ?? []), ...(pack?.prices ?? []).filter(isLeftOver)].map(own => [fieldOf(own), own]),
+      [...(common.answer?.prices ?? []), ...(pack?.prices ?? []).filter(isLeftOver)].map(own => [
+        fieldOf(own),
+        own,
+      ]),
     ).values(),
   ]
   lastOffered.current = offered
   const [currency = houseCurrency] = currenciesOf(draft)
   const share = Math.min(1, (typedCount(draft.choose) || eventIds.length) / eventIds.length)
   const singlesOf = ({ singlesMinor = 0 }: Offered) => Math.round(singlesMinor * share)
+  const oddDates = (common.answer?.odd ?? [])
+    .flatMap(eventId => byId.get(eventId) ?? [])
+    .map(date => dateName(date, timeZoneNow()))
   const dearer = offered.find(
     own =>
       own.singlesMinor &&
@@ -136,7 +144,7 @@ export function PackageForm({
               {offered.length > 0
                 ? text.pricesHint
                 : eventIds.length > 0 && common.answer
-                  ? text.noZones
+                  ? `${text.noZones} ${oddDates.length > 0 ? text.leaveOut(oddDates.join('; ')) : ''}`
                   : text.noDates}
             </p>
             {pack?.renewsUntil && <p className="col-span-full text-warn">{text.renewalsKeepPrice}</p>}

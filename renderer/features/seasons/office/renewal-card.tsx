@@ -58,13 +58,13 @@ export function RenewalCard({
         .finally(() => Promise.all([onRenewed(), foreseen.run()])),
     )
   })
+  const ask = !pack.renewsUntil ? text.ask : untilMs < toldMs ? text.askEarlier : text.askAgain
   const { problems, submit } = useChecked(
     () => {
       const until = problemOfDeadline()
       return until ? { until } : {}
     },
-    () =>
-      unlessDoubtful((pack.renewsUntil ? text.askAgain : text.ask)(fullMoment(untilMs, timeZone)), renew.run),
+    () => unlessDoubtful(ask(fullMoment(untilMs, timeZone)), renew.run),
   )
   return (
     <Card title={text.title} className="shrink-0 print:hidden">
@@ -138,7 +138,7 @@ function Names({
       <h3 className="text-label">{title}</h3>
       <ul className="max-h-40 overflow-y-auto">
         {rows.map(({ name = seasonsText.subscribers.noName, orderId, why }) => (
-          <li key={orderId}>
+          <li key={`${orderId} ${why}`}>
             <Link href={orderPath(orderId)} className="text-accent underline">
               {name}
             </Link>

@@ -84,6 +84,8 @@ export const ordersText: Catalogue['ordersText'] = {
   deposit: {
     name: 'Anzahlung',
     hint: 'Betrag eingeben, Enter, dann kassieren.',
+    noDonation:
+      'Zu einer Anzahlung gehört keine Spende. Nehmen Sie sie mit der Restzahlung an, oder an der Kasse.',
     stays: 'verfällt nicht',
     wrong: (restMinor, currency) => `Geben Sie einen Betrag unter ${formatMoney(restMinor, currency)} ein.`,
     did: (minor, restMinor, currency, methods) =>

@@ -92,6 +92,7 @@ export const ordersText = {
   deposit: {
     name: 'Deposit',
     hint: 'Type its amount and Enter, then take the money.',
+    noDonation: 'A deposit takes no donation. Add it to the last payment, or sell it at the counter.',
     stays: 'does not expire',
     wrong: (restMinor: number, currency: string) => `Type a sum below ${formatMoney(restMinor, currency)}.`,
     did: (minor: number, restMinor: number, currency: string, methods: PaymentMethod[]) =>

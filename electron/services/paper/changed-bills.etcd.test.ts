@@ -1,0 +1,68 @@
+import PostalMime from 'postal-mime'
+import { expect, it } from 'vitest'
+import { allEnglish } from '#shared/base/house-languages'
+import { newId } from '#shared/base/ids'
+import { startFoyer } from '../../testing/foyer'
+import { stepOn } from '../../testing/goods-house'
+import { account } from '../../testing/mail-server'
+import { startProvider } from '../../testing/mail-server/provider'
+import { datesOf, holdSingle, openDates, openPackage } from '../../testing/season-house'
+import { cash } from '../../testing/terminal'
+import { invoicePaper, receiptPaper } from './documents/bill'
+
+const dates = datesOf('autumn')
+const house = {
+  name: 'The House',
+  timeZone: 'UTC',
+  accent: '#1f4fd6',
+  language: 'en' as const,
+  languages: allEnglish,
+}
+
+it('corrects an invoice when one of its dates is cancelled, and mails it with the new sum', async () => {
+  using provider = await startProvider()
+  await using foyer = await startFoyer(keys => openDates(keys, dates))
+  const { staff } = foyer
+  await staff.mail.setServer({ operationId: newId(), server: provider.settings, password: account.password })
+  await staff.customers.create({ username: 'otto', name: 'Otto', email: 'otto@example.test' })
+  const pack = await openPackage(staff, 'autumn', dates)
+  const { orderId, invoice } = await pack.invoice(pack.wishOf(0), 'otto')
+  await staff.events.cancel({ eventId: 'autumn-3' })
+
+  const letters = () =>
+    Promise.all(
+      provider.taken.map(async ({ source }) => {
+        const { text = '', attachments } = await PostalMime.parse(source)
+        return `${text.replace(/\s+/g, ' ')} ${attachments.map(own => own.filename)}`
+      }),
+    )
+  const told = new RegExp(
+    `€46.67 is now to pay for invoice ${invoice?.number}.*invoice-${invoice?.number}.pdf`,
+  )
+  await expect.poll(letters, { timeout: 60_000 }).toContainEqual(expect.stringMatching(told))
+  expect(invoicePaper(await staff.orders.get({ orderId }), house)).toMatchObject({
+    title: 'Invoice (corrected)',
+    items: [
+      { amount: '€23.34' },
+      { amount: '€23.33' },
+      { detail: expect.stringMatching(/^Cancelled on/), amount: '–' },
+    ],
+    closing: expect.stringContaining('This replaces the invoice'),
+  })
+}, 90_000)
+
+it('marks a donation that went back on the receipt', async () => {
+  await using foyer = await startFoyer(keys => openDates(keys, dates))
+  const { staff } = foyer
+  const goods = [5_00, 5_00].map(priceMinor => ({ kind: 'donation' as const, priceMinor }))
+  const { order } = await staff.selling.commit({
+    ...(await holdSingle(staff, 'autumn-1', 0)),
+    goods,
+    payments: cash(40_00),
+  })
+  const after = await staff.orders.refund({ ...stepOn(order), places: [], goods: [0], amountMinor: 0 })
+  expect(receiptPaper(after, house).items.slice(1)).toMatchObject([
+    { name: 'Donation', quantity: 1, detail: '' },
+    { name: 'Donation', quantity: 1, detail: 'returned' },
+  ])
+})

@@ -28,6 +28,7 @@ const isPressing = ({ id }: Question) =>
     'telling-columns',
     'other-day',
     'price-of',
+    'no-price',
     'sum-of',
     'no-balance',
     'as-above',

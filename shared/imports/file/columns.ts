@@ -29,7 +29,7 @@ interface Columns {
 export const plain = (heading: string) =>
   joined(
     heading
-      .replace(/\s*[([].*/, '')
+      .replace(/\s*[([].*|\s(in )?(EUR|GBP|USD|CHF|[€£$])$/, '')
       .replace('%', 'percent')
       .replace('#', 'no'),
   )
@@ -63,6 +63,8 @@ const isSalutation = (cell: string) => /^(mrs?|ms|mx|miss|dr|prof|rev|sir|fr|her
 
 const areCounts = (cells: readonly string[]) =>
   cells.length > 0 && cells.every(cell => /^\d{1,3}$/.test(cell))
+
+const isSum = (cell: string) => /^\W{0,4}\d[\d ,.']*\W{0,4}$/.test(cell) && !isDay(cell)
 
 const isMailAddress = (cell: string) => /^\S+@\S+\.\S+$/.test(cell)
 
@@ -101,6 +103,7 @@ export function matchOf(table: Columns, kind: Kind): Match {
   )
   if (kind in looks && kind !== 'events' && contact >= 0 && !match[contact])
     match[contact] = share(contact, cell => /@|\d{3}/.test(cell)) > 0.6 ? 'email' : ''
+  if (kind === 'customers') refineCustomers(table, match)
   if (kind === 'tickets') refineTickets(table, match)
   // Beside a first name, `Name` is the last.
   if (match.includes('firstName') && !match.includes('lastName') && match.includes('name')) {
@@ -111,9 +114,26 @@ export function matchOf(table: Columns, kind: Kind): Match {
   return match
 }
 
+function refineCustomers(table: Columns, match: Match): void {
+  const find = (fits: (heading: string, samples: string[], n: number) => boolean) =>
+    table.headings.findIndex(
+      (heading, n) => samplesOf(table, n).length > 0 && fits(plain(heading), samplesOf(table, n), n),
+    )
+  const isName = (cell: string) => /^\p{L}[\p{L}'’.,&-]*( [\p{L}'’.&-]+)+$/u.test(cell)
+  const hasName = match.some(own => own === 'name' || own === 'firstName' || own === 'lastName')
+  const better: [Field, number][] = [
+    ['firstName', find(heading => heading === 'initials')],
+    ['name', find((heading, samples, n) => !hasName && !heading && !match[n] && samples.every(isName))],
+    // `Subscribed` may say when.
+    ['newsletterAt', find((_, samples, n) => match[n] === 'newsletter' && samples.every(isDay))],
+  ]
+  for (const [field, at] of better) if (at >= 0 && !match.includes(field)) match[at] = field
+}
+
 /** Lists of tickets have many columns, and the same heading means different things in different systems. */
 function refineTickets(table: Columns, match: Match): void {
   const headings = table.headings.map(plain)
+  const mayBeUndiscounted = /^(?!.*paid)./.test(headings[match.indexOf('price')] ?? '')
   const isPurchasers = (n: number) => /^(purchaser|buyer|kaufer)/.test(headings[n] ?? '')
   for (const [n, field] of match.entries()) {
     const samples = samplesOf(table, n)
@@ -122,19 +142,16 @@ function refineTickets(table: Columns, match: Match): void {
     if (field === 'start' && samples.length > 0 && !samples.some(isDate))
       match[n] = samples.every(timeIn)
         ? 'time'
-        : samples.some(cell => /\d[./-]\d/.test(cell))
+        : samples.some(cell => /\d[./-]\d|^\d+$/.test(cell))
           ? field
           : 'event'
     else if (field === 'event' && samples.length > 0 && samples.every(isSalutation)) match[n] = ''
     // Beside the sum of its own row, a price is that before a discount.
     else if (field === 'price' && headings.some(own => /^(line|row)total/.test(own))) match[n] = ''
+    else if (field === 'discount' && (!mayBeUndiscounted || !samples.every(isSum))) match[n] = ''
     else if (field === 'people' && !areCounts(samples)) match[n] = ''
     else if (field === 'priceName' && headings[n] === 'concession' && areCounts(samples)) match[n] = 'people'
-    else if (
-      field === 'isPaid' &&
-      samples.some(cell => /^\W{0,4}\d[\d ,.']*\d\W{0,4}$|^[€£$]\d/.test(cell) && !isDay(cell))
-    )
-      match[n] = 'paidSum'
+    else if (field === 'isPaid' && samples.some(cell => isSum(cell) && cell.length > 1)) match[n] = 'paidSum'
     else if (field === 'soldAt' && !samples.some(isDay)) match[n] = ''
     else if (headings[n] === 'state' && headings.includes('status')) match[n] = ''
     else if (field === 'order' && match.indexOf(field) < n) match[n] = ''

@@ -64,10 +64,10 @@ export function dayIn(cell: string, order: DateOrder): string | undefined {
 /** A cell such as `Fri 15 Jan 19:30` or `15/01`, in this year. Undefined if it has a year, or is no day. */
 export function withYear(cell: string, year: number): string | undefined {
   const [, day, mark = ' ', time = ''] =
-    /^((?:\p{L}+\.?,? )?(?:\d\d?(?:st|nd|rd|th|\.)?[ -]\p{L}{3,9}\.?|\p{L}{3,9} \d\d?(?:st|nd|rd|th)?|\d\d?(\/)\d\d?))(,? (?:at |[-–@] )?\d\d?(?:[:.]\d\d.*| ?[ap]m))?$/iu.exec(
+    /^((?:\p{L}+\.?,? )?(?:\d\d?(?:st|nd|rd|th|\.)?[ -]\p{L}{3,9}\.?|\p{L}{3,9} \d\d?(?:st|nd|rd|th)?|\d\d?(\/)\d\d?|\d\d?\.\d\d?\.))(,? (?:at |[-–@] )?\d\d?(?:[:.]\d\d.*| ?[ap]m))?$/iu.exec(
       cell,
     ) ?? []
-  return day && `${day}${mark}${year}${time}`
+  return day && `${day}${/\d\.$/.test(day) ? '' : mark}${year}${time}`
 }
 
 /** Whether a cell is a day in some order, with or without its year and a time. */

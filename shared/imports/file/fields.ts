@@ -89,7 +89,7 @@ export const headingsOf = {
     barcode:
       /^((ticket)?(bar|qr|strich)codes?(no|number)?|qr|ean|(ticket)?secret|publicid|ticketcode|ticketgeheimnis)$/,
     event:
-      /^((event|show|performance)(name|title)?|title|production|veranstaltung|vorstellung|titel|stuck|produktion)$/,
+      /^((event|show|perf(ormance)?)(name|title)?|title|production|veranstaltung|vorstellung|titel|stuck|produktion)$/,
     eventId: /^(event|perf(ormance)?|instance)(id|slug)$/,
     start:
       /^((event|perf(ormance)?|show|instance)?(start(s|date|datetime)?|date(time|andtime)?)|when|datum|termin|beginn|startdatum)$/,
@@ -100,7 +100,7 @@ export const headingsOf = {
     lastSeat: /^((last|to)seat|seatto|platzbis)$/,
     seatId: /^seat(id|guid)$/,
     priceName:
-      /^((ticket|price)(type|class|name|option|category)|type|category|product(name)?|variation|concession|orderitems|preis(art|gruppe)|ermassigung|kartenart|produkt)$/,
+      /^((ticket|price)(type|class|name|option|category)|ticket|type|category|product(name)?|variation|concession|orderitems|preis(art|gruppe)|ermassigung|kartenart|produkt)$/,
     people:
       /^(adults?|child(ren)?|kids|concessions?|concs?|seniors?|students?|comps?|erwachsene|kinder|ermassigte?)$/,
     quantity:
@@ -111,6 +111,7 @@ export const headingsOf = {
     paidSum: /^((total|amount)(paid|collected)|paidamount|deposit(paid)?|gezahlt|anzahlung)$/,
     outstanding:
       /^((amount|balance|total)?(outstanding|due|owed|owing|unpaid)|outstanding(amount|balance)|balance|topay|offen(erbetrag)?|restbetrag)$/,
+    discount: /^(discount(amount)?|rabatt)$/,
     refunded: /^(refunded(amount)?|amountrefunded|erstattet)$/,
     currency: /^(currency|wahrung)$/,
     status: /^((order|ticket|attendee|payment|zahlungs?)?status|state)$/,

@@ -163,7 +163,8 @@ function consentsIn(row: CustomerRow, reading: Reading, name: string): Customer[
     const leftAt = isNews ? latest(row.all('leftAt')) : undefined
     const at = leftAt ?? (isRefused ? undefined : latest(row.all(`${purpose}At`)))
     // A newsletter service's list has no column for the yes: whoever is on it has agreed.
-    const isListed = isNews && !row.has('newsletter') && !row.has('leftAt') && row.has('newsletterAt')
+    const isListed =
+      isNews && !row.has('newsletter') && (row.has('leftAt') ? at !== undefined : row.has('newsletterAt'))
     const isGiven =
       leftAt || isRefused
         ? false

@@ -12,6 +12,10 @@ const descriptionAtMost = 4_000
 const selling =
   /^(|onsale|selling|confirmed|active|live|published|open|scheduled|soldout|imverkauf|aktiv|bestatigt|ausverkauft)$/
 
+/** Such as in `CANCELLED - Hamlet` or `Hamlet (cancelled)`. */
+const calledOff = /^\W*(cancel+ed|abgesagt)\s*[^\w\s]+\s*|\s*[^\w\s]+\s*(cancel+ed|abgesagt)\W*$/i
+const runAtMostDays = 100
+
 /** The answer that stands for a layout. */
 const layoutKey = ({ plan }: HouseTerms['layouts'][number]): string => `${plan.hallId}/${plan.layoutId}`
 
@@ -22,14 +26,26 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
     return row => {
       const name = row.text('name') ?? row.text('production')
       if (!name) throw new Rejection('no-name')
-      const times = timesIn(row, reading)
+      const dates = datesIn(row, name, reading)
+      return dates.flatMap(
+        times => read(row, name, times, dates.length > 1 ? undefined : row.text('oldId')) ?? [],
+      )
+    }
+
+    function read(
+      row: Row<'events'>,
+      title: string,
+      times: Times,
+      oldId: string | undefined,
+    ): Entry<'events'> | undefined {
+      const name = title.replace(calledOff, '') || title
       const shown = `${name}, ${localAt(Date.parse(times.start), reading.house.timeZone).replace('T', ' ')}`
       const status = joined(row.text('status') ?? '')
-      if (/^(cancel+ed|abgesagt)$/.test(status)) {
+      if (/^(cancel+ed|abgesagt)$/.test(status) || name !== title) {
         reading.ask('withdrawn', shown)
         const { currency } = reading.house
         return {
-          oldId: row.text('oldId'),
+          oldId,
           name,
           production: name,
           ...times,
@@ -40,10 +56,6 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
       }
       const isPast = Date.parse(times.start) <= reading.house.nowMs
       if (isPast && reading.ask('past', shown) === 'leave-out') return undefined
-      const isRun =
-        times.end && !hasTime(endIn(row) ?? '') && Date.parse(times.end) - Date.parse(times.start) > dayMs
-      if (isRun && reading.ask('run', `${shown} – ${row.text('end')}`) === 'each')
-        throw new Rejection('run', name)
       const location = row.text('location')
       const key = [folded(name), times.start, folded(location ?? '')].join()
       if (seen.has(key)) return void reading.ask('twice', shown)
@@ -56,7 +68,7 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
         prices.priceMinor !== undefined && (plan ?? capacity) !== undefined && selling.test(status)
       if (!canSell && !isPast) reading.ask('drafts', shown)
       return {
-        oldId: row.text('oldId'),
+        oldId,
         name,
         production: folded(row.text('production') ?? name) || name,
         presenter: row.text('presenter'),
@@ -110,6 +122,26 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
   },
 }
 
+type Times = ReturnType<typeof timesIn>
+
+/** A row's times, or those of each day of its run. */
+function datesIn(row: Row<'events'>, name: string, reading: Reading): Times[] {
+  const times = timesIn(row, reading)
+  const days = Math.ceil((Date.parse(times.end ?? times.start) - Date.parse(times.start)) / dayMs)
+  const isRun = days > 1 && (!hasTime(endIn(row) ?? '') || row.all('end').length > 1)
+  const local = (at: string) => localAt(Date.parse(at), reading.house.timeZone)
+  const shown = `${name}, ${local(times.start).replace('T', ' ')} – ${endIn(row)}`
+  if (!isRun || reading.ask('run', shown) === 'one') return [times]
+  if (days > runAtMostDays) throw new Rejection('run', name)
+  const later = (at: string | undefined, n: number) =>
+    at && row.instant(new Date(Date.parse(`${local(at)}Z`) + n * dayMs).toISOString().slice(0, 16))
+  return Array.from({ length: days }, (_, n) => ({
+    start: later(times.start, n) ?? '',
+    end: undefined,
+    doors: later(times.doors, n),
+  }))
+}
+
 /** The end's day and its time may have a column each. */
 function endIn(row: Row<'events'>): string | undefined {
   const [day, time] = [row.all('end').find(cell => !timeIn(cell)), row.all('end').find(timeIn)]
@@ -145,7 +177,9 @@ function timesIn(row: Row<'events'>, { house }: Reading) {
   const startDay = localAt(Date.parse(start), house.timeZone).slice(0, 10)
   /** A time alone is on the start's day. */
   const beside = (cell: string | undefined) =>
-    cell && timeIn(cell) ? row.instant(startDay, timeIn(cell)) : row.instant(cell, '23:59')
+    cell && timeIn(cell)
+      ? row.instant(startDay, timeIn(cell))
+      : row.instant(cell && row.inNextYear(cell), '23:59')
   const [ends, doors] = [beside(endIn(row)), beside(row.clock('doors'))]
   const isOvernight = ends && ends < start && timeIn(endIn(row) ?? '')
   const end = isOvernight

@@ -126,6 +126,14 @@ export class Row<K extends Kind> {
     const counts = row.all('people')
     const odd = counts.find(cell => !/^\d+$/.test(cell))
     if (odd) throw new Rejection('number', odd)
+    const parts = [
+      ...(row.text('quantity') ?? '').matchAll(
+        /(?:^|[,;+&] ?| and )(\d+) ?(?:[x×] ?)?\p{L}[\p{L} ]*?(?=$| ?[,;+&]| and )/gu,
+      ),
+    ]
+    // Such as `2 x Adult, 1 x Child`.
+    if (parts.length > 0 && parts.length === row.text('quantity')?.match(/\d+/g)?.length)
+      return sum(parts.map(([, n]) => Number(n)))
     return row.count('quantity') ?? (counts.length > 0 ? sum(counts.map(Number)) : undefined)
   }
 
@@ -166,7 +174,7 @@ export class Row<K extends Kind> {
 
 /** Also `12,-`, `free`, and the `12.5000` of a database. */
 export const minorIn = (cell: string, currency: string): number | undefined =>
-  /^(free|comp(limentary)?|frei(karte)?|gratis|kostenlos)$/i.test(cell)
+  /^(free|comp(limentary)?|(eintritt )?frei(karte)?|free entry|gratis|kostenlos)$/i.test(cell)
     ? 0
     : typedMinor(cell.replace(/[.,][-–]+|(?<=[.,]\d\d)00+$/, ''), currency)
 
@@ -180,7 +188,7 @@ export interface Reader<K extends Kind, Entry> {
     reading: Reading,
     column: (field: Field<K>) => string[],
     rows: readonly Row<K>[],
-  ): (row: Row<K>) => Entry | undefined
+  ): (row: Row<K>) => Entry | Entry[] | undefined
   /** Sees all entries at the end, and puts them in the order in which the house must get them. */
   finish?<Read extends { entry: Entry }>(rows: Read[], reading: Reading): Read[]
 }

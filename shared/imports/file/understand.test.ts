@@ -297,7 +297,8 @@ it('takes a customer’s state for a no where it is one', () => {
 
 it('asks whether a row that ends days later is a run', () => {
   const file = 'Event,Start date,End date,Time\nMacbeth,13.04.2027,17.04.2027,19:30\n'
-  expect([read(file).asked.run, read(file, { run: 'each' }).reasons]).toEqual(['open', ['2 run']])
+  expect(read(file).asked.run).toBe('open')
+  expect(read(file, { run: 'each' }).entries).toHaveLength(5)
 })
 
 it('reads a programme as it is typed: two times, a span, no year, a repeated show and further prices', () => {
@@ -362,4 +363,25 @@ it('lets the manager say what an empty balance means', () => {
   expect(read(file).reasons).toEqual(['2 no-balance'])
   expect(read(file, { 'no-balance': 'full' }).entries).toMatchObject([{ balanceMinor: 25_00 }])
   expect(read(file, { 'no-balance': 'empty' }).entries).toMatchObject([{ balanceMinor: 0 }])
+})
+
+it.each([
+  ['Sat 27 - Mon 29 March 2027', ['03-27T18:30', '03-28T17:30', '03-29T17:30']],
+  ['27.-28. März 2027', ['03-27T18:30', '03-28T17:30']],
+  ['5th, 6th & 9th March', ['03-05T18:30', '03-06T18:30', '03-09T18:30']],
+  ['March 5, 2027', ['03-05T18:30']],
+  ['Sa, 06.03.', ['03-06T18:30']],
+])('makes a performance of each day in “%s”', (days, starts) => {
+  const { entries } = read(`Event,Date,Time\nCats,"${days}",19:30\n`, { run: 'each' })
+  expect(entries).toMatchObject(starts.map(start => ({ start: `2027-${start}:00.000Z` })))
+})
+
+it('takes a word in a name for a cancellation, and a column of names without a heading', () => {
+  expect(
+    read('Event,Date\nCANCELLED - Bats,2027-03-05 19:30\nCancelled Plans,2027-03-06 19:30\n').entries,
+  ).toMatchObject([{ name: 'Bats', isCancelled: true }, { name: 'Cancelled Plans' }])
+  expect(read('Ann Lee,ann@example.org\nBo Ray,bo@example.org\n').entries).toMatchObject([
+    { name: 'Ann Lee' },
+    { name: 'Bo Ray' },
+  ])
 })

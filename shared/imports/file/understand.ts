@@ -86,8 +86,8 @@ export function understand(
     try {
       if (table.isCut && row.number === table.rows.at(-1)?.number) throw new Rejection('cut')
       if (row.cells.length > plain.match.length) throw new Rejection('more-cells', row.cells.at(-1))
-      const entry = byField[n] && read(byField[n])
-      if (entry) taken.push({ entry: fitting(kind, entry), line: row.number })
+      const entries = [(byField[n] && read(byField[n])) ?? []].flat()
+      taken.push(...entries.map(entry => ({ entry: fitting(kind, entry), line: row.number })))
     } catch (error) {
       if (!(error instanceof Rejection)) throw error
       rejected.push(

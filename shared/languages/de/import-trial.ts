@@ -62,6 +62,10 @@ export const questions: Words['questions'] = {
       `Mit mehreren Zeilen und einem Betrag: ${counted(n, 'Auftrag', 'Aufträge')}. Wofür gilt der Betrag?`,
     answers: { row: 'Für jede Zeile', order: 'Für den ganzen Auftrag: Seine Tickets teilen ihn' },
   },
+  discounted: {
+    ask: n => `Mit Preis und Rabatt: ${rows(n)}. Was hat der Gast bezahlt?`,
+    answers: { less: 'Den Preis abzüglich Rabatt', included: 'Den Preis: Der Rabatt ist schon abgezogen' },
+  },
   'as-above': {
     ask: n => `Mit leeren Zellen, wo die Zeile darüber Auftrag oder Vorstellung nennt: ${rows(n)}.`,
     answers: { above: 'Es gilt die Zeile darüber', alone: 'Sie stehen für sich' },
@@ -247,7 +251,7 @@ export const rejected: Words['rejected'] = {
   'no-time': value => `„${value}“ hat keine Uhrzeit oder mehr als eine.`,
   date: value => (value ? `„${value}“ ist kein vollständiges Datum.` : 'Sie hat kein Datum.'),
   run: name =>
-    `„${name}“ ist eine Serie. Geben Sie jeder Vorstellung eine Zeile, oder legen Sie die Serie unter Veranstaltungen an.`,
+    `„${name}“ ist eine Serie von über 100 Tagen. Geben Sie jeder Vorstellung eine Zeile, oder legen Sie die Serie unter Veranstaltungen an.`,
   weekday: value => `In „${value}“ passt der Wochentag nicht zum Datum.`,
   'time-order': value => `„${value}“ liegt auf der falschen Seite des Beginns.`,
   'no-balance': () =>

@@ -52,6 +52,10 @@ export const questions: Questions = {
     ask: n => `With several rows and one sum: ${counted(n, 'order')}. What is the sum for?`,
     answers: { row: 'For each row', order: 'For the whole order: its tickets share it' },
   },
+  discounted: {
+    ask: n => `With a price and a discount: ${rows(n)}. What has the guest paid?`,
+    answers: { less: 'The price less the discount', included: 'The price: the discount is off it already' },
+  },
   'as-above': {
     ask: n => `With empty cells where the row above has its order or performance: ${rows(n)}.`,
     answers: { above: 'They are as the row above', alone: 'They stand alone' },
@@ -226,7 +230,8 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
   'no-code': () => 'It has no code.',
   'no-time': value => `“${value}” has no time of day, or more than one.`,
   date: value => (value ? `“${value}” is no whole date.` : 'It has no date.'),
-  run: name => `“${name}” is a run. Give each performance a row, or make the run under Events.`,
+  run: name =>
+    `“${name}” is a run of more than 100 days. Give each performance a row, or make the run under Events.`,
   weekday: value => `In “${value}”, the weekday does not fit the date.`,
   'time-order': value => `“${value}” lies on the wrong side of the start.`,
   'no-balance': () => 'Its balance is empty. Type what is left on the card, also if that is 0.',

@@ -6,12 +6,12 @@ import type { Reading } from '../reading'
 import { columnsOf, type Matched, withCells } from './columns'
 import { withOrderSumsShared } from './order-sums'
 import { withDatesApart, withTitles } from './performances'
-import { withOneTimeEach } from './times'
+import { withOneDayEach, withOneTimeEach } from './times'
 
 /** People lay a sheet out for the eye. The readers need rows that each say everything by themselves. */
 export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[], reading: Reading): Matched {
   const table = withNotesNamed(kind, given)
-  if (kind === 'events') return withOneTimeEach(filledDown(table, reading, ofProduction))
+  if (kind === 'events') return withOneTimeEach(withOneDayEach(filledDown(table, reading, ofProduction)))
   if (kind !== 'tickets') return table
   const dated = withDatesApart(withTitles(table, titles, reading))
   const ordered = columnsOf(dated, ...performance).length > 0 ? filledDown(dated, reading, ofOrder) : dated

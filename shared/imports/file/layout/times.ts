@@ -1,4 +1,5 @@
-import { timeIn } from '../dates'
+import type { Line } from '../../../files/sheet'
+import { isDate, timeIn } from '../dates'
 import { columnsOf, type Matched, withCells, withColumn } from './columns'
 
 /** `8-10pm` as its start and its end. Any other text is a start. */
@@ -15,11 +16,43 @@ function spanIn(text: string): { start: string; end?: string } {
 /** A row with several times, in one cell or in columns such as `Matinee` and `Evening`, is a performance for each. */
 export function withOneTimeEach(table: Matched): Matched {
   const columns = columnsOf(table, 'time')
-  const rows = table.rows.flatMap(row => {
-    const texts = columns.flatMap(
-      n => row.cells[n]?.split(/ ?[&+;,/\n] ?(?=\d{3}|\d\d?[^\d\s]|\d\d? ?[ap])| (?:and|und) /) ?? [],
+  const textsIn = ({ cells }: Line) =>
+    columns.flatMap(
+      n => cells[n]?.split(/ ?[&+;,/\n] ?(?=\d{3}|\d\d?[^\d\s]|\d\d? ?[apU])| (?:and|und) /) ?? [],
     )
-    const spans = [...new Set(texts)].filter(Boolean).map(spanIn)
+  return spread(table, row => [...new Set(textsIn(row))].filter(Boolean).map(spanIn), columns)
+}
+
+/** `5, 6 & 7 March` as its days, and `Fri 5 - Sat 6 March` as its first and its last. */
+function daysIn(cell: string): { start: string; end?: string }[] {
+  const whole = (day: string, last: string) =>
+    isDate(day) && !/^\D*\d\d?\D{0,2}$/.test(day)
+      ? day
+      : day + last.replace(/^\D*\d\d?(st|nd|rd|th|\.(?= ))?/, '')
+  const [from = '', to = '', more] = cell.split(
+    / [-–] |(?<=^\D*\d\d?\D{0,2})[-–](?=\D*\d\d?\D{0,2} )| (?:to|bis) /,
+  )
+  if (!isDate(cell) && !more && isDate(to) && isDate(whole(from, to)))
+    return [{ start: whole(from, to), end: to }]
+  const listed = cell.split(/(?<=\d\D{0,2}) ?(?:[,&+]| and | und ) ?(?!\d{4}| )/)
+  const days = listed.map(day => whole(day, listed.at(-1) ?? ''))
+  return (!isDate(cell) && days.every(isDate) ? days : [cell]).map(start => ({ start }))
+}
+
+/** A row that lists several days is a row for each. */
+export function withOneDayEach(table: Matched): Matched {
+  const [at = -1] = columnsOf(table, 'start')
+  return spread(table, row => (row.cells[at] ? daysIn(row.cells[at]) : []), [at])
+}
+
+/** Makes a row of each span that a row has in these columns. */
+function spread(
+  table: Matched,
+  spansIn: (row: Line) => { start: string; end?: string }[],
+  columns: number[],
+): Matched {
+  const rows = table.rows.flatMap(row => {
+    const spans = spansIn(row)
     if (spans.length === 0) return { row, end: '' }
     // The old system's number can stand for only one of them.
     const emptied = [...columns, ...(spans.length > 1 ? columnsOf(table, 'oldId') : [])]

@@ -35,6 +35,7 @@ function groupsIn(cell: string): string[] {
   let area = ''
   return cell
     .replace(/(?<=\d) ?\(\D*\)/g, '')
+    .replace(/\b((?:seats?|platz) [\d ,&-]*\d),? ((?:row|reihe) \w+)$/i, '$2, $1')
     .replace(/(?<=\d) (?:to|thru|bis) (?=[a-z]{0,2} ?\d)/gi, '-')
     .replace(/(?<=\b([a-z]{1,2})\d+) (?=\1\d)/gi, ', ')
     .split(betweenRows)
@@ -74,6 +75,7 @@ export function seatsSaid(row: Row<'tickets'>): SeatSaid[] {
   const [area = '', label, cell] = [row.text('area'), row.text('row'), row.all('seat').at(-1)].map(text =>
     text?.replace(/^(\d+)\.0$/, '$1'),
   )
+  if (cell && /^(whole )?(rows?|reihe) \p{L}{1,2}$/iu.test(cell)) throw new Rejection('no-seat', cell)
   if (!cell || !/\d/.test(cell)) return []
   if (isMadeDate(cell)) throw new Rejection('spoiled', cell)
   const last = row.text('lastSeat')?.replace(/\.0$/, '')
@@ -143,7 +145,10 @@ export function seatOnPlan(reading: Reading, all: readonly HouseArea[], said: Se
     seatsLike(house, named(box), { ...said, row: '' }),
   )
   if (inBox) return inBox
-  let areas = named(said.area)
+  const begun = seated.filter(
+    ({ name }) => joined(said.area).length > 2 && joined(name).startsWith(joined(said.area)),
+  )
+  let areas = named(said.area).length > 0 || begun.length !== 1 ? named(said.area) : begun
   // What is left before the last seat may be further seats, which must not pass for a section.
   if (areas.length === 0 && /^\p{L}{1,2} \d|\d \p{L}{1,2} \d|\d \d/u.test(said.area))
     throw new Rejection('no-seat', seatText(said))
@@ -155,7 +160,11 @@ export function seatOnPlan(reading: Reading, all: readonly HouseArea[], said: Se
     const { answer } = reading.askAbout('area', seatText(said), question)
     areas = seated.filter(({ areaId }) => areaId === answer)
   }
-  const [found, other] = seatsLike(house, areas.length > 0 ? areas : seated, said)
+  const like = (own: SeatSaid) => seatsLike(house, areas.length > 0 ? areas : seated, own)
+  // `4B` is seat 4 of row B, unless the plan has such a seat.
+  const [, seat = '', letters = ''] = /^(\d+)(\p{L}{1,2})$/u.exec(said.row ? '' : said.seat) ?? []
+  const [found, other] =
+    like(said).length === 0 && letters ? like({ ...said, row: letters, seat }) : like(said)
   if (found && !other) return found
 
   const rows = seated.flatMap(area =>

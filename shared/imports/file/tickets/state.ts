@@ -3,6 +3,7 @@ import type { Entry } from '../../entries'
 import { isDate } from '../dates'
 import type { Reading } from '../reading'
 import { flagIn, minorIn, type Row } from '../row'
+import { discountOf } from './sums'
 
 type State = Entry<'tickets'>['state']
 
@@ -14,11 +15,11 @@ const words: [State, RegExp][] = [
   ],
   [
     'unpaid',
-    /pending|unpaid|not(yet)?paid|awaiting|tobepaid|^topay|pay(on|at)(the)?(door|night|day|collection|arrival)|incomplete|reserv|^open$|^offen$|unbezahlt|nichtbezahlt|ausstehend/,
+    /pending|unpaid|not(yet)?paid|awaiting|tobepaid|^topay|pay(on|at)(the)?(door|night|day|collection|arrival)|incomplete|reserv|^(open|held|onhold|option|(rechnung)?offen)$|unbezahlt|nichtbezahlt|ausstehend/,
   ],
   [
     'paid',
-    /paid|sold|^active$|acquired|attending|check(ed)?in|complete|valid|confirmed|issued|^used$|^ok$|bezahlt|verkauft|gultig/,
+    /paid|sold|^active$|acquired|attending|check(ed)?in|complete|valid|confirmed|issued|^(used|collected|printed|scanned|noshow|comp|abgeholt)$|^ok$|bezahlt|verkauft|gultig/,
   ],
 ]
 
@@ -61,7 +62,10 @@ export function stateOf(row: Row<'tickets'>, reading: Reading): State {
     field => minorIn(row.text(field) ?? '', row.currency(row.text(field))),
   )
   const example = row.text('order') ?? row.text('name') ?? ''
-  const isShort = paid !== undefined && paid < (total ?? price ?? 0) && !row.text('refunded')
+  const isShort =
+    paid !== undefined &&
+    paid < (total ?? (price ?? 0) - discountOf(row, row.currency(row.text('price')), reading)) &&
+    !row.text('refunded')
   if (said.includes('unpaid')) return paid && isShort ? reading.ask('part-paid', example) : 'unpaid'
   if (said.length === 0 && row.has('isPaid') && !row.text('isPaid') && (total ?? price) !== 0)
     return reading.ask('unticked', example)

@@ -7,6 +7,17 @@ type TicketRow = Row<'tickets'>
 const currencyOf = (row: TicketRow, usual?: string) =>
   row.currency(row.text('price') ?? row.text('total') ?? row.text('paidSum'), usual)
 
+const discounts = new WeakMap<TicketRow, number>()
+
+/** What a row's price must be lowered by. Only the manager knows whether it is the price before the discount. */
+export function discountOf(row: TicketRow, currency: string, reading: Reading): number {
+  const minor = (row.reversed(['discount']) ?? row).minor('discount', currency)
+  if (!minor) return 0
+  const example = `${row.text('price')} − ${row.text('discount')}`
+  if (!discounts.has(row)) discounts.set(row, reading.ask('discounted', example) === 'less' ? minor : 0)
+  return discounts.get(row) ?? 0
+}
+
 /** Whether a file's prices, divided by the tickets of their rows, come to fewer different ones. */
 function looksLikeTotals(rows: readonly TicketRow[]): boolean {
   const [whole, divided] = [new Set<number>(), new Set<number>()]
@@ -42,6 +53,7 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
       price === undefined || (tickets !== 1 && total !== undefined)
         ? (total ?? 0)
         : price * (tickets > 1 && price > 0 && !isForEach(row, tickets) ? 1 : tickets)
-    return { minor: Math.max(0, paid - refunded), currency }
+    const offMinor = paid === total && tickets !== 1 ? 0 : discountOf(row, currency, reading)
+    return { minor: Math.max(0, paid - offMinor - refunded), currency }
   }
 }

@@ -18,6 +18,9 @@ it.each([
   ['Circle, Row A, Seats 1-2', ['Circle A 1', 'Circle A 2']],
   ['F12-14', ['Stalls F 12', 'Stalls F 13', 'Stalls F 14']],
   ['F1 to F3', ['Stalls F 1', 'Stalls F 2', 'Stalls F 3']],
+  ['4F', ['Stalls F 4']],
+  ['Seat 5, Row F', ['Stalls F 5']],
+  ['CIRC A02', ['Circle A 2']],
   ['F5 F6', ['Stalls F 5', 'Stalls F 6']],
   ['Row F 1,2', ['Stalls F 1', 'Stalls F 2']],
   ['F1-2, 7', ['Stalls F 1', 'Stalls F 2', 'Stalls F 7']],
@@ -34,6 +37,7 @@ it('asks for a row that is unknown or in two sections, and notices a seat that b
   expect(withSeat('Z 2', { 'row:z': 'Stalls/f' }).seats).toEqual(['Stalls F 2'])
   expect(withSeat('Z 99', { 'row:z': 'Stalls/f' }).reasons).toEqual(['2 no-seat'])
   expect(withSeat('A2 or F3').reasons).toEqual(['2 no-seat'])
+  expect(withSeat('Row F').reasons).toEqual(['2 no-seat'])
   expect(withSeat('03-Dec').reasons).toEqual(['2 spoiled'])
 })
 
@@ -274,4 +278,15 @@ it.each([
 ])('reads “%s: %s” as %s', (heading, cell, state) => {
   const { entries, asked } = read([`Event,Seat,Price,${heading}`, `Salt Road,F1,20,${cell}`])
   expect(Object.values(asked).includes('open') ? 'open' : entries[0]?.state).toBe(state)
+})
+
+it('asks whether a discount is off the price, and counts the tickets of “2 x Adult, 1 x Child”', () => {
+  const lines = ['Event,Seat,Price,Discount,Total paid', 'Salt Road,F1,20,5,16']
+  expect(read(lines).asked).toMatchObject({ discounted: 'open' })
+  expect(read(lines, { discounted: 'less' }).entries).toMatchObject([
+    { state: 'paid', tickets: [{ priceMinor: 15_00 }] },
+  ])
+  expect(
+    read(['Name,Event,Tickets,Total', 'Ann,Loud Night,"2 x Adult, 1 x Child",60']).entries[0]?.tickets,
+  ).toHaveLength(3)
 })

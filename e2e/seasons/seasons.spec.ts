@@ -201,9 +201,16 @@ test('a manager makes next season’s package and renews, and a cashier takes th
   await expect(page.getByRole('button', { name: /^Cash, exact/ })).toContainText('€35.00')
   await page.keyboard.press('Enter')
   await expect(page.getByRole('button', { name: /Donation: €5.00/ })).toBeVisible()
-  await page.getByRole('textbox', { name: /Cash received/ }).click()
-  for (const key of ['9', '0', 'Control+d', '4', '0', 'Control+d']) await page.keyboard.press(key)
-  await expect(page.getByRole('button', { name: /Donation: €10.00/ })).toBeVisible()
+  const donationAfter = async (keys: string[], sum: string) => {
+    await page.getByRole('textbox', { name: /Cash received/ }).click()
+    for (const key of keys) await page.keyboard.press(key)
+    await expect(page.getByRole('button', { name: `Donation: ${sum}` })).toBeVisible()
+  }
+  await donationAfter(['Control+d', '7', 'Enter'], '€7.00')
+  await donationAfter([...'90', 'Control+d'], '€60.00')
+  // Cash that leaves no change takes the kept change back, and leaves the sum that the guest has named.
+  await donationAfter([...'35', 'Control+d', 'Enter'], '€7.00')
+  await donationAfter([...'90', 'Control+d', ...'40', 'Control+d'], '€10.00')
   await scan(page, 'RAFFLE-50')
   await expect(page.getByText(/Gift card.*50/).first()).toBeVisible()
   await expect(page.getByRole('textbox', { name: /Gift card code/ })).toBeHidden()

@@ -62,7 +62,8 @@ export function DateTimeField({
         if (!isStart && commonText.nowWords.includes(typed.trim().toLowerCase())) return now()
         if (waitsForDay && isTimeAlone(typed)) return withClockTime(typed, true)
         const last = keepsNearDay && isTimeAlone(typed) ? near : lastRead.current || near
-        const known = keepsNearTime ? last.slice(0, 10) + near.slice(10) : last
+        const usualTime = keepsNearTime ? near.slice(10) : isEnd && last ? 'T23:59' : last.slice(10)
+        const known = last.slice(0, 10) + usualTime
         const text = withClockTime(typed, known !== '')
         // A day from the calendar stands in the field too, until its time is added.
         if (questionAbout(text, now(), isStart && known === '')) return text

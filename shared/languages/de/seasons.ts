@@ -163,6 +163,7 @@ export const seasonsText: Catalogue['seasonsText'] = {
       `Offene Reservierungen bis ${when} halten, und für alle reservieren, die noch keine hatten oder die Frist versäumt haben? Nur diese erhalten eine E-Mail.`,
     askEarlier: when =>
       `Die offenen Reservierungen auf ${when} verkürzen? Die Abonnenten erhalten keine E-Mail; bitte sagen Sie es ihnen.`,
+    setDeadline: 'Diese Frist setzen',
     noneMore: 'Es wurden keine weiteren Plätze reserviert.',
     answers: { yes: 'Reservieren und schreiben', no: 'Noch nicht' },
     done: (held, owners) =>

@@ -156,6 +156,7 @@ export const seasonsText = {
       `Keep the open reservations until ${when}, and reserve for those who have had none or missed the deadline? Only these get an e-mail.`,
     askEarlier: (when: string) =>
       `Shorten the open reservations to ${when}? Their owners get no e-mail, so you must tell them.`,
+    setDeadline: 'Set this deadline',
     noneMore: 'No further seats were reserved.',
     answers: { yes: 'Reserve and write', no: 'Not yet' },
     done: (held: number, owners: number) =>

@@ -8,7 +8,7 @@ import { type Order, type Payment, type TicketLine, ticketsMinor } from '#shared
 import { goodsMinor, keptLines, nameOn } from '#shared/orders/order-rules'
 import { hasValidTickets, stateOf } from '#shared/orders/order-states'
 import { rateOn, taxesIn, taxOn } from '#shared/orders/taxes'
-import { seasonTicketOf, seasonTicketsIn, seatName, usualSeatOf } from '#shared/seasons/card'
+import { inListOrder, seasonTicketOf, seasonTicketsIn, seatName, usualSeatOf } from '#shared/seasons/card'
 import { handedMinor, movedMinor } from '#shared/selling/cash'
 import { issuerOf, type PaperHouse } from './house'
 import { whereabouts } from './places'
@@ -208,7 +208,7 @@ function itemsOf(order: Order, house: PaperHouse): Item[] {
   const whole = [...kept].filter(
     line => !hasSeveralRates && seasonTicketOf([...kept], line).length === line.season?.dates,
   )
-  for (const line of order.lines.filter(own => !whole.includes(own))) {
+  for (const line of inListOrder(order.lines).filter(own => !whole.includes(own))) {
     const { eventId, ticketType, priceType, priceMinor } = line
     const kind = [
       eventId,

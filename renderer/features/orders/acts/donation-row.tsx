@@ -31,33 +31,48 @@ export function DonationRow({ currency, dueMinor, donationMinor, onDonation }: D
   const isUsual = (minor: number | undefined) =>
     minor !== undefined && (minor === donationMinor || !isOddChange(minor, currency))
   const field = useRef<HTMLDivElement>(null)
-  /** The cash whose change was kept. */
-  const [cashMinor, setCash] = useState<number>()
+  /** The part of the donation that is change, and the cash that it is left of. */
+  const [kept, setKept] = useState<{ changeMinor: number; cashMinor: number }>()
+  /** Cash that was typed, and left no change. */
+  const [short, setShort] = useState('')
   /** The donation to which Esc returns. */
   const before = useRef(0)
   /** A usual sum counts at once, so that the next key or click can take the money. */
   function type(sum: string) {
     setTyped(sum)
+    setKept(undefined)
     const minor = typedDonation(sum.trim(), currency)
     onDonation(minor && !isOddChange(minor, currency) ? minor : 0)
   }
-  function take(minor: number, correct = () => setTyped('')) {
+  function take(minor: number) {
     setTyped(undefined)
     unlessDoubtful(
       !isUsual(minor) && text.largeDonation(formatMoney(minor, currency)),
       () => onDonation(minor),
-      correct,
+      () => setTyped(''),
     )
   }
+  /** As at the counter, a sum that the guest has named stays, and other cash replaces the change that was kept. */
   function begin() {
-    if (typed === undefined) before.current = donationMinor
-    const changeMinor = (typedMinor(useDesk.getState().typed, currency) ?? 0) - dueMinor
-    // Cash that differs from the last replaces the change that was kept of that.
-    setCash(changeMinor > 0 ? dueMinor + changeMinor : undefined)
-    if (changeMinor > 0) {
-      clearDigits()
-      take(changeMinor, clearDigits)
-    } else setTyped(donationMinor > 0 ? amountText(donationMinor, currency) : '')
+    const cash = useDesk.getState().typed
+    const cashMinor = typedMinor(cash, currency) ?? 0
+    const namedMinor = donationMinor - (cash === '' ? 0 : (kept?.changeMinor ?? 0))
+    const changeMinor = cashMinor - dueMinor - namedMinor
+    if (typed === undefined) before.current = namedMinor
+    if (cash !== '') setKept(undefined)
+    setShort(changeMinor > 0 ? '' : cash)
+    clearDigits()
+    onDonation(namedMinor)
+    if (changeMinor <= 0) return setTyped(namedMinor > 0 ? amountText(namedMinor, currency) : '')
+    setTyped(undefined)
+    unlessDoubtful(
+      isOddChange(changeMinor, currency) && text.largeDonation(formatMoney(changeMinor, currency)),
+      () => {
+        setKept({ changeMinor, cashMinor })
+        onDonation(namedMinor + changeMinor)
+      },
+      clearDigits,
+    )
   }
   usePageKeys({ 'Ctrl+D': takesDonations && begin }, { keepsFocus: true })
   if (!takesDonations) return null
@@ -73,9 +88,9 @@ export function DonationRow({ currency, dueMinor, donationMinor, onDonation }: D
         >
           {donationMinor > 0 ? `${text.donation}: ${formatMoney(donationMinor, currency)}` : text.donation}
         </Button>
-        {cashMinor !== undefined && donationMinor > 0 && cashMinor !== dueMinor + donationMinor && (
+        {kept && kept.cashMinor !== dueMinor + donationMinor && (
           <p role="alert" className="text-label text-warn">
-            {text.changeStale(formatMoney(cashMinor, currency))}
+            {text.changeStale(formatMoney(kept.cashMinor, currency))}
           </p>
         )}
       </>
@@ -87,6 +102,8 @@ export function DonationRow({ currency, dueMinor, donationMinor, onDonation }: D
         label={text.donation}
         currency={currency}
         autoFocus
+        onFocus={({ target }) => target.select()}
+        hint={short && text.noChange(short)}
         value={typed}
         error={typedNow === undefined ? text.noDonation : undefined}
         onValue={type}

@@ -1,11 +1,12 @@
 import { useState } from 'react'
 import { navigate } from 'wouter/use-hash-location'
 import { isRefusal } from '#shared/contract/refusals'
+import { isSameName } from '#shared/events/house-lists'
 import { atPrice, withPartyShares } from '#shared/events/price-terms'
 import { depositedMinor } from '#shared/orders/deposits'
 import type { TicketLine } from '#shared/orders/order'
 import { keptLines, withLinesInstead, withoutLines } from '#shared/orders/order-rules'
-import { restOfSeasonTickets, seasonTicketOf, seasonTicketsIn } from '#shared/seasons/card'
+import { restOfSeasonTickets, seasonTicketOf, seasonTicketsIn, usualSeatOf } from '#shared/seasons/card'
 import { atPackagePrice, pricesFor } from '#shared/seasons/retyped'
 import { useSupervisor } from '../../../stores/approvals'
 import { terminal } from '../../../transport'
@@ -137,8 +138,13 @@ function SeasonPriceForm(props: ActFormProps) {
       : []
   })
   if (!answer) return state.status === 'failed' ? <FailureCallout state={state} /> : <KeysWait />
+  const { season, ticketName = '' } =
+    usualSeatOf(tickets.find(dates => pricesOf(dates).length === 0) ?? []) ?? {}
+  const { prices } = answer.packages.find(({ packageId }) => packageId === season?.packageId) ?? {}
+  const lacksZone = prices?.every(({ zone }) => !isSameName(zone, ticketName))
+  const why = lacksZone ? ordersText.noSeasonPrice(named(ticketName)) : ordersText.seasonPrice
   if (offered.length === 0 || props.chosen.some(line => !line.season))
-    return <Refused {...props} title={ordersText.acts.price} why={ordersText.seasonPrice} />
+    return <Refused {...props} title={ordersText.acts.price} why={why} />
   return <RetypeForm {...props} {...{ chosen, offered }} what={basketText.seasonTickets(tickets.length)} />
 }
 

@@ -76,6 +76,9 @@ export function TicketsCard({ order, choice }: { order: Order; choice: Choice })
                 key={`${ticketKey(line)} ${n}`}
                 line={line}
                 gone={gone}
+                isOfExchange={
+                  order.exchanges?.some(({ to }) => to.some(place => isSamePlace(place, line))) ?? false
+                }
                 onPaper={gone ? undefined : seatOnPaper(order, line)}
                 currency={order.currency}
                 hasBoxes={hasBoxes}
@@ -102,6 +105,7 @@ function TicketRow({
   currency,
   hasBoxes,
   isScanned,
+  isOfExchange,
   digit = 10,
   chosen,
   onToggle,
@@ -113,6 +117,8 @@ function TicketRow({
   currency: string
   hasBoxes: boolean
   isScanned: boolean
+  /** The guest chose this place, so it stands in for no other. */
+  isOfExchange: boolean
   /** The key that ticks it. */
   digit?: number
   chosen?: boolean
@@ -122,11 +128,11 @@ function TicketRow({
   const title = placeLabel === areaName ? ticketName : placeLabel
   const own = ownSeatOn(line)
   const about = [
+    !isOfExchange && seatName(own) !== seatName(line) && ordersText.insteadOf(placeWords(own)),
     seasonNameOf(line),
     named(areaName),
     line.door && ordersText.door(line.door),
     onPaper ? ordersText.onPaper(placeWords(onPaper)) : title !== ticketName && named(ticketName),
-    seatName(own) !== seatName(line) && ordersText.insteadOf(placeWords(own)),
   ]
   const Row = onToggle ? 'label' : 'div'
   return (

@@ -87,7 +87,7 @@ export function RenewalCard({
             {text.begin}
           </Button>
         </div>
-        <Doubt answers={text.answers} />
+        <Doubt answers={{ ...text.answers, ...(ask !== text.ask && { yes: text.setDeadline }) }} />
         <FailureCallout state={renew.state} />
         {done && (
           <>

@@ -1,6 +1,6 @@
 import { sellingNow } from '../../../stores/use-selling'
 import { addsGoods, type Tool, useBasketTool } from '../../../till/basket-tool'
-import { currentBill, useTill } from '../../../till/page-till'
+import { currentBill, useExchange, useTill } from '../../../till/page-till'
 import { isTillInUse } from '../../../till/till-store'
 import { showPanel, useTender } from '../tender/tender-store'
 
@@ -29,4 +29,9 @@ useTender.subscribe(({ panel }, before) => {
 useTill.subscribe((now, before) => {
   if (useBasketTool.getState().tool === 'recall' && isTillInUse(now) && !isTillInUse(before)) closeTool()
   if (now.sale.step !== before.sale.step || now.lastSale?.orderId !== before.lastSale?.orderId) closeTool()
+})
+
+// A form that was left open must not add to an exchange what its sum leaves out.
+useExchange.subscribe(({ exchange }, before) => {
+  if (exchange && !before.exchange) closeTool()
 })

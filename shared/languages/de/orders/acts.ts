@@ -119,6 +119,8 @@ export const actsText = {
     `Das Abo hat dann weniger Termine als vereinbart.${minor > 0 ? ` Die anderen behalten ihre Ersparnis von ${formatMoney(minor, currency)}. Um davon etwas einzubehalten, senken Sie den Betrag.` : ''}`,
   donationRemoved: 'Die Spende ist herausgenommen.',
   wholeSeasonTicket: 'Ein Abo bleibt ganz. Wählen Sie alle seine Termine, oder keinen.',
+  noSeasonPrice: zone =>
+    `Das Abo hat keinen Preis für ${zone}. Die Leitung ergänzt ihn unter Verwalten → Abos.`,
   seasonPrice:
     'Für diese Auswahl gibt es keinen Abopreis. Wählen Sie ein Abo nach dem anderen. Eines mit weniger oder mehr Terminen, als das Angebot jetzt hat, behält seinen Preis.',
   termsBroken: (minor, currency) =>

@@ -120,6 +120,8 @@ export const actsText = {
     `The season ticket then has fewer dates than its package.${minor > 0 ? ` The other dates still cost ${formatMoney(minor, currency)} less than single tickets. To charge for that, lower the amount.` : ''}`,
   donationRemoved: 'The donation is taken off.',
   wholeSeasonTicket: 'A season ticket stays whole. Choose all its dates, or none.',
+  noSeasonPrice: (zone: string) =>
+    `The package has no price for ${zone}. A manager adds one under Manage → Packages.`,
   seasonPrice:
     'The package has no price for all that is chosen. Choose one season ticket at a time. One with fewer or more dates than its package has now keeps its price.',
   termsBroken: (minor: number, currency: string) =>

@@ -11,6 +11,8 @@ export const brought = z.looseObject({
   oldId: z.string().optional(),
   /** For a performance: the file's name for its production. */
   production: z.string().optional(),
+  /** For a performance: the import that gave it its first prices, when it was a draft. */
+  pricedIn: id.optional(),
   /** The fields that the import changed, as they were; `null` for those that were absent. Absent if it made the record. */
   before: z.record(z.string(), z.unknown()).optional(),
 })

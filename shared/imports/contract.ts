@@ -16,6 +16,7 @@ const fate = z.enum([
   'namesake',
   'same-number',
   'joins',
+  'shares-code',
   'changed',
   'replaces',
   'final',

@@ -28,6 +28,8 @@ const customer = z.strictObject({
   namesakes: z.number().int().min(1).optional(),
 })
 
+export const otherPricesAtMost = 12
+
 /** The area of a performance that an import makes without a plan. */
 export const floorId = 'floor'
 
@@ -52,8 +54,8 @@ const event = z.strictObject({
   priceMinor: priceMinor.optional(),
   /** Beside it, such as a child's. */
   otherPrices: z
-    .array(z.strictObject({ name: z.string().min(1).max(40), priceMinor }))
-    .max(7)
+    .array(z.strictObject({ name: z.string().min(1).max(80), priceMinor }))
+    .max(otherPricesAtMost)
     .optional(),
   isOnSale: z.boolean(),
   isCancelled,
@@ -109,6 +111,8 @@ const sold = z.strictObject({
         areaId: id.optional(),
         slot: z.number().int().min(0).max(999_999).optional(),
         code: z.string().min(1).max(400).optional(),
+        /** Instead of the row's. */
+        priceName: z.string().min(1).max(80).optional(),
         priceMinor,
       }),
     )

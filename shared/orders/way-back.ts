@@ -1,3 +1,4 @@
+import { isElsewhere, withAgencyMinor } from './elsewhere'
 import type { Order, Payment, Refund } from './order'
 
 /** How money goes back. A gift card is credited. */
@@ -59,4 +60,26 @@ export function dueFor(order: Pick<Order, 'payments' | 'refunds'>, payment: Paym
     const isWithin = fromMinor >= 0 && fromMinor + own.amountMinor <= payment.amountMinor
     return own.status === 'due' && (payments.length === 1 || isWithin)
   })
+}
+
+/** An agency refunds as much of `dueMinor` as it has. The rest was paid here, and goes back the way it came. */
+export function throughAgency(order: Pick<Order, 'payments' | 'refunds'>, dueMinor: number) {
+  const amountMinor = Math.min(dueMinor, withAgencyMinor(order) || dueMinor)
+  const here = {
+    payments: order.payments.filter(own => !isElsewhere(own)),
+    refunds: order.refunds.filter(own => !isElsewhere(own)),
+  }
+  const rest = amountMinor < dueMinor ? waysBack(here, dueMinor - amountMinor) : []
+  return [{ to: { method: 'agency' } as const, amountMinor }, ...rest]
+}
+
+/** The due refunds that go the way `method`: all, or as many as an agency has the money for. */
+export function goingBy(
+  order: Pick<Order, 'payments' | 'refunds'>,
+  due: readonly Refund[],
+  method: string | undefined,
+): Refund[] {
+  if (method !== 'agency') return method ? [...due] : []
+  const upTo = (n: number) => due.slice(0, n + 1).reduce((all, own) => all + own.amountMinor, 0)
+  return due.filter((_, n) => n === 0 || upTo(n) <= withAgencyMinor(order))
 }

@@ -67,21 +67,37 @@ export async function partsOfNew(
   const { areas, compare } = await newAreas(options, event, step.areas)
   const types = step.ticketTypes.map((type, rank) => ticketTypeOf(eventId, type, rank))
   requireSells(types, areas)
-  const listed = await listedPrices(
-    options,
-    step.ticketTypes.flatMap(type => type.prices),
-  )
+  const priced = await partsOfPrices(options, eventId, step.ticketTypes)
   return {
-    compare: [present(keyspace.venue.key(venueId)), ...compare, ...listed.compare],
+    compare: [present(keyspace.venue.key(venueId)), ...compare, ...priced.compare],
     also: [
-      ...listed.also,
       ...areas.map(({ area }) => put(keyspace.area.key(eventId, area.areaId), keyspace.area.encode(area))),
-      ...types.map(type =>
-        put(keyspace.ticketType.key(eventId, type.type), keyspace.ticketType.encode(type)),
-      ),
+      ...priced.also,
       ...(await firstBlocks(options, by, { event, areas, blocksOf: step.blocksOf })),
     ],
     detail: { name: event.name, start: event.start, areas: areas.length, ticketTypes: types.length },
+  }
+}
+
+/** Writes an event's first ticket types, and lists their price types for the house. */
+export async function partsOfPrices(
+  options: Parameters<typeof listedPrices>[0],
+  eventId: string,
+  wanted: readonly NewTicketType[],
+) {
+  const { compare, also } = await listedPrices(
+    options,
+    wanted.flatMap(type => type.prices),
+  )
+  const types = wanted.map((type, rank) => ticketTypeOf(eventId, type, rank))
+  return {
+    compare,
+    also: [
+      ...also,
+      ...types.map(type =>
+        put(keyspace.ticketType.key(eventId, type.type), keyspace.ticketType.encode(type)),
+      ),
+    ],
   }
 }
 

@@ -29,6 +29,8 @@ const isPressing = ({ id }: Question) =>
     'other-day',
     'price-of',
     'no-price',
+    'short-codes',
+    'short-cards',
     'sum-of',
     'no-balance',
     'as-above',
@@ -37,7 +39,16 @@ const isPressing = ({ id }: Question) =>
   ].includes(id)
 
 const needsLook = (fate: Fate) =>
-  ['kept', 'unpaid-here', 'came-in', 'beyond-quota', 'replaces', 'joins', 'same-number'].includes(fate)
+  [
+    'kept',
+    'unpaid-here',
+    'came-in',
+    'beyond-quota',
+    'replaces',
+    'joins',
+    'same-number',
+    'shares-code',
+  ].includes(fate)
 
 interface TrialCardProps {
   understood: Understood

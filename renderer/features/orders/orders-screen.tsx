@@ -11,7 +11,9 @@ export function OrdersScreen() {
   return (
     <Switch>
       <Route path="/orders/:orderId/:code?">
-        {({ orderId, code }) => <OrderPage key={orderId} orderId={decodedPart(orderId)} code={code} />}
+        {({ orderId, code }) => (
+          <OrderPage key={orderId} orderId={decodedPart(orderId)} code={code && decodedPart(code)} />
+        )}
       </Route>
       <Route>
         <FindPage />

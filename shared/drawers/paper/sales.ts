@@ -32,7 +32,7 @@ export const noticedSections = ({ voids, invoices }: Section, { text, tally }: W
     ...tally(text.invoices, invoices ? [invoices] : []),
   ])
 
-/** What the money was for. It adds up to the payments less the refunds, of which gift cards bring no money. */
+/** What the money was for. It adds up to the payments less the refunds, of which gift cards and agencies move no money. */
 export function salesSections(figures: Section, writer: Writer): PaperSection[] {
   const { text, money, tally, total, ifAny } = writer
   const { tickets, goods, feesMinor, discountsMinor, heldMinor } = figures
@@ -41,6 +41,7 @@ export function salesSections(figures: Section, writer: Writer): PaperSection[] 
   const donations = goods.filter(({ kind }) => kind === 'donation')
   const gifts = figures.money.filter(({ method }) => method === 'gift')
   const [giftMinor, creditedMinor] = [amountOf(gifts), amountOf(gifts.filter(({ way }) => way === 'out'))]
+  const agencyMinor = amountOf(figures.money.filter(({ method }) => method === 'agency'))
   return section(text.sales, [
     ...tally(text.ticketsSold, sold(tickets)),
     ...tally(text.ticketsBack, back(tickets)),
@@ -60,7 +61,10 @@ export function salesSections(figures: Section, writer: Writer): PaperSection[] 
     total(text.balance, amountOf(figures.money)),
     ...ifAny(text.byGiftCard, creditedMinor - giftMinor),
     ...ifAny(text.ontoGiftCards, 0 - creditedMinor),
-    ...(gifts.length === 0 ? [] : [total(text.received, amountOf(figures.money) - giftMinor)]),
+    ...ifAny(text.byAgencies, 0 - agencyMinor),
+    ...(gifts.length === 0 && agencyMinor === 0
+      ? []
+      : [total(text.received, amountOf(figures.money) - giftMinor - agencyMinor)]),
     ...(heldMinor < 0 ? [{ label: text.heldLessNote, look: 'text' as const }] : []),
     ...(discountsMinor > 0 ? [{ label: text.discounts(money(discountsMinor)), look: 'text' as const }] : []),
   ])

@@ -60,6 +60,7 @@ export function linesOf(found: Entries, house: HouseTerms, words: Words, money: 
           own.order.buyer?.name,
           dated(performanceOf(own, house), timeZone),
           own.tickets.length > 1 && `${own.tickets.length} ×`,
+          [...new Set(own.tickets.flatMap(({ priceName }) => priceName ?? []))].join(', '),
           [...new Set(own.tickets.slice(0, 12).map((_, n) => placeText(own, n, house)))].join(', '),
           money(own.tickets[0]?.priceMinor ?? 0, own.currency),
           own.tickets[0]?.code && shortened(own.tickets[0].code),
@@ -108,7 +109,7 @@ export function linesWith(fate: Fate, { found, verdicts, house, words, money }: 
     .slice(0, listedAtMost)
     .map(([n, entry]) => {
       const [line, had] = [lineOf(entry), lineOf(here.get(n) ?? entry)]
-      return had === line ? line : `${line}\n${words.here(had)}`
+      return had === line ? line : `${line}\n${(fate === 'replaces' ? words.lost : words.here)(had)}`
     })
 }
 

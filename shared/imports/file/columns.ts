@@ -16,6 +16,7 @@ import {
   ticketHeadings,
   ticketNumberHeadings,
 } from './fields'
+import { flagIn } from './row'
 
 /** The field of each column; an empty text for one that is not read. */
 export type Match = (Field | '')[]
@@ -87,7 +88,7 @@ export function matchOf(table: Columns, kind: Kind): Match {
   }
   // `Performance` may be its name or its date.
   for (const [n, field] of match.entries())
-    if (field === (kind === 'events' ? 'name' : 'event') && share(n, isDay) > 0.6) match[n] = 'start'
+    if (field === (kind === 'events' ? 'name' : 'event') && share(n, isDate) > 0.6) match[n] = 'start'
   for (const [field, fits] of Object.entries(looks[kind] ?? {}) as [Field, (cell: string) => boolean][]) {
     // `Address` may be the e-mail's, and `Start` only a time.
     const misled = field === 'email' ? 'address' : field === 'time' ? 'start' : undefined
@@ -124,6 +125,7 @@ function refineCustomers(table: Columns, match: Match): void {
   const better: [Field, number][] = [
     ['firstName', find(heading => heading === 'initials')],
     ['name', find((heading, samples, n) => !hasName && !heading && !match[n] && samples.every(isName))],
+    ['post', find((heading, samples) => heading === 'post' && samples.every(flagIn))],
     // `Subscribed` may say when.
     ['newsletterAt', find((_, samples, n) => match[n] === 'newsletter' && samples.every(isDay))],
   ]

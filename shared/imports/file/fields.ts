@@ -33,7 +33,7 @@ const ofCustomers = {
   noEmail: /^((donot|dont|no)(emails?|newsletters?)|(email|newsletter)opt(ed)?out|unsubscribed)$/,
   noPost: /^((donot|dont|no)(mail|post)|post(al)?opt(ed)?out)$/,
   noCalls: /^((donot|dont|no)(calls?|phone)|(tele)?phoneopt(ed)?out)$/,
-  post: /^(post(al)?(marketing)?(consent|optin|marketing|permission|ok)|(programme|brochure|marketing|contact)bypost|(okto|can|may)post)$/,
+  post: /^(post(al)?(marketing)?(consent|optin|marketing|permission|ok)|(programme|brochure|marketing|contact)bypost|(okto|can|may)post|bypost)$/,
   postAt: /^postconsentdate$/,
   postSource: /^postconsentsource$/,
   telephone:
@@ -47,6 +47,7 @@ const ofCustomers = {
 }
 
 const ofCodes = {
+  notes: ofCustomers.notes,
   isActive: /^((is)?(active|enabled|valid)|aktiv|gultig)$/,
   isCancelled: /^((date)?(cancel+ed|void(ed)?|blocked|disabled)(on|at|date)?|storniert|gesperrt)$/,
 }
@@ -79,7 +80,7 @@ export const headingsOf = {
     capacity: /^(capacity|places|seats|kapazitat|platze)$/,
     price: /^((ticket|adult|full|standard)?prices?|adults?|full|standard|cost|preis|normalpreis|eintritt)$/,
     otherPrice:
-      /^(price|preis)?(child(ren)?|kids?|conc(ession)?s?|reduced|seniors?|students?|members?|under\d\ds?|kind(er)?|ermassigt(er)?)(price|preis)?$/,
+      /^(price|preis)?(child(ren)?|kids?|conc(ession)?s?|reduced|seniors?|students?|members?|under\d\ds?|kind(er)?|ermassigt(er)?)(price|preis)?$|^furtherprice./,
     currency: /^(currency|wahrung)$/,
     status: /^(status|state)$/,
   },
@@ -205,7 +206,7 @@ export const seatHeadings = /^(rows?|seats?(number)?|reihe|platz|sitz)$/
 
 /** A column with such a heading may say that its row no longer holds, or holds only in part. */
 export const tellingHeadings =
-  /^(in)?activ|enabled|disabled|cancel|void|blocked|refund|return|redeem|used|spent|^owe|owing|outstanding|balance|deposit|minimum|donot|optout|unsubscribed|deceased|storn|gesperrt|erstatt|eingelost|anzahlung/
+  /^(in)?activ|enabled|disabled|cancel|void|blocked|refund|return|redeem|used|spent|^owe|owing|outstanding|balance|deposit|minimum|percustomer|perperson|donot|optout|unsubscribed|deceased|storn|gesperrt|erstatt|eingelost|anzahlung/
 
 /** Of several columns for one of these fields, only the first that is filled is read. */
 export const singleFields: readonly Field[] = [

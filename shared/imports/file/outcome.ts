@@ -33,8 +33,9 @@ const worthOf = ({ tickets, state }: Entry<'tickets'>) =>
 export function totalOf({ found }: Understood, { fates }: Verdicts): Record<string, number> | undefined {
   if (found.kind !== 'gift-cards' && found.kind !== 'tickets') return undefined
   const total: Record<string, number> = {}
+  // A gift card that the house has with another balance adds nothing.
   for (const [n, entry] of found.entries.entries())
-    if (fates[n] !== 'refused')
+    if (fates[n] !== 'refused' && !(found.kind === 'gift-cards' && fates[n] === 'kept'))
       total[entry.currency] =
         (total[entry.currency] ?? 0) +
         ('balanceMinor' in entry

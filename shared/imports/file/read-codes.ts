@@ -1,7 +1,7 @@
 import { joined } from '../../base/folded'
 import type { Entry } from '../entries'
 import { lastDayOf } from './dates'
-import { printedCodes } from './printed-codes'
+import { printedCodes, shortestScan } from './printed-codes'
 import { type Reading, Rejection } from './reading'
 import { minorIn, type Reader, type Row } from './row'
 
@@ -18,6 +18,9 @@ const stateOf = (row: CodeRow) => joined(row.text('status') ?? '')
 function isWithdrawn(row: CodeRow, reading: Reading): boolean {
   const about = row.text('status')
   if (row.isMarked('isCancelled') || row.flag('isActive') === false) return true
+  const [noted] =
+    /^(cancel+ed|refunded|void|lost|stolen|storniert|gesperrt)\b/i.exec(row.text('notes') ?? '') ?? []
+  if (noted && !about) return reading.askAbout('code-status', '', { about: noted }).answer === 'cancelled'
   const hasBalance = /[1-9]/.test(row.as<'gift-cards'>().text('balance') ?? '')
   const known = hasBalance ? [valid, partlyUsed] : [valid, partlyUsed, usedUp]
   if (!about || known.some(own => own.test(joined(about)))) return false
@@ -89,7 +92,8 @@ export const giftCardReader: Reader<'gift-cards', Entry<'gift-cards'>> = {
   dates: ['until'],
   sums: ['balance', 'value'],
   begin: (reading, column) =>
-    withCodes(reading, column('code'), (row: Row<'gift-cards'>) => {
+    withCodes(reading, column('code'), (row: Row<'gift-cards'>, code) => {
+      if (/^\d+$/.test(code) && code.length < shortestScan) reading.ask('short-cards', code)
       const currency = row.currency(row.text('balance') ?? row.text('value'))
       const [balanceMinor, until] = [balanceOf(row, currency, reading), endOf(row)]
       return row.flag('isTest') ? undefined : { balanceMinor, currency, until }

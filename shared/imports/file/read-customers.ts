@@ -146,7 +146,10 @@ function consentsIn(row: CustomerRow, reading: Reading, name: string): Customer[
       .map(cell => row.instant(cell, '00:00'))
       .sort()
       .at(-1)
-  const note = row.text('newsletterAt') ? undefined : row.all('notes').find(own => notedNo.test(folded(own)))
+  // The house's own export has each answer as the house has it, whatever the notes say.
+  const note = row.has('presentersSource')
+    ? undefined
+    : [...row.all('notes'), ...(/\(.*\)/.exec(name) ?? [])].find(own => notedNo.test(folded(own)))
   const isNotedNo = note !== undefined && reading.ask('noted-no', `${name}: ${note}`) === 'no'
   function answerTo(purpose: (typeof purposes)[number]) {
     const cell = row.text(purpose) ?? ''

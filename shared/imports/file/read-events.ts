@@ -155,12 +155,18 @@ function pricesIn(row: Row<'events'>, currency: string): Pick<Entry<'events'>, '
     /^([^/(]+)[/(] ?(?:conc\w*|erm\S*)?([^/()]+?)(?:conc\w*\.?|erm\S*?)?\)?$/i.exec(
       row.text('price') ?? '',
     ) ?? []
+  if (/^(tb[acd]|pwyc|offen|\?+)$/i.test(row.text('price') ?? '')) return {}
   const isPair = (minorOf(reduced) ?? Infinity) < (minorOf(full) ?? 0)
   const others = [...(isPair ? [{ heading: 'Concession', cell: reduced }] : []), ...row.headed('otherPrice')]
   const otherPrices = others.map(({ heading, cell }) => {
     const priceMinor = minorOf(cell)
     if (priceMinor === undefined) throw new Rejection('sum', cell)
-    return { name: heading.replace(/\s*[([].*|\b(price|preis)\b/gi, '').trim() || heading, priceMinor }
+    return {
+      name:
+        /^further price: (.+)/i.exec(heading)?.[1] ??
+        (heading.replace(/\s*[([].*|\b(price|preis)\b/gi, '').trim() || heading),
+      priceMinor,
+    }
   })
   return {
     priceMinor: isPair ? minorOf(full) : row.minor('price', currency),

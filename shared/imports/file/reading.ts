@@ -12,6 +12,7 @@ export const answersTo = {
   twice: ['once'],
   'same-code': ['once', 'each'],
   'short-codes': ['typed'],
+  'short-cards': ['key'],
   run: ['one', 'each'],
   'one-code': ['first'],
   'price-of': ['each', 'row'],

@@ -120,21 +120,26 @@ export class Row<K extends Kind> {
     return isNegative ? new Row(cells, this.headings, this.columns, this.reading, this.order) : undefined
   }
 
-  /** The number of its tickets: from one column, or from a column for each price. */
-  tickets(): number | undefined {
+  /** Its tickets by their prices: from a column for each, or from a cell such as `2 x Adult, 1 x Child`. */
+  party(): { priceName: string; count: number }[] {
     const row = this.as<'tickets'>()
-    const counts = row.all('people')
-    const odd = counts.find(cell => !/^\d+$/.test(cell))
-    if (odd) throw new Rejection('number', odd)
-    const parts = [
-      ...(row.text('quantity') ?? '').matchAll(
-        /(?:^|[,;+&] ?| and )(\d+) ?(?:[x×] ?)?\p{L}[\p{L} ]*?(?=$| ?[,;+&]| and )/gu,
-      ),
-    ]
-    // Such as `2 x Adult, 1 x Child`.
-    if (parts.length > 0 && parts.length === row.text('quantity')?.match(/\d+/g)?.length)
-      return sum(parts.map(([, n]) => Number(n)))
-    return row.count('quantity') ?? (counts.length > 0 ? sum(counts.map(Number)) : undefined)
+    const parts = row.text('quantity')?.split(/ ?[,;+&] ?| and /) ?? []
+    const named = parts.map(part => /^(\d+) ?(?:[x×] ?)?(\p{L}[\p{L} ]*)$/u.exec(part) ?? [])
+    if (parts.length > 0 && named.every(([whole]) => whole))
+      return named.map(([, count, priceName = '']) => ({ priceName, count: Number(count) }))
+    return row.headed('people').map(({ heading, cell }) => {
+      if (!/^\d+$/.test(cell)) throw new Rejection('number', cell)
+      return { priceName: heading.slice(0, 80), count: Number(cell) }
+    })
+  }
+
+  /** The number of its tickets. */
+  tickets(): number | undefined {
+    const [row, party] = [this.as<'tickets'>(), this.party()]
+    const counted = party.length > 0 ? sum(party.map(own => own.count)) : undefined
+    return counted !== undefined && /\p{L}/u.test(row.text('quantity') ?? '')
+      ? counted
+      : (row.count('quantity') ?? counted)
   }
 
   /** A day without a year gets the nearest year in which it is one of these days. */

@@ -72,5 +72,5 @@ const cleaned = (cell: string): string =>
         .replace(/(?!\n)[\p{Cc}\p{Zs}]+/gu, ' ')
         .trim()
         .replace(/^="(.*)"$|^'(?=[=+\-@\d])/, '$1')
-        .replace(/^(NULL|N\/A|#N\/A|n\/a|-+|–)$/, '')
+        .replace(/^(NULL|N\/A|#N\/A|n\/a|-+|–|"|〃|[Dd]itto)$/, '')
         .normalize()

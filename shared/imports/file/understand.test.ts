@@ -1,45 +1,12 @@
 import { strToU8, zipSync } from 'fflate'
 import { expect, it } from 'vitest'
-import { kinds } from '../entries'
-import type { HouseTerms } from '../house-terms'
+import { house, plan, read } from '../../testing/list-sheets'
 import { noVerdicts } from '../in-parts'
-import { kindOf, matchOf } from './columns'
+import { kindOf } from './columns'
 import { instantIn } from './dates'
 import { totalOf } from './outcome'
-import type { Answers } from './reading'
 import { openTable } from './table'
-import { understand } from './understand'
 import { csvOf } from './write'
-
-const plan = { hallId: 'main', layoutId: 'usual', version: 2 }
-const house: HouseTerms = {
-  timeZone: 'Europe/Berlin',
-  currency: 'EUR',
-  layouts: [{ hall: 'Main House', layout: 'Usual', plan, areas: [] }],
-  performances: [],
-  sections: {},
-}
-const nowMs = Date.parse('2027-01-01T12:00:00Z')
-
-function read(content: string | Uint8Array, answers: Answers = {}) {
-  const table = openTable(typeof content === 'string' ? strToU8(content) : content)
-  const kind = kinds.find(own => own === kindOf(table))
-  if (!kind) throw new Error(`It is read as ${kindOf(table)}`)
-  const understood = understand(table, {
-    kind,
-    match: matchOf(table, kind),
-    answers,
-    fileName: 'old.csv',
-    house,
-    nowMs,
-  })
-  return {
-    ...understood,
-    entries: understood.found.entries,
-    asked: Object.fromEntries(understood.questions.map(own => [own.key, own.isOpen ? 'open' : own.count])),
-    reasons: understood.rejected.map(own => `${own.line} ${own.reason}`),
-  }
-}
 
 const cards = 'Code,Balance,Expiry date\n0004711,"1,025.50",31/12/2028\n4711,12.40,\n'
 
@@ -62,7 +29,7 @@ it.each([
   expect([totalOf(understood, noVerdicts()), reasons, asked]).toEqual([
     { EUR: 1037_90 },
     [],
-    { 'lost-zeros': 1 },
+    { 'lost-zeros': 1, 'short-cards': 1 },
   ])
 })
 
@@ -126,35 +93,6 @@ it('keeps two people of one name apart, joins one who stands twice, and gives an
     { name: '=1+1 X', notes: 'kaputt' },
   ])
   expect(asked).toEqual({ twice: 1, 'shared-address': 1, 'odd-details': 1 })
-})
-
-it('reads a calendar with its repetitions, and finds the hall by its name', () => {
-  const lines = [
-    ...['BEGIN:VCALENDAR', 'BEGIN:VEVENT', 'UID:a', 'SUMMARY:Tide\\, Tables', 'LOCATION:main house'],
-    ...['DTSTART;TZID=Europe/London:20270320T193000', 'DURATION:PT2H', 'RRULE:FREQ=WEEKLY;COUNT=3'],
-    ...['EXDATE;TZID=Europe/London:20270327T193000', 'END:VEVENT'],
-    ...[
-      'BEGIN:VEVENT',
-      'UID:b',
-      'SUMMARY:Fair',
-      'DTSTART;VALUE=DATE:20270401',
-      'END:VEVENT',
-      'END:VCALENDAR',
-    ],
-  ]
-  const { entries, reasons } = read(lines.join('\r\n'))
-  expect(entries).toMatchObject([
-    {
-      name: 'Tide, Tables',
-      start: '2027-03-20T19:30:00.000Z',
-      end: '2027-03-20T21:30:00.000Z',
-      plan,
-      isOnSale: false,
-    },
-    { start: '2027-04-03T18:30:00.000Z' },
-  ])
-  expect(reasons).toEqual(['3 no-time'])
-  expect(() => read(lines.slice(0, 8).join('\r\n'))).toThrow('broken')
 })
 
 /** A workbook of one sheet. A number comes with the id of its format. */
@@ -295,45 +233,6 @@ it('takes a customer’s state for a no where it is one', () => {
   )
 })
 
-it('asks whether a row that ends days later is a run', () => {
-  const file = 'Event,Start date,End date,Time\nMacbeth,13.04.2027,17.04.2027,19:30\n'
-  expect(read(file).asked.run).toBe('open')
-  expect(read(file, { run: 'each' }).entries).toHaveLength(5)
-})
-
-it('reads a programme as it is typed: two times, a span, no year, a repeated show and further prices', () => {
-  const {
-    entries,
-    asked,
-    read: rows,
-  } = read(
-    [
-      'Show,Date,Time,Price,Child,ID',
-      'Hamlet,Sat 13 March,2.30pm & 7.30pm,18,9,41',
-      ',Sun 14 March,1700,,',
-      'Jazz,Thu 18 March,8-10pm,€10/€8,',
-      '',
-    ].join('\n'),
-  )
-  const child = [{ name: 'Child', priceMinor: 9_00 }]
-  expect(entries).toMatchObject([
-    { name: 'Hamlet', start: '2027-03-13T13:30:00.000Z', otherPrices: child },
-    { name: 'Hamlet', start: '2027-03-13T18:30:00.000Z', oldId: undefined },
-    { name: 'Hamlet', start: '2027-03-14T16:00:00.000Z', priceMinor: 18_00, otherPrices: child },
-    {
-      start: '2027-03-18T19:00:00.000Z',
-      end: '2027-03-18T21:00:00.000Z',
-      priceMinor: 10_00,
-      otherPrices: [{ name: 'Concession', priceMinor: 8_00 }],
-    },
-  ])
-  expect([rows, asked['no-year']]).toEqual([3, 4])
-  expect(
-    read('Event,Start date,Start time,End date,End time\nLate,2027-03-06,22:00,2027-03-07,02:00\n').entries,
-  ).toMatchObject([{ end: '2027-03-07T01:00:00.000Z' }])
-  expect(read('Show,Date,Time\nHamlet,04/05,19:30\n').asked).toMatchObject({ 'date-order': 'open' })
-})
-
 it('reads a house number, a column of mixed contacts, an odd consent, and a no in a note', () => {
   const { entries, asked, reasons } = read(
     [
@@ -363,25 +262,4 @@ it('lets the manager say what an empty balance means', () => {
   expect(read(file).reasons).toEqual(['2 no-balance'])
   expect(read(file, { 'no-balance': 'full' }).entries).toMatchObject([{ balanceMinor: 25_00 }])
   expect(read(file, { 'no-balance': 'empty' }).entries).toMatchObject([{ balanceMinor: 0 }])
-})
-
-it.each([
-  ['Sat 27 - Mon 29 March 2027', ['03-27T18:30', '03-28T17:30', '03-29T17:30']],
-  ['27.-28. März 2027', ['03-27T18:30', '03-28T17:30']],
-  ['5th, 6th & 9th March', ['03-05T18:30', '03-06T18:30', '03-09T18:30']],
-  ['March 5, 2027', ['03-05T18:30']],
-  ['Sa, 06.03.', ['03-06T18:30']],
-])('makes a performance of each day in “%s”', (days, starts) => {
-  const { entries } = read(`Event,Date,Time\nCats,"${days}",19:30\n`, { run: 'each' })
-  expect(entries).toMatchObject(starts.map(start => ({ start: `2027-${start}:00.000Z` })))
-})
-
-it('takes a word in a name for a cancellation, and a column of names without a heading', () => {
-  expect(
-    read('Event,Date\nCANCELLED - Bats,2027-03-05 19:30\nCancelled Plans,2027-03-06 19:30\n').entries,
-  ).toMatchObject([{ name: 'Bats', isCancelled: true }, { name: 'Cancelled Plans' }])
-  expect(read('Ann Lee,ann@example.org\nBo Ray,bo@example.org\n').entries).toMatchObject([
-    { name: 'Ann Lee' },
-    { name: 'Bo Ray' },
-  ])
 })

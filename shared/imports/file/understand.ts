@@ -1,5 +1,7 @@
 import { joined } from '../../base/folded'
+import { amountText } from '../../base/money'
 import type { Line } from '../../files/sheet'
+import { sum } from '../../orders/worth'
 import { type Entries, type Entry, entryShapes, type Kind } from '../entries'
 import type { HouseTerms } from '../house-terms'
 import { type Match, missingFields, systemOf, unreadColumns } from './columns'
@@ -66,7 +68,6 @@ export function understand(
     row.cells.every((cell, n) => !cell || summed.includes(match[n] ?? ''))
   const sums = new Set(table.rows.filter(row => isSum(row) || isBareSum(row)))
   const reader = readers[kind] as Reader<Kind, Entry>
-  checkSums(reading, table.rows, sums, columnsOf({ ...table, match }, ...(reader.sums ?? [])))
   const listed = { ...table, match, rows: table.rows.filter(row => !sums.has(row)) }
   const plain = asPlainRows(kind, listed, table.titles, reading)
   const { rows } = plain
@@ -97,6 +98,12 @@ export function understand(
         }),
       )
     }
+  const valid = taken.filter(
+    ({ entry }) =>
+      !('state' in entry && entry.state === 'cancelled') && !('isCancelled' in entry || 'isLeftOut' in entry),
+  )
+  const counted = new Set([...valid, ...rejected].map(own => own.line))
+  checkSums(reading, table.rows, { sums, counted }, columnsOf({ ...table, match }, ...(reader.sums ?? [])))
   for (const { heading, tells } of unreadColumns(plain, plain.match))
     reading.ask(tells ? 'telling-columns' : 'unread-columns', heading)
   const inOrder = reader.finish?.(taken, reading) ?? taken
@@ -127,23 +134,33 @@ function dateOrder(
   return doubtful.map(cell => reading.ask('date-order', cell))[0] ?? shown[0] ?? 'day-first'
 }
 
-/** A total is that of the rows since the last one, or of all rows. */
+/** A total is that of the rows since the last one, or of all rows. It may have only the lines that are `counted` as valid. */
 function checkSums(
   reading: Reading,
   lines: readonly Line[],
-  sums: ReadonlySet<Line>,
+  { sums, counted }: { sums: ReadonlySet<Line>; counted: ReadonlySet<number> },
   columns: readonly number[],
 ): void {
-  for (const column of columns) {
+  const { currency } = reading.house
+  for (const column of sums.size > 0 ? columns : []) {
     const minorOf = ({ cells }: Line) =>
-      minorIn((cells[column] ?? '').replace(/[^\d.,'’ ]/g, '').trim(), reading.house.currency)
-    const all = lines.reduce((total, line) => total + (sums.has(line) ? 0 : (minorOf(line) ?? 0)), 0)
-    let since = 0
+      minorIn((cells[column] ?? '').replace(/[^\d.,'’ ]/g, '').trim(), currency)
+    const totalsOf = (rows: readonly Line[]) =>
+      [rows, rows.filter(row => counted.has(row.number))].map(those =>
+        sum(those.map(row => minorOf(row) ?? 0)),
+      )
+    const all = totalsOf(lines.filter(line => !sums.has(line)))
+    let since: Line[] = []
     for (const line of lines) {
-      const minor = minorOf(line)
-      if (sums.has(line) && minor !== undefined && minor !== since && minor !== all)
-        reading.ask('sums', line.cells.filter(Boolean).join(' '))
-      since = sums.has(line) ? 0 : since + (minor ?? 0)
+      const minor = sums.has(line) ? minorOf(line) : undefined
+      const totals = minor === undefined ? [] : [...(since.length > 0 ? totalsOf(since) : []), ...all]
+      if (minor !== undefined && !totals.includes(minor))
+        reading.ask(
+          'sums',
+          `${line.cells.filter(Boolean).join(' ')} ≠ ${amountText(totals[0] ?? 0, currency)}`,
+        )
+      if (sums.has(line)) since = []
+      else since.push(line)
     }
   }
 }

@@ -99,16 +99,26 @@ const columnsOf: { [K in Kind]: Column<K>[] } = {
   ],
 }
 
+/** A column for each further price that one of these performances has. */
+const priceColumns = (entries: readonly Entry<'events'>[]): Column<'events'>[] =>
+  [...new Set(entries.flatMap(({ otherPrices = [] }) => otherPrices.map(({ name }) => name)))].map(name => [
+    `Further price: ${name}`,
+    ({ otherPrices, currency }) => {
+      const price = otherPrices?.find(own => own.name === name)
+      return price && amountText(price.priceMinor, currency)
+    },
+  ])
+
 /** An agency fills in the barcode and the buyer of what it sells. */
 export const notInQuota = ['Status', 'Sold at', 'Subscription', 'Customer ID', 'Notes']
 
 /** Entries as a CSV file that an import reads. An entry of tickets has one ticket here. */
-export function csvOf(
-  { kind, entries }: Entries,
-  house: HouseTerms,
-  without: readonly string[] = [],
-): string {
-  const columns = (columnsOf[kind] as Column<Kind>[]).filter(([heading]) => !without.includes(heading))
+export function csvOf(found: Entries, house: HouseTerms, without: readonly string[] = []): string {
+  const { kind, entries } = found
+  const further = found.kind === 'events' ? priceColumns(found.entries) : []
+  const columns = ([...columnsOf[kind], ...further] as Column<Kind>[]).filter(
+    ([heading]) => !without.includes(heading),
+  )
   const rows = entries.map(entry => columns.map(([, cell]) => csvText(String(cell(entry, house) ?? ''))))
   return csvFile([columns.map(([heading]) => heading), ...rows], { decimalMark: '.' })
 }

@@ -96,7 +96,17 @@ export const questions: Words['questions'] = {
   },
   'short-codes': {
     ask: n => `Mit einem Barcode aus weniger als sechs Zeichen: ${rows(n)}.`,
-    answers: { typed: 'Die Kasse hält so einen Scan für einen Betrag. Drücken Sie vorher Strg+K' },
+    answers: {
+      typed:
+        'Die Kasse hält so einen Scan für einen Betrag. Drücken Sie vorher Strg+K, und am Einlass danach Enter',
+    },
+  },
+  'short-cards': {
+    ask: n =>
+      `Mit einem Code aus weniger als sechs Ziffern: ${counted(n, 'Geschenkkarte', 'Geschenkkarten')}.`,
+    answers: {
+      key: 'Die Kasse hält so einen Scan für Bargeld. Wählen Sie vor dem Scan die Zahlungsart „Geschenkkarte“',
+    },
   },
   run: {
     ask: n => `Mit einem Ende an einem späteren Tag: ${rows(n)}. Was ist gemeint?`,
@@ -230,7 +240,7 @@ export const questions: Words['questions'] = {
   },
   row: {
     ask: (n, about) =>
-      `Nicht im Plan gefunden: ${counted(n, 'Platz', 'Plätze')}${about ? ` in „${about}“` : ''}. Welche Reihe ist es?`,
+      `Nicht oder mehrfach im Plan gefunden: ${counted(n, 'Platz', 'Plätze')}${about ? ` in „${about}“` : ''}. Welche Reihe ist es?`,
     answers: { none: 'Nicht gewählt: nicht übernehmen', free: 'Beliebige freie Plätze geben' },
   },
   'no-seat': {

@@ -2,6 +2,8 @@ import type { Catalogue } from '..'
 import { bytes, count, counted, formatMoney } from './format'
 import { questions, rejected, rows } from './import-trial'
 
+const laterConsent =
+  'Eine Einwilligung ändert sich nur, wenn die Antwort der Datei jünger ist. Ein Nein ohne Datum zählt ab seinem Import.'
 const asList = 'Speichern Sie die Liste als CSV, XLSX oder ODS.'
 
 export const importsText: Catalogue['importsText'] = {
@@ -177,7 +179,9 @@ export const importsText: Catalogue['importsText'] = {
       'Neu, in einer Bestellung, die ihre Tickets für eine Vorstellung behält, die dieser Datei fehlt. Wurde umgebucht, ändern Sie die Antwort unten',
     'same-number':
       'Neu, obwohl jemand mit anderem Namen diese Nummer hat. Ist es dieselbe Person, führen Sie beide danach zusammen',
-    replaces: 'Diese bleiben, und ihre Aufträge verlieren die Tickets, die in dieser Datei fehlen',
+    'shares-code':
+      'Neu, aber eine Geschenkkarte hat denselben Code wie ein Ticket oder Gutschein. Ein Scan an der Kasse findet die Karte; suchen Sie das Ticket nach dem Namen',
+    replaces: 'Geändert: Ihre Aufträge verlieren Tickets, die in dieser Datei fehlen',
     final: 'Schon hier; diese Zeile markiert die Liste als endgültig',
     same: 'Schon vorhanden',
     kept: 'Hier anders, und so belassen',
@@ -188,6 +192,7 @@ export const importsText: Catalogue['importsText'] = {
     void: 'Storniert oder vorbei, und nicht hier',
     refused: 'Hier ohne Platz',
   },
+  lost: line => `    Nicht mehr gültig: ${line}`,
   here: line => `    Jetzt hier: ${line}`,
   unlisted: n =>
     `In einer früheren Liste verkauft, aber nicht in dieser endgültigen: ${counted(n, 'Ticket', 'Tickets')}`,
@@ -197,8 +202,12 @@ export const importsText: Catalogue['importsText'] = {
   besides: {
     'tickets kept':
       'Das Haus hat bei ihren Bestellungen erstattet, umgetauscht oder geändert. Hat die Datei recht, ändern Sie sie an der Kasse.',
-    'customers changed': 'Eine leere Zelle löscht nichts.',
-    'events changed': 'Preise und Saalpläne bleiben, wie sie hier sind.',
+    'customers changed': `Eine leere Zelle löscht nichts. ${laterConsent}`,
+    'customers kept': `Was das Haus eingegeben hat, bleibt. ${laterConsent}`,
+    'events kept':
+      'Eine spätere Datei ändert keinen Preis, keinen Saalplan und nichts, wofür Tickets verkauft sind. Ändern Sie diese unter Veranstaltungen.',
+    'events changed':
+      'Preise und Saalpläne bleiben, wie sie hier sind. Nur ein Entwurf ohne Preise erhält die der Datei.',
   },
   mayChange: 'Ihre Antworten oben können das noch ändern.',
   consent: (purpose, isGiven) => `${purpose}: ${isGiven ? 'ja' : 'nein'}`,

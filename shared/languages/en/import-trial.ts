@@ -84,7 +84,16 @@ export const questions: Questions = {
   },
   'short-codes': {
     ask: n => `With a barcode of fewer than six characters: ${rows(n)}.`,
-    answers: { typed: 'The counter takes such a scan for a sum. Press Ctrl+K before you scan one' },
+    answers: {
+      typed:
+        'The counter takes such a scan for a sum. Press Ctrl+K before you scan one. At the door, press Enter after it',
+    },
+  },
+  'short-cards': {
+    ask: n => `With a code of fewer than six digits: ${counted(n, 'gift card')}.`,
+    answers: {
+      key: 'The counter takes such a scan for cash. Choose “Gift card” as the payment before you scan one',
+    },
   },
   run: {
     ask: n => `With an end on a later day: ${rows(n)}. What are they?`,
@@ -210,7 +219,7 @@ export const questions: Questions = {
   },
   row: {
     ask: (n, about) =>
-      `${counted(n, 'seat')}${about ? ` of “${about}”` : ''} cannot be found on the plan. Which row is it?`,
+      `${counted(n, 'seat')}${about ? ` of “${about}”` : ''} cannot be found on the plan, or in more than one section. Which row is it?`,
     answers: { none: 'Not chosen: they cannot come in', free: 'Give them any free seats' },
   },
   'no-seat': {

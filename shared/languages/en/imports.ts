@@ -6,6 +6,8 @@ import type { ShopQuestion } from '../../imports/ticketcd'
 import { bytes, count, counted, formatMoney } from './format'
 import { questions, rejected, rows } from './import-trial'
 
+const laterConsent =
+  'A consent changes only if the file’s answer is later. A no without a date counts from its import.'
 const asList = 'Save the list as CSV, XLSX or ODS.'
 
 const unreadable: Partial<Record<Unreadable, (figure: number) => string>> = {
@@ -185,7 +187,9 @@ export const importsText = {
       'New, in an order that keeps its tickets for a performance which this file lacks. If they have moved, change the answer below',
     'same-number':
       'New, although somebody of another name has this number. If they are one, merge them afterwards',
-    replaces: 'These stay, and their orders lose the tickets that this file lacks',
+    'shares-code':
+      'New, but a gift card shares its code with a ticket or a voucher. A scan at the counter finds the gift card; find the ticket by name',
+    replaces: 'Changed: their orders lose tickets that this file lacks',
     final: 'Here already; this row marks the list as final',
     same: 'Here already',
     kept: 'Different here, and left as they are',
@@ -196,6 +200,7 @@ export const importsText = {
     void: 'Cancelled or over, and not here',
     refused: 'Without room here',
   } satisfies Record<Fate, string>,
+  lost: (line: string) => `    No longer valid: ${line}`,
   here: (line: string) => `    Here now: ${line}`,
   unlisted: (n: number) => `Sold by an earlier list, but not in this final one: ${counted(n, 'ticket')}`,
   unlistedNext:
@@ -205,8 +210,11 @@ export const importsText = {
   besides: {
     'tickets kept':
       'The house has refunded, exchanged or changed their orders. If the file is right, change these at the counter.',
-    'customers changed': 'An empty cell deletes nothing.',
-    'events changed': 'Prices and plans stay as they are here.',
+    'customers changed': `An empty cell deletes nothing. ${laterConsent}`,
+    'customers kept': `What the house has typed stays. ${laterConsent}`,
+    'events kept':
+      'A later file changes no price or plan, and nothing that has sold tickets. Change these under Events.',
+    'events changed': 'Prices and plans stay as they are here. Only a draft without prices gets the file’s.',
   } as Partial<Record<`${Kind} ${Fate}`, string>>,
   mayChange: 'Your answers above may change this.',
   consent: (purpose: string, isGiven: boolean) => `${purpose}: ${isGiven ? 'yes' : 'no'}`,

@@ -142,3 +142,38 @@ it('lets an agency refund what it took: it owes less, and no money leaves the ho
   ])
   await agreesWithBookKeeper()
 })
+
+it('lets an agency refund its part of an exchanged ticket, and takes its list’s word for that as known', async () => {
+  const { staff } = house.foyer
+  await holdQuota('play')
+  const list = (state: string) => [
+    'Order,Barcode,Event,Row,Seat,Price,Status,Name',
+    ...[1, 2].map(n => `A${n},TL${n},play,1,${n},22,${state},Dirk Ravel`),
+  ]
+  await house.imported('l.csv', list('paid'), '--agency', agency)
+  const place = (slot: number) => [{ eventId: 'play', areaId: 'stalls', slot }]
+  const to = { method: 'agency' } as const
+  const { basketId } = await holdSingle(staff, 'play', 5)
+  await staff.orders.exchange({
+    ...stepOn(await orderWith('A1')),
+    from: place(0),
+    basketId,
+    payments: cash(8_00),
+  })
+  const { refunds } = await staff.orders.refund({
+    ...stepOn(await orderWith('A1')),
+    places: place(5),
+    amountMinor: 30_00,
+    to,
+  })
+  expect(refunds).toMatchObject([
+    { method: 'agency', amountMinor: 22_00 },
+    { method: 'cash', amountMinor: 8_00 },
+  ])
+
+  await staff.orders.refund({ ...stepOn(await orderWith('A2')), places: place(1), amountMinor: 22_00, to })
+  expect((await house.imported('m.csv', list('refunded'), '--agency', agency, '--trial')).said).toMatch(
+    /Cancelled or over, and not here: 2/,
+  )
+  await agreesWithBookKeeper()
+})

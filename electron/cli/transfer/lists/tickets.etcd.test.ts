@@ -298,3 +298,21 @@ it('keeps an erased buyer erased, and owes a cancelled night’s money, when the
   expect(await scan('0001')).toBe('admitted')
   await agreesWithBookKeeper()
 })
+
+it('keeps the price of each column, finds a cancelled order by name, and names a code that a gift card has too', async () => {
+  const { staff } = house.foyer
+  await house.imported('a.csv', sold)
+  expect((await orderWith('Brandt')).status).toBe('released')
+  await house.imported('b.csv', [
+    'Ref,Name,Show,Seats,Adults,Children,Amount',
+    'D1,Lou Lane,gala,"Row 3, seats 1-3",1,2,45',
+  ])
+  expect((await orderWith('D1')).lines.map(line => line.priceName)).toEqual(
+    ['Adults', 'Children', 'Children'].map(own => `${own} (Sold before)`),
+  )
+  expect((await orderWith('D1')).lines.map(line => line.priceType)).toEqual(['adult', 'child', 'child'])
+  expect((await house.imported('g.csv', ['Code,Balance', '0004,20', 'GIFT-9,20'])).said).toMatch(
+    /shares its code.*: 1/,
+  )
+  expect((await staff.codes.recognise({ readings: ['0004'] })).known).toMatchObject({ kind: 'gift' })
+})

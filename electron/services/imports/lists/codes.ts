@@ -5,6 +5,7 @@ import { keyspace } from '../../../keyspace'
 import type { Entry as Deed } from '../../../terminal/book'
 import { instantOf } from '../../../terminal/clock'
 import { isBlank, type StoredGift } from '../../codes'
+import { codesInUse } from './codes-in-use'
 import {
   changed,
   type Held,
@@ -33,6 +34,10 @@ export async function giftShelf({
 }: Occasion): Promise<Shelf<Entry<'gift-cards'>, StoredGift>> {
   const records = await readAll(parts.connection, gift)
   const { codeOf, known } = byCode(records, gift)
+  const others = await Promise.all([
+    codesInUse(parts.connection, 'oldCode'),
+    codesInUse(parts.connection, 'voucher'),
+  ])
 
   const entryOf = (held: Held<StoredGift>) => {
     const { balanceMinor, currency, until } = held.value
@@ -74,7 +79,7 @@ export async function giftShelf({
         const value = made<StoredGift>({ v: 1, ...fields, currency }, { importId })
         const own = held ?? newHeld(gift.key(code), value)
         known.set(joined(code), own)
-        return { fate: 'new', write: saved(own, value, 0) }
+        return { fate: others.some(has => has(code)) ? 'shares-code' : 'new', write: saved(own, value, 0) }
       }
       const had = held.value
       const here = entryOf(held)

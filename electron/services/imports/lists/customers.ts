@@ -211,7 +211,10 @@ export async function customerShelf(
       const value = changed(had, fields, importId)
       if (value) return { fate: 'changed', held, here: entryOf(had), write: saved(held, value, had.email) }
       const differs = details.some(field => field !== 'notes' && said[field] && said[field] !== had[field])
-      return differs ? { fate: 'kept', held, here: entryOf(had) } : { fate: 'same', held }
+      const isOutweighed = purposes.some(
+        own => entry.consents?.[own] && entry.consents[own].isGiven !== had.consents?.[own]?.isGiven,
+      )
+      return differs || isOutweighed ? { fate: 'kept', held, here: entryOf(had) } : { fate: 'same', held }
     },
 
     async restore(held, value) {

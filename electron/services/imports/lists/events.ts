@@ -5,18 +5,16 @@ import { localAt } from '#shared/base/local-time'
 import { isRefusal } from '#shared/contract/refusals'
 import type { Event } from '#shared/events/event'
 import { slugOf } from '#shared/events/event-details'
-import { isSameName } from '#shared/events/house-lists'
-import type { NewArea, NewTicketType } from '#shared/events/new-event'
 import { productionOf } from '#shared/events/production-of'
-import { type Entry, floorId } from '#shared/imports/entries'
+import type { Entry } from '#shared/imports/entries'
 import { catalogues } from '#shared/languages/all'
-import { put, remove } from '../../../cluster/txn'
-import { keyspace, planKey } from '../../../keyspace'
+import { put, remove, removePrefix } from '../../../cluster/txn'
+import { keyspace } from '../../../keyspace'
 import { type ReplicaState, settingOf, venueOf } from '../../../replica'
 import { found } from '../../../terminal/edit-record'
-import { entriesOf, partsOfNew, partsRemoved, requireOnlyBlocks } from '../../events'
-import { firstNames } from '../../settings'
-import { termsOf } from '../house/terms'
+import { partsOfNew, partsOfPrices, partsRemoved, requireOnlyBlocks } from '../../events'
+import { noneUnder } from '../house/batches'
+import { otherPrices, placesOf, singlePrice } from './event-prices'
 import {
   changed,
   type Held,
@@ -148,8 +146,13 @@ export async function eventShelf({
           : { start, end, doors }
       const withdrawn = had.status === 'on-sale' ? { status: 'draft' as const } : {}
       const isDraft = entry.isOnSale && had.status === 'draft'
+      const here = entryOf(replica.state, had)
+      const isUnpriced =
+        had.status === 'draft' && replica.state.houses.get(had.eventId)?.ticketTypes.size === 0
+      const places = placesOf(replica.state, { ...entry, plan: had.plan, capacity: here.capacity })
+      const getsPrices = isDraft && isUnpriced && places.ticketTypes.length > 0
       const opened = isDraft &&
-        singlePrice(replica.state, had) !== undefined && { status: 'on-sale' as const }
+        (getsPrices || here.priceMinor !== undefined) && { status: 'on-sale' as const }
       const value = changed(
         had,
         entry.isCancelled ? withdrawn : { name, presenter, description, type, ...times, ...opened },
@@ -161,17 +164,27 @@ export async function eventShelf({
         entry.priceMinor !== singlePrice(replica.state, had)
       const hasOtherHall = entry.plan !== undefined && entry.plan.hallId !== had.plan?.hallId
       if (!value && !hasOtherPrice && !hasOtherHall && !isDraft) return { fate: 'same', held }
-      const here = entryOf(replica.state, had)
       const guard = value && isFromFiles(had) && (await unsold(had))
       if (!guard) return { fate: 'kept', held, here }
-      held.value = value
-      return { fate: 'changed', held, here, write: () => ({ ...saved(held), guards: [guard] }) }
+      held.value =
+        getsPrices && value.brought ? { ...value, brought: { ...value.brought, pricedIn: importId } } : value
+      const write = async (): Promise<Write> => {
+        const own = { ...saved(held), guards: [guard] }
+        if (!getsPrices) return own
+        const { compare, also } = await partsOfPrices(parts, had.eventId, places.ticketTypes)
+        const guards = [guard, noneUnder(keyspace.ticketType.prefix(had.eventId)), ...compare]
+        return { ...own, ops: [...own.ops, ...also], guards, isLarge: true }
+      }
+      return { fate: 'changed', held, here, write }
     },
 
     async restore(held, value) {
       const guard = await unsold(held.value)
       if (!guard) return undefined
-      if (value) return { ...saved(Object.assign(held, { value })), guards: [guard] }
+      const { pricedIn, importId: last } = held.value.brought ?? {}
+      const prices = pricedIn === last ? [removePrefix(keyspace.ticketType.prefix(held.value.eventId))] : []
+      if (value)
+        return { held, ops: [...saved(Object.assign(held, { value })).ops, ...prices], guards: [guard] }
       return {
         held,
         guards: [guard],
@@ -207,69 +220,7 @@ function entryOf(state: ReplicaState, event: StoredEvent): Performance {
     production: event.brought?.production ?? productionOf(event),
     capacity: capacity || undefined,
     priceMinor: singlePrice(state, event),
+    otherPrices: otherPrices(state, event),
     isOnSale: event.status === 'on-sale',
-  }
-}
-
-/** Undefined unless all its tickets have the same first price. */
-function singlePrice({ houses }: ReplicaState, { eventId }: Event): number | undefined {
-  const prices = new Set(
-    [...(houses.get(eventId)?.ticketTypes.values() ?? [])].map(({ value }) => value.prices[0]?.priceMinor),
-  )
-  return prices.size === 1 ? [...prices][0] : undefined
-}
-
-const usualPriceTypes = {
-  child: /^(child(ren)?|kids?|kind(er)?)$/,
-  concession: /^(conc(ession)?s?|reduced|ermassigt(er)?)$/,
-}
-
-/** The house's price type that a heading means, or else a new one. */
-function priceTypeFor(state: ReplicaState, heading: string) {
-  const [usual] = Object.entries(usualPriceTypes).find(([, named]) => named.test(folded(heading))) ?? []
-  const listed = entriesOf(state, 'priceTypes', Date.now())
-  const { priceType = usual ?? (slugOf(heading) || 'other'), name = heading } =
-    listed.find(own => isSameName(own.name, heading)) ??
-    listed.find(own => usual && own.priceType === usual) ??
-    {}
-  return { priceType, name }
-}
-
-/** With a price, each zone and each standing area gets a ticket at that price. */
-function placesOf(state: ReplicaState, { plan, capacity, priceMinor, otherPrices = [] }: Performance) {
-  const version = plan && state.plans.get(planKey(plan))?.value
-  const floor = { kind: 'general-admission', areaId: floorId, name: firstNames(state).area } as const
-  const areas = !plan && capacity ? [{ ...floor, capacity } satisfies NewArea] : []
-  if (priceMinor === undefined) return { areas, ticketTypes: [] }
-  const { priceType, priceName, venueId } = termsOf(state, {})
-  const sections = (version?.sections ?? []).map(({ sectionId }) =>
-    state.sections.get(keyspace.section.key(venueId, sectionId)),
-  )
-  const painted = new Set(
-    sections.flatMap(own => own?.value.rows.flatMap(row => row.seats.map(seat => seat.zone)) ?? []),
-  )
-  const sold: Pick<NewTicketType, 'name' | 'sells'>[] = [
-    ...(version?.zones ?? []).flatMap(({ zoneId, name }) =>
-      painted.has(zoneId) ? { name, sells: { by: 'zones' as const, zones: [zoneId] } } : [],
-    ),
-    ...[...(version?.standing ?? []), ...areas].map(({ areaId, name }) => ({
-      name,
-      sells: { by: 'area' as const, areaId },
-    })),
-  ]
-  const all = [
-    { priceType, name: priceName, priceMinor },
-    ...otherPrices.map(own => ({ ...own, ...priceTypeFor(state, own.name) })),
-  ]
-  const prices = all.filter(own => all.find(first => first.priceType === own.priceType) === own)
-  return {
-    areas,
-    ticketTypes: sold.map((own, n) => ({
-      ...own,
-      type: `ticket-${n + 1}`,
-      note: '',
-      prices,
-      perOrder: null,
-    })),
   }
 }

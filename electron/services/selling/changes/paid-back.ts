@@ -1,5 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Refund } from '#shared/orders/order'
+import { goingBy } from '#shared/orders/way-back'
 import type { Connection } from '../../../cluster/model'
 import type { Seller } from '../seller'
 import { asPaid, creditOf } from './refunds'
@@ -28,7 +29,10 @@ export function paidBackPlan(
     const payments = order.payments.map(payment =>
       charged.includes(payment) ? { ...payment, status: 'refunded' as const } : payment,
     )
-    const refunds = order.refunds.map(refund => (isMeant(refund) ? asPaid(refund, by, numbers, to) : refund))
+    const diverted = goingBy(order, due, to?.method)
+    const refunds = order.refunds.map(refund =>
+      isMeant(refund) ? asPaid(refund, by, numbers, diverted.includes(refund) ? to : undefined) : refund,
+    )
     const amountMinor = [...charged, ...due].reduce((sum, back) => sum + back.amountMinor, 0)
     return {
       order: { ...order, payments, refunds },

@@ -5,7 +5,7 @@ import { depositedMinor } from '#shared/orders/deposits'
 import { wasPaidElsewhere, withAgencyMinor } from '#shared/orders/elsewhere'
 import type { GoodsLine, Order, Place, Refund, TicketLine } from '#shared/orders/order'
 import { goodsMinor, isSamePlace, keptLines, refundableMinor } from '#shared/orders/order-rules'
-import { wayBack, waysBack } from '#shared/orders/way-back'
+import { throughAgency, wayBack, waysBack } from '#shared/orders/way-back'
 import type { Connection } from '../../../cluster/model'
 import { asFirstPaid } from '../../orders'
 import type { AgoMs } from '../../settings'
@@ -84,7 +84,12 @@ export function refundPlan(
     const goods = requireGoods(order, step.goods ?? [])
     requireLeft(order, step.amountMinor, refundableMinor(order, lines))
     const amountMinor = step.amountMinor + goodsMinor(goods)
-    const back = to ? [{ to, amountMinor }] : waysBack(await asFirstPaid(connection, order), amountMinor)
+    const back =
+      to?.method === 'agency'
+        ? throughAgency(order, amountMinor)
+        : to
+          ? [{ to, amountMinor }]
+          : waysBack(await asFirstPaid(connection, order), amountMinor)
     const refunds = [...order.refunds, ...refundsOf(back, lines, { by, reason, numbers })]
     const method = back.length === 1 && { method: back[0]?.to.method }
     return {

@@ -2,7 +2,7 @@ import { dueCalledOff } from '#shared/cancelling/called-off'
 import { amountOf } from '#shared/drawers/figures'
 import { wasPaidElsewhere, withAgencyMinor } from '#shared/orders/elsewhere'
 import { dueFromShops } from '#shared/orders/shop-money'
-import { wayBack } from '#shared/orders/way-back'
+import { goingBy, wayBack } from '#shared/orders/way-back'
 import { useSupervisor } from '../../../stores/approvals'
 import { drivesCards } from '../../../stores/card-terminal'
 import { inCash } from '../../../stores/terminal'
@@ -48,8 +48,9 @@ export function MoneyBackForm({
     ...order.payments
       .filter(({ status }) => status === 'refund-due')
       .map(({ paymentId, method, amountMinor }) => ({ id: paymentId, method, amountMinor })),
-    ...due.map(({ refundId: id, amountMinor, ...own }) => {
-      const method = way ?? own.method
+    ...due.map(own => {
+      const { refundId: id, amountMinor } = own
+      const method = way && goingBy(order, due, way).includes(own) ? way : own.method
       return { id, method, amountMinor: method === 'cash' ? inCash(amountMinor, currency) : amountMinor }
     }),
   ]

@@ -4,7 +4,7 @@ import { leftForTicketsMinor } from '#shared/codes/goods'
 import { wasPaidElsewhere, withAgencyMinor } from '#shared/orders/elsewhere'
 import type { GoodsLine } from '#shared/orders/order'
 import { feesBorneMinor, goodsMinor, keptLines, refundableMinor } from '#shared/orders/order-rules'
-import { waysBack } from '#shared/orders/way-back'
+import { throughAgency, waysBack } from '#shared/orders/way-back'
 import { restOfSeasonTickets } from '#shared/seasons/card'
 import { useSupervisor } from '../../../stores/approvals'
 import { goodsInShort } from '../../../till/rules/goods'
@@ -18,6 +18,7 @@ import { savedOn } from '../rules/season-saving'
 import type { ActFormProps } from './act-form-props'
 import { AgencyWarning } from './agency-warning'
 import { Form, Sum } from './form'
+import { Parts } from './parts'
 import { leaveWhenDone, steps, withStoredCode } from './steps'
 import { useWayBack } from './use-way-back'
 
@@ -46,6 +47,7 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
     isDonation: chosen.length === 0 && goods.some(({ kind }) => kind === 'donation'),
   })
   const { way, to } = back
+  const parts = way === 'agency' ? throughAgency(order, amountMinor) : []
   const keptMinor = typed === undefined ? 0 : mostMinor - (ticketsMinor ?? mostMinor)
   const feesMinor = feesBorneMinor(order, chosen)
 
@@ -76,7 +78,7 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
           ? ordersText.confirm.noMoney
           : back.isUnchosen
             ? ordersText.confirm.chooseWay
-            : way
+            : way && parts.length < 2
               ? ordersText.confirm.refund(amountMinor, currency, way)
               : ordersText.confirm.asPaid(amountMinor, currency)
       }
@@ -90,6 +92,12 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
       {staying.length > 0 && <Callout tone="warn" title={ordersText.packageBroken(savedMinor, currency)} />}
       <AgencyWarning order={order} />
       {back.choices}
+      {parts.length > 1 && (
+        <Parts
+          currency={currency}
+          parts={parts.map(({ to, amountMinor }, n) => ({ id: `${n}`, method: to.method, amountMinor }))}
+        />
+      )}
       {hasGoods && <Sum name={goodsInShort(goods)}>{formatMoney(forGoodsMinor, currency)}</Sum>}
       <div className="grid auto-cols-fr grid-flow-col items-start gap-1.5">
         {(chosen.length > 0 || !hasGoods) && (

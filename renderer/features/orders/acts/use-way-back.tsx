@@ -61,7 +61,7 @@ export function useWayBack(
       label={ordersText.method}
       value={isUnchosen ? undefined : (way ?? 'as-paid')}
       options={[
-        ...(only
+        ...(only || mustChoose
           ? []
           : [
               {

@@ -1,7 +1,7 @@
 import { folded, joined } from '../../../base/folded'
 import { sharesOf } from '../../../seasons/shares'
 import { type Entry, floorId, ticketsInRow } from '../../entries'
-import { printedCodes } from '../printed-codes'
+import { printedCodes, shortestScan } from '../printed-codes'
 import { type Reading, Rejection } from '../reading'
 import type { Reader, Row } from '../row'
 import { orderFinder } from './orders'
@@ -15,9 +15,6 @@ type TicketRow = Row<'tickets'>
 
 const articles =
   /\b(program(me|mheft)?s?|merch\w*|shirt|parking|drinks?|donation|spende|fees?|gebuhr|shipping|postage|versand|levy|ice cream|wine|prosecco|membership|gift (card|voucher)|insurance)\b/
-
-/** The counter takes fewer keys for typing. */
-const shortestScan = 6
 
 const codesIn = (cell: string) => cell.split(/[,;|]\s*|\n/).filter(Boolean)
 
@@ -102,9 +99,14 @@ export const ticketReader: Reader<'tickets', Sold> = {
         if (!isVoid) order.notes = [order.notes, article].filter(Boolean).join('; ')
         return undefined
       }
+      const party = row
+        .party()
+        .filter(own => own.priceName && !/^(tickets?|seats?|karten?)$/i.test(own.priceName))
+      const names = party.flatMap(own => Array<string>(Math.min(own.count, sale.tickets)).fill(own.priceName))
       const tickets = sharesOf(sale.minor, Array(sale.tickets).fill(1)).map((priceMinor, n) => ({
         ...(isOnPlan && seats[n] ? seatOnPlan(reading, meant.areas, seats[n]) : anywhere),
         code: codes[n],
+        priceName: names[n],
         priceMinor,
       }))
       const same = JSON.stringify([order.key, performance, state, tickets])

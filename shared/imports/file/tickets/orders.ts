@@ -4,6 +4,7 @@ import type { Entry } from '../../entries'
 import { customerIn } from '../read-customers'
 import { type Reading, Rejection } from '../reading'
 import { isSpoiled, type Row } from '../row'
+import { stateIn } from './state'
 
 type Sold = Entry<'tickets'>
 
@@ -34,7 +35,8 @@ export function orderFinder(reading: Reading) {
       if (code && person) key = cards.get(`${person} ${code}`) ?? key
       if (code && person) cards.set(`${person} ${code}`, key)
     }
-    const notes = [...row.all('paidBy'), ...row.all('notes')].join(' · ') || undefined
+    const notes =
+      [...row.all('paidBy').filter(cell => !stateIn(cell)), ...row.all('notes')].join(' · ') || undefined
     const order = orders.get(key) ?? { key, number, at, notes }
     order.buyer ??= buyerIn()
     if (reading.house.hasOldTickets && (number || order.buyer) && order.isWhole === undefined) {

@@ -18,7 +18,7 @@ export interface Seat {
   slot: number
 }
 
-const fillers = /\b(rows?|seats?|no|nr|reihe|platz|sitz|table|tisch)\b/g
+const fillers = /\b(rows?|seats?|no|nr|reihe|pl[aä]tze?|sitz|table|tisch)\b/g
 
 /** `Row 07` and `7` are the same. */
 export const labelKey = (label: string): string =>
@@ -38,6 +38,10 @@ function groupsIn(cell: string): string[] {
     .replace(/\b((?:seats?|platz) [\d ,&-]*\d),? ((?:row|reihe) \w+)$/i, '$2, $1')
     .replace(/(?<=\d) (?:to|thru|bis) (?=[a-z]{0,2} ?\d)/gi, '-')
     .replace(/(?<=\b([a-z]{1,2})\d+) (?=\1\d)/gi, ', ')
+    .replace(
+      /\b([a-z]{1,2})(\d+)[-–]\1(\d+)/gi,
+      (_, row, ...ends) => `${row}${Math.min(ends[0], ends[1])}-${Math.max(ends[0], ends[1])}`,
+    )
     .split(betweenRows)
     .map(group => {
       const [own] = /^.*\p{L}{3}(?: \d+)?[,:]? (?=\p{L}{1,2} ?\d)/u.exec(group) ?? []
@@ -49,7 +53,9 @@ function groupsIn(cell: string): string[] {
 /** `12, 13`, `12-14` and `Stalls F12-F14` are several seats. */
 function eachIn(cell: string, hasRow: boolean): string[] {
   const [, before, seats = ''] =
-    /^(\D*\p{L}{3}(?:,? row [a-z]{1,2})?(?:,? seats?)?)[,:]? (.+)$/iu.exec(cell) ?? []
+    /^(.*?\b(?:row|reihe) \d+(?:,? (?:seats?|platz|plätze))?)[,:]? (\d.*)$/iu.exec(cell) ??
+    /^(\D*\p{L}{3}(?:,? row [a-z]{1,2})?(?:,? seats?)?)[,:]? (.+)$/iu.exec(cell) ??
+    []
   const several = before ? eachIn(seats, hasRow || /\b(row|reihe)\b/i.test(before)) : []
   if (several.length > 1) return several.map(own => `${before} ${own}`)
   const [, row = '', from, to] = /^([a-z]{0,2}) ?(\d+) ?[-–] ?\1?(\d+)$/i.exec(cell) ?? []

@@ -24,7 +24,7 @@ const words: [State, RegExp][] = [
 ]
 
 /** Undefined for a phrase that may mean two things, such as `Reserved, paid` or `Refund declined`. */
-function stateIn(cell: string): State | undefined {
+export function stateIn(cell: string): State | undefined {
   let rest = joined(cell)
   if (/^part(ial)?(ly)?refunded/.test(rest)) return 'paid'
   const found = words.filter(([, own]) => {

@@ -21,6 +21,9 @@ it.each([
   ['4F', ['Stalls F 4']],
   ['Seat 5, Row F', ['Stalls F 5']],
   ['CIRC A02', ['Circle A 2']],
+  ['F3-F2', ['Stalls F 2', 'Stalls F 3']],
+  ['Row 3, seats 1-2', ['Stalls 3 1', 'Stalls 3 2']],
+  ['Reihe 3, Plätze 7, 8', ['Stalls 3 7', 'Stalls 3 8']],
   ['F5 F6', ['Stalls F 5', 'Stalls F 6']],
   ['Row F 1,2', ['Stalls F 1', 'Stalls F 2']],
   ['F1-2, 7', ['Stalls F 1', 'Stalls F 2', 'Stalls F 7']],
@@ -289,4 +292,21 @@ it('asks whether a discount is off the price, and counts the tickets of “2 x A
   expect(
     read(['Name,Event,Tickets,Total', 'Ann,Loud Night,"2 x Adult, 1 x Child",60']).entries[0]?.tickets,
   ).toHaveLength(3)
+})
+
+it('takes a total of the valid rows as right, and a performance’s column of dates without a year', () => {
+  const lines = [
+    'Show,Performance,Seat,Price,Status',
+    'Salt Road,Sat 27 Mar 7.30pm,F1,20,paid',
+    'Salt Road,Sat 27 Mar 7.30pm,F2,15,refunded',
+  ]
+  expect(read(lines)).toMatchObject({
+    asked: expect.not.objectContaining({ 'unread-columns': 'ignore' }),
+    reasons: [],
+  })
+  expect([20, 35, 30].map(total => read([...lines, `Total,,,${total}`]).asked.sums)).toEqual([
+    undefined,
+    undefined,
+    'open',
+  ])
 })

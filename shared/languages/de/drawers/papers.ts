@@ -61,6 +61,7 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
   donations: 'Spenden',
   donationsLeft: 'Gespendete Erstattungen',
   donationsBack: 'Spenden zurück',
+  byAgencies: 'Von Vorverkaufsstellen erstattet',
   ontoGiftCards: 'Auf Geschenkkarten erstattet',
   byGiftCard: 'Mit Geschenkkarten bezahlt',
   received: 'Geldeingang',

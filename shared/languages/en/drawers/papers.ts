@@ -62,6 +62,7 @@ export const drawerPaperText = {
   donations: 'Donations',
   donationsLeft: 'Refunds left as donations',
   donationsBack: 'Donations given back',
+  byAgencies: 'Refunded by agencies',
   ontoGiftCards: 'Refunded onto gift cards',
   byGiftCard: 'Paid with gift cards',
   received: 'Money received',

@@ -1,13 +1,14 @@
 import { placeId } from '#shared/door/listed-order'
+import type { Fate } from '#shared/imports/contract'
 import type { Entry } from '#shared/imports/entries'
 import type { OldTicket } from '#shared/orders/old-ticket'
 import type { Order } from '#shared/orders/order'
-import { isSamePlace, keptLines } from '#shared/orders/order-rules'
-import { stateOf } from '#shared/orders/order-states'
+import { isSamePlace } from '#shared/orders/order-rules'
 import { keyspace } from '../../../../keyspace'
 import { caughtUp } from '../../../../terminal/caught-up'
 import { instantOf } from '../../../../terminal/clock'
 import { orderKey } from '../../../orders'
+import { codesInUse } from '../codes-in-use'
 import { eventShelf } from '../events'
 import {
   changed,
@@ -22,7 +23,7 @@ import {
 import { openLists, openPackages } from './beside'
 import { openBuyers } from './buyers'
 import { allTickets } from './export'
-import { type Match, matchOf } from './matching'
+import { isImported, isStillThere, type Match, matchOf, wasRefunded } from './matching'
 import { once } from './once'
 import { idStart, noteOf, orderOf, shortHash, withStepsOf } from './order'
 import { type HeldOrder, type Known, openOrders, orderWrite } from './orders'
@@ -35,6 +36,7 @@ type Performance = { eventId: string; start: string; currency: string }
 /** One transaction compares the claims of so many tickets. A larger order becomes several. */
 const ticketsInOrder = 40
 const dayMs = 86_400_000
+const showsHere: readonly Fate[] = ['changed', 'joins', 'replaces', 'kept']
 
 /** Tickets that were sold elsewhere. The rows of an order change a draft of it, and the last of them writes it. */
 export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order & Stored>> {
@@ -43,6 +45,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   await caughtUp(parts)
   const orders = await openOrders(parts)
   const places = openPlaces(parts)
+  const isGiftCode = await codesInUse(connection, 'gift')
   const { customers, buyerOf, buyerNameOf, passOn } = openBuyers(occasion)
   const events = once(() => eventShelf(occasion))
   const packages = once(() => openPackages(occasion))
@@ -83,14 +86,20 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     return { family, nextId, meant: [...new Set([...family, ...(numbered ? [numbered] : []), ...withCode])] }
   }
 
-  async function entryOf({ order, old }: Match): Promise<Sold> {
+  async function entryOf(match: Match): Promise<Sold> {
+    const { order, old } = match
     const name = await buyerNameOf(order)
     return {
       order: { key: order.orderId, number: order.elsewhere.number, ...(name && { buyer: { name } }) },
       performance: old.eventId,
-      state: old.isCancelled ? 'cancelled' : order.isPaid === repaid.has(order) ? 'unpaid' : 'paid',
+      state:
+        old.isCancelled || !isStillThere(match)
+          ? 'cancelled'
+          : order.isPaid === repaid.has(order)
+            ? 'unpaid'
+            : 'paid',
       currency: order.currency,
-      tickets: [old],
+      tickets: [{ ...old, priceName: undefined }],
     }
   }
 
@@ -137,7 +146,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
 
   async function cancel(matches: readonly (Match | undefined)[]): Promise<Verdict> {
     const known = matches.filter(own => own !== undefined)
-    const valid = known.filter(({ old }) => !old.isCancelled)
+    const valid = known.filter(own => !own.old.isCancelled && !wasRefunded(own))
     if (valid.some(({ order }) => !order.isOpen)) return { fate: 'kept' }
     for (const { order, old } of valid)
       if ((await entered()).get(order.orderId)?.includes(`${old.eventId} ${placeId(old)}`))
@@ -173,7 +182,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       if (match) matched.add(match.old)
       return match
     })
-    here = matches[0]?.order.isOpen ? await entryOf(matches[0]) : undefined
+    here = matches[0] && isImported(matches[0].order) ? await entryOf(matches[0]) : undefined
     if (isCancelled) {
       // A door must know a cancelled barcode, so that it can turn it away.
       for (const [n, { code = '', areaId = '-', slot = 0, priceMinor }] of entry.tickets.entries())
@@ -225,7 +234,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     const pack = entry.season ? (await packages()).take(entry.season, event) : undefined
     if (pack) await turn.writeFirst(pack)
     const season = pack && { packageId: pack.held.value.packageId, name: pack.held.value.name }
-    for (const [n, { code, priceMinor }] of entry.tickets.entries()) {
+    for (const [n, { code, priceMinor, priceName = entry.priceName }] of entry.tickets.entries()) {
       const { areaId = '', slot = 0 } = seated[n] ?? {}
       if (!differs[n]) continue
       const { order = await orderFor(entry, event, turn), old } = matches[n] ?? {}
@@ -233,7 +242,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       order.isPaid = isPaid
       const said = {
         code: code ?? old?.code,
-        priceName: entry.priceName ?? old?.priceName,
+        priceName: priceName ?? old?.priceName,
         season: season ?? old?.season,
       }
       replace(order, old, { eventId, areaId, slot, priceMinor, ...said })
@@ -244,6 +253,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       here = await entryOf(other)
       return { fate: 'joins' }
     }
+    if (entry.tickets.some(({ code }) => isGiftCode(code))) return { fate: 'shares-code' }
     const { name } = entry.agency ?? {}
     return { fate: name && seated.some(place => !places.isInQuota(place, name)) ? 'beyond-quota' : 'new' }
   }
@@ -270,7 +280,12 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       ...(entry.order.hasAllDates ? onOtherDates(family, turn) : []),
     ]
     for (const { old } of rest) await places.load(old.eventId)
-    return (await cancel(rest)).fate === 'changed'
+    const lost = await Promise.all(
+      rest.filter(({ old }) => old.eventId === rest[0]?.old.eventId).map(entryOf),
+    )
+    if ((await cancel(rest)).fate !== 'changed') return false
+    here = lost[0] && { ...lost[0], tickets: lost.flatMap(own => own.tickets) }
+    return true
   }
 
   function write(draft: Known) {
@@ -330,7 +345,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       }
       const due = turn.goesOn ? [] : [...drafts]
       const last = due.pop()
-      const verdict = { fate, refused, here: fate === 'changed' || fate === 'joins' ? here : undefined }
+      const verdict = { fate, refused, here: showsHere.includes(fate) ? here : undefined }
       if (!last) return verdict
       drafts.clear()
       for (const draft of due) await turn.writeFirst({ write: () => write(draft) })
@@ -357,13 +372,3 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     },
   }
 }
-
-/** Any other order is the house's own, and its rows come from the house's export. */
-const isImported = ({ isOpen, held }: Known) => isOpen || held !== undefined
-
-/** Whether the house has left a ticket on its place. */
-const isStillThere = ({ order: { held, isOpen }, old }: Match): boolean =>
-  isOpen ||
-  !held ||
-  old.isSplitOff === true ||
-  (stateOf(held.value).keepsPlacesAs !== 'none' && keptLines(held.value).some(line => isSamePlace(line, old)))

@@ -1,5 +1,7 @@
 import type { Entry } from '#shared/imports/entries'
 import type { OldTicket } from '#shared/orders/old-ticket'
+import { isSamePlace, keptLines } from '#shared/orders/order-rules'
+import { stateOf } from '#shared/orders/order-states'
 import type { Known } from './orders'
 
 type Ticket = Entry<'tickets'>['tickets'][number]
@@ -45,5 +47,25 @@ export function matchOf(
     all.find(({ old }) => code && old.code === code) ??
     all.find(({ old }) => isThere(old)) ??
     left.find(({ old }) => mayHaveMoved && code && old.code === code && !old.season && !old.isCancelled)
+  )
+}
+
+/** Any other order is the house's own, and its rows come from the house's export. */
+export const isImported = ({ isOpen, held }: Known) => isOpen || held !== undefined
+
+/** Whether the house has left a ticket on its place. */
+export const isStillThere = ({ order: { held, isOpen }, old }: Match): boolean =>
+  isOpen ||
+  !held ||
+  old.isSplitOff === true ||
+  (stateOf(held.value).keepsPlacesAs !== 'none' && keptLines(held.value).some(line => isSamePlace(line, old)))
+
+/** A ticket that was exchanged here has gone only once its order has none left. */
+export function wasRefunded(match: Match): boolean {
+  const order = match.order.held?.value
+  if (!order || isStillThere(match)) return false
+  return (
+    keptLines(order).length === 0 ||
+    order.refunds.some(({ lines }) => lines.some(line => isSamePlace(line, match.old)))
   )
 }

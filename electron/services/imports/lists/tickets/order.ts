@@ -1,5 +1,4 @@
 import { hash } from 'node:crypto'
-import { folded } from '#shared/base/folded'
 import { languageFor } from '#shared/base/house-languages'
 import { seatOf } from '#shared/halls/place-label'
 import type { Entry } from '#shared/imports/entries'
@@ -12,8 +11,8 @@ import { seatName } from '#shared/seasons/card'
 import { charged, ticketCharges } from '#shared/selling/charges'
 import { houseCharges, placeAt, type ReplicaState, settingOf, typesSelling } from '../../../../replica'
 import { found } from '../../../../terminal/edit-record'
-import { entriesOf } from '../../../events'
 import { termsOf } from '../../house/terms'
+import { listedPriceType } from '../price-types'
 
 /** What files say of an order. All else follows from this and from the house. */
 export interface Said extends Pick<Order, 'orderId' | 'number' | 'currency' | 'buyer' | 'note'> {
@@ -95,6 +94,8 @@ export function orderOf(state: ReplicaState, { isPaid, at, ...said }: Said): Ord
     settledAt: status === 'sold' ? at : undefined,
     reservedUntil: status === 'reserved' ? lines.map(line => line.eventStart).sort()[0] : undefined,
     lines,
+    // So its buyer's name still finds it.
+    isListedWithoutEvent: lines.length === 0 || undefined,
     discounts: [],
     ...charged({ currency, lines, discounts: [] }, { tax, productions }),
     totalMinor,
@@ -125,13 +126,10 @@ export function withStepsOf({ operations, lines }: Order, order: Order): Order {
   return { ...order, operations, lines: order.lines.map(printed) }
 }
 
-/** The house's price type that a file's name for a price has in it, or else the usual one. Doors and exchanges go by it. */
+/** Doors and exchanges go by the price type. Without one of that name, it is the usual one. */
 function priceTypeOf(state: ReplicaState, said: string) {
   const usual = termsOf(state, {})
-  const named = entriesOf(state, 'priceTypes', Date.now())
-    .filter(({ name, party }) => !party && ` ${folded(said)} `.includes(` ${folded(name)} `))
-    .sort((a, b) => b.name.length - a.name.length)
-  const { priceType = usual.priceType, name = usual.priceName } = named[0] ?? {}
+  const { priceType = usual.priceType, name = usual.priceName } = listedPriceType(state, said) ?? {}
   return { priceType, priceName: name }
 }
 

@@ -1,0 +1,25 @@
+import { folded } from '#shared/base/folded'
+import { slugOf } from '#shared/events/event-details'
+import type { ReplicaState } from '../../../replica'
+import { entriesOf } from '../../events'
+
+const usual = {
+  child: /\b(child(ren)?|kids?|kind(er)?)\b/,
+  concession: /\b(conc(ession)?s?|reduced|erm(assigt\w*)?)\b/,
+}
+
+/** The house's price type that a file's name for a price has in it, also in the plural or in short. */
+export function listedPriceType(state: ReplicaState, said: string) {
+  const listed = entriesOf(state, 'priceTypes', Date.now()).filter(({ party }) => !party)
+  const text = ` ${folded(said)} `
+  const [meant] = Object.entries(usual).find(([, words]) => words.test(text)) ?? []
+  const named = listed
+    .filter(({ name }) => [' ', 's '].some(end => text.includes(` ${folded(name)}${end}`)))
+    .sort((a, b) => b.name.length - a.name.length)
+  const { priceType, name = '' } = named[0] ?? listed.find(own => meant && own.priceType === meant) ?? {}
+  return priceType ? { priceType, name } : undefined
+}
+
+/** The same, or else a new one. */
+export const priceTypeFor = (state: ReplicaState, said: string) =>
+  listedPriceType(state, said) ?? { priceType: slugOf(said) || 'other', name: said }

@@ -1,0 +1,103 @@
+import { expect, it } from 'vitest'
+import { house, plan, read } from '../../testing/list-sheets'
+import type { Entries } from '../entries'
+import { csvOf } from './write'
+
+it('reads a calendar with its repetitions, and finds the hall by its name', () => {
+  const lines = [
+    ...['BEGIN:VCALENDAR', 'BEGIN:VEVENT', 'UID:a', 'SUMMARY:Tide\\, Tables', 'LOCATION:main house'],
+    ...['DTSTART;TZID=Europe/London:20270320T193000', 'DURATION:PT2H', 'RRULE:FREQ=WEEKLY;COUNT=3'],
+    ...['EXDATE;TZID=Europe/London:20270327T193000', 'END:VEVENT'],
+    ...[
+      'BEGIN:VEVENT',
+      'UID:b',
+      'SUMMARY:Fair',
+      'DTSTART;VALUE=DATE:20270401',
+      'END:VEVENT',
+      'END:VCALENDAR',
+    ],
+  ]
+  const { entries, reasons } = read(lines.join('\r\n'))
+  expect(entries).toMatchObject([
+    {
+      name: 'Tide, Tables',
+      start: '2027-03-20T19:30:00.000Z',
+      end: '2027-03-20T21:30:00.000Z',
+      plan,
+      isOnSale: false,
+    },
+    { start: '2027-04-03T18:30:00.000Z' },
+  ])
+  expect(reasons).toEqual(['3 no-time'])
+  expect(() => read(lines.slice(0, 8).join('\r\n'))).toThrow('broken')
+})
+
+it('asks whether a row that ends days later is a run', () => {
+  const file = 'Event,Start date,End date,Time\nMacbeth,13.04.2027,17.04.2027,19:30\n'
+  expect(read(file).asked.run).toBe('open')
+  expect(read(file, { run: 'each' }).entries).toHaveLength(5)
+})
+
+it('reads a programme as it is typed: two times, a span, no year, a repeated show and further prices', () => {
+  const {
+    entries,
+    asked,
+    read: rows,
+  } = read(
+    [
+      'Show,Date,Time,Price,Child,ID',
+      'Hamlet,Sat 13 March,2.30pm & 7.30pm,18,9,41',
+      ',Sun 14 March,1700,,',
+      'Jazz,Thu 18 March,8-10pm,€10/€8,',
+      '',
+    ].join('\n'),
+  )
+  const child = [{ name: 'Child', priceMinor: 9_00 }]
+  expect(entries).toMatchObject([
+    { name: 'Hamlet', start: '2027-03-13T13:30:00.000Z', otherPrices: child },
+    { name: 'Hamlet', start: '2027-03-13T18:30:00.000Z', oldId: undefined },
+    { name: 'Hamlet', start: '2027-03-14T16:00:00.000Z', priceMinor: 18_00, otherPrices: child },
+    {
+      start: '2027-03-18T19:00:00.000Z',
+      end: '2027-03-18T21:00:00.000Z',
+      priceMinor: 10_00,
+      otherPrices: [{ name: 'Concession', priceMinor: 8_00 }],
+    },
+  ])
+  expect([rows, asked['no-year']]).toEqual([3, 4])
+  expect(
+    read('Event,Start date,Start time,End date,End time\nLate,2027-03-06,22:00,2027-03-07,02:00\n').entries,
+  ).toMatchObject([{ end: '2027-03-07T01:00:00.000Z' }])
+  expect(read('Show,Date,Time\nHamlet,04/05,19:30\n').asked).toMatchObject({ 'date-order': 'open' })
+})
+
+it.each([
+  ['Sat 27 - Mon 29 March 2027', ['03-27T18:30', '03-28T17:30', '03-29T17:30']],
+  ['27.-28. März 2027', ['03-27T18:30', '03-28T17:30']],
+  ['5th, 6th & 9th March', ['03-05T18:30', '03-06T18:30', '03-09T18:30']],
+  ['March 5, 2027', ['03-05T18:30']],
+  ['Sa, 06.03.', ['03-06T18:30']],
+])('makes a performance of each day in “%s”', (days, starts) => {
+  const { entries } = read(`Event,Date,Time\nCats,"${days}",19:30\n`, { run: 'each' })
+  expect(entries).toMatchObject(starts.map(start => ({ start: `2027-${start}:00.000Z` })))
+})
+
+it('takes a word in a name for a cancellation, and a column of names without a heading', () => {
+  expect(
+    read('Event,Date\nCANCELLED - Bats,2027-03-05 19:30\nCancelled Plans,2027-03-06 19:30\n').entries,
+  ).toMatchObject([{ name: 'Bats', isCancelled: true }, { name: 'Cancelled Plans' }])
+  expect(read('Ann Lee,ann@example.org\nBo Ray,bo@example.org\n').entries).toMatchObject([
+    { name: 'Ann Lee' },
+    { name: 'Bo Ray' },
+  ])
+})
+
+it('reads a further price that it has written, and takes a note for a no beside a dated yes', () => {
+  const [show] = read('Event,Date,Price,Under 16s\nCats,2027-03-05 19:30,18,9\n').entries
+  expect(read(csvOf({ kind: 'events', entries: [show] } as Entries, house)).entries).toMatchObject([
+    { otherPrices: [{ name: 'Under 16s', priceMinor: 9_00 }] },
+  ])
+  const noted =
+    'Name,Email,Email opt-in,Notes,Opt-in date\nBo One,bo@example.org,Y,Deceased March 2026,15/06/2020\n'
+  expect(read(noted).entries).toMatchObject([{ consents: { newsletter: { isGiven: false } } }])
+})

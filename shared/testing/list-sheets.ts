@@ -1,0 +1,38 @@
+import { strToU8 } from 'fflate'
+import { kinds } from '../imports/entries'
+import { kindOf, matchOf } from '../imports/file/columns'
+import type { Answers } from '../imports/file/reading'
+import { openTable } from '../imports/file/table'
+import { understand } from '../imports/file/understand'
+import type { HouseTerms } from '../imports/house-terms'
+
+export const plan = { hallId: 'main', layoutId: 'usual', version: 2 }
+export const house: HouseTerms = {
+  timeZone: 'Europe/Berlin',
+  currency: 'EUR',
+  layouts: [{ hall: 'Main House', layout: 'Usual', plan, areas: [] }],
+  performances: [],
+  sections: {},
+}
+const nowMs = Date.parse('2027-01-01T12:00:00Z')
+
+/** Reads a file as the list that it seems to be, for a house with one hall. */
+export function read(content: string | Uint8Array, answers: Answers = {}) {
+  const table = openTable(typeof content === 'string' ? strToU8(content) : content)
+  const kind = kinds.find(own => own === kindOf(table))
+  if (!kind) throw new Error(`It is read as ${kindOf(table)}`)
+  const understood = understand(table, {
+    kind,
+    match: matchOf(table, kind),
+    answers,
+    fileName: 'old.csv',
+    house,
+    nowMs,
+  })
+  return {
+    ...understood,
+    entries: understood.found.entries,
+    asked: Object.fromEntries(understood.questions.map(own => [own.key, own.isOpen ? 'open' : own.count])),
+    reasons: understood.rejected.map(own => `${own.line} ${own.reason}`),
+  }
+}

@@ -60,12 +60,15 @@ const subscriber = z.looseObject({
   number: z.string().optional(),
   /** The package's dates that one of these season tickets never had, because they were added later. */
   lacks: z.array(z.string()).optional(),
-  /** The dates on which a seat is not the usual one. */
-  otherSeats: z.array(z.looseObject({ eventStart: instant, seat: z.string() })).optional(),
+  /** The dates on which a seat is not the usual one. Its `zone` is there if that differs too. */
+  otherSeats: z
+    .array(z.looseObject({ eventStart: instant, seat: z.string(), zone: z.string().optional() }))
+    .optional(),
   /** Somebody else whose seats this renewal has, because a merge was undone since. */
   seatsOf: z.string().optional(),
   /** Of a lost subscriber: they had no reservation, let its deadline pass, or had one and gave it up. */
   offer: z.enum(['not-made', 'missed', 'made']).optional(),
+  hasDeposit: z.boolean().optional(),
   /** The e-mail about their reservation was refused. */
   hasBounced: z.boolean().optional(),
   state: z.enum(['renewed', 'new', 'waiting', 'lost']),

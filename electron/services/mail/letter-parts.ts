@@ -85,7 +85,8 @@ export function letterParts(
       const isUnanswered = [...keptOf(state, keyspace.wish).values()].some(
         ({ orderId, call }) => orderId === order.orderId && call !== 'coming',
       )
-      const runsOut = isUnanswered ? guestMailText.offerRunsOut : guestMailText.runsOut
+      const isRenewal = order.lines.some(({ season }) => season?.isRenewal)
+      const runsOut = guestMailText[isRenewal ? 'renewalRunsOut' : isUnanswered ? 'offerRunsOut' : 'runsOut']
       const sentences = [
         restMinor(order) > 0 && guestMailText.toPay(number, format.formatMoney(restMinor(order), currency)),
         until && runsOut(moment(until)),

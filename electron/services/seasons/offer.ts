@@ -20,16 +20,20 @@ export interface Offer {
 const wasMissed = ({ status, reservedUntil = '', steps = [] }: Order) =>
   status === 'released' && Date.parse(steps.at(-1)?.at ?? '') >= Date.parse(reservedUntil)
 
-/** The last renewal under one name, and the id of the next. A try that was given up uses its id up. */
+/** The renewals under one name, the earliest first, and the id of the next. A try that was given up uses its id up. */
 async function renewalsOf({ connection }: Parts, { packageId }: Package, key: string) {
-  let latest: Order | undefined
+  const made: Order[] = []
   for (let n = 0; ; n++) {
     const orderId = v5(`renewal ${packageId} ${key} ${n}`, v5.URL)
     const [renewal] = await readOrders(connection, [orderId])
-    if (renewal) latest = renewal.order
-    else if (!(await wasGivenUp(connection, orderId))) return { latest, orderId }
+    if (renewal) made.push(renewal.order)
+    else if (!(await wasGivenUp(connection, orderId))) return { made, orderId }
   }
 }
+
+/** Since when an order of last season gives a right to a renewal. */
+const renewableSince = ({ invoice, payments, startedAt }: Order) =>
+  invoice ? startedAt : (payments[0]?.at ?? startedAt)
 
 /** A customer who was merged since has her renewal under her old name, so last season's buyers count too. */
 export async function offerTo(
@@ -38,18 +42,21 @@ export async function offerTo(
   { key, held }: { key: string; held: readonly Last[] },
 ): Promise<Offer> {
   const own = await renewalsOf(parts, pack, key)
-  const latest = new Map([[key, own.latest]])
+  const made = new Map([[key, own.made]])
   for (const { buyer = key } of held.map(({ order }) => order))
-    if (!latest.has(buyer)) latest.set(buyer, (await renewalsOf(parts, pack, buyer)).latest)
+    if (!made.has(buyer)) made.set(buyer, (await renewalsOf(parts, pack, buyer)).made)
   return {
     orderId: own.orderId,
-    of({ order: { buyer = key }, usual }) {
-      const renewals = [own.latest, latest.get(buyer)].filter(renewal => renewal !== undefined)
-      const withIt = renewals.find(({ lines }) =>
-        lines.some(({ season }) => season?.renews === usual.season?.holderId),
-      )
-      if (withIt) return wasMissed(withIt) ? 'missed' : 'made'
-      return renewals.length > 0 ? 'made' : 'not-made'
+    of({ order, usual }) {
+      const renewals = [...new Set([...(made.get(order.buyer ?? key) ?? []), ...own.made])]
+      const hasIt = ({ lines }: Order) =>
+        lines.some(({ season }) => season?.renews === usual.season?.holderId)
+      const last = renewals.findLast(hasIt)
+      if (last && !wasMissed(last)) return 'made'
+      // A later renewal had it too, so the subscriber has taken it out of that one.
+      const since = last?.startedAt ?? renewableSince(order)
+      if (renewals.some(({ startedAt }) => startedAt > since)) return 'made'
+      return last ? 'missed' : 'not-made'
     },
   }
 }

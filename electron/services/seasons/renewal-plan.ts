@@ -46,9 +46,9 @@ export async function planOf(parts: Parts, packageId: string): Promise<Plan> {
       if (!first || has.some(({ usual }) => !usual.season?.isRenewal)) return []
       const rest: Owner = { ...owner, held: [first, ...more] }
       if (has.length === 0) return rest
-      // Whoever has paid for some seats may have missed the deadline for the others.
+      // Whoever has paid for some seats may have missed the deadline for the others, or have got them since.
       const offer = await offerTo(parts, pack, owner)
-      return rest.held.some(own => offer.of(own) === 'missed') ? rest : []
+      return rest.held.some(own => offer.of(own) !== 'made') ? rest : []
     }),
   )
   const waiting = lacking.flat()

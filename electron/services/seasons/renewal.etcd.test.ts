@@ -200,7 +200,7 @@ it('offers the missed seat again to a subscriber who has paid for her other one 
   )
 }, 60_000)
 
-it('renews a season ticket that is on an invoice, and names one that is only reserved', async () => {
+it('renews a season ticket that is on an invoice or was bought since, and names one that is only reserved', async () => {
   await using foyer = await startFoyer(keys => openDates(keys, [...old, ...next]))
   const { staff } = foyer
   const last = await openPackage(staff, 'old', old)
@@ -217,4 +217,10 @@ it('renews a season ticket that is on an invoice, and names one that is only res
     unwritten: [{ name: 'Otto' }],
     notRenewed: [{ name: 'Petra', why: 'unpaid' }],
   })
+  await last.sell(last.wishOf(8), { buyer: 'otto' })
+  expect((await staff.seasons.subscribers({ packageId: 'next' })).subscribers).toMatchObject([
+    { state: 'waiting' },
+    { state: 'lost', offer: 'not-made' },
+  ])
+  expect(await staff.seasons.renew({ packageId: 'next', until: inAnHour() })).toMatchObject({ held: 1 })
 }, 60_000)

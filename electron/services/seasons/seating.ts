@@ -114,14 +114,14 @@ export const noPrice = (name: string) => new Refusal('SEASON_REFUSED', { reason:
 /**
  * A party's seats on one date: its own, or else the nearest of their kind, in its zone if possible. Who sits in one row
  * stays together if possible.
- * @param zone that of the party's own seats
+ * @param zoneOf gives the zone of one of the party's own seats
  * @param spared the names of seats that others have a right to
  * @throws Refusal `SEASON_REFUSED` if the date is sold out
  */
 export function seatsOn(
   night: Night,
   own: readonly NightSeat[],
-  zone: string,
+  zoneOf: (own: NightSeat) => string,
   spared: ReadonlySet<string> = new Set(),
 ): NightSeat[] {
   const same = own.map(seat => (isFreeOn(night, seat) ? night.seat(seat.name) : undefined))
@@ -133,22 +133,25 @@ export function seatsOn(
     (seat.kind !== 'companion' || old?.kind === 'companion')
   const costOf = (seat: NightSeat, old = seat) =>
     Math.hypot(seat.x - old.x, rowWeight * (seat.y - old.y)) +
-    (isSameName(night.typeOf(seat)?.name ?? '', zone) ? 0 : 1e6)
+    (isSameName(night.typeOf(seat)?.name ?? '', zoneOf(old)) ? 0 : 1e6)
   const nearest = (runs: NightSeat[][], olds: readonly NightSeat[]) =>
     runs
       .filter(run => run.every((seat, n) => isOpen(seat) && fits(seat, olds[n])))
       .map(run => ({ run, cost: run.reduce((all, seat, n) => all + costOf(seat, olds[n]), 0) }))
       .sort((a, b) => a.cost - b.cost)[0]?.run
-  const isOneRow = own.every(({ row }) => row === own[0]?.row)
   const rows = [...new Set(free.map(({ row }) => row))]
-  const together =
-    isOneRow &&
-    nearest(
-      rows.flatMap(row => runsIn(row, own.length)),
-      own,
-    )
-  if (together) return together
   const seats = [...same]
+  for (const row of new Set(own.map(seat => seat.row))) {
+    const party = own.filter(seat => seat.row === row)
+    if (party.every(seat => seats[own.indexOf(seat)])) continue
+    const ofOthers = seats.filter((_, n) => own[n]?.row !== row)
+    const runs = rows
+      .flatMap(one => runsIn(one, party.length))
+      .filter(run => !run.some(seat => ofOthers.includes(seat)))
+    const together = nearest(runs, party) ?? []
+    for (const [n, seat] of party.entries())
+      seats[own.indexOf(seat)] = together[n] ?? seats[own.indexOf(seat)]
+  }
   return own.map((old, n) => {
     seats[n] ??= nearest(
       free.filter(seat => !seats.includes(seat)).map(seat => [seat]),

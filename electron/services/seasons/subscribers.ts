@@ -173,7 +173,11 @@ function compared(now: readonly Owner[], last: readonly Owner[]): Row[] {
         const otherSeats = (state === 'lost' ? [] : held).flatMap(({ lines, usual }) =>
           lines
             .filter(line => seatName(line) !== seatName(usual))
-            .map(line => ({ eventStart: line.eventStart, seat: seatText(line) })),
+            .map(line => ({
+              eventStart: line.eventStart,
+              seat: seatText(line),
+              ...(line.ticketName !== usual.ticketName && { zone: line.ticketName }),
+            })),
         )
         return {
           name,
@@ -187,6 +191,7 @@ function compared(now: readonly Owner[], last: readonly Owner[]): Row[] {
           orderId,
           number,
           otherSeats,
+          ...(state === 'waiting' && depositedMinor(first.order) > 0 && { hasDeposit: true }),
           seatsOf: [first, ...more]
             .map(({ usual }) => lastOwner.get(usual.season?.renews ?? ''))
             .find(own => own && own.key !== key)?.name,

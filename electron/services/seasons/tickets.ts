@@ -38,13 +38,11 @@ export function ticketsFor(
 ): SeasonTicket[] {
   if (people.length * nights.length > packageLimits.places)
     throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.oneStep(), limit: packageLimits.places })
-  const zoneOf = (person: Person) =>
-    person.own ? (nights[0].typeOf(person.own)?.name ?? person.own.areaName) : person.zone
-  const seated = people.filter(person => person.own !== undefined)
-  const owns = seated.map(({ own }) => own)
-  const seats = nights.map(night => (seated[0] ? seatsOn(night, owns, zoneOf(seated[0]), spared) : []))
+  const zoneOf = (own: NightSeat) => nights[0].typeOf(own)?.name ?? own.areaName
+  const owns = people.flatMap(({ own }) => own ?? [])
+  const seats = nights.map(night => seatsOn(night, owns, zoneOf, spared))
   return people.map(person => {
-    const zone = zoneOf(person)
+    const zone = person.own ? zoneOf(person.own) : person.zone
     const price = priceIn(pack, zone, person.priceType)
     if (!price) throw noPrice(zone)
     const dates = nights.map((night, n) => {

@@ -49,6 +49,7 @@ it('books donations on their own account, without tax or fee, and never as ticke
     donations: -(99_999_00 + 2_00 + 15_00 + 32_00),
   })
   await house.books(async read => {
+    expect((await read('overview', 0))[0]?.[5], 'orders with tickets').toBe(1)
     expect(await read('by-goods', 0)).toEqual([['donations', 2, 100_001_00, 0, 100_001_00]])
     expect((await read('donors', 0)).map(row => row.slice(-2))).toEqual([
       [15_00 + 32_00, 2_00 + 15_00 + 32_00],

@@ -7,8 +7,8 @@ import { owedMinor } from '#shared/orders/order-rules'
 import { taxesIn } from '#shared/orders/taxes'
 import { seasonTicketOf, seasonTicketsIn } from '#shared/seasons/card'
 import { type Charges, charged, ticketCharges } from '#shared/selling/charges'
-import { basketText, formatMoney, named, placeText, tillText } from '../../ui/text'
-import { goodsName, type Piece } from './goods'
+import { basketText, named, placeText, tillText } from '../../ui/text'
+import { goodsInWords, type Piece } from './goods'
 import { type Picked, sameKind, ticketsOf } from './picks'
 
 /**
@@ -150,11 +150,7 @@ function addHeld(group: BillGroup, line: TicketLine) {
 
 /** What is in `bill` in a few words: `Row F, seats 9–11`, `2 × Floor standing`, or how many tickets; then goods. */
 export function labelOf(bill: Bill): string {
-  const goods = goodsRows(bill.goods).map(({ line, count, sumMinor }) =>
-    line.kind === 'donation'
-      ? `${goodsName(line)} ${formatMoney(sumMinor, line.currency)}`
-      : `${count} × ${goodsName(line)}`,
-  )
+  const goods = goodsRows(bill.goods).map(goodsInWords)
   return (bill.ticketCount === 0 && goods.length > 0 ? goods : [ticketsLabel(bill), ...goods]).join(', ')
 }
 

@@ -12,6 +12,20 @@ export type Piece = z.infer<typeof piece>
 export const goodsName = ({ kind, name }: Partial<Pick<GoodsLine, 'kind' | 'name'>>): string =>
   name === undefined ? basketText.goods[kind === 'donation' ? kind : 'gift'] : named(name)
 
+/** `2 × Programme`, or `Donation €5.00`. */
+export const goodsInWords = ({
+  line,
+  count,
+  sumMinor,
+}: {
+  line: Piece
+  count: number
+  sumMinor: number
+}): string =>
+  line.kind === 'donation'
+    ? `${goodsName(line)} ${formatMoney(sumMinor, line.currency)}`
+    : `${count} × ${goodsName(line)}`
+
 /** `2 articles`, `Donation`, or both. */
 export function goodsInShort(goods: readonly Pick<GoodsLine, 'kind'>[]): string {
   const others = goods.filter(({ kind }) => kind !== 'donation').length

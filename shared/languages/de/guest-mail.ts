@@ -20,10 +20,11 @@ export const guestMailText: Catalogue['guestMailText'] = {
   },
   newGift: amount =>
     `${amount} wurden einer neuen Geschenkkarte gutgeschrieben. Falls Sie sie noch nicht haben, erhalten Sie sie mit Ihrer Auftragsnummer an der Kasse.`,
-  refundedTickets: 'Diese Tickets wurden erstattet:',
+  refundedTickets: 'Diese Tickets wurden zurückgegeben:',
   reservationMoved: number => `Die Reservierung ${number} lautet jetzt auf den neuen Termin.`,
   toPay: (number, amount) => `Für die Reservierung ${number} sind noch ${amount} zu zahlen.`,
   runsOut: when => `Die Reservierung verfällt am ${when}, wenn Sie die Tickets bis dahin nicht abholen.`,
+  renewalRunsOut: when => `Ihre Plätze bleiben bis ${when} reserviert. Bitte bezahlen Sie bis dahin.`,
   offerRunsOut: when =>
     `Die Reservierung verfällt am ${when}, wenn Sie bis dahin weder bezahlen noch zusagen.`,
   byAgency: (amount, agency) => `${amount} erstattet Ihnen ${agency}, wo Sie die Tickets gekauft haben.`,

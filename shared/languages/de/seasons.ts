@@ -124,6 +124,7 @@ export const seasonsText: Catalogue['seasonsText'] = {
     },
     marks: {
       lacks: date => `kein Platz für ${date}`,
+      deposit: 'hat angezahlt',
       bounced: 'die E-Mail kam nicht an',
       noEmail: 'keine E-Mail-Adresse',
       seatsOf: name => `hat die Plätze von ${name}`,

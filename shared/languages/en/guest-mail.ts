@@ -18,10 +18,11 @@ export const guestMailText = {
   },
   newGift: (amount: string) =>
     `${amount} was put on a new gift card. If you do not have it yet, fetch it at the box office with your order number.`,
-  refundedTickets: 'These tickets were refunded:',
+  refundedTickets: 'These tickets were given back:',
   reservationMoved: (number: string) => `Reservation ${number} is now for the new start.`,
   toPay: (number: string, amount: string) => `${amount} is still to pay for reservation ${number}.`,
   runsOut: (when: string) => `The reservation runs out on ${when}, unless you collect the tickets by then.`,
+  renewalRunsOut: (when: string) => `Your seats are kept until ${when}. Please pay by then.`,
   offerRunsOut: (when: string) =>
     `The reservation runs out on ${when}, unless you pay by then, or tell us that you are coming.`,
   byAgency: (amount: string, agency: string) =>

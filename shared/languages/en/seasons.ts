@@ -118,6 +118,7 @@ export const seasonsText = {
     offers: { made: 'gave the seats up', missed: 'missed the deadline', 'not-made': 'had no reservation' },
     marks: {
       lacks: (date: string) => `no seat for ${date}`,
+      deposit: 'has paid a deposit',
       bounced: 'the e-mail did not arrive',
       noEmail: 'no e-mail address',
       seatsOf: (name: string) => `has the seats of ${name}`,

@@ -1,7 +1,7 @@
 import { HandHeart } from 'lucide-react'
 import { useRef, useState } from 'react'
 import { amountText, typedMinor } from '#shared/base/money'
-import { isOddChange } from '#shared/drawers/plausible'
+import { isOddChange, isOddKeptChange } from '#shared/drawers/plausible'
 import { useTerminal } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { unlessDoubtful } from '../../../ui/doubt'
@@ -66,7 +66,8 @@ export function DonationRow({ currency, dueMinor, donationMinor, onDonation }: D
     if (changeMinor <= 0) return setTyped(namedMinor > 0 ? amountText(namedMinor, currency) : '')
     setTyped(undefined)
     unlessDoubtful(
-      isOddChange(changeMinor, currency) && text.largeDonation(formatMoney(changeMinor, currency)),
+      isOddKeptChange(changeMinor, cashMinor, currency) &&
+        text.largeDonation(formatMoney(changeMinor, currency)),
       () => {
         setKept({ changeMinor, cashMinor })
         onDonation(namedMinor + changeMinor)

@@ -1,3 +1,4 @@
+import { useState } from 'react'
 import { Link, useLocation } from 'wouter'
 import { csvFile, csvText } from '#shared/base/csv'
 import { surnameFirst } from '#shared/customers/surname'
@@ -43,10 +44,18 @@ export function PackagePage({
 }) {
   const { packageId } = pack
   const [, navigate] = useLocation()
-  const { answer, state, run } = useRead(
-    () => terminal.seasons.subscribers({ packageId }),
-    useSalesMark(pack),
-  )
+  const {
+    answer: counted,
+    state,
+    run,
+  } = useRead(() => terminal.seasons.subscribers({ packageId }), useSalesMark(pack))
+  /** The count from before a renewal, which must not stand beside its outcome. */
+  const [outdated, setOutdated] = useState<typeof counted>()
+  const answer = counted === outdated ? undefined : counted
+  function countAfterRenewal() {
+    setOutdated(counted)
+    return Promise.all([run(), onChanged()])
+  }
   const before = packages.find(own => own.packageId === pack.follows)
   const remove = useAction(async () => {
     await terminal.seasons.remove({ packageId })
@@ -102,9 +111,7 @@ export function PackagePage({
             ]}
           />
         </Card>
-        {before && !pack.choose && (
-          <RenewalCard {...{ pack, before }} onRenewed={() => Promise.all([run(), onChanged()])} />
-        )}
+        {before && !pack.choose && <RenewalCard {...{ pack, before }} onRenewed={countAfterRenewal} />}
         <Card
           title={text.title}
           className="shrink-0 overflow-hidden"
@@ -155,14 +162,31 @@ function figureText(figures: SeasonFigures, name: keyof typeof text.figures, cur
 }
 
 /** A subscriber's state, and what a manager may have to do about it. */
-const stateText = ({ state, email, otherSeats = [], lacks = [], offer, hasBounced, seatsOf }: Subscriber) =>
+const stateText = ({
+  state,
+  email,
+  otherSeats = [],
+  lacks = [],
+  offer,
+  hasBounced,
+  hasDeposit,
+  seatsOf,
+}: Subscriber) =>
   [
     text.figures[state],
     offer && text.offers[offer],
+    hasDeposit && text.marks.deposit,
     hasBounced && text.marks.bounced,
     state === 'waiting' && !email && text.marks.noEmail,
-    ...otherSeats.map(own =>
-      seasonsText.sale.oddNight(shortDay(own.eventStart, timeZoneNow()), named(own.seat)),
+    ...[...new Set(otherSeats.map(own => own.eventStart).sort())].map(start =>
+      seasonsText.sale.oddNight(
+        shortDay(start, timeZoneNow()),
+        otherSeats
+          .flatMap(({ eventStart, seat, zone }) =>
+            eventStart === start ? `${named(seat)}${zone ? ` (${named(zone)})` : ''}` : [],
+          )
+          .join('; '),
+      ),
     ),
     ...lacks
       .flatMap(eventId => useEvents.getState().byId.get(eventId) ?? [])

@@ -1,7 +1,7 @@
 import { goodsRows } from '#shared/codes/goods'
 import type { DevicePayment } from '../../../till/payment/device-payment'
 import { type BillLine, billOf } from '../../../till/rules/bill'
-import { goodsInShort, goodsName } from '../../../till/rules/goods'
+import { goodsInShort, goodsInWords } from '../../../till/rules/goods'
 import { counterText, named } from '../../../ui/text'
 import { EventHeading } from './event-heading'
 
@@ -26,9 +26,12 @@ export function AtDevice({ payment }: { payment: DevicePayment }) {
           </ul>
         </div>
       ))}
-      {goodsRows(goods).map(({ line, count }) => (
-        <p key={`${line.articleId} ${line.code}`} className="truncate px-4 pb-1 text-ink-soft">
-          {`${count} × ${goodsName(line)}`}
+      {goodsRows(goods.map(line => ({ ...line, currency }))).map(row => (
+        <p
+          key={`${row.line.articleId} ${row.line.code} ${row.line.priceMinor}`}
+          className="truncate px-4 pb-1 text-ink-soft"
+        >
+          {goodsInWords(row)}
         </p>
       ))}
     </section>

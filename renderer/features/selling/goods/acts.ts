@@ -1,7 +1,7 @@
 import { typedMinor } from '#shared/base/money'
 import { goodsLimits } from '#shared/codes/goods'
 import { Refusal } from '#shared/contract/refusals'
-import { isOddChange } from '#shared/drawers/plausible'
+import { isOddKeptChange } from '#shared/drawers/plausible'
 import { useTerminal } from '../../../stores/terminal'
 import { currentBill, notify, useTill } from '../../../till/page-till'
 import type { Bill } from '../../../till/rules/bill'
@@ -23,10 +23,11 @@ export function addArticle(article: Omit<Piece, 'kind'>): void {
 
 /** Adds a donation. A large one may be a slip, so the till asks first. */
 export function donate(piece: Piece, correct = () => toggleTool('donation')): void {
-  const { priceMinor, currency } = piece
+  const { priceMinor, currency, changeOfMinor = priceMinor } = piece
   closeTool()
   unlessDoubtful(
-    isOddChange(priceMinor, currency) && basketText.goods.largeDonation(formatMoney(priceMinor, currency)),
+    isOddKeptChange(priceMinor, changeOfMinor, currency) &&
+      basketText.goods.largeDonation(formatMoney(priceMinor, currency)),
     () => addGoods([piece]),
     correct,
   )

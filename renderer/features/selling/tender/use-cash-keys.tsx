@@ -21,14 +21,21 @@ export function useCashKeys(
   const [wasIgnored, setIgnored] = useState(false)
   function ignore() {
     noteIgnoredKey()
-    clearDigits()
     setIgnored(true)
   }
   const typing = [...'0123456789.,'].map(key => [
     key,
     () => useDesk.setState(({ typed }) => ({ typed: typedNext(typed, key, currency) })),
   ])
-  const ignored = [...rowOf('price').keys, ...others].map(key => [key, ignore])
+  // Digits before a price key were a number of tickets. Before any other key they are the cash, and stay.
+  function ignoreWithCount() {
+    clearDigits()
+    ignore()
+  }
+  const ignored = [
+    ...rowOf('price').keys.map(key => [key, ignoreWithCount]),
+    ...others.map(key => [key, ignore]),
+  ]
   const erase = () => useDesk.setState(({ typed }) => ({ typed: typed.slice(0, -1) }))
   return {
     keys: { ...Object.fromEntries([...typing, ...ignored]), Backspace: erase },

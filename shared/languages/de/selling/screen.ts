@@ -325,9 +325,10 @@ export const counterText: Catalogue['counterText'] = {
     noItems: 'Schließen Sie zuerst diesen Verkauf ab, oder legen Sie ihn zurück.',
     held: 'Es werden keine Plätze gehalten.',
     line: 'Wählen Sie zuerst mit Umschalt und ↓ einen Platz im Warenkorb.',
-    noParts: 'Ein Teil ist schon bezahlt. Kassieren Sie den Rest, oder entfernen Sie den Teil.',
+    noParts:
+      'Bei geteilter Zahlung geht das nicht. Kassieren Sie den Rest, oder entfernen Sie erst die Teile.',
     paidNow: 'Eine Reservierung wird beim Abholen bezahlt. Enter ändert sie.',
-    noExchange: 'Bei einem Umtausch bewirkt diese Taste nichts.',
+    noExchange: 'Bei einem Umtausch bewirkt diese Taste nichts. Schließen Sie ihn erst ab.',
     lastSale: 'Diese Taste gilt dem Verkauf von eben. Andere finden Sie unter Aufträge.',
     noNextSale:
       'Diese Taste nimmt den vorigen Verkauf zurück. Leeren Sie zuerst den Warenkorb, oder legen Sie ihn zurück.',

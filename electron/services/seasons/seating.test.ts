@@ -1,0 +1,33 @@
+import { expect, it } from 'vitest'
+import type { Night, NightSeat } from './nights'
+import { seatsOn } from './seating'
+
+/** Rows A and B are the dear zone, C and D the cheap one. */
+const rows = [...'ABCD'].map((label, y) => {
+  const row: NightSeat[] = []
+  for (const x of [1, 2, 3, 4]) {
+    const place = { name: `${label}${x}`, areaId: 'hall', areaName: 'Hall', placeLabel: `${label} ${x}` }
+    row.push({ ...place, slot: 4 * y + x, x, y, kind: 'seat', zoneId: y < 2 ? 'dear' : 'cheap', row })
+  }
+  return row
+})
+const seat = (name: string) => rows.flat().find(own => own.name === name)
+
+function seatsFor(own: string, taken: string): string {
+  const night = {
+    event: { name: 'Gala', start: '2027-03-01T19:00:00.000Z' },
+    seat,
+    seats: () => rows.flat(),
+    isFree: ({ name }: NightSeat) => !taken.includes(name),
+    typeOf: ({ zoneId }: NightSeat) => ({ name: zoneId }),
+  } as Night
+  const party = own.split(' ').flatMap(name => seat(name) ?? [])
+  return seatsOn(night, party, ({ zoneId }) => zoneId)
+    .map(({ name }) => name)
+    .join(' ')
+}
+
+it('replaces each seat of a subscriber in its own zone, and moves those of one row together', () => {
+  expect(seatsFor('A1 C1', 'C1 C2')).toBe('A1 D1')
+  expect(seatsFor('A1 C1 C2', 'C2 C3')).toBe('A1 D1 D2')
+})

@@ -7,8 +7,9 @@ it.each([
   [{ keptTickets: 1, returnedMinor: 20_00, leftAsDonationMinor: 5_00 }, 'partly'],
   [{ keptTickets: 1, returnedMinor: 20_00, leftAsDonationMinor: 20_00 }, 'partly-returned'],
   [{ keptTickets: 0, returnedMinor: 20_00 }, 'all'],
+  [{ keptTickets: 0, keptGoods: 1, returnedMinor: 20_00 }, 'tickets'],
   [{ keptTickets: 0, returnedMinor: 20_00, leftAsDonationMinor: 20_00 }, 'returned'],
   [{ keptTickets: 0, returnedMinor: 20_00, dueBackMinor: 20_00 }, 'returned'],
 ])('calls a sale refunded only if money has gone back: %o', (row, word) => {
-  expect(refundedOf({ dueBackMinor: 0, ...row })).toBe(word)
+  expect(refundedOf({ dueBackMinor: 0, events: ['gala'], ...row })).toBe(word)
 })

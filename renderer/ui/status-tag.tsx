@@ -28,18 +28,19 @@ const looks: Record<Status, { tone: Tone; icon: ReactNode }> = {
   void: { tone: 'neutral', icon: <Ban size={12} aria-hidden /> },
 }
 
-type Refunded = 'partly' | 'all' | 'returned' | 'partly-returned' | undefined
+type Refunded = 'partly' | 'all' | 'returned' | 'partly-returned' | 'tickets' | undefined
 
 type Returns = Pick<
   OrderRow,
   'returnedMinor' | 'dueBackMinor' | 'keptTickets' | 'keptGoods' | 'leftAsDonationMinor'
->
+> & { events: readonly unknown[] }
 
-/** How much of a sale has come back. It is only `returned` while its money is due, or if the guest has donated that. */
+/** How much of a sale has come back. It is only `returned` while its money is due, or if the guest has donated that. `tickets`: only goods are left. */
 export function refundedOf(row: Returns): Refunded {
   const isDonated = row.returnedMinor > 0 && paidBackMinor(row) === 0
   if (row.keptTickets + (row.keptGoods ?? 0) === 0)
     return row.dueBackMinor > 0 || isDonated ? 'returned' : 'all'
+  if (row.keptTickets === 0 && row.events.length > 0) return 'tickets'
   if (row.returnedMinor === 0) return undefined
   return isDonated ? 'partly-returned' : 'partly'
 }
@@ -53,6 +54,7 @@ export const refundedIn = (order: Order): Refunded =>
     returnedMinor: refundedMinor(order),
     dueBackMinor: dueBackMinor(order),
     keptTickets: keptLines(order).length,
+    events: order.lines,
     keptGoods: keptGoods(order).length,
     leftAsDonationMinor: leftAsDonationMinor(order),
   })
@@ -64,6 +66,7 @@ export const statusWords = (status: Status, refunded: Refunded): string =>
         partly: ordersText.partly,
         returned: ordersText.gone.refunded,
         'partly-returned': ordersText.partlyReturned,
+        tickets: ordersText.ticketsReturned,
       }[refunded]
     : stateWords[status]
 

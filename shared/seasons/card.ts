@@ -70,10 +70,16 @@ export const restOfSeasonTickets = <Line extends Pick<TicketLine, 'season'>>(
   chosen: readonly Line[],
 ): Line[] => lines.filter(line => !chosen.includes(line) && seasonTicketOf(chosen, line).length > 0)
 
-/** An order's tickets as its lists show them: with a season ticket by date, and otherwise as they were sold. */
+/** An order's tickets as its lists show them: with a season ticket by date and seat, and otherwise as they were sold. */
 export const inListOrder = (lines: readonly TicketLine[]): readonly TicketLine[] =>
   lines.some(line => line.season)
-    ? lines.toSorted((a, b) => a.eventStart.localeCompare(b.eventStart) || a.eventId.localeCompare(b.eventId))
+    ? lines.toSorted(
+        (a, b) =>
+          a.eventStart.localeCompare(b.eventStart) ||
+          a.eventId.localeCompare(b.eventId) ||
+          a.areaId.localeCompare(b.areaId) ||
+          a.slot - b.slot,
+      )
     : lines
 
 /** How many season tickets of each package these tickets make, if any. */

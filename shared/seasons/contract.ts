@@ -57,6 +57,7 @@ const subscriber = z.looseObject({
   username: z.string().optional(),
   email: z.string().optional(),
   phone: z.string().optional(),
+  /** Of each order that has one of the seats. */
   number: z.string().optional(),
   /** The package's dates that one of these season tickets never had, because they were added later. */
   lacks: z.array(z.string()).optional(),

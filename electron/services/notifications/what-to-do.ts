@@ -107,7 +107,7 @@ export function whatToDo(
       .map(({ priceMinor }) => ({ amountMinor: priceMinor }))
     const facts = [
       ...(isDue || isDonated ? [] : ways(order, refunds)),
-      ...(donations.length > 0 ? [text.donationBack(money(order, donations))] : []),
+      ...(donations.length > 0 && hasReturned ? [text.donationBack(money(order, donations))] : []),
       ...(hasReturned ? [text.returned(keptLines(order).length)] : []),
     ]
     const isShops = refunds

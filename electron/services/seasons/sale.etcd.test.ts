@@ -369,17 +369,20 @@ it('gives a reservation’s second seat on one date a ticket beside the card', a
   expect(onFirst.map(line => line.season?.card)).toEqual([1, undefined])
 })
 
-it('names the date that a package got after a season ticket was sold', async () => {
+it('names the date that a package got after a season ticket was sold, until its owner has a ticket for it', async () => {
   const { staff } = foyer
-  const { sell, wishOf, terms } = await openPackage(staff, 'spring', dates.slice(0, 2))
-  await sell(wishOf(0))
+  const { sell, wishOf, terms } = await openPackage(staff, 'spring', dates.slice(1))
+  const { username: buyer } = await staff.customers.create({ username: 'ada', name: 'Ada Byrne' })
+  await sell(wishOf(0), { buyer })
   await staff.seasons.set({
     operationId: newId(),
     packageId: 'spring',
     seen: terms,
     wanted: { ...terms, eventIds: [...dates] },
   })
-  await expect
-    .poll(async () => (await staff.seasons.subscribers({ packageId: 'spring' })).subscribers)
-    .toMatchObject([{ lacks: dates.slice(2) }])
+  const subscribers = async () => (await staff.seasons.subscribers({ packageId: 'spring' })).subscribers
+  await expect.poll(subscribers).toMatchObject([{ lacks: dates.slice(0, 1) }])
+  const sale = await holdSingle(staff, first, 0)
+  await staff.selling.commit({ ...sale, buyer, payments: cash(30_00) })
+  expect(await subscribers()).toMatchObject([{ lacks: [] }])
 })

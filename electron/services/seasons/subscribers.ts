@@ -31,12 +31,22 @@ export interface Owner {
   held: [Held, ...Held[]]
 }
 
-/** The owners of a package's season tickets, paid or not. They are found by the claims of its dates. */
-export async function ownersOf({ connection }: Parts, { packageId, eventIds }: Package): Promise<Owner[]> {
+/** The orders that have a place on one of a package's dates. */
+async function ordersAt({ connection }: Parts, { eventIds }: Package): Promise<Order[]> {
   const ids = await Promise.all(eventIds.map(eventId => orderIdsOf(connection, eventId)))
-  const orders = (await readOrders(connection, [...new Set(ids.flatMap(own => [...own]))])).flatMap(
-    record => record?.order ?? [],
-  )
+  const records = await readOrders(connection, [...new Set(ids.flatMap(own => [...own]))])
+  return records.flatMap(record => record?.order ?? [])
+}
+
+/** The owners of a package's season tickets, paid or not. */
+export const ownersOf = async (parts: Parts, pack: Package): Promise<Owner[]> =>
+  ownersIn(parts, pack, await ordersAt(parts, pack))
+
+async function ownersIn(
+  { connection }: Parts,
+  { packageId }: Package,
+  orders: readonly Order[],
+): Promise<Owner[]> {
   const subscribed = orders.filter(({ lines }) => lines.some(({ season }) => season?.packageId === packageId))
   const buyers = await Promise.all(
     subscribed.map(({ buyer }) => (buyer ? buyerNamed(connection, buyer) : undefined)),
@@ -93,12 +103,18 @@ const packageBefore = ({ replica }: Parts, pack: Package | undefined) =>
 /** A package's subscribers, and its figures beside those of the season before. */
 export async function subscribersOf(parts: Parts, pack: Package) {
   const last = packageBefore(parts, pack)
-  const [now = [], before = [], earlier = []] = await Promise.all(
-    [pack, last, packageBefore(parts, last)].map(own => (own ? ownersOf(parts, own) : [])),
-  )
+  const orders = await ordersAt(parts, pack)
+  const [now, before = [], earlier = []] = await Promise.all([
+    ownersIn(parts, pack, orders),
+    ...[last, packageBefore(parts, last)].map(own => (own ? ownersOf(parts, own) : [])),
+  ])
   const rows = await Promise.all(
     compared(now, before).map(async ({ key, held, ...row }): Promise<Subscriber | Subscriber[]> => {
-      const own = { ...row, lacks: row.state === 'lost' ? [] : datesLacking(pack, held) }
+      const own = {
+        ...row,
+        lacks:
+          row.state === 'lost' ? [] : datesLacking(pack, held, () => singlesOf(orders, row.username, held)),
+      }
       if (own.state === 'waiting')
         return { ...own, hasBounced: await hasBounced(parts.connection, own.orderId) }
       if (own.state !== 'lost' || !pack.renewsUntil) return own
@@ -118,16 +134,35 @@ export async function subscribersOf(parts: Parts, pack: Package) {
   }
 }
 
-/** A date that was given back or exchanged is not among them. */
-function datesLacking({ choose, eventIds }: Package, held: readonly Held[]): string[] {
+/** The single tickets in these orders that a subscriber has bought, or has got as another date for a cancelled one. */
+function singlesOf(
+  orders: readonly Order[],
+  username: string | undefined,
+  held: readonly Held[],
+): TicketLine[] {
+  const who = ({ buyer, customerName }: Order) => buyer ?? (customerName && folded(customerName))
+  const names = new Set([username, ...held.map(({ order }) => who(order))].filter(Boolean))
+  return orders
+    .filter(order => names.has(who(order)))
+    .flatMap(order => keptLines(order).filter(line => !line.season))
+}
+
+/** A date that was given back or exchanged is not among them, nor one for which the subscriber has single tickets. */
+function datesLacking(
+  { choose, eventIds }: Package,
+  held: readonly Held[],
+  singles: () => TicketLine[],
+): string[] {
   const everHad = ({ order: { lines, exchanges = [], cancelled = [] }, usual }: Held) =>
     seasonTicketOf(
       [...lines, ...exchanges.flatMap(own => own.from), ...cancelled.flatMap(own => own.lines)],
       usual,
     )
-  return choose
-    ? []
-    : eventIds.filter(eventId => held.some(own => !everHad(own).some(line => line.eventId === eventId)))
+  return (choose ? [] : eventIds).filter(eventId => {
+    const isOn = (line: TicketLine) => line.eventId === eventId
+    const lacking = held.filter(own => !everHad(own).some(isOn)).length
+    return lacking > 0 && lacking > singles().filter(isOn).length
+  })
 }
 
 /** `held` has one for each of its seats. */
@@ -169,7 +204,8 @@ function compared(now: readonly Owner[], last: readonly Owner[]): Row[] {
           seatName(a.usual).localeCompare(seatName(b.usual), 'en', { numeric: true }),
         )
         const seats = seatsOf(held)
-        const { orderId, number } = first.order
+        const { orderId } = first.order
+        const number = [...new Set(held.map(({ order }) => order.number))].sort().join(', ')
         const otherSeats = (state === 'lost' ? [] : held).flatMap(({ lines, usual }) =>
           lines
             .filter(line => seatName(line) !== seatName(usual))

@@ -90,6 +90,7 @@ export const seasonsText: Catalogue['seasonsText'] = {
     problems: {
       name: 'Geben Sie dem Abo einen Namen mit bis zu 80 Zeichen.',
       dates: most => `Kreuzen Sie mindestens zwei Termine an, und höchstens ${count(most)}.`,
+      sameName: 'Ein anderes Abo heißt schon so. Ergänzen Sie die Spielzeit, etwa 2027/28.',
       currency: 'Diese Termine haben verschiedene Währungen.',
       choose: most => `Geben Sie eine Zahl von 2 bis ${count(most)} ein, oder keine.`,
       price: 'Geben Sie einen Betrag über null ein, etwa 1200 oder 80,50.',
@@ -103,6 +104,7 @@ export const seasonsText: Catalogue['seasonsText'] = {
     again: 'Neu zählen',
     someLack:
       'Manchen Abos fehlt ein Termin, den das Angebot jetzt hat. Ihre Plätze sind dafür nicht reserviert: Die Liste unten sagt, wem Sie ihn anbieten sollten.',
+    notCounted: 'Die Abonnenten ließen sich nicht zählen. Drücken Sie „Neu zählen“.',
     counting: 'Die Abos werden gezählt…',
     terms: 'Termine und Preise',
     figures: {
@@ -165,6 +167,8 @@ export const seasonsText: Catalogue['seasonsText'] = {
     askEarlier: when =>
       `Die offenen Reservierungen auf ${when} verkürzen? Die Abonnenten erhalten keine E-Mail; bitte sagen Sie es ihnen.`,
     setDeadline: 'Diese Frist setzen',
+    cutOff:
+      'Die Verlängerung wurde unterbrochen; einige Plätze sind vielleicht reserviert. Drücken Sie die Taste erneut: Niemand erhält zwei Reservierungen.',
     noneMore: 'Es wurden keine weiteren Plätze reserviert.',
     answers: { yes: 'Reservieren und schreiben', no: 'Noch nicht' },
     done: (held, owners) =>

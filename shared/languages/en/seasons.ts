@@ -88,6 +88,7 @@ export const seasonsText = {
     problems: {
       name: 'Give the package a name of up to 80 characters.',
       dates: (most: number) => `Tick at least two dates, and at most ${count(most)}.`,
+      sameName: 'Another package has this name. Add its season, such as 2027/28.',
       currency: 'These dates have different currencies.',
       choose: (most: number) => `Type a number from 2 to ${count(most)}, or leave it empty.`,
       price: 'Type a sum above zero, such as 1200 or 80.50.',
@@ -101,6 +102,7 @@ export const seasonsText = {
     again: 'Count again',
     someLack:
       'Some season tickets lack a date that the package has now. Their seats are not kept for it: the list below says whom to offer it.',
+    notCounted: 'The subscribers could not be counted. Press “Count again”.',
     counting: 'Counting the subscribers…',
     terms: 'Dates and prices',
     figures: {
@@ -158,6 +160,8 @@ export const seasonsText = {
     askEarlier: (when: string) =>
       `Shorten the open reservations to ${when}? Their owners get no e-mail, so you must tell them.`,
     setDeadline: 'Set this deadline',
+    cutOff:
+      'The renewal was cut off, and some seats may be reserved. Press the button again: nobody gets two reservations.',
     noneMore: 'No further seats were reserved.',
     answers: { yes: 'Reserve and write', no: 'Not yet' },
     done: (held: number, owners: number) =>

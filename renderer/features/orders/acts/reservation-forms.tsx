@@ -145,7 +145,11 @@ function SeasonPriceForm(props: ActFormProps) {
   const why = lacksZone ? ordersText.noSeasonPrice(named(ticketName)) : ordersText.seasonPrice
   if (offered.length === 0 || props.chosen.some(line => !line.season))
     return <Refused {...props} title={ordersText.acts.price} why={why} />
-  return <RetypeForm {...props} {...{ chosen, offered }} what={basketText.seasonTickets(tickets.length)} />
+  const only = tickets.length === 1 ? usualSeatOf(chosen) : undefined
+  const what = only?.season
+    ? `${named(only.placeLabel)} · ${named(only.season.priceName)}`
+    : basketText.seasonTickets(tickets.length)
+  return <RetypeForm {...props} {...{ chosen, offered, what }} />
 }
 
 /** The function keys choose the price type. */

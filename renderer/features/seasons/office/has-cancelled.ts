@@ -1,9 +1,9 @@
-import type { Package } from '#shared/seasons/package'
+import { datesIn, type Package } from '#shared/seasons/package'
 import { useEvents } from '../../../stores/events'
+import { datesLeft } from '../words'
 
-/** Gives the test of whether a package cannot be sold, because it has a cancelled date. */
+/** Gives the test of whether a package cannot be sold, because a date that it needs is cancelled. */
 export function useHasCancelled(): (pack: Package) => boolean {
-  const byId = useEvents(state => state.byId)
-  return ({ eventIds, choose }) =>
-    !choose && eventIds.some(eventId => byId.get(eventId)?.status === 'cancelled')
+  const events = useEvents()
+  return pack => datesLeft(pack, events) < datesIn(pack)
 }

@@ -2,6 +2,7 @@ import { useRef, useState } from 'react'
 import { useLocation } from 'wouter'
 import { newId } from '#shared/base/ids'
 import { typedPrice } from '#shared/base/money'
+import { isSameName } from '#shared/events/house-lists'
 import { type Package, termsOfPackage } from '#shared/seasons/package'
 import { useEvents } from '../../../stores/events'
 import { timeZoneNow } from '../../../stores/terminal'
@@ -48,10 +49,15 @@ export function PackageForm({
   // The prices on offer follow from the draft, and the form checks the draft before they are known.
   const lastOffered = useRef<Offered[]>([])
   const read = (typed: Draft) => readDraft(typed, lastOffered.current, currenciesOf(typed))
+  const isTaken = (name: string) =>
+    packages.some(own => own.packageId !== packageId && isSameName(own.name, name.trim()))
   const { draft, set, field, problems, submit, action } = useForm<Draft, void>({
     blank: () => draftOf(pack),
     keptAs: `package ${pack?.packageId}`,
-    problemsOf: typed => read(typed).problems,
+    problemsOf: typed => ({
+      ...(isTaken(typed.name) && { name: text.problems.sameName }),
+      ...read(typed).problems,
+    }),
     async send(typed) {
       await terminal.seasons.set({
         operationId: newId(),

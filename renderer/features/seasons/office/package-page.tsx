@@ -86,7 +86,8 @@ export function PackagePage({
       }
     >
       <div className="flex min-h-0 flex-col gap-3 overflow-y-auto">
-        <FailureCallout state={remove.state.status === 'failed' ? remove.state : state} />
+        <FailureCallout state={remove.state} />
+        {state.status === 'failed' && <Callout tone="danger" title={text.notCounted} />}
         {hasCancelled(pack) && <Callout tone="warn" title={words.hasCancelled} />}
         {subscribers.some(own => own.lacks?.length) && <Callout tone="warn" title={text.someLack} />}
         <Card className="shrink-0 overflow-hidden">

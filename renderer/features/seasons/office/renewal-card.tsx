@@ -1,6 +1,7 @@
 import { useState } from 'react'
 import { Link } from 'wouter'
 import { instantAt, localAt } from '#shared/base/local-time'
+import { isRefusal } from '#shared/contract/refusals'
 import type { Renewed } from '#shared/seasons/contract'
 import type { Package } from '#shared/seasons/package'
 import { useEvents } from '../../../stores/events'
@@ -22,6 +23,7 @@ import { useRead } from '../../../ui/use-latest'
 import { useSalesMark } from './use-sales-mark'
 
 const text = seasonsText.renewal
+const refusedAtOnce = ['SEASON_REFUSED', 'IN_THE_PAST', 'NOT_ON_SALE', 'NOT_FOUND', 'LIMIT_EXCEEDED'] as const
 
 /** Reserves the seats of the package `before` for their owners, and says who needs a manager's hand. */
 export function RenewalCard({
@@ -58,6 +60,10 @@ export function RenewalCard({
         .finally(() => Promise.all([onRenewed(), foreseen.run()])),
     )
   })
+  // Any other failure may come after some of the reservations.
+  const { state: renewal } = renew
+  const isCutOff =
+    renewal.status === 'failed' && !refusedAtOnce.some(code => isRefusal(renewal.failure, code))
   const ask = !pack.renewsUntil ? text.ask : untilMs < toldMs ? text.askEarlier : text.askAgain
   const { problems, submit } = useChecked(
     () => {
@@ -88,7 +94,7 @@ export function RenewalCard({
           </Button>
         </div>
         <Doubt answers={{ ...text.answers, ...(ask !== text.ask && { yes: text.setDeadline }) }} />
-        <FailureCallout state={renew.state} />
+        {isCutOff ? <Callout tone="danger" title={text.cutOff} /> : <FailureCallout state={renew.state} />}
         {done && (
           <>
             <Callout tone="ok" title={done.held > 0 ? text.done(done.held, done.owners) : text.noneMore}>

@@ -46,6 +46,7 @@ export const ordersText: Catalogue['ordersText'] = {
   keys: { slash: '/', enter: 'Enter', escape: 'Esc' },
   invoiced: 'Auf Rechnung',
   partlyReturned: 'Teils zurückgegeben',
+  ticketsReturned: 'Alle Tickets zurück',
   partly: 'Teils erstattet',
   refunded: 'Erstattet',
   dueBack: 'Zu erstatten',

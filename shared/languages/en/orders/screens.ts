@@ -51,6 +51,7 @@ export const ordersText = {
 
   invoiced: 'On invoice',
   partlyReturned: 'Partly returned',
+  ticketsReturned: 'All tickets returned',
   partly: 'Partly refunded',
   refunded: 'Refunded',
   dueBack: 'Money due back',

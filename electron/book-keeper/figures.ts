@@ -70,7 +70,7 @@ export function figuresOf(
     for (const entry of entries) bookTicket(order, entry, books)
   }
   for (const order of orders) {
-    add('overview', '', { reserved: order.status === 'reserved' ? order.totalMinor : 0 })
+    add('overview', '', { reserved: order.status === 'reserved' ? withoutGoods(order).totalMinor : 0 })
     bookMoney(order, books)
     for (const { row, amounts, at } of receivedEntries(order)) add('received', row, amounts, at)
     const goods = [...(wasPaid(order) ? goodsEntries(order) : []), ...depositEntries(order, wasPaid(order))]

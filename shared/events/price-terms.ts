@@ -99,6 +99,7 @@ export function withSharesOf<Line extends Ticket>(
       const savingMinor = season.singleMinor - shareMinor + (season.unusedMinor ?? 0)
       const priceMinor = Math.max(0, line.priceMinor - savingMinor)
       const unusedMinor = Math.max(0, savingMinor - line.priceMinor) || undefined
+      const extraMinor = (season.extraMinor ?? 0) + priceMinor - shareMinor || undefined
       // Another seat on the same date is the subscriber's choice. On another date, her own seat stays hers.
       const insteadOf =
         subscribed.eventId === line.eventId
@@ -107,7 +108,7 @@ export function withSharesOf<Line extends Ticket>(
       return {
         ...line,
         priceMinor,
-        season: { ...season, singleMinor: line.priceMinor, unusedMinor, insteadOf },
+        season: { ...season, singleMinor: line.priceMinor, unusedMinor, extraMinor, insteadOf },
       }
     }
     const member = replaced(old => Boolean(old.party) && partyName(old) === partyName(line))

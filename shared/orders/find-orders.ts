@@ -32,6 +32,8 @@ const eventInShort = z.looseObject({
   otherAreas: z.array(z.string()).optional(),
   places: z.array(z.string()),
   tickets: z.number(),
+  /** So many of those are dates of season tickets. */
+  ofSeasons: z.number().optional(),
 })
 
 /** An order in a list. */

@@ -64,6 +64,10 @@ export const ticketLine = place.extend({
       /** The package's own, which this date may lack. */
       priceType: id,
       priceName: z.string(),
+      /** The zone that the package's price was for. */
+      zone: z.string().optional(),
+      /** What exchanges have added to this date's share; negative if they took off. */
+      extraMinor: z.number().int().optional(),
       /** How many dates the package's price was for. */
       dates: z.number().int().min(2),
       /** What this ticket costs alone. */

@@ -1,40 +1,50 @@
 import { isSameName } from '../events/house-lists'
 import type { TicketLine } from '../orders/order'
+import { sum } from '../orders/worth'
 import { usualSeatOf } from './card'
 import type { Package, PackagePrice } from './package'
 import { sharesOf } from './shares'
 
+/** The zone whose price a season ticket has: the one that it was sold in, until all its dates are in another. */
+export function priceZoneOf(dates: readonly TicketLine[]): string {
+  const { season, ticketName = '' } = usualSeatOf(dates) ?? {}
+  return dates.every(line => isSameName(line.ticketName, ticketName))
+    ? ticketName
+    : (season?.zone ?? ticketName)
+}
+
 /** The prices that one season ticket can change to: its package's for its zone. It has none if it lacks some of its dates. */
 export function pricesFor(dates: readonly TicketLine[], packages: readonly Package[]): PackagePrice[] {
-  const { season, ticketName = '' } = usualSeatOf(dates) ?? {}
+  const { season } = dates[0] ?? {}
   const pack = packages.find(({ packageId }) => packageId === season?.packageId)
   const isWhole = pack && dates.length === (pack.choose ?? pack.eventIds.length)
-  return isWhole ? pack.prices.filter(({ zone }) => isSameName(zone, ticketName)) : []
+  return isWhole ? pack.prices.filter(({ zone }) => isSameName(zone, priceZoneOf(dates))) : []
 }
 
 /**
- * One season ticket at another price of its package.
+ * One season ticket at another price of its package. What exchanges have added stays, unless the price is a new zone's.
  * @param alone gives a date as a single ticket of that price type
  */
 export function atPackagePrice(
   dates: readonly TicketLine[],
-  { priceType, priceName, priceMinor }: PackagePrice,
+  { zone, priceType, priceName, priceMinor }: PackagePrice,
   alone: (line: TicketLine) => TicketLine,
 ): TicketLine[] {
   const singles = dates.map(alone)
+  const extras = dates.map(
+    ({ season }) => (isSameName(season?.zone ?? zone, zone) && season?.extraMinor) || 0,
+  )
   const shares = sharesOf(
-    priceMinor,
+    Math.max(0, priceMinor + sum(extras)),
     singles.map(line => line.priceMinor),
   )
   return singles.map((line, n) => {
     const { season } = dates[n] ?? {}
-    const own = {
-      priceType,
-      priceName,
-      dates: dates.length,
-      singleMinor: line.priceMinor,
-      unusedMinor: undefined,
+    const own = { zone, priceType, priceName, dates: dates.length, singleMinor: line.priceMinor }
+    return {
+      ...line,
+      priceMinor: shares[n] ?? 0,
+      season: season && { ...season, ...own, unusedMinor: undefined, extraMinor: extras[n] || undefined },
     }
-    return { ...line, priceMinor: shares[n] ?? 0, season: season && { ...season, ...own } }
   })
 }

@@ -107,7 +107,9 @@ export function whatToDo(
       .map(({ priceMinor }) => ({ amountMinor: priceMinor }))
     const facts = [
       ...(isDue || isDonated ? [] : ways(order, refunds)),
-      ...(donations.length > 0 && hasReturned ? [text.donationBack(money(order, donations))] : []),
+      ...(donations.length > 0
+        ? [hasReturned ? text.donationBack(money(order, donations)) : text.wasDonation]
+        : []),
       ...(hasReturned ? [text.returned(keptLines(order).length)] : []),
     ]
     const isShops = refunds

@@ -52,6 +52,7 @@ function eventsOf(order: Order): OrderRow['events'] {
     const event = events.get(eventId) ?? { eventId, eventName, eventStart, areaName, places: [], tickets: 0 }
     events.set(eventId, event)
     event.tickets++
+    if (line.season) event.ofSeasons = (event.ofSeasons ?? 0) + 1
     if (areaName !== event.areaName) event.otherAreas = [...new Set([...(event.otherAreas ?? []), areaName])]
     if (event.places.length < namedPlaces) event.places.push(placeLabel)
   }

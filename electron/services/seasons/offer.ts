@@ -1,4 +1,5 @@
 import { v5 } from 'uuid'
+import { isAction } from '#shared/contract/actions'
 import type { Order, TicketLine } from '#shared/orders/order'
 import type { Subscriber } from '#shared/seasons/contract'
 import type { Package } from '#shared/seasons/package'
@@ -19,6 +20,9 @@ export interface Offer {
 /** The deadline released it, and not the subscriber. */
 const wasMissed = ({ status, reservedUntil = '', steps = [] }: Order) =>
   status === 'released' && Date.parse(steps.at(-1)?.at ?? '') >= Date.parse(reservedUntil)
+
+const mayHaveLostSeats = ({ steps = [] }: Order) =>
+  steps.some(({ action }) => isAction(action, 'reservation-changed') || isAction(action, 'reservation-split'))
 
 /** The renewals under one name, the earliest first, and the id of the next. A try that was given up uses its id up. */
 async function renewalsOf({ connection }: Parts, { packageId }: Package, key: string) {
@@ -53,9 +57,9 @@ export async function offerTo(
         lines.some(({ season }) => season?.renews === usual.season?.holderId)
       const last = renewals.findLast(hasIt)
       if (last && !wasMissed(last)) return 'made'
-      // A later renewal had it too, so the subscriber has taken it out of that one.
+      // A later renewal may have had it, until the subscriber took it out.
       const since = last?.startedAt ?? renewableSince(order)
-      if (renewals.some(({ startedAt }) => startedAt > since)) return 'made'
+      if (renewals.some(one => one.startedAt > since && mayHaveLostSeats(one))) return 'made'
       return last ? 'missed' : 'not-made'
     },
   }

@@ -6,7 +6,7 @@ import { refusalOf, startFoyer } from '../../testing/foyer'
 import { stepOn } from '../../testing/goods-house'
 import { account } from '../../testing/mail-server'
 import { startProvider } from '../../testing/mail-server/provider'
-import { datesOf, holdSingle, openDates, openPackage } from '../../testing/season-house'
+import { datesOf, holdSingle, openDates, openPackage, packagePrices } from '../../testing/season-house'
 import { cash, newSale } from '../../testing/terminal'
 
 const [old, next] = [datesOf('old'), datesOf('next')]
@@ -223,4 +223,27 @@ it('renews a season ticket that is on an invoice or was bought since, and names 
     { state: 'lost', offer: 'not-made' },
   ])
   expect(await staff.seasons.renew({ packageId: 'next', until: inAnHour() })).toMatchObject({ held: 1 })
+}, 60_000)
+
+it('renews the seat of a double who had no reservation, after a merge into a subscriber who has one', async () => {
+  await using foyer = await startFoyer(keys => openDates(keys, [...old, ...next]))
+  const { staff } = foyer
+  const last = await openPackage(staff, 'old', old)
+  for (const name of ['brid', 'double']) await staff.customers.create({ username: name, name })
+  await last.sell(last.wishOf(0), { buyer: 'brid' })
+  await last.sell(last.wishOf(8, ['child']), { buyer: 'double' })
+  const { terms } = await openPackage(staff, 'next', next, {
+    follows: 'old',
+    prices: packagePrices.slice(0, 1),
+  })
+  const renew = () => staff.seasons.renew({ packageId: 'next', until: inAnHour() })
+  expect(await renew()).toMatchObject({ held: 1, notRenewed: [{ name: 'double', why: 'no-price' }] })
+  await staff.customerRecords.merge({ username: 'double', into: 'brid' })
+  await staff.seasons.set({
+    operationId: newId(),
+    packageId: 'next',
+    seen: terms,
+    wanted: { ...terms, prices: packagePrices },
+  })
+  expect(await renew()).toMatchObject({ held: 1, notRenewed: [] })
 }, 60_000)

@@ -13,6 +13,7 @@ import { quietLog } from '../../testing/log'
 import { printedPages } from '../../testing/printed-pdf'
 import { datesOf, holdSingle, openDates, openPackage } from '../../testing/season-house'
 import { cash, newSale } from '../../testing/terminal'
+import { readNow } from '../../warehouse/read-now'
 
 const dates = datesOf('spring')
 const [first = '', second = '', third = ''] = dates
@@ -282,6 +283,9 @@ it('keeps a chosen seat when the dates change, and takes an unpaid donation off'
     until,
     customerName: 'Ada',
   })
+  const filter = { currency: 'EUR', from: '2020-01-01', until: '2099-01-01' }
+  const { reports } = await readNow(foyer.keys, { names: ['overview'], filter }, quietLog)
+  expect(reports[0]?.rows[0]?.[6], 'what is reserved of tickets').toBe(30_00)
   const changed = await staff.orders.changeReservation({ ...stepOn(order), withoutDonations: true })
   expect([order.totalMinor, changed.totalMinor, changed.goods]).toEqual([80_00, 30_00, undefined])
 })

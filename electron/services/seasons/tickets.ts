@@ -98,7 +98,7 @@ export function asHold(
   const asPackage = (lines: readonly TicketLine[]) =>
     byDate(
       holders.map(
-        ({ price: { priceType, priceName, priceMinor }, holderId, renews, wasCard, own: seat }, n) => {
+        ({ price: { zone, priceType, priceName, priceMinor }, holderId, renews, wasCard, own: seat }, n) => {
           const own = lines.filter((_, at) => at % holders.length === n)
           const shares = sharesOf(
             priceMinor,
@@ -110,6 +110,7 @@ export function asHold(
             holderId,
             priceType,
             priceName,
+            zone,
             dates: own.length,
             renews,
             ...(wasCard && { card: 1 }),

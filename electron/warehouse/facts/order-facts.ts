@@ -1,6 +1,6 @@
 import { isBlankInUse } from '#shared/cancelling/called-off'
 import type { Order, TicketLine } from '#shared/orders/order'
-import { dueBackMinor, keptLines, nameOn } from '#shared/orders/order-rules'
+import { dueBackMinor, goodsMinor, keptLines, nameOn } from '#shared/orders/order-rules'
 import { countsAsRevenue, stateOf } from '#shared/orders/order-states'
 import { rateOn } from '#shared/orders/taxes'
 import { flowsOf, type TicketFlow } from '#shared/orders/ticket-flows'
@@ -98,6 +98,7 @@ function orderRow(order: Order, ticketCount: number, momentOf: MomentOf): OrderR
     seconds: Math.max(0, Math.round((made.at - startedAt) / 1_000)),
     ticket_count: ticketCount,
     total_minor: order.totalMinor,
+    goods_minor: goodsMinor(order.goods),
     reserved_until: order.reservedUntil === undefined ? undefined : Date.parse(order.reservedUntil),
     name: nameOn(order),
     phone: order.customerPhone,

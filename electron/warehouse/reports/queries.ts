@@ -162,7 +162,7 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
       -- Orders that have or had tickets.
       (SELECT count(*) FROM chosen_orders
         WHERE ticket_count > 0 OR order_id IN (SELECT order_id FROM tickets WHERE quantity < 0)),
-      (SELECT coalesce(sum(total_minor), 0) FROM orders
+      (SELECT coalesce(sum(total_minor - goods_minor), 0) FROM orders
         WHERE status = 'reserved' AND currency = $currency AND order_id IN (
           SELECT order_id FROM reservations SEMI JOIN chosen_events USING (event_id))),
       (SELECT coalesce(sum(beside), 0) FROM ${besideTickets})

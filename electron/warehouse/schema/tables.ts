@@ -95,6 +95,7 @@ export const orders = table('orders', 'order_id', {
   is_blank_in_use: flag,
   rebooked_in: optional(text),
   blank_day: optional(day),
+  goods_minor: minor,
 })
 export type OrderRow = RowOf<typeof orders.columns>
 
@@ -298,4 +299,4 @@ export const sales = {
 }
 
 /** The version of the tables and of how their rows are computed. A file with another version is rebuilt. */
-export const schemaVersion = 24
+export const schemaVersion = 25

@@ -5,7 +5,7 @@ import { feesByName } from '#shared/orders/fees'
 import { type Order, type TicketLine, ticketsMinor } from '#shared/orders/order'
 import { owedMinor } from '#shared/orders/order-rules'
 import { taxesIn } from '#shared/orders/taxes'
-import { seasonTicketOf, seasonTicketsIn } from '#shared/seasons/card'
+import { seasonTicketsIn } from '#shared/seasons/card'
 import { type Charges, charged, ticketCharges } from '#shared/selling/charges'
 import { basketText, named, placeText, tillText } from '../../ui/text'
 import { goodsInWords, type Piece } from './goods'
@@ -162,12 +162,23 @@ export const billOfOrder = ({
 }: Pick<Order, 'lines' | 'currency' | 'goods'>): Bill =>
   billOf({ lines, currency }, [], { ...plainPrices, goods: goods.map(line => ({ ...line, currency })) })
 
+/** `2 season tickets, 1 ticket`; undefined without a season ticket. */
+export function seasonsInWords({ groups, ticketCount }: Bill): string | undefined {
+  const held = groups.flatMap(({ lines }) =>
+    lines.flatMap(line => (line.kind === 'seat' ? line.seat : line.held)),
+  )
+  const seasons = seasonTicketsIn(held)
+  const singles = ticketCount - seasons.flat().length
+  if (seasons.length === 0) return undefined
+  return [basketText.seasonTickets(seasons.length), ...(singles > 0 ? [tillText.tickets(singles)] : [])].join(
+    ', ',
+  )
+}
+
 function ticketsLabel(bill: Bill): string {
   const lines = bill.groups.flatMap(group => group.lines)
-  const held = lines.flatMap(line => (line.kind === 'seat' ? line.seat : line.held))
-  const isWhole = (line: TicketLine) => seasonTicketOf(held, line).length === line.season?.dates
-  if (held.length > 0 && held.filter(isWhole).length === bill.ticketCount)
-    return basketText.seasonTickets(seasonTicketsIn(held).length)
+  const withSeasons = seasonsInWords(bill)
+  if (withSeasons) return withSeasons
   const [first] = lines
   if (first?.kind === 'places' && lines.length === 1) return `${first.count} × ${named(first.of.ticketName)}`
   const seats = lines.flatMap(line => (line.kind === 'seat' ? [line.seat] : []))

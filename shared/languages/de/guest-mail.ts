@@ -30,6 +30,7 @@ export const guestMailText: Catalogue['guestMailText'] = {
   byAgency: (amount, agency) => `${amount} erstattet Ihnen ${agency}, wo Sie die Tickets gekauft haben.`,
   donated: amount => `Danke, dass Sie dem Haus ${amount} gespendet haben.`,
   thanksForDonation: amount => `Herzlichen Dank für Ihre Spende von ${amount}.`,
+  wasDonation: 'Das ist Ihre Spende.',
   donationBack: amount => `Darin ist Ihre Spende von ${amount} enthalten.`,
   otherDate: amount => `${amount} wurden für Ihren anderen Termin gutgeschrieben.`,
   returned: kept =>

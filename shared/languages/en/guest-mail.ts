@@ -29,6 +29,7 @@ export const guestMailText = {
     `${amount} is refunded by ${agency}, where you bought the tickets.`,
   donated: (amount: string) => `Thank you for leaving ${amount} to the house as a donation.`,
   thanksForDonation: (amount: string) => `Thank you very much for your donation of ${amount}.`,
+  wasDonation: 'This money is your donation.',
   donationBack: (amount: string) => `That includes your donation of ${amount}.`,
   otherDate: (amount: string) => `${amount} was credited for your other date.`,
   returned: (kept: number) =>

@@ -53,8 +53,10 @@ export function HistoryCard({ username }: { username: string }) {
 function Row({ row }: { row: OrderRow }) {
   const timeZone = useTimeZone()
   const { orderId, number, status, madeAt, events, totalMinor, currency } = row
-  const what = events.map(({ eventName, eventStart, tickets }) =>
-    text.bought(tickets, named(eventName), dayAndYear(eventStart, timeZone)),
+  const what = events.flatMap(({ eventName, eventStart, tickets, ofSeasons = 0 }) =>
+    tickets > ofSeasons
+      ? text.bought(tickets - ofSeasons, named(eventName), dayAndYear(eventStart, timeZone))
+      : [],
   )
   const seasons = (row.seasons ?? []).map(({ name, count }) => `${count} × ${named(name)}`)
   // A long line is cut off, so a donation stands before the dates.

@@ -5,9 +5,10 @@ import { isSameName } from '#shared/events/house-lists'
 import { atPrice, withPartyShares } from '#shared/events/price-terms'
 import { depositedMinor } from '#shared/orders/deposits'
 import type { TicketLine } from '#shared/orders/order'
+import { ticketsMinor } from '#shared/orders/order'
 import { keptLines, withLinesInstead, withoutLines } from '#shared/orders/order-rules'
 import { restOfSeasonTickets, seasonTicketOf, seasonTicketsIn, usualSeatOf } from '#shared/seasons/card'
-import { atPackagePrice, pricesFor } from '#shared/seasons/retyped'
+import { atPackagePrice, pricesFor, priceZoneOf } from '#shared/seasons/retyped'
 import { useSupervisor } from '../../../stores/approvals'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
@@ -134,15 +135,21 @@ function SeasonPriceForm(props: ActFormProps) {
       ),
     )
     return lines.length === chosen.length
-      ? { priceType, name, priceMinor, lines, at: answer?.priceTypes.indexOf(priceType) }
+      ? {
+          priceType,
+          name,
+          priceMinor: tickets[1] ? priceMinor : ticketsMinor(lines),
+          lines,
+          at: answer?.priceTypes.indexOf(priceType),
+        }
       : []
   })
   if (!answer) return state.status === 'failed' ? <FailureCallout state={state} /> : <KeysWait />
-  const { season, ticketName = '' } =
-    usualSeatOf(tickets.find(dates => pricesOf(dates).length === 0) ?? []) ?? {}
-  const { prices } = answer.packages.find(({ packageId }) => packageId === season?.packageId) ?? {}
-  const lacksZone = prices?.every(({ zone }) => !isSameName(zone, ticketName))
-  const why = lacksZone ? ordersText.noSeasonPrice(named(ticketName)) : ordersText.seasonPrice
+  const unpriced = tickets.find(dates => pricesOf(dates).length === 0) ?? []
+  const { prices } =
+    answer.packages.find(({ packageId }) => packageId === unpriced[0]?.season?.packageId) ?? {}
+  const lacksZone = prices?.every(({ zone }) => !isSameName(zone, priceZoneOf(unpriced)))
+  const why = lacksZone ? ordersText.noSeasonPrice(named(priceZoneOf(unpriced))) : ordersText.seasonPrice
   if (offered.length === 0 || props.chosen.some(line => !line.season))
     return <Refused {...props} title={ordersText.acts.price} why={why} />
   const only = tickets.length === 1 ? usualSeatOf(chosen) : undefined

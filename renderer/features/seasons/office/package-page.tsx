@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { useRef, useState } from 'react'
 import { Link, useLocation } from 'wouter'
 import { csvFile, csvText } from '#shared/base/csv'
 import { surnameFirst } from '#shared/customers/surname'
@@ -52,8 +52,10 @@ export function PackagePage({
   /** The count from before a renewal, which must not stand beside its outcome. */
   const [outdated, setOutdated] = useState<typeof counted>()
   const answer = counted === outdated ? undefined : counted
+  const latest = useRef(counted)
+  latest.current = counted
   function countAfterRenewal() {
-    setOutdated(counted)
+    setOutdated(latest.current)
     return Promise.all([run(), onChanged()])
   }
   const before = packages.find(own => own.packageId === pack.follows)

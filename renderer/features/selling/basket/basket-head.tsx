@@ -1,7 +1,7 @@
 import { Trash2 } from 'lucide-react'
 import type { OpenBasket } from '../../../stores/baskets'
 import { basketActs, notify, useTill } from '../../../till/page-till'
-import { type Bill, isNumbered } from '../../../till/rules/bill'
+import { type Bill, isNumbered, seasonsInWords } from '../../../till/rules/bill'
 import { Button, IconButton } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { CountdownRing, formatCountdown, useCountdown } from '../../../ui/countdown'
@@ -14,8 +14,6 @@ import { letGo } from '../letting-go'
 
 /** How many tickets, and how long they are held. */
 export function BasketHead({ bill, basket }: { bill: Bill; basket: OpenBasket | undefined }) {
-  const dates = basket?.lines.flatMap(line => line.season?.holderId ?? []) ?? []
-  const [holders, singles] = [new Set(dates), bill.ticketCount - dates.length]
   const onlySeats = basket?.lines.every(isNumbered) === true && basket.lines.length === bill.ticketCount
   return (
     <header className="flex min-h-9 shrink-0 flex-wrap items-center gap-x-2 px-4">
@@ -24,13 +22,7 @@ export function BasketHead({ bill, basket }: { bill: Bill; basket: OpenBasket | 
           ? bill.goods.every(({ kind }) => kind === 'donation')
             ? basketText.goods.donation
             : basketText.goods.count(bill.goods.length)
-          : holders.size > 0
-            ? [basketText.seasonTickets(holders.size), singles > 0 && counterText.tickets(singles)]
-                .filter(Boolean)
-                .join(', ')
-            : onlySeats
-              ? counterText.seats(bill.ticketCount)
-              : counterText.tickets(bill.ticketCount)}
+          : (seasonsInWords(bill) ?? (onlySeats ? counterText.seats : counterText.tickets)(bill.ticketCount))}
       </h2>
       {basket ? (
         <HoldRing basket={basket} />

@@ -151,6 +151,7 @@ export const tablesText: Catalogue['tablesText'] = {
       rebooked_in: 'Der Auftrag, mit dem der Gast einen anderen Termin bekam.',
       is_blank_in_use:
         'Ob der Gast sein Blankoticket behalten hat. Eine Absage oder Verschiebung ändert das nicht.',
+      goods_minor: 'Der Teil seiner Summe, der auf Artikel, Geschenkkarten und Spenden entfällt.',
       blank_day: 'Der Tag der Vorstellung, für den dieses Blankoticket verkauft wurde.',
       mischarged_minor: 'Kartenzahlungen ohne Ticket, die noch nicht erstattet sind.',
       invoice: 'Die Rechnungsnummer.',

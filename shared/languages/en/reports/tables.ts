@@ -151,6 +151,7 @@ export const tablesText = {
       blank_of: 'For a blank ticket that was typed in: its event.',
       rebooked_in: 'The order that gave the guest another date.',
       is_blank_in_use: 'Whether the guest has kept the blank. Cancelling or postponing does not change that.',
+      goods_minor: 'The part of its total that is for articles, gift cards and donations.',
       blank_day: 'The day of the performance that this blank was sold for.',
       mischarged_minor: 'What cards paid for no ticket, and has not gone back yet.',
       invoice: 'The number of its invoice.',

@@ -189,7 +189,7 @@ test('a manager makes next season’s package and renews, and a cashier takes th
   await subscribers.getByRole('link', { name: 'Cotter, Maura' }).click()
   await expect(page.getByRole('button', { name: /^Take payment/ })).toBeVisible()
   for (const key of ['Alt+p', '1', 'Enter']) await page.keyboard.press(key)
-  await expect(page.getByText(/: 1 season ticket/)).toBeVisible()
+  await expect(page.getByText(/Change the price: Row .*· Adult/)).toBeVisible()
   await page.keyboard.press('Escape')
   await page.getByRole('button', { name: /^Take payment/ }).click()
   await expect(page.getByRole('button', { name: /^Cash/ }).first()).toBeVisible()

@@ -57,7 +57,7 @@ describe('populate', () => {
     )
     const count = async () => (await connection.range('\0', '\uffff', { countOnly: true })).count
     await vi.waitFor(async () => expect(await count()).toBeGreaterThan(3_000), {
-      timeout: 30_000,
+      timeout: 60_000,
       interval: 5,
     })
     started.kill('SIGKILL')

@@ -11,7 +11,7 @@ const expect = { poll: { timeout: 15_000 } }
 const seeded = 'electron/testing/seed-each-test.ts'
 
 /** Small files that run long. On a fresh checkout, vitest would run the largest files first and these last. */
-const slow = /(cluster-went-back|released-folders|newest-node|packed)\.\w+\.test\.ts$/
+const slow = /(cluster-went-back|released-folders|packed)\.\w+\.test\.ts$/
 
 /** Begins with the slow files, so that no worker finishes one of them while the others are idle. */
 class SlowestFirst extends BaseSequencer {

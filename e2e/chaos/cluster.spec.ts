@@ -2,6 +2,7 @@ import { expectAccessible } from '../drivers/accessible'
 import { connectTo } from '../drivers/cluster'
 import { nodePids } from '../drivers/nodes'
 import { expect, test } from '../fixtures'
+import { inSoak } from '../hosts'
 import { SignInPage } from '../pages/sign-in-page'
 
 // This file has a worker of its own. It is the first by name, so that it does not run alone at the end.
@@ -33,54 +34,59 @@ test('row 2: an admin fails a node to see that selling goes on, and reads for ho
   await page.close()
 })
 
-test('an admin who would defragment while a seat is held is warned, and may all the same', async ({
-  counter,
-  till,
-}) => {
-  await counter.openEvent('The Salt Road')
-  await counter.goToRow('Balcony, row T')
-  const [seat] = await counter.freeSeats()
-  await counter.clickSeat(String(seat))
-  await expect(counter.basket).toContainText(`seat ${seat}`)
+test(
+  'an admin who would defragment while a seat is held is warned, and may all the same',
+  inSoak,
+  async ({ counter, till }) => {
+    await counter.openEvent('The Salt Road')
+    await counter.goToRow('Balcony, row T')
+    const [seat] = await counter.freeSeats()
+    await counter.clickSeat(String(seat))
+    await expect(counter.basket).toContainText(`seat ${seat}`)
 
-  const page = await till.openWindow()
-  await new SignInPage(page).signInAs('admin')
-  await page.getByRole('link', { name: 'Cluster' }).click()
-  await page.getByRole('link', { name: 'Maintenance' }).click()
-  await page.getByRole('button', { name: 'Defragment…' }).click()
-  const warning = page.getByRole('status').filter({ hasText: /^1 sale is in progress/ })
-  await expect(warning).toBeVisible()
-  await expectAccessible(page)
-  await counter.empty()
-  await expect(warning).toBeHidden()
-  await page.getByRole('button', { name: 'Defragment', exact: true }).click()
-  await expect(page.getByRole('status').filter({ hasText: 'All nodes are defragmented' })).toBeVisible()
-  await page.close()
-})
+    const page = await till.openWindow()
+    await new SignInPage(page).signInAs('admin')
+    await page.getByRole('link', { name: 'Cluster' }).click()
+    await page.getByRole('link', { name: 'Maintenance' }).click()
+    await page.getByRole('button', { name: 'Defragment…' }).click()
+    const warning = page.getByRole('status').filter({ hasText: /^1 sale is in progress/ })
+    await expect(warning).toBeVisible()
+    await expectAccessible(page)
+    await counter.empty()
+    await expect(warning).toBeHidden()
+    await page.getByRole('button', { name: 'Defragment', exact: true }).click()
+    await expect(page.getByRole('status').filter({ hasText: 'All nodes are defragmented' })).toBeVisible()
+    await page.close()
+  },
+)
 
-test('an admin who comes when selling is stopped signs in, and mends it with one press', async ({ till }) => {
-  const nodes = await nodePids(till.dataDir)
-  const hanging = nodes.slice(0, 2)
-  for (const pid of hanging) process.kill(pid, 'SIGSTOP')
-  const page = await till.openWindow()
-  await expect(page.getByText('Selling is stopped: the house’s data cannot be reached')).toBeVisible()
-  await new SignInPage(page).signInAs('admin')
-  await expect(page.getByText('Selling is stopped: only 1 of 3 nodes answers')).toBeVisible()
-  await page.getByRole('link', { name: 'Cluster' }).click()
-  const answer = page.getByRole('heading', { name: 'Can we sell?' }).locator('..')
-  await expect(answer).toContainText('No')
-  await expectAccessible(page)
+test(
+  'an admin who comes when selling is stopped signs in, and mends it with one press',
+  inSoak,
+  async ({ till }) => {
+    const nodes = await nodePids(till.dataDir)
+    const hanging = nodes.slice(0, 2)
+    for (const pid of hanging) process.kill(pid, 'SIGSTOP')
+    const page = await till.openWindow()
+    await expect(page.getByText('Selling is stopped: the house’s data cannot be reached')).toBeVisible()
+    await new SignInPage(page).signInAs('admin')
+    await expect(page.getByText('Selling is stopped: only 1 of 3 nodes answers')).toBeVisible()
+    await page.getByRole('link', { name: 'Cluster' }).click()
+    const answer = page.getByRole('heading', { name: 'Can we sell?' }).locator('..')
+    await expect(answer).toContainText('No')
+    await expectAccessible(page)
 
-  const toDo = page.getByRole('region', { name: 'To do now' })
-  await expect(toDo).toContainText(/node-\d and node-\d do not answer/)
-  await toDo.getByRole('button', { name: /^Start node-\d again$/ }).click()
-  await expect(answer).toContainText('Yes')
-  // The restarted node has a new process.
-  const left = (await nodePids(till.dataDir)).filter(pid => hanging.includes(pid))
-  for (const pid of left) process.kill(pid, 'SIGCONT')
-  await expect(toDo).toBeHidden()
-  await page.close()
-})
+    const toDo = page.getByRole('region', { name: 'To do now' })
+    await expect(toDo).toContainText(/node-\d and node-\d do not answer/)
+    await toDo.getByRole('button', { name: /^Start node-\d again$/ }).click()
+    await expect(answer).toContainText('Yes')
+    // The restarted node has a new process.
+    const left = (await nodePids(till.dataDir)).filter(pid => hanging.includes(pid))
+    for (const pid of left) process.kill(pid, 'SIGCONT')
+    await expect(toDo).toBeHidden()
+    await page.close()
+  },
+)
 
 test('a proof says in plain words that all is well, and names the place that is not', async ({ till }) => {
   const page = await till.openWindow()

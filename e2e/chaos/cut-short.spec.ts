@@ -4,7 +4,7 @@ import { expectAccessible } from '../drivers/accessible'
 import { brokenLine } from '../drivers/broken-line'
 import { type Till, temporaryDataDir } from '../drivers/till'
 import { expect, test } from '../fixtures'
-import { onlyIn } from '../hosts'
+import { inSoak, onlyIn } from '../hosts'
 import { CounterPage, openCounter } from '../pages/counter-page'
 import { SignInPage } from '../pages/sign-in-page'
 
@@ -21,38 +21,39 @@ async function dieInSale(till: Till, line: Awaited<ReturnType<typeof brokenLine>
   return counter
 }
 
-test('a till that died in the middle of a sale that was not made says at every window what to give back, until one is answered', async ({
-  till,
-  startTill,
-}, { project }) => {
-  await using line = await brokenLine(till.endpoints)
-  const folder = await temporaryDataDir()
-  const options = { endpoints: [line.proxy.address], dataDir: folder.dataDir }
-  const { page: old } = await dieInSale(await startTill(options), line)
+test(
+  'a till that died in the middle of a sale that was not made says at every window what to give back, until one is answered',
+  inSoak,
+  async ({ till, startTill }, { project }) => {
+    await using line = await brokenLine(till.endpoints)
+    const folder = await temporaryDataDir()
+    const options = { endpoints: [line.proxy.address], dataDir: folder.dataDir }
+    const { page: old } = await dieInSale(await startTill(options), line)
 
-  const again = await startTill(options)
-  const fresh = await openCounter(again)
-  // A browser page reconnects to its till by itself; a desktop window closes when the till dies.
-  const isOpen = project.metadata.host === 'browser'
-  if (isOpen) await new SignInPage(old).signInAs('manager')
-  const other = isOpen ? new CounterPage(old) : await openCounter(again, 'manager')
+    const again = await startTill(options)
+    const fresh = await openCounter(again)
+    // A browser page reconnects to its till by itself; a desktop window closes when the till dies.
+    const isOpen = project.metadata.host === 'browser'
+    if (isOpen) await new SignInPage(old).signInAs('manager')
+    const other = isOpen ? new CounterPage(old) : await openCounter(again, 'manager')
 
-  for (const counter of [fresh, other]) {
-    const told = counter.basket.getByRole('alert', { name: 'Not sold: the till stopped' })
-    await expect(told).toContainText('2 tickets · The Big Céilí')
-    await expect(told).toContainText('Give back €30.00')
-    await expect(counter.basket).toContainText('Nothing chosen yet')
-  }
-  await expectAccessible(fresh.page)
-  await other.basket.getByRole('button', { name: 'Given back' }).click()
-  for (const counter of [fresh, other]) await expect(counter.basket.getByRole('alert')).toBeHidden()
-  await again.stop()
-  await folder.remove()
-})
+    for (const counter of [fresh, other]) {
+      const told = counter.basket.getByRole('alert', { name: 'Not sold: the till stopped' })
+      await expect(told).toContainText('2 tickets · The Big Céilí')
+      await expect(told).toContainText('Give back €30.00')
+      await expect(counter.basket).toContainText('Nothing chosen yet')
+    }
+    await expectAccessible(fresh.page)
+    await other.basket.getByRole('button', { name: 'Given back' }).click()
+    for (const counter of [fresh, other]) await expect(counter.basket.getByRole('alert')).toBeHidden()
+    await again.stop()
+    await folder.remove()
+  },
+)
 
 test(
   'an open page whose till comes back with a newer build loads that, and goes on',
-  onlyIn('browser', 'a window of the desktop ends with its build'),
+  onlyIn('browser', 'a window of the desktop ends with its build', inSoak),
   async ({ till, startTill }) => {
     const folder = await temporaryDataDir()
     const options = { endpoints: till.endpoints, dataDir: folder.dataDir }

@@ -8,11 +8,13 @@ import { inMain, windowOf } from '../drivers/in-main'
 import { npmStart } from '../drivers/npm-start'
 import { testFolder } from '../drivers/saved-file'
 import { expect, test } from '../fixtures'
-import { onlyIn } from '../hosts'
+import { inSoak, onlyIn } from '../hosts'
 import { CounterPage, openCounter } from '../pages/counter-page'
 import { SignInPage } from '../pages/sign-in-page'
 
-const desktop = onlyIn('desktop', 'a browser closes and reloads its own windows')
+const reason = 'a browser closes and reloads its own windows'
+const desktop = onlyIn('desktop', reason)
+const desktopInSoak = onlyIn('desktop', reason, inSoak)
 
 test(
   'the till that runs the nodes asks before its last window closes, and remembers the window’s place',
@@ -81,7 +83,7 @@ test(
 
 test(
   'the audience’s window ends with its window, and asks first if other tills sell through it',
-  desktop,
+  desktopInSoak,
   async ({ startTill }) => {
     const foyer = await startTill({ nodes: 1, demo: true, isWindow: true, endsWithLastWindow: true })
     const page = await foyer.openWindow()
@@ -142,7 +144,7 @@ test(
 
 test(
   'an unsaved hall plan asks before its window closes, and outlasts a shutdown',
-  desktop,
+  desktopInSoak,
   async ({ till, startTill }) => {
     await using line = await brokenLine(till.endpoints)
     const options = { endpoints: [line.proxy.address], dataDir: await testFolder('till-') }

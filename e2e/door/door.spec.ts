@@ -13,6 +13,7 @@ import { launchLightBrowser } from '../drivers/browser-host'
 import { scan } from '../drivers/scanner'
 import type { Till } from '../drivers/till'
 import { expect, test } from '../fixtures'
+import { inSoak } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 
 /** The paid orders of adults for a performance, with the codes that this till would print. */
@@ -74,33 +75,34 @@ function scanAtFirstSight(code: string): void {
   }).observe(document.body, { childList: true, subtree: true })
 }
 
-test('a door keeps a question that F8 leaves, takes a scan as it opens, and goes on without the cluster', async ({
-  till,
-  startTill,
-}) => {
-  await using line = await brokenLine(till.endpoints)
-  const counter = await openCounter(await startTill({ endpoints: [line.proxy.address] }), 'manager')
-  const { page } = counter
-  await counter.openEvent('Night Freight')
-  const eventId = page.url().split('/').at(-1) ?? ''
-  const [first, ...others] = (await partiesAt(till, eventId)).reverse()
-  await page.evaluate(hash => location.assign(hash), `#/tonight/${eventId}/door`)
-  await expect(page.getByText(/of \d+ came/)).toBeVisible()
-  await page.getByPlaceholder('No question').last().fill('Proof?')
-  await page.keyboard.press('F8')
-  await expect
-    .poll(async () => (await allUnder(line.keys, keyspace.doorQuestion.prefix())).map(({ value }) => value))
-    .toContainEqual(expect.stringContaining('Proof?'))
+test(
+  'a door keeps a question that F8 leaves, takes a scan as it opens, and goes on without the cluster',
+  inSoak,
+  async ({ till, startTill }) => {
+    await using line = await brokenLine(till.endpoints)
+    const counter = await openCounter(await startTill({ endpoints: [line.proxy.address] }), 'manager')
+    const { page } = counter
+    await counter.openEvent('Night Freight')
+    const eventId = page.url().split('/').at(-1) ?? ''
+    const [first, ...others] = (await partiesAt(till, eventId)).reverse()
+    await page.evaluate(hash => location.assign(hash), `#/tonight/${eventId}/door`)
+    await expect(page.getByText(/of \d+ came/)).toBeVisible()
+    await page.getByPlaceholder('No question').last().fill('Proof?')
+    await page.keyboard.press('F8')
+    await expect
+      .poll(async () => (await allUnder(line.keys, keyspace.doorQuestion.prefix())).map(({ value }) => value))
+      .toContainEqual(expect.stringContaining('Proof?'))
 
-  await expect(page.getByRole('button', { name: 'Open the door' })).toBeFocused()
-  line.proxy.refuse()
-  line.proxy.cut()
-  await page.evaluate(scanAtFirstSight, first?.codes[0] ?? '')
-  await page.keyboard.press('Enter')
-  await shows(page, 'In')
-  await expect(page.getByText(doorText.alone.title)).toBeVisible()
-  await timeScans(page, others, 'without the cluster')
-})
+    await expect(page.getByRole('button', { name: 'Open the door' })).toBeFocused()
+    line.proxy.refuse()
+    line.proxy.cut()
+    await page.evaluate(scanAtFirstSight, first?.codes[0] ?? '')
+    await page.keyboard.press('Enter')
+    await shows(page, 'In')
+    await expect(page.getByText(doorText.alone.title)).toBeVisible()
+    await timeScans(page, others, 'without the cluster')
+  },
+)
 
 test('an usher scans, overrules and finds a party by keyboard, and a phone helps until the door closes', async ({
   till,

@@ -4,7 +4,7 @@ import { startFakePrinter } from '../../electron/testing/fake-printer/index'
 import { connectTo } from '../drivers/cluster'
 import { countKeys } from '../drivers/counted-keys'
 import { expect, test } from '../fixtures'
-import { journey } from '../hosts'
+import { inSoak, journey } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 import { SettingsPage } from '../pages/settings-page'
 import { SignInPage } from '../pages/sign-in-page'
@@ -150,7 +150,7 @@ test(
   },
 )
 
-test('a card that is answered from the count is on that shift’s report', async ({ startTill }) => {
+test('a card that is answered from the count is on that shift’s report', inSoak, async ({ startTill }) => {
   const till = await startTill({ demo: true, nodes: 1 })
   const counter = await openCounter(till)
   const { page, tender } = counter
@@ -185,7 +185,7 @@ test('a card that is answered from the count is on that shift’s report', async
   await expect(page.getByRole('main')).toContainText('By card€16.00')
 })
 
-test('a doubted sum is typed over, and what was not done is said', async ({ startTill }) => {
+test('a doubted sum is typed over, and what was not done is said', inSoak, async ({ startTill }) => {
   const counter = await openCounter(await startTill({ demo: true, nodes: 1 }))
   const { page } = counter
   const { press } = countKeys(page)
@@ -230,66 +230,68 @@ test('a doubted sum is typed over, and what was not done is said', async ({ star
   await expect(page.getByRole('button', { name: /^Reverse/ })).toHaveCount(0)
 })
 
-test('a card refund that is left due shows at cash-up, and is no difference when it is paid later', async ({
-  startTill,
-}) => {
-  const till = await startTill({ demo: true, nodes: 1 })
-  const counter = await openCounter(till)
-  const { page } = counter
-  const { press } = countKeys(page)
-  await counter.openEvent('Night Freight')
-  await press('Alt+s')
-  await page.getByLabel('Float').fill('150')
-  await press('Enter')
-  await expect(page.getByRole('region', { name: 'Cash drawer' })).toContainText('Drawer 1')
-  await press('F1', 'F9')
-  await page.getByRole('button', { name: /^Charged/ }).click()
-  await counter.lastSale.getByRole('link').click()
-  await press('Alt+v', 'Enter')
-  await expect(page.getByText(/is void/).first()).toBeVisible()
+test(
+  'a card refund that is left due shows at cash-up, and is no difference when it is paid later',
+  inSoak,
+  async ({ startTill }) => {
+    const till = await startTill({ demo: true, nodes: 1 })
+    const counter = await openCounter(till)
+    const { page } = counter
+    const { press } = countKeys(page)
+    await counter.openEvent('Night Freight')
+    await press('Alt+s')
+    await page.getByLabel('Float').fill('150')
+    await press('Enter')
+    await expect(page.getByRole('region', { name: 'Cash drawer' })).toContainText('Drawer 1')
+    await press('F1', 'F9')
+    await page.getByRole('button', { name: /^Charged/ }).click()
+    await counter.lastSale.getByRole('link').click()
+    await press('Alt+v', 'Enter')
+    await expect(page.getByText(/is void/).first()).toBeVisible()
 
-  await page.getByRole('link', { name: 'Drawer', exact: true }).click()
-  await expect(page.getByRole('row', { name: /Voided/ })).toContainText('€16.00 still due back')
-  await press('Alt+x')
-  await expect(page.getByText('Figures so far.')).toBeVisible()
-  await press('Escape')
-  await expect(page.getByText('Figures so far.')).toBeHidden()
-  await press('Alt+c')
-  await expect(page.getByText('typing the count does not pause the shift')).toBeVisible()
-  await press('Shift+F9')
-  await expect(page.getByText('The first figure pauses the shift.')).toBeVisible()
-  await expect(page.getByText(/Due back to a card: T.*€16.00/)).toBeVisible()
-  await page.getByLabel('€50', { exact: true }).fill('3')
-  await page.getByLabel('total of the whole day').fill('61')
-  await press('Control+Enter')
-  await expect(page.getByText('A refund to a card is not confirmed yet.')).toBeVisible()
-  await page.getByRole('button', { name: /^Yes, compare/ }).click()
-  await expect(page.getByText('Expected, whole day')).toBeVisible()
-  await press('F2')
-  await page.getByLabel('total of the whole day').fill('16')
-  await press('Control+Enter')
-  await expect(page.getByText('The cash is right')).toBeVisible()
-  await press('F6')
-  await expect(page.getByText('not paid back yet').first()).toBeVisible()
-  await press('Alt+b', 'Enter')
-  await expect(page.getByText('not paid back yet')).toHaveCount(0)
-  await page.goBack()
-  await expect(page.getByText('The cash is right')).toBeVisible()
-  await press('Alt+z')
-  await expect(page.getByText('Not approved yet')).toBeVisible()
+    await page.getByRole('link', { name: 'Drawer', exact: true }).click()
+    await expect(page.getByRole('row', { name: /Voided/ })).toContainText('€16.00 still due back')
+    await press('Alt+x')
+    await expect(page.getByText('Figures so far.')).toBeVisible()
+    await press('Escape')
+    await expect(page.getByText('Figures so far.')).toBeHidden()
+    await press('Alt+c')
+    await expect(page.getByText('typing the count does not pause the shift')).toBeVisible()
+    await press('Shift+F9')
+    await expect(page.getByText('The first figure pauses the shift.')).toBeVisible()
+    await expect(page.getByText(/Due back to a card: T.*€16.00/)).toBeVisible()
+    await page.getByLabel('€50', { exact: true }).fill('3')
+    await page.getByLabel('total of the whole day').fill('61')
+    await press('Control+Enter')
+    await expect(page.getByText('A refund to a card is not confirmed yet.')).toBeVisible()
+    await page.getByRole('button', { name: /^Yes, compare/ }).click()
+    await expect(page.getByText('Expected, whole day')).toBeVisible()
+    await press('F2')
+    await page.getByLabel('total of the whole day').fill('16')
+    await press('Control+Enter')
+    await expect(page.getByText('The cash is right')).toBeVisible()
+    await press('F6')
+    await expect(page.getByText('not paid back yet').first()).toBeVisible()
+    await press('Alt+b', 'Enter')
+    await expect(page.getByText('not paid back yet')).toHaveCount(0)
+    await page.goBack()
+    await expect(page.getByText('The cash is right')).toBeVisible()
+    await press('Alt+z')
+    await expect(page.getByText('Not approved yet')).toBeVisible()
 
-  const office = await till.openWindow()
-  await new SignInPage(office).signInAs('manager')
-  await office.getByRole('link', { name: 'Reports' }).click()
-  await office.getByRole('link', { name: 'The day' }).click()
-  // In the morning, the page opens with the day before.
-  await office.getByRole('button', { name: /^The day after/ }).waitFor({ timeout: 30_000 })
-  await office.keyboard.press('Alt+PageDown')
-  await expect(office.getByText('was counted, €16.00 was paid back to cards')).toBeVisible({
-    timeout: 30_000,
-  })
-  await expect(office.getByText('more than the orders')).toBeHidden()
-  await expect(office.getByText(/Card terminal at T\d+: €61.00, then €16.00/)).toBeVisible()
-  const shifts = office.getByRole('table', { name: 'Shifts' })
-  await expect(shifts.getByRole('row', { name: /^(Without a shift|Total)/ })).toHaveCount(2)
-})
+    const office = await till.openWindow()
+    await new SignInPage(office).signInAs('manager')
+    await office.getByRole('link', { name: 'Reports' }).click()
+    await office.getByRole('link', { name: 'The day' }).click()
+    // In the morning, the page opens with the day before.
+    await office.getByRole('button', { name: /^The day after/ }).waitFor({ timeout: 30_000 })
+    await office.keyboard.press('Alt+PageDown')
+    await expect(office.getByText('was counted, €16.00 was paid back to cards')).toBeVisible({
+      timeout: 30_000,
+    })
+    await expect(office.getByText('more than the orders')).toBeHidden()
+    await expect(office.getByText(/Card terminal at T\d+: €61.00, then €16.00/)).toBeVisible()
+    const shifts = office.getByRole('table', { name: 'Shifts' })
+    await expect(shifts.getByRole('row', { name: /^(Without a shift|Total)/ })).toHaveCount(2)
+  },
+)

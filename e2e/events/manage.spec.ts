@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import type { Till } from '../drivers/till'
 import { expect, test } from '../fixtures'
-import { journey } from '../hosts'
+import { inSoak, journey } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 import { inDays, ManagePage } from '../pages/manage-page'
 import { demoPassword, SignInPage } from '../pages/sign-in-page'
@@ -71,30 +71,31 @@ test(
   },
 )
 
-test('an event is closed while somebody has a basket: that is paid, and nothing more is held', async ({
-  counter,
-  till,
-}) => {
-  const manage = await manager(till)
-  await counter.openEvent('The Salt Road')
-  await counter.page.keyboard.press('F1')
-  await expect(counter.basket.getByRole('timer')).toBeVisible()
+test(
+  'an event is closed while somebody has a basket: that is paid, and nothing more is held',
+  inSoak,
+  async ({ counter, till }) => {
+    const manage = await manager(till)
+    await counter.openEvent('The Salt Road')
+    await counter.page.keyboard.press('F1')
+    await expect(counter.basket.getByRole('timer')).toBeVisible()
 
-  await manage.openEvent('The Salt Road')
-  const sale = manage.page.getByRole('region', { name: 'Sale' })
-  await sale.getByRole('button', { name: 'Close the sale' }).click()
-  await expect(sale.getByText('closed', { exact: true })).toBeVisible()
+    await manage.openEvent('The Salt Road')
+    const sale = manage.page.getByRole('region', { name: 'Sale' })
+    await sale.getByRole('button', { name: 'Close the sale' }).click()
+    await expect(sale.getByText('closed', { exact: true })).toBeVisible()
 
-  await counter.page.keyboard.press('Enter')
-  await counter.orderNumber()
-  await counter.page.keyboard.press('F1')
-  await expect(counter.page.getByRole('main')).toContainText(/closed/)
-  await expect(counter.basket.getByRole('timer')).toBeHidden()
+    await counter.page.keyboard.press('Enter')
+    await counter.orderNumber()
+    await counter.page.keyboard.press('F1')
+    await expect(counter.page.getByRole('main')).toContainText(/closed/)
+    await expect(counter.basket.getByRole('timer')).toBeHidden()
 
-  await sale.getByRole('button', { name: 'Open the sale' }).click()
-  await expect(sale.getByText('on sale', { exact: true })).toBeVisible()
-  await end(manage.page)
-})
+    await sale.getByRole('button', { name: 'Open the sale' }).click()
+    await expect(sale.getByText('on sale', { exact: true })).toBeVisible()
+    await end(manage.page)
+  },
+)
 
 test('a voucher that a manager makes takes its share off at the till', async ({ counter, till }) => {
   const manage = await manager(till)
@@ -129,7 +130,7 @@ test('a voucher that a manager makes takes its share off at the till', async ({ 
   await end(manage.page)
 })
 
-test('a fee that a manager sets is on the next ticket', async ({ counter, till }) => {
+test('a fee that a manager sets is on the next ticket', inSoak, async ({ counter, till }) => {
   const manage = await manager(till)
   await manage.open('Money')
   const card = manage.page.getByRole('region', { name: 'Booking fee' })
@@ -243,31 +244,35 @@ test('row 7: two people edit the same event: both changes stay, and the same fie
   await end(second.page)
 })
 
-test('a manager gives themselves a PIN, and an admin gives one to somebody else', async ({ till }) => {
-  const manage = await manager(till)
-  await manage.open('Your PIN')
-  await manage.page.getByLabel('PIN', { exact: true }).fill('47')
-  await manage.page.getByRole('button', { name: 'Set the PIN' }).click()
-  await expect(manage.page.getByText('Type four to eight digits.', { exact: true })).toBeVisible()
-  await manage.page.getByLabel('PIN', { exact: true }).fill('4711')
-  await manage.page.getByLabel('Repeat the PIN').fill('4711')
-  await manage.page.getByLabel('Your present password').fill('somebody else’s')
-  await manage.page.getByRole('button', { name: 'Set the PIN' }).click()
-  await expect(manage.page.getByText('This is not your present password.')).toBeVisible()
-  await manage.page.getByLabel('Your present password').fill(demoPassword.manager)
-  await manage.page.keyboard.press('Enter')
-  await expect(manage.page.getByText('The new PIN works at every till.')).toBeVisible()
-  await end(manage.page)
+test(
+  'a manager gives themselves a PIN, and an admin gives one to somebody else',
+  inSoak,
+  async ({ till }) => {
+    const manage = await manager(till)
+    await manage.open('Your PIN')
+    await manage.page.getByLabel('PIN', { exact: true }).fill('47')
+    await manage.page.getByRole('button', { name: 'Set the PIN' }).click()
+    await expect(manage.page.getByText('Type four to eight digits.', { exact: true })).toBeVisible()
+    await manage.page.getByLabel('PIN', { exact: true }).fill('4711')
+    await manage.page.getByLabel('Repeat the PIN').fill('4711')
+    await manage.page.getByLabel('Your present password').fill('somebody else’s')
+    await manage.page.getByRole('button', { name: 'Set the PIN' }).click()
+    await expect(manage.page.getByText('This is not your present password.')).toBeVisible()
+    await manage.page.getByLabel('Your present password').fill(demoPassword.manager)
+    await manage.page.keyboard.press('Enter')
+    await expect(manage.page.getByText('The new PIN works at every till.')).toBeVisible()
+    await end(manage.page)
 
-  const page = await till.openWindow()
-  await new SignInPage(page).signInAs('admin')
-  await page.getByRole('link', { name: 'Admin' }).click()
-  await page.getByRole('button', { name: 'Aoife Sexton' }).click()
-  await page.getByLabel('New PIN').fill('12 34')
-  await page.keyboard.press('Enter')
-  await expect(page.getByText('Type four to eight digits.')).toBeVisible()
-  await page.getByLabel('New PIN').fill('123456')
-  await page.keyboard.press('Enter')
-  await expect(page.getByText('Saved. It already applies at every till.')).toBeVisible()
-  await end(page)
-})
+    const page = await till.openWindow()
+    await new SignInPage(page).signInAs('admin')
+    await page.getByRole('link', { name: 'Admin' }).click()
+    await page.getByRole('button', { name: 'Aoife Sexton' }).click()
+    await page.getByLabel('New PIN').fill('12 34')
+    await page.keyboard.press('Enter')
+    await expect(page.getByText('Type four to eight digits.')).toBeVisible()
+    await page.getByLabel('New PIN').fill('123456')
+    await page.keyboard.press('Enter')
+    await expect(page.getByText('Saved. It already applies at every till.')).toBeVisible()
+    await end(page)
+  },
+)

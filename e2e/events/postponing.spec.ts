@@ -1,44 +1,47 @@
 import { once } from 'node:events'
 import { type AddressInfo, createServer } from 'node:net'
 import { expect, test } from '../fixtures'
+import { inSoak } from '../hosts'
 import { ManagePage } from '../pages/manage-page'
 import { SettingsPage } from '../pages/settings-page'
 import { SignInPage } from '../pages/sign-in-page'
 
-test('a postponement marks the buyers with an address, once the house has a mail server', async ({
-  startTill,
-}) => {
-  await using server = createServer(socket => socket.destroy()).listen(0, '127.0.0.1')
-  await once(server, 'listening')
-  const till = await startTill({ demo: true, nodes: 1 })
-  const page = await till.openWindow()
-  await new SignInPage(page).signInAs('admin')
-  await new ManagePage(page).openEvent('Schubert After Dark')
-  await page.getByLabel('Starts', { exact: true }).fill('2099-06-01 20:00')
-  const rows = page.getByRole('list', { name: 'Tickets for the old date' }).getByRole('listitem')
-  const [addressed, marked] = [rows.filter({ hasText: '@' }), rows.filter({ hasText: 'Gets an e-mail' })]
-  await expect(addressed.first()).toBeVisible()
-  await expect(page.getByText('The house has no mail server')).toBeVisible()
-  await expect(marked).toHaveCount(0)
+test(
+  'a postponement marks the buyers with an address, once the house has a mail server',
+  inSoak,
+  async ({ startTill }) => {
+    await using server = createServer(socket => socket.destroy()).listen(0, '127.0.0.1')
+    await once(server, 'listening')
+    const till = await startTill({ demo: true, nodes: 1 })
+    const page = await till.openWindow()
+    await new SignInPage(page).signInAs('admin')
+    await new ManagePage(page).openEvent('Schubert After Dark')
+    await page.getByLabel('Starts', { exact: true }).fill('2099-06-01 20:00')
+    const rows = page.getByRole('list', { name: 'Tickets for the old date' }).getByRole('listitem')
+    const [addressed, marked] = [rows.filter({ hasText: '@' }), rows.filter({ hasText: 'Gets an e-mail' })]
+    await expect(addressed.first()).toBeVisible()
+    await expect(page.getByText('The house has no mail server')).toBeVisible()
+    await expect(marked).toHaveCount(0)
 
-  const office = await till.openWindow()
-  await new SignInPage(office).signInAs('admin')
-  const settings = new SettingsPage(office)
-  await settings.open('Mail')
-  const card = settings.card('Mail server')
-  await card.getByLabel('Server for sending').fill('127.0.0.1')
-  await card.getByLabel('Port', { exact: true }).fill(String((server.address() as AddressInfo).port))
-  await card.getByLabel('Sender’s address').fill('tickets@example.test')
-  await settings.save()
-  await expect(marked).toHaveCount(await addressed.count())
-  await expect(marked.filter({ hasNotText: '@' })).toHaveCount(0)
-  await page.getByRole('button', { name: 'Discard' }).click()
+    const office = await till.openWindow()
+    await new SignInPage(office).signInAs('admin')
+    const settings = new SettingsPage(office)
+    await settings.open('Mail')
+    const card = settings.card('Mail server')
+    await card.getByLabel('Server for sending').fill('127.0.0.1')
+    await card.getByLabel('Port', { exact: true }).fill(String((server.address() as AddressInfo).port))
+    await card.getByLabel('Sender’s address').fill('tickets@example.test')
+    await settings.save()
+    await expect(marked).toHaveCount(await addressed.count())
+    await expect(marked.filter({ hasNotText: '@' })).toHaveCount(0)
+    await page.getByRole('button', { name: 'Discard' }).click()
 
-  await page.getByRole('button', { name: 'Who has tickets' }).click()
-  const holders = page.getByRole('list', { name: 'Who has tickets' }).getByRole('listitem')
-  await expect(holders.last()).toBeVisible()
-  const lines = await holders.allInnerTexts()
-  expect(lines.findLastIndex(line => line.includes('@'))).toBeLessThan(
-    lines.findIndex(line => line.includes('Walk-up')),
-  )
-})
+    await page.getByRole('button', { name: 'Who has tickets' }).click()
+    const holders = page.getByRole('list', { name: 'Who has tickets' }).getByRole('listitem')
+    await expect(holders.last()).toBeVisible()
+    const lines = await holders.allInnerTexts()
+    expect(lines.findLastIndex(line => line.includes('@'))).toBeLessThan(
+      lines.findIndex(line => line.includes('Walk-up')),
+    )
+  },
+)

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import { countKeys } from '../drivers/counted-keys'
 import { expect, test } from '../fixtures'
-import { journey } from '../hosts'
+import { inSoak, journey } from '../hosts'
 import { SignInPage } from '../pages/sign-in-page'
 
 const mainStage = `Stalls: door 2
@@ -77,50 +77,52 @@ test(
   },
 )
 
-test('a second manager reads a hall that is being edited, takes it over, and the first loses nothing', async ({
-  till,
-}) => {
-  const [first, second] = [await till.openWindow(), await till.openWindow()]
-  const places = (page: Page, count: number) =>
-    expect(page.getByText(`${count} places. Nothing is wrong.`)).toBeVisible()
-  const type = async (page: Page, typed: string) => {
-    await page.keyboard.press('Alt+t')
-    await lines(page).fill(typed)
-    await page.keyboard.press('Control+Enter')
-  }
-  await new SignInPage(first).signInAs('manager')
-  await new SignInPage(second).signInAs('admin')
-  await first.getByRole('link', { name: 'Manage' }).click()
-  await first.getByRole('link', { name: 'Halls' }).click()
-  await field(first, 'Name of the hall').fill(`Loft ${test.info().retry}`)
-  await first.keyboard.press('Enter')
-  await lines(first).fill('A-B 1-5\nB-A 3')
-  await first.keyboard.press('Control+Enter')
-  await expect(first.getByText('Line 2: the rows B–A do not follow each other.')).toBeVisible()
-  await expect(first.getByText('10 places. 1 line is not fully read.')).toBeVisible()
-  await expect(first.getByRole('button', { name: 'Use this plan' })).toBeDisabled()
-  await lines(first).fill('A-B 1-5')
-  await first.keyboard.press('Control+Enter')
-  await places(first, 10)
-  await first.keyboard.press('Alt+t')
-  await lines(first).fill('B 1-2 press')
-  await expect(first.getByText('2 places. Stalls would lose 8 seats.')).toBeVisible()
-  await first.keyboard.press('Escape')
+test(
+  'a second manager reads a hall that is being edited, takes it over, and the first loses nothing',
+  inSoak,
+  async ({ till }) => {
+    const [first, second] = [await till.openWindow(), await till.openWindow()]
+    const places = (page: Page, count: number) =>
+      expect(page.getByText(`${count} places. Nothing is wrong.`)).toBeVisible()
+    const type = async (page: Page, typed: string) => {
+      await page.keyboard.press('Alt+t')
+      await lines(page).fill(typed)
+      await page.keyboard.press('Control+Enter')
+    }
+    await new SignInPage(first).signInAs('manager')
+    await new SignInPage(second).signInAs('admin')
+    await first.getByRole('link', { name: 'Manage' }).click()
+    await first.getByRole('link', { name: 'Halls' }).click()
+    await field(first, 'Name of the hall').fill(`Loft ${test.info().retry}`)
+    await first.keyboard.press('Enter')
+    await lines(first).fill('A-B 1-5\nB-A 3')
+    await first.keyboard.press('Control+Enter')
+    await expect(first.getByText('Line 2: the rows B–A do not follow each other.')).toBeVisible()
+    await expect(first.getByText('10 places. 1 line is not fully read.')).toBeVisible()
+    await expect(first.getByRole('button', { name: 'Use this plan' })).toBeDisabled()
+    await lines(first).fill('A-B 1-5')
+    await first.keyboard.press('Control+Enter')
+    await places(first, 10)
+    await first.keyboard.press('Alt+t')
+    await lines(first).fill('B 1-2 press')
+    await expect(first.getByText('2 places. Stalls would lose 8 seats.')).toBeVisible()
+    await first.keyboard.press('Escape')
 
-  await second.evaluate(hash => location.assign(hash), new URL(first.url()).hash)
-  await expect(second.getByText(/Aoife Sexton is editing this hall at T01/)).toBeVisible()
-  await places(second, 10)
-  await second.getByRole('button', { name: 'Take over' }).click()
-  await expect(first.getByText(/Fergal Dunne is editing this hall/)).toBeVisible()
-  await expect(second.getByRole('button', { name: 'Publish' })).toBeVisible()
-  await type(second, 'Box: A 1-2')
-  await places(first, 12)
+    await second.evaluate(hash => location.assign(hash), new URL(first.url()).hash)
+    await expect(second.getByText(/Aoife Sexton is editing this hall at T01/)).toBeVisible()
+    await places(second, 10)
+    await second.getByRole('button', { name: 'Take over' }).click()
+    await expect(first.getByText(/Fergal Dunne is editing this hall/)).toBeVisible()
+    await expect(second.getByRole('button', { name: 'Publish' })).toBeVisible()
+    await type(second, 'Box: A 1-2')
+    await places(first, 12)
 
-  await first.keyboard.press('Alt+o')
-  await expect(first.getByRole('button', { name: 'Publish' })).toBeVisible()
-  await first.keyboard.press('Control+z')
-  await places(second, 10)
-  await first.reload()
-  await places(first, 10)
-  for (const page of [first, second]) await page.close()
-})
+    await first.keyboard.press('Alt+o')
+    await expect(first.getByRole('button', { name: 'Publish' })).toBeVisible()
+    await first.keyboard.press('Control+z')
+    await places(second, 10)
+    await first.reload()
+    await places(first, 10)
+    for (const page of [first, second]) await page.close()
+  },
+)

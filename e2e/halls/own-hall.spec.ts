@@ -5,6 +5,7 @@ import { startTerminal } from '../../electron/testing/terminal'
 import { tillsClock } from '../drivers/clock'
 import { connectTo } from '../drivers/cluster'
 import { expect, test } from '../fixtures'
+import { inSoak } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 
 const marks: Record<string, Partial<PlanSeat>> = {
@@ -18,104 +19,106 @@ const prices = [
   { priceType: 'group', name: 'School group', priceMinor: 9_00, fromCount: 10 },
 ]
 
-test('the counter sells a house’s own hall: parties, groups, restricted views, held-back seats and a new plan', async ({
-  startTill,
-}) => {
-  const till = await startTill({ demo: true, nodes: 1 })
-  const counter = await openCounter(till, 'manager')
-  const { page, basket, notice } = counter
-  const press = async (...keys: string[]) => {
-    for (const key of keys) await page.keyboard.press(key)
-  }
-  const keys = connectTo(till.endpoints)
-  await allowOwnHalls(keys)
-  await using office = await startTerminal(
-    { connection: () => keys },
-    { id: 'T90', namespace: keys.namespace, clock: tillsClock },
-  )
-  await sellOwnHall(office, plan(6), prices)
-  await counter.search('a gala')
-  await counter.openEvent('A Gala')
+test(
+  'the counter sells a house’s own hall: parties, groups, restricted views, held-back seats and a new plan',
+  inSoak,
+  async ({ startTill }) => {
+    const till = await startTill({ demo: true, nodes: 1 })
+    const counter = await openCounter(till, 'manager')
+    const { page, basket, notice } = counter
+    const press = async (...keys: string[]) => {
+      for (const key of keys) await page.keyboard.press(key)
+    }
+    const keys = connectTo(till.endpoints)
+    await allowOwnHalls(keys)
+    await using office = await startTerminal(
+      { connection: () => keys },
+      { id: 'T90', namespace: keys.namespace, clock: tillsClock },
+    )
+    await sellOwnHall(office, plan(6), prices)
+    await counter.search('a gala')
+    await counter.openEvent('A Gala')
 
-  await test.step('one key adds a family side by side, and it leaves as a whole', async () => {
-    await press('Alt+z', '1')
-    await counter.expectTotal('€50.03')
-    await expect(page.getByText(/^Best 4: Row \d, \d–\d$/)).toBeVisible()
-    await expect(basket.getByText(/Door 2/)).toHaveCount(4)
-    await basket
-      .getByRole('button', { name: /^Remove/ })
-      .first()
-      .click()
-    await expect(basket).toContainText('Nothing chosen yet')
-  })
-
-  await test.step('a group’s price is found by name, and is not sold to too few', async () => {
-    await press('9', 'Alt+z', 'g', 'r', 'Enter')
-    await expect(counter.pay).toContainText('A price needs more tickets')
-    await press('Enter')
-    await expect(notice).toContainText('School group begins at 10 tickets. Add 1 more')
-    await press('Alt+z', '2')
-    await expect(counter.pay).toContainText('€90.00')
-    await counter.empty()
-  })
-
-  await test.step('a restricted view is named before the sale', async () => {
-    await counter.goToRow('Section 1, row 1')
-    await counter.clickSeat('1')
-    await expect(notice).toContainText('Restricted view (Behind a pillar): Row 1, seat 1.')
-    await expect(basket.getByRole('note')).toContainText('Behind a pillar')
-    await counter.empty()
-  })
-
-  await test.step('a wheelchair place ends the seats that it replaces', async () => {
-    await counter.clickSeat('W')
-    await expect(counter.seat('8')).toHaveAccessibleName(/taken out for a wheelchair place/)
-    await expect.poll(() => counter.placesLeft()).toBe(51)
-    await counter.clickSeat('8')
-    await expect(notice).toContainText('Row 1, seat 8 stands on the same spot')
-    await counter.empty()
-  })
-
-  await test.step('a manager releases one held-back seat and sells another', async () => {
-    const ranges = [{ areaId: 's1', first: 2, last: 3 }]
-    await office.selling.blocks.block(office.seller, {
-      operationId: 'hold',
-      eventId: 'gala',
-      ranges,
-      kind: 'artist',
-      reason: '',
+    await test.step('one key adds a family side by side, and it leaves as a whole', async () => {
+      await press('Alt+z', '1')
+      await counter.expectTotal('€50.03')
+      await expect(page.getByText(/^Best 4: Row \d, \d–\d$/)).toBeVisible()
+      await expect(basket.getByText(/Door 2/)).toHaveCount(4)
+      await basket
+        .getByRole('button', { name: /^Remove/ })
+        .first()
+        .click()
+      await expect(basket).toContainText('Nothing chosen yet')
     })
-    await expect(counter.seat('3')).toHaveAccessibleName(/Held for the artists/)
-    await counter.clickSeat('3')
-    await press('Alt+j')
-    await expect(counter.seat('3')).toHaveAccessibleName(/Adult €20/)
-    await counter.clickSeat('4')
-    await expect(notice).toContainText('Held for the artists')
-    await press('Enter')
-    await counter.expectTotal('€20.00')
-    await page.keyboard.type('50')
-    await press('Enter')
-    await expect(counter.lastSale).toContainText('€30.00')
-  })
 
-  await test.step('a smaller plan appears at once, wherever the keyboard was', async () => {
-    await counter.goToRow('Section 1, row 6')
-    await sellOwnHall(office, plan(2), prices)
-    await expect(page.getByText('1 of 17 sold')).toBeVisible()
-    await press('F1')
-    await expect(basket.getByText(/^Row [12], seat/)).toBeVisible()
-    await counter.empty()
-  })
-
-  await test.step('an Enter that came before the restricted view was shown sells nothing', async () => {
-    await sellOwnHall(office, gridPlan({ rows: 1, seats: 5, change: () => marks['s1-1-1'] }))
-    await expect(page.getByText('1 of 5 sold')).toBeVisible()
-    // Both keys in one task, so that the Enter is certain to come before the answer.
-    await page.evaluate(() => {
-      for (const key of ['F1', 'Enter'])
-        document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }))
+    await test.step('a group’s price is found by name, and is not sold to too few', async () => {
+      await press('9', 'Alt+z', 'g', 'r', 'Enter')
+      await expect(counter.pay).toContainText('A price needs more tickets')
+      await press('Enter')
+      await expect(notice).toContainText('School group begins at 10 tickets. Add 1 more')
+      await press('Alt+z', '2')
+      await expect(counter.pay).toContainText('€90.00')
+      await counter.empty()
     })
-    await expect(notice).toContainText(/Behind a pillar.*Keys pressed since then did nothing/)
-    await counter.expectTotal('€20.00')
-  })
-})
+
+    await test.step('a restricted view is named before the sale', async () => {
+      await counter.goToRow('Section 1, row 1')
+      await counter.clickSeat('1')
+      await expect(notice).toContainText('Restricted view (Behind a pillar): Row 1, seat 1.')
+      await expect(basket.getByRole('note')).toContainText('Behind a pillar')
+      await counter.empty()
+    })
+
+    await test.step('a wheelchair place ends the seats that it replaces', async () => {
+      await counter.clickSeat('W')
+      await expect(counter.seat('8')).toHaveAccessibleName(/taken out for a wheelchair place/)
+      await expect.poll(() => counter.placesLeft()).toBe(51)
+      await counter.clickSeat('8')
+      await expect(notice).toContainText('Row 1, seat 8 stands on the same spot')
+      await counter.empty()
+    })
+
+    await test.step('a manager releases one held-back seat and sells another', async () => {
+      const ranges = [{ areaId: 's1', first: 2, last: 3 }]
+      await office.selling.blocks.block(office.seller, {
+        operationId: 'hold',
+        eventId: 'gala',
+        ranges,
+        kind: 'artist',
+        reason: '',
+      })
+      await expect(counter.seat('3')).toHaveAccessibleName(/Held for the artists/)
+      await counter.clickSeat('3')
+      await press('Alt+j')
+      await expect(counter.seat('3')).toHaveAccessibleName(/Adult €20/)
+      await counter.clickSeat('4')
+      await expect(notice).toContainText('Held for the artists')
+      await press('Enter')
+      await counter.expectTotal('€20.00')
+      await page.keyboard.type('50')
+      await press('Enter')
+      await expect(counter.lastSale).toContainText('€30.00')
+    })
+
+    await test.step('a smaller plan appears at once, wherever the keyboard was', async () => {
+      await counter.goToRow('Section 1, row 6')
+      await sellOwnHall(office, plan(2), prices)
+      await expect(page.getByText('1 of 17 sold')).toBeVisible()
+      await press('F1')
+      await expect(basket.getByText(/^Row [12], seat/)).toBeVisible()
+      await counter.empty()
+    })
+
+    await test.step('an Enter that came before the restricted view was shown sells nothing', async () => {
+      await sellOwnHall(office, gridPlan({ rows: 1, seats: 5, change: () => marks['s1-1-1'] }))
+      await expect(page.getByText('1 of 5 sold')).toBeVisible()
+      // Both keys in one task, so that the Enter is certain to come before the answer.
+      await page.evaluate(() => {
+        for (const key of ['F1', 'Enter'])
+          document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }))
+      })
+      await expect(notice).toContainText(/Behind a pillar.*Keys pressed since then did nothing/)
+      await counter.expectTotal('€20.00')
+    })
+  },
+)

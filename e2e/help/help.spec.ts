@@ -3,7 +3,7 @@ import { expectAccessible } from '../drivers/accessible'
 import { appOf } from '../drivers/electron-main'
 import { inMain } from '../drivers/in-main'
 import { expect, test } from '../fixtures'
-import { journey, onlyIn } from '../hosts'
+import { inSoak, journey, onlyIn } from '../hosts'
 import { CounterPage } from '../pages/counter-page'
 import { SignInPage } from '../pages/sign-in-page'
 
@@ -81,71 +81,75 @@ async function readHelp(page: Page, heading: string) {
   await expect(help).toBeHidden()
 }
 
-test('Help gives the cursor back, follows an exchange, and its way to a gift card’s balance works', async ({
-  startTill,
-}) => {
-  const page = await (await startTill({ demo: true, nodes: 1 })).openWindow()
-  await new SignInPage(page).signInAs('admin')
-  const counter = new CounterPage(page)
-  const press = async (...keys: string[]) => {
-    for (const key of keys) await page.keyboard.press(key)
-  }
-  await counter.openEvent('Night Freight')
-  await readHelp(page, 'Selling tickets')
-  await press('Control+k')
-  await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused()
-  await press('Escape')
-  await expect(page.getByRole('dialog')).toBeHidden()
-  await expect(page.getByRole('button', { name: /appearance and sign-out/ })).not.toBeFocused()
-  await press('F1', 'Alt+a', 'Alt+g', '5', '0')
-  const code = page.getByLabel('Pre-printed code')
-  await code.fill('HELP-4711')
-  await readHelp(page, 'Selling tickets')
-  await expect.soft(code).toBeFocused()
-  await code.press('Enter')
-  await counter.expectTotal('€66.00')
-  await page.getByRole('button', { name: /Cash, exact/ }).click()
-  await counter.orderNumber()
+test(
+  'Help gives the cursor back, follows an exchange, and its way to a gift card’s balance works',
+  inSoak,
+  async ({ startTill }) => {
+    const page = await (await startTill({ demo: true, nodes: 1 })).openWindow()
+    await new SignInPage(page).signInAs('admin')
+    const counter = new CounterPage(page)
+    const press = async (...keys: string[]) => {
+      for (const key of keys) await page.keyboard.press(key)
+    }
+    await counter.openEvent('Night Freight')
+    await readHelp(page, 'Selling tickets')
+    await press('Control+k')
+    await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused()
+    await press('Escape')
+    await expect(page.getByRole('dialog')).toBeHidden()
+    await expect(page.getByRole('button', { name: /appearance and sign-out/ })).not.toBeFocused()
+    await press('F1', 'Alt+a', 'Alt+g', '5', '0')
+    const code = page.getByLabel('Pre-printed code')
+    await code.fill('HELP-4711')
+    await readHelp(page, 'Selling tickets')
+    await expect.soft(code).toBeFocused()
+    await code.press('Enter')
+    await counter.expectTotal('€66.00')
+    await page.getByRole('button', { name: /Cash, exact/ }).click()
+    await counter.orderNumber()
 
-  await press('Control+k')
-  await page.getByRole('dialog').getByRole('combobox').fill('help-4711')
-  await page.getByRole('option', { name: /HELP-4711.*€50.00/ }).click()
-  await page
-    .getByRole('checkbox', { name: /^Choose (?!Gift|all)/ })
-    .first()
-    .check()
-  await press('Alt+x')
-  await expect(page.getByRole('region', { name: 'Exchange', exact: true })).toBeVisible()
-  await readHelp(page, 'Exchange tickets')
-})
+    await press('Control+k')
+    await page.getByRole('dialog').getByRole('combobox').fill('help-4711')
+    await page.getByRole('option', { name: /HELP-4711.*€50.00/ }).click()
+    await page
+      .getByRole('checkbox', { name: /^Choose (?!Gift|all)/ })
+      .first()
+      .check()
+    await press('Alt+x')
+    await expect(page.getByRole('region', { name: 'Exchange', exact: true })).toBeVisible()
+    await readHelp(page, 'Exchange tickets')
+  },
+)
 
-test('after the menu and Help, Enter still takes the seat, and Help explains the open form', async ({
-  startTill,
-}) => {
-  const page = await (await startTill({ demo: true, nodes: 1 })).openWindow()
-  await new SignInPage(page).signInAs('admin')
-  const counter = new CounterPage(page)
-  const map = page.locator('[role=listbox][aria-multiselectable]')
-  await counter.openEvent('Songs for the Homeward Boat')
-  await page.keyboard.press('F1')
-  await expect(page.getByRole('button', { name: /Cash, exact/ })).toBeEnabled()
-  await page.keyboard.press('ArrowRight')
-  await expect(map).toBeFocused()
-  await readHelp(page, 'Selling tickets')
-  await expect.soft(map).toBeFocused()
-  await map.focus()
-  await page.getByRole('button', { name: /appearance and sign-out/ }).click()
-  await page.getByRole('menuitem', { name: /^Notifications/ }).click()
-  await page
-    .getByRole('dialog')
-    .getByRole('button', { name: /^Close/ })
-    .click()
-  await expect.soft(map).toBeFocused()
+test(
+  'after the menu and Help, Enter still takes the seat, and Help explains the open form',
+  inSoak,
+  async ({ startTill }) => {
+    const page = await (await startTill({ demo: true, nodes: 1 })).openWindow()
+    await new SignInPage(page).signInAs('admin')
+    const counter = new CounterPage(page)
+    const map = page.locator('[role=listbox][aria-multiselectable]')
+    await counter.openEvent('Songs for the Homeward Boat')
+    await page.keyboard.press('F1')
+    await expect(page.getByRole('button', { name: /Cash, exact/ })).toBeEnabled()
+    await page.keyboard.press('ArrowRight')
+    await expect(map).toBeFocused()
+    await readHelp(page, 'Selling tickets')
+    await expect.soft(map).toBeFocused()
+    await map.focus()
+    await page.getByRole('button', { name: /appearance and sign-out/ }).click()
+    await page.getByRole('menuitem', { name: /^Notifications/ }).click()
+    await page
+      .getByRole('dialog')
+      .getByRole('button', { name: /^Close/ })
+      .click()
+    await expect.soft(map).toBeFocused()
 
-  await page.keyboard.press('F9')
-  await expect(page.getByRole('button', { name: /^Charged/ })).toBeVisible()
-  await readHelp(page, 'Card')
-  await page.getByRole('button', { name: /^Charged/ }).click()
-  await counter.orderNumber()
-  await readHelp(page, 'Selling tickets')
-})
+    await page.keyboard.press('F9')
+    await expect(page.getByRole('button', { name: /^Charged/ })).toBeVisible()
+    await readHelp(page, 'Card')
+    await page.getByRole('button', { name: /^Charged/ }).click()
+    await counter.orderNumber()
+    await readHelp(page, 'Selling tickets')
+  },
+)

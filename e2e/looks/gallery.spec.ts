@@ -6,7 +6,7 @@ import { soaking } from '../../electron/testing/seed'
 import { sizes } from '../../renderer/gallery/state'
 import { expectAccessible } from '../drivers/accessible'
 import { textsOf } from '../drivers/page-texts'
-import { journey } from '../hosts'
+import { inSoak, journey } from '../hosts'
 import { cutOff } from './cut-off'
 import { doubledKeys } from './doubled-keys'
 import { test } from './gallery'
@@ -72,22 +72,25 @@ for (const { name, capability, shows } of states.filter(({ name }) => pictured.i
 const screenOf = (name: string) => name.split('/')[0]
 
 for (const { name, shows } of states) {
-  // Axe and the largest window are slow, and a screen's states share most of their parts. The soak checks them all.
+  // A screen's states share most of their parts, so the long tests open only its first one and the main ones.
   const isFirst = states.find(other => screenOf(other.name) === screenOf(name))?.name === name
-  const withAxe = soaking || isFirst || pictured.includes(name)
-  test(`${name} is whole in German, and fits${withAxe ? ' and passes axe' : ''}`, async ({
-    gallery: { page, open, errors },
-  }) => {
-    await open(name, 'de', shows(catalogues.de))
-    if (withAxe) await expectAccessible(page, { isMain: inBothThemes.includes(name) })
-    expect(await doubledKeys(page)).toEqual([])
-    for (const size of withAxe ? sizes : sizes.filter(({ width }) => width <= 1280)) {
-      await page.setViewportSize(size)
-      await expect.poll(async () => (await cutOff(page)).spilled, `at ${size.width}`).toEqual([])
-    }
-    expect(untranslated(await textsOf(page))).toEqual([])
-    expect(errors()).toEqual([])
-  })
+  const standsForOthers = isFirst || pictured.includes(name)
+  const withAxe = soaking || standsForOthers
+  test(
+    `${name} is whole in German, and fits${withAxe ? ' and passes axe' : ''}`,
+    standsForOthers ? {} : inSoak,
+    async ({ gallery: { page, open, errors } }) => {
+      await open(name, 'de', shows(catalogues.de))
+      if (withAxe) await expectAccessible(page, { isMain: inBothThemes.includes(name) })
+      expect(await doubledKeys(page)).toEqual([])
+      for (const size of withAxe ? sizes : sizes.filter(({ width }) => width <= 1280)) {
+        await page.setViewportSize(size)
+        await expect.poll(async () => (await cutOff(page)).spilled, `at ${size.width}`).toEqual([])
+      }
+      expect(untranslated(await textsOf(page))).toEqual([])
+      expect(errors()).toEqual([])
+    },
+  )
 }
 
 test('the checks find English words and a key with two meanings, and the pretend language finds what is cut', async ({

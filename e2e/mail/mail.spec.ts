@@ -6,6 +6,7 @@ import {
 } from '../../electron/testing/mail-server'
 import { expectAccessible } from '../drivers/accessible'
 import { expect, test } from '../fixtures'
+import { inSoak } from '../hosts'
 import { CounterPage } from '../pages/counter-page'
 import { ManagePage } from '../pages/manage-page'
 import { OrdersPage } from '../pages/orders-page'
@@ -68,23 +69,27 @@ test('tickets wait for a mail server, bounce at their order, and go to the right
   await settings.save()
 })
 
-test('a manager writes to the guests of a performance by keyboard, and is asked before it goes', async ({
-  till,
-}) => {
-  const page = await till.openWindow()
-  await new SignInPage(page).signInAs('admin')
-  await new ManagePage(page).openEvent('Schubert After Dark')
-  await page.getByRole('button', { name: 'Write to the guests' }).click()
-  await expect(page.getByLabel('Subject')).toBeFocused()
-  await page.keyboard.type('The bridge is closed\n')
-  await expect(page.getByText('Type a message.')).toBeVisible()
-  await page.keyboard.type('Come by the <b>quay</b>.')
-  await expect(page.getByRole('article')).toContainText(/The bridge is closed: Schubert.*<b>quay<\/b>.*Cork/s)
-  for (const key of ['Tab', 'Enter', 'Enter']) await page.keyboard.press(key)
-  await expect(page.getByText(/^Send this to \d+ guests? now\?$/)).toBeVisible()
-  await expectAccessible(page)
-  await page.keyboard.press('Alt+y')
-  await expect(page.getByText('The message is on its way')).toBeVisible()
-  await expect(page.getByRole('region', { name: 'Written so far' })).toContainText('The bridge is closed')
-  await expect(page.getByLabel('Subject')).toHaveValue('')
-})
+test(
+  'a manager writes to the guests of a performance by keyboard, and is asked before it goes',
+  inSoak,
+  async ({ till }) => {
+    const page = await till.openWindow()
+    await new SignInPage(page).signInAs('admin')
+    await new ManagePage(page).openEvent('Schubert After Dark')
+    await page.getByRole('button', { name: 'Write to the guests' }).click()
+    await expect(page.getByLabel('Subject')).toBeFocused()
+    await page.keyboard.type('The bridge is closed\n')
+    await expect(page.getByText('Type a message.')).toBeVisible()
+    await page.keyboard.type('Come by the <b>quay</b>.')
+    await expect(page.getByRole('article')).toContainText(
+      /The bridge is closed: Schubert.*<b>quay<\/b>.*Cork/s,
+    )
+    for (const key of ['Tab', 'Enter', 'Enter']) await page.keyboard.press(key)
+    await expect(page.getByText(/^Send this to \d+ guests? now\?$/)).toBeVisible()
+    await expectAccessible(page)
+    await page.keyboard.press('Alt+y')
+    await expect(page.getByText('The message is on its way')).toBeVisible()
+    await expect(page.getByRole('region', { name: 'Written so far' })).toContainText('The bridge is closed')
+    await expect(page.getByLabel('Subject')).toHaveValue('')
+  },
+)

@@ -2,7 +2,7 @@ import { countKeys } from '../drivers/counted-keys'
 import { scan } from '../drivers/scanner'
 import { watchBooks } from '../drivers/watched-books'
 import { expect, test } from '../fixtures'
-import { journey } from '../hosts'
+import { inSoak, journey } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 import { OrdersPage } from '../pages/orders-page'
 
@@ -135,31 +135,33 @@ test('an undone card sale asks for its refund only until that is confirmed', asy
   await expect(counter.basket).not.toContainText('Give back')
 })
 
-test('a scan does not answer a question, and a cashier takes the till over with her PIN', async ({
-  startTill,
-}) => {
-  const till = await startTill({ demo: true, nodes: 1 })
-  const counter = await openCounter(till, 'manager')
-  const { page, tender } = counter
-  const { press } = countKeys(page)
-  await counter.openEvent('Night Freight')
-  await press('F1', 'Enter')
-  await counter.orderNumber()
-  await press('Control+z', 'Enter')
-  await expect(counter.basket).toContainText('Give back €16.00')
-  using books = await watchBooks(till)
-  await press('F1')
-  await page.keyboard.type('9999', { delay: 60 })
-  await press('Enter')
-  await expect(tender).toContainText('in change.')
-  await scan(page, '4006381333931')
-  await expect(page.getByText(/product/i)).toBeVisible()
+test(
+  'a scan does not answer a question, and a cashier takes the till over with her PIN',
+  inSoak,
+  async ({ startTill }) => {
+    const till = await startTill({ demo: true, nodes: 1 })
+    const counter = await openCounter(till, 'manager')
+    const { page, tender } = counter
+    const { press } = countKeys(page)
+    await counter.openEvent('Night Freight')
+    await press('F1', 'Enter')
+    await counter.orderNumber()
+    await press('Control+z', 'Enter')
+    await expect(counter.basket).toContainText('Give back €16.00')
+    using books = await watchBooks(till)
+    await press('F1')
+    await page.keyboard.type('9999', { delay: 60 })
+    await press('Enter')
+    await expect(tender).toContainText('in change.')
+    await scan(page, '4006381333931')
+    await expect(page.getByText(/product/i)).toBeVisible()
 
-  await press('Alt+q')
-  await expect(page.getByLabel('PIN', { exact: true })).toBeFocused()
-  await press(...'2468', 'Enter')
-  await expect(page.getByRole('button', { name: /Nora Keane/ })).toBeVisible()
-  await expect(counter.basket).not.toContainText('Give back')
-  await counter.expectTotal('€16.00')
-  expect(await books.areUnchanged()).toBe(true)
-})
+    await press('Alt+q')
+    await expect(page.getByLabel('PIN', { exact: true })).toBeFocused()
+    await press(...'2468', 'Enter')
+    await expect(page.getByRole('button', { name: /Nora Keane/ })).toBeVisible()
+    await expect(counter.basket).not.toContainText('Give back')
+    await counter.expectTotal('€16.00')
+    expect(await books.areUnchanged()).toBe(true)
+  },
+)

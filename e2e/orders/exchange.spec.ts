@@ -6,7 +6,7 @@ import { giveGiftCard } from '../drivers/gift-card'
 import { setPin } from '../drivers/supervisor'
 import type { Till } from '../drivers/till'
 import { expect, test } from '../fixtures'
-import { journey } from '../hosts'
+import { inSoak, journey } from '../hosts'
 import { type CounterPage, openCounter } from '../pages/counter-page'
 import { ExchangePage } from '../pages/exchange-page'
 import { OrdersPage } from '../pages/orders-page'
@@ -140,29 +140,30 @@ test('B takes the best seats for all that come back, and a ticket too few is ask
   await expect(counter.page.getByRole('heading', { level: 1, name: number })).toBeVisible()
 })
 
-test('to another, cheaper event, and the difference goes back in cash with a supervisor’s yes', async ({
-  counter,
-  till,
-}) => {
-  await setPin(till, '4711')
-  const { number } = await sell(counter, back, 1)
-  const { exchange } = await beginExchange(counter, number)
-  await counter.openEvent('Night Freight')
-  await counter.page.keyboard.press('F1')
-  await expect(counter.tender).toContainText('To give back')
-  await counter.expectTotal('€2.00')
-  await counter.page.keyboard.press('Enter')
-  await expect(counter.basket.getByRole('form', { name: 'A supervisor must approve this' })).toBeVisible()
-  await counter.page.keyboard.type('4711')
-  await counter.page.keyboard.press('Enter')
-  await expect(exchange.done(1)).toContainText('Give back €2.00 in cash')
-  // The next customer gets the performance that was being sold.
-  await expect(counter.page.getByRole('heading', { level: 1 })).not.toHaveText('Night Freight')
-  const order = await storedOrder(till, number)
-  expect(order).toMatchObject({ totalMinor: 16_00, refunds: [{ method: 'cash', amountMinor: 2_00 }] })
-})
+test(
+  'to another, cheaper event, and the difference goes back in cash with a supervisor’s yes',
+  inSoak,
+  async ({ counter, till }) => {
+    await setPin(till, '4711')
+    const { number } = await sell(counter, back, 1)
+    const { exchange } = await beginExchange(counter, number)
+    await counter.openEvent('Night Freight')
+    await counter.page.keyboard.press('F1')
+    await expect(counter.tender).toContainText('To give back')
+    await counter.expectTotal('€2.00')
+    await counter.page.keyboard.press('Enter')
+    await expect(counter.basket.getByRole('form', { name: 'A supervisor must approve this' })).toBeVisible()
+    await counter.page.keyboard.type('4711')
+    await counter.page.keyboard.press('Enter')
+    await expect(exchange.done(1)).toContainText('Give back €2.00 in cash')
+    // The next customer gets the performance that was being sold.
+    await expect(counter.page.getByRole('heading', { level: 1 })).not.toHaveText('Night Freight')
+    const order = await storedOrder(till, number)
+    expect(order).toMatchObject({ totalMinor: 16_00, refunds: [{ method: 'cash', amountMinor: 2_00 }] })
+  },
+)
 
-test('left midway, nothing is changed and its seats are free', async ({ counter, till }) => {
+test('left midway, nothing is changed and its seats are free', inSoak, async ({ counter, till }) => {
   const { number } = await sell(counter, back, 1)
   const other = await openCounter(till, 'manager')
   await other.openEvent(event)
@@ -217,47 +218,48 @@ test('the difference on a card is exchanged once the device has charged it', asy
   ])
 })
 
-test('cash beside a card stays in hand when the card is declined, and goes back when the exchange is left', async ({
-  counter,
-  till,
-}) => {
-  const { page, tender, basket } = counter
-  const { press } = countKeys(page)
-  const { number } = await sell(counter, back, 1)
-  async function declineBesideCash() {
-    const { exchange } = await beginExchange(counter, number)
-    await take(counter, front)
-    await exchange.leaveTheMap()
-    await press('5', 'F9', 'Enter')
-    await expect(tender).toContainText('Key €3.00 into the card terminal')
-    await expect.soft(tender).toContainText('There is also €5.00 cash')
+test(
+  'cash beside a card stays in hand when the card is declined, and goes back when the exchange is left',
+  inSoak,
+  async ({ counter, till }) => {
+    const { page, tender, basket } = counter
+    const { press } = countKeys(page)
+    const { number } = await sell(counter, back, 1)
+    async function declineBesideCash() {
+      const { exchange } = await beginExchange(counter, number)
+      await take(counter, front)
+      await exchange.leaveTheMap()
+      await press('5', 'F9', 'Enter')
+      await expect(tender).toContainText('Key €3.00 into the card terminal')
+      await expect.soft(tender).toContainText('There is also €5.00 cash')
+      await press('Alt+n')
+      await expect(tender).toContainText('The card was not charged: €3.00 is not paid')
+      await expect(tender).toContainText('You already have the €5.00 cash in your hand.')
+    }
+    await declineBesideCash()
+    // The cash also outlasts the basket's last seat.
+    await basket.getByRole('button', { name: /^Remove Row/ }).click()
+    await expect(basket).toContainText('No new seat chosen yet')
+    await page.getByRole('button', { name: /^Leave/ }).click()
+    await expect(basket).toContainText(/Nothing was exchanged.*Give back €5\.00 in cash/)
+
+    await declineBesideCash()
+    await expectAccessible(page)
+    await press('1', 'F9', 'Enter')
+    await expect(tender).toContainText('Key €2.00 into the card terminal')
     await press('Alt+n')
-    await expect(tender).toContainText('The card was not charged: €3.00 is not paid')
-    await expect(tender).toContainText('You already have the €5.00 cash in your hand.')
-  }
-  await declineBesideCash()
-  // The cash also outlasts the basket's last seat.
-  await basket.getByRole('button', { name: /^Remove Row/ }).click()
-  await expect(basket).toContainText('No new seat chosen yet')
-  await page.getByRole('button', { name: /^Leave/ }).click()
-  await expect(basket).toContainText(/Nothing was exchanged.*Give back €5\.00 in cash/)
+    await expect(tender).toContainText('the €6.00 cash in your hand')
+    await press('1', '0', 'Enter')
+    await expect(new ExchangePage(counter).done(1)).toContainText(/Change due.*€8\.00/)
+    const order = await storedOrder(till, number)
+    if (order.status === 'abandoned') throw new Error('not sold')
+    expect(order.payments.filter(own => own.status === 'captured')).toMatchObject(
+      [18_00, 5_00, 1_00, 2_00].map(amountMinor => ({ method: 'cash', amountMinor })),
+    )
+  },
+)
 
-  await declineBesideCash()
-  await expectAccessible(page)
-  await press('1', 'F9', 'Enter')
-  await expect(tender).toContainText('Key €2.00 into the card terminal')
-  await press('Alt+n')
-  await expect(tender).toContainText('the €6.00 cash in your hand')
-  await press('1', '0', 'Enter')
-  await expect(new ExchangePage(counter).done(1)).toContainText(/Change due.*€8\.00/)
-  const order = await storedOrder(till, number)
-  if (order.status === 'abandoned') throw new Error('not sold')
-  expect(order.payments.filter(own => own.status === 'captured')).toMatchObject(
-    [18_00, 5_00, 1_00, 2_00].map(amountMinor => ({ method: 'cash', amountMinor })),
-  )
-})
-
-test('a difference that goes back in two ways names each sum', async ({ till }) => {
+test('a difference that goes back in two ways names each sum', inSoak, async ({ till }) => {
   ;(await giveGiftCard(till, 'GIFT-TWO')).close()
   const counter = await openCounter(till, 'manager')
   const { press } = countKeys(counter.page)
@@ -277,41 +279,42 @@ test('a difference that goes back in two ways names each sum', async ({ till }) 
   await counter.page.close()
 })
 
-test('a card without an answer is asked about in a window that knows nothing of it, and what it took goes back', async ({
-  counter,
-  till,
-}) => {
-  const { number } = await sell(counter, back, 1)
-  // The counter returns to this event when the exchange ends.
-  await counter.openEvent('Night Freight')
-  const { exchange } = await beginExchange(counter, number)
-  await take(counter, front)
-  await exchange.leaveTheMap()
-  await countKeys(counter.page).press('5', 'F9', 'Enter')
-  await expect(counter.tender).toContainText('Key €3.00 into the card terminal')
-  await counter.page.keyboard.press('Alt+u')
-  await expect(counter.basket).toContainText('Nothing chosen yet')
-  await counter.page.reload()
-  const stopped = counter.basket.getByRole('status', { name: 'Nothing was exchanged' })
-  await expect(stopped).toContainText('Give back €5.00 in cash')
-  await stopped.getByRole('button', { name: 'Dismiss' }).click()
-  await expect(counter.lastSale).not.toContainText('card')
+test(
+  'a card without an answer is asked about in a window that knows nothing of it, and what it took goes back',
+  inSoak,
+  async ({ counter, till }) => {
+    const { number } = await sell(counter, back, 1)
+    // The counter returns to this event when the exchange ends.
+    await counter.openEvent('Night Freight')
+    const { exchange } = await beginExchange(counter, number)
+    await take(counter, front)
+    await exchange.leaveTheMap()
+    await countKeys(counter.page).press('5', 'F9', 'Enter')
+    await expect(counter.tender).toContainText('Key €3.00 into the card terminal')
+    await counter.page.keyboard.press('Alt+u')
+    await expect(counter.basket).toContainText('Nothing chosen yet')
+    await counter.page.reload()
+    const stopped = counter.basket.getByRole('status', { name: 'Nothing was exchanged' })
+    await expect(stopped).toContainText('Give back €5.00 in cash')
+    await stopped.getByRole('button', { name: 'Dismiss' }).click()
+    await expect(counter.lastSale).not.toContainText('card')
 
-  // As after a power cut: only the cluster remembers.
-  const again = await openCounter(till, 'manager')
-  await again.page.getByRole('button', { name: 'Answer' }).click()
-  const orders = new OrdersPage(again.page)
-  await expect(orders.acts).toContainText('It did not charge')
-  await expectAccessible(again.page)
-  await orders.acts.getByText('It charged the card').click()
-  await orders.confirm.click()
-  await expect(orders.timeline).toContainText('Card charged, nothing exchanged: money due back')
-  await orders.act('Pay back what is due').click()
-  await orders.confirm.click()
-  await expect(orders.timeline).toContainText(/Paid back€\d/)
-  const order = await storedOrder(till, number)
-  expect(order).toMatchObject({ status: 'sold', payments: [{ method: 'cash' }, { status: 'refunded' }] })
-})
+    // As after a power cut: only the cluster remembers.
+    const again = await openCounter(till, 'manager')
+    await again.page.getByRole('button', { name: 'Answer' }).click()
+    const orders = new OrdersPage(again.page)
+    await expect(orders.acts).toContainText('It did not charge')
+    await expectAccessible(again.page)
+    await orders.acts.getByText('It charged the card').click()
+    await orders.confirm.click()
+    await expect(orders.timeline).toContainText('Card charged, nothing exchanged: money due back')
+    await orders.act('Pay back what is due').click()
+    await orders.confirm.click()
+    await expect(orders.timeline).toContainText(/Paid back€\d/)
+    const order = await storedOrder(till, number)
+    expect(order).toMatchObject({ status: 'sold', payments: [{ method: 'cash' }, { status: 'refunded' }] })
+  },
+)
 
 test('fifty was typed and twenty received: what was tendered is re-entered, with the change in large figures', async ({
   counter,
@@ -344,7 +347,7 @@ test('fifty was typed and twenty received: what was tendered is re-entered, with
   expect(order).toMatchObject({ totalMinor: 16_00, payments: [{ amountMinor: 16_00, tenderedMinor: 20_00 }] })
 })
 
-test('two customers change seats, and each order says so', async ({ counter, till }) => {
+test('two customers change seats, and each order says so', inSoak, async ({ counter, till }) => {
   const one = await sell(counter, back, 1)
   const another = await sell(counter, 'Balcony, row Q', 1)
   const manager = await openCounter(till, 'manager')

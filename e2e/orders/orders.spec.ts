@@ -1,6 +1,6 @@
 import { expectAccessible } from '../drivers/accessible'
 import { expect, test } from '../fixtures'
-import { journeyInBothHosts } from '../hosts'
+import { inSoak, journeyInBothHosts } from '../hosts'
 import type { CounterPage } from '../pages/counter-page'
 import { OrdersPage } from '../pages/orders-page'
 import { SignInPage } from '../pages/sign-in-page'
@@ -119,29 +119,29 @@ test('a code that opens nothing says so', async ({ counter }) => {
   await expectAccessible(counter.page)
 })
 
-test('an order of another till opens, and what happens to it there shows here at once', async ({
-  counter,
-  till,
-  startTill,
-}) => {
-  const number = await sellTwo(counter)
-  const other = await startTill({ endpoints: till.endpoints })
-  const page = await other.openWindow()
-  await new SignInPage(page).signInAs('manager')
-  const there = new OrdersPage(page)
-  await there.open()
-  await there.openOrder(number)
-  const here = new OrdersPage(counter.page)
-  await here.open()
-  await here.openOrder(number)
+test(
+  'an order of another till opens, and what happens to it there shows here at once',
+  inSoak,
+  async ({ counter, till, startTill }) => {
+    const number = await sellTwo(counter)
+    const other = await startTill({ endpoints: till.endpoints })
+    const page = await other.openWindow()
+    await new SignInPage(page).signInAs('manager')
+    const there = new OrdersPage(page)
+    await there.open()
+    await there.openOrder(number)
+    const here = new OrdersPage(counter.page)
+    await here.open()
+    await here.openOrder(number)
 
-  await there.act(/^Refund/).click()
-  await there.acts.getByRole('button', { name: 'All 2 tickets' }).click()
-  await there.confirm.click()
-  await expect(here.page.getByText(/^Refunded, by Aoife Sexton at T\d\d, a moment ago\.$/)).toBeVisible()
-  await expect(here.act(/^Refund/)).toBeHidden()
-  await page.close()
-})
+    await there.act(/^Refund/).click()
+    await there.acts.getByRole('button', { name: 'All 2 tickets' }).click()
+    await there.confirm.click()
+    await expect(here.page.getByText(/^Refunded, by Aoife Sexton at T\d\d, a moment ago\.$/)).toBeVisible()
+    await expect(here.act(/^Refund/)).toBeHidden()
+    await page.close()
+  },
+)
 
 test('a seat leads to its order, and a free one says that it is free', async ({ counter }) => {
   const orders = new OrdersPage(counter.page)

@@ -1,7 +1,7 @@
 import { type FakePrinter, startFakePrinter } from '../../electron/testing/fake-printer/index'
 import type { Till } from '../drivers/till'
 import { expect, test } from '../fixtures'
-import { journey } from '../hosts'
+import { inSoak, journey } from '../hosts'
 import { type CounterPage, openCounter } from '../pages/counter-page'
 import { OrdersPage } from '../pages/orders-page'
 import { SettingsPage } from '../pages/settings-page'
@@ -90,32 +90,34 @@ test('a printer that is off, garbled, out of paper or slow says so, holds no sal
   expect(printer.sheets).toHaveLength(6)
 })
 
-test('a till that loses its power asks what came out, and a reprint is marked and takes the place of the old paper', async ({
-  startTill,
-}) => {
-  await using printer = await startFakePrinter()
-  const first = await startTill({ demo: true, nodes: 1 })
-  const before = await counterThatPrints(first, printer)
-  await printer.become('stuck')
-  for (const key of ['3', 'F1', 'Enter']) await before.page.keyboard.press(key)
-  const number = await before.orderNumber()
-  await printer.printed(2)
-  await first.kill()
-  await printer.become('well')
+test(
+  'a till that loses its power asks what came out, and a reprint is marked and takes the place of the old paper',
+  inSoak,
+  async ({ startTill }) => {
+    await using printer = await startFakePrinter()
+    const first = await startTill({ demo: true, nodes: 1 })
+    const before = await counterThatPrints(first, printer)
+    await printer.become('stuck')
+    for (const key of ['3', 'F1', 'Enter']) await before.page.keyboard.press(key)
+    const number = await before.orderNumber()
+    await printer.printed(2)
+    await first.kill()
+    await printer.become('well')
 
-  const till = await startTill({ dataDir: first.dataDir })
-  const counter = await openCounter(till)
-  const { page } = counter
-  await expect(printing(counter)).toContainText(`2 items of ${number} may already be printed`)
-  expect(printer.sheets).toHaveLength(2)
-  await printing(counter).getByRole('button', { name: 'Leave it' }).click()
+    const till = await startTill({ dataDir: first.dataDir })
+    const counter = await openCounter(till)
+    const { page } = counter
+    await expect(printing(counter)).toContainText(`2 items of ${number} may already be printed`)
+    expect(printer.sheets).toHaveLength(2)
+    await printing(counter).getByRole('button', { name: 'Leave it' }).click()
 
-  const orders = new OrdersPage(page)
-  await orders.open()
-  await orders.openOrder(number)
-  await orders.act(/^Print tickets again/).click()
-  await orders.confirm.click()
-  await printer.printed(5)
-  for (const sheet of printer.sheets.slice(2)) expect(sheet.lines.join('\n')).toContain('REPRINT 2')
-  await expect(orders.timeline).toContainText('Tickets printed again')
-})
+    const orders = new OrdersPage(page)
+    await orders.open()
+    await orders.openOrder(number)
+    await orders.act(/^Print tickets again/).click()
+    await orders.confirm.click()
+    await printer.printed(5)
+    for (const sheet of printer.sheets.slice(2)) expect(sheet.lines.join('\n')).toContain('REPRINT 2')
+    await expect(orders.timeline).toContainText('Tickets printed again')
+  },
+)

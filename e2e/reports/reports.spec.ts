@@ -5,7 +5,7 @@ import { expectAccessible } from '../drivers/accessible'
 import { savedFile } from '../drivers/saved-file'
 import { slowLine } from '../drivers/slow-line'
 import { expect, test } from '../fixtures'
-import { journey } from '../hosts'
+import { inSoak, journey } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 import { ReportsPage } from '../pages/reports-page'
 import { SettingsPage } from '../pages/settings-page'
@@ -60,48 +60,50 @@ test('a row leads on to what it is about, by mouse and by keyboard, and the addr
   await page.close()
 })
 
-test('a manager sets a target, looks back by a typed day, and clicks through to the orders', async ({
-  till,
-}) => {
-  const { page } = await openCounter(till, 'manager')
-  const reports = new ReportsPage(page)
-  await reports.open()
-  const period = page.getByRole('combobox', { name: 'Period' })
-  await period.selectOption('last-month')
-  await page.getByRole('button', { name: 'Set targets' }).click()
-  const months = page.getByRole('dialog').getByRole('textbox')
-  await months.first().fill('plenty')
-  await page.keyboard.press('Enter')
-  await expect(page.getByText('Type an amount of zero or more, such as 25000.')).toBeVisible()
-  for (const month of await months.all()) await month.fill('70000')
-  await page.keyboard.press('Enter')
-  await expect(page.getByText(/% of the target of €70,000 /)).toBeVisible()
+test(
+  'a manager sets a target, looks back by a typed day, and clicks through to the orders',
+  inSoak,
+  async ({ till }) => {
+    const { page } = await openCounter(till, 'manager')
+    const reports = new ReportsPage(page)
+    await reports.open()
+    const period = page.getByRole('combobox', { name: 'Period' })
+    await period.selectOption('last-month')
+    await page.getByRole('button', { name: 'Set targets' }).click()
+    const months = page.getByRole('dialog').getByRole('textbox')
+    await months.first().fill('plenty')
+    await page.keyboard.press('Enter')
+    await expect(page.getByText('Type an amount of zero or more, such as 25000.')).toBeVisible()
+    for (const month of await months.all()) await month.fill('70000')
+    await page.keyboard.press('Enter')
+    await expect(page.getByText(/% of the target of €70,000 /)).toBeVisible()
 
-  await period.selectOption('28-days')
-  await period.selectOption('own')
-  await page.getByLabel('First day').fill('1 Nov 2020')
-  await page.getByLabel('Last day').fill('30 Nov')
-  await page.getByLabel('First day').fill('1 Dec 2020')
-  await page.getByLabel('Last day').fill('31 Dec')
-  await expect(page).toHaveURL(/from=2020-12-01&until=2020-12-31/)
-  await period.selectOption('28-days')
-  await period.selectOption('own')
-  await page.getByLabel('Last day').fill('26 Dec 2099')
-  await page.keyboard.press('Enter')
-  await expect(page.getByText(/^26 Dec 2099 is still to come. The page still shows/)).toBeVisible()
+    await period.selectOption('28-days')
+    await period.selectOption('own')
+    await page.getByLabel('First day').fill('1 Nov 2020')
+    await page.getByLabel('Last day').fill('30 Nov')
+    await page.getByLabel('First day').fill('1 Dec 2020')
+    await page.getByLabel('Last day').fill('31 Dec')
+    await expect(page).toHaveURL(/from=2020-12-01&until=2020-12-31/)
+    await period.selectOption('28-days')
+    await period.selectOption('own')
+    await page.getByLabel('Last day').fill('26 Dec 2099')
+    await page.keyboard.press('Enter')
+    await expect(page.getByText(/^26 Dec 2099 is still to come. The page still shows/)).toBeVisible()
 
-  await page.getByRole('img', { name: /^Net sales, running total/ }).click()
-  const orders = page.getByRole('region', { name: 'Which orders were made?' })
-  await expect(orders).toBeVisible()
-  expect(page.url()).toMatch(/orders\?from=(.+)&until=\1$/)
-  expect(await orders.evaluate(own => own.scrollWidth - own.clientWidth)).toBe(0)
+    await page.getByRole('img', { name: /^Net sales, running total/ }).click()
+    const orders = page.getByRole('region', { name: 'Which orders were made?' })
+    await expect(orders).toBeVisible()
+    expect(page.url()).toMatch(/orders\?from=(.+)&until=\1$/)
+    expect(await orders.evaluate(own => own.scrollWidth - own.clientWidth)).toBe(0)
 
-  await page.keyboard.press('Control+k')
-  await page.keyboard.type('how do people pay')
-  await page.getByRole('option', { name: /Payment methods/ }).click()
-  await expect(page.getByRole('heading', { name: 'Money received' })).toBeVisible()
-  await page.close()
-})
+    await page.keyboard.press('Control+k')
+    await page.keyboard.type('how do people pay')
+    await page.getByRole('option', { name: /Payment methods/ }).click()
+    await expect(page.getByRole('heading', { name: 'Money received' })).toBeVisible()
+    await page.close()
+  },
+)
 
 test('an exported table is sorted as on the screen', async ({ till }) => {
   const { page } = await openCounter(till, 'manager')
@@ -187,7 +189,7 @@ test('reports leave as files, and by themselves when a day is over', async ({ ti
   await page.close()
 })
 
-test('reports pass axe', async ({ till }) => {
+test('reports pass axe', inSoak, async ({ till }) => {
   const { page } = await openCounter(till, 'manager')
   const reports = new ReportsPage(page)
   await reports.open()

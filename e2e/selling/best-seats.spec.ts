@@ -1,7 +1,7 @@
 import { expectAccessible } from '../drivers/accessible'
 import { countKeys } from '../drivers/counted-keys'
 import { expect, test } from '../fixtures'
-import { journey } from '../hosts'
+import { inSoak, journey } from '../hosts'
 import type { CounterPage } from '../pages/counter-page'
 
 const event = 'The Salt Road'
@@ -54,24 +54,26 @@ test('W is a wheelchair place, and who comes along sits beside it', async ({ cou
   await counter.empty()
 })
 
-test('with the pointer: three groups with their reasons, one click holds the one the customer likes', async ({
-  counter,
-}) => {
-  const { page } = counter
-  await counter.openEvent(event)
-  await page.getByRole('button', { name: 'Best seats' }).click()
-  const panel = page.getByRole('dialog', { name: 'Best seats' })
-  const offers = panel.getByRole('listitem')
-  await expect(offers).toHaveCount(3)
-  await panel.getByRole('button', { name: 'Seats together: one more' }).click()
-  await expect(offers.first()).toContainText('the best')
-  await expect(offers.first()).toContainText('All side by side')
-  await expectAccessible(page)
-  const words = (await offers.nth(1).textContent()) ?? ''
-  await offers.nth(1).getByRole('button').click()
-  await expect(panel).toBeHidden()
-  await expect.poll(() => counter.seatsHeld()).toHaveLength(3)
-  const [row = ''] = /Row [A-Z]+/.exec(words) ?? []
-  await expect(counter.basket).toContainText(row)
-  await counter.empty()
-})
+test(
+  'with the pointer: three groups with their reasons, one click holds the one the customer likes',
+  inSoak,
+  async ({ counter }) => {
+    const { page } = counter
+    await counter.openEvent(event)
+    await page.getByRole('button', { name: 'Best seats' }).click()
+    const panel = page.getByRole('dialog', { name: 'Best seats' })
+    const offers = panel.getByRole('listitem')
+    await expect(offers).toHaveCount(3)
+    await panel.getByRole('button', { name: 'Seats together: one more' }).click()
+    await expect(offers.first()).toContainText('the best')
+    await expect(offers.first()).toContainText('All side by side')
+    await expectAccessible(page)
+    const words = (await offers.nth(1).textContent()) ?? ''
+    await offers.nth(1).getByRole('button').click()
+    await expect(panel).toBeHidden()
+    await expect.poll(() => counter.seatsHeld()).toHaveLength(3)
+    const [row = ''] = /Row [A-Z]+/.exec(words) ?? []
+    await expect(counter.basket).toContainText(row)
+    await counter.empty()
+  },
+)

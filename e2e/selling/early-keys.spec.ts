@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test'
 import { scan } from '../drivers/scanner'
 import { slowLine } from '../drivers/slow-line'
 import { expect, test } from '../fixtures'
+import { inSoak } from '../hosts'
 
 const seated = 'The Salt Road'
 
@@ -14,86 +15,88 @@ async function pressAtOnce({ keyboard }: Page, ...keys: string[]) {
   }
 }
 
-test('a key that is pressed before the seats are held does what it says once they are, and what is typed behind it stands in its field', async ({
-  counter,
-}) => {
-  const { page, basket, tender } = counter
-  await counter.openEvent(seated)
-  /** The count for the whole house; each zone shows its own count too. */
-  const left = () =>
-    page
-      .getByRole('region', { name: seated })
-      .locator('header')
-      .getByText(/ left$/)
-      .textContent()
-  const before = await left()
-  await slowLine(page, 400)
+test(
+  'a key that is pressed before the seats are held does what it says once they are, and what is typed behind it stands in its field',
+  inSoak,
+  async ({ counter }) => {
+    const { page, basket, tender } = counter
+    await counter.openEvent(seated)
+    /** The count for the whole house; each zone shows its own count too. */
+    const left = () =>
+      page
+        .getByRole('region', { name: seated })
+        .locator('header')
+        .getByText(/ left$/)
+        .textContent()
+    const before = await left()
+    await slowLine(page, 400)
 
-  await test.step('a reservation for a name whose letters are all keys of their own', async () => {
-    await page.keyboard.press('3')
-    await page.keyboard.press('F1')
-    await page.keyboard.press('Control+Enter')
-    await page.keyboard.type('Big Epp')
-    await expect(tender.getByLabel('Who will collect it')).toHaveValue('Big Epp')
-    await expect.poll(() => counter.seatsHeld()).toHaveLength(3)
-    await page.keyboard.press('Escape')
-    await counter.empty()
-  })
-
-  for (const [key, label] of [
-    ['F10', 'Amount of this part'],
-    ['Alt+g', 'Gift card code'],
-    ['Alt+i', 'Name or company'],
-    ['Alt+v', 'Voucher or discount code'],
-    ['Alt+p', 'Reason'],
-    ['Control+ArrowDown', 'For whom'],
-  ] as const)
-    await test.step(`${key} opens its form`, async () => {
+    await test.step('a reservation for a name whose letters are all keys of their own', async () => {
+      await page.keyboard.press('3')
       await page.keyboard.press('F1')
-      await page.keyboard.press(key)
-      await expect(page.getByLabel(label).first()).toBeVisible()
+      await page.keyboard.press('Control+Enter')
+      await page.keyboard.type('Big Epp')
+      await expect(tender.getByLabel('Who will collect it')).toHaveValue('Big Epp')
+      await expect.poll(() => counter.seatsHeld()).toHaveLength(3)
       await page.keyboard.press('Escape')
-      await expect(page.getByLabel(label)).toBeHidden()
+      await counter.empty()
     })
-  await counter.empty()
 
-  await test.step('Esc lets go of what was still being held', async () => {
-    await page.keyboard.press('F1')
-    await page.keyboard.press('Escape')
-    await expect(basket).toContainText('Nothing chosen yet')
-    await expect.poll(left).toBe(before)
-  })
-
-  await test.step('Enter kept down sells once, and takes up nothing that comes after', async () => {
-    await page.keyboard.press('F1')
-    for (let n = 0; n < 20; n++) await page.keyboard.down('Enter')
-    await page.keyboard.up('Enter')
-    await counter.orderNumber()
-    await expect.poll(left).toBe(`${parseInt(before ?? '', 10) - 1} left`)
-  })
-
-  await test.step('ten keys at once are ten keys', async () => {
-    const first = await counter.orderNumber()
-    await pressAtOnce(
-      page,
-      'F1',
-      'F2',
-      'Enter',
-      'PageDown',
-      'F1',
-      'F3',
-      'F4',
-      'Shift+F3',
-      'Control+ArrowDown',
-    )
-    await page.keyboard.type('Oona')
-    await expect(page.getByLabel('For whom')).toHaveValue('Oona')
-    await counter.orderNumber(first)
-    await expect(basket.getByText(/· Zone B$/)).toHaveCount(2)
-    await page.keyboard.press('Escape')
+    for (const [key, label] of [
+      ['F10', 'Amount of this part'],
+      ['Alt+g', 'Gift card code'],
+      ['Alt+i', 'Name or company'],
+      ['Alt+v', 'Voucher or discount code'],
+      ['Alt+p', 'Reason'],
+      ['Control+ArrowDown', 'For whom'],
+    ] as const)
+      await test.step(`${key} opens its form`, async () => {
+        await page.keyboard.press('F1')
+        await page.keyboard.press(key)
+        await expect(page.getByLabel(label).first()).toBeVisible()
+        await page.keyboard.press('Escape')
+        await expect(page.getByLabel(label)).toBeHidden()
+      })
     await counter.empty()
-  })
-})
+
+    await test.step('Esc lets go of what was still being held', async () => {
+      await page.keyboard.press('F1')
+      await page.keyboard.press('Escape')
+      await expect(basket).toContainText('Nothing chosen yet')
+      await expect.poll(left).toBe(before)
+    })
+
+    await test.step('Enter kept down sells once, and takes up nothing that comes after', async () => {
+      await page.keyboard.press('F1')
+      for (let n = 0; n < 20; n++) await page.keyboard.down('Enter')
+      await page.keyboard.up('Enter')
+      await counter.orderNumber()
+      await expect.poll(left).toBe(`${parseInt(before ?? '', 10) - 1} left`)
+    })
+
+    await test.step('ten keys at once are ten keys', async () => {
+      const first = await counter.orderNumber()
+      await pressAtOnce(
+        page,
+        'F1',
+        'F2',
+        'Enter',
+        'PageDown',
+        'F1',
+        'F3',
+        'F4',
+        'Shift+F3',
+        'Control+ArrowDown',
+      )
+      await page.keyboard.type('Oona')
+      await expect(page.getByLabel('For whom')).toHaveValue('Oona')
+      await counter.orderNumber(first)
+      await expect(basket.getByText(/· Zone B$/)).toHaveCount(2)
+      await page.keyboard.press('Escape')
+      await counter.empty()
+    })
+  },
+)
 
 test('keys behind Enter in the search are for the event that it opens, and none of them is searched for', async ({
   counter,
@@ -125,34 +128,36 @@ test('keys behind a wish that is refused do nothing, and the message says so', a
   await expect(counter.basket).toContainText('Nothing chosen yet')
 })
 
-test('keys behind a scan or a search are for the order that it opens, and never sell the basket that waits', async ({
-  counter,
-}) => {
-  const { page, lastSale } = counter
-  const acts = page.getByRole('complementary', { name: 'Actions' })
-  const toCounter = () => page.getByRole('link', { name: 'Counter' }).click()
-  await counter.openEvent('Night Freight')
-  for (const key of ['F1', 'Control+Enter', ...'Xuereb', 'Enter', 'F2']) await page.keyboard.press(key)
-  const number = await counter.orderNumber()
-  await counter.expectTotal('€8.00')
-  await slowLine(page, 400)
+test(
+  'keys behind a scan or a search are for the order that it opens, and never sell the basket that waits',
+  inSoak,
+  async ({ counter }) => {
+    const { page, lastSale } = counter
+    const acts = page.getByRole('complementary', { name: 'Actions' })
+    const toCounter = () => page.getByRole('link', { name: 'Counter' }).click()
+    await counter.openEvent('Night Freight')
+    for (const key of ['F1', 'Control+Enter', ...'Xuereb', 'Enter', 'F2']) await page.keyboard.press(key)
+    const number = await counter.orderNumber()
+    await counter.expectTotal('€8.00')
+    await slowLine(page, 400)
 
-  for (const key of ['Control+k', ...'xue', 'Enter', 'Alt+t', ...'50', 'Enter'])
-    await page.keyboard.press(key)
-  await expect(acts).toContainText(/Change due.*€34\.00/)
-  await toCounter()
+    for (const key of ['Control+k', ...'xue', 'Enter', 'Alt+t', ...'50', 'Enter'])
+      await page.keyboard.press(key)
+    await expect(acts).toContainText(/Change due.*€34\.00/)
+    await toCounter()
 
-  await scan(page, 'T99-000001')
-  await page.keyboard.press('Enter')
-  await expect(counter.notice).toContainText(/is not known here.*Keys pressed since then did nothing/)
-  await expect(lastSale).toContainText(number)
+    await scan(page, 'T99-000001')
+    await page.keyboard.press('Enter')
+    await expect(counter.notice).toContainText(/is not known here.*Keys pressed since then did nothing/)
+    await expect(lastSale).toContainText(number)
 
-  await scan(page, number)
-  await page.keyboard.press('Alt+v')
-  await expect(acts.getByRole('form', { name: /Void/ })).toBeVisible()
-  await toCounter()
-  await counter.expectTotal('€8.00')
-})
+    await scan(page, number)
+    await page.keyboard.press('Alt+v')
+    await expect(acts.getByRole('form', { name: /Void/ })).toBeVisible()
+    await toCounter()
+    await counter.expectTotal('€8.00')
+  },
+)
 
 test('a click behind an Enter that waits is for the next customer', async ({ counter }) => {
   const { page } = counter

@@ -1,5 +1,6 @@
 import { expectAccessible } from '../drivers/accessible'
 import { expect, test } from '../fixtures'
+import { inSoak } from '../hosts'
 import { type CounterPage, openCounter } from '../pages/counter-page'
 
 const event = 'The Salt Road'
@@ -26,28 +27,29 @@ async function letGo(counter: CounterPage): Promise<void> {
   await counter.page.keyboard.up('Shift')
 }
 
-test('a rectangle holds what it shows, in one step, and says which were not free', async ({
-  counter,
-  till,
-}) => {
-  const second = await openCounter(till, 'manager')
-  await openRow(counter)
-  await openRow(second)
-  await second.clickSeat('4')
-  await expect(counter.seat('4')).toHaveAccessibleName(/Held/)
+test(
+  'a rectangle holds what it shows, in one step, and says which were not free',
+  inSoak,
+  async ({ counter, till }) => {
+    const second = await openCounter(till, 'manager')
+    await openRow(counter)
+    await openRow(second)
+    await second.clickSeat('4')
+    await expect(counter.seat('4')).toHaveAccessibleName(/Held/)
 
-  await frame(counter, '3', '5')
-  await expect(counter.page.getByText('2 seats · 1 not free')).toBeVisible()
-  await letGo(counter)
-  await expect(counter.basket).toContainText('Row S, seat 3')
-  await expect(counter.basket).toContainText('Row S, seat 5')
-  await expect(counter.notice).toContainText('Not free: row S, 4')
-  await expect(second.seat('3')).toHaveAccessibleName(/Held/)
+    await frame(counter, '3', '5')
+    await expect(counter.page.getByText('2 seats · 1 not free')).toBeVisible()
+    await letGo(counter)
+    await expect(counter.basket).toContainText('Row S, seat 3')
+    await expect(counter.basket).toContainText('Row S, seat 5')
+    await expect(counter.notice).toContainText('Not free: row S, 4')
+    await expect(second.seat('3')).toHaveAccessibleName(/Held/)
 
-  await counter.empty()
-  await second.empty()
-  await second.page.close()
-})
+    await counter.empty()
+    await second.empty()
+    await second.page.close()
+  },
+)
 
 test('a rectangle that is given up with Esc holds nothing and empties nothing', async ({ counter }) => {
   await openRow(counter)

@@ -3,7 +3,7 @@ import { giveGiftCard } from '../drivers/gift-card'
 import { pressTwice, typeInOneGo } from '../drivers/hand-speed'
 import { watchBooks } from '../drivers/watched-books'
 import { expect, test } from '../fixtures'
-import { journey } from '../hosts'
+import { inSoak, journey } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 import { OrdersPage } from '../pages/orders-page'
 
@@ -129,49 +129,51 @@ test('the parts of a split outlast a voucher and a reload, and go back the way t
   await expect(orders.acts).toContainText('Give back €32.60 from the drawer.€25.00 refunded on a gift card.')
 })
 
-test('a customer comes first, F9 pays her reservation by card, and odd sums get a question', async ({
-  startTill,
-}) => {
-  const counter = await openCounter(await startTill({ demo: true, nodes: 1 }))
-  const { page, basket, tender } = counter
-  await counter.openEvent(standing)
-  await press(page, 'Alt+u', ...'brid.ahern@', 'Enter')
-  await expect(basket).toContainText('Uses the hearing loop')
-  await press(page, '2', '0', 'F2', '2', 'F1')
-  await counter.expectTotal('€192.00')
-  await press(page, 'Control+Enter', 'Enter')
-  await expect(counter.lastSale).toContainText('not paid yet')
-  await counter.lastSale.getByRole('link').click()
-  await expect(page.getByRole('link', { name: 'Bríd Ahern' })).toBeVisible()
-  await press(page, 'Alt+t', 'F9')
-  await expect(tender).toContainText('Key €192.00 into the card terminal')
-  await press(page, 'Enter')
-  await expect(counter.lastSale).toContainText('Last sale, paid')
+test(
+  'a customer comes first, F9 pays her reservation by card, and odd sums get a question',
+  inSoak,
+  async ({ startTill }) => {
+    const counter = await openCounter(await startTill({ demo: true, nodes: 1 }))
+    const { page, basket, tender } = counter
+    await counter.openEvent(standing)
+    await press(page, 'Alt+u', ...'brid.ahern@', 'Enter')
+    await expect(basket).toContainText('Uses the hearing loop')
+    await press(page, '2', '0', 'F2', '2', 'F1')
+    await counter.expectTotal('€192.00')
+    await press(page, 'Control+Enter', 'Enter')
+    await expect(counter.lastSale).toContainText('not paid yet')
+    await counter.lastSale.getByRole('link').click()
+    await expect(page.getByRole('link', { name: 'Bríd Ahern' })).toBeVisible()
+    await press(page, 'Alt+t', 'F9')
+    await expect(tender).toContainText('Key €192.00 into the card terminal')
+    await press(page, 'Enter')
+    await expect(counter.lastSale).toContainText('Last sale, paid')
 
-  await press(page, 'F1', ...'999999', 'Enter', 'Enter')
-  await expect(tender).toContainText('That makes €999,983.00 in change.')
-  await counter.expectTotal('€16.00')
-  await press(page, 'Escape', 'Escape', 'Alt+s')
-  await page.getByLabel('Float').fill('20')
-  await press(page, 'Enter', 'Enter')
-  await expect(basket).toContainText('Is there really €20.00 in the drawer?')
-  await press(page, 'Alt+y')
-  await expect(page.getByRole('region', { name: 'Cash drawer' })).toContainText('Drawer 1')
-  await counter.empty()
+    await press(page, 'F1', ...'999999', 'Enter', 'Enter')
+    await expect(tender).toContainText('That makes €999,983.00 in change.')
+    await counter.expectTotal('€16.00')
+    await press(page, 'Escape', 'Escape', 'Alt+s')
+    await page.getByLabel('Float').fill('20')
+    await press(page, 'Enter', 'Enter')
+    await expect(basket).toContainText('Is there really €20.00 in the drawer?')
+    await press(page, 'Alt+y')
+    await expect(page.getByRole('region', { name: 'Cash drawer' })).toContainText('Drawer 1')
+    await counter.empty()
 
-  await page.getByRole('link', { name: 'Drawer', exact: true }).click()
-  await page.getByRole('button', { name: /^Cash out/ }).click()
-  await page.getByLabel('Amount').fill('45')
-  await page.getByLabel('Reason').fill('milk')
-  await press(page, 'Enter')
-  await expect(page.getByText('By the books, the drawer does not hold that much.')).toBeVisible()
-  await press(page, 'Enter', 'Alt+y')
-  await expect(page.getByRole('row', { name: /milk/ })).toContainText('€45.00')
-  await press(page, 'Alt+z')
-  await expect(page.getByRole('row', { name: /milk/ })).toHaveCount(2)
-})
+    await page.getByRole('link', { name: 'Drawer', exact: true }).click()
+    await page.getByRole('button', { name: /^Cash out/ }).click()
+    await page.getByLabel('Amount').fill('45')
+    await page.getByLabel('Reason').fill('milk')
+    await press(page, 'Enter')
+    await expect(page.getByText('By the books, the drawer does not hold that much.')).toBeVisible()
+    await press(page, 'Enter', 'Alt+y')
+    await expect(page.getByRole('row', { name: /milk/ })).toContainText('€45.00')
+    await press(page, 'Alt+z')
+    await expect(page.getByRole('row', { name: /milk/ })).toHaveCount(2)
+  },
+)
 
-test('one Enter too many, or one at a dialog, takes no money', async ({ startTill }) => {
+test('one Enter too many, or one at a dialog, takes no money', inSoak, async ({ startTill }) => {
   const counter = await openCounter(await startTill({ demo: true, nodes: 1 }))
   const { page, tender, lastSale } = counter
   await counter.openEvent(standing)
@@ -205,36 +207,38 @@ test('one Enter too many, or one at a dialog, takes no money', async ({ startTil
   await expect(lastSale).toBeHidden()
 })
 
-test('the second click of a double click presses no button that the first has brought', async ({
-  startTill,
-}) => {
-  const counter = await openCounter(await startTill({ demo: true, nodes: 1 }))
-  const { page, tender, lastSale } = counter
-  await counter.openEvent(standing)
-  // The same button still counts twice.
-  await page
-    .getByRole('button', { name: /^Adult/ })
-    .last()
-    .dblclick({ delay: 50 })
-  await counter.expectTotal('€32.00')
-  // In a split it would put the rest on cash. Digits reach the amount, wherever the click has left the focus.
-  await press(page, 'F10')
-  await expect(tender.getByRole('textbox')).toBeFocused()
-  await press(page, '5')
-  await tender.getByRole('button', { name: /^Cash/ }).dblclick({ delay: 50 })
-  await press(page, '7', 'Enter')
-  await expect(tender).toContainText('Still to pay€20.00')
-  await press(page, 'Escape', 'Escape', 'Escape')
-  await tender.getByRole('button', { name: /^Card/ }).click()
-  await tender.getByRole('button', { name: /^Charged/ }).hover()
-  await page.mouse.down({ clickCount: 2 })
-  await page.mouse.up({ clickCount: 2 })
-  await press(page, 'Alt+n')
-  await expect(tender).toContainText('The card was not charged')
-  await expect(lastSale).toBeHidden()
-})
+test(
+  'the second click of a double click presses no button that the first has brought',
+  inSoak,
+  async ({ startTill }) => {
+    const counter = await openCounter(await startTill({ demo: true, nodes: 1 }))
+    const { page, tender, lastSale } = counter
+    await counter.openEvent(standing)
+    // The same button still counts twice.
+    await page
+      .getByRole('button', { name: /^Adult/ })
+      .last()
+      .dblclick({ delay: 50 })
+    await counter.expectTotal('€32.00')
+    // In a split it would put the rest on cash. Digits reach the amount, wherever the click has left the focus.
+    await press(page, 'F10')
+    await expect(tender.getByRole('textbox')).toBeFocused()
+    await press(page, '5')
+    await tender.getByRole('button', { name: /^Cash/ }).dblclick({ delay: 50 })
+    await press(page, '7', 'Enter')
+    await expect(tender).toContainText('Still to pay€20.00')
+    await press(page, 'Escape', 'Escape', 'Escape')
+    await tender.getByRole('button', { name: /^Card/ }).click()
+    await tender.getByRole('button', { name: /^Charged/ }).hover()
+    await page.mouse.down({ clickCount: 2 })
+    await page.mouse.up({ clickCount: 2 })
+    await press(page, 'Alt+n')
+    await expect(tender).toContainText('The card was not charged')
+    await expect(lastSale).toBeHidden()
+  },
+)
 
-test('digits and questions are not lost to a form that is open', async ({ startTill }) => {
+test('digits and questions are not lost to a form that is open', inSoak, async ({ startTill }) => {
   const counter = await openCounter(await startTill({ demo: true, nodes: 1 }))
   const { page, tender, notice } = counter
   await counter.openEvent(standing)
@@ -253,7 +257,7 @@ test('digits and questions are not lost to a form that is open', async ({ startT
   await expect(tender.getByRole('button', { name: /^Cash, exact/ })).toBeVisible()
 })
 
-test('nothing that was typed or chosen for one thing counts for the next', async ({ startTill }) => {
+test('nothing that was typed or chosen for one thing counts for the next', inSoak, async ({ startTill }) => {
   const counter = await openCounter(await startTill({ demo: true, nodes: 1 }), 'manager')
   const { page, tender, notice, lastSale } = counter
   const { acts } = new OrdersPage(page)

@@ -3,7 +3,7 @@ import { expectAccessible } from '../drivers/accessible'
 import { countKeys } from '../drivers/counted-keys'
 import { giveGiftCard } from '../drivers/gift-card'
 import { expect, test } from '../fixtures'
-import { journey } from '../hosts'
+import { inSoak, journey } from '../hosts'
 import { type CounterPage, openCounter } from '../pages/counter-page'
 import { OrdersPage } from '../pages/orders-page'
 import { SettingsPage } from '../pages/settings-page'
@@ -98,24 +98,28 @@ test('no answer and a reload: the cashier says whether it was charged, each answ
   await expect.poll(() => counter.placesLeft()).toBe(before)
 })
 
-test('a payment at a device is found again after the application was killed', async ({ till, startTill }) => {
-  const first = await startTill({ endpoints: till.endpoints })
-  const counter = await openCounter(first)
-  await counter.openEvent(event)
-  await counter.page.keyboard.press('F2')
-  await counter.page.keyboard.press('F9')
-  await expect(atTerminal(counter, '€8.00')).toBeVisible()
-  await first.kill()
-  const second = await startTill({ endpoints: till.endpoints, dataDir: first.dataDir })
-  const again = await openCounter(second)
-  await expect(wasIt(again, '€8.00')).toBeVisible()
-  await again.page.getByRole('button', { name: 'Ask me later' }).click()
-  const open = again.page.getByRole('region', { name: 'A card payment is open' })
-  await open.getByRole('button', { name: 'Answer' }).click()
-  await again.page.getByRole('button', { name: /^Yes, charged/ }).click()
-  await expect(again.lastSale).toContainText('Last sale, paid')
-  await expect(open).toBeHidden()
-})
+test(
+  'a payment at a device is found again after the application was killed',
+  inSoak,
+  async ({ till, startTill }) => {
+    const first = await startTill({ endpoints: till.endpoints })
+    const counter = await openCounter(first)
+    await counter.openEvent(event)
+    await counter.page.keyboard.press('F2')
+    await counter.page.keyboard.press('F9')
+    await expect(atTerminal(counter, '€8.00')).toBeVisible()
+    await first.kill()
+    const second = await startTill({ endpoints: till.endpoints, dataDir: first.dataDir })
+    const again = await openCounter(second)
+    await expect(wasIt(again, '€8.00')).toBeVisible()
+    await again.page.getByRole('button', { name: 'Ask me later' }).click()
+    const open = again.page.getByRole('region', { name: 'A card payment is open' })
+    await open.getByRole('button', { name: 'Answer' }).click()
+    await again.page.getByRole('button', { name: /^Yes, charged/ }).click()
+    await expect(again.lastSale).toContainText('Last sale, paid')
+    await expect(open).toBeHidden()
+  },
+)
 
 test('with the mouse alone: split into cash and card, a part taken back before', async ({ counter }) => {
   await counter.openEvent(event)
@@ -139,31 +143,33 @@ test('with the mouse alone: split into cash and card, a part taken back before',
   await expect(counter.lastSale).toContainText('Last sale, paid')
 })
 
-test('two friends pay half by card each: one card is charged, the other declined and paid in cash', async ({
-  counter,
-}) => {
-  await counter.openEvent(event)
-  const before = await counter.placesLeft()
-  const { page, tender } = counter
-  for (const key of ['F1', 'F1', 'F10']) await page.keyboard.press(key)
-  await page.keyboard.type('16')
-  for (const key of ['F9', 'F9', 'Enter']) await page.keyboard.press(key)
-  const cards = tender.getByRole('list', { name: 'Cards for this sale' })
-  await expect(cards).toContainText('€16.00in progress€16.00comes next')
-  await page.keyboard.press('Enter')
-  await expect(cards).toContainText('€16.00charged€16.00in progress')
-  // After a reload the till asks only about the open card; the other card stays paid.
-  await page.reload()
-  await expect(wasIt(counter, '€16.00')).toContainText('€16.00charged')
-  await page.keyboard.press('Alt+n')
-  await expect(page.getByText('The card was not charged: €16.00 is not paid')).toBeVisible()
-  await expectAccessible(page)
-  await expect.poll(() => counter.placesLeft()).toBe(before - 2)
-  await page.keyboard.type('20')
-  await page.keyboard.press('Enter')
-  await expect(counter.lastSale).toContainText('€4.00')
-  await expect.poll(() => counter.placesLeft()).toBe(before - 2)
-})
+test(
+  'two friends pay half by card each: one card is charged, the other declined and paid in cash',
+  inSoak,
+  async ({ counter }) => {
+    await counter.openEvent(event)
+    const before = await counter.placesLeft()
+    const { page, tender } = counter
+    for (const key of ['F1', 'F1', 'F10']) await page.keyboard.press(key)
+    await page.keyboard.type('16')
+    for (const key of ['F9', 'F9', 'Enter']) await page.keyboard.press(key)
+    const cards = tender.getByRole('list', { name: 'Cards for this sale' })
+    await expect(cards).toContainText('€16.00in progress€16.00comes next')
+    await page.keyboard.press('Enter')
+    await expect(cards).toContainText('€16.00charged€16.00in progress')
+    // After a reload the till asks only about the open card; the other card stays paid.
+    await page.reload()
+    await expect(wasIt(counter, '€16.00')).toContainText('€16.00charged')
+    await page.keyboard.press('Alt+n')
+    await expect(page.getByText('The card was not charged: €16.00 is not paid')).toBeVisible()
+    await expectAccessible(page)
+    await expect.poll(() => counter.placesLeft()).toBe(before - 2)
+    await page.keyboard.type('20')
+    await page.keyboard.press('Enter')
+    await expect(counter.lastSale).toContainText('€4.00')
+    await expect.poll(() => counter.placesLeft()).toBe(before - 2)
+  },
+)
 
 test('a gift card that does not suffice leaves the rest to cash', async ({ counter, till }) => {
   const keys = await giveGiftCard(till)
@@ -191,38 +197,39 @@ test('a gift card that does not suffice leaves the rest to cash', async ({ count
   keys.close()
 })
 
-test('a card that is declined beside a gift card: the gift card pays its part once, cash the rest', async ({
-  counter,
-  till,
-}) => {
-  const keys = await giveGiftCard(till)
-  await counter.openEvent(event)
-  const { keyboard } = counter.page
-  for (const key of ['F1', 'F1', 'Alt+g']) await keyboard.press(key)
-  await counter.page.getByLabel('Gift card code').fill('GIFT-25')
-  await keyboard.press('Enter')
-  await expect(counter.tender).toContainText('Still to pay€7.00')
-  await keyboard.press('F9')
-  await keyboard.press('Enter')
-  await expect(atTerminal(counter, '€7.00')).toBeVisible()
-  await keyboard.press('Alt+n')
-  await expect(counter.page.getByText('The card was not charged: €7.00 is not paid')).toBeVisible()
-  await expectAccessible(counter.page)
-  await keyboard.type('10')
-  await keyboard.press('Enter')
-  await expect(counter.lastSale).toContainText('€3.00')
-  const number = await counter.orderNumber()
-  const kv = await keys.get(keyspace.gift.key('GIFT-25'))
-  expect(kv && keyspace.gift.read(kv).balanceMinor).toBe(0)
-  keys.close()
+test(
+  'a card that is declined beside a gift card: the gift card pays its part once, cash the rest',
+  inSoak,
+  async ({ counter, till }) => {
+    const keys = await giveGiftCard(till)
+    await counter.openEvent(event)
+    const { keyboard } = counter.page
+    for (const key of ['F1', 'F1', 'Alt+g']) await keyboard.press(key)
+    await counter.page.getByLabel('Gift card code').fill('GIFT-25')
+    await keyboard.press('Enter')
+    await expect(counter.tender).toContainText('Still to pay€7.00')
+    await keyboard.press('F9')
+    await keyboard.press('Enter')
+    await expect(atTerminal(counter, '€7.00')).toBeVisible()
+    await keyboard.press('Alt+n')
+    await expect(counter.page.getByText('The card was not charged: €7.00 is not paid')).toBeVisible()
+    await expectAccessible(counter.page)
+    await keyboard.type('10')
+    await keyboard.press('Enter')
+    await expect(counter.lastSale).toContainText('€3.00')
+    const number = await counter.orderNumber()
+    const kv = await keys.get(keyspace.gift.key('GIFT-25'))
+    expect(kv && keyspace.gift.read(kv).balanceMinor).toBe(0)
+    keys.close()
 
-  const orders = new OrdersPage(counter.page)
-  await orders.open()
-  await orders.openOrder(number)
-  const main = counter.page.getByRole('main')
-  await expect(main).toContainText('€10.00 given, €3.00 change')
-  await expect(main).toContainText('not charged')
-})
+    const orders = new OrdersPage(counter.page)
+    await orders.open()
+    await orders.openOrder(number)
+    const main = counter.page.getByRole('main')
+    await expect(main).toContainText('€10.00 given, €3.00 change')
+    await expect(main).toContainText('not charged')
+  },
+)
 
 test('places are reserved for somebody, and others go on an invoice that is no money yet', async ({
   counter,
@@ -282,7 +289,7 @@ test('less than due, negative and absurd amounts sell nothing and lose nothing',
   await counter.expectTotal('€16.00')
 })
 
-test('a simulated card terminal approves, declines and says nothing', async ({ counter, till }) => {
+test('a simulated card terminal approves, declines and says nothing', inSoak, async ({ counter, till }) => {
   const { page } = counter
   const office = await till.openWindow()
   await new SignInPage(office).signInAs('manager')
@@ -306,7 +313,7 @@ test('a simulated card terminal approves, declines and says nothing', async ({ c
   await office.close()
 })
 
-test('every form of the tender passes axe', async ({ counter }) => {
+test('every form of the tender passes axe', inSoak, async ({ counter }) => {
   const { page } = counter
   await counter.openEvent(event)
   await page.keyboard.press('F1')
@@ -336,37 +343,39 @@ test('every form of the tender passes axe', async ({ counter }) => {
   await expectAccessible(page)
 })
 
-test('typed cash that is short begins a split, also after a declined card, and Esc answers for no card', async ({
-  counter,
-}) => {
-  await counter.openEvent(event)
-  const { page, tender } = counter
-  const press = async (...keys: string[]) => {
-    for (const key of keys) await page.keyboard.press(key)
-  }
-  const waiting = tender.getByRole('button', { name: /^Declined/ })
-  await press('F1', 'F9')
-  await expect(waiting).toBeVisible()
-  await press('Escape')
-  await expect(counter.notice).toContainText('Answer this first')
-  await expect(waiting).toBeVisible()
+test(
+  'typed cash that is short begins a split, also after a declined card, and Esc answers for no card',
+  inSoak,
+  async ({ counter }) => {
+    await counter.openEvent(event)
+    const { page, tender } = counter
+    const press = async (...keys: string[]) => {
+      for (const key of keys) await page.keyboard.press(key)
+    }
+    const waiting = tender.getByRole('button', { name: /^Declined/ })
+    await press('F1', 'F9')
+    await expect(waiting).toBeVisible()
+    await press('Escape')
+    await expect(counter.notice).toContainText('Answer this first')
+    await expect(waiting).toBeVisible()
 
-  await press('Alt+n')
-  await expect(waiting).toBeHidden()
-  await press('1', '0', 'F9')
-  await expect(tender).toContainText('Cash€10.00')
-  await tender.getByRole('button', { name: /^Card terminal, €6.00/ }).click()
-  await tender.getByRole('button', { name: /^Charged/ }).click()
-  await counter.orderNumber()
-  await press('F1', 'F1')
-  await counter.expectTotal('€32.00')
+    await press('Alt+n')
+    await expect(waiting).toBeHidden()
+    await press('1', '0', 'F9')
+    await expect(tender).toContainText('Cash€10.00')
+    await tender.getByRole('button', { name: /^Card terminal, €6.00/ }).click()
+    await tender.getByRole('button', { name: /^Charged/ }).click()
+    await counter.orderNumber()
+    await press('F1', 'F1')
+    await counter.expectTotal('€32.00')
 
-  await press('2', '0', 'F9')
-  await expect(tender).toContainText('Cash€20.00')
-  await tender.getByRole('button', { name: /^Card terminal, €12.00/ }).click()
-  await page.getByRole('link', { name: 'Orders', exact: true }).click()
-  await page.getByRole('link', { name: 'Back to the counter' }).click()
-  await expect(tender.getByRole('button', { name: /^Charged/ })).toContainText('€12.00')
-  await tender.getByRole('button', { name: /^Charged/ }).click()
-  await expect(waiting).toBeHidden()
-})
+    await press('2', '0', 'F9')
+    await expect(tender).toContainText('Cash€20.00')
+    await tender.getByRole('button', { name: /^Card terminal, €12.00/ }).click()
+    await page.getByRole('link', { name: 'Orders', exact: true }).click()
+    await page.getByRole('link', { name: 'Back to the counter' }).click()
+    await expect(tender.getByRole('button', { name: /^Charged/ })).toContainText('€12.00')
+    await tender.getByRole('button', { name: /^Charged/ }).click()
+    await expect(waiting).toBeHidden()
+  },
+)

@@ -6,7 +6,7 @@ import { connectTo } from '../drivers/cluster'
 import { countKeys } from '../drivers/counted-keys'
 import { raceForSeat } from '../drivers/seat-race'
 import { expect, test } from '../fixtures'
-import { onlyIn } from '../hosts'
+import { inSoak, onlyIn } from '../hosts'
 import { type CounterPage, openCounter } from '../pages/counter-page'
 import { SignInPage } from '../pages/sign-in-page'
 
@@ -51,51 +51,52 @@ test('a seat that went to another till a moment before: which, who has it, and o
   await north.empty()
 })
 
-test('a hold that was ended is held again with one key; of a seat that went meanwhile it is told, and the rest is held', async ({
-  counter,
-  till,
-}) => {
-  const keys = connectTo(till.endpoints)
-  const endHold = async () => {
-    const terminalId = await counter.terminalId()
-    // A hold expires when its lease ends: etcd deletes the basket and its claims at one revision.
-    const leases = new Set<string>()
-    for await (const { kvs } of keys.pages(keyspace.basket.prefix(terminalId)))
-      for (const { leaseId } of kvs) if (leaseId) leases.add(leaseId)
-    for (const lease of leases) await keys.leases.revoke(lease)
-  }
-  const row = 'Balcony, row Q'
-  const free = await openRow(counter, row)
-  const [one = 0, two = 0] = free
-  await counter.clickSeat(String(one))
-  await counter.clickSeat(String(two))
-  await expect(counter.basket).toContainText(`Row Q, seat ${two}`)
-  await counter.page.keyboard.press('F10')
-  await counter.page.getByLabel('Amount of this part').fill('5')
-  await counter.page.keyboard.press('Enter')
-  await expect(counter.tender).toContainText('€5.00')
-  await endHold()
-  await expect(counter.notice).toContainText('Give the €5.00 cash back.')
-  await expect(counter.notice).toContainText('This basket was emptied')
-  await expect(counter.basket).toContainText('Nothing chosen yet')
-  await counter.page.keyboard.press('Enter')
-  await expect.poll(() => counter.seatsHeld()).toEqual([`Row Q, seat ${one}`, `Row Q, seat ${two}`])
+test(
+  'a hold that was ended is held again with one key; of a seat that went meanwhile it is told, and the rest is held',
+  inSoak,
+  async ({ counter, till }) => {
+    const keys = connectTo(till.endpoints)
+    const endHold = async () => {
+      const terminalId = await counter.terminalId()
+      // A hold expires when its lease ends: etcd deletes the basket and its claims at one revision.
+      const leases = new Set<string>()
+      for await (const { kvs } of keys.pages(keyspace.basket.prefix(terminalId)))
+        for (const { leaseId } of kvs) if (leaseId) leases.add(leaseId)
+      for (const lease of leases) await keys.leases.revoke(lease)
+    }
+    const row = 'Balcony, row Q'
+    const free = await openRow(counter, row)
+    const [one = 0, two = 0] = free
+    await counter.clickSeat(String(one))
+    await counter.clickSeat(String(two))
+    await expect(counter.basket).toContainText(`Row Q, seat ${two}`)
+    await counter.page.keyboard.press('F10')
+    await counter.page.getByLabel('Amount of this part').fill('5')
+    await counter.page.keyboard.press('Enter')
+    await expect(counter.tender).toContainText('€5.00')
+    await endHold()
+    await expect(counter.notice).toContainText('Give the €5.00 cash back.')
+    await expect(counter.notice).toContainText('This basket was emptied')
+    await expect(counter.basket).toContainText('Nothing chosen yet')
+    await counter.page.keyboard.press('Enter')
+    await expect.poll(() => counter.seatsHeld()).toEqual([`Row Q, seat ${one}`, `Row Q, seat ${two}`])
 
-  await endHold()
-  await expect(counter.notice.getByRole('button', { name: 'Hold 2 again' })).toBeVisible()
-  const second = await openCounter(till, 'manager')
-  await openRow(second, row)
-  await second.clickSeat(String(one))
-  await expect(second.basket).toContainText(`Row Q, seat ${one}`)
-  await counter.page.keyboard.press('Enter')
-  await expect(counter.notice).toContainText(`Row Q, seat ${one} is held by T01 (Aoife Sexton).`)
-  await counter.notice.getByRole('button', { name: 'Hold it again' }).click()
-  await expect.poll(() => counter.seatsHeld()).toEqual([`Row Q, seat ${two}`])
-  await counter.empty()
-  await second.empty()
-  await second.page.close()
-  keys.close()
-})
+    await endHold()
+    await expect(counter.notice.getByRole('button', { name: 'Hold 2 again' })).toBeVisible()
+    const second = await openCounter(till, 'manager')
+    await openRow(second, row)
+    await second.clickSeat(String(one))
+    await expect(second.basket).toContainText(`Row Q, seat ${one}`)
+    await counter.page.keyboard.press('Enter')
+    await expect(counter.notice).toContainText(`Row Q, seat ${one} is held by T01 (Aoife Sexton).`)
+    await counter.notice.getByRole('button', { name: 'Hold it again' }).click()
+    await expect.poll(() => counter.seatsHeld()).toEqual([`Row Q, seat ${two}`])
+    await counter.empty()
+    await second.empty()
+    await second.page.close()
+    keys.close()
+  },
+)
 
 test(
   'a window whose terminal ended says since when it shows old places, and sells nothing',
@@ -137,20 +138,22 @@ test(
   },
 )
 
-test('a cashier is told that the clocks of two tills differ, and which till was closed when nobody can sell', async ({
-  startTill,
-}) => {
-  const first = await startTill({ demo: true, nodes: 1 })
-  await new SignInPage(await first.openWindow()).ready()
-  const now = new Date(tillsNow() + 3_600_000).toISOString()
-  const second = await openCounter(await startTill({ endpoints: first.endpoints, now }))
-  await expect(second.page.getByText('The clocks of this till and T01 differ by 60 min')).toBeVisible()
-  await expectAccessible(second.page)
-  await first.stop()
-  await expect(second.page.getByText('Selling is stopped: T01 was closed')).toBeVisible()
-  await expectAccessible(second.page)
-  await second.page.close()
-})
+test(
+  'a cashier is told that the clocks of two tills differ, and which till was closed when nobody can sell',
+  inSoak,
+  async ({ startTill }) => {
+    const first = await startTill({ demo: true, nodes: 1 })
+    await new SignInPage(await first.openWindow()).ready()
+    const now = new Date(tillsNow() + 3_600_000).toISOString()
+    const second = await openCounter(await startTill({ endpoints: first.endpoints, now }))
+    await expect(second.page.getByText('The clocks of this till and T01 differ by 60 min')).toBeVisible()
+    await expectAccessible(second.page)
+    await first.stop()
+    await expect(second.page.getByText('Selling is stopped: T01 was closed')).toBeVisible()
+    await expectAccessible(second.page)
+    await second.page.close()
+  },
+)
 
 test('another sale’s card is not taken up in the middle of a split', async ({ counter }) => {
   const { tender, basket } = counter

@@ -1,4 +1,5 @@
 import { expect, test } from '../fixtures'
+import { inSoak } from '../hosts'
 import type { CounterPage } from '../pages/counter-page'
 
 const sizes = [
@@ -45,24 +46,26 @@ function cutFigures(): string[] {
   )
 }
 
-test('from 960 by 600 to 4K the tender is whole in all its forms, beside a basket of many lines', async ({
-  counter,
-}) => {
-  const { page } = counter
-  await counter.openEvent('Night Freight')
-  for (const key of ['F1', ...'200', 'Enter']) await page.keyboard.press(key)
-  await counter.orderNumber()
-  for (let price = 1; price <= 8; price++) await page.keyboard.press(`F${price}`)
-  await page.keyboard.press('ArrowDown')
-  for (let price = 1; price <= 8; price++) await page.keyboard.press(`F${price}`)
-  await expect(counter.basket.getByRole('heading', { level: 2 })).toHaveText('16 tickets')
-  for (const size of sizes) {
-    await page.setViewportSize(size)
-    await expectWholeTender(counter)
-    for (const form of ['F10', 'Alt+g', 'Control+Enter', 'Alt+i', 'Alt+v', 'Alt+p', 'Control+ArrowDown']) {
-      await page.keyboard.press(form)
+test(
+  'from 960 by 600 to 4K the tender is whole in all its forms, beside a basket of many lines',
+  inSoak,
+  async ({ counter }) => {
+    const { page } = counter
+    await counter.openEvent('Night Freight')
+    for (const key of ['F1', ...'200', 'Enter']) await page.keyboard.press(key)
+    await counter.orderNumber()
+    for (let price = 1; price <= 8; price++) await page.keyboard.press(`F${price}`)
+    await page.keyboard.press('ArrowDown')
+    for (let price = 1; price <= 8; price++) await page.keyboard.press(`F${price}`)
+    await expect(counter.basket.getByRole('heading', { level: 2 })).toHaveText('16 tickets')
+    for (const size of sizes) {
+      await page.setViewportSize(size)
       await expectWholeTender(counter)
-      await page.keyboard.press('Escape')
+      for (const form of ['F10', 'Alt+g', 'Control+Enter', 'Alt+i', 'Alt+v', 'Alt+p', 'Control+ArrowDown']) {
+        await page.keyboard.press(form)
+        await expectWholeTender(counter)
+        await page.keyboard.press('Escape')
+      }
     }
-  }
-})
+  },
+)

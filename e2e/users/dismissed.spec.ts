@@ -1,5 +1,6 @@
 import { expectAccessible } from '../drivers/accessible'
 import { expect, test } from '../fixtures'
+import { inSoak } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 import { demoPassword, SignInPage } from '../pages/sign-in-page'
 
@@ -42,40 +43,42 @@ test('a cashier who is disabled is out at another till without touching a key, a
   await counter.expectTotal('€38.00')
 })
 
-test('somebody changes their own password over a sale, and the next key is for the sale', async ({
-  startTill,
-}) => {
-  const till = await startTill({ demo: true, nodes: 1 })
-  const counter = await openCounter(till)
-  const { page } = counter
-  await counter.openEvent('Night Freight')
-  await page.keyboard.press('F1')
-  await page.getByRole('button', { name: 'appearance and sign-out' }).click()
-  await page.getByRole('menuitem', { name: 'Change password' }).click()
-  const present = page.getByLabel('Your present password')
-  await expect(present).toBeFocused()
-  await present.fill('a guess')
-  await page.getByLabel('New password', { exact: true }).fill('  four words and spaces ')
-  await page.getByLabel('Repeat the new password').fill('four words and spaces')
-  await page.keyboard.press('Enter')
-  await expect(page.getByText('The two passwords do not match.')).toBeVisible()
-  await page.getByLabel('Repeat the new password').fill('  four words and spaces ')
-  await page.keyboard.press('Enter')
-  await expect(page.getByText('This is not your present password.')).toBeVisible()
-  await expect(present).toBeFocused()
-  await expectAccessible(page)
-  await present.fill(demoPassword.cashier)
-  await page.keyboard.press('Enter')
-  await expect(page.getByText('Your new password works at every till.')).toBeVisible()
-  await page.keyboard.press('Enter')
-  await expect(page.getByRole('dialog')).toBeHidden()
-  await page.keyboard.press('Enter')
-  await counter.orderNumber()
+test(
+  'somebody changes their own password over a sale, and the next key is for the sale',
+  inSoak,
+  async ({ startTill }) => {
+    const till = await startTill({ demo: true, nodes: 1 })
+    const counter = await openCounter(till)
+    const { page } = counter
+    await counter.openEvent('Night Freight')
+    await page.keyboard.press('F1')
+    await page.getByRole('button', { name: 'appearance and sign-out' }).click()
+    await page.getByRole('menuitem', { name: 'Change password' }).click()
+    const present = page.getByLabel('Your present password')
+    await expect(present).toBeFocused()
+    await present.fill('a guess')
+    await page.getByLabel('New password', { exact: true }).fill('  four words and spaces ')
+    await page.getByLabel('Repeat the new password').fill('four words and spaces')
+    await page.keyboard.press('Enter')
+    await expect(page.getByText('The two passwords do not match.')).toBeVisible()
+    await page.getByLabel('Repeat the new password').fill('  four words and spaces ')
+    await page.keyboard.press('Enter')
+    await expect(page.getByText('This is not your present password.')).toBeVisible()
+    await expect(present).toBeFocused()
+    await expectAccessible(page)
+    await present.fill(demoPassword.cashier)
+    await page.keyboard.press('Enter')
+    await expect(page.getByText('Your new password works at every till.')).toBeVisible()
+    await page.keyboard.press('Enter')
+    await expect(page.getByRole('dialog')).toBeHidden()
+    await page.keyboard.press('Enter')
+    await counter.orderNumber()
 
-  const signIn = new SignInPage(page)
-  await signIn.signOut()
-  await page.getByRole('button', { name: 'Sign in as Nora Keane' }).click()
-  await expect(page.getByText('Nora Keane’s password was changed.')).toBeVisible()
-  await signIn.signIn('nora', '  four words and spaces ')
-  await expect(page.getByRole('navigation', { name: 'Screens' })).toBeVisible()
-})
+    const signIn = new SignInPage(page)
+    await signIn.signOut()
+    await page.getByRole('button', { name: 'Sign in as Nora Keane' }).click()
+    await expect(page.getByText('Nora Keane’s password was changed.')).toBeVisible()
+    await signIn.signIn('nora', '  four words and spaces ')
+    await expect(page.getByRole('navigation', { name: 'Screens' })).toBeVisible()
+  },
+)

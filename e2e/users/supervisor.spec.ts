@@ -39,34 +39,35 @@ test(
   },
 )
 
-test('an order of last week is void with a supervisor’s PIN, and its seat is on sale again', async ({
-  counter,
-  till,
-}) => {
-  await setPin(till, '4711')
-  const { page } = counter
-  const orders = new OrdersPage(page)
-  await orders.open()
-  await orders.search.fill('Row A 2')
-  await expect(orders.list.getByRole('row').nth(1)).toContainText(/Row A, seats? (1–|1, 2|2)/)
-  await orders.list.getByRole('row').nth(1).click()
-  await expect(orders.timeline).toContainText('Sold')
-  await page.keyboard.press('Alt+v')
-  await expect(orders.acts).toContainText('supervisor')
-  await expect(orders.confirm).toBeDisabled()
-  await orders.acts.getByLabel('Supervisor').selectOption({ label: 'Aoife Sexton' })
-  await orders.acts.getByLabel('PIN').press('Enter')
-  await expect(orders.acts).toContainText('Type four to eight digits.')
-  await orders.acts.getByLabel('PIN').pressSequentially('1234')
-  await page.keyboard.press('Enter')
-  await expect(orders.acts.getByRole('alert')).toContainText('4 more tries before it is locked')
-  await expectAccessible(page)
-  await orders.acts.getByLabel('PIN').fill('4711')
-  await page.keyboard.press('Enter')
-  await expect(orders.acts.getByRole('status')).toContainText('is void')
-  await expect(orders.timeline).toContainText('Voided')
-  await expect(orders.timeline).toContainText('approved by Aoife Sexton')
-})
+test(
+  'an order of last week is void with a supervisor’s PIN, and its seat is on sale again',
+  inSoak,
+  async ({ counter, till }) => {
+    await setPin(till, '4711')
+    const { page } = counter
+    const orders = new OrdersPage(page)
+    await orders.open()
+    await orders.search.fill('Row A 2')
+    await expect(orders.list.getByRole('row').nth(1)).toContainText(/Row A, seats? (1–|1, 2|2)/)
+    await orders.list.getByRole('row').nth(1).click()
+    await expect(orders.timeline).toContainText('Sold')
+    await page.keyboard.press('Alt+v')
+    await expect(orders.acts).toContainText('supervisor')
+    await expect(orders.confirm).toBeDisabled()
+    await orders.acts.getByLabel('Supervisor').selectOption({ label: 'Aoife Sexton' })
+    await orders.acts.getByLabel('PIN').press('Enter')
+    await expect(orders.acts).toContainText('Type four to eight digits.')
+    await orders.acts.getByLabel('PIN').pressSequentially('1234')
+    await page.keyboard.press('Enter')
+    await expect(orders.acts.getByRole('alert')).toContainText('4 more tries before it is locked')
+    await expectAccessible(page)
+    await orders.acts.getByLabel('PIN').fill('4711')
+    await page.keyboard.press('Enter')
+    await expect(orders.acts.getByRole('status')).toContainText('is void')
+    await expect(orders.timeline).toContainText('Voided')
+    await expect(orders.timeline).toContainText('approved by Aoife Sexton')
+  },
+)
 
 test(
   'five wrong PINs, some at one till and some at another, lock it at both; a new PIN opens it again',

@@ -1,6 +1,7 @@
 import { expectAccessible } from '../drivers/accessible'
 import { setPin } from '../drivers/supervisor'
 import { expect, test } from '../fixtures'
+import { inSoak } from '../hosts'
 import type { CounterPage } from '../pages/counter-page'
 import { OrdersPage } from '../pages/orders-page'
 
@@ -41,52 +42,55 @@ test('a cashier gives one of four tickets back with a supervisor’s PIN: six ke
   await expect(orders.timeline).toContainText('approved by Aoife Sexton')
 })
 
-test('comps are sold with one yes for all of them, and a carer’s ticket needs none', async ({
-  counter,
-  till,
-}) => {
-  await setPin(till, pin)
-  const { page, basket } = counter
-  const question = basket.getByRole('form', { name: 'A supervisor must approve this' })
-  await counter.openEvent('The Salt Road')
-  for (const key of ['2', 'F8']) await page.keyboard.press(key)
-  await expect(basket.getByText(/^Row [A-Z]+, seat \d+$/)).toHaveCount(2)
-  await page.keyboard.press('Enter')
-  await expect(question).toBeVisible()
-  await expectAccessible(page)
-  await page.keyboard.press('Escape')
-  await expect(question).toBeHidden()
-  await expect(basket.getByText(/^Row [A-Z]+, seat \d+$/)).toHaveCount(2)
-  await page.keyboard.press('Enter')
-  await expect(question.getByLabel('PIN')).toBeFocused()
-  await page.keyboard.type(`${pin}`)
-  await page.keyboard.press('Enter')
-  const comps = await counter.orderNumber()
+test(
+  'comps are sold with one yes for all of them, and a carer’s ticket needs none',
+  inSoak,
+  async ({ counter, till }) => {
+    await setPin(till, pin)
+    const { page, basket } = counter
+    const question = basket.getByRole('form', { name: 'A supervisor must approve this' })
+    await counter.openEvent('The Salt Road')
+    for (const key of ['2', 'F8']) await page.keyboard.press(key)
+    await expect(basket.getByText(/^Row [A-Z]+, seat \d+$/)).toHaveCount(2)
+    await page.keyboard.press('Enter')
+    await expect(question).toBeVisible()
+    await expectAccessible(page)
+    await page.keyboard.press('Escape')
+    await expect(question).toBeHidden()
+    await expect(basket.getByText(/^Row [A-Z]+, seat \d+$/)).toHaveCount(2)
+    await page.keyboard.press('Enter')
+    await expect(question.getByLabel('PIN')).toBeFocused()
+    await page.keyboard.type(`${pin}`)
+    await page.keyboard.press('Enter')
+    const comps = await counter.orderNumber()
 
-  await page.keyboard.press('F7')
-  await expect(basket.getByText(/^Row [A-Z]+, seat \d+$/)).toHaveCount(1)
-  await page.keyboard.press('Enter')
-  await counter.orderNumber(comps)
-})
+    await page.keyboard.press('F7')
+    await expect(basket.getByText(/^Row [A-Z]+, seat \d+$/)).toHaveCount(1)
+    await page.keyboard.press('Enter')
+    await counter.orderNumber(comps)
+  },
+)
 
-test('the customer finds two euros: the change is another one after a click, two digits and Enter', async ({
-  counter,
-}) => {
-  const { page, basket, lastSale } = counter
-  await counter.openEvent(event)
-  await page.keyboard.press('F1')
-  await counter.expectTotal('€16.00')
-  await page.keyboard.type('50')
-  await page.keyboard.press('Enter')
-  await expect(lastSale).toContainText('€34.00')
-  await lastSale.getByRole('button', { name: 'Correct cash' }).click()
-  await page.keyboard.type('51')
-  await expect(basket.getByRole('form', { name: 'Cash really received' })).toContainText('€35.00')
-  await expectAccessible(page)
-  await page.keyboard.press('Enter')
-  await expect(lastSale).toContainText('€35.00')
-  await expect(lastSale).toContainText('paid €51')
-})
+test(
+  'the customer finds two euros: the change is another one after a click, two digits and Enter',
+  inSoak,
+  async ({ counter }) => {
+    const { page, basket, lastSale } = counter
+    await counter.openEvent(event)
+    await page.keyboard.press('F1')
+    await counter.expectTotal('€16.00')
+    await page.keyboard.type('50')
+    await page.keyboard.press('Enter')
+    await expect(lastSale).toContainText('€34.00')
+    await lastSale.getByRole('button', { name: 'Correct cash' }).click()
+    await page.keyboard.type('51')
+    await expect(basket.getByRole('form', { name: 'Cash really received' })).toContainText('€35.00')
+    await expectAccessible(page)
+    await page.keyboard.press('Enter')
+    await expect(lastSale).toContainText('€35.00')
+    await expect(lastSale).toContainText('paid €51')
+  },
+)
 
 test('a reservation is fetched by its name: the fifty is taken, and it is found by that name afterwards', async ({
   counter,

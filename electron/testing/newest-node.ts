@@ -1,18 +1,15 @@
-import { existsSync } from 'node:fs'
 import { mkdir, mkdtemp, rename, rm } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { findOnPath } from '../cluster/local/obtain/path-search'
 import { runTool } from '../cluster/local/obtain/run-tool'
-import { soaking } from './seed'
 
 const kept = join(import.meta.dirname, '..', '..', 'node_modules', '.cache', 'ticketcd', 'newest-node')
 
 export const hasMicromamba = (await findOnPath('micromamba', process.env.PATH)) !== undefined
 
-/** The path of conda-forge's newest Node. It is fetched once for each `npm ci`, and anew in each soak. */
+/** The path of conda-forge's newest Node. Each call fetches it anew. */
 export async function newestNode(): Promise<string> {
   const node = join(kept, 'bin', 'node')
-  if (existsSync(node) && !soaking) return node
   await mkdir(dirname(kept), { recursive: true })
   const draft = await mkdtemp(`${kept}-draft-`)
   try {

@@ -4,6 +4,7 @@ import { keyspace } from '../../../keyspace'
 import { openSmallHouse, smallHouse } from '../../../testing/house'
 import { houseForEachTest } from '../../../testing/house-for-each-test'
 import { refusedWith } from '../../../testing/refused'
+import { soaking } from '../../../testing/seed'
 import { cash, inHundreds, newSale, type TestTerminal } from '../../../testing/terminal'
 
 const { floor } = smallHouse
@@ -43,7 +44,7 @@ describe('a group', () => {
     expect(stored?.value.length).toBeLessThan(100_000)
   }, 60_000)
 
-  it('of 2,000 is exchanged for another 2,000 in one step, and again, until the order can keep no more', async () => {
+  it('of 2,000 is exchanged for another 2,000 in one step, and in the soak until the order can keep no more', async () => {
     await openSmallHouse(house.keys, 5_000)
     await using till = await start()
     const sale = await holdGroup(till)
@@ -60,7 +61,7 @@ describe('a group', () => {
         to: { method: 'cash' as const },
       })
     }
-    for (let times = 1; times <= 5; times++) {
+    for (let times = 1; times <= (soaking ? 5 : 1); times++) {
       const before = order.lines
       order = await exchange()
       const kv = await house.keys.get(keyspace.order.key(order.orderId))
@@ -74,7 +75,7 @@ describe('a group', () => {
       expect(kv?.value.length).toBeLessThan(100_000 * (times + 1))
     }
     expect(await claims()).toBe(2_000)
-    await refusedWith('LIMIT_EXCEEDED', exchange())
+    if (soaking) await refusedWith('LIMIT_EXCEEDED', exchange())
   }, 300_000)
 
   it('of 2,000 is put aside, recalled and dropped, each in one step', async () => {

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest'
 import { auditKeyspace } from '../../../audit/audit-keyspace'
 import { checkFigures } from '../../../book-keeper'
 import { quietLog as log } from '../../../testing/log'
-import { soaking } from '../../../testing/seed'
 import { workerCluster } from '../../../testing/worker-cluster'
 import { loadDemo } from '.'
 
@@ -12,7 +11,7 @@ const moments = [
   ['a Friday afternoon', '2026-11-20T16:45:00.000Z'],
 ]
 
-it.each(soaking ? moments : moments.slice(0, 1))(
+it.each(moments)(
   'the audit and the book-keeper find nothing wrong in a demonstration of %s',
   async (_, now) => {
     const connection = (await workerCluster()).connection()

@@ -7,7 +7,8 @@ export function withEventsNow<
 >({ houses }: Pick<ReplicaState, 'houses'>, owner: Owner): Owner {
   const now = (line: TicketLine) => {
     const event = houses.get(line.eventId)?.event?.value
-    return event ? { ...line, eventName: event.name, eventStart: event.start } : line
+    const hasChanged = event && (event.name !== line.eventName || event.start !== line.eventStart)
+    return hasChanged ? { ...line, eventName: event.name, eventStart: event.start } : line
   }
   const { lines, cancelled, exchanges } = owner
   return {

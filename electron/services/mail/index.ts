@@ -13,7 +13,7 @@ export { letterParts } from './letter-parts'
 export { addressOfOrder, hasBounced, typedMailsOf } from './order-address'
 export { type Letter, mailKind, type Reader, type Writer } from './outbox'
 export { addressFromShop, readerOf } from './readers'
-export { sendOrder } from './send-order'
+export { sendOrder, sendOrders } from './send-order'
 export type { Mail } from './service'
 
 export const mailCapability = capability({

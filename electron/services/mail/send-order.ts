@@ -1,8 +1,10 @@
-import { Refusal } from '#shared/contract/refusals'
+import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
 import { mailedPapers } from '#shared/mail/mail'
+import type { Order } from '#shared/orders/order'
+import { absent } from '../../cluster/txn'
 import { mailKey } from '../../keyspace'
-import type { Actor } from '../../terminal/book'
+import type { Actor, Entry } from '../../terminal/book'
 import { instantOf } from '../../terminal/clock'
 import { hostOf } from '../../terminal/hosted'
 import type { Uses } from '../../terminal/uses'
@@ -12,54 +14,99 @@ import { orderMail } from './order-mail'
 import { readerOf } from './readers'
 import { changeMail, settled } from './store'
 
+type Options = Uses<'connection' | 'replica' | 'book' | 'clock' | 'terminalId'>
+
+interface Wanted {
+  order: Order
+  mailId: string
+  /** Somebody has typed it. */
+  address?: string | undefined
+}
+
+/** So many messages and their audit records fit into one transaction. */
+const perStep = 50
+
 /**
  * Queues an order's documents, or a reservation's confirmation with its collect code, and writes an audit record. Any
  * service may call it. The same `operationId` queues nothing a second time.
  * @throws Refusal `NOT_FOUND`, `ORDER_IS`, `NO_MAIL_ADDRESS`
  */
 export async function sendOrder(
-  options: Uses<'connection' | 'replica' | 'book' | 'clock' | 'terminalId'>,
+  options: Options,
   by: Actor,
-  { operationId, orderId, address: typed }: Input<'mail', 'send'>,
+  { operationId, orderId, address }: Input<'mail', 'send'>,
 ): Promise<void> {
-  const { book, clock, replica } = options
-  const terminalId = hostOf(replica.state, options.terminalId)
   const order = await readOrder(options.connection, orderId)
-  const { number, status, buyer: username, language } = order
+  const message = await messageFor(options, by, { order, mailId: operationId, address })
+  if (!message) return
+  await options.book.administer({ operationId, compare: [], success: [message.op], entry: message.entry })
+  await message.settleEarlier()
+}
+
+/**
+ * Does the same for many orders, in few steps. A `mailId` is queued only once, for as long as its message is kept.
+ * @returns the ids of the orders that get none, for lack of an address or of documents
+ */
+export async function sendOrders(options: Options, by: Actor, all: readonly Wanted[]): Promise<Set<string>> {
+  const unwritten = new Set<string>()
+  const orNone = (wanted: Wanted) =>
+    messageFor(options, by, wanted).catch((error: unknown) => {
+      if (!isRefusal(error, 'NO_MAIL_ADDRESS') && !isRefusal(error, 'ORDER_IS')) throw error
+      unwritten.add(wanted.order.orderId)
+    })
+  // All are made before the first is queued, because sending would slow the making.
+  const messages: Message[] = []
+  for (let from = 0; from < all.length; from += perStep)
+    for (const message of await Promise.all(all.slice(from, from + perStep).map(orNone)))
+      if (message) messages.push(message)
+  for (let from = 0; from < messages.length; from += perStep)
+    await queueTogether(options, messages.slice(from, from + perStep))
+  return unwritten
+}
+
+async function queueTogether(options: Options, messages: readonly Message[]): Promise<void> {
+  const [entry, ...moreEntries] = messages.map(message => message.entry)
+  if (!entry) return
+  const compare = messages.map(({ key }) => absent(key))
+  const success = messages.map(({ op }) => op)
+  if ((await options.book.administer({ compare, success, entry, moreEntries })).succeeded)
+    for (const message of messages) await message.settleEarlier()
+  // Another till has just queued some of them.
+  else if (messages.length > 1) for (const message of messages) await queueTogether(options, [message])
+}
+
+type Message = NonNullable<Awaited<ReturnType<typeof messageFor>>>
+
+/** Undefined if this message was queued before, or another is on its way to the same address. */
+async function messageFor(options: Options, by: Actor, { order, mailId, address: typed }: Wanted) {
+  const { connection, clock, replica } = options
+  const terminalId = hostOf(replica.state, options.terminalId)
+  const { orderId, number, status, buyer: username, language } = order
   if (mailedPapers(order).length === 0) throw new Refusal('ORDER_IS', { number, status })
 
-  const earlier = await papersMailed(options.connection, orderId)
-  if (earlier.some(({ mailId }) => mailId === operationId)) return
+  const earlier = await papersMailed(connection, orderId)
+  if (earlier.some(one => one.mailId === mailId)) return undefined
   const [last] = earlier
   const address = typed ?? last?.address
   const reader = await readerOf(options, { username, address, shop: order.seller })
   if (!reader.address || (last && isInDoubt(last) && !typed)) throw new Refusal('NO_MAIL_ADDRESS', {})
-  if (earlier.some(one => one.address === address && ['waiting', 'sending'].includes(one.state))) return
+  if (earlier.some(one => one.address === address && ['waiting', 'sending'].includes(one.state)))
+    return undefined
 
   const to = username ? { username, address } : { address: reader.address }
   const isCorrection = typed
     ? (order.isForGuest && by.username === order.seller) || undefined
     : last?.isCorrection
-  const message = {
-    mailId: operationId,
-    orderId,
-    to,
-    isCorrection,
-    language,
-    terminalId,
-    at: instantOf(clock),
-  }
-  await book.administer({
-    operationId,
-    compare: [],
-    success: [orderMail.queue({ ...message, shop: reader.shop, data: { orderId, number } })],
-    entry: {
-      actor: by.username,
-      action: 'mail-queued',
-      subject: mailKey({ about: orderId, mailId: operationId }),
-      detail: { number },
+  const message = { mailId, orderId, to, isCorrection, language, terminalId, at: instantOf(clock) }
+  const key = mailKey({ about: orderId, mailId })
+  const entry: Entry = { actor: by.username, action: 'mail-queued', subject: key, detail: { number } }
+  return {
+    key,
+    entry,
+    op: orderMail.queue({ ...message, shop: reader.shop, data: { orderId, number } }),
+    /** The new message deals with those that did not arrive. */
+    async settleEarlier() {
+      for (const one of earlier.filter(settled)) await changeMail(connection, mailKey(one), settled)
     },
-  })
-  // The new message deals with those that did not arrive.
-  for (const one of earlier.filter(settled)) await changeMail(options.connection, mailKey(one), settled)
+  }
 }

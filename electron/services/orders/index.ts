@@ -16,10 +16,10 @@ export {
   orderIdIn,
   orderIn,
   orderKey,
+  outcomeOf,
   putOrder,
   readOrder,
   readOrders,
-  wasGivenUp,
 } from './read'
 export type { Orders } from './service'
 export { recordThatGave, trailEnds } from './trail'

@@ -47,10 +47,14 @@ export async function readOrders(
   return records
 }
 
-/** Whether a sale with this id was given up for good. @throws Refusal `UNREADABLE` */
-export async function wasGivenUp(connection: Connection, orderId: string): Promise<boolean> {
+/** What became of a sale with this id; undefined if nothing has. @throws Refusal `UNREADABLE` */
+export async function outcomeOf(
+  connection: Connection,
+  orderId: string,
+): Promise<Order | 'given-up' | undefined> {
   const kv = await connection.get(orderKey(orderId))
-  return kv !== undefined && keyspace.order.read(kv).status === 'abandoned'
+  const order = kv && keyspace.order.read(kv)
+  return order?.status === 'abandoned' ? 'given-up' : order
 }
 
 /** The order in a key that was read in another way. Undefined also where it is unreadable: the audit reports that. */

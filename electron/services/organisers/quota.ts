@@ -13,7 +13,7 @@ import { placeAt, type ReplicaState } from '../../replica'
 import { found } from '../../terminal/edit-record'
 import { isUnanswered } from '../../terminal/refusing'
 import type { Uses } from '../../terminal/uses'
-import { readOrders, wasGivenUp } from '../orders'
+import { outcomeOf, readOrders } from '../orders'
 import type { Unattended } from '../selling'
 import { putBack } from './put-back'
 
@@ -94,7 +94,8 @@ export async function sellFromQuota(
   const { username } = seller
   const [made] = await ownOrder(options, username, orderId)
   if (made) return made
-  if (await wasGivenUp(options.connection, orderId)) throw new Refusal('ORDER_ABANDONED', { orderId })
+  if ((await outcomeOf(options.connection, orderId)) === 'given-up')
+    throw new Refusal('ORDER_ABANDONED', { orderId })
   requirePrice(options.replica.state, event, { ticketType, priceType, priceMinor })
   const blocks = options.replica.state.houses.get(eventId)?.areas.get(areaId)?.claims.blocks
   const isAgencys = (why: BlockWhy | undefined) => why && agencyOf(why, event)

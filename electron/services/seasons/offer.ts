@@ -3,7 +3,7 @@ import { isAction } from '#shared/contract/actions'
 import type { Order, TicketLine } from '#shared/orders/order'
 import type { Subscriber } from '#shared/seasons/contract'
 import type { Package } from '#shared/seasons/package'
-import { readOrders, wasGivenUp } from '../orders'
+import { outcomeOf } from '../orders'
 import type { Parts } from './parts'
 
 /** One of last season's tickets, with its order. */
@@ -29,9 +29,9 @@ async function renewalsOf({ connection }: Parts, { packageId }: Package, key: st
   const made: Order[] = []
   for (let n = 0; ; n++) {
     const orderId = v5(`renewal ${packageId} ${key} ${n}`, v5.URL)
-    const [renewal] = await readOrders(connection, [orderId])
-    if (renewal) made.push(renewal.order)
-    else if (!(await wasGivenUp(connection, orderId))) return { made, orderId }
+    const found = await outcomeOf(connection, orderId)
+    if (!found) return { made, orderId }
+    if (found !== 'given-up') made.push(found)
   }
 }
 

@@ -1,6 +1,8 @@
 import { loadavg } from 'node:os'
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
+import { allUnder } from '../../cluster/all-under'
+import { keyspace } from '../../keyspace'
 import { startFoyer } from '../../testing/foyer'
 import { account } from '../../testing/mail-server'
 import { startProvider } from '../../testing/mail-server/provider'
@@ -22,11 +24,10 @@ it('renews 400 subscriptions of six dates into their own seats, and prints how l
   await openPackage(staff, 'next', next, { follows: 'old' })
   await staff.mail.setServer({ operationId: newId(), server: provider.settings, password: account.password })
 
+  const until = new Date(Date.now() + 86_400_000).toISOString()
+  const renew = () => staff.seasons.renew({ packageId: 'next', until })
   const beganMs = performance.now()
-  const done = await staff.seasons.renew({
-    packageId: 'next',
-    until: new Date(Date.now() + 86_400_000).toISOString(),
-  })
+  const done = await renew()
   const seconds = (performance.now() - beganMs) / 1_000
   process.stdout.write(`${subscribers} renewals: ${seconds.toFixed(1)} s, load ${loadavg()[0]?.toFixed(1)}\n`)
   expect(done).toEqual({
@@ -37,4 +38,11 @@ it('renews 400 subscriptions of six dates into their own seats, and prints how l
     unwritten: [],
     notRenewed: [],
   })
+
+  await renew()
+  const trail = await allUnder(foyer.keys, keyspace.audit.prefix())
+  const letters = trail.map(keyspace.audit.read).filter(({ action }) => action === 'mail-queued')
+  expect(new Set(letters.map(({ subject }) => subject)).size).toBe(subscribers)
+  expect(letters, 'a second renewal writes to nobody again').toHaveLength(subscribers)
+  expect(await allUnder(foyer.keys, keyspace.mail.prefix())).toHaveLength(subscribers)
 }, 300_000)

@@ -11,7 +11,7 @@ import { keyspace } from '../../keyspace'
 import { settingOf } from '../../replica'
 import { type Duty, duty } from '../../terminal/duty'
 import { editRecord, found } from '../../terminal/edit-record'
-import { sendOrder } from '../mail'
+import { sendOrders } from '../mail'
 import type { Approved } from '../selling'
 import { offerTo } from './offer'
 import { type Parts, packagesIn } from './parts'
@@ -32,8 +32,11 @@ import { asHold, type SeasonTicket, ticketsFor } from './tickets'
 
 /* A renewal is a reservation in its owner's name. So it is found, paid, reminded of and released like any other. */
 
-/** So many owners are served side by side, so that one's hold is on its way while another's order is written. */
-const atOnce = 8
+/**
+ * So many owners are served side by side, so that one's hold is on its way while another's order is written.
+ * A till writes one order at a time, so more would only wait.
+ */
+const atOnce = 3
 /** Two owners may want the same seat for an odd night. */
 const tries = 4
 
@@ -55,19 +58,18 @@ export function createRenewal(parts: Parts): Service<'seasons', 'renew' | 'fores
       await noteDeadline(parts, by, pack, { until, start })
       const open = openRenewalsOf(renewal.served)
       outcome.extended = await extendOpen(parts, renewal, open, start)
-      const reserved: { name: string; orderId: string }[] = []
+      const reserved: { name: string; order: Order }[] = []
       await sideBySide(renewal.waiting, async owner => {
         const { name = '' } = owner
         const made = name ? await renewFor(parts, renewal, owner) : 'no-name'
         if (typeof made === 'string') return noteRefused(parts, renewal, owner, made)
-        reserved.push({ name, orderId: made.order.orderId })
+        reserved.push({ name, order: made.order })
         noteHeld(renewal, { name, orderId: made.order.orderId }, made.tickets)
       })
       // The letters come last, because writing them would slow the holds. A step that was cut off has left some unwritten.
-      await sideBySide(open, ({ orderId }) => writeTo(parts, by, orderId))
-      await sideBySide(reserved, async own => {
-        if (!(await writeTo(parts, by, own.orderId))) outcome.unwritten.push(own)
-      })
+      const isWritten = await writeTo(parts, by, [...open, ...reserved.map(({ order }) => order)])
+      for (const { name, order } of reserved)
+        if (!isWritten(order)) outcome.unwritten.push({ name, orderId: order.orderId })
       return outcome
     },
   }
@@ -193,14 +195,12 @@ async function holdFor(
   return all
 }
 
-/** @returns whether an e-mail is on its way */
-async function writeTo(parts: Parts, by: Approved, orderId: string): Promise<boolean> {
-  if (!settingOf(parts.replica.state, 'mail')) return false
-  return sendOrder(parts, by, { orderId, operationId: v5(`${orderId} renewal`, v5.URL) }).then(
-    () => true,
-    (error: unknown) =>
-      isRefusal(error, 'NO_MAIL_ADDRESS') || isRefusal(error, 'ORDER_IS') ? false : Promise.reject(error),
-  )
+/** @returns a function that says whether an order's e-mail is on its way */
+async function writeTo(parts: Parts, by: Approved, orders: readonly Order[]) {
+  if (!settingOf(parts.replica.state, 'mail')) return () => false
+  const letters = orders.map(order => ({ order, mailId: v5(`${order.orderId} renewal`, v5.URL) }))
+  const unwritten = await sendOrders(parts, by, letters)
+  return ({ orderId }: Order) => !unwritten.has(orderId)
 }
 
 /** Puts on sale what nobody has renewed. Other overdue reservations stay until a till needs their places. */

@@ -57,7 +57,7 @@ test(
     await orders.acts.getByLabel('Supervisor').selectOption({ label: 'Aoife Sexton' })
     await orders.acts.getByLabel('PIN').press('Enter')
     await expect(orders.acts).toContainText('Type four to eight digits.')
-    await orders.acts.getByLabel('PIN').pressSequentially('1234')
+    await orders.acts.getByLabel('PIN').pressSequentially('1234', { delay: 100 })
     await page.keyboard.press('Enter')
     await expect(orders.acts.getByRole('alert')).toContainText('4 more tries before it is locked')
     await expectAccessible(page)

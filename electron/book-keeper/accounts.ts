@@ -92,7 +92,7 @@ function* moneyLines(order: Order, dayOf: DayOf): Generator<Line> {
   ]
   for (const payment of order.payments) {
     const { method, status, amountMinor, roundingMinor, isDeposit } = payment
-    if (status === 'pending' || status === 'declined' || method === 'before') continue
+    if (status === 'pending' || status === 'declined' || (method === 'before' && !isDeposit)) continue
     const day = dayOf(payment)
     yield* moved(day, method, amountMinor, roundingMinor)
     if (status === 'captured' && isDeposit) yield* held(day, amountMinor)

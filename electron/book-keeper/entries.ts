@@ -188,7 +188,8 @@ export function ticketEntries(order: Order): TicketEntry[] {
 /** The entries that this house books. Its earlier system has booked and taxed what it sold itself. */
 export const bookedEntries = (order: Order): TicketEntry[] =>
   ticketEntries(order).filter(
-    ({ tickets, at }) => tickets < 0 || !order.payments.some(own => own.method === 'before' && own.at === at),
+    ({ tickets, at }) =>
+      tickets < 0 || !order.payments.some(own => own.method === 'before' && !own.isDeposit && own.at === at),
   )
 
 /** A season ticket's date counts under the name of its package. */

@@ -54,6 +54,8 @@ const knownCode = z.looseObject({
   kind: z.enum(['ticket', 'gift', 'voucher']),
   reading: z.string(),
   code: z.string(),
+  /** A ticket from another system has the same barcode. */
+  isTicketToo: z.boolean().optional(),
 })
 export type KnownCode = z.infer<typeof knownCode>
 

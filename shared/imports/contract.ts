@@ -81,6 +81,8 @@ const quota = z.looseObject({
   sold: z.number(),
   /** What its lists say that it took. */
   owesMinor: z.number(),
+  /** What it has yet to refund to guests, because the performance was called off. */
+  dueMinor: z.number().optional(),
   isFinal: z.boolean(),
 })
 export type Quota = z.infer<typeof quota>
@@ -138,6 +140,11 @@ export const importsContract = {
     .input(ofAgency)
     .output(z.looseObject({}))
     .errors(refusing('NOT_BLOCKED', 'EDITED_MEANWHILE')),
+  /** Books that the agency has refunded all that was due from it for a performance. */
+  agencyRefunded: writes('manager')
+    .input(ofAgency.extend({ operationId: id.max(40) }))
+    .output(z.looseObject({}))
+    .errors(refusing('NOT_FOUND', 'DISK_FAILED')),
   setFinalList: writes('manager')
     .input(ofAgency.extend({ isFinal: z.boolean() }))
     .output(z.looseObject({}))

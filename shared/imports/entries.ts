@@ -88,7 +88,7 @@ const sold = z.strictObject({
     at: instant.optional(),
     buyer: customer.optional(),
     notes: z.string().optional(),
-    /** What was paid of a reservation. It is only noted. */
+    /** What was paid of a reservation. */
     paidMinor: amountMinor.optional(),
     /** The file has all that the order has of the file's performances. What an earlier file had beyond that is cancelled. */
     isWhole: z.boolean().optional(),

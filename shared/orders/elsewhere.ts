@@ -19,7 +19,11 @@ const byAgency = (money: readonly (Payment | Refund)[]): number =>
 
 /** What an agency has taken for an order, and has not refunded. */
 export const withAgencyMinor = ({ payments, refunds }: Pick<Order, 'payments' | 'refunds'>): number =>
-  byAgency(payments) - byAgency(refunds)
+  byAgency(payments) - byAgency(refunds.filter(own => own.status !== 'due'))
+
+/** What an agency has yet to refund, because a performance was called off. */
+export const dueFromAgency = ({ refunds }: Pick<Order, 'refunds'>): Refund[] =>
+  refunds.filter(own => own.status === 'due' && own.method === 'agency')
 
 /** The barcodes that a scanned text can stand for, the likeliest first. alf.io prints a signature after the exported id. */
 export const oldCodesIn = (scanned: string): string[] => [

@@ -1,4 +1,4 @@
-import { isElsewhere, withAgencyMinor } from './elsewhere'
+import { dueFromAgency, isElsewhere, withAgencyMinor } from './elsewhere'
 import type { Order, Payment, Refund } from './order'
 
 /** How money goes back. A gift card is credited. */
@@ -62,9 +62,12 @@ export function dueFor(order: Pick<Order, 'payments' | 'refunds'>, payment: Paym
   })
 }
 
+const freeAtAgencyMinor = (order: Pick<Order, 'payments' | 'refunds'>): number =>
+  dueFromAgency(order).reduce((left, own) => left - own.amountMinor, withAgencyMinor(order))
+
 /** An agency refunds as much of `dueMinor` as it has. The rest was paid here, and goes back the way it came. */
 export function throughAgency(order: Pick<Order, 'payments' | 'refunds'>, dueMinor: number) {
-  const amountMinor = Math.min(dueMinor, withAgencyMinor(order) || dueMinor)
+  const amountMinor = Math.min(dueMinor, freeAtAgencyMinor(order) || dueMinor)
   const here = {
     payments: order.payments.filter(own => !isElsewhere(own)),
     refunds: order.refunds.filter(own => !isElsewhere(own)),
@@ -72,6 +75,10 @@ export function throughAgency(order: Pick<Order, 'payments' | 'refunds'>, dueMin
   const rest = amountMinor < dueMinor ? waysBack(here, dueMinor - amountMinor) : []
   return [{ to: { method: 'agency' } as const, amountMinor }, ...rest]
 }
+
+/** Like `waysBack`, for a guest who is not at the window: what an agency took is the agency's to refund. */
+export const waysOwed = (order: Pick<Order, 'payments' | 'refunds'>, dueMinor: number) =>
+  dueMinor > 0 && freeAtAgencyMinor(order) > 0 ? throughAgency(order, dueMinor) : waysBack(order, dueMinor)
 
 /** The due refunds that go the way `method`: all, or as many as an agency has the money for. */
 export function goingBy(

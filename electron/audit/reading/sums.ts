@@ -91,6 +91,7 @@ export function* moneyOf({ status, payments: every, refunds: all }: Order): Amou
     yield [method, -amountMinor - roundingMinor]
     yield ['rounding', -roundingMinor]
   }
-  if (status === 'sold' || status === 'void')
-    yield ['turnover', sumOf(payments.filter(own => own.status === 'captured')) - sumOf(refunds)]
+  // A deposit that the earlier system took becomes turnover here.
+  const used = every.filter(own => own.status === 'captured' && (own.isDeposit || !isElsewhere(own)))
+  if (status === 'sold' || status === 'void') yield ['turnover', sumOf(used) - sumOf(refunds)]
 }

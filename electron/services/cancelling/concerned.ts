@@ -14,7 +14,7 @@ import { depositedMinor } from '#shared/orders/deposits'
 import type { Order, PaymentMethod, Refund } from '#shared/orders/order'
 import { isSomething, keptLines, withoutLines } from '#shared/orders/order-rules'
 import { referenceOf } from '#shared/orders/shop-money'
-import { waysBack } from '#shared/orders/way-back'
+import { waysOwed } from '#shared/orders/way-back'
 import { sum } from '#shared/orders/worth'
 import { allUnder } from '../../cluster/all-under'
 import { keyspace } from '../../keyspace'
@@ -164,7 +164,7 @@ function rowOf(
   const counted = keptTickets === 0 && open.length > 0 ? open : losses
   const lost = (some: Loss[]) => sum(some.map(loss => Math.max(1, loss.lines.length)))
   const money = [
-    ...waysBack(order, isClash ? order.totalMinor : wouldGetMinor(party)).map(
+    ...waysOwed(order, isClash ? order.totalMinor : wouldGetMinor(party)).map(
       ({ to, amountMinor }): MoneyPart => ({ method: to.method, amountMinor, state: 'taken' }),
     ),
     ...losses

@@ -18,16 +18,16 @@ export async function recognise(
   { connection, isSigned, isLocked }: RecogniseOptions,
   readings: readonly string[],
 ): Promise<KnownCode | undefined> {
+  const isOldTicket = async (reading: string) => (await ordersWithOldCode(connection, reading)).length > 0
   const ticket = readings.find(isSigned)
   if (ticket !== undefined) return { kind: 'ticket', reading: ticket, code: ticket }
   for (const reading of readings.filter(text => nameId.safeParse(text).success))
     for (const kind of ['gift', 'voucher'] as const) {
       const code = await storedCode(connection, keyspace[kind], reading)
       if (isLocked?.(kind, code) || (await connection.get(keyspace[kind].key(code))))
-        return { kind, reading, code }
+        return { kind, reading, code, ...((await isOldTicket(reading)) && { isTicketToo: true }) }
     }
   for (const reading of readings)
-    if ((await ordersWithOldCode(connection, reading)).length > 0)
-      return { kind: 'ticket', reading, code: reading }
+    if (await isOldTicket(reading)) return { kind: 'ticket', reading, code: reading }
   return undefined
 }

@@ -1,23 +1,33 @@
-import { Refusal } from '#shared/contract/refusals'
+import { lossesAt } from '#shared/cancelling/called-off'
+import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
+import { amountOf } from '#shared/drawers/figures'
+import type { Event } from '#shared/events/event'
 import type { Entry } from '#shared/imports/entries'
-import type { Order } from '#shared/orders/order'
+import { dueFromAgency } from '#shared/orders/elsewhere'
+import type { Order, Refund } from '#shared/orders/order'
 import { agencyOf, blockedAtOnce, rangesOf } from '#shared/selling/block'
 import { remove } from '../../cluster/txn'
 import { keyspace, levels } from '../../keyspace'
 import { typesSelling } from '../../replica'
 import type { Actor } from '../../terminal/book'
 import { caughtUp } from '../../terminal/caught-up'
-import { editRecord } from '../../terminal/edit-record'
+import { editRecord, found } from '../../terminal/edit-record'
 import { raiseFor } from '../../terminal/raise-level'
 import type { TerminalParts } from '../../terminal/uses'
 import { agenciesAt } from '../holds'
-import type { Selling } from '../selling'
+import type { Approved, Selling } from '../selling'
 import { readImported } from './lists/tickets/orders'
 
 const keysAtOnce = 100
 
 const noSales = { sold: 0, owesMinor: 0 }
+
+/** What an agency has yet to refund of an order for this performance. */
+const dueAt = (order: Order, event: Event | undefined): Refund[] =>
+  dueFromAgency(order).filter(
+    own => event && lossesAt(order, event).some(({ refunds }) => refunds.includes(own)),
+  )
 
 /** By performance and agency: the valid tickets of its lists, less those that it has refunded since. */
 function salesOf(orders: readonly Order[]) {
@@ -31,7 +41,9 @@ function salesOf(orders: readonly Order[]) {
     }
     const valid = elsewhere.tickets.filter(own => !own.isCancelled)
     for (const { eventId, priceMinor } of valid) add(eventId, 1, priceMinor)
-    for (const { lines, amountMinor } of refunds.filter(own => own.method === 'agency')) {
+    for (const { lines, amountMinor } of refunds.filter(
+      own => own.method === 'agency' && own.status !== 'due',
+    )) {
       // A ticket may have been exchanged here before it came back.
       const listed = valid.find(own => own.eventId === lines[0]?.eventId) ?? valid[0]
       add(listed?.eventId, -lines.length, -amountMinor)
@@ -43,7 +55,11 @@ function salesOf(orders: readonly Order[]) {
 /** The places that agencies sell. A quota is a hold in the agency's name, and its lists come in as imports. */
 export function createQuotas(
   parts: TerminalParts & { selling: Selling },
-): Service<'imports', 'quotas' | 'handOutQuota' | 'takeQuotaBack' | 'setFinalList'> {
+): Service<
+  'imports',
+  'quotas' | 'handOutQuota' | 'takeQuotaBack' | 'setFinalList' | 'agencyRefunded',
+  Approved
+> {
   const { connection, replica, selling } = parts
 
   /** Without `isFinal` it only notes that the agency has had a quota. */
@@ -61,11 +77,25 @@ export function createQuotas(
   return {
     async quotas() {
       const state = await caughtUp(parts)
-      const sales = salesOf((await readImported(parts)).map(({ value }) => value))
+      const orders = (await readImported(parts)).map(({ value }) => value)
+      const sales = salesOf(orders)
+      const due = orders.filter(order => dueFromAgency(order).length > 0)
       const quotas = [...state.houses.keys()].flatMap(eventId =>
         agenciesAt(state, eventId).map(({ agency, held, isFinal }) => {
           const { sold, owesMinor } = sales.get(`${eventId} ${agency}`) ?? noSales
-          return { agency, eventId, held: held.length, sold, owesMinor, isFinal }
+          const event = state.houses.get(eventId)?.event?.value
+          const dueMinor = amountOf(
+            due.flatMap(order => (order.elsewhere?.agency === agency ? dueAt(order, event) : [])),
+          )
+          return {
+            agency,
+            eventId,
+            held: held.length,
+            sold,
+            owesMinor,
+            isFinal,
+            ...(dueMinor > 0 && { dueMinor }),
+          }
         }),
       )
       return { quotas }
@@ -111,6 +141,19 @@ export function createQuotas(
       for (let from = 0; from < held.length; from += blockedAtOnce) {
         const ranges = rangesOf(held.slice(from, from + blockedAtOnce))
         await selling.blocks.unblock(by, { operationId: `${operationId}.${from}`, eventId, ranges })
+      }
+    },
+
+    async agencyRefunded(by, { operationId, agency, eventId }) {
+      const event = found((await caughtUp(parts)).houses.get(eventId)?.event, 'event', eventId).value
+      for (const { value: order } of await readImported(parts)) {
+        const { orderId, elsewhere } = order
+        const lostIn = dueAt(order, event).map(own => own.operationId)
+        if (elsewhere?.agency !== agency || lostIn.length === 0) continue
+        await selling
+          .paidByAgency(by, { orderId, operationId: `${orderId}.${operationId}`, lostIn })
+          // A till has just settled it.
+          .catch((error: unknown) => isRefusal(error, 'EDITED_MEANWHILE') || Promise.reject(error))
       }
     },
 

@@ -1,10 +1,12 @@
 import type { Language } from '#shared/base/language'
 import { calledOffMinor, lossesAt, mayGiveUp, paysOtherDate } from '#shared/cancelling/called-off'
+import { amountOf } from '#shared/drawers/figures'
 import type { Event } from '#shared/events/event'
 import { catalogues } from '#shared/languages/all'
 import { movesOf } from '#shared/moves/moved-tickets'
 import type { News, NewsOf } from '#shared/notifications/news'
 import { depositedMinor } from '#shared/orders/deposits'
+import { dueFromAgency } from '#shared/orders/elsewhere'
 import type { Order, Refund } from '#shared/orders/order'
 import { isSomething, keptLines } from '#shared/orders/order-rules'
 import { shopThatPays, shopThatTook } from '#shared/orders/shop-money'
@@ -63,6 +65,11 @@ export function whatToDo(
       ? text.depositStays(order.number, money(order, [deposit]))
       : text.nothingPaid(order.number)
     if (due.length === 0) return { facts: paid.length > 0 ? facts : [nothingDue] }
+    const byAgency = amountOf(dueFromAgency(order).filter(own => refunds.includes(own)))
+    if (byAgency === amountOf(due))
+      return {
+        facts: [...facts, text.ofOrder(order.number, text.byAgency(money(order, due), order.sellerName))],
+      }
     return {
       facts: [...facts, newsText.dueBack(order.number, money(order, due))],
       advice: isPaidAtShop(order) ? text.askShop : text.choose(choices(event)),

@@ -114,7 +114,7 @@ function orderRow(order: Order, ticketCount: number, momentOf: MomentOf): OrderR
 /** A ticket that leaves is no longer owed at all, even if the house keeps some of its price. */
 function ticketRows(order: Order, momentOf: MomentOf): TicketRow[] {
   const owed = new Map<TicketLine, number>()
-  const isBefore = order.payments[0]?.method === 'before'
+  const isBefore = order.payments[0]?.method === 'before' && !order.payments[0].isDeposit
   return flowsOf(order).map(flow => {
     const { kind, line, quantity, worth } = flow
     if (isBefore && kind === 'sale') return { ...ticketRow(order, flow, 0, momentOf), cause: 'before' }

@@ -8,6 +8,7 @@ import { ahead, houseQueries, lostToWheelchairs, unpricedPlaces, usableAreas } f
 import { dateStatus, runConditions } from './run-places'
 import { type Query, type RunName, runQueries } from './run-queries'
 import { statementQueries } from './statement-queries'
+import { typeNames } from './type-names'
 import { yieldQueries } from './yield-queries'
 
 const revenueStates = orderState.options.filter(status => orderStates[status].isRevenue)
@@ -188,9 +189,9 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
     FROM chosen GROUP BY event_id ORDER BY event_id`,
   'by-ticket-type': by(
     'price_key, any_value(price_name) AS price',
-    "price_key, coalesce(events.name, split_part(price_key, ':', 1)), coalesce(ticket_types.name, split_part(price_key, ':', 2)), price",
+    "price_key, coalesce(events.name, split_part(price_key, ':', 1)), coalesce(type_names.name, split_part(price_key, ':', 2)), price",
     `LEFT JOIN events ON events.event_id = split_part(price_key, ':', 1)
-      LEFT JOIN ticket_types ON type_key = split_part(price_key, ':', 1) || ':' || split_part(price_key, ':', 2)`,
+      LEFT JOIN ${typeNames} ON type_key = split_part(price_key, ':', 1) || ':' || split_part(price_key, ':', 2)`,
     ", split_part(price_key, ':', 1), starts_at",
   ),
   'by-seller': byWho('seller', 'LEFT JOIN people ON people.username = seller'),

@@ -1,4 +1,5 @@
 import { heldForInWords } from './house-queries'
+import { typeNames } from './type-names'
 
 /**
  * What the chosen events earned, by price. The house keeps the fees and their tax. The tax on the rest is rounded once
@@ -24,7 +25,7 @@ export const statementQueries = {
     SELECT coalesce(any_value(name), split_part(price_key, ':', 2)), any_value(price), sum(tickets), sum(listed), sum(comps),
       sum(discounts), sum(fees), sum(gross), sum(tax), sum(gross - fees - tax), sum(gross - fees - listed - discounts),
       price_key
-    FROM settled LEFT JOIN ticket_types ON type_key = settled.event_id || ':' || split_part(price_key, ':', 2)
+    FROM settled LEFT JOIN ${typeNames} ON type_key = settled.event_id || ':' || split_part(price_key, ':', 2)
     WHERE settled.event_id = $eventId GROUP BY price_key ORDER BY 1, 4 DESC, 2`,
   statement: `${settled}
     SELECT event_id, coalesce(name, event_id), starts_at, presenter, sum(tickets), sum(gross), sum(fees), sum(tax), sum(gross - fees - tax)
@@ -43,7 +44,7 @@ export const statementQueries = {
       SELECT event_id, ticket_type, price_name, face_minor AS listed, sum(quantity) AS tickets,
         coalesce(sum(quantity) FILTER (is_comp), 0) AS comps, sum(${takings}) AS takings
       FROM ever WHERE currency = $currency GROUP BY ALL
-    ) LEFT JOIN ticket_types USING (event_id, ticket_type)
+    ) LEFT JOIN ${typeNames} USING (event_id, ticket_type)
     WHERE tickets <> 0 OR takings <> 0 GROUP BY ALL ORDER BY 1, 3 DESC, 2`,
   'statement-holds': `
     SELECT ${heldForInWords}, places

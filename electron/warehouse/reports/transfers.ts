@@ -5,6 +5,7 @@ import { type Account, accountNames } from '#shared/reports/accounts'
  * The books; docs/office/accountant.md has their rules. Everything that happens is a transfer from one account to another, so
  * each day balances. An order's money goes to `deposits` first, and from there to what it buys. So that account keeps
  * only what has bought nothing yet. What the house's earlier system sold is in that system's books, and so not in these.
+ * A deposit that it took is owed here, against other money.
  */
 
 const accountByMethod: Partial<Record<PaymentMethod, Account>> = {
@@ -175,7 +176,7 @@ export const lines = (since?: string) => `
           FROM tickets WHERE cause <> 'before' ${since ? `AND (${isSoldOrPlayedSince(since)})` : ''} GROUP BY ALL) AS own LEFT JOIN events USING (event_id)),
       paid AS MATERIALIZED (
         SELECT currency, day, shift, method, cause, sum(amount_minor) AS amount_minor, sum(rounding_minor) AS rounding_minor
-        FROM payments WHERE method <> 'before' GROUP BY ALL),
+        FROM payments WHERE method <> 'before' OR cause = 'deposits' GROUP BY ALL),
       cash_taken AS (
         SELECT shift, currency, sum(amount_minor + rounding_minor) AS taken FROM paid WHERE method = 'cash' GROUP BY ALL),
       transfers AS (${transfers.map(selecting).join(' UNION ALL ')}),

@@ -21,8 +21,10 @@ const told = (code: string) => (code.length > toldCharacters ? `${code.slice(0, 
 export async function openScan(scan: Scan): Promise<Opened | 'filled'> {
   try {
     const recognised = await recognise(scan)
-    const isFilled = (await fill(recognised)) || (await usedInSale(recognised))
-    return isFilled ? 'filled' : await open(recognised)
+    const { ticket } = recognised
+    const isFilled =
+      (await fill(recognised)) || (ticket && (await fill(ticket))) || (await usedInSale(recognised))
+    return isFilled ? 'filled' : await open(ticket ?? recognised)
   } catch (failure) {
     return { says: appText.scans.failed(told(guess(scan).code), failureSentence(failure).what) }
   }

@@ -7,6 +7,8 @@ import { bestOf, longestCode, type Shape } from './shapes'
 export interface Recognised {
   is: Shape | 'gift' | 'voucher'
   code: string
+  /** The ticket that has the same barcode as this gift card or voucher. */
+  ticket?: Recognised
 }
 
 const storageName = 'ticketcd.scanner'
@@ -36,7 +38,9 @@ export async function recognise(scan: Scan): Promise<Recognised> {
   // Remembered for codes that nobody knows yet, such as a new gift card's.
   if (way && readings.length > 1) localStorage.setItem(storageName, way)
   if (!known) return { is: shape, code: text }
-  return { is: known.kind === 'ticket' ? 'order' : known.kind, code: known.code }
+  const { kind, code, reading, isTicketToo } = known
+  if (kind === 'ticket') return { is: 'order', code }
+  return { is: kind, code, ...(isTicketToo && { ticket: { is: 'order', code: reading } }) }
 }
 
 /** A code that the scanner has read twice is one code. */

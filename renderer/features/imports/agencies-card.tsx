@@ -28,6 +28,8 @@ export function AgenciesCard({ house, version }: { house: HouseTerms; version: s
     )
     .sort((a, b) => Number(a.isFinal) - Number(b.isFinal) || a.start.localeCompare(b.start))
   const of = ({ agency, eventId }: Quota) => ({ operationId: newId(), agency, eventId })
+  const askRefunded = ({ agency, dueMinor = 0, currency }: (typeof rows)[number]) =>
+    text.refunded.ask(agency, formatMoney(dueMinor, currency))
   const handOut = async (agency: string) =>
     saveFile(
       csvOf(await terminal.imports.handOutQuota({ agency }), house, notInQuota),
@@ -60,6 +62,9 @@ export function AgenciesCard({ house, version }: { house: HouseTerms; version: s
               {[...new Set(own.map(({ held }) => text.ask(held, agency)))].map(question => (
                 <Doubt key={question} only={question} answers={importsText.earlier.answers} />
               ))}
+              {[...new Set(own.filter(row => row.dueMinor).map(askRefunded))].map(question => (
+                <Doubt key={question} only={question} answers={text.refunded.answers} />
+              ))}
               <ul>
                 {own.map(row => (
                   <li key={row.eventId} className="flex items-center gap-3 border-line border-t py-1">
@@ -69,6 +74,19 @@ export function AgenciesCard({ house, version }: { house: HouseTerms; version: s
                         {text.state(row.held, row.sold, formatMoney(row.owesMinor, row.currency))}
                       </span>
                     </p>
+                    {row.dueMinor && (
+                      <Button
+                        size="small"
+                        busy={step.busy}
+                        onClick={() =>
+                          unlessDoubtful(askRefunded(row), () =>
+                            step.run(() => terminal.imports.agencyRefunded(of(row))),
+                          )
+                        }
+                      >
+                        {text.refunded.open}
+                      </Button>
+                    )}
                     {row.held > 0 && (
                       <Button
                         size="small"

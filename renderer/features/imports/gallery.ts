@@ -25,6 +25,15 @@ const house: HouseTerms = {
   sections: { parkett: [...'ABCDEF'].map((label, y) => ({ label, seats: seatsOf(y) })) },
 }
 const quotas = [
+  {
+    agency: 'Ticketladen',
+    eventId: 'nachtzug',
+    held: 0,
+    sold: 3,
+    owesMinor: 84_00,
+    dueMinor: 84_00,
+    isFinal: true,
+  },
   { agency: 'Kartenhaus', eventId: 'nachtzug', held: 12, sold: 8, owesMinor: 224_00, isFinal: false },
 ]
 const sold = [

@@ -124,7 +124,7 @@ describe('a scanner', () => {
     expect(hear(keysOf('10ABC123\x1d17261231\r'), 8)).toEqual({ typed: [], scans: [['10ABC12317261231']] })
   })
 
-  it.each(['T01-0\r', 'T01\r', 'T01-0'])('that sends only %j sells nothing with it', part => {
+  it.each(['T01-0\r', 'T01\r', 'T01-0', '4711\r'])('that sends only %j sells nothing with it', part => {
     expect(hear(keysOf(part), 10)).toEqual({ typed: [], scans: [[part.trim()]] })
   })
 

@@ -1,4 +1,5 @@
 /* Distinguishes a barcode scanner, which acts as a keyboard, from a person. */
+import { shortestScan } from '#shared/codes/shortest-scan'
 import { roleOf, type Stroke } from './strokes'
 
 /** A scanner's next character comes within this time; a person's seldom, and never many in a row. */
@@ -9,8 +10,11 @@ export const longestStallMs = 200
 const pauseMs = 1_000
 /** The mean gap of a scan is at most this: scanners take up to 30 ms a character, fifteen keys a second are 67 ms. */
 const longestMeanGapMs = 34
-/** The fewest characters of a code, with and without Enter or Tab after them. A person may hit a few keys together. */
-const shortest = { ended: 6, open: 8 }
+/**
+ * The fewest characters of a code, with and without Enter or Tab after them. A person may hit a few keys together, but not
+ * while reaching for Shift.
+ */
+const shortest = { ended: { plain: shortestScan, shifted: 3 }, open: { plain: 8, shifted: 4 } }
 
 export interface Scan {
   /** The keys of each code. Some scanners send every code that they see, one right after the other. */
@@ -103,10 +107,10 @@ export function createBursts(): Bursts {
   }
 }
 
-/** Whether enough keys came fast enough. Nobody hits keys together while reaching for Shift, so then half will do. */
-function isCode(strokes: readonly Stroke[], fewest: number): boolean {
-  const start = strokes.slice(0, shortest.open)
-  if (start.length < (start.some(({ shiftKey }) => shiftKey) ? fewest / 2 : fewest)) return false
+/** Whether enough keys came fast enough. */
+function isCode(strokes: readonly Stroke[], fewest: typeof shortest.open): boolean {
+  const start = strokes.slice(0, shortest.open.plain)
+  if (start.length < (start.some(({ shiftKey }) => shiftKey) ? fewest.shifted : fewest.plain)) return false
   const tookMs = (start.at(-1)?.timeStamp ?? 0) - (start[0]?.timeStamp ?? 0)
   return tookMs / (start.length - 1) <= longestMeanGapMs
 }

@@ -109,9 +109,10 @@ export const headingsOf = {
     price:
       /^((ticket|unit|paid|gross|seat)?(price|cost)(paid|each|perticket)?|(face|ticket)value|(einzel|karten)?preis)$/,
     total: /^((line|row)?total(price)?|amount|betrag|summe|gesamt(preis|betrag)?)$/,
-    paidSum: /^((total|amount)(paid|collected)|paidamount|deposit(paid)?|gezahlt|anzahlung)$/,
+    paidSum:
+      /^((total|amount|sum|already|deposit)(paid|collected|received|taken)|paid(amount|sofar|todate|already)|received|deposit|(bereits|an)?gezahlt|anzahlung)$/,
     outstanding:
-      /^((amount|balance|total)?(outstanding|due|owed|owing|unpaid)|outstanding(amount|balance)|balance|topay|offen(erbetrag)?|restbetrag)$/,
+      /^((amount|balance|total)?(outstanding|due|owed|owing|unpaid)|outstanding(amount|balance)|balance(left|remaining|topay)?|(left|still)?topay|offen(erbetrag)?|restbetrag)$/,
     discount: /^(discount(amount)?|rabatt)$/,
     refunded: /^(refunded(amount)?|amountrefunded|erstattet)$/,
     currency: /^(currency|wahrung)$/,

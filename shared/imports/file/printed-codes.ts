@@ -23,6 +23,3 @@ export function printedCodes(reading: Reading, codes: readonly string[]): (cell:
     return isShort && reading.ask('lost-zeros', code) === 'pad' && !written.has(padded) ? padded : code
   }
 }
-
-/** The counter takes fewer keys for typing. */
-export const shortestScan = 6

@@ -1,7 +1,8 @@
 import { joined } from '../../base/folded'
+import { shortestScan } from '../../codes/shortest-scan'
 import type { Entry } from '../entries'
 import { lastDayOf } from './dates'
-import { printedCodes, shortestScan } from './printed-codes'
+import { printedCodes } from './printed-codes'
 import { type Reading, Rejection } from './reading'
 import { minorIn, type Reader, type Row } from './row'
 

@@ -29,7 +29,7 @@ it.each([
   expect([totalOf(understood, noVerdicts()), reasons, asked]).toEqual([
     { EUR: 1037_90 },
     [],
-    { 'lost-zeros': 1, 'short-cards': 1 },
+    { 'lost-zeros': 1 },
   ])
 })
 

@@ -38,7 +38,7 @@ export const questions: Words['questions'] = {
   'part-paid': {
     ask: n => `Weniger bezahlt als der Preis: ${rows(n)}. Was sind sie?`,
     answers: {
-      unpaid: 'Reservierungen: Die Notiz der Bestellung nennt das Bezahlte',
+      unpaid: 'Reservierungen mit Anzahlung',
       paid: 'Ganz bezahlt',
     },
   },
@@ -95,7 +95,7 @@ export const questions: Words['questions'] = {
     },
   },
   'short-codes': {
-    ask: n => `Mit einem Barcode aus weniger als sechs Zeichen: ${rows(n)}.`,
+    ask: n => `Mit einem Barcode aus weniger als vier Zeichen: ${rows(n)}.`,
     answers: {
       typed:
         'Die Kasse hält so einen Scan für einen Betrag. Drücken Sie vorher Strg+K, und am Einlass danach Enter',
@@ -103,7 +103,7 @@ export const questions: Words['questions'] = {
   },
   'short-cards': {
     ask: n =>
-      `Mit einem Code aus weniger als sechs Ziffern: ${counted(n, 'Geschenkkarte', 'Geschenkkarten')}.`,
+      `Mit einem Code aus weniger als vier Ziffern: ${counted(n, 'Geschenkkarte', 'Geschenkkarten')}.`,
     answers: {
       key: 'Die Kasse hält so einen Scan für Bargeld. Wählen Sie vor dem Scan die Zahlungsart „Geschenkkarte“',
     },

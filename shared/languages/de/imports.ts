@@ -13,7 +13,8 @@ export const importsText: Catalogue['importsText'] = {
   soldBefore: 'Vorher verkauft',
   oldOrder: number => `Alte Bestellung ${number}`,
   agencyOrder: (agency, number) => `Bestellung ${number} bei ${agency}`,
-  paidBefore: (minor, currency) => `${formatMoney(minor, currency)} wurden schon im alten System bezahlt`,
+  paidAtAgency: (minor, currency) =>
+    `${formatMoney(minor, currency)} wurden schon bei der Vorverkaufsstelle bezahlt`,
   nobody: 'ohne Namen',
   kinds: {
     customers: 'Kunden',
@@ -180,7 +181,7 @@ export const importsText: Catalogue['importsText'] = {
     'same-number':
       'Neu, obwohl jemand mit anderem Namen diese Nummer hat. Ist es dieselbe Person, führen Sie beide danach zusammen',
     'shares-code':
-      'Neu, aber eine Geschenkkarte hat denselben Code wie ein Ticket oder Gutschein. Ein Scan an der Kasse findet die Karte; suchen Sie das Ticket nach dem Namen',
+      'Neu, aber eine Geschenkkarte hat denselben Code wie ein Ticket oder Gutschein. Beim Verkauf meint ein Scan die Karte, sonst öffnet er das Ticket',
     replaces: 'Geändert: Ihre Aufträge verlieren Tickets, die in dieser Datei fehlen',
     final: 'Schon hier; diese Zeile markiert die Liste als endgültig',
     same: 'Schon vorhanden',
@@ -258,6 +259,12 @@ export const importsText: Catalogue['importsText'] = {
     handOut: 'Kontingent exportieren',
     state: (held, sold, sum) => `${count(held)} gesperrt · ${count(sold)} verkauft für ${sum}`,
     isFinal: 'Die letzte Liste ist da',
+    refunded: {
+      open: 'Sie hat erstattet…',
+      ask: (agency, sum) =>
+        `Hat ${agency} den Gästen dieser Vorstellung ${sum} erstattet? Dann schuldet sie so viel weniger.`,
+      answers: { yes: 'Als erstattet buchen', no: 'Noch nicht' },
+    },
     takeBack: 'Kontingent zurücknehmen',
     ask: (n, agency) =>
       `${counted(n, 'Platz', 'Plätze')} in den Verkauf geben? Beenden Sie zuerst den Verkauf bei ${agency}, und lesen Sie die neueste Liste ein.`,

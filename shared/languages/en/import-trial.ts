@@ -31,7 +31,7 @@ export const questions: Questions = {
   },
   'part-paid': {
     ask: n => `Paid less than the price: ${rows(n)}. What are they?`,
-    answers: { unpaid: 'Reservations: each order’s note says what was paid', paid: 'Paid in full' },
+    answers: { unpaid: 'Reservations with a deposit', paid: 'Paid in full' },
   },
   'other-day': {
     ask: n => `The house has ${counted(n, 'performance')} of these productions on a day that the file lacks.`,
@@ -83,14 +83,14 @@ export const questions: Questions = {
     },
   },
   'short-codes': {
-    ask: n => `With a barcode of fewer than six characters: ${rows(n)}.`,
+    ask: n => `With a barcode of fewer than four characters: ${rows(n)}.`,
     answers: {
       typed:
         'The counter takes such a scan for a sum. Press Ctrl+K before you scan one. At the door, press Enter after it',
     },
   },
   'short-cards': {
-    ask: n => `With a code of fewer than six digits: ${counted(n, 'gift card')}.`,
+    ask: n => `With a code of fewer than four digits: ${counted(n, 'gift card')}.`,
     answers: {
       key: 'The counter takes such a scan for cash. Choose “Gift card” as the payment before you scan one',
     },

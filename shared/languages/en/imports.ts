@@ -32,8 +32,8 @@ export const importsText = {
   /** Begins the note of an imported order. */
   oldOrder: (number: string) => `Old order ${number}`,
   agencyOrder: (agency: string, number: string) => `Order ${number} at ${agency}`,
-  paidBefore: (minor: number, currency: string) =>
-    `${formatMoney(minor, currency)} was paid already, in the earlier system`,
+  paidAtAgency: (minor: number, currency: string) =>
+    `${formatMoney(minor, currency)} was paid already, at the agency`,
   nobody: 'no name',
   kinds: {
     customers: 'Customers',
@@ -188,7 +188,7 @@ export const importsText = {
     'same-number':
       'New, although somebody of another name has this number. If they are one, merge them afterwards',
     'shares-code':
-      'New, but a gift card shares its code with a ticket or a voucher. A scan at the counter finds the gift card; find the ticket by name',
+      'New, but a gift card shares its code with a ticket or a voucher. During a sale, a scan means the gift card; otherwise it opens the ticket',
     replaces: 'Changed: their orders lose tickets that this file lacks',
     final: 'Here already; this row marks the list as final',
     same: 'Here already',
@@ -261,6 +261,12 @@ export const importsText = {
     state: (held: number, sold: number, sum: string) =>
       `${count(held)} held · ${count(sold)} sold for ${sum}`,
     isFinal: 'The final list is in',
+    refunded: {
+      open: 'It has refunded…',
+      ask: (agency: string, sum: string) =>
+        `Has ${agency} refunded ${sum} to the guests of this performance? It then owes that much less.`,
+      answers: { yes: 'Book as refunded', no: 'Not yet' },
+    },
     takeBack: 'Take the quota back',
     ask: (n: number, agency: string) =>
       `Put ${counted(n, 'place')} on sale? First stop ${agency} from selling, and read its latest list.`,

@@ -120,9 +120,17 @@ it('lets an agency refund what it took: it owes less, and no money leaves the ho
   for (const number of ['A2', 'A3'])
     await expect
       .poll(async () => (await orderWith(number)).refunds, { timeout: 20_000 })
-      .toMatchObject([{ status: 'due' }])
-  await staff.orders.paidBack({ ...stepOn(await orderWith('A2')), to })
+      .toMatchObject([{ status: 'due', method: 'agency' }])
+  const atGala = async () => (await staff.imports.quotas({})).quotas.find(own => own.eventId === 'gala')
+  const { owesMinor } = (await atGala()) ?? {}
+  expect(await atGala()).toMatchObject({ dueMinor: owesMinor, sold: 2 })
+  const { parties } = await staff.cancelling.concerned({ eventId: 'gala' })
+  expect(parties.flatMap(({ money }) => money.map(part => part.method))).toEqual(['agency', 'agency'])
+  await agreesWithBookKeeper()
   await staff.orders.paidBack({ ...stepOn(await orderWith('A3')), to: { method: 'cash' } })
+  await staff.imports.agencyRefunded({ operationId: newId(), agency, eventId: 'gala' })
+  expect((await orderWith('A2')).refunds).toMatchObject([{ status: 'paid', method: 'agency' }])
+  expect(await atGala()).not.toHaveProperty('dueMinor')
   const { quotas } = await staff.imports.quotas({})
   expect(Object.fromEntries(quotas.map(quota => [quota.eventId, quota.owesMinor]))).toEqual({
     play: 0,

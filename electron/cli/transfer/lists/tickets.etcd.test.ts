@@ -1,8 +1,10 @@
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
+import { restMinor } from '#shared/orders/deposits'
 import { allUnder } from '../../../cluster/all-under'
 import { keyspace } from '../../../keyspace'
+import { closeWith, openShift } from '../../../testing/drawer-house'
 import { refusalOf } from '../../../testing/foyer'
 import { stepOn } from '../../../testing/goods-house'
 import type { Importing } from '../../../testing/importing'
@@ -202,6 +204,15 @@ it('brings last season as history, whose subscribers can renew, and a large grou
   expect(await house.imported('s.csv', season)).toMatchObject({ written: 0, ok: true })
   expect(await scan('CARD1')).toBe('admitted')
   await agreesWithBookKeeper()
+  const { rows } = await house.run(
+    'report',
+    'by-ticket-type',
+    '--from',
+    '2020-01-01',
+    '--until',
+    '2020-12-31',
+  )
+  expect(rows).toMatchObject([{ event: 'Old Gig', ticket: 'Floor', tickets: 130 }])
   const [last] = Object.entries(await contents()).flatMap(([key, value]) =>
     key.startsWith('package:') ? value : [],
   )
@@ -314,5 +325,38 @@ it('keeps the price of each column, finds a cancelled order by name, and names a
   expect((await house.imported('g.csv', ['Code,Balance', '0004,20', 'GIFT-9,20'])).said).toMatch(
     /shares its code.*: 1/,
   )
-  expect((await staff.codes.recognise({ readings: ['0004'] })).known).toMatchObject({ kind: 'gift' })
+  expect((await staff.codes.recognise({ readings: ['0004'] })).known).toMatchObject({
+    kind: 'gift',
+    isTicketToo: true,
+  })
+  expect((await staff.codes.recognise({ readings: ['GIFT-9'] })).known).not.toHaveProperty('isTicketToo')
+})
+
+it('brings what was paid of a reservation as its deposit, which is used or given back here', async () => {
+  const { staff } = house.foyer
+  const list = (paid: number) => [
+    'Order,Name,Event,Seats,Total,Paid so far,Order date',
+    `G1,Gil Group,play,"Row 1, seats 1-4",100,${paid},2026-01-05`,
+    'G2,Hal Half,gala,"Row 1, seats 1-2",60,30,2026-01-05',
+  ]
+  const imported = (paid: number) => house.imported('d.csv', list(paid), '--answers', 'part-paid=unpaid')
+  expect(await imported(25)).toMatchObject({ written: 2 })
+  expect(await imported(25)).toMatchObject({ written: 0 })
+  expect(await imported(40)).toMatchObject({ written: 1 })
+  expect(restMinor(await orderWith('G1'))).toBe(60_00)
+  const owed = async () => (await house.run('report', 'owed', '--until', '2099-01-01')).rows
+  expect(await owed()).toContainEqual(expect.objectContaining({ account: 'deposits', amount: 70_00 }))
+  await agreesWithBookKeeper()
+
+  const shift = await openShift(staff, 1, 100_00)
+  await staff.orders.collect({ ...stepOn(await orderWith('G1')), payments: cash(60_00) })
+  await staff.orders.releaseReservation(stepOn(await orderWith('G2')))
+  expect((await orderWith('G2')).refunds).toMatchObject([{ amountMinor: 30_00, status: 'due' }])
+  await staff.orders.paidBack({ ...stepOn(await orderWith('G2')), to: { method: 'cash' } })
+  expect((await closeWith(staff, shift, 130_00)).report.sections).toMatchObject([
+    { expectedMinor: 130_00, heldMinor: -70_00 },
+  ])
+  expect(await owed()).toContainEqual(expect.objectContaining({ account: 'deposits', amount: 0 }))
+  expect(await imported(40)).toMatchObject({ written: 0 })
+  await agreesWithBookKeeper()
 })

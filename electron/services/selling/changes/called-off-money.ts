@@ -1,6 +1,7 @@
 import { canPayAgain, dueCalledOff } from '#shared/cancelling/called-off'
 import { Refusal } from '#shared/contract/refusals'
 import { amountOf } from '#shared/drawers/figures'
+import { dueFromAgency } from '#shared/orders/elsewhere'
 import type { Order, Refund } from '#shared/orders/order'
 import { dueFromShops } from '#shared/orders/shop-money'
 import { put } from '../../../cluster/txn'
@@ -62,10 +63,23 @@ export const paidByBankPlan =
   (order, numbers) => {
     const due = requireSome(
       order,
-      dueCalledOff(order).filter(own => lostIn.includes(own.operationId) && own.method !== 'cash'),
+      dueCalledOff(order).filter(
+        own => lostIn.includes(own.operationId) && !['cash', 'agency'].includes(own.method),
+      ),
     )
     const paid = paying(order, due, own => asPaid(own, by, numbers, { method: 'transfer', reference }))
     return { ...paid, isUnattended: true }
+  }
+
+/** Books what an agency has refunded of the money that these steps made due. */
+export const paidByAgencyPlan =
+  (by: Seller, { lostIn }: Pick<BankPayment, 'lostIn'>): PlanStep =>
+  (order, numbers) => {
+    const due = requireSome(
+      order,
+      dueFromAgency(order).filter(own => lostIn.includes(own.operationId)),
+    )
+    return { ...paying(order, due, own => asPaid(own, by, numbers)), isUnattended: true }
   }
 
 export interface ShopRefund {

@@ -12,6 +12,7 @@ import type { Approved, Seller } from '../seller'
 import { askCardPlan } from './asked-cards'
 import {
   type BankPayment,
+  paidByAgencyPlan,
   paidByBankPlan,
   paidByShopPlan,
   type Rebooking,
@@ -49,6 +50,7 @@ export interface OrderChanges
   toGiftCard(by: Approved, step: StepId & { code: string }): Promise<Order>
   beginRebooking(by: Approved, step: StepId & Rebooking): Promise<Order>
   paidByBank(by: Approved, step: StepId & BankPayment): Promise<Order>
+  paidByAgency(by: Approved, step: StepId & Pick<BankPayment, 'lostIn'>): Promise<Order>
   paidByShop(by: Approved, step: StepId & ShopRefund): Promise<Order>
   releaseReservation(by: Approved, step: StepId & ReleaseReason): Promise<Order>
   /** Collects a reservation whose cards were charged elsewhere, so that no device is waited for. */
@@ -113,6 +115,7 @@ export function createOrderChanges(options: OrderChangesOptions): OrderChanges {
       ),
     toGiftCard: (by, step) => change(by, step, toGiftCardPlan(by, step)),
     beginRebooking: (by, step) => change(by, step, rebookingPlan(by, step)),
+    paidByAgency: (by, step) => change(by, step, paidByAgencyPlan(by, step), { isUnattended: true }),
     paidByBank: (by, step) => change(by, step, paidByBankPlan(by, step), { isUnattended: true }),
     paidByShop: (by, step) => change(by, step, paidByShopPlan(by, step), { isUnattended: true }),
     exchange: (by, { basketId, ...step }) =>

@@ -1,5 +1,5 @@
 import type { Order, Refund } from '#shared/orders/order'
-import { waysBack } from '#shared/orders/way-back'
+import { waysOwed } from '#shared/orders/way-back'
 import type { Connection } from '../../../cluster/model'
 import type { Seller } from '../seller'
 import { creditOf, moneyBack } from './refunds'
@@ -17,7 +17,7 @@ export async function dueBack(
   numbers: StepNumbers,
 ): Promise<{ refunds: Refund[]; others: Other[] }> {
   const { operationId, at } = numbers
-  const parts = waysBack(order, dueMinor)
+  const parts = waysOwed(order, dueMinor)
   const refunds = parts.map(
     ({ to, amountMinor }, n): Refund => ({
       refundId: `${operationId}.${n + 1}`,

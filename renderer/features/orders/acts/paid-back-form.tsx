@@ -50,7 +50,7 @@ export function MoneyBackForm({
       .map(({ paymentId, method, amountMinor }) => ({ id: paymentId, method, amountMinor })),
     ...due.map(own => {
       const { refundId: id, amountMinor } = own
-      const method = way && goingBy(order, due, way).includes(own) ? way : own.method
+      const method = way && !back.isUnchosen && goingBy(order, due, way).includes(own) ? way : own.method
       return { id, method, amountMinor: method === 'cash' ? inCash(amountMinor, currency) : amountMinor }
     }),
   ]

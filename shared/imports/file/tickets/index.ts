@@ -1,7 +1,8 @@
 import { folded, joined } from '../../../base/folded'
+import { shortestScan } from '../../../codes/shortest-scan'
 import { sharesOf } from '../../../seasons/shares'
 import { type Entry, floorId, ticketsInRow } from '../../entries'
-import { printedCodes, shortestScan } from '../printed-codes'
+import { printedCodes } from '../printed-codes'
 import { type Reading, Rejection } from '../reading'
 import type { Reader, Row } from '../row'
 import { orderFinder } from './orders'
@@ -18,10 +19,12 @@ const articles =
 
 const codesIn = (cell: string) => cell.split(/[,;|]\s*|\n/).filter(Boolean)
 
+const longCode = 6
+
 /** A space may be part of a barcode, so it parts only as many long ones as there are tickets. */
 function codesFor(cell: string, tickets: number): string[] {
   const words = cell.split(/[,;|\s]+/)
-  return words.length === tickets && words.every(own => own.length >= shortestScan) ? words : codesIn(cell)
+  return words.length === tickets && words.every(own => own.length >= longCode) ? words : codesIn(cell)
 }
 
 export const ticketReader: Reader<'tickets', Sold> = {
@@ -120,8 +123,11 @@ export const ticketReader: Reader<'tickets', Sold> = {
       if (isVoid) reading.ask('cancelled', shown)
       else {
         if (state === 'unpaid') reading.ask('unpaid', shown)
-        const paidMinor = state === 'unpaid' && row.minor('paidSum', sale.currency)
-        if (paidMinor && paidMinor < sale.minor) order.paidMinor = (order.paidMinor ?? 0) + paidMinor
+        const restMinor = row.minor('outstanding', sale.currency)
+        const paidMinor =
+          state === 'unpaid' && (row.minor('paidSum', sale.currency) ?? (restMinor && sale.minor - restMinor))
+        if (paidMinor && paidMinor > 0 && paidMinor < sale.minor)
+          order.paidMinor = (order.paidMinor ?? 0) + paidMinor
         if (codes.some(code => code.length < shortestScan)) reading.ask('short-codes', codes.join(', '))
         if (!row.text('price') && !row.text('total') && !row.text('paidSum')) reading.ask('no-price', shown)
         if (!order.at && !agency && !isOver && state === 'paid') reading.ask('undated', '')

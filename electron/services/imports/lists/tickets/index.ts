@@ -288,6 +288,17 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     return true
   }
 
+  /** Gives a reservation the deposit that the file says. @returns whether it had another */
+  async function setDeposit(entry: Sold): Promise<boolean> {
+    if (entry.state !== 'unpaid' || entry.agency) return false
+    const { paidMinor } = entry.order
+    const order = (await familyOf(entry, '')).family.find(own => own.isOpen && !own.isPaid)
+    if (!order || paidMinor === undefined || order.depositMinor === paidMinor) return false
+    order.depositMinor = paidMinor
+    drafts.add(order)
+    return true
+  }
+
   function write(draft: Known) {
     const { held: had, isOpen: _, buyerName: __, ...said } = draft
     const order = orderOf(replica.state, {
@@ -335,6 +346,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       let { fate, refused } = await decide(entry, turn)
       if (fate === 'refused' || fate === 'kept' || fate === 'unpaid-here') lacking = entry.order.key
       else if (entry.state !== 'cancelled') listed = entry.order.key
+      if (fate !== 'refused' && (await setDeposit(entry)) && fate === 'same') fate = 'changed'
       const isWhole = entry.order.isWhole && !turn.goesOn && listed === entry.order.key && lacking !== listed
       if (isWhole && (await cancelRest(entry, turn))) fate = 'replaces'
       if (entry.agency && typeof entry.performance === 'string') {

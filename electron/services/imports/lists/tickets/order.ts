@@ -18,6 +18,8 @@ import { listedPriceType } from '../price-types'
 export interface Said extends Pick<Order, 'orderId' | 'number' | 'currency' | 'buyer' | 'note'> {
   elsewhere: NonNullable<Order['elsewhere']>
   isPaid: boolean
+  /** What the earlier system took for a reservation. */
+  depositMinor?: number | undefined
   /** When it was sold. */
   at: string
 }
@@ -46,7 +48,8 @@ export function saidOf({
     buyer,
     note,
     elsewhere: { ...elsewhere, tickets },
-    isPaid: status === 'released' || payments.some(isElsewhere),
+    isPaid: status === 'released' || payments.some(own => isElsewhere(own) && !own.isDeposit),
+    depositMinor: payments.find(own => isElsewhere(own) && own.isDeposit)?.amountMinor,
     at: startedAt,
   }
 }
@@ -62,7 +65,7 @@ export function noteOf(
   const words = wordsOf(state)
   const origin = number && (agency ? words.agencyOrder(agency.name, number) : words.oldOrder(number))
   return (
-    [paidMinor && words.paidBefore(paidMinor, currency), origin, notes]
+    [agency && paidMinor && words.paidAtAgency(paidMinor, currency), origin, notes]
       .filter(Boolean)
       .join(' · ')
       .slice(0, 500) || undefined
@@ -70,7 +73,7 @@ export function noteOf(
 }
 
 /** The order as the house keeps it. It bears no fee, and the tax that its prices include today. */
-export function orderOf(state: ReplicaState, { isPaid, at, ...said }: Said): Order {
+export function orderOf(state: ReplicaState, { isPaid, depositMinor = 0, at, ...said }: Said): Order {
   const { orderId, currency, elsewhere } = said
   const seller = elsewhere.agency ?? wordsOf(state).soldBefore
   const { tax, productions } = houseCharges(state)
@@ -84,6 +87,14 @@ export function orderOf(state: ReplicaState, { isPaid, at, ...said }: Said): Ord
   const totalMinor = ticketsMinor(lines)
   const status = lines.length === 0 ? 'released' : isPaid ? 'sold' : 'reserved'
   const method = elsewhere.agency ? 'agency' : 'before'
+  const payment = {
+    paymentId: `${orderId}.1`,
+    method,
+    status: 'captured',
+    reference: elsewhere.agency,
+    at,
+  } as const
+  const heldMinor = Math.min(depositMinor, totalMinor)
   return {
     ...said,
     status,
@@ -101,17 +112,10 @@ export function orderOf(state: ReplicaState, { isPaid, at, ...said }: Said): Ord
     totalMinor,
     payments:
       status === 'sold'
-        ? [
-            {
-              paymentId: `${orderId}.1`,
-              method,
-              status: 'captured',
-              amountMinor: totalMinor,
-              reference: elsewhere.agency,
-              at,
-            },
-          ]
-        : [],
+        ? [{ ...payment, amountMinor: totalMinor }]
+        : heldMinor > 0
+          ? [{ ...payment, amountMinor: heldMinor, isDeposit: true }]
+          : [],
     refunds: [],
     operations: [],
   }

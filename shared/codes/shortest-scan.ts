@@ -1,0 +1,2 @@
+/** The page takes fewer characters than this for typing, however fast they come. */
+export const shortestScan = 4

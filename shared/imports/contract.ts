@@ -64,8 +64,8 @@ const ofHouse = z.custom<Entry>()
 const verdicts = z.looseObject({
   fates: z.array(fate),
   refused: z.array(refusedEntry),
-  /** What the house has now, for the first entries that differ from it. */
-  here: z.array(z.object({ n: z.number(), entry: ofHouse })),
+  /** What the house has now, for the first entries that differ from it. It takes only a part of some: `after` is what it then has. */
+  here: z.array(z.object({ n: z.number(), entry: ofHouse, after: ofHouse.optional() })),
   /** The tickets of an agency that its final list lacks. */
   unlisted: z.array(ofHouse),
 })

@@ -101,16 +101,30 @@ interface Trial {
 
 /** The first entries of one fate. Below each stands what the house has now, if that reads differently. */
 export function linesWith(fate: Fate, { found, verdicts, house, words, money }: Trial): string[] {
-  const here = new Map(verdicts.here.map(({ n, entry }) => [n, entry]))
+  const here = new Map(verdicts.here.map(own => [own.n, own]))
   const lineOf = (entry: Entry) =>
     linesOf({ ...found, entries: [entry] } as Entries, house, words, money).join()
   return [...found.entries.entries()]
     .filter(([n]) => verdicts.fates[n] === fate)
     .slice(0, listedAtMost)
     .map(([n, entry]) => {
-      const [line, had] = [lineOf(entry), lineOf(here.get(n) ?? entry)]
-      return had === line ? line : `${line}\n${(fate === 'replaces' ? words.lost : words.here)(had)}`
+      const { entry: before = entry, after = entry } = here.get(n) ?? {}
+      const [line, had] = [lineOf(after), lineOf(before)]
+      const kept = outweighed(entry, after).map(purpose => words.purposes[purpose])
+      return [
+        line,
+        had !== line && (fate === 'replaces' ? words.lost : words.here)(had),
+        kept.length > 0 && words.outweighed(kept.join(', ')),
+      ]
+        .filter(Boolean)
+        .join('\n')
     })
+}
+
+/** The purposes for which the house keeps its own answer, against the file's. */
+function outweighed(said: Entry, kept: Entry) {
+  const [theirs, ours] = [said, kept].map(own => ('consents' in own ? own.consents : undefined))
+  return purposes.filter(own => theirs?.[own] && theirs[own].isGiven !== ours?.[own]?.isGiven)
 }
 
 export function answerText({ id, labels }: Question, answer: string, words: Words): string {

@@ -6,6 +6,7 @@ import { purposes } from '../../customers/profile'
 import { personKey } from '../../customers/surname'
 import type { Entry } from '../entries'
 import { headingsOf } from './fields'
+import { refusedInNotes } from './noted-no'
 import { type Reading, Rejection } from './reading'
 import { flagIn, isSpoiled, type Reader, type Row } from './row'
 
@@ -15,10 +16,6 @@ type CustomerRow = Row<'customers'>
 const languages = { en: /^(en|eng|english|englisch)\b/, de: /^(de|ger|german|deutsch)\b/ }
 
 const nothing = /^(none|no( e-?mail| phone)?|unknown|keine?|\?+)$/i
-
-/** A note with such words may be a no. */
-const notedNo =
-  /\b(deceased|died|verstorben|(do not|don t|dont) (contact|e? ?mail)|unsubscribed?|keine werbung)\b/
 
 /** The columns whose mark is a no. */
 const refusedBy = {
@@ -147,10 +144,8 @@ function consentsIn(row: CustomerRow, reading: Reading, name: string): Customer[
       .sort()
       .at(-1)
   // The house's own export has each answer as the house has it, whatever the notes say.
-  const note = row.has('presentersSource')
-    ? undefined
-    : [...row.all('notes'), ...(/\(.*\)/.exec(name) ?? [])].find(own => notedNo.test(folded(own)))
-  const isNotedNo = note !== undefined && reading.ask('noted-no', `${name}: ${note}`) === 'no'
+  const notes = row.has('presentersSource') ? [] : [...row.all('notes'), ...(/\(.*\)/.exec(name) ?? [])]
+  const noted = refusedInNotes(notes, name, reading)
   function answerTo(purpose: (typeof purposes)[number]) {
     const cell = row.text(purpose) ?? ''
     const said = flagIn(cell) ?? reading.ask('consent', `${name}: ${cell}`)
@@ -159,7 +154,7 @@ function consentsIn(row: CustomerRow, reading: Reading, name: string): Customer[
   for (const purpose of purposes) {
     const isNews = purpose === 'newsletter'
     const isRefused =
-      isNotedNo ||
+      noted.includes(purpose) ||
       refusedBy[purpose].some(row.isMarked) ||
       headingsOf.customers.isOptedOut.test(status) ||
       (isNews && headingsOf.customers.noEmail.test(status))

@@ -101,3 +101,11 @@ it('reads a further price that it has written, and takes a note for a no beside 
     'Name,Email,Email opt-in,Notes,Opt-in date\nBo One,bo@example.org,Y,Deceased March 2026,15/06/2020\n'
   expect(read(noted).entries).toMatchObject([{ consents: { newsletter: { isGiven: false } } }])
 })
+
+it.each(['TBC', 'TBA', 'POA', 'Pay what you can'])(
+  'makes a draft in the house’s currency of the price %s',
+  price => {
+    const { entries } = read(`Event,Date,Capacity,Price\nRevue,2027-06-01 19:30,80,${price}\n`)
+    expect(entries).toMatchObject([{ currency: house.currency, isOnSale: false }])
+  },
+)

@@ -108,9 +108,16 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
         const at = unlisted.findIndex(own => fits(entry, own))
         const [other] = at < 0 ? [] : unlisted.splice(at, 1)
         const [from, to] = [other?.key, keyOf(entry)].map(key => key?.slice(-16).replace('T', ' '))
-        if (other && reading.ask(id, `${entry.name}, ${from} → ${to}`) === 'moved')
-          entry.eventId = other.eventId
-        return !other
+        if (!other) return true
+        // An event with one date is more likely to have moved than to have got a second.
+        const isOnly = performances.filter(own => own.name === other.name).length === 1
+        const { answer } = reading.askAbout(
+          id,
+          `${entry.name}, ${from} → ${to}`,
+          isOnly ? { isInDoubt: true } : {},
+        )
+        if (answer === 'moved') entry.eventId = other.eventId
+        return false
       })
     const left = pair('other-time', added, (entry, own) => dayOf(own.key) === dayOf(keyOf(entry)))
     pair(
@@ -155,7 +162,12 @@ function pricesIn(row: Row<'events'>, currency: string): Pick<Entry<'events'>, '
     /^([^/(]+)[/(] ?(?:conc\w*|erm\S*)?([^/()]+?)(?:conc\w*\.?|erm\S*?)?\)?$/i.exec(
       row.text('price') ?? '',
     ) ?? []
-  if (/^(tb[acd]|pwyc|offen|\?+)$/i.test(row.text('price') ?? '')) return {}
+  if (
+    /^(t\.?b\.?[acd]\.?|to be \w+|poa|pwyc|pay what you \w+|donations?|offen|\?+)$/i.test(
+      row.text('price') ?? '',
+    )
+  )
+    return {}
   const isPair = (minorOf(reduced) ?? Infinity) < (minorOf(full) ?? 0)
   const others = [...(isPair ? [{ heading: 'Concession', cell: reduced }] : []), ...row.headed('otherPrice')]
   const otherPrices = others.map(({ heading, cell }) => {

@@ -1,6 +1,7 @@
+import { currencyCodes } from '../../base/currencies'
 import { joined } from '../../base/folded'
 import { localAt } from '../../base/local-time'
-import { currency as currencyCode, typedMinor } from '../../base/money'
+import { typedMinor } from '../../base/money'
 import { sum } from '../../orders/worth'
 import type { Kind } from '../entries'
 import { type DateOrder, dayIn, fitsWeekday, hasTime, instantIn, withYear } from './dates'
@@ -21,10 +22,10 @@ export function flagIn(cell: string): 'yes' | 'no' | 'none' | undefined {
   return noAnswer.test(word) ? 'none' : undefined
 }
 
-/** The currency that a cell names by its sign or its code. */
+/** The currency that a cell names by its sign or its code. Other words of three letters, such as `TBC`, name none. */
 export function currencyIn(cell: string): string | undefined {
-  const [named] = /[€£]|\b[A-Z]{3}\b|^[a-z]{3}$/.exec(cell) ?? []
-  return currencyCode.safeParse(named && (signs[named] ?? named.toUpperCase())).data
+  const [named = ''] = /[€£]|\b[A-Z]{3}\b|^[a-z]{3}$/.exec(cell) ?? []
+  return currencyCodes.find(code => code === (signs[named] ?? named.toUpperCase()))
 }
 
 /** `8.1E+17`, or more digits than a spreadsheet keeps, with zeros in place of the rest. */
@@ -80,10 +81,10 @@ export class Row<K extends Kind> {
 
   /** That of the column `currency`, of the sum's own sign, or else the usual one. */
   currency(sum = '', usual = this.reading.house.currency): string {
-    const named =
-      this.columns.get('currency')?.map(column => this.cells[column])[0] || /[€£]|\b[A-Z]{3}\b/.exec(sum)?.[0]
-    const code = named ? (signs[named] ?? named.toUpperCase()) : usual
-    if (!currencyCode.safeParse(code).success) throw new Rejection('unfit', code)
+    const named = this.columns.get('currency')?.map(column => this.cells[column])[0]
+    if (!named) return (/\d/.test(sum) && currencyIn(sum)) || usual
+    const code = currencyIn(named)
+    if (!code) throw new Rejection('unfit', named)
     return code
   }
 
@@ -179,7 +180,9 @@ export class Row<K extends Kind> {
 
 /** Also `12,-`, `free`, and the `12.5000` of a database. */
 export const minorIn = (cell: string, currency: string): number | undefined =>
-  /^(free|comp(limentary)?|(eintritt )?frei(karte)?|free entry|gratis|kostenlos)$/i.test(cell)
+  /^(free|foc|nil|no charge|comp(limentary)?|(eintritt )?frei(karte)?|free entry|gratis|kostenlos)$/i.test(
+    cell,
+  )
     ? 0
     : typedMinor(cell.replace(/[.,][-–]+|(?<=[.,]\d\d)00+$/, ''), currency)
 

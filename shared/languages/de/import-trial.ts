@@ -85,7 +85,28 @@ export const questions: Words['questions'] = {
   },
   'noted-no': {
     ask: n => `Mit einer Notiz, die vielleicht den Kontakt verbietet: ${counted(n, 'Kunde', 'Kunden')}.`,
-    answers: { no: 'Sie gilt als Nein zu allem', note: 'Sie ist nur eine Notiz' },
+    answers: {
+      no: 'Sie gilt als Nein: zu dem, was sie nennt, sonst zu allem',
+      note: 'Sie ist nur eine Notiz',
+    },
+  },
+  'noted-of-other': {
+    ask: (_, about) => `Meint die Notiz „${about}“ den Kunden selbst?`,
+    answers: { note: 'Nein, jemand anderen', no: 'Ja: nicht mehr ansprechen' },
+  },
+  'unpaid-past': {
+    ask: n => `Nicht bezahlt, für eine vergangene Vorstellung: ${rows(n)}. Was sind sie?`,
+    answers: {
+      'leave-out': 'Nie abgeholt: Sie bleiben draußen und zählen in keiner Summe',
+      owed: 'Noch offen: Sie werden Reservierungen und können hier bezahlt werden',
+      paid: 'Inzwischen bezahlt',
+    },
+  },
+  'part-refunded': {
+    ask: n => `Teilweise erstattet, und die Datei nennt den Betrag nicht: ${rows(n)}.`,
+    answers: {
+      noted: 'Sie kommen mit allen Tickets. Die Notiz des Auftrags warnt vor einer zweiten Erstattung',
+    },
   },
   'one-code': {
     ask: n => `Mit mehreren Tickets und einem Barcode: ${rows(n)}.`,
@@ -109,7 +130,7 @@ export const questions: Words['questions'] = {
     },
   },
   run: {
-    ask: n => `Mit einem Ende an einem späteren Tag: ${rows(n)}. Was ist gemeint?`,
+    ask: n => `Über mehrere Tage: ${rows(n)}. Was ist gemeint?`,
     answers: {
       one: 'Eine Veranstaltung über mehrere Tage',
       each: 'Eine Serie mit einer Vorstellung an jedem Tag',
@@ -194,7 +215,7 @@ export const questions: Words['questions'] = {
     },
   },
   cancelled: {
-    ask: n => `Storniert, erstattet oder nie abgeholt: ${rows(n)}.`,
+    ask: n => `Storniert oder erstattet: ${rows(n)}.`,
     answers: { 'no-seat': 'Sie belegen keinen Platz, außer ihr Auftrag wurde hier geändert' },
   },
   unpaid: {
@@ -269,7 +290,9 @@ export const rejected: Words['rejected'] = {
   'only-for': value =>
     `Er ist durch „${value}“ eingeschränkt, was ein Import nicht übernehmen kann. Legen Sie ihn von Hand an.`,
   sum: value =>
-    value ? `„${value}“ ist kein Betrag in dieser Währung, oder ist zweideutig.` : 'Sie hat keinen Betrag.',
+    value
+      ? `„${value}“ ist nicht als Betrag in dieser Währung zu lesen. Schreiben Sie ihn wie 12,50.`
+      : 'Sie hat keinen Betrag.',
   number: value => `„${value}“ ist keine ganze Zahl.`,
   'yes-no': value => `„${value}“ ist weder ja noch nein.`,
   spoiled: value =>

@@ -194,6 +194,7 @@ export const importsText: Catalogue['importsText'] = {
     refused: 'Hier ohne Platz',
   },
   lost: line => `    Nicht mehr gültig: ${line}`,
+  outweighed: purposes => `    Die Antwort der Datei gilt nicht, weil sie nicht jünger ist: ${purposes}`,
   here: line => `    Jetzt hier: ${line}`,
   unlisted: n =>
     `In einer früheren Liste verkauft, aber nicht in dieser endgültigen: ${counted(n, 'Ticket', 'Tickets')}`,

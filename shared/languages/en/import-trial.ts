@@ -74,7 +74,23 @@ export const questions: Questions = {
   },
   'noted-no': {
     ask: n => `With a note that may forbid contact: ${counted(n, 'customer')}.`,
-    answers: { no: 'It is a no to everything', note: 'It is only a note' },
+    answers: { no: 'It is a no: to what it names, or else to everything', note: 'It is only a note' },
+  },
+  'noted-of-other': {
+    ask: (_, about) => `Is the note “${about}” about the customer?`,
+    answers: { note: 'No, about somebody else', no: 'Yes: do not contact them' },
+  },
+  'unpaid-past': {
+    ask: n => `Not paid, for a performance that is over: ${rows(n)}. What are they?`,
+    answers: {
+      'leave-out': 'Never collected: they stay out, and count in no total',
+      owed: 'Still owed: they are reservations, and can be paid here',
+      paid: 'Paid since',
+    },
+  },
+  'part-refunded': {
+    ask: n => `Refunded in part, and the file does not say how much: ${rows(n)}.`,
+    answers: { noted: 'They come in with all their tickets. The order’s note warns before a second refund' },
   },
   'one-code': {
     ask: n => `With several tickets and one barcode: ${rows(n)}.`,
@@ -96,7 +112,7 @@ export const questions: Questions = {
     },
   },
   run: {
-    ask: n => `With an end on a later day: ${rows(n)}. What are they?`,
+    ask: n => `Over several days: ${rows(n)}. What are they?`,
     answers: { one: 'One event that lasts several days', each: 'A run with a performance on each day' },
   },
   twice: { ask: n => `In the file more than once: ${count(n)}.`, answers: { once: 'Each comes in once' } },
@@ -173,7 +189,7 @@ export const questions: Questions = {
     },
   },
   cancelled: {
-    ask: n => `Cancelled, refunded or never collected: ${rows(n)}.`,
+    ask: n => `Cancelled or refunded: ${rows(n)}.`,
     answers: { 'no-seat': 'They take no seat, unless their order has been changed here' },
   },
   unpaid: {
@@ -245,7 +261,8 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
   'time-order': value => `“${value}” lies on the wrong side of the start.`,
   'no-balance': () => 'Its balance is empty. Type what is left on the card, also if that is 0.',
   'only-for': value => `It is limited by “${value}”, which an import cannot keep. Make it under Vouchers.`,
-  sum: value => (value ? `“${value}” is no sum in this currency, or can mean two.` : 'It has no sum.'),
+  sum: value =>
+    value ? `“${value}” cannot be read as a sum in this currency. Write it like 12.50.` : 'It has no sum.',
   number: value => `“${value}” is no whole number.`,
   'yes-no': value => `“${value}” is neither yes nor no.`,
   spoiled: value =>

@@ -201,6 +201,8 @@ export const importsText = {
     refused: 'Without room here',
   } satisfies Record<Fate, string>,
   lost: (line: string) => `    No longer valid: ${line}`,
+  outweighed: (purposes: string) =>
+    `    The file’s answer is not taken, because it is not later: ${purposes}`,
   here: (line: string) => `    Here now: ${line}`,
   unlisted: (n: number) => `Sold by an earlier list, but not in this final one: ${counted(n, 'ticket')}`,
   unlistedNext:

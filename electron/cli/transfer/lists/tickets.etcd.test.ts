@@ -360,3 +360,25 @@ it('brings what was paid of a reservation as its deposit, which is used or given
   expect(await imported(40)).toMatchObject({ written: 0 })
   await agreesWithBookKeeper()
 })
+
+it('takes the money for a past performance that is still owed, and notes a refund in part', async () => {
+  const list = [
+    'Order,Name,Event,Date,Quantity,Total,Status',
+    'S1,Clun School,Old Gig,2020-02-01 19:30,12,96,Unpaid',
+    'S2,Pat Part,Old Gig,2020-02-01 19:30,2,40,Partially refunded',
+  ]
+  const { said, wouldWrite } = await house.imported('s.csv', list, '--trial')
+  expect([said, wouldWrite]).toEqual([expect.stringMatching(/is over: 1 row.*S1 Clun School 96\.00/s), 1])
+  await house.imported('s.csv', list, '--answers', 'unpaid-past=owed')
+  expect((await orderWith('S2')).note).toContain('Partially refunded')
+  const paid = await house.foyer.staff.orders.collect({
+    ...stepOn(await orderWith('S1')),
+    payments: cash(96_00),
+  })
+  expect(paid.status).toBe('sold')
+  await agreesWithBookKeeper()
+
+  const own = join(house.folder, 'own.csv')
+  await house.run('export', 'tickets', own)
+  expect((await house.run('import', own, '--trial')).said).toMatch(/Here already: 14/)
+})

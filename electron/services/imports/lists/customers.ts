@@ -209,7 +209,10 @@ export async function customerShelf(
       }
       if (!isFree && !had.email && had.notes?.startsWith(said.email ?? '')) delete fields.notes
       const value = changed(had, fields, importId)
-      if (value) return { fate: 'changed', held, here: entryOf(had), write: saved(held, value, had.email) }
+      if (value) {
+        const [here, write] = [entryOf(had), saved(held, value, had.email)]
+        return { fate: 'changed', held, here, after: entryOf(value), write }
+      }
       const differs = details.some(field => field !== 'notes' && said[field] && said[field] !== had[field])
       const isOutweighed = purposes.some(
         own => entry.consents?.[own] && entry.consents[own].isGiven !== had.consents?.[own]?.isGiven,

@@ -155,7 +155,17 @@ export async function eventShelf({
         (getsPrices || here.priceMinor !== undefined) && { status: 'on-sale' as const }
       const value = changed(
         had,
-        entry.isCancelled ? withdrawn : { name, presenter, description, type, ...times, ...opened },
+        entry.isCancelled
+          ? withdrawn
+          : {
+              name,
+              presenter,
+              description,
+              type,
+              ...times,
+              ...opened,
+              ...(getsPrices && { currency: entry.currency }),
+            },
         importId,
       )
       const hasOtherPrice =

@@ -94,7 +94,8 @@ export function createImports(parts: Parts): Imports {
         // After a transaction that failed, all entries are taken again, and those that were written are the same.
         if (fate !== 'same' || fates[n] === undefined) fates[n] = fate
         if (taken.refused) refused.push({ ...taken.refused, n })
-        if (isTrial && taken.here && here.length < listedAtMost) here.push({ n, entry: taken.here })
+        if (isTrial && taken.here && here.length < listedAtMost)
+          here.push({ n, entry: taken.here, after: taken.after })
         if (isNew(fate)) rows.made++
         if (fate === 'changed' || fate === 'replaces') rows.changed++
         if (!write || isTrial) continue

@@ -36,6 +36,8 @@ export interface Taken<Value extends Stored = Stored> {
   refused?: Omit<RefusedEntry, 'n'> | undefined
   /** What the house had before, if the entry differs from it. */
   here?: ListEntry | undefined
+  /** What it has afterwards, if it may keep a part of that. */
+  after?: ListEntry | undefined
   /** The record that the entry is, for those shelves that others build on. */
   held?: Held<Value>
   /** Not called in a trial. */

@@ -1,4 +1,5 @@
 import { folded, joined } from '../../../base/folded'
+import { amountText } from '../../../base/money'
 import { shortestScan } from '../../../codes/shortest-scan'
 import { sharesOf } from '../../../seasons/shares'
 import { type Entry, floorId, ticketsInRow } from '../../entries'
@@ -8,7 +9,7 @@ import type { Reader, Row } from '../row'
 import { orderFinder } from './orders'
 import { dated, type Meant, performanceFinder, performanceSaid } from './performances'
 import { type SeatSaid, seatOnPlan, seatsLike, seatsSaid, seatText } from './seats'
-import { stateOf } from './state'
+import { isPartRefunded, stateOf } from './state'
 import { sumFinder } from './sums'
 
 type Sold = Entry<'tickets'>
@@ -44,7 +45,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
 
     function read(
       row: TicketRow,
-      state: Sold['state'],
+      said: Sold['state'],
       sale: NonNullable<Rejection['sale']>,
     ): Sold | undefined {
       const meant = performanceOf(row)
@@ -69,7 +70,12 @@ export const ticketReader: Reader<'tickets', Sold> = {
           .slice(0, 80) || undefined
       const shown = [performance, ...seats.map(seatText)].join(', ')
       const isOver = Date.parse(meant.start) <= reading.house.nowMs
-      const isVoid = state === 'cancelled' || (state === 'unpaid' && isOver)
+      const worth = amountText(sale.minor, sale.currency)
+      const state =
+        said === 'unpaid' && isOver ? afterwards(reading, `${nameIn(row)} ${worth}, ${performance}`) : said
+      const isVoid = state === 'cancelled'
+      const isUncollected = isVoid && said === 'unpaid'
+      if (isUncollected && meant.is === undefined) return undefined
       if (isVoid && meant.is === undefined) return void reading.ask('cancelled', shown)
       const agency = agencyOf(reading, meant)
       const order = orderOf.row(row, performance, codes)
@@ -120,9 +126,10 @@ export const ticketReader: Reader<'tickets', Sold> = {
         for (const ticket of tickets) ticket.code = undefined
       }
       seen.add(same)
-      if (isVoid) reading.ask('cancelled', shown)
-      else {
-        if (state === 'unpaid') reading.ask('unpaid', shown)
+      if (said === 'cancelled') reading.ask('cancelled', shown)
+      else if (!isVoid) {
+        if (isPartRefunded(row) && !row.text('refunded')) reading.ask('part-refunded', nameIn(row))
+        if (state === 'unpaid' && !isOver) reading.ask('unpaid', shown)
         const restMinor = row.minor('outstanding', sale.currency)
         const paidMinor =
           state === 'unpaid' && (row.minor('paidSum', sale.currency) ?? (restMinor && sale.minor - restMinor))
@@ -138,7 +145,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
         order,
         agency,
         performance: is,
-        state: isVoid ? 'cancelled' : state,
+        state,
         currency: sale.currency,
         priceName,
         season,
@@ -219,6 +226,16 @@ export const ticketReader: Reader<'tickets', Sold> = {
       .flatMap(own => own.sort((one, other) => Number(isCancelled(one)) - Number(isCancelled(other))))
   },
 }
+
+/** What has become of a booking that is unpaid after its performance. */
+function afterwards(reading: Reading, example: string): Sold['state'] {
+  return ({ 'leave-out': 'cancelled', owed: 'unpaid', paid: 'paid' } as const)[
+    reading.ask('unpaid-past', example)
+  ]
+}
+
+const nameIn = (row: TicketRow) =>
+  [row.text('order'), row.text('name') ?? row.text('lastName')].filter(Boolean).join(' ')
 
 function agencyOf(reading: Reading, { agencies }: Meant): Sold['agency'] {
   const { performances } = reading.house

@@ -4,11 +4,12 @@ import type { Entry } from '../../entries'
 import { customerIn } from '../read-customers'
 import { type Reading, Rejection } from '../reading'
 import { isSpoiled, type Row } from '../row'
-import { stateIn } from './state'
+import { stateIn, tellingStates } from './state'
 
 type Sold = Entry<'tickets'>
 
-const nobody = /^(walk(up|in)|anonymous|unknown|door|cashsale|abendkasse|laufkunde|anonym)$/
+const nobody =
+  /^(walk(up|in)|anonymous|unknown|door(sales?)?|cash(sales?|customer)?|boxoffice|abendkasse|laufkunde|anonym)$/
 
 /** Gives the rows of one order the same object. Without a number, an order is what one buyer has of one performance or package. */
 export function orderFinder(reading: Reading) {
@@ -35,9 +36,13 @@ export function orderFinder(reading: Reading) {
       if (code && person) key = cards.get(`${person} ${code}`) ?? key
       if (code && person) cards.set(`${person} ${code}`, key)
     }
-    const notes =
-      [...row.all('paidBy').filter(cell => !stateIn(cell)), ...row.all('notes')].join(' · ') || undefined
-    const order = orders.get(key) ?? { key, number, at, notes }
+    const order = orders.get(key) ?? { key, number, at }
+    for (const note of [
+      ...tellingStates(row),
+      ...row.all('paidBy').filter(cell => !stateIn(cell)),
+      ...row.all('notes'),
+    ])
+      if (!order.notes?.includes(note)) order.notes = order.notes ? `${order.notes} · ${note}` : note
     order.buyer ??= buyerIn()
     if (reading.house.hasOldTickets && (number || order.buyer) && order.isWhole === undefined) {
       const answer = reading.ask('later-file', '')

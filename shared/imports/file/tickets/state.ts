@@ -23,10 +23,19 @@ const words: [State, RegExp][] = [
   ],
 ]
 
+const partRefunded = /^(part(ial)?(ly)?refund(ed)?|teil(weise)?erstattet)/
+
+export const isPartRefunded = (row: Row<'tickets'>): boolean =>
+  row.all('status').some(cell => partRefunded.test(joined(cell)))
+
+/** The states that say more than paid, unpaid or cancelled. The cashier finds them in the order's note. */
+export const tellingStates = (row: Row<'tickets'>): string[] =>
+  row.all('status').filter(cell => !stateIn(cell) || partRefunded.test(joined(cell)))
+
 /** Undefined for a phrase that may mean two things, such as `Reserved, paid` or `Refund declined`. */
 export function stateIn(cell: string): State | undefined {
   let rest = joined(cell)
-  if (/^part(ial)?(ly)?refunded/.test(rest)) return 'paid'
+  if (partRefunded.test(rest)) return 'paid'
   const found = words.filter(([, own]) => {
     const had = rest
     rest = rest.replace(new RegExp(own, 'g'), ' ')

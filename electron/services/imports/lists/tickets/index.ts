@@ -218,7 +218,14 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     if (matches[0] && isPassedOn) drafts.add(matches[0].order)
     if (!differs.includes(true)) return { fate: isPassedOn ? 'changed' : isThere ? 'same' : 'kept' }
     if (isThere && !isOther.includes(true) && matches.some(own => !own?.order.isOpen))
-      return { fate: 'unpaid-here' }
+      // The house's own export has the number that the order has here, and what was paid here.
+      return {
+        fate: matches.every(
+          own => own?.order.number === entry.order.number && own?.order.held?.value.status === 'sold',
+        )
+          ? 'same'
+          : 'unpaid-here',
+      }
     if (matches.some((own, n) => differs[n] && own?.order.isOpen === false)) return { fate: 'kept' }
     // The file may have moved a ticket that the house has changed since. A further one would double it.
     const isChangedHere = (own: Known) =>

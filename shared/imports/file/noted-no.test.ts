@@ -1,0 +1,28 @@
+import { expect, it } from 'vitest'
+import { purposes } from '../../customers/profile'
+import { house } from '../../testing/list-sheets'
+import { refusedInNotes } from './noted-no'
+import { type Answers, Reading } from './reading'
+
+const refused = (note: string, answers: Answers = {}) =>
+  refusedInNotes([note], 'Ida', new Reading({ ...house, nowMs: 0 }, 'file', answers))
+
+it.each([
+  ['Sadly passed away in June', purposes],
+  ['RIP', purposes],
+  ['Dec’d 2024', purposes],
+  ['Do not contact', purposes],
+  ['No emails please', ['newsletter']],
+  ['Remove from mailing list', ['newsletter', 'post']],
+  ['Don’t call before noon', ['telephone']],
+  ['Husband deceased 2024, now books one seat', []],
+  ['Wife died in March. No emails', ['newsletter']],
+  ['No email address, likes a trip', []],
+])('reads “%s” as a no to %j', (note, those) => {
+  expect(refused(note)).toEqual(those)
+})
+
+it('lets the manager say whose death a note means', () => {
+  expect(refused('Died, says her son', { 'noted-of-other:died-says-her-son': 'no' })).toEqual(purposes)
+  expect(refused('Deceased', { 'noted-no': 'note' })).toEqual([])
+})

@@ -1,0 +1,40 @@
+import { folded } from '../../base/folded'
+import { type Purpose, purposes } from '../../customers/profile'
+import { type Reading, shortened } from './reading'
+
+const hasDied = /\b(deceased|dec d|decd|died|dead|passed away|r ?i ?p|verstorben|gestorben)\b/
+const somebodyElse =
+  /\b(husband|wife|partner|spouse|mother|father|mum|dad|son|daughter|sister|brother|friend|widow(er|ed)?|(ehe)?(mann|frau)|mutter|vater)\b/
+const not = '(no( more)?|do not|don t|dont|not to be|stop|keine?n?)( send(ing)?| want)?'
+
+/** What a note's words refuse. */
+const refusals: [RegExp, readonly Purpose[]][] = [
+  [new RegExp(`\\b${not} (contact(ed)?|marketing|werbung)\\b|\\bopt(ed)? out\\b`), purposes],
+  [/\b(remove\w*|take\w*|off) .*\b(mailing )?lists?\b/, ['newsletter', 'post']],
+  [
+    new RegExp(`\\b${not} (e ?mails|newsletters?)\\b|\\b(do not|don t|dont) e? ?mail|\\bunsubscribed?\\b`),
+    ['newsletter'],
+  ],
+  [new RegExp(`\\b${not} (post|brochures?|mailings?)\\b|\\b(do not|don t|dont) mail`), ['post']],
+  [
+    new RegExp(`\\b${not} ((phone )?calls|anrufe)\\b|\\b(do not|don t|dont) (call|phone|ring)\\b`),
+    ['telephone'],
+  ],
+]
+
+/** The purposes that a customer's notes say no to. The manager is asked, and about another person's death one by one. */
+export function refusedInNotes(notes: readonly string[], name: string, reading: Reading): Purpose[] {
+  return notes.flatMap(note => {
+    const text = folded(note)
+    const isDeath = hasDied.test(text)
+    if (isDeath && somebodyElse.test(text)) {
+      const { answer } = reading.askAbout('noted-of-other', name, { about: shortened(note) })
+      if (answer === 'no') return purposes
+    }
+    const refused =
+      isDeath && !somebodyElse.test(text)
+        ? purposes
+        : refusals.flatMap(([words, those]) => (words.test(text) ? those : []))
+    return refused.length > 0 && reading.ask('noted-no', `${name}: ${note}`) === 'no' ? refused : []
+  })
+}

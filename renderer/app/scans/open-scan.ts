@@ -54,7 +54,8 @@ async function open({ is, code }: Recognised): Promise<Opened> {
     case 'gift': {
       const gift = await terminal.codes.gift({ code })
       const isOver = gift.state === 'cancelled' || hasEnded(gift, Date.now())
-      return { says: isOver ? text.giftOver : text.gift(formatMoney(gift.balanceMinor, gift.currency)) }
+      if (isOver || gift.balanceMinor === 0) return { says: isOver ? text.giftOver : text.giftEmpty }
+      return { says: text.gift(formatMoney(gift.balanceMinor, gift.currency)) }
     }
     case 'voucher':
     case 'product':

@@ -31,12 +31,13 @@ export const appText: Catalogue['appText'] = {
   },
   scans: {
     opensNothing: code =>
-      `Der Code ${code} ist hier unbekannt. Scannen Sie ein Ticket oder einen Beleg dieses Hauses, oder suchen Sie den Auftrag mit Strg+K.`,
+      `Der Code ${code} ist hier unbekannt. Scannen Sie ein Ticket, einen Beleg oder eine Geschenkkarte dieses Hauses, oder suchen Sie den Auftrag mit Strg+K.`,
     part: 'Nur ein Teil des Codes kam an. Scannen Sie ihn noch einmal.',
     several: 'Mehrere Codes kamen auf einmal an. Decken Sie die anderen ab, und scannen Sie einen.',
     product: code => `${code} ist der Strichcode einer Ware. Scannen Sie ein Ticket oder einen Beleg.`,
     gift: sum =>
       `Auf dieser Geschenkkarte sind noch ${sum}. Zum Bezahlen scannen Sie sie während des Verkaufs.`,
+    giftEmpty: 'Auf dieser Geschenkkarte ist nichts mehr.',
     giftOver: 'Diese Geschenkkarte wurde storniert oder ist abgelaufen.',
     voucher: code => `${code} ist ein Gutschein. Zum Einlösen scannen Sie ihn während des Verkaufs.`,
     test: 'Das ist das Testticket. Der Scanner funktioniert.',

@@ -30,11 +30,12 @@ export const appText = {
   },
   scans: {
     opensNothing: (code: string) =>
-      `The code ${code} is not known here. Scan a ticket or receipt from this venue, or find the order with Ctrl+K.`,
+      `The code ${code} is not known here. Scan a ticket, a receipt or a gift card from this venue, or find the order with Ctrl+K.`,
     part: 'Only a part of the code arrived. Scan it again.',
     several: 'Several codes arrived at once. Cover the others, and scan one.',
     product: (code: string) => `${code} is the barcode of a product. Scan a ticket or a receipt.`,
     gift: (sum: string) => `This gift card has ${sum} left. To pay with it, scan it during the sale.`,
+    giftEmpty: 'Nothing is left on this gift card.',
     giftOver: 'This gift card was cancelled, or has run out.',
     voucher: (code: string) => `${code} is a voucher. To use it, scan it during the sale.`,
     test: 'This is the test ticket. The scanner works.',

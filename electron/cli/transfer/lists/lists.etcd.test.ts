@@ -139,7 +139,7 @@ it('owes imported gift cards in the books, takes them as printed until their end
       ...(await holdSingle(staff, 'play', slot)),
       payments: [{ method: 'gift', code, amountMinor: 30_00 }],
     })
-  await payWith('0004711', 0)
+  const { order } = await payWith('0004711', 0)
   expect(await imported('g.csv', cards.slice(0, 3))).toMatchObject({ written: 0, unchanged: 2 })
   const ended = { code: 'OLD', balanceMinor: 40_00, currency: 'EUR', until: '2020-01-01T00:00:00.000Z' }
   const once = { importId: newId(), fileName: 'old', isTrial: false, isLast: true }
@@ -150,6 +150,10 @@ it('owes imported gift cards in the books, takes them as printed until their end
   expect(await takenBack('g.csv')).toMatchObject({ undone: 2, stay: ['0004711'] })
   expect((await staff.codes.giftsOwed({})).owedMinor).toEqual({ EUR: 60_00 })
   expect((await checkFigures(foyer.keys, quietLog)).differences).toEqual([])
+
+  expect(await staff.codes.gift({ code: '0004711' })).toHaveProperty('until')
+  await staff.orders.void({ orderId: order.orderId, operationId: newId() })
+  expect((await staff.codes.gift({ code: '0004711' })).until, 'a refund does not lapse').toBeUndefined()
 })
 
 it('makes productions of a programme, sells it, and moves a date only while it has no tickets', async () => {
@@ -246,6 +250,7 @@ it('follows a later file that says no, blocks a card, corrects a time or cancels
   expect(await imported('h.csv', cards)).toMatchObject({ written: 0, ok: false })
   expect(await imported('h.csv', cards, '--answers', 'code-status=cancelled')).toMatchObject({ written: 1 })
   expect((await foyer.staff.codes.giftsOwed({})).owedMinor).toEqual({ EUR: 5_00 })
+  expect(await foyer.staff.codes.gift({ code: 'C' })).toMatchObject({ state: 'cancelled', balanceMinor: 0 })
 
   const programme = (...rows: string[]) => [
     'Show,Date,Time,Status,Capacity,Price',

@@ -70,16 +70,21 @@ export async function giftShelf({
   return {
     records,
     nameOf: codeOf,
+    rowsOf: ({ value }) => Number(!isBlank(value, value.currency) || value.brought?.before !== undefined),
     take({ code, currency, until, isCancelled, isLeftOut, ...said }) {
       const balanceMinor = isCancelled ? 0 : said.balanceMinor
       const fields = { balanceMinor, issuedMinor: balanceMinor, until }
       const held = known.get(joined(code))
       if (!held || isBlank(held.value, currency)) {
-        if (isCancelled || isLeftOut) return { fate: 'void' }
-        const value = made<StoredGift>({ v: 1, ...fields, currency }, { importId })
+        const isOver = isCancelled || isLeftOut
+        if (isOver && held) return { fate: 'void' }
+        // A cashier must be able to tell a card that is over from one that the move has missed.
+        const over = { balanceMinor: 0, issuedMinor: 0, state: 'cancelled' } as const
+        const value = made<StoredGift>({ v: 1, ...fields, ...(isOver && over), currency }, { importId })
         const own = held ?? newHeld(gift.key(code), value)
         known.set(joined(code), own)
-        return { fate: others.some(has => has(code)) ? 'shares-code' : 'new', write: saved(own, value, 0) }
+        const fate = isOver ? 'void' : others.some(has => has(code)) ? 'shares-code' : 'new'
+        return { fate, write: saved(own, value, 0) }
       }
       const had = held.value
       const here = entryOf(held)

@@ -5,7 +5,7 @@ import { entriesOf } from '../../events'
 
 const usual = {
   child: /\b(child(ren)?|kids?|kind(er)?)\b/,
-  concession: /\b(conc(ession)?s?|reduced|erm(assigt\w*)?)\b/,
+  concession: /\b(conc(ession)?s?|reduced|oaps?|pensioners?|unwaged|rentner|erm(assigt\w*)?)\b/,
 }
 
 /** The house's price type that a file's name for a price has in it, also in the plural or in short. */

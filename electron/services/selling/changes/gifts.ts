@@ -29,10 +29,14 @@ export async function giftMoves(
       const isUnusable = gift?.state === 'unpaid' || (byMinor === 0 && gift?.state === 'cancelled')
       if (!kv || !gift || isUnusable || balanceMinor + byMinor < 0)
         throw new Refusal('GIFT_TOO_LOW', { code, balanceMinor, reason: whyUnusable(gift, currency) })
-      // Money that goes back onto a card which has ended must be of use again.
-      const isOver = hasEnded(gift, Date.now())
-      if (isOver && byMinor < 0) throw new Refusal('GIFT_TOO_LOW', { code, balanceMinor, reason: 'ended' })
-      const after = { ...gift, ...(isOver && { until: undefined }), balanceMinor: balanceMinor + byMinor }
+      if (byMinor < 0 && hasEnded(gift, Date.now()))
+        throw new Refusal('GIFT_TOO_LOW', { code, balanceMinor, reason: 'ended' })
+      // A refund must not lapse with the card that it goes onto.
+      const after = {
+        ...gift,
+        ...(byMinor > 0 && { until: undefined }),
+        balanceMinor: balanceMinor + byMinor,
+      }
       return {
         key,
         modRevision: kv.modRevision,

@@ -1,6 +1,7 @@
 import { type KeyboardEvent, type Ref, useImperativeHandle, useRef } from 'react'
 import { Link } from 'wouter'
 import { readableAddress } from '#shared/base/readable-address'
+import { tillElsewhere } from '#shared/orders/elsewhere'
 import type { OrderRow } from '#shared/orders/find-orders'
 import { useTimeZone } from '../../../stores/terminal'
 import { extrasOf } from '../../../till/rules/goods'
@@ -160,7 +161,7 @@ function Row({ row }: { row: OrderRow }) {
         )}
       </td>
       <td className={classes(cell, 'truncate text-ink-soft narrow:hidden')}>
-        {ordersText.soldAt(sellerName, terminalId)}
+        {terminalId === tillElsewhere ? sellerName : ordersText.soldAt(sellerName, terminalId)}
       </td>
       <td className={classes(cell, 'text-right')}>
         <span className="block text-label">

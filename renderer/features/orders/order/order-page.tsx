@@ -2,6 +2,7 @@ import { ArrowLeft, FileQuestion } from 'lucide-react'
 import { Link } from 'wouter'
 import { readableAddress } from '#shared/base/readable-address'
 import { depositedMinor } from '#shared/orders/deposits'
+import { tillElsewhere } from '#shared/orders/elsewhere'
 import type { OrderView } from '#shared/orders/find-orders'
 import { dueBackMinor, keptLines, madeAt, nameOn } from '#shared/orders/order-rules'
 import { Slot } from '../../../declared/slot'
@@ -164,7 +165,7 @@ function OrderHead({ view: { order, buyer } }: { view: OrderView }) {
           {' · '}
           <time dateTime={madeAt(order)}>{dayAndTime(madeAt(order), now, timeZone)}</time>
           {' · '}
-          {ordersText.by(sellerName, terminalId)}
+          {terminalId === tillElsewhere ? sellerName : ordersText.by(sellerName, terminalId)}
           {order.splitFrom && ` · ${ordersText.change.splitFrom(order.splitFrom)}`}
         </p>
       </div>

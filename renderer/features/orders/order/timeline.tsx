@@ -1,4 +1,5 @@
 import { detailOf, orderActionNames } from '#shared/contract/actions'
+import { tillElsewhere } from '#shared/orders/elsewhere'
 import type { OrderView } from '#shared/orders/find-orders'
 import { isSomething } from '#shared/orders/order-rules'
 import { useTimeZone } from '../../../stores/terminal'
@@ -68,7 +69,7 @@ function titleOf({ id, what, refunds, paidBack = [] }: Happening, { rebooked }: 
 /** A till that recovers or releases an order by itself acts under its own id. */
 function whoOf({ what, who, terminalId }: Happening): string {
   if (who === terminalId) return what === 'brought-back' ? ordersText.recoveredByItself : ordersText.byItself
-  return terminalId ? ordersText.by(who, terminalId) : who
+  return terminalId && terminalId !== tillElsewhere ? ordersText.by(who, terminalId) : who
 }
 
 function toneOf({ what }: Happening): Tone {

@@ -143,7 +143,8 @@ export function totalsOf(day: Day) {
     .flatMap(own => differencesOf(own, day))
   const offMinor = sum(differences.map(own => (own.currency === currency ? own.minor : 0)))
   return {
-    allMinor: amountOf(taken) - by('gift'),
+    allMinor: amountOf(taken) - by('gift') - by('agency'),
+    agencyMinor: by('agency'),
     giftMinor: by('gift'),
     cashMinor: by('cash'),
     cardMinor: by('card'),

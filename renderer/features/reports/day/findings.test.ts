@@ -264,7 +264,9 @@ it('finds no difference at a card terminal that has served at two tills', () => 
   expect(found({ closings: [own] })).toEqual([{ is: 'right' }, { is: 'carried', of: 'Foyer', minor: 30_00 }])
 })
 
-it('does not count what a gift card paid as money received', () => {
-  const totals = totalsOf(day({ taken: [taken('cash', 50_00), taken('gift', 44_00)] }))
-  expect(totals).toMatchObject({ allMinor: 50_00, giftMinor: 44_00 })
+it('does not count what a gift card paid or an agency refunded as money received', () => {
+  const totals = totalsOf(
+    day({ taken: [taken('cash', 50_00), taken('gift', 44_00), taken('agency', -18_00)] }),
+  )
+  expect(totals).toMatchObject({ allMinor: 50_00, giftMinor: 44_00, agencyMinor: -18_00 })
 })

@@ -6,7 +6,7 @@ import { type Day, totalsOf } from './figures'
 const text = dayPageText.totals
 
 export function Totals({ day }: { day: Day }) {
-  const { allMinor, cashMinor, cardMinor, giftMinor, differenceMinor } = totalsOf(day)
+  const { allMinor, cashMinor, cardMinor, giftMinor, agencyMinor, differenceMinor } = totalsOf(day)
   const tile = (name: string, minor: number) => ({ name, value: moneyText(minor, day.currency) })
   return (
     <>
@@ -19,6 +19,9 @@ export function Totals({ day }: { day: Day }) {
           { ...tile(text.difference, differenceMinor), isBad: differenceMinor !== 0 },
         ]}
       />
+      {agencyMinor !== 0 && (
+        <p className="text-ink-soft text-meta">{text.byAgencies(moneyText(0 - agencyMinor, day.currency))}</p>
+      )}
       {giftMinor !== 0 && (
         <p className="text-ink-soft text-meta">{text.byGiftCard(moneyText(giftMinor, day.currency))}</p>
       )}

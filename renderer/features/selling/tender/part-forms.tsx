@@ -36,6 +36,8 @@ export function GiftCode(props: {
       const unknown = text.noSuchGift(asked.length > 40 ? `${asked.slice(0, 40)}…` : asked)
       setProblem(mayBeLost ? `${unknown} ${text.giftMayBeLost}` : unknown)
     }
+    // The next code replaces one that was refused.
+    field.current?.select()
   })
   const look = (event: FormEvent) => {
     event.preventDefault()

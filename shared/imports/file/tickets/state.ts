@@ -48,16 +48,25 @@ export function stateIn(cell: string): State | undefined {
 const wayToPay =
   /^(cash|(credit|debit|gift)?card|che(ck|que)|bacs|(bank)?transfer|paypal|online|comp|free|bar|ec|karte|uberwiesen)/
 
-/** What the columns beside a row's state say of it: `Paid`, the way to pay, and a note where the file has no states. */
+/** Other states, such as `Confirmed`, say only that a booking stands. */
+const saysPaid = /paid|bezahlt|complete|collected|abgeholt|check|used|scanned/
+const notedDebt = /\b(unpaid|not (yet )?paid|to pay|will pay|pays? (on|at)|owes|unbezahlt|nicht bezahlt)\b/i
+
+/** What the columns beside a row's state say of it: `Paid`, the way to pay, and a note. */
 function saidBeside(row: Row<'tickets'>, meaning: (cell: string) => string): string[] {
   const [paid = '', by = '', note = ''] = [row.text('isPaid'), row.text('paidBy'), row.text('notes')]
-  const hasStates = row.has('status') || row.has('isCancelled')
+  const states = row.all('status')
+  const hasState = states.length > 0 || row.has('isCancelled')
+  const isOpen = !paid && !states.some(cell => stateIn(cell) !== 'paid' || saysPaid.test(joined(cell)))
   const flag = flagIn(paid) ?? (isDate(paid) || wayToPay.test(joined(paid)) ? 'yes' : undefined)
-  const [noted] = /^(cancel+ed|refunded|void|storniert)\b/i.exec(hasStates ? '' : note) ?? []
-  const isByInDoubt = !hasStates && !paid && /invoice|rechnung|account|door|abendkasse/i.test(by)
+  const [noted] =
+    /^(cancel+ed|refunded|void|storniert)\b/i.exec(hasState ? '' : note) ??
+    notedDebt.exec(isOpen && !row.has('paidSum') && !row.has('outstanding') ? note : '') ??
+    []
+  const isByInDoubt = /invoice|rechnung|account|door|abendkasse/i.test(by)
   return [
     flag === 'no' ? 'unpaid' : !flag && (stateIn(paid) ?? meaning(paid)),
-    !hasStates && !paid && (stateIn(by) ?? (isByInDoubt && meaning(by))),
+    isOpen && (stateIn(by) ?? (isByInDoubt && meaning(by))),
     noted && meaning(noted),
   ].flatMap(own => own || [])
 }

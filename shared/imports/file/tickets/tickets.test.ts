@@ -310,3 +310,18 @@ it('takes a total of the valid rows as right, and a performance’s column of da
     'open',
   ])
 })
+
+it.each([
+  ['Confirmed', 'Pay on collection', '', 'unpaid'],
+  ['', 'Unpaid', '', 'unpaid'],
+  ['Paid', 'Pay on collection', '', 'paid'],
+  ['Confirmed', 'Visa', '', 'paid'],
+  ['Active', '', 'will pay on the night', 'asked'],
+  ['Confirmed', 'Invoice', '', 'asked'],
+])('takes the state “%s” with the payment “%s” and the note “%s” for %s', (status, by, note, state) => {
+  const { entries, asked } = read([
+    'Order,Event,Seat,Price,Status,Payment method,Notes',
+    `1,Gala,F1,20,${status},${by},${note}`,
+  ])
+  expect(Object.keys(asked).some(key => key.startsWith('status')) ? 'asked' : entries[0]?.state).toBe(state)
+})

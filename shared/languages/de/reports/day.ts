@@ -138,6 +138,8 @@ export const dayPageText: Catalogue['dayPageText'] = {
     cash: 'Bar',
     cards: 'Kartenzahlungen',
     other: 'Sonstige',
+    byAgencies: sum =>
+      `Daneben haben Vorverkaufsstellen ${sum} erstattet. Die Schichten unten enthalten das.`,
     byGiftCard: sum =>
       `Daneben Geschenkkarten, abzüglich der Erstattungen darauf: ${sum}. Die Schichten unten enthalten das.`,
     difference: 'Kassendifferenz',

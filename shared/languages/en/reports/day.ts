@@ -142,6 +142,7 @@ export const dayPageText = {
     cash: 'Cash',
     cards: 'Cards',
     other: 'Transfers and other',
+    byAgencies: (sum: string) => `Beside this, agencies have refunded ${sum}. The shifts below include that.`,
     byGiftCard: (sum: string) =>
       `Beside this, gift cards less the refunds onto them: ${sum}. The shifts below include that.`,
     difference: 'Cash difference',

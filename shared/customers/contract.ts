@@ -5,13 +5,7 @@ import { mailAddress } from '../base/mail-address'
 import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { buyerName } from '../orders/find-orders'
-
-/** A phone number as people write it: at least four digits, with the usual separators. */
-export const phoneNumber = z
-  .string()
-  .trim()
-  .max(40)
-  .regex(/^[+(\s]*(?:\d[\s()./-]*){4,}$/)
+import { phoneNumber } from './phone-number'
 
 export const personName = z.string().trim().min(1).max(120)
 

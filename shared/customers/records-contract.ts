@@ -6,7 +6,8 @@ import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { buyerName } from '../orders/find-orders'
 import { order } from '../orders/order'
-import { personName, phoneNumber } from './contract'
+import { personName } from './contract'
+import { phoneNumber } from './phone-number'
 import { consent, consentSources, longestAddress, profile, purposes, retention } from './profile'
 
 const orNothing = <S extends z.ZodType>(field: S) => field.or(z.literal(''))

@@ -6,7 +6,8 @@ import { feedOf, reads, resume, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { buyerName } from '../orders/find-orders'
 import { goodsLine } from '../orders/order'
-import { basket, collector } from './contract'
+import { collector } from './collector'
+import { basket } from './contract'
 
 /** A one-line summary of the main part of a basket: how many of which tickets. */
 const placesOf = z.looseObject({

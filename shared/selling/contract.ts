@@ -5,11 +5,11 @@ import { amountMinor, currency, priceMinor } from '../base/money'
 import { wantedGoods } from '../codes/goods-contract'
 import { feedOf, reads, resume, writes, writesStep } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
-import { phoneNumber } from '../customers/contract'
 import { instant } from '../events/event'
 import { invoiceTo } from '../orders/invoices'
 import { order, ticketLine } from '../orders/order'
 import { approval } from '../users/approvals-contract'
+import { collector } from './collector'
 import { deal } from './deal'
 import { tender } from './tender'
 import { wantedBest } from './wanted-best'
@@ -97,13 +97,6 @@ const cannotPay = refusing(
   'ONE_CURRENCY',
   'LIMIT_EXCEEDED',
 )
-
-/** Who will collect an order. Without a name it is the buyer. */
-export const collector = z.strictObject({
-  customerName: z.string().trim().min(1).max(80).optional(),
-  customerPhone: phoneNumber.optional(),
-})
-export type Collector = z.infer<typeof collector>
 
 /** The input that turns a basket into an order. */
 const fromBasket = z.strictObject({

@@ -80,7 +80,7 @@ export const headingsOf = {
     capacity: /^(capacity|places|seats|kapazitat|platze)$/,
     price: /^((ticket|adult|full|standard)?prices?|adults?|full|standard|cost|preis|normalpreis|eintritt)$/,
     otherPrice:
-      /^(price|preis)?(child(ren)?|kids?|conc(ession)?s?|reduced|seniors?|students?|members?|under\d\ds?|kind(er)?|ermassigt(er)?)(price|preis)?$|^furtherprice./,
+      /^(price|preis)?(child(ren)?|kids?|conc(ession)?s?|reduced|oaps?|seniors?|students?|members?|under\d\ds?|kind(er)?|ermassigt(er)?)(price|preis)?$|^furtherprice./,
     currency: /^(currency|wahrung)$/,
     status: /^(status|state)$/,
   },
@@ -114,6 +114,7 @@ export const headingsOf = {
     outstanding:
       /^((amount|balance|total)?(outstanding|due|owed|owing|unpaid)|outstanding(amount|balance)|balance(left|remaining|topay)?|(left|still)?topay|offen(erbetrag)?|restbetrag)$/,
     discount: /^(discount(amount)?|rabatt)$/,
+    fee: /^((booking|transaction|service|handling|card)?(fees?|charges?)|(vorverkaufs|vvk)?gebuhr(en)?)$/,
     refunded: /^(refunded(amount)?|amountrefunded|erstattet)$/,
     currency: /^(currency|wahrung)$/,
     status: /^((order|ticket|attendee|payment|zahlungs?)?status|state)$/,
@@ -207,7 +208,7 @@ export const seatHeadings = /^(rows?|seats?(number)?|reihe|platz|sitz)$/
 
 /** A column with such a heading may say that its row no longer holds, or holds only in part. */
 export const tellingHeadings =
-  /^(in)?activ|enabled|disabled|cancel|void|blocked|refund|return|redeem|used|spent|^owe|owing|outstanding|balance|deposit|minimum|percustomer|perperson|donot|optout|unsubscribed|deceased|storn|gesperrt|erstatt|eingelost|anzahlung/
+  /^(in)?activ|enabled|disabled|cancel|void|blocked|refund|return|redeem|used|spent|^owe|owing|outstanding|balance|deposit|^uses|usage|minimum|percustomer|perperson|donot|optout|unsubscribed|deceased|storn|gesperrt|erstatt|eingelost|anzahlung/
 
 /** Of several columns for one of these fields, only the first that is filled is read. */
 export const singleFields: readonly Field[] = [

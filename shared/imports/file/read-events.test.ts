@@ -102,7 +102,7 @@ it('reads a further price that it has written, and takes a note for a no beside 
   expect(read(noted).entries).toMatchObject([{ consents: { newsletter: { isGiven: false } } }])
 })
 
-it.each(['TBC', 'TBA', 'POA', 'Pay what you can'])(
+it.each(['TBC', 'TBA', 'POA', 'Pay what you can', '€12-€18', 'from €10', 'Private hire'])(
   'makes a draft in the house’s currency of the price %s',
   price => {
     const { entries } = read(`Event,Date,Capacity,Price\nRevue,2027-06-01 19:30,80,${price}\n`)

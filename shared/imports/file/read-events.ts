@@ -60,7 +60,7 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
       const key = [folded(name), times.start, folded(location ?? '')].join()
       if (seen.has(key)) return void reading.ask('twice', shown)
       const currency = row.currency(row.text('price'))
-      const prices = pricesIn(row, currency)
+      const prices = pricesIn(row, currency, reading)
       const capacity = row.count('capacity') || undefined
       seen.add(key)
       const plan = planFor(reading, location, shown, capacity !== undefined)
@@ -155,8 +155,15 @@ function endIn(row: Row<'events'>): string | undefined {
   return day && time && !hasTime(day) ? `${day.replace(/[ T]00:00\S*$/, '')} ${time}` : (day ?? time)
 }
 
+/** Such as `£12-£18`, `from £10` or `Private hire`. */
+const severalPrices = /\d ?[-–/+] ?\D?\d|\p{L}{2}.* |\d.* \p{L}{2}/u
+
 /** `£10/£8` and `£10 (£8 conc)` are the full price and that of a concession. */
-function pricesIn(row: Row<'events'>, currency: string): Pick<Entry<'events'>, 'priceMinor' | 'otherPrices'> {
+function pricesIn(
+  row: Row<'events'>,
+  currency: string,
+  reading: Reading,
+): Pick<Entry<'events'>, 'priceMinor' | 'otherPrices'> {
   const minorOf = (cell: string) => minorIn(cell.trim(), currency)
   const [, full = '', reduced = ''] =
     /^([^/(]+)[/(] ?(?:conc\w*|erm\S*)?([^/()]+?)(?:conc\w*\.?|erm\S*?)?\)?$/i.exec(
@@ -169,6 +176,11 @@ function pricesIn(row: Row<'events'>, currency: string): Pick<Entry<'events'>, '
   )
     return {}
   const isPair = (minorOf(reduced) ?? Infinity) < (minorOf(full) ?? 0)
+  const cell = row.text('price') ?? ''
+  if (!isPair && minorOf(cell) === undefined && severalPrices.test(cell)) {
+    reading.ask('price-words', cell)
+    return {}
+  }
   const others = [...(isPair ? [{ heading: 'Concession', cell: reduced }] : []), ...row.headed('otherPrice')]
   const otherPrices = others.map(({ heading, cell }) => {
     const priceMinor = minorOf(cell)

@@ -34,6 +34,7 @@ export const answersTo = {
   past: ['bring', 'leave-out'],
   'on-sale': ['yes', 'draft'],
   drafts: ['draft'],
+  'price-words': ['draft'],
   status: ['paid', 'unpaid', 'cancelled'],
   unticked: ['unpaid', 'paid'],
   'part-paid': ['unpaid', 'paid'],

@@ -178,6 +178,10 @@ export const questions: Words['questions'] = {
     ask: n => `Mit Plätzen und Preis: ${shows(n)}. In den Verkauf geben?`,
     answers: { yes: 'Ja, sofort', draft: 'Nein, als Entwürfe' },
   },
+  'price-words': {
+    ask: n => `Vorstellungen, deren Preis mehr als ein Betrag ist: ${count(n)}.`,
+    answers: { draft: 'Sie kommen ohne Preise; tragen Sie diese unter Veranstaltungen ein' },
+  },
   drafts: {
     ask: n => `Entwürfe, oder ohne Preis oder Plätze: ${shows(n)}.`,
     answers: { draft: 'Sie sind Entwürfe; ergänzen Sie sie unter Veranstaltungen' },

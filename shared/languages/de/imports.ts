@@ -141,6 +141,7 @@ export const importsText: Catalogue['importsText'] = {
     people: 'Anzahl der Tickets zu einem Preis',
     quantity: 'Zahl der Tickets',
     total: 'Summe der Zeile',
+    fee: 'Gebühr, falls in der Summe der Zeile',
     refunded: 'Erstatteter Betrag',
     paidSum: 'Bezahlter Betrag',
     outstanding: 'Noch zu zahlen',

@@ -153,6 +153,10 @@ export const questions: Questions = {
     ask: n => `With places and a price: ${counted(n, 'performance')}. Put them on sale?`,
     answers: { yes: 'Yes, at once', draft: 'No, keep them as drafts' },
   },
+  'price-words': {
+    ask: n => `With more than a sum as their price: ${counted(n, 'performance')}.`,
+    answers: { draft: 'They come in without prices; give them those under Events' },
+  },
   drafts: {
     ask: n => `Drafts, or without a price or places: ${counted(n, 'performance')}.`,
     answers: { draft: 'They are drafts; finish them under Events' },

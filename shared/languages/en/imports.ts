@@ -148,6 +148,7 @@ export const importsText = {
     people: 'Number of tickets at one price',
     quantity: 'Number of tickets',
     total: 'Sum of the row',
+    fee: 'Fee, if the row’s sum has it',
     refunded: 'Refunded sum',
     paidSum: 'Sum paid',
     outstanding: 'Still to pay',

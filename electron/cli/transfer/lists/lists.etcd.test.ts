@@ -273,15 +273,20 @@ it('follows a later file that says no, blocks a card, corrects a time or cancels
 
 it('gives a draft its first prices, exports them all, and takes them back', async () => {
   const programme = (price: string) => [
-    'Show,Date,Capacity,Price,Child',
+    'Show,Date,Capacity,Price,Child,Kids',
     `Winter Play,2099-03-01 19:30,80,${price}`,
   ]
   const exported = async () => (await foyer.staff.imports.all({ kind: 'events' })).entries.at(-1)
   await imported('p.csv', programme('TBC,'))
-  expect(await imported('q.csv', programme('17,9'))).toMatchObject({ written: 1 })
-  await expect
-    .poll(exported)
-    .toMatchObject({ isOnSale: true, priceMinor: 17_00, otherPrices: [{ name: 'Child', priceMinor: 9_00 }] })
+  expect(await imported('q.csv', programme('17,9,5'))).toMatchObject({ written: 1 })
+  await expect.poll(exported).toMatchObject({
+    isOnSale: true,
+    priceMinor: 17_00,
+    otherPrices: [
+      { name: 'Child', priceMinor: 9_00 },
+      { name: 'Kids', priceMinor: 5_00 },
+    ],
+  })
   await takenBack('q.csv')
   await expect.poll(exported).toMatchObject({ isOnSale: false, priceMinor: undefined })
 })

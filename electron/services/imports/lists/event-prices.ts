@@ -6,7 +6,7 @@ import { keyspace, planKey } from '../../../keyspace'
 import type { ReplicaState } from '../../../replica'
 import { firstNames } from '../../settings'
 import { termsOf } from '../house/terms'
-import { priceTypeFor } from './price-types'
+import { listedPriceType, newPriceType } from './price-types'
 
 /* A file has the same prices for all places of a performance; the house has them by ticket type. */
 
@@ -60,11 +60,13 @@ export function placesOf(
       sells: { by: 'area' as const, areaId },
     })),
   ]
-  const all = [
-    { priceType, name: priceName, priceMinor },
-    ...others.map(own => ({ ...own, ...priceTypeFor(state, own.name) })),
-  ]
-  const prices = all.filter(own => all.find(first => first.priceType === own.priceType) === own)
+  const prices = [{ priceType, name: priceName, priceMinor }]
+  const isFree = (own: { priceType: string }) => prices.every(had => had.priceType !== own.priceType)
+  for (const other of others) {
+    // Two columns may mean one of the house's price types, such as `Concession` and `OAP`.
+    const named = [listedPriceType(state, other.name) ?? [], newPriceType(other.name)].flat().find(isFree)
+    if (named) prices.push({ ...other, ...named })
+  }
   return {
     areas,
     ticketTypes: sold.map((own, n) => ({

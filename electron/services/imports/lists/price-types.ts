@@ -20,6 +20,4 @@ export function listedPriceType(state: ReplicaState, said: string) {
   return priceType ? { priceType, name } : undefined
 }
 
-/** The same, or else a new one. */
-export const priceTypeFor = (state: ReplicaState, said: string) =>
-  listedPriceType(state, said) ?? { priceType: slugOf(said) || 'other', name: said }
+export const newPriceType = (said: string) => ({ priceType: slugOf(said) || 'other', name: said })

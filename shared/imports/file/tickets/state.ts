@@ -50,6 +50,8 @@ const wayToPay =
 
 /** Other states, such as `Confirmed`, say only that a booking stands. */
 const saysPaid = /paid|bezahlt|complete|collected|abgeholt|check|used|scanned/
+const wayInDoubt =
+  /invoice|rechnung|account|door|abendkasse|follow|night|collect|cobo|later|\b(due|owe[sd]|none|tb[ac])\b/i
 const notedDebt = /\b(unpaid|not (yet )?paid|to pay|will pay|pays? (on|at)|owes|unbezahlt|nicht bezahlt)\b/i
 
 /** What the columns beside a row's state say of it: `Paid`, the way to pay, and a note. */
@@ -63,7 +65,7 @@ function saidBeside(row: Row<'tickets'>, meaning: (cell: string) => string): str
     /^(cancel+ed|refunded|void|storniert)\b/i.exec(hasState ? '' : note) ??
     notedDebt.exec(isOpen && !row.has('paidSum') && !row.has('outstanding') ? note : '') ??
     []
-  const isByInDoubt = /invoice|rechnung|account|door|abendkasse/i.test(by)
+  const isByInDoubt = wayInDoubt.test(by)
   return [
     flag === 'no' ? 'unpaid' : !flag && (stateIn(paid) ?? meaning(paid)),
     isOpen && (stateIn(by) ?? (isByInDoubt && meaning(by))),

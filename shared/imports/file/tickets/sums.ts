@@ -1,5 +1,5 @@
 import { type Reading, Rejection } from '../reading'
-import type { Row } from '../row'
+import { minorIn, type Row } from '../row'
 import { seatsSaid } from './seats'
 
 type TicketRow = Row<'tickets'>
@@ -49,9 +49,13 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
       ['price', 'total', 'paidSum', 'outstanding', 'refunded'] as const
     ).map(field => row.minor(field, currency))
     const total = given ?? (paidSoFar === undefined ? undefined : paidSoFar + outstanding || undefined)
+    // A ticket is worth its price, so a fee on top stays out, as it does in a row of one ticket.
+    const overMinor = (total ?? 0) - (price ?? 0) * tickets
+    const feeMinor = price && overMinor > 0 && minorIn(row.text('fee') ?? '', currency)
+    const isFeeOnTop = feeMinor && [feeMinor, feeMinor * tickets].includes(overMinor)
     const paid =
       price === undefined || (tickets !== 1 && total !== undefined)
-        ? (total ?? 0)
+        ? (total ?? 0) - (isFeeOnTop ? overMinor : 0)
         : price * (tickets > 1 && price > 0 && !isForEach(row, tickets) ? 1 : tickets)
     const offMinor = paid === total && tickets !== 1 ? 0 : discountOf(row, currency, reading)
     return { minor: Math.max(0, paid - offMinor - refunded), currency }

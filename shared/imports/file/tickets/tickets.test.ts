@@ -318,10 +318,20 @@ it.each([
   ['Confirmed', 'Visa', '', 'paid'],
   ['Active', '', 'will pay on the night', 'asked'],
   ['Confirmed', 'Invoice', '', 'asked'],
+  ['Confirmed', 'Cheque to follow', '', 'asked'],
 ])('takes the state “%s” with the payment “%s” and the note “%s” for %s', (status, by, note, state) => {
   const { entries, asked } = read([
     'Order,Event,Seat,Price,Status,Payment method,Notes',
     `1,Gala,F1,20,${status},${by},${note}`,
   ])
   expect(Object.keys(asked).some(key => key.startsWith('status')) ? 'asked' : entries[0]?.state).toBe(state)
+})
+
+it('leaves a booking fee out of the tickets’ prices, however many a row has', () => {
+  const { entries } = read([
+    'Order,Event,Seats,Price,Booking fee,Total',
+    '1,Gala,F1-2,20,1.50,41.50',
+    '2,Gala,F3,20,1.50,21.50',
+  ])
+  expect(entries.flatMap(({ tickets }) => tickets.map(own => own.priceMinor))).toEqual([20_00, 20_00, 20_00])
 })

@@ -1,4 +1,4 @@
-import { phoneNumber } from '#shared/customers/contract'
+import { phoneNumber } from '#shared/customers/phone-number'
 import { TextField } from '../../../../ui/field'
 import { buyerText } from '../../../../ui/text'
 

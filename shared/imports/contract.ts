@@ -24,6 +24,7 @@ const fate = z.enum([
   'kept',
   'unpaid-here',
   'came-in',
+  'has-deposit',
   'beyond-quota',
   'void',
   'refused',

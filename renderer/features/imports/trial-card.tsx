@@ -47,6 +47,7 @@ const needsLook = (fate: Fate) =>
     'kept',
     'unpaid-here',
     'came-in',
+    'has-deposit',
     'beyond-quota',
     'replaces',
     'joins',

@@ -15,6 +15,9 @@ import { dated } from './tickets/performances'
 type Words = Catalogue['importsText']
 type Money = (minor: number, currency: string) => string
 
+const firstOf = (places: readonly string[]) =>
+  [...places.slice(0, 12), ...(places.length > 12 ? ['…'] : [])].join(', ')
+
 /** Each entry in one line, as it was understood. */
 export function linesOf(found: Entries, house: HouseTerms, words: Words, money: Money): string[] {
   const { timeZone, currency } = house
@@ -61,10 +64,13 @@ export function linesOf(found: Entries, house: HouseTerms, words: Words, money: 
           dated(performanceOf(own, house), timeZone),
           own.tickets.length > 1 && `${own.tickets.length} ×`,
           [...new Set(own.tickets.flatMap(({ priceName }) => priceName ?? []))].join(', '),
-          [...new Set(own.tickets.slice(0, 12).map((_, n) => placeText(own, n, house)))].join(', '),
+          firstOf([...new Set(own.tickets.map((_, n) => placeText(own, n, house)))]),
           money(own.tickets[0]?.priceMinor ?? 0, own.currency),
           own.tickets[0]?.code && shortened(own.tickets[0].code),
           own.state !== 'paid' && words.questions.status.answers[own.state],
+          own.state !== 'paid' && own.order.paidMinor
+            ? words.deposit(money(own.order.paidMinor, own.currency))
+            : undefined,
         ),
       )
     case 'gift-cards':

@@ -214,7 +214,7 @@ export function kindOf(table: Columns): Kind | 'plan' | undefined {
     (['event', 'start', 'email', 'lastName'] as const).some(own => sold.includes(own))
   const has = (...fields: Field<'tickets'>[]) => fields.some(own => sold.includes(own))
   const isBooked =
-    has('event') && has('name', 'lastName', 'email') && has('quantity', 'people', 'total', 'paidSum')
+    has('event', 'seat') && has('name', 'lastName', 'email') && has('quantity', 'people', 'total', 'paidSum')
   if (count(ticketHeadings) > 0 || isSold || isBooked) return 'tickets'
   return count(seatHeadings) > 1 || (count(seatHeadings) > 0 && !best) ? 'plan' : best?.kind
 }

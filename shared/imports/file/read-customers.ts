@@ -170,7 +170,9 @@ function consentsIn(row: CustomerRow, reading: Reading, name: string): Customer[
           ? reading.ask('subscribed', name) === 'yes' || undefined
           : answerTo(purpose)
     const source = (row.text(`${purpose}Source`) ?? reading.origin).slice(0, 40)
-    if (isGiven !== undefined) consents[purpose] = { isGiven, ...(at && { at }), source }
+    const isDateOfYes =
+      !isGiven && !leftAt && row.headed(`${purpose}At`).some(own => /opt.?in/i.test(own.heading))
+    if (isGiven !== undefined) consents[purpose] = { isGiven, ...(at && !isDateOfYes && { at }), source }
   }
   return Object.keys(consents).length > 0 ? consents : undefined
 }

@@ -160,7 +160,10 @@ export const questions: Words['questions'] = {
   },
   ended: {
     ask: n => `Abgelaufen: ${count(n)}.`,
-    answers: { 'leave-out': 'Weglassen', bring: 'Übernehmen, ohne Ablauf' },
+    answers: {
+      'leave-out': 'Sie sind nichts wert; eine Geschenkkarte steht als storniert in der Liste',
+      bring: 'Übernehmen, ohne Ablauf',
+    },
   },
   unusable: {
     ask: n => `Aufgebraucht, oder nur ein Test: ${count(n)}.`,
@@ -198,7 +201,7 @@ export const questions: Words['questions'] = {
     ask: n => `Abgesagt oder gesperrt: ${count(n)}.`,
     answers: {
       withdraw:
-        'Sie werden nicht übernommen. Was eine frühere Datei gebracht hat, wird zurückgezogen, wenn es hier nicht benutzt oder geändert wurde',
+        'Sie gelten hier nicht. Was eine frühere Datei gebracht hat, wird zurückgezogen, wenn es hier nicht benutzt oder geändert wurde',
     },
   },
   'early-time': {
@@ -224,7 +227,7 @@ export const questions: Words['questions'] = {
   },
   unpaid: {
     ask: n => `Nicht bezahlt: ${rows(n)}.`,
-    answers: { reservations: 'Sie werden bis zum Beginn reserviert' },
+    answers: { reservations: 'Sie werden bis zum Beginn reserviert, mit Anzahlung ohne Frist' },
   },
   'no-price': {
     ask: n => `Ohne Preis: ${rows(n)}.`,
@@ -295,7 +298,7 @@ export const rejected: Words['rejected'] = {
     `Er ist durch „${value}“ eingeschränkt, was ein Import nicht übernehmen kann. Legen Sie ihn von Hand an.`,
   sum: value =>
     value
-      ? `„${value}“ ist nicht als Betrag in dieser Währung zu lesen. Schreiben Sie ihn wie 12,50.`
+      ? `„${value}“ ist nicht als Betrag in dieser Währung zu lesen, wie etwa 12,50.`
       : 'Sie hat keinen Betrag.',
   number: value => `„${value}“ ist keine ganze Zahl.`,
   'yes-no': value => `„${value}“ ist weder ja noch nein.`,

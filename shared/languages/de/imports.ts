@@ -188,10 +188,12 @@ export const importsText: Catalogue['importsText'] = {
     same: 'Schon vorhanden',
     kept: 'Hier anders, und so belassen',
     'unpaid-here': 'In der Datei bezahlt, aber ihre Reservierung wurde hier geändert: Prüfen Sie die Zahlung',
+    'has-deposit':
+      'In der Datei storniert, aber mit Anzahlung: Geben Sie jede an der Kasse frei, dann ist die Anzahlung zurückzuzahlen. Hat das alte System sie erstattet, tragen Sie 0 als bezahlten Betrag ein',
     'came-in': 'In der Datei storniert, aber der Gast war schon da: Sie bleiben verkauft',
     'beyond-quota':
       'Neu, aber nicht im Kontingent der Agentur, oder erst nach dessen Rücknahme gemeldet: Sie belegen Plätze des Hauses',
-    void: 'Storniert oder vorbei, und nicht hier',
+    void: 'Storniert oder vorbei: Sie zählen nicht',
     refused: 'Hier ohne Platz',
   },
   lost: line => `    Nicht mehr gültig: ${line}`,
@@ -201,6 +203,7 @@ export const importsText: Catalogue['importsText'] = {
     `In einer früheren Liste verkauft, aber nicht in dieser endgültigen: ${counted(n, 'Ticket', 'Tickets')}`,
   unlistedNext:
     'Sie bleiben verkauft, und die Agentur schuldet sie. Hat sie storniert, ergänzen Sie die Tickets in der Datei mit dem Status „storniert“.',
+  deposit: sum => `Anzahlung des Auftrags ${sum}`,
   draft: 'Entwurf',
   besides: {
     'tickets kept':

@@ -135,7 +135,10 @@ export const questions: Questions = {
   },
   ended: {
     ask: n => `Past their end: ${count(n)}.`,
-    answers: { 'leave-out': 'Leave them out', bring: 'Bring them in, without an end' },
+    answers: {
+      'leave-out': 'They are worth nothing; a gift card is listed as cancelled',
+      bring: 'Bring them in, without an end',
+    },
   },
   unusable: {
     ask: n => `Used up, or only a test: ${count(n)}.`,
@@ -173,7 +176,7 @@ export const questions: Questions = {
     ask: n => `Cancelled or blocked: ${count(n)}.`,
     answers: {
       withdraw:
-        'They do not come in. Those that an earlier file brought are withdrawn, unless they were used or changed here',
+        'They cannot be used here. Those that an earlier file brought are withdrawn, unless they were used or changed here',
     },
   },
   'early-time': {
@@ -198,7 +201,7 @@ export const questions: Questions = {
   },
   unpaid: {
     ask: n => `Not paid: ${rows(n)}.`,
-    answers: { reservations: 'They are reservations, kept until the start' },
+    answers: { reservations: 'They are reservations: kept until the start, or for good with a deposit' },
   },
   'no-price': {
     ask: n => `Without a price: ${rows(n)}.`,
@@ -266,7 +269,7 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
   'no-balance': () => 'Its balance is empty. Type what is left on the card, also if that is 0.',
   'only-for': value => `It is limited by “${value}”, which an import cannot keep. Make it under Vouchers.`,
   sum: value =>
-    value ? `“${value}” cannot be read as a sum in this currency. Write it like 12.50.` : 'It has no sum.',
+    value ? `“${value}” cannot be read as a sum in this currency, such as 12.50.` : 'It has no sum.',
   number: value => `“${value}” is no whole number.`,
   'yes-no': value => `“${value}” is neither yes nor no.`,
   spoiled: value =>

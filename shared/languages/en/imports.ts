@@ -187,7 +187,7 @@ export const importsText = {
     joins:
       'New, in an order that keeps its tickets for a performance which this file lacks. If they have moved, change the answer below',
     'same-number':
-      'New, although somebody of another name has this number. If they are one, merge them afterwards',
+      'New, although a customer of another name has this customer number. If they are one, merge them afterwards',
     'shares-code':
       'New, but a gift card shares its code with a ticket or a voucher. During a sale, a scan means the gift card; otherwise it opens the ticket',
     replaces: 'Changed: their orders lose tickets that this file lacks',
@@ -195,10 +195,12 @@ export const importsText = {
     same: 'Here already',
     kept: 'Different here, and left as they are',
     'unpaid-here': 'Paid in the file, but their reservation was changed here: check the payment',
+    'has-deposit':
+      'Cancelled in the file, but they have a deposit: release each at the counter, and the deposit is due back. If the old system has paid it back, put 0 under the sum paid',
     'came-in': 'Cancelled in the file, but the guest has come in: they stay sold',
     'beyond-quota':
       'New, but not in the agency’s quota, or sold after it was taken back: they take places of the house',
-    void: 'Cancelled or over, and not here',
+    void: 'Cancelled or over: they count for nothing',
     refused: 'Without room here',
   } satisfies Record<Fate, string>,
   lost: (line: string) => `    No longer valid: ${line}`,
@@ -208,6 +210,7 @@ export const importsText = {
   unlisted: (n: number) => `Sold by an earlier list, but not in this final one: ${counted(n, 'ticket')}`,
   unlistedNext:
     'They stay sold, and the agency owes them. If it has cancelled them, add them to the file with the state “cancelled”.',
+  deposit: (sum: string) => `deposit of the order ${sum}`,
   draft: 'draft',
   /** What stands below the rows of a kind and a fate. */
   besides: {

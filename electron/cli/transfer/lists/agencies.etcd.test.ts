@@ -181,7 +181,7 @@ it('lets an agency refund its part of an exchanged ticket, and takes its list’
 
   await staff.orders.refund({ ...stepOn(await orderWith('A2')), places: place(1), amountMinor: 22_00, to })
   expect((await house.imported('m.csv', list('refunded'), '--agency', agency, '--trial')).said).toMatch(
-    /Cancelled or over, and not here: 2/,
+    /Cancelled or over: they count for nothing: 2/,
   )
   await agreesWithBookKeeper()
 })

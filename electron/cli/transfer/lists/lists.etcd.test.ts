@@ -290,3 +290,16 @@ it('gives a draft its first prices, exports them all, and takes them back', asyn
   await takenBack('q.csv')
   await expect.poll(exported).toMatchObject({ isOnSale: false, priceMinor: undefined })
 })
+
+it('keeps a note whose cell is empty later, and dates a no from its import if it has the date of the yes', async () => {
+  const list = (row: string) => [
+    'ID,Name,Tel,Mobile,Notes,Newsletter,Consent date',
+    `7,Hal Ince,030 555007,0171 555007,${row},2020-01-01`,
+  ]
+  await imported('a.csv', list('Hearing loop,Y'))
+  await imported('b.csv', list(',N'))
+  expect(await customers()).toMatchObject([
+    { notes: 'Hearing loop\n0171 555007', consents: { newsletter: { isGiven: false, isUndated: true } } },
+  ])
+  expect(await imported('b.csv', list(',N'))).toMatchObject({ written: 0 })
+})

@@ -88,7 +88,7 @@ export function reportOf({ understood, house, verdicts, importId, isTrial, ok, n
     written: isTrial ? 0 : writtenOf(fates),
     ...(isTrial && { wouldWrite: writtenOf(fates) }),
     rejected: rejected.length,
-    unchanged: countOf(fates, 'same', 'kept', 'unpaid-here', 'came-in', 'void'),
+    unchanged: countOf(fates, 'same', 'kept', 'unpaid-here', 'came-in', 'has-deposit', 'void'),
     totalMinor,
     proof,
     questions,

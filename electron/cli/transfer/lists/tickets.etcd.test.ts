@@ -347,6 +347,23 @@ it('brings what was paid of a reservation as its deposit, which is used or given
   const owed = async () => (await house.run('report', 'owed', '--until', '2099-01-01')).rows
   expect(await owed()).toContainEqual(expect.objectContaining({ account: 'deposits', amount: 70_00 }))
   await agreesWithBookKeeper()
+  const cancelled = (paid: number) =>
+    house.imported(
+      'e.csv',
+      [
+        'Order,Name,Event,Seats,Total,Amount paid,Status',
+        `G2,Hal Half,gala,"Row 1, seats 1-2",60,${paid},Cancelled`,
+      ],
+      '--trial',
+    )
+  expect(await cancelled(30)).toMatchObject({
+    wouldWrite: 0,
+    said: expect.stringContaining('have a deposit'),
+  })
+  expect(await cancelled(0)).toMatchObject({ wouldWrite: 1 })
+  const own = join(house.folder, 'own.csv')
+  await house.run('export', 'tickets', own)
+  expect((await house.run('import', own, '--trial')).said).toMatch(/deposit of the order €40\.00/)
 
   const shift = await openShift(staff, 1, 100_00)
   await staff.orders.collect({ ...stepOn(await orderWith('G1')), payments: cash(60_00) })
@@ -381,4 +398,18 @@ it('takes the money for a past performance that is still owed, and notes a refun
   const own = join(house.folder, 'own.csv')
   await house.run('export', 'tickets', own)
   expect((await house.run('import', own, '--trial')).said).toMatch(/Here already: 14/)
+})
+
+it('moves a whole party with its one barcode, and finds a buyer by the number beside a short name', async () => {
+  await house.imported('c.csv', ['Customer ID,Name,Phone', '108,Olive Pryce,030 555 108'])
+  const list = (event: string, name = 'Mrs Pryce') => [
+    'Order,Customer ID,Name,Event,Seats,Total,Barcode',
+    `B1,108,${name},${event},"Row 1, seats 1-3",54,PARTY1`,
+  ]
+  await house.imported('a.csv', list('play'))
+  expect((await house.foyer.staff.imports.all({ kind: 'customers' })).entries).toHaveLength(1)
+  await house.imported('b.csv', list('gala'))
+  expect((await orderWith('B1')).lines.map(line => line.eventId)).toEqual(['gala', 'gala', 'gala'])
+  const other = ['Order,Customer ID,Name,Event,Seats,Total', 'B2,108,Tom Reed,play,"Row 2, seat 1",18']
+  expect((await house.imported('d.csv', other, '--trial')).said).toMatch(/has this customer number/)
 })

@@ -36,6 +36,13 @@ const isAlike = (one: Customer, other: User) =>
   personKey(one.name) === personKey(other.name) ||
   areAlike(wordsOf(one.name), wordsOf(other.name))
 
+const titles = new Set(['mrs', 'miss', 'and', 'the', 'herr', 'frau', 'und'])
+const sharesWord = (one: Customer, other: User) =>
+  wordsOf(one.name).some(word => word.length > 2 && !titles.has(word) && wordsOf(other.name).includes(word))
+
+const withLines = (text = '', more: string) =>
+  [...new Set([text, more].flatMap(own => own.split('\n')))].filter(Boolean).join('\n').slice(0, 2_000)
+
 const answerOf = ({ isGiven, at, source, isUndated }: NonNullable<User['consents']>[string]) => ({
   isGiven,
   source,
@@ -88,7 +95,10 @@ export async function customerShelf(
     const isReached = ({ value }: Person) =>
       (email && value.email === email) || (phone && value.phone === phone)
     const found =
-      customers(under('#', oldId)).find(held => isAlike(entry, held.value) || isReached(held)) ??
+      // A list of tickets often has a short or an earlier name beside the number.
+      customers(under('#', oldId)).find(
+        held => isAlike(entry, held.value) || isReached(held) || (fillsOnly && sharesWord(entry, held.value)),
+      ) ??
       // An answer about the newsletter is about the address, whatever the name.
       atAddress.find(({ value }) => isAlike(entry, value) || consents?.newsletter) ??
       customers(under('+', phoneEnd(phone))).find(
@@ -107,7 +117,10 @@ export async function customerShelf(
   function consentsOf({ consents: answers = {} }: Customer, had: User | undefined): User['consents'] {
     const consents = { ...had?.consents }
     for (const purpose of purposes) {
-      const [answer, last] = [answers[purpose], consents[purpose]]
+      const [said, last] = [answers[purpose], consents[purpose]]
+      // A no that still has the date of the yes was given later.
+      const answer =
+        said && !said.isGiven && last?.isGiven && said.at === last.at ? { ...said, at: undefined } : said
       if (!answer || (!answer.at && answer.isGiven === last?.isGiven)) continue
       const dated = { ...answer, at: answer.at ?? instantOf(clock), ...(!answer.at && { isUndated: true }) }
       const isNews = answer.at !== last?.at || answer.isGiven !== last?.isGiven
@@ -207,7 +220,8 @@ export async function customerShelf(
         ...(said.email && isFree && !had.unconfirmed && (replaces || !had.email) && { email: said.email }),
         consents: consentsOf(entry, had),
       }
-      if (!isFree && !had.email && had.notes?.startsWith(said.email ?? '')) delete fields.notes
+      // Several columns share the notes, so a line that a file lacks may be an empty cell.
+      if (fields.notes) fields.notes = withLines(had.notes, fields.notes)
       const value = changed(had, fields, importId)
       if (value) {
         const [here, write] = [entryOf(had), saved(held, value, had.email)]

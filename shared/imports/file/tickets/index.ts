@@ -8,9 +8,9 @@ import { type Reading, Rejection } from '../reading'
 import type { Reader, Row } from '../row'
 import { orderFinder } from './orders'
 import { dated, type Meant, performanceFinder, performanceSaid } from './performances'
-import { type SeatSaid, seatOnPlan, seatsLike, seatsSaid, seatText } from './seats'
+import { type SeatSaid, seatsLike, seatsOnPlan, seatsSaid, seatText } from './seats'
 import { isPartRefunded, stateOf } from './state'
-import { sumFinder } from './sums'
+import { paidOf, sumFinder } from './sums'
 
 type Sold = Entry<'tickets'>
 type TicketRow = Row<'tickets'>
@@ -112,8 +112,9 @@ export const ticketReader: Reader<'tickets', Sold> = {
         .party()
         .filter(own => own.priceName && !/^(tickets?|seats?|karten?)$/i.test(own.priceName))
       const names = party.flatMap(own => Array<string>(Math.min(own.count, sale.tickets)).fill(own.priceName))
+      const found = isOnPlan ? seatsOnPlan(reading, meant.areas, seats) : []
       const tickets = sharesOf(sale.minor, Array(sale.tickets).fill(1)).map((priceMinor, n) => ({
-        ...(isOnPlan && seats[n] ? seatOnPlan(reading, meant.areas, seats[n]) : anywhere),
+        ...(found[n] ?? anywhere),
         code: codes[n],
         priceName: names[n],
         priceMinor,
@@ -126,15 +127,12 @@ export const ticketReader: Reader<'tickets', Sold> = {
         for (const ticket of tickets) ticket.code = undefined
       }
       seen.add(same)
+      const paidMinor = state === 'paid' ? undefined : paidOf(row, sale, isVoid)
+      if (paidMinor !== undefined) order.paidMinor = (order.paidMinor ?? 0) + paidMinor
       if (said === 'cancelled') reading.ask('cancelled', shown)
       else if (!isVoid) {
         if (isPartRefunded(row) && !row.text('refunded')) reading.ask('part-refunded', nameIn(row))
         if (state === 'unpaid' && !isOver) reading.ask('unpaid', shown)
-        const restMinor = row.minor('outstanding', sale.currency)
-        const paidMinor =
-          state === 'unpaid' && (row.minor('paidSum', sale.currency) ?? (restMinor && sale.minor - restMinor))
-        if (paidMinor && paidMinor > 0 && paidMinor < sale.minor)
-          order.paidMinor = (order.paidMinor ?? 0) + paidMinor
         if (codes.some(code => code.length < shortestScan)) reading.ask('short-codes', codes.join(', '))
         if (!row.text('price') && !row.text('total') && !row.text('paidSum')) reading.ask('no-price', shown)
         if (!order.at && !agency && !isOver && state === 'paid') reading.ask('undated', '')

@@ -138,7 +138,7 @@ export function seatsLike(house: HouseTerms, areas: readonly HouseArea[], { row,
 export const rowKey = ({ areaId }: HouseArea, { label }: HouseRow): string => `${areaId}/${labelKey(label)}`
 
 /** Finds a seat on a plan, and asks for the area or the row that it cannot find. @returns no seat if any free one will do */
-export function seatOnPlan(reading: Reading, all: readonly HouseArea[], said: SeatSaid): Partial<Seat> {
+function seatOnPlan(reading: Reading, all: readonly HouseArea[], said: SeatSaid): Partial<Seat> {
   const { house } = reading
   const seated = all.filter(({ sectionId }) => sectionId)
   for (const area of said.seatId ? seated : []) {
@@ -191,4 +191,24 @@ export function seatOnPlan(reading: Reading, all: readonly HouseArea[], said: Se
   const slot = row?.seats.find(({ label }) => labelKey(label) === labelKey(said.seat))?.slot
   if (!area || slot === undefined) throw new Rejection('no-seat', seatText(said))
   return { areaId: area.areaId, slot }
+}
+
+/** Tries every seat before it rejects the row, so that a question counts all that it concerns. */
+export function seatsOnPlan(
+  reading: Reading,
+  all: readonly HouseArea[],
+  seats: readonly SeatSaid[],
+): Partial<Seat>[] {
+  const found = seats.map(said => {
+    try {
+      return seatOnPlan(reading, all, said)
+    } catch (error) {
+      if (error instanceof Rejection) return error
+      throw error
+    }
+  })
+  return found.map(own => {
+    if (own instanceof Rejection) throw own
+    return own
+  })
 }

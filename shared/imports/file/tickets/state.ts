@@ -86,7 +86,10 @@ export function stateOf(row: Row<'tickets'>, reading: Reading): State {
     paid !== undefined &&
     paid < (total ?? (price ?? 0) - discountOf(row, row.currency(row.text('price')), reading)) &&
     !row.text('refunded')
-  if (said.includes('unpaid')) return paid && isShort ? reading.ask('part-paid', example) : 'unpaid'
+  if (said.includes('unpaid'))
+    return paid && isShort && reading.askAbout('part-paid', example, { isInDoubt: false }).answer === 'paid'
+      ? 'paid'
+      : 'unpaid'
   if (said.length === 0 && row.has('isPaid') && !row.text('isPaid') && (total ?? price) !== 0)
     return reading.ask('unticked', example)
   if (outstanding && paid === 0) return 'unpaid'

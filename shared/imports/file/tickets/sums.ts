@@ -61,3 +61,15 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
     return { minor: Math.max(0, paid - offMinor - refunded), currency }
   }
 }
+
+/** What a row that is not paid in full says was paid of it. A cancelled one says only that nothing is left of that. */
+export function paidOf(
+  row: TicketRow,
+  { minor, currency }: { minor: number; currency: string },
+  isCancelled: boolean,
+): number | undefined {
+  const [paid, rest] = [row.minor('paidSum', currency), row.minor('outstanding', currency)]
+  if (isCancelled) return paid === 0 || row.minor('refunded', currency) ? 0 : undefined
+  const part = paid ?? (rest && minor - rest)
+  return part !== undefined && part >= 0 && part < minor ? part : undefined
+}

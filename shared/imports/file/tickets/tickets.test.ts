@@ -1,6 +1,9 @@
+import { strToU8 } from 'fflate'
 import { expect, it } from 'vitest'
 import { read } from '../../../testing/ticket-sheets'
+import { kindOf } from '../columns'
 import type { Answers } from '../reading'
+import { openTable } from '../table'
 
 const withSeat = (cell: string, answers?: Answers) =>
   read(['Event,Date,Seat,Price', `Salt Road,27.03.2027 19:30,"${cell}",20`], answers)
@@ -227,10 +230,10 @@ it('guesses no seat, no weekday and no place for what may be an article, and goe
   expect([asked['no-seat:cushion'], entries[0]?.tickets[0]?.priceMinor]).toEqual(['open', 10_00])
 })
 
-it('asks about a part payment whatever the state says, and keeps its sum for the order’s note', () => {
+it('takes a part payment of a reservation for its deposit', () => {
   const lines = ['Order,Event,Price,Amount paid,Status', ...Array(2).fill('K1,Loud Night,20,5,Reserved')]
-  expect(read(lines).asked).toMatchObject({ 'part-paid': 'open' })
-  expect(read(lines, { 'part-paid': 'unpaid' }).entries[0]?.order.paidMinor).toBe(10_00)
+  expect(read(lines).asked).toMatchObject({ 'part-paid': 'unpaid' })
+  expect(read(lines).entries[0]?.order.paidMinor).toBe(10_00)
 })
 
 it('reads a booking sheet with a count for each price, days without a year, and a bare total', () => {
@@ -334,4 +337,10 @@ it('leaves a booking fee out of the tickets’ prices, however many a row has', 
     '2,Gala,F3,20,1.50,21.50',
   ])
   expect(entries.flatMap(({ tickets }) => tickets.map(own => own.priceMinor))).toEqual([20_00, 20_00, 20_00])
+})
+
+it('knows a door list for a list of tickets', () => {
+  expect(
+    kindOf(openTable(strToU8('Gala\nName,Phone,Seats,Adults,Total\nRita Ash,030 5551,F1-2,2,40\n'))),
+  ).toBe('tickets')
 })

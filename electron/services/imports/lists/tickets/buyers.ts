@@ -1,4 +1,5 @@
 import { personKey } from '#shared/customers/surname'
+import type { Fate } from '#shared/imports/contract'
 import type { Entry } from '#shared/imports/entries'
 import { customerShelf } from '../customers'
 import { isFromFiles, type Occasion, type Turn } from '../shelf'
@@ -13,14 +14,14 @@ export function openBuyers(occasion: Occasion) {
   const people = once(
     async () => new Map((await customers()).records.map(({ value }) => [value.username, value])),
   )
-  let last: { key: string; username: string | undefined } | undefined
+  let last: { key: string; username: string | undefined; fate: Fate | undefined } | undefined
 
   /** Finds or makes the buyer of a row's order. @returns the username */
   async function buyerOf({ order }: Sold, turn: Turn): Promise<string | undefined> {
     if (last?.key !== order.key) {
       const taken = order.buyer && (await (await customers()).take(order.buyer, turn))
       if (taken) await turn.writeFirst(taken)
-      last = { key: order.key, username: taken?.held?.value.username }
+      last = { key: order.key, username: taken?.held?.value.username, fate: taken?.fate }
     }
     return last.username
   }
@@ -28,6 +29,8 @@ export function openBuyers(occasion: Occasion) {
   return {
     customers,
     buyerOf,
+    /** Whether this row's buyer is new, although somebody of another name has their number. */
+    hasOthersNumber: ({ order }: Sold) => last?.key === order.key && last.fate === 'same-number',
     buyerNameOf: async (order: Known) =>
       order.buyerName ?? (order.buyer && (await people()).get(order.buyer)?.name),
     /** Gives an order that only files have made to the buyer whom this row names. @returns whether that is somebody else */

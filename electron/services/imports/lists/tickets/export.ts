@@ -1,6 +1,9 @@
 import type { Entry } from '#shared/imports/entries'
+import { depositedMinor } from '#shared/orders/deposits'
+import type { TicketLine } from '#shared/orders/order'
 import { isSamePlace, keptLines, nameOn, paidPricesMinor } from '#shared/orders/order-rules'
 import { hasValidTickets, stateOf } from '#shared/orders/order-states'
+import { sharesOf } from '#shared/seasons/shares'
 import { keyspace } from '../../../../keyspace'
 import { allOrders } from '../../../orders'
 import { type Parts, readAll } from '../shelf'
@@ -26,18 +29,29 @@ export async function allTickets({ connection }: Parts): Promise<Entry<'tickets'
         }
       : undefined
     const prices = paidPricesMinor(order)
-    for (const line of keptLines(order)) {
+    const lines = keptLines(order)
+    const priceOf = (line: TicketLine) => prices[order.lines.indexOf(line)] ?? 0
+    const depositMinor = hasValidTickets(order) ? 0 : depositedMinor(order)
+    const deposits = depositMinor > 0 ? sharesOf(depositMinor, lines.map(priceOf)) : []
+    for (const [n, line] of lines.entries()) {
       const { eventId, areaId, slot, issue = 1 } = line
       const old =
         issue === 1 ? elsewhere?.tickets.find(own => !own.isCancelled && isSamePlace(own, line)) : undefined
       entries.push({
-        order: { key: number, number, at: order.settledAt ?? order.startedAt, buyer, notes: order.note },
+        order: {
+          key: number,
+          number,
+          at: order.settledAt ?? order.startedAt,
+          buyer,
+          notes: order.note,
+          paidMinor: deposits[n],
+        },
         performance: eventId,
         state: hasValidTickets(order) ? 'paid' : 'unpaid',
         currency,
         priceName: (old?.priceName ?? line.priceName).slice(0, 80) || undefined,
         season: line.season?.name.slice(0, 70),
-        tickets: [{ areaId, slot, code: old?.code, priceMinor: prices[order.lines.indexOf(line)] ?? 0 }],
+        tickets: [{ areaId, slot, code: old?.code, priceMinor: priceOf(line) }],
       })
     }
   }

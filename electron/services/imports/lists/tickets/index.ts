@@ -23,7 +23,15 @@ import {
 import { openLists, openPackages } from './beside'
 import { openBuyers } from './buyers'
 import { allTickets } from './export'
-import { isImported, isStillThere, type Match, matchOf, wasRefunded } from './matching'
+import {
+  isImported,
+  isStillThere,
+  losesDeposit,
+  type Match,
+  matchOf,
+  wasRefunded,
+  withCompanions,
+} from './matching'
 import { once } from './once'
 import { idStart, noteOf, orderOf, shortHash, withStepsOf } from './order'
 import { type HeldOrder, type Known, openOrders, orderWrite } from './orders'
@@ -46,7 +54,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   const orders = await openOrders(parts)
   const places = openPlaces(parts)
   const isGiftCode = await codesInUse(connection, 'gift')
-  const { customers, buyerOf, buyerNameOf, passOn } = openBuyers(occasion)
+  const { customers, buyerOf, buyerNameOf, hasOthersNumber, passOn } = openBuyers(occasion)
   const events = once(() => eventShelf(occasion))
   const packages = once(() => openPackages(occasion))
   const lists = once(() => openLists(occasion))
@@ -90,7 +98,12 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     const { order, old } = match
     const name = await buyerNameOf(order)
     return {
-      order: { key: order.orderId, number: order.elsewhere.number, ...(name && { buyer: { name } }) },
+      order: {
+        key: order.orderId,
+        number: order.elsewhere.number,
+        paidMinor: order.depositMinor,
+        ...(name && { buyer: { name } }),
+      },
       performance: old.eventId,
       state:
         old.isCancelled || !isStillThere(match)
@@ -101,6 +114,13 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       currency: order.currency,
       tickets: [{ ...old, priceName: undefined }],
     }
+  }
+
+  /** Those of these tickets that are for the first one's performance, as one entry. */
+  async function entryOfAll(matches: readonly Match[]): Promise<Sold | undefined> {
+    const those = matches.filter(({ old }) => old.eventId === matches[0]?.old.eventId)
+    const entries = await Promise.all(those.map(entryOf))
+    return entries[0] && { ...entries[0], tickets: entries.flatMap(own => own.tickets) }
   }
 
   /** The order that a new ticket joins. */
@@ -117,7 +137,11 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       own.elsewhere.tickets.length < ticketsInOrder
     // Without a date, what the earlier system sold must count on no day that the house has sold on since.
     const undatedMs = agency ? clock.now() : Math.min(Date.parse(start), clock.now() - dayMs)
-    const at = order.at && Date.parse(order.at) <= clock.now() ? order.at : new Date(undatedMs).toISOString()
+    const saidMs = Date.parse(order.at ?? '')
+    // A day without a time stands for its noon, which may still be ahead.
+    const at = new Date(
+      saidMs < clock.now() + dayMs / 2 ? Math.min(saidMs, clock.now()) : undatedMs,
+    ).toISOString()
     return (
       family.find(fits) ??
       orders.list({
@@ -144,13 +168,14 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     drafts.add(orders.list(order))
   }
 
-  async function cancel(matches: readonly (Match | undefined)[]): Promise<Verdict> {
+  async function cancel(matches: readonly (Match | undefined)[], entry: Sold): Promise<Verdict> {
     const known = matches.filter(own => own !== undefined)
     const valid = known.filter(own => !own.old.isCancelled && !wasRefunded(own))
     if (valid.some(({ order }) => !order.isOpen)) return { fate: 'kept' }
     for (const { order, old } of valid)
       if ((await entered()).get(order.orderId)?.includes(`${old.eventId} ${placeId(old)}`))
         return { fate: 'came-in' }
+    if (entry.order.paidMinor !== 0 && losesDeposit(valid)) return { fate: 'has-deposit' }
     for (const { order, old } of valid) {
       const { placeLabel } = order.held?.value.lines.find(line => isSamePlace(line, old)) ?? {}
       replace(order, old, {
@@ -173,7 +198,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     await places.load(eventId)
     const { meant } = await familyOf(entry, eventId)
     const isCancelled = entry.state === 'cancelled'
-    const matches = entry.tickets.map(ticket => {
+    const named = entry.tickets.map(ticket => {
       const match = matchOf(meant, eventId, ticket, {
         isCancelled,
         mayHaveMoved: Boolean(entry.order.isWhole) && !isCancelled,
@@ -182,7 +207,10 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       if (match) matched.add(match.old)
       return match
     })
-    here = matches[0] && isImported(matches[0].order) ? await entryOf(matches[0]) : undefined
+    const matches = withCompanions(named, eventId, old => matched.has(old))
+    const known = matches.filter(own => own !== undefined)
+    for (const { old } of known) matched.add(old)
+    here = known[0] && isImported(known[0].order) ? await entryOfAll(known) : undefined
     if (isCancelled) {
       // A door must know a cancelled barcode, so that it can turn it away.
       for (const [n, { code = '', areaId = '-', slot = 0, priceMinor }] of entry.tickets.entries())
@@ -195,7 +223,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
             priceMinor,
             isCancelled,
           })
-      return cancel(matches)
+      return cancel(matches, entry)
     }
 
     const isPaid = entry.state === 'paid'
@@ -261,6 +289,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       return { fate: 'joins' }
     }
     if (entry.tickets.some(({ code }) => isGiftCode(code))) return { fate: 'shares-code' }
+    if (!entry.agency && hasOthersNumber(entry)) return { fate: 'same-number' }
     const { name } = entry.agency ?? {}
     return { fate: name && seated.some(place => !places.isInQuota(place, name)) ? 'beyond-quota' : 'new' }
   }
@@ -287,11 +316,9 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       ...(entry.order.hasAllDates ? onOtherDates(family, turn) : []),
     ]
     for (const { old } of rest) await places.load(old.eventId)
-    const lost = await Promise.all(
-      rest.filter(({ old }) => old.eventId === rest[0]?.old.eventId).map(entryOf),
-    )
-    if ((await cancel(rest)).fate !== 'changed') return false
-    here = lost[0] && { ...lost[0], tickets: lost.flatMap(own => own.tickets) }
+    const lost = await entryOfAll(rest)
+    if ((await cancel(rest, entry)).fate !== 'changed') return false
+    here = lost
     return true
   }
 
@@ -300,7 +327,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     if (entry.state !== 'unpaid' || entry.agency) return false
     const { paidMinor } = entry.order
     const order = (await familyOf(entry, '')).family.find(own => own.isOpen && !own.isPaid)
-    if (!order || paidMinor === undefined || order.depositMinor === paidMinor) return false
+    if (!order || paidMinor === undefined || (order.depositMinor ?? 0) === paidMinor) return false
     order.depositMinor = paidMinor
     drafts.add(order)
     return true

@@ -1,5 +1,6 @@
 import type { Entry } from '#shared/imports/entries'
 import type { OldTicket } from '#shared/orders/old-ticket'
+import { ticketsMinor } from '#shared/orders/order'
 import { isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { stateOf } from '#shared/orders/order-states'
 import type { Known } from './orders'
@@ -50,6 +51,21 @@ export function matchOf(
   )
 }
 
+/** Where a row's barcode has moved from another performance, its tickets without a barcode have moved along. */
+export function withCompanions(
+  matches: readonly (Match | undefined)[],
+  eventId: string,
+  isMatched: (old: OldTicket) => boolean,
+): (Match | undefined)[] {
+  const moved = matches.find(own => own && own.old.eventId !== eventId)
+  if (!moved) return [...matches]
+  const { order } = moved
+  const left = order.elsewhere.tickets
+    .filter(old => old.eventId === moved.old.eventId && !old.code && !old.isCancelled && !isMatched(old))
+    .map(old => ({ order, old }))
+  return matches.map(own => own ?? left.shift())
+}
+
 /** Any other order is the house's own, and its rows come from the house's export. */
 export const isImported = ({ isOpen, held }: Known) => isOpen || held !== undefined
 
@@ -69,3 +85,10 @@ export function wasRefunded(match: Match): boolean {
     order.refunds.some(({ lines }) => lines.some(line => isSamePlace(line, match.old)))
   )
 }
+
+/** Whether an order's deposit is more than its tickets cost without these. */
+export const losesDeposit = (matches: readonly Match[]): boolean =>
+  matches.some(({ order: { isPaid, depositMinor = 0, elsewhere } }) => {
+    const left = elsewhere.tickets.filter(own => !own.isCancelled && matches.every(({ old }) => old !== own))
+    return !isPaid && depositMinor > ticketsMinor(left)
+  })

@@ -100,6 +100,8 @@ const sold = z.strictObject({
   /** One of the house's, or one that the import makes. */
   performance: z.union([id, event]),
   state: z.enum(['paid', 'unpaid', 'cancelled']),
+  /** Only the house says so, of tickets whose guests have other places now. */
+  isExchanged: z.literal(true).optional(),
   currency,
   priceName: z.string().min(1).max(80).optional(),
   /** The name of the package that it is a season ticket of. */

@@ -43,3 +43,7 @@ export function ticketsWithCode<Ticket extends Pick<OldTicket, 'code'>>(
     {}
   return code ? tickets.filter(own => own.code === code) : []
 }
+
+/** How a due refund will go back. Undefined if nobody here knows how the money came. */
+export const dueWay = (order: Pick<Order, 'payments'>, { method }: Refund): PaymentMethod | undefined =>
+  method === 'cash' && wasPaidElsewhere(order) ? undefined : method

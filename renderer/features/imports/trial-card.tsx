@@ -37,6 +37,8 @@ const isPressing = ({ id }: Question) =>
     'short-cards',
     'sum-of',
     'no-balance',
+    'how-used',
+    'priced-comp',
     'as-above',
     'no-seat',
     'later-file',

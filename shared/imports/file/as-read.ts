@@ -67,6 +67,7 @@ export function linesOf(found: Entries, house: HouseTerms, words: Words, money: 
           firstOf([...new Set(own.tickets.map((_, n) => placeText(own, n, house)))]),
           money(own.tickets[0]?.priceMinor ?? 0, own.currency),
           own.tickets[0]?.code && shortened(own.tickets[0].code),
+          own.isExchanged && words.exchanged,
           own.state !== 'paid' && words.questions.status.answers[own.state],
           own.state !== 'paid' && own.order.paidMinor
             ? words.deposit(money(own.order.paidMinor, own.currency))

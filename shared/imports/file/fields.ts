@@ -101,7 +101,7 @@ export const headingsOf = {
     lastSeat: /^((last|to)seat|seatto|platzbis)$/,
     seatId: /^seat(id|guid)$/,
     priceName:
-      /^((ticket|price)(type|class|name|option|category)|ticket|type|category|product(name)?|variation|concession|orderitems|preis(art|gruppe)|ermassigung|kartenart|produkt)$/,
+      /^((ticket|price)(type|class|name|option|category)|ticket|type|category|product(name)?|variation|concession|(order)?items?(name|type)?|preis(art|gruppe)|ermassigung|kartenart|produkt)$/,
     people:
       /^(adults?|child(ren)?|kids|concessions?|concs?|seniors?|students?|comps?|erwachsene|kinder|ermassigte?)$/,
     quantity:

@@ -2,6 +2,7 @@ import { joined } from '../../base/folded'
 import { shortestScan } from '../../codes/shortest-scan'
 import type { Entry } from '../entries'
 import { lastDayOf } from './dates'
+import { balanceOf, partlyUsed, usedUp } from './gift-balance'
 import { printedCodes } from './printed-codes'
 import { type Reading, Rejection } from './reading'
 import { minorIn, type Reader, type Row } from './row'
@@ -10,8 +11,6 @@ type CodeRow = Row<'gift-cards'> | Row<'vouchers'>
 
 const withdrawn =
   /^(cancel+ed|void(ed)?|disabled|inactive|blocked|deleted|expired|lost|stolen|storniert|gesperrt|inaktiv|abgelaufen)$/
-const usedUp = /^((fully)?(used|redeemed|spent)(up)?|depleted|empty|eingelost|verbraucht)$/
-const partlyUsed = /^(part(ial)?(ly)?(used|redeemed|spent)|teil(weise)?eingelost)$/
 const valid = /^(active|valid|issued|enabled|open|unused|unredeemed|live|new|aktiv|gultig|offen)$/
 
 const stateOf = (row: CodeRow) => joined(row.text('status') ?? '')
@@ -68,25 +67,6 @@ function endOf(row: CodeRow): string | undefined {
   const cell = row.text('until')
   if (noEnd.test(joined(cell ?? ''))) return undefined
   return row.instant(lastDayOf(cell ?? '') ?? cell, '23:59')
-}
-
-/** Without a balance, it is the value less what was spent. */
-function balanceOf(row: Row<'gift-cards'>, currency: string, reading: Reading): number {
-  const [balance, minor] = [
-    row.minor('balance', currency),
-    row.text('balance') ? 0 : row.minor('value', currency),
-  ]
-  if (balance !== undefined) return balance
-  if (minor === undefined) throw new Rejection('sum')
-  if (row.has('balance') && !row.text('spent') && !usedUp.test(stateOf(row)) && stateOf(row) !== 'unused') {
-    const answer = reading.ask('no-balance', `${row.text('code')} ${row.text('value')}`)
-    if (answer === 'none') throw new Rejection('no-balance')
-    if (answer === 'empty') return 0
-  }
-  const spentMinor = minorIn(row.text('spent') ?? '', currency)
-  if (spentMinor) return Math.max(0, minor - spentMinor)
-  if (partlyUsed.test(stateOf(row))) throw new Rejection('no-balance')
-  return usedUp.test(stateOf(row)) || (spentMinor === undefined && row.isMarked('spent')) ? 0 : minor
 }
 
 export const giftCardReader: Reader<'gift-cards', Entry<'gift-cards'>> = {

@@ -21,6 +21,8 @@ export const answersTo = {
   'as-above': ['above', 'alone'],
   'no-year': ['next'],
   'no-balance': ['none', 'full', 'empty'],
+  'how-used': ['none', 'full', 'empty'],
+  'priced-comp': ['free', 'paid'],
   consent: ['none', 'yes', 'no'],
   'noted-no': ['no', 'note'],
   'noted-of-other': ['note', 'no'],
@@ -123,6 +125,7 @@ export type RejectionReason =
   | 'run'
   | 'time-order'
   | 'no-balance'
+  | 'left'
   | 'only-for'
   | 'sum'
   | 'number'

@@ -263,3 +263,20 @@ it('lets the manager say what an empty balance means', () => {
   expect(read(file, { 'no-balance': 'full' }).entries).toMatchObject([{ balanceMinor: 25_00 }])
   expect(read(file, { 'no-balance': 'empty' }).entries).toMatchObject([{ balanceMinor: 0 }])
 })
+
+it.each([
+  ['Unused', '', 40_00],
+  ['not yet', '', 40_00],
+  ['No', 'Birthday', 40_00],
+  ['Yes', '', 0],
+  ['14/12/2026', '', 0],
+  ['15', '', 25_00],
+  ['half', '', 'left'],
+  ['€20 on 3/12', '', 'left'],
+  ['', '€10 left', 'left'],
+  ['', 'Redeemed in full', 'left'],
+])('reads a gift card of 40 with “%s” as used and the note “%s”: %s', (used, note, left) => {
+  const { entries, reasons } = read(`Gift card,Value,Used?,Notes\nG1,40,${used},${note}\n`)
+  if (left === 'left') expect(reasons).toEqual(['2 left'])
+  else expect(entries).toMatchObject([{ balanceMinor: left }])
+})

@@ -79,6 +79,19 @@ export const questions: Words['questions'] = {
       `Mit Wert, aber leerem Guthaben: ${counted(n, 'Geschenkkarte', 'Geschenkkarten')}. Was ist noch darauf?`,
     answers: { none: 'Nicht gewählt: Sie werden nicht übernommen', full: 'Der ganze Wert', empty: 'Nichts' },
   },
+  'how-used': {
+    ask: (n, about) =>
+      `Bei ${counted(n, 'Geschenkkarte', 'Geschenkkarten')} steht „${about}“. Was ist dort übrig?`,
+    answers: {
+      none: 'Ein anderer Betrag: Tragen Sie ihn in die Datei ein',
+      full: 'Der ganze Wert',
+      empty: 'Nichts',
+    },
+  },
+  'priced-comp': {
+    ask: n => `Freikarten, aber mit einem Preis: ${rows(n)}. Was hat der Gast bezahlt?`,
+    answers: { free: 'Nichts', paid: 'Diesen Preis' },
+  },
   consent: {
     ask: n => `Weder Ja noch Nein: ${counted(n, 'Einwilligung', 'Einwilligungen')}.`,
     answers: { none: 'Keine Antwort vermerken', yes: 'Sie gelten als Ja', no: 'Sie gelten als Nein' },
@@ -294,6 +307,8 @@ export const rejected: Words['rejected'] = {
   'time-order': value => `„${value}“ liegt auf der falschen Seite des Beginns.`,
   'no-balance': () =>
     'Das Guthaben ist leer. Tragen Sie ein, was auf der Karte übrig ist, auch wenn das 0 ist.',
+  left: value =>
+    `„${value}“ sagt nicht, was auf der Karte übrig ist. Geben Sie der Datei eine Spalte „Guthaben“.`,
   'only-for': value =>
     `Er ist durch „${value}“ eingeschränkt, was ein Import nicht übernehmen kann. Legen Sie ihn von Hand an.`,
   sum: value =>
@@ -311,7 +326,8 @@ export const rejected: Words['rejected'] = {
   'no-seat': value => `Der Plan hat keinen Platz „${value}“, oder mehrere.`,
   counts: value =>
     `Ihre Plätze oder Strichcodes passen nicht zu ${value} Tickets. Jedes braucht eigene, und eine Zeile fasst bis zu 2.000.`,
-  'seat-taken': (seat, buyer, other) => `${seat}: bestimmt für ${buyer}, aber belegt von ${other}.`,
+  'seat-taken': (seat, buyer, other) =>
+    `${seat}: bestimmt für ${buyer}, aber belegt von ${other}. Soll der Gast woanders sitzen, tragen Sie einen freien Platz in die Zeile ein.`,
   'code-taken': (code, buyer, other) =>
     `Der Strichcode „${code}“ von ${buyer} steht auch auf einem Ticket von ${other}.`,
   full: (place, buyer) => `${place}: Für ${buyer} ist kein Platz frei.`,

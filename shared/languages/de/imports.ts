@@ -204,6 +204,7 @@ export const importsText: Catalogue['importsText'] = {
   unlistedNext:
     'Sie bleiben verkauft, und die Agentur schuldet sie. Hat sie storniert, ergänzen Sie die Tickets in der Datei mit dem Status „storniert“.',
   deposit: sum => `Anzahlung des Auftrags ${sum}`,
+  exchanged: 'gegen andere Plätze umgetauscht',
   draft: 'Entwurf',
   besides: {
     'tickets kept':

@@ -68,6 +68,14 @@ export const questions: Questions = {
     ask: n => `With a value, but an empty balance: ${counted(n, 'gift card')}. What is left on them?`,
     answers: { none: 'Not chosen: they cannot come in', full: 'Their whole value', empty: 'Nothing' },
   },
+  'how-used': {
+    ask: (n, about) => `“${about}” stands beside ${counted(n, 'gift card')}. What is left there?`,
+    answers: { none: 'Another sum: type it into the file', full: 'The whole value', empty: 'Nothing' },
+  },
+  'priced-comp': {
+    ask: n => `Complimentary, but with a price: ${rows(n)}. What has the guest paid?`,
+    answers: { free: 'Nothing', paid: 'That price' },
+  },
   consent: {
     ask: n => `Neither yes nor no: ${counted(n, 'consent')}.`,
     answers: { none: 'Record no answer', yes: 'They are a yes', no: 'They are a no' },
@@ -267,6 +275,7 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
   weekday: value => `In “${value}”, the weekday does not fit the date.`,
   'time-order': value => `“${value}” lies on the wrong side of the start.`,
   'no-balance': () => 'Its balance is empty. Type what is left on the card, also if that is 0.',
+  left: value => `“${value}” does not say what is left on the card. Give the file a column “Balance”.`,
   'only-for': value => `It is limited by “${value}”, which an import cannot keep. Make it under Vouchers.`,
   sum: value =>
     value ? `“${value}” cannot be read as a sum in this currency, such as 12.50.` : 'It has no sum.',
@@ -281,7 +290,8 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
   'no-seat': value => `The plan has no seat “${value}”, or more than one.`,
   counts: value =>
     `Its seats or barcodes do not fit its ${value} tickets. Each ticket needs its own, and a row takes up to 2,000.`,
-  'seat-taken': (seat, buyer, other) => `${seat}: wanted for ${buyer}, but taken by ${other}.`,
+  'seat-taken': (seat, buyer, other) =>
+    `${seat}: wanted for ${buyer}, but taken by ${other}. To seat that guest elsewhere, type a free seat into the row.`,
   'code-taken': (code, buyer, other) => `The barcode “${code}” of ${buyer} is also on a ticket of ${other}.`,
   full: (place, buyer) => `${place}: no place is free for ${buyer}.`,
   'no-places': place =>

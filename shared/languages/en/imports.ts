@@ -211,6 +211,7 @@ export const importsText = {
   unlistedNext:
     'They stay sold, and the agency owes them. If it has cancelled them, add them to the file with the state “cancelled”.',
   deposit: (sum: string) => `deposit of the order ${sum}`,
+  exchanged: 'exchanged for other places',
   draft: 'draft',
   /** What stands below the rows of a kind and a fate. */
   besides: {

@@ -1,3 +1,4 @@
+import { dueWay } from '#shared/orders/elsewhere'
 import type { Order, Refund } from '#shared/orders/order'
 import { sum } from '#shared/orders/worth'
 import { movedMinor } from '#shared/selling/cash'
@@ -5,18 +6,21 @@ import { drivesCards } from '../../../stores/card-terminal'
 import { ordersText } from '../../../ui/text/later'
 
 /** What has become of the money that a step gave back, or what the cashier must do for it. All cash is one sum. */
-export function moneyBackOf({ refunds, currency, blank, status }: Order, operationId: string): string[] {
+export function moneyBackOf(order: Order, operationId: string): string[] {
+  const { refunds, currency, blank, status } = order
   if (blank !== undefined && status === 'void') return [ordersText.voidOfBlank]
   const parts = refunds.filter(own => own.operationId === operationId && own.amountMinor > 0)
   const cash = parts.filter(({ method, status }) => method === 'cash' && status !== 'due')
   return [
     ...(cash.length > 0 ? [ordersText.handOut(sum(cash.map(movedMinor)), currency)] : []),
-    ...parts.filter(own => !cash.includes(own)).map(own => sentenceOf(own, currency)),
+    ...parts.filter(own => !cash.includes(own)).map(own => sentenceOf(own, order)),
   ]
 }
 
-function sentenceOf(refund: Refund, currency: string): string {
-  const { method, status, amountMinor, reference } = refund
+function sentenceOf(refund: Refund, order: Order): string {
+  const [{ method, status, amountMinor, reference }, { currency }] = [refund, order]
+  if (status === 'due' && !dueWay(order, refund))
+    return `${ordersText.isDueBack(amountMinor, currency, undefined)}. ${ordersText.chooseWayBack}`
   if (status === 'due')
     return `${ordersText.isDueBack(amountMinor, currency, method)}. ${method === 'card' || refund.postponedEventId ? '' : ordersText.notPaidYet}`.trim()
   if (method === 'card' && !status && !reference)

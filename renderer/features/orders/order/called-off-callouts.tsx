@@ -1,5 +1,6 @@
 import { Link } from 'wouter'
 import { unplaced } from '#shared/cancelling/called-off'
+import { dueWay } from '#shared/orders/elsewhere'
 import type { OrderView } from '#shared/orders/find-orders'
 import { keptLines } from '#shared/orders/order-rules'
 import { useEvents } from '../../../stores/events'
@@ -45,13 +46,11 @@ export function CalledOffCallouts({ view: { order, losses, postponed } }: { view
           ) : (
             order.refunds
               .filter(own => own.operationId === lostIn && own.amountMinor > 0)
-              .map(({ refundId, status, amountMinor, method }) => (
-                <p key={refundId} className="text-ink text-title">
-                  {(status === 'due' ? ordersText.isDueBack : ordersText.did.refund)(
-                    amountMinor,
-                    order.currency,
-                    method,
-                  )}
+              .map(own => (
+                <p key={own.refundId} className="text-ink text-title">
+                  {own.status === 'due'
+                    ? ordersText.isDueBack(own.amountMinor, order.currency, dueWay(order, own))
+                    : ordersText.did.refund(own.amountMinor, order.currency, own.method)}
                 </p>
               ))
           )}

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { leftAsDonationMinor } from '#shared/codes/goods'
 import { restMinor } from '#shared/orders/deposits'
+import { dueWay } from '#shared/orders/elsewhere'
 import { feesByName } from '#shared/orders/fees'
 import { type Order, type Payment, type Refund, ticketsMinor } from '#shared/orders/order'
 import {
@@ -120,23 +121,22 @@ function PaymentRow({ payment, currency }: { payment: Payment; currency: string 
   )
 }
 
-function RefundRow({
-  refund,
-  order: { currency, blank, status: orderStatus },
-}: {
-  refund: Refund
-  order: Order
-}) {
+function RefundRow({ refund, order }: { refund: Refund; order: Order }) {
+  const { currency, blank, status: orderStatus } = order
   // The void of a blank only corrects its typing.
   const done = blank !== undefined && orderStatus === 'void' ? ordersText.unbooked : ordersText.givenBack
   const { method, status, amountMinor, reference, receipt, reason } = refund
+  const way = status === 'due' ? dueWay(order, refund) : method
   const parts = [reference, receipt, status === 'due' && ordersText.refundDue, reason]
   return (
     <Row
       name={
         method === 'donation'
           ? `${ordersText.leftAsDonation}: ${formatMoney(amountMinor, currency)}`
-          : `${status === 'due' ? ordersText.dueBackSum : done}, ${commonText.inSentence(ordersText.methods[method])}`
+          : [
+              status === 'due' ? ordersText.dueBackSum : done,
+              ...(way ? [commonText.inSentence(ordersText.methods[way])] : []),
+            ].join(', ')
       }
       detail={<Details at={refund.at} parts={parts} />}
       {...(method !== 'donation' && { minor: -amountMinor })}

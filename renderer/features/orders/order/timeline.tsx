@@ -1,5 +1,5 @@
 import { detailOf, orderActionNames } from '#shared/contract/actions'
-import { tillElsewhere } from '#shared/orders/elsewhere'
+import { dueWay, tillElsewhere } from '#shared/orders/elsewhere'
 import type { OrderView } from '#shared/orders/find-orders'
 import { isSomething } from '#shared/orders/order-rules'
 import { useTimeZone } from '../../../stores/terminal'
@@ -116,10 +116,12 @@ function detailsOf(
       .map(({ amountMinor, method }) => detail.money(amountMinor, currency, method)),
     ...refunds
       .filter(({ amountMinor }) => amountMinor > 0)
-      .map(({ amountMinor, method, status, dueSince }) =>
-        dueSince
-          ? formatMoney(amountMinor, currency)
-          : (status === 'due' ? ordersText.isDueBack : detail.money)(amountMinor, currency, method),
+      .map(own =>
+        own.dueSince
+          ? formatMoney(own.amountMinor, currency)
+          : own.status === 'due'
+            ? ordersText.isDueBack(own.amountMinor, currency, dueWay(order, own))
+            : detail.money(own.amountMinor, currency, own.method),
       ),
     ...paidBack.map(({ amountMinor, method }) => detail.money(amountMinor, currency, method)),
     paidBack.length === 0 && paidBackMinor !== undefined && formatMoney(paidBackMinor, currency),

@@ -1,4 +1,5 @@
 import { detailOf, isAction, orderActionNames } from '#shared/contract/actions'
+import { isElsewhere } from '#shared/orders/elsewhere'
 import type { OrderView } from '#shared/orders/find-orders'
 import {
   type MovedSeat,
@@ -73,7 +74,7 @@ function beginningOf(order: Order): Happening {
     payments:
       (what === 'sold' || what === 'begun') && cancelled.length === 0
         ? payments.filter(isOf(orderId)).map(asFirstBooked)
-        : [],
+        : payments.filter(own => own.isDeposit && isElsewhere(own)),
     // The order no longer says how many tickets a changed reservation began with.
     tickets:
       (!wasChanged &&

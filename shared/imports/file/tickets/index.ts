@@ -9,14 +9,14 @@ import type { Reader, Row } from '../row'
 import { orderFinder } from './orders'
 import { dated, type Meant, performanceFinder, performanceSaid } from './performances'
 import { type SeatSaid, seatsLike, seatsOnPlan, seatsSaid, seatText } from './seats'
-import { isPartRefunded, stateOf } from './state'
+import { isComp, isPartRefunded, stateOf } from './state'
 import { paidOf, sumFinder } from './sums'
 
 type Sold = Entry<'tickets'>
 type TicketRow = Row<'tickets'>
 
 const articles =
-  /\b(program(me|mheft)?s?|merch\w*|shirt|parking|drinks?|donation|spende|fees?|gebuhr|shipping|postage|versand|levy|ice cream|wine|prosecco|membership|gift (card|voucher)|insurance)\b/
+  /\b(program(me|mheft)?s?|merch\w*|shirt|parking|drinks?|donation|spende|fees?|gebuhr|shipping|postage|versand|levy|ice cream|wine|prosecco|membership|gift (card|voucher)|insurance|protection|cloakroom|garderobe|delivery|commission|raffle|supper|meal)\b/
 
 const codesIn = (cell: string) => cell.split(/[,;|]\s*|\n/).filter(Boolean)
 
@@ -56,6 +56,13 @@ export const ticketReader: Reader<'tickets', Sold> = {
       const codes = codesFor(row.all('barcode')[0] ?? '', row.tickets() ?? seats.length).map(asPrinted)
       if (!row.tickets()) sale.tickets = Math.max(seats.length, codes.length, 1)
       Object.assign(sale, sumOf(row, sale.tickets, meant.currency))
+      if (
+        sale.minor > 0 &&
+        said === 'paid' &&
+        isComp(row) &&
+        reading.ask('priced-comp', nameIn(row)) === 'free'
+      )
+        sale.minor = 0
       const hasOneCode = codes.length === 1 && sale.tickets > 1
       if (hasOneCode) reading.ask('one-code', codes[0] ?? '')
       if (

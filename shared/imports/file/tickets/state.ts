@@ -19,11 +19,16 @@ const words: [State, RegExp][] = [
   ],
   [
     'paid',
-    /paid|sold|^active$|acquired|attending|check(ed)?in|complete|valid|confirmed|issued|^(used|collected|printed|scanned|noshow|comp|abgeholt)$|^ok$|bezahlt|verkauft|gultig/,
+    /paid|sold|^active$|acquired|attending|check(ed)?in|complete|valid|confirmed|issued|^(used|collected|printed|scanned|noshow|comp(limentary)?|abgeholt)$|^ok$|bezahlt|verkauft|gultig/,
   ],
 ]
 
 const partRefunded = /^(part(ial)?(ly)?refund(ed)?|teil(weise)?erstattet)/
+
+export const isComp = (row: Row<'tickets'>): boolean =>
+  [...row.all('status'), ...row.all('paidBy'), ...row.all('isPaid')].some(cell =>
+    /^(comp(limentary)?|free|foc|freikarte)$/.test(joined(cell)),
+  )
 
 export const isPartRefunded = (row: Row<'tickets'>): boolean =>
   row.all('status').some(cell => partRefunded.test(joined(cell)))
@@ -50,12 +55,17 @@ const wayToPay =
 
 /** Other states, such as `Confirmed`, say only that a booking stands. */
 const saysPaid = /paid|bezahlt|complete|collected|abgeholt|check|used|scanned/
+/** Any other way to pay is shown to the manager. */
+const plainWay =
+  /^(cash|(credit|debit|gift|bank)?(card|voucher)|visa(debit)?|mastercard|maestro|amex|che(ck|que)|bacs|(bank)?transfer|paypal|stripe|sumup|online|web|comp(limentary)?|free|bar|ec(karte)?|karte|uberweisung|uberwiesen)\d*$/
 const wayInDoubt =
   /invoice|rechnung|account|door|abendkasse|follow|night|collect|cobo|later|\b(due|owe[sd]|none|tb[ac])\b/i
 const notedDebt = /\b(unpaid|not (yet )?paid|to pay|will pay|pays? (on|at)|owes|unbezahlt|nicht bezahlt)\b/i
 
 /** What the columns beside a row's state say of it: `Paid`, the way to pay, and a note. */
-function saidBeside(row: Row<'tickets'>, meaning: (cell: string) => string): string[] {
+function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
+  const meaning = (about: string, isInDoubt = true) =>
+    reading.askAbout('status', '', { about, isInDoubt }).answer
   const [paid = '', by = '', note = ''] = [row.text('isPaid'), row.text('paidBy'), row.text('notes')]
   const states = row.all('status')
   const hasState = states.length > 0 || row.has('isCancelled')
@@ -68,7 +78,9 @@ function saidBeside(row: Row<'tickets'>, meaning: (cell: string) => string): str
   const isByInDoubt = wayInDoubt.test(by)
   return [
     flag === 'no' ? 'unpaid' : !flag && (stateIn(paid) ?? meaning(paid)),
-    isOpen && (stateIn(by) ?? (isByInDoubt && meaning(by))),
+    isOpen &&
+      by &&
+      (stateIn(by) ?? ((isByInDoubt || !plainWay.test(joined(by))) && meaning(by, isByInDoubt))),
     noted && meaning(noted),
   ].flatMap(own => own || [])
 }
@@ -76,7 +88,7 @@ function saidBeside(row: Row<'tickets'>, meaning: (cell: string) => string): str
 /** Whether a row's tickets are paid. Of several columns, the one that says the least counts. */
 export function stateOf(row: Row<'tickets'>, reading: Reading): State {
   const meaning = (about: string) => reading.askAbout('status', '', { about }).answer
-  const said = [...row.all('status').map(cell => stateIn(cell) ?? meaning(cell)), ...saidBeside(row, meaning)]
+  const said = [...row.all('status').map(cell => stateIn(cell) ?? meaning(cell)), ...saidBeside(row, reading)]
   if (said.includes('cancelled') || row.isMarked('isCancelled')) return 'cancelled'
   const [price, total, paid, outstanding] = (['price', 'total', 'paidSum', 'outstanding'] as const).map(
     field => minorIn(row.text(field) ?? '', row.currency(row.text(field))),

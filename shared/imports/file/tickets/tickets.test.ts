@@ -321,6 +321,7 @@ it.each([
   ['Confirmed', 'Visa', '', 'paid'],
   ['Active', '', 'will pay on the night', 'asked'],
   ['Confirmed', 'Invoice', '', 'asked'],
+  ['', 'Promised by Pat', '', 'asked'],
   ['Confirmed', 'Cheque to follow', '', 'asked'],
 ])('takes the state “%s” with the payment “%s” and the note “%s” for %s', (status, by, note, state) => {
   const { entries, asked } = read([
@@ -343,4 +344,14 @@ it('knows a door list for a list of tickets', () => {
   expect(
     kindOf(openTable(strToU8('Gala\nName,Phone,Seats,Adults,Total\nRita Ash,030 5551,F1-2,2,40\n'))),
   ).toBe('tickets')
+})
+
+it('takes a comp with a face value for free, and a fee under “Item” for no ticket', () => {
+  const { entries } = read([
+    'Order,Event,Item,Price,Payment',
+    '1,Loud Night,Adult,16,Comp',
+    '2,Loud Night,Adult,16,Visa',
+    '2,Loud Night,Cloakroom,2,Visa',
+  ])
+  expect(entries.map(({ tickets }) => tickets[0]?.priceMinor)).toEqual([0, 16_00])
 })

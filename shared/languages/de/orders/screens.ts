@@ -96,7 +96,9 @@ export const ordersText: Catalogue['ordersText'] = {
   scanned: 'Liegt vor',
   goOn: 'Weiter',
   returnedAndDue: 'Zurückgenommen: zu erstatten',
-  isDueBack: (minor, currency, method) => `${formatMoney(minor, currency)} ${inMethod[method]} zu erstatten`,
+  isDueBack: (minor, currency, method) =>
+    `${formatMoney(minor, currency)}${method ? ` ${inMethod[method]}` : ''} zu erstatten`,
+  chooseWayBack: 'Drücken Sie Alt+B, und wählen Sie, wie es zurückgeht.',
   notPaidYet: 'Drücken Sie Alt+B und Enter, wenn Sie es auszahlen.',
   toCardFirst: (minor, currency) => `Erstatten Sie zuerst ${formatMoney(minor, currency)} am Kartenterminal.`,
   note: {

@@ -104,8 +104,9 @@ export const ordersText = {
   scanned: 'In your hand',
   goOn: 'Next',
   returnedAndDue: 'Returned: money due back',
-  isDueBack: (minor: number, currency: string, method: PaymentMethod) =>
-    `${formatMoney(minor, currency)} due back ${inMethod[method]}`,
+  isDueBack: (minor: number, currency: string, method: PaymentMethod | undefined) =>
+    `${formatMoney(minor, currency)} due back${method ? ` ${inMethod[method]}` : ''}`,
+  chooseWayBack: 'Press Alt+B, and choose how it goes back.',
   notPaidYet: 'Press Alt+B and Enter when you hand it over.',
   toCardFirst: (minor: number, currency: string) =>
     `Refund ${formatMoney(minor, currency)} at the card terminal first.`,

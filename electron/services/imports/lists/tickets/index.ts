@@ -4,7 +4,6 @@ import type { Entry } from '#shared/imports/entries'
 import type { OldTicket } from '#shared/orders/old-ticket'
 import type { Order } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
-import { keyspace } from '../../../../keyspace'
 import { caughtUp } from '../../../../terminal/caught-up'
 import { instantOf } from '../../../../terminal/clock'
 import { orderKey } from '../../../orders'
@@ -20,8 +19,10 @@ import {
   type Stored,
   type Turn,
 } from '../shelf'
+import { asEntry } from './as-entry'
 import { openLists, openPackages } from './beside'
 import { openBuyers } from './buyers'
+import { enteredTickets } from './entered'
 import { allTickets } from './export'
 import {
   isImported,
@@ -33,8 +34,8 @@ import {
   withCompanions,
 } from './matching'
 import { once } from './once'
-import { idStart, noteOf, orderOf, shortHash, withStepsOf } from './order'
-import { type HeldOrder, type Known, openOrders, orderWrite } from './orders'
+import { noteOf, orderOf, withStepsOf } from './order'
+import { familyOf, type HeldOrder, type Known, openOrders, orderWrite } from './orders'
 import { openPlaces } from './places'
 import { createSeating, type Verdict } from './seating'
 
@@ -58,6 +59,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   const events = once(() => eventShelf(occasion))
   const packages = once(() => openPackages(occasion))
   const lists = once(() => openLists(occasion))
+  const entered = once(() => enteredTickets(connection))
   const seat = createSeating(parts, orders, places)
   const began = instantOf(clock)
   const matched = new WeakSet<OldTicket>()
@@ -79,56 +81,15 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     return taken.held?.value
   }
 
-  /** The orders that one order of the file has become, and the id for a further one. */
-  async function familyOf({ order: { key, number }, agency, tickets }: Sold, eventId: string) {
-    const family: Known[] = []
-    const idAt = (n: number) => idStart + shortHash(agency?.name, key, n)
-    for (let own = orders.byId.get(idAt(0)); own; own = orders.byId.get(idAt(family.length))) family.push(own)
-    const nextId = idAt(family.length)
-    const numbered = number && eventId && (await orders.numbered(number, eventId))
-    // Where one of the two has no order number, the barcode shows that they are the same.
-    const withCode = tickets
-      .flatMap(({ code = '' }) => orders.byCode.get(code) ?? [])
-      .filter(({ elsewhere: own }) => own.agency === agency?.name && !(number && own.number))
-      .filter(own => own.elsewhere.tickets.some(old => old.eventId === eventId))
-    return { family, nextId, meant: [...new Set([...family, ...(numbered ? [numbered] : []), ...withCode])] }
-  }
-
-  async function entryOf(match: Match): Promise<Sold> {
-    const { order, old } = match
-    const name = await buyerNameOf(order)
-    return {
-      order: {
-        key: order.orderId,
-        number: order.elsewhere.number,
-        paidMinor: order.depositMinor,
-        ...(name && { buyer: { name } }),
-      },
-      performance: old.eventId,
-      state:
-        old.isCancelled || !isStillThere(match)
-          ? 'cancelled'
-          : order.isPaid === repaid.has(order)
-            ? 'unpaid'
-            : 'paid',
-      currency: order.currency,
-      tickets: [{ ...old, priceName: undefined }],
-    }
-  }
-
-  /** Those of these tickets that are for the first one's performance, as one entry. */
-  async function entryOfAll(matches: readonly Match[]): Promise<Sold | undefined> {
-    const those = matches.filter(({ old }) => old.eventId === matches[0]?.old.eventId)
-    const entries = await Promise.all(those.map(entryOf))
-    return entries[0] && { ...entries[0], tickets: entries.flatMap(own => own.tickets) }
-  }
+  const entryOf = async (first: Match, ...more: Match[]) =>
+    asEntry([first, ...more], first.order.isPaid !== repaid.has(first.order), await buyerNameOf(first.order))
 
   /** The order that a new ticket joins. */
   async function orderFor(entry: Sold, { eventId, start }: Performance, turn: Turn): Promise<Known> {
     const { order, agency, currency } = entry
     const username = await buyerOf(entry, turn)
     const isPaid = entry.state !== 'unpaid'
-    const { family, nextId } = await familyOf(entry, eventId)
+    const { family, nextId } = await familyOf(orders, entry, eventId)
     const fits = (own: Known) =>
       own.isOpen &&
       own.isPaid === isPaid &&
@@ -196,7 +157,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     if (!event) return refusal('no-places')
     const { eventId } = event
     await places.load(eventId)
-    const { meant } = await familyOf(entry, eventId)
+    const { meant } = await familyOf(orders, entry, eventId)
     const isCancelled = entry.state === 'cancelled'
     const named = entry.tickets.map(ticket => {
       const match = matchOf(meant, eventId, ticket, {
@@ -210,7 +171,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     const matches = withCompanions(named, eventId, old => matched.has(old))
     const known = matches.filter(own => own !== undefined)
     for (const { old } of known) matched.add(old)
-    here = known[0] && isImported(known[0].order) ? await entryOfAll(known) : undefined
+    here = known[0] && isImported(known[0].order) ? await entryOf(known[0], ...known.slice(1)) : undefined
     if (isCancelled) {
       // A door must know a cancelled barcode, so that it can turn it away.
       for (const [n, { code = '', areaId = '-', slot = 0, priceMinor }] of entry.tickets.entries())
@@ -310,13 +271,13 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
 
   /** Cancels what an earlier file had of an order, and this one lacks. @returns whether there was any */
   async function cancelRest(entry: Sold, turn: Turn): Promise<boolean> {
-    const { family } = await familyOf(entry, '')
+    const { family } = await familyOf(orders, entry, '')
     const rest = [
       ...unmatched(family).filter(({ order, old }) => order.isOpen && turn.eventIds.includes(old.eventId)),
       ...(entry.order.hasAllDates ? onOtherDates(family, turn) : []),
     ]
     for (const { old } of rest) await places.load(old.eventId)
-    const lost = await entryOfAll(rest)
+    const lost = rest[0] && (await entryOf(rest[0], ...rest.slice(1)))
     if ((await cancel(rest, entry)).fate !== 'changed') return false
     here = lost
     return true
@@ -326,7 +287,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   async function setDeposit(entry: Sold): Promise<boolean> {
     if (entry.state !== 'unpaid' || entry.agency) return false
     const { paidMinor } = entry.order
-    const order = (await familyOf(entry, '')).family.find(own => own.isOpen && !own.isPaid)
+    const order = (await familyOf(orders, entry, '')).family.find(own => own.isOpen && !own.isPaid)
     if (!order || paidMinor === undefined || (order.depositMinor ?? 0) === paidMinor) return false
     order.depositMinor = paidMinor
     drafts.add(order)
@@ -346,17 +307,6 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     draft.held = Object.assign(had ?? newHeld(orderKey(order.orderId), value), { value })
     return orderWrite(places, draft.held, before, value)
   }
-
-  /** By order, the performance and the place of each ticket that has come in. */
-  const entered = once(async () => {
-    const tickets = new Map<string, string[]>()
-    for await (const { kvs } of connection.pages(keyspace.entry.prefix(), { keysOnly: true }))
-      for (const { key } of kvs) {
-        const [eventId, , orderId = '', ticketId] = keyspace.entry.parts(key) ?? []
-        tickets.set(orderId, [...(tickets.get(orderId) ?? []), `${eventId} ${ticketId}`])
-      }
-    return tickets
-  })
 
   return {
     // Taking back removes orders first, because an order that it restores may need one of their seats.
@@ -405,7 +355,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
             ({ order, old }) =>
               closing && order.elsewhere.agency === closing && eventIds.includes(old.eventId),
           )
-          .map(entryOf),
+          .map(own => entryOf(own)),
       ),
 
     async restore(held: HeldOrder, value) {

@@ -114,7 +114,7 @@ export function orderOf(state: ReplicaState, { isPaid, depositMinor = 0, at, ...
       status === 'sold'
         ? [{ ...payment, amountMinor: totalMinor }]
         : heldMinor > 0
-          ? [{ ...payment, amountMinor: heldMinor, isDeposit: true }]
+          ? [{ ...payment, paymentId: `${orderId}-deposit`, amountMinor: heldMinor, isDeposit: true }]
           : [],
     refunds: [],
     operations: [],

@@ -1,3 +1,4 @@
+import type { Entry } from '#shared/imports/entries'
 import { tillElsewhere } from '#shared/orders/elsewhere'
 import { numberText } from '#shared/orders/numbers'
 import type { Order } from '#shared/orders/order'
@@ -6,7 +7,7 @@ import { put, remove } from '../../../../cluster/txn'
 import { keyspace, oldCodeKeys, purchasesOf } from '../../../../keyspace'
 import { allOrders, orderIdsOf, orderKey, putOrder, readOrders } from '../../../orders'
 import { type Held, isUntouched, type Parts, type Stored, type Write } from '../shelf'
-import { idStart, type Said, saidOf } from './order'
+import { idStart, type Said, saidOf, shortHash } from './order'
 import type { Places } from './places'
 
 export type HeldOrder = Held<Order & Stored>
@@ -109,4 +110,23 @@ export function orderWrite(
       ...[...(had?.keys() ?? [])].flatMap(key => (has?.has(key) ? [] : remove(key))),
     ],
   }
+}
+
+/** The orders that one order of the file has become, and the id for a further one. */
+export async function familyOf(
+  orders: Orders,
+  { order: { key, number }, agency, tickets }: Entry<'tickets'>,
+  eventId: string,
+) {
+  const family: Known[] = []
+  const idAt = (n: number) => idStart + shortHash(agency?.name, key, n)
+  for (let own = orders.byId.get(idAt(0)); own; own = orders.byId.get(idAt(family.length))) family.push(own)
+  const nextId = idAt(family.length)
+  const numbered = number && eventId && (await orders.numbered(number, eventId))
+  // Where one of the two has no order number, the barcode shows that they are the same.
+  const withCode = tickets
+    .flatMap(({ code = '' }) => orders.byCode.get(code) ?? [])
+    .filter(({ elsewhere: own }) => own.agency === agency?.name && !(number && own.number))
+    .filter(own => own.elsewhere.tickets.some(old => old.eventId === eventId))
+  return { family, nextId, meant: [...new Set([...family, ...(numbered ? [numbered] : []), ...withCode])] }
 }

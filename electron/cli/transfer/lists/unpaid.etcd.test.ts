@@ -1,0 +1,82 @@
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { restMinor } from '#shared/orders/deposits'
+import { closeWith, openShift } from '../../../testing/drawer-house'
+import { stepOn } from '../../../testing/goods-house'
+import type { Importing } from '../../../testing/importing'
+import { cash } from '../../../testing/terminal'
+import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
+import { answerOf } from '../../testing'
+
+let house: Importing
+const { orderWith, agreesWithBookKeeper } = ticketImportsForEachTest(answerOf, own => {
+  house = own
+})
+
+it('brings what was paid of a reservation as its deposit, which is used or given back here', async () => {
+  const { staff } = house.foyer
+  const list = (paid: number) => [
+    'Order,Name,Event,Seats,Total,Paid so far,Order date',
+    `G1,Gil Group,play,"Row 1, seats 1-4",100,${paid},2026-01-05`,
+    'G2,Hal Half,gala,"Row 1, seats 1-2",60,30,2026-01-05',
+  ]
+  const imported = (paid: number) => house.imported('d.csv', list(paid), '--answers', 'part-paid=unpaid')
+  expect(await imported(25)).toMatchObject({ written: 2 })
+  expect(await imported(25)).toMatchObject({ written: 0 })
+  expect(await imported(40)).toMatchObject({ written: 1 })
+  expect(restMinor(await orderWith('G1'))).toBe(60_00)
+  const owed = async () => (await house.run('report', 'owed', '--until', '2099-01-01')).rows
+  expect(await owed()).toContainEqual(expect.objectContaining({ account: 'deposits', amount: 70_00 }))
+  await agreesWithBookKeeper()
+  const cancelled = (paid: number) =>
+    house.imported(
+      'e.csv',
+      [
+        'Order,Name,Event,Seats,Total,Amount paid,Status',
+        `G2,Hal Half,gala,"Row 1, seats 1-2",60,${paid},Cancelled`,
+      ],
+      '--trial',
+    )
+  expect(await cancelled(30)).toMatchObject({
+    wouldWrite: 0,
+    said: expect.stringContaining('have a deposit'),
+  })
+  expect(await cancelled(0)).toMatchObject({ wouldWrite: 1 })
+  const own = join(house.folder, 'own.csv')
+  await house.run('export', 'tickets', own)
+  expect((await house.run('import', own, '--trial')).said).toMatch(/deposit of the order €40\.00/)
+
+  const shift = await openShift(staff, 1, 100_00)
+  await staff.orders.collect({ ...stepOn(await orderWith('G1')), payments: cash(60_00) })
+  await staff.orders.releaseReservation(stepOn(await orderWith('G2')))
+  expect((await orderWith('G2')).refunds).toMatchObject([{ amountMinor: 30_00, status: 'due' }])
+  await staff.orders.paidBack({ ...stepOn(await orderWith('G2')), to: { method: 'cash' } })
+  expect((await closeWith(staff, shift, 130_00)).report.sections).toMatchObject([
+    { expectedMinor: 130_00, heldMinor: -70_00 },
+  ])
+  expect(await owed()).toContainEqual(expect.objectContaining({ account: 'deposits', amount: 0 }))
+  expect(await imported(40)).toMatchObject({ written: 0 })
+  await agreesWithBookKeeper()
+})
+
+it('takes the money for a past performance that is still owed, and notes a refund in part', async () => {
+  const list = [
+    'Order,Name,Event,Date,Quantity,Total,Status',
+    'S1,Clun School,Old Gig,2020-02-01 19:30,12,96,Unpaid',
+    'S2,Pat Part,Old Gig,2020-02-01 19:30,2,40,Partially refunded',
+  ]
+  const { said, wouldWrite } = await house.imported('s.csv', list, '--trial')
+  expect([said, wouldWrite]).toEqual([expect.stringMatching(/is over: 1 row.*S1 Clun School 96\.00/s), 1])
+  await house.imported('s.csv', list, '--answers', 'unpaid-past=owed')
+  expect((await orderWith('S2')).note).toContain('Partially refunded')
+  const paid = await house.foyer.staff.orders.collect({
+    ...stepOn(await orderWith('S1')),
+    payments: cash(96_00),
+  })
+  expect(paid.status).toBe('sold')
+  await agreesWithBookKeeper()
+
+  const own = join(house.folder, 'own.csv')
+  await house.run('export', 'tickets', own)
+  expect((await house.run('import', own, '--trial')).said).toMatch(/Here already: 14/)
+})

@@ -1,0 +1,29 @@
+import type { Entry } from '#shared/imports/entries'
+import { isStillThere, type Match, wasRefunded } from './matching'
+
+/**
+ * What the house has of a row, for the trial: those of these tickets that are for the first one's performance.
+ * @param wasPaid as their order was before this file
+ */
+export function asEntry(
+  [first, ...more]: readonly [Match, ...Match[]],
+  wasPaid: boolean,
+  name: string | undefined,
+): Entry<'tickets'> {
+  const { order, old } = first
+  const isGone = old.isCancelled || wasRefunded(first)
+  const those = [first, ...more.filter(own => own.old.eventId === old.eventId)]
+  return {
+    order: {
+      key: order.orderId,
+      number: order.elsewhere.number,
+      paidMinor: order.depositMinor,
+      ...(name && { buyer: { name } }),
+    },
+    performance: old.eventId,
+    state: isGone ? 'cancelled' : wasPaid ? 'paid' : 'unpaid',
+    ...(!isGone && !isStillThere(first) && { isExchanged: true }),
+    currency: order.currency,
+    tickets: those.map(own => ({ ...own.old, priceName: undefined })),
+  }
+}

@@ -1,0 +1,34 @@
+import { joined } from '../../base/folded'
+import { isDate } from './dates'
+import { type Reading, Rejection, shortened } from './reading'
+import { flagIn, minorIn, type Row } from './row'
+
+export const usedUp = /^((fully|all)?(used|redeemed|spent)(up|infull)?|depleted|empty|eingelost|verbraucht)$/
+export const partlyUsed = /^(part(ial)?(ly)?(used|redeemed|spent)|teil(weise)?eingelost)$/
+const unused = /^((un|not(yet)?)(used|redeemed|spent)|notyet|never|none|open|new|offen|nichteingelost)$/
+const notedUse = /\b(used|redeemed|spent|left|remaining|balance|eingel\S+st|rest)\b/i
+
+/** What is left on a gift card. Without a balance, it is the value less what was spent. */
+export function balanceOf(row: Row<'gift-cards'>, currency: string, reading: Reading): number {
+  const balance = row.minor('balance', currency)
+  if (balance !== undefined) return balance
+  const minor = row.minor('value', currency)
+  if (minor === undefined) throw new Rejection('sum')
+  const [state, spent, note = ''] = [joined(row.text('status') ?? ''), row.text('spent'), row.text('notes')]
+  if (row.has('balance') && !spent && !usedUp.test(state) && state !== 'unused') {
+    const answer = reading.ask('no-balance', `${row.text('code')} ${row.text('value')}`)
+    if (answer === 'none') throw new Rejection('no-balance')
+    return answer === 'empty' ? 0 : minor
+  }
+  const spentMinor = minorIn(spent ?? '', currency)
+  if (spentMinor) return Math.max(0, minor - spentMinor)
+  if (partlyUsed.test(state)) throw new Rejection('no-balance')
+  if (usedUp.test(state)) return 0
+  const isKept = spentMinor === 0 || !spent || flagIn(spent) === 'no' || unused.test(joined(spent))
+  if (!isKept && (flagIn(spent) === 'yes' || isDate(spent) || usedUp.test(joined(spent)))) return 0
+  const words = isKept ? notedUse.test(note) && !unused.test(joined(note)) && note : spent
+  if (!words) return minor
+  const { answer } = reading.askAbout('how-used', row.text('code') ?? '', { about: shortened(words) })
+  if (answer === 'none') throw new Rejection('left', words)
+  return answer === 'empty' ? 0 : minor
+}

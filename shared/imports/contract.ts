@@ -25,6 +25,7 @@ const fate = z.enum([
   'unpaid-here',
   'came-in',
   'has-deposit',
+  'refunded-twice',
   'beyond-quota',
   'void',
   'refused',
@@ -67,7 +68,7 @@ const verdicts = z.looseObject({
   refused: z.array(refusedEntry),
   /** What the house has now, for the first entries that differ from it. It takes only a part of some: `after` is what it then has. */
   here: z.array(z.object({ n: z.number(), entry: ofHouse, after: ofHouse.optional() })),
-  /** The tickets of an agency that its final list lacks. */
+  /** The tickets of earlier files that a later one, or an agency's final list, lacks. */
   unlisted: z.array(ofHouse),
 })
 export type Verdicts = z.infer<typeof verdicts>
@@ -82,6 +83,8 @@ const quota = z.looseObject({
   sold: z.number(),
   /** What its lists say that it took. */
   owesMinor: z.number(),
+  /** Of `sold`, those that the house has refunded with its own money. */
+  refundedHere: z.number().optional(),
   /** What it has yet to refund to guests, because the performance was called off. */
   dueMinor: z.number().optional(),
   isFinal: z.boolean(),

@@ -21,7 +21,7 @@ import { readImported } from './lists/tickets/orders'
 
 const keysAtOnce = 100
 
-const noSales = { sold: 0, owesMinor: 0 }
+const noSales = { sold: 0, owesMinor: 0, refundedHere: 0 }
 
 /** What an agency has yet to refund of an order for this performance. */
 const dueAt = (order: Order, event: Event | undefined): Refund[] =>
@@ -34,19 +34,22 @@ function salesOf(orders: readonly Order[]) {
   const sales = new Map<string, typeof noSales>()
   for (const { elsewhere, payments, refunds } of orders) {
     if (payments[0]?.method !== 'agency' || !elsewhere) continue
-    const add = (eventId: string | undefined, tickets: number, minor: number) => {
+    const add = (eventId: string | undefined, tickets: number, minor: number, here = 0) => {
       const key = `${eventId} ${elsewhere.agency}`
-      const { sold, owesMinor } = sales.get(key) ?? noSales
-      sales.set(key, { sold: sold + tickets, owesMinor: owesMinor + minor })
+      const { sold, owesMinor, refundedHere } = sales.get(key) ?? noSales
+      sales.set(key, {
+        sold: sold + tickets,
+        owesMinor: owesMinor + minor,
+        refundedHere: refundedHere + here,
+      })
     }
     const valid = elsewhere.tickets.filter(own => !own.isCancelled)
     for (const { eventId, priceMinor } of valid) add(eventId, 1, priceMinor)
-    for (const { lines, amountMinor } of refunds.filter(
-      own => own.method === 'agency' && own.status !== 'due',
-    )) {
+    for (const { lines, amountMinor, method } of refunds.filter(own => own.status !== 'due')) {
       // A ticket may have been exchanged here before it came back.
       const listed = valid.find(own => own.eventId === lines[0]?.eventId) ?? valid[0]
-      add(listed?.eventId, -lines.length, -amountMinor)
+      if (method === 'agency') add(listed?.eventId, -lines.length, -amountMinor)
+      else add(listed?.eventId, 0, 0, lines.length)
     }
   }
   return sales
@@ -82,7 +85,7 @@ export function createQuotas(
       const due = orders.filter(order => dueFromAgency(order).length > 0)
       const quotas = [...state.houses.keys()].flatMap(eventId =>
         agenciesAt(state, eventId).map(({ agency, held, isFinal }) => {
-          const { sold, owesMinor } = sales.get(`${eventId} ${agency}`) ?? noSales
+          const { sold, owesMinor, refundedHere } = sales.get(`${eventId} ${agency}`) ?? noSales
           const event = state.houses.get(eventId)?.event?.value
           const dueMinor = amountOf(
             due.flatMap(order => (order.elsewhere?.agency === agency ? dueAt(order, event) : [])),
@@ -95,6 +98,7 @@ export function createQuotas(
             owesMinor,
             isFinal,
             ...(dueMinor > 0 && { dueMinor }),
+            ...(refundedHere > 0 && { refundedHere }),
           }
         }),
       )

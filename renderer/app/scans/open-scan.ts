@@ -1,11 +1,11 @@
 import { flushSync } from 'react-dom'
-import { hasEnded } from '#shared/codes/gift-end'
+import { whyOver } from '#shared/codes/gift-end'
 import { possibleNow } from '../../features/selling/keys/commands'
 import { keyOf } from '../../features/selling/keys/keys'
 import { terminal } from '../../transport'
 import { foundOrderPath } from '../../ui/paths'
 import type { Scan } from '../../ui/scanner/bursts'
-import { appText, formatMoney } from '../../ui/text'
+import { appText, formatMoney, refusalText } from '../../ui/text'
 import { failureSentence } from '../../ui/text/failures'
 import { fill } from './fields'
 import { guess, type Recognised, recognise } from './recognise'
@@ -53,8 +53,9 @@ async function open({ is, code }: Recognised): Promise<Opened> {
     }
     case 'gift': {
       const gift = await terminal.codes.gift({ code })
-      const isOver = gift.state === 'cancelled' || hasEnded(gift, Date.now())
-      if (isOver || gift.balanceMinor === 0) return { says: isOver ? text.giftOver : text.giftEmpty }
+      const reason = whyOver(gift, Date.now())
+      if (reason || gift.balanceMinor === 0)
+        return { says: refusalText.GIFT_TOO_LOW({ ...gift, reason }).what }
       return { says: text.gift(formatMoney(gift.balanceMinor, gift.currency)) }
     }
     case 'voucher':

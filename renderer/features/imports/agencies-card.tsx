@@ -72,6 +72,7 @@ export function AgenciesCard({ house, version }: { house: HouseTerms; version: s
                       <span className="block">{`${row.name}, ${fullMoment(row.start, house.timeZone)}`}</span>
                       <span className="text-ink-soft text-meta">
                         {text.state(row.held, row.sold, formatMoney(row.owesMinor, row.currency))}
+                        {row.refundedHere && text.refundedHere(row.refundedHere)}
                       </span>
                     </p>
                     {row.dueMinor && (

@@ -215,7 +215,8 @@ export function kindOf(table: Columns): Kind | 'plan' | undefined {
   const has = (...fields: Field<'tickets'>[]) => fields.some(own => sold.includes(own))
   const isBooked =
     has('event', 'seat') && has('name', 'lastName', 'email') && has('quantity', 'people', 'total', 'paidSum')
-  if (count(ticketHeadings) > 0 || isSold || isBooked) return 'tickets'
+  const isDoorList = count(seatHeadings) === 1 && has('seat') && has('name') && has('price')
+  if (count(ticketHeadings) > 0 || isSold || isBooked || isDoorList) return 'tickets'
   return count(seatHeadings) > 1 || (count(seatHeadings) > 0 && !best) ? 'plan' : best?.kind
 }
 

@@ -101,7 +101,7 @@ export const headingsOf = {
     lastSeat: /^((last|to)seat|seatto|platzbis)$/,
     seatId: /^seat(id|guid)$/,
     priceName:
-      /^((ticket|price)(type|class|name|option|category)|ticket|type|category|product(name)?|variation|concession|(order)?items?(name|type)?|preis(art|gruppe)|ermassigung|kartenart|produkt)$/,
+      /^((ticket|price)(type|class|name|option|category)|buyertype|ticket|type|category|product(name)?|variation|concession|(order)?items?(name|type)?|preis(art|gruppe)|ermassigung|kartenart|produkt)$/,
     people:
       /^(adults?|child(ren)?|kids|concessions?|concs?|seniors?|students?|comps?|erwachsene|kinder|ermassigte?)$/,
     quantity:
@@ -163,7 +163,7 @@ export const headingsOf = {
     uses: /^((times)?(used|redeemed)|eingelost)$/,
     isSingleUse: /^(singleuse|onetime(use)?|onceonly|einmalig)$/,
     onlyFor:
-      /^(events?|shows?|productions?|performances?|validfor|appliesto|min(imum)?(spend|order|amount|tickets)(value)?|veranstaltung|mindestbestellwert)$/,
+      /^(events?|shows?|productions?|performances?|valid(for|on)|appliesto|restrictions?|restrictedto|conditions?|limitedto|terms|einschrankung(en)?|bedingung(en)?|min(imum)?(spend|order|amount|tickets)(value)?|veranstaltung|mindestbestellwert)$/,
     ...ofCodes,
     from: /^((valid)?from|start(s|date)?|gultigab)$/,
     until: /^(expir(y|es|ation)(date|on|at)?|(valid)?(until|to)|end(s|date)?|gultigbis|ablauf(datum)?)$/,

@@ -15,7 +15,10 @@ const refusals: [RegExp, readonly Purpose[]][] = [
     new RegExp(`\\b${not} (e ?mails|newsletters?)\\b|\\b(do not|don t|dont) e? ?mail|\\bunsubscribed?\\b`),
     ['newsletter'],
   ],
-  [new RegExp(`\\b${not} (post|brochures?|mailings?)\\b|\\b(do not|don t|dont) mail`), ['post']],
+  [
+    new RegExp(`\\b${not} (post|brochures?|mailings?)\\b|\\b(do not|don t|dont) mail|\\bgone away\\b`),
+    ['post'],
+  ],
   [
     new RegExp(`\\b${not} ((phone )?calls|anrufe)\\b|\\b(do not|don t|dont) (call|phone|ring)\\b`),
     ['telephone'],

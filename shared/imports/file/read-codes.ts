@@ -36,7 +36,7 @@ function withCodes<R extends CodeRow, Rest extends { until?: string | undefined;
   read: (row: R, code: string) => Rest | undefined,
 ) {
   const asPrinted = printedCodes(reading, codes)
-  const seen = new Map<string, string>()
+  const seen = new Map<string, { values: string; entry: object }>()
   return (row: R) => {
     const cell = row.text('code')
     if (!cell || !joined(cell)) throw new Rejection('no-code')
@@ -52,11 +52,16 @@ function withCodes<R extends CodeRow, Rest extends { until?: string | undefined;
     if (hasEnded && reading.ask('ended', code) === 'leave-out')
       return { code, ...rest, isLeftOut: true as const }
     const [earlier, values] = [seen.get(joined(code)), JSON.stringify(rest)]
-    if (earlier === values) return void reading.ask('twice', code)
-    if (earlier) throw new Rejection('other-values', code)
-    seen.set(joined(code), values)
+    if (earlier?.values === values) return void reading.ask('twice', code)
+    if (earlier && reading.ask('ledger', code) === 'none') throw new Rejection('other-values', code)
     // What has ended comes in only to be used.
-    return { code, ...rest, ...(hasEnded && { until: undefined }) }
+    const entry = Object.assign(earlier?.entry ?? {}, {
+      code,
+      ...rest,
+      ...(hasEnded && { until: undefined }),
+    })
+    seen.set(joined(code), { values, entry })
+    return earlier ? undefined : entry
   }
 }
 
@@ -98,7 +103,9 @@ export const voucherReader: Reader<'vouchers', Entry<'vouchers'>> = {
       }
       const [limit] = row
         .all('onlyFor')
-        .filter(cell => !/^(all|any|alle)(events|shows)?$|^0+$/.test(joined(cell)))
+        .filter(
+          cell => !/^(all|any|alle)(events|shows)?$|^(0+|none|no(restrictions)?|keine)$/.test(joined(cell)),
+        )
       if (limit && !isWithdrawn(row, reading)) throw new Rejection('only-for', limit)
       return {
         name: row.text('name') ?? code,

@@ -109,3 +109,8 @@ it.each(['TBC', 'TBA', 'POA', 'Pay what you can', '€12-€18', 'from €10', '
     expect(entries).toMatchObject([{ currency: house.currency, isOnSale: false }])
   },
 )
+
+it('takes no second sum for a concession that has its own column', () => {
+  const { entries } = read('Event,Date,Capacity,Price,Concession\nRevue,2027-06-01 19:30,80,€22 / €16,14\n')
+  expect(entries).toMatchObject([{ isOnSale: false }])
+})

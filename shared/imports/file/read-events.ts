@@ -175,7 +175,8 @@ function pricesIn(
     )
   )
     return {}
-  const isPair = (minorOf(reduced) ?? Infinity) < (minorOf(full) ?? 0)
+  // Beside columns for further prices, a second sum may be that of another zone.
+  const isPair = row.all('otherPrice').length === 0 && (minorOf(reduced) ?? Infinity) < (minorOf(full) ?? 0)
   const cell = row.text('price') ?? ''
   if (!isPair && minorOf(cell) === undefined && severalPrices.test(cell)) {
     reading.ask('price-words', cell)

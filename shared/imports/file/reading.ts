@@ -21,6 +21,7 @@ export const answersTo = {
   'as-above': ['above', 'alone'],
   'no-year': ['next'],
   'no-balance': ['none', 'full', 'empty'],
+  ledger: ['none', 'last'],
   'how-used': ['none', 'full', 'empty'],
   'priced-comp': ['free', 'paid'],
   consent: ['none', 'yes', 'no'],
@@ -121,6 +122,7 @@ export type RejectionReason =
   | 'no-code'
   | 'no-time'
   | 'date'
+  | 'no-year'
   | 'weekday'
   | 'run'
   | 'time-order'

@@ -37,8 +37,6 @@ export const appText: Catalogue['appText'] = {
     product: code => `${code} ist der Strichcode einer Ware. Scannen Sie ein Ticket oder einen Beleg.`,
     gift: sum =>
       `Auf dieser Geschenkkarte sind noch ${sum}. Zum Bezahlen scannen Sie sie während des Verkaufs.`,
-    giftEmpty: 'Auf dieser Geschenkkarte ist nichts mehr.',
-    giftOver: 'Diese Geschenkkarte wurde storniert oder ist abgelaufen.',
     voucher: code => `${code} ist ein Gutschein. Zum Einlösen scannen Sie ihn während des Verkaufs.`,
     test: 'Das ist das Testticket. Der Scanner funktioniert.',
     failed: (code, what) => `Der Code ${code} ließ sich nicht nachschlagen. ${what}`,

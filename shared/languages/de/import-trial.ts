@@ -79,6 +79,13 @@ export const questions: Words['questions'] = {
       `Mit Wert, aber leerem Guthaben: ${counted(n, 'Geschenkkarte', 'Geschenkkarten')}. Was ist noch darauf?`,
     answers: { none: 'Nicht gewählt: Sie werden nicht übernommen', full: 'Der ganze Wert', empty: 'Nichts' },
   },
+  ledger: {
+    ask: n => `Mit dem Code einer früheren Zeile, aber anderen Werten: ${rows(n)}. Welche gilt?`,
+    answers: {
+      none: 'Die erste; die anderen bleiben draußen',
+      last: 'Die letzte, wie in einer Liste aller Einlösungen',
+    },
+  },
   'how-used': {
     ask: (n, about) =>
       `Bei ${counted(n, 'Geschenkkarte', 'Geschenkkarten')} steht „${about}“. Was ist dort übrig?`,
@@ -303,6 +310,8 @@ export const rejected: Words['rejected'] = {
   date: value => (value ? `„${value}“ ist kein vollständiges Datum.` : 'Sie hat kein Datum.'),
   run: name =>
     `„${name}“ ist eine Serie von über 100 Tagen. Geben Sie jeder Vorstellung eine Zeile, oder legen Sie die Serie unter Veranstaltungen an.`,
+  'no-year': value =>
+    `Das Haus hat am „${value}“ keine solche Vorstellung. Ist sie vorbei, ergänzen Sie das Jahr.`,
   weekday: value => `In „${value}“ passt der Wochentag nicht zum Datum.`,
   'time-order': value => `„${value}“ liegt auf der falschen Seite des Beginns.`,
   'no-balance': () =>

@@ -188,6 +188,8 @@ export const importsText: Catalogue['importsText'] = {
     same: 'Schon vorhanden',
     kept: 'Hier anders, und so belassen',
     'unpaid-here': 'In der Datei bezahlt, aber ihre Reservierung wurde hier geändert: Prüfen Sie die Zahlung',
+    'refunded-twice':
+      'In der Datei storniert, und auch hier erstattet: Prüfen Sie, ob der Gast das Geld doppelt bekam. Eine Vorverkaufsstelle schuldet sie weiter',
     'has-deposit':
       'In der Datei storniert, aber mit Anzahlung: Geben Sie jede an der Kasse frei, dann ist die Anzahlung zurückzuzahlen. Hat das alte System sie erstattet, tragen Sie 0 als bezahlten Betrag ein',
     'came-in': 'In der Datei storniert, aber der Gast war schon da: Sie bleiben verkauft',
@@ -199,10 +201,9 @@ export const importsText: Catalogue['importsText'] = {
   lost: line => `    Nicht mehr gültig: ${line}`,
   outweighed: purposes => `    Die Antwort der Datei gilt nicht, weil sie nicht jünger ist: ${purposes}`,
   here: line => `    Jetzt hier: ${line}`,
-  unlisted: n =>
-    `In einer früheren Liste verkauft, aber nicht in dieser endgültigen: ${counted(n, 'Ticket', 'Tickets')}`,
+  unlisted: n => `Aus einer früheren Datei, aber nicht in dieser: ${counted(n, 'Ticket', 'Tickets')}`,
   unlistedNext:
-    'Sie bleiben verkauft, und die Agentur schuldet sie. Hat sie storniert, ergänzen Sie die Tickets in der Datei mit dem Status „storniert“.',
+    'Sie bleiben verkauft, und eine Vorverkaufsstelle schuldet ihre. Wurden sie storniert oder umgebucht, nehmen Sie sie mit dem Status „storniert“ in die Datei auf.',
   deposit: sum => `Anzahlung des Auftrags ${sum}`,
   exchanged: 'gegen andere Plätze umgetauscht',
   draft: 'Entwurf',
@@ -265,6 +266,7 @@ export const importsText: Catalogue['importsText'] = {
     handOut: 'Kontingent exportieren',
     state: (held, sold, sum) => `${count(held)} gesperrt · ${count(sold)} verkauft für ${sum}`,
     isFinal: 'Die letzte Liste ist da',
+    refundedHere: n => `, davon ${count(n)} vom Haus erstattet und weiter geschuldet`,
     refunded: {
       open: 'Sie hat erstattet…',
       ask: (agency, sum) =>

@@ -35,8 +35,6 @@ export const appText = {
     several: 'Several codes arrived at once. Cover the others, and scan one.',
     product: (code: string) => `${code} is the barcode of a product. Scan a ticket or a receipt.`,
     gift: (sum: string) => `This gift card has ${sum} left. To pay with it, scan it during the sale.`,
-    giftEmpty: 'Nothing is left on this gift card.',
-    giftOver: 'This gift card was cancelled, or has run out.',
     voucher: (code: string) => `${code} is a voucher. To use it, scan it during the sale.`,
     test: 'This is the test ticket. The scanner works.',
     failed: (code: string, what: string) => `The code ${code} could not be looked up. ${what}`,

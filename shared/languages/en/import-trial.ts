@@ -68,6 +68,10 @@ export const questions: Questions = {
     ask: n => `With a value, but an empty balance: ${counted(n, 'gift card')}. What is left on them?`,
     answers: { none: 'Not chosen: they cannot come in', full: 'Their whole value', empty: 'Nothing' },
   },
+  ledger: {
+    ask: n => `With the code of an earlier row, but other values: ${rows(n)}. Which row counts?`,
+    answers: { none: 'The first; the others cannot come in', last: 'The last, as in a list of each use' },
+  },
   'how-used': {
     ask: (n, about) => `“${about}” stands beside ${counted(n, 'gift card')}. What is left there?`,
     answers: { none: 'Another sum: type it into the file', full: 'The whole value', empty: 'Nothing' },
@@ -272,6 +276,7 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
   date: value => (value ? `“${value}” is no whole date.` : 'It has no date.'),
   run: name =>
     `“${name}” is a run of more than 100 days. Give each performance a row, or make the run under Events.`,
+  'no-year': value => `The house has no such performance on “${value}”. If it is a past one, add the year.`,
   weekday: value => `In “${value}”, the weekday does not fit the date.`,
   'time-order': value => `“${value}” lies on the wrong side of the start.`,
   'no-balance': () => 'Its balance is empty. Type what is left on the card, also if that is 0.',

@@ -195,6 +195,8 @@ export const importsText = {
     same: 'Here already',
     kept: 'Different here, and left as they are',
     'unpaid-here': 'Paid in the file, but their reservation was changed here: check the payment',
+    'refunded-twice':
+      'Cancelled in the file, and refunded here too: check that the guest was not paid twice. An agency still owes them',
     'has-deposit':
       'Cancelled in the file, but they have a deposit: release each at the counter, and the deposit is due back. If the old system has paid it back, put 0 under the sum paid',
     'came-in': 'Cancelled in the file, but the guest has come in: they stay sold',
@@ -207,9 +209,9 @@ export const importsText = {
   outweighed: (purposes: string) =>
     `    The file’s answer is not taken, because it is not later: ${purposes}`,
   here: (line: string) => `    Here now: ${line}`,
-  unlisted: (n: number) => `Sold by an earlier list, but not in this final one: ${counted(n, 'ticket')}`,
+  unlisted: (n: number) => `Brought by an earlier file, but not in this one: ${counted(n, 'ticket')}`,
   unlistedNext:
-    'They stay sold, and the agency owes them. If it has cancelled them, add them to the file with the state “cancelled”.',
+    'They stay sold, and an agency owes its own. If they were cancelled or moved to another day, add them to the file with the state “cancelled”.',
   deposit: (sum: string) => `deposit of the order ${sum}`,
   exchanged: 'exchanged for other places',
   draft: 'draft',
@@ -268,6 +270,7 @@ export const importsText = {
     state: (held: number, sold: number, sum: string) =>
       `${count(held)} held · ${count(sold)} sold for ${sum}`,
     isFinal: 'The final list is in',
+    refundedHere: (n: number) => `, of which the house has refunded ${count(n)}; the agency still owes them`,
     refunded: {
       open: 'It has refunded…',
       ask: (agency: string, sum: string) =>

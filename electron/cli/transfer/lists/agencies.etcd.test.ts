@@ -75,7 +75,7 @@ it('hands an agency its quota, reads its lists, shows what it owes, and warns un
 
   const final = [...cancelled, 'A3,TL3,play,1,3,30,paid', 'A4,TL4,play,1,4,30,paid']
   expect((await house.imported('n.csv', final, '--agency', agency, '--final', '--trial')).said).toMatch(
-    /marks the list as final: 1.*not in this final one: 1 ticket\nA1 · play/s,
+    /marks the list as final: 1.*not in this one: 1 ticket\nA1 · play/s,
   )
   const last = await house.imported('n.csv', final, '--agency', agency, '--final', '--allow-rejected')
   expect(last.rejections).toMatchObject([{ line: 3, reason: 'seat-taken' }])
@@ -131,6 +131,11 @@ it('lets an agency refund what it took: it owes less, and no money leaves the ho
   await staff.imports.agencyRefunded({ operationId: newId(), agency, eventId: 'gala' })
   expect((await orderWith('A2')).refunds).toMatchObject([{ status: 'paid', method: 'agency' }])
   expect(await atGala()).not.toHaveProperty('dueMinor')
+  expect(await atGala()).toMatchObject({ sold: 1, refundedHere: 1 })
+  const later = ['Order,Barcode,Event,Row,Seat,Price,Status', 'A3,TL3,gala,1,2,20,refunded']
+  expect((await house.imported('m.csv', later, '--agency', agency, '--trial')).said).toMatch(
+    /refunded here too.*: 1/,
+  )
   const { quotas } = await staff.imports.quotas({})
   expect(Object.fromEntries(quotas.map(quota => [quota.eventId, quota.owesMinor]))).toEqual({
     play: 0,

@@ -251,6 +251,19 @@ it('follows a later file that says no, blocks a card, corrects a time or cancels
   expect(await imported('h.csv', cards, '--answers', 'code-status=cancelled')).toMatchObject({ written: 1 })
   expect((await foyer.staff.codes.giftsOwed({})).owedMinor).toEqual({ EUR: 5_00 })
   expect(await foyer.staff.codes.gift({ code: 'C' })).toMatchObject({ state: 'cancelled', balanceMinor: 0 })
+  const { order } = await foyer.staff.selling.commit({
+    ...(await holdSingle(foyer.staff, 'play', 0)),
+    payments: cash(30_00),
+  })
+  const back = {
+    orderId: order.orderId,
+    operationId: newId(),
+    amountMinor: 30_00,
+    places: [{ eventId: 'play', areaId: 'stalls', slot: 0 }],
+  }
+  expect(
+    await refusalOf(foyer.staff.orders.refund({ ...back, to: { method: 'gift', code: 'A' } })),
+  ).toMatchObject({ reason: 'cancelled' })
 
   const programme = (...rows: string[]) => [
     'Show,Date,Time,Status,Capacity,Price',

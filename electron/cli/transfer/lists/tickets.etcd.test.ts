@@ -343,3 +343,15 @@ it('moves a whole party with its one barcode, and finds a buyer by the number be
   const other = ['Order,Customer ID,Name,Event,Seats,Total', 'B2,108,Tom Reed,play,"Row 2, seat 1",18']
   expect((await house.imported('d.csv', other, '--trial')).said).toMatch(/has this customer number/)
 })
+
+it('lists the tickets that a later file without order numbers lacks', async () => {
+  const list = (event: string) => [
+    'Name,Event,Row,Seat,Price',
+    'Ann Lee,play,1,1,20',
+    `Pat Quinn,${event},1,2,20`,
+  ]
+  await house.imported('a.csv', list('play'))
+  expect((await house.imported('b.csv', list('gala'), '--trial')).said).toMatch(
+    /not in this one: 1 ticket\n.*Pat Quinn · play/,
+  )
+})

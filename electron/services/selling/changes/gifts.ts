@@ -10,12 +10,13 @@ import type { Tender } from './tenders'
 /**
  * The gift card balance changes for a step's transaction. Each card's revision is compared, so if two tills spend the
  * same balance, one wins and the other retries.
- * @param moved code and minor units of each movement, below zero for what is spent
+ * @param moved code and minor units of each movement, below zero for what is spent. `isOtherCard`: a refund goes to a
+ * card that has not paid its order
  * @throws Refusal `GIFT_TOO_LOW` where there is no such card or it is not paid for yet, another currency on it, or less than is spent
  */
 export async function giftMoves(
   connection: Connection,
-  moved: readonly { code: string; byMinor: number }[],
+  moved: readonly { code: string; byMinor: number; isOtherCard?: boolean }[],
   currency: string,
 ): Promise<Other[]> {
   const byCode = new Map<string, number>()
@@ -26,7 +27,10 @@ export async function giftMoves(
       const kv = await connection.get(key)
       const gift = kv && keyspace.gift.edit(kv)
       const balanceMinor = gift?.currency === currency ? gift.balanceMinor : 0
-      const isUnusable = gift?.state === 'unpaid' || (byMinor === 0 && gift?.state === 'cancelled')
+      // A cancelled card may be in a stranger's hands, so it gets back only what it has paid.
+      const isStrangers = balanceMinor === 0 && moved.some(own => own.code === code && own.isOtherCard)
+      const isUnusable =
+        gift?.state === 'unpaid' || (gift?.state === 'cancelled' && (byMinor === 0 || isStrangers))
       if (!kv || !gift || isUnusable || balanceMinor + byMinor < 0)
         throw new Refusal('GIFT_TOO_LOW', { code, balanceMinor, reason: whyUnusable(gift, currency) })
       if (byMinor < 0 && hasEnded(gift, Date.now()))

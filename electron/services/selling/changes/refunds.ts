@@ -178,11 +178,19 @@ export function moneyBack(to: RefundMethod, numbers: StepNumbers) {
 /** The gift cards that money goes back to. */
 export function creditOf(
   connection: Connection,
-  { currency }: Order,
+  { currency, payments }: Order,
   back: readonly { to: RefundMethod; amountMinor: number }[],
 ) {
   const credited = back.flatMap(({ to, amountMinor }) =>
-    to.method === 'gift' ? [{ code: to.code, byMinor: amountMinor }] : [],
+    to.method === 'gift'
+      ? [
+          {
+            code: to.code,
+            byMinor: amountMinor,
+            isOtherCard: payments.every(own => own.reference !== to.code),
+          },
+        ]
+      : [],
   )
   return giftMoves(connection, credited, currency)
 }

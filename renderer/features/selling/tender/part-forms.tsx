@@ -1,5 +1,5 @@
 import { type FormEvent, useEffect, useRef, useState } from 'react'
-import { hasEnded } from '#shared/codes/gift-end'
+import { whyOver } from '#shared/codes/gift-end'
 import { isRefusal } from '#shared/contract/refusals'
 import { useAbsentTills } from '../../../stores/use-absent-tills'
 import { terminal } from '../../../transport'
@@ -28,7 +28,8 @@ export function GiftCode(props: {
     if (asked === '') return
     try {
       const gift = await terminal.codes.gift({ code: asked })
-      if (hasEnded(gift, Date.now())) setProblem(refusalText.GIFT_TOO_LOW({ ...gift, reason: 'ended' }).what)
+      const reason = whyOver(gift, Date.now())
+      if (reason) setProblem(refusalText.GIFT_TOO_LOW({ ...gift, reason }).what)
       else if (gift.currency === currency) onFound(gift)
       else setProblem(text.otherCurrency(gift.currency))
     } catch (failure) {

@@ -10,7 +10,7 @@ import { withOneDayEach, withOneTimeEach } from './times'
 
 /** People lay a sheet out for the eye. The readers need rows that each say everything by themselves. */
 export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[], reading: Reading): Matched {
-  const table = withNotesNamed(kind, given)
+  const table = withNotesNamed(kind, withoutDittos(given))
   if (kind === 'events') return withOneTimeEach(withOneDayEach(filledDown(table, reading, ofProduction)))
   if (kind !== 'tickets') return table
   const dated = withDatesApart(withTitles(table, titles, reading))
@@ -29,7 +29,7 @@ const performance: Field[] = ['event', 'eventId', 'start', 'time']
 const buyer: Field[] = ['oldId', 'name', 'firstName', 'lastName', 'email', 'phone']
 const ofPerformance: Repeated = { needs: performance, when: performance, fields: performance }
 const ofOrder: Repeated = {
-  needs: ['order'],
+  needs: ['order', ...buyer],
   when: ['order', 'soldAt', ...buyer, ...performance],
   fields: ['order', 'soldAt', 'status', 'isPaid', 'paidBy', ...buyer, ...performance],
 }
@@ -71,6 +71,21 @@ function filledDown(table: Matched, reading: Reading, { needs, when, fields }: R
       row,
       lacking.map(n => [n, cells[n] ?? ''] as const),
     )
+  })
+  return { ...table, rows }
+}
+
+const ditto = /^(["”“„〃]|''|ditto|dito)$/i
+
+/** A ditto mark stands for the cell above. */
+function withoutDittos(table: Matched): Matched {
+  let above: Line | undefined
+  const rows = table.rows.map(row => {
+    const marks = row.cells.flatMap((cell, n) =>
+      ditto.test(cell) ? [[n, above?.cells[n] ?? ''] as const] : [],
+    )
+    above = marks.length > 0 ? withCells(row, marks) : row
+    return above
   })
   return { ...table, rows }
 }

@@ -66,3 +66,25 @@ it('shares an order’s sum among its rows, and asks where that is not certain',
   expect(pricesIn('Total', '48.00', 'row')).toEqual([48_00, 48_00, 24_00])
   expect(pricesIn('Total', '12.00')).toEqual([48_00, 12_00, 24_00])
 })
+
+it('gives a party’s further rows its buyer and its state, also without order numbers and with ditto marks', () => {
+  const { entries } = read([
+    'Name,Event,Seat,Price,Status',
+    'Flo King,Gala,F1,18,Reserved',
+    ',,F2,18,',
+    'Ben Gray,Gala,F3,18,Paid',
+    'ditto,〃,F4,18,〃',
+  ])
+  expect(entries.map(({ order, state }) => `${order.buyer?.name} ${state}`)).toEqual([
+    'Flo King unpaid',
+    'Flo King unpaid',
+    'Ben Gray paid',
+    'Ben Gray paid',
+  ])
+})
+
+it('knows a show by its short name in a title', () => {
+  expect(performancesIn(['Salt Road Sat 27 March 2027 7.30pm', 'Name,Seat,Price', 'Ann Lee,F1,20'])).toEqual([
+    'play',
+  ])
+})

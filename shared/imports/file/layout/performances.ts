@@ -8,7 +8,8 @@ const textOf = ({ cells }: Line) => cells.filter(Boolean).join(' ')
 
 /** A list without a column for the performance may name it above its rows, and another one further down. */
 export function withTitles(table: Matched, titles: readonly Line[], { house }: Reading): Matched {
-  const isNamed = (text: string) => house.performances.some(({ name }) => areAlike(name, text))
+  const isNamed = (text: string) =>
+    [text, apart(text).name].some(said => house.performances.some(({ name }) => areAlike(name, said)))
   const isTitle = ({ cells }: Line) => table.match.length > 2 && cells.filter(Boolean).length === 1
   const titleIn = (texts: readonly string[]) => {
     const name = texts.findLast(isNamed) ?? texts.findLast(text => !isDate(text)) ?? ''

@@ -248,6 +248,7 @@ function agencyOf(reading: Reading, { agencies }: Meant): Sold['agency'] {
   const all = () => [...new Set(performances.flatMap(own => own.agencies))]
   const { answer, labels } = reading.askAbout('seller', '', {
     named: () => all().map(name => [`agency:${name}`, name]),
+    usual: agencies[0] && `agency:${agencies[0]}`,
     isInDoubt: agencies.length > 0,
   })
   const name = labels[answer]

@@ -2,7 +2,7 @@ import { folded } from '../../../base/folded'
 import { localAt } from '../../../base/local-time'
 import type { Entry } from '../../entries'
 import type { HouseArea, HousePerformance } from '../../house-terms'
-import { hasTime, timeIn } from '../dates'
+import { hasTime, timeIn, withYear } from '../dates'
 import { type Reading, Rejection } from '../reading'
 import type { Row } from '../row'
 
@@ -49,6 +49,7 @@ export function performanceFinder(reading: Reading): (row: Row<'tickets'>) => Me
     const name = row.text('event') ?? oldId
     const days = performances.flatMap(own => (!name || areAlike(own.name, name) ? dayOf(own.start) : []))
     const day = cell && row.inYearOf(cell, days)
+    if (day && withYear(day, 2000)) throw new Rejection('no-year', day)
     const time = written && timeIn(written)
     const start = row.instant(day, time || '12:00')
     const isTimed = Boolean(day && (time || hasTime(day)))

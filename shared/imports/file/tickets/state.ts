@@ -60,6 +60,7 @@ const plainWay =
   /^(cash|(credit|debit|gift|bank)?(card|voucher)|visa(debit)?|mastercard|maestro|amex|che(ck|que)|bacs|(bank)?transfer|paypal|stripe|sumup|online|web|comp(limentary)?|free|bar|ec(karte)?|karte|uberweisung|uberwiesen)\d*$/
 const wayInDoubt =
   /invoice|rechnung|account|door|abendkasse|follow|night|collect|cobo|later|\b(due|owe[sd]|none|tb[ac])\b/i
+const notedEnd = /\b(cancel+(ed|ation)?|refunded|void|money (returned|back)|storniert)\b/i
 const notedDebt = /\b(unpaid|not (yet )?paid|to pay|will pay|pays? (on|at)|owes|unbezahlt|nicht bezahlt)\b/i
 
 /** What the columns beside a row's state say of it: `Paid`, the way to pay, and a note. */
@@ -72,7 +73,7 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
   const isOpen = !paid && !states.some(cell => stateIn(cell) !== 'paid' || saysPaid.test(joined(cell)))
   const flag = flagIn(paid) ?? (isDate(paid) || wayToPay.test(joined(paid)) ? 'yes' : undefined)
   const [noted] =
-    /^(cancel+ed|refunded|void|storniert)\b/i.exec(hasState ? '' : note) ??
+    notedEnd.exec(hasState ? '' : [note, ...row.all('name'), ...row.all('lastName')].join(' ')) ??
     notedDebt.exec(isOpen && !row.has('paidSum') && !row.has('outstanding') ? note : '') ??
     []
   const isByInDoubt = wayInDoubt.test(by)

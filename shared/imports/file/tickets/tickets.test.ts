@@ -248,7 +248,7 @@ it('reads a booking sheet with a count for each price, days without a year, and 
     ['gig', 3],
     ['club', 2],
   ])
-  expect([reasons, asked.sums]).toEqual([['4 date'], undefined])
+  expect([reasons, asked.sums]).toEqual([['4 no-year'], undefined])
 })
 
 it('parts two barcodes at a space, and reads a face value as the price', () => {
@@ -280,7 +280,7 @@ it.each([
   ['Paid?', 'no', 'unpaid'],
   ['Paid?', 'next week', 'open'],
   ['Notes', 'CANCELLED by phone', 'open'],
-  ['Notes', 'Asks if it is cancelled', 'paid'],
+  ['Notes', 'Asks for an aisle seat', 'paid'],
 ])('reads “%s: %s” as %s', (heading, cell, state) => {
   const { entries, asked } = read([`Event,Seat,Price,${heading}`, `Salt Road,F1,20,${cell}`])
   expect(Object.values(asked).includes('open') ? 'open' : entries[0]?.state).toBe(state)
@@ -354,4 +354,18 @@ it('takes a comp with a face value for free, and a fee under “Item” for no t
     '2,Loud Night,Cloakroom,2,Visa',
   ])
   expect(entries.map(({ tickets }) => tickets[0]?.priceMinor)).toEqual([0, 16_00])
+})
+
+it('asks about a cancellation that stands in a name or a note, and wants the year of a day that the house lacks', () => {
+  const { asked, reasons } = read([
+    'Name,Event,Date,Seat,Price,Notes',
+    'Uma Day (cancelled),Gala,30 Apr,F1,20,',
+    'Ida Noon,Gala,30 Apr,F2,20,rang to cancel',
+    'Old Guest,Gala,29 Dec,F2,20,',
+  ])
+  expect([asked['status:cancelled'], asked['status:cancel'], reasons]).toEqual([
+    'open',
+    'open',
+    ['4 no-year'],
+  ])
 })

@@ -30,6 +30,7 @@ import {
   losesDeposit,
   type Match,
   matchOf,
+  wasPaidBackHere,
   wasRefunded,
   withCompanions,
 } from './matching'
@@ -71,8 +72,8 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   let lacking: string | undefined
   /** What the house had of the last row. */
   let here: Sold | undefined
-  /** The agency whose final list this is. */
-  let closing: string | undefined
+  /** The seller of whom this file should have all tickets: it is an agency's final list, or a later file of the earlier system. */
+  let whole: { agency: string | undefined } | undefined
 
   async function performanceOf({ performance }: Sold, turn: Turn) {
     if (typeof performance === 'string') return replica.state.houses.get(performance)?.event?.value
@@ -145,7 +146,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
         cancelled: { at: began, wasPaid: order.isPaid, placeLabel },
       })
     }
-    return { fate: valid.length > 0 ? 'changed' : 'void' }
+    return { fate: valid.length > 0 ? 'changed' : known.some(wasPaidBackHere) ? 'refunded-twice' : 'void' }
   }
 
   async function decide(entry: Sold, turn: Turn): Promise<Verdict> {
@@ -326,7 +327,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
 
     async take(entry, turn) {
       here = undefined
-      if (entry.agency?.isFinal) closing = entry.agency.name
+      if (entry.agency ? entry.agency.isFinal : entry.order.isWhole) whole = { agency: entry.agency?.name }
       let { fate, refused } = await decide(entry, turn)
       if (fate === 'refused' || fate === 'kept' || fate === 'unpaid-here') lacking = entry.order.key
       else if (entry.state !== 'cancelled') listed = entry.order.key
@@ -353,7 +354,11 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
         unmatched(orders.byId.values())
           .filter(
             ({ order, old }) =>
-              closing && order.elsewhere.agency === closing && eventIds.includes(old.eventId),
+              whole &&
+              isImported(order) &&
+              order.elsewhere.agency === whole.agency &&
+              eventIds.includes(old.eventId) &&
+              isStillThere({ order, old }),
           )
           .map(own => entryOf(own)),
       ),

@@ -92,3 +92,10 @@ export const losesDeposit = (matches: readonly Match[]): boolean =>
     const left = elsewhere.tickets.filter(own => !own.isCancelled && matches.every(({ old }) => old !== own))
     return !isPaid && depositMinor > ticketsMinor(left)
   })
+
+/** Whether the house has given its own money back for a ticket. */
+export const wasPaidBackHere = (match: Match): boolean =>
+  wasRefunded(match) &&
+  (match.order.held?.value.refunds ?? []).some(
+    own => own.method !== 'agency' && own.status !== 'due' && own.amountMinor > 0 && own.lines.length > 0,
+  )

@@ -10,6 +10,7 @@ import {
   startRestoringHouse,
   untilRecovered,
 } from '../../../testing/restoring-house'
+import { mailWrites } from '../../mail/outbox'
 
 const { user, email, stamp } = keyspace
 
@@ -99,3 +100,33 @@ it.each(['merge', 'erasure'])(
   },
   180_000,
 )
+
+it('erases her e-mail with its entry in the outbox, although a till has moved that since the restore', async () => {
+  await using house = await startRestoringHouse()
+  const away = await house.start('away')
+  const username = newId()
+  await imported(house, username, 'Bríd Ahern')
+  const at = new Date().toISOString()
+  const dueAt = new Date(Date.now() + 86_400_000).toISOString()
+  const message = {
+    about: username,
+    mailId: newId(),
+    kind: 'news',
+    data: {},
+    queuedAt: at,
+    changedAt: at,
+    dueAt,
+  }
+  const waiting = { ...message, state: 'waiting', tries: 0 } as const
+  await house.keys.txn({ compare: [], success: mailWrites(undefined, waiting) })
+  const backup = await house.backUp()
+  await away.page.customerRecords.erase({ ...step(), username })
+  await away.stop()
+  await house.replaceBy(backup)
+  const south = await house.start('south')
+  await house.keys.txn({ compare: [], success: mailWrites(waiting, { ...waiting, state: 'uncertain' }) })
+  await house.start('away')
+  await expect.poll(() => house.stored('mail:'), untilRecovered).toEqual({})
+  await expectErased(house, south)
+  expect(await house.stored('outbox:')).toEqual({})
+}, 180_000)

@@ -6,7 +6,7 @@ import { readKeys } from '../../../cluster/read-keys'
 import { packed, put, remove, unchanged } from '../../../cluster/txn'
 import { type AuditRecord, type Era, eraKey, keyspace, kindOf, rememberedForMs } from '../../../keyspace'
 import type { Uses } from '../../../terminal/uses'
-import { eraseDoubles, erasedMark, finishErasures } from '../../customers'
+import { eraseDoubles, erasedMark, finishErasures, removal } from '../../customers'
 import {
   type Change,
   fingerprint,
@@ -57,10 +57,16 @@ async function replayAll(...[options, reading, onBack]: Parameters<typeof replay
   let { revision } = reading
   let leaseId: string | undefined
 
-  async function opsOf({ at }: Change, writes: readonly Write[]): Promise<Op[]> {
+  async function opsOf(
+    { at }: Change,
+    writes: readonly Write[],
+    keys: ReadonlyMap<string, KeyValue>,
+  ): Promise<Op[]> {
     const ops: Op[] = []
-    for (const { key, value } of writes) {
-      if (value === undefined) ops.push(remove(key))
+    for (const { key, value, erases } of writes) {
+      // An erased e-mail may have another entry in the outbox by now.
+      const erased = erases && keys.get(key)
+      if (value === undefined) ops.push(...(erased ? removal(erased) : [remove(key)]))
       else if (!kindOf(key)?.traits.onLease) ops.push(put(key, value))
       else if (clock.now() - Date.parse(at) < rememberedForMs) {
         leaseId ??= await connection.leases.grant(rememberedForMs / 1_000)
@@ -90,7 +96,7 @@ async function replayAll(...[options, reading, onBack]: Parameters<typeof replay
     const txn = packed({
       // A packed transaction may leave no room for the fence's compare.
       compare: [unchanged(eraKey, reading.modRevision), ...asRead(verdict.writes, keys, revision)],
-      success: [...(await opsOf(change, verdict.writes)), ...marks, remove(handed.key(id))],
+      success: [...(await opsOf(change, verdict.writes, keys)), ...marks, remove(handed.key(id))],
     })
     const result = await connection.txn(txn, { deadlineMs: limits.deadlineMs.bulk })
     revision = result.revision

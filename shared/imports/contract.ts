@@ -42,6 +42,8 @@ export const importRecord = z.looseObject({
   changed: z.number().int(),
   /** How many records stayed when it was taken back. */
   stayed: z.number().int().optional(),
+  /** The highest number that an imported order had then. Taking back frees no number. */
+  lastOrder: z.number().int().optional(),
   /** An import that was stopped stays `begun`. */
   state: z.enum(['begun', 'done', 'taken-back', 'other']),
 })

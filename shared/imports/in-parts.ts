@@ -26,25 +26,36 @@ export async function bringInParts(found: Entries, { bring, goesOn, fileName, is
   const { fates } = all
   const sold = found.kind === 'tickets' ? found.entries : []
   const eventIds = [...new Set(sold.flatMap(({ performance: own }) => (typeof own === 'string' ? own : [])))]
-  while (fates.length < entries.length) {
-    const from = fates.length
-    let until = from + partSizes[kind]
-    while (until < from + partAtMost && goesOnAfter(found, until - 1)) until++
-    const part = { kind, entries: entries.slice(from, until) } as Entries
-    const isLast = until >= entries.length
-    const answer = await bring({
-      importId,
-      fileName: fileName.slice(0, 200),
-      isTrial,
-      isLast,
-      eventIds,
-      part,
-    })
-    fates.push(...answer.fates)
-    all.refused.push(...answer.refused.map(own => ({ ...own, n: from + own.n })))
-    all.here.push(...answer.here.map(own => ({ ...own, n: from + own.n })))
-    all.unlisted.push(...answer.unlisted)
-    if (!goesOn(fates.length)) break
+  const asked = { importId, fileName: fileName.slice(0, 200), isTrial, eventIds }
+
+  /** Sends the entries at these positions. @returns false if it was stopped */
+  async function send(positions: readonly number[]): Promise<boolean> {
+    const those = { kind, entries: positions.map(n => entries[n]) } as Entries
+    for (let from = 0, until = 0; from < positions.length; from = until) {
+      until = from + partSizes[kind]
+      while (until < from + partAtMost && goesOnAfter(those, until - 1)) until++
+      const part = { kind, entries: those.entries.slice(from, until) } as Entries
+      const answer = await bring({ ...asked, isLast: until >= positions.length, part })
+      const inFile = (n: number) => positions[from + n] ?? 0
+      const placed = <Own extends { n: number }>(own: Own) => ({ ...own, n: inFile(own.n) })
+      for (const [n, fate] of answer.fates.entries()) fates[inFile(n)] = fate
+      all.refused = [
+        ...all.refused.filter(({ n }) => n < inFile(0) || n > inFile(part.entries.length - 1)),
+        ...answer.refused.map(placed),
+      ]
+      all.here.push(...answer.here.map(placed))
+      all.unlisted = answer.unlisted
+      if (!goesOn(fates.length)) return false
+    }
+    return true
+  }
+
+  // A row further down may have left the seat that a refused one wants.
+  let [positions, moved] = [[...entries.keys()], 0]
+  while ((await send(positions)) && all.refused.some(({ reason }) => reason === 'seat-taken')) {
+    if (countOf(fates, 'changed', 'replaces') === moved) break
+    moved = countOf(fates, 'changed', 'replaces')
+    positions = all.refused.map(({ n }) => n).sort((a, b) => a - b)
   }
   return { importId, ...all }
 }

@@ -54,6 +54,7 @@ export async function customerShelf(
   { parts: { connection, clock }, importId }: Occasion,
   { fillsOnly = false } = {},
 ): Promise<Shelf<Customer, User>> {
+  const began = instantOf(clock)
   const all = await readAll(connection, user)
   const records = all.filter(({ value }) => value.role === 'customer' && !value.erasedAt)
   const byName = new Map(records.map(held => [held.value.username, held]))
@@ -122,7 +123,7 @@ export async function customerShelf(
       const answer =
         said && !said.isGiven && last?.isGiven && said.at === last.at ? { ...said, at: undefined } : said
       if (!answer || (!answer.at && answer.isGiven === last?.isGiven)) continue
-      const dated = { ...answer, at: answer.at ?? instantOf(clock), ...(!answer.at && { isUndated: true }) }
+      const dated = { ...answer, at: answer.at ?? began, ...(!answer.at && { isUndated: true }) }
       const isNews = answer.at !== last?.at || answer.isGiven !== last?.isGiven
       // A yes without a date never undoes a no, in whichever order they come.
       const beatsUndated = !answer.isGiven && last?.isGiven && last.isUndated
@@ -189,7 +190,7 @@ export async function customerShelf(
           ...reach,
           username: newId(),
           consents: consentsOf(entry, undefined),
-          createdAt: instantOf(clock),
+          createdAt: began,
         }
         const value = made<User>({ ...fresh, v: 1, role: 'customer', state: 'active' }, { importId, oldId })
         const held = newHeld(user.key(value.username), value)

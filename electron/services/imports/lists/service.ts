@@ -82,7 +82,7 @@ export function createImports(parts: Parts): Imports {
       const writer =
         last?.importId === importId ? last.writer : await openWriter(occasion, record, 'rows-imported')
       const shelf = last?.writer === writer ? last.shelf : await openShelf(kind, occasion)
-      keep(isLast ? undefined : { importId, writer, shelf })
+      keep({ importId, writer, shelf })
       async function writeFirst({ write }: Pick<Taken, 'write'>) {
         if (write && !isTrial) await writer.add(await write())
       }
@@ -102,8 +102,9 @@ export function createImports(parts: Parts): Imports {
         await writer.add({ ...(await write()), rows })
         rows = { made: 0, changed: 0 }
       }
-      if (!isTrial) await writer.flush(isLast ? 'done' : 'begun')
+      if (!isTrial) await writer.flush({ state: isLast ? 'done' : 'begun', lastOrder: shelf.lastOrder?.() })
       else if (isLast) verdicts.unlisted = (await shelf.unlisted?.(eventIds)) ?? []
+      if (isLast && !shelf.hasRefused?.()) keep(undefined)
     })
     return verdicts
   }
@@ -140,20 +141,21 @@ export function createImports(parts: Parts): Imports {
         let hasLater = false
         /** @returns how many rows stay */
         async function undo(kept: Records) {
-          let staying = 0
           const later = kept.records.filter(({ value }) => wasChangedAfter(value, importId))
-          stay.push(...later.map(held => kept.nameOf(held)))
           hasLater ||= later.length > 0
-          for (const held of kept.records.filter(({ value }) => value.brought?.importId === importId)) {
-            const [name, count] = [kept.nameOf(held), kept.rowsOf?.(held) ?? 1]
-            const write = isUntouched(held.value) && (await kept.restore(held, unchangedFrom(held.value)))
-            if (write) await writer.add(write)
-            else {
-              stay.push(name)
-              staying += count
+          let left = kept.records.filter(({ value }) => value.brought?.importId === importId)
+          // A record may wait for a seat or an address that another one gives up.
+          for (let tried: typeof left = []; tried.length !== left.length; ) {
+            tried = left
+            left = []
+            for (const held of tried) {
+              const write = isUntouched(held.value) && (await kept.restore(held, unchangedFrom(held.value)))
+              if (write) await writer.add(write)
+              else left.push(held)
             }
           }
-          return staying
+          stay.push(...[...later, ...left].map(held => kept.nameOf(held)))
+          return left.reduce((all, held) => all + (kept.rowsOf?.(held) ?? 1), 0)
         }
         const own = shelf.records.filter(({ value }) => value.brought?.importId === importId)
         brought ??= own.reduce((all, held) => all + (shelf.rowsOf?.(held) ?? 1), 0)
@@ -163,7 +165,7 @@ export function createImports(parts: Parts): Imports {
           await undo(await open())
         }
         // The rest can be taken back after the later import.
-        await writer.flush(hasLater ? undefined : 'taken-back', staying)
+        await writer.flush({ ...(!hasLater && { state: 'taken-back' }), stayed: staying })
         return { undone: brought - staying, stay: stay.filter(Boolean) }
       })
     },

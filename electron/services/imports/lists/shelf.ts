@@ -70,6 +70,10 @@ export interface Shelf<Entry, Value extends Stored = Stored> extends Records<Val
   take(entry: Entry, turn: Turn): Taken<Value> | Promise<Taken<Value>>
   /** After the last entry: what the file should have had of these performances, and lacks. */
   unlisted?(eventIds: readonly string[]): Promise<Entry[]>
+  /** Whether it has refused entries. They may be sent again after the last one. */
+  hasRefused?(): boolean
+  /** The highest number that an imported order has got. */
+  lastOrder?(): number
   /** The records as an export has them. */
   entries(): Entry[] | Promise<Entry[]>
   /** Opens the other kinds of record that its imports write, in the order in which they are taken back. */

@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { Refusal } from '#shared/contract/refusals'
 import type { ImportRecord } from '#shared/imports/contract'
 import type { Compare } from '../../../cluster/model'
@@ -5,9 +6,12 @@ import { put, unchanged } from '../../../cluster/txn'
 import { keyspace, prefixEnd } from '../../../keyspace'
 import type { Occasion, Write } from './shelf'
 
-/** A transaction carries 128 compares. */
-const guardsAtMost = 110
-const writesAtMost = 250
+/** A transaction carries 128 compares, and beside 122 of them 732 operations. */
+const guardsAtMost = 120
+const opsAtMost = 600
+
+/** What an import's record says once a part of the file is in, or it is taken back. */
+type End = Partial<Pick<ImportRecord, 'state' | 'stayed' | 'lastOrder'>>
 
 /** A record changed after the shelf was read. Nothing of the last transaction was written. */
 export class Outdated extends Error {}
@@ -28,19 +32,19 @@ export async function openWriter(
   let { revision } = opened
   let record: ImportRecord = opened.kvs[0] ? keyspace.listImport.edit(opened.kvs[0]) : first
   let waiting: Write[] = []
+  let opsWaiting = 0
+  /** How many of them compare their own record. */
+  let compares = 0
   /** By their texts: many writes have the same guard. */
   const guards = new Map<string, Compare>()
   const written = new Set<string>()
+  /** The transaction that is on its way. The till prepares the next one meanwhile. */
+  let sent = Promise.resolve()
 
-  async function flush(state = record.state, stayed = record.stayed): Promise<void> {
-    if (waiting.length === 0 && (state === record.state || record === first)) return
-    const [writes, compare] = [waiting, [...guards.values()]]
-    waiting = []
-    guards.clear()
-    written.clear()
+  async function send(writes: readonly Write[], compare: readonly Compare[], end: End): Promise<void> {
     const rows = (what: 'made' | 'changed') =>
       writes.reduce((all, own) => all + (own.rows?.[what] ?? 0), record[what])
-    const next = { ...record, state, stayed, made: rows('made'), changed: rows('changed') }
+    const next = { ...record, ...end, made: rows('made'), changed: rows('changed') }
     const alone: Compare = {
       key: prefix,
       rangeEnd: prefixEnd(prefix),
@@ -48,8 +52,11 @@ export async function openWriter(
       is: '<',
       revision: revision + 1,
     }
+    const asRead = writes.flatMap(({ held, isFresh }) =>
+      isFresh ? [] : unchanged(held.key, held.modRevision),
+    )
     const done = await book.administer({
-      compare: [alone, ...compare],
+      compare: [alone, ...asRead, ...compare],
       success: [...writes.flatMap(own => own.ops), put(key, keyspace.listImport.encode(next))],
       entry: { actor: by.username, subject: key, action, detail: { kind, count: writes.length } },
       moreEntries: writes.flatMap(own => own.entries ?? []),
@@ -59,28 +66,46 @@ export async function openWriter(
       throw isAlone ? new Outdated() : new Refusal('EDITED_MEANWHILE', { what: first.fileName })
     }
     record = next
-    // After a lost answer, the answer's revision may be a later one.
-    revision = (await connection.get(key))?.modRevision ?? done.revision
+    revision = done.revision
     for (const { held } of writes) held.modRevision = revision
     if (writes.some(own => own.isLarge)) await replica.reached(revision)
+  }
+
+  /** Sends what waits, once the transaction before it is through. If that has failed, nothing more is sent. */
+  async function handOver(end: End = {}): Promise<void> {
+    await sent
+    const isEnded = record !== first && end.state !== undefined && end.state !== record.state
+    if (waiting.length === 0 && !isEnded) return
+    sent = send(waiting, [...guards.values()], end)
+    // Whoever waits for it next gets its failure.
+    sent.catch(() => {})
+    waiting = []
+    compares = opsWaiting = 0
+    guards.clear()
+    written.clear()
+    // The message leaves only while the thread is free.
+    await nextTurn()
+  }
+
+  async function flush(end?: End): Promise<void> {
+    await handOver(end)
+    await sent
   }
 
   return {
     flush,
     async add(write: Write): Promise<void> {
-      const { held, isLarge, ops } = write
+      const { isLarge, isFresh, ops, guards: own = [] } = write
       const keys = ops.flatMap(op => ('key' in op ? op.key : []))
-      const isFull =
-        guards.size + (write.guards?.length ?? 0) >= guardsAtMost || waiting.length >= writesAtMost
+      const size = ops.length + (write.entries?.length ?? 0)
+      const isFull = compares + guards.size + own.length >= guardsAtMost || opsWaiting + size > opsAtMost
       // A transaction writes each key once.
-      if (isLarge || isFull || keys.some(own => written.has(own))) await flush()
-      for (const own of keys) written.add(own)
+      if (isLarge || isFull || keys.some(one => written.has(one))) await handOver()
+      for (const one of keys) written.add(one)
       waiting.push(write)
-      for (const guard of [
-        ...(write.isFresh ? [] : [unchanged(held.key, held.modRevision)]),
-        ...(write.guards ?? []),
-      ])
-        guards.set(JSON.stringify(guard), guard)
+      opsWaiting += size
+      if (!isFresh) compares++
+      for (const guard of own) guards.set(JSON.stringify(guard), guard)
       if (isLarge) await flush()
     },
   }

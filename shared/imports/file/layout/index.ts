@@ -13,8 +13,12 @@ export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[],
   const table = withNotesNamed(kind, withoutDittos(given))
   if (kind === 'events') return withOneTimeEach(withOneDayEach(filledDown(table, reading, ofProduction)))
   if (kind !== 'tickets') return table
-  const dated = withDatesApart(withTitles(table, titles, reading))
-  const ordered = columnsOf(dated, ...performance).length > 0 ? filledDown(dated, reading, ofOrder) : dated
+  const titled = withTitles(table, titles, reading)
+  const dated = withDatesApart(titled)
+  const ordered =
+    columnsOf(dated, ...performance).length > 0
+      ? filledDown(dated, reading, titled === table ? ofOrder : ofOrderUnderTitle)
+      : dated
   return withOrderSumsShared(filledDown(ordered, reading, ofPerformance), reading)
 }
 
@@ -33,6 +37,8 @@ const ofOrder: Repeated = {
   when: ['order', 'soldAt', ...buyer, ...performance],
   fields: ['order', 'soldAt', 'status', 'isPaid', 'paidBy', ...buyer, ...performance],
 }
+/** A title gives each row its performance. Without order numbers, a row without a name may be a sale at the door. */
+const ofOrderUnderTitle: Repeated = { ...ofOrder, needs: ['order'], when: ['order', 'soldAt', ...buyer] }
 const ofProduction: Repeated = {
   needs: ['name', 'production'],
   when: ['name', 'production'],

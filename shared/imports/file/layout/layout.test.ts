@@ -49,6 +49,11 @@ it('repeats an order and a performance in empty cells, but gives a nameless sale
   expect(asked).toMatchObject({ 'as-above': 'above' })
 })
 
+it('repeats an order under a title too', () => {
+  const { entries } = read(['Gala', 'Order,Name,Seat,Price', 'K1,Ann Lee,F1,20', ',,F2,10'])
+  expect(entries.map(({ order }) => order.buyer?.name)).toEqual(['Ann Lee', 'Ann Lee'])
+})
+
 it('shares an order’s sum among its rows, and asks where that is not certain', () => {
   const pricesIn = (heading: string, second: string, answer?: string) => {
     const lines = [

@@ -64,6 +64,8 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   const seat = createSeating(parts, orders, places)
   const began = instantOf(clock)
   const matched = new WeakSet<OldTicket>()
+  /** What each refused row has meant, by the row's text. */
+  const meantByRefused = new Map<string, OldTicket[]>()
   const drafts = new Set<Known>()
   /** The orders that this file has made paid or unpaid. That changes all their rows. */
   const repaid = new WeakSet<Known>()
@@ -160,6 +162,8 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     await places.load(eventId)
     const { meant } = await familyOf(orders, entry, eventId)
     const isCancelled = entry.state === 'cancelled'
+    if (meantByRefused.size > 0)
+      for (const old of meantByRefused.get(JSON.stringify(entry)) ?? []) matched.delete(old)
     const named = entry.tickets.map(ticket => {
       const match = matchOf(meant, eventId, ticket, {
         isCancelled,
@@ -226,7 +230,14 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     if (event.status === 'cancelled') return refusal('called-off')
     if (event.currency !== entry.currency) return refusal('currency')
     const seated = await seat(entry, eventId, matches, meant)
-    if (!Array.isArray(seated)) return seated
+    if (!Array.isArray(seated)) {
+      if (seated.refused)
+        meantByRefused.set(
+          JSON.stringify(entry),
+          known.map(({ old }) => old),
+        )
+      return seated
+    }
 
     const pack = entry.season ? (await packages()).take(entry.season, event) : undefined
     if (pack) await turn.writeFirst(pack)
@@ -322,6 +333,8 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       const valid = elsewhere?.tickets.filter(own => before.length > 0 || !own.isCancelled) ?? []
       return valid.filter(own => !before.includes(JSON.stringify(own))).length
     },
+    hasRefused: () => meantByRefused.size > 0,
+    lastOrder: orders.lastOrder,
     entries: () => allTickets(parts),
     others: [lists, packages, customers, events] as (() => Promise<Records>)[],
 
@@ -334,6 +347,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       if (fate !== 'refused' && (await setDeposit(entry)) && fate === 'same') fate = 'changed'
       const isWhole = entry.order.isWhole && !turn.goesOn && listed === entry.order.key && lacking !== listed
       if (isWhole && (await cancelRest(entry, turn))) fate = 'replaces'
+      if (!turn.goesOn) listed = lacking = undefined
       if (entry.agency && typeof entry.performance === 'string') {
         const list = (await lists()).take(entry.performance, entry.agency)
         await turn.writeFirst(list)

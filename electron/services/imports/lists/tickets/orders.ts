@@ -3,6 +3,7 @@ import { tillElsewhere } from '#shared/orders/elsewhere'
 import { numberText } from '#shared/orders/numbers'
 import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
+import { allUnder } from '../../../../cluster/all-under'
 import { put, remove } from '../../../../cluster/txn'
 import { keyspace, oldCodeKeys, purchasesOf } from '../../../../keyspace'
 import { allOrders, orderIdsOf, orderKey, putOrder, readOrders } from '../../../orders'
@@ -48,7 +49,8 @@ export async function openOrders(parts: Parts) {
     new Map<string, Known>(),
   ]
   const searched = new Set<string>()
-  let last = 0
+  const imports = await allUnder(connection, keyspace.listImport.prefix('tickets'))
+  let last = Math.max(0, ...imports.map(kv => keyspace.listImport.read(kv).lastOrder ?? 0))
   function list(known: Known): Known {
     byId.set(known.orderId, known)
     byNumber.set(known.number, known)
@@ -65,6 +67,7 @@ export async function openOrders(parts: Parts) {
     list,
     byId,
     byCode,
+    lastOrder: () => last,
     nextNumber: () => numberText(tillElsewhere, 'order', ++last),
     /** The order that has this as its number here, as in the house's own export. */
     async numbered(number: string, eventId: string): Promise<Known | undefined> {

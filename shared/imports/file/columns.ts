@@ -1,7 +1,7 @@
 import { joined } from '../../base/folded'
 import type { Line } from '../../files/sheet'
 import { type Kind, kinds } from '../entries'
-import { dayIn, isDate, timeIn } from './dates'
+import { dayIn, hasTime, isDate, timeIn } from './dates'
 import {
   type Field,
   fieldsOf,
@@ -17,6 +17,7 @@ import {
   ticketNumberHeadings,
 } from './fields'
 import { flagIn } from './row'
+import { stateIn } from './tickets/state'
 
 /** The field of each column; an empty text for one that is not read. */
 export type Match = (Field | '')[]
@@ -26,10 +27,14 @@ interface Columns {
   rows: readonly Line[]
 }
 
+/** Such as in `Price (pence)` or `price_cents`. */
+export const inCents = /[\s_([]+(in )?(pence|cents?|minor|p)[)\]]?$/i
+
 /** Without a unit in brackets, such as `Price (EUR)`. */
 export const plain = (heading: string) =>
   joined(
     heading
+      .replace(inCents, '')
       .replace(/\s*[([].*|\s(in )?(EUR|GBP|USD|CHF|[€£$])$/, '')
       .replace('%', 'percent')
       .replace('#', 'no'),
@@ -94,7 +99,11 @@ export function matchOf(table: Columns, kind: Kind): Match {
     const misled = field === 'email' ? 'address' : field === 'time' ? 'start' : undefined
     const isMisled = (own: string, n: number) =>
       own === misled && share(n, field === 'time' ? cell => Boolean(timeIn(cell)) : fits) > 0.6
-    const isUnnamed = (own: string, n: number) => own === '' && !match.includes(field) && share(n, fits) > 0.6
+    const isUnnamed = (own: string, n: number) =>
+      own === '' &&
+      !match.includes(field) &&
+      !/running|duration|length|dauer/i.test(table.headings[n] ?? '') &&
+      share(n, fits) > 0.6
     const at = match.findIndex(match.some(isMisled) ? isMisled : isUnnamed)
     if (at >= 0) match[at] = field
   }
@@ -132,6 +141,12 @@ function refineCustomers(table: Columns, match: Match): void {
   for (const [field, at] of better) if (at >= 0 && !match.includes(field)) match[at] = field
 }
 
+/** `Type` may be a price or a kind of transaction, and states stand under many headings. */
+const isOfStates = (field: string, samples: readonly string[]) =>
+  (field === 'priceName' || field === '') &&
+  samples.some(cell => /^(sale|sold|paid|verkauf)$/i.test(cell)) &&
+  samples.filter(stateIn).length > 0.6 * samples.length
+
 /** Lists of tickets have many columns, and the same heading means different things in different systems. */
 function refineTickets(table: Columns, match: Match): void {
   const headings = table.headings.map(plain)
@@ -156,8 +171,24 @@ function refineTickets(table: Columns, match: Match): void {
     else if (field === 'isPaid' && samples.some(cell => isSum(cell) && cell.length > 1)) match[n] = 'paidSum'
     else if (field === 'soldAt' && !samples.some(isDay)) match[n] = ''
     else if (headings[n] === 'state' && headings.includes('status')) match[n] = ''
+    else if (isOfStates(field, samples)) match[n] = 'status'
     else if (field === 'order' && match.indexOf(field) < n) match[n] = ''
     else if (isSecond) match[n] = ''
+  }
+  // Beside the date of the performance, a plain `Date` and its `Time` are those of the sale.
+  const saleAt = headings.findIndex(
+    (heading, n) => match[n] === 'start' && /^(date(time)?|datum)$/.test(heading),
+  )
+  if (
+    saleAt >= 0 &&
+    match.some((own, n) => own === 'start' && n !== saleAt && samplesOf(table, n).some(isDate))
+  ) {
+    match[saleAt] = match.includes('soldAt') ? '' : 'soldAt'
+    const hasOwnTime = match.some(
+      (own, n) =>
+        n !== saleAt + 1 && (own === 'time' || (own === 'start' && samplesOf(table, n).some(hasTime))),
+    )
+    if (match[saleAt + 1] === 'time' && hasOwnTime) match[saleAt + 1] = ''
   }
   // Without its date, a ticket could land on the wrong performance, so the content may tell it.
   for (const [field, fits] of [
@@ -166,7 +197,7 @@ function refineTickets(table: Columns, match: Match): void {
   ] as const) {
     const isIt = (heading: string, n: number) =>
       !match[n] &&
-      !/order|sale|sold|book|purchas|creat|updat|cancel|refund|paid|check|end|birth|valid|bestell|kauf/.test(
+      !/^time$|order|sale|sold|book|purchas|creat|updat|cancel|refund|paid|check|end|birth|valid|bestell|kauf/.test(
         heading,
       ) &&
       samplesOf(table, n).length > 0 &&
@@ -223,7 +254,8 @@ export function kindOf(table: Columns): Kind | 'plan' | undefined {
 /** A gift card's list names its owners too, so a balance outweighs the columns of a customer. */
 function signsOf({ headings }: Columns, kind: Kind, match: Match): number {
   const says = (pattern: RegExp) => headings.some(heading => pattern.test(plain(heading)))
-  if (kind === 'gift-cards') return match.includes('balance') || says(/gift/) ? 10 : 0
+  if (kind === 'gift-cards')
+    return match.includes('balance') || says(/gift|issued|purchase|recipient/) ? 10 : 0
   if (kind === 'vouchers') return says(/^(discount|percent|promo|coupon|rabatt|prozent|setprice)/) ? 10 : 0
   return kind === 'customers' && match.includes('email') ? 1 : 0
 }

@@ -16,16 +16,16 @@ const ofCustomers = {
   address:
     /^((home|postal|mailing|street)?(address|addr?|street)(line)?\d?(street)?|str(asse)?(und)?((haus)?(nr|nummer))?|adresse|anschrift)$/,
   postalCode: /^((home|address1)?(post(al)?code(zip)?|zip(code)?)|eircode|plz|postleitzahl)$/,
-  city: /^((home|address1)?(city|town|towncity|citytown)|ort|stadt|wohnort)$/,
+  city: /^((home|address1)?(city|(post(al)?)?town|towncity|citytown)|ort|stadt|wohnort)$/,
   county: /^((home|address1)?(county|province|region)(state)?|stateprovince|bundesland)$/,
   country: /^((home|address1)?country(region|code)?|land)$/,
   language: /^(language|locale|sprache)$/,
   accessNeeds: /^(access(needs|requirements)?|barrierefreiheit)$/,
   notes: /^(notes?|comments?|remarks?|notiz(en)?|bemerkung(en)?)$/,
   newsletter:
-    /^(e?news(letter)?(consent|optin|ok|signup|subscriber)?|(e?mail|gdpr)?(marketing)?(optin|optedin|consent|permission)|(email|marketing)ok|(okto|can|may|allow|contactby)(e?mail)|(accepts|optedinto|email)marketing|marketing(emails?)?|(on)?(e?mailing|email)list|subscribed|gdpr|einwilligung|werbung)$/,
+    /^(e?news(letter)?(consent|optin|ok|signup|subscriber)?|(e?mail|gdpr)?(marketing)?(optin|optedin|consent|permission)|(email|marketing)ok|consentgiven|(okto|can|may|allow|contactby)(e?mail)|(accepts|optedinto|email)marketing|marketing(emails?)?|(on)?(e?mailing|email)list|subscribed|gdpr|einwilligung|werbung)$/,
   newsletterAt:
-    /^((newsletter|(gdpr|marketing|email)?(consent|optin)|confirm|gdpr)(date|time)|dateof(consent|optin)|consented(on|at)|einwilligung(am|vom|sdatum))$/,
+    /^((newsletter|(gdpr|marketing|email)?(consent|optin)|confirm|gdpr)(date|time|updated|changed)|dateof(consent|optin)|consented(on|at)|einwilligung(am|vom|sdatum))$/,
   newsletterSource: /^((newsletter|consent|optin)source|quelle)$/,
   leftAt: /^(unsub(scribed?)?(time|date|at)|abgemeldetam)$/,
   isOptedOut:
@@ -33,7 +33,7 @@ const ofCustomers = {
   noEmail: /^((donot|dont|no)(emails?|newsletters?)|(email|newsletter)opt(ed)?out|unsubscribed)$/,
   noPost: /^((donot|dont|no)(mail|post)|post(al)?opt(ed)?out)$/,
   noCalls: /^((donot|dont|no)(calls?|phone)|(tele)?phoneopt(ed)?out)$/,
-  post: /^(post(al)?(marketing)?(consent|optin|marketing|permission|ok)|(programme|brochure|marketing|contact)bypost|(okto|can|may)post|bypost)$/,
+  post: /^(post(al)?(marketing)?(consent|optin|marketing|permission|ok)|(programme|brochure|marketing|contact)bypost|marketingpost|(okto|can|may)post|bypost)$/,
   postAt: /^postconsentdate$/,
   postSource: /^postconsentsource$/,
   telephone:
@@ -65,15 +65,15 @@ const ofBuyer = ({ source }: RegExp) =>
 export const headingsOf = {
   customers: ofCustomers,
   events: {
-    oldId: /^((perf(ormance)?|instance)?id|perf(ormance)?(no|ref|code)|uid)$/,
+    oldId: /^((perf(ormance)?|instance)?id|(event|perf(ormance)?)(no|ref|code)|uid)$/,
     name: /^((event|show|performance)?(name|title)|event|show|performance|veranstaltung|vorstellung|titel|stuck)$/,
     production: /^(production|produktion)$/,
     start:
-      /^((event|perf(ormance)?|show|instance)?(start(s|date|datetime)?|date(time|andtime)?)|when|datum|termin|beginn|startdatum)$/,
+      /^((event|perf(ormance)?|show|instance)?(start(s|date|datetime)?|date(time|andtime)?)|when|from|(first|opening)(night|date)|datum|termin|beginn|startdatum)$/,
     time: /^((event|perf(ormance)?|show|start)?times?|curtain(up)?|(matinee|evening)(time)?|uhrzeit|zeit|startzeit)$/,
-    end: /^((event)?end(s|date|time)?|finish(es|time)?|ende)$/,
+    end: /^((event)?end(s|date|time)?|finish(es|time)?|to|until|(last|closing)(night|date)|ende|bis)$/,
     doors: /^(doors?(open|time)?|einlass)$/,
-    location: /^(location|venue|hall|room|space|ort|saal|raum|spielstatte|spielort)$/,
+    location: /^(location|venue|hall|room|space|auditorium|ort|saal|raum|spielstatte|spielort)$/,
     type: /^((event)?type|genre|category|art|sparte|kategorie)$/,
     presenter: /^(presenter|promoter|company|organi[sz]er|veranstalter)$/,
     description: /^(description|beschreibung)$/,
@@ -97,25 +97,25 @@ export const headingsOf = {
     time: /^((event|perf(ormance)?|show|start)?time|curtain(up)?|uhrzeit|zeit|startzeit)$/,
     area: /^((seat(ing)?)?(area|section|zone)|block|bereich|rang)$/,
     row: /^((seat)?row|(sitz)?reihe)$/,
-    seat: /^(seats?(numbers?|nos?|name|from)?|(first|from)seat|(sitz)?platz(nummer|nr|e|von)?|sitz)$/,
+    seat: /^(seats?(numbers?|nos?|name|label|from)?|(first|from)seat|(sitz)?platz(nummer|nr|e|von)?|sitz)$/,
     lastSeat: /^((last|to)seat|seatto|platzbis)$/,
     seatId: /^seat(id|guid)$/,
     priceName:
-      /^((ticket|price)(type|class|name|option|category)|buyertype|ticket|type|category|product(name)?|variation|concession|(order)?items?(name|type)?|preis(art|gruppe)|ermassigung|kartenart|produkt)$/,
+      /^((ticket|price)(type|class|name|option|category)|buyertype|tariff?|price(code|band)|ticket|type|category|product(name)?|variation|concession|(order)?items?(name|type)?|preis(art|gruppe)|ermassigung|kartenart|produkt)$/,
     people:
       /^(adults?|child(ren)?|kids|concessions?|concs?|seniors?|students?|comps?|erwachsene|kinder|ermassigte?)$/,
     quantity:
       /^((ticket)?(quantity|qty|count)|(tickets|tix)(purchased|sold|booked)?|(number|num|no|qty)(of)?(tickets|tix|seats|people|guests)|partysize|pax|anzahl(karten|tickets)?|menge|karten)$/,
     price:
       /^((ticket|unit|paid|gross|seat)?(price|cost)(paid|each|perticket)?|(face|ticket)value|(einzel|karten)?preis)$/,
-    total: /^((line|row)?total(price)?|amount|betrag|summe|gesamt(preis|betrag)?)$/,
+    total: /^((line|row|tickets?)?total(price)?|subtotal|amount|betrag|summe|gesamt(preis|betrag)?)$/,
     paidSum:
       /^((total|amount|sum|already|deposit)(paid|collected|received|taken)|paid(amount|sofar|todate|already)|received|deposit|(bereits|an)?gezahlt|anzahlung)$/,
     outstanding:
       /^((amount|balance|total)?(outstanding|due|owed|owing|unpaid)|outstanding(amount|balance)|balance(left|remaining|topay)?|(left|still)?topay|offen(erbetrag)?|restbetrag)$/,
     discount: /^(discount(amount)?|rabatt)$/,
-    fee: /^((booking|transaction|service|handling|card)?(fees?|charges?)|(vorverkaufs|vvk)?gebuhr(en)?)$/,
-    refunded: /^(refunded(amount)?|amountrefunded|erstattet)$/,
+    fee: /^((booking|transaction|service|handling|card)?(fees?|charges?)|postage|donation|spende|(vorverkaufs|vvk)?gebuhr(en)?)$/,
+    refunded: /^(refunded|refund(ed)?(amount|value)|amountrefunded|erstattet)$/,
     currency: /^(currency|wahrung)$/,
     status: /^((order|ticket|attendee|payment|zahlungs?)?status|state)$/,
     isPaid: /^(paid|bezahlt)$/,
@@ -123,7 +123,7 @@ export const headingsOf = {
     isCancelled:
       /^((order|date)?(cancel+ed|voided)(on|at|date)?|cancel+ationdate|void|storniert(am)?|storno(datum)?)$/,
     soldAt:
-      /^((order|sale|purchase|booking|created)(date|time)?(on|at)?|(date)?(sold|purchased|booked|ordered)(on|at)?|confirmation|(bestell|kauf|verkaufs)datum|verkauftam)$/,
+      /^((order|sale|purchase|booking|created)(date|time)?(on|at)?|(transaction|txn)date|(date)?(sold|purchased|booked|ordered)(on|at)?|confirmation|(bestell|kauf|verkaufs)datum|verkauftam)$/,
     season: /^(subscription|package|series|seasonticket|abo(nnement)?)$/,
     oldId: new RegExp(`^${customerNumber}$`),
     name: /^(purchaser|buyer|guest|patron|(lead)?booker|kaufer|(purchaser|buyer|invoiceaddress|full|customer|contact|attendee|lead|booker|patron|guest)?name|customer|kunde)$/,
@@ -140,14 +140,14 @@ export const headingsOf = {
   'gift-cards': {
     code: /^(((gift)?(card|voucher|certificate)|gutschein|karten?)?(code|number|no|nummer|nr)|serial(number|no)?|(card|voucher)(id|ref)|(gift)?card|giftvoucher|gutschein)$/,
     balance:
-      /^((current|remaining)?balance|(current|remaining)(value|amount)|(balance|value|amount)(left|remaining)|remaining|left|guthaben|rest(wert|betrag|guthaben)?|aktuellerwert|saldo)$/,
+      /^((current|remaining)?bal(ance)?|(current|remaining)(value|amount)|(balance|value|amount)(left|remaining)|remaining|left|guthaben|rest(wert|betrag|guthaben)?|aktuellerwert|saldo)$/,
     value:
       /^((initial|original|face|issued?|start(ing)?|opening)?(value|amount)(issued)?|(initial|original|start(ing)?|opening)balance|wert|betrag|nennwert)$/,
     currency: /^(currency|wahrung)$/,
     until:
       /^(expir(y|es|ation)(date|on|at)?|(valid)?(until|to|thru|through)|validtill|useby|end(date)?|gultigbis|ablauf(datum)?)$/,
     spent:
-      /^((amount|value|date)?(used|redeemed|spent)(amount|value|on|at|date)?|eingelost(am)?|verbraucht)$/,
+      /^((amount|value|date)?(used|redeemed|spent|cashed(in)?|claimed)(amount|value|on|at|date)?|eingelost(am)?|verbraucht)$/,
     isTest: /^test(mode)?(card|gutschein)?$/,
     ...ofCodes,
     status: /^(status|state)$/,
@@ -206,9 +206,9 @@ export const sumHeadings = /^(gross(amount|sales)?|value|brutto)$/
 export const ticketNumberHeadings = /^((ticket|karten)(id|no|nr|number|nummer)|code|id)$/
 export const seatHeadings = /^(rows?|seats?(number)?|reihe|platz|sitz)$/
 
-/** A column with such a heading may say that its row no longer holds, or holds only in part. */
+/** A column with such a heading may say that its row holds only in part. */
 export const tellingHeadings =
-  /^(in)?activ|enabled|disabled|cancel|void|blocked|refund|return|redeem|used|spent|^owe|owing|outstanding|balance|deposit|^uses|usage|minimum|percustomer|perperson|donot|optout|unsubscribed|deceased|storn|gesperrt|erstatt|eingelost|anzahlung/
+  /redeem|used|spent|^owe|owing|outstanding|balance|credit|deposit|^uses|usage|minimum|percustomer|perperson|eingelost|anzahlung/
 
 /** Of several columns for one of these fields, only the first that is filled is read. */
 export const singleFields: readonly Field[] = [

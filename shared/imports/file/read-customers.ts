@@ -76,10 +76,9 @@ export function customerIn(row: CustomerRow, reading: Reading): Customer {
     .flatMap(cell => cell.split(/ ::: | \/ |[;,\n] ?(?=\S+@)|(?<=@\S+)[;,\n] ?/))
   const isNumber = (text: string) => /^[\d\s()+/-]{7,}$/.test(text)
   const addresses = contacts.map(text => text.trim()).filter(text => !isNumber(text) && !nothing.test(text))
-  const numbers = [
-    ...row.all('phone').flatMap(cell => cell.split(/ ::: |\n/)),
-    ...contacts.filter(isNumber),
-  ].filter(text => !nothing.test(text))
+  const numbers = [...row.all('phone').flatMap(cell => cell.split(/ ::: |\n/)), ...contacts.filter(isNumber)]
+    .filter(text => !nothing.test(text))
+    .map(text => withZero(text, reading))
   const valid = addresses.map(text => mailAddress.safeParse(text.replace(/^mailto:|^.*<|>$/g, '')).data)
   const email = valid.find(Boolean)
   const phone = numbers.find(text => text.length <= 40 && /(\d\D*){4}/.test(text) && !isSpoiled(text))
@@ -114,6 +113,16 @@ export function customerIn(row: CustomerRow, reading: Reading): Customer {
     consents: consentsIn(row, reading, name),
   }
 }
+
+/** In these countries, a number with its area code begins with a zero. */
+const dialsZero = /^(GB|IE|DE|AT|CH|FR|NL|BE|SE|FI|AU|NZ|ZA)$/
+
+const withZero = (number: string, reading: Reading) =>
+  /^[1-9]\d{8,10}$/.test(number) &&
+  dialsZero.test(reading.country) &&
+  reading.ask('phone-zeros', number) === 'pad'
+    ? `0${number}`
+    : number
 
 function nameIn(row: CustomerRow): string | undefined {
   const parts = (['firstName', 'middleName', 'lastName'] as const).flatMap(field => row.text(field) ?? [])

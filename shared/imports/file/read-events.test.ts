@@ -114,3 +114,12 @@ it('takes no second sum for a concession that has its own column', () => {
   const { entries } = read('Event,Date,Capacity,Price,Concession\nRevue,2027-06-01 19:30,80,€22 / €16,14\n')
   expect(entries).toMatchObject([{ isOnSale: false }])
 })
+
+it('names a preview and a matinee after their production', () => {
+  const rows = ['Preview', 'Saturday matinee', 'Part Two'].map(
+    (own, n) => `Hamlet,${own},2${n}.03.2027 19:30\n`,
+  )
+  expect(read(`Production,Performance,Start\n${rows.join('')}`).entries).toMatchObject(
+    ['Hamlet (Preview)', 'Hamlet', 'Part Two'].map(name => ({ name })),
+  )
+})

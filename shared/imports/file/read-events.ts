@@ -24,7 +24,7 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
   begin(reading) {
     const seen = new Set<string>()
     return row => {
-      const name = row.text('name') ?? row.text('production')
+      const name = nameIn(row)
       if (!name) throw new Rejection('no-name')
       const dates = datesIn(row, name, reading)
       return dates.flatMap(
@@ -129,6 +129,18 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
   },
 }
 
+/** Beside a production, such a word only says which of its performances this is. */
+const occasion =
+  /^((first|last|press|opening|closing|gala|final) (night|performance)|(relaxed|captioned|signed|bsl|audio described|schools?)( performance)?|preview( \d)?|premiere|derniere)$/
+const timeOfDay = /^(\p{L}+day )?(matinee|evening|afternoon|morning|(perf(ormance)? |no )?\d\d?)$/u
+
+function nameIn(row: Row<'events'>): string | undefined {
+  const [name, production] = [row.text('name'), row.text('production')]
+  if (!name || !production) return name ?? production
+  if (timeOfDay.test(folded(name))) return production
+  return occasion.test(folded(name)) ? `${production} (${name})` : name
+}
+
 type Times = ReturnType<typeof timesIn>
 
 /** A row's times, or those of each day of its run. */
@@ -189,7 +201,7 @@ function pricesIn(
     return {
       name:
         /^further price: (.+)/i.exec(heading)?.[1] ??
-        (heading.replace(/\s*[([].*|\b(price|preis)\b/gi, '').trim() || heading),
+        (heading.replace(/\s*[([].*|\b(price|preis)\b|[€£$]/gi, '').trim() || heading),
       priceMinor,
     }
   })

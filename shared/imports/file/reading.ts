@@ -18,6 +18,7 @@ export const answersTo = {
   'price-of': ['each', 'row'],
   'sum-of': ['row', 'order'],
   discounted: ['less', 'included'],
+  'fee-in-sum': ['included', 'apart'],
   'as-above': ['above', 'alone'],
   'no-year': ['next'],
   'no-balance': ['none', 'full', 'empty'],
@@ -38,10 +39,13 @@ export const answersTo = {
   'on-sale': ['yes', 'draft'],
   drafts: ['draft'],
   'price-words': ['draft'],
-  status: ['paid', 'unpaid', 'cancelled'],
+  status: ['paid', 'unpaid', 'cancelled', 'unsold'],
   unticked: ['unpaid', 'paid'],
-  'part-paid': ['unpaid', 'paid'],
+  'part-paid': ['unpaid', 'reduced', 'paid'],
   'code-status': ['valid', 'cancelled'],
+  'customer-status': ['no', 'nothing'],
+  'event-status': ['draft', 'cancelled', 'nothing'],
+  'phone-zeros': ['keep', 'pad'],
   withdrawn: ['withdraw'],
   'early-time': ['pm', 'am'],
   'other-time': ['moved', 'further'],
@@ -90,6 +94,7 @@ export const mustBeAnswered: readonly QuestionId[] = [
   'unticked',
   'part-paid',
   'code-status',
+  'customer-status',
   'early-time',
   'other-time',
   'seller',
@@ -176,6 +181,9 @@ export class Reading {
 
   /** Whether somebody has answered a question, which may not have come up. */
   isAnswered = (id: QuestionId): boolean => this.given[id] !== undefined
+
+  /** Whether somebody has given this answer. */
+  isAnsweredWith = <Id extends QuestionId>(id: Id, answer: AnswerTo<Id>): boolean => this.given[id] === answer
 
   /** Notes that a question concerns one more thing. */
   ask<Id extends QuestionId>(id: Id, example: string): AnswerTo<Id> {

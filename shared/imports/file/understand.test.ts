@@ -179,7 +179,7 @@ it('reads what a card has left, and what has switched a code or a customer off',
   expect(read('Name,Email,Newsletter,Deceased\nVic Gone,vic@example.org,Yes,Yes\n').entries).toMatchObject([
     { consents: { newsletter: { isGiven: false }, post: { isGiven: false } } },
   ])
-  expect(read('Gift card,Value,Sent for refund,Till\nA1,5,x,1\n').asked).toEqual({
+  expect(read('Gift card,Value,Used in shop,Till\nA1,5,x,1\n').asked).toEqual({
     'telling-columns': 1,
     'unread-columns': 1,
   })
@@ -285,4 +285,12 @@ it('takes a gift card’s last row for its balance, if the manager says so', () 
   const file = 'Gift card,Balance\nG1,75\nG1,32\n'
   expect(read(file).reasons).toEqual(['3 other-values'])
   expect(read(file, { ledger: 'last' }).entries).toMatchObject([{ balanceMinor: 32_00 }])
+})
+
+it('notices a telephone number whose zero a spreadsheet has dropped', () => {
+  const text = 'Name,Phone\nAnn Lee,1715550123\n'
+  expect([read(text).asked, read(text, { 'phone-zeros': 'pad' }).entries]).toMatchObject([
+    { 'phone-zeros': 1 },
+    [{ phone: '01715550123' }],
+  ])
 })

@@ -39,6 +39,7 @@ export const questions: Words['questions'] = {
     ask: n => `Weniger bezahlt als der Preis: ${rows(n)}. Was sind sie?`,
     answers: {
       unpaid: 'Reservierungen mit Anzahlung',
+      reduced: 'Ermäßigt oder frei: Sie kosten, was bezahlt wurde',
       paid: 'Ganz bezahlt',
     },
   },
@@ -65,6 +66,10 @@ export const questions: Words['questions'] = {
   discounted: {
     ask: n => `Mit Preis und Rabatt: ${rows(n)}. Was hat der Gast bezahlt?`,
     answers: { less: 'Den Preis abzüglich Rabatt', included: 'Den Preis: Der Rabatt ist schon abgezogen' },
+  },
+  'fee-in-sum': {
+    ask: n => `Mit einer Summe und einer Gebühr oder Spende: ${rows(n)}. Was kosten die Tickets?`,
+    answers: { included: 'Die Summe ohne Gebühren und Spenden', apart: 'Die ganze Summe' },
   },
   'as-above': {
     ask: n => `Mit leeren Zellen, wo die Zeile darüber Auftrag oder Vorstellung nennt: ${rows(n)}.`,
@@ -211,11 +216,32 @@ export const questions: Words['questions'] = {
   },
   status: {
     ask: (n, about) => `Was bedeutet „${about}“, in ${rows(n)}?`,
-    answers: { paid: 'Bezahlt', unpaid: 'Reserviert, nicht bezahlt', cancelled: 'Storniert' },
+    answers: {
+      paid: 'Bezahlt',
+      unpaid: 'Reserviert, nicht bezahlt',
+      cancelled: 'Storniert',
+      unsold: 'Nicht verkauft: Der Platz bleibt frei',
+    },
   },
   'code-status': {
     ask: (n, about) => `Was bedeutet „${about}“, in ${rows(n)}?`,
     answers: { valid: 'Sie sind gültig', cancelled: 'Sie sind gesperrt' },
+  },
+  'customer-status': {
+    ask: (n, about) => `Was bedeutet „${about}“? Betroffen: ${rows(n)}.`,
+    answers: { no: 'Nicht kontaktieren', nothing: 'Nichts: Die Einwilligungen bleiben wie in der Datei' },
+  },
+  'event-status': {
+    ask: (n, about) => `Was bedeutet „${about}“? Betroffen: ${rows(n)}.`,
+    answers: {
+      draft: 'Noch nicht im Verkauf: Sie werden Entwürfe',
+      cancelled: 'Sie sind abgesagt',
+      nothing: 'Nichts: Sie dürfen in den Verkauf',
+    },
+  },
+  'phone-zeros': {
+    ask: n => `Telefonnummern ohne führende Null: ${count(n)}. Hat eine Tabellenkalkulation sie entfernt?`,
+    answers: { keep: 'Nein, so lassen', pad: 'Ja, die Null wieder voranstellen' },
   },
   withdrawn: {
     ask: n => `Abgesagt oder gesperrt: ${count(n)}.`,

@@ -31,7 +31,11 @@ export const questions: Questions = {
   },
   'part-paid': {
     ask: n => `Paid less than the price: ${rows(n)}. What are they?`,
-    answers: { unpaid: 'Reservations with a deposit', paid: 'Paid in full' },
+    answers: {
+      unpaid: 'Reservations with a deposit',
+      reduced: 'Reduced or free: they cost what was paid',
+      paid: 'Paid in full',
+    },
   },
   'other-day': {
     ask: n => `The house has ${counted(n, 'performance')} of these productions on a day that the file lacks.`,
@@ -55,6 +59,10 @@ export const questions: Questions = {
   discounted: {
     ask: n => `With a price and a discount: ${rows(n)}. What has the guest paid?`,
     answers: { less: 'The price less the discount', included: 'The price: the discount is off it already' },
+  },
+  'fee-in-sum': {
+    ask: n => `With a sum, and a fee or a donation: ${rows(n)}. What do the tickets cost?`,
+    answers: { included: 'The sum less fees and donations', apart: 'The whole sum' },
   },
   'as-above': {
     ask: n => `With empty cells where the row above has its order or performance: ${rows(n)}.`,
@@ -178,11 +186,32 @@ export const questions: Questions = {
   },
   status: {
     ask: (n, about) => `What does “${about}” mean, in ${rows(n)}?`,
-    answers: { paid: 'Paid', unpaid: 'Reserved, not paid', cancelled: 'Cancelled' },
+    answers: {
+      paid: 'Paid',
+      unpaid: 'Reserved, not paid',
+      cancelled: 'Cancelled',
+      unsold: 'Not sold: the seat stays free',
+    },
   },
   'code-status': {
     ask: (n, about) => `What does “${about}” mean, in ${rows(n)}?`,
     answers: { valid: 'They can be used', cancelled: 'They are blocked' },
+  },
+  'customer-status': {
+    ask: (n, about) => `What does “${about}” mean, for ${counted(n, 'customer')}?`,
+    answers: { no: 'Do not contact them', nothing: 'Nothing: their consents stay as the file has them' },
+  },
+  'event-status': {
+    ask: (n, about) => `What does “${about}” mean, in ${rows(n)}?`,
+    answers: {
+      draft: 'Not on sale yet: they are drafts',
+      cancelled: 'They are cancelled',
+      nothing: 'Nothing: they may go on sale',
+    },
+  },
+  'phone-zeros': {
+    ask: n => `Without a zero in front: ${counted(n, 'telephone number')}. Has a spreadsheet dropped it?`,
+    answers: { keep: 'No, keep them as they are', pad: 'Yes, put the zero back' },
   },
   withdrawn: {
     ask: n => `Cancelled or blocked: ${count(n)}.`,
@@ -241,7 +270,7 @@ export const questions: Questions = {
   },
   unsold: {
     ask: n => `Without a barcode, an order or a buyer: ${rows(n)}.`,
-    answers: { 'leave-out': 'The agency has not sold them', sold: 'They are sold' },
+    answers: { 'leave-out': 'They are not sold', sold: 'They are sold' },
   },
   seller: { ask: () => 'Who has sold these tickets?', answers: { before: 'We, in our earlier system' } },
   performance: {

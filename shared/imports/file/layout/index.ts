@@ -1,16 +1,17 @@
 import type { Line } from '../../../files/sheet'
 import type { Kind } from '../../entries'
-import { fieldNamed } from '../columns'
+import { fieldNamed, inCents } from '../columns'
 import type { Field } from '../fields'
 import type { Reading } from '../reading'
 import { columnsOf, type Matched, withCells } from './columns'
+import { withDoubtsSettled } from './doubts'
 import { withOrderSumsShared } from './order-sums'
 import { withDatesApart, withTitles } from './performances'
 import { withOneDayEach, withOneTimeEach } from './times'
 
 /** People lay a sheet out for the eye. The readers need rows that each say everything by themselves. */
 export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[], reading: Reading): Matched {
-  const table = withNotesNamed(kind, withoutDittos(given))
+  const table = withDoubtsSettled(kind, withNotesNamed(kind, withoutCents(withoutDittos(given))), reading)
   if (kind === 'events') return withOneTimeEach(withOneDayEach(filledDown(table, reading, ofProduction)))
   if (kind !== 'tickets') return table
   const titled = withTitles(table, titles, reading)
@@ -94,6 +95,19 @@ function withoutDittos(table: Matched): Matched {
     return above
   })
   return { ...table, rows }
+}
+
+/** A database may count sums in cents, and then says so in the heading. */
+function withoutCents(table: Matched): Matched {
+  const columns = table.match.flatMap((field, n) => (field && inCents.test(table.headings[n] ?? '') ? n : []))
+  const converted = (row: Line) =>
+    withCells(
+      row,
+      columns.flatMap(n =>
+        /^-?\d+$/.test(row.cells[n] ?? '') ? [[n, (Number(row.cells[n]) / 100).toFixed(2)] as const] : [],
+      ),
+    )
+  return columns.length > 0 ? { ...table, rows: table.rows.map(converted) } : table
 }
 
 /** A column that the manager has put into the notes keeps its heading there. */

@@ -49,6 +49,14 @@ it('repeats an order and a performance in empty cells, but gives a nameless sale
   expect(asked).toMatchObject({ 'as-above': 'above' })
 })
 
+it('takes a plain date beside that of the performance for the day of the sale', () => {
+  const { entries } = read([
+    'Order,Date,Time,Show,Performance,Seat',
+    'K1,13/11/2026,10:15,Gala,30/04/2027 20:00,F1',
+  ])
+  expect(entries).toMatchObject([{ performance: 'gala', order: { at: '2026-11-13T11:00:00.000Z' } }])
+})
+
 it('repeats an order under a title too', () => {
   const { entries } = read(['Gala', 'Order,Name,Seat,Price', 'K1,Ann Lee,F1,20', ',,F2,10'])
   expect(entries.map(({ order }) => order.buyer?.name)).toEqual(['Ann Lee', 'Ann Lee'])

@@ -48,7 +48,7 @@ export function withOrderSumsShared(table: Matched, reading: Reading): Matched {
   for (const rows of several) {
     const example = `${rows[0]?.cells[numberAt]}: ${sumsIn(rows, sumAt)}`
     if (reading.askAbout('sum-of', example, question).answer === 'row') continue
-    for (const at of columnsOf(table, 'total', 'paidSum', 'outstanding', 'refunded')) {
+    for (const at of columnsOf(table, 'total', 'paidSum', 'outstanding', 'refunded', 'fee')) {
       const { minor, currency } = sumOf(rows, at)
       const shares = minor === undefined ? [] : sharesOf(minor, countsOf(rows))
       for (const [n, row] of rows.slice(0, shares.length).entries())

@@ -9,7 +9,7 @@ import type { Reader, Row } from '../row'
 import { orderFinder } from './orders'
 import { dated, type Meant, performanceFinder, performanceSaid } from './performances'
 import { type SeatSaid, seatsLike, seatsOnPlan, seatsSaid, seatText } from './seats'
-import { isComp, isPartRefunded, stateOf } from './state'
+import { isComp, isPartRefunded, isReturn, stateOf } from './state'
 import { paidOf, sumFinder } from './sums'
 
 type Sold = Entry<'tickets'>
@@ -28,6 +28,20 @@ function codesFor(cell: string, tickets: number): string[] {
   return words.length === tickets && words.every(own => own.length >= longCode) ? words : codesIn(cell)
 }
 
+const signsOfSale = [
+  'order',
+  'barcode',
+  'name',
+  'lastName',
+  'email',
+  'price',
+  'total',
+  'paidSum',
+  'status',
+  'priceName',
+] as const
+const isSale = (row: TicketRow) => signsOfSale.some(field => row.text(field))
+
 export const ticketReader: Reader<'tickets', Sold> = {
   dates: ['start', 'soldAt'],
   sums: ['price', 'total', 'paidSum'],
@@ -38,6 +52,8 @@ export const ticketReader: Reader<'tickets', Sold> = {
     const seatedPrices = new Set(
       rows.filter(row => /\d/.test(row.text('seat') ?? '')).map(row => row.text('priceName')),
     )
+    // A list of all seats has the free ones too.
+    const hasSales = rows.some(isSale)
     const performanceOf = performanceFinder(reading)
     const asPrinted = printedCodes(reading, column('barcode').flatMap(codesIn))
     const orderOf = orderFinder(reading)
@@ -55,7 +71,10 @@ export const ticketReader: Reader<'tickets', Sold> = {
       const seats = seatsSaid(row)
       const codes = codesFor(row.all('barcode')[0] ?? '', row.tickets() ?? seats.length).map(asPrinted)
       if (!row.tickets()) sale.tickets = Math.max(seats.length, codes.length, 1)
-      Object.assign(sale, sumOf(row, sale.tickets, meant.currency))
+      Object.assign(
+        sale,
+        sumOf(row, { tickets: sale.tickets, isPaid: said === 'paid', usual: meant.currency }),
+      )
       if (
         sale.minor > 0 &&
         said === 'paid' &&
@@ -86,14 +105,10 @@ export const ticketReader: Reader<'tickets', Sold> = {
       if (isVoid && meant.is === undefined) return void reading.ask('cancelled', shown)
       const agency = agencyOf(reading, meant)
       const order = orderOf.row(row, performance, codes)
-      if (
-        agency &&
-        row.has('barcode') &&
-        !codes[0] &&
-        !order.buyer &&
-        !order.number &&
-        reading.ask('unsold', shown) !== 'sold'
-      )
+      const isBare =
+        (agency && row.has('barcode') && !codes[0] && !order.buyer && !order.number) ||
+        (seats.length > 0 && hasSales && !isSale(row))
+      if (isBare && reading.askAbout('unsold', shown, { isInDoubt: !agency }).answer !== 'sold')
         return undefined
 
       const is = meant.is ?? plan(reading, meant, seats[0], sale.currency)
@@ -169,7 +184,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
       }
     }
 
-    /** The valid rows so far. A row with a minus takes one of them back. */
+    /** The valid rows so far. A return, or a row with a minus, takes one of them back. */
     const valid = new Map<string, Sold[]>()
     function unlessReversed(entry: Sold | undefined, isReversal: boolean): Sold | undefined {
       if (!entry || (entry.state === 'cancelled' && !isReversal)) return entry
@@ -198,11 +213,11 @@ export const ticketReader: Reader<'tickets', Sold> = {
         } finally {
           // The proof counts a row whose state cannot be read, too.
           sale.tickets = row.tickets() ?? 1
-          Object.assign(sale, sumOf(row, sale.tickets))
+          Object.assign(sale, sumOf(row, { tickets: sale.tickets, isPaid: state === 'paid' }))
         }
         const isRefunded = sale.minor === 0 && Boolean(row.minor('refunded', sale.currency))
         const entry = read(row, isRefunded || sale.tickets === 0 ? 'cancelled' : state, sale)
-        return unlessReversed(entry, reversal !== undefined)
+        return unlessReversed(entry, reversal !== undefined || isReturn(row))
       } catch (error) {
         if (!(error instanceof Rejection)) throw error
         // What takes no seat need not be understood, unless it may end a ticket that an earlier file has brought.

@@ -11,7 +11,7 @@ type State = Entry<'tickets'>['state']
 const words: [State, RegExp][] = [
   [
     'cancelled',
-    /cancel|refunded|^returned$|expired|void|notattending|deleted|released|invalid|declined|failed|storn|abgelaufen|erstattet|ungultig/,
+    /cancel|refunded|^(return(ed)?|refund|ruckgabe)$|expired|void|notattending|deleted|released|invalid|declined|failed|storn|abgelaufen|erstattet|ungultig/,
   ],
   [
     'unpaid',
@@ -19,7 +19,7 @@ const words: [State, RegExp][] = [
   ],
   [
     'paid',
-    /paid|sold|^active$|acquired|attending|check(ed)?in|complete|valid|confirmed|issued|^(used|collected|printed|scanned|noshow|comp(limentary)?|abgeholt)$|^ok$|bezahlt|verkauft|gultig/,
+    /paid|sold|^active$|acquired|attending|check(ed)?in|complete|valid|confirmed|issued|^(used|collected|printed|scanned|noshow|comp(limentary)?|abgeholt)$|^(ok|sale|purchase|verkauf)$|bezahlt|verkauft|gultig/,
   ],
 ]
 
@@ -32,6 +32,10 @@ export const isComp = (row: Row<'tickets'>): boolean =>
 
 export const isPartRefunded = (row: Row<'tickets'>): boolean =>
   row.all('status').some(cell => partRefunded.test(joined(cell)))
+
+/** In a list of transactions, such a row takes an earlier one back. */
+export const isReturn = (row: Row<'tickets'>): boolean =>
+  row.all('status').some(cell => /^(return|refund|cancel+ation|storno|ruckgabe)$/.test(joined(cell)))
 
 /** The states that say more than paid, unpaid or cancelled. The cashier finds them in the order's note. */
 export const tellingStates = (row: Row<'tickets'>): string[] =>
@@ -90,7 +94,7 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
 export function stateOf(row: Row<'tickets'>, reading: Reading): State {
   const meaning = (about: string) => reading.askAbout('status', '', { about }).answer
   const said = [...row.all('status').map(cell => stateIn(cell) ?? meaning(cell)), ...saidBeside(row, reading)]
-  if (said.includes('cancelled') || row.isMarked('isCancelled')) return 'cancelled'
+  if (said.includes('cancelled') || said.includes('unsold') || row.isMarked('isCancelled')) return 'cancelled'
   const [price, total, paid, outstanding] = (['price', 'total', 'paidSum', 'outstanding'] as const).map(
     field => minorIn(row.text(field) ?? '', row.currency(row.text(field))),
   )
@@ -106,5 +110,5 @@ export function stateOf(row: Row<'tickets'>, reading: Reading): State {
   if (said.length === 0 && row.has('isPaid') && !row.text('isPaid') && (total ?? price) !== 0)
     return reading.ask('unticked', example)
   if (outstanding && paid === 0) return 'unpaid'
-  return (outstanding ?? isShort) ? reading.ask('part-paid', example) : 'paid'
+  return (outstanding ?? isShort) && reading.ask('part-paid', example) === 'unpaid' ? 'unpaid' : 'paid'
 }

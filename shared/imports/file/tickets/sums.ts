@@ -1,3 +1,4 @@
+import { sum } from '../../../orders/worth'
 import { type Reading, Rejection } from '../reading'
 import { minorIn, type Row } from '../row'
 import { seatsSaid } from './seats'
@@ -43,7 +44,18 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
     if (!answers.has(row)) answers.set(row, reading.askAbout('price-of', example, { isInDoubt }).answer)
     return answers.get(row) === 'each'
   }
-  return (row: TicketRow, tickets: number, usual?: string) => {
+  const fees = new WeakMap<TicketRow, string>()
+  /** Whether a sum without a price beside it has the row's fees and donations in it. */
+  function hasFee(row: TicketRow): boolean {
+    const [{ heading = '', cell = '' } = {}] = [...row.headed('total'), ...row.headed('paidSum')]
+    if (/ticket|sub/i.test(heading)) return false
+    if (!fees.has(row)) fees.set(row, reading.ask('fee-in-sum', [cell, ...row.all('fee')].join(' − ')))
+    return fees.get(row) === 'included'
+  }
+  return (
+    row: TicketRow,
+    { tickets, isPaid, usual }: { tickets: number; isPaid: boolean; usual?: string | undefined },
+  ) => {
     const currency = currencyOf(row, usual)
     const [price, given, paidSoFar, outstanding = 0, refunded = 0] = (
       ['price', 'total', 'paidSum', 'outstanding', 'refunded'] as const
@@ -51,14 +63,20 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
     const total = given ?? (paidSoFar === undefined ? undefined : paidSoFar + outstanding || undefined)
     // A ticket is worth its price, so a fee on top stays out, as it does in a row of one ticket.
     const overMinor = (total ?? 0) - (price ?? 0) * tickets
-    const feeMinor = price && overMinor > 0 && minorIn(row.text('fee') ?? '', currency)
-    const isFeeOnTop = feeMinor && [feeMinor, feeMinor * tickets].includes(overMinor)
+    const feeMinor = sum(row.all('fee').map(cell => minorIn(cell, currency) ?? 0))
+    const isFeeOnTop = price && overMinor > 0 && [feeMinor, feeMinor * tickets].includes(overMinor)
+    const extraMinor = isFeeOnTop
+      ? overMinor
+      : price === undefined && total && feeMinor > 0 && hasFee(row)
+        ? feeMinor
+        : 0
     const paid =
       price === undefined || (tickets !== 1 && total !== undefined)
-        ? (total ?? 0) - (isFeeOnTop ? overMinor : 0)
+        ? (total ?? 0) - extraMinor
         : price * (tickets > 1 && price > 0 && !isForEach(row, tickets) ? 1 : tickets)
     const offMinor = paid === total && tickets !== 1 ? 0 : discountOf(row, currency, reading)
-    return { minor: Math.max(0, paid - offMinor - refunded), currency }
+    const atMost = isPaid && reading.isAnsweredWith('part-paid', 'reduced') ? paidSoFar : undefined
+    return { minor: Math.max(0, Math.min(paid - offMinor, atMost ?? Infinity) - refunded), currency }
   }
 }
 

@@ -1,0 +1,111 @@
+import { folded } from '../../../base/folded'
+import type { Line } from '../../../files/sheet'
+import type { Kind } from '../../entries'
+import { plain } from '../columns'
+import { dayIn } from '../dates'
+import type { Field } from '../fields'
+import { type QuestionId, type Reading, shortened } from '../reading'
+import { flagIn } from '../row'
+import { columnsOf, type Matched, withColumn } from './columns'
+
+/* No list of headings is complete. So a column that is not read may still speak against a row, and then the trial asks. */
+
+interface Doubt {
+  /** Words against a row: in a cell, or in the heading of a cell with a mark. */
+  against: RegExp
+  /** Headings under which a no is against a row. */
+  inFavour: RegExp
+  question: QuestionId
+  /** The answers are written into this field, except the one that leaves the row as it is. */
+  field: Field
+  cells: Record<string, string>
+}
+
+const ofCodes: Doubt = {
+  against:
+    /\b(cancel+ed|void(ed)?|refund(ed)?|expired|blocked|frozen|suspended|lost|stolen|replaced|closed|deleted|written off|storniert|gesperrt|abgelaufen)\b/,
+  inFavour: /^(is)?(still)?(valid|active|live|usable|activated)$/,
+  question: 'code-status',
+  field: 'isCancelled',
+  cells: { cancelled: 'yes' },
+}
+
+const doubts: Record<Kind, Doubt> = {
+  customers: {
+    against:
+      /\b(deceased|died|dead|gone away|suppress(ed)?|bounced|unsubscribed|opt(ed)? out|do not|dnc|erased|deleted|verstorben|gesperrt|abgemeldet)\b/,
+    inFavour: /^(contactable|(okto|can|may)contact|contactok)$/,
+    question: 'customer-status',
+    field: 'isOptedOut',
+    cells: { no: 'yes' },
+  },
+  events: {
+    against:
+      /\b(cancel+ed|postponed|private|hire|(do not|don t) sell|not (yet )?(on|for) sale|off sale|on hold|hidden|schools? only|invit\w+ only|embargo(ed)?|provisional|pencil+(ed)?|draft|abgesagt|verschoben|geschlossene?)\b/,
+    inFavour: /^(is)?(onsale|forsale|published|public|active|live|confirmed|bookable|imverkauf)$/,
+    question: 'event-status',
+    field: 'status',
+    cells: { draft: 'draft', cancelled: 'cancelled' },
+  },
+  tickets: {
+    against:
+      /\b(cancel+(ed|ation)|void(ed)?|refund(ed)?|return(ed)?|exchanged|released|deleted|chargeback|unpaid|storniert|storno|erstattet)\b/,
+    inFavour: /^(is)?(valid|active|live|gultig)$/,
+    question: 'status',
+    field: 'status',
+    cells: { unpaid: 'unpaid', cancelled: 'cancelled', unsold: 'cancelled' },
+  },
+  'gift-cards': ofCodes,
+  vouchers: ofCodes,
+}
+
+const opensSale = /^(onsale(from|date|at)?|sales?(start|open)s?(date)?|verkaufs(start|beginn)|vorverkaufab)$/
+const remarkAtMost = 80
+
+/** A yes, a date, a sum above 0, or any other word. */
+const isMark = (cell: string) => !/^no/.test(flagIn(cell) ?? '') && /[\p{L}1-9✓✔]/u.test(cell)
+
+/** Gives what a cell under this heading says against its row, if anything. */
+function objectionsUnder(heading: string, kind: Kind, { house }: Reading) {
+  const { against, inFavour } = doubts[kind]
+  const today = new Date(house.nowMs).toISOString().slice(0, 10)
+  const isAhead = (cell: string) => (dayIn(cell, 'day-first') ?? dayIn(cell, 'month-first') ?? '') > today
+  const [isAgainst, isInFavour] = [against.test(folded(heading)), inFavour.test(plain(heading))]
+  const isOpening = kind === 'events' && opensSale.test(plain(heading))
+  return (cell: string): string | undefined => {
+    if (isAgainst) return isMark(cell) ? heading : undefined
+    const isObjection =
+      (isInFavour && flagIn(cell) === 'no') ||
+      (isOpening && isAhead(cell)) ||
+      (cell.length <= remarkAtMost &&
+        /\p{L}{3}/u.test(cell) &&
+        !/@|:\/\//.test(cell) &&
+        against.test(folded(cell)))
+    return isObjection ? shortened([heading, cell].filter(Boolean).join(': ')) : undefined
+  }
+}
+
+/** Asks what each such remark means, and gives the rows their answers as a further column. */
+export function withDoubtsSettled(kind: Kind, table: Matched, reading: Reading): Matched {
+  const { against, question, field, cells: cellOf } = doubts[kind]
+  const unread = table.match.flatMap((own, n) =>
+    own ? [] : { n, objection: objectionsUnder(table.headings[n] ?? '', kind, reading) },
+  )
+  const [states, marks] = [columnsOf(table, 'status'), columnsOf(table, 'isCancelled', 'isOptedOut')]
+  const isEnded = ({ cells }: Line) =>
+    states.some(n => against.test(folded(cells[n] ?? ''))) || marks.some(n => isMark(cells[n] ?? ''))
+  function settled(row: Line): string {
+    const { cells } = row
+    for (const { n, objection } of unread) {
+      const about = cells[n] && objection(cells[n])
+      if (!about || isEnded(row)) continue
+      const usual = kind === 'events' && /cancel|abgesagt/i.test(about) ? 'cancelled' : undefined
+      const example = cells.filter(Boolean).slice(0, 3).join(' ')
+      const cell = cellOf[reading.askAbout(question, example, { about, usual }).answer]
+      if (cell) return cell
+    }
+    return ''
+  }
+  const answers = table.rows.map(settled)
+  return answers.some(Boolean) ? withColumn(table, field, (_, n) => answers[n] ?? '') : table
+}

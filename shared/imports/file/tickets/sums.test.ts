@@ -1,0 +1,33 @@
+import { expect, it } from 'vitest'
+import { read } from '../../../testing/ticket-sheets'
+import type { Answers } from '../reading'
+
+const pricesIn = (lines: string[], answers?: Answers) =>
+  read(lines, answers).entries.flatMap(own =>
+    own.state === 'paid' ? own.tickets.map(one => one.priceMinor) : [],
+  )
+
+it.each(['Price (pence)', 'price_cents'])('reads the sums under %s as cents', heading => {
+  expect(pricesIn([`Order,Event,Seat,${heading}`, 'K1,Gala,F1,1850'])).toEqual([18_50])
+})
+
+it('keeps fees and donations out of a sum, unless the manager says that it has none', () => {
+  const lines = ['Order,Event,Seats,Booking fee,Donation,Total', 'K1,Gala,F1-2,1.50,5,42.50']
+  expect(pricesIn(lines)).toEqual([18_00, 18_00])
+  expect(pricesIn(lines, { 'fee-in-sum': 'apart' })).toEqual([21_25, 21_25])
+})
+
+it('lets a ticket cost what was paid, if the manager calls it reduced', () => {
+  const lines = ['Order,Event,Seat,Face value,Paid', 'K1,Gala,F1,18.00,18.00', 'K2,Gala,F2,18.00,12.00']
+  expect(pricesIn(lines, { 'part-paid': 'reduced' })).toEqual([18_00, 12_00])
+})
+
+it('takes a sale back by its refund in a list of transactions', () => {
+  const rows = ['K1,Sale,Gala,F1,18', 'K2,Sale,Gala,F2,12', 'K2,Refund,Gala,F2,12']
+  expect(pricesIn(['Order,Type,Event,Seat,Price', ...rows])).toEqual([18_00])
+})
+
+it('sells no free seat of a list that has all seats', () => {
+  const lines = ['Event,Seat,Name,Price', 'Salt Road,F1,Ann Lee,18', 'Salt Road,F2,,']
+  expect([pricesIn(lines), read(lines).asked.unsold]).toEqual([[18_00], 'open'])
+})

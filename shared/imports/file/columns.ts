@@ -132,7 +132,7 @@ function refineCustomers(table: Columns, match: Match): void {
   const isName = (cell: string) => /^\p{L}[\p{L}'’.,&-]*( [\p{L}'’.&-]+)+$/u.test(cell)
   const hasName = match.some(own => own === 'name' || own === 'firstName' || own === 'lastName')
   const better: [Field, number][] = [
-    ['firstName', find(heading => heading === 'initials')],
+    ['firstName', find(heading => /^initials?$/.test(heading))],
     ['name', find((heading, samples, n) => !hasName && !heading && !match[n] && samples.every(isName))],
     ['post', find((heading, samples) => heading === 'post' && samples.every(flagIn))],
     // `Subscribed` may say when.
@@ -171,6 +171,7 @@ function refineTickets(table: Columns, match: Match): void {
     else if (field === 'isPaid' && samples.some(cell => isSum(cell) && cell.length > 1)) match[n] = 'paidSum'
     else if (field === 'soldAt' && !samples.some(isDay)) match[n] = ''
     else if (headings[n] === 'state' && headings.includes('status')) match[n] = ''
+    else if (!field && /^access(ibility|needs|requirements)?$/.test(headings[n] ?? '')) match[n] = 'notes'
     else if (isOfStates(field, samples)) match[n] = 'status'
     else if (field === 'order' && match.indexOf(field) < n) match[n] = ''
     else if (isSecond) match[n] = ''

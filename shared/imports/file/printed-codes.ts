@@ -16,7 +16,9 @@ export function printedCodes(reading: Reading, codes: readonly string[]): (cell:
     codes.some(code => /^0\d+$/.test(code)) ||
     lengths.filter(own => own === longest).length > lengths.length / 2
   const written = new Set(codes)
-  return code => {
+  return cell => {
+    // A barcode font needs the stars, and a database adds `.0`.
+    const code = cell.replace(/^\*(\w+)\*$|^(\d+)\.0$/, '$1$2')
     if (isSpoiled(code) || isMadeDate(code)) throw new Rejection('spoiled', code)
     const padded = code.padStart(longest, '0')
     const isShort = mayLackZeros && /^[1-9]\d*$/.test(code) && padded !== code

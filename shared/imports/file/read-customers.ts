@@ -124,7 +124,7 @@ const withZero = (number: string, reading: Reading) =>
     ? `0${number}`
     : number
 
-function nameIn(row: CustomerRow): string | undefined {
+export function nameIn(row: CustomerRow): string | undefined {
   const parts = (['firstName', 'middleName', 'lastName'] as const).flatMap(field => row.text(field) ?? [])
   return row.text('name') ?? (parts.join(' ') || row.text('company'))
 }
@@ -143,13 +143,20 @@ function addressIn(row: CustomerRow, { country }: Reading): string | undefined {
   )
 }
 
+/** A date in the future would outweigh every answer that the customer gives until then. */
+function dateOfAnswer(row: CustomerRow, cell: string, { house }: Reading): string | undefined {
+  const at = row.instant(cell, '00:00')
+  if (Date.parse(at ?? '') > house.nowMs + 86_400_000) throw new Rejection('future', cell)
+  return at
+}
+
 function consentsIn(row: CustomerRow, reading: Reading, name: string): Customer['consents'] {
   const consents: NonNullable<Customer['consents']> = {}
   // A state says no in the words of those columns' headings, such as `Deceased`.
   const status = joined(row.text('status') ?? '')
   const latest = (cells: string[]) =>
     cells
-      .map(cell => row.instant(cell, '00:00'))
+      .map(cell => dateOfAnswer(row, cell, reading))
       .sort()
       .at(-1)
   // The house's own export has each answer as the house has it, whatever the notes say.

@@ -129,6 +129,7 @@ export type RejectionReason =
   | 'date'
   | 'no-year'
   | 'weekday'
+  | 'future'
   | 'run'
   | 'time-order'
   | 'no-balance'

@@ -38,6 +38,7 @@ export function openTable(bytes: Uint8Array): Table {
   const rows = sheet.lines
     .slice(at + 1)
     .map(cleanLine)
+    .filter(({ cells }) => !isFooter(cells))
     .filter(({ cells }) => !named || cells[0] !== named[0] || cells.join() !== named.join())
   const headings =
     named ?? Array<string>(rows.reduce((most, row) => Math.max(most, row.cells.length), 0)).fill('')
@@ -60,6 +61,13 @@ function headed(sheet: Sheet) {
   return { sheet, known, at: known > 0 ? counts.indexOf(known) : -1 }
 }
 
+const footer =
+  /^\W*(page \d+( of \d+|\/\d+)?$|seite \d+|end of (report|list|file)|(report |list )?(generated|printed|exported|created|run|erstellt|gedruckt) (on |at |by |am |\d)|\d[\d,.]* (records?|rows?|customers|contacts|datensätze)\b|(total|number of) (records|rows|customers)\b)/i
+
+/** What a report prints at the end of a page. */
+const isFooter = (cells: readonly string[]) =>
+  footer.test(cells.find(Boolean) ?? '') && cells.filter(Boolean).length <= 2
+
 const cleanLine = ({ number, cells }: Line): Line => ({ number, cells: cells.map(cleaned) })
 
 /** A cell without invisible signs, and without the marks that keep it text in a spreadsheet. */
@@ -73,4 +81,9 @@ const cleaned = (cell: string): string =>
         .trim()
         .replace(/^="(.*)"$|^'(?=[=+\-@\d])/, '$1')
         .replace(/^(NULL|N\/A|#N\/A|n\/a|-+|–|"|〃|[Dd]itto)$/, '')
+        // A database has these for no date.
+        .replace(
+          /^(0000-00-00|00[./]00[./]0000|1900-01-01|01[./]01[./]1900|1899-12-30|30[./]12[./]1899)( 00:00\S*)?$/,
+          '',
+        )
         .normalize()

@@ -1,7 +1,3 @@
-import { joined } from '../../base/folded'
-import { amountText } from '../../base/money'
-import type { Line } from '../../files/sheet'
-import { sum } from '../../orders/worth'
 import { type Entries, type Entry, entryShapes, type Kind } from '../entries'
 import type { HouseTerms } from '../house-terms'
 import { type Match, missingFields, systemOf, unreadColumns } from './columns'
@@ -13,9 +9,10 @@ import { giftCardReader, voucherReader } from './read-codes'
 import { customerReader } from './read-customers'
 import { eventReader } from './read-events'
 import { type Answers, type Question, Reading, Rejection, shortened } from './reading'
-import { minorIn, type Reader, Row } from './row'
+import { type Reader, Row } from './row'
 import type { Table } from './table'
 import { ticketReader } from './tickets'
+import { checkSums, totalsIn } from './totals'
 
 const readers: { [K in Kind]: Reader<K, Entry<K>> } = {
   customers: customerReader,
@@ -47,8 +44,6 @@ export interface Choices {
   nowMs: number
 }
 
-const sumWords = /^((grand|sub)?totals?|sum(me)?|(gesamt|zwischen)(summe|betrag)?|insgesamt)\d*$/
-
 /** Reads a table as a list of one kind. */
 export function understand(
   table: Table,
@@ -56,18 +51,8 @@ export function understand(
 ): Understood {
   const missing = missingFields(kind, match)
   const reading = new Reading({ ...house, nowMs }, systemOf(table) ?? fileName, answers)
-  const isSum = ({ cells }: Line) =>
-    sumWords.test(joined(cells.find(Boolean)?.replace(/(?<=: ?\d+) \p{L}+$/u, '') ?? '')) &&
-    cells.filter(cell => /\p{L}{4}/u.test(cell)).length < 2
-  const summed: readonly string[] = [...(readers[kind].sums ?? []), 'quantity', 'people']
-  /** The last row may have sums without a word. */
-  const isBareSum = (row: Line) =>
-    row === table.rows.at(-1) &&
-    !table.isCut &&
-    table.rows.length > 1 &&
-    row.cells.every((cell, n) => !cell || summed.includes(match[n] ?? ''))
-  const sums = new Set(table.rows.filter(row => isSum(row) || isBareSum(row)))
   const reader = readers[kind] as Reader<Kind, Entry>
+  const sums = totalsIn(table, match, reader.sums ?? [])
   const listed = { ...table, match, rows: table.rows.filter(row => !sums.has(row)) }
   const plain = asPlainRows(kind, listed, table.titles, reading)
   const { rows } = plain
@@ -132,35 +117,4 @@ function dateOrder(
 ): DateOrder {
   if (shown[0] && shown.length === 1 && !answers['date-order']) return shown[0]
   return doubtful.map(cell => reading.ask('date-order', cell))[0] ?? shown[0] ?? 'day-first'
-}
-
-/** A total is that of the rows since the last one, or of all rows. It may have only the lines that are `counted` as valid. */
-function checkSums(
-  reading: Reading,
-  lines: readonly Line[],
-  { sums, counted }: { sums: ReadonlySet<Line>; counted: ReadonlySet<number> },
-  columns: readonly number[],
-): void {
-  const { currency } = reading.house
-  for (const column of sums.size > 0 ? columns : []) {
-    const minorOf = ({ cells }: Line) =>
-      minorIn((cells[column] ?? '').replace(/[^\d.,'’ ]/g, '').trim(), currency)
-    const totalsOf = (rows: readonly Line[]) =>
-      [rows, rows.filter(row => counted.has(row.number))].map(those =>
-        sum(those.map(row => minorOf(row) ?? 0)),
-      )
-    const all = totalsOf(lines.filter(line => !sums.has(line)))
-    let since: Line[] = []
-    for (const line of lines) {
-      const minor = sums.has(line) ? minorOf(line) : undefined
-      const totals = minor === undefined ? [] : [...(since.length > 0 ? totalsOf(since) : []), ...all]
-      if (minor !== undefined && !totals.includes(minor))
-        reading.ask(
-          'sums',
-          `${line.cells.filter(Boolean).join(' ')} ≠ ${amountText(totals[0] ?? 0, currency)}`,
-        )
-      if (sums.has(line)) since = []
-      else since.push(line)
-    }
-  }
 }

@@ -338,6 +338,7 @@ export const rejected: Words['rejected'] = {
     `„${name}“ ist eine Serie von über 100 Tagen. Geben Sie jeder Vorstellung eine Zeile, oder legen Sie die Serie unter Veranstaltungen an.`,
   'no-year': value =>
     `Das Haus hat am „${value}“ keine solche Vorstellung. Ist sie vorbei, ergänzen Sie das Jahr.`,
+  future: value => `Das Datum der Einwilligung, „${value}“, liegt in der Zukunft.`,
   weekday: value => `In „${value}“ passt der Wochentag nicht zum Datum.`,
   'time-order': value => `„${value}“ liegt auf der falschen Seite des Beginns.`,
   'no-balance': () =>

@@ -306,6 +306,7 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
   run: name =>
     `“${name}” is a run of more than 100 days. Give each performance a row, or make the run under Events.`,
   'no-year': value => `The house has no such performance on “${value}”. If it is a past one, add the year.`,
+  future: value => `The consent’s date “${value}” is in the future.`,
   weekday: value => `In “${value}”, the weekday does not fit the date.`,
   'time-order': value => `“${value}” lies on the wrong side of the start.`,
   'no-balance': () => 'Its balance is empty. Type what is left on the card, also if that is 0.',

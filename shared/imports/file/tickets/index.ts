@@ -18,13 +18,16 @@ type TicketRow = Row<'tickets'>
 const articles =
   /\b(program(me|mheft)?s?|merch\w*|shirt|parking|drinks?|donation|spende|fees?|gebuhr|shipping|postage|versand|levy|ice cream|wine|prosecco|membership|gift (card|voucher)|insurance|protection|cloakroom|garderobe|delivery|commission|raffle|supper|meal)\b/
 
-const codesIn = (cell: string) => cell.split(/[,;|]\s*|\n/).filter(Boolean)
+const noCode =
+  /^(0*|none|no ?barcode|(not|to be) (yet )?(printed|issued)|unprinted|pending|tb[ac]|keine?r?)$/i
+
+const codesIn = (cell: string) => cell.split(/[,;|]\s*|\n/).filter(code => !noCode.test(code))
 
 const longCode = 6
 
 /** A space may be part of a barcode, so it parts only as many long ones as there are tickets. */
 function codesFor(cell: string, tickets: number): string[] {
-  const words = cell.split(/[,;|\s]+/)
+  const words = noCode.test(cell) ? [] : cell.split(/[,;|\s]+/)
   return words.length === tickets && words.every(own => own.length >= longCode) ? words : codesIn(cell)
 }
 
@@ -229,7 +232,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
           !['no-performance', 'which-date'].includes(error.reason)
         )
           sale.performance = nameOf(row)
-        orderOf.lacksRow(row.text('order'))
+        orderOf.lacksRow(row)
         throw Object.assign(error, { sale })
       }
     }

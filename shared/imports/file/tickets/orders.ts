@@ -1,7 +1,7 @@
 import { joined } from '../../../base/folded'
 import { personKey } from '../../../customers/surname'
 import type { Entry } from '../../entries'
-import { customerIn } from '../read-customers'
+import { customerIn, nameIn } from '../read-customers'
 import { type Reading, Rejection } from '../reading'
 import { isSpoiled, type Row } from '../row'
 import { stateIn, tellingStates } from './state'
@@ -11,6 +11,14 @@ type Sold = Entry<'tickets'>
 const nobody =
   /^(walk(up|in)|anonymous|unknown|door(sales?)?|cash(sales?|customer)?|boxoffice|abendkasse|laufkunde|anonym)$/
 
+/** Such a word stands where a sale has no number. */
+const noNumber = /^(0+|none|tb[ac]|box|phone|comp)$/
+
+function numberOf(row: Row<'tickets'>): string | undefined {
+  const cell = row.text('order')
+  return cell && [nobody, noNumber].some(own => own.test(joined(cell))) ? undefined : cell
+}
+
 /** Gives the rows of one order the same object. Without a number, an order is what one buyer has of one performance or package. */
 export function orderFinder(reading: Reading) {
   const orders = new Map<string, Sold['order']>()
@@ -19,7 +27,7 @@ export function orderFinder(reading: Reading) {
   const lacking = new Set<string | undefined>()
 
   function ofRow(row: Row<'tickets'>, performance: string, [code]: readonly string[]): Sold['order'] {
-    const number = row.text('order')
+    const number = numberOf(row)
     if (number && isSpoiled(number)) throw new Rejection('spoiled', number)
     const at = row.instant(row.text('soldAt'), '12:00')
     const isNamed = (['name', 'lastName', 'firstName', 'email'] as const).some(
@@ -37,13 +45,16 @@ export function orderFinder(reading: Reading) {
       if (code && person) cards.set(`${person} ${code}`, key)
     }
     const order = orders.get(key) ?? { key, number, at }
+    order.buyer ??= buyerIn()
+    // The counter finds an order by its note, so that has the names of its other guests.
+    const guest = isNamed && nameIn(row.as<'customers'>())
     for (const note of [
+      ...(guest && order.buyer && personKey(guest) !== personKey(order.buyer.name) ? [guest] : []),
       ...tellingStates(row),
       ...row.all('paidBy').filter(cell => !stateIn(cell)),
       ...row.all('notes'),
     ])
       if (!order.notes?.includes(note)) order.notes = order.notes ? `${order.notes} · ${note}` : note
-    order.buyer ??= buyerIn()
     if (reading.house.hasOldTickets && (number || order.buyer) && order.isWhole === undefined) {
       const answer = reading.ask('later-file', '')
       order.isWhole = answer !== 'adds' && !lacking.has(number)
@@ -56,7 +67,8 @@ export function orderFinder(reading: Reading) {
   return {
     row: ofRow,
     /** A row of this order cannot come in, so the file does not have the order whole. */
-    lacksRow(number: string | undefined) {
+    lacksRow(row: Row<'tickets'>) {
+      const number = numberOf(row)
       const those = number
         ? [orders.get(`#${number}`)]
         : lacking.has(number)

@@ -31,6 +31,12 @@ export function areAlike(one: string, other: string): boolean {
 
 const minuteOf = (at: string) => Math.floor(Date.parse(at) / 60_000)
 
+/** Whether a start fits a word such as `Mat` or `Evening`. Any other text fits all. */
+const fitsWord = (text = '', localStart: string) =>
+  !(localStart.slice(11) < '17:00' ? /^(eve|night|abend)/i : /^(mat|afternoon|morning|nachm|vorm)/i).test(
+    text,
+  )
+
 const offeredAtMost = 200
 
 /**
@@ -55,8 +61,10 @@ export function performanceFinder(reading: Reading): (row: Row<'tickets'>) => Me
     const isTimed = Boolean(day && (time || hasTime(day)))
     const startsOf = (own: HousePerformance) => [own.start, own.postponedFrom ?? own.start]
     const onDay = performances.filter(own => !start || startsOf(own).some(at => dayOf(at) === dayOf(start)))
-    const then = onDay.filter(
-      own => !isTimed || startsOf(own).some(at => minuteOf(at) === minuteOf(start ?? '')),
+    const then = onDay.filter(own =>
+      isTimed
+        ? startsOf(own).some(at => minuteOf(at) === minuteOf(start ?? ''))
+        : fitsWord(written, localAt(Date.parse(own.start), timeZone)),
     )
     const isNamed = (own: HousePerformance) => name !== undefined && areAlike(own.name, name)
     const [sure] =

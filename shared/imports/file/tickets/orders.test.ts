@@ -1,0 +1,24 @@
+import { expect, it } from 'vitest'
+import { read } from '../../../testing/ticket-sheets'
+
+it('keeps the other guests of an order in its note, and joins no sales by a word that is no number', () => {
+  const rows = ['K1,F1,Ann Lee', 'K1,F2,Bo Ray', 'BOX,F3,Cy Dee', 'BOX,F4,Di Fox']
+  const { entries } = read(['Salt Road', 'Order,Seat,Name', ...rows])
+  expect(entries.map(({ order }) => [order.buyer?.name, order.notes])).toEqual([
+    ['Ann Lee', 'Bo Ray'],
+    ['Ann Lee', 'Bo Ray'],
+    ['Cy Dee', undefined],
+    ['Di Fox', undefined],
+  ])
+})
+
+it('reads a barcode as a scanner gives it, and no word as one', () => {
+  const rows = ['K1,F1,not printed', 'K2,F2,0', 'K3,F3,*900003*', 'K4,F4,900004.0']
+  const { entries } = read(['Salt Road', 'Order,Seat,Barcode', ...rows])
+  expect(entries.map(own => own.tickets[0]?.code)).toEqual([undefined, undefined, '900003', '900004'])
+})
+
+it('puts no ticket for a matinee on that day’s evening', () => {
+  const rows = ['Eve', 'Mat'].map((time, n) => `K${n},Salt Road,27/03/2027,${time},F1`)
+  expect(read(['Order,Event,Date,Time,Seat', ...rows]).reasons).toEqual(['3 no-performance'])
+})

@@ -1,0 +1,61 @@
+import { folded } from '../../base/folded'
+import { amountText } from '../../base/money'
+import type { Line } from '../../files/sheet'
+import { sum } from '../../orders/worth'
+import type { Match } from './columns'
+import type { Reading } from './reading'
+import { minorIn } from './row'
+import type { Table } from './table'
+
+const sumWords = /^((grand|sub)? ?totals?|sum(me)?|(gesamt|zwischen)(summe|betrag)?|insgesamt)( \d+)*$/
+const sumWordIn = /\b((sub)?totals?|summe|gesamt|zwischensumme|liability|outstanding)\b/
+
+/** The rows that add others up. @param fields those whose columns have sums of money */
+export function totalsIn({ rows, isCut }: Table, match: Match, fields: readonly string[]): Set<Line> {
+  const summed = [...fields, 'quantity', 'people']
+  const isNamedSum = ({ cells }: Line) =>
+    sumWords.test(folded(cells.find(Boolean)?.replace(/(?<=: ?\d+) \p{L}+$/u, '') ?? '')) &&
+    cells.filter(cell => /\p{L}{4}/u.test(cell)).length < 2
+  /** Its cells that are no figures. */
+  const labelsOf = ({ cells }: Line) =>
+    cells.filter((cell, n) => cell && (/\p{L}{4}/u.test(cell) || (match[n] && !summed.includes(match[n]))))
+  function isTotal(row: Line): boolean {
+    if (isNamedSum(row)) return true
+    if (fields.length === 0) return false
+    const [label, other] = labelsOf(row)
+    // The last row may have sums without a word.
+    return label ? !other && sumWordIn.test(folded(label)) : row === rows.at(-1) && !isCut && rows.length > 1
+  }
+  return new Set(rows.filter(isTotal))
+}
+
+/** A total is that of the rows since the last one, or of all rows. It may have only the lines that are `counted` as valid. */
+export function checkSums(
+  reading: Reading,
+  lines: readonly Line[],
+  { sums, counted }: { sums: ReadonlySet<Line>; counted: ReadonlySet<number> },
+  columns: readonly number[],
+): void {
+  const { currency } = reading.house
+  for (const column of sums.size > 0 ? columns : []) {
+    const minorOf = ({ cells }: Line) =>
+      minorIn((cells[column] ?? '').replace(/[^\d.,'’ ]/g, '').trim(), currency)
+    const totalsOf = (rows: readonly Line[]) =>
+      [rows, rows.filter(row => counted.has(row.number))].map(those =>
+        sum(those.map(row => minorOf(row) ?? 0)),
+      )
+    const all = totalsOf(lines.filter(line => !sums.has(line)))
+    let since: Line[] = []
+    for (const line of lines) {
+      const minor = sums.has(line) ? minorOf(line) : undefined
+      const totals = minor === undefined ? [] : [...(since.length > 0 ? totalsOf(since) : []), ...all]
+      if (minor !== undefined && !totals.includes(minor))
+        reading.ask(
+          'sums',
+          `${line.cells.filter(Boolean).join(' ')} ≠ ${amountText(totals[0] ?? 0, currency)}`,
+        )
+      if (sums.has(line)) since = []
+      else since.push(line)
+    }
+  }
+}

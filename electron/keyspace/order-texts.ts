@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto'
+import { oldPapersOf } from '#shared/orders/elsewhere'
 import type { Order, Place } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { stateOf } from '#shared/orders/order-states'
@@ -61,6 +62,8 @@ export const oldCodePrefix = (text: string): string =>
 
 /** The keys that find an imported order. */
 export function oldCodeKeys({ orderId, number, elsewhere }: Order): Set<string> {
-  const texts = elsewhere ? [number, elsewhere.number, ...elsewhere.tickets.map(({ code }) => code)] : []
+  const texts = elsewhere
+    ? [number, elsewhere.number, ...oldPapersOf({ elsewhere }).map(({ code }) => code)]
+    : []
   return new Set(texts.flatMap(text => (text ? oldCodePrefix(text) + orderId : [])))
 }

@@ -92,7 +92,10 @@ export function lossesAt(order: Order, { eventId, cancellation }: Event): Loss[]
 /** Whether the tickets were paid, and their money is still in the house, so that it can pay for another date. */
 export const canPayAgain = (order: Order, refunds: readonly Refund[]): boolean =>
   refunds.some(own => own.lines.length > 0 || unplaced(order).length > 0) &&
-  refunds.every(own => own.status === 'due' || own.method === 'gift' || own.amountMinor === 0)
+  refunds.every(
+    own =>
+      (own.status === 'due' && own.method !== 'agency') || own.method === 'gift' || own.amountMinor === 0,
+  )
 
 /**
  * The tickets that were bought for a postponed performance's earlier date.

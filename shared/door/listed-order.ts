@@ -1,6 +1,7 @@
 import { isBlankInUse } from '../cancelling/called-off'
 import type { TicketCode } from '../codes/ticket-code'
 import { movesOf, scannedPaper } from '../moves/moved-tickets'
+import { oldPapersOf } from '../orders/elsewhere'
 import type { Exchange, Order, Place, TicketLine } from '../orders/order'
 import { isSamePlace, keptLines } from '../orders/order-rules'
 import { hasValidTickets } from '../orders/order-states'
@@ -71,9 +72,11 @@ export function listedOrder(order: Order, name: string | undefined): ListedOrder
     tickets,
     ...(order.elsewhere && {
       oldNumber: order.elsewhere.number,
-      oldPapers: order.elsewhere.tickets.flatMap(({ code, eventId, areaId, slot, isCancelled }) =>
-        code ? { code, paper: { eventId, areaId, slot, issue: 1 }, isCancelled } : [],
-      ),
+      oldPapers: oldPapersOf(order).map(({ code, eventId, areaId, slot, issue, isCancelled }) => ({
+        code,
+        paper: { eventId, areaId, slot, issue },
+        isCancelled,
+      })),
     }),
     ...(blankOf && {
       blank: {

@@ -56,7 +56,9 @@ function textIn(cell: XmlElement): string {
   if (cell.attributes['calcext:value-type'] === 'error') return cell.text.trim()
   if (cell.attributes['office:value-type'] === 'percentage')
     return `${Number((100 * Number(value)).toPrecision(15))}%`
-  return date ?? value ?? childrenOf(cell, 'p').map(wordsIn).join('\n')
+  const shown = childrenOf(cell, 'p').map(wordsIn).join('\n')
+  // A number's format may show zeros in front.
+  return date ?? (/^0[\d -]+$/.test(shown) ? shown : (value ?? shown))
 }
 
 const wordsIn = (element: XmlElement): string =>

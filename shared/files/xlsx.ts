@@ -5,6 +5,8 @@ import { childrenOf, elementsIn, tagOf } from './xml'
 interface Style {
   fill: string | undefined
   shows: 'date' | 'percent' | 'number'
+  /** A format such as `00000000` shows zeros in front, up to so many digits. */
+  digits: number
 }
 
 /** @param part gives the XML file at a path of the archive */
@@ -69,6 +71,7 @@ function textIn(cell: XmlElement, strings: string[], style: Style | undefined): 
   if (type !== 'n' || value === '') return value
   // A spreadsheet turns `1-12` into a date. Its number must not pass for a seat's.
   if (style?.shows === 'date') return momentOf(Number(value)) ?? value
+  if (style?.digits && /^\d+$/.test(value)) return value.padStart(style.digits, '0')
   const isPercent = style?.shows === 'percent'
   return `${Number((Number(value) * (isPercent ? 100 : 1)).toPrecision(15))}${isPercent ? '%' : ''}`
 }
@@ -92,6 +95,9 @@ function stylesOf(root: XmlElement | undefined): Style[] {
   return listed('cellXfs').map(({ attributes: { fillId, numFmtId } }) => ({
     fill: fills[Number(fillId)],
     shows: shownBy(Number(numFmtId), codes.get(numFmtId)),
+    digits: /^[0\s\\"-]+$/.test(codes.get(numFmtId) ?? '')
+      ? (codes.get(numFmtId)?.match(/0/g)?.length ?? 0)
+      : 0,
   }))
 }
 

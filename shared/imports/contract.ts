@@ -17,6 +17,7 @@ const fate = z.enum([
   'same-number',
   'joins',
   'shares-code',
+  'like-code',
   'changed',
   'replaces',
   'final',

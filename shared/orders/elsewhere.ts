@@ -31,6 +31,13 @@ export const oldCodesIn = (scanned: string): string[] => [
   ...(/^[0-9a-f-]{36}(?=\/)/i.exec(scanned.trim()) ?? []),
 ]
 
+/** The papers of an imported order. Each stands for a first printing, or for none that holds if its barcode was replaced. */
+export const oldPapersOf = ({ elsewhere }: Pick<Order, 'elsewhere'>) =>
+  (elsewhere?.tickets ?? []).flatMap(({ code, formerCodes = [], ...ticket }) => [
+    ...(code ? [{ ...ticket, code, issue: 1 }] : []),
+    ...formerCodes.map(former => ({ ...ticket, code: former, issue: 0 })),
+  ])
+
 /** The tickets that have a scanned barcode. A subscriber's card stands for several. A scanner may get capitals wrong. */
 export function ticketsWithCode<Ticket extends Pick<OldTicket, 'code'>>(
   tickets: readonly Ticket[],
@@ -44,6 +51,16 @@ export function ticketsWithCode<Ticket extends Pick<OldTicket, 'code'>>(
   return code ? tickets.filter(own => own.code === code) : []
 }
 
-/** How a due refund will go back. Undefined if nobody here knows how the money came. */
-export const dueWay = (order: Pick<Order, 'payments'>, { method }: Refund): PaymentMethod | undefined =>
-  method === 'cash' && wasPaidElsewhere(order) ? undefined : method
+/** How due money will go back. Undefined if nobody here knows how it came. */
+export const dueWay = (
+  order: Pick<Order, 'payments'>,
+  { method }: { method: PaymentMethod },
+): PaymentMethod | undefined =>
+  method === 'cash' && order.payments.some(own => own.method === 'before') ? undefined : method
+
+/** Whether some of these due refunds would go back another way than their money came. */
+export const isOtherWay = (
+  order: Pick<Order, 'payments'>,
+  due: readonly Refund[],
+  way: PaymentMethod | undefined,
+): boolean => way !== undefined && due.some(own => (dueWay(order, own) ?? way) !== way)

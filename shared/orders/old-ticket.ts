@@ -7,6 +7,8 @@ import { place } from './place'
 /** A ticket as another system or seller has listed it. `code` is the barcode on its paper. */
 const oldTicket = place.extend({
   code: z.string().max(400).optional(),
+  /** The barcodes that a later file has replaced. */
+  formerCodes: z.array(z.string()).optional(),
   priceName: z.string().optional(),
   priceMinor: amountMinor,
   /** The package whose season ticket it belongs to. */

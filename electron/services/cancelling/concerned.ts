@@ -11,6 +11,7 @@ import type { Concerned, ConcernedParty, MoneyPart } from '#shared/cancelling/co
 import { arrivalIn, type Passage, passagesThatCount } from '#shared/door/entry'
 import type { Event } from '#shared/events/event'
 import { depositedMinor } from '#shared/orders/deposits'
+import { dueWay } from '#shared/orders/elsewhere'
 import type { Order, PaymentMethod, Refund } from '#shared/orders/order'
 import { isSomething, keptLines, withoutLines } from '#shared/orders/order-rules'
 import { referenceOf } from '#shared/orders/shop-money'
@@ -165,7 +166,11 @@ function rowOf(
   const lost = (some: Loss[]) => sum(some.map(loss => Math.max(1, loss.lines.length)))
   const money = [
     ...waysOwed(order, isClash ? order.totalMinor : wouldGetMinor(party)).map(
-      ({ to, amountMinor }): MoneyPart => ({ method: to.method, amountMinor, state: 'taken' }),
+      ({ to, amountMinor }): MoneyPart => ({
+        method: dueWay(order, to) ?? 'before',
+        amountMinor,
+        state: 'taken',
+      }),
     ),
     ...losses
       .flatMap(loss => loss.refunds)
@@ -173,7 +178,7 @@ function rowOf(
         ({ method, amountMinor, status }): MoneyPart =>
           status === 'due'
             ? {
-                method,
+                method: dueWay(order, { method }) ?? 'before',
                 amountMinor,
                 state: 'due',
                 ...paymentBy(order, method),

@@ -5,6 +5,7 @@ import type { Concerned, ConcernedParty, MoneyPart } from '#shared/cancelling/co
 import { amountOf } from '#shared/drawers/figures'
 import { seeksSeat } from '#shared/halls/typed-seat'
 import type { Catalogue } from '#shared/languages/index'
+import { isElsewhere } from '#shared/orders/elsewhere'
 import { isTypedNumber } from '#shared/orders/numbers'
 import { sum } from '#shared/orders/worth'
 import { inCash } from '../../stores/terminal'
@@ -101,6 +102,7 @@ export function sumsOf({ event, parties }: Concerned) {
     ),
     bankMinor: amountOf(open.filter(goesByBank)),
     giftMinor: amountOf(open.filter(own => own.method === 'gift')),
+    elsewhereMinor: amountOf(open.filter(isElsewhere)),
     paidMinor: amountOf(money) - amountOf(open),
   }
 }

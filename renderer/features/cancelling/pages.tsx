@@ -116,17 +116,18 @@ function Figures({ concerned }: { concerned: Concerned }) {
     .map(own => (cancellation ? own.tickets - (own.givenUpTickets ?? 0) : own.keptTickets))
     .filter(n => n > 0)
   const reserved = sum(parties.map(own => (own.state === 'reserved' ? own.keptTickets : 0)))
-  const { openMinor, cashMinor, bankMinor, giftMinor, paidMinor } = sumsOf(concerned)
+  const { openMinor, cashMinor, bankMinor, giftMinor, elsewhereMinor, paidMinor } = sumsOf(concerned)
   const tile = (name: string, minor: number) => ({ name, value: formatMoney(minor, currency) })
   const owed = owedOf(concerned)
   const due = [tile(figures.due, owed.openMinor), tile(figures.cash, owed.cashMinor)]
   const bank = tile(figures.bank, bankMinor)
+  const elsewhere = elsewhereMinor > 0 ? [tile(figures.elsewhere, elsewhereMinor)] : []
   const money = cancellation
-    ? [...due, bank, tile(figures.paid, paidMinor)]
+    ? [...due, bank, ...elsewhere, tile(figures.paid, paidMinor)]
     : [
         tile(figures.taken, openMinor),
         tile(figures.ofItCash, cashMinor),
-        ...(owed.orders > 0 ? due : [bank, tile(figures.gift, giftMinor)]),
+        ...(owed.orders > 0 ? due : [bank, tile(figures.gift, giftMinor), ...elsewhere]),
       ]
   return (
     <Tiles

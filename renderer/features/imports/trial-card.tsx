@@ -36,6 +36,7 @@ const isPressing = ({ id }: Question) =>
     'noted-of-other',
     'short-codes',
     'short-cards',
+    'no-limit',
     'sum-of',
     'fee-in-sum',
     'unsold',
@@ -60,6 +61,7 @@ const needsLook = (fate: Fate) =>
     'joins',
     'same-number',
     'shares-code',
+    'like-code',
   ].includes(fate)
 
 interface TrialCardProps {

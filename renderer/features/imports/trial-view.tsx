@@ -46,7 +46,10 @@ export function TrialView({ file, table, house, onLeave }: TrialViewProps) {
   const hasFailed = run?.isTrial === false && run.state.status === 'failed'
   const rows = understood?.found.entries.length ?? 0
   const coming = hasFailed ? rows : writtenOf(run?.verdicts?.fates ?? [])
-  const verdicts = run?.verdicts
+  // Until the seller is known, the house would judge the rows by a guess.
+  const verdicts = understood?.questions.some(own => own.id === 'seller' && own.isOpen)
+    ? undefined
+    : run?.verdicts
   const rejected = useMemo(
     () => (understood && verdicts ? rejectedOf(understood, verdicts, house) : (understood?.rejected ?? [])),
     [understood, verdicts, house],

@@ -253,11 +253,17 @@ export function kindOf(table: Columns): Kind | 'plan' | undefined {
 }
 
 /** A gift card's list names its owners too, so a balance outweighs the columns of a customer. */
-function signsOf({ headings }: Columns, kind: Kind, match: Match): number {
+function signsOf(table: Columns, kind: Kind, match: Match): number {
+  const { headings } = table
   const says = (pattern: RegExp) => headings.some(heading => pattern.test(plain(heading)))
-  if (kind === 'gift-cards')
-    return match.includes('balance') || says(/gift|issued|purchase|recipient/) ? 10 : 0
-  if (kind === 'vouchers') return says(/^(discount|percent|promo|coupon|rabatt|prozent|setprice)/) ? 10 : 0
+  const isDiscount =
+    says(/^(discount|percent|promo|coupon|rabatt|prozent|setprice|amountoff|max|usage)/) ||
+    match.some(
+      (own, n) => /^(value|discount)$/.test(own) && samplesOf(table, n).some(cell => /%|off/i.test(cell)),
+    )
+  // People call a gift card a voucher. One that is taken for a discount could be used again and again.
+  if (kind === 'gift-cards') return match.includes('balance') || says(/gift/) ? 11 : isDiscount ? 0 : 5
+  if (kind === 'vouchers') return isDiscount ? 10 : 0
   return kind === 'customers' && match.includes('email') ? 1 : 0
 }
 

@@ -69,7 +69,7 @@ export const headingsOf = {
     name: /^((event|show|performance)?(name|title)|event|show|performance|veranstaltung|vorstellung|titel|stuck)$/,
     production: /^(production|produktion)$/,
     start:
-      /^((event|perf(ormance)?|show|instance)?(start(s|date|datetime)?|date(time|andtime)?)|when|from|(first|opening)(night|date)|datum|termin|beginn|startdatum)$/,
+      /^((event|perf(ormance)?|show|instance)?(start(s|date|datetime)?|date(time|andtime)?)|dates|when|from|(first|opening)(night|date)|datum|termin|beginn|startdatum)$/,
     time: /^((event|perf(ormance)?|show|start)?times?|curtain(up)?|(matinee|evening)(time)?|uhrzeit|zeit|startzeit)$/,
     end: /^((event)?end(s|date|time)?|finish(es|time)?|to|until|(last|closing)(night|date)|ende|bis)$/,
     doors: /^(doors?(open|time)?|einlass)$/,
@@ -138,7 +138,7 @@ export const headingsOf = {
     notes: /^((order)?(notes?|comments?)|remarks?|notiz(en)?|bemerkung(en)?)$/,
   },
   'gift-cards': {
-    code: /^(((gift)?(card|voucher|certificate)|gutschein|karten?)?(code|number|no|nummer|nr)|serial(number|no)?|(card|voucher)(id|ref)|(gift)?card|giftvoucher|gutschein)$/,
+    code: /^(((gift)?(card|voucher|certificate)|gutschein|karten?)?(code|number|no|nummer|nr)|serial(number|no)?|(card|voucher)(id|ref)|(gift)?(card|voucher)|gutschein)$/,
     balance:
       /^((current|remaining)?bal(ance)?|(current|remaining)(value|amount)|(balance|value|amount)(left|remaining)|remaining|left|guthaben|rest(wert|betrag|guthaben)?|aktuellerwert|saldo)$/,
     value:

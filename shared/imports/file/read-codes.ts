@@ -1,7 +1,7 @@
 import { joined } from '../../base/folded'
 import { shortestScan } from '../../codes/shortest-scan'
 import type { Entry } from '../entries'
-import { lastDayOf } from './dates'
+import { isDate, lastDayOf } from './dates'
 import { balanceOf, partlyUsed, usedUp } from './gift-balance'
 import { printedCodes } from './printed-codes'
 import { type Reading, Rejection } from './reading'
@@ -90,10 +90,9 @@ export const voucherReader: Reader<'vouchers', Entry<'vouchers'>> = {
   dates: ['from', 'until'],
   begin: (reading, column) =>
     withCodes(reading, column('code'), (row: Row<'vouchers'>, code) => {
-      const isUnlimited = noEnd.test(joined(row.text('maxUses') ?? ''))
-      const most = row.isMarked('isSingleUse') ? 1 : isUnlimited ? undefined : row.count('maxUses')
-      const maxUses = most && most - (row.count('uses') ?? 0)
-      if (most ? (maxUses ?? 0) <= 0 : usedUp.test(stateOf(row))) {
+      const most = limitOf(row, code, reading)
+      const maxUses = most && most - usesOf(row, most)
+      if (usedUp.test(stateOf(row)) || (most ? (maxUses ?? 0) <= 0 : usesOf(row, Infinity) === Infinity)) {
         reading.ask('unusable', code)
         return {
           name: row.text('name') ?? code,
@@ -115,6 +114,21 @@ export const voucherReader: Reader<'vouchers', Entry<'vouchers'>> = {
         until: endOf(row),
       }
     }),
+}
+
+/** How often a voucher may be used in all. */
+function limitOf(row: Row<'vouchers'>, code: string, reading: Reading): number | undefined {
+  if (row.isMarked('isSingleUse')) return 1
+  if (!row.has('maxUses') && !row.has('isSingleUse'))
+    return reading.ask('no-limit', code) === 'once' ? 1 : undefined
+  return noEnd.test(joined(row.text('maxUses') ?? '')) ? undefined : row.count('maxUses')
+}
+
+/** A yes or a date says that a voucher is used up. */
+function usesOf(row: Row<'vouchers'>, most: number): number {
+  if (/^[\d,.' ]*$/.test(row.text('uses') ?? '') && !isDate(row.text('uses') ?? ''))
+    return row.count('uses') ?? 0
+  return row.isMarked('uses') ? most : 0
 }
 
 function discountIn(row: Row<'vouchers'>, reading: Reading): Entry<'vouchers'>['discount'] {

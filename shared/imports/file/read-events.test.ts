@@ -123,3 +123,11 @@ it('names a preview and a matinee after their production', () => {
     ['Hamlet (Preview)', 'Hamlet', 'Part Two'].map(name => ({ name })),
   )
 })
+
+it('asks about a day whose weekday fits only last year', () => {
+  const text = 'Show,Date,Time\nBrass Band,Thu 16 April,7pm\n'
+  expect(read(text).asked).toMatchObject({ 'past-weekday': 'open' })
+  expect(['next', 'past'].map(answer => read(text, { 'past-weekday': answer }).entries[0])).toMatchObject(
+    ['2027', '2026'].map(year => ({ start: `${year}-04-16T17:00:00.000Z` })),
+  )
+})

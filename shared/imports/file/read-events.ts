@@ -14,6 +14,8 @@ const selling =
 
 /** Such as in `CANCELLED - Hamlet` or `Hamlet (cancelled)`. */
 const calledOff = /^\W*(cancel+ed|abgesagt)\s*[^\w\s]+\s*|\s*[^\w\s]+\s*(cancel+ed|abgesagt)\W*$/i
+/** Such as in `Open Day - POSTPONED`. */
+const onHold = /(^|[^\w\s]\s*)(postponed|private hire|provisional|tbc|verschoben)\s*($|[^\w\s])/i
 const runAtMostDays = 100
 
 /** The answer that stands for a layout. */
@@ -65,7 +67,10 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
       seen.add(key)
       const plan = planFor(reading, location, shown, capacity !== undefined)
       const canSell =
-        prices.priceMinor !== undefined && (plan ?? capacity) !== undefined && selling.test(status)
+        prices.priceMinor !== undefined &&
+        (plan ?? capacity) !== undefined &&
+        selling.test(status) &&
+        !onHold.test(title)
       if (!canSell && !isPast) reading.ask('drafts', shown)
       return {
         oldId,

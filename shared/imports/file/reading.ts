@@ -21,6 +21,8 @@ export const answersTo = {
   'fee-in-sum': ['included', 'apart'],
   'as-above': ['above', 'alone'],
   'no-year': ['next'],
+  'past-weekday': ['next', 'past'],
+  'no-limit': ['any', 'once'],
   'no-balance': ['none', 'full', 'empty'],
   ledger: ['none', 'last'],
   'how-used': ['none', 'full', 'empty'],
@@ -96,6 +98,7 @@ export const mustBeAnswered: readonly QuestionId[] = [
   'code-status',
   'customer-status',
   'early-time',
+  'past-weekday',
   'other-time',
   'seller',
 ]

@@ -152,15 +152,18 @@ export class Row<K extends Kind> {
     )
   }
 
-  /** A day without a year is the next such day, or else a past one that has its weekday. */
+  /** A day without a year is the next such day, unless its weekday shows that it may be over. */
   inNextYear(cell: string): string {
     const year = new Date(this.reading.house.nowMs).getUTCFullYear()
     const today = localAt(this.reading.house.nowMs, this.reading.house.timeZone).slice(0, 10)
+    const dayOf = (own: string) => dayIn(own, this.order) ?? ''
     const dated = [year, year + 1, year - 1].flatMap(own => withYear(cell, own) ?? [])
-    const fitting = dated.filter(own => dayIn(own, this.order) && fitsWeekday(own, this.order))
-    const day = fitting.find(own => (dayIn(own, this.order) ?? '') >= today) ?? fitting[0]
-    if (day) this.reading.ask('no-year', `${cell} → ${dayIn(day, this.order)}`)
-    return day ?? dated[0] ?? cell
+    const fitting = dated.filter(own => dayOf(own) && fitsWeekday(own, this.order))
+    const [next = '', fits] = [dated, fitting].map(those => those.find(own => dayOf(own) >= today))
+    if (fits) this.reading.ask('no-year', `${cell} → ${dayOf(fits)}`)
+    if (fits || !fitting[0]) return fits ?? dated[0] ?? cell
+    const example = `${cell}: ${dayOf(fitting[0])} / ${dayOf(next)}`
+    return this.reading.ask('past-weekday', example) === 'past' ? fitting[0] : next.replace(/^\S+ /, '')
   }
 
   /** The same row, read as one of another kind. The fields that it lacks are empty. */
@@ -180,7 +183,7 @@ export class Row<K extends Kind> {
 
 /** Also `12,-`, `free`, and the `12.5000` of a database. */
 export const minorIn = (cell: string, currency: string): number | undefined =>
-  /^(free|foc|nil|no charge|comp(limentary)?|(eintritt )?frei(karte)?|free entry|gratis|kostenlos)$/i.test(
+  /^([€£$] ?[-–]|free|foc|nil|no charge|comp(limentary)?|(eintritt )?frei(karte)?|free entry|gratis|kostenlos)$/i.test(
     cell,
   )
     ? 0

@@ -62,7 +62,7 @@ function headed(sheet: Sheet) {
 }
 
 const footer =
-  /^\W*(page \d+( of \d+|\/\d+)?$|seite \d+|end of (report|list|file)|(report |list )?(generated|printed|exported|created|run|erstellt|gedruckt) (on |at |by |am |\d)|\d[\d,.]* (records?|rows?|customers|contacts|datensätze)\b|(total|number of) (records|rows|customers)\b)/i
+  /^\W*(page \d+( of \d+|\/\d+)?$|seite \d+|end of (report|list|file)|(report |list )?(generated|printed|exported|created|run|erstellt|gedruckt) (on |at |by |am |\d)|\d[\d,.]* (records?|rows?|customers|contacts|datensätze)\b|(total|number of) (records|rows|customers|patrons|contacts|members|performances)\b)/i
 
 /** What a report prints at the end of a page. */
 const isFooter = (cells: readonly string[]) =>

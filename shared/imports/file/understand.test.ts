@@ -97,7 +97,7 @@ it('keeps two people of one name apart, joins one who stands twice, and gives an
 
 /** A workbook of one sheet. A number comes with the id of its format. */
 function workbook(rows: (string | [number, number])[][]) {
-  const formats = [14, 20, 9]
+  const formats = [14, 20, 9, 164]
   const cell = (own: string | [number, number]) =>
     typeof own === 'string'
       ? `<c t="inlineStr"><is><t>${own}</t></is></c>`
@@ -106,7 +106,7 @@ function workbook(rows: (string | [number, number])[][]) {
     'xl/workbook.xml': '<workbook><sheets><sheet name="A" r:id="a"/></sheets></workbook>',
     'xl/_rels/workbook.xml.rels':
       '<Relationships><Relationship Id="a" Target="worksheets/a.xml"/></Relationships>',
-    'xl/styles.xml': `<styleSheet><cellXfs>${[0, ...formats].map(id => `<xf numFmtId="${id}"/>`).join('')}</cellXfs></styleSheet>`,
+    'xl/styles.xml': `<styleSheet><numFmts><numFmt numFmtId="164" formatCode="0000000"/></numFmts><cellXfs>${[0, ...formats].map(id => `<xf numFmtId="${id}"/>`).join('')}</cellXfs></styleSheet>`,
     'xl/worksheets/a.xml': `<worksheet>${rows.map(row => `<row>${row.map(cell).join('')}</row>`).join('')}</worksheet>`,
   }
   return zipSync(Object.fromEntries(Object.entries(parts).map(([path, xml]) => [path, strToU8(xml)])))
@@ -128,7 +128,18 @@ it('reads the times and percentages of a workbook', () => {
     ]),
   )
   expect(vouchers.entries[0]).toMatchObject({ discount: { kind: 'percentage', basisPoints: 1_250 } })
-  expect(vouchers.asked).toEqual({ 'plain-discount': 'open' })
+  expect(vouchers.asked).toEqual({ 'plain-discount': 'open', 'no-limit': 2 })
+})
+
+it('reads a code with the zeros that its format shows', () => {
+  const cards = workbook([
+    ['Gift card', 'Balance'],
+    [
+      [8801, 164],
+      [5, 0],
+    ],
+  ])
+  expect(read(cards).entries).toMatchObject([{ code: '0008801' }])
 })
 
 it.each([

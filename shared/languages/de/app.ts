@@ -30,6 +30,8 @@ export const appText: Catalogue['appText'] = {
     help: 'Das Handbuch steht unter „Hilfe“, im Menü mit Ihrem Namen.',
   },
   scans: {
+    severalOrders: code =>
+      `Mehrere Aufträge haben die Nummer ${code}. Drücken Sie Strg+K und tippen Sie sie ein, um einen zu wählen.`,
     opensNothing: code =>
       `Der Code ${code} ist hier unbekannt. Scannen Sie ein Ticket, einen Beleg oder eine Geschenkkarte dieses Hauses, oder suchen Sie den Auftrag mit Strg+K.`,
     part: 'Nur ein Teil des Codes kam an. Scannen Sie ihn noch einmal.',

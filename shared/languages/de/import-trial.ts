@@ -79,6 +79,14 @@ export const questions: Words['questions'] = {
     ask: n => `Ohne Jahr: ${counted(n, 'Termin', 'Termine')}.`,
     answers: { next: 'Gemeint ist der nächste solche Tag' },
   },
+  'past-weekday': {
+    ask: n => `Daten ohne Jahr, deren Wochentag nur zu einem vergangenen Tag passt: ${count(n)}.`,
+    answers: { next: 'Sie kommen noch; der Wochentag ist falsch', past: 'Sie sind vorbei' },
+  },
+  'no-limit': {
+    ask: n => `Das sind Rabatte, keine Guthaben. Wie oft gilt jeder? Codes: ${count(n)}.`,
+    answers: { any: 'Beliebig oft', once: 'Einmal' },
+  },
   'no-balance': {
     ask: n =>
       `Mit Wert, aber leerem Guthaben: ${counted(n, 'Geschenkkarte', 'Geschenkkarten')}. Was ist noch darauf?`,

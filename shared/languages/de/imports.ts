@@ -183,6 +183,8 @@ export const importsText: Catalogue['importsText'] = {
       'Neu, obwohl jemand mit anderem Namen diese Nummer hat. Ist es dieselbe Person, führen Sie beide danach zusammen',
     'shares-code':
       'Neu, aber eine Geschenkkarte hat denselben Code wie ein Ticket oder Gutschein. Beim Verkauf meint ein Scan die Karte, sonst öffnet er das Ticket',
+    'like-code':
+      'Neu, obwohl eine frühere Datei denselben Code mit führenden Nullen hatte. Hat eine Tabellenkalkulation sie entfernt, berichtigen Sie die Datei',
     replaces: 'Geändert: Ihre Aufträge verlieren Tickets, die in dieser Datei fehlen',
     final: 'Schon hier; diese Zeile markiert die Liste als endgültig',
     same: 'Schon vorhanden',

@@ -29,6 +29,8 @@ export const appText = {
     help: 'The manual is under Help, in the menu with your name.',
   },
   scans: {
+    severalOrders: (code: string) =>
+      `Several orders have the number ${code}. Press Ctrl+K and type it, to choose one.`,
     opensNothing: (code: string) =>
       `The code ${code} is not known here. Scan a ticket, a receipt or a gift card from this venue, or find the order with Ctrl+K.`,
     part: 'Only a part of the code arrived. Scan it again.',

@@ -35,6 +35,7 @@ export const cancellingText = {
     ofItCash: 'Of it in cash',
     bank: 'Cards and transfers',
     gift: 'Gift cards',
+    elsewhere: 'Sold before, agencies',
     paid: 'Settled',
   },
   reason: 'The reason, as the guests’ e-mail is to give it (optional)',

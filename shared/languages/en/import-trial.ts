@@ -72,6 +72,14 @@ export const questions: Questions = {
     ask: n => `Without a year: ${counted(n, 'date')}.`,
     answers: { next: 'Each is the next such day' },
   },
+  'past-weekday': {
+    ask: n => `Without a year, and with a weekday that fits only a past day: ${counted(n, 'date')}.`,
+    answers: { next: 'They are still to come; the weekday is wrong', past: 'They are over' },
+  },
+  'no-limit': {
+    ask: n => `These are discounts, and no gift cards. How often may each be used? ${counted(n, 'code')}:`,
+    answers: { any: 'Any number of times', once: 'Once' },
+  },
   'no-balance': {
     ask: n => `With a value, but an empty balance: ${counted(n, 'gift card')}. What is left on them?`,
     answers: { none: 'Not chosen: they cannot come in', full: 'Their whole value', empty: 'Nothing' },

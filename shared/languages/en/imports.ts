@@ -190,6 +190,8 @@ export const importsText = {
       'New, although a customer of another name has this customer number. If they are one, merge them afterwards',
     'shares-code':
       'New, but a gift card shares its code with a ticket or a voucher. During a sale, a scan means the gift card; otherwise it opens the ticket',
+    'like-code':
+      'New, although an earlier file had the same code with zeros in front. If a spreadsheet has dropped them, mend the file',
     replaces: 'Changed: their orders lose tickets that this file lacks',
     final: 'Here already; this row marks the list as final',
     same: 'Here already',

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
+import { canPayAgain } from '#shared/cancelling/called-off'
 import { sinceClosing, takenIn } from '#shared/drawers/since-closing'
 import { csvOf, notInQuota } from '#shared/imports/file/write'
 import { closeWith, openShift } from '../../../testing/drawer-house'
@@ -126,6 +127,8 @@ it('lets an agency refund what it took: it owes less, and no money leaves the ho
   expect(await atGala()).toMatchObject({ dueMinor: owesMinor, sold: 2 })
   const { parties } = await staff.cancelling.concerned({ eventId: 'gala' })
   expect(parties.flatMap(({ money }) => money.map(part => part.method))).toEqual(['agency', 'agency'])
+  const lost = await orderWith('A2')
+  expect(canPayAgain(lost, lost.refunds), 'the agency’s money pays for no other date').toBe(false)
   await agreesWithBookKeeper()
   await staff.orders.paidBack({ ...stepOn(await orderWith('A3')), to: { method: 'cash' } })
   await staff.imports.agencyRefunded({ operationId: newId(), agency, eventId: 'gala' })

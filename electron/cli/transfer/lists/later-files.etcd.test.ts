@@ -1,10 +1,12 @@
 import { expect, it } from 'vitest'
+import { allUnder } from '../../../cluster/all-under'
+import { keyspace } from '../../../keyspace'
 import type { Importing } from '../../../testing/importing'
 import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
 import { answerOf } from '../../testing'
 
 let house: Importing
-const { orderWith } = ticketImportsForEachTest(answerOf, own => {
+const { orderWith, scan } = ticketImportsForEachTest(answerOf, own => {
   house = own
 })
 
@@ -31,4 +33,39 @@ it('gives no order the number of one that was taken back', async () => {
   await house.takenBack('a.csv')
   await house.imported('b.csv', file('K2,1002,gala,1,2,20,Ole Brandt'))
   expect((await orderWith('Brandt')).number).toBe('X00-000002')
+})
+
+it('keeps the zeros of barcodes and order numbers that a later file has lost', async () => {
+  await house.imported('a.csv', file('007,00410001,play,1,1,20,Ida Varga'))
+  expect(await house.imported('b.csv', file('7,410001,play,1,1,20,Ida Varga'))).toMatchObject({
+    written: 0,
+    unchanged: 1,
+  })
+  expect(await scan('00410001')).toBe('admitted')
+})
+
+it('knows a customer with a new e-mail address by name and telephone, and takes back an address that was passed on', async () => {
+  const people = (...rows: string[]) => ['Name,Email,Phone', ...rows]
+  const addresses = async () =>
+    (await allUnder(house.foyer.keys, keyspace.user.prefix()))
+      .map(kv => keyspace.user.read(kv))
+      .flatMap(({ name, email }) => (name.endsWith('Sale') ? `${name} ${email}` : []))
+  await house.imported(
+    'a.csv',
+    people('Rita Sale,home@example.org,030 5550001', 'Seth Sale,home@example.org,030 5550002'),
+  )
+  await house.imported(
+    'b.csv',
+    people('Rita Sale,rita@example.org,030 5550001', 'Seth Sale,home@example.org,030 5550002'),
+  )
+  expect(await addresses()).toEqual(['Rita Sale rita@example.org', 'Seth Sale home@example.org'])
+  expect(await house.takenBack('b.csv')).toMatchObject({ stay: [] })
+  expect(await addresses()).toEqual(['Rita Sale home@example.org', 'Seth Sale undefined'])
+})
+
+it('turns away a barcode that a later file has replaced, and still finds its order', async () => {
+  await house.imported('a.csv', file('K1,1001,play,1,1,20,Ida Varga'))
+  await house.imported('b.csv', file('K1,2001,play,1,1,20,Ida Varga'))
+  expect([await scan('1001'), await scan('2001')]).toEqual(['replaced', 'admitted'])
+  expect((await orderWith('1001')).number).toBe('X00-000001')
 })

@@ -302,6 +302,9 @@ it('keeps an erased buyer erased, and owes a cancelled night’s money, when the
   await expect
     .poll(async () => (await orderWith('K4')).refunds, { timeout: 20_000 })
     .toMatchObject([{ status: 'due', amountMinor: 40_00 }])
+  expect((await staff.cancelling.concerned({ eventId: 'gala' })).parties).toMatchObject([
+    { money: [{ method: 'before' }] },
+  ])
   expect(await house.imported('a.csv', sold)).toMatchObject({ written: 0, ok: true })
   expect(JSON.stringify(await allUnder(house.foyer.keys, keyspace.user.prefix()))).not.toContain('Varga')
   expect(await scan('0001')).toBe('admitted')

@@ -92,7 +92,11 @@ export async function customerShelf(
     const hasOtherId = ({ value }: Person) => oldId && value.brought?.oldId && value.brought.oldId !== oldId
     // A buyer who has only a name is not the customer who had a number.
     const isNumbered = ({ value }: Person) => fillsOnly && !oldId && !address && value.brought?.oldId
-    const hasOtherAddress = ({ value }: Person) => email && value.email
+    // Two rows of one file with two e-mail addresses are two people, as are two numbers of the old system.
+    const isOther = (held: Person) =>
+      email &&
+      held.value.email &&
+      (held.value.brought?.importId === importId || hasOtherId(held) || ownerOf(email))
     const isReached = ({ value }: Person) =>
       (email && value.email === email) || (phone && value.phone === phone)
     const found =
@@ -103,7 +107,10 @@ export async function customerShelf(
       // An answer about the newsletter is about the address, whatever the name.
       atAddress.find(({ value }) => isAlike(entry, value) || consents?.newsletter) ??
       customers(under('+', phoneEnd(phone))).find(
-        held => personKey(held.value.name) === personKey(name) && !hasOtherAddress(held),
+        held => personKey(held.value.name) === personKey(name) && !isOther(held),
+      ) ??
+      customers(address && !entry.isAddressPart && (phone ?? email) ? under(' ', personKey(name)) : []).find(
+        held => joined(held.value.address ?? '') === joined(address) && !isOther(held) && !hasOtherId(held),
       )
     if (found || phone || (email && !ownerOf(email))) return found
     const isBare = ({ value }: Person) =>
@@ -228,7 +235,9 @@ export async function customerShelf(
         const [here, write] = [entryOf(had), saved(held, value, had.email)]
         return { fate: 'changed', held, here, after: entryOf(value), write }
       }
-      const differs = details.some(field => field !== 'notes' && said[field] && said[field] !== had[field])
+      const differs =
+        details.some(field => field !== 'notes' && said[field] && said[field] !== had[field]) ||
+        Boolean(said.email && isFree)
       const isOutweighed = purposes.some(
         own => entry.consents?.[own] && entry.consents[own].isGiven !== had.consents?.[own]?.isGiven,
       )

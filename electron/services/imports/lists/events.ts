@@ -185,7 +185,13 @@ export async function eventShelf({
         const guards = [guard, noneUnder(keyspace.ticketType.prefix(had.eventId)), ...compare]
         return { ...own, ops: [...own.ops, ...also], guards, isLarge: true }
       }
-      return { fate: 'changed', held, here, write }
+      return {
+        fate: 'changed',
+        held,
+        here,
+        after: getsPrices ? undefined : entryOf(replica.state, value),
+        write,
+      }
     },
 
     async restore(held, value) {

@@ -15,8 +15,14 @@ import type { Other, PlanStep, StepNumbers, StepPlan } from './step-plan'
 /** @throws Refusal `EDITED_MEANWHILE` if nothing is due any more, `CODE_TAKEN` */
 export const toGiftCardPlan =
   (by: Seller, { code }: { code: string }): PlanStep =>
-  (order, numbers) =>
-    ontoNewCard(by, order, numbers, { code, due: requireSome(order, dueCalledOff(order)), spendsMinor: 0 })
+  (order, numbers) => ({
+    ...ontoNewCard(by, order, numbers, {
+      code,
+      due: requireSome(order, dueCalledOff(order)),
+      spendsMinor: 0,
+    }),
+    isOtherWay: dueFromAgency(order).length > 0,
+  })
 
 export interface Rebooking {
   /** The step that took the tickets. */

@@ -1,4 +1,5 @@
 import { Refusal } from '#shared/contract/refusals'
+import { isOtherWay } from '#shared/orders/elsewhere'
 import type { Refund } from '#shared/orders/order'
 import { goingBy } from '#shared/orders/way-back'
 import type { Connection } from '../../../cluster/model'
@@ -38,7 +39,7 @@ export function paidBackPlan(
       order: { ...order, payments, refunds },
       action: 'paid-back',
       detail: { amountMinor, currency: order.currency },
-      isOtherWay: to !== undefined && due.some(({ method }) => method !== to.method),
+      isOtherWay: isOtherWay(order, due, to?.method),
       others: await creditOf(
         connection,
         order,

@@ -23,7 +23,7 @@ export function withOldCodes<Goes extends Pick<Order, 'lines'>>(
   const isLeft = (prefix: string) => tickets.some(({ code }) => code && oldCodePrefix(code) === prefix)
   return {
     stays: { ...stays, elsewhere: { ...elsewhere, tickets } },
-    goes: { ...goes, elsewhere: { tickets: going } },
+    goes: { ...goes, elsewhere: { tickets: going.map(({ formerCodes: _, ...own }) => own) } },
     reindexed: [...prefixes].flatMap(prefix => [
       put(prefix + newOrderId, keyspace.oldCode.encode({})),
       ...(isLeft(prefix) ? [] : [remove(prefix + orderId)]),

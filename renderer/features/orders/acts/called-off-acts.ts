@@ -1,6 +1,6 @@
 import { dueCalledOff } from '#shared/cancelling/called-off'
 import { amountOf } from '#shared/drawers/figures'
-import { wasPaidElsewhere } from '#shared/orders/elsewhere'
+import { dueWay, wasPaidElsewhere } from '#shared/orders/elsewhere'
 import type { Order, PaymentMethod } from '#shared/orders/order'
 import { dueFromShops } from '#shared/orders/shop-money'
 import { sum } from '#shared/orders/worth'
@@ -8,6 +8,7 @@ import { drivesCards } from '../../../stores/card-terminal'
 import { inCash } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { drawGiftCode } from '../../../ui/draw-code'
+import { formatMoney } from '../../../ui/text'
 import { laterText, ordersText } from '../../../ui/text/later'
 import { steps } from './steps'
 
@@ -22,11 +23,16 @@ function dueByMethod({ payments, refunds, currency }: Order): [PaymentMethod, nu
   })
 }
 
-export const dueInCashMinor = (order: Order): number => new Map(dueByMethod(order)).get('cash') ?? 0
+export const dueInCashMinor = (order: Order): number =>
+  dueWay(order, { method: 'cash' }) ? (new Map(dueByMethod(order)).get('cash') ?? 0) : 0
 
 export const dueInWords = (order: Order): string =>
   dueByMethod(order)
-    .map(([method, minor]) => ordersText.detail.money(minor, order.currency, method))
+    .map(([method, minor]) =>
+      dueWay(order, { method })
+        ? ordersText.detail.money(minor, order.currency, method)
+        : formatMoney(minor, order.currency),
+    )
     .join(', ')
 
 /** A transfer, or a refund at a terminal that the till does not drive, must be made before it is booked. Money that a shop, an agency or an earlier system took needs a look first. */

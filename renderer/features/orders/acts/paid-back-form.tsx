@@ -1,6 +1,6 @@
 import { dueCalledOff } from '#shared/cancelling/called-off'
 import { amountOf } from '#shared/drawers/figures'
-import { wasPaidElsewhere, withAgencyMinor } from '#shared/orders/elsewhere'
+import { isOtherWay, wasPaidElsewhere, withAgencyMinor } from '#shared/orders/elsewhere'
 import { dueFromShops } from '#shared/orders/shop-money'
 import { goingBy, wayBack } from '#shared/orders/way-back'
 import { useSupervisor } from '../../../stores/approvals'
@@ -42,7 +42,7 @@ export function MoneyBackForm({
   const shop = dueFromShops(order)[0]?.shop
   const { way, to } = back
   const supervisor = useSupervisor('paid-back', {
-    isOtherWay: due.some(own => own.method !== (way ?? own.method)),
+    isOtherWay: isOtherWay(order, due, way),
   })
   const parts = [
     ...order.payments

@@ -160,7 +160,9 @@ function TicketRow({
         ) : (
           <span />
         )}
-        <span className="truncate text-ink-soft text-meta">{named(priceName)}</span>
+        <span className="wrap-anywhere line-clamp-2 text-ink-soft text-meta leading-3.75">
+          {named(priceName)}
+        </span>
         <span className={classes('text-right text-label', gone && 'text-ink-faint line-through')}>
           <Money minor={priceMinor} currency={currency} />
         </span>

@@ -1,7 +1,7 @@
 import { dueCalledOff, isBlankDueBack } from '#shared/cancelling/called-off'
 import { keptGoods } from '#shared/codes/goods'
 import { depositedMinor } from '#shared/orders/deposits'
-import { wasPaidElsewhere } from '#shared/orders/elsewhere'
+import { dueFromAgency, wasPaidElsewhere } from '#shared/orders/elsewhere'
 import type { OrderView } from '#shared/orders/find-orders'
 import type { Order, Payment } from '#shared/orders/order'
 import { dueBackMinor, keptLines, openCard, withoutLines } from '#shared/orders/order-rules'
@@ -101,7 +101,7 @@ export function actsOf({
   const calledOff = [
     isOwed && ('money-back' as const),
     losses?.some(loss => loss.mayRebook) === true && ('other-date' as const),
-    isOwed && ('gift-card' as const),
+    isOwed && dueFromAgency(order).length === 0 && ('gift-card' as const),
     postponed?.some(({ lines }) => lines.length > 0) === true && ('give-up' as const),
   ].filter(name => name !== false)
   return [...calledOff, ...namesFor(order), ...note].map(name => {

@@ -191,12 +191,25 @@ export const ticketReader: Reader<'tickets', Sold> = {
     const valid = new Map<string, Sold[]>()
     function unlessReversed(entry: Sold | undefined, isReversal: boolean): Sold | undefined {
       if (!entry || (entry.state === 'cancelled' && !isReversal)) return entry
-      const key = JSON.stringify([entry.order.key, entry.performance, entry.tickets], (name, value) =>
+      const key = JSON.stringify([entry.performance, entry.tickets], (name, value) =>
         name === 'capacity' ? undefined : value,
       )
-      const sold = isReversal ? valid.get(key)?.pop() : undefined
-      if (sold) sold.state = 'cancelled'
-      else if (!isReversal) valid.set(key, [...(valid.get(key) ?? []), entry])
+      const alike = valid.get(key) ?? []
+      valid.set(key, alike)
+      if (!isReversal) {
+        alike.push(entry)
+        return entry
+      }
+      // A refund may have a number of its own.
+      const { slot, code } = entry.tickets[0] ?? {}
+      const { key: orderKey, buyer } = entry.order
+      const isBuyers = ({ order }: Sold) =>
+        buyer ? order.buyer?.name === buyer.name : (code ?? slot) !== undefined
+      const sold = alike.findLast(own => own.order.key === orderKey) ?? alike.findLast(isBuyers)
+      if (sold) {
+        sold.state = 'cancelled'
+        alike.splice(alike.indexOf(sold), 1)
+      }
       return sold ? undefined : entry
     }
 

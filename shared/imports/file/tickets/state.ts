@@ -63,7 +63,7 @@ const saysPaid = /paid|bezahlt|complete|collected|abgeholt|check|used|scanned/
 const plainWay =
   /^(cash|(credit|debit|gift|bank)?(card|voucher)|visa(debit)?|mastercard|maestro|amex|che(ck|que)|bacs|(bank)?transfer|paypal|stripe|sumup|online|web|comp(limentary)?|free|bar|ec(karte)?|karte|uberweisung|uberwiesen)\d*$/
 const wayInDoubt =
-  /invoice|rechnung|account|door|abendkasse|follow|night|collect|cobo|later|\b(due|owe[sd]|none|tb[ac])\b/i
+  /invoice|rechnung|account|door|abendkasse|follow|night|collect|cobo|later|debt|await|promis|outstand|arriv|offen|\b(due|owe[sd]|owing|iou|none|nil|not?|hold|tb[ac])\b/i
 const notedEnd = /\b(cancel+(ed|ation)?|refunded|void|money (returned|back)|storniert)\b/i
 const notedDebt = /\b(unpaid|not (yet )?paid|to pay|will pay|pays? (on|at)|owes|unbezahlt|nicht bezahlt)\b/i
 
@@ -107,8 +107,13 @@ export function stateOf(row: Row<'tickets'>, reading: Reading): State {
     return paid && isShort && reading.askAbout('part-paid', example, { isInDoubt: false }).answer === 'paid'
       ? 'paid'
       : 'unpaid'
-  if (said.length === 0 && row.has('isPaid') && !row.text('isPaid') && (total ?? price) !== 0)
-    return reading.ask('unticked', example)
+  const isUnticked = row.has('isPaid')
+    ? !row.text('isPaid') && said.length === 0
+    : row.has('paidSum') &&
+      [paid, outstanding].every(own => own === undefined) &&
+      (total ?? price) !== undefined &&
+      !row.all('status').some(cell => saysPaid.test(joined(cell)))
+  if (isUnticked && (total ?? price) !== 0) return reading.ask('unticked', example)
   if (outstanding && paid === 0) return 'unpaid'
   return (outstanding ?? isShort) && reading.ask('part-paid', example) === 'unpaid' ? 'unpaid' : 'paid'
 }

@@ -31,3 +31,13 @@ it('sells no free seat of a list that has all seats', () => {
   const lines = ['Event,Seat,Name,Price', 'Salt Road,F1,Ann Lee,18', 'Salt Road,F2,,']
   expect([pricesIn(lines), read(lines).asked.unsold]).toEqual([[18_00], 'open'])
 })
+
+it('takes a sale back by a refund that has a number of its own', () => {
+  const rows = ['9001,Gus Finn,Gala,F1,8', '9002,Hana Finn,Gala,F5,9', '9003,Hana Finn,Gala,F5,-9']
+  expect(pricesIn(['Order,Name,Event,Seat,Amount', ...rows])).toEqual([8_00])
+})
+
+it('asks about a row with nothing under the sum paid', () => {
+  const lines = ['Order,Event,Seat,Total,Paid', 'K1,Gala,F1,45.00,45.00', 'K2,Gala,F2,45.00,']
+  expect([pricesIn(lines), read(lines).asked.unticked]).toEqual([[45_00], 'open'])
+})

@@ -25,6 +25,7 @@ import { openBuyers } from './buyers'
 import { enteredTickets } from './entered'
 import { allTickets } from './export'
 import {
+  codesAfter,
   isImported,
   isStillThere,
   losesDeposit,
@@ -39,6 +40,7 @@ import { noteOf, orderOf, withStepsOf } from './order'
 import { familyOf, type HeldOrder, type Known, openOrders, orderWrite } from './orders'
 import { openPlaces } from './places'
 import { createSeating, type Verdict } from './seating'
+import { zerosOf } from './zeros'
 
 type Sold = Entry<'tickets'>
 type Performance = { eventId: string; start: string; currency: string }
@@ -62,6 +64,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   const lists = once(() => openLists(occasion))
   const entered = once(() => enteredTickets(connection))
   const seat = createSeating(parts, orders, places)
+  const withZeros = zerosOf(orders.records)
   const began = instantOf(clock)
   const matched = new WeakSet<OldTicket>()
   /** What each refused row has meant, by the row's text. */
@@ -85,7 +88,13 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   }
 
   const entryOf = async (first: Match, ...more: Match[]) =>
-    asEntry([first, ...more], first.order.isPaid !== repaid.has(first.order), await buyerNameOf(first.order))
+    asEntry(
+      [first, ...more],
+      first.order.isOpen
+        ? first.order.isPaid !== repaid.has(first.order)
+        : first.order.held?.value.status !== 'reserved',
+      await buyerNameOf(first.order),
+    )
 
   /** The order that a new ticket joins. */
   async function orderFor(entry: Sold, { eventId, start }: Performance, turn: Turn): Promise<Known> {
@@ -249,7 +258,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       if (order.isPaid !== isPaid) repaid.add(order)
       order.isPaid = isPaid
       const said = {
-        code: code ?? old?.code,
+        ...codesAfter(old, code),
         priceName: priceName ?? old?.priceName,
         season: season ?? old?.season,
       }
@@ -338,7 +347,8 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     entries: () => allTickets(parts),
     others: [lists, packages, customers, events] as (() => Promise<Records>)[],
 
-    async take(entry, turn) {
+    async take(said, turn) {
+      const entry = withZeros(said)
       here = undefined
       if (entry.agency ? entry.agency.isFinal : entry.order.isWhole) whole = { agency: entry.agency?.name }
       let { fate, refused } = await decide(entry, turn)

@@ -99,3 +99,14 @@ export const wasPaidBackHere = (match: Match): boolean =>
   (match.order.held?.value.refunds ?? []).some(
     own => own.method !== 'agency' && own.status !== 'due' && own.amountMinor > 0 && own.lines.length > 0,
   )
+
+const formerCodesAtMost = 5
+
+/** A ticket's barcodes once a file has given it this one. A door must know a replaced one, so that it can say so. */
+export function codesAfter(
+  old: OldTicket | undefined,
+  code = old?.code,
+): Pick<OldTicket, 'code' | 'formerCodes'> {
+  const former = [old?.formerCodes ?? [], old?.code ?? []].flat().filter(own => own !== code)
+  return { code, formerCodes: former.length > 0 ? former.slice(-formerCodesAtMost) : undefined }
+}

@@ -1,5 +1,6 @@
 import { kinds } from '#shared/imports/entries'
-import { samplesOf, systemOf } from '#shared/imports/file/columns'
+import { samplesOf } from '#shared/imports/file/column-looks'
+import { systemOf } from '#shared/imports/file/columns'
 import { fieldsOf } from '#shared/imports/file/fields'
 import type { Table } from '#shared/imports/file/table'
 import { Card } from '../../ui/card'

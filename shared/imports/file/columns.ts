@@ -1,44 +1,28 @@
-import { joined } from '../../base/folded'
 import type { Line } from '../../files/sheet'
 import { type Kind, kinds } from '../entries'
-import { dayIn, hasTime, isDate, timeIn } from './dates'
+import {
+  type Columns,
+  isClock,
+  isDay,
+  isMailAddress,
+  type Match,
+  plain,
+  sampleRows,
+  samplesOf,
+} from './column-looks'
+import { isDate, timeIn } from './dates'
 import {
   type Field,
   fieldsOf,
   headingsOf,
   neededFields,
-  orderSumHeadings,
   seatHeadings,
   singleFields,
-  sumHeadings,
   systems,
   tellingHeadings,
   ticketHeadings,
-  ticketNumberHeadings,
 } from './fields'
-import { flagIn } from './row'
-import { stateIn } from './tickets/state'
-
-/** The field of each column; an empty text for one that is not read. */
-export type Match = (Field | '')[]
-
-interface Columns {
-  headings: readonly string[]
-  rows: readonly Line[]
-}
-
-/** Such as in `Price (pence)` or `price_cents`. */
-export const inCents = /[\s_([]+(in )?(pence|cents?|minor|p)[)\]]?$/i
-
-/** Without a unit in brackets, such as `Price (EUR)`. */
-export const plain = (heading: string) =>
-  joined(
-    heading
-      .replace(inCents, '')
-      .replace(/\s*[([].*|\s(in )?(EUR|GBP|USD|CHF|[€£$])$/, '')
-      .replace('%', 'percent')
-      .replace('#', 'no'),
-  )
+import { refineCustomers, refineEvents, refineTickets } from './refined-match'
 
 export function fieldNamed(kind: Kind, heading: string): Field | undefined {
   const patterns: Record<string, RegExp> = headingsOf[kind]
@@ -52,27 +36,6 @@ export const knownHeadings = (cells: readonly string[]): number =>
       kinds.some(kind => fieldNamed(kind, cell)) ||
       [seatHeadings, ticketHeadings].some(own => own.test(plain(cell))),
   ).length
-
-const sampleRows = 200
-
-/** The first filled cells of a column. */
-export const samplesOf = ({ rows }: Columns, column: number): string[] =>
-  rows.slice(0, sampleRows).flatMap(({ cells }) => cells[column] || [])
-
-const isDay = (cell: string) =>
-  dayIn(cell, 'day-first') !== undefined || dayIn(cell, 'month-first') !== undefined
-
-/** `12.50` may be a price, so only a heading can make it a time. */
-const isClock = (cell: string) => timeIn(cell) !== undefined && !/^\d+\.\d\d$/.test(cell)
-
-const isSalutation = (cell: string) => /^(mrs?|ms|mx|miss|dr|prof|rev|sir|fr|herr|frau)$/.test(joined(cell))
-
-const areCounts = (cells: readonly string[]) =>
-  cells.length > 0 && cells.every(cell => /^\d{1,3}$/.test(cell))
-
-const isSum = (cell: string) => /^\W{0,4}\d[\d ,.']*\W{0,4}$/.test(cell) && !isDay(cell)
-
-const isMailAddress = (cell: string) => /^\S+@\S+\.\S+$/.test(cell)
 
 /** What a column's cells look like, for the fields that can be told by that. */
 const looks: { [K in Kind]?: Partial<Record<Field<K>, (cell: string) => boolean>> } = {
@@ -114,6 +77,7 @@ export function matchOf(table: Columns, kind: Kind): Match {
   if (kind in looks && kind !== 'events' && contact >= 0 && !match[contact])
     match[contact] = share(contact, cell => /@|\d{3}/.test(cell)) > 0.6 ? 'email' : ''
   if (kind === 'customers') refineCustomers(table, match)
+  if (kind === 'events') refineEvents(table, match)
   if (kind === 'tickets') refineTickets(table, match)
   // Beside a first name, `Name` is the last.
   if (match.includes('firstName') && !match.includes('lastName') && match.includes('name')) {
@@ -122,99 +86,6 @@ export function matchOf(table: Columns, kind: Kind): Match {
       match[at] = 'lastName'
   }
   return match
-}
-
-function refineCustomers(table: Columns, match: Match): void {
-  const find = (fits: (heading: string, samples: string[], n: number) => boolean) =>
-    table.headings.findIndex(
-      (heading, n) => samplesOf(table, n).length > 0 && fits(plain(heading), samplesOf(table, n), n),
-    )
-  const isName = (cell: string) => /^\p{L}[\p{L}'’.,&-]*( [\p{L}'’.&-]+)+$/u.test(cell)
-  const hasName = match.some(own => own === 'name' || own === 'firstName' || own === 'lastName')
-  const better: [Field, number][] = [
-    ['firstName', find(heading => /^initials?$/.test(heading))],
-    ['name', find((heading, samples, n) => !hasName && !heading && !match[n] && samples.every(isName))],
-    ['post', find((heading, samples) => heading === 'post' && samples.every(flagIn))],
-    // `Subscribed` may say when.
-    ['newsletterAt', find((_, samples, n) => match[n] === 'newsletter' && samples.every(isDay))],
-  ]
-  for (const [field, at] of better) if (at >= 0 && !match.includes(field)) match[at] = field
-}
-
-/** `Type` may be a price or a kind of transaction, and states stand under many headings. */
-const isOfStates = (field: string, samples: readonly string[]) =>
-  (field === 'priceName' || field === '') &&
-  samples.some(cell => /^(sale|sold|paid|verkauf)$/i.test(cell)) &&
-  samples.filter(stateIn).length > 0.6 * samples.length
-
-/** Lists of tickets have many columns, and the same heading means different things in different systems. */
-function refineTickets(table: Columns, match: Match): void {
-  const headings = table.headings.map(plain)
-  const mayBeUndiscounted = /^(?!.*paid)./.test(headings[match.indexOf('price')] ?? '')
-  const isPurchasers = (n: number) => /^(purchaser|buyer|kaufer)/.test(headings[n] ?? '')
-  for (const [n, field] of match.entries()) {
-    const samples = samplesOf(table, n)
-    const isSecond = !isPurchasers(n) && match.some((own, at) => own === field && isPurchasers(at))
-    // pretix has the performance's name under `Date`, and a part of the address under `State`.
-    if (field === 'start' && samples.length > 0 && !samples.some(isDate))
-      match[n] = samples.every(timeIn)
-        ? 'time'
-        : samples.some(cell => /\d[./-]\d|^\d+$/.test(cell))
-          ? field
-          : 'event'
-    else if (field === 'event' && samples.length > 0 && samples.every(isSalutation)) match[n] = ''
-    // Beside the sum of its own row, a price is that before a discount.
-    else if (field === 'price' && headings.some(own => /^(line|row)total/.test(own))) match[n] = ''
-    else if (field === 'discount' && (!mayBeUndiscounted || !samples.every(isSum))) match[n] = ''
-    else if (field === 'people' && !areCounts(samples)) match[n] = ''
-    else if (field === 'priceName' && headings[n] === 'concession' && areCounts(samples)) match[n] = 'people'
-    else if (field === 'isPaid' && samples.some(cell => isSum(cell) && cell.length > 1)) match[n] = 'paidSum'
-    else if (field === 'soldAt' && !samples.some(isDay)) match[n] = ''
-    else if (headings[n] === 'state' && headings.includes('status')) match[n] = ''
-    else if (!field && /^access(ibility|needs|requirements)?$/.test(headings[n] ?? '')) match[n] = 'notes'
-    else if (isOfStates(field, samples)) match[n] = 'status'
-    else if (field === 'order' && match.indexOf(field) < n) match[n] = ''
-    else if (isSecond) match[n] = ''
-  }
-  // Beside the date of the performance, a plain `Date` and its `Time` are those of the sale.
-  const saleAt = headings.findIndex(
-    (heading, n) => match[n] === 'start' && /^(date(time)?|datum)$/.test(heading),
-  )
-  if (
-    saleAt >= 0 &&
-    match.some((own, n) => own === 'start' && n !== saleAt && samplesOf(table, n).some(isDate))
-  ) {
-    match[saleAt] = match.includes('soldAt') ? '' : 'soldAt'
-    const hasOwnTime = match.some(
-      (own, n) =>
-        n !== saleAt + 1 && (own === 'time' || (own === 'start' && samplesOf(table, n).some(hasTime))),
-    )
-    if (match[saleAt + 1] === 'time' && hasOwnTime) match[saleAt + 1] = ''
-  }
-  // Without its date, a ticket could land on the wrong performance, so the content may tell it.
-  for (const [field, fits] of [
-    ['start', isDay],
-    ['time', isClock],
-  ] as const) {
-    const isIt = (heading: string, n: number) =>
-      !match[n] &&
-      !/^time$|order|sale|sold|book|purchas|creat|updat|cancel|refund|paid|check|end|birth|valid|bestell|kauf/.test(
-        heading,
-      ) &&
-      samplesOf(table, n).length > 0 &&
-      samplesOf(table, n).every(fits)
-    if (!match.includes(field) && headings.some(isIt)) match[headings.findIndex(isIt)] = field
-  }
-  for (const named of [sumHeadings, orderSumHeadings]) {
-    const at = headings.findIndex(heading => named.test(heading))
-    if (at >= 0 && !match.some(own => own === 'price' || own === 'total' || own === 'paidSum'))
-      match[at] = 'total'
-  }
-  const isTicketNumber = (heading: string, n: number) =>
-    ticketNumberHeadings.test(heading) &&
-    (heading !== 'id' || samplesOf(table, n).every(cell => cell.length >= 8))
-  const number = headings.findIndex(isTicketNumber)
-  if (number >= 0 && !match.includes('barcode')) match[number] = 'barcode'
 }
 
 /** The first field of each group that the match lacks. */

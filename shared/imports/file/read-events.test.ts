@@ -131,3 +131,9 @@ it('asks about a day whose weekday fits only last year', () => {
     ['2027', '2026'].map(year => ({ start: `${year}-04-16T17:00:00.000Z` })),
   )
 })
+
+it.each(['"Doors 7pm, show 8pm"', '8pm (doors 7pm)', '7 for 8pm'])('reads the doors in %s', time => {
+  expect(read(`Show,Date,Time,End\nBand,2.4.2027,${time},10.00\n`).entries).toMatchObject([
+    { doors: '2027-04-02T17:00:00.000Z', start: '2027-04-02T18:00:00.000Z', end: '2027-04-02T20:00:00.000Z' },
+  ])
+})

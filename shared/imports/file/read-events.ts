@@ -43,7 +43,7 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
       const name = title.replace(calledOff, '') || title
       const shown = `${name}, ${localAt(Date.parse(times.start), reading.house.timeZone).replace('T', ' ')}`
       const status = joined(row.text('status') ?? '')
-      if (/^(cancel+ed|abgesagt)$/.test(status) || name !== title) {
+      if (/^(cancel+ed|canx|abgesagt)/.test(status) || name !== title) {
         reading.ask('withdrawn', shown)
         const { currency } = reading.house
         return {
@@ -228,7 +228,10 @@ function timesIn(row: Row<'events'>, { house }: Reading) {
     cell && timeIn(cell)
       ? row.instant(startDay, timeIn(cell))
       : row.instant(cell && row.inNextYear(cell), '23:59')
-  const [ends, doors] = [beside(endIn(row)), beside(row.clock('doors'))]
+  const [saidEnd, doors] = [beside(endIn(row)), beside(row.clock('doors'))]
+  // After a start at 7.30pm, `10.00` is in the same evening.
+  const inEvening = /^([1-9]|1[01])[:.]\d\d$/.test(endIn(row) ?? '') && beside(`${endIn(row)}pm`)
+  const ends = saidEnd && saidEnd < start && inEvening && inEvening > start ? inEvening : saidEnd
   const isOvernight = ends && ends < start && timeIn(endIn(row) ?? '')
   const end = isOvernight
     ? new Date(Date.parse(ends) + dayMs).toISOString()

@@ -1,6 +1,7 @@
 import { type Entries, type Entry, entryShapes, type Kind } from '../entries'
 import type { HouseTerms } from '../house-terms'
-import { type Match, missingFields, systemOf, unreadColumns } from './columns'
+import type { Match } from './column-looks'
+import { missingFields, systemOf, unreadColumns } from './columns'
 import { type DateOrder, ordersIn } from './dates'
 import type { Field } from './fields'
 import { asPlainRows } from './layout'

@@ -1,6 +1,7 @@
 import { joined } from '#shared/base/folded'
 import type { Kind } from '#shared/imports/entries'
-import { type Match, matchOf } from '#shared/imports/file/columns'
+import type { Match } from '#shared/imports/file/column-looks'
+import { matchOf } from '#shared/imports/file/columns'
 import { fieldsOf } from '#shared/imports/file/fields'
 import { type Answers, answersTo, namesTheHouse } from '#shared/imports/file/reading'
 import type { Table } from '#shared/imports/file/table'

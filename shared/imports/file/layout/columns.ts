@@ -1,5 +1,5 @@
 import type { Line } from '../../../files/sheet'
-import type { Match } from '../columns'
+import type { Match } from '../column-looks'
 import type { Field } from '../fields'
 
 /** A table with the field of each column. */

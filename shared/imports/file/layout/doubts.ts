@@ -1,7 +1,7 @@
 import { folded } from '../../../base/folded'
 import type { Line } from '../../../files/sheet'
 import type { Kind } from '../../entries'
-import { plain } from '../columns'
+import { plain } from '../column-looks'
 import { dayIn } from '../dates'
 import type { Field } from '../fields'
 import { type QuestionId, type Reading, shortened } from '../reading'

@@ -1,18 +1,21 @@
 import type { Line } from '../../../files/sheet'
 import type { Kind } from '../../entries'
-import { fieldNamed, inCents } from '../columns'
+import { inCents } from '../column-looks'
+import { fieldNamed } from '../columns'
 import type { Field } from '../fields'
 import type { Reading } from '../reading'
 import { columnsOf, type Matched, withCells } from './columns'
 import { withDoubtsSettled } from './doubts'
 import { withOrderSumsShared } from './order-sums'
+import { withDepositsApart, withPaymentsShared } from './payments'
 import { withDatesApart, withTitles } from './performances'
-import { withOneDayEach, withOneTimeEach } from './times'
+import { withDoorsApart, withOneDayEach, withOneTimeEach } from './times'
 
 /** People lay a sheet out for the eye. The readers need rows that each say everything by themselves. */
 export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[], reading: Reading): Matched {
   const table = withDoubtsSettled(kind, withNotesNamed(kind, withoutCents(withoutDittos(given))), reading)
-  if (kind === 'events') return withOneTimeEach(withOneDayEach(filledDown(table, reading, ofProduction)))
+  if (kind === 'events')
+    return withOneTimeEach(withOneDayEach(withDoorsApart(filledDown(table, reading, ofProduction))))
   if (kind !== 'tickets') return table
   const titled = withTitles(table, titles, reading)
   const dated = withDatesApart(titled)
@@ -20,7 +23,8 @@ export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[],
     columnsOf(dated, ...performance).length > 0
       ? filledDown(dated, reading, titled === table ? ofOrder : ofOrderUnderTitle)
       : dated
-  return withOrderSumsShared(filledDown(ordered, reading, ofPerformance), reading)
+  const whole = withDepositsApart(filledDown(ordered, reading, ofPerformance))
+  return (columnsOf(whole, 'price').length > 0 ? withPaymentsShared : withOrderSumsShared)(whole, reading)
 }
 
 /** A row in which the columns of `when` are all empty has these fields from the row above. */

@@ -1,11 +1,22 @@
 import { amountText } from '../../../base/money'
 import type { Line } from '../../../files/sheet'
 import { sharesOf } from '../../../seasons/shares'
-import { plain } from '../columns'
+import { plain } from '../column-looks'
 import { orderSumHeadings } from '../fields'
 import type { Reading } from '../reading'
 import { currencyIn, minorIn } from '../row'
 import { columnsOf, type Matched, withCells } from './columns'
+
+/** A row without a number is an order of its own. */
+export function rowsByOrder(table: Matched): Map<string | number, Line[]> {
+  const [numberAt = -1] = columnsOf(table, 'order')
+  const byNumber = new Map<string | number, Line[]>()
+  for (const row of table.rows) {
+    const key = row.cells[numberAt] || row.number
+    if (!byNumber.get(key)?.push(row)) byNumber.set(key, [row])
+  }
+  return byNumber
+}
 
 /** A list without prices may have an order's sum in each of its rows, or in only one. Its tickets then share that sum. */
 export function withOrderSumsShared(table: Matched, reading: Reading): Matched {
@@ -15,12 +26,8 @@ export function withOrderSumsShared(table: Matched, reading: Reading): Matched {
     columnsOf(table, 'currency'),
   ]
   const [sumAt] = [...columnsOf(table, 'total'), ...columnsOf(table, 'paidSum')]
-  if (numberAt === undefined || sumAt === undefined || columnsOf(table, 'price').length > 0) return table
-  const byNumber = new Map<string | number, Line[]>()
-  for (const row of table.rows) {
-    const key = row.cells[numberAt] || row.number
-    if (!byNumber.get(key)?.push(row)) byNumber.set(key, [row])
-  }
+  if (numberAt === undefined || sumAt === undefined) return table
+  const byNumber = rowsByOrder(table)
   const sumsIn = (rows: readonly Line[], at: number) => [
     ...new Set(rows.flatMap(({ cells }) => cells[at] || [])),
   ]

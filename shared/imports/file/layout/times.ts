@@ -13,6 +13,29 @@ function spanIn(text: string): { start: string; end?: string } {
   return { start: start ?? from, end }
 }
 
+const clock = '\\d\\d?(?:[:.]\\d\\d)? ?(?:[ap]m|uhr)?'
+const doorsFirst = new RegExp(
+  `^(?:(?:doors|einlass):? (${clock}),? (?:for|show|starts?|beginn):?|(${clock}) for) (${clock})$`,
+  'i',
+)
+const doorsLast = new RegExp(`^(${clock}),? \\(?(?:doors|einlass):? (${clock})\\)?$`, 'i')
+
+/** A time such as `7pm for 7.30pm` or `8pm (doors 7pm)` has that of the doors in it. */
+export function withDoorsApart(table: Matched): Matched {
+  const [at = -1] = columnsOf(table, 'time')
+  const times = table.rows.map(({ cells }) => {
+    const [first, last] = [doorsFirst, doorsLast].map(own => own.exec(cells[at] ?? ''))
+    const [start, doors] = first ? [first[3], first[1] ?? first[2]] : [last?.[1], last?.[2]]
+    // In `7 for 7.30pm`, both are in the evening.
+    return (
+      start && doors && { start, doors: /\p{L}/u.test(doors) ? doors : doors + (/[ap]m$/i.exec(start) ?? '') }
+    )
+  })
+  if (!times.some(Boolean)) return table
+  const rows = table.rows.map((row, n) => (times[n] ? withCells(row, [[at, times[n].start]]) : row))
+  return withColumn({ ...table, rows }, 'doors', (_, n) => (times[n] ? times[n].doors : ''))
+}
+
 /** A row with several times, in one cell or in columns such as `Matinee` and `Evening`, is a performance for each. */
 export function withOneTimeEach(table: Matched): Matched {
   const columns = columnsOf(table, 'time')

@@ -54,14 +54,11 @@ export function stateIn(cell: string): State | undefined {
   return found.length === 1 && !isInDoubt ? found[0]?.[0] : undefined
 }
 
-const wayToPay =
-  /^(cash|(credit|debit|gift)?card|che(ck|que)|bacs|(bank)?transfer|paypal|online|comp|free|bar|ec|karte|uberwiesen)/
-
 /** Other states, such as `Confirmed`, say only that a booking stands. */
 const saysPaid = /paid|bezahlt|complete|collected|abgeholt|check|used|scanned/
 /** Any other way to pay is shown to the manager. */
 const plainWay =
-  /^(cash|(credit|debit|gift|bank)?(card|voucher)|visa(debit)?|mastercard|maestro|amex|che(ck|que)|bacs|(bank)?transfer|paypal|stripe|sumup|online|web|comp(limentary)?|free|bar|ec(karte)?|karte|uberweisung|uberwiesen)\d*$/
+  /^(cash|(credit|debit|gift|bank)?(card|voucher)|visa(debit)?|mastercard|maestro|amex|che(ck|que)|chq|bacs|(bank)?transfer|paypal|stripe|sumup|online|web|comp(limentary)?|free|bar|ec(karte)?|karte|uberweisung|uberwiesen)\d*$/
 const wayInDoubt =
   /invoice|rechnung|account|door|abendkasse|follow|night|collect|cobo|later|debt|await|promis|outstand|arriv|offen|\b(due|owe[sd]|owing|iou|none|nil|not?|hold|tb[ac])\b/i
 const notedEnd = /\b(cancel+(ed|ation)?|refunded|void|money (returned|back)|storniert)\b/i
@@ -75,9 +72,15 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
   const states = row.all('status')
   const hasState = states.length > 0 || row.has('isCancelled')
   const isOpen = !paid && !states.some(cell => stateIn(cell) !== 'paid' || saysPaid.test(joined(cell)))
-  const flag = flagIn(paid) ?? (isDate(paid) || wayToPay.test(joined(paid)) ? 'yes' : undefined)
+  const flag = flagIn(paid) ?? (isDate(paid) || plainWay.test(joined(paid)) ? 'yes' : undefined)
   const [noted] =
-    notedEnd.exec(hasState ? '' : [note, ...row.all('name'), ...row.all('lastName')].join(' ')) ??
+    notedEnd.exec(
+      hasState
+        ? isOpen
+          ? (note.split(' ')[0] ?? '')
+          : ''
+        : [note, ...row.all('name'), ...row.all('lastName')].join(' '),
+    ) ??
     notedDebt.exec(isOpen && !row.has('paidSum') && !row.has('outstanding') ? note : '') ??
     []
   const isByInDoubt = wayInDoubt.test(by)

@@ -41,3 +41,23 @@ it('asks about a row with nothing under the sum paid', () => {
   const lines = ['Order,Event,Seat,Total,Paid', 'K1,Gala,F1,45.00,45.00', 'K2,Gala,F2,45.00,']
   expect([pricesIn(lines), read(lines).asked.unticked]).toEqual([[45_00], 'open'])
 })
+
+it('shares what was paid of an order, where each of its rows repeats that', () => {
+  const rows = ['K1,Gala,F1,18,36', 'K1,Gala,F2,18,36', 'K2,Gala,F3,18,20', 'K2,Gala,F4,18,20']
+  const { entries } = read(['Order,Event,Seat,Price,Amount paid', ...rows], { 'part-paid': 'unpaid' })
+  expect(entries.map(own => [own.state, own.order.paidMinor])).toEqual([
+    ...Array(2).fill(['paid', undefined]),
+    ...Array(2).fill(['unpaid', 20_00]),
+  ])
+})
+
+it.each([
+  ['Cash', 'paid', undefined, undefined],
+  ['€20 deposit', 'unpaid', 20_00, undefined],
+  ['cash on door', 'paid', undefined, 'open'],
+  ['cheque bounced', 'paid', undefined, 'open'],
+])('reads “%s” under Paid', (cell, state, paidMinor, asks) => {
+  const { entries, asked } = read(['Order,Event,Seats,Total,Paid?', `K1,Gala,F1-2,36,${cell}`])
+  const [, question] = Object.entries(asked).find(([key]) => key.startsWith('status')) ?? []
+  expect([entries[0]?.state, entries[0]?.order.paidMinor, question]).toEqual([state, paidMinor, asks])
+})

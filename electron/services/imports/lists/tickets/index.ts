@@ -31,13 +31,14 @@ import {
   losesDeposit,
   type Match,
   matchOf,
+  saysOtherwise,
   wasPaidBackHere,
   wasRefunded,
   withCompanions,
 } from './matching'
 import { once } from './once'
 import { noteOf, orderOf, withStepsOf } from './order'
-import { familyOf, type HeldOrder, type Known, openOrders, orderWrite } from './orders'
+import { familyOf, type HeldOrder, type Known, nameOf, openOrders, orderWrite, rowsOf } from './orders'
 import { openPlaces } from './places'
 import { createSeating, type Verdict } from './seating'
 import { zerosOf } from './zeros'
@@ -202,15 +203,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     }
 
     const isPaid = entry.state === 'paid'
-    const isOther = entry.tickets.map(({ areaId, slot, code, priceMinor }, n) => {
-      const { order, old } = matches[n] ?? {}
-      if (!order || !old) return true
-      const hasMoved =
-        old.eventId !== eventId || (slot !== undefined && (slot !== old.slot || areaId !== old.areaId))
-      const hasOtherPrice = isImported(order) && priceMinor !== old.priceMinor
-      const hasOtherCode = code && code !== old.code && !old.isSplitOff
-      return Boolean(old.isCancelled || hasMoved || hasOtherPrice || hasOtherCode)
-    })
+    const isOther = entry.tickets.map((ticket, n) => saysOtherwise(ticket, eventId, matches[n]))
     const differs = matches.map(
       (own, n) =>
         isOther[n] ||
@@ -334,14 +327,8 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     records: orders.records.toSorted(
       (a, b) => Number(Boolean(a.value.brought?.before)) - Number(Boolean(b.value.brought?.before)),
     ),
-    nameOf: ({ value: { number, elsewhere, lines } }) =>
-      [number, elsewhere?.number, lines[0]?.eventName].filter(Boolean).join(', '),
-    rowsOf: ({ value: { elsewhere, brought } }) => {
-      const before =
-        (brought?.before?.elsewhere as Order['elsewhere'])?.tickets.map(own => JSON.stringify(own)) ?? []
-      const valid = elsewhere?.tickets.filter(own => before.length > 0 || !own.isCancelled) ?? []
-      return valid.filter(own => !before.includes(JSON.stringify(own))).length
-    },
+    nameOf,
+    rowsOf,
     hasRefused: () => meantByRefused.size > 0,
     lastOrder: orders.lastOrder,
     entries: () => allTickets(parts),

@@ -110,3 +110,18 @@ export function codesAfter(
   const former = [old?.formerCodes ?? [], old?.code ?? []].flat().filter(own => own !== code)
   return { code, formerCodes: former.length > 0 ? former.slice(-formerCodesAtMost) : undefined }
 }
+
+/** Whether a file's ticket is not what the house has: it is new, valid again, elsewhere, or has another price or barcode. */
+export function saysOtherwise(
+  { areaId, slot, code, priceMinor }: Ticket,
+  eventId: string,
+  match: Match | undefined,
+): boolean {
+  if (!match) return true
+  const { order, old } = match
+  const hasMoved =
+    old.eventId !== eventId || (slot !== undefined && (slot !== old.slot || areaId !== old.areaId))
+  const hasOtherPrice = isImported(order) && priceMinor !== old.priceMinor
+  const hasOtherCode = code && code !== old.code && !old.isSplitOff
+  return Boolean(old.isCancelled || hasMoved || hasOtherPrice || hasOtherCode)
+}

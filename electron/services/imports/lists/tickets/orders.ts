@@ -133,3 +133,15 @@ export async function familyOf(
     .filter(own => own.elsewhere.tickets.some(old => old.eventId === eventId))
   return { family, nextId, meant: [...new Set([...family, ...(numbered ? [numbered] : []), ...withCode])] }
 }
+
+/** How taking back names an order that stays. */
+export const nameOf = ({ value: { number, elsewhere, lines } }: HeldOrder): string =>
+  [number, elsewhere?.number, lines[0]?.eventName].filter(Boolean).join(', ')
+
+/** How many of an order's tickets its last import has brought or changed. */
+export function rowsOf({ value: { elsewhere, brought } }: HeldOrder): number {
+  const before =
+    (brought?.before?.elsewhere as Order['elsewhere'])?.tickets.map(own => JSON.stringify(own)) ?? []
+  const valid = elsewhere?.tickets.filter(own => before.length > 0 || !own.isCancelled) ?? []
+  return valid.filter(own => !before.includes(JSON.stringify(own))).length
+}

@@ -1,0 +1,67 @@
+import { amountText } from '../../../base/money'
+import type { Line } from '../../../files/sheet'
+import { sum } from '../../../orders/worth'
+import { sharesOf } from '../../../seasons/shares'
+import type { Reading } from '../reading'
+import { currencyIn, minorIn } from '../row'
+import { columnsOf, type Matched, withCells, withColumn } from './columns'
+import { rowsByOrder } from './order-sums'
+
+/** `£20 deposit` under `Paid?` is a no, and a sum that was paid. */
+export function withDepositsApart(table: Matched): Matched {
+  const [at = -1] = columnsOf(table, 'isPaid')
+  const sums = table.rows.map(({ cells }) =>
+    /^(?:(?:deposit|anzahlung):? (\W?[\d.,]+ ?\W?)|(\W?[\d.,]+ ?\W?) (?:deposit|anzahlung))(?: paid)?$/i
+      .exec(cells[at] ?? '')
+      ?.slice(1)
+      .join(''),
+  )
+  if (!sums.some(Boolean)) return table
+  const rows = table.rows.map((row, n) => (sums[n] ? withCells(row, [[at, 'no']]) : row))
+  return withColumn({ ...table, rows }, 'paidSum', (_, n) => sums[n] ?? '')
+}
+
+/** Beside each ticket's price, a list may repeat what was paid of its whole order, or what is left. The tickets then share that. */
+export function withPaymentsShared(table: Matched, reading: Reading): Matched {
+  const [priceAt = -1, countAt = -1, currencyAt = -1] = (['price', 'quantity', 'currency'] as const).map(
+    field => columnsOf(table, field)[0],
+  )
+  const currencyOf = ({ cells }: Line) =>
+    currencyIn(cells[currencyAt] || (cells[priceAt] ?? '')) ?? reading.house.currency
+  const minorAt = (row: Line, at: number) => minorIn(row.cells[at] ?? '', currencyOf(row))
+  const worthOf = (row: Line) => (minorAt(row, priceAt) ?? 0) * (Number(row.cells[countAt]) || 1)
+  const orders = [...rowsByOrder(table)].filter(([, rows]) => rows.length > 1 && rows.some(worthOf))
+  const shared = new Map<Line, Line>()
+  const mayBeOrders = (at: number) => !/share|each|per ticket/i.test(table.headings[at] ?? '')
+  for (const at of columnsOf(table, 'paidSum', 'outstanding').filter(mayBeOrders)) {
+    const sums = orders.map(([number, rows]) => {
+      const [minor = 0, other] = new Set(rows.flatMap(row => minorAt(row, at) ?? []))
+      return { number, rows, minor, isOne: other === undefined }
+    })
+    const odd = sums.filter(
+      ({ rows, minor }) => minor > 0 && rows.some(row => minorAt(row, at) !== worthOf(row)),
+    )
+    if (!sums.every(own => own.isOne)) continue
+    const isLikely = odd.some(({ rows, minor }) => minor >= sum(rows.map(worthOf)))
+    const question = { usual: isLikely ? 'order' : 'row', isInDoubt: !isLikely }
+    const answers = odd.map(({ number, rows }) =>
+      reading.askAbout(
+        'sum-of',
+        `${number}: ${table.headings[at]} ${rows.find(row => row.cells[at])?.cells[at]}`,
+        question,
+      ),
+    )
+    if (answers[0]?.answer !== 'order') continue
+    for (const { rows, minor } of sums.filter(({ rows }) => rows.some(row => row.cells[at]))) {
+      const shares = sharesOf(minor, rows.map(worthOf))
+      for (const [n, row] of rows.entries())
+        shared.set(
+          row,
+          withCells(shared.get(row) ?? row, [
+            [at, `${amountText(shares[n] ?? 0, currencyOf(row))} ${currencyOf(row)}`],
+          ]),
+        )
+    }
+  }
+  return { ...table, rows: table.rows.map(row => shared.get(row) ?? row) }
+}

@@ -1,0 +1,123 @@
+import {
+  areCounts,
+  type Columns,
+  isClock,
+  isDay,
+  isSalutation,
+  isSum,
+  type Match,
+  plain,
+  samplesOf,
+} from './column-looks'
+import { hasTime, isDate, timeIn } from './dates'
+import { type Field, orderSumHeadings, sumHeadings, ticketNumberHeadings } from './fields'
+import { flagIn } from './row'
+import { stateIn } from './tickets/state'
+
+/* For each kind of list, the cases in which a heading alone misleads. Each function changes `match`. */
+
+export function refineCustomers(table: Columns, match: Match): void {
+  const find = (fits: (heading: string, samples: string[], n: number) => boolean) =>
+    table.headings.findIndex(
+      (heading, n) => samplesOf(table, n).length > 0 && fits(plain(heading), samplesOf(table, n), n),
+    )
+  const isName = (cell: string) => /^\p{L}[\p{L}'’.,&-]*( [\p{L}'’.&-]+)+$/u.test(cell)
+  const hasName = match.some(own => own === 'name' || own === 'firstName' || own === 'lastName')
+  const better: [Field, number][] = [
+    ['firstName', find(heading => /^initials?$/.test(heading))],
+    ['name', find((heading, samples, n) => !hasName && !heading && !match[n] && samples.every(isName))],
+    ['post', find((heading, samples) => heading === 'post' && samples.every(flagIn))],
+    // `Subscribed` may say when.
+    ['newsletterAt', find((_, samples, n) => match[n] === 'newsletter' && samples.every(isDay))],
+  ]
+  for (const [field, at] of better) if (at >= 0 && !match.includes(field)) match[at] = field
+}
+
+export function refineEvents(table: Columns, match: Match): void {
+  for (const [n, heading] of table.headings.entries()) {
+    const samples = samplesOf(table, n)
+    // `Matinee` may have a time or a tick, and `Tickets` a price or a number.
+    if (match[n] === 'time' && samples.length > 0 && samples.every(cell => /\D/.test(cell) && flagIn(cell)))
+      match[n] = ''
+    if (plain(heading) === 'tickets' && !match.includes('price') && samples.some(cell => /[€£$]/.test(cell)))
+      match[n] = 'price'
+  }
+}
+
+/** `Type` may be a price or a kind of transaction, and states stand under many headings. */
+const isOfStates = (field: string, samples: readonly string[]) =>
+  (field === 'priceName' || field === '') &&
+  samples.some(cell => /^(sale|sold|paid|verkauf)$/i.test(cell)) &&
+  samples.filter(stateIn).length > 0.6 * samples.length
+
+/** Lists of tickets have many columns, and the same heading means different things in different systems. */
+export function refineTickets(table: Columns, match: Match): void {
+  const headings = table.headings.map(plain)
+  const mayBeUndiscounted = /^(?!.*paid)./.test(headings[match.indexOf('price')] ?? '')
+  const isPurchasers = (n: number) => /^(purchaser|buyer|kaufer)/.test(headings[n] ?? '')
+  for (const [n, field] of match.entries()) {
+    const samples = samplesOf(table, n)
+    const isSecond = !isPurchasers(n) && match.some((own, at) => own === field && isPurchasers(at))
+    // pretix has the performance's name under `Date`, and a part of the address under `State`.
+    if (field === 'start' && samples.length > 0 && !samples.some(isDate))
+      match[n] = samples.every(timeIn)
+        ? 'time'
+        : samples.some(cell => /\d[./-]\d|^\d+$/.test(cell))
+          ? field
+          : 'event'
+    else if (field === 'event' && samples.length > 0 && samples.every(isSalutation)) match[n] = ''
+    // Beside the sum of its own row, a price is that before a discount.
+    else if (field === 'price' && headings.some(own => /^(line|row)total/.test(own))) match[n] = ''
+    else if (field === 'discount' && (!mayBeUndiscounted || !samples.every(isSum))) match[n] = ''
+    else if (field === 'people' && !areCounts(samples)) match[n] = ''
+    else if (field === 'priceName' && headings[n] === 'concession' && areCounts(samples)) match[n] = 'people'
+    else if (field === 'isPaid' && samples.some(cell => isSum(cell) && cell.length > 1)) match[n] = 'paidSum'
+    else if (field === 'refunded' && samples.some(cell => (/\p{L}/u.test(cell) ? flagIn(cell) : isDay(cell))))
+      match[n] = 'isCancelled'
+    else if (field === 'soldAt' && !samples.some(isDay)) match[n] = ''
+    else if (headings[n] === 'state' && headings.includes('status')) match[n] = ''
+    else if (!field && /^access(ibility|needs|requirements)?$/.test(headings[n] ?? '')) match[n] = 'notes'
+    else if (isOfStates(field, samples)) match[n] = 'status'
+    else if (field === 'order' && match.indexOf(field) < n) match[n] = ''
+    else if (isSecond) match[n] = ''
+  }
+  // Beside the date of the performance, a plain `Date` and its `Time` are those of the sale.
+  const saleAt = headings.findIndex(
+    (heading, n) => match[n] === 'start' && /^(date(time)?|datum)$/.test(heading),
+  )
+  if (
+    saleAt >= 0 &&
+    match.some((own, n) => own === 'start' && n !== saleAt && samplesOf(table, n).some(isDate))
+  ) {
+    match[saleAt] = match.includes('soldAt') ? '' : 'soldAt'
+    const hasOwnTime = match.some(
+      (own, n) =>
+        n !== saleAt + 1 && (own === 'time' || (own === 'start' && samplesOf(table, n).some(hasTime))),
+    )
+    if (match[saleAt + 1] === 'time' && hasOwnTime) match[saleAt + 1] = ''
+  }
+  // Without its date, a ticket could land on the wrong performance, so the content may tell it.
+  for (const [field, fits] of [
+    ['start', isDay],
+    ['time', isClock],
+  ] as const) {
+    const isIt = (heading: string, n: number) =>
+      !match[n] &&
+      !/^time$|order|sale|sold|book|purchas|creat|updat|cancel|refund|paid|check|end|birth|valid|bestell|kauf/.test(
+        heading,
+      ) &&
+      samplesOf(table, n).length > 0 &&
+      samplesOf(table, n).every(fits)
+    if (!match.includes(field) && headings.some(isIt)) match[headings.findIndex(isIt)] = field
+  }
+  for (const named of [sumHeadings, orderSumHeadings]) {
+    const at = headings.findIndex(heading => named.test(heading))
+    if (at >= 0 && !match.some(own => own === 'price' || own === 'total' || own === 'paidSum'))
+      match[at] = 'total'
+  }
+  const isTicketNumber = (heading: string, n: number) =>
+    ticketNumberHeadings.test(heading) &&
+    (heading !== 'id' || samplesOf(table, n).every(cell => cell.length >= 8))
+  const number = headings.findIndex(isTicketNumber)
+  if (number >= 0 && !match.includes('barcode')) match[number] = 'barcode'
+}

@@ -1,0 +1,61 @@
+import { folded, joined } from '../../../base/folded'
+import { type Entry, floorId } from '../../entries'
+import type { Reading } from '../reading'
+import type { Meant } from './performances'
+import { type SeatSaid, seatsLike } from './seats'
+
+const articles =
+  /\b(program(me|mheft)?s?|merch\w*|shirt|parking|drinks?|donation|spende|fees?|gebuhr|shipping|postage|versand|levy|ice cream|wine|prosecco|membership|gift (card|voucher)|insurance|protection|cloakroom|garderobe|delivery|commission|raffle|supper|meal)\b/
+
+/** A performance that the import makes gets the first plan that has its first seat, or else a standing place for each ticket. */
+export function plan(
+  { house }: Reading,
+  meant: Meant,
+  seat: SeatSaid | undefined,
+  currency: string,
+): Entry<'events'> {
+  const fitting = house.layouts.filter(({ areas }) => seat && seatsLike(house, areas, seat).length > 0)
+  const layout =
+    fitting.find(({ areas }) => areas.some(({ name }) => joined(name) === joined(seat?.area ?? ''))) ??
+    fitting[0]
+  const { name, start } = meant
+  const { hallId = '', layoutId = '', version = 0 } = layout?.plan ?? {}
+  const places = layout && { plan: { hallId, layoutId, version } }
+  meant.areas = layout?.areas ?? [{ areaId: floorId, name: '' }]
+  meant.currency = currency
+  meant.is = { name, production: folded(name) || name, start, currency, isOnSale: false, ...places }
+  return meant.is
+}
+
+/**
+ * Where the tickets of a row without a seat go.
+ * @param isUnlikeSeated other rows have seats, and none of them has this kind of price
+ * @returns undefined for an article, and no area for any free seat
+ */
+export function areaFor(
+  reading: Reading,
+  { areas }: Meant,
+  area: string | undefined,
+  priceName = '',
+  isUnlikeSeated = false,
+): { areaId?: string | undefined } | undefined {
+  const standing = areas.filter(({ sectionId }) => !sectionId)
+  // `Gallery bench` has the name of the gallery in it too, so the longest name counts.
+  const [{ own: named } = { own: undefined }] = standing
+    .flatMap(own =>
+      [own.name, ...(own.ticketNames ?? [])].map(name => ({ own, name: joined(name.split(' · ')[0] ?? '') })),
+    )
+    .filter(({ name }) => name && [area ?? '', priceName].some(text => joined(text).includes(name)))
+    .sort((a, b) => b.name.length - a.name.length)
+  const isArticle = !named && articles.test(folded(`${priceName} ${area ?? ''}`))
+  const sure = named ?? (areas.length === 1 && !isArticle ? standing[0] : undefined)
+  if (sure || areas.length === 0) return { areaId: sure?.areaId }
+  const { answer } = reading.askAbout('no-seat', '', {
+    about: area ?? priceName,
+    own: standing.length < areas.length ? undefined : ['note'],
+    named: () => standing.map(own => [own.areaId, own.name || priceName]),
+    isInDoubt: isUnlikeSeated && !isArticle && standing.length === 0,
+    usual: isArticle ? 'note' : (standing[0]?.areaId ?? 'free'),
+  })
+  return answer === 'note' ? undefined : { areaId: standing.find(own => own.areaId === answer)?.areaId }
+}

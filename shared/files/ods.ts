@@ -1,22 +1,24 @@
 import { type XmlElement, XmlText } from '@rgrove/parse-xml'
-import { columnsAtMost, newSheet, type Sheet } from './sheet'
+import { columnsAtMost, newSheet, type Sheet, wholeMonth } from './sheet'
 import { childrenOf, elementsIn, tagOf } from './xml'
+
+type Attributes = Record<string, string | undefined>
 
 /** @param content the file `content.xml` of an OpenDocument spreadsheet */
 export function odsSheets(content: XmlElement): Sheet[] {
   const styles = new Map(
     elementsIn(childrenOf(content, 'automatic-styles')[0], 'style').map(style => [
       style.attributes['style:name'],
-      childrenOf(style)[0]?.attributes ?? {},
+      Object.assign({}, ...childrenOf(style).map(({ attributes }) => attributes)) as Attributes,
     ]),
   )
   const styleOf = ({ attributes }: XmlElement) => styles.get(attributes['table:style-name'])
   return elementsIn(content, 'table')
     .filter(table => styleOf(table)?.['table:display'] !== 'false')
-    .map(table => sheetOf(table, style => styles.get(style)?.['fo:background-color']))
+    .map(table => sheetOf(table, style => styles.get(style) ?? {}))
 }
 
-function sheetOf(table: XmlElement, fillOf: (style: string | undefined) => string | undefined): Sheet {
+function sheetOf(table: XmlElement, lookOf: (style: string | undefined) => Attributes): Sheet {
   const { sheet, add } = newSheet(table.attributes['table:name'])
   // LibreOffice leaves out the style of a cell that has its column's.
   const columns = repeated(elementsIn(table, 'table-column'))
@@ -25,11 +27,15 @@ function sheetOf(table: XmlElement, fillOf: (style: string | undefined) => strin
   let number = 1
   for (const row of elementsIn(table, 'table-row')) {
     const elements = cellsOf(row)
-    const [cells, fills] = [elements.map(textIn), elements.map(styleAt).map(fillOf)]
+    const [cells, looks] = [elements.map(textIn), elements.map(styleAt).map(lookOf)]
+    const fills = looks.map(look => look['fo:background-color'])
+    const isStruck = looks.some(
+      (look, n) => cells[n] && (look['style:text-line-through-style'] ?? 'none') !== 'none',
+    )
     const times = timesOf(row, 'rows')
     // The last row of a sheet is blank, and is repeated a million times.
     if (cells.some(cell => cell.trim()))
-      for (let n = 0; n < times; n++) add({ number: number + n, cells, fills })
+      for (let n = 0; n < times; n++) add({ number: number + n, cells, fills, isStruck })
     number += times
   }
   return sheet
@@ -57,6 +63,7 @@ function textIn(cell: XmlElement): string {
   if (cell.attributes['office:value-type'] === 'percentage')
     return `${Number((100 * Number(value)).toPrecision(15))}%`
   const shown = childrenOf(cell, 'p').map(wordsIn).join('\n')
+  if (date && /^[\p{L}\d]+\.?[ /.-]\d+$/u.test(shown)) return wholeMonth(date)
   // A number's format may show zeros in front.
   return date ?? (/^0[\d -]+$/.test(shown) ? shown : (value ?? shown))
 }

@@ -6,6 +6,8 @@ export interface Line {
   cells: string[]
   /** The colour behind each cell, in a workbook. */
   fills?: (string | undefined)[]
+  /** Some of its text is struck through, in a workbook. */
+  isStruck?: boolean | undefined
 }
 
 export interface Sheet {
@@ -50,3 +52,9 @@ export const tidied = (cell = ''): string =>
     .replace(/^(\d+)[.,]0{1,2}$/, '$1')
     .replace(/^\d(\.\d+)?E\+0\d$/, number => String(Number(number)))
     .normalize()
+
+/** A spreadsheet stores `Jun 2027` as that month's first day. People mean all of it, so this gives its last. */
+export function wholeMonth(day: string): string {
+  const [, year, month] = /^(\d{4})-(\d\d)-01$/.exec(day) ?? []
+  return month ? new Date(Date.UTC(Number(year), Number(month), 0)).toISOString().slice(0, 10) : day
+}

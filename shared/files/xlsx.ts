@@ -1,10 +1,11 @@
 import type { XmlElement } from '@rgrove/parse-xml'
-import { columnsAtMost, newSheet, type Sheet } from './sheet'
+import { columnsAtMost, newSheet, type Sheet, wholeMonth } from './sheet'
 import { childrenOf, elementsIn, tagOf } from './xml'
 
 interface Style {
   fill: string | undefined
-  shows: 'date' | 'percent' | 'number'
+  isStruck: boolean
+  shows: 'date' | 'month' | 'percent' | 'number'
   /** A format such as `00000000` shows zeros in front, up to so many digits. */
   digits: number
 }
@@ -32,6 +33,7 @@ function sheetOf(name: string | undefined, root: XmlElement | undefined, strings
   for (const [n, row] of elementsIn(root, 'row').entries()) {
     const cells: string[] = []
     const fills: Style['fill'][] = []
+    let isStruck = false
     let column = -1
     for (const cell of childrenOf(row, 'c')) {
       column = columnOf(cell.attributes.r) ?? column + 1
@@ -39,8 +41,14 @@ function sheetOf(name: string | undefined, root: XmlElement | undefined, strings
       const style = styles[Number(cell.attributes.s ?? 0)]
       cells[column] = textIn(cell, strings, style)
       fills[column] = style?.fill
+      isStruck ||= Boolean(style?.isStruck && cells[column])
     }
-    add({ number: Number(row.attributes.r ?? n + 1), cells: Array.from(cells, cell => cell ?? ''), fills })
+    add({
+      number: Number(row.attributes.r ?? n + 1),
+      cells: Array.from(cells, cell => cell ?? ''),
+      fills,
+      isStruck,
+    })
   }
   return sheet
 }
@@ -71,6 +79,7 @@ function textIn(cell: XmlElement, strings: string[], style: Style | undefined): 
   if (type !== 'n' || value === '') return value
   // A spreadsheet turns `1-12` into a date. Its number must not pass for a seat's.
   if (style?.shows === 'date') return momentOf(Number(value)) ?? value
+  if (style?.shows === 'month') return wholeMonth(momentOf(Number(value)) ?? value)
   if (style?.digits && /^\d+$/.test(value)) return value.padStart(style.digits, '0')
   const isPercent = style?.shows === 'percent'
   return `${Number((Number(value) * (isPercent ? 100 : 1)).toPrecision(15))}${isPercent ? '%' : ''}`
@@ -89,10 +98,14 @@ function stylesOf(root: XmlElement | undefined): Style[] {
     const isWhite = theme === '0' && !tint
     return rgb ? `#${rgb.slice(-6)}` : isWhite ? undefined : (theme ?? indexed)?.concat(' ', tint)
   })
+  const struck = listed('fonts').map(font =>
+    childrenOf(font, 'strike').some(({ attributes: { val } }) => val !== '0' && val !== 'false'),
+  )
   const codes = new Map(
     listed('numFmts').map(({ attributes }) => [attributes.numFmtId, attributes.formatCode]),
   )
-  return listed('cellXfs').map(({ attributes: { fillId, numFmtId } }) => ({
+  return listed('cellXfs').map(({ attributes: { fillId, fontId, numFmtId } }) => ({
+    isStruck: struck[Number(fontId)] ?? false,
     fill: fills[Number(fillId)],
     shows: shownBy(Number(numFmtId), codes.get(numFmtId)),
     digits: /^[0\s\\"-]+$/.test(codes.get(numFmtId) ?? '')
@@ -104,6 +117,7 @@ function stylesOf(root: XmlElement | undefined): Style[] {
 /** The formats up to 49 are built in, and have no code. */
 function shownBy(format: number, code = ''): Style['shows'] {
   const signs = code.replace(/".*?"|\[.*?\]|\\./g, '')
+  if (format === 17 || (/y/i.test(signs) && !/d/i.test(signs))) return 'month'
   if ((format >= 14 && format <= 22) || /[dyh]/i.test(signs)) return 'date'
   return format === 9 || format === 10 || signs.includes('%') ? 'percent' : 'number'
 }

@@ -37,6 +37,7 @@ const isPressing = ({ id }: Question) =>
     'short-codes',
     'short-cards',
     'no-limit',
+    'code-notes',
     'sum-of',
     'fee-in-sum',
     'unsold',

@@ -13,6 +13,8 @@ it.each([
   ['Dec’d 2024', purposes],
   ['Do not contact', purposes],
   ['No emails please', ['newsletter']],
+  ['Does not want any e-mails', ['newsletter']],
+  ['No longer wishes to be contacted', purposes],
   ['Remove from mailing list', ['newsletter', 'post']],
   ['Don’t call before noon', ['telephone']],
   ['Husband deceased 2024, now books one seat', []],

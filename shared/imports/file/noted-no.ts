@@ -5,14 +5,17 @@ import { type Reading, shortened } from './reading'
 const hasDied = /\b(deceased|dec d|decd|died|dead|passed away|r ?i ?p|verstorben|gestorben)\b/
 const somebodyElse =
   /\b(husband|wife|partner|spouse|mother|father|mum|dad|son|daughter|sister|brother|friend|widow(er|ed)?|(ehe)?(mann|frau)|mutter|vater)\b/
-const not = '(no( more)?|do not|don t|dont|not to be|stop|keine?n?)( send(ing)?| want)?'
+const not =
+  '(no( more| further| longer)?|not|don t|dont|doesn t|doesnt|never|stop|keine?n?)( (send(ing)?|wants?|wish(es)?|like|to|be|get|receive|any|more|our|the)\\b)*'
 
 /** What a note's words refuse. */
 const refusals: [RegExp, readonly Purpose[]][] = [
   [new RegExp(`\\b${not} (contact(ed)?|marketing|werbung)\\b|\\bopt(ed)? out\\b`), purposes],
   [/\b(remove\w*|take\w*|off) .*\b(mailing )?lists?\b/, ['newsletter', 'post']],
   [
-    new RegExp(`\\b${not} (e ?mails|newsletters?)\\b|\\b(do not|don t|dont) e? ?mail|\\bunsubscribed?\\b`),
+    new RegExp(
+      `\\b${not} (e ?mail(s|ed)|newsletters?)\\b|\\b(do not|don t|dont) e? ?mail|\\bunsubscribed?\\b`,
+    ),
     ['newsletter'],
   ],
   [
@@ -20,7 +23,7 @@ const refusals: [RegExp, readonly Purpose[]][] = [
     ['post'],
   ],
   [
-    new RegExp(`\\b${not} ((phone )?calls|anrufe)\\b|\\b(do not|don t|dont) (call|phone|ring)\\b`),
+    new RegExp(`\\b${not} ((phone )?calls|phoned|anrufe)\\b|\\b(do not|don t|dont) (call|phone|ring)\\b`),
     ['telephone'],
   ],
 ]

@@ -14,3 +14,8 @@ it('asks how often a discount may be used, and brings none that is used up', () 
     )
   expect(['any', 'once'].map(validWith)).toEqual([['A', 'B'], ['A']])
 })
+
+it('asks about a card whose note says that it was replaced, and shows every other note', () => {
+  const { asked } = read('Voucher,Amount,Notes\nB203,20,replaced by B204\nB204,20,For the raffle\n')
+  expect(asked).toEqual({ 'code-status:notes:-replaced-by-b204': 'open', 'code-notes': 2 })
+})

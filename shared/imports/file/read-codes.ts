@@ -18,9 +18,6 @@ const stateOf = (row: CodeRow) => joined(row.text('status') ?? '')
 function isWithdrawn(row: CodeRow, reading: Reading): boolean {
   const about = row.text('status')
   if (row.isMarked('isCancelled') || row.flag('isActive') === false) return true
-  const [noted] =
-    /^(cancel+ed|refunded|void|lost|stolen|storniert|gesperrt)\b/i.exec(row.text('notes') ?? '') ?? []
-  if (noted && !about) return reading.askAbout('code-status', '', { about: noted }).answer === 'cancelled'
   const hasBalance = /[1-9]/.test(row.as<'gift-cards'>().text('balance') ?? '')
   const known = hasBalance ? [valid, partlyUsed] : [valid, partlyUsed, usedUp]
   if (!about || known.some(own => own.test(joined(about)))) return false
@@ -41,6 +38,7 @@ function withCodes<R extends CodeRow, Rest extends { until?: string | undefined;
     const cell = row.text('code')
     if (!cell || !joined(cell)) throw new Rejection('no-code')
     const code = asPrinted(cell)
+    if (row.text('notes')) reading.ask('code-notes', `${code}: ${row.text('notes')}`)
     const rest = read(row, code)
     if (!rest) return void reading.ask('unusable', code)
     if (rest.isCancelled) return { code, ...rest }

@@ -102,7 +102,12 @@ export function customerIn(row: CustomerRow, reading: Reading): Customer {
     language: language || undefined,
     address,
     ...(address && !row.text('address') && { isAddressPart: true as const }),
-    accessNeeds: row.text('accessNeeds'),
+    accessNeeds:
+      row
+        .all('accessNeeds')
+        .filter(cell => !nothing.test(cell) && flagIn(cell) !== 'no')
+        .join(', ')
+        .replaceAll('\n', ' ') || undefined,
     notes:
       [
         ...(company && company !== name ? [company] : []),

@@ -137,3 +137,8 @@ it.each(['"Doors 7pm, show 8pm"', '8pm (doors 7pm)', '7 for 8pm'])('reads the do
     { doors: '2027-04-02T17:00:00.000Z', start: '2027-04-02T18:00:00.000Z', end: '2027-04-02T20:00:00.000Z' },
   ])
 })
+
+it('gives the first day of a run its year from the last', () => {
+  const { entries } = read('Show,Dates,Time\nPanto,29 Dec - 3 Jan 2029,2pm\n', { run: 'one' })
+  expect(entries).toMatchObject([{ start: '2028-12-29T13:00:00.000Z' }])
+})

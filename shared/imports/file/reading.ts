@@ -22,6 +22,8 @@ export const answersTo = {
   'as-above': ['above', 'alone'],
   'no-year': ['next'],
   'past-weekday': ['next', 'past'],
+  'code-notes': ['ignore'],
+  struck: ['cancelled', 'valid'],
   'no-limit': ['any', 'once'],
   'no-balance': ['none', 'full', 'empty'],
   ledger: ['none', 'last'],
@@ -99,6 +101,7 @@ export const mustBeAnswered: readonly QuestionId[] = [
   'customer-status',
   'early-time',
   'past-weekday',
+  'struck',
   'other-time',
   'seller',
 ]
@@ -163,7 +166,7 @@ export class Rejection {
   ) {}
 }
 
-const examplesAtMost = (id: QuestionId) => (id.endsWith('-columns') ? 40 : 3)
+const examplesAtMost = (id: QuestionId) => (id.endsWith('-columns') || id === 'code-notes' ? 40 : 3)
 
 export const shortened = (text: string) =>
   (text.length > 60 ? `${text.slice(0, 59)}…` : text).replaceAll('\n', ' ')

@@ -11,7 +11,7 @@ import {
 } from './column-looks'
 import { hasTime, isDate, timeIn } from './dates'
 import { type Field, orderSumHeadings, sumHeadings, ticketNumberHeadings } from './fields'
-import { flagIn } from './row'
+import { flagIn, minorIn } from './row'
 import { stateIn } from './tickets/state'
 
 /* For each kind of list, the cases in which a heading alone misleads. Each function changes `match`. */
@@ -44,6 +44,9 @@ export function refineEvents(table: Columns, match: Match): void {
   }
 }
 
+/** Unlike `free`, which is a sum. */
+const isWord = (cell: string) => !/\d/.test(cell) && minorIn(cell, 'EUR') === undefined
+
 /** `Type` may be a price or a kind of transaction, and states stand under many headings. */
 const isOfStates = (field: string, samples: readonly string[]) =>
   (field === 'priceName' || field === '') &&
@@ -71,7 +74,12 @@ export function refineTickets(table: Columns, match: Match): void {
     else if (field === 'discount' && (!mayBeUndiscounted || !samples.every(isSum))) match[n] = ''
     else if (field === 'people' && !areCounts(samples)) match[n] = ''
     else if (field === 'priceName' && headings[n] === 'concession' && areCounts(samples)) match[n] = 'people'
-    else if (field === 'isPaid' && samples.some(cell => isSum(cell) && cell.length > 1)) match[n] = 'paidSum'
+    else if (
+      field === 'isPaid' &&
+      samples.some(cell => isSum(cell) && cell.length > 1) &&
+      !samples.some(isWord)
+    )
+      match[n] = 'paidSum'
     else if (field === 'refunded' && samples.some(cell => (/\p{L}/u.test(cell) ? flagIn(cell) : isDay(cell))))
       match[n] = 'isCancelled'
     else if (field === 'soldAt' && !samples.some(isDay)) match[n] = ''

@@ -68,7 +68,11 @@ const footer =
 const isFooter = (cells: readonly string[]) =>
   footer.test(cells.find(Boolean) ?? '') && cells.filter(Boolean).length <= 2
 
-const cleanLine = ({ number, cells }: Line): Line => ({ number, cells: cells.map(cleaned) })
+const cleanLine = ({ number, cells, isStruck }: Line): Line => ({
+  number,
+  cells: cells.map(cleaned),
+  isStruck,
+})
 
 /** A cell without invisible signs, and without the marks that keep it text in a spreadsheet. */
 const cleaned = (cell: string): string =>

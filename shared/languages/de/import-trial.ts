@@ -87,6 +87,14 @@ export const questions: Words['questions'] = {
     ask: n => `Das sind Rabatte, keine Guthaben. Wie oft gilt jeder? Codes: ${count(n)}.`,
     answers: { any: 'Beliebig oft', once: 'Einmal' },
   },
+  'code-notes': {
+    ask: n => `Codes mit einer Notiz: ${count(n)}. Gelten sie noch?`,
+    answers: { ignore: 'Die Notizen werden nicht übernommen. Entfernen Sie erledigte Codes aus der Datei' },
+  },
+  struck: {
+    ask: n => `Ganz oder teilweise durchgestrichen: ${rows(n)}.`,
+    answers: { cancelled: 'Sie gelten nicht mehr', valid: 'Sie gelten' },
+  },
   'no-balance': {
     ask: n =>
       `Mit Wert, aber leerem Guthaben: ${counted(n, 'Geschenkkarte', 'Geschenkkarten')}. Was ist noch darauf?`,

@@ -80,6 +80,14 @@ export const questions: Questions = {
     ask: n => `These are discounts, and no gift cards. How often may each be used? ${counted(n, 'code')}:`,
     answers: { any: 'Any number of times', once: 'Once' },
   },
+  'code-notes': {
+    ask: n => `With a note: ${counted(n, 'code')}. Do they still hold?`,
+    answers: { ignore: 'Their notes do not come in. Take a code that is over out of the file' },
+  },
+  struck: {
+    ask: n => `Struck through, wholly or in part: ${rows(n)}.`,
+    answers: { cancelled: 'They no longer hold', valid: 'They hold' },
+  },
   'no-balance': {
     ask: n => `With a value, but an empty balance: ${counted(n, 'gift card')}. What is left on them?`,
     answers: { none: 'Not chosen: they cannot come in', full: 'Their whole value', empty: 'Nothing' },

@@ -69,3 +69,9 @@ it('turns away a barcode that a later file has replaced, and still finds its ord
   expect([await scan('1001'), await scan('2001')]).toEqual(['replaced', 'admitted'])
   expect((await orderWith('1001')).number).toBe('X00-000001')
 })
+
+it('cancels nothing of another buyer who has the same order number', async () => {
+  await house.imported('a.csv', file('1,1001,gala,1,1,20,Ida Varga'))
+  await house.imported('b.csv', file('1,1002,gala,1,2,20,Ole Brandt'))
+  expect(await Promise.all(['Varga', 'Brandt'].map(seatsOf))).toEqual([[1], [2]])
+})

@@ -1,6 +1,6 @@
 import type { Event } from '#shared/events/event'
 import type { NewArea, NewTicketType } from '#shared/events/new-event'
-import { isPaidByOne } from '#shared/events/price-terms'
+import { isForOne } from '#shared/events/price-terms'
 import { type Entry, floorId, otherPricesAtMost } from '#shared/imports/entries'
 import { keyspace, planKey } from '../../../keyspace'
 import type { ReplicaState } from '../../../replica'
@@ -23,7 +23,7 @@ export function singlePrice({ houses }: ReplicaState, { eventId }: Event): numbe
 /** The further prices for one person that all its tickets have alike. */
 export function otherPrices({ houses }: ReplicaState, { eventId }: Event): Performance['otherPrices'] {
   const all = [...(houses.get(eventId)?.ticketTypes.values() ?? [])].map(({ value }) =>
-    value.prices.slice(1).filter(isPaidByOne),
+    value.prices.slice(1).filter(isForOne),
   )
   const alike = all[0]?.filter(one =>
     all.every(prices =>

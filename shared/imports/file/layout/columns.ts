@@ -13,10 +13,10 @@ export const columnsOf = ({ match }: Matched, ...fields: Field[]): number[] =>
   match.flatMap((field, n) => (field && fields.includes(field) ? n : []))
 
 /** A row with other texts in some of its cells. */
-export function withCells({ number, cells }: Line, changed: Iterable<readonly [number, string]>): Line {
+export function withCells({ cells, ...line }: Line, changed: Iterable<readonly [number, string]>): Line {
   const next = [...cells]
   for (const [n, cell] of changed) next[n] = cell
-  return { number, cells: Array.from(next, cell => cell ?? '') }
+  return { ...line, cells: Array.from(next, cell => cell ?? '') }
 }
 
 /** It comes first, so that a row with too many cells still has too many. */

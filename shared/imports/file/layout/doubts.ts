@@ -23,7 +23,7 @@ interface Doubt {
 
 const ofCodes: Doubt = {
   against:
-    /\b(cancel+ed|void(ed)?|refund(ed)?|expired|blocked|frozen|suspended|lost|stolen|replaced|closed|deleted|written off|storniert|gesperrt|abgelaufen)\b/,
+    /\b(cancel+ed|void(ed)?|refund(ed)?|expired|blocked|frozen|suspended|lost|stolen|replaced|re ?issued|exchanged|swapped|(un|not (yet )?)paid|closed|deleted|written off|storniert|gesperrt|abgelaufen)\b/,
   inFavour: /^(is)?(still)?(valid|active|live|usable|activated)$/,
   question: 'code-status',
   field: 'isCancelled',
@@ -41,7 +41,7 @@ const doubts: Record<Kind, Doubt> = {
   },
   events: {
     against:
-      /\b(cancel+ed|postponed|private|hire|(do not|don t) sell|not (yet )?(on|for) sale|off sale|on hold|hidden|schools? only|invit\w+ only|embargo(ed)?|provisional|pencil+(ed)?|draft|abgesagt|verschoben|geschlossene?)\b/,
+      /\b(cancel+ed|postponed|private|hire|(do not|don t) sell|not (yet )?(on|for) sale|off sale|on hold|hidden|no (performance|show)|schools? only|invit\w+ only|embargo(ed)?|provisional|pencil+(ed)?|draft|abgesagt|verschoben|geschlossene?)\b/,
     inFavour: /^(is)?(onsale|forsale|published|public|active|live|confirmed|bookable|imverkauf)$/,
     question: 'event-status',
     field: 'status',
@@ -61,6 +61,8 @@ const doubts: Record<Kind, Doubt> = {
 
 const opensSale = /^(onsale(from|date|at)?|sales?(start|open)s?(date)?|verkaufs(start|beginn)|vorverkaufab)$/
 const remarkAtMost = 80
+/** Stands for a row that is left out, where its kind knows no cancelled ones. */
+const struck = 'struck'
 
 /** A yes, a date, a sum above 0, or any other word. */
 const isMark = (cell: string) => !/^no/.test(flagIn(cell) ?? '') && /[\p{L}1-9✓✔]/u.test(cell)
@@ -88,24 +90,31 @@ function objectionsUnder(heading: string, kind: Kind, { house }: Reading) {
 /** Asks what each such remark means, and gives the rows their answers as a further column. */
 export function withDoubtsSettled(kind: Kind, table: Matched, reading: Reading): Matched {
   const { against, question, field, cells: cellOf } = doubts[kind]
+  // A code keeps no note.
   const unread = table.match.flatMap((own, n) =>
-    own ? [] : { n, objection: objectionsUnder(table.headings[n] ?? '', kind, reading) },
+    own && !(own === 'notes' && question === 'code-status')
+      ? []
+      : { n, objection: objectionsUnder(table.headings[n] ?? '', kind, reading) },
   )
   const [states, marks] = [columnsOf(table, 'status'), columnsOf(table, 'isCancelled', 'isOptedOut')]
   const isEnded = ({ cells }: Line) =>
     states.some(n => against.test(folded(cells[n] ?? ''))) || marks.some(n => isMark(cells[n] ?? ''))
   function settled(row: Line): string {
     const { cells } = row
+    const example = cells.filter(Boolean).slice(0, 3).join(' ')
+    if (row.isStruck && !isEnded(row) && reading.ask('struck', example) === 'cancelled')
+      return cellOf.cancelled ?? struck
     for (const { n, objection } of unread) {
       const about = cells[n] && objection(cells[n])
       if (!about || isEnded(row)) continue
       const usual = kind === 'events' && /cancel|abgesagt/i.test(about) ? 'cancelled' : undefined
-      const example = cells.filter(Boolean).slice(0, 3).join(' ')
       const cell = cellOf[reading.askAbout(question, example, { about, usual }).answer]
       if (cell) return cell
     }
     return ''
   }
   const answers = table.rows.map(settled)
-  return answers.some(Boolean) ? withColumn(table, field, (_, n) => answers[n] ?? '') : table
+  if (!answers.some(Boolean)) return table
+  const answered = withColumn(table, field, (_, n) => answers[n] ?? '')
+  return { ...answered, rows: answered.rows.filter((_, n) => answers[n] !== struck) }
 }

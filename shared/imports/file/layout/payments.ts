@@ -2,23 +2,25 @@ import { amountText } from '../../../base/money'
 import type { Line } from '../../../files/sheet'
 import { sum } from '../../../orders/worth'
 import { sharesOf } from '../../../seasons/shares'
+import { isSum } from '../column-looks'
 import type { Reading } from '../reading'
 import { currencyIn, minorIn } from '../row'
 import { columnsOf, type Matched, withCells, withColumn } from './columns'
 import { rowsByOrder } from './order-sums'
 
-/** `£20 deposit` under `Paid?` is a no, and a sum that was paid. */
+const deposit = /^(?:(?:deposit|anzahlung):? (.+?)|(.+) (?:deposit|anzahlung))(?: paid)?$/i
+
+/** Among the yeses and noes under `Paid`, a cell may be the sum that was paid, such as `£30` or `£20 deposit`. */
 export function withDepositsApart(table: Matched): Matched {
   const [at = -1] = columnsOf(table, 'isPaid')
-  const sums = table.rows.map(({ cells }) =>
-    /^(?:(?:deposit|anzahlung):? (\W?[\d.,]+ ?\W?)|(\W?[\d.,]+ ?\W?) (?:deposit|anzahlung))(?: paid)?$/i
-      .exec(cells[at] ?? '')
-      ?.slice(1)
-      .join(''),
-  )
-  if (!sums.some(Boolean)) return table
-  const rows = table.rows.map((row, n) => (sums[n] ? withCells(row, [[at, 'no']]) : row))
-  return withColumn({ ...table, rows }, 'paidSum', (_, n) => sums[n] ?? '')
+  const said = table.rows.map(({ cells: { [at]: cell = '' } }) => {
+    const part = deposit.exec(cell)?.slice(1).join('')
+    const isSaid = part ? isSum(part) : isSum(cell) && cell.length > 1
+    return isSaid ? { sum: part ?? cell, isPaid: part ? 'no' : 'yes' } : undefined
+  })
+  if (!said.some(Boolean)) return table
+  const rows = table.rows.map((row, n) => (said[n] ? withCells(row, [[at, said[n].isPaid]]) : row))
+  return withColumn({ ...table, rows }, 'paidSum', (_, n) => said[n]?.sum ?? '')
 }
 
 /** Beside each ticket's price, a list may repeat what was paid of its whole order, or what is left. The tickets then share that. */

@@ -1,5 +1,5 @@
 import type { Line } from '../../../files/sheet'
-import { isDate, timeIn } from '../dates'
+import { dayIn, isDate, timeIn, withYear } from '../dates'
 import { columnsOf, type Matched, withCells, withColumn } from './columns'
 
 /** `8-10pm` as its start and its end. Any other text is a start. */
@@ -46,6 +46,16 @@ export function withOneTimeEach(table: Matched): Matched {
   return spread(table, row => [...new Set(textsIn(row))].filter(Boolean).map(spanIn), columns)
 }
 
+/** The first day of `29 Dec - 3 Jan 2027` has its year from the last. */
+function inYearUpTo(first: string, last: string): string {
+  const end = dayIn(last, 'day-first') ?? ''
+  const years = end ? [0, 1].map(back => Number(end.slice(0, 4)) - back) : []
+  return (
+    years.flatMap(year => withYear(first, year) ?? []).find(own => (dayIn(own, 'day-first') ?? '') <= end) ??
+    first
+  )
+}
+
 /** `5, 6 & 7 March` as its days, and `Fri 5 - Sat 6 March` as its first and its last. */
 function daysIn(cell: string): { start: string; end?: string }[] {
   const whole = (day: string, last: string) =>
@@ -56,7 +66,7 @@ function daysIn(cell: string): { start: string; end?: string }[] {
     / [-–] |(?<=^\D*\d\d?\D{0,2})[-–](?=\D*\d\d?\D{0,2} )| (?:to|bis) /,
   )
   if (!isDate(cell) && !more && isDate(to) && isDate(whole(from, to)))
-    return [{ start: whole(from, to), end: to }]
+    return [{ start: inYearUpTo(whole(from, to), to), end: to }]
   const listed = cell.split(/(?<=\d\D{0,2}) ?(?:[,&+]| and | und ) ?(?!\d{4}| )/)
   const days = listed.map(day => whole(day, listed.at(-1) ?? ''))
   return (!isDate(cell) && days.every(isDate) ? days : [cell]).map(start => ({ start }))

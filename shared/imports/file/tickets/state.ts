@@ -62,7 +62,8 @@ const plainWay =
 const wayInDoubt =
   /invoice|rechnung|account|door|abendkasse|follow|night|collect|cobo|later|debt|await|promis|outstand|arriv|offen|\b(due|owe[sd]|owing|iou|none|nil|not?|hold|tb[ac])\b/i
 const notedEnd = /\b(cancel+(ed|ation)?|refunded|void|money (returned|back)|storniert)\b/i
-const notedDebt = /\b(unpaid|not (yet )?paid|to pay|will pay|pays? (on|at)|owes|unbezahlt|nicht bezahlt)\b/i
+const notedDebt =
+  /\b(unpaid|not (yet )?paid|to pay|will pay|pay(s|ing)? (on|at|later)|owe[sd]|owing|due(?! to)|outstanding|deposit|balance|part[ -]paid|awaiting|invoiced?|to follow|bounced|provisional|unbezahlt|nicht bezahlt|anzahlung|offen|rechnung)\b/i
 
 /** What the columns beside a row's state say of it: `Paid`, the way to pay, and a note. */
 function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
@@ -113,7 +114,8 @@ export function stateOf(row: Row<'tickets'>, reading: Reading): State {
   const isUnticked = row.has('isPaid')
     ? !row.text('isPaid') && said.length === 0
     : row.has('paidSum') &&
-      [paid, outstanding].every(own => own === undefined) &&
+      !row.text('paidSum') &&
+      outstanding === undefined &&
       (total ?? price) !== undefined &&
       !row.all('status').some(cell => saysPaid.test(joined(cell)))
   if (isUnticked && (total ?? price) !== 0) return reading.ask('unticked', example)

@@ -61,3 +61,20 @@ it.each([
   const [, question] = Object.entries(asked).find(([key]) => key.startsWith('status')) ?? []
   expect([entries[0]?.state, entries[0]?.order.paidMinor, question]).toEqual([state, paidMinor, asks])
 })
+
+it('reads a sum among the yeses and noes under Paid', () => {
+  const rows = ['K1,Gala,F1,60,Yes', 'K2,Gala,F2,60,€30', 'K3,Gala,F3,60,No']
+  expect(
+    read(['Order,Event,Seat,Total,Paid', ...rows]).entries.map(own => [own.state, own.order.paidMinor]),
+  ).toEqual([
+    ['paid', undefined],
+    ['unpaid', 30_00],
+    ['unpaid', undefined],
+  ])
+})
+
+it.each(['€40 due', '€10 deposit paid', 'awaiting cheque'])('asks about the note “%s”', note => {
+  expect(Object.values(read(['Order,Event,Seat,Total,Notes', `K1,Salt Road,F1,40,${note}`]).asked)).toContain(
+    'open',
+  )
+})

@@ -258,7 +258,9 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       replace(order, old, { eventId, areaId, slot, priceMinor, ...said })
     }
     if (matches.some(Boolean)) return { fate: 'changed' }
-    const [other] = entry.order.isWhole && !entry.order.hasAllDates ? onOtherDates(meant, turn) : []
+    const { family } = await familyOf(orders, entry, '')
+    const [other] =
+      entry.order.isWhole && !entry.order.hasAllDates ? onOtherDates(ofSameBuyer(family), turn) : []
     if (other) {
       here = await entryOf(other)
       return { fate: 'joins' }
@@ -275,6 +277,12 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       order.elsewhere.tickets.flatMap(old => (old.isCancelled || matched.has(old) ? [] : { order, old })),
     )
 
+  /** Two lists may use one number for two people. These are the orders of the buyers whom this file means. */
+  function ofSameBuyer(family: readonly Known[]): Known[] {
+    const meant = family.filter(own => own.elsewhere.tickets.some(old => matched.has(old)))
+    return family.filter(({ buyer }) => meant.some(own => own.buyer === buyer))
+  }
+
   /** Those for coming performances that the file has no row for. */
   const onOtherDates = (those: readonly Known[], { eventIds }: Turn) =>
     unmatched(those.filter(own => own.isOpen)).filter(
@@ -285,7 +293,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
 
   /** Cancels what an earlier file had of an order, and this one lacks. @returns whether there was any */
   async function cancelRest(entry: Sold, turn: Turn): Promise<boolean> {
-    const { family } = await familyOf(orders, entry, '')
+    const family = ofSameBuyer((await familyOf(orders, entry, '')).family)
     const rest = [
       ...unmatched(family).filter(({ order, old }) => order.isOpen && turn.eventIds.includes(old.eventId)),
       ...(entry.order.hasAllDates ? onOtherDates(family, turn) : []),

@@ -1,0 +1,63 @@
+import { strToU8, zipSync } from 'fflate'
+import { expect, it } from 'vitest'
+import { plan, read } from '../../testing/list-sheets'
+
+/** The format of a whole number. Here its font is struck through. */
+const struck = 1
+
+/** A workbook of one sheet. A number comes with the id of its format. */
+function workbook(rows: (string | [number, number])[][]) {
+  const formats = [14, 20, 9, 164, 17, struck]
+  const cell = (own: string | [number, number]) =>
+    typeof own === 'string'
+      ? `<c t="inlineStr"><is><t>${own}</t></is></c>`
+      : `<c s="${formats.indexOf(own[1]) + 1}"><v>${own[0]}</v></c>`
+  const parts = {
+    'xl/workbook.xml': '<workbook><sheets><sheet name="A" r:id="a"/></sheets></workbook>',
+    'xl/_rels/workbook.xml.rels':
+      '<Relationships><Relationship Id="a" Target="worksheets/a.xml"/></Relationships>',
+    'xl/styles.xml': `<styleSheet><fonts><font/><font><strike/></font></fonts><numFmts><numFmt numFmtId="164" formatCode="0000000"/></numFmts><cellXfs>${[0, ...formats].map(id => `<xf numFmtId="${id}" fontId="${Number(id === struck)}"/>`).join('')}</cellXfs></styleSheet>`,
+    'xl/worksheets/a.xml': `<worksheet>${rows.map(row => `<row>${row.map(cell).join('')}</row>`).join('')}</worksheet>`,
+  }
+  return zipSync(Object.fromEntries(Object.entries(parts).map(([path, xml]) => [path, strToU8(xml)])))
+}
+
+it('reads the times and percentages of a workbook', () => {
+  const programme = workbook([
+    ['Show', 'Date', 'Time', 'Price'],
+    ['Gala', [46_473, 14], [0.8125, 20], [25, 0]],
+  ])
+  expect(read(programme).entries).toMatchObject([
+    { start: '2027-03-27T18:30:00.000Z', priceMinor: 25_00, plan, isOnSale: true },
+  ])
+  const vouchers = read(
+    workbook([
+      ['Code', 'Discount'],
+      ['A', [0.125, 9]],
+      ['B', [5, 0]],
+    ]),
+  )
+  expect(vouchers.entries[0]).toMatchObject({ discount: { kind: 'percentage', basisPoints: 1_250 } })
+  expect(vouchers.asked).toEqual({ 'plain-discount': 'open', 'no-limit': 2 })
+})
+
+it('reads a code with the zeros that its format shows', () => {
+  const cards = workbook([
+    ['Gift card', 'Balance'],
+    [
+      [8801, 164],
+      [5, 0],
+    ],
+  ])
+  expect(read(cards).entries).toMatchObject([{ code: '0008801' }])
+})
+
+it('asks about a row that is struck through, and ends a card with the month that its cell shows', () => {
+  const cards = workbook([
+    ['Gift card', 'Balance', 'Expiry'],
+    ['X301', [5, 0], [46_539, 17]],
+    ['X302', [5, struck]],
+  ])
+  expect(read(cards).asked).toMatchObject({ struck: 'open' })
+  expect(read(cards).entries).toMatchObject([{ until: '2027-06-30T21:59:00.000Z' }, { isCancelled: true }])
+})

@@ -131,7 +131,7 @@ test('a scan that opens nothing types nothing and sells nothing, in a sale and i
   await scan(page, '9781234567880')
   await expect(page.getByRole('alert')).toContainText('9781234567880 is the barcode of a product')
   await scan(page, 'T01-0', { computer: 'greek', end: '\t' })
-  await expect(page.getByRole('alert')).toContainText('Only a part of the code arrived')
+  await expect(page.getByRole('alert')).toContainText('only a part of it arrived')
   await scan(page, 'T01-000001\rT01-000002')
   await expect(page.getByRole('alert')).toContainText('Several codes arrived at once')
   await expect(search).toHaveValue('night')

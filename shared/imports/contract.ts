@@ -94,6 +94,21 @@ const quota = z.looseObject({
 })
 export type Quota = z.infer<typeof quota>
 
+/** One order of an agency, for one performance. `listed` is what its lists say, and `refunded` what it has refunded since. */
+const statementRow = z.looseObject({
+  eventId: id,
+  number: z.string(),
+  oldNumber: z.string().optional(),
+  codes: z.array(z.string()),
+  listed: z.number(),
+  listedMinor: z.number(),
+  refunded: z.number(),
+  refundedMinor: z.number(),
+  /** Tickets that the house has refunded with its own money. The agency still owes them. */
+  refundedHere: z.number(),
+})
+export type StatementRow = z.infer<typeof statementRow>
+
 export const importsContract = {
   /** The imports so far, the newest first. */
   list: reads('manager')
@@ -142,6 +157,10 @@ export const importsContract = {
   handOutQuota: writes('manager')
     .input(z.strictObject({ agency: nameId }))
     .output(entriesShape(Number.MAX_SAFE_INTEGER)),
+  /** What an agency owes, order by order. The sums of its `quotas` are those of these rows. */
+  statement: reads('manager')
+    .input(z.strictObject({ agency: nameId }))
+    .output(z.looseObject({ rows: z.array(statementRow) })),
   /** Puts on sale what is left of a quota. */
   takeQuotaBack: writes('manager')
     .input(ofAgency)

@@ -3,7 +3,9 @@ import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import { amountOf } from '#shared/drawers/figures'
 import type { Event } from '#shared/events/event'
+import type { StatementRow } from '#shared/imports/contract'
 import type { Entry } from '#shared/imports/entries'
+import { statementOf, totalsOf } from '#shared/imports/statement'
 import { dueFromAgency } from '#shared/orders/elsewhere'
 import type { Order, Refund } from '#shared/orders/order'
 import { agencyOf, blockedAtOnce, rangesOf } from '#shared/selling/block'
@@ -21,46 +23,18 @@ import { readImported } from './lists/tickets/orders'
 
 const keysAtOnce = 100
 
-const noSales = { sold: 0, owesMinor: 0, refundedHere: 0 }
-
 /** What an agency has yet to refund of an order for this performance. */
 const dueAt = (order: Order, event: Event | undefined): Refund[] =>
   dueFromAgency(order).filter(
     own => event && lossesAt(order, event).some(({ refunds }) => refunds.includes(own)),
   )
 
-/** By performance and agency: the valid tickets of its lists, less those that it has refunded since. */
-function salesOf(orders: readonly Order[]) {
-  const sales = new Map<string, typeof noSales>()
-  for (const { elsewhere, payments, refunds } of orders) {
-    if (payments[0]?.method !== 'agency' || !elsewhere) continue
-    const add = (eventId: string | undefined, tickets: number, minor: number, here = 0) => {
-      const key = `${eventId} ${elsewhere.agency}`
-      const { sold, owesMinor, refundedHere } = sales.get(key) ?? noSales
-      sales.set(key, {
-        sold: sold + tickets,
-        owesMinor: owesMinor + minor,
-        refundedHere: refundedHere + here,
-      })
-    }
-    const valid = elsewhere.tickets.filter(own => !own.isCancelled)
-    for (const { eventId, priceMinor } of valid) add(eventId, 1, priceMinor)
-    for (const { lines, amountMinor, method } of refunds.filter(own => own.status !== 'due')) {
-      // A ticket may have been exchanged here before it came back.
-      const listed = valid.find(own => own.eventId === lines[0]?.eventId) ?? valid[0]
-      if (method === 'agency') add(listed?.eventId, -lines.length, -amountMinor)
-      else add(listed?.eventId, 0, 0, lines.length)
-    }
-  }
-  return sales
-}
-
 /** The places that agencies sell. A quota is a hold in the agency's name, and its lists come in as imports. */
 export function createQuotas(
   parts: TerminalParts & { selling: Selling },
 ): Service<
   'imports',
-  'quotas' | 'handOutQuota' | 'takeQuotaBack' | 'setFinalList' | 'agencyRefunded',
+  'quotas' | 'statement' | 'handOutQuota' | 'takeQuotaBack' | 'setFinalList' | 'agencyRefunded',
   Approved
 > {
   const { connection, replica, selling } = parts
@@ -81,11 +55,16 @@ export function createQuotas(
     async quotas() {
       const state = await caughtUp(parts)
       const orders = (await readImported(parts)).map(({ value }) => value)
-      const sales = salesOf(orders)
+      const sales = new Map<string, StatementRow[]>()
+      for (const order of orders)
+        for (const row of statementOf(order)) {
+          const key = `${row.eventId} ${order.elsewhere?.agency}`
+          if (!sales.get(key)?.push(row)) sales.set(key, [row])
+        }
       const due = orders.filter(order => dueFromAgency(order).length > 0)
       const quotas = [...state.houses.keys()].flatMap(eventId =>
         agenciesAt(state, eventId).map(({ agency, held, isFinal }) => {
-          const { sold, owesMinor, refundedHere } = sales.get(`${eventId} ${agency}`) ?? noSales
+          const { sold, owesMinor, refundedHere } = totalsOf(sales.get(`${eventId} ${agency}`) ?? [])
           const event = state.houses.get(eventId)?.event?.value
           const dueMinor = amountOf(
             due.flatMap(order => (order.elsewhere?.agency === agency ? dueAt(order, event) : [])),
@@ -103,6 +82,11 @@ export function createQuotas(
         }),
       )
       return { quotas }
+    },
+
+    async statement({ agency }) {
+      const orders = (await readImported(parts)).map(({ value }) => value)
+      return { rows: orders.filter(own => own.elsewhere?.agency === agency).flatMap(statementOf) }
     },
 
     async handOutQuota(by, { agency }) {

@@ -15,6 +15,7 @@ import { formatMoney } from '../../ui/text'
 import { importsText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 import { useRead } from '../../ui/use-latest'
+import { saveStatement } from './statement'
 
 const text = importsText.agencies
 
@@ -41,7 +42,7 @@ export function AgenciesCard({ house, version }: { house: HouseTerms; version: s
       <div className="wrap-anywhere grid grid-cols-1 gap-3 p-4">
         <p className="text-ink-soft">{text.about}</p>
         <FailureCallout state={step.state.status === 'failed' ? step.state : state} />
-        {[...new Set(rows.map(({ agency }) => agency))].map(agency => {
+        {[...new Set(rows.map(({ agency }) => agency))].sort().map(agency => {
           const own = rows.filter(row => row.agency === agency)
           const owed = [...new Set(own.map(({ currency }) => currency))].map(currency =>
             formatMoney(
@@ -51,8 +52,17 @@ export function AgenciesCard({ house, version }: { house: HouseTerms; version: s
           )
           return (
             <section key={agency} aria-label={agency} className="grid grid-cols-1 gap-1">
-              <div className="flex items-center justify-between gap-3">
-                <h3 className="text-label">{`${agency} ${text.owes(owed.join(' + '))}`}</h3>
+              <div className="flex flex-wrap items-center gap-x-3 gap-y-1">
+                <h3 className="grow text-label">{`${agency} ${text.owes(owed.join(' + '))}`}</h3>
+                {own.some(({ sold }) => sold > 0) && (
+                  <Button
+                    size="small"
+                    busy={step.busy}
+                    onClick={() => void step.run(() => saveStatement(agency, house))}
+                  >
+                    {text.statement.save}
+                  </Button>
+                )}
                 {own.some(({ held }) => held > 0) && (
                   <Button size="small" busy={step.busy} onClick={() => void step.run(() => handOut(agency))}>
                     {text.handOut}

@@ -108,9 +108,10 @@ export const headingsOf = {
       /^((ticket)?(quantity|qty|count)|(tickets|tix)(purchased|sold|booked)?|(number|num|no|qty)(of)?(tickets|tix|seats|people|guests)|partysize|pax|anzahl(karten|tickets)?|menge|karten)$/,
     price:
       /^((ticket|unit|paid|gross|seat)?(price|cost)(paid|each|perticket)?|(face|ticket)value|(einzel|karten)?preis)$/,
-    total: /^((line|row|tickets?)?total(price)?|subtotal|amount|betrag|summe|gesamt(preis|betrag)?)$/,
+    total:
+      /^((line|row|tickets?)?total(price|inc(l|luding)?\w+)?|subtotal|amount|betrag|summe|gesamt(preis|betrag)?)$/,
     paidSum:
-      /^((total|amount|sum|already|deposit)(paid|collected|received|taken)|paid(amount|sofar|todate|already)|received|deposit|(bereits|an)?gezahlt|anzahlung)$/,
+      /^((total|amount|sum|already|deposit)(paid|collected|received|taken)|paid(amount|sofar|todate|already)|received|deposit(share)?|(bereits|an)?gezahlt|anzahlung)$/,
     outstanding:
       /^((amount|balance|total)?(outstanding|due|owed|owing|unpaid)|outstanding(amount|balance)|balance(left|remaining|topay)?|(left|still)?topay|offen(erbetrag)?|restbetrag)$/,
     discount: /^(discount(amount)?|rabatt)$/,
@@ -184,8 +185,12 @@ export const neededFields: { [K in Kind]: Field<K>[][] } = {
   vouchers: [['code'], ['discount', 'percent', 'setPrice']],
 }
 
+/** The house's own export has each state as the house has it, whatever the notes say. */
+export const ownSystem = 'TickETCD Box Office'
+
 /** A system is known by a heading that only it writes. */
 export const systems = {
+  [ownSystem]: /^depositshare$/,
   pretix: /^(ssoprovider|testmodecard|eventslug|automaticallycheckedin)$/,
   Mailchimp: /^memberrating$/,
   'Google Contacts': /^email1value$/,

@@ -93,7 +93,7 @@ export function understand(
   for (const { heading, tells } of unreadColumns(plain, plain.match))
     reading.ask(tells ? 'telling-columns' : 'unread-columns', heading)
   const inOrder = reader.finish?.(taken, reading) ?? taken
-  const questions = [...reading.questions.values()].sort((a, b) => Number(b.isOpen) - Number(a.isOpen))
+  const questions = [...reading.questions.values()]
   const found = { kind, entries: inOrder.map(({ entry }) => entry) } as Entries
   const lines = inOrder.map(({ line }) => line)
   return { found, lines, read: new Set(rows.map(row => row.number)).size, rejected, questions, missing }

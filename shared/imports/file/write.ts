@@ -72,7 +72,7 @@ const columnsOf: { [K in Kind]: Column<K>[] } = {
     ['E-mail', own => own.order.buyer?.email],
     ['Telephone', own => own.order.buyer?.phone],
     ['Notes', own => own.order.notes],
-    ['Deposit (share)', ({ order, currency }) => order.paidMinor && amountText(order.paidMinor, currency)],
+    ['Deposit share', ({ order, currency }) => order.paidMinor && amountText(order.paidMinor, currency)],
   ],
   'gift-cards': [
     ['Gift card code', own => own.code],
@@ -111,7 +111,7 @@ const priceColumns = (entries: readonly Entry<'events'>[]): Column<'events'>[] =
   ])
 
 /** An agency fills in the barcode and the buyer of what it sells. */
-export const notInQuota = ['Status', 'Sold at', 'Subscription', 'Customer ID', 'Notes', 'Deposit (share)']
+export const notInQuota = ['Status', 'Sold at', 'Subscription', 'Customer ID', 'Notes', 'Deposit share']
 
 /** Entries as a CSV file that an import reads. An entry of tickets has one ticket here. */
 export function csvOf(found: Entries, house: HouseTerms, without: readonly string[] = []): string {

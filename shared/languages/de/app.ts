@@ -34,7 +34,7 @@ export const appText: Catalogue['appText'] = {
       `Mehrere Aufträge haben die Nummer ${code}. Drücken Sie Strg+K und tippen Sie sie ein, um einen zu wählen.`,
     opensNothing: code =>
       `Der Code ${code} ist hier unbekannt. Scannen Sie ein Ticket, einen Beleg oder eine Geschenkkarte dieses Hauses, oder suchen Sie den Auftrag mit Strg+K.`,
-    part: 'Nur ein Teil des Codes kam an. Scannen Sie ihn noch einmal.',
+    part: 'Der Code ist hier unbekannt, oder nur ein Teil kam an. Scannen Sie ihn noch einmal.',
     several: 'Mehrere Codes kamen auf einmal an. Decken Sie die anderen ab, und scannen Sie einen.',
     product: code => `${code} ist der Strichcode einer Ware. Scannen Sie ein Ticket oder einen Beleg.`,
     gift: sum =>

@@ -265,6 +265,22 @@ export const importsText: Catalogue['importsText'] = {
     about:
       'Ein Kontingent ist eine Sperre auf den Namen der Vorverkaufsstelle. Legen Sie jede ihrer Listen oben ab.',
     owes: sums => `schuldet ${sums}`,
+    statement: {
+      save: 'Abrechnung speichern',
+      fileName: 'abrechnung',
+      headings: [
+        'Vorstellung',
+        'Auftrag der Agentur',
+        'Unser Auftrag',
+        'Strichcodes',
+        'Tickets laut Listen',
+        'Davon von uns erstattet',
+        'Verkauft für',
+        'Von der Agentur erstattet',
+        'Geschuldet',
+        'Währung',
+      ],
+    },
     handOut: 'Kontingent exportieren',
     state: (held, sold, sum) => `${count(held)} gesperrt · ${count(sold)} verkauft für ${sum}`,
     isFinal: 'Die letzte Liste ist da',
@@ -290,7 +306,7 @@ export const importsText: Catalogue['importsText'] = {
     answers: { yes: 'Zurücknehmen', no: 'Behalten' },
     takenBack: (n, areTickets) =>
       `Zurückgenommen: ${areTickets ? counted(n, 'Ticket', 'Tickets') : rows(n)}.`,
-    stay: 'Diese wurden seither benutzt oder geändert, und bleiben:',
+    stay: 'Diese bleiben, weil sie oder ihre Plätze seither benutzt oder geändert wurden:',
   },
   out: {
     title: 'Exportieren',

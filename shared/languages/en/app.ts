@@ -33,7 +33,7 @@ export const appText = {
       `Several orders have the number ${code}. Press Ctrl+K and type it, to choose one.`,
     opensNothing: (code: string) =>
       `The code ${code} is not known here. Scan a ticket, a receipt or a gift card from this venue, or find the order with Ctrl+K.`,
-    part: 'Only a part of the code arrived. Scan it again.',
+    part: 'The code is not known here, or only a part of it arrived. Scan it again.',
     several: 'Several codes arrived at once. Cover the others, and scan one.',
     product: (code: string) => `${code} is the barcode of a product. Scan a ticket or a receipt.`,
     gift: (sum: string) => `This gift card has ${sum} left. To pay with it, scan it during the sale.`,

@@ -268,6 +268,22 @@ export const importsText = {
     about:
       'A quota is a hold for “Another seller” in the agency’s name. Drop its list above, as often as one comes.',
     owes: (sums: string) => `owes ${sums}`,
+    statement: {
+      save: 'Save a statement',
+      fileName: 'statement',
+      headings: [
+        'Performance',
+        'Its order',
+        'Our order',
+        'Barcodes',
+        'Tickets in its lists',
+        'Of these, refunded by us',
+        'Sold for',
+        'Refunded by it',
+        'Owed',
+        'Currency',
+      ],
+    },
     handOut: 'Export the quota',
     state: (held: number, sold: number, sum: string) =>
       `${count(held)} held · ${count(sold)} sold for ${sum}`,
@@ -294,7 +310,7 @@ export const importsText = {
     answers: { yes: 'Take it back', no: 'Keep it' },
     takenBack: (n: number, areTickets: boolean) =>
       `Taken back: ${areTickets ? counted(n, 'ticket') : rows(n)}.`,
-    stay: 'These were used or changed since, and stay:',
+    stay: 'These stay, because they or their seats were used or changed since:',
   },
   out: {
     title: 'Export',

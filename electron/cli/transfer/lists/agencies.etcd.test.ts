@@ -144,6 +144,25 @@ it('lets an agency refund what it took: it owes less, and no money leaves the ho
     play: 0,
     gala: 20_00,
   })
+  const { rows } = await staff.imports.statement({ agency })
+  expect(
+    rows.map(own => [own.oldNumber, own.listedMinor, own.refundedMinor, own.refundedHere]).sort(),
+  ).toEqual([
+    ['A1', 30_00, 30_00, 0],
+    ['A2', 25_00, 25_00, 0],
+    ['A3', 20_00, 0, 1],
+  ])
+  const lacking = await house.imported(
+    'n.csv',
+    [...list.slice(0, 1), 'A2,TL2,gala,1,1,25'],
+    '--agency',
+    agency,
+    '--final',
+    '--trial',
+  )
+  expect(lacking.said, 'the agency still owes what the house has refunded').toMatch(
+    /not in this one: 1 ticket\nA3/,
+  )
 
   const closing = await closeWith(staff, shift, 110_00)
   const filter = { currency: 'EUR', from: '2020-01-01', until: '2099-01-01' }

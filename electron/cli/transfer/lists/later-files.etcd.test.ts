@@ -75,3 +75,14 @@ it('cancels nothing of another buyer who has the same order number', async () =>
   await house.imported('b.csv', file('1,1002,gala,1,2,20,Ole Brandt'))
   expect(await Promise.all(['Varga', 'Brandt'].map(seatsOf))).toEqual([[1], [2]])
 })
+
+it('takes a cancellation back onto another standing place, if somebody has that one now', async () => {
+  await house.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,5,20'])
+  const standing = (...rows: string[]) => ['Order,Barcode,Event,Section,Price,Name,Status', ...rows]
+  await house.imported('a.csv', standing('K1,1001,gig,Floor,20,Ida Varga,paid'))
+  await house.imported('b.csv', standing('K1,1001,gig,Floor,20,Ida Varga,cancelled'))
+  await house.imported('c.csv', standing('K2,1002,gig,Floor,20,Ole Brandt,paid'))
+  expect(await house.takenBack('b.csv')).toMatchObject({ undone: 1, stay: [] })
+  expect(await Promise.all(['Brandt', 'Varga'].map(seatsOf))).toEqual([[1], [2]])
+  expect(await house.takenBack('a.csv')).toMatchObject({ undone: 1, stay: [] })
+})

@@ -134,6 +134,10 @@ export const made = <Value extends Stored>(
   brought: { ...from, isMade: true, mark: markOf(value) },
 })
 
+/** Another state of a record, which counts as untouched if the record does. */
+export const markedAgain = <Value extends Stored>(value: Value, next: Value): Value =>
+  isUntouched(value) ? { ...next, brought: { ...value.brought, mark: markOf(next) } } : next
+
 /** A record keeps the changes of only a few imports. For an earlier one it counts as changed since, and so stays. */
 function shortened(brought: Brought, left = 4): Brought {
   if (!brought.before) return brought

@@ -45,7 +45,13 @@ export function areaFor(
     .flatMap(own =>
       [own.name, ...(own.ticketNames ?? [])].map(name => ({ own, name: joined(name.split(' · ')[0] ?? '') })),
     )
-    .filter(({ name }) => name && [area ?? '', priceName].some(text => joined(text).includes(name)))
+    .filter(
+      ({ name }) =>
+        name &&
+        [area ?? '', priceName].some(
+          text => joined(text).includes(name) || [`${joined(text)}s`, `${joined(text)}es`].includes(name),
+        ),
+    )
     .sort((a, b) => b.name.length - a.name.length)
   const isArticle = !named && articles.test(folded(`${priceName} ${area ?? ''}`))
   const sure = named ?? (areas.length === 1 && !isArticle ? standing[0] : undefined)

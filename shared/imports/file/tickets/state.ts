@@ -1,6 +1,7 @@
 import { joined } from '../../../base/folded'
 import type { Entry } from '../../entries'
 import { isDate } from '../dates'
+import { ownSystem } from '../fields'
 import type { Reading } from '../reading'
 import { flagIn, minorIn, type Row } from '../row'
 import { discountOf } from './sums'
@@ -74,14 +75,10 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
   const hasState = states.length > 0 || row.has('isCancelled')
   const isOpen = !paid && !states.some(cell => stateIn(cell) !== 'paid' || saysPaid.test(joined(cell)))
   const flag = flagIn(paid) ?? (isDate(paid) || plainWay.test(joined(paid)) ? 'yes' : undefined)
+  // Beside a state, a note speaks against it only with its first word.
+  const remarks = hasState ? note.split(' ', 1) : [note, ...row.all('name'), ...row.all('lastName')]
   const [noted] =
-    notedEnd.exec(
-      hasState
-        ? isOpen
-          ? (note.split(' ')[0] ?? '')
-          : ''
-        : [note, ...row.all('name'), ...row.all('lastName')].join(' '),
-    ) ??
+    notedEnd.exec(reading.origin === ownSystem ? '' : remarks.join(' ')) ??
     notedDebt.exec(isOpen && !row.has('paidSum') && !row.has('outstanding') ? note : '') ??
     []
   const isByInDoubt = wayInDoubt.test(by)

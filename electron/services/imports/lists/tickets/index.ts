@@ -27,6 +27,7 @@ import { allTickets } from './export'
 import {
   codesAfter,
   isImported,
+  isStillCounted,
   isStillThere,
   losesDeposit,
   type Match,
@@ -40,6 +41,7 @@ import { once } from './once'
 import { noteOf, orderOf, withStepsOf } from './order'
 import { familyOf, type HeldOrder, type Known, nameOf, openOrders, orderWrite, rowsOf } from './orders'
 import { openPlaces } from './places'
+import { withPlacesAgain } from './regained'
 import { createSeating, type Verdict } from './seating'
 import { zerosOf } from './zeros'
 
@@ -377,7 +379,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
               isImported(order) &&
               order.elsewhere.agency === whole.agency &&
               eventIds.includes(old.eventId) &&
-              isStillThere({ order, old }),
+              isStillCounted({ order, old }),
           )
           .map(own => entryOf(own)),
       ),
@@ -385,10 +387,8 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     async restore(held: HeldOrder, value) {
       if ((await entered()).has(held.value.orderId)) return undefined
       for (const { eventId } of held.value.elsewhere?.tickets ?? []) await places.load(eventId)
-      const regained =
-        value?.lines.filter(line => !held.value.lines.some(own => isSamePlace(own, line))) ?? []
-      if (regained.some(line => places.holderOf(line, value?.elsewhere?.agency))) return undefined
-      return orderWrite(places, held, held.value, value)
+      const seated = value && withPlacesAgain(places, replica.state, held.value, value)
+      return value && !seated ? undefined : orderWrite(places, held, held.value, seated)
     },
   }
 }

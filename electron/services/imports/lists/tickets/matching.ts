@@ -125,3 +125,7 @@ export function saysOtherwise(
   const hasOtherCode = code && code !== old.code && !old.isSplitOff
   return Boolean(old.isCancelled || hasMoved || hasOtherPrice || hasOtherCode)
 }
+
+/** Whether a later list should still have a ticket: it is valid, also on another place, or its agency still owes it. */
+export const isStillCounted = (match: Match): boolean =>
+  !wasRefunded(match) || (match.order.elsewhere.agency !== undefined && wasPaidBackHere(match))

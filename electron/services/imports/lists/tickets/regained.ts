@@ -1,0 +1,42 @@
+import type { Order, Place } from '#shared/orders/order'
+import { isSamePlace } from '#shared/orders/order-rules'
+import type { ReplicaState } from '../../../../replica'
+import { markedAgain, type Stored } from '../shelf'
+import type { Places } from './places'
+
+/**
+ * An order as it was before an import, with the places that it gets back. One standing place is as good as another.
+ * @returns undefined if somebody else has one of its seats now, or a standing area is full
+ */
+export function withPlacesAgain<Value extends Order & Stored>(
+  places: Places,
+  { houses }: ReplicaState,
+  now: Order,
+  before: Value,
+): Value | undefined {
+  const { elsewhere, lines } = before
+  const taken = lines.filter(
+    line => !now.lines.some(own => isSamePlace(own, line)) && places.holderOf(line, elsewhere?.agency),
+  )
+  if (!elsewhere || taken.length === 0) return before
+  const isSeat = ({ eventId, areaId }: Place) =>
+    houses.get(eventId)?.areas.get(areaId)?.area?.value.kind === 'seated'
+  if (taken.some(isSeat)) return undefined
+  // The order's other tickets must not be picked for these.
+  const planned: Place[] = lines.filter(
+    line => !taken.includes(line) && !now.lines.some(own => isSamePlace(own, line)),
+  )
+  for (const place of planned) places.plan(place, before.orderId)
+  const others = taken.map(({ eventId, areaId }) => {
+    const place = places.pick(eventId, areaId, elsewhere.agency)
+    if (place) places.plan(place, before.orderId)
+    return place
+  })
+  if (others.includes(undefined)) return undefined
+  const moved = <Own extends Place>(own: Own): Own => ({
+    ...own,
+    ...others[taken.findIndex(line => isSamePlace(line, own))],
+  })
+  const tickets = elsewhere.tickets.map(own => (own.isCancelled ? own : moved(own)))
+  return markedAgain(before, { ...before, lines: lines.map(moved), elsewhere: { ...elsewhere, tickets } })
+}

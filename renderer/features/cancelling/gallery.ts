@@ -24,7 +24,7 @@ const guests =
         ...(isCancelled && n === 4 && { mail: 'in-time' }),
         money: [
           {
-            method: n % 3 ? 'card' : 'cash',
+            method: n === 5 ? 'before' : n % 3 ? 'card' : 'cash',
             amountMinor: (n + 1) * 29_00,
             state: isCancelled ? 'due' : 'taken',
             paidAt: at,

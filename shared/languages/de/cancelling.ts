@@ -36,7 +36,7 @@ export const cancellingText: Catalogue['cancellingText'] = {
     ofItCash: 'Davon bar',
     bank: 'Karte, Überweisung',
     gift: 'Geschenkkarten',
-    elsewhere: 'Vorher verkauft, Agenturen',
+    elsewhere: 'Anderswo verkauft',
     paid: 'Erledigt',
   },
   reason: 'Der Grund, wie ihn die E-Mail an die Gäste nennen soll (freiwillig)',

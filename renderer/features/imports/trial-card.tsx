@@ -37,6 +37,7 @@ const isPressing = ({ id }: Question) =>
     'short-codes',
     'short-cards',
     'no-limit',
+    'no-way',
     'code-notes',
     'sum-of',
     'fee-in-sum',

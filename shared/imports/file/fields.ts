@@ -119,7 +119,7 @@ export const headingsOf = {
     refunded: /^(refunded|refund(ed)?(amount|value)|amountrefunded|erstattet)$/,
     currency: /^(currency|wahrung)$/,
     status: /^((order|ticket|attendee|payment|zahlungs?)?status|state)$/,
-    isPaid: /^(paid|bezahlt)$/,
+    isPaid: /^(paid(on|date)?|datepaid|bezahlt(am)?)$/,
     paidBy: /^(payment(method|type)?|(paid|pay)(by|with|method)|methodofpayment|zahl(ungs)?(art|weise))$/,
     isCancelled:
       /^((order|date)?(cancel+ed|voided)(on|at|date)?|cancel+ationdate|void|storniert(am)?|storno(datum)?)$/,
@@ -146,9 +146,9 @@ export const headingsOf = {
       /^((initial|original|face|issued?|start(ing)?|opening)?(value|amount)(issued)?|(initial|original|start(ing)?|opening)balance|wert|betrag|nennwert)$/,
     currency: /^(currency|wahrung)$/,
     until:
-      /^(expir(y|es|ation)(date|on|at)?|(valid)?(until|to|thru|through)|validtill|useby|end(date)?|gultigbis|ablauf(datum)?)$/,
+      /^(expir(y|es|ation)(date|on|at)?|(valid)?(until|to|thru|through)|validtill|useby|extended(to|until)?|newexpiry(date)?|end(date)?|gultigbis|ablauf(datum)?)$/,
     spent:
-      /^((amount|value|date)?(used|redeemed|spent|cashed(in)?|claimed)(amount|value|on|at|date)?|eingelost(am)?|verbraucht)$/,
+      /^((amount|value|date)?(used|redeemed|spent|cashed(in)?|claimed)(amount|value|on|at|date)?\d?|eingelost(am)?|verbraucht)$/,
     isTest: /^test(mode)?(card|gutschein)?$/,
     ...ofCodes,
     status: /^(status|state)$/,
@@ -213,7 +213,7 @@ export const seatHeadings = /^(rows?|seats?(number)?|reihe|platz|sitz)$/
 
 /** A column with such a heading may say that its row holds only in part. */
 export const tellingHeadings =
-  /redeem|used|spent|^owe|owing|outstanding|balance|credit|deposit|^uses|usage|minimum|percustomer|perperson|eingelost|anzahlung/
+  /redeem|used|spent|^owe|owing|outstanding|balance|credit|deposit|^qty|^quantity|^uses|usage|minimum|percustomer|perperson|eingelost|anzahlung/
 
 /** Of several columns for one of these fields, only the first that is filled is read. */
 export const singleFields: readonly Field[] = [
@@ -228,5 +228,4 @@ export const singleFields: readonly Field[] = [
   'balance',
   'value',
   'discount',
-  'until',
 ]

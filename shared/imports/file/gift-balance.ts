@@ -1,4 +1,5 @@
 import { joined } from '../../base/folded'
+import { sum } from '../../orders/worth'
 import { isDate } from './dates'
 import { type Reading, Rejection, shortened } from './reading'
 import { flagIn, minorIn, type Row } from './row'
@@ -20,12 +21,17 @@ export function balanceOf(row: Row<'gift-cards'>, currency: string, reading: Rea
     if (answer === 'none') throw new Rejection('no-balance')
     return answer === 'empty' ? 0 : minor
   }
-  const spentMinor = minorIn(spent ?? '', currency)
+  // `1` may be a yes.
+  const sums = row
+    .all('spent')
+    .flatMap(cell => (isDate(cell) || cell === '1' ? [] : (minorIn(cell, currency) ?? [])))
+  const spentMinor = sums.length > 0 ? sum(sums) : undefined
   if (spentMinor) return Math.max(0, minor - spentMinor)
   if (partlyUsed.test(state)) throw new Rejection('no-balance')
   if (usedUp.test(state)) return 0
   const isKept = spentMinor === 0 || !spent || flagIn(spent) === 'no' || unused.test(joined(spent))
-  if (!isKept && (flagIn(spent) === 'yes' || isDate(spent) || usedUp.test(joined(spent)))) return 0
+  if (!isKept && spent !== '1' && (flagIn(spent) === 'yes' || isDate(spent) || usedUp.test(joined(spent))))
+    return 0
   const words = isKept ? notedUse.test(note) && !unused.test(joined(note)) && note : spent
   if (!words) return minor
   const { answer } = reading.askAbout('how-used', row.text('code') ?? '', { about: shortened(words) })

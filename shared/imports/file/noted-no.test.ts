@@ -12,6 +12,8 @@ it.each([
   ['RIP', purposes],
   ['Dec’d 2024', purposes],
   ['Do not contact', purposes],
+  ['Withdrew consent in May', purposes],
+  ['Post only', ['newsletter']],
   ['No emails please', ['newsletter']],
   ['Does not want any e-mails', ['newsletter']],
   ['No longer wishes to be contacted', purposes],

@@ -2,7 +2,7 @@ import { folded } from '../../base/folded'
 import { type Purpose, purposes } from '../../customers/profile'
 import { type Reading, shortened } from './reading'
 
-const hasDied = /\b(deceased|dec d|decd|died|dead|passed away|r ?i ?p|verstorben|gestorben)\b/
+const hasDied = /\b(deceased|dec d|decd|died|dead|passed away|r ?i ?p|the late|verstorben|gestorben)\b/
 const somebodyElse =
   /\b(husband|wife|partner|spouse|mother|father|mum|dad|son|daughter|sister|brother|friend|widow(er|ed)?|(ehe)?(mann|frau)|mutter|vater)\b/
 const not =
@@ -11,6 +11,11 @@ const not =
 /** What a note's words refuse. */
 const refusals: [RegExp, readonly Purpose[]][] = [
   [new RegExp(`\\b${not} (contact(ed)?|marketing|werbung)\\b|\\bopt(ed)? out\\b`), purposes],
+  [
+    /\b(dnc|erasure|(withdrew|withdrawn|withdraws) consent|consent withdrawn|(asked|wants) to be (removed|deleted|forgotten))\b/,
+    purposes,
+  ],
+  [/\b(unsub|(post|phone) only|only by (post|phone)|no e ?mail please)\b/, ['newsletter']],
   [/\b(remove\w*|take\w*|off) .*\b(mailing )?lists?\b/, ['newsletter', 'post']],
   [
     new RegExp(

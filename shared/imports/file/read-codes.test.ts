@@ -19,3 +19,9 @@ it('asks about a card whose note says that it was replaced, and shows every othe
   const { asked } = read('Voucher,Amount,Notes\nB203,20,replaced by B204\nB204,20,For the raffle\n')
   expect(asked).toEqual({ 'code-status:notes:-replaced-by-b204': 'open', 'code-notes': 2 })
 })
+
+it('takes all sums that were spent off a card, and the end that it was extended to', () => {
+  const text =
+    'Voucher,Value,Date used,Spent 1,Spent 2,Expiry,Extended to\nV1001,50,13.12.2026,10,15,31.10.2026,31.03.2027\n'
+  expect(read(text).entries).toMatchObject([{ balanceMinor: 25_00, until: '2027-03-31T21:59:00.000Z' }])
+})

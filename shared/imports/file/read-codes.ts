@@ -65,11 +65,14 @@ function withCodes<R extends CodeRow, Rest extends { until?: string | undefined;
 
 const noEnd = /^(never|none|no(expiry|end|limit)(date)?|unlimited|nie|keine?|unbefristet|unbegrenzt)$/
 
-/** The last minute of the day, or of a month such as `12/27`. */
+/** The last minute of the day, or of a month such as `12/27`. A second column may have extended it. */
 function endOf(row: CodeRow): string | undefined {
-  const cell = row.text('until')
-  if (noEnd.test(joined(cell ?? ''))) return undefined
-  return row.instant(lastDayOf(cell ?? '') ?? cell, '23:59')
+  const cells = row.all('until')
+  if (cells.some(cell => noEnd.test(joined(cell)))) return undefined
+  return cells
+    .map(cell => row.instant(lastDayOf(cell) ?? cell, '23:59'))
+    .sort()
+    .at(-1)
 }
 
 export const giftCardReader: Reader<'gift-cards', Entry<'gift-cards'>> = {

@@ -165,7 +165,12 @@ function consentsIn(row: CustomerRow, reading: Reading, name: string): Customer[
       .sort()
       .at(-1)
   // The house's own export has each answer as the house has it, whatever the notes say.
-  const notes = row.has('presentersSource') ? [] : [...row.all('notes'), ...(/\(.*\)/.exec(name) ?? [])]
+  const notes = row.has('presentersSource')
+    ? []
+    : [
+        ...row.all('notes'),
+        ...(/\(.*\)|^the late | (RIP|R\.I\.P\.?|deceased)$/i.exec(name)?.slice(0, 1) ?? []),
+      ]
   const noted = refusedInNotes(notes, name, reading)
   function answerTo(purpose: (typeof purposes)[number]) {
     const cell = row.text(purpose) ?? ''

@@ -15,7 +15,8 @@ const selling =
 /** Such as in `CANCELLED - Hamlet` or `Hamlet (cancelled)`. */
 const calledOff = /^\W*(cancel+ed|abgesagt)\s*[^\w\s]+\s*|\s*[^\w\s]+\s*(cancel+ed|abgesagt)\W*$/i
 /** Such as in `Open Day - POSTPONED`. */
-const onHold = /(^|[^\w\s]\s*)(postponed|private hire|provisional|tbc|verschoben)\s*($|[^\w\s])/i
+const onHold =
+  /(^|[^\w\s]\s*)((postponed|moved|rescheduled)( to [\w ]+)?|private hire|provisional|tbc|verschoben)\s*($|[^\w\s])/i
 const runAtMostDays = 100
 
 /** The answer that stands for a layout. */

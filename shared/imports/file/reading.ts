@@ -45,6 +45,7 @@ export const answersTo = {
   'price-words': ['draft'],
   status: ['paid', 'unpaid', 'cancelled', 'unsold'],
   unticked: ['unpaid', 'paid'],
+  'no-way': ['paid', 'unpaid'],
   'part-paid': ['unpaid', 'reduced', 'paid'],
   'code-status': ['valid', 'cancelled'],
   'customer-status': ['no', 'nothing'],
@@ -166,7 +167,7 @@ export class Rejection {
   ) {}
 }
 
-const examplesAtMost = (id: QuestionId) => (id.endsWith('-columns') || id === 'code-notes' ? 40 : 3)
+const examplesAtMost = (id: QuestionId) => (/-columns$|^code-notes$|^noted-no$/.test(id) ? 40 : 3)
 
 export const shortened = (text: string) =>
   (text.length > 60 ? `${text.slice(0, 59)}…` : text).replaceAll('\n', ' ')

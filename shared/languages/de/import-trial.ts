@@ -35,6 +35,10 @@ export const questions: Words['questions'] = {
     ask: n => `Ohne Eintrag unter „Bezahlt“: ${rows(n)}. Was sind sie?`,
     answers: { unpaid: 'Reserviert, nicht bezahlt', paid: 'Bezahlt' },
   },
+  'no-way': {
+    ask: n => `Ohne Zahlart: ${rows(n)}. Was sind sie?`,
+    answers: { paid: 'Bezahlt', unpaid: 'Reserviert, nicht bezahlt' },
+  },
   'part-paid': {
     ask: n => `Weniger bezahlt als der Preis: ${rows(n)}. Was sind sie?`,
     answers: {

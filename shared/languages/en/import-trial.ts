@@ -29,6 +29,10 @@ export const questions: Questions = {
     ask: n => `With nothing under “Paid”: ${rows(n)}. What are they?`,
     answers: { unpaid: 'Reserved, not paid', paid: 'Paid' },
   },
+  'no-way': {
+    ask: n => `Without a payment method: ${rows(n)}. What are they?`,
+    answers: { paid: 'Paid', unpaid: 'Reserved, not paid' },
+  },
   'part-paid': {
     ask: n => `Paid less than the price: ${rows(n)}. What are they?`,
     answers: {

@@ -41,7 +41,7 @@ const doubts: Record<Kind, Doubt> = {
   },
   events: {
     against:
-      /\b(cancel+ed|postponed|private|hire|(do not|don t) sell|not (yet )?(on|for) sale|off sale|on hold|hidden|no (performance|show)|schools? only|invit\w+ only|embargo(ed)?|provisional|pencil+(ed)?|draft|abgesagt|verschoben|geschlossene?)\b/,
+      /\b(cancel+ed|postponed|moved|rescheduled|rearranged|tbc|private|hire|(do not|don t) sell|not (yet )?(on|for) sale|off sale|on hold|hidden|no (performance|show)|schools? only|invit\w+ only|embargo(ed)?|provisional|pencil+(ed)?|draft|abgesagt|verschoben|geschlossene?)\b/,
     inFavour: /^(is)?(onsale|forsale|published|public|active|live|confirmed|bookable|imverkauf)$/,
     question: 'event-status',
     field: 'status',
@@ -49,7 +49,7 @@ const doubts: Record<Kind, Doubt> = {
   },
   tickets: {
     against:
-      /\b(cancel+(ed|ation)|void(ed)?|refund(ed)?|return(ed)?|exchanged|released|deleted|chargeback|unpaid|storniert|storno|erstattet)\b/,
+      /\b(cancel+(ed|ation)|void(ed)?|refund(ed)?|return(ed)?|exchanged|released|deleted|chargeback|unpaid|pay (on|at|later)|to pay|on hold|storniert|storno|erstattet)\b|^reserved( only| until)?$/,
     inFavour: /^(is)?(valid|active|live|gultig)$/,
     question: 'status',
     field: 'status',

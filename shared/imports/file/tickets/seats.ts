@@ -81,7 +81,8 @@ export function seatsSaid(row: Row<'tickets'>): SeatSaid[] {
   const [area = '', label, cell] = [row.text('area'), row.text('row'), row.all('seat').at(-1)].map(text =>
     text?.replace(/^(\d+)\.0$/, '$1'),
   )
-  if (cell && /^(whole )?(rows?|reihe) \p{L}{1,2}$/iu.test(cell)) throw new Rejection('no-seat', cell)
+  if (cell && /^((whole )?(rows?|reihe) \p{L}{1,2}|\d+ ?(seats?|tickets?|plätze))$/iu.test(cell))
+    throw new Rejection('no-seat', cell)
   if (!cell || !/\d/.test(cell)) return []
   if (isMadeDate(cell)) throw new Rejection('spoiled', cell)
   const last = row.text('lastSeat')?.replace(/\.0$/, '')

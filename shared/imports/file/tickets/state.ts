@@ -61,10 +61,12 @@ const saysPaid = /paid|bezahlt|complete|collected|abgeholt|check|used|scanned/
 const plainWay =
   /^(cash|(credit|debit|gift|bank)?(card|voucher)|visa(debit)?|mastercard|maestro|amex|che(ck|que)|chq|bacs|(bank)?transfer|paypal|stripe|sumup|online|web|comp(limentary)?|free|bar|ec(karte)?|karte|uberweisung|uberwiesen)\d*$/
 const wayInDoubt =
-  /invoice|rechnung|account|door|abendkasse|follow|night|collect|cobo|later|debt|await|promis|outstand|arriv|offen|\b(due|owe[sd]|owing|iou|none|nil|not?|hold|tb[ac])\b/i
+  /\?|invoice|rechnung|account|door|abendkasse|follow|night|collect|cobo|later|debt|await|promis|outstand|arriv|offen|\b(due|owe[sd]|owing|iou|none|nil|not?|hold|tb[ac])\b/i
 const notedEnd = /\b(cancel+(ed|ation)?|refunded|void|money (returned|back)|storniert)\b/i
 const notedDebt =
-  /\b(unpaid|not (yet )?paid|to pay|will pay|pay(s|ing)? (on|at|later)|owe[sd]|owing|due(?! to)|outstanding|deposit|balance|part[ -]paid|awaiting|invoiced?|to follow|bounced|provisional|unbezahlt|nicht bezahlt|anzahlung|offen|rechnung)\b/i
+  /\b(unpaid|not (yet )?paid|to pay|will pay|pay(s|ing)? (on|at|later)|owe[sd]|owing|due(?! to)|outstanding|deposit|balance|part[ -]paid|awaiting|invoiced?|to follow|bounced|provisional|reserved(?! seat)|on hold|wait(ing )?list|unbezahlt|nicht bezahlt|anzahlung|offen|rechnung)\b/i
+
+const statePrice = /^(reservation|unpaid|refund(ed)?|cancel+ed|void|hold)$/i
 
 /** What the columns beside a row's state say of it: `Paid`, the way to pay, and a note. */
 function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
@@ -75,11 +77,15 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
   const hasState = states.length > 0 || row.has('isCancelled')
   const isOpen = !paid && !states.some(cell => stateIn(cell) !== 'paid' || saysPaid.test(joined(cell)))
   const flag = flagIn(paid) ?? (isDate(paid) || plainWay.test(joined(paid)) ? 'yes' : undefined)
+  const names = [...row.all('name'), ...row.all('lastName')]
   // Beside a state, a note speaks against it only with its first word.
-  const remarks = hasState ? note.split(' ', 1) : [note, ...row.all('name'), ...row.all('lastName')]
+  const remarks = hasState ? note.split(' ', 1) : [note, ...names]
   const [noted] =
     notedEnd.exec(reading.origin === ownSystem ? '' : remarks.join(' ')) ??
-    notedDebt.exec(isOpen && !row.has('paidSum') && !row.has('outstanding') ? note : '') ??
+    notedDebt.exec(
+      isOpen && !row.has('paidSum') && !row.has('outstanding') ? [note, ...names].join(' ') : '',
+    ) ??
+    statePrice.exec(hasState ? '' : (row.text('priceName') ?? '')) ??
     []
   const isByInDoubt = wayInDoubt.test(by)
   return [
@@ -116,6 +122,14 @@ export function stateOf(row: Row<'tickets'>, reading: Reading): State {
       (total ?? price) !== undefined &&
       !row.all('status').some(cell => saysPaid.test(joined(cell)))
   if (isUnticked && (total ?? price) !== 0) return reading.ask('unticked', example)
+  const hasNoWay =
+    row.has('paidBy') &&
+    !row.text('paidBy') &&
+    said.length === 0 &&
+    !row.has('isPaid') &&
+    !row.has('paidSum') &&
+    !row.has('outstanding')
+  if (hasNoWay && (total ?? price)) return reading.ask('no-way', example)
   if (outstanding && paid === 0) return 'unpaid'
   return (outstanding ?? isShort) && reading.ask('part-paid', example) === 'unpaid' ? 'unpaid' : 'paid'
 }

@@ -78,3 +78,19 @@ it.each(['€40 due', '€10 deposit paid', 'awaiting cheque'])('asks about the 
     'open',
   )
 })
+
+it('lets one ticket cost its row’s sum, if that is below its price', () => {
+  expect(pricesIn(['Order,Event,Seat,Price,Total', 'K1,Gala,F1,18,12', 'K2,Gala,F2,18,36'])).toEqual([
+    12_00, 18_00,
+  ])
+})
+
+it.each([
+  ['Name', 'Ann Lee (to pay)'],
+  ['Ticket type', 'Reservation'],
+  ['Pay on door', 'Y'],
+  ['Date paid', ''],
+])('asks whether a row with “%s: %s” is paid', (heading, cell) => {
+  const { asked } = read([`Order,Event,Seat,${heading},Total`, `K1,Salt Road,F1,${cell},40`])
+  expect(Object.values(asked)).toContain('open')
+})

@@ -70,11 +70,13 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
       : price === undefined && total && feeMinor > 0 && hasFee(row)
         ? feeMinor
         : 0
+    // Beside one ticket's price, a higher sum may be the whole order's.
+    const goesBySum = total !== undefined && (tickets !== 1 || (given ?? Infinity) < (price ?? 0))
     const paid =
-      price === undefined || (tickets !== 1 && total !== undefined)
+      price === undefined || goesBySum
         ? (total ?? 0) - extraMinor
         : price * (tickets > 1 && price > 0 && !isForEach(row, tickets) ? 1 : tickets)
-    const offMinor = paid === total && tickets !== 1 ? 0 : discountOf(row, currency, reading)
+    const offMinor = paid === total && goesBySum ? 0 : discountOf(row, currency, reading)
     const atMost = isPaid && reading.isAnsweredWith('part-paid', 'reduced') ? paidSoFar : undefined
     return { minor: Math.max(0, Math.min(paid - offMinor, atMost ?? Infinity) - refunded), currency }
   }

@@ -60,9 +60,10 @@ export function listedOrder(order: Order, name: string | undefined): ListedOrder
     taken.add(`${line.eventId} ${ticketId}`)
     return listedTicket(order, line, ticketId, kept.has(line) ? undefined : 'refunded')
   })
+  const given = kept.size > 0 ? 'replaced' : 'refunded'
   for (const [at, { from }] of exchanges.entries())
     for (const line of from)
-      tickets.push(listedTicket(order, line, firstPlace(order, line, exchanges.slice(0, at)), 'replaced'))
+      tickets.push(listedTicket(order, line, firstPlace(order, line, exchanges.slice(0, at)), given))
   return {
     orderId,
     number,

@@ -31,6 +31,7 @@ const isPressing = ({ id }: Question) =>
     'no-price',
     'unpaid-past',
     'part-refunded',
+    'refunded-sum',
     'event-status',
     'noted-no',
     'noted-of-other',

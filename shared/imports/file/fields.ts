@@ -213,7 +213,7 @@ export const seatHeadings = /^(rows?|seats?(number)?|reihe|platz|sitz)$/
 
 /** A column with such a heading may say that its row holds only in part. */
 export const tellingHeadings =
-  /redeem|used|spent|^owe|owing|outstanding|balance|credit|deposit|^qty|^quantity|^uses|usage|minimum|percustomer|perperson|eingelost|anzahlung/
+  /redeem|used|spent|^owe|owing|outstanding|balance|credit|deposit|^validfor|^validity|^qty|^quantity|^uses|usage|minimum|percustomer|perperson|eingelost|anzahlung/
 
 /** Of several columns for one of these fields, only the first that is filled is read. */
 export const singleFields: readonly Field[] = [

@@ -2,7 +2,7 @@ import { folded } from '../../base/folded'
 import { type Purpose, purposes } from '../../customers/profile'
 import { type Reading, shortened } from './reading'
 
-const hasDied = /\b(deceased|dec d|decd|died|dead|passed away|r ?i ?p|the late|verstorben|gestorben)\b/
+const hasDied = /\b(deceased|dec d|decd|died|dead|passed away|r ?i ?p|the late|^late$|verstorben|gestorben)\b/
 const somebodyElse =
   /\b(husband|wife|partner|spouse|mother|father|mum|dad|son|daughter|sister|brother|friend|widow(er|ed)?|(ehe)?(mann|frau)|mutter|vater)\b/
 const not =

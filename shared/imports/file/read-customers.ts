@@ -169,7 +169,7 @@ function consentsIn(row: CustomerRow, reading: Reading, name: string): Customer[
     ? []
     : [
         ...row.all('notes'),
-        ...(/\(.*\)|^the late | (RIP|R\.I\.P\.?|deceased)$/i.exec(name)?.slice(0, 1) ?? []),
+        ...(/\(.*\)|^(the )?late | (RIP|R\.I\.P\.?|deceased)$/i.exec(name)?.slice(0, 1) ?? []),
       ]
   const noted = refusedInNotes(notes, name, reading)
   function answerTo(purpose: (typeof purposes)[number]) {

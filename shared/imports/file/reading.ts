@@ -60,6 +60,7 @@ export const answersTo = {
   unpaid: ['reservations'],
   'unpaid-past': ['leave-out', 'owed', 'paid'],
   'part-refunded': ['noted'],
+  'refunded-sum': ['lowered'],
   'no-price': ['free'],
   undated: ['day-before'],
   history: ['make', 'leave-out'],
@@ -167,7 +168,8 @@ export class Rejection {
   ) {}
 }
 
-const examplesAtMost = (id: QuestionId) => (/-columns$|^code-notes$|^noted-no$/.test(id) ? 40 : 3)
+const examplesAtMost = (id: QuestionId) =>
+  /-columns$|^code-notes$|^refunded-sum$|^noted-no$/.test(id) ? 40 : 3
 
 export const shortened = (text: string) =>
   (text.length > 60 ? `${text.slice(0, 59)}…` : text).replaceAll('\n', ' ')

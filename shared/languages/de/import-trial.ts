@@ -153,6 +153,13 @@ export const questions: Words['questions'] = {
       noted: 'Sie kommen mit allen Tickets. Die Notiz des Auftrags warnt vor einer zweiten Erstattung',
     },
   },
+  'refunded-sum': {
+    ask: n => `Mit einer Erstattung eines Teils ihrer Summe: ${rows(n)}.`,
+    answers: {
+      lowered:
+        'Alle ihre Tickets kommen herein, und kosten so viel weniger. Wurde eines zurückgegeben, entfernen Sie es zuerst aus der Zeile',
+    },
+  },
   'one-code': {
     ask: n => `Mit mehreren Tickets und einem Barcode: ${rows(n)}.`,
     answers: {

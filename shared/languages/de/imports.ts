@@ -191,7 +191,7 @@ export const importsText: Catalogue['importsText'] = {
     kept: 'Hier anders, und so belassen',
     'unpaid-here': 'In der Datei bezahlt, aber ihre Reservierung wurde hier geändert: Prüfen Sie die Zahlung',
     'refunded-twice':
-      'In der Datei storniert, und auch hier erstattet: Prüfen Sie, ob der Gast das Geld doppelt bekam. Eine Vorverkaufsstelle schuldet sie weiter',
+      'In der Datei storniert, und auch hier erstattet: Prüfen Sie, ob der Gast das Geld doppelt bekam. Hat eine Vorverkaufsstelle sie verkauft, schuldet sie diese weiter',
     'has-deposit':
       'In der Datei storniert, aber mit Anzahlung: Geben Sie jede an der Kasse frei, dann ist die Anzahlung zurückzuzahlen. Hat das alte System sie erstattet, tragen Sie 0 als bezahlten Betrag ein',
     'came-in': 'In der Datei storniert, aber der Gast war schon da: Sie bleiben verkauft',

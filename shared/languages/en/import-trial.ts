@@ -132,6 +132,13 @@ export const questions: Questions = {
     ask: n => `Refunded in part, and the file does not say how much: ${rows(n)}.`,
     answers: { noted: 'They come in with all their tickets. The order’s note warns before a second refund' },
   },
+  'refunded-sum': {
+    ask: n => `With a refund of a part of their sum: ${rows(n)}.`,
+    answers: {
+      lowered:
+        'All their tickets come in, and cost that much less. If one was returned, take it out of the row first',
+    },
+  },
   'one-code': {
     ask: n => `With several tickets and one barcode: ${rows(n)}.`,
     answers: {

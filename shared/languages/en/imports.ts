@@ -198,7 +198,7 @@ export const importsText = {
     kept: 'Different here, and left as they are',
     'unpaid-here': 'Paid in the file, but their reservation was changed here: check the payment',
     'refunded-twice':
-      'Cancelled in the file, and refunded here too: check that the guest was not paid twice. An agency still owes them',
+      'Cancelled in the file, and refunded here too: check that the guest was not paid twice. If an agency sold them, it still owes them',
     'has-deposit':
       'Cancelled in the file, but they have a deposit: release each at the counter, and the deposit is due back. If the old system has paid it back, put 0 under the sum paid',
     'came-in': 'Cancelled in the file, but the guest has come in: they stay sold',

@@ -86,3 +86,19 @@ it('takes a cancellation back onto another standing place, if somebody has that 
   expect(await Promise.all(['Brandt', 'Varga'].map(seatsOf))).toEqual([[1], [2]])
   expect(await house.takenBack('a.csv')).toMatchObject({ undone: 1, stay: [] })
 })
+
+it('leaves an order with its buyer, although she has another name by now', async () => {
+  const people = (name: string) => ['Customer ID,Name,Email', `1003,${name},ZOE@example.org`]
+  const sold = ['Order,Event,Row,Seat,Customer ID,Name,Email', 'K1,gala,1,1,1003,Zoe Bronte,zoe@example.org']
+  await house.imported('a.csv', people('Zoe Bronte'))
+  await house.imported('b.csv', sold)
+  await house.imported('c.csv', people('Zoe Clarke'))
+  expect(await house.imported('b.csv', sold)).toMatchObject({ written: 0 })
+  expect((await orderWith('Clarke')).number).toBe('X00-000001')
+})
+
+it('removes a gift card that two imports have written, once both are taken back', async () => {
+  for (const sum of [30, 20]) await house.imported(`${sum}.csv`, ['Gift card,Balance', `K100,${sum}`])
+  for (const sum of [20, 30]) await house.takenBack(`${sum}.csv`)
+  expect(await allUnder(house.foyer.keys, keyspace.gift.prefix())).toEqual([])
+})

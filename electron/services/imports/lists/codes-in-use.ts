@@ -1,6 +1,7 @@
 import { joined } from '#shared/base/folded'
 import type { Connection } from '../../../cluster/model'
 import { keyspace, oldCodePrefix } from '../../../keyspace'
+import { allOrders } from '../../orders'
 
 /** @returns whether a code is that of a gift card, of a voucher, or of an imported ticket or order */
 export async function codesInUse(connection: Connection, name: 'gift' | 'voucher' | 'oldCode') {
@@ -11,4 +12,13 @@ export async function codesInUse(connection: Connection, name: 'gift' | 'voucher
     for (const [code = ''] of kvs.map(({ key }) => kind.parts(key) ?? []))
       marks.add(name === 'oldCode' ? keyspace.oldCode.prefix(code) : joined(code))
   return (code: string | undefined): boolean => code !== undefined && marks.has(markOf(code))
+}
+
+/** The gift cards that have paid for an order, or have taken a refund. */
+export async function codesInOrders(connection: Connection): Promise<Set<string>> {
+  const codes = new Set<string>()
+  for await (const { order } of allOrders(connection, { where: ({ value }) => value.includes('"gift"') }))
+    for (const { method, reference } of [...order.payments, ...order.refunds])
+      if (method === 'gift' && reference) codes.add(reference)
+  return codes
 }

@@ -5,7 +5,8 @@ import { keyspace } from '../../../keyspace'
 import type { Entry as Deed } from '../../../terminal/book'
 import { instantOf } from '../../../terminal/clock'
 import { isBlank, type StoredGift } from '../../codes'
-import { codesInUse } from './codes-in-use'
+import { codesInOrders, codesInUse } from './codes-in-use'
+import { once } from './once'
 import {
   changed,
   type Held,
@@ -39,6 +40,8 @@ export async function giftShelf({
     codesInUse(parts.connection, 'oldCode'),
     codesInUse(parts.connection, 'voucher'),
   ])
+
+  const inOrders = once(() => codesInOrders(parts.connection))
 
   const entryOf = (held: Held<StoredGift>) => {
     const { balanceMinor, currency, until } = held.value
@@ -106,7 +109,7 @@ export async function giftShelf({
       if (value) return saved(held, value)()
       const { issuedMinor, currency } = held.value
       // An order may have paid with it and got the money back. That order still needs its card.
-      if (held.modRevision !== held.createRevision)
+      if (held.modRevision !== held.createRevision && (await inOrders()).has(codeOf(held)))
         return saved(held, { v: 1, balanceMinor: 0, issuedMinor: 0, currency, state: 'cancelled' })()
       return { held, ops: [remove(held.key)], entries: owed(held, -issuedMinor, currency) }
     },

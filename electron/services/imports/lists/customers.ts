@@ -98,7 +98,8 @@ export async function customerShelf(
       held.value.email &&
       (held.value.brought?.importId === importId || hasOtherId(held) || ownerOf(email))
     const isReached = ({ value }: Person) =>
-      (email && value.email === email) || (phone && value.phone === phone)
+      (email && value.email?.toLowerCase() === email.toLowerCase()) ||
+      (phoneEnd(phone) && phoneEnd(value.phone) === phoneEnd(phone))
     const found =
       // A list of tickets often has a short or an earlier name beside the number.
       customers(under('#', oldId)).find(

@@ -32,7 +32,11 @@ export async function giftMoves(
       const isUnusable =
         gift?.state === 'unpaid' || (gift?.state === 'cancelled' && (byMinor === 0 || isStrangers))
       if (!kv || !gift || isUnusable || balanceMinor + byMinor < 0)
-        throw new Refusal('GIFT_TOO_LOW', { code, balanceMinor, reason: whyUnusable(gift, currency) })
+        throw new Refusal('GIFT_TOO_LOW', {
+          code,
+          balanceMinor,
+          reason: gift && hasEnded(gift, Date.now()) ? 'ended' : whyUnusable(gift, currency),
+        })
       if (byMinor < 0 && hasEnded(gift, Date.now()))
         throw new Refusal('GIFT_TOO_LOW', { code, balanceMinor, reason: 'ended' })
       // A refund must not lapse with the card that it goes onto.

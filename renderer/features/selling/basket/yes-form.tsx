@@ -9,6 +9,7 @@ import { approvalText, basketText, counterText, exchangeText, formatMoney } from
 import { failureSentence } from '../../../ui/text/failures'
 import { useFormAction } from '../../../ui/use-form-action'
 import { useOwnKeys } from '../../../ui/use-own-keys'
+import { wayBackOf } from '../exchange/words'
 
 const text = basketText.yes
 const leave = () => askYes(undefined)
@@ -20,7 +21,9 @@ const leave = () => askYes(undefined)
 export function YesForm({ asked }: { asked: AskedYes }) {
   const supervisor = useSupervisor(asked.step, { comps: 1, backMinor: 1, isLate: true })
   const [checked, setChecked] = useState(false)
-  const { totalMinor, ticketCount, currency = '' } = useBill()
+  const bill = useBill()
+  const { totalMinor, ticketCount, currency = '' } = bill
+  const way = asked.backBy ?? wayBackOf(bill).method
   const [about] = useState({ totalMinor, ticketCount })
   useEffect(() => {
     if (about.totalMinor !== totalMinor || about.ticketCount !== ticketCount) leave()
@@ -53,7 +56,7 @@ export function YesForm({ asked }: { asked: AskedYes }) {
       <p className="text-ink-soft">{asked.step === 'sale' ? text.comps : text.money}</p>
       {asked.step === 'exchange' && totalMinor < 0 && (
         <p className="text-label">
-          {`${exchangeText.giveBack}: ${formatMoney(-totalMinor, currency)} · ${asked.backBy ? exchangeText.inWay[asked.backBy] : exchangeText.asPaid}`}
+          {`${exchangeText.giveBack}: ${formatMoney(-totalMinor, currency)} · ${way ? exchangeText.inWay[way] : exchangeText.asPaid}`}
         </p>
       )}
       <div ref={pinField}>

@@ -37,7 +37,8 @@ export function ExchangeTender({ bill }: { bill: Bill }) {
 
 /** The sums of an exchange above its total. */
 export function ExchangeSums({ bill, currency }: { bill: Bill; currency: string }) {
-  const { exchange, ticketsMinor, ticketCount } = bill
+  const { exchange, ticketsMinor, ticketCount, totalMinor } = bill
+  const agency = useExchange(state => state.exchange?.order?.elsewhere?.agency)
   if (!exchange || ticketCount === 0) return null
   const { given, givenMinor, besidesMinor, savingMinor, reservedMinor } = exchange
   const signed = (minor: number) => `${minor < 0 ? '−' : ''}${formatMoney(Math.abs(minor), currency)}`
@@ -61,6 +62,12 @@ export function ExchangeSums({ bill, currency }: { bill: Bill; currency: string 
         <>
           <dt>{exchangeText.besides}</dt>
           <dd className="text-right tabular-nums">{signed(besidesMinor)}</dd>
+        </>
+      )}
+      {agency && totalMinor < 0 && (
+        <>
+          <dt className="text-warn">{exchangeText.takenBy}</dt>
+          <dd className="max-w-32 truncate text-right text-warn">{agency}</dd>
         </>
       )}
       {reservedMinor !== undefined && (

@@ -5,7 +5,7 @@ import { type Entry, ticketsInRow } from '../../entries'
 import { printedCodes } from '../printed-codes'
 import { type Reading, Rejection } from '../reading'
 import type { Reader, Row } from '../row'
-import { orderFinder } from './orders'
+import { addNote, finishedOrder, orderFinder } from './orders'
 import { dated, type Meant, performanceFinder, performanceSaid } from './performances'
 import { areaFor, plan } from './places'
 import { seatsOnPlan, seatsSaid, seatText } from './seats'
@@ -104,7 +104,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
       if (isUncollected && meant.is === undefined) return undefined
       if (isVoid && meant.is === undefined) return void reading.ask('cancelled', shown)
       const agency = agencyOf(reading, meant)
-      const order = orderOf.row(row, performance, codes)
+      const order = orderOf.row(row, performance, codes, state === 'unpaid')
       const isBare =
         (agency && row.has('barcode') && !codes[0] && !order.buyer && !order.number) ||
         (seats.length > 0 && hasSales && !isSale(row))
@@ -127,7 +127,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
         const article = [priceName, row.text('total') ?? row.text('paidSum') ?? row.text('price')]
           .filter(Boolean)
           .join(' ')
-        if (!isVoid) order.notes = [order.notes, article].filter(Boolean).join('; ')
+        if (!isVoid) addNote(order, article, state === 'unpaid')
         return undefined
       }
       const party = row
@@ -154,6 +154,8 @@ export const ticketReader: Reader<'tickets', Sold> = {
       if (said === 'cancelled') reading.ask('cancelled', shown)
       else if (!isVoid) {
         if (isPartRefunded(row) && !row.text('refunded')) reading.ask('part-refunded', nameIn(row))
+        if (row.minor('refunded', sale.currency))
+          reading.ask('refunded-sum', `${nameIn(row)}: ${row.text('refunded')}`)
         if (state === 'unpaid' && !isOver) reading.ask('unpaid', shown)
         if (codes.some(code => code.length < shortestScan)) reading.ask('short-codes', codes.join(', '))
         if (!row.text('price') && !row.text('total') && !row.text('paidSum')) reading.ask('no-price', shown)
@@ -251,6 +253,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
   /** An order's rows stand together. Orders with a cancelled row come first, because a later one may have its seat. */
   finish(rows) {
     const orders = new Map<string, typeof rows>()
+    for (const { entry } of rows) entry.order = finishedOrder(entry)
     for (const row of rows)
       if (!orders.get(row.entry.order.key)?.push(row)) orders.set(row.entry.order.key, [row])
     const isCancelled = ({ entry }: (typeof rows)[number]) => entry.state === 'cancelled'

@@ -22,3 +22,17 @@ it('puts no ticket for a matinee on that day’s evening', () => {
   const rows = ['Eve', 'Mat'].map((time, n) => `K${n},Salt Road,27/03/2027,${time},F1`)
   expect(read(['Order,Event,Date,Time,Seat', ...rows]).reasons).toEqual(['3 no-performance'])
 })
+
+it('joins no rows without a name, and keeps their telephone numbers', () => {
+  const rows = ['F1-2,,07700 900401', 'F3,,07700 900402', 'F4,,', 'F5,Ann Lee,']
+  const { entries } = read(['Salt Road', 'Seats,Name,Phone,Total', ...rows.map(own => `${own},20`)])
+  expect(new Set(entries.map(own => own.order.key)).size).toBe(4)
+  expect(entries.map(own => own.order.notes)).toEqual(['07700 900401', '07700 900402', undefined, undefined])
+})
+
+it('gives the note of an unpaid row to its reservation only, and notes a refunded sum', () => {
+  const rows = ['F1,Vic Webb,Y,20,5,', 'F2,Vic Webb,N,20,,still owes for this one']
+  const { entries, asked } = read(['Salt Road', 'Seats,Name,Paid,Total,Refunded,Notes', ...rows])
+  expect(entries.map(own => own.order.notes)).toEqual(['Refunded: 5', 'still owes for this one'])
+  expect(asked).toHaveProperty('refunded-sum')
+})

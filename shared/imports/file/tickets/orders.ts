@@ -19,6 +19,21 @@ function numberOf(row: Row<'tickets'>): string | undefined {
   return cell && [nobody, noNumber].some(own => own.test(joined(cell))) ? undefined : cell
 }
 
+const seatsOf = (row: Row<'tickets'>) => [...row.all('area'), ...row.all('row'), ...row.all('seat')].join(' ')
+
+/** The unpaid rows of an order become an order of their own, with their own notes. */
+const ofUnpaid = new WeakMap<Sold['order'], Pick<Sold['order'], 'notes'>>()
+
+export function addNote(order: Sold['order'], note: string, isUnpaid: boolean): void {
+  if (isUnpaid && !ofUnpaid.has(order)) ofUnpaid.set(order, {})
+  const noted = (isUnpaid && ofUnpaid.get(order)) || order
+  if (!noted.notes?.includes(note)) noted.notes = noted.notes ? `${noted.notes} · ${note}` : note
+}
+
+/** A row's order, once all rows are read. */
+export const finishedOrder = ({ order, state }: Sold): Sold['order'] =>
+  state === 'unpaid' ? { ...order, notes: ofUnpaid.get(order)?.notes } : order
+
 /** Gives the rows of one order the same object. Without a number, an order is what one buyer has of one performance or package. */
 export function orderFinder(reading: Reading) {
   const orders = new Map<string, Sold['order']>()
@@ -26,7 +41,12 @@ export function orderFinder(reading: Reading) {
   /** The numbers of the orders that lack a row. Undefined stands for all without a number. */
   const lacking = new Set<string | undefined>()
 
-  function ofRow(row: Row<'tickets'>, performance: string, [code]: readonly string[]): Sold['order'] {
+  function ofRow(
+    row: Row<'tickets'>,
+    performance: string,
+    [code]: readonly string[],
+    isUnpaid: boolean,
+  ): Sold['order'] {
     const number = numberOf(row)
     if (number && isSpoiled(number)) throw new Rejection('spoiled', number)
     const at = row.instant(row.text('soldAt'), '12:00')
@@ -39,7 +59,9 @@ export function orderFinder(reading: Reading) {
     if (!number) {
       const buyer = buyerIn()
       const person = buyer && (buyer.oldId ?? `${buyer.email?.toLowerCase()} ${personKey(buyer.name)}`)
-      key = [person ?? code, row.text('season') ?? performance, at].join('|')
+      key = [person ?? code ?? row.text('phone') ?? seatsOf(row), row.text('season') ?? performance, at].join(
+        '|',
+      )
       // One barcode may be a subscriber's card for several dates.
       if (code && person) key = cards.get(`${person} ${code}`) ?? key
       if (code && person) cards.set(`${person} ${code}`, key)
@@ -50,11 +72,15 @@ export function orderFinder(reading: Reading) {
     const guest = isNamed && nameIn(row.as<'customers'>())
     for (const note of [
       ...(guest && order.buyer && personKey(guest) !== personKey(order.buyer.name) ? [guest] : []),
+      ...(order.buyer ? [] : row.all('phone')),
       ...tellingStates(row),
+      ...row
+        .headed('refunded')
+        .flatMap(({ heading, cell }) => (/[1-9]/.test(cell) ? `${heading}: ${cell}` : [])),
       ...row.all('paidBy').filter(cell => !stateIn(cell)),
       ...row.all('notes'),
     ])
-      if (!order.notes?.includes(note)) order.notes = order.notes ? `${order.notes} · ${note}` : note
+      addNote(order, note, isUnpaid)
     if (reading.house.hasOldTickets && (number || order.buyer) && order.isWhole === undefined) {
       const answer = reading.ask('later-file', '')
       order.isWhole = answer !== 'adds' && !lacking.has(number)

@@ -72,6 +72,7 @@ export const exchangeText: Catalogue['exchangeText'] = {
   },
   wentBack: sum => `${sum} wurden erstattet`,
   goesBackOn: (sum, method) => `${sum} gehen ${inMethod[method]} zurück`,
+  takenBy: 'Das Geld nahm',
   asPaid: 'wie bezahlt',
   reservation: {
     of: number => `Änderung der Reservierung ${number}`,

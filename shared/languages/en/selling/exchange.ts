@@ -90,6 +90,7 @@ export const exchangeText = {
   },
   wentBack: (sum: string) => `${sum} was given back`,
   goesBackOn: (sum: string, method: PaymentMethod) => `${sum} goes back ${way[method]}`,
+  takenBy: 'The money was taken by',
   asPaid: 'as paid',
   reservation: {
     of: (number: string) => `Changing reservation ${number}`,

@@ -2,8 +2,8 @@ import { personKey } from '#shared/customers/surname'
 import type { Fate } from '#shared/imports/contract'
 import type { Entry } from '#shared/imports/entries'
 import { customerShelf } from '../customers'
+import { once } from '../once'
 import { isFromFiles, type Occasion, type Turn } from '../shelf'
-import { once } from './once'
 import type { Known } from './orders'
 
 type Sold = Entry<'tickets'>
@@ -35,10 +35,12 @@ export function openBuyers(occasion: Occasion) {
       order.buyerName ?? (order.buyer && (await people()).get(order.buyer)?.name),
     /** Gives an order that only files have made to the buyer whom this row names. @returns whether that is somebody else */
     async passOn(order: Known, entry: Sold, turn: Turn): Promise<boolean> {
-      const { name } = entry.order.buyer ?? {}
+      const { name, oldId } = entry.order.buyer ?? {}
       if (!name || !order.isOpen) return false
       const had = order.buyer ? (await people()).get(order.buyer) : undefined
       if (order.buyer && (!had || !isFromFiles(had) || personKey(had.name) === personKey(name))) return false
+      // An order may still have the name that its buyer had then.
+      if (oldId && oldId === had?.brought?.oldId) return false
       const username = await buyerOf(entry, turn)
       if (username === order.buyer) return false
       Object.assign(order, { buyer: username, buyerName: name })

@@ -9,6 +9,7 @@ import { instantOf } from '../../../../terminal/clock'
 import { orderKey } from '../../../orders'
 import { codesInUse } from '../codes-in-use'
 import { eventShelf } from '../events'
+import { once } from '../once'
 import {
   changed,
   made,
@@ -37,7 +38,6 @@ import {
   wasRefunded,
   withCompanions,
 } from './matching'
-import { once } from './once'
 import { noteOf, orderOf, withStepsOf } from './order'
 import { familyOf, type HeldOrder, type Known, nameOf, openOrders, orderWrite, rowsOf } from './orders'
 import { openPlaces } from './places'

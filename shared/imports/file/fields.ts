@@ -130,6 +130,7 @@ export const headingsOf = {
     name: /^(purchaser|buyer|guest|patron|(lead)?booker|kaufer|(purchaser|buyer|invoiceaddress|full|customer|contact|attendee|lead|booker|patron|guest)?name|customer|kunde)$/,
     firstName: ofBuyer(ofCustomers.firstName),
     lastName: ofBuyer(ofCustomers.lastName),
+    company: /^(organi[sz]ation|school|group)(name)?$/,
     email: ofBuyer(ofCustomers.email),
     phone: ofBuyer(ofCustomers.phone),
     houseNumber: ofBuyer(ofCustomers.houseNumber),

@@ -70,7 +70,8 @@ function joinInto(first: Customer, { consents, email: _, ...more }: Customer): v
   }
 }
 
-export function customerIn(row: CustomerRow, reading: Reading): Customer {
+/** @param isBuyer the row is an order's, and so are its notes and its state */
+export function customerIn(row: CustomerRow, reading: Reading, isBuyer = false): Customer {
   const contacts = row
     .all('email')
     .flatMap(cell => cell.split(/ ::: | \/ |[;,\n] ?(?=\S+@)|(?<=@\S+)[;,\n] ?/))
@@ -111,8 +112,9 @@ export function customerIn(row: CustomerRow, reading: Reading): Customer {
     notes:
       [
         ...(company && company !== name ? [company] : []),
-        ...row.all('notes'),
-        ...row.all('status').filter(own => !/^a[ck]tive?$/i.test(own)),
+        ...(isBuyer
+          ? []
+          : [...row.all('notes'), ...row.all('status').filter(own => !/^a[ck]tive?$/i.test(own))]),
         ...odd,
       ].join('\n') || undefined,
     consents: consentsIn(row, reading, name),

@@ -25,7 +25,13 @@ export function refineCustomers(table: Columns, match: Match): void {
   const hasName = match.some(own => own === 'name' || own === 'firstName' || own === 'lastName')
   const better: [Field, number][] = [
     ['firstName', find(heading => /^initials?$/.test(heading))],
-    ['name', find((heading, samples, n) => !hasName && !heading && !match[n] && samples.every(isName))],
+    [
+      'name',
+      find(
+        (heading, samples, n) =>
+          !hasName && /^(contact)?$/.test(heading) && !match[n] && samples.every(isName),
+      ),
+    ],
     ['post', find((heading, samples) => heading === 'post' && samples.every(flagIn))],
     // `Subscribed` may say when.
     ['newsletterAt', find((_, samples, n) => match[n] === 'newsletter' && samples.every(isDay))],

@@ -33,6 +33,7 @@ const signsOfSale = [
   'barcode',
   'name',
   'lastName',
+  'company',
   'email',
   'price',
   'total',

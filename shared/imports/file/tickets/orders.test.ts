@@ -36,3 +36,16 @@ it('gives the note of an unpaid row to its reservation only, and notes a refunde
   expect(entries.map(own => own.order.notes)).toEqual(['Refunded: 5', 'still owes for this one'])
   expect(asked).toHaveProperty('refunded-sum')
 })
+
+it('keeps a buyer’s organisation and second number in her notes, and the order’s note apart', () => {
+  const { entries } = read([
+    'Salt Road',
+    'Seats,School,Name,Phone,Mobile,Notes,Total',
+    'F1,St Mary,Pat Shaw,030 5550001,0171 5550002,By coach,20',
+    'F2,Rotary,,,,,20',
+  ])
+  expect(entries.map(own => own.order)).toMatchObject([
+    { notes: 'By coach', buyer: { name: 'Pat Shaw', notes: 'St Mary\n0171 5550002' } },
+    { buyer: { name: 'Rotary' } },
+  ])
+})

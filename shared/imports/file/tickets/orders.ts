@@ -50,11 +50,10 @@ export function orderFinder(reading: Reading) {
     const number = numberOf(row)
     if (number && isSpoiled(number)) throw new Rejection('spoiled', number)
     const at = row.instant(row.text('soldAt'), '12:00')
-    const isNamed = (['name', 'lastName', 'firstName', 'email'] as const).some(
+    const isNamed = (['name', 'lastName', 'firstName', 'company', 'email'] as const).some(
       field => row.text(field) && !nobody.test(joined(row.text(field) ?? '')),
     )
-    const buyerIn = () =>
-      isNamed ? { ...customerIn(row.as<'customers'>(), reading), notes: undefined } : undefined
+    const buyerIn = () => (isNamed ? customerIn(row.as<'customers'>(), reading, true) : undefined)
     let key = `#${number}`
     if (!number) {
       const buyer = buyerIn()

@@ -63,10 +63,11 @@ export function linesOf(found: Entries, house: HouseTerms, words: Words, money: 
           own.order.buyer?.name,
           dated(performanceOf(own, house), timeZone),
           own.tickets.length > 1 && `${own.tickets.length} ×`,
-          [...new Set(own.tickets.flatMap(({ priceName }) => priceName ?? []))].join(', '),
+          [...new Set(own.tickets.flatMap(({ priceName = own.priceName }) => priceName ?? []))].join(', '),
           firstOf([...new Set(own.tickets.map((_, n) => placeText(own, n, house)))]),
           money(own.tickets[0]?.priceMinor ?? 0, own.currency),
           own.tickets[0]?.code && shortened(own.tickets[0].code),
+          own.order.at && `${words.fields.soldAt} ${at(own.order.at).slice(0, 10)}`,
           own.isExchanged && words.exchanged,
           own.state !== 'paid' && words.questions.status.answers[own.state],
           own.state !== 'paid' && own.order.paidMinor

@@ -36,7 +36,8 @@ export const appText: Catalogue['appText'] = {
       `Der Code ${code} ist hier unbekannt. Scannen Sie ein Ticket, einen Beleg oder eine Geschenkkarte dieses Hauses, oder suchen Sie den Auftrag mit Strg+K.`,
     part: 'Der Code ist hier unbekannt, oder nur ein Teil kam an. Scannen Sie ihn noch einmal.',
     several: 'Mehrere Codes kamen auf einmal an. Decken Sie die anderen ab, und scannen Sie einen.',
-    product: code => `${code} ist der Strichcode einer Ware. Scannen Sie ein Ticket oder einen Beleg.`,
+    product: code =>
+      `${code} sieht aus wie der Strichcode einer Ware, und ist hier unbekannt. Ist es ein Ticket, suchen Sie den Auftrag mit Strg+K.`,
     gift: sum =>
       `Auf dieser Geschenkkarte sind noch ${sum}. Zum Bezahlen scannen Sie sie während des Verkaufs.`,
     voucher: code => `${code} ist ein Gutschein. Zum Einlösen scannen Sie ihn während des Verkaufs.`,

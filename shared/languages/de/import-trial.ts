@@ -324,7 +324,10 @@ export const questions: Words['questions'] = {
   },
   final: {
     ask: () => 'Ist das die letzte Liste der Vorverkaufsstelle?',
-    answers: { no: 'Nein, es kann mehr kommen', yes: 'Ja, sie verkauft nichts mehr' },
+    answers: {
+      no: 'Nein, es kann mehr kommen',
+      yes: 'Ja. Sie gilt als eingelesen, sobald alle ihre Plätze hier sind',
+    },
   },
   unsold: {
     ask: n => `Ohne Strichcode, Auftrag und Käufer: ${rows(n)}.`,

@@ -35,7 +35,8 @@ export const appText = {
       `The code ${code} is not known here. Scan a ticket, a receipt or a gift card from this venue, or find the order with Ctrl+K.`,
     part: 'The code is not known here, or only a part of it arrived. Scan it again.',
     several: 'Several codes arrived at once. Cover the others, and scan one.',
-    product: (code: string) => `${code} is the barcode of a product. Scan a ticket or a receipt.`,
+    product: (code: string) =>
+      `${code} looks like the barcode of a product, and is not known here. If it is a ticket, find its order with Ctrl+K.`,
     gift: (sum: string) => `This gift card has ${sum} left. To pay with it, scan it during the sale.`,
     voucher: (code: string) => `${code} is a voucher. To use it, scan it during the sale.`,
     test: 'This is the test ticket. The scanner works.',

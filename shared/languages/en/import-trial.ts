@@ -293,7 +293,7 @@ export const questions: Questions = {
   },
   final: {
     ask: () => 'Is this the agency’s final list?',
-    answers: { no: 'No, more may come', yes: 'Yes, it sells no more' },
+    answers: { no: 'No, more may come', yes: 'Yes. It counts as in once all its seats are in' },
   },
   unsold: {
     ask: n => `Without a barcode, an order or a buyer: ${rows(n)}.`,

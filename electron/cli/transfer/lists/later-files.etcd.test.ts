@@ -6,7 +6,7 @@ import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
 import { answerOf } from '../../testing'
 
 let house: Importing
-const { orderWith, scan } = ticketImportsForEachTest(answerOf, own => {
+const { orderWith, scan, agreesWithBookKeeper } = ticketImportsForEachTest(answerOf, own => {
   house = own
 })
 
@@ -101,4 +101,29 @@ it('removes a gift card that two imports have written, once both are taken back'
   for (const sum of [30, 20]) await house.imported(`${sum}.csv`, ['Gift card,Balance', `K100,${sum}`])
   for (const sum of [20, 30]) await house.takenBack(`${sum}.csv`)
   expect(await allUnder(house.foyer.keys, keyspace.gift.prefix())).toEqual([])
+})
+
+it('follows a later file that has another price type or day of sale', async () => {
+  const sold = (more: string) => [
+    'Order,Event,Row,Seat,Price,Ticket type,Order date',
+    `K1,gala,1,1,20,${more}`,
+  ]
+  await house.imported('a.csv', sold('Student,2025-12-02'))
+  for (const more of ['Adult,2025-12-02', 'Adult,2025-11-25'])
+    expect(await house.imported('b.csv', sold(more))).toMatchObject({ written: 1 })
+  expect(await orderWith('K1')).toMatchObject({
+    lines: [{ priceName: 'Adult (Sold before)' }],
+    settledAt: expect.stringMatching(/^2025-11-25/),
+  })
+  await agreesWithBookKeeper()
+})
+
+it('blocks a gift card again when the import that freed it is taken back', async () => {
+  for (const state of ['Blocked', 'Active'])
+    await house.imported(`${state}.csv`, ['Gift card,Balance,Status', `K100,20,${state}`])
+  await house.takenBack('Active.csv')
+  expect(await house.foyer.staff.codes.gift({ code: 'K100' })).toMatchObject({
+    state: 'cancelled',
+    balanceMinor: 0,
+  })
 })

@@ -45,7 +45,8 @@ export async function giftShelf({
 
   const entryOf = (held: Held<StoredGift>) => {
     const { balanceMinor, currency, until } = held.value
-    return { code: codeOf(held), balanceMinor, currency, until }
+    const isCancelled = held.value.state === 'cancelled' && balanceMinor === 0
+    return { code: codeOf(held), balanceMinor, currency, until, ...(isCancelled && { isCancelled }) }
   }
 
   /** The books learn what is owed from the audit trail, as for a card that a manager issues. */
@@ -79,9 +80,10 @@ export async function giftShelf({
       const balanceMinor = isCancelled ? 0 : said.balanceMinor
       const fields = { balanceMinor, issuedMinor: balanceMinor, until }
       const held = known.get(joined(code))
-      if (!held || isBlank(held.value, currency)) {
-        const isOver = isCancelled || isLeftOut
-        if (isOver && held) return { fate: 'void' }
+      const isOver = isCancelled || isLeftOut
+      const isUnused = !held || isBlank(held.value, currency)
+      if (held && isUnused && isOver) return { fate: 'void' }
+      if (!held || (isUnused && !isFromFiles(held.value))) {
         // A cashier must be able to tell a card that is over from one that the move has missed.
         const over = { balanceMinor: 0, issuedMinor: 0, state: 'cancelled' } as const
         const value = made<StoredGift>({ v: 1, ...fields, ...(isOver && over), currency }, { importId })

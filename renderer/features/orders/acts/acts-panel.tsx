@@ -91,7 +91,7 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
     return () => {
       // Whoever opens the order later must not read “Give back” and pay a second time.
       const last = steps.store.getState()
-      if (last.is === 'done' && last.step.orderId === orderId) steps.clear()
+      if ((last.is === 'done' || last.is === 'refused') && last.step.orderId === orderId) steps.clear()
     }
   }, [orderId])
 

@@ -1,6 +1,6 @@
 import { dueCalledOff } from '#shared/cancelling/called-off'
 import { amountOf } from '#shared/drawers/figures'
-import { isOtherWay, wasPaidElsewhere, withAgencyMinor } from '#shared/orders/elsewhere'
+import { dueWay, isOtherWay, wasPaidElsewhere, withAgencyMinor } from '#shared/orders/elsewhere'
 import { dueFromShops } from '#shared/orders/shop-money'
 import { goingBy, wayBack } from '#shared/orders/way-back'
 import { useSupervisor } from '../../../stores/approvals'
@@ -50,7 +50,10 @@ export function MoneyBackForm({
       .map(({ paymentId, method, amountMinor }) => ({ id: paymentId, method, amountMinor })),
     ...due.map(own => {
       const { refundId: id, amountMinor } = own
-      const method = way && !back.isUnchosen && goingBy(order, due, way).includes(own) ? way : own.method
+      const method =
+        way && !back.isUnchosen && goingBy(order, due, way).includes(own)
+          ? way
+          : ((back.isUnchosen ? dueWay(order, own) : own.method) ?? 'before')
       return { id, method, amountMinor: method === 'cash' ? inCash(amountMinor, currency) : amountMinor }
     }),
   ]

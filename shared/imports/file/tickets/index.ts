@@ -5,6 +5,7 @@ import { type Entry, ticketsInRow } from '../../entries'
 import { printedCodes } from '../printed-codes'
 import { type Reading, Rejection } from '../reading'
 import type { Reader, Row } from '../row'
+import { codesFor, codesIn } from './codes'
 import { addNote, finishedOrder, orderFinder } from './orders'
 import { dated, type Meant, performanceFinder, performanceSaid } from './performances'
 import { areaFor, plan } from './places'
@@ -14,19 +15,6 @@ import { paidOf, sumFinder } from './sums'
 
 type Sold = Entry<'tickets'>
 type TicketRow = Row<'tickets'>
-
-const noCode =
-  /^(0*|none|no ?barcode|(not|to be) (yet )?(printed|issued)|unprinted|pending|tb[ac]|keine?r?)$/i
-
-const codesIn = (cell: string) => cell.split(/[,;|]\s*|\n/).filter(code => !noCode.test(code))
-
-const longCode = 6
-
-/** A space may be part of a barcode, so it parts only as many long ones as there are tickets. */
-function codesFor(cell: string, tickets: number): string[] {
-  const words = noCode.test(cell) ? [] : cell.split(/[,;|\s]+/)
-  return words.length === tickets && words.every(own => own.length >= longCode) ? words : codesIn(cell)
-}
 
 const signsOfSale = [
   'order',

@@ -49,3 +49,8 @@ it('keeps a buyer’s organisation and second number in her notes, and the order
     { buyer: { name: 'Rotary' } },
   ])
 })
+
+it.each(['HB200011/HB200012/HB200013', 'HB200011-HB200013'])('gives each ticket its barcode of %s', cell => {
+  const { entries } = read(['Salt Road', 'Order,Seats,Barcode', `K1,F1-3,${cell}`])
+  expect(entries[0]?.tickets.map(own => own.code)).toEqual(['HB200011', 'HB200012', 'HB200013'])
+})

@@ -17,6 +17,7 @@ export function asEntry(
     order: {
       key: order.orderId,
       number: order.elsewhere.number,
+      at: order.at,
       paidMinor: order.depositMinor,
       ...(name && { buyer: { name } }),
     },
@@ -24,6 +25,6 @@ export function asEntry(
     state: isGone ? 'cancelled' : wasPaid ? 'paid' : 'unpaid',
     ...(!isGone && !isStillThere(first) && { isExchanged: true }),
     currency: order.currency,
-    tickets: those.map(own => ({ ...own.old, priceName: undefined })),
+    tickets: those.map(own => own.old),
   }
 }

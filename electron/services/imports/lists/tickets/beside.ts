@@ -99,6 +99,8 @@ export async function openLists({ parts: { connection }, importId }: Occasion) {
   const kind = keyspace.agencyList
   let orders: ReturnType<typeof readImported> | undefined
   const records = await readAll(connection, kind)
+  /** A list is not in while one of its guests has no place. */
+  const refusedRows = new Map<string, Set<string>>()
   return {
     records,
     nameOf: () => '',
@@ -115,12 +117,18 @@ export async function openLists({ parts: { connection }, importId }: Occasion) {
     },
     take(
       eventId: string,
-      { name: agency, isFinal }: NonNullable<Entry<'tickets'>['agency']>,
+      { name: agency, isFinal: isSaidFinal }: NonNullable<Entry<'tickets'>['agency']>,
+      { row, isRefused }: { row: string; isRefused: boolean },
     ): Taken<StoredList> {
       const key = kind.key(eventId, agency)
+      const lacking = refusedRows.get(key) ?? new Set()
+      refusedRows.set(key, lacking)
+      lacking[isRefused ? 'add' : 'delete'](row)
+      const isFinal = isSaidFinal && lacking.size === 0
       const held = records.find(own => own.key === key)
       if (held) {
-        const value = isFinal && changed(held.value, { isFinal }, importId)
+        const value =
+          (isFinal || held.value.brought?.importId === importId) && changed(held.value, { isFinal }, importId)
         return value ? { fate: 'changed', write: saved(kind, held, value) } : { fate: 'same' }
       }
       const fresh = newHeld(key, made<StoredList>({ v: 1, eventId, agency, isFinal }, { importId }))

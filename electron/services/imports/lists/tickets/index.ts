@@ -43,6 +43,7 @@ import { familyOf, type HeldOrder, type Known, nameOf, openOrders, orderWrite, r
 import { openPlaces } from './places'
 import { withPlacesAgain } from './regained'
 import { createSeating, type Verdict } from './seating'
+import { redate, soldAt } from './sold-at'
 import { zerosOf } from './zeros'
 
 type Sold = Entry<'tickets'>
@@ -113,11 +114,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       own.elsewhere.tickets.length < ticketsInOrder
     // Without a date, what the earlier system sold must count on no day that the house has sold on since.
     const undatedMs = agency ? clock.now() : Math.min(Date.parse(start), clock.now() - dayMs)
-    const saidMs = Date.parse(order.at ?? '')
-    // A day without a time stands for its noon, which may still be ahead.
-    const at = new Date(
-      saidMs < clock.now() + dayMs / 2 ? Math.min(saidMs, clock.now()) : undatedMs,
-    ).toISOString()
+    const at = soldAt(entry, clock.now()) ?? new Date(undatedMs).toISOString()
     return (
       family.find(fits) ??
       orders.list({
@@ -205,16 +202,20 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     }
 
     const isPaid = entry.state === 'paid'
-    const isOther = entry.tickets.map((ticket, n) => saysOtherwise(ticket, eventId, matches[n]))
+    const isOther = entry.tickets.map((ticket, n) =>
+      saysOtherwise({ ...ticket, priceName: ticket.priceName ?? entry.priceName }, eventId, matches[n]),
+    )
     const differs = matches.map(
       (own, n) =>
         isOther[n] ||
         (own && isImported(own.order) && (own.order.isPaid !== isPaid || repaid.has(own.order))),
     )
     const isThere = matches.every(own => own && isStillThere(own))
-    const isPassedOn = matches[0] && (await passOn(matches[0].order, entry, turn))
-    if (matches[0] && isPassedOn) drafts.add(matches[0].order)
-    if (!differs.includes(true)) return { fate: isPassedOn ? 'changed' : isThere ? 'same' : 'kept' }
+    const { order: first } = matches[0] ?? {}
+    const isAmended =
+      first && [await passOn(first, entry, turn), redate(first, entry, clock.now())].includes(true)
+    if (first && isAmended) drafts.add(first)
+    if (!differs.includes(true)) return { fate: isAmended ? 'changed' : isThere ? 'same' : 'kept' }
     if (isThere && !isOther.includes(true) && matches.some(own => !own?.order.isOpen))
       // The house's own export has the number that the order has here, and what was paid here.
       return {
@@ -356,7 +357,10 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       if (isWhole && (await cancelRest(entry, turn))) fate = 'replaces'
       if (!turn.goesOn) listed = lacking = undefined
       if (entry.agency && typeof entry.performance === 'string') {
-        const list = (await lists()).take(entry.performance, entry.agency)
+        const list = (await lists()).take(entry.performance, entry.agency, {
+          row: JSON.stringify(entry),
+          isRefused: fate === 'refused',
+        })
         await turn.writeFirst(list)
         // A final list is news, even if its tickets are not.
         if (fate === 'same' || fate === 'void') fate = list.fate === 'changed' ? 'final' : fate

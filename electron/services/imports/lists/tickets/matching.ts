@@ -111,9 +111,13 @@ export function codesAfter(
   return { code, formerCodes: former.length > 0 ? former.slice(-formerCodesAtMost) : undefined }
 }
 
+/** The house's own export may have the seller behind the name of a price. */
+const isOtherName = (said: string | undefined, had: string | undefined) =>
+  said !== undefined && had !== undefined && said !== had && !said.startsWith(`${had} (`)
+
 /** Whether a file's ticket is not what the house has: it is new, valid again, elsewhere, or has another price or barcode. */
 export function saysOtherwise(
-  { areaId, slot, code, priceMinor }: Ticket,
+  { areaId, slot, code, priceMinor, priceName }: Ticket,
   eventId: string,
   match: Match | undefined,
 ): boolean {
@@ -121,7 +125,8 @@ export function saysOtherwise(
   const { order, old } = match
   const hasMoved =
     old.eventId !== eventId || (slot !== undefined && (slot !== old.slot || areaId !== old.areaId))
-  const hasOtherPrice = isImported(order) && priceMinor !== old.priceMinor
+  const hasOtherPrice =
+    isImported(order) && (priceMinor !== old.priceMinor || isOtherName(priceName, old.priceName))
   const hasOtherCode = code && code !== old.code && !old.isSplitOff
   return Boolean(old.isCancelled || hasMoved || hasOtherPrice || hasOtherCode)
 }

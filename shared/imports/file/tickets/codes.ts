@@ -1,0 +1,34 @@
+import { ticketsInRow } from '../../entries'
+
+const noCode =
+  /^(0*|none|no ?barcode|(not|to be) (yet )?(printed|issued)|unprinted|pending|tb[ac]|keine?r?)$/i
+
+export const codesIn = (cell: string): string[] =>
+  cell.split(/[,;|]\s*|\n/).filter(code => !noCode.test(code))
+
+const longCode = 6
+
+/** `HB0011-HB0013` as its three codes. */
+function rangeIn(cell: string, tickets: number): string[] {
+  const [, start = '', from = '', to = ''] = /^(\D*)(\d+) ?(?:[-–]|to) ?\1(\d+)$/.exec(cell) ?? []
+  if (!from || from.length !== to.length || BigInt(to) - BigInt(from) + 1n !== BigInt(tickets)) return []
+  return Array.from(
+    { length: tickets },
+    (_, n) => start + String(BigInt(from) + BigInt(n)).padStart(from.length, '0'),
+  )
+}
+
+/** A space, a slash or a hyphen may be part of a barcode, so it parts only as many long ones as there are tickets. */
+export function codesFor(cell: string, tickets: number): string[] {
+  if (noCode.test(cell) || tickets < 2) return codesIn(cell)
+  const areAlike = (parts: string[]) => parts.every(own => own.length === parts[0]?.length)
+  const ways = [
+    cell.split(/[,;|\s]+/),
+    ...[cell.split(/ ?[/&+] ?| and /), cell.split(/ ?[-–] ?/)].filter(areAlike),
+    tickets <= ticketsInRow ? rangeIn(cell, tickets) : [],
+  ]
+  return (
+    ways.find(parts => parts.length === tickets && parts.every(own => own.length >= longCode)) ??
+    codesIn(cell)
+  )
+}

@@ -18,7 +18,7 @@ export {
 export { areAlike, phoneEnd, wordsOf } from './likeness'
 export { outweighs } from './merged-details'
 export { erasedMark } from './nameless'
-export { personalKinds, removal } from './personal-keys'
+export { personalKeys, personalKinds, removal } from './personal-keys'
 export { buyerNamed, livingPerson, reachable } from './records'
 export type { Customers } from './service'
 

@@ -40,6 +40,7 @@ const isPressing = ({ id }: Question) =>
     'no-limit',
     'no-way',
     'code-notes',
+    'scanned',
     'sum-of',
     'fee-in-sum',
     'unsold',

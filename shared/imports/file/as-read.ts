@@ -68,6 +68,7 @@ export function linesOf(found: Entries, house: HouseTerms, words: Words, money: 
           money(own.tickets[0]?.priceMinor ?? 0, own.currency),
           own.tickets[0]?.code && shortened(own.tickets[0].code),
           own.order.at && `${words.fields.soldAt} ${at(own.order.at).slice(0, 10)}`,
+          own.order.notes && shortened(own.order.notes),
           own.isExchanged && words.exchanged,
           own.state !== 'paid' && words.questions.status.answers[own.state],
           own.state !== 'paid' && own.order.paidMinor

@@ -119,6 +119,7 @@ export const headingsOf = {
     refunded: /^(refunded|refund(ed)?(amount|value)|amountrefunded|erstattet)$/,
     currency: /^(currency|wahrung)$/,
     status: /^((order|ticket|attendee|payment|zahlungs?)?status|state)$/,
+    isScanned: /^(scanned|checkedin|admitted|attended|eingelassen)(on|at)?$/,
     isPaid: /^(paid(on|date)?|datepaid|bezahlt(am)?)$/,
     paidBy: /^(payment(method|type)?|(paid|pay)(by|with|method)|methodofpayment|zahl(ungs)?(art|weise))$/,
     isCancelled:

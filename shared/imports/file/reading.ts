@@ -23,6 +23,8 @@ export const answersTo = {
   'no-year': ['next'],
   'past-weekday': ['next', 'past'],
   'code-notes': ['ignore'],
+  'order-notes': ['kept'],
+  scanned: ['valid'],
   struck: ['cancelled', 'valid'],
   'no-limit': ['any', 'once'],
   'no-balance': ['none', 'full', 'empty'],
@@ -168,8 +170,7 @@ export class Rejection {
   ) {}
 }
 
-const examplesAtMost = (id: QuestionId) =>
-  /-columns$|^code-notes$|^refunded-sum$|^noted-no$/.test(id) ? 40 : 3
+const examplesAtMost = (id: QuestionId) => (/-(columns|notes)$|^refunded-sum$|^noted-no$/.test(id) ? 40 : 3)
 
 export const shortened = (text: string) =>
   (text.length > 60 ? `${text.slice(0, 59)}…` : text).replaceAll('\n', ' ')

@@ -10,7 +10,7 @@ import {
   samplesOf,
 } from './column-looks'
 import { hasTime, isDate, timeIn } from './dates'
-import { type Field, orderSumHeadings, sumHeadings, ticketNumberHeadings } from './fields'
+import { type Field, headingsOf, orderSumHeadings, sumHeadings, ticketNumberHeadings } from './fields'
 import { flagIn, minorIn } from './row'
 import { stateIn } from './tickets/state'
 
@@ -129,9 +129,27 @@ export function refineTickets(table: Columns, match: Match): void {
     if (at >= 0 && !match.some(own => own === 'price' || own === 'total' || own === 'paidSum'))
       match[at] = 'total'
   }
+  if (!match.includes('price')) refineDiscounted(table, match)
   const isTicketNumber = (heading: string, n: number) =>
     ticketNumberHeadings.test(heading) &&
     (heading !== 'id' || samplesOf(table, n).every(cell => cell.length >= 8))
   const number = headings.findIndex(isTicketNumber)
   if (number >= 0 && !match.includes('barcode')) match[number] = 'barcode'
+}
+
+/** Beside a gross sum and a discount, the net sum is what the guest has paid, unless it is net of tax or a commission. */
+function refineDiscounted(table: Columns, match: Match): void {
+  const headings = table.headings.map(plain)
+  const sumAt = match.indexOf('total')
+  const discountAt = headings.findIndex(heading => headingsOf.tickets.discount.test(heading))
+  if (
+    discountAt < 0 ||
+    !sumHeadings.test(headings[sumAt] ?? '') ||
+    !samplesOf(table, discountAt).every(isSum)
+  )
+    return
+  const netAt = headings.findIndex(heading => /^net(to|amount|total|value|sales)?$/.test(heading))
+  if (netAt < 0 || headings.some(heading => /^(vat|tax|commission|mwst)/.test(heading)))
+    match[discountAt] = 'discount'
+  else [match[sumAt], match[netAt]] = ['', 'total']
 }

@@ -95,6 +95,14 @@ export const questions: Words['questions'] = {
     ask: n => `Codes mit einer Notiz: ${count(n)}. Gelten sie noch?`,
     answers: { ignore: 'Die Notizen werden nicht übernommen. Entfernen Sie erledigte Codes aus der Datei' },
   },
+  'order-notes': {
+    ask: n => `Mit einer Notiz: ${rows(n)}. Gelten ihre Tickets noch?`,
+    answers: { kept: 'Sie kommen so herein, und der Auftrag behält die Notiz' },
+  },
+  scanned: {
+    ask: n => `Schon gescannt, für eine kommende Vorstellung: ${rows(n)}.`,
+    answers: { valid: 'Der Einlass hier weiß das nicht, und lässt sie noch einmal ein' },
+  },
   struck: {
     ask: n => `Ganz oder teilweise durchgestrichen: ${rows(n)}.`,
     answers: { cancelled: 'Sie gelten nicht mehr', valid: 'Sie gelten' },

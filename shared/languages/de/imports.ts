@@ -153,6 +153,7 @@ export const importsText: Catalogue['importsText'] = {
     noPost: 'Keine Post',
     noCalls: 'Keine Anrufe',
     isSingleUse: 'Nur einmal: ja oder nein',
+    isScanned: 'Eingelassen: ja oder nein',
     isPaid: 'Bezahlt: ja oder nein',
     paidBy: 'Zahlungsart',
     isCancelled: 'Storniert: ja oder nein',

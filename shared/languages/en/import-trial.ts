@@ -88,6 +88,14 @@ export const questions: Questions = {
     ask: n => `With a note: ${counted(n, 'code')}. Do they still hold?`,
     answers: { ignore: 'Their notes do not come in. Take a code that is over out of the file' },
   },
+  'order-notes': {
+    ask: n => `With a note: ${rows(n)}. Do their tickets still hold?`,
+    answers: { kept: 'They come in as they stand, and the order keeps the note' },
+  },
+  scanned: {
+    ask: n => `Scanned already, for a performance that is still to come: ${rows(n)}.`,
+    answers: { valid: 'The doors here do not know that, and let them in once more' },
+  },
   struck: {
     ask: n => `Struck through, wholly or in part: ${rows(n)}.`,
     answers: { cancelled: 'They no longer hold', valid: 'They hold' },

@@ -160,6 +160,7 @@ export const importsText = {
     noPost: 'Do not send post',
     noCalls: 'Do not call',
     isSingleUse: 'Single use: yes or no',
+    isScanned: 'Has come in: yes or no',
     isPaid: 'Paid: yes or no',
     paidBy: 'Payment method',
     isCancelled: 'Cancelled: yes or no',
@@ -213,7 +214,7 @@ export const importsText = {
   here: (line: string) => `    Here now: ${line}`,
   unlisted: (n: number) => `Brought by an earlier file, but not in this one: ${counted(n, 'ticket')}`,
   unlistedNext:
-    'They stay sold, and an agency owes its own. If they were cancelled or moved to another day, add them to the file with the state “cancelled”.',
+    'They stay sold. If they were cancelled or moved to another day, add them to the file with the state “cancelled”.',
   deposit: (sum: string) => `deposit of the order ${sum}`,
   exchanged: 'exchanged for other places',
   draft: 'draft',

@@ -80,7 +80,10 @@ it('hands an agency its quota, reads its lists, shows what it owes, and warns un
   )
   const last = await house.imported('n.csv', final, '--agency', agency, '--final', '--allow-rejected')
   expect(last.rejections).toMatchObject([{ line: 3, reason: 'seat-taken' }])
-  expect(await awaited(), 'one of its guests has no seat').toEqual([agency])
+  expect([(await quota())?.isFinal, await awaited()], 'one of its guests has no seat').toEqual([
+    false,
+    [agency],
+  ])
   await house.imported('n.csv', final.slice(0, 2), '--agency', agency, '--final')
   expect([await quota(), await awaited()]).toMatchObject([
     { sold: 2, owesMinor: 60_00, isFinal: true },

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { allUnder } from '../../../cluster/all-under'
+import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import type { Importing } from '../../../testing/importing'
 import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
@@ -126,4 +127,25 @@ it('blocks a gift card again when the import that freed it is taken back', async
     state: 'cancelled',
     balanceMinor: 0,
   })
+})
+
+it('adds a later file’s note to the order, and its address to the buyer', async () => {
+  const sold = (more: string) => ['Order,Event,Row,Seat,Name,Email,Notes', `K1,gala,1,1,Flo Ulm,${more}`]
+  await house.imported('a.csv', sold(',By the aisle'))
+  for (const more of [',Guide dog', 'flo@example.org,Guide dog'])
+    expect(await house.imported('b.csv', sold(more))).toMatchObject({ written: 1 })
+  expect(await house.imported('b.csv', sold('flo@example.org,Guide dog'))).toMatchObject({ written: 0 })
+  expect((await orderWith('flo@example.org')).note).toBe('Old order K1 · By the aisle · Guide dog')
+})
+
+it('takes a customer back whom the till has only sent a notification', async () => {
+  const { keys } = house.foyer
+  await house.imported('a.csv', ['Name,Email', 'Ena Dale,ena@example.org'])
+  const [{ username } = { username: '' }] = (await allUnder(keys, keyspace.email.key('ena@example.org'))).map(
+    kv => keyspace.email.read(kv),
+  )
+  const told = keyspace.inbox.encode({ eventId: 'play', at: new Date().toISOString(), text: 'It runs out.' })
+  await keys.txn({ compare: [], success: [put(keyspace.inbox.key(username, 'reminder'), told)] })
+  expect(await house.takenBack('a.csv')).toMatchObject({ undone: 1, stay: [] })
+  expect(await allUnder(keys, keyspace.inbox.prefix())).toEqual([])
 })

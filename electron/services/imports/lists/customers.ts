@@ -4,10 +4,11 @@ import { purposes } from '#shared/customers/profile'
 import { personKey } from '#shared/customers/surname'
 import type { Entry } from '#shared/imports/entries'
 import { absent, put, remove } from '../../../cluster/txn'
-import { keyspace, type User } from '../../../keyspace'
+import { type Aggregate, keyspace, type User } from '../../../keyspace'
 import { instantOf } from '../../../terminal/clock'
-import { areAlike, outweighs, personalKinds, phoneEnd, wordsOf } from '../../customers'
+import { areAlike, outweighs, personalKeys, personalKinds, phoneEnd, removal, wordsOf } from '../../customers'
 import { noneUnder } from '../house/batches'
+import { once } from './once'
 import {
   changed,
   type Held,
@@ -17,6 +18,7 @@ import {
   type Occasion,
   readAll,
   type Shelf,
+  type Taken,
   type Write,
 } from './shelf'
 
@@ -24,6 +26,8 @@ type Customer = Entry<'customers'>
 type Person = Held<User>
 
 const { user, email: owner, purchase } = keyspace
+/** A reminder that a till has sent by itself is no use of a customer. */
+const messages: readonly Aggregate[] = [keyspace.inbox, keyspace.mail]
 const details = ['phone', 'language', 'address', 'accessNeeds', 'notes'] as const
 const addressKey = (email: string | undefined) => email && owner.key(email.toLowerCase())
 
@@ -53,7 +57,7 @@ const answerOf = ({ isGiven, at, source, isUndated }: NonNullable<User['consents
 export async function customerShelf(
   { parts: { connection, clock }, importId }: Occasion,
   { fillsOnly = false } = {},
-): Promise<Shelf<Customer, User>> {
+): Promise<Shelf<Customer, User> & { takeAs(username: string, entry: Customer): Taken<User> }> {
   const began = instantOf(clock)
   const all = await readAll(connection, user)
   const records = all.filter(({ value }) => value.role === 'customer' && !value.erasedAt)
@@ -169,92 +173,98 @@ export async function customerShelf(
     ),
   })
 
-  let used: Promise<Set<string>> | undefined
-  async function usersWithKeys() {
+  async function usersWith(kinds: readonly Aggregate[]) {
     const names = new Set<string>()
-    for (const kind of [purchase, ...personalKinds])
+    for (const kind of kinds)
       for await (const { kvs } of connection.pages(kind.prefix(), { keysOnly: true }))
         for (const { key } of kvs) names.add(kind.parts(key)?.[0] ?? '')
     return names
+  }
+  const used = once(() => usersWith([purchase, ...personalKinds.filter(kind => !messages.includes(kind))]))
+  const told = once(() => usersWith(messages))
+
+  function take(entry: Customer, found: Person | undefined): Taken<User> {
+    const { oldId, isAddressPart, namesakes: _, consents: __, ...said } = entry
+    const isFree = ownerOf(said.email) === undefined
+    if (!found) {
+      const person = personKey(said.name)
+      const isNamesake = under(' ', person).length > 0
+      const [numbered] = customers(under('#', oldId))
+      const reach = isFree
+        ? {}
+        : { email: undefined, notes: [said.email, said.notes].filter(Boolean).join('\n').slice(0, 2_000) }
+      const fresh = {
+        ...said,
+        ...reach,
+        username: newId(),
+        consents: consentsOf(entry, undefined),
+        createdAt: began,
+      }
+      const value = made<User>({ ...fresh, v: 1, role: 'customer', state: 'active' }, { importId, oldId })
+      const held = newHeld(user.key(value.username), value)
+      const write = saved(held, value, undefined, person)
+      const fate = numbered ? 'same-number' : isNamesake ? 'namesake' : 'new'
+      return {
+        fate,
+        held,
+        here: numbered && entryOf(numbered.value),
+        write: () => ({ ...write(), isFresh: true }),
+      }
+    }
+    const held = keptOf(found)
+    const had = held.value
+    // What the house has typed stays, and only its gaps are filled.
+    const replaces =
+      !fillsOnly &&
+      isFromFiles(had) &&
+      held === found &&
+      (oldId === undefined || oldId === had.brought?.oldId)
+    const hasMore = isAddressPart || joined(had.address ?? '').includes(joined(said.address ?? ''))
+    if (had.address && hasMore && said.address !== had.address) said.address = undefined
+    const given = details.filter(field => said[field] && (replaces || !had[field]))
+    const takesName = !isNameless(said) && (isNameless(had) || (replaces && oldId !== undefined))
+    const fields: Partial<User> = {
+      ...Object.fromEntries(given.map(field => [field, said[field]])),
+      ...(takesName && { name: said.name }),
+      ...(said.email && isFree && !had.unconfirmed && (replaces || !had.email) && { email: said.email }),
+      consents: consentsOf(entry, had),
+    }
+    // Several columns share the notes, so a line that a file lacks may be an empty cell.
+    if (fields.notes) fields.notes = withLines(had.notes, fields.notes)
+    const value = changed(had, fields, importId)
+    if (value) {
+      const [here, write] = [entryOf(had), saved(held, value, had.email)]
+      return { fate: 'changed', held, here, after: entryOf(value), write }
+    }
+    const differs =
+      details.some(field => field !== 'notes' && said[field] && said[field] !== had[field]) ||
+      Boolean(said.email && isFree)
+    const isOutweighed = purposes.some(
+      own => entry.consents?.[own] && entry.consents[own].isGiven !== had.consents?.[own]?.isGiven,
+    )
+    return differs || isOutweighed ? { fate: 'kept', held, here: entryOf(had) } : { fate: 'same', held }
   }
 
   return {
     records,
     nameOf: ({ value }) => value.name,
 
-    take(entry) {
-      const { oldId, isAddressPart, namesakes: _, consents: __, ...said } = entry
-      const found = find(entry)
-      const isFree = ownerOf(said.email) === undefined
-      if (!found) {
-        const person = personKey(said.name)
-        const isNamesake = under(' ', person).length > 0
-        const [numbered] = customers(under('#', oldId))
-        const reach = isFree
-          ? {}
-          : { email: undefined, notes: [said.email, said.notes].filter(Boolean).join('\n').slice(0, 2_000) }
-        const fresh = {
-          ...said,
-          ...reach,
-          username: newId(),
-          consents: consentsOf(entry, undefined),
-          createdAt: began,
-        }
-        const value = made<User>({ ...fresh, v: 1, role: 'customer', state: 'active' }, { importId, oldId })
-        const held = newHeld(user.key(value.username), value)
-        const write = saved(held, value, undefined, person)
-        const fate = numbered ? 'same-number' : isNamesake ? 'namesake' : 'new'
-        return {
-          fate,
-          held,
-          here: numbered && entryOf(numbered.value),
-          write: () => ({ ...write(), isFresh: true }),
-        }
-      }
-      const held = keptOf(found)
-      const had = held.value
-      // What the house has typed stays, and only its gaps are filled.
-      const replaces =
-        !fillsOnly &&
-        isFromFiles(had) &&
-        held === found &&
-        (oldId === undefined || oldId === had.brought?.oldId)
-      const hasMore = isAddressPart || joined(had.address ?? '').includes(joined(said.address ?? ''))
-      if (had.address && hasMore && said.address !== had.address) said.address = undefined
-      const given = details.filter(field => said[field] && (replaces || !had[field]))
-      const takesName = !isNameless(said) && (isNameless(had) || (replaces && oldId !== undefined))
-      const fields: Partial<User> = {
-        ...Object.fromEntries(given.map(field => [field, said[field]])),
-        ...(takesName && { name: said.name }),
-        ...(said.email && isFree && !had.unconfirmed && (replaces || !had.email) && { email: said.email }),
-        consents: consentsOf(entry, had),
-      }
-      // Several columns share the notes, so a line that a file lacks may be an empty cell.
-      if (fields.notes) fields.notes = withLines(had.notes, fields.notes)
-      const value = changed(had, fields, importId)
-      if (value) {
-        const [here, write] = [entryOf(had), saved(held, value, had.email)]
-        return { fate: 'changed', held, here, after: entryOf(value), write }
-      }
-      const differs =
-        details.some(field => field !== 'notes' && said[field] && said[field] !== had[field]) ||
-        Boolean(said.email && isFree)
-      const isOutweighed = purposes.some(
-        own => entry.consents?.[own] && entry.consents[own].isGiven !== had.consents?.[own]?.isGiven,
-      )
-      return differs || isOutweighed ? { fate: 'kept', held, here: entryOf(had) } : { fate: 'same', held }
-    },
+    take: entry => take(entry, find(entry)),
+    takeAs: (username, entry) => take(entry, byName.get(username)),
 
     async restore(held, value) {
       const { username, email } = held.value
       if (value)
         return value.email !== email && ownerOf(value.email) ? undefined : saved(held, value, email)()
-      used ??= usersWithKeys()
-      if ((await used).has(username)) return undefined
+      if ((await used()).has(username)) return undefined
+      const sent = (await told()).has(username) ? await personalKeys(connection, [username]) : []
       return {
         held,
         guards: [noneUnder(purchase.prefix(username))],
-        ops: [held.key, addressKey(email)].flatMap(key => (key ? remove(key) : [])),
+        ops: [
+          ...[held.key, addressKey(email)].flatMap(key => (key ? remove(key) : [])),
+          ...sent.flatMap(removal),
+        ],
       }
     },
 

@@ -2,6 +2,7 @@ import { amountText } from '../../../base/money'
 import { shortestScan } from '../../../codes/shortest-scan'
 import { sharesOf } from '../../../seasons/shares'
 import { type Entry, ticketsInRow } from '../../entries'
+import { ownSystem } from '../fields'
 import { printedCodes } from '../printed-codes'
 import { type Reading, Rejection } from '../reading'
 import type { Reader, Row } from '../row'
@@ -10,7 +11,7 @@ import { addNote, finishedOrder, orderFinder } from './orders'
 import { dated, type Meant, performanceFinder, performanceSaid } from './performances'
 import { areaFor, plan } from './places'
 import { seatsOnPlan, seatsSaid, seatText } from './seats'
-import { isComp, isPartRefunded, isReturn, stateOf } from './state'
+import { isComp, isPartRefunded, isReturn, stateOf, wasScanned } from './state'
 import { paidOf, sumFinder } from './sums'
 
 type Sold = Entry<'tickets'>
@@ -145,6 +146,9 @@ export const ticketReader: Reader<'tickets', Sold> = {
         if (isPartRefunded(row) && !row.text('refunded')) reading.ask('part-refunded', nameIn(row))
         if (row.minor('refunded', sale.currency))
           reading.ask('refunded-sum', `${nameIn(row)}: ${row.text('refunded')}`)
+        if (!isOver && wasScanned(row)) reading.ask('scanned', nameIn(row))
+        if (!isOver && row.text('notes') && reading.origin !== ownSystem)
+          reading.ask('order-notes', `${nameIn(row)}: ${row.text('notes')}`)
         if (state === 'unpaid' && !isOver) reading.ask('unpaid', shown)
         if (codes.some(code => code.length < shortestScan)) reading.ask('short-codes', codes.join(', '))
         if (!row.text('price') && !row.text('total') && !row.text('paidSum')) reading.ask('no-price', shown)

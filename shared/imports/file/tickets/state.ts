@@ -31,6 +31,10 @@ export const isComp = (row: Row<'tickets'>): boolean =>
     /^(comp(limentary)?|free|foc|freikarte)$/.test(joined(cell)),
   )
 
+export const wasScanned = (row: Row<'tickets'>): boolean =>
+  row.isMarked('isScanned') ||
+  row.all('status').some(cell => /^(check(ed)?in|used|scanned)$/.test(joined(cell)))
+
 export const isPartRefunded = (row: Row<'tickets'>): boolean =>
   row.all('status').some(cell => partRefunded.test(joined(cell)))
 
@@ -62,7 +66,8 @@ const plainWay =
   /^(cash|(credit|debit|gift|bank)?(card|voucher)|visa(debit)?|mastercard|maestro|amex|che(ck|que)|chq|bacs|(bank)?transfer|paypal|stripe|sumup|online|web|comp(limentary)?|free|bar|ec(karte)?|karte|uberweisung|uberwiesen)\d*$/
 const wayInDoubt =
   /\?|invoice|rechnung|account|door|abendkasse|follow|night|collect|cobo|later|debt|await|promis|outstand|arriv|offen|\b(due|owe[sd]|owing|iou|none|nil|not?|hold|tb[ac])\b/i
-const notedEnd = /\b(cancel+(ed|ation)?|refunded|void|money (returned|back)|storniert)\b/i
+const notedEnd =
+  /\b(cancel+(ed|ation)?|refunded|void|returned|money back|transferred|rebooked|moved to|bounced|storniert)\b/i
 const notedDebt =
   /\b(unpaid|not (yet )?paid|to pay|will pay|pay(s|ing)? (on|at|later)|owe[sd]|owing|due(?! to)|outstanding|deposit|balance|part[ -]paid|awaiting|invoiced?|to follow|bounced|provisional|reserved(?! seat)|on hold|wait(ing )?list|unbezahlt|nicht bezahlt|anzahlung|offen|rechnung)\b/i
 
@@ -78,8 +83,8 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
   const isOpen = !paid && !states.some(cell => stateIn(cell) !== 'paid' || saysPaid.test(joined(cell)))
   const flag = flagIn(paid) ?? (isDate(paid) || plainWay.test(joined(paid)) ? 'yes' : undefined)
   const names = [...row.all('name'), ...row.all('lastName')]
-  // Beside a state, a note speaks against it only with its first word.
-  const remarks = hasState ? note.split(' ', 1) : [note, ...names]
+  // Beside a state, a note speaks against it only with its first words.
+  const remarks = hasState ? note.split(' ', 2) : [note, ...names]
   const [noted] =
     notedEnd.exec(reading.origin === ownSystem ? '' : remarks.join(' ')) ??
     notedDebt.exec(

@@ -94,3 +94,10 @@ it.each([
   const { asked } = read([`Order,Event,Seat,${heading},Total`, `K1,Salt Road,F1,${cell},40`])
   expect(Object.values(asked)).toContain('open')
 })
+
+it('takes a discount off a gross sum', () => {
+  expect(pricesIn(['Order,Event,Seat,Gross,Discount,Net', 'K1,Gala,F1,8,2,6'])).toEqual([6_00])
+  expect(pricesIn(['Order,Event,Seats,Gross,Discount', 'K1,Gala,F1-2,16,4'], { discounted: 'less' })).toEqual(
+    [6_00, 6_00],
+  )
+})

@@ -14,7 +14,7 @@ const discounts = new WeakMap<TicketRow, number>()
 export function discountOf(row: TicketRow, currency: string, reading: Reading): number {
   const minor = (row.reversed(['discount']) ?? row).minor('discount', currency)
   if (!minor) return 0
-  const example = `${row.text('price')} − ${row.text('discount')}`
+  const example = `${row.text('price') ?? row.text('total')} − ${row.text('discount')}`
   if (!discounts.has(row)) discounts.set(row, reading.ask('discounted', example) === 'less' ? minor : 0)
   return discounts.get(row) ?? 0
 }
@@ -76,7 +76,8 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
       price === undefined || goesBySum
         ? (total ?? 0) - extraMinor
         : price * (tickets > 1 && price > 0 && !isForEach(row, tickets) ? 1 : tickets)
-    const offMinor = paid === total && goesBySum ? 0 : discountOf(row, currency, reading)
+    const offMinor =
+      paid === total && goesBySum && price !== undefined ? 0 : discountOf(row, currency, reading)
     const atMost = isPaid && reading.isAnsweredWith('part-paid', 'reduced') ? paidSoFar : undefined
     return { minor: Math.max(0, Math.min(paid - offMinor, atMost ?? Infinity) - refunded), currency }
   }

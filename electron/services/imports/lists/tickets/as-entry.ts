@@ -18,6 +18,7 @@ export function asEntry(
       key: order.orderId,
       number: order.elsewhere.number,
       at: order.at,
+      notes: order.note,
       paidMinor: order.depositMinor,
       ...(name && { buyer: { name } }),
     },

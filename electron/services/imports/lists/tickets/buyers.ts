@@ -33,14 +33,22 @@ export function openBuyers(occasion: Occasion) {
     hasOthersNumber: ({ order }: Sold) => last?.key === order.key && last.fate === 'same-number',
     buyerNameOf: async (order: Known) =>
       order.buyerName ?? (order.buyer && (await people()).get(order.buyer)?.name),
-    /** Gives an order that only files have made to the buyer whom this row names. @returns whether that is somebody else */
+    /**
+     * Gives an order that only files have made to the buyer whom this row names, or gives its buyer what was empty.
+     * @returns whether either has changed
+     */
     async passOn(order: Known, entry: Sold, turn: Turn): Promise<boolean> {
-      const { name, oldId } = entry.order.buyer ?? {}
-      if (!name || !order.isOpen) return false
+      const { buyer } = entry.order
+      if (!buyer || !order.isOpen) return false
+      const { name, oldId } = buyer
       const had = order.buyer ? (await people()).get(order.buyer) : undefined
-      if (order.buyer && (!had || !isFromFiles(had) || personKey(had.name) === personKey(name))) return false
       // An order may still have the name that its buyer had then.
-      if (oldId && oldId === had?.brought?.oldId) return false
+      if (had && (personKey(had.name) === personKey(name) || (oldId && oldId === had.brought?.oldId))) {
+        const taken = (await customers()).takeAs(had.username, buyer)
+        await turn.writeFirst(taken)
+        return taken.fate === 'changed'
+      }
+      if (order.buyer && (!had || !isFromFiles(had))) return false
       const username = await buyerOf(entry, turn)
       if (username === order.buyer) return false
       Object.assign(order, { buyer: username, buyerName: name })

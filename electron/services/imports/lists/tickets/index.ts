@@ -20,6 +20,7 @@ import {
   type Stored,
   type Turn,
 } from '../shelf'
+import { amend, soldAt } from './amending'
 import { asEntry } from './as-entry'
 import { openLists, openPackages } from './beside'
 import { openBuyers } from './buyers'
@@ -43,7 +44,6 @@ import { familyOf, type HeldOrder, type Known, nameOf, openOrders, orderWrite, r
 import { openPlaces } from './places'
 import { withPlacesAgain } from './regained'
 import { createSeating, type Verdict } from './seating'
-import { redate, soldAt } from './sold-at'
 import { zerosOf } from './zeros'
 
 type Sold = Entry<'tickets'>
@@ -82,7 +82,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   /** What the house had of the last row. */
   let here: Sold | undefined
   /** The seller of whom this file should have all tickets: it is an agency's final list, or a later file of the earlier system. */
-  let whole: { agency: string | undefined } | undefined
+  let whole: { agency: string | undefined; hasAllDates: boolean | undefined } | undefined
 
   async function performanceOf({ performance }: Sold, turn: Turn) {
     if (typeof performance === 'string') return replica.state.houses.get(performance)?.event?.value
@@ -213,7 +213,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     const isThere = matches.every(own => own && isStillThere(own))
     const { order: first } = matches[0] ?? {}
     const isAmended =
-      first && [await passOn(first, entry, turn), redate(first, entry, clock.now())].includes(true)
+      first && [await passOn(first, entry, turn), amend(first, entry, clock.now())].includes(true)
     if (first && isAmended) drafts.add(first)
     if (!differs.includes(true)) return { fate: isAmended ? 'changed' : isThere ? 'same' : 'kept' }
     if (isThere && !isOther.includes(true) && matches.some(own => !own?.order.isOpen))
@@ -286,12 +286,13 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     return family.filter(({ buyer }) => meant.some(own => own.buyer === buyer))
   }
 
+  const isAhead = (eventId: string) =>
+    Date.parse(replica.state.houses.get(eventId)?.event?.value.start ?? '') > clock.now()
+
   /** Those for coming performances that the file has no row for. */
   const onOtherDates = (those: readonly Known[], { eventIds }: Turn) =>
     unmatched(those.filter(own => own.isOpen)).filter(
-      ({ old: { eventId } }) =>
-        !eventIds.includes(eventId) &&
-        Date.parse(replica.state.houses.get(eventId)?.event?.value.start ?? '') > clock.now(),
+      ({ old: { eventId } }) => !eventIds.includes(eventId) && isAhead(eventId),
     )
 
   /** Cancels what an earlier file had of an order, and this one lacks. @returns whether there was any */
@@ -348,7 +349,8 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     async take(said, turn) {
       const entry = withZeros(said)
       here = undefined
-      if (entry.agency ? entry.agency.isFinal : entry.order.isWhole) whole = { agency: entry.agency?.name }
+      if (entry.agency ? entry.agency.isFinal : entry.order.isWhole)
+        whole = { agency: entry.agency?.name, hasAllDates: entry.order.hasAllDates }
       let { fate, refused } = await decide(entry, turn)
       if (fate === 'refused' || fate === 'kept' || fate === 'unpaid-here') lacking = entry.order.key
       else if (entry.state !== 'cancelled') listed = entry.order.key
@@ -382,7 +384,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
               whole &&
               isImported(order) &&
               order.elsewhere.agency === whole.agency &&
-              eventIds.includes(old.eventId) &&
+              (eventIds.includes(old.eventId) || (whole.hasAllDates && isAhead(old.eventId))) &&
               isStillCounted({ order, old }),
           )
           .map(own => entryOf(own)),

@@ -57,6 +57,8 @@ export function saidOf({
 const wordsOf = (state: ReplicaState) =>
   catalogues[languageFor('books', settingOf(state, 'venue')?.languages)].importsText
 
+export const noteAtMost = 500
+
 /** The counter finds an order by its note, so that has the old number. */
 export function noteOf(
   state: ReplicaState,
@@ -68,7 +70,7 @@ export function noteOf(
     [agency && paidMinor && words.paidAtAgency(paidMinor, currency), origin, notes]
       .filter(Boolean)
       .join(' · ')
-      .slice(0, 500) || undefined
+      .slice(0, noteAtMost) || undefined
   )
 }
 

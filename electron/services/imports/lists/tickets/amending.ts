@@ -1,0 +1,35 @@
+import type { Entry } from '#shared/imports/entries'
+import { noteAtMost } from './order'
+import type { Known } from './orders'
+
+/* What a later file may say of an order, beside its tickets and its buyer. */
+
+/** A day without a time stands for its noon, so a time is only certain to within this. */
+const halfDayMs = 43_200_000
+
+/** When a file says that an order was sold. Undefined if it does not, or names a day to come. */
+export function soldAt({ order }: Entry<'tickets'>, nowMs: number): string | undefined {
+  const saidMs = Date.parse(order.at ?? '')
+  return saidMs < nowMs + halfDayMs ? new Date(Math.min(saidMs, nowMs)).toISOString() : undefined
+}
+
+/** Gives an order that only files have made the day of sale that this one says. @returns whether it had another */
+function redate(order: Known, entry: Entry<'tickets'>, nowMs: number): boolean {
+  const at = soldAt(entry, nowMs)
+  if (!at || !order.isOpen || Math.abs(Date.parse(at) - Date.parse(order.at)) <= halfDayMs) return false
+  order.at = at
+  return true
+}
+
+/** No file deletes from a note, because the house may have written it. @returns whether the note has got more */
+function addToNote(order: Known, { order: { notes = '' } }: Entry<'tickets'>): boolean {
+  const had = order.note ?? ''
+  const note = [had, ...notes.split(' · ').filter(part => !had.includes(part))].filter(Boolean).join(' · ')
+  if (!order.isOpen || note === had || note.length > noteAtMost) return false
+  order.note = note
+  return true
+}
+
+/** @returns whether the row says anything new of the order */
+export const amend = (order: Known, entry: Entry<'tickets'>, nowMs: number): boolean =>
+  [redate(order, entry, nowMs), addToNote(order, entry)].includes(true)

@@ -131,6 +131,8 @@ export const importsContract = {
         fileName: importRecord.shape.fileName,
         isTrial: z.boolean(),
         isLast: z.boolean(),
+        /** These rows were refused, and others have moved since. Only a till that still knows the rest of the file takes them. */
+        isAgain: z.boolean().optional(),
         /** The performances that the whole file has tickets for. */
         eventIds: z.array(id).optional(),
         part: entriesShape(partAtMost),

@@ -30,12 +30,13 @@ export async function bringInParts(found: Entries, { bring, goesOn, fileName, is
 
   /** Sends the entries at these positions. @returns false if it was stopped */
   async function send(positions: readonly number[]): Promise<boolean> {
+    const isAgain = fates.length > 0
     const those = { kind, entries: positions.map(n => entries[n]) } as Entries
     for (let from = 0, until = 0; from < positions.length; from = until) {
       until = from + partSizes[kind]
       while (until < from + partAtMost && goesOnAfter(those, until - 1)) until++
       const part = { kind, entries: those.entries.slice(from, until) } as Entries
-      const answer = await bring({ ...asked, isLast: until >= positions.length, part })
+      const answer = await bring({ ...asked, isLast: until >= positions.length, isAgain, part })
       const inFile = (n: number) => positions[from + n] ?? 0
       const placed = <Own extends { n: number }>(own: Own) => ({ ...own, n: inFile(own.n) })
       for (const [n, fate] of answer.fates.entries()) fates[inFile(n)] = fate

@@ -35,12 +35,16 @@ export async function giftShelf({
 }: Occasion): Promise<Shelf<Entry<'gift-cards'>, StoredGift>> {
   const records = await readAll(parts.connection, gift)
   const { codeOf, known } = byCode(records, gift)
-  const withoutZeros = new Set(records.map(held => codeOf(held).replace(/^0+/, '')))
+  const withoutZeros = new Set(records.flatMap(held => /^0+(.+)/.exec(codeOf(held))?.[1] ?? []))
   const others = await Promise.all([
     codesInUse(parts.connection, 'oldCode'),
     codesInUse(parts.connection, 'voucher'),
   ])
 
+  function fateOfNew(code: string) {
+    if (others.some(has => has(code))) return 'shares-code'
+    return withoutZeros.has(code) ? 'like-code' : 'new'
+  }
   const inOrders = once(() => codesInOrders(parts.connection))
 
   const entryOf = (held: Held<StoredGift>) => {
@@ -89,13 +93,7 @@ export async function giftShelf({
         const value = made<StoredGift>({ v: 1, ...fields, ...(isOver && over), currency }, { importId })
         const own = held ?? newHeld(gift.key(code), value)
         known.set(joined(code), own)
-        const fate = isOver
-          ? 'void'
-          : others.some(has => has(code))
-            ? 'shares-code'
-            : !held && withoutZeros.has(code)
-              ? 'like-code'
-              : 'new'
+        const fate = isOver ? 'void' : fateOfNew(code)
         return { fate, write: saved(own, value, 0) }
       }
       const had = held.value

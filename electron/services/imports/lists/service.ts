@@ -58,7 +58,7 @@ export function createImports(parts: Parts): Imports {
 
   async function bring(
     by: Actor,
-    { importId, fileName, isTrial, isLast, eventIds = [], part }: Input<'imports', 'bring'>,
+    { importId, fileName, isTrial, isLast, isAgain, eventIds = [], part }: Input<'imports', 'bring'>,
   ) {
     const { kind, entries } = part
     const isRaised = isTrial
@@ -79,6 +79,7 @@ export function createImports(parts: Parts): Imports {
     const verdicts = noVerdicts()
     const { fates, refused, here } = verdicts
     await patiently(fileName, async () => {
+      if (isAgain && last?.importId !== importId) throw new Refusal('EDITED_MEANWHILE', { what: fileName })
       const writer =
         last?.importId === importId ? last.writer : await openWriter(occasion, record, 'rows-imported')
       const shelf = last?.writer === writer ? last.shelf : await openShelf(kind, occasion)

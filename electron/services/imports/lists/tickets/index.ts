@@ -39,6 +39,7 @@ import {
   wasRefunded,
   withCompanions,
 } from './matching'
+import { createMeant } from './meant'
 import { noteOf, orderOf, withStepsOf } from './order'
 import { familyOf, type HeldOrder, type Known, nameOf, openOrders, orderWrite, rowsOf } from './orders'
 import { openPlaces } from './places'
@@ -70,7 +71,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   const seat = createSeating(parts, orders, places)
   const withZeros = zerosOf(orders.records)
   const began = instantOf(clock)
-  const matched = new WeakSet<OldTicket>()
+  const { matched, unmatched, ofSameBuyer, onOtherDates, isAhead } = createMeant(parts)
   /** What each refused row has meant, by the row's text. */
   const meantByRefused = new Map<string, OldTicket[]>()
   const drafts = new Set<Known>()
@@ -273,27 +274,6 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     const { name } = entry.agency ?? {}
     return { fate: name && seated.some(place => !places.isInQuota(place, name)) ? 'beyond-quota' : 'new' }
   }
-
-  /** The valid tickets of these orders that no row has meant so far. */
-  const unmatched = (those: Iterable<Known>): Match[] =>
-    [...those].flatMap(order =>
-      order.elsewhere.tickets.flatMap(old => (old.isCancelled || matched.has(old) ? [] : { order, old })),
-    )
-
-  /** Two lists may use one number for two people. These are the orders of the buyers whom this file means. */
-  function ofSameBuyer(family: readonly Known[]): Known[] {
-    const meant = family.filter(own => own.elsewhere.tickets.some(old => matched.has(old)))
-    return family.filter(({ buyer }) => meant.some(own => own.buyer === buyer))
-  }
-
-  const isAhead = (eventId: string) =>
-    Date.parse(replica.state.houses.get(eventId)?.event?.value.start ?? '') > clock.now()
-
-  /** Those for coming performances that the file has no row for. */
-  const onOtherDates = (those: readonly Known[], { eventIds }: Turn) =>
-    unmatched(those.filter(own => own.isOpen)).filter(
-      ({ old: { eventId } }) => !eventIds.includes(eventId) && isAhead(eventId),
-    )
 
   /** Cancels what an earlier file had of an order, and this one lacks. @returns whether there was any */
   async function cancelRest(entry: Sold, turn: Turn): Promise<boolean> {

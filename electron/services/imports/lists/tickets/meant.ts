@@ -1,0 +1,32 @@
+import type { OldTicket } from '#shared/orders/old-ticket'
+import type { Parts, Turn } from '../shelf'
+import type { Match } from './matching'
+import type { Known } from './orders'
+
+/** Which of the house's tickets a file has meant so far, and which it lacks. */
+export function createMeant({ replica, clock }: Parts) {
+  const matched = new WeakSet<OldTicket>()
+
+  /** The valid tickets of these orders that no row has meant so far. */
+  const unmatched = (those: Iterable<Known>): Match[] =>
+    [...those].flatMap(order =>
+      order.elsewhere.tickets.flatMap(old => (old.isCancelled || matched.has(old) ? [] : { order, old })),
+    )
+
+  /** Two lists may use one number for two people. These are the orders of the buyers whom this file means. */
+  function ofSameBuyer(family: readonly Known[]): Known[] {
+    const meant = family.filter(own => own.elsewhere.tickets.some(old => matched.has(old)))
+    return family.filter(({ buyer }) => meant.some(own => own.buyer === buyer))
+  }
+
+  const isAhead = (eventId: string) =>
+    Date.parse(replica.state.houses.get(eventId)?.event?.value.start ?? '') > clock.now()
+
+  /** Those for coming performances that the file has no row for. */
+  const onOtherDates = (those: readonly Known[], { eventIds }: Turn) =>
+    unmatched(those.filter(own => own.isOpen)).filter(
+      ({ old: { eventId } }) => !eventIds.includes(eventId) && isAhead(eventId),
+    )
+
+  return { matched, unmatched, ofSameBuyer, onOtherDates, isAhead }
+}

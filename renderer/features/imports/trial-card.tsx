@@ -46,6 +46,7 @@ const isPressing = ({ id }: Question) =>
     'unsold',
     'no-balance',
     'ledger',
+    'named-limit',
     'how-used',
     'priced-comp',
     'as-above',

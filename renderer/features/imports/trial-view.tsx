@@ -65,7 +65,7 @@ export function TrialView({ file, table, house, onLeave }: TrialViewProps) {
     setWriting(false)
     const proof =
       after && understood
-        ? proofOf(understood, after, house, fate => fate === 'same' || fate === 'unpaid-here')
+        ? proofOf(understood, after, house, fate => ['same', 'final', 'unpaid-here'].includes(fate))
         : undefined
     if (fates)
       onLeave(fates.length < rows ? { said: text.stopped } : { said: text.done(writtenOf(fates)), proof })

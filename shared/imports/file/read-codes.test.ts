@@ -25,3 +25,16 @@ it('takes all sums that were spent off a card, and the end that it was extended 
     'Voucher,Value,Date used,Spent 1,Spent 2,Expiry,Extended to\nV1001,50,13.12.2026,10,15,31.10.2026,31.03.2027\n'
   expect(read(text).entries).toMatchObject([{ balanceMinor: 25_00, until: '2027-03-31T21:59:00.000Z' }])
 })
+
+it('takes no row of a list of uses for a card’s balance', () => {
+  const text = 'Gift card,Type,Amount\nLT7001,Sale,40\nLT7001,Use,40\nLT7002,Sale,10\nLT7002,Sale,10\n'
+  expect(read(text)).toMatchObject({
+    entries: [{ code: 'LT7002' }],
+    reasons: ['2 other-values', '3 other-values'],
+  })
+})
+
+it('leaves out a discount whose name limits it', () => {
+  const text = 'Code,Discount,Description\nBIG15,15%,Orders over 100\nSPRING,5%,Spring\n'
+  expect(read(text)).toMatchObject({ entries: [{ code: 'SPRING' }], reasons: ['2 only-for'] })
+})

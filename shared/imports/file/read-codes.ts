@@ -29,11 +29,20 @@ function isWithdrawn(row: CodeRow, reading: Reading): boolean {
 /** @param read gives the entry of a row, without its code */
 function withCodes<R extends CodeRow, Rest extends { until?: string | undefined; isCancelled?: true }>(
   reading: Reading,
-  codes: readonly string[],
+  rows: readonly R[],
   read: (row: R, code: string) => Rest | undefined,
 ) {
-  const asPrinted = printedCodes(reading, codes)
-  const seen = new Map<string, { values: string; entry: object }>()
+  const asPrinted = printedCodes(
+    reading,
+    rows.flatMap(row => row.text('code') ?? []),
+  )
+  /** The different rows of each code. Several may be a list of its uses, in which no row is the balance. */
+  const rowsOf = new Map<string, Set<string>>()
+  for (const row of rows) {
+    const code = joined(row.text('code') ?? '')
+    rowsOf.set(code, (rowsOf.get(code) ?? new Set<string>()).add(row.whole()))
+  }
+  const seen = new Map<string, object>()
   return (row: R) => {
     const cell = row.text('code')
     if (!cell || !joined(cell)) throw new Rejection('no-code')
@@ -49,16 +58,17 @@ function withCodes<R extends CodeRow, Rest extends { until?: string | undefined;
     const hasEnded = rest.until !== undefined && Date.parse(rest.until) <= reading.house.nowMs
     if (hasEnded && reading.ask('ended', code) === 'leave-out')
       return { code, ...rest, isLeftOut: true as const }
-    const [earlier, values] = [seen.get(joined(code)), JSON.stringify(rest)]
-    if (earlier?.values === values) return void reading.ask('twice', code)
-    if (earlier && reading.ask('ledger', code) === 'none') throw new Rejection('other-values', code)
+    const earlier = seen.get(joined(code))
+    const counts = (rowsOf.get(joined(cell))?.size ?? 0) > 1 ? reading.ask('ledger', code) : undefined
+    if (counts === 'none') throw new Rejection('other-values', code)
+    if (earlier && counts !== 'last') return void reading.ask('twice', code)
     // What has ended comes in only to be used.
-    const entry = Object.assign(earlier?.entry ?? {}, {
+    const entry = Object.assign(earlier ?? {}, {
       code,
       ...rest,
       ...(hasEnded && { until: undefined }),
     })
-    seen.set(joined(code), { values, entry })
+    seen.set(joined(code), entry)
     return earlier ? undefined : entry
   }
 }
@@ -78,8 +88,8 @@ function endOf(row: CodeRow): string | undefined {
 export const giftCardReader: Reader<'gift-cards', Entry<'gift-cards'>> = {
   dates: ['until'],
   sums: ['balance', 'value'],
-  begin: (reading, column) =>
-    withCodes(reading, column('code'), (row: Row<'gift-cards'>, code) => {
+  begin: (reading, _, rows) =>
+    withCodes(reading, rows, (row: Row<'gift-cards'>, code) => {
       if (/^\d+$/.test(code) && code.length < shortestScan) reading.ask('short-cards', code)
       const currency = row.currency(row.text('balance') ?? row.text('value'))
       const [balanceMinor, until] = [balanceOf(row, currency, reading), endOf(row)]
@@ -89,8 +99,8 @@ export const giftCardReader: Reader<'gift-cards', Entry<'gift-cards'>> = {
 
 export const voucherReader: Reader<'vouchers', Entry<'vouchers'>> = {
   dates: ['from', 'until'],
-  begin: (reading, column) =>
-    withCodes(reading, column('code'), (row: Row<'vouchers'>, code) => {
+  begin: (reading, _, rows) =>
+    withCodes(reading, rows, (row: Row<'vouchers'>, code) => {
       const most = limitOf(row, code, reading)
       const maxUses = most && most - usesOf(row, most)
       if (usedUp.test(stateOf(row)) || (most ? (maxUses ?? 0) <= 0 : usesOf(row, Infinity) === Infinity)) {
@@ -101,11 +111,12 @@ export const voucherReader: Reader<'vouchers', Entry<'vouchers'>> = {
           isCancelled: true as const,
         }
       }
-      const [limit] = row
-        .all('onlyFor')
-        .filter(
-          cell => !/^(all|any|alle)(events|shows)?$|^(0+|none|no(restrictions)?|keine)$/.test(joined(cell)),
-        )
+      // The house's own export has both of these columns, and no voucher with a limit.
+      const name = row.has('percent') && row.has('setPrice') ? '' : (row.text('name') ?? '')
+      const isNamedLimit = namesLimit.test(name) && reading.ask('named-limit', `${code}: ${name}`) === 'limit'
+      const [limit] = [...row.all('onlyFor'), ...(isNamedLimit ? [name] : [])].filter(
+        cell => !/^(all|any|alle)(events|shows)?$|^(0+|none|no(restrictions)?|keine)$/.test(joined(cell)),
+      )
       if (limit && !isWithdrawn(row, reading)) throw new Rejection('only-for', limit)
       return {
         name: row.text('name') ?? code,
@@ -116,6 +127,9 @@ export const voucherReader: Reader<'vouchers', Entry<'vouchers'>> = {
       }
     }),
 }
+
+const namesLimit =
+  /\b(only|over|above|min(imum)?|or more|at least|groups?|matinees?|nur|ab|mindest\w+)\b|\d\+/i
 
 /** How often a voucher may be used in all. */
 function limitOf(row: Row<'vouchers'>, code: string, reading: Reading): number | undefined {

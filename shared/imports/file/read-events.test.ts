@@ -142,3 +142,9 @@ it('gives the first day of a run its year from the last', () => {
   const { entries } = read('Show,Dates,Time\nPanto,29 Dec - 3 Jan 2029,2pm\n', { run: 'one' })
   expect(entries).toMatchObject([{ start: '2028-12-29T13:00:00.000Z' }])
 })
+
+it('puts no performance on sale at the first of several rows’ prices', () => {
+  const { entries } = read('Show,Start,Price\nTop Girls,2.4.2027 19:30,0\nTop Girls,2.4.2027 19:30,20\n')
+  expect(entries).toMatchObject([{ isOnSale: false }])
+  expect(entries[0]).not.toHaveProperty('priceMinor')
+})

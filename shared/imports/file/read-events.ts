@@ -174,7 +174,7 @@ function endIn(row: Row<'events'>): string | undefined {
 }
 
 /** Such as `£12-£18`, `from £10` or `Private hire`. */
-const severalPrices = /\d ?[-–/+] ?\D?\d|\p{L}{2}.* |\d.* \p{L}{2}/u
+const severalPrices = / – |\d ?[-–/+] ?\D?\d|\p{L}{2}.* |\d.* \p{L}{2}/u
 
 /** `£10/£8` and `£10 (£8 conc)` are the full price and that of a concession. */
 function pricesIn(

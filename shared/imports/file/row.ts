@@ -41,6 +41,9 @@ export class Row<K extends Kind> {
     private readonly order: DateOrder,
   ) {}
 
+  /** All its cells, also those that are not read. */
+  whole = (): string => this.cells.join('\n')
+
   /** Whether any column is this field. */
   has = (field: Field<K>): boolean => this.columns.has(field)
 

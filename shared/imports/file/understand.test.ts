@@ -48,9 +48,9 @@ it('names each row that a spreadsheet has spoiled or that breaks off, and asks a
     'G,1',
   ]
   const { reasons, asked, entries } = read(['Code,Balance,Expires', ...rows].join('\n'))
-  expect(reasons).toEqual(['2 spoiled', '3 spoiled', '4 sum', '6 other-values', '12 cut'])
-  expect(asked).toEqual({ 'date-order': 'open', sums: 'open', ledger: 1, ended: 1 })
-  expect(entries.filter(own => !('isLeftOut' in own))).toHaveLength(4)
+  expect(reasons).toEqual(['2 spoiled', '3 spoiled', '4 sum', '5 other-values', '6 other-values', '12 cut'])
+  expect(asked).toEqual({ 'date-order': 'open', sums: 'open', ledger: 2, ended: 1 })
+  expect(entries.filter(own => !('isLeftOut' in own))).toHaveLength(3)
 })
 
 it.each([
@@ -247,7 +247,7 @@ it.each([
 
 it('takes a gift card’s last row for its balance, if the manager says so', () => {
   const file = 'Gift card,Balance\nG1,75\nG1,32\n'
-  expect(read(file).reasons).toEqual(['3 other-values'])
+  expect(read(file).reasons).toEqual(['2 other-values', '3 other-values'])
   expect(read(file, { ledger: 'last' }).entries).toMatchObject([{ balanceMinor: 32_00 }])
 })
 

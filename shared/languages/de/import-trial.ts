@@ -113,11 +113,12 @@ export const questions: Words['questions'] = {
     answers: { none: 'Nicht gewählt: Sie werden nicht übernommen', full: 'Der ganze Wert', empty: 'Nichts' },
   },
   ledger: {
-    ask: n => `Mit dem Code einer früheren Zeile, aber anderen Werten: ${rows(n)}. Welche gilt?`,
-    answers: {
-      none: 'Die erste; die anderen bleiben draußen',
-      last: 'Die letzte, wie in einer Liste aller Einlösungen',
-    },
+    ask: n => `Mit dem Code einer anderen Zeile, aber anderen Zellen: ${rows(n)}. Welche Zeile hat den Rest?`,
+    answers: { none: 'Keine: Sie können nicht hereinkommen', first: 'Die erste', last: 'Die letzte' },
+  },
+  'named-limit': {
+    ask: n => `Gutscheine, deren Name sie vielleicht einschränkt: ${count(n)}.`,
+    answers: { limit: 'Sie sind eingeschränkt, und können nicht hereinkommen', name: 'Sie gelten für alles' },
   },
   'how-used': {
     ask: (n, about) =>
@@ -357,7 +358,10 @@ export const questions: Words['questions'] = {
   },
   'no-seat': {
     ask: (n, about) => `Ohne Platz: ${rows(n)}${about ? ` mit „${about}“` : ''}. Wohin gehören sie?`,
-    answers: { note: 'Es sind keine Tickets: im Auftrag notieren', free: 'Auf beliebige freie Plätze' },
+    answers: {
+      note: 'Es sind keine Tickets: im Auftrag notieren; ein Auftrag ohne Tickets bleibt draußen',
+      free: 'Auf beliebige freie Plätze',
+    },
   },
   hall: {
     ask: (n, about) => `Welcher Plan gilt für ${shows(n)}${about ? ` in „${about}“` : ''}?`,
@@ -393,7 +397,8 @@ export const rejected: Words['rejected'] = {
   'yes-no': value => `„${value}“ ist weder ja noch nein.`,
   spoiled: value =>
     `Eine Tabelle hat den Code „${value}“ verdorben. Exportieren Sie die Datei neu, und öffnen Sie sie nicht.`,
-  'other-values': value => `Eine frühere Zeile hat den Code „${value}“ mit anderen Werten.`,
+  'other-values': value =>
+    `Mehrere verschiedene Zeilen haben den Code „${value}“. Behalten Sie eine, mit dem Rest.`,
   'no-performance': value =>
     value ? `Das Haus hat keine Vorstellung „${value}“.` : 'Sie nennt keine Vorstellung.',
   'which-date': value => `„${value}“ hat mehrere Termine, und keine Spalte sagt, welchen.`,

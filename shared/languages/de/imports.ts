@@ -187,7 +187,7 @@ export const importsText: Catalogue['importsText'] = {
     'like-code':
       'Neu, obwohl eine frühere Datei denselben Code mit führenden Nullen hatte. Hat eine Tabellenkalkulation sie entfernt, berichtigen Sie die Datei',
     replaces: 'Geändert: Ihre Aufträge verlieren Tickets, die in dieser Datei fehlen',
-    final: 'Schon hier; diese Zeile markiert die Liste als endgültig',
+    final: 'Schon hier; diese Zeile markiert die Liste als endgültig, wenn alle ihre Plätze hereinkommen',
     same: 'Schon vorhanden',
     kept: 'Hier anders, und so belassen',
     'unpaid-here': 'In der Datei bezahlt, aber ihre Reservierung wurde hier geändert: Prüfen Sie die Zahlung',
@@ -197,7 +197,7 @@ export const importsText: Catalogue['importsText'] = {
       'In der Datei storniert, aber mit Anzahlung: Geben Sie jede an der Kasse frei, dann ist die Anzahlung zurückzuzahlen. Hat das alte System sie erstattet, tragen Sie 0 als bezahlten Betrag ein',
     'came-in': 'In der Datei storniert, aber der Gast war schon da: Sie bleiben verkauft',
     'beyond-quota':
-      'Neu, aber nicht im Kontingent der Agentur, oder erst nach dessen Rücknahme gemeldet: Sie belegen Plätze des Hauses',
+      'Neu, aber nicht im Kontingent der Vorverkaufsstelle, oder erst nach dessen Rücknahme gemeldet: Sie belegen Plätze des Hauses',
     void: 'Storniert oder vorbei: Sie zählen nicht',
     refused: 'Hier ohne Platz',
   },

@@ -105,8 +105,12 @@ export const questions: Questions = {
     answers: { none: 'Not chosen: they cannot come in', full: 'Their whole value', empty: 'Nothing' },
   },
   ledger: {
-    ask: n => `With the code of an earlier row, but other values: ${rows(n)}. Which row counts?`,
-    answers: { none: 'The first; the others cannot come in', last: 'The last, as in a list of each use' },
+    ask: n => `With the code of another row, but other cells: ${rows(n)}. Which row has what is left?`,
+    answers: { none: 'None: they cannot come in', first: 'The first', last: 'The last' },
+  },
+  'named-limit': {
+    ask: n => `With a name that may limit them: ${counted(n, 'voucher')}.`,
+    answers: { limit: 'They are limited, and cannot come in', name: 'They hold for everything' },
   },
   'how-used': {
     ask: (n, about) => `“${about}” stands beside ${counted(n, 'gift card')}. What is left there?`,
@@ -266,7 +270,8 @@ export const questions: Questions = {
   'later-file': {
     ask: () => 'An earlier file has brought tickets. What if one of its orders has other tickets now?',
     answers: {
-      whole: 'This file is right for its own performances: what it lacks of those is cancelled',
+      whole:
+        'This file is right for its own performances: such an order loses the tickets that it lacks there',
       all: 'This file is right for all coming performances: whatever it lacks of such an order is cancelled',
       adds: 'This file only adds tickets',
     },
@@ -323,7 +328,10 @@ export const questions: Questions = {
   },
   'no-seat': {
     ask: (n, about) => `Without a seat: ${rows(n)}${about ? ` of “${about}”` : ''}. Where do they go?`,
-    answers: { note: 'They are no tickets: note them on their orders', free: 'On any free seats' },
+    answers: {
+      note: 'They are no tickets: note them on their orders, and leave out an order without tickets',
+      free: 'On any free seats',
+    },
   },
   hall: {
     ask: (n, about) => `Which plan is for ${counted(n, 'performance')}${about ? ` at “${about}”` : ''}?`,
@@ -353,7 +361,7 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
   'yes-no': value => `“${value}” is neither yes nor no.`,
   spoiled: value =>
     `A spreadsheet has spoiled the code “${value}”. Export the file again, and do not open it.`,
-  'other-values': value => `An earlier row has the code “${value}” with other values.`,
+  'other-values': value => `Several different rows have the code “${value}”. Keep one, with what is left.`,
   'no-performance': value =>
     value ? `The house has no performance “${value}”.` : 'It names no performance.',
   'which-date': value => `“${value}” has several dates, and no column says which.`,

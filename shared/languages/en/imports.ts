@@ -194,7 +194,7 @@ export const importsText = {
     'like-code':
       'New, although an earlier file had the same code with zeros in front. If a spreadsheet has dropped them, mend the file',
     replaces: 'Changed: their orders lose tickets that this file lacks',
-    final: 'Here already; this row marks the list as final',
+    final: 'Here already; this row marks the list as final, if all its seats come in',
     same: 'Here already',
     kept: 'Different here, and left as they are',
     'unpaid-here': 'Paid in the file, but their reservation was changed here: check the payment',
@@ -204,7 +204,7 @@ export const importsText = {
       'Cancelled in the file, but they have a deposit: release each at the counter, and the deposit is due back. If the old system has paid it back, put 0 under the sum paid',
     'came-in': 'Cancelled in the file, but the guest has come in: they stay sold',
     'beyond-quota':
-      'New, but not in the agency’s quota, or sold after it was taken back: they take places of the house',
+      'New, but not in the agency’s quota, or reported only after that was taken back: they take places of the house',
     void: 'Cancelled or over: they count for nothing',
     refused: 'Without room here',
   } satisfies Record<Fate, string>,

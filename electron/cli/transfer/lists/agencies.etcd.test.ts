@@ -76,7 +76,7 @@ it('hands an agency its quota, reads its lists, shows what it owes, and warns un
 
   const final = [...cancelled, 'A3,TL3,play,1,3,30,paid', 'A4,TL4,play,1,4,30,paid']
   expect((await house.imported('n.csv', final, '--agency', agency, '--final', '--trial')).said).toMatch(
-    /marks the list as final: 1.*not in this one: 1 ticket\nA1 · play/s,
+    /marks the list as final, if all its seats come in: 1.*not in this one: 1 ticket\nA1 · play/s,
   )
   const last = await house.imported('n.csv', final, '--agency', agency, '--final', '--allow-rejected')
   expect(last.rejections).toMatchObject([{ line: 3, reason: 'seat-taken' }])

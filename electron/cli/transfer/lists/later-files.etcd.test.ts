@@ -149,3 +149,26 @@ it('takes a customer back whom the till has only sent a notification', async () 
   expect(await house.takenBack('a.csv')).toMatchObject({ undone: 1, stay: [] })
   expect(await allUnder(keys, keyspace.inbox.prefix())).toEqual([])
 })
+
+it('takes a free ticket for a comp, so that it stays free on another seat', async () => {
+  await house.imported('p.csv', [
+    'Event,Start,Capacity,Price,Further price: Comp',
+    'gig,2099-01-01 20:00,5,20,0',
+  ])
+  const rows = ['Guest,0', 'Adult,0', 'Child,0', 'Adult,20'].map((own, n) => `K1,gala,1,${n + 1},${own}`)
+  await house.imported('a.csv', ['Order,Event,Row,Seat,Ticket type,Price', ...rows])
+  expect((await orderWith('K1')).lines.map(own => own.priceType)).toEqual(['comp', 'comp', 'child', 'adult'])
+})
+
+it('takes a change back, although another ticket of its order has come in', async () => {
+  const sold = (seat: number) => file('K1,1001,play,1,1,20,Ida Varga', `K1,1002,gala,1,${seat},20,Ida Varga`)
+  await house.imported('a.csv', sold(2))
+  expect(await scan('1001')).toBe('admitted')
+  await expect
+    .poll(() => allUnder(house.foyer.keys, keyspace.entry.prefix()), { timeout: 10_000 })
+    .toHaveLength(1)
+  await house.imported('b.csv', sold(3))
+  expect(await house.takenBack('b.csv')).toMatchObject({ undone: 1, stay: [] })
+  expect(await seatsOf('Varga')).toEqual([1, 2])
+  expect(await house.takenBack('a.csv')).toMatchObject({ undone: 0 })
+})

@@ -21,3 +21,7 @@ export function listedPriceType(state: ReplicaState, said: string) {
 }
 
 export const newPriceType = (said: string) => ({ priceType: slugOf(said) || 'other', name: said })
+
+/** The price type that the house gives tickets away with, if it has one by a usual name. */
+export const compType = (state: ReplicaState) =>
+  listedPriceType(state, 'comp complimentary freikarte ehrenkarte')

@@ -41,7 +41,7 @@ const doubts: Record<Kind, Doubt> = {
   },
   events: {
     against:
-      /\b(cancel+ed|postponed|moved|rescheduled|rearranged|tbc|private|hire|(do not|don t) sell|not (yet )?(on|for) sale|off sale|on hold|hidden|no (performance|show)|schools? only|invit\w+ only|embargo(ed)?|provisional|pencil+(ed)?|draft|abgesagt|verschoben|geschlossene?)\b/,
+      /\b(cancel+ed|postponed|moved|rescheduled|rearranged|tbc|private|hire|(do not|don t) sell|not (yet )?(on|for) sale|(booking|sales?) (opens?|starts?)|on sale (from|in|on)|not (yet )?bookable|off sale|on hold|hidden|no (performance|show)|schools? only|invit\w+ only|embargo(ed)?|provisional|pencil+(ed)?|draft|abgesagt|verschoben|geschlossene?)\b/,
     inFavour: /^(is)?(onsale|forsale|published|public|active|live|confirmed|bookable|imverkauf)$/,
     question: 'event-status',
     field: 'status',
@@ -59,7 +59,8 @@ const doubts: Record<Kind, Doubt> = {
   vouchers: ofCodes,
 }
 
-const opensSale = /^(onsale(from|date|at)?|sales?(start|open)s?(date)?|verkaufs(start|beginn)|vorverkaufab)$/
+const opensSale =
+  /^(onsale(from|date|at)?|(sales?|booking)(start|open)s?(date)?|verkaufs(start|beginn)|vorverkaufab)$/
 const remarkAtMost = 80
 /** Stands for a row that is left out, where its kind knows no cancelled ones. */
 const struck = 'struck'
@@ -75,7 +76,7 @@ function objectionsUnder(heading: string, kind: Kind, { house }: Reading) {
   const [isAgainst, isInFavour] = [against.test(folded(heading)), inFavour.test(plain(heading))]
   const isOpening = kind === 'events' && opensSale.test(plain(heading))
   return (cell: string): string | undefined => {
-    if (isAgainst) return isMark(cell) ? heading : undefined
+    if (isAgainst && !isOpening) return isMark(cell) ? heading : undefined
     const isObjection =
       (isInFavour && flagIn(cell) === 'no') ||
       (isOpening && isAhead(cell)) ||

@@ -9,13 +9,16 @@ import { withDoubtsSettled } from './doubts'
 import { withOrderSumsShared } from './order-sums'
 import { withDepositsApart, withPaymentsShared } from './payments'
 import { withDatesApart, withTitles } from './performances'
+import { withPricesTogether } from './prices'
 import { withDoorsApart, withOneDayEach, withOneTimeEach } from './times'
 
 /** People lay a sheet out for the eye. The readers need rows that each say everything by themselves. */
 export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[], reading: Reading): Matched {
   const table = withDoubtsSettled(kind, withNotesNamed(kind, withoutCents(withoutDittos(given))), reading)
   if (kind === 'events')
-    return withOneTimeEach(withOneDayEach(withDoorsApart(filledDown(table, reading, ofProduction))))
+    return withOneTimeEach(
+      withOneDayEach(withDoorsApart(withPricesTogether(filledDown(table, reading, ofProduction)))),
+    )
   if (kind !== 'tickets') return table
   const titled = withTitles(table, titles, reading)
   const dated = withDatesApart(titled)

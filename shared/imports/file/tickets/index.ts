@@ -114,7 +114,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
             seatedPrices.size > 0 && !seatedPrices.has(row.text('priceName')),
           )
       if (!anywhere) {
-        const article = [priceName, row.text('total') ?? row.text('paidSum') ?? row.text('price')]
+        const article = [sale.tickets > 1 && `${sale.tickets} ×`, priceName, sale.minor > 0 && worth]
           .filter(Boolean)
           .join(' ')
         if (!isVoid) addNote(order, article, state === 'unpaid')

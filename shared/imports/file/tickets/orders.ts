@@ -53,7 +53,11 @@ export function orderFinder(reading: Reading) {
     const isNamed = (['name', 'lastName', 'firstName', 'company', 'email'] as const).some(
       field => row.text(field) && !nobody.test(joined(row.text(field) ?? '')),
     )
-    const buyerIn = () => (isNamed ? customerIn(row.as<'customers'>(), reading, true) : undefined)
+    let named: Sold['order']['buyer']
+    function buyerIn() {
+      if (isNamed) named ??= customerIn(row.as<'customers'>(), reading, true)
+      return named
+    }
     let key = `#${number}`
     if (!number) {
       const buyer = buyerIn()

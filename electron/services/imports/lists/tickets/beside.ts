@@ -127,8 +127,7 @@ export async function openLists({ parts: { connection }, importId }: Occasion) {
       const isFinal = isSaidFinal && lacking.size === 0
       const held = records.find(own => own.key === key)
       if (held) {
-        const value =
-          (isFinal || held.value.brought?.importId === importId) && changed(held.value, { isFinal }, importId)
+        const value = isSaidFinal && changed(held.value, { isFinal }, importId)
         return value ? { fate: 'changed', write: saved(kind, held, value) } : { fate: 'same' }
       }
       const fresh = newHeld(key, made<StoredList>({ v: 1, eventId, agency, isFinal }, { importId }))

@@ -371,7 +371,9 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       ),
 
     async restore(held: HeldOrder, value) {
-      if ((await entered()).has(held.value.orderId)) return undefined
+      const kept = value?.lines.map(line => `${line.eventId} ${placeId(line)}`) ?? []
+      const cameIn = (await entered()).get(held.value.orderId) ?? []
+      if (cameIn.some(ticket => value?.status !== 'sold' || !kept.includes(ticket))) return undefined
       for (const { eventId } of held.value.elsewhere?.tickets ?? []) await places.load(eventId)
       const seated = value && withPlacesAgain(places, replica.state, held.value, value)
       return value && !seated ? undefined : orderWrite(places, held, held.value, seated)

@@ -12,7 +12,7 @@ import { charged, ticketCharges } from '#shared/selling/charges'
 import { houseCharges, placeAt, type ReplicaState, settingOf, typesSelling } from '../../../../replica'
 import { found } from '../../../../terminal/edit-record'
 import { termsOf } from '../../house/terms'
-import { listedPriceType } from '../price-types'
+import { compType, listedPriceType } from '../price-types'
 
 /** What files say of an order. All else follows from this and from the house. */
 export interface Said extends Pick<Order, 'orderId' | 'number' | 'currency' | 'buyer' | 'note'> {
@@ -132,10 +132,12 @@ export function withStepsOf({ operations, lines }: Order, order: Order): Order {
   return { ...order, operations, lines: order.lines.map(printed) }
 }
 
-/** Doors and exchanges go by the price type. Without one of that name, it is the usual one. */
-function priceTypeOf(state: ReplicaState, said: string) {
+/** Doors and exchanges go by the price type. Without one of that name, it is the usual one, or a comp if it cost nothing. */
+function priceTypeOf(state: ReplicaState, said: string, isFree = false) {
   const usual = termsOf(state, {})
-  const { priceType = usual.priceType, name = usual.priceName } = listedPriceType(state, said) ?? {}
+  const named = listedPriceType(state, said)
+  const isGiven = isFree && (named?.priceType ?? usual.priceType) === usual.priceType
+  const { priceType = usual.priceType, name = usual.priceName } = (isGiven ? compType(state) : named) ?? {}
   return { priceType, priceName: name }
 }
 
@@ -163,7 +165,7 @@ function lineOf(state: ReplicaState, ticket: OldTicket, seller: string | undefin
     eventStart: event.start,
     ticketType: type?.type ?? areaId,
     ticketName: type?.name ?? area.name,
-    priceType: priceTypeOf(state, own).priceType,
+    priceType: priceTypeOf(state, own, priceMinor === 0).priceType,
     priceName,
     oldPrice: shortHash(priceName),
     ...(priceMinor === 0 && /\b(comp|frei|ehrenk)/i.test(own) && { isComp: true }),

@@ -49,13 +49,19 @@ export function EarlierCard({ imports, shops, onChanged }: EarlierCardProps) {
   const all = [
     ...imports.map(own => ({
       ...own,
+      isPartlyBack: own.stayed !== undefined && (own.state !== 'taken-back' || own.stayed > 0),
       what: [
         own.kind !== 'other' && importsText.kinds[own.kind],
         text.rows(own.made, own.changed),
         own.stayed && text.stayed(own.stayed),
       ],
     })),
-    ...shops.map(own => ({ ...own, fileName: importsText.shop.title, what: [own.importId] })),
+    ...shops.map(own => ({
+      ...own,
+      isPartlyBack: false,
+      fileName: importsText.shop.title,
+      what: [own.importId],
+    })),
   ].sort((a, b) => b.at.localeCompare(a.at))
   return (
     <Card title={text.title} className="shrink-0">
@@ -70,15 +76,17 @@ export function EarlierCard({ imports, shops, onChanged }: EarlierCardProps) {
         )}
         {all.length === 0 && <p className="text-ink-soft">{text.none}</p>}
         <ul className="grid gap-2">
-          {all.map(({ importId, fileName, at, what, state }) => (
+          {all.map(({ importId, fileName, at, what, state, isPartlyBack }) => (
             <li key={importId} className="flex items-center justify-between gap-3">
               <p className="min-w-0">
                 <span className="block text-label">{fileName}</span>
                 <span className="text-ink-soft text-meta">
-                  {[fullMoment(at, timeZone), ...what, text.states[state]].filter(Boolean).join(' · ')}
+                  {[fullMoment(at, timeZone), ...what, isPartlyBack ? text.partlyBack : text.states[state]]
+                    .filter(Boolean)
+                    .join(' · ')}
                 </span>
               </p>
-              {state !== 'taken-back' && (
+              {(state !== 'taken-back' || isPartlyBack) && (
                 <Button
                   size="small"
                   busy={takeBack.busy}

@@ -41,6 +41,7 @@ const isPressing = ({ id }: Question) =>
     'no-way',
     'code-notes',
     'scanned',
+    'for-several',
     'sum-of',
     'fee-in-sum',
     'unsold',

@@ -123,6 +123,11 @@ export function linesWith(fate: Fate, { found, verdicts, house, words, money }: 
       return [
         line,
         had !== line && (fate === 'replaces' ? words.lost : words.here)(had),
+        'priceMinor' in entry &&
+          'priceMinor' in after &&
+          entry.priceMinor !== undefined &&
+          entry.priceMinor !== after.priceMinor &&
+          words.priceStays(money(entry.priceMinor, entry.currency)),
         kept.length > 0 && words.outweighed(kept.join(', ')),
       ]
         .filter(Boolean)

@@ -108,10 +108,11 @@ export function kindOf(table: Columns): Kind | 'plan' | undefined {
       score: new Set(match.filter(Boolean)).size + signsOf(table, kind, match),
     }))
     .sort((a, b) => b.score - a.score)
+  const sold = matchOf(table, 'tickets')
   // A list of tickets names a voucher in only some of its rows.
   const codes = best && samplesOf(table, best.match.indexOf('code')).length
-  if (codes && codes > 0.8 * Math.min(table.rows.length, sampleRows)) return best.kind
-  const sold = matchOf(table, 'tickets')
+  if (codes && !sold.includes('seat') && codes > 0.8 * Math.min(table.rows.length, sampleRows))
+    return best.kind
   const isSold =
     sold.includes('seat') &&
     (['event', 'start', 'email', 'lastName'] as const).some(own => sold.includes(own))

@@ -172,7 +172,9 @@ function consentsIn(row: CustomerRow, reading: Reading, name: string): Customer[
     : [
         ...row.all('notes'),
         ...row.all('phone').filter(cell => /\p{L}{2}/u.test(cell)),
-        ...(/\(.*\)|^(the )?late | (RIP|R\.I\.P\.?|deceased)$/i.exec(name)?.slice(0, 1) ?? []),
+        ...(/\(.*\)|^(the )?late (?=mrs?\b|miss |ms |dr )|^the late | (RIP|R\.I\.P\.?|deceased)$/i
+          .exec(name)
+          ?.slice(0, 1) ?? []),
       ]
   const noted = refusedInNotes(notes, name, reading)
   function answerTo(purpose: (typeof purposes)[number]) {

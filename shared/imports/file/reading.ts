@@ -25,6 +25,7 @@ export const answersTo = {
   'code-notes': ['ignore'],
   'order-notes': ['kept'],
   scanned: ['valid'],
+  'for-several': ['one'],
   struck: ['cancelled', 'valid'],
   'no-limit': ['any', 'once'],
   'no-balance': ['none', 'full', 'empty'],
@@ -156,6 +157,7 @@ export type RejectionReason =
   | 'which-date'
   | 'no-seat'
   | 'counts'
+  | 'order-discount'
   | RefusedEntry['reason']
 
 /** A row that cannot come in. A reader throws it. */

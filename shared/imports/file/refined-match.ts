@@ -91,6 +91,14 @@ export function refineTickets(table: Columns, match: Match): void {
     else if (field === 'soldAt' && !samples.some(isDay)) match[n] = ''
     else if (headings[n] === 'state' && headings.includes('status')) match[n] = ''
     else if (!field && /^access(ibility|needs|requirements)?$/.test(headings[n] ?? '')) match[n] = 'notes'
+    // `No.` may count the rows, or the tickets of each.
+    else if (
+      headings[n] === 'no' &&
+      !match.includes('quantity') &&
+      areCounts(samples) &&
+      new Set(samples).size < samples.length
+    )
+      match[n] = 'quantity'
     else if (isOfStates(field, samples)) match[n] = 'status'
     else if (field === 'order' && match.indexOf(field) < n) match[n] = ''
     else if (isSecond) match[n] = ''

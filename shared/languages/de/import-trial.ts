@@ -103,6 +103,12 @@ export const questions: Words['questions'] = {
     ask: n => `Schon gescannt, für eine kommende Vorstellung: ${rows(n)}.`,
     answers: { valid: 'Der Einlass hier weiß das nicht, und lässt sie noch einmal ein' },
   },
+  'for-several': {
+    ask: n => `Mit einem Ticket, das vielleicht für mehrere gilt, und ohne Plätze: ${rows(n)}.`,
+    answers: {
+      one: 'Jedes Ticket bekommt einen Platz. Tragen Sie die Zahl der Personen als Anzahl in die Datei ein',
+    },
+  },
   struck: {
     ask: n => `Ganz oder teilweise durchgestrichen: ${rows(n)}.`,
     answers: { cancelled: 'Sie gelten nicht mehr', valid: 'Sie gelten' },
@@ -405,6 +411,8 @@ export const rejected: Words['rejected'] = {
   'no-seat': value => `Der Plan hat keinen Platz „${value}“, oder mehrere.`,
   counts: value =>
     `Ihre Plätze oder Strichcodes passen nicht zu ${value} Tickets. Jedes braucht eigene, und eine Zeile fasst bis zu 2.000.`,
+  'order-discount': value =>
+    `„${value}“ mindert einen ganzen Auftrag. Ziehen Sie es in der Datei von dessen Preisen ab, und löschen Sie die Zeile.`,
   'seat-taken': (seat, buyer, other) =>
     `${seat}: bestimmt für ${buyer}, aber belegt von ${other}. Soll der Gast woanders sitzen, tragen Sie einen freien Platz in die Zeile ein.`,
   'code-taken': (code, buyer, other) =>

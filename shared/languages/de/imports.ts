@@ -203,6 +203,7 @@ export const importsText: Catalogue['importsText'] = {
   },
   lost: line => `    Nicht mehr gültig: ${line}`,
   outweighed: purposes => `    Die Antwort der Datei gilt nicht, weil sie nicht jünger ist: ${purposes}`,
+  priceStays: sum => `    Der Preis der Datei, ${sum}, wird nicht übernommen`,
   here: line => `    Jetzt hier: ${line}`,
   unlisted: n => `Aus einer früheren Datei, aber nicht in dieser: ${counted(n, 'Ticket', 'Tickets')}`,
   unlistedNext:
@@ -300,10 +301,12 @@ export const importsText: Catalogue['importsText'] = {
     title: 'Bisherige Importe',
     none: 'Es wurde noch nichts importiert.',
     rows: (made, changed) => `${count(made)} neu, ${count(changed)} geändert`,
+    partlyBack: 'Teilweise zurückgenommen',
     stayed: n => `${count(n)} geblieben`,
     states: { begun: 'Angehalten', done: 'Fertig', 'taken-back': 'Zurückgenommen', other: 'Unbekannt' },
     takeBack: 'Zurücknehmen',
-    ask: file => `Alles zurücknehmen, was „${file}“ gebracht hat? Was seither benutzt wurde, bleibt.`,
+    ask: file =>
+      `Alles zurücknehmen, was „${file}“ gebracht hat, auch wenn eine spätere Datei es ebenfalls hat? Was seither benutzt wurde, bleibt.`,
     answers: { yes: 'Zurücknehmen', no: 'Behalten' },
     takenBack: (n, areTickets) =>
       `Zurückgenommen: ${areTickets ? counted(n, 'Ticket', 'Tickets') : rows(n)}.`,

@@ -96,6 +96,10 @@ export const questions: Questions = {
     ask: n => `Scanned already, for a performance that is still to come: ${rows(n)}.`,
     answers: { valid: 'The doors here do not know that, and let them in once more' },
   },
+  'for-several': {
+    ask: n => `With a ticket that may be for several people, and no seats: ${rows(n)}.`,
+    answers: { one: 'Each ticket gets one place. Give the file the number of people as that of the tickets' },
+  },
   struck: {
     ask: n => `Struck through, wholly or in part: ${rows(n)}.`,
     answers: { cancelled: 'They no longer hold', valid: 'They hold' },
@@ -368,6 +372,8 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
   'no-seat': value => `The plan has no seat “${value}”, or more than one.`,
   counts: value =>
     `Its seats or barcodes do not fit its ${value} tickets. Each ticket needs its own, and a row takes up to 2,000.`,
+  'order-discount': value =>
+    `“${value}” lowers a whole order. Take it off that order’s prices in the file, and delete the row.`,
   'seat-taken': (seat, buyer, other) =>
     `${seat}: wanted for ${buyer}, but taken by ${other}. To seat that guest elsewhere, type a free seat into the row.`,
   'code-taken': (code, buyer, other) => `The barcode “${code}” of ${buyer} is also on a ticket of ${other}.`,

@@ -211,6 +211,7 @@ export const importsText = {
   lost: (line: string) => `    No longer valid: ${line}`,
   outweighed: (purposes: string) =>
     `    The file’s answer is not taken, because it is not later: ${purposes}`,
+  priceStays: (sum: string) => `    The file’s price, ${sum}, is not taken`,
   here: (line: string) => `    Here now: ${line}`,
   unlisted: (n: number) => `Brought by an earlier file, but not in this one: ${counted(n, 'ticket')}`,
   unlistedNext:
@@ -304,10 +305,12 @@ export const importsText = {
     title: 'Imports so far',
     none: 'Nothing has been imported yet.',
     rows: (made: number, changed: number) => `${count(made)} new, ${count(changed)} changed`,
+    partlyBack: 'Taken back in part',
     stayed: (n: number) => `${count(n)} stayed`,
     states: { begun: 'Stopped', done: 'Done', 'taken-back': 'Taken back', other: 'Unknown' },
     takeBack: 'Take back',
-    ask: (file: string) => `Take back all that “${file}” brought? What was used since stays.`,
+    ask: (file: string) =>
+      `Take back all that “${file}” brought, also what a later file has too? What was used since stays.`,
     answers: { yes: 'Take it back', no: 'Keep it' },
     takenBack: (n: number, areTickets: boolean) =>
       `Taken back: ${areTickets ? counted(n, 'ticket') : rows(n)}.`,

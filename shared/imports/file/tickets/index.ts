@@ -17,6 +17,9 @@ import { paidOf, sumFinder } from './sums'
 type Sold = Entry<'tickets'>
 type TicketRow = Row<'tickets'>
 
+const discounts = /\b(discount|promo|coupon|rabatt|nachlass)/i
+const forSeveral = /\b(famil\w+|admits \d|couple|pair|table (of|for))\b|\+ ?(carer|companion)/i
+
 const signsOfSale = [
   'order',
   'barcode',
@@ -146,6 +149,8 @@ export const ticketReader: Reader<'tickets', Sold> = {
         if (isPartRefunded(row) && !row.text('refunded')) reading.ask('part-refunded', nameIn(row))
         if (row.minor('refunded', sale.currency))
           reading.ask('refunded-sum', `${nameIn(row)}: ${row.text('refunded')}`)
+        if (!isOver && seats.length === 0 && forSeveral.test(priceName ?? ''))
+          reading.ask('for-several', `${nameIn(row)}: ${priceName}`)
         if (!isOver && wasScanned(row)) reading.ask('scanned', nameIn(row))
         if (!isOver && row.text('notes') && reading.origin !== ownSystem)
           reading.ask('order-notes', `${nameIn(row)}: ${row.text('notes')}`)
@@ -208,6 +213,8 @@ export const ticketReader: Reader<'tickets', Sold> = {
     return given => {
       const reversal = given.reversed(['quantity', 'price', 'total', 'paidSum'])
       const row = reversal ?? given
+      if (reversal && !row.text('seat') && discounts.test(row.text('priceName') ?? ''))
+        throw new Rejection('order-discount', row.text('priceName'))
       let state: Sold['state'] | undefined
       const sale = {
         performance: performanceSaid(row),

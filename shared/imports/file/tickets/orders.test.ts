@@ -54,3 +54,25 @@ it.each(['HB200011/HB200012/HB200013', 'HB200011-HB200013'])('gives each ticket 
   const { entries } = read(['Salt Road', 'Order,Seats,Barcode', `K1,F1-3,${cell}`])
   expect(entries[0]?.tickets.map(own => own.code)).toEqual(['HB200011', 'HB200012', 'HB200013'])
 })
+
+it.each(['Stalls A1-F12', 'Stalls F9 (was F12)'])('takes no last seat for all of “%s”', cell => {
+  expect(read(['Order,Event,Seats,Total', `K1,Salt Road,${cell},540`]).reasons).toEqual(['2 no-seat'])
+})
+
+it('names a discount on a whole order, and a family’s ticket without seats', () => {
+  const { reasons, asked } = read([
+    'Order,Event,Item,Price',
+    'K1,Loud Night,Family of 4,24',
+    'K1,Loud Night,Discount,-12',
+  ])
+  expect([reasons, asked]).toMatchObject([['3 order-discount'], { 'for-several': 'one' }])
+})
+
+it('reads a booking sheet whose column No. counts tickets', () => {
+  const { entries, reasons } = read([
+    'Name,Show,Seats,No.,Amount',
+    'Ann Lee,Salt Road,F1-2,2,36',
+    'Bo Ray,Salt Road,F3-5,2,36',
+  ])
+  expect([entries.length, reasons]).toEqual([1, ['3 counts']])
+})

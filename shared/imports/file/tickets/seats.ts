@@ -157,7 +157,7 @@ function seatOnPlan(reading: Reading, all: readonly HouseArea[], said: SeatSaid)
   )
   let areas = named(said.area).length > 0 || begun.length !== 1 ? named(said.area) : begun
   // What is left before the last seat may be further seats, which must not pass for a section.
-  if (areas.length === 0 && /^\p{L}{1,2} \d|\d \p{L}{1,2} \d|\d \d/u.test(said.area))
+  if (areas.length === 0 && /(^| )\p{L}{1,2} \d|\d \d/u.test(said.area))
     throw new Rejection('no-seat', seatText(said))
   if (said.area && areas.length === 0 && seated.length > 1) {
     const question = {

@@ -35,8 +35,7 @@ export async function allTickets({ connection }: Parts): Promise<Entry<'tickets'
     const deposits = depositMinor > 0 ? sharesOf(depositMinor, lines.map(priceOf)) : []
     for (const [n, line] of lines.entries()) {
       const { eventId, areaId, slot, issue = 1 } = line
-      const old =
-        issue === 1 ? elsewhere?.tickets.find(own => !own.isCancelled && isSamePlace(own, line)) : undefined
+      const old = elsewhere?.tickets.find(own => !own.isCancelled && isSamePlace(own, line))
       entries.push({
         order: {
           key: number,
@@ -51,7 +50,7 @@ export async function allTickets({ connection }: Parts): Promise<Entry<'tickets'
         currency,
         priceName: (old?.priceName ?? line.priceName).slice(0, 80) || undefined,
         season: line.season?.name.slice(0, 70),
-        tickets: [{ areaId, slot, code: old?.code, priceMinor: priceOf(line) }],
+        tickets: [{ areaId, slot, code: issue === 1 ? old?.code : undefined, priceMinor: priceOf(line) }],
       })
     }
   }

@@ -60,7 +60,12 @@ export function depositEntries(order: Order, isPaid: boolean): GoodsEntry[] {
     .filter(({ status, amountMinor }) => status && amountMinor > 0)
   return [
     ...forGoods.map(own => entry(bookedAs(order, own.dueSince ?? own.at, own.operationId), own.amountMinor)),
-    ...taken.map(own => entry(bookedAs(order, own.at, own.takenIn), own.amountMinor)),
+    ...taken.map(own =>
+      entry(
+        { ...bookedAs(order, own.at, own.takenIn), ...(own.method === 'before' && { shift: undefined }) },
+        own.amountMinor,
+      ),
+    ),
     ...[...returned, ...forGoods]
       .filter(({ status }) => status !== 'due')
       .map(own => entry(paidOutAs(order, own), -own.amountMinor)),

@@ -36,11 +36,13 @@ function debtsForGoods(order: Order) {
 
 function occasionOf(
   order: Order,
-  done: { at: string; operationId?: string | undefined },
+  done: { at: string; operationId?: string | undefined; method?: string | undefined },
   momentOf: MomentOf,
 ) {
   const step = countedStepOf(order, done.operationId)
-  const { at, ...when } = momentIn(shiftOf(order, stepOf(order, done.operationId)), done.at, momentOf)
+  // What the earlier system took belongs to no shift, not even to that which takes the rest.
+  const shift = done.method === 'before' ? undefined : shiftOf(order, stepOf(order, done.operationId))
+  const { at, ...when } = momentIn(shift, done.at, momentOf)
   const who = { terminal_id: tillOf(order, step), seller: sellerOf(order, step) }
   return { order_id: order.orderId, currency: order.currency, happened_at: at, ...when, ...who }
 }

@@ -56,6 +56,8 @@ it('brings what was paid of a reservation as its deposit, which is used or given
   ])
   expect(await owed()).toContainEqual(expect.objectContaining({ account: 'deposits', amount: 0 }))
   expect(await imported(40)).toMatchObject({ written: 0 })
+  const { rows } = await house.run('report', 'by-goods', '--from', '2026-01-05', '--until', '2026-01-05')
+  expect(rows, 'both stay on the day that took them').toMatchObject([{ net: 70_00 }])
   await agreesWithBookKeeper()
 })
 

@@ -70,6 +70,10 @@ it('takes the money for a past performance that is still owed, and notes a refun
   const { said, wouldWrite } = await house.imported('s.csv', list, '--trial')
   expect([said, wouldWrite]).toEqual([expect.stringMatching(/is over: 1 row.*S1 Clun School 96\.00/s), 1])
   await house.imported('s.csv', list, '--answers', 'unpaid-past=owed')
+  expect(
+    Date.parse((await orderWith('S1')).reservedUntil ?? ''),
+    'it does not run out at once',
+  ).toBeGreaterThan(Date.now())
   expect((await orderWith('S2')).note).toContain('Partially refunded')
   const paid = await house.foyer.staff.orders.collect({
     ...stepOn(await orderWith('S1')),

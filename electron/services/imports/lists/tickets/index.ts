@@ -302,10 +302,14 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
 
   function write(draft: Known) {
     const { held: had, isOpen: _, buyerName: __, ...said } = draft
-    const order = orderOf(replica.state, {
-      ...said,
-      elsewhere: { ...said.elsewhere, tickets: [...said.elsewhere.tickets] },
-    })
+    const order = orderOf(
+      replica.state,
+      {
+        ...said,
+        elsewhere: { ...said.elsewhere, tickets: [...said.elsewhere.tickets] },
+      },
+      clock.now(),
+    )
     const before = had?.value
     const value = before
       ? (changed(before, withStepsOf(before, order), importId) ?? before)

@@ -74,8 +74,20 @@ export function noteOf(
   )
 }
 
+const owedForMs = 365 * 86_400_000
+
+/** A reservation runs out at its next start. What is owed for a past performance can be paid for a year. */
+function keptUntil(lines: readonly TicketLine[], nowMs: number): string {
+  const ahead = lines.map(line => line.eventStart).filter(start => Date.parse(start) > nowMs)
+  return ahead.sort()[0] ?? new Date(nowMs + owedForMs).toISOString()
+}
+
 /** The order as the house keeps it. It bears no fee, and the tax that its prices include today. */
-export function orderOf(state: ReplicaState, { isPaid, depositMinor = 0, at, ...said }: Said): Order {
+export function orderOf(
+  state: ReplicaState,
+  { isPaid, depositMinor = 0, at, ...said }: Said,
+  nowMs: number,
+): Order {
   const { orderId, currency, elsewhere } = said
   const seller = elsewhere.agency ?? wordsOf(state).soldBefore
   const { tax, productions } = houseCharges(state)
@@ -105,7 +117,7 @@ export function orderOf(state: ReplicaState, { isPaid, depositMinor = 0, at, ...
     sellerName: seller,
     startedAt: at,
     settledAt: status === 'sold' ? at : undefined,
-    reservedUntil: status === 'reserved' ? lines.map(line => line.eventStart).sort()[0] : undefined,
+    reservedUntil: status === 'reserved' ? keptUntil(lines, nowMs) : undefined,
     lines,
     // So its buyer's name still finds it.
     isListedWithoutEvent: lines.length === 0 || undefined,

@@ -1,6 +1,7 @@
 import type { Catalogue } from '..'
 import { bytes, count, counted, formatMoney } from './format'
-import { questions, rejected, rows } from './import-trial'
+import { rejected } from './import-rejections'
+import { questions, rows } from './import-trial'
 
 const laterConsent =
   'Eine Einwilligung ändert sich nur, wenn die Antwort der Datei jünger ist. Ein Nein ohne Datum zählt ab seinem Import.'

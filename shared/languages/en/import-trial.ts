@@ -1,7 +1,7 @@
-import type { AnswerTo, QuestionId, RejectionReason } from '../../imports/file/reading'
+import type { AnswerTo, QuestionId } from '../../imports/file/reading'
 import { count, counted } from './format'
 
-/* What the trial of an import asks, and why it rejects a row. */
+/* What the trial of an import asks. */
 
 /** `ask` takes the number of rows that the question concerns, and the value that it is about. */
 type Questions = {
@@ -341,46 +341,4 @@ export const questions: Questions = {
     ask: (n, about) => `Which plan is for ${counted(n, 'performance')}${about ? ` at “${about}”` : ''}?`,
     answers: { none: 'No plan' },
   },
-}
-
-export const rejected: Record<RejectionReason, (value: string, buyer: string, other: string) => string> = {
-  cut: () => 'The file breaks off in this row. Save or download it again.',
-  'more-cells': value => `It has more cells than there are headings, such as “${value}”.`,
-  'no-name': () => 'It has no name.',
-  'no-code': () => 'It has no code.',
-  'no-time': value => `“${value}” has no time of day, or more than one.`,
-  date: value => (value ? `“${value}” is no whole date.` : 'It has no date.'),
-  run: name =>
-    `“${name}” is a run of more than 100 days. Give each performance a row, or make the run under Events.`,
-  'no-year': value => `The house has no such performance on “${value}”. If it is a past one, add the year.`,
-  future: value => `The consent’s date “${value}” is in the future.`,
-  weekday: value => `In “${value}”, the weekday does not fit the date.`,
-  'time-order': value => `“${value}” lies on the wrong side of the start.`,
-  'no-balance': () => 'Its balance is empty. Type what is left on the card, also if that is 0.',
-  left: value => `“${value}” does not say what is left on the card. Give the file a column “Balance”.`,
-  'only-for': value => `It is limited by “${value}”, which an import cannot keep. Make it under Vouchers.`,
-  sum: value =>
-    value ? `“${value}” cannot be read as a sum in this currency, such as 12.50.` : 'It has no sum.',
-  number: value => `“${value}” is no whole number.`,
-  'yes-no': value => `“${value}” is neither yes nor no.`,
-  spoiled: value =>
-    `A spreadsheet has spoiled the code “${value}”. Export the file again, and do not open it.`,
-  'other-values': value => `Several different rows have the code “${value}”. Keep one, with what is left.`,
-  'no-performance': value =>
-    value ? `The house has no performance “${value}”.` : 'It names no performance.',
-  'which-date': value => `“${value}” has several dates, and no column says which.`,
-  'no-seat': value => `The plan has no seat “${value}”, or more than one.`,
-  counts: value =>
-    `Its seats or barcodes do not fit its ${value} tickets. Each ticket needs its own, and a row takes up to 2,000.`,
-  'order-discount': value =>
-    `“${value}” lowers a whole order. Take it off that order’s prices in the file, and delete the row.`,
-  'seat-taken': (seat, buyer, other) =>
-    `${seat}: wanted for ${buyer}, but taken by ${other}. To seat that guest elsewhere, type a free seat into the row.`,
-  'code-taken': (code, buyer, other) => `The barcode “${code}” of ${buyer} is also on a ticket of ${other}.`,
-  full: (place, buyer) => `${place}: no place is free for ${buyer}.`,
-  'no-places': place =>
-    `${place}: the performance has no such place. Give it a plan or standing places first.`,
-  'called-off': place => `${place}: the performance is cancelled.`,
-  currency: place => `${place}: the performance is sold in another currency.`,
-  unfit: value => `“${value}” is too long, or is not allowed here.`,
 }

@@ -1,0 +1,51 @@
+import type { Catalogue } from '..'
+
+export const rejected: Catalogue['importsText']['rejected'] = {
+  cut: () => 'Die Datei bricht in dieser Zeile ab. Speichern oder laden Sie sie noch einmal.',
+  'more-cells': value => `Sie hat mehr Zellen, als es Überschriften gibt, etwa „${value}“.`,
+  'no-name': () => 'Sie hat keinen Namen.',
+  'no-code': () => 'Sie hat keinen Code.',
+  'no-time': value => `„${value}“ hat keine Uhrzeit oder mehr als eine.`,
+  date: value => (value ? `„${value}“ ist kein vollständiges Datum.` : 'Sie hat kein Datum.'),
+  run: name =>
+    `„${name}“ ist eine Serie von über 100 Tagen. Geben Sie jeder Vorstellung eine Zeile, oder legen Sie die Serie unter Veranstaltungen an.`,
+  'no-year': value =>
+    `Das Haus hat am „${value}“ keine solche Vorstellung. Ist sie vorbei, ergänzen Sie das Jahr.`,
+  future: value => `Das Datum der Einwilligung, „${value}“, liegt in der Zukunft.`,
+  weekday: value => `In „${value}“ passt der Wochentag nicht zum Datum.`,
+  'time-order': value => `„${value}“ liegt auf der falschen Seite des Beginns.`,
+  'no-balance': () =>
+    'Das Guthaben ist leer. Tragen Sie ein, was auf der Karte übrig ist, auch wenn das 0 ist.',
+  left: value =>
+    `„${value}“ sagt nicht, was auf der Karte übrig ist. Geben Sie der Datei eine Spalte „Guthaben“.`,
+  'only-for': value =>
+    `Er ist durch „${value}“ eingeschränkt, was ein Import nicht übernehmen kann. Legen Sie ihn von Hand an.`,
+  sum: value =>
+    value
+      ? `„${value}“ ist nicht als Betrag in dieser Währung zu lesen, wie etwa 12,50.`
+      : 'Sie hat keinen Betrag.',
+  number: value => `„${value}“ ist keine ganze Zahl.`,
+  'yes-no': value => `„${value}“ ist weder ja noch nein.`,
+  spoiled: value =>
+    `Eine Tabelle hat den Code „${value}“ verdorben. Exportieren Sie die Datei neu, und öffnen Sie sie nicht.`,
+  'other-values': value =>
+    `Mehrere verschiedene Zeilen haben den Code „${value}“. Behalten Sie eine, mit dem Rest.`,
+  'no-performance': value =>
+    value ? `Das Haus hat keine Vorstellung „${value}“.` : 'Sie nennt keine Vorstellung.',
+  'which-date': value => `„${value}“ hat mehrere Termine, und keine Spalte sagt, welchen.`,
+  'no-seat': value => `Der Plan hat keinen Platz „${value}“, oder mehrere.`,
+  counts: value =>
+    `Ihre Plätze oder Strichcodes passen nicht zu ${value} Tickets. Jedes braucht eigene, und eine Zeile fasst bis zu 2.000.`,
+  'order-discount': value =>
+    `„${value}“ mindert einen ganzen Auftrag. Ziehen Sie es in der Datei von dessen Preisen ab, und löschen Sie die Zeile.`,
+  'seat-taken': (seat, buyer, other) =>
+    `${seat}: bestimmt für ${buyer}, aber belegt von ${other}. Soll der Gast woanders sitzen, tragen Sie einen freien Platz in die Zeile ein.`,
+  'code-taken': (code, buyer, other) =>
+    `Der Strichcode „${code}“ von ${buyer} steht auch auf einem Ticket von ${other}.`,
+  full: (place, buyer) => `${place}: Für ${buyer} ist kein Platz frei.`,
+  'no-places': place =>
+    `${place}: Diesen Platz hat die Vorstellung nicht. Geben Sie ihr zuerst einen Plan oder Stehplätze.`,
+  'called-off': place => `${place}: Die Vorstellung ist abgesagt.`,
+  currency: place => `${place}: Die Vorstellung wird in einer anderen Währung verkauft.`,
+  unfit: value => `„${value}“ ist zu lang, oder hier nicht erlaubt.`,
+}

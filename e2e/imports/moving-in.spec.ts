@@ -113,6 +113,7 @@ test(
       .filter({ hasText: 'cards.csv' })
       .getByRole('button', { name: 'Take back' })
       .click()
+    await expect(main).toContainText('Would be taken back: 50 rows.')
     await page.keyboard.press('Alt+y')
     await expect(main).toContainText('Taken back: 50 rows.', { timeout: 60_000 })
 

@@ -77,10 +77,16 @@ export function StatusTag(props: {
   /** Whether part or all of the money was refunded. */
   refunded?: Refunded
   dueBack?: boolean
+  /** It was imported, and a file has cancelled all its tickets. */
+  isCancelled?: boolean
 }) {
   const { status, invoiced, refunded, dueBack = false } = props
   const { tone, icon } = looks[status]
-  const words = status === 'reserved' && invoiced ? ordersText.invoiced : statusWords(status, refunded)
+  const words = props.isCancelled
+    ? ordersText.cancelledByFile
+    : status === 'reserved' && invoiced
+      ? ordersText.invoiced
+      : statusWords(status, refunded)
   return (
     <span className="inline-flex flex-wrap gap-1">
       <Tag tone={status === 'sold' && refunded ? 'neutral' : tone}>

@@ -14,17 +14,17 @@ function fileIn(data: DataTransfer | null, pastedName: string): File | undefined
  * @param opened reads a file. Until it has, `brought` has only the name
  */
 export function useBroughtFile<Opened extends { name: string }>(
-  opened: (content: File) => Promise<Opened>,
+  opened: (content: File, sheet?: string) => Promise<Opened>,
   pastedName: string,
 ) {
   const [brought, setBrought] = useState<Partial<Opened> & { name: string }>()
   const [isOver, setOver] = useState(false)
   const latest = useRef<File>(undefined)
-  const [bring] = useState(() => async (content: File | undefined) => {
+  const [bring] = useState(() => async (content: File | undefined, sheet?: string) => {
     if (!content) return
     latest.current = content
     setBrought({ name: content.name } as Opened)
-    const result = await opened(content)
+    const result = await opened(content, sheet)
     if (latest.current === content) setBrought(result)
   })
   useEffect(() => {

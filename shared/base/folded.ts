@@ -67,13 +67,17 @@ const titleFirst = /^\s*(?:(?:mrs?|ms|miss|dr|prof|herrn?|frau)\.?\s+)+(?=\p{L})
 /** The text that `seeker` searches. An address or a username matches only by its beginning. */
 export function searchText(
   name: string,
-  { handles = [], phone }: { handles?: string[]; phone?: string | undefined } = {},
+  {
+    handles = [],
+    phone,
+    morePhones = [],
+  }: { handles?: string[]; phone?: string | undefined; morePhones?: string[] } = {},
 ): string {
   return [
     '',
     ...wordsOnwards(name),
     ...handles.map(joined),
-    phone ? `#${phone.replace(/\D/g, '')}` : '',
+    ...[phone, ...morePhones].map(own => (own ? `#${own.replace(/\D/g, '')}` : '')),
   ].join(' ')
 }
 

@@ -8,6 +8,7 @@ interface Style {
   shows: 'date' | 'month' | 'percent' | 'number'
   /** A format such as `00000000` shows zeros in front, up to so many digits. */
   digits: number
+  hasCents: boolean
 }
 
 /** @param part gives the XML file at a path of the archive */
@@ -81,6 +82,9 @@ function textIn(cell: XmlElement, strings: string[], style: Style | undefined): 
   if (style?.shows === 'date') return momentOf(Number(value)) ?? value
   if (style?.shows === 'month') return wholeMonth(momentOf(Number(value)) ?? value)
   if (style?.digits && /^\d+$/.test(value)) return value.padStart(style.digits, '0')
+  // A formula's sum, such as a third of a price, means what its cell shows.
+  if (style?.hasCents && /\.\d{3}/.test(value))
+    return String(Math.round(Number((Number(value) * 100).toPrecision(15))) / 100)
   const isPercent = style?.shows === 'percent'
   return `${Number((Number(value) * (isPercent ? 100 : 1)).toPrecision(15))}${isPercent ? '%' : ''}`
 }
@@ -108,6 +112,9 @@ function stylesOf(root: XmlElement | undefined): Style[] {
     isStruck: struck[Number(fontId)] ?? false,
     fill: fills[Number(fillId)],
     shows: shownBy(Number(numFmtId), codes.get(numFmtId)),
+    hasCents:
+      /^(2|4|7|8|39|40|43|44)$/.test(numFmtId ?? '') ||
+      /^[^%]*0\.00(?!0)[^%]*$/.test(codes.get(numFmtId) ?? ''),
     digits: /^[0\s\\"-]+$/.test(codes.get(numFmtId) ?? '')
       ? (codes.get(numFmtId)?.match(/0/g)?.length ?? 0)
       : 0,

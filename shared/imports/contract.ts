@@ -140,9 +140,9 @@ export const importsContract = {
     )
     .output(verdicts)
     .errors(refusing('EDITED_MEANWHILE', 'NOT_FOUND', 'LIMIT_EXCEEDED')),
-  /** Removes what an import made, and undoes what it changed. `stay` names what was used or changed since. */
+  /** Removes what an import made, and undoes what it changed. `stay` names what was used or changed since. A trial only counts. */
   takeBack: writes('manager')
-    .input(z.strictObject({ importId: id }))
+    .input(z.strictObject({ importId: id, isTrial: z.boolean().optional() }))
     .output(z.looseObject({ undone: z.number(), stay: z.array(z.string()) }))
     .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
   /** All that the house has of a kind. */

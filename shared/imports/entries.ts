@@ -29,6 +29,8 @@ const customer = z.strictObject({
 })
 
 export const otherPricesAtMost = 12
+export const partPricesAtMost = 40
+const namedPrice = z.strictObject({ name: z.string().min(1).max(80), priceMinor })
 
 /** The area of a performance that an import makes without a plan. */
 export const floorId = 'floor'
@@ -52,11 +54,10 @@ const event = z.strictObject({
   capacity: z.number().int().min(1).max(1_000_000).optional(),
   /** One price for every place. */
   priceMinor: priceMinor.optional(),
-  /** Beside it, such as a child's. */
-  otherPrices: z
-    .array(z.strictObject({ name: z.string().min(1).max(80), priceMinor }))
-    .max(otherPricesAtMost)
-    .optional(),
+  /** Or else one for each, by the plan's names for its zones and its standing areas. */
+  partPrices: z.array(namedPrice).max(partPricesAtMost).optional(),
+  /** Beside these, such as a child's. */
+  otherPrices: z.array(namedPrice).max(otherPricesAtMost).optional(),
   isOnSale: z.boolean(),
   isCancelled,
   /** The house's performance whose time has changed to this one. */

@@ -9,6 +9,8 @@ const area = z.looseObject({
   sectionId: id.optional(),
   /** What the counter calls its tickets. */
   ticketNames: z.array(z.string()).optional(),
+  /** Those that hold places in it. */
+  agencies: z.array(z.string()).optional(),
 })
 export type HouseArea = z.infer<typeof area>
 
@@ -21,6 +23,16 @@ const seat = z.looseObject({
 })
 const row = z.looseObject({ label: z.string(), seats: z.array(seat) })
 export type HouseRow = z.infer<typeof row>
+
+const layout = z.looseObject({
+  hall: z.string(),
+  layout: z.string(),
+  plan: planVersionId,
+  areas: z.array(area),
+  /** The zones that have seats, each with the names of the sections that those are in. */
+  zones: z.array(z.looseObject({ name: z.string(), sections: z.array(z.string()) })).optional(),
+})
+export type HouseLayout = z.infer<typeof layout>
 
 const performance = z.looseObject({
   eventId: id,
@@ -39,9 +51,7 @@ export type HousePerformance = z.infer<typeof performance>
 export const houseTerms = z.looseObject({
   timeZone: z.string(),
   currency: z.string(),
-  layouts: z.array(
-    z.looseObject({ hall: z.string(), layout: z.string(), plan: planVersionId, areas: z.array(area) }),
-  ),
+  layouts: z.array(layout),
   performances: z.array(performance),
   /** An earlier file has brought tickets. */
   hasOldTickets: z.boolean().optional(),

@@ -23,10 +23,29 @@ const oldTicket = place.extend({
 })
 export type OldTicket = z.infer<typeof oldTicket>
 
+const seatWords = z.looseObject({
+  areaName: z.string(),
+  placeLabel: z.string(),
+  eventName: z.string(),
+  eventStart: instant,
+})
+
+/** What a later file has changed of an order, beside cancelling tickets. It names no person. */
+const fileChange = z.looseObject({
+  at: instant,
+  moved: z.array(z.looseObject({ from: seatWords, to: seatWords })),
+  /** How many tickets have come, and how much more they and the changed ones cost. */
+  added: z.number(),
+  moreMinor: z.number(),
+  also: z.array(z.enum(['buyer', 'barcode', 'paid', 'unpaid', 'other'])),
+})
+export type FileChange = z.infer<typeof fileChange>
+
 /** Where an imported order was sold. Steps at the counter change the order's lines, and never these tickets. */
 export const elsewhere = z.looseObject({
   /** Absent for the house's earlier system. */
   agency: z.string().optional(),
   number: z.string().optional(),
   tickets: z.array(oldTicket),
+  changes: z.array(fileChange).optional(),
 })

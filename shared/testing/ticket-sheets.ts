@@ -47,7 +47,7 @@ const house: HouseTerms = {
     performance('play', 'The Salt Road', '2027-03-27T18:30:00.000Z', seated),
     performance('club', 'Late Club', '2027-06-20T19:00:00.000Z', [
       { areaId: 'floor', name: 'Floor' },
-      { areaId: 'benches', name: 'Benches', ticketNames: ['Floor bench · green'] },
+      { areaId: 'benches', name: 'Benches', ticketNames: ['Floor bench · green'], agencies: ['Ticketline'] },
     ]),
     performance('gala', 'Gala', '2027-04-30T18:00:00.000Z', seated),
     performance('gig', 'Loud Night', '2027-05-20T19:00:00.000Z', [{ areaId: 'floor', name: 'Floor' }]),

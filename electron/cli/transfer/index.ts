@@ -47,7 +47,7 @@ ${helpOf(all.map(kind => kind.import))}`,
     const path = fileOf('import', invocation)
     let name = String(invocation.values.as)
     try {
-      if (!('as' in invocation.values)) name = String(await kindOfFile(path))
+      if (!('as' in invocation.values)) name = String(await kindOfFile(path, invocation))
     } catch (error) {
       if (!(error instanceof CommandFailure)) throw error
       return told('unknown', plainReport([error.message], false), invocation)

@@ -11,6 +11,9 @@ import { areAlike, isSamePhone, wordsOf } from './likeness'
 import { withEmail } from './merged-details'
 import { buyerOf, linkedAtMost } from './records'
 
+/** A line of the notes that is only a telephone number. An import puts a second one there. */
+const numberLine = /^[+(]?\d[\d ()/-]{7,}$/gm
+
 /** A customer, and the text that is searched. */
 interface Entry {
   person: BuyerName
@@ -66,7 +69,7 @@ export function openDirectory({ connection, log }: { connection: Connection; log
         ...(passwordHash && { hasPassword: true }),
         ...(unconfirmed && { unconfirmed }),
       },
-      text: searchText(name, { handles, phone }),
+      text: searchText(name, { handles, phone, morePhones: decoded.value.notes?.match(numberLine) ?? [] }),
       mergedInto,
       doubles,
     })

@@ -1,3 +1,4 @@
+import { tillElsewhere } from '#shared/orders/elsewhere'
 import { orderState, orderStates } from '#shared/orders/order-states'
 import type { ReportFilter } from '#shared/reports/contract'
 import type { ReportName } from '#shared/reports/reports'
@@ -150,6 +151,12 @@ const byWho = (column: string, joins: string) => `
       FULL JOIN (SELECT ${column}, sum(beside) AS beside FROM ${besideTickets} GROUP BY ALL) USING (${column}) ${joins}
     ORDER BY 7 DESC, 1, 2`
 
+/** Imported orders have no till, so their sellers stand in its place. */
+const tillNames = `
+      SELECT terminal_id, name FROM terminals
+      UNION ALL SELECT terminal_id, string_agg(DISTINCT seller, ', ' ORDER BY seller) FROM chosen
+      WHERE terminal_id = '${tillElsewhere}' AND seller NOT IN (SELECT username FROM people) GROUP BY terminal_id`
+
 /** The query of each report, after `chosen`. Its columns are in the order of shared/reports/reports.ts. */
 const written: Record<Exclude<ReportName, RunName>, Query> = {
   ...houseQueries,
@@ -195,7 +202,7 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
     ", split_part(price_key, ':', 1), starts_at",
   ),
   'by-seller': byWho('seller', 'LEFT JOIN people ON people.username = seller'),
-  'by-terminal': byWho('terminal_id', 'LEFT JOIN terminals USING (terminal_id)'),
+  'by-terminal': byWho('terminal_id', `LEFT JOIN (${tillNames}) USING (terminal_id)`),
   'by-method': `${byMethod('chosen_payments')} ORDER BY 5 DESC`,
   received: `
     SELECT method, times, if(is_money, gross, 0), if(is_money, refunds, 0), if(is_money, net, 0), if(is_money, 0, net)

@@ -1,5 +1,6 @@
 import { useEffect } from 'react'
 import type { GiftCard } from '#shared/codes/contract'
+import { hasEnded } from '#shared/codes/gift-end'
 import { timeZoneNow } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { Tag } from '../../ui/chip'
@@ -69,8 +70,10 @@ export function GiftsPage() {
                   id: 'left',
                   title: text.columns.left,
                   align: 'end',
-                  cell: ({ balanceMinor, currency, state: stands }) =>
-                    balanceMinor === 0 ? (
+                  cell: ({ balanceMinor, currency, state: stands, until }) =>
+                    balanceMinor === 0 && hasEnded({ until }, Date.now()) ? (
+                      <Tag>{text.ended}</Tag>
+                    ) : balanceMinor === 0 ? (
                       <Tag>{stands === 'unpaid' || stands === 'cancelled' ? text[stands] : text.usedUp}</Tag>
                     ) : (
                       <Money minor={balanceMinor} currency={currency} />

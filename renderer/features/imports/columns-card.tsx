@@ -8,8 +8,14 @@ import { Select } from '../../ui/select'
 import { importsText as text } from '../../ui/text/later'
 import type { Choices } from './use-choices'
 
+interface ColumnsCardProps {
+  table: Table
+  choices: Choices
+  onSheet(name: string): void
+}
+
 /** What the file is a list of, and the field of each column that has anything in it. */
-export function ColumnsCard({ table, choices }: { table: Table; choices: Choices }) {
+export function ColumnsCard({ table, choices, onSheet }: ColumnsCardProps) {
   const { columns, setKind, setField } = choices
   const system = systemOf(table)
   const options = [
@@ -20,6 +26,14 @@ export function ColumnsCard({ table, choices }: { table: Table; choices: Choices
   return (
     <Card title={text.columns} aside={system && text.writtenBy(system)} className="flex min-h-0 flex-col">
       <div className="grid min-h-0 grid-cols-1 content-start gap-2 overflow-y-auto p-4">
+        {table.sheets.length > 1 && (
+          <Select
+            label={text.sheet}
+            value={table.sheet}
+            options={table.sheets.map(value => ({ value, label: value }))}
+            onValue={onSheet}
+          />
+        )}
         <Select
           label={text.listOf}
           value={columns?.kind ?? ''}

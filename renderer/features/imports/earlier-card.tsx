@@ -9,12 +9,14 @@ import { Card } from '../../ui/card'
 import { fullMoment } from '../../ui/dates'
 import { unlessDoubtful } from '../../ui/doubt'
 import { FailureCallout } from '../../ui/failure-callout'
+import { count } from '../../ui/text'
 import { importsText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 import { Lines } from './trial-card'
 
 const text = importsText.earlier
 const namesShown = 200
+const namesAsked = 3
 
 interface EarlierCardProps {
   imports: readonly ImportRecord[]
@@ -26,6 +28,8 @@ interface EarlierCardProps {
 export function EarlierCard({ imports, shops, onChanged }: EarlierCardProps) {
   const timeZone = useTimeZone()
   const [taken, setTaken] = useState<{ said: string; stay: string[]; isWhole: boolean }>()
+  const areTickets = (importId: string) =>
+    imports.some(own => own.importId === importId && own.kind === 'tickets')
   const takeBack = useAction(async (importId: string) => {
     setTaken(undefined)
     if (shops.some(own => own.importId === importId)) {
@@ -37,14 +41,19 @@ export function EarlierCard({ imports, shops, onChanged }: EarlierCardProps) {
       })
     }
     const { undone, stay } = await terminal.imports.takeBack({ importId }).finally(onChanged)
-    setTaken({
-      said: text.takenBack(
-        undone,
-        imports.some(own => own.importId === importId && own.kind === 'tickets'),
-      ),
-      stay,
-      isWhole: stay.length === 0,
-    })
+    setTaken({ said: text.takenBack(undone, areTickets(importId)), stay, isWhole: stay.length === 0 })
+  })
+  const ask = useAction(async (importId: string, fileName: string) => {
+    const tried =
+      imports.some(own => own.importId === importId) &&
+      (await terminal.imports.takeBack({ importId, isTrial: true }))
+    const { undone = 0, stay = [] } = tried || {}
+    const staying = [
+      ...stay.slice(0, namesAsked),
+      ...(stay.length > namesAsked ? [`… (${count(stay.length)})`] : []),
+    ]
+    const wouldGo = tried ? text.wouldGo(undone, areTickets(importId)) : ''
+    unlessDoubtful(text.ask(fileName, wouldGo, staying.join('; ')), () => takeBack.run(importId))
   })
   const all = [
     ...imports.map(own => ({
@@ -66,6 +75,7 @@ export function EarlierCard({ imports, shops, onChanged }: EarlierCardProps) {
   return (
     <Card title={text.title} className="shrink-0">
       <div className="wrap-anywhere grid grid-cols-1 gap-2 p-4">
+        <FailureCallout state={ask.state} />
         <FailureCallout state={takeBack.state} />
         {taken && (
           <Callout tone={taken.isWhole ? 'ok' : 'warn'} title={taken.said}>
@@ -89,8 +99,8 @@ export function EarlierCard({ imports, shops, onChanged }: EarlierCardProps) {
               {(state !== 'taken-back' || isPartlyBack) && (
                 <Button
                   size="small"
-                  busy={takeBack.busy}
-                  onClick={() => unlessDoubtful(text.ask(fileName), () => takeBack.run(importId))}
+                  busy={takeBack.busy || ask.busy}
+                  onClick={() => ask.run(importId, fileName)}
                 >
                   {text.takeBack}
                 </Button>

@@ -57,6 +57,7 @@ export function ImportPage() {
           file={brought.file}
           table={brought.table}
           house={answer.house}
+          onSheet={sheet => void bring(brought.file, sheet)}
           onLeave={leave}
         />
       ) : (

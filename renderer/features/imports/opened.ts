@@ -22,7 +22,7 @@ export interface Opened {
 
 let files = 0
 
-export async function opened(file: File): Promise<Opened> {
+export async function opened(file: File, sheet?: string): Promise<Opened> {
   const known = { name: file.name, n: ++files, file }
   try {
     const beginning = await bytesOf(file.slice(0, beginningBytes))
@@ -30,7 +30,7 @@ export async function opened(file: File): Promise<Opened> {
     const bytes = await bytesOf(file)
     const kind = kindOfText(bytes)
     if (kind === 'ticketcd') return { ...known, ...asShop(bytes) }
-    return kind ? { ...known, isPlan: true } : { ...known, table: openTable(bytes) }
+    return kind ? { ...known, isPlan: true } : { ...known, table: openTable(bytes, sheet) }
   } catch (error) {
     return { ...known, refusal: refusalIn(error, text) }
   }

@@ -29,6 +29,7 @@ const isPressing = ({ id }: Question) =>
     'other-day',
     'price-of',
     'no-price',
+    'other-parts',
     'unpaid-past',
     'part-refunded',
     'refunded-sum',

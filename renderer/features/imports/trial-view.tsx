@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react'
 import { type ProofRow, proofOf, rejectedOf } from '#shared/imports/file/outcome'
-import type { Table } from '#shared/imports/file/table'
+import { nameWithSheet, type Table } from '#shared/imports/file/table'
 import { understand } from '#shared/imports/file/understand'
 import type { HouseTerms } from '#shared/imports/house-terms'
 import { writtenOf } from '#shared/imports/in-parts'
@@ -27,13 +27,14 @@ interface TrialViewProps {
   file: File
   table: Table
   house: HouseTerms
+  onSheet(name: string): void
   /** @param outcome absent if nothing was written */
   onLeave(outcome?: Outcome): void
 }
 
 /** A file's columns on the left, and on the right what it would bring. */
-export function TrialView({ file, table, house, onLeave }: TrialViewProps) {
-  const fileName = file.name
+export function TrialView({ file, table, house, onSheet, onLeave }: TrialViewProps) {
+  const fileName = nameWithSheet(file.name, table)
   const choices = useChoices(table, house)
   const { columns, answers, seems } = choices
   const understood = useMemo(
@@ -86,7 +87,7 @@ export function TrialView({ file, table, house, onLeave }: TrialViewProps) {
         inert={isWriting}
         className="grid min-h-0 grow grid-cols-[minmax(0,2fr)_minmax(0,3fr)] grid-rows-1 gap-3"
       >
-        <ColumnsCard {...{ table, choices }} />
+        <ColumnsCard {...{ table, choices, onSheet }} />
         {understood && understood.missing.length === 0 ? (
           <TrialCard {...{ understood, house, verdicts, rejected }} onAnswer={choices.answer} />
         ) : (

@@ -51,7 +51,7 @@ export function linesOf(found: Entries, house: HouseTerms, words: Words, money: 
           !own.isOnSale && !own.isCancelled && words.draft,
           own.location,
           own.priceMinor !== undefined && money(own.priceMinor, own.currency),
-          ...(own.otherPrices ?? []).map(
+          ...[...(own.partPrices ?? []), ...(own.otherPrices ?? [])].map(
             ({ name, priceMinor }) => `${name} ${money(priceMinor, own.currency)}`,
           ),
         ),

@@ -1,4 +1,4 @@
-import { joined } from '../../base/folded'
+import { folded, joined } from '../../base/folded'
 import type { Line } from '../../files/sheet'
 import { dayIn, timeIn } from './dates'
 import type { Field } from './fields'
@@ -16,15 +16,46 @@ export interface Columns {
 /** Such as in `Price (pence)` or `price_cents`. */
 export const inCents = /[\s_([]+(in )?(pence|cents?|minor|p)[)\]]?$/i
 
-/** Without a unit in brackets, such as `Price (EUR)`. */
-export const plain = (heading: string) =>
-  joined(
+const shortened: Record<string, string> = {
+  amt: 'amount',
+  bal: 'balance',
+  bkg: 'booking',
+  blk: 'block',
+  cust: 'customer',
+  desc: 'description',
+  dt: 'date',
+  eve: 'evening',
+  exp: 'expiry',
+  gc: 'giftcard',
+  num: 'number',
+  pd: 'paid',
+  prod: 'production',
+  pymt: 'payment',
+  rw: 'row',
+  std: 'standard',
+  tkt: 'ticket',
+  tkts: 'tickets',
+  tm: 'time',
+  txn: 'transaction',
+}
+
+/** A heading's words, each written out, and without a currency. */
+export const wordsIn = (heading: string): string =>
+  folded(
     heading
       .replace(inCents, '')
-      .replace(/\s*[([].*|\s(in )?(EUR|GBP|USD|CHF|[€£$])$/, '')
-      .replace('%', 'percent')
-      .replace('#', 'no'),
+      .replace('%', ' percent')
+      .replace('#', ' no')
+      .replace(/(?<=\p{Ll}{2})(?=\p{Lu})/gu, ' '),
   )
+    .replace(/ (in )?(eur|gbp|usd|chf)$/, '')
+    .split(' ')
+    .map(word => (Object.hasOwn(shortened, word) ? shortened[word] : word))
+    .join(' ')
+
+/** The same as one word, without a remark in brackets. */
+export const plain = (heading: string): string =>
+  wordsIn(heading.replace(inCents, '').replace(/\s*[([].*/, '')).replaceAll(' ', '')
 
 export const sampleRows = 200
 

@@ -1,6 +1,8 @@
 import type { Line } from '../../files/sheet'
 import { type Kind, kinds } from '../entries'
+import { matchByWords } from './by-words'
 import {
+  areCounts,
   type Columns,
   isClock,
   isDay,
@@ -22,7 +24,13 @@ import {
   tellingHeadings,
   ticketHeadings,
 } from './fields'
-import { refineCustomers, refineEvents, refineTickets } from './refined-match'
+import {
+  preferPricePaid,
+  refineCustomers,
+  refineEvents,
+  refineGiftCards,
+  refineTickets,
+} from './refined-match'
 
 export function fieldNamed(kind: Kind, heading: string): Field | undefined {
   const patterns: Record<string, RegExp> = headingsOf[kind]
@@ -79,6 +87,9 @@ export function matchOf(table: Columns, kind: Kind): Match {
   if (kind === 'customers') refineCustomers(table, match)
   if (kind === 'events') refineEvents(table, match)
   if (kind === 'tickets') refineTickets(table, match)
+  matchByWords(table, kind, match)
+  if (kind === 'tickets') preferPricePaid(table, match)
+  if (kind === 'gift-cards') refineGiftCards(table, match)
   // Beside a first name, `Name` is the last.
   if (match.includes('firstName') && !match.includes('lastName') && match.includes('name')) {
     const [first, at] = [match.indexOf('firstName'), match.indexOf('name')]
@@ -113,10 +124,19 @@ export function kindOf(table: Columns): Kind | 'plan' | undefined {
   const codes = best && samplesOf(table, best.match.indexOf('code')).length
   if (codes && !sold.includes('seat') && codes > 0.8 * Math.min(table.rows.length, sampleRows))
     return best.kind
+  const has = (...fields: Field<'tickets'>[]) => fields.some(own => sold.includes(own))
+  // In a programme, `Seats` is how many there are.
+  const hasCapacity = best?.kind === 'events' && best.match[sold.indexOf('seat')] === 'capacity'
+  if (
+    hasCapacity &&
+    !has('row', 'order', 'barcode', 'lastName', 'email') &&
+    !sold.some((own, n) => own === 'name' && best.match.indexOf('name') !== n) &&
+    areCounts(samplesOf(table, sold.indexOf('seat')))
+  )
+    return 'events'
   const isSold =
     sold.includes('seat') &&
     (['event', 'start', 'email', 'lastName'] as const).some(own => sold.includes(own))
-  const has = (...fields: Field<'tickets'>[]) => fields.some(own => sold.includes(own))
   const isBooked =
     has('event', 'seat') && has('name', 'lastName', 'email') && has('quantity', 'people', 'total', 'paidSum')
   const isDoorList = count(seatHeadings) === 1 && has('seat') && has('name') && has('price')

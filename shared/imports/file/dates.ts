@@ -98,6 +98,21 @@ export function lastDayOf(cell: string): string | undefined {
   return ['31', '30', '29', '28'].map(day => checked(year, n, day)).find(Boolean)
 }
 
+const period = /^(?:valid )?(?:for )?(\d{1,2}) ?(?:(y(?:ea)?rs?|jahre?)|m(?:on)?ths?|monate?)$/i
+
+/** Such as `12 months`. */
+export const isPeriod = (cell: string): boolean => period.test(cell)
+
+/** The day on which a period ends that began on `day`. A month that is too short ends it with its last day. */
+export function endOfPeriod(cell: string, day: string): string | undefined {
+  const [, count, years] = period.exec(cell) ?? []
+  const [year = 0, month = 0, date = 0] = day.split('-').map(Number)
+  const later = month - 1 + Number(count) * (years ? 12 : 1)
+  return [0, 1, 2, 3]
+    .map(less => checked(String(year + Math.floor(later / 12)), (later % 12) + 1, String(date - less)))
+    .find(Boolean)
+}
+
 function checked(year: string, month: number | string, day: string): string | undefined {
   const text = `${year.length === 2 ? `20${year}` : year}-${two(month)}-${two(day)}`
   return /^\d{4}-/.test(text) && new Date(`${text}T00:00Z`).toJSON()?.startsWith(text) ? text : undefined
@@ -112,7 +127,12 @@ export function ordersIn(cells: readonly string[], isYearless = false) {
   const doubtful: string[] = []
   for (const cell of new Set(cells.filter(own => /\d\/\d|\d-\d\d?-\d/.test(own) && !/^\d{4}/.test(own)))) {
     const whole = (isYearless && withYear(cell, 2028)) || cell
-    const [one, other] = [dayIn(whole, 'day-first'), dayIn(whole, 'month-first')]
+    const orders = ['day-first', 'month-first'] as const
+    // A weekday beside a whole date may fit only one of them.
+    const fitting = whole === cell ? orders.filter(order => fitsWeekday(cell, order)) : []
+    const [one, other] = orders.map(
+      order => (fitting.length !== 1 || fitting[0] === order) && dayIn(whole, order),
+    )
     if (one && other && one !== other) doubtful.push(cell)
     else if (Boolean(one) !== Boolean(other)) shown.add(one ? 'day-first' : 'month-first')
   }

@@ -81,6 +81,7 @@ export const headingsOf = {
     price: /^((ticket|adult|full|standard)?prices?|adults?|full|standard|cost|preis|normalpreis|eintritt)$/,
     otherPrice:
       /^(price|preis)?(child(ren)?|kids?|conc(ession)?s?|reduced|oaps?|seniors?|students?|members?|under\d\ds?|kind(er)?|ermassigt(er)?)(price|preis)?$|^furtherprice./,
+    partPrice: /^pricefor./,
     currency: /^(currency|wahrung)$/,
     status: /^(status|state)$/,
   },
@@ -151,6 +152,8 @@ export const headingsOf = {
       /^(expir(y|es|ation)(date|on|at)?|(valid)?(until|to|thru|through)|validtill|useby|extended(to|until)?|newexpiry(date)?|end(date)?|gultigbis|ablauf(datum)?)$/,
     spent:
       /^((amount|value|date)?(used|redeemed|spent|cashed(in)?|claimed)(amount|value|on|at|date)?\d?|eingelost(am)?|verbraucht)$/,
+    issuedAt:
+      /^((date)?(issued|sold|bought|purchased)(on|at)?|(issue|sale|purchase)date|date(of(issue|sale|purchase))?|ausgestellt(am)?)$/,
     isTest: /^test(mode)?(card|gutschein)?$/,
     ...ofCodes,
     status: /^(status|state)$/,

@@ -1,7 +1,8 @@
 import { joined } from '../../base/folded'
+import { localAt } from '../../base/local-time'
 import { shortestScan } from '../../codes/shortest-scan'
 import type { Entry } from '../entries'
-import { isDate, lastDayOf } from './dates'
+import { endOfPeriod, isDate, isPeriod, lastDayOf } from './dates'
 import { balanceOf, partlyUsed, usedUp } from './gift-balance'
 import { printedCodes } from './printed-codes'
 import { type Reading, Rejection } from './reading'
@@ -76,23 +77,28 @@ function withCodes<R extends CodeRow, Rest extends { until?: string | undefined;
 const noEnd = /^(never|none|no(expiry|end|limit)(date)?|unlimited|nie|keine?|unbefristet|unbegrenzt)$/
 
 /** The last minute of the day, or of a month such as `12/27`. A second column may have extended it. */
-function endOf(row: CodeRow): string | undefined {
+function endOf(row: CodeRow, { house }: Reading): string | undefined {
   const cells = row.all('until')
   if (cells.some(cell => noEnd.test(joined(cell)))) return undefined
+  function afterIssue(cell: string) {
+    const issued = row.instant(row.as<'gift-cards'>().text('issuedAt'), '12:00')
+    if (!issued) throw new Rejection('no-issue', cell)
+    return endOfPeriod(cell, localAt(Date.parse(issued), house.timeZone).slice(0, 10))
+  }
   return cells
-    .map(cell => row.instant(lastDayOf(cell) ?? cell, '23:59'))
+    .map(cell => row.instant((isPeriod(cell) ? afterIssue(cell) : lastDayOf(cell)) ?? cell, '23:59'))
     .sort()
     .at(-1)
 }
 
 export const giftCardReader: Reader<'gift-cards', Entry<'gift-cards'>> = {
-  dates: ['until'],
+  dates: ['until', 'issuedAt'],
   sums: ['balance', 'value'],
   begin: (reading, _, rows) =>
     withCodes(reading, rows, (row: Row<'gift-cards'>, code) => {
       if (/^\d+$/.test(code) && code.length < shortestScan) reading.ask('short-cards', code)
       const currency = row.currency(row.text('balance') ?? row.text('value'))
-      const [balanceMinor, until] = [balanceOf(row, currency, reading), endOf(row)]
+      const [balanceMinor, until] = [balanceOf(row, currency, reading), endOf(row, reading)]
       return row.flag('isTest') ? undefined : { balanceMinor, currency, until }
     }),
 }
@@ -123,7 +129,7 @@ export const voucherReader: Reader<'vouchers', Entry<'vouchers'>> = {
         discount: discountIn(row, reading),
         maxUses: maxUses || undefined,
         from: row.instant(row.text('from'), '00:00'),
-        until: endOf(row),
+        until: endOf(row, reading),
       }
     }),
 }

@@ -2,9 +2,10 @@ import { folded, joined } from '../../base/folded'
 import { mailAddress } from '../../base/mail-address'
 import { nationalNumber } from '../../base/national-number'
 import { townLine } from '../../base/postal-address'
-import { purposes } from '../../customers/profile'
+import { type Purpose, purposes } from '../../customers/profile'
 import { personKey } from '../../customers/surname'
 import type { Entry } from '../entries'
+import { lastDayOf } from './dates'
 import { headingsOf } from './fields'
 import { refusedInNotes } from './noted-no'
 import { type Reading, Rejection } from './reading'
@@ -151,10 +152,22 @@ function addressIn(row: CustomerRow, { country }: Reading): string | undefined {
 }
 
 /** A date in the future would outweigh every answer that the customer gives until then. */
-function dateOfAnswer(row: CustomerRow, cell: string, { house }: Reading): string | undefined {
+function dateOfAnswer(row: CustomerRow, cell: string, reading: Reading): string | undefined {
+  const { house } = reading
+  if (/^(19|20)\d\d$/.test(cell) || lastDayOf(cell)) return void reading.ask('no-day', cell)
   const at = row.instant(cell, '00:00')
   if (Date.parse(at ?? '') > house.nowMs + 86_400_000) throw new Rejection('future', cell)
   return at
+}
+
+/** Under `Mailing list`, a cell may say by which ways. */
+function waysIn(cell = '') {
+  const ways = joined(cell)
+    .replace(/only|and|by/g, '')
+    .replace('both', 'emailpost')
+  return /^(email|post){1,2}$/.test(ways)
+    ? { newsletter: ways.includes('email'), post: ways.includes('post') }
+    : undefined
 }
 
 function consentsIn(row: CustomerRow, reading: Reading, name: string): Customer['consents'] {
@@ -177,7 +190,16 @@ function consentsIn(row: CustomerRow, reading: Reading, name: string): Customer[
           ?.slice(0, 1) ?? []),
       ]
   const noted = refusedInNotes(notes, name, reading)
-  function answerTo(purpose: (typeof purposes)[number]) {
+  /** A date or a source whose heading names no way is that of all answers in its row. */
+  const cellsOf = (purpose: Purpose, part: 'At' | 'Source') =>
+    row.has(`${purpose}${part}`)
+      ? row.all(`${purpose}${part}`)
+      : row
+          .headed(`newsletter${part}`)
+          .flatMap(({ heading, cell }) => (/mail|news|subscr|opt.?in/i.test(heading) ? [] : cell))
+  function answerTo(purpose: Purpose) {
+    const ways = waysIn(row.text('newsletter'))
+    if (ways && (purpose === 'newsletter' || (purpose === 'post' && !row.has('post')))) return ways[purpose]
     const cell = row.text(purpose) ?? ''
     const said = flagIn(cell) ?? reading.ask('consent', `${name}: ${cell}`)
     return said === 'none' ? undefined : said === 'yes'
@@ -190,17 +212,16 @@ function consentsIn(row: CustomerRow, reading: Reading, name: string): Customer[
       headingsOf.customers.isOptedOut.test(status) ||
       (isNews && headingsOf.customers.noEmail.test(status))
     const leftAt = isNews ? latest(row.all('leftAt')) : undefined
-    const at = leftAt ?? (isRefused ? undefined : latest(row.all(`${purpose}At`)))
+    const at = leftAt ?? (isRefused ? undefined : latest(cellsOf(purpose, 'At')))
     // A newsletter service's list has no column for the yes: whoever is on it has agreed.
-    const isListed =
-      isNews && !row.has('newsletter') && (row.has('leftAt') ? at !== undefined : row.has('newsletterAt'))
+    const isListed = isNews && !row.has('newsletter') && at !== undefined
     const isGiven =
       leftAt || isRefused
         ? false
         : isListed
           ? reading.ask('subscribed', name) === 'yes' || undefined
           : answerTo(purpose)
-    const source = (row.text(`${purpose}Source`) ?? reading.origin).slice(0, 40)
+    const source = (cellsOf(purpose, 'Source')[0] ?? reading.origin).slice(0, 40)
     const isDateOfYes =
       !isGiven && !leftAt && row.headed(`${purpose}At`).some(own => /opt.?in/i.test(own.heading))
     if (isGiven !== undefined) consents[purpose] = { isGiven, ...(at && !isDateOfYes && { at }), source }

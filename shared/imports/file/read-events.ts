@@ -1,10 +1,11 @@
 import { folded, joined } from '../../base/folded'
 import { localAt } from '../../base/local-time'
 import type { Entry } from '../entries'
-import type { HouseTerms } from '../house-terms'
+import type { HouseLayout } from '../house-terms'
 import { hasTime, timeIn } from './dates'
+import { pricesIn } from './read-prices'
 import { type Reading, Rejection } from './reading'
-import { minorIn, type Reader, type Row } from './row'
+import type { Reader, Row } from './row'
 
 const dayMs = 86_400_000
 const descriptionAtMost = 4_000
@@ -20,19 +21,24 @@ const onHold =
 const runAtMostDays = 100
 
 /** The answer that stands for a layout. */
-const layoutKey = ({ plan }: HouseTerms['layouts'][number]): string => `${plan.hallId}/${plan.layoutId}`
+const layoutKey = ({ plan }: HouseLayout): string => `${plan.hallId}/${plan.layoutId}`
 
 export const eventReader: Reader<'events', Entry<'events'>> = {
   dates: ['start', 'end', 'doors'],
-  begin(reading) {
+  begin(reading, _, rows) {
     const seen = new Set<string>()
+    const timesOf = new Map<string | undefined, Set<string>>()
+    for (const row of rows) {
+      const times = timesOf.get(row.text('oldId')) ?? new Set()
+      timesOf.set(row.text('oldId'), times.add(`${row.text('start')} ${row.text('time')}`))
+    }
     return row => {
       const name = nameIn(row)
       if (!name) throw new Rejection('no-name')
       const dates = datesIn(row, name, reading)
-      return dates.flatMap(
-        times => read(row, name, times, dates.length > 1 ? undefined : row.text('oldId')) ?? [],
-      )
+      // A number that several dates share is their production's.
+      const isShared = dates.length > 1 || timesOf.get(row.text('oldId'))?.size !== 1
+      return dates.flatMap(times => read(row, name, times, isShared ? undefined : row.text('oldId')) ?? [])
     }
 
     function read(
@@ -62,13 +68,15 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
       const location = row.text('location')
       const key = [folded(name), times.start, folded(location ?? '')].join()
       if (seen.has(key)) return void reading.ask('twice', shown)
-      const currency = row.currency(row.text('price'))
-      const prices = pricesIn(row, currency, reading)
+      const currency = row.currency(row.text('price') ?? row.text('partPrice'))
       const capacity = row.count('capacity') || undefined
+      const layout = layoutFor(reading, location, shown, capacity !== undefined)
+      const prices = pricesIn(row, currency, layout, reading)
       seen.add(key)
-      const plan = planFor(reading, location, shown, capacity !== undefined)
+      const { hallId = '', layoutId = '', version = 0 } = layout?.plan ?? {}
+      const plan = layout && { hallId, layoutId, version }
       const canSell =
-        prices.priceMinor !== undefined &&
+        (prices.priceMinor ?? prices.partPrices) !== undefined &&
         (plan ?? capacity) !== undefined &&
         selling.test(status) &&
         !onHold.test(title)
@@ -173,50 +181,6 @@ function endIn(row: Row<'events'>): string | undefined {
   return day && time && !hasTime(day) ? `${day.replace(/[ T]00:00\S*$/, '')} ${time}` : (day ?? time)
 }
 
-/** Such as `£12-£18`, `from £10` or `Private hire`. */
-const severalPrices = / – |\d ?[-–/+] ?\D?\d|\p{L}{2}.* |\d.* \p{L}{2}/u
-
-/** `£10/£8` and `£10 (£8 conc)` are the full price and that of a concession. */
-function pricesIn(
-  row: Row<'events'>,
-  currency: string,
-  reading: Reading,
-): Pick<Entry<'events'>, 'priceMinor' | 'otherPrices'> {
-  const minorOf = (cell: string) => minorIn(cell.trim(), currency)
-  const [, full = '', reduced = ''] =
-    /^([^/(]+)[/(] ?(?:conc\w*|erm\S*)?([^/()]+?)(?:conc\w*\.?|erm\S*?)?\)?$/i.exec(
-      row.text('price') ?? '',
-    ) ?? []
-  if (
-    /^(t\.?b\.?[acd]\.?|to be \w+|poa|pwyc|pay what you \w+|donations?|offen|\?+)$/i.test(
-      row.text('price') ?? '',
-    )
-  )
-    return {}
-  // Beside columns for further prices, a second sum may be that of another zone.
-  const isPair = row.all('otherPrice').length === 0 && (minorOf(reduced) ?? Infinity) < (minorOf(full) ?? 0)
-  const cell = row.text('price') ?? ''
-  if (!isPair && minorOf(cell) === undefined && severalPrices.test(cell)) {
-    reading.ask('price-words', cell)
-    return {}
-  }
-  const others = [...(isPair ? [{ heading: 'Concession', cell: reduced }] : []), ...row.headed('otherPrice')]
-  const otherPrices = others.map(({ heading, cell }) => {
-    const priceMinor = minorOf(cell)
-    if (priceMinor === undefined) throw new Rejection('sum', cell)
-    return {
-      name:
-        /^further price: (.+)/i.exec(heading)?.[1] ??
-        (heading.replace(/\s*[([].*|\b(price|preis)\b|[€£$]/gi, '').trim() || heading),
-      priceMinor,
-    }
-  })
-  return {
-    priceMinor: isPair ? minorOf(full) : row.minor('price', currency),
-    ...(others.length > 0 && { otherPrices }),
-  }
-}
-
 function timesIn(row: Row<'events'>, { house }: Reading) {
   const [day, written] = [row.clock('start'), row.clock('time')]
   if (!day) throw new Rejection('date')
@@ -245,7 +209,7 @@ function timesIn(row: Row<'events'>, { house }: Reading) {
 }
 
 /** The hall that a location names is the usual answer. Without a location or a capacity, it is the house's only hall. */
-function planFor(reading: Reading, location: string | undefined, shown: string, hasCapacity: boolean) {
+function layoutFor(reading: Reading, location: string | undefined, shown: string, hasCapacity: boolean) {
   const { layouts } = reading.house
   if (layouts.length === 0) return undefined
   const isOneHall = new Set(layouts.map(({ plan }) => plan.hallId)).size === 1
@@ -257,6 +221,5 @@ function planFor(reading: Reading, location: string | undefined, shown: string, 
     named: () => layouts.map(own => [layoutKey(own), `${own.hall}, ${own.layout}`]),
     usual: usual && layoutKey(usual),
   })
-  const { hallId, layoutId, version } = layouts.find(own => layoutKey(own) === answer)?.plan ?? {}
-  return hallId && layoutId && version ? { hallId, layoutId, version } : undefined
+  return layouts.find(own => layoutKey(own) === answer)
 }

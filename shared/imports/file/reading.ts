@@ -21,6 +21,7 @@ export const answersTo = {
   'fee-in-sum': ['included', 'apart'],
   'as-above': ['above', 'alone'],
   'no-year': ['next'],
+  'no-day': ['undated'],
   'past-weekday': ['next', 'past'],
   'code-notes': ['ignore'],
   'order-notes': ['kept'],
@@ -47,6 +48,7 @@ export const answersTo = {
   'on-sale': ['yes', 'draft'],
   drafts: ['draft'],
   'price-words': ['draft'],
+  'other-parts': ['draft'],
   status: ['paid', 'unpaid', 'cancelled', 'unsold'],
   unticked: ['unpaid', 'paid'],
   'no-way': ['paid', 'unpaid'],
@@ -144,6 +146,7 @@ export type RejectionReason =
   | 'future'
   | 'run'
   | 'time-order'
+  | 'no-issue'
   | 'no-balance'
   | 'left'
   | 'only-for'

@@ -8,8 +8,9 @@ import {
   type Match,
   plain,
   samplesOf,
+  wordsIn,
 } from './column-looks'
-import { hasTime, isDate, timeIn } from './dates'
+import { hasTime, isDate, isPeriod, timeIn } from './dates'
 import { type Field, headingsOf, orderSumHeadings, sumHeadings, ticketNumberHeadings } from './fields'
 import { flagIn, minorIn } from './row'
 import { stateIn } from './tickets/state'
@@ -160,4 +161,31 @@ function refineDiscounted(table: Columns, match: Match): void {
   if (netAt < 0 || headings.some(heading => /^(vat|tax|commission|mwst)/.test(heading)))
     match[discountAt] = 'discount'
   else [match[sumAt], match[netAt]] = ['', 'total']
+}
+
+const paidPrice = /^(?=.*\b(paid|sold|actual|final|charged|sale)\b)(?=.*\b(price|charged)\b)/
+
+/** Beside a ticket's face value, a lower price that the guest has paid is the one that counts. */
+export function preferPricePaid(table: Columns, match: Match): void {
+  const at = match.indexOf('price')
+  const isLower = (n: number) => {
+    const pairs = table.rows.map(({ cells }) => [n, at].map(own => minorIn(cells[own] ?? '', 'EUR') ?? NaN))
+    return (
+      pairs.some(([paid = 0, face = 0]) => paid < face) && !pairs.some(([paid = 0, face = 0]) => paid > face)
+    )
+  }
+  const paidAt = table.headings.findIndex(
+    (heading, n) =>
+      n !== at && /^(price)?$/.test(match[n] ?? '') && paidPrice.test(wordsIn(heading)) && isLower(n),
+  )
+  if (at < 0 || paidAt < 0 || paidPrice.test(wordsIn(table.headings[at] ?? ''))) return
+  ;[match[at], match[paidAt]] = ['', 'price']
+  for (const [n, field] of match.entries()) if (field === 'discount') match[n] = ''
+}
+
+/** The day of issue is read only where a card's end counts from it. */
+export function refineGiftCards(table: Columns, match: Match): void {
+  const hasPeriods = match.some((field, n) => field === 'until' && samplesOf(table, n).some(isPeriod))
+  for (const [n, field] of match.entries())
+    if (field === 'issuedAt' && !(hasPeriods && samplesOf(table, n).some(isDay))) match[n] = ''
 }

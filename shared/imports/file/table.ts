@@ -16,21 +16,32 @@ export interface Table {
   rows: Line[]
   /** The last row breaks off. */
   isCut: boolean
-  /** The names of a workbook's other sheets, which are not read. */
-  otherSheets: string[]
+  /** The name of its sheet, and those of all sheets of its workbook that have anything. */
+  sheet: string
+  sheets: string[]
 }
+
+/** Each sheet of a workbook is an import of its own. */
+export const nameWithSheet = (fileName: string, { sheet, sheets }: Table): string =>
+  sheets.length > 1 ? `${fileName} (${sheet})` : fileName
 
 /** Titles above the headings are passed over, up to so many lines. */
 const titlesAtMost = 30
 
-/** Recognises a file's form by its content. @throws UnreadableFile */
-export function openTable(bytes: Uint8Array): Table {
+/**
+ * Recognises a file's form by its content.
+ * @param wanted the name of a workbook's sheet. Without it, the one with the most known headings is read
+ * @throws UnreadableFile
+ */
+export function openTable(bytes: Uint8Array, wanted?: string): Table {
   checkBeginning(bytes.length, bytes)
   const isZip = String.fromCharCode(...bytes.subarray(0, 4)) === 'PK\x03\x04'
   const sheets = (isZip ? workbookSheets(bytes) : [textSheet(textOf(bytes))]).filter(
     own => own.lines.length > 0,
   )
-  const [best] = sheets.map(headed).sort((a, b) => b.known - a.known)
+  const [best] = sheets
+    .map(headed)
+    .sort((a, b) => Number(b.sheet.name === wanted) - Number(a.sheet.name === wanted) || b.known - a.known)
   if (!best) throw new UnreadableFile('empty')
   const { sheet, at } = best
   const named = sheet.lines[at]?.cells.map(cleaned)
@@ -42,9 +53,15 @@ export function openTable(bytes: Uint8Array): Table {
     .filter(({ cells }) => !named || cells[0] !== named[0] || cells.join() !== named.join())
   const headings =
     named ?? Array<string>(rows.reduce((most, row) => Math.max(most, row.cells.length), 0)).fill('')
-  const otherSheets = sheets.filter(own => own !== sheet).map(own => own.name)
   const titles = sheet.lines.slice(0, Math.max(0, at)).map(cleanLine)
-  return { headings, titles, rows, isCut: sheet.isCut ?? false, otherSheets }
+  return {
+    headings,
+    titles,
+    rows,
+    isCut: sheet.isCut ?? false,
+    sheet: sheet.name,
+    sheets: sheets.map(own => own.name),
+  }
 }
 
 function textSheet(text: string): Sheet {
@@ -54,9 +71,11 @@ function textSheet(text: string): Sheet {
   return delimitedSheet(text, cells => knownHeadings(cells) > 1)
 }
 
-/** The line with the most known headings. `at` is -1 if no line has one. */
+/** The line with the most known headings. A row may have such words too, but beside dates and sums. `at` is -1 if no line has one. */
 function headed(sheet: Sheet) {
-  const counts = sheet.lines.slice(0, titlesAtMost).map(({ cells }) => knownHeadings(cells))
+  const counts = sheet.lines
+    .slice(0, titlesAtMost)
+    .map(({ cells }) => knownHeadings(cells) / (cells.some(cell => /^\W?\d+[.,:/-]\d\d/.test(cell)) ? 10 : 1))
   const known = Math.max(0, ...counts)
   return { sheet, known, at: known > 0 ? counts.indexOf(known) : -1 }
 }

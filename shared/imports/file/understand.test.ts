@@ -152,7 +152,7 @@ it('reads what a card has left, and what has switched a code or a customer off',
 it('takes no price for a time, and no archive for an empty file', () => {
   for (const heading of ['Performance starts', 'Lights down'])
     expect(
-      read(`Show,Date,Adult,Circle,${heading}\nCats,20/07/2027,15.00,18.50,7.30pm\n`).entries,
+      read(`Show,Date,Adult,Other,${heading}\nCats,20/07/2027,15.00,18.50,7.30pm\n`).entries,
     ).toMatchObject([{ start: '2027-07-20T17:30:00.000Z', priceMinor: 15_00 }])
   expect(() => read(zipSync({ 'customers.csv': strToU8('Name') }))).toThrow('archive')
 })
@@ -202,7 +202,7 @@ it('reads a house number, a column of mixed contacts, an odd consent, and a no i
     [
       'Patron #,Name,Street,House no,Contact,Newsletter,Comments',
       '1,Al Bee,Ring,12a,0171 555123 / al@example.org,yes (2019),',
-      '2,Cy Dee,,,030 555124,post only,',
+      '2,Cy Dee,,,030 555124,maybe,',
       '3,Ed Fay,,,ed@example.org,Y,DECEASED',
       '',
     ].join('\n'),

@@ -63,7 +63,7 @@ export function understand(
   const column = (field: string) =>
     (columns.get(field) ?? []).flatMap(n => rows.flatMap(({ cells }) => cells[n] || []))
 
-  for (const name of table.otherSheets) reading.ask('sheets', name)
+  for (const name of table.sheets) if (name !== table.sheet) reading.ask('sheets', name)
   const order = dateOrder(reading, ordersIn(reader.dates.flatMap(column), columns.has('start')), answers)
   const byField = rows.map(({ cells }) => new Row(cells, plain.headings, columns, reading, order))
   const read = reader.begin(reading, column, byField)

@@ -7,7 +7,7 @@ const struck = 1
 
 /** A workbook of one sheet. A number comes with the id of its format. */
 function workbook(rows: (string | [number, number])[][]) {
-  const formats = [14, 20, 9, 164, 17, struck]
+  const formats = [14, 20, 9, 164, 17, struck, 2]
   const cell = (own: string | [number, number]) =>
     typeof own === 'string'
       ? `<c t="inlineStr"><is><t>${own}</t></is></c>`
@@ -60,4 +60,12 @@ it('asks about a row that is struck through, and ends a card with the month that
   ])
   expect(read(cards).asked).toMatchObject({ struck: 'open' })
   expect(read(cards).entries).toMatchObject([{ until: '2027-06-30T21:59:00.000Z' }, { isCancelled: true }])
+})
+
+it('reads a formula’s sum as its cell shows it', () => {
+  const cards = workbook([
+    ['Gift card', 'Balance'],
+    ['X301', [50 / 3, 2]],
+  ])
+  expect(read(cards).entries).toMatchObject([{ balanceMinor: 16_67 }])
 })

@@ -100,13 +100,17 @@ const columnsOf: { [K in Kind]: Column<K>[] } = {
   ],
 }
 
-/** A column for each further price that one of these performances has. */
-const priceColumns = (entries: readonly Entry<'events'>[]): Column<'events'>[] =>
-  [...new Set(entries.flatMap(({ otherPrices = [] }) => otherPrices.map(({ name }) => name)))].map(name => [
-    `Further price: ${name}`,
-    ({ otherPrices, currency }) => {
-      const price = otherPrices?.find(own => own.name === name)
-      return price && amountText(price.priceMinor, currency)
+/** A column for each such price that one of these performances has. */
+const priceColumns = (
+  entries: readonly Entry<'events'>[],
+  field: 'partPrices' | 'otherPrices',
+  heading: string,
+): Column<'events'>[] =>
+  [...new Set(entries.flatMap(own => own[field]?.map(({ name }) => name) ?? []))].map(name => [
+    `${heading}: ${name}`,
+    entry => {
+      const price = entry[field]?.find(own => own.name === name)
+      return price && amountText(price.priceMinor, entry.currency)
     },
   ])
 
@@ -116,7 +120,13 @@ export const notInQuota = ['Status', 'Sold at', 'Subscription', 'Customer ID', '
 /** Entries as a CSV file that an import reads. An entry of tickets has one ticket here. */
 export function csvOf(found: Entries, house: HouseTerms, without: readonly string[] = []): string {
   const { kind, entries } = found
-  const further = found.kind === 'events' ? priceColumns(found.entries) : []
+  const further =
+    found.kind === 'events'
+      ? [
+          ...priceColumns(found.entries, 'partPrices', 'Price for'),
+          ...priceColumns(found.entries, 'otherPrices', 'Further price'),
+        ]
+      : []
   const columns = ([...columnsOf[kind], ...further] as Column<Kind>[]).filter(
     ([heading]) => !without.includes(heading),
   )

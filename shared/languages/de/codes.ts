@@ -74,6 +74,7 @@ export const codesText: Catalogue['codesText'] = {
     issued: (code, amount) => `${code} hat jetzt ${amount} Guthaben.`,
     issuedHint: 'Dafür wurde kein Geld gebucht.',
     until: when => `bis ${when}`,
+    ended: 'abgelaufen',
     usedUp: 'aufgebraucht',
     unpaid: 'noch unbezahlt',
     cancelled: 'storniert',

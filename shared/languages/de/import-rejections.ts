@@ -14,6 +14,7 @@ export const rejected: Catalogue['importsText']['rejected'] = {
   future: value => `Das Datum der Einwilligung, „${value}“, liegt in der Zukunft.`,
   weekday: value => `In „${value}“ passt der Wochentag nicht zum Datum.`,
   'time-order': value => `„${value}“ liegt auf der falschen Seite des Beginns.`,
+  'no-issue': value => `„${value}“ zählt ab dem Tag der Ausstellung, und der fehlt in der Zeile.`,
   'no-balance': () =>
     'Das Guthaben ist leer. Tragen Sie ein, was auf der Karte übrig ist, auch wenn das 0 ist.',
   left: value =>

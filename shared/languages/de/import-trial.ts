@@ -19,7 +19,8 @@ export const questions: Words['questions'] = {
     answers: { rows: 'Die Zeilen gelten' },
   },
   sheets: {
-    ask: () => 'Nur ein Blatt wird gelesen. Importieren Sie diese einzeln:',
+    ask: () =>
+      'Es wird immer ein Blatt gelesen. Importieren Sie die Datei für jedes dieser Blätter noch einmal:',
     answers: { ignore: 'Nicht gelesen' },
   },
   'unread-columns': {
@@ -82,6 +83,10 @@ export const questions: Words['questions'] = {
   'no-year': {
     ask: n => `Ohne Jahr: ${counted(n, 'Termin', 'Termine')}.`,
     answers: { next: 'Gemeint ist der nächste solche Tag' },
+  },
+  'no-day': {
+    ask: n => `Daten, die nur einen Monat oder ein Jahr nennen: ${count(n)}.`,
+    answers: { undated: 'Diese Einwilligungen kommen ohne Datum' },
   },
   'past-weekday': {
     ask: n => `Daten ohne Jahr, deren Wochentag nur zu einem vergangenen Tag passt: ${count(n)}.`,
@@ -228,7 +233,7 @@ export const questions: Words['questions'] = {
   ended: {
     ask: n => `Abgelaufen: ${count(n)}.`,
     answers: {
-      'leave-out': 'Sie sind nichts wert; eine Geschenkkarte steht als storniert in der Liste',
+      'leave-out': 'Sie sind nichts wert; eine Geschenkkarte steht als abgelaufen in der Liste',
       bring: 'Übernehmen, ohne Ablauf',
     },
   },
@@ -251,6 +256,13 @@ export const questions: Words['questions'] = {
   'price-words': {
     ask: n => `Vorstellungen, deren Preis mehr als ein Betrag ist: ${count(n)}.`,
     answers: { draft: 'Sie kommen ohne Preise; tragen Sie diese unter Veranstaltungen ein' },
+  },
+  'other-parts': {
+    ask: n => `Vorstellungen, deren Preise nicht zu den Preiszonen ihres Saalplans passen: ${count(n)}.`,
+    answers: {
+      draft:
+        'Sie kommen ohne Preise. Jede Zone braucht einen Preis: Ändern Sie die Spalten der Datei oder die Zonen des Saals',
+    },
   },
   drafts: {
     ask: n => `Entwürfe, oder ohne Preis oder Plätze: ${shows(n)}.`,

@@ -77,6 +77,7 @@ export const importsText: Catalogue['importsText'] = {
     chooseHall: 'Seinen Saal wählen',
     waits: file => `Öffnen Sie den Saal für „${file}“, oder legen Sie einen neuen an. Dann folgt die Probe.`,
   },
+  sheet: 'Blatt',
   listOf: 'Die Liste enthält',
   writtenBy: system => `Geschrieben von ${system}`,
   notChosen: 'Auswählen…',
@@ -126,6 +127,7 @@ export const importsText: Catalogue['importsText'] = {
     description: 'Beschreibung',
     capacity: 'Stehplätze',
     price: 'Preis',
+    partPrice: 'Preis im Bereich oder in der Zone der Überschrift',
     otherPrice: 'Weiterer Preis, benannt nach der Spalte',
     currency: 'Währung',
     status: 'Zustand',
@@ -164,6 +166,7 @@ export const importsText: Catalogue['importsText'] = {
     balance: 'Guthaben',
     value: 'Wert, wenn das Guthaben fehlt',
     until: 'Gültig bis',
+    issuedAt: 'Ausgestellt am',
     isTest: 'Testkarte',
     discount: 'Rabatt',
     percent: 'Rabatt in Prozent',
@@ -306,8 +309,10 @@ export const importsText: Catalogue['importsText'] = {
     stayed: n => `${count(n)} geblieben`,
     states: { begun: 'Angehalten', done: 'Fertig', 'taken-back': 'Zurückgenommen', other: 'Unbekannt' },
     takeBack: 'Zurücknehmen',
-    ask: file =>
-      `Alles zurücknehmen, was „${file}“ gebracht hat, auch wenn eine spätere Datei es ebenfalls hat? Was seither benutzt wurde, bleibt.`,
+    wouldGo: (n, areTickets) =>
+      `Zurückgenommen würden: ${areTickets ? counted(n, 'Ticket', 'Tickets') : rows(n)}.`,
+    ask: (file, wouldGo, staying) =>
+      `Zurücknehmen, was „${file}“ gebracht hat, auch wenn eine spätere Datei es nur wiederholt? ${wouldGo}${staying && ` Seither benutzt oder geändert, und darum bleiben: ${staying}.`}`,
     answers: { yes: 'Zurücknehmen', no: 'Behalten' },
     takenBack: (n, areTickets) =>
       `Zurückgenommen: ${areTickets ? counted(n, 'Ticket', 'Tickets') : rows(n)}.`,

@@ -77,6 +77,7 @@ export const codesText = {
     issued: (code: string, amount: string) => `${code} now has ${amount} on it.`,
     issuedHint: 'No money was booked for it.',
     until: (when: string) => `until ${when}`,
+    ended: 'expired',
     usedUp: 'used up',
     unpaid: 'not paid yet',
     cancelled: 'cancelled',

@@ -14,6 +14,7 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
   future: value => `The consent’s date “${value}” is in the future.`,
   weekday: value => `In “${value}”, the weekday does not fit the date.`,
   'time-order': value => `“${value}” lies on the wrong side of the start.`,
+  'no-issue': value => `“${value}” counts from the day of issue, which the row lacks.`,
   'no-balance': () => 'Its balance is empty. Type what is left on the card, also if that is 0.',
   left: value => `“${value}” does not say what is left on the card. Give the file a column “Balance”.`,
   'only-for': value => `It is limited by “${value}”, which an import cannot keep. Make it under Vouchers.`,

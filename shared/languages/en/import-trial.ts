@@ -19,7 +19,10 @@ export const questions: Questions = {
     ask: () => 'A total in the file differs from its rows. Rows may be missing.',
     answers: { rows: 'Go by the rows' },
   },
-  sheets: { ask: () => 'Only one sheet is read. Import these separately:', answers: { ignore: 'Not read' } },
+  sheets: {
+    ask: () => 'One sheet is read at a time. Import the file again for each of these:',
+    answers: { ignore: 'Not read' },
+  },
   'unread-columns': { ask: n => `${counted(n, 'column')} without a field:`, answers: { ignore: 'Not read' } },
   'telling-columns': {
     ask: () => 'These columns may say that a row no longer holds. If so, choose their field on the left.',
@@ -75,6 +78,10 @@ export const questions: Questions = {
   'no-year': {
     ask: n => `Without a year: ${counted(n, 'date')}.`,
     answers: { next: 'Each is the next such day' },
+  },
+  'no-day': {
+    ask: n => `With only a month or a year: ${counted(n, 'date')}.`,
+    answers: { undated: 'These consents come in without a date' },
   },
   'past-weekday': {
     ask: n => `Without a year, and with a weekday that fits only a past day: ${counted(n, 'date')}.`,
@@ -199,7 +206,7 @@ export const questions: Questions = {
   ended: {
     ask: n => `Past their end: ${count(n)}.`,
     answers: {
-      'leave-out': 'They are worth nothing; a gift card is listed as cancelled',
+      'leave-out': 'They are worth nothing; a gift card is listed as expired',
       bring: 'Bring them in, without an end',
     },
   },
@@ -222,6 +229,13 @@ export const questions: Questions = {
   'price-words': {
     ask: n => `With more than a sum as their price: ${counted(n, 'performance')}.`,
     answers: { draft: 'They come in without prices; give them those under Events' },
+  },
+  'other-parts': {
+    ask: n => `With prices that do not fit the price zones of their plan: ${counted(n, 'performance')}.`,
+    answers: {
+      draft:
+        'They come in without prices. Each zone needs one price: change the file’s columns, or the hall’s zones',
+    },
   },
   drafts: {
     ask: n => `Drafts, or without a price or places: ${counted(n, 'performance')}.`,

@@ -84,6 +84,7 @@ export const importsText = {
     chooseHall: 'Choose its hall',
     waits: (file: string) => `Open the hall that “${file}” is for, or make a new one. Its trial follows.`,
   },
+  sheet: 'Sheet',
   listOf: 'This is a list of',
   writtenBy: (system: string) => `Written by ${system}`,
   notChosen: 'Choose…',
@@ -133,6 +134,7 @@ export const importsText = {
     description: 'Description',
     capacity: 'Standing places',
     price: 'Price',
+    partPrice: 'Price in the section or zone of its heading',
     otherPrice: 'Further price, named by its heading',
     currency: 'Currency',
     status: 'State',
@@ -171,6 +173,7 @@ export const importsText = {
     balance: 'Balance',
     value: 'Value, if there is no balance',
     until: 'Valid until',
+    issuedAt: 'Issued on',
     isTest: 'Test card',
     discount: 'Discount',
     percent: 'Percentage off',
@@ -310,8 +313,10 @@ export const importsText = {
     stayed: (n: number) => `${count(n)} stayed`,
     states: { begun: 'Stopped', done: 'Done', 'taken-back': 'Taken back', other: 'Unknown' },
     takeBack: 'Take back',
-    ask: (file: string) =>
-      `Take back all that “${file}” brought, also what a later file has too? What was used since stays.`,
+    wouldGo: (n: number, areTickets: boolean) =>
+      `Would be taken back: ${areTickets ? counted(n, 'ticket') : rows(n)}.`,
+    ask: (file: string, wouldGo: string, staying: string) =>
+      `Take back what “${file}” brought, also what a later file only repeats? ${wouldGo}${staying && ` Used or changed since, and staying: ${staying}.`}`,
     answers: { yes: 'Take it back', no: 'Keep it' },
     takenBack: (n: number, areTickets: boolean) =>
       `Taken back: ${areTickets ? counted(n, 'ticket') : rows(n)}.`,

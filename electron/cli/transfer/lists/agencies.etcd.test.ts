@@ -217,3 +217,24 @@ it('lets an agency refund its part of an exchanged ticket, and takes its list’
   )
   await agreesWithBookKeeper()
 })
+
+it('awaits the final list again once an earlier one is taken back, and names the agency among the tills', async () => {
+  const { staff } = house.foyer
+  await holdQuota('gala')
+  const list = [
+    'Order,Barcode,Event,Row,Seat,Price',
+    'A1,TL1,gala,1,1,30',
+    'A2,TL2,gala,1,2,30',
+    'A3,TL3,gala,1,3,30',
+  ]
+  const quota = async () => (await staff.imports.quotas({})).quotas[0]
+  await house.imported('early.csv', list.slice(0, 2), '--agency', agency)
+  await house.imported('final.csv', list.slice(0, 3), '--agency', agency, '--final')
+  await house.imported('late.csv', list, '--agency', agency)
+  await house.takenBack('late.csv')
+  expect(await quota()).toMatchObject({ sold: 2, isFinal: true })
+  const tills = await house.run('report', 'by-terminal', '--from', '2020-01-01', '--until', '2099-01-01')
+  expect(tills.rows).toMatchObject([{ terminal: 'X00', name: agency, net: 60_00 }])
+  await house.takenBack('early.csv')
+  expect(await quota()).toMatchObject({ sold: 1, isFinal: false })
+})

@@ -14,6 +14,7 @@ export const listOptions = {
   ...shared,
   answers: { type: 'string' },
   columns: { type: 'string' },
+  sheet: { type: 'string' },
   agency: { type: 'string' },
   final: { type: 'boolean' },
 } satisfies Command['options']
@@ -31,7 +32,7 @@ export function listFlags(invocation: Invocation) {
   const {
     locale: { dates, ...terms },
     ...flags
-  } = shopFlags(invocation)
+  } = shopFlags({ ...invocation, values: { ...invocation.values, 'take-back': false } })
   const answers: Answers = dates ? { 'date-order': dates } : {}
   for (const [key = '', answer = ''] of pairsIn(invocation.values.answers)) {
     const [id] = key.split(':')
@@ -44,7 +45,14 @@ export function listFlags(invocation: Invocation) {
   const { agency, final } = invocation.values
   if (final && !agency) throw new CommandFailure('--final needs --agency.', 2)
   if (agency) Object.assign(answers, { seller: `agency:${agency}`, final: final ? 'yes' : 'no' })
-  return { ...flags, terms, answers, columns: pairsIn(invocation.values.columns) }
+  return {
+    ...flags,
+    takesBack: invocation.values['take-back'] === true,
+    terms,
+    answers,
+    sheet: invocation.values.sheet,
+    columns: pairsIn(invocation.values.columns),
+  }
 }
 
 /** The match of the columns, with what `--columns` says. @throws CommandFailure */

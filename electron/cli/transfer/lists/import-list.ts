@@ -5,7 +5,7 @@ import { checkSize } from '#shared/files/unreadable'
 import type { Kind as ListKind } from '#shared/imports/entries'
 import { refusalIn } from '#shared/imports/file/as-read'
 import { kindOf } from '#shared/imports/file/columns'
-import { openTable, type Table } from '#shared/imports/file/table'
+import { nameWithSheet, openTable, type Table } from '#shared/imports/file/table'
 import { understand } from '#shared/imports/file/understand'
 import { noHouse } from '#shared/imports/house-terms'
 import { bringInParts, noVerdicts, writtenOf } from '#shared/imports/in-parts'
@@ -27,8 +27,9 @@ stopped, run it again. A later file changes what has changed.
   --agency NAME      the tickets are this agency's; add --final for its final list
   --answers LIST     such as ended=bring,lost-zeros=pad
   --columns LIST     such as "Tel 2=phone,7=notes"; a heading or a number, and its field
+  --sheet NAME       the sheet of a workbook
   --dates ORDER, --currency CODE, --time-zone ZONE   for what the file does not say
-  --take-back        undoes the last import of FILE, or the import with that id
+  --take-back        undoes the last import of FILE, or the import with that id; with --trial it only says what would go
 
 With --json the last line is {"kind","read","written","rejected","unchanged","questions":[…],"rejections":[…],"ok"}.
 Tickets and gift cards add "totalMinor", and tickets add "proof".`
@@ -40,11 +41,12 @@ export const importList = (kind: ListKind): Kind['import'] => ({
     const flags = listFlags(invocation)
     try {
       if (flags.takesBack)
-        return await withImports(invocation, imports => takeBack(imports, kind, basename(path)))
+        return await withImports(invocation, imports => takeBack(imports, kind, basename(path), flags))
+      const table = await tableIn(path, invocation)
       const file = {
         kind,
-        name: basename(path),
-        table: await tableIn(path),
+        name: nameWithSheet(basename(path), table),
+        table,
         flags,
         signal: invocation.signal,
       }
@@ -60,14 +62,19 @@ export const importList = (kind: ListKind): Kind['import'] => ({
 })
 
 /** @throws CommandFailure */
-export async function tableIn(path: string): Promise<Table> {
+export async function tableIn(path: string, { values }: Pick<Invocation, 'values'>): Promise<Table> {
+  const sheet = values.sheet === undefined ? undefined : String(values.sheet)
   const unreadable = (cause: unknown) => {
     throw new CommandFailure(`${path} cannot be read: ${whyNot(cause)}.`, 1, { cause })
   }
   const { size } = await stat(path).catch(unreadable)
   try {
     checkSize(size)
-    return openTable(await readFile(path).catch(unreadable))
+    const table = openTable(await readFile(path).catch(unreadable), sheet)
+    if (sheet === undefined || sheet === table.sheet) return table
+    throw new CommandFailure(
+      `The file has no sheet "${sheet}". It has ${table.sheets.filter(Boolean).join(', ') || 'none'}.`,
+    )
   } catch (cause) {
     throw cause instanceof CommandFailure ? cause : new CommandFailure(refusalIn(cause, text), 1, { cause })
   }
@@ -146,16 +153,23 @@ async function bring(
   })
 }
 
-async function takeBack(imports: Imports, kind: ListKind, name: string): Promise<Imported> {
+async function takeBack(
+  imports: Imports,
+  kind: ListKind,
+  name: string,
+  { isTrial, sheet }: ListFlags,
+): Promise<Imported> {
+  const isOfFile = (fileName: string) =>
+    fileName === name || fileName.startsWith(`${name} (${sheet ? `${sheet})` : ''}`)
   const isIt = (await imports.list({})).imports.find(
     own =>
-      own.importId === name || (own.kind === kind && own.fileName === name && own.state !== 'taken-back'),
+      own.importId === name || (own.kind === kind && isOfFile(own.fileName) && own.state !== 'taken-back'),
   )
   if (!isIt) throw new CommandFailure(`The house has no import of ${name}, or it was taken back.`)
-  const { undone, stay } = await imports.takeBack(commandActor(), { importId: isIt.importId })
+  const { undone, stay } = await imports.takeBack(commandActor(), { importId: isIt.importId, isTrial })
   const { lines, result } = plainReport(
     [
-      text.earlier.takenBack(undone, kind === 'tickets'),
+      text.earlier[isTrial ? 'wouldGo' : 'takenBack'](undone, kind === 'tickets'),
       ...(stay.length > 0 ? [text.earlier.stay, ...stay] : []),
     ],
     true,

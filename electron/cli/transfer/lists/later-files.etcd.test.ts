@@ -1,4 +1,6 @@
+import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import writeXlsxFile from 'write-excel-file/node'
 import { allUnder } from '../../../cluster/all-under'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
@@ -171,4 +173,53 @@ it('takes a change back, although another ticket of its order has come in', asyn
   expect(await house.takenBack('b.csv')).toMatchObject({ undone: 1, stay: [] })
   expect(await seatsOf('Varga')).toEqual([1, 2])
   expect(await house.takenBack('a.csv')).toMatchObject({ undone: 0 })
+})
+
+it('keeps in an order’s history what later files have changed, until they are taken back', async () => {
+  await house.imported('a.csv', file('K1,1001,gala,1,1,20,Ida Varga'))
+  await house.imported('b.csv', file('K1,1001,gala,1,2,18,Ole Brandt', 'K1,1002,gala,1,3,20,Ole Brandt'))
+  const [from, to] = [1, 2].map(seat => ({ placeLabel: expect.stringMatching(`${seat}$`) }))
+  expect((await orderWith('K1')).elsewhere?.changes).toMatchObject([
+    { moved: [{ from, to }], added: 1, moreMinor: 18_00, also: ['buyer'] },
+  ])
+  await house.takenBack('b.csv')
+  expect((await orderWith('K1')).elsewhere?.changes).toBeUndefined()
+})
+
+it('only counts in the trial of taking back', async () => {
+  await house.imported('a.csv', file('K1,1001,gala,1,1,20,Ida Varga', 'K2,1002,gala,1,2,20,Ole Brandt'))
+  await house.imported('b.csv', file('K2,1002,gala,1,3,20,Ole Brandt'))
+  const tried = await house.run('import', join(house.folder, 'a.csv'), '--take-back', '--trial')
+  expect(tried).toMatchObject({ undone: 1, stay: ['X00-000002, K2, gala'] })
+  expect(await seatsOf('Varga')).toEqual([1])
+})
+
+it('finds a customer by the second number of the file', async () => {
+  await house.imported('a.csv', [
+    'Order,Event,Row,Seat,Name,Phone,Mobile',
+    'K1,gala,1,1,Ida Varga,030 5550001,0171 5550002',
+  ])
+  expect((await orderWith('0171 5550002')).number).toBe('X00-000001')
+})
+
+it('reads the sheet that is asked for, and takes it back alone', async () => {
+  const path = join(house.folder, 'all.xlsx')
+  const sheet = (name: string, ...rows: string[]) => ({ sheet: name, data: rows.map(row => row.split(',')) })
+  await writeXlsxFile([
+    sheet('People', 'Name,Email,Phone', 'Ena Dale,ena@example.org,'),
+    sheet('Cards', 'Gift card,Balance', 'K100,20'),
+  ]).toFile(path)
+  expect(await house.run('import', path, '--sheet', 'Card')).toMatchObject({
+    status: 1,
+    said: expect.stringContaining('It has People, Cards'),
+  })
+  expect(await house.run('import', path, '--sheet', 'Cards')).toMatchObject({
+    kind: 'gift-cards',
+    written: 1,
+  })
+  expect(await house.run('import', path)).toMatchObject({ kind: 'customers', written: 1 })
+  expect(await house.run('import', path, '--sheet', 'Cards', '--take-back')).toMatchObject({
+    kind: 'gift-cards',
+    undone: 1,
+  })
 })

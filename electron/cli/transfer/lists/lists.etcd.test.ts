@@ -316,3 +316,33 @@ it('keeps a note whose cell is empty later, and dates a no from its import if it
   ])
   expect(await imported('b.csv', list(',N'))).toMatchObject({ written: 0 })
 })
+
+it.each(['Stalls,Circle', 'Band A,Band B'])(
+  'gives a performance the prices under %s, exports them, and lists a later change',
+  async headings => {
+    const hall = ['Section,Row,Seat,Price zone', 'Stalls,A,1-4,Band A', 'Circle,B,1-4,Band B']
+    expect(await imported('hall.csv', hall, '--as', 'plan', '--hall', 'Main')).toMatchObject({ ok: true })
+    const programme = (prices: string) => [
+      `Show,Date,Hall,${headings},Child`,
+      `Lear,2099-03-01 19:30,Main,${prices},8`,
+    ]
+    expect((await imported('p.csv', programme('18,14'))).said).toContain('New: 1.\nDone')
+    const types = (await allUnder(foyer.keys, keyspace.ticketType.prefix())).map(kv =>
+      keyspace.ticketType.read(kv),
+    )
+    expect(
+      types
+        .filter(own => own.type.startsWith('ticket-'))
+        .map(own => [own.name, ...own.prices.map(one => one.priceMinor)]),
+    ).toEqual([
+      ['Band A', 18_00, 8_00],
+      ['Band B', 14_00, 8_00],
+    ])
+    await run('export', 'events', join(folder, 'out.csv'))
+    expect(await readFile(join(folder, 'out.csv'), 'utf8')).toMatch(/Price for: .*,18\.00,14\.00,8\.00/s)
+    expect((await run('import', join(folder, 'out.csv'))).said).toContain('Here already: 1')
+    expect((await imported('q.csv', programme('18,15'))).said).toContain(
+      'Different here, and left as they are: 1',
+    )
+  },
+)

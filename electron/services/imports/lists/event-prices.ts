@@ -1,14 +1,15 @@
 import type { Event } from '#shared/events/event'
 import type { NewArea, NewTicketType } from '#shared/events/new-event'
 import { isForOne } from '#shared/events/price-terms'
-import { type Entry, floorId, otherPricesAtMost } from '#shared/imports/entries'
+import type { PlanVersion } from '#shared/halls/halls'
+import { type Entry, floorId, otherPricesAtMost, partPricesAtMost } from '#shared/imports/entries'
 import { keyspace, planKey } from '../../../keyspace'
 import type { ReplicaState } from '../../../replica'
 import { firstNames } from '../../settings'
 import { termsOf } from '../house/terms'
 import { listedPriceType, newPriceType } from './price-types'
 
-/* A file has the same prices for all places of a performance; the house has them by ticket type. */
+/* A file has a performance's prices by the names of its places; the house has them by ticket type. */
 
 type Performance = Entry<'events'>
 
@@ -18,6 +19,47 @@ export function singlePrice({ houses }: ReplicaState, { eventId }: Event): numbe
     [...(houses.get(eventId)?.ticketTypes.values() ?? [])].map(({ value }) => value.prices[0]?.priceMinor),
   )
   return prices.size === 1 ? [...prices][0] : undefined
+}
+
+/** Where the first prices differ: each by the name of its area or zone. Undefined unless each of those has one ticket type. */
+export function partPrices(state: ReplicaState, event: Event): Performance['partPrices'] {
+  const house = state.houses.get(event.eventId)
+  const zones = (event.plan && state.plans.get(planKey(event.plan))?.value.zones) ?? []
+  const all = [...(house?.ticketTypes.values() ?? [])].flatMap(({ value: { sells, prices } }) =>
+    (sells.by === 'area'
+      ? [house?.areas.get(sells.areaId)?.area?.value.name]
+      : sells.zones.map(zoneId => zones.find(own => own.zoneId === zoneId)?.name)
+    ).map((name = '') => ({ name, priceMinor: prices[0]?.priceMinor ?? 0 })),
+  )
+  const isPlain =
+    all.length <= partPricesAtMost && new Set(all.map(own => own.name).filter(Boolean)).size === all.length
+  return isPlain && new Set(all.map(own => own.priceMinor)).size > 1 ? all : undefined
+}
+
+/** Whether a file names a first price that the house's performance does not have. */
+export function hasOtherPrice(said: Performance, here: Performance): boolean {
+  const priceFor = ({ partPrices: parts, priceMinor }: Performance, name: string) =>
+    parts?.find(own => own.name === name)?.priceMinor ?? priceMinor
+  if (!said.partPrices) return said.priceMinor !== undefined && said.priceMinor !== here.priceMinor
+  return [...said.partPrices, ...(here.partPrices ?? [])].some(
+    ({ name }) => priceFor(said, name) !== priceFor(here, name),
+  )
+}
+
+/** The zones of a plan that have seats, each with the names of the sections that those are in. */
+export function zonesOf(state: ReplicaState, plan: Pick<PlanVersion, 'sections' | 'zones'>) {
+  const { venueId } = termsOf(state, {})
+  const painted = plan.sections.map(({ sectionId, name }) => {
+    const { rows = [] } = state.sections.get(keyspace.section.key(venueId, sectionId))?.value ?? {}
+    return { name, zoneIds: new Set(rows.flatMap(row => row.seats.map(seat => seat.zone))) }
+  })
+  return plan.zones
+    .map(({ zoneId, name }) => ({
+      zoneId,
+      name,
+      sections: painted.flatMap(own => (own.zoneIds.has(zoneId) ? own.name : [])),
+    }))
+    .filter(({ sections }) => sections.length > 0)
 }
 
 /** The further prices for one person that all its tickets have alike. */
@@ -35,37 +77,35 @@ export function otherPrices({ houses }: ReplicaState, { eventId }: Event): Perfo
     : undefined
 }
 
-/** With a price, each zone and each standing area gets a ticket at that price. */
+/** With prices, each zone and each standing area gets a ticket. */
 export function placesOf(
   state: ReplicaState,
-  { plan, capacity, priceMinor, otherPrices: others = [] }: Performance,
+  { plan, capacity, priceMinor, partPrices: parts = [], otherPrices: others = [] }: Performance,
 ) {
   const version = plan && state.plans.get(planKey(plan))?.value
   const floor = { kind: 'general-admission', areaId: floorId, name: firstNames(state).area } as const
   const areas = !plan && capacity ? [{ ...floor, capacity } satisfies NewArea] : []
-  if (priceMinor === undefined) return { areas, ticketTypes: [] }
-  const { priceType, priceName, venueId } = termsOf(state, {})
-  const sections = (version?.sections ?? []).map(({ sectionId }) =>
-    state.sections.get(keyspace.section.key(venueId, sectionId)),
-  )
-  const painted = new Set(
-    sections.flatMap(own => own?.value.rows.flatMap(row => row.seats.map(seat => seat.zone)) ?? []),
-  )
+  const { priceType, priceName } = termsOf(state, {})
+  const priceFor = ({ name }: { name: string }) =>
+    parts.find(own => own.name === name)?.priceMinor ?? priceMinor
   const sold: Pick<NewTicketType, 'name' | 'sells'>[] = [
-    ...(version?.zones ?? []).flatMap(({ zoneId, name }) =>
-      painted.has(zoneId) ? { name, sells: { by: 'zones' as const, zones: [zoneId] } } : [],
-    ),
+    ...(version ? zonesOf(state, version) : []).map(({ zoneId, name }) => ({
+      name,
+      sells: { by: 'zones' as const, zones: [zoneId] },
+    })),
     ...[...(version?.standing ?? []), ...areas].map(({ areaId, name }) => ({
       name,
       sells: { by: 'area' as const, areaId },
     })),
   ]
-  const prices = [{ priceType, name: priceName, priceMinor }]
-  const isFree = (own: { priceType: string }) => prices.every(had => had.priceType !== own.priceType)
+  if (sold.some(own => priceFor(own) === undefined)) return { areas, ticketTypes: [] }
+  const further: NewTicketType['prices'] = []
+  const isFree = (own: { priceType: string }) =>
+    [{ priceType }, ...further].every(had => had.priceType !== own.priceType)
   for (const other of others) {
     // Two columns may mean one of the house's price types, such as `Concession` and `OAP`.
     const named = [listedPriceType(state, other.name) ?? [], newPriceType(other.name)].flat().find(isFree)
-    if (named) prices.push({ ...other, ...named })
+    if (named) further.push({ ...other, ...named })
   }
   return {
     areas,
@@ -73,7 +113,7 @@ export function placesOf(
       ...own,
       type: `ticket-${n + 1}`,
       note: '',
-      prices,
+      prices: [{ priceType, name: priceName, priceMinor: priceFor(own) ?? 0 }, ...further],
       perOrder: null,
     })),
   }

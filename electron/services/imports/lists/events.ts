@@ -14,7 +14,7 @@ import { type ReplicaState, settingOf, venueOf } from '../../../replica'
 import { found } from '../../../terminal/edit-record'
 import { partsOfNew, partsOfPrices, partsRemoved, requireOnlyBlocks } from '../../events'
 import { noneUnder } from '../house/batches'
-import { otherPrices, placesOf, singlePrice } from './event-prices'
+import { hasOtherPrice, otherPrices, partPrices, placesOf, singlePrice } from './event-prices'
 import {
   changed,
   type Held,
@@ -152,7 +152,7 @@ export async function eventShelf({
       const places = placesOf(replica.state, { ...entry, plan: had.plan, capacity: here.capacity })
       const getsPrices = isDraft && isUnpriced && places.ticketTypes.length > 0
       const opened = isDraft &&
-        (getsPrices || here.priceMinor !== undefined) && { status: 'on-sale' as const }
+        (getsPrices || (here.priceMinor ?? here.partPrices) !== undefined) && { status: 'on-sale' as const }
       const value = changed(
         had,
         entry.isCancelled
@@ -168,12 +168,9 @@ export async function eventShelf({
             },
         importId,
       )
-      const hasOtherPrice =
-        entry.priceMinor !== undefined &&
-        held.modRevision > 0 &&
-        entry.priceMinor !== singlePrice(replica.state, had)
+      const costsOtherwise = held.modRevision > 0 && hasOtherPrice(entry, here)
       const hasOtherHall = entry.plan !== undefined && entry.plan.hallId !== had.plan?.hallId
-      if (!value && !hasOtherPrice && !hasOtherHall && !isDraft) return { fate: 'same', held }
+      if (!value && !costsOtherwise && !hasOtherHall && !isDraft) return { fate: 'same', held }
       const guard = value && isFromFiles(had) && (await unsold(had))
       if (!guard) return { fate: 'kept', held, here }
       held.value =
@@ -236,6 +233,7 @@ function entryOf(state: ReplicaState, event: StoredEvent): Performance {
     production: event.brought?.production ?? productionOf(event),
     capacity: capacity || undefined,
     priceMinor: singlePrice(state, event),
+    partPrices: partPrices(state, event),
     otherPrices: otherPrices(state, event),
     isOnSale: event.status === 'on-sale',
   }

@@ -4,6 +4,7 @@ import { keyspace } from '../../../keyspace'
 import type { ReplicaState } from '../../../replica'
 import { agenciesAt } from '../../holds'
 import { termsOf } from '../house/terms'
+import { zonesOf } from './event-prices'
 
 export function houseTermsOf(state: ReplicaState): HouseTerms {
   const { timeZone, currency, venueId } = termsOf(state, {})
@@ -25,7 +26,13 @@ export function houseTermsOf(state: ReplicaState): HouseTerms {
       ...plan.sections.map(({ sectionId, name }) => ({ ...seated(sectionId), name })),
       ...plan.standing.map(({ areaId, name }) => ({ areaId, name })),
     ]
-    return { hall: hall.name, layout: layout.name, plan: { hallId, layoutId, version }, areas }
+    return {
+      hall: hall.name,
+      layout: layout.name,
+      plan: { hallId, layoutId, version },
+      areas,
+      zones: zonesOf(state, plan),
+    }
   })
 
   const performances = [...state.houses.values()].flatMap(house => {
@@ -35,6 +42,7 @@ export function houseTermsOf(state: ReplicaState): HouseTerms {
       [...house.ticketTypes.values()].flatMap(({ value: { name: own, sells } }) =>
         sells.by === 'area' && sells.areaId === areaId ? own : [],
       )
+    const quotas = agenciesAt(state, eventId)
     // The largest comes first, and is the usual one for a ticket without a seat.
     const bySize = [...house.areas].sort(
       ([a, one], [b, other]) =>
@@ -47,10 +55,13 @@ export function houseTermsOf(state: ReplicaState): HouseTerms {
             areaId,
             name: area.value.name,
             ticketNames: ticketsFor(areaId),
+            agencies: quotas
+              .filter(({ held }) => held.some(own => own.areaId === areaId))
+              .map(own => own.agency),
           }
         : [],
     )
-    const agencies = agenciesAt(state, eventId).map(({ agency }) => agency)
+    const agencies = quotas.map(({ agency }) => agency)
     const known = {
       oldId: brought?.oldId,
       postponedFrom: postponement?.from,

@@ -130,7 +130,7 @@ export function createImports(parts: Parts): Imports {
     },
     bring,
 
-    async takeBack(by, { importId }) {
+    async takeBack(by, { importId, isTrial }) {
       const record = (await stored()).find(own => own.importId === importId)
       const kind = found(record?.kind === 'other' ? undefined : record?.kind, 'import', importId)
       const occasion = { parts, by, importId }
@@ -151,16 +151,18 @@ export function createImports(parts: Parts): Imports {
             left = []
             for (const held of tried) {
               const write = isUntouched(held.value) && (await kept.restore(held, unchangedFrom(held.value)))
-              if (write) await writer.add(write)
-              else left.push(held)
+              if (!write) left.push(held)
+              else if (!isTrial) await writer.add(write)
             }
           }
+          for (const write of isTrial ? [] : (kept.consequences?.() ?? [])) await writer.add(write)
           stay.push(...[...later, ...left].map(held => kept.nameOf(held)))
           return left.reduce((all, held) => all + (kept.rowsOf?.(held) ?? 1), 0)
         }
         const own = shelf.records.filter(({ value }) => value.brought?.importId === importId)
         brought ??= own.reduce((all, held) => all + (shelf.rowsOf?.(held) ?? 1), 0)
         const staying = await undo(shelf)
+        if (isTrial) return { undone: brought - staying, stay: stay.filter(Boolean) }
         for (const open of shelf.others ?? []) {
           await writer.flush()
           await undo(await open())

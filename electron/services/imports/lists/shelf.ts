@@ -59,6 +59,8 @@ export interface Records<Value extends Stored = Stored> {
   records: readonly Held<Value>[]
   /** Gives the record these values again, or removes it without any. @returns undefined if the house has used it */
   restore(held: Held<Value>, value: Value | undefined): Promise<Write | undefined>
+  /** What else must be written, once all records are restored. */
+  consequences?(): Write[]
   nameOf(held: Held<Value>): string
   /** How many rows an import's change of the record stands for, if not one. */
   rowsOf?(held: Held<Value>): number

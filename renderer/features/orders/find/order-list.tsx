@@ -123,6 +123,9 @@ function Row({ row }: { row: OrderRow }) {
           invoiced={row.isInvoiced}
           refunded={refundedOf(row)}
           dueBack={row.dueBackMinor > 0}
+          isCancelled={
+            row.terminalId === tillElsewhere && row.status === 'released' && row.events.length === 0
+          }
         />
       </td>
       <td className={cell}>

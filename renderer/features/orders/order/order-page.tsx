@@ -136,7 +136,13 @@ function OrderHead({ view: { order, buyer } }: { view: OrderView }) {
       <div className="min-w-0">
         <div className="flex flex-wrap items-center gap-2.5">
           <h1 className="select-text text-figure">{number}</h1>
-          <StatusTag status={status} invoiced={invoice !== undefined} refunded={refunded} dueBack={due > 0} />
+          <StatusTag
+            status={status}
+            invoiced={invoice !== undefined}
+            refunded={refunded}
+            dueBack={due > 0}
+            isCancelled={order.elsewhere !== undefined && order.lines.length === 0}
+          />
           {reservedUntil && status === 'reserved' && (
             <span className="text-ink-soft">
               {depositedMinor(order) > 0

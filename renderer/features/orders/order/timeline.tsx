@@ -1,6 +1,7 @@
 import { detailOf, orderActionNames } from '#shared/contract/actions'
 import { dueWay, tillElsewhere } from '#shared/orders/elsewhere'
 import type { OrderView } from '#shared/orders/find-orders'
+import type { FileChange } from '#shared/orders/old-ticket'
 import { isSomething } from '#shared/orders/order-rules'
 import { useTimeZone } from '../../../stores/terminal'
 import { Dot, type Tone } from '../../../ui/chip'
@@ -111,6 +112,7 @@ function detailsOf(
     ...(listed
       ? [...listed.places.slice(0, movesNamed).map(named), formatMoney(listed.worthMinor, currency)]
       : []),
+    ...(happening.change ? changeLines(happening.change, currency, when) : []),
     ...payments
       .filter(isSomething)
       .map(({ amountMinor, method }) => detail.money(amountMinor, currency, method)),
@@ -136,4 +138,29 @@ function detailsOf(
     !isCalledOff && approver && detail.approved(approver),
     reason && detail.reason(isCalledOff ? calledOff : reason),
   ].flatMap(line => line || [])
+}
+
+function changeLines(
+  { moved, added, moreMinor, also }: FileChange,
+  currency: string,
+  when: (instant: string) => string,
+) {
+  const seatWords = (seat: FileChange['moved'][number]['from'], other: typeof seat) =>
+    [
+      seat.eventName !== other.eventName && seat.eventName,
+      seat.eventStart !== other.eventStart && when(seat.eventStart),
+      placeWords(seat),
+    ]
+      .filter(Boolean)
+      .join(', ')
+  return [
+    ...new Set(
+      moved
+        .slice(0, movesNamed)
+        .map(({ from, to }) => detail.moved(seatWords(from, to), seatWords(to, from))),
+    ),
+    added > 0 && detail.added(added),
+    moreMinor !== 0 && detail.difference(moreMinor, currency),
+    ...also.map(own => own !== 'other' && detail.byFile[own]),
+  ]
 }

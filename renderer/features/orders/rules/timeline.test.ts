@@ -15,6 +15,14 @@ const step = (operationId: string, action: string, at: string): OrderStep => ({
 })
 
 describe('the beginning of an order', () => {
+  it('is what the first file said of an imported one', () => {
+    const change = { at: '2026-11-21T19:00:00Z', moved: [], added: 1, moreMinor: 35_00, also: [] }
+    expect(timeline(anOrder({ elsewhere: { tickets: [], changes: [change] } }))).toMatchObject([
+      { what: 'changed-by-file', change },
+      { what: 'sold', tickets: 1, listed: { worthMinor: 45_00 }, payments: [] },
+    ])
+  })
+
   it('is a sale with its payments', () => {
     expect(timeline(anOrder())).toMatchObject([
       { what: 'sold', who: 'Nora Keane', terminalId: 'T01', tickets: 2, payments: [{ amountMinor: 80_00 }] },

@@ -1,6 +1,7 @@
 import { detailOf, isAction, orderActionNames } from '#shared/contract/actions'
 import { isElsewhere } from '#shared/orders/elsewhere'
 import type { OrderView } from '#shared/orders/find-orders'
+import type { FileChange } from '#shared/orders/old-ticket'
 import {
   type MovedSeat,
   type Order,
@@ -10,6 +11,7 @@ import {
   ticketsMinor,
 } from '#shared/orders/order'
 import { beganUnpaid, madeAt } from '#shared/orders/order-rules'
+import { sum } from '#shared/orders/worth'
 
 /** How an order began. */
 export type Beginning = 'sold' | 'reserved' | 'invoiced' | 'begun' | 'imported'
@@ -32,6 +34,8 @@ export interface Happening {
   moved?: MovedSeat[] | undefined
   /** For an imported order: what files have said of these tickets. */
   listed?: { worthMinor: number; places: string[] }
+  /** For an imported order: what a later file has changed. */
+  change?: FileChange
   /** Who approved the step: the name if known, else the username. */
   approver?: string | undefined
   /** The detail of the step's audit record. */
@@ -48,7 +52,13 @@ export function timelineOf({
   const name = (username: string) => people[username] ?? username
   const happened = steps.map(step => happeningOf(order, step, name, said[step.operationId] ?? {}))
   const known = new Set(steps.map(({ operationId }) => operationId))
-  return [beginningOf(order), ...cancelledByFiles(order), ...happened, ...unrecorded(order, known, name)]
+  return [
+    beginningOf(order),
+    ...cancelledByFiles(order),
+    ...changedByFiles(order),
+    ...happened,
+    ...unrecorded(order, known, name),
+  ]
     .reverse()
     .sort((one, other) => (one.at < other.at ? 1 : one.at > other.at ? -1 : 0))
 }
@@ -57,6 +67,10 @@ function beginningOf(order: Order): Happening {
   const { orderId, sellerName, terminalId, payments, lines } = order
   const what = howItBegan(order)
   const cancelled = cancelledOf(order)
+  const { changes = [] } = order.elsewhere ?? {}
+  // An imported order's payment follows its tickets, whatever a file has done to them since.
+  const isListed = cancelled.length > 0 || changes.some(own => own.moreMinor !== 0)
+  const worthMinor = ticketsMinor([...lines, ...cancelled]) - sum(changes.map(own => own.moreMinor))
   const wasChanged = order.steps?.some(({ action }) =>
     isAction(action, 'reservation-changed', 'reservation-split'),
   )
@@ -69,16 +83,18 @@ function beginningOf(order: Order): Happening {
     terminalId,
     refunds: [],
     said: {},
-    // An imported order's payment shrinks with each ticket that a file cancels.
-    ...(cancelled.length > 0 && { listed: { ...listed([...lines, ...cancelled]), places: [] } }),
+    ...(isListed && { listed: { worthMinor, places: [] } }),
     payments:
-      (what === 'sold' || what === 'begun') && cancelled.length === 0
+      (what === 'sold' || what === 'begun') && !isListed
         ? payments.filter(isOf(orderId)).map(asFirstBooked)
         : payments.filter(own => own.isDeposit && isElsewhere(own)),
     // The order no longer says how many tickets a changed reservation began with.
     tickets:
       (!wasChanged &&
-        lines.length + (order.cancelled ?? []).flatMap(own => own.lines).length + cancelled.length) ||
+        lines.length +
+          (order.cancelled ?? []).flatMap(own => own.lines).length +
+          cancelled.length -
+          sum(changes.map(own => own.added))) ||
       undefined,
   }
 }
@@ -111,6 +127,20 @@ function cancelledByFiles(order: Order): Happening[] {
   })
 }
 
+const changedByFiles = ({ elsewhere, sellerName }: Order): Happening[] =>
+  (elsewhere?.changes ?? []).map((change, n) => ({
+    id: `change-${n}`,
+    at: change.at,
+    what: 'changed-by-file',
+    who: sellerName,
+    terminalId: undefined,
+    payments: [],
+    refunds: [],
+    said: {},
+    tickets: undefined,
+    change,
+  }))
+
 /** The ids of the initial payments begin with the order's id; those of a step's payments, with the step's id. */
 const isOf = (prefix: string) => (payment: Payment) => payment.paymentId.startsWith(`${prefix}.`)
 
@@ -124,6 +154,10 @@ function howItBegan(order: Order): Beginning {
   const { status, invoice, steps = [] } = order
   if (invoice) return 'invoiced'
   const [cancelled] = cancelledOf(order)
+  const repaid = order.elsewhere?.changes
+    ?.flatMap(own => own.also)
+    .find(own => own === 'paid' || own === 'unpaid')
+  if (repaid) return repaid === 'paid' ? 'reserved' : 'sold'
   if (order.elsewhere && order.lines.length === 0)
     return !cancelled ? 'imported' : cancelled.wasPaid ? 'sold' : 'reserved'
   if (beganUnpaid(order)) return 'reserved'

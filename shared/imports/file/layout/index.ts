@@ -59,6 +59,7 @@ const ofProduction: Repeated = {
     'description',
     'capacity',
     'price',
+    'partPrice',
     'otherPrice',
     'currency',
   ],

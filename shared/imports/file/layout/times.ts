@@ -6,6 +6,7 @@ import { columnsOf, type Matched, withCells, withColumn } from './columns'
 function spanIn(text: string): { start: string; end?: string } {
   const [from = '', to = '', more] = text.split(/ ?[-–] ?| (?:to|till|until|bis) /i)
   const end = timeIn(to)
+  if (/^late$/i.test(to)) return { start: from }
   if (!end || more) return { start: text }
   const [half = ''] = /[ap]\.?m\.?$|uhr$/i.exec(to) ?? []
   // Of `11-1pm`, only the end is in the afternoon.

@@ -9,7 +9,7 @@ import type { Reader, Row } from '../row'
 import { codesFor, codesIn } from './codes'
 import { addNote, finishedOrder, orderFinder } from './orders'
 import { dated, type Meant, performanceFinder, performanceSaid } from './performances'
-import { areaFor, plan } from './places'
+import { areaFor, plan, withQuotaFirst } from './places'
 import { seatsOnPlan, seatsSaid, seatText } from './seats'
 import { isComp, isPartRefunded, isReturn, stateOf, wasScanned } from './state'
 import { paidOf, sumFinder } from './sums'
@@ -111,7 +111,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
         ? {}
         : areaFor(
             reading,
-            meant,
+            agency ? withQuotaFirst(meant, agency.name) : meant,
             row.text('area') ?? (seats[0] ? undefined : row.text('seat')),
             priceName,
             seatedPrices.size > 0 && !seatedPrices.has(row.text('priceName')),
@@ -277,11 +277,11 @@ function agencyOf(reading: Reading, { agencies }: Meant): Sold['agency'] {
   const { performances } = reading.house
   if (!performances.some(own => own.agencies.length > 0) && !reading.isAnswered('seller')) return undefined
   const all = () => [...new Set(performances.flatMap(own => own.agencies))]
-  const { answer, labels } = reading.askAbout('seller', '', {
+  const { answer, labels, isOpen } = reading.askAbout('seller', '', {
     named: () => all().map(name => [`agency:${name}`, name]),
     usual: agencies[0] && `agency:${agencies[0]}`,
     isInDoubt: agencies.length > 0,
   })
   const name = labels[answer]
-  return name === undefined ? undefined : { name, isFinal: reading.ask('final', '') === 'yes' }
+  return name === undefined ? undefined : { name, isFinal: !isOpen && reading.ask('final', '') === 'yes' }
 }

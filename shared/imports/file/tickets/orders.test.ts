@@ -76,3 +76,13 @@ it('reads a booking sheet whose column No. counts tickets', () => {
   ])
   expect([entries.length, reasons]).toEqual([1, ['3 counts']])
 })
+
+it('puts an agency’s standing tickets where its quota is, and asks about its final list once it is chosen', () => {
+  const lines = ['Order,Barcode,Event,Price', 'A1,770001,Late Club,12']
+  expect(read(lines).seats).toEqual(['Floor'])
+  expect(read(lines, { seller: 'agency:Ticketline' })).toMatchObject({
+    seats: ['Benches'],
+    asked: { final: 'no' },
+  })
+  expect(read(['Order,Event,Seat', 'A1,Gala,F1']).asked).not.toHaveProperty('final')
+})

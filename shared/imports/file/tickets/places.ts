@@ -27,6 +27,14 @@ export function plan(
   return meant.is
 }
 
+/** An agency's ticket is most likely for an area in which it has a quota. */
+export const withQuotaFirst = (meant: Meant, agency: string): Meant => ({
+  ...meant,
+  areas: meant.areas.toSorted(
+    (a, b) => Number(b.agencies?.includes(agency) ?? 0) - Number(a.agencies?.includes(agency) ?? 0),
+  ),
+})
+
 /**
  * Where the tickets of a row without a seat go.
  * @param isUnlikeSeated other rows have seats, and none of them has this kind of price

@@ -64,12 +64,17 @@ const saysPaid = /paid|bezahlt|complete|collected|abgeholt|check|used|scanned/
 /** Any other way to pay is shown to the manager. */
 const plainWay =
   /^(cash|(credit|debit|gift|bank)?(card|voucher)|visa(debit)?|mastercard|maestro|amex|che(ck|que)|chq|bacs|(bank)?transfer|paypal|stripe|sumup|online|web|comp(limentary)?|free|bar|ec(karte)?|karte|uberweisung|uberwiesen)\d*$/
+export const isPlainWay = (cell: string): boolean => plainWay.test(joined(cell))
 const wayInDoubt =
   /\?|invoice|rechnung|account|door|abendkasse|follow|night|collect|cobo|later|debt|await|promis|outstand|arriv|offen|\b(due|owe[sd]|owing|iou|none|nil|not?|hold|tb[ac])\b/i
 const notedEnd =
   /\b(cancel+(ed|ation)?|refunded|void|returned|money back|transferred|rebooked|moved to|bounced|storniert)\b/i
 const notedDebt =
   /\b(unpaid|not (yet )?paid|to pay|will pay|pay(s|ing)? (on|at|later)|owe[sd]|owing|due(?! to)|outstanding|deposit|balance|part[ -]paid|awaiting|invoiced?|to follow|bounced|provisional|reserved(?! seat)|on hold|wait(ing )?list|unbezahlt|nicht bezahlt|anzahlung|offen|rechnung)\b/i
+
+/** A seat list may have the house's own holds among its buyers. */
+const keptSeats =
+  /^(house( seats?)?|(house|tech|company|production) holds?|holds?|held|blocked|killed|kills?|(sound|lighting|lx|mixing|tech) desk|not for sale|gesperrt|dienstplatz)$/i
 
 const statePrice = /^(reservation|unpaid|refund(ed)?|cancel+ed|void|hold)$/i
 
@@ -81,7 +86,8 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
   const states = row.all('status')
   const hasState = states.length > 0 || row.has('isCancelled')
   const isOpen = !paid && !states.some(cell => stateIn(cell) !== 'paid' || saysPaid.test(joined(cell)))
-  const flag = flagIn(paid) ?? (isDate(paid) || plainWay.test(joined(paid)) ? 'yes' : undefined)
+  const flag =
+    flagIn(paid) ?? (isDate(paid) || isPlainWay(paid.replace(/^(y|yes|paid)\b/i, '')) ? 'yes' : undefined)
   const names = [...row.all('name'), ...row.all('lastName')]
   // Beside a state, a note speaks against it only with its first words.
   const remarks = hasState ? note.split(' ', 2) : [note, ...names]
@@ -90,14 +96,13 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
     notedDebt.exec(
       isOpen && !row.has('paidSum') && !row.has('outstanding') ? [note, ...names].join(' ') : '',
     ) ??
+    keptSeats.exec(names.join(' ')) ??
     statePrice.exec(hasState ? '' : (row.text('priceName') ?? '')) ??
     []
   const isByInDoubt = wayInDoubt.test(by)
   return [
     flag === 'no' ? 'unpaid' : !flag && (stateIn(paid) ?? meaning(paid)),
-    isOpen &&
-      by &&
-      (stateIn(by) ?? ((isByInDoubt || !plainWay.test(joined(by))) && meaning(by, isByInDoubt))),
+    isOpen && by && (stateIn(by) ?? ((isByInDoubt || !isPlainWay(by)) && meaning(by, isByInDoubt))),
     noted && meaning(noted),
   ].flatMap(own => own || [])
 }

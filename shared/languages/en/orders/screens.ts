@@ -166,6 +166,7 @@ export const ordersText = {
     invoiced: 'Put on an invoice',
     begun: 'Sale begun',
     imported: 'Ordered',
+    'changed-by-file': 'Changed by an imported list',
     'cancelled-by-file': 'Cancelled by an imported list',
     'payment-begun': 'Card payment started',
     sale: 'Paid',
@@ -202,10 +203,12 @@ export const ordersText = {
     | 'invoiced'
     | 'begun'
     | 'imported'
+    | 'changed-by-file'
     | 'cancelled-by-file'
     | Exclude<OrderActionName, 'reservation' | 'invoice-issued'>,
     string
   > as Record<string, string>,
+  cancelledByFile: 'Cancelled',
   otherStep: 'Changed',
   detail: {
     tickets,
@@ -229,6 +232,8 @@ export const ordersText = {
       string,
       string
     >,
+    added: (n: number) => `${tickets(n)} added`,
+    byFile: { buyer: 'another buyer', barcode: 'a new barcode', paid: 'now paid', unpaid: 'now unpaid' },
     afterDeclined: 'instead of a card that was not charged',
     alone: (reason: string) => `without a supervisor: “${reason}”`,
     approved: (name: string) => `approved by ${name}`,

@@ -1,6 +1,7 @@
 import { isSameName } from '#shared/events/house-lists'
 import type { Entry } from '#shared/imports/entries'
 import { packageLimits } from '#shared/seasons/package'
+import { allUnder } from '../../../../cluster/all-under'
 import { put, remove } from '../../../../cluster/txn'
 import { keyspace } from '../../../../keyspace'
 import { orderIdsOf, readOrders } from '../../../orders'
@@ -8,7 +9,9 @@ import {
   changed,
   type Held,
   isFromFiles,
+  isUntouched,
   made,
+  markedAgain,
   newHeld,
   type Occasion,
   readAll,
@@ -101,8 +104,27 @@ export async function openLists({ parts: { connection }, importId }: Occasion) {
   const records = await readAll(connection, kind)
   /** A list is not in while one of its guests has no place. */
   const refusedRows = new Map<string, Set<string>>()
+  const began = new Map(
+    (await allUnder(connection, keyspace.listImport.prefix('tickets')))
+      .map(kv => keyspace.listImport.read(kv))
+      .map(own => [own.importId, own.at]),
+  )
+  /** The lists that lose tickets when this import is taken back. */
+  const shortened = new Set<string>()
+  /** A list that became final after this import may have had its tickets too. */
+  const isOutdated = ({ key, value }: Held<StoredList>) =>
+    shortened.has(key) &&
+    value.isFinal &&
+    !(isUntouched(value) && (began.get(value.brought?.importId ?? '') ?? '') < (began.get(importId) ?? ''))
   return {
     records,
+    loses(eventId: string, agency: string): void {
+      shortened.add(kind.key(eventId, agency))
+    },
+    consequences: () =>
+      records
+        .filter(isOutdated)
+        .map(held => saved(kind, held, markedAgain(held.value, { ...held.value, isFinal: false }))()),
     nameOf: () => '',
     async restore(held: Held<StoredList>, value: StoredList | undefined) {
       const { eventId, agency } = held.value
@@ -113,6 +135,7 @@ export async function openLists({ parts: { connection }, importId }: Occasion) {
       )
       // While the agency has tickets, its final list is awaited.
       const kept = value ?? (hasTickets && { ...held.value, isFinal: false, brought: undefined })
+      shortened.delete(held.key)
       return kept ? saved(kind, held, kept)() : { held, ops: [remove(held.key)] }
     },
     take(

@@ -26,6 +26,7 @@ import { openLists, openPackages } from './beside'
 import { openBuyers } from './buyers'
 import { enteredTickets } from './entered'
 import { allTickets } from './export'
+import { withChangeNoted } from './history'
 import {
   codesAfter,
   isImported,
@@ -311,9 +312,13 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       clock.now(),
     )
     const before = had?.value
+    // An order whose rows fill two parts of its first file has not been changed.
+    const isFirst = before?.brought?.importId === importId && !before.brought.before
+    const next = before && !isFirst ? withChangeNoted(before, order, began) : order
     const value = before
-      ? (changed(before, withStepsOf(before, order), importId) ?? before)
+      ? (changed(before, withStepsOf(before, next), importId) ?? before)
       : made(order, { importId })
+    draft.elsewhere.changes = next.elsewhere?.changes
     draft.held = Object.assign(had ?? newHeld(orderKey(order.orderId), value), { value })
     return orderWrite(places, draft.held, before, value)
   }
@@ -380,7 +385,11 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       if (cameIn.some(ticket => value?.status !== 'sold' || !kept.includes(ticket))) return undefined
       for (const { eventId } of held.value.elsewhere?.tickets ?? []) await places.load(eventId)
       const seated = value && withPlacesAgain(places, replica.state, held.value, value)
-      return value && !seated ? undefined : orderWrite(places, held, held.value, seated)
+      if (value && !seated) return undefined
+      const { agency } = held.value.elsewhere ?? {}
+      if (agency)
+        for (const { eventId } of held.value.elsewhere?.tickets ?? []) (await lists()).loses(eventId, agency)
+      return orderWrite(places, held, held.value, seated)
     },
   }
 }

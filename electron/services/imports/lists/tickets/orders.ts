@@ -142,6 +142,8 @@ export const nameOf = ({ value: { number, elsewhere, lines } }: HeldOrder): stri
 export function rowsOf({ value: { elsewhere, brought } }: HeldOrder): number {
   const before =
     (brought?.before?.elsewhere as Order['elsewhere'])?.tickets.map(own => JSON.stringify(own)) ?? []
-  const valid = elsewhere?.tickets.filter(own => before.length > 0 || !own.isCancelled) ?? []
-  return valid.filter(own => !before.includes(JSON.stringify(own))).length
+  const { tickets = [] } = elsewhere ?? {}
+  const differing = before.length > 0 ? tickets.filter(own => !before.includes(JSON.stringify(own))) : []
+  // Another buyer or a payment changes all of them.
+  return differing.length || tickets.filter(own => !own.isCancelled).length
 }

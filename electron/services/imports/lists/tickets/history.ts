@@ -1,0 +1,50 @@
+import type { FileChange, OldTicket } from '#shared/orders/old-ticket'
+import type { Order } from '#shared/orders/order'
+import { isSamePlace } from '#shared/orders/order-rules'
+import { sum } from '#shared/orders/worth'
+
+const changesAtMost = 20
+
+function seatOf({ lines }: Order, ticket: OldTicket) {
+  const {
+    areaName = '',
+    placeLabel = '',
+    eventName = '',
+    eventStart = '',
+  } = lines.find(line => isSamePlace(line, ticket)) ?? {}
+  return { areaName, placeLabel, eventName, eventStart }
+}
+
+/** A new state of an imported order, with what a file has changed in its history. A ticket keeps its position in the order. */
+export function withChangeNoted(before: Order, after: Order, at: string): Order {
+  const { elsewhere } = after
+  const pairs = (elsewhere?.tickets ?? []).flatMap((now, n) =>
+    now.isCancelled ? [] : { now, had: before.elsewhere?.tickets[n] },
+  )
+  // A ticket that is valid again leaves the history as if it had never been cancelled.
+  const added = pairs.filter(({ had }) => !had || (had.isCancelled && !had.cancelled))
+  const kept = pairs.flatMap(({ now, had }) => (had && !had.isCancelled ? { now, had } : []))
+  const flags = {
+    buyer: before.buyer !== after.buyer,
+    barcode: kept.some(({ now, had }) => had.code && had.code !== now.code),
+    paid: before.status === 'reserved' && after.status === 'sold',
+    unpaid: before.status === 'sold' && after.status === 'reserved',
+  }
+  const change: FileChange = {
+    at,
+    moved: kept.flatMap(({ now, had }) =>
+      isSamePlace(now, had) ? [] : { from: seatOf(before, had), to: seatOf(after, now) },
+    ),
+    added: added.length,
+    moreMinor:
+      sum(added.map(({ now }) => now.priceMinor)) +
+      sum(kept.map(({ now, had }) => now.priceMinor - had.priceMinor)),
+    also: (Object.keys(flags) as (keyof typeof flags)[]).filter(own => flags[own]),
+  }
+  if (!elsewhere || (change.moved.length + change.added + change.also.length === 0 && change.moreMinor === 0))
+    return after
+  return {
+    ...after,
+    elsewhere: { ...elsewhere, changes: [...(elsewhere.changes ?? []), change].slice(-changesAtMost) },
+  }
+}

@@ -1,0 +1,95 @@
+import { expect, it } from 'vitest'
+import { read as readList } from '../../testing/list-sheets'
+import { read } from '../../testing/ticket-sheets'
+
+it.each([
+  ['Txn,Show,Sold To,Seat Block,Rw,Seat Num,Amt,Tix Barcode'],
+  ['sale_id,perf_title,cust_name,seat_block,seat_row,seat_num,price_gbp,ticket_ref'],
+  ['InvoiceNo,Prod,BookedBy,Blk,Row,Seat,£ each,Tkt No'],
+])('finds the fields of %s', headings => {
+  const { entries, seats, asked } = read([headings, '41,Salt Road,Ann Lee,Circle,A,3,18.00,9988771'])
+  expect(entries).toMatchObject([
+    {
+      order: { number: '41', buyer: { name: 'Ann Lee' } },
+      tickets: [{ code: '9988771', priceMinor: 18_00 }],
+    },
+  ])
+  expect([seats, asked['unread-columns']]).toEqual([['Circle A 3'], undefined])
+})
+
+it('takes a column only if its cells fit', () => {
+  const lines = ['Order,Event,Seat,Price,Method,Ticket ref', 'K1,Salt Road,F1,18,Collect,see note']
+  expect(read(lines)).toMatchObject({ entries: [{ state: 'paid', tickets: [{ code: undefined }] }] })
+})
+
+it.each(['Face value,Price paid', 'List price,Sold price', 'Price,Charged'])(
+  'takes the lower of %s',
+  headings => {
+    const { entries } = read([
+      `Order,Event,Seat,${headings}`,
+      'K1,Salt Road,F1,18,15',
+      'K2,Salt Road,F2,18,18',
+    ])
+    expect(entries.map(own => own.tickets[0]?.priceMinor)).toEqual([15_00, 18_00])
+  },
+)
+
+it('asks about a row that holds seats for the house', () => {
+  expect(read(['Event,Seat,Name,Price', 'Salt Road,F1,House seats,0']).asked['status:house-seats']).toBe(
+    'open',
+  )
+})
+
+it('reads consents under any wording, each with the row’s one date and source', () => {
+  const file =
+    'Name,Happy to be emailed?,Happy to get post?,Email on file,Date asked,How asked\nAnn Lee,No,Yes,Yes,13.02.2024,Form\n'
+  const asked = { at: '2024-02-12T23:00:00.000Z', source: 'Form' }
+  expect(readList(file).entries).toMatchObject([
+    { consents: { newsletter: { isGiven: false, ...asked }, post: { isGiven: true, ...asked } } },
+  ])
+})
+
+it('takes no empty date for a yes, and no year for a day', () => {
+  expect(readList('Name,Email,Consent date\nAnn Lee,a@example.org,\n').entries).toMatchObject([
+    { consents: undefined },
+  ])
+  const { entries, asked } = readList('Name,Mailing list,Consent date\nAnn Lee,Post only,2019\n')
+  const source = 'old.csv'
+  expect(entries).toEqual([
+    expect.objectContaining({
+      consents: { newsletter: { isGiven: false, source }, post: { isGiven: true, source } },
+    }),
+  ])
+  expect(asked['no-day']).toBeDefined()
+})
+
+it('counts a card’s months from its day of issue', () => {
+  const { entries, reasons } = readList(
+    'Token no,Sold on,Worth,Valid for\nT1,31.08.2026,25,6 months\nT2,,25,1 year\n',
+  )
+  expect([entries, reasons]).toMatchObject([
+    [{ code: 'T1', until: '2027-02-28T22:59:00.000Z' }],
+    ['3 no-issue'],
+  ])
+})
+
+it('takes a programme with seats and concessions for one, and a shared number for no performance’s', () => {
+  const rows = ['E1,Lear,Fri 05/03/2027,19:30,60,18,14', 'E1,Lear,Sat 06/03/2027,8pm till late,60,18,14']
+  const { entries, asked } = readList(
+    ['Event code,Title,Date,Time,Seats,Std price,Concession', ...rows].join('\n'),
+  )
+  expect(entries).toMatchObject([
+    { oldId: undefined, start: '2027-03-05T18:30:00.000Z', capacity: 60, priceMinor: 18_00 },
+    { oldId: undefined, start: '2027-03-06T19:00:00.000Z' },
+  ])
+  expect(asked['date-order'], 'the weekdays settle it').toBeUndefined()
+})
+
+it('finds the headings above a row that has more of their words', () => {
+  const { entries } = read(
+    ['Ref,What,Where,Whose', 'K1,Ticket,Adult,Paid,Customer,18.00'].map(
+      (line, n) => line + (n ? ',F1,Salt Road' : ',Who,How much,Seat,Show'),
+    ),
+  )
+  expect(entries).toMatchObject([{ order: { number: 'K1' } }])
+})

@@ -1,0 +1,173 @@
+import type { Kind } from '../entries'
+import { type Columns, isDay, isSum, type Match, samplesOf, wordsIn } from './column-looks'
+import { isDate, isPeriod, lastDayOf } from './dates'
+import type { Field } from './fields'
+import { flagIn, minorIn } from './row'
+import { isPlainWay, stateIn } from './tickets/state'
+
+/* No list of whole headings is complete. So a field that the match still lacks is sought by a heading's words and its cells. */
+
+interface Sign<K extends Kind> {
+  field: Field<K>
+  /** The field is sought only if no column is one of these. Otherwise, only if none is the field itself. */
+  unless?: Field<K>[]
+  /** It is sought only beside this one. */
+  beside?: Field<K>
+  has: RegExp
+  hasNot?: RegExp
+  /** Most cells of the column fit this. */
+  fits(cell: string): unknown
+}
+
+const isMoney = (cell: string) => isSum(cell) || (!/\d/.test(cell) && minorIn(cell, 'EUR') === 0)
+const isName = (cell: string) => /^\p{L}[\p{L}'’.,&/() -]+$/u.test(cell) && !flagIn(cell)
+const isCode = (cell: string) => /^\S*\d\S*$/.test(cell) && !isDay(cell) && !/[.,]\d\d$/.test(cell)
+const isShort = (cell: string) => cell.length <= 30
+const isNumber = (cell: string) => /^[\d\s()+/-]{7,}$/.test(cell) && !isDay(cell)
+const isAnswer = (cell: string) => /^(yes|no)$/.test(flagIn(cell) ?? '')
+
+const number = '(ref|reference|number|no|nr|id|code|serial)'
+const besidePrice =
+  /\b(vat|tax|commission|net|fees?|levy|donation|discount|refund\w*|due|deposit|balance|order|booking|code|band|no|number|id)\b/
+const agrees = '(ok|happy|consents?|permission|opt(ed)? in|agreed?|allow(ed)?|wants?|marketing|receives?)'
+const refuses = /\b(no|not|don t|dont|out|stop|bounced?|sms|text|third|3rd|partners?)\b/
+const consent = (way: string) => ({
+  has: new RegExp(`^(?=.*\\b${agrees}\\b).*\\b(${way})\\b`),
+  hasNot: refuses,
+  fits: isAnswer,
+})
+const phone = { has: /\b(tel|(tele)?phone|mobile?|cell)\b/, hasNot: /\bfax\b/, fits: isNumber }
+
+/** A column gets the first field that it fits. */
+const signs: { [K in Kind]: Sign<K>[] } = {
+  customers: [
+    { field: 'newsletter', ...consent('e ?mail\\w*|e ?news\\w*|news\\w*') },
+    { field: 'post', ...consent('post\\w*|(?<!e )mail|brochures?|letters?') },
+    { field: 'telephone', ...consent('(tele)?phoned?|call(s|ed)?') },
+    {
+      field: 'newsletterAt',
+      beside: 'newsletter',
+      has: /\b(consent|gdpr|opt(ed)? in|permission|asked)\b/,
+      hasNot: refuses,
+      fits: isDay,
+    },
+    {
+      field: 'newsletterSource',
+      beside: 'newsletter',
+      has: /^how asked$|\b(consent|gdpr)\b.*\b(source|how|via|method)\b/,
+      fits: isShort,
+    },
+    { field: 'phone', unless: [], ...phone },
+  ],
+  events: [
+    {
+      field: 'name',
+      unless: ['name', 'production'],
+      has: /^what( s on)?$|^(play|film|act|concert)\b/,
+      fits: isName,
+    },
+    { field: 'location', has: /^where$|\b(venue|hall|room|stage)\b/, fits: isName },
+    {
+      field: 'partPrice',
+      unless: [],
+      has: /^(price )?(\w+ )?(stalls|circle|balcony|gallery|box(es)?|standing|premium|parkett|rang|loge|balkon|(band|zone|kategorie|pk) ?\w{1,2})( price)?$/,
+      fits: isMoney,
+    },
+    {
+      field: 'otherPrice',
+      unless: [],
+      has: /\b(conc\w*|child\w*|schools?|students?|seniors?|friends?|members?)\b/,
+      hasNot: /\b(no|number|seats|sold|discount|off|family|group|age)\b/,
+      fits: isMoney,
+    },
+    {
+      field: 'price',
+      has: /^how much$|\b(price|admission)\b/,
+      hasNot: /\b(family|group|code|band)\b/,
+      fits: isMoney,
+    },
+  ],
+  tickets: [
+    {
+      field: 'barcode',
+      has: new RegExp(`\\b(bar ?code|qr)\\b|\\bticket ${number}$`),
+      hasNot: /\b(type|price)\b/,
+      fits: isCode,
+    },
+    {
+      field: 'order',
+      has: new RegExp(
+        `\\b(order|booking|sale|invoice|receipt|transaction|reservation) ${number}$|^transaction$`,
+      ),
+      fits: isCode,
+    },
+    {
+      field: 'status',
+      has: /\b(status|state)$/,
+      hasNot: /\b(event|performance|delivery|print|customer|member\w*)\b/,
+      fits: stateIn,
+    },
+    { field: 'paidBy', has: /\b(method|tender|payment|how paid)\b/, fits: isPlainWay },
+    { field: 'start', has: /^(night|day)$|\b(performance|show) (night|day)\b/, fits: isDate },
+    { field: 'soldAt', has: /\b(confirmed|booked|sold|ordered|purchased?|bought|sale)\b/, fits: isDay },
+    {
+      field: 'area',
+      has: /\b(block|section|area|tier|level)$/,
+      hasNot: /\b(price|member\w*|post\w*)\b/,
+      fits: isShort,
+    },
+    { field: 'row', has: /\brow (letter|name|label)$/, fits: isShort },
+    {
+      field: 'seat',
+      has: /\bseats? (allocated|booked|given|ref)$|\b(allocated|booked) seats?$/,
+      fits: cell => /\p{L} ?\d/u.test(cell),
+    },
+    { field: 'price', has: /\b(price|cost|charged)\b|^each$/, hasNot: besidePrice, fits: isMoney },
+    {
+      field: 'total',
+      unless: ['price', 'total', 'paidSum'],
+      has: /\b(total|amount|sum|value|paid)\b/,
+      hasNot: besidePrice,
+      fits: isMoney,
+    },
+    {
+      field: 'name',
+      unless: ['name', 'lastName', 'firstName'],
+      has: /^(client|owner|who|party|booked (by|for)|sold to|bought by)$|\b(client|party|owner|holder|booking|account|pat) name$/,
+      fits: isName,
+    },
+    { field: 'phone', ...phone },
+  ],
+  'gift-cards': [
+    {
+      field: 'code',
+      has: new RegExp(`^(gift )?(token|voucher|card|giftcard|certificate|credit note)( ${number})?$`),
+      fits: isCode,
+    },
+    {
+      field: 'balance',
+      has: /\b(balance|left|remaining|to spend|unspent|unused|outstanding)\b|^credit$/,
+      hasNot: /\b(initial|original|start\w*|opening|before|uses|days|months)\b/,
+      fits: isMoney,
+    },
+    { field: 'value', has: /\b(worth|load(ed)?)\b/, fits: isMoney },
+    {
+      field: 'until',
+      has: /\b(expir\w*|until|till|use by|valid(ity)?)\b/,
+      hasNot: /\bfrom\b/,
+      fits: cell => isDate(cell) || lastDayOf(cell) || isPeriod(cell),
+    },
+  ],
+  vouchers: [],
+}
+
+/** Gives columns without a field the one that their words and their cells show. It changes `match`. */
+export function matchByWords(table: Columns, kind: Kind, match: Match): void {
+  for (const { field, unless = [field], beside, has, hasNot, fits } of signs[kind] as Sign<Kind>[])
+    for (const [n, heading] of table.headings.entries()) {
+      if (match[n] || unless.some(own => match.includes(own)) || (beside && !match.includes(beside))) continue
+      const words = wordsIn(heading)
+      const samples = has.test(words) && !hasNot?.test(words) ? samplesOf(table, n) : []
+      if (samples.filter(cell => fits(cell)).length > 0.6 * samples.length) match[n] = field
+    }
+}

@@ -48,6 +48,7 @@ const isPressing = ({ id }: Question) =>
     'unsold',
     'no-balance',
     'ledger',
+    'range',
     'named-limit',
     'how-used',
     'priced-comp',

@@ -2,6 +2,7 @@ import { localAt } from '../../base/local-time'
 import { purposes } from '../../customers/profile'
 import { UnreadableFile } from '../../files/unreadable'
 import type { Catalogue } from '../../languages/index'
+import { ticketsMinor } from '../../orders/order'
 import { type Fate, listedAtMost, type Verdicts } from '../contract'
 import type { Entries, Entry } from '../entries'
 import type { HouseTerms } from '../house-terms'
@@ -62,10 +63,10 @@ export function linesOf(found: Entries, house: HouseTerms, words: Words, money: 
           own.order.number,
           own.order.buyer?.name,
           dated(performanceOf(own, house), timeZone),
-          own.tickets.length > 1 && `${own.tickets.length} ×`,
+          own.tickets.length > 1 && words.tickets(own.tickets.length),
           [...new Set(own.tickets.flatMap(({ priceName = own.priceName }) => priceName ?? []))].join(', '),
           firstOf([...new Set(own.tickets.map((_, n) => placeText(own, n, house)))]),
-          money(own.tickets[0]?.priceMinor ?? 0, own.currency),
+          money(ticketsMinor(own.tickets), own.currency),
           own.tickets[0]?.code && shortened(own.tickets[0].code),
           own.order.at && `${words.fields.soldAt} ${at(own.order.at).slice(0, 10)}`,
           own.order.notes && shortened(own.order.notes),

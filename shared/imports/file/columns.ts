@@ -55,6 +55,10 @@ const looks: { [K in Kind]?: Partial<Record<Field<K>, (cell: string) => boolean>
   tickets: { email: isMailAddress },
 }
 
+const beginsWithTime = (cell: string) =>
+  Boolean(timeIn(cell)) ||
+  (!isDate(cell) && /^(doors )?\d\d?([:.]\d\d(?![./]| ?[-–] ?\d+\.\d+\.)| ?[ap]m| ?&)/i.test(cell))
+
 /** Matches by heading, and then by content: for a column without a known heading, and for one whose heading misleads. */
 export function matchOf(table: Columns, kind: Kind): Match {
   const match: Match = table.headings.map(heading => fieldNamed(kind, heading) ?? '')
@@ -69,7 +73,7 @@ export function matchOf(table: Columns, kind: Kind): Match {
     // `Address` may be the e-mail's, and `Start` only a time.
     const misled = field === 'email' ? 'address' : field === 'time' ? 'start' : undefined
     const isMisled = (own: string, n: number) =>
-      own === misled && share(n, field === 'time' ? cell => Boolean(timeIn(cell)) : fits) > 0.6
+      own === misled && share(n, field === 'time' ? beginsWithTime : fits) > 0.6
     const isUnnamed = (own: string, n: number) =>
       own === '' &&
       !match.includes(field) &&

@@ -74,6 +74,8 @@ export function withYear(cell: string, year: number): string | undefined {
 export const isDate = (cell: string): boolean =>
   (['day-first', 'month-first'] as const).some(order => dayIn(withYear(cell, 2028) ?? cell, order))
 
+export const isWeekday = (text: string): boolean => `${text.toLowerCase()} `.replace(weekday, '') === ''
+
 /** False if the cell names a weekday, and its date is on another. */
 export function fitsWeekday(cell: string, order: DateOrder): boolean {
   const [, said] = weekday.exec(cell.toLowerCase()) ?? []

@@ -72,6 +72,7 @@ export const headingsOf = {
       /^((event|perf(ormance)?|show|instance)?(start(s|date|datetime)?|date(time|andtime)?)|dates|when|from|(first|opening)(night|date)|datum|termin|beginn|startdatum)$/,
     time: /^((event|perf(ormance)?|show|start)?times?|curtain(up)?|(matinee|evening)(time)?|uhrzeit|zeit|startzeit)$/,
     end: /^((event)?end(s|date|time)?|finish(es|time)?|to|until|(last|closing)(night|date)|ende|bis)$/,
+    weekdays: /^(onlyon|playson)$/,
     doors: /^(doors?(open|time)?|einlass)$/,
     location: /^(location|venue|hall|room|space|auditorium|ort|saal|raum|spielstatte|spielort)$/,
     type: /^((event)?type|genre|category|art|sparte|kategorie)$/,

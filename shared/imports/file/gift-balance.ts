@@ -12,7 +12,17 @@ const notedUse = /\b(used|redeemed|spent|left|remaining|balance|eingel\S+st|rest
 /** What is left on a gift card. Without a balance, it is the value less what was spent. */
 export function balanceOf(row: Row<'gift-cards'>, currency: string, reading: Reading): number {
   const balance = row.minor('balance', currency)
-  if (balance !== undefined) return balance
+  if (balance !== undefined) {
+    const [used = '', value] = [row.text('spent'), minorIn(row.text('value') ?? '', currency)]
+    // A balance below the card's value has that use off it already.
+    const isUsed =
+      balance > 0 &&
+      balance >= (value ?? 0) &&
+      (flagIn(used) === 'yes' || isDate(used) || usedUp.test(joined(used)))
+    return isUsed && reading.ask('used-balance', `${row.text('code')} ${row.text('balance')}`) === 'empty'
+      ? 0
+      : balance
+  }
   const minor = row.minor('value', currency)
   if (minor === undefined) throw new Rejection('sum')
   const [state, spent, note = ''] = [joined(row.text('status') ?? ''), row.text('spent'), row.text('notes')]

@@ -38,3 +38,23 @@ it('leaves out a discount whose name limits it', () => {
   const text = 'Code,Discount,Description\nBIG15,15%,Orders over 100\nSPRING,5%,Spring\n'
   expect(read(text)).toMatchObject({ entries: [{ code: 'SPRING' }], reasons: ['2 only-for'] })
 })
+
+it('asks about a card that is used and has a balance, about words under “Cancelled”, and about a range', () => {
+  const rows = [
+    'K1,50,50,yes,',
+    'K2,50,30,yes,',
+    'K3,50,50,no,reinstated',
+    'G110-G112,10,10,no,',
+    '1234-5678,10,10,no,',
+  ]
+  const text = ['Gift card,Value,Balance,Used,Cancelled', ...rows].join('\n')
+  expect(read(text).asked).toEqual({
+    'used-balance': 'open',
+    'code-status:cancelled:-reinstated': 'open',
+    range: 1,
+  })
+  expect(read(text, { 'used-balance': 'empty' })).toMatchObject({
+    entries: [0, 30_00, 50_00, 10_00].map(balanceMinor => ({ balanceMinor })),
+    reasons: ['5 several-codes'],
+  })
+})

@@ -6,7 +6,7 @@ import { endOfPeriod, isDate, isPeriod, lastDayOf } from './dates'
 import { balanceOf, partlyUsed, usedUp } from './gift-balance'
 import { printedCodes } from './printed-codes'
 import { type Reading, Rejection } from './reading'
-import { minorIn, type Reader, type Row } from './row'
+import { isQueried, minorIn, type Reader, type Row } from './row'
 
 type CodeRow = Row<'gift-cards'> | Row<'vouchers'>
 
@@ -14,17 +14,27 @@ const withdrawn =
   /^(cancel+ed|void(ed)?|disabled|inactive|blocked|deleted|expired|lost|stolen|storniert|gesperrt|inaktiv|abgelaufen)$/
 const valid = /^(active|valid|issued|enabled|open|unused|unredeemed|live|new|aktiv|gultig|offen)$/
 
+const rangeAtMost = 20
+
 const stateOf = (row: CodeRow) => joined(row.text('status') ?? '')
 
 function isWithdrawn(row: CodeRow, reading: Reading): boolean {
   const about = row.text('status')
-  if (row.isMarked('isCancelled') || row.flag('isActive') === false) return true
+  const { isCertain, unclear } = row.cancellation()
+  const isMeantSo = (words: string) =>
+    reading.askAbout('code-status', '', { about: words }).answer === 'cancelled'
+  if (isCertain || row.flag('isActive') === false || unclear.some(isMeantSo)) return true
+  if (about && isQueried(about)) return isMeantSo(about)
   const hasBalance = /[1-9]/.test(row.as<'gift-cards'>().text('balance') ?? '')
   const known = hasBalance ? [valid, partlyUsed] : [valid, partlyUsed, usedUp]
   if (!about || known.some(own => own.test(joined(about)))) return false
-  return (
-    withdrawn.test(joined(about)) || reading.askAbout('code-status', '', { about }).answer === 'cancelled'
-  )
+  return withdrawn.test(joined(about)) || isMeantSo(about)
+}
+
+/** Such as `G110-G112`. Other codes have a hyphen between two numbers too, but not between two so near. */
+function isRange(cell: string): boolean {
+  const [, , from = '', to = ''] = /^(\D*)(\d{3,}) ?(?:[-–&]|to) ?\1(\d+)$/i.exec(cell) ?? []
+  return from.length === to.length && Number(to) > Number(from) && Number(to) - Number(from) < rangeAtMost
 }
 
 /** @param read gives the entry of a row, without its code */
@@ -47,6 +57,7 @@ function withCodes<R extends CodeRow, Rest extends { until?: string | undefined;
   return (row: R) => {
     const cell = row.text('code')
     if (!cell || !joined(cell)) throw new Rejection('no-code')
+    if (isRange(cell) && reading.ask('range', cell) === 'none') throw new Rejection('several-codes', cell)
     const code = asPrinted(cell)
     if (row.text('notes')) reading.ask('code-notes', `${code}: ${row.text('notes')}`)
     const rest = read(row, code)

@@ -148,3 +148,16 @@ it('puts no performance on sale at the first of several rows’ prices', () => {
   expect(entries).toMatchObject([{ isOnSale: false }])
   expect(entries[0]).not.toHaveProperty('priceMinor')
 })
+
+it.each(['7.30pm & Sat mat 2.30pm', '7.30pm (Sat mat 2.30pm)'])(
+  'reads a run without Thursday at %s',
+  time => {
+    const { entries } = read(`Show,Dates,Start\nLear,3-6 March 2027 (not Thu),${time}\n`)
+    expect(entries.map(own => 'start' in own && own.start.slice(8, 16))).toEqual([
+      '03T18:30',
+      '05T18:30',
+      '06T18:30',
+      '06T13:30',
+    ])
+  },
+)

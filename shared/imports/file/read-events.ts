@@ -2,7 +2,7 @@ import { folded, joined } from '../../base/folded'
 import { localAt } from '../../base/local-time'
 import type { Entry } from '../entries'
 import type { HouseLayout } from '../house-terms'
-import { hasTime, timeIn } from './dates'
+import { fitsWeekday, hasTime, isWeekday, timeIn } from './dates'
 import { pricesIn } from './read-prices'
 import { type Reading, Rejection } from './reading'
 import type { Reader, Row } from './row'
@@ -35,7 +35,7 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
     return row => {
       const name = nameIn(row)
       if (!name) throw new Rejection('no-name')
-      const dates = datesIn(row, name, reading)
+      const dates = onWeekdays(row, datesIn(row, name, reading), reading)
       // A number that several dates share is their production's.
       const isShared = dates.length > 1 || timesOf.get(row.text('oldId'))?.size !== 1
       return dates.flatMap(times => read(row, name, times, isShared ? undefined : row.text('oldId')) ?? [])
@@ -79,6 +79,7 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
         (prices.priceMinor ?? prices.partPrices) !== undefined &&
         (plan ?? capacity) !== undefined &&
         selling.test(status) &&
+        !row.text('status')?.includes('?') &&
         !onHold.test(title)
       if (!canSell && !isPast) reading.ask('drafts', shown)
       return {
@@ -164,7 +165,7 @@ function datesIn(row: Row<'events'>, name: string, reading: Reading): Times[] {
   const isRun = days > 1 && (!hasTime(endIn(row) ?? '') || row.all('end').length > 1)
   const local = (at: string) => localAt(Date.parse(at), reading.house.timeZone)
   const shown = `${name}, ${local(times.start).replace('T', ' ')} – ${endIn(row)}`
-  if (!isRun || reading.ask('run', shown) === 'one') return [times]
+  if (!isRun || (!row.text('weekdays') && reading.ask('run', shown) === 'one')) return [times]
   if (days > runAtMostDays) throw new Rejection('run', name)
   const later = (at: string | undefined, n: number) =>
     at && row.instant(new Date(Date.parse(`${local(at)}Z`) + n * dayMs).toISOString().slice(0, 16))
@@ -173,6 +174,22 @@ function datesIn(row: Row<'events'>, name: string, reading: Reading): Times[] {
     end: undefined,
     doors: later(times.doors, n),
   }))
+}
+
+/** Those of a run's dates that are on the row's weekdays, such as `Fri, Sat` or `not Thu`. */
+function onWeekdays(row: Row<'events'>, dates: Times[], { house }: Reading): Times[] {
+  const cell = row.text('weekdays')
+  if (!cell) return dates
+  const [, not, named = ''] = /^(not )?(.*)/i.exec(cell) ?? []
+  const days = named.split(/,? ?(?:[,&]|and) ?/)
+  const isOn = ({ start }: Times) =>
+    days.some(day =>
+      fitsWeekday(`${day} ${localAt(Date.parse(start), house.timeZone).slice(0, 10)}`, 'day-first'),
+    )
+  const those = dates.filter(times => isOn(times) !== Boolean(not))
+  if (those.length === 0 || !days.every(isWeekday))
+    throw new Rejection('weekday', `${row.text('start')} ${cell}`)
+  return those
 }
 
 /** The end's day and its time may have a column each. */

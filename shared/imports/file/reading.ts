@@ -30,6 +30,8 @@ export const answersTo = {
   struck: ['cancelled', 'valid'],
   'no-limit': ['any', 'once'],
   'no-balance': ['none', 'full', 'empty'],
+  range: ['none', 'one'],
+  'used-balance': ['balance', 'empty'],
   ledger: ['none', 'first', 'last'],
   'named-limit': ['limit', 'name'],
   'how-used': ['none', 'full', 'empty'],
@@ -110,6 +112,7 @@ export const mustBeAnswered: readonly QuestionId[] = [
   'early-time',
   'past-weekday',
   'struck',
+  'used-balance',
   'other-time',
   'seller',
 ]
@@ -147,6 +150,7 @@ export type RejectionReason =
   | 'run'
   | 'time-order'
   | 'no-issue'
+  | 'several-codes'
   | 'no-balance'
   | 'left'
   | 'only-for'
@@ -159,6 +163,7 @@ export type RejectionReason =
   | 'no-performance'
   | 'which-date'
   | 'no-seat'
+  | 'unclear-seats'
   | 'counts'
   | 'order-discount'
   | RefusedEntry['reason']

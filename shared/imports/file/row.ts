@@ -4,9 +4,9 @@ import { localAt } from '../../base/local-time'
 import { typedMinor } from '../../base/money'
 import { sum } from '../../orders/worth'
 import type { Kind } from '../entries'
-import { type DateOrder, dayIn, fitsWeekday, hasTime, instantIn, withYear } from './dates'
+import { type DateOrder, dayIn, fitsWeekday, hasTime, instantIn, isDate, withYear } from './dates'
 import type { Field } from './fields'
-import { type Reading, Rejection } from './reading'
+import { type Reading, Rejection, shortened } from './reading'
 
 const yes = /^(y(es)?|t(rue)?|1|x|ja?|wahr|on|subscribed|optedin|optin|ok|agreed|given|granted|consented)$/
 const no = /^(no?|f(alse)?|0|nein|falsch|off|unsubscribed|optedout|optout|declined|refused|withdrawn)$/
@@ -14,13 +14,23 @@ const noAnswer = /^(|unknown|notasked|notset|unbekannt)$/
 const tick = /^[✓✔☑✅]/
 const signs: Record<string, string> = { '€': 'EUR', '£': 'GBP' }
 
+/** Whoever has written this was not sure, so its words settle nothing. */
+export const isQueried = (cell = ''): boolean => /\p{L}.*\?|\?.*\p{L}/u.test(cell)
+
+const nothing = /^(0+|not(yet)?|none|nil|never)$/
+const ended =
+  /^((fully)?(cancel+ed|refund(ed)?)(infull)?|cxl|canx|c|full|all|void(ed)?|blocked|lost|stolen|storn(o|iert)|erstattet|gesperrt)$/
+
 /** A date may follow the answer. Undefined for any other text. */
 export function flagIn(cell: string): 'yes' | 'no' | 'none' | undefined {
+  if (isQueried(cell)) return undefined
   const word = joined(cell.replace(/(?<=^\p{L}+)[\s(,-]+[\d./-]{4,}\)?$/u, ''))
   if (tick.test(cell) || yes.test(word)) return 'yes'
   if (no.test(word) || /^[✗✘❌☐]/.test(cell)) return 'no'
   return noAnswer.test(word) ? 'none' : undefined
 }
+
+const isMark = (cell: string) => ![no, nothing].some(own => own.test(joined(cell))) && !/^[☐?✗✘]/.test(cell)
 
 /** The currency that a cell names by its sign or its code. Other words of three letters, such as `TBC`, name none. */
 export function currencyIn(cell: string): string | undefined {
@@ -72,8 +82,23 @@ export class Row<K extends Kind> {
   }
 
   /** Whether a column of the field has a mark, such as a yes or a date. */
-  isMarked = (field: Field<K>): boolean =>
-    this.all(field).some(cell => !no.test(joined(cell)) && !/^[☐?]/.test(cell))
+  isMarked = (field: Field<K>): boolean => this.all(field).some(isMark)
+
+  /** Whether it is marked as cancelled. Words such as `1 of 4` or `reinstated` are `unclear`, each with its heading. */
+  cancellation(): { isCertain: boolean; unclear: string[] } {
+    const marks = this.as<'tickets'>()
+      .headed('isCancelled')
+      .filter(({ cell }) => isMark(cell) || cell === '?')
+    const unclear = marks.filter(
+      ({ cell }) =>
+        isQueried(cell) ||
+        !(flagIn(cell) === 'yes' || isDate(cell) || ended.test(joined(cell.replace(/[\d./-]{5,}/, '')))),
+    )
+    return {
+      isCertain: marks.length > unclear.length,
+      unclear: unclear.map(({ heading, cell }) => shortened(`${heading}: ${cell}`)),
+    }
+  }
 
   count(field: Field<K>): number | undefined {
     const cell = this.text(field)?.replace(/[.,]0{1,2}$/, '')

@@ -15,6 +15,7 @@ export const rejected: Catalogue['importsText']['rejected'] = {
   weekday: value => `In „${value}“ passt der Wochentag nicht zum Datum.`,
   'time-order': value => `„${value}“ liegt auf der falschen Seite des Beginns.`,
   'no-issue': value => `„${value}“ zählt ab dem Tag der Ausstellung, und der fehlt in der Zeile.`,
+  'several-codes': value => `„${value}“ steht für mehrere Codes. Geben Sie jedem eine Zeile.`,
   'no-balance': () =>
     'Das Guthaben ist leer. Tragen Sie ein, was auf der Karte übrig ist, auch wenn das 0 ist.',
   left: value =>
@@ -35,6 +36,7 @@ export const rejected: Catalogue['importsText']['rejected'] = {
     value ? `Das Haus hat keine Vorstellung „${value}“.` : 'Sie nennt keine Vorstellung.',
   'which-date': value => `„${value}“ hat mehrere Termine, und keine Spalte sagt, welchen.`,
   'no-seat': value => `Der Plan hat keinen Platz „${value}“, oder mehrere.`,
+  'unclear-seats': value => `„${value}“ sagt nicht, welche Plätze es sind. Nennen Sie jeden, etwa C7, C8.`,
   counts: value =>
     `Ihre Plätze oder Strichcodes passen nicht zu ${value} Tickets. Jedes braucht eigene, und eine Zeile fasst bis zu 2.000.`,
   'order-discount': value =>

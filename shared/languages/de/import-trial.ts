@@ -123,6 +123,15 @@ export const questions: Words['questions'] = {
       `Mit Wert, aber leerem Guthaben: ${counted(n, 'Geschenkkarte', 'Geschenkkarten')}. Was ist noch darauf?`,
     answers: { none: 'Nicht gewählt: Sie werden nicht übernommen', full: 'Der ganze Wert', empty: 'Nichts' },
   },
+  range: {
+    ask: n => `Mit einem Code, der wie ein Bereich aussieht: ${rows(n)}. Was ist er?`,
+    answers: { none: 'Mehrere Codes: nicht zu übernehmen', one: 'Ein Code, der so gedruckt ist' },
+  },
+  'used-balance': {
+    ask: n =>
+      `Geschenkkarten, die als eingelöst markiert sind, aber ein Guthaben haben: ${count(n)}. Was ist noch darauf?`,
+    answers: { balance: 'Dieses Guthaben', empty: 'Nichts' },
+  },
   ledger: {
     ask: n => `Mit dem Code einer anderen Zeile, aber anderen Zellen: ${rows(n)}. Welche Zeile hat den Rest?`,
     answers: { none: 'Keine: Sie können nicht hereinkommen', first: 'Die erste', last: 'Die letzte' },

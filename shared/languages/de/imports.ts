@@ -120,6 +120,7 @@ export const importsText: Catalogue['importsText'] = {
     start: 'Datum',
     time: 'Uhrzeit',
     end: 'Ende',
+    weekdays: 'Wochentage einer Serie, etwa „Fr, Sa“',
     doors: 'Einlass',
     location: 'Spielort',
     type: 'Art',
@@ -218,6 +219,8 @@ export const importsText: Catalogue['importsText'] = {
   besides: {
     'tickets kept':
       'Das Haus hat bei ihren Bestellungen erstattet, umgetauscht oder geändert. Hat die Datei recht, ändern Sie sie an der Kasse.',
+    'tickets namesake':
+      'Ihre Käufer werden neu angelegt, weil nur der Name passt. Sind es dieselben, führen Sie sie danach zusammen.',
     'customers changed': `Eine leere Zelle löscht nichts. ${laterConsent}`,
     'customers kept': `Was das Haus eingegeben hat, bleibt. ${laterConsent}`,
     'events kept':
@@ -234,6 +237,7 @@ export const importsText: Catalogue['importsText'] = {
     presenters: 'Veranstalter',
   },
   uses: n => counted(n, 'Einlösung', 'Einlösungen'),
+  tickets: n => counted(n, 'Ticket', 'Tickets'),
   worth: sums => `Im Wert von ${sums}`,
   asRead: 'Die ersten Zeilen, wie sie verstanden wurden',
   questions,

@@ -15,6 +15,7 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
   weekday: value => `In “${value}”, the weekday does not fit the date.`,
   'time-order': value => `“${value}” lies on the wrong side of the start.`,
   'no-issue': value => `“${value}” counts from the day of issue, which the row lacks.`,
+  'several-codes': value => `“${value}” stands for several codes. Give each a row.`,
   'no-balance': () => 'Its balance is empty. Type what is left on the card, also if that is 0.',
   left: value => `“${value}” does not say what is left on the card. Give the file a column “Balance”.`,
   'only-for': value => `It is limited by “${value}”, which an import cannot keep. Make it under Vouchers.`,
@@ -29,6 +30,7 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
     value ? `The house has no performance “${value}”.` : 'It names no performance.',
   'which-date': value => `“${value}” has several dates, and no column says which.`,
   'no-seat': value => `The plan has no seat “${value}”, or more than one.`,
+  'unclear-seats': value => `“${value}” does not say which seats they are. Name each, such as C7, C8.`,
   counts: value =>
     `Its seats or barcodes do not fit its ${value} tickets. Each ticket needs its own, and a row takes up to 2,000.`,
   'order-discount': value =>

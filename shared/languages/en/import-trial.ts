@@ -115,6 +115,14 @@ export const questions: Questions = {
     ask: n => `With a value, but an empty balance: ${counted(n, 'gift card')}. What is left on them?`,
     answers: { none: 'Not chosen: they cannot come in', full: 'Their whole value', empty: 'Nothing' },
   },
+  range: {
+    ask: n => `With a code that looks like a range: ${rows(n)}. What is it?`,
+    answers: { none: 'Several codes: they cannot come in', one: 'One code, printed like this' },
+  },
+  'used-balance': {
+    ask: n => `Marked as used, but with a balance: ${counted(n, 'gift card')}. What is left on them?`,
+    answers: { balance: 'That balance', empty: 'Nothing' },
+  },
   ledger: {
     ask: n => `With the code of another row, but other cells: ${rows(n)}. Which row has what is left?`,
     answers: { none: 'None: they cannot come in', first: 'The first', last: 'The last' },

@@ -127,6 +127,7 @@ export const importsText = {
     start: 'Date',
     time: 'Time',
     end: 'End',
+    weekdays: 'Weekdays of a run, such as “Fri, Sat”',
     doors: 'Doors',
     location: 'Location',
     type: 'Type',
@@ -227,6 +228,8 @@ export const importsText = {
   besides: {
     'tickets kept':
       'The house has refunded, exchanged or changed their orders. If the file is right, change these at the counter.',
+    'tickets namesake':
+      'Their buyers are made anew, because only the name fits. If they are the same, merge them afterwards.',
     'customers changed': `An empty cell deletes nothing. ${laterConsent}`,
     'customers kept': `What the house has typed stays. ${laterConsent}`,
     'events kept':
@@ -237,6 +240,7 @@ export const importsText = {
   consent: (purpose: string, isGiven: boolean) => `${purpose}: ${isGiven ? 'yes' : 'no'}`,
   purposes: { newsletter: 'News by e-mail', post: 'Post', telephone: 'Calls', presenters: 'Promoters' },
   uses: (n: number) => counted(n, 'use'),
+  tickets: (n: number) => counted(n, 'ticket'),
   worth: (sums: string) => `Worth ${sums}`,
   asRead: 'The first rows, as they were understood',
   questions,

@@ -223,3 +223,20 @@ it('reads the sheet that is asked for, and takes it back alone', async () => {
     undone: 1,
   })
 })
+
+it('gives a ticket to the spouse who shares an address, and names a buyer of whom only the name is known', async () => {
+  await house.imported('c.csv', [
+    'Name,Email,Phone',
+    'Meg Yew,yews@example.org,030 5550001',
+    'Rob Yew,yews@example.org,030 5550002',
+  ])
+  const sold = [
+    'Order,Event,Row,Seat,Name,Email',
+    'K1,gala,1,1,Rob Yew,yews@example.org',
+    'K2,gala,1,2,Meg Yew,',
+  ]
+  expect((await house.imported('t.csv', sold)).said).toContain(
+    'New: 1.\nNew, beside somebody of the same name: 1.',
+  )
+  expect((await orderWith('030 5550002')).number).toBe('X00-000001')
+})

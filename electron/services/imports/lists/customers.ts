@@ -66,9 +66,11 @@ export async function customerShelf(
   const index = new Map<string, Person[]>()
   const under = (sign: string, text: string | undefined) => (text && index.get(sign + text)) || []
   function list(held: Person, person = personKey(held.value.name)) {
-    const { email, phone, brought } = held.value
+    const { email, phone, brought, notes } = held.value
     for (const [sign, text] of [
       ['@', email?.toLowerCase()],
+      // Whoever shares an address has it in the notes.
+      ...(notes?.includes('@') ? notes.split('\n').map(line => ['@', line.toLowerCase()] as const) : []),
       ['+', phoneEnd(phone)],
       ['#', brought?.oldId],
       [' ', person],
@@ -93,6 +95,7 @@ export async function customerShelf(
   function find(entry: Customer): Person | undefined {
     const { oldId, email, phone, name, address = '', namesakes = 0, consents } = entry
     const atAddress = customers([ownerOf(email)].filter(held => held !== undefined))
+    const sharing = customers(under('@', email?.toLowerCase())).filter(held => !atAddress.includes(held))
     const hasOtherId = ({ value }: Person) => oldId && value.brought?.oldId && value.brought.oldId !== oldId
     // A buyer who has only a name is not the customer who had a number.
     const isNumbered = ({ value }: Person) => fillsOnly && !oldId && !address && value.brought?.oldId
@@ -109,6 +112,7 @@ export async function customerShelf(
       customers(under('#', oldId)).find(
         held => isAlike(entry, held.value) || isReached(held) || (fillsOnly && sharesWord(entry, held.value)),
       ) ??
+      sharing.find(held => personKey(held.value.name) === personKey(name) && !hasOtherId(held)) ??
       // An answer about the newsletter is about the address, whatever the name.
       atAddress.find(({ value }) => isAlike(entry, value) || consents?.newsletter) ??
       customers(under('+', phoneEnd(phone))).find(

@@ -24,8 +24,9 @@ export const withColumn = (
   { headings, match, rows }: Matched,
   field: Field,
   cellOf: (row: Line, n: number) => string,
+  heading = '',
 ): Matched => ({
-  headings: ['', ...headings],
+  headings: [heading, ...headings],
   match: [field, ...match],
   rows: rows.map((row, n) => ({ ...row, cells: [cellOf(row, n), ...row.cells] })),
 })

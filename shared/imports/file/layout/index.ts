@@ -7,17 +7,19 @@ import type { Reading } from '../reading'
 import { columnsOf, type Matched, withCells } from './columns'
 import { withDoubtsSettled } from './doubts'
 import { withOrderSumsShared } from './order-sums'
-import { withDepositsApart, withPaymentsShared } from './payments'
+import { withDepositsApart, withEachApart, withPaymentsShared, withRefundsApart } from './payments'
 import { withDatesApart, withTitles } from './performances'
 import { withPricesTogether } from './prices'
-import { withDoorsApart, withOneDayEach, withOneTimeEach } from './times'
+import { withDoorsApart, withOneDayEach, withOneTimeEach, withWeekdaysApart } from './times'
 
 /** People lay a sheet out for the eye. The readers need rows that each say everything by themselves. */
 export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[], reading: Reading): Matched {
   const table = withDoubtsSettled(kind, withNotesNamed(kind, withoutCents(withoutDittos(given))), reading)
   if (kind === 'events')
     return withOneTimeEach(
-      withOneDayEach(withDoorsApart(withPricesTogether(filledDown(table, reading, ofProduction)))),
+      withOneDayEach(
+        withDoorsApart(withWeekdaysApart(withPricesTogether(filledDown(table, reading, ofProduction)))),
+      ),
     )
   if (kind !== 'tickets') return table
   const titled = withTitles(table, titles, reading)
@@ -26,8 +28,10 @@ export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[],
     columnsOf(dated, ...performance).length > 0
       ? filledDown(dated, reading, titled === table ? ofOrder : ofOrderUnderTitle)
       : dated
-  const whole = withDepositsApart(filledDown(ordered, reading, ofPerformance))
-  return (columnsOf(whole, 'price').length > 0 ? withPaymentsShared : withOrderSumsShared)(whole, reading)
+  const whole = withRefundsApart(withDepositsApart(filledDown(ordered, reading, ofPerformance)))
+  return withEachApart(
+    (columnsOf(whole, 'price').length > 0 ? withPaymentsShared : withOrderSumsShared)(whole, reading),
+  )
 }
 
 /** A row in which the columns of `when` are all empty has these fields from the row above. */

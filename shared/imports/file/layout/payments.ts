@@ -23,6 +23,42 @@ export function withDepositsApart(table: Matched): Matched {
   return withColumn({ ...table, rows }, 'paidSum', (_, n) => said[n]?.sum ?? '')
 }
 
+/** Among the yeses and noes under `Refunded`, a cell may be the sum. */
+export function withRefundsApart(table: Matched): Matched {
+  const [at = -1] = columnsOf(table, 'isCancelled').filter(n =>
+    /refund|erstatt/i.test(table.headings[n] ?? ''),
+  )
+  const sums = table.rows.map(({ cells: { [at]: cell = '' } }) =>
+    isSum(cell) && /[€£$]|[.,]\d\d$/.test(cell) ? cell : '',
+  )
+  if (!sums.some(Boolean)) return table
+  const rows = table.rows.map((row, n) => (sums[n] ? withCells(row, [[at, '']]) : row))
+  return withColumn({ ...table, rows }, 'refunded', (_, n) => sums[n] ?? '', table.headings[at])
+}
+
+/** Under a row's sum, a cell may be the price of each ticket, such as `£18.50 each` or `2 x £18.50`. */
+export function withEachApart(table: Matched): Matched {
+  const [[priceAt], [totalAt], [countAt = -1]] = [
+    columnsOf(table, 'price'),
+    columnsOf(table, 'total'),
+    columnsOf(table, 'quantity'),
+  ]
+  const at = totalAt ?? priceAt ?? -1
+  const said = table.rows.map(({ cells }) => {
+    const [, count, times, each] =
+      /^(?:(\d+) ?[x×@] ?(\S+)|(\S+) (?:each|ea|pp))$/i.exec(cells[at] ?? '') ?? []
+    const fits = !count || !cells[countAt] || cells[countAt] === count
+    return fits && isSum(times ?? each ?? '') ? { count: count ?? '', price: times ?? each ?? '' } : undefined
+  })
+  if (!said.some(Boolean)) return table
+  const rows = table.rows.map((row, n) => (said[n] ? withCells(row, [[at, '']]) : row))
+  return withColumn(
+    withColumn({ ...table, rows }, 'price', (_, n) => said[n]?.price ?? ''),
+    'quantity',
+    (_, n) => said[n]?.count ?? '',
+  )
+}
+
 /** Beside each ticket's price, a list may repeat what was paid of its whole order, or what is left. The tickets then share that. */
 export function withPaymentsShared(table: Matched, reading: Reading): Matched {
   const [priceAt = -1, countAt = -1, currencyAt = -1] = (['price', 'quantity', 'currency'] as const).map(

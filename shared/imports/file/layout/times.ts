@@ -37,6 +37,37 @@ export function withDoorsApart(table: Matched): Matched {
   return withColumn({ ...table, rows }, 'doors', (_, n) => (times[n] ? times[n].doors : ''))
 }
 
+const weekday = '(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*'
+const weekdays = `${weekday}(?:(?:,| ?&| and) ${weekday})*`
+const except = new RegExp(` \\(?(?:not|no|except|excl\\.?) (${weekdays})\\)?$`, 'i')
+/** Without such a sign or word, `7.30pm (Sat 2.30pm)` could be instead of the evening. */
+const besides = new RegExp(
+  `^(.+?),? (?:(?:[&+]|and|plus) (${weekdays})(?: mat\\w*)?|\\((?:[&+] |also |plus )?(${weekdays}) mat\\w*) (${clock})\\)?$`,
+  'i',
+)
+
+/** A run such as `2-6 March (not Thu)` at `7.30pm & Sat mat 2.30pm` is a row for each time, with its weekdays. */
+export function withWeekdaysApart(table: Matched): Matched {
+  const [[dayAt = -1], [timeAt = -1]] = [columnsOf(table, 'start'), columnsOf(table, 'time')]
+  const rows = table.rows.flatMap(given => {
+    const [remark = '', left] = except.exec(given.cells[dayAt] ?? '') ?? []
+    const row = left ? withCells(given, [[dayAt, given.cells[dayAt]?.replace(remark, '') ?? '']]) : given
+    const [, usual = '', plain, matinee, time = ''] = besides.exec(row.cells[timeAt] ?? '') ?? []
+    const days = left ? `not ${left}` : ''
+    if (!time) return { row, days }
+    const numberless = withCells(
+      row,
+      columnsOf(table, 'oldId').map(n => [n, ''] as const),
+    )
+    return [
+      { row: withCells(numberless, [[timeAt, usual]]), days },
+      { row: withCells(numberless, [[timeAt, time]]), days: plain ?? matinee ?? '' },
+    ]
+  })
+  if (!rows.some(own => own.days)) return table
+  return withColumn({ ...table, rows: rows.map(({ row }) => row) }, 'weekdays', (_, n) => rows[n]?.days ?? '')
+}
+
 /** A row with several times, in one cell or in columns such as `Matinee` and `Evening`, is a performance for each. */
 export function withOneTimeEach(table: Matched): Matched {
   const columns = columnsOf(table, 'time')

@@ -84,6 +84,9 @@ export function seatsSaid(row: Row<'tickets'>): SeatSaid[] {
   if (cell && /^((whole )?(rows?|reihe) \p{L}{1,2}|\d+ ?(seats?|tickets?|plätze))$/iu.test(cell))
     throw new Rejection('no-seat', cell)
   if (!cell || !/\d/.test(cell)) return []
+  // In `C7 +1`, the guest brings somebody.
+  const [, seat, more] = /(\d+) ?\+ ?(\d+)\b/.exec(cell) ?? []
+  if (Number(more) <= Number(seat) || cell.includes('?')) throw new Rejection('unclear-seats', cell)
   if (isMadeDate(cell)) throw new Rejection('spoiled', cell)
   const last = row.text('lastSeat')?.replace(/\.0$/, '')
   const each = groupsIn(last && last !== cell ? `${cell}-${last}` : cell).flatMap(group =>

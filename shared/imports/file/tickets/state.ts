@@ -3,7 +3,7 @@ import type { Entry } from '../../entries'
 import { isDate } from '../dates'
 import { ownSystem } from '../fields'
 import type { Reading } from '../reading'
-import { flagIn, minorIn, type Row } from '../row'
+import { flagIn, isQueried, minorIn, type Row } from '../row'
 import { discountOf } from './sums'
 
 type State = Entry<'tickets'>['state']
@@ -43,12 +43,14 @@ export const isReturn = (row: Row<'tickets'>): boolean =>
   row.all('status').some(cell => /^(return|refund|cancel+ation|storno|ruckgabe)$/.test(joined(cell)))
 
 /** The states that say more than paid, unpaid or cancelled. The cashier finds them in the order's note. */
-export const tellingStates = (row: Row<'tickets'>): string[] =>
-  row.all('status').filter(cell => !stateIn(cell) || partRefunded.test(joined(cell)))
+export const tellingStates = (row: Row<'tickets'>): string[] => [
+  ...row.all('status').filter(cell => !stateIn(cell) || partRefunded.test(joined(cell))),
+  ...row.cancellation().unclear,
+]
 
 /** Undefined for a phrase that may mean two things, such as `Reserved, paid` or `Refund declined`. */
 export function stateIn(cell: string): State | undefined {
-  let rest = joined(cell)
+  let rest = isQueried(cell) ? '' : joined(cell)
   if (partRefunded.test(rest)) return 'paid'
   const found = words.filter(([, own]) => {
     const had = rest
@@ -64,7 +66,7 @@ const saysPaid = /paid|bezahlt|complete|collected|abgeholt|check|used|scanned/
 /** Any other way to pay is shown to the manager. */
 const plainWay =
   /^(cash|(credit|debit|gift|bank)?(card|voucher)|visa(debit)?|mastercard|maestro|amex|che(ck|que)|chq|bacs|(bank)?transfer|paypal|stripe|sumup|online|web|comp(limentary)?|free|bar|ec(karte)?|karte|uberweisung|uberwiesen)\d*$/
-export const isPlainWay = (cell: string): boolean => plainWay.test(joined(cell))
+export const isPlainWay = (cell: string): boolean => plainWay.test(joined(cell)) && !isQueried(cell)
 const wayInDoubt =
   /\?|invoice|rechnung|account|door|abendkasse|follow|night|collect|cobo|later|debt|await|promis|outstand|arriv|offen|\b(due|owe[sd]|owing|iou|none|nil|not?|hold|tb[ac])\b/i
 const notedEnd =
@@ -101,7 +103,7 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
     []
   const isByInDoubt = wayInDoubt.test(by)
   return [
-    flag === 'no' ? 'unpaid' : !flag && (stateIn(paid) ?? meaning(paid)),
+    flag === 'no' ? 'unpaid' : paid && flag !== 'yes' && (stateIn(paid) ?? meaning(paid)),
     isOpen && by && (stateIn(by) ?? ((isByInDoubt || !isPlainWay(by)) && meaning(by, isByInDoubt))),
     noted && meaning(noted),
   ].flatMap(own => own || [])
@@ -110,8 +112,13 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
 /** Whether a row's tickets are paid. Of several columns, the one that says the least counts. */
 export function stateOf(row: Row<'tickets'>, reading: Reading): State {
   const meaning = (about: string) => reading.askAbout('status', '', { about }).answer
-  const said = [...row.all('status').map(cell => stateIn(cell) ?? meaning(cell)), ...saidBeside(row, reading)]
-  if (said.includes('cancelled') || said.includes('unsold') || row.isMarked('isCancelled')) return 'cancelled'
+  const { isCertain, unclear } = row.cancellation()
+  const said = [
+    ...row.all('status').map(cell => stateIn(cell) ?? meaning(cell)),
+    ...unclear.map(meaning),
+    ...saidBeside(row, reading),
+  ]
+  if (said.includes('cancelled') || said.includes('unsold') || isCertain) return 'cancelled'
   const [price, total, paid, outstanding] = (['price', 'total', 'paidSum', 'outstanding'] as const).map(
     field => minorIn(row.text(field) ?? '', row.currency(row.text(field))),
   )

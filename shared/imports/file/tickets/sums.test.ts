@@ -101,3 +101,32 @@ it('takes a discount off a gross sum', () => {
     [6_00, 6_00],
   )
 })
+
+it('reads each cell under “Refunded” by itself, and asks about words', () => {
+  const cells = ['Yes', 'No', '€0.00', 'not yet', '€5.00', '20.12.2026', 'F7 only']
+  const lines = [
+    'Order,Event,Seat,Total,Refunded',
+    ...cells.map((cell, n) => `K${n},Gala,F${n + 1},20,${cell}`),
+  ]
+  expect(pricesIn(lines)).toEqual([20_00, 20_00, 20_00, 15_00, 20_00])
+  expect(read(lines).asked['status:refunded:-f7-only']).toBe('open')
+})
+
+it.each(['Status,Paid?', 'Paid,Yes?', 'Paid,?', 'Paid,cash?', 'Cancelled,?'])('asks about %s', said => {
+  const [heading, cell] = said.split(',')
+  const { asked } = read([`Order,Event,Seat,Price,${heading}`, `K1,Salt Road,F1,20,${cell}`])
+  expect(Object.values(asked)).toContain('open')
+})
+
+it('reads the price of each ticket under the row’s sum', () => {
+  const rows = ['K1,Gala,F1-2,2 x €18.50', 'K2,Gala,F3-4,€10 each', 'K3,Gala,F5-6,30']
+  expect(pricesIn(['Order,Event,Seats,Total', ...rows])).toEqual([18_50, 18_50, 10_00, 10_00, 15_00, 15_00])
+})
+
+it('takes a companion for no seat', () => {
+  const { seats, reasons } = read(['Order,Event,Seats', 'K1,Gala,F7 +1', 'K2,Gala,F2+3', 'K3,Gala,F9?'])
+  expect([seats, reasons]).toEqual([
+    ['Stalls F 2', 'Stalls F 3'],
+    ['2 unclear-seats', '4 unclear-seats'],
+  ])
+})

@@ -29,8 +29,11 @@ export function openBuyers(occasion: Occasion) {
   return {
     customers,
     buyerOf,
-    /** Whether this row's buyer is new, although somebody of another name has their number. */
-    hasOthersNumber: ({ order }: Sold) => last?.key === order.key && last.fate === 'same-number',
+    /** For a row whose buyer is new, although somebody has their number or their name. */
+    doubtOf: ({ order }: Sold) =>
+      last?.key === order.key && (last.fate === 'same-number' || last.fate === 'namesake')
+        ? last.fate
+        : undefined,
     buyerNameOf: async (order: Known) =>
       order.buyerName ?? (order.buyer && (await people()).get(order.buyer)?.name),
     /**

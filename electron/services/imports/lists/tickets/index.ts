@@ -64,7 +64,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   const orders = await openOrders(parts)
   const places = openPlaces(parts)
   const isGiftCode = await codesInUse(connection, 'gift')
-  const { customers, buyerOf, buyerNameOf, hasOthersNumber, passOn } = openBuyers(occasion)
+  const { customers, buyerOf, buyerNameOf, doubtOf, passOn } = openBuyers(occasion)
   const events = once(() => eventShelf(occasion))
   const packages = once(() => openPackages(occasion))
   const lists = once(() => openLists(occasion))
@@ -271,7 +271,8 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       return { fate: 'joins' }
     }
     if (entry.tickets.some(({ code }) => isGiftCode(code))) return { fate: 'shares-code' }
-    if (!entry.agency && hasOthersNumber(entry)) return { fate: 'same-number' }
+    const doubt = entry.agency ? undefined : doubtOf(entry)
+    if (doubt) return { fate: doubt }
     const { name } = entry.agency ?? {}
     return { fate: name && seated.some(place => !places.isInQuota(place, name)) ? 'beyond-quota' : 'new' }
   }

@@ -27,6 +27,7 @@ const fate = z.enum([
   'came-in',
   'has-deposit',
   'refunded-twice',
+  'still-due',
   'beyond-quota',
   'void',
   'refused',

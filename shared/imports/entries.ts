@@ -101,6 +101,10 @@ const sold = z.strictObject({
   /** One of the house's, or one that the import makes. */
   performance: z.union([id, event]),
   state: z.enum(['paid', 'unpaid', 'cancelled']),
+  /** The row takes tickets back, as one with a minus does. It has the same text in every file, and no other row has that. */
+  reversal: z.string().max(200).optional(),
+  /** When these tickets were sold, if that was on another day than the rest of their order. */
+  at: instant.optional(),
   /** Only the house says so, of tickets whose guests have other places now. */
   isExchanged: z.literal(true).optional(),
   currency,
@@ -114,6 +118,8 @@ const sold = z.strictObject({
         areaId: id.optional(),
         slot: z.number().int().min(0).max(999_999).optional(),
         code: z.string().min(1).max(400).optional(),
+        /** Its barcode is the only one of its party. */
+        isCodeShared: z.boolean().optional(),
         /** Instead of the row's. */
         priceName: z.string().min(1).max(80).optional(),
         priceMinor,

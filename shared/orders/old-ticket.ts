@@ -7,6 +7,8 @@ import { place } from './place'
 /** A ticket as another system or seller has listed it. `code` is the barcode on its paper. */
 const oldTicket = place.extend({
   code: z.string().max(400).optional(),
+  /** Its barcode is the only one of its party, so another ticket gets that when this one is cancelled. */
+  isCodeShared: z.boolean().optional(),
   /** The barcodes that a later file has replaced. */
   formerCodes: z.array(z.string()).optional(),
   priceName: z.string().optional(),
@@ -14,9 +16,14 @@ const oldTicket = place.extend({
   /** The package whose season ticket it belongs to. */
   season: z.looseObject({ packageId: id, name: z.string() }).optional(),
   isCancelled: z.boolean().optional(),
-  /** Set if it was valid until a later file cancelled it. */
+  /** Set if it was valid until a later file cancelled it. `reversal` stands for the row with a minus that did. */
   cancelled: z
-    .looseObject({ at: instant, wasPaid: z.boolean(), placeLabel: z.string().optional() })
+    .looseObject({
+      at: instant,
+      wasPaid: z.boolean(),
+      placeLabel: z.string().optional(),
+      reversal: z.string().optional(),
+    })
     .optional(),
   /** It was collected alone, and so is in another order now. */
   isSplitOff: z.boolean().optional(),

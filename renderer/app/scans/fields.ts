@@ -17,13 +17,15 @@ export const isScanIn = (field: Field, scan: Scan): boolean =>
   field.dataset.takesScans !== undefined || !['code', 'text', 'other'].includes(guess(scan).is)
 
 /**
- * Puts a code into the focused field, in place of its text, if the field asks for such a code. A field with `data-scan-enters`
- * then gets Enter, whatever the scanner ends with.
+ * Puts a code into the focused field, in place of its text, if the field asks for such a code. One with `data-awaits-scan`
+ * needs no focus. One with `data-scan-enters` then gets Enter, whatever the scanner ends with.
  * @returns whether the field took it
  */
 export async function fill({ is, code }: Recognised): Promise<boolean> {
-  const field = focusedField()
-  if (!field || !wanted[field.dataset.takesScans ?? '']?.includes(is)) return false
+  const field = [focusedField(), document.querySelector<Field>('[data-awaits-scan]')].find(own =>
+    wanted[own?.dataset.takesScans ?? '']?.includes(is),
+  )
+  if (!field) return false
   setValue(field, code)
   // React renders the new value first.
   await Promise.resolve()

@@ -64,6 +64,7 @@ const needsLook = (fate: Fate) =>
     'came-in',
     'has-deposit',
     'refunded-twice',
+    'still-due',
     'beyond-quota',
     'replaces',
     'joins',

@@ -68,7 +68,8 @@ export function linesOf(found: Entries, house: HouseTerms, words: Words, money: 
           firstOf([...new Set(own.tickets.map((_, n) => placeText(own, n, house)))]),
           money(ticketsMinor(own.tickets), own.currency),
           own.tickets[0]?.code && shortened(own.tickets[0].code),
-          own.order.at && `${words.fields.soldAt} ${at(own.order.at).slice(0, 10)}`,
+          (own.at ?? own.order.at) &&
+            `${words.fields.soldAt} ${at(own.at ?? own.order.at ?? '').slice(0, 10)}`,
           own.order.notes && shortened(own.order.notes),
           own.isExchanged && words.exchanged,
           own.state !== 'paid' && words.questions.status.answers[own.state],

@@ -164,6 +164,7 @@ export type RejectionReason =
   | 'which-date'
   | 'no-seat'
   | 'unclear-seats'
+  | 'which-tickets'
   | 'counts'
   | 'order-discount'
   | RefusedEntry['reason']

@@ -198,6 +198,8 @@ export const importsText: Catalogue['importsText'] = {
     'unpaid-here': 'In der Datei bezahlt, aber ihre Reservierung wurde hier geändert: Prüfen Sie die Zahlung',
     'refunded-twice':
       'In der Datei storniert, und auch hier erstattet: Prüfen Sie, ob der Gast das Geld doppelt bekam. Hat eine Vorverkaufsstelle sie verkauft, schuldet sie diese weiter',
+    'still-due':
+      'In der Datei storniert, und ihr Geld steht hier noch aus. Hat der Gast es schon, buchen Sie das an der Bestellung oder mit „Sie hat erstattet…“',
     'has-deposit':
       'In der Datei storniert, aber mit Anzahlung: Geben Sie jede an der Kasse frei, dann ist die Anzahlung zurückzuzahlen. Hat das alte System sie erstattet, tragen Sie 0 als bezahlten Betrag ein',
     'came-in': 'In der Datei storniert, aber der Gast war schon da: Sie bleiben verkauft',
@@ -221,6 +223,8 @@ export const importsText: Catalogue['importsText'] = {
       'Das Haus hat bei ihren Bestellungen erstattet, umgetauscht oder geändert. Hat die Datei recht, ändern Sie sie an der Kasse.',
     'tickets namesake':
       'Ihre Käufer werden neu angelegt, weil nur der Name passt. Sind es dieselben, führen Sie sie danach zusammen.',
+    'gift-cards kept':
+      'Sie wurden hier benutzt oder geändert und bleiben, wie sie sind, auch wenn die Datei sie sperrt. Stornieren können Sie eine unter Geschenkkarten.',
     'customers changed': `Eine leere Zelle löscht nichts. ${laterConsent}`,
     'customers kept': `Was das Haus eingegeben hat, bleibt. ${laterConsent}`,
     'events kept':

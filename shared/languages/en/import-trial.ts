@@ -282,7 +282,7 @@ export const questions: Questions = {
     ask: n => `Cancelled or blocked: ${count(n)}.`,
     answers: {
       withdraw:
-        'They cannot be used here. Those that an earlier file brought are withdrawn, unless they were used or changed here',
+        'They do not count. One that an earlier file brought is withdrawn, unless it was used or changed here',
     },
   },
   'early-time': {

@@ -205,6 +205,8 @@ export const importsText = {
     'unpaid-here': 'Paid in the file, but their reservation was changed here: check the payment',
     'refunded-twice':
       'Cancelled in the file, and refunded here too: check that the guest was not paid twice. If an agency sold them, it still owes them',
+    'still-due':
+      'Cancelled in the file, and their money is still due back here. If the guest has had it, book that on the order, or with “It has refunded…”',
     'has-deposit':
       'Cancelled in the file, but they have a deposit: release each at the counter, and the deposit is due back. If the old system has paid it back, put 0 under the sum paid',
     'came-in': 'Cancelled in the file, but the guest has come in: they stay sold',
@@ -230,6 +232,8 @@ export const importsText = {
       'The house has refunded, exchanged or changed their orders. If the file is right, change these at the counter.',
     'tickets namesake':
       'Their buyers are made anew, because only the name fits. If they are the same, merge them afterwards.',
+    'gift-cards kept':
+      'They were used or changed here, and stay as they are, even if the file blocks them. You can cancel one under Gift cards.',
     'customers changed': `An empty cell deletes nothing. ${laterConsent}`,
     'customers kept': `What the house has typed stays. ${laterConsent}`,
     'events kept':

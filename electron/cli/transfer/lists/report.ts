@@ -96,6 +96,7 @@ export function reportOf({ understood, house, verdicts, importId, isTrial, ok, n
       'came-in',
       'has-deposit',
       'refunded-twice',
+      'still-due',
       'void',
     ),
     totalMinor,

@@ -89,6 +89,7 @@ export function useWayBack(
       label={way === 'gift' ? ordersText.giftCode : ordersText.optionally(ordersText.reference)}
       hint={way === 'gift' ? ordersText.codeMissing : isDriven && ordersText.referenceByHand}
       data-takes-scans="any-code"
+      data-awaits-scan={way === 'gift' || undefined}
       maxLength={80}
       size="touch"
       value={reference}

@@ -1,10 +1,14 @@
+import { withoutGaps } from '../../../orders/elsewhere'
 import { ticketsInRow } from '../../entries'
 
 const noCode =
   /^(0*|none|no ?barcode|(not|to be) (yet )?(printed|issued)|unprinted|pending|tb[ac]|keine?r?)$/i
 
 export const codesIn = (cell: string): string[] =>
-  cell.split(/[,;|]\s*|\n/).filter(code => !noCode.test(code))
+  cell
+    .split(/[,;|]\s*|\n/)
+    .filter(code => !noCode.test(code))
+    .map(withoutGaps)
 
 const longCode = 6
 

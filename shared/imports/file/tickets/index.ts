@@ -7,9 +7,10 @@ import { printedCodes } from '../printed-codes'
 import { type Reading, Rejection } from '../reading'
 import type { Reader, Row } from '../row'
 import { codesFor, codesIn } from './codes'
-import { addNote, finishedOrder, orderFinder } from './orders'
+import { addNote, finishedOrder, orderFinder, otherDayOf } from './orders'
 import { dated, type Meant, performanceFinder, performanceSaid } from './performances'
 import { areaFor, plan, withQuotaFirst } from './places'
+import { openReversals } from './reversals'
 import { seatsOnPlan, seatsSaid, seatText } from './seats'
 import { isComp, isPartRefunded, isReturn, stateOf, wasScanned } from './state'
 import { paidOf, sumFinder } from './sums'
@@ -131,6 +132,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
       const tickets = sharesOf(sale.minor, Array(sale.tickets).fill(1)).map((priceMinor, n) => ({
         ...(found[n] ?? anywhere),
         code: codes[n],
+        ...(hasOneCode && n === 0 && { isCodeShared: true }),
         priceName: names[n],
         priceMinor,
       }))
@@ -166,6 +168,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
         agency,
         performance: is,
         state,
+        at: state === 'paid' && !season ? otherDayOf(row, order, reading) : undefined,
         currency: sale.currency,
         priceName,
         season,
@@ -184,32 +187,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
       }
     }
 
-    /** The valid rows so far. A return, or a row with a minus, takes one of them back. */
-    const valid = new Map<string, Sold[]>()
-    function unlessReversed(entry: Sold | undefined, isReversal: boolean): Sold | undefined {
-      if (!entry || (entry.state === 'cancelled' && !isReversal)) return entry
-      const key = JSON.stringify([entry.performance, entry.tickets], (name, value) =>
-        name === 'capacity' ? undefined : value,
-      )
-      const alike = valid.get(key) ?? []
-      valid.set(key, alike)
-      if (!isReversal) {
-        alike.push(entry)
-        return entry
-      }
-      // A refund may have a number of its own.
-      const { slot, code } = entry.tickets[0] ?? {}
-      const { key: orderKey, buyer } = entry.order
-      const isBuyers = ({ order }: Sold) =>
-        buyer ? order.buyer?.name === buyer.name : (code ?? slot) !== undefined
-      const sold = alike.findLast(own => own.order.key === orderKey) ?? alike.findLast(isBuyers)
-      if (sold) {
-        sold.state = 'cancelled'
-        alike.splice(alike.indexOf(sold), 1)
-      }
-      return sold ? undefined : entry
-    }
-
+    const reversals = openReversals(!reading.house.hasOldTickets)
     return given => {
       const reversal = given.reversed(['quantity', 'price', 'total', 'paidSum'])
       const row = reversal ?? given
@@ -232,9 +210,15 @@ export const ticketReader: Reader<'tickets', Sold> = {
         }
         const isRefunded = sale.minor === 0 && Boolean(row.minor('refunded', sale.currency))
         const entry = read(row, isRefunded || sale.tickets === 0 ? 'cancelled' : state, sale)
-        return unlessReversed(entry, reversal !== undefined || isReturn(row))
+        if (entry && entry.state !== 'cancelled') reversals.sell(entry)
+        if (!entry || !(reversal || isReturn(row))) return entry
+        return reversals.takeBack({
+          entry,
+          at: row.instant(row.text('soldAt'), '12:00'),
+          isCounted: row.tickets() !== undefined,
+        })
       } catch (error) {
-        if (!(error instanceof Rejection)) throw error
+        if (!(error instanceof Rejection) || error.reason === 'which-tickets') throw error
         // What takes no seat need not be understood, unless it may end a ticket that an earlier file has brought.
         if (state === 'cancelled' && reading.house.hasOldTickets && error.reason !== 'no-performance')
           throw error

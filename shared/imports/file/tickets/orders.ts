@@ -1,4 +1,5 @@
 import { joined } from '../../../base/folded'
+import { localAt } from '../../../base/local-time'
 import { personKey } from '../../../customers/surname'
 import type { Entry } from '../../entries'
 import { customerIn, nameIn } from '../read-customers'
@@ -33,6 +34,17 @@ export function addNote(order: Sold['order'], note: string, isUnpaid: boolean): 
 /** A row's order, once all rows are read. */
 export const finishedOrder = ({ order, state }: Sold): Sold['order'] =>
   state === 'unpaid' ? { ...order, notes: ofUnpaid.get(order)?.notes } : order
+
+/** When a row was sold, if that was on another day than its order's first row. */
+export function otherDayOf(
+  row: Row<'tickets'>,
+  order: Sold['order'],
+  { house }: Reading,
+): string | undefined {
+  const at = row.instant(row.text('soldAt'), '12:00')
+  const dayOf = (instant: string) => localAt(Date.parse(instant), house.timeZone).slice(0, 10)
+  return at && at !== order.at && (!order.at || dayOf(at) !== dayOf(order.at)) ? at : undefined
+}
 
 /** Gives the rows of one order the same object. Without a number, an order is what one buyer has of one performance or package. */
 export function orderFinder(reading: Reading) {

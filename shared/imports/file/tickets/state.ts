@@ -24,6 +24,7 @@ const words: [State, RegExp][] = [
   ],
 ]
 
+const partPaid = /^(part(ial)?(ly)?paid|deposit(paid)?|angezahlt)$/
 const partRefunded = /^(part(ial)?(ly)?refund(ed)?|teil(weise)?erstattet)/
 
 export const isComp = (row: Row<'tickets'>): boolean =>
@@ -113,8 +114,11 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
 export function stateOf(row: Row<'tickets'>, reading: Reading): State {
   const meaning = (about: string) => reading.askAbout('status', '', { about }).answer
   const { isCertain, unclear } = row.cancellation()
+  // The sums say how much, and the trial asks about them.
+  const isPartPaid = (cell: string) =>
+    partPaid.test(joined(cell)) && (row.text('paidSum') ?? row.text('outstanding'))
   const said = [
-    ...row.all('status').map(cell => stateIn(cell) ?? meaning(cell)),
+    ...row.all('status').flatMap(cell => (isPartPaid(cell) ? 'unpaid' : (stateIn(cell) ?? meaning(cell)))),
     ...unclear.map(meaning),
     ...saidBeside(row, reading),
   ]

@@ -130,3 +130,38 @@ it('takes a companion for no seat', () => {
     ['2 unclear-seats', '4 unclear-seats'],
   ])
 })
+
+it('takes a part of a row back, and leaves its party’s barcode with the rest', () => {
+  const ticketsIn = (...rows: string[]) =>
+    read(['Order,Barcode,Event,Seats,Qty,Total', ...rows]).entries.map(({ state, tickets }) =>
+      [
+        state,
+        ...tickets.map(({ slot, code, priceMinor }) =>
+          [slot, code, priceMinor / 100].filter(Boolean).join(' '),
+        ),
+      ].join(),
+    )
+  expect(ticketsIn('K1,770001,Gala,F1-3,3,46', 'K1,,Gala,F1,-1,-14')).toEqual([
+    'paid,15 770001 16,16 16',
+    'cancelled,14 15.34',
+  ])
+  expect(
+    ticketsIn('K1,770001,Loud Night,,4,60', 'K1,770001,Loud Night,,-1,-15', 'K1,,Loud Night,,-2,-30'),
+  ).toEqual(['paid,770001 15', 'cancelled,15', 'cancelled,15,15'])
+})
+
+it('takes tickets back where the newest row stands first', () => {
+  expect(pricesIn(['Order,Event,Qty,Total', 'K1,Loud Night,-1,-15', 'K1,Loud Night,3,45'])).toEqual([
+    15_00, 15_00,
+  ])
+})
+
+it.each(['K1,Gala,,-1,-15', 'K1,Gala,F1,,-2'])('does not guess which tickets %s takes back', row => {
+  expect(read(['Order,Event,Seats,Qty,Total', 'K1,Gala,F1-2,2,30', row]).reasons).toEqual(['3 which-tickets'])
+})
+
+it('reads a barcode without the spaces of its print', () => {
+  expect(read(['Order,Barcode,Event,Seat', 'K1,8800 0005,Gala,F1']).entries).toMatchObject([
+    { tickets: [{ code: '88000005' }] },
+  ])
+})

@@ -1,3 +1,4 @@
+import { localAt } from '#shared/base/local-time'
 import type { Entry } from '#shared/imports/entries'
 import { noteAtMost } from './order'
 import type { Known } from './orders'
@@ -8,17 +9,25 @@ import type { Known } from './orders'
 const halfDayMs = 43_200_000
 
 /** When a file says that an order was sold. Undefined if it does not, or names a day to come. */
-export function soldAt({ order }: Entry<'tickets'>, nowMs: number): string | undefined {
-  const saidMs = Date.parse(order.at ?? '')
+export function soldAt({ order, at = order.at }: Entry<'tickets'>, nowMs: number): string | undefined {
+  const saidMs = Date.parse(at ?? '')
   return saidMs < nowMs + halfDayMs ? new Date(Math.min(saidMs, nowMs)).toISOString() : undefined
 }
 
 /** Gives an order that only files have made the day of sale that this one says. @returns whether it had another */
 function redate(order: Known, entry: Entry<'tickets'>, nowMs: number): boolean {
   const at = soldAt(entry, nowMs)
-  if (!at || !order.isOpen || Math.abs(Date.parse(at) - Date.parse(order.at)) <= halfDayMs) return false
+  if (!at || entry.at || !order.isOpen || Math.abs(Date.parse(at) - Date.parse(order.at)) <= halfDayMs)
+    return false
   order.at = at
   return true
+}
+
+/** An order counts on one day, so a ticket that was sold on another does not join it. */
+export function isOfItsDay(order: Known, entry: Entry<'tickets'>, nowMs: number, timeZone: string): boolean {
+  const at = entry.state === 'paid' && !entry.season ? soldAt(entry, nowMs) : undefined
+  const [one, other] = [at ?? order.at, order.at].map(own => localAt(Date.parse(own), timeZone).slice(0, 10))
+  return one === other
 }
 
 /** No file deletes from a note, because the house may have written it. @returns whether the note has got more */

@@ -7,6 +7,7 @@ import { isSamePlace } from '#shared/orders/order-rules'
 import { caughtUp } from '../../../../terminal/caught-up'
 import { instantOf } from '../../../../terminal/clock'
 import { orderKey } from '../../../orders'
+import { termsOf } from '../../house/terms'
 import { codesInUse } from '../codes-in-use'
 import { eventShelf } from '../events'
 import { once } from '../once'
@@ -20,7 +21,7 @@ import {
   type Stored,
   type Turn,
 } from '../shelf'
-import { amend, soldAt } from './amending'
+import { amend, isOfItsDay, soldAt } from './amending'
 import { asEntry } from './as-entry'
 import { openLists, openPackages } from './beside'
 import { openBuyers } from './buyers'
@@ -29,14 +30,15 @@ import { allTickets } from './export'
 import { withChangeNoted } from './history'
 import {
   codesAfter,
+  fateOfGone,
   isImported,
   isStillCounted,
   isStillThere,
   losesDeposit,
   type Match,
   matchOf,
+  passCodesOn,
   saysOtherwise,
-  wasPaidBackHere,
   wasRefunded,
   withCompanions,
 } from './matching'
@@ -72,6 +74,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   const seat = createSeating(parts, orders, places)
   const withZeros = zerosOf(orders.records)
   const began = instantOf(clock)
+  const { timeZone } = termsOf(replica.state, {})
   const { matched, unmatched, ofSameBuyer, onOtherDates, isAhead } = createMeant(parts)
   /** What each refused row has meant, by the row's text. */
   const meantByRefused = new Map<string, OldTicket[]>()
@@ -113,6 +116,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       own.isPaid === isPaid &&
       own.currency === currency &&
       own.buyer === username &&
+      isOfItsDay(own, entry, clock.now(), timeZone) &&
       own.elsewhere.tickets.length < ticketsInOrder
     // Without a date, what the earlier system sold must count on no day that the house has sold on since.
     const undatedMs = agency ? clock.now() : Math.min(Date.parse(start), clock.now() - dayMs)
@@ -156,10 +160,11 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       replace(order, old, {
         ...old,
         isCancelled: true,
-        cancelled: { at: began, wasPaid: order.isPaid, placeLabel },
+        cancelled: { at: began, wasPaid: order.isPaid, placeLabel, reversal: entry.reversal },
       })
     }
-    return { fate: valid.length > 0 ? 'changed' : known.some(wasPaidBackHere) ? 'refunded-twice' : 'void' }
+    for (const { order } of valid) passCodesOn(order.elsewhere.tickets, matched)
+    return { fate: valid.length > 0 ? 'changed' : fateOfGone(known) }
   }
 
   async function decide(entry: Sold, turn: Turn): Promise<Verdict> {
@@ -178,6 +183,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     const named = entry.tickets.map(ticket => {
       const match = matchOf(meant, eventId, ticket, {
         isCancelled,
+        reversal: entry.reversal,
         mayHaveMoved: Boolean(entry.order.isWhole) && !isCancelled,
         isMatched: old => matched.has(old),
       })
@@ -249,7 +255,10 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     const pack = entry.season ? (await packages()).take(entry.season, event) : undefined
     if (pack) await turn.writeFirst(pack)
     const season = pack && { packageId: pack.held.value.packageId, name: pack.held.value.name }
-    for (const [n, { code, priceMinor, priceName = entry.priceName }] of entry.tickets.entries()) {
+    for (const [
+      n,
+      { code, isCodeShared, priceMinor, priceName = entry.priceName },
+    ] of entry.tickets.entries()) {
       const { areaId = '', slot = 0 } = seated[n] ?? {}
       if (!differs[n]) continue
       const { order = await orderFor(entry, event, turn), old } = matches[n] ?? {}
@@ -257,6 +266,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       order.isPaid = isPaid
       const said = {
         ...codesAfter(old, code),
+        isCodeShared: code ? isCodeShared : old?.isCodeShared,
         priceName: priceName ?? old?.priceName,
         season: season ?? old?.season,
       }

@@ -1,3 +1,4 @@
+import type { Fate } from '#shared/imports/contract'
 import type { Entry } from '#shared/imports/entries'
 import type { OldTicket } from '#shared/orders/old-ticket'
 import { ticketsMinor } from '#shared/orders/order'
@@ -24,29 +25,38 @@ export function matchOf(
   { code, areaId, slot }: Ticket,
   {
     isCancelled,
+    reversal,
     mayHaveMoved,
     isMatched,
-  }: { isCancelled: boolean; mayHaveMoved: boolean; isMatched(old: OldTicket): boolean },
+  }: {
+    isCancelled: boolean
+    reversal: string | undefined
+    mayHaveMoved: boolean
+    isMatched(old: OldTicket): boolean
+  },
 ): Match | undefined {
   const left = orders.flatMap(order =>
     order.elsewhere.tickets.flatMap(old => (isMatched(old) ? [] : { order, old })),
   )
+  const isUsed = ({ cancelled }: OldTicket) =>
+    reversal && cancelled?.reversal && cancelled.reversal !== reversal
+  // A cancelled row means a ticket that is cancelled already, if there is one, and else one without a barcode.
+  const rankOf = ({ old }: Match) =>
+    2 * Number(Boolean(old.isCancelled) !== isCancelled) + Number(isCancelled && old.code !== undefined)
   const all = left
-    .filter(({ old }) => old.eventId === eventId)
-    // A cancelled row means a ticket that is cancelled already, if there is one.
-    .sort(
-      (a, b) =>
-        Number(Boolean(a.old.isCancelled) !== isCancelled) -
-        Number(Boolean(b.old.isCancelled) !== isCancelled),
-    )
-  const hasOtherCode = (old: OldTicket) => Boolean(code && old.code)
+    .filter(({ old }) => old.eventId === eventId && !isUsed(old))
+    .sort((a, b) => rankOf(a) - rankOf(b))
+  /** A party's one barcode does not say which of its tickets is cancelled. */
+  const isOwnCode = (old: OldTicket) => code && old.code === code && !(isCancelled && old.isCodeShared)
+  const hasOtherCode = (old: OldTicket) => Boolean(code && old.code && old.code !== code)
   const isThere = (old: OldTicket) =>
     slot === undefined
       ? (areaId ?? old.areaId) === old.areaId && !hasOtherCode(old)
       : old.areaId === areaId && old.slot === slot && !(isCancelled && hasOtherCode(old))
   return (
-    all.find(({ old }) => code && old.code === code) ??
+    all.find(({ old }) => isOwnCode(old)) ??
     all.find(({ old }) => isThere(old)) ??
+    all.find(({ old }) => code && old.code === code) ??
     left.find(({ old }) => mayHaveMoved && code && old.code === code && !old.season && !old.isCancelled)
   )
 }
@@ -99,6 +109,27 @@ export const wasPaidBackHere = (match: Match): boolean =>
   (match.order.held?.value.refunds ?? []).some(
     own => own.method !== 'agency' && own.status !== 'due' && own.amountMinor > 0 && own.lines.length > 0,
   )
+
+/** What a cancelled row comes to whose tickets the house no longer has. */
+export function fateOfGone(matches: readonly Match[]): Fate {
+  if (matches.some(wasPaidBackHere)) return 'refunded-twice'
+  const isDue = (match: Match) =>
+    wasRefunded(match) && match.order.held?.value.refunds.some(own => own.status === 'due')
+  return matches.some(isDue) ? 'still-due' : 'void'
+}
+
+/** Gives the barcode of a party's cancelled ticket to one that is left. */
+export function passCodesOn(tickets: OldTicket[], matched: WeakSet<OldTicket>): void {
+  for (const gone of tickets.filter(own => own.isCancelled && own.isCodeShared)) {
+    const heir = tickets.find(own => !own.isCancelled && !own.code && own.eventId === gone.eventId)
+    if (!heir) continue
+    const { code, formerCodes } = gone
+    const next = { ...heir, code, formerCodes, isCodeShared: true }
+    tickets[tickets.indexOf(heir)] = next
+    if (matched.has(heir)) matched.add(next)
+    Object.assign(gone, { code: undefined, formerCodes: undefined, isCodeShared: undefined })
+  }
+}
 
 const formerCodesAtMost = 5
 

@@ -1,31 +1,40 @@
-import type { Order, Place } from '#shared/orders/order'
+import type { Order, Place, TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
-import type { ReplicaState } from '../../../../replica'
+import { placeAt, type ReplicaState } from '../../../../replica'
 import { markedAgain, type Stored } from '../shelf'
 import type { Places } from './places'
 
 /**
  * An order as it was before an import, with the places that it gets back. One standing place is as good as another.
- * @returns undefined if somebody else has one of its seats now, or a standing area is full
+ * @returns undefined if somebody else has one of its seats now, a standing area is full, or its performance is no longer as it was
  */
 export function withPlacesAgain<Value extends Order & Stored>(
   places: Places,
-  { houses }: ReplicaState,
+  state: ReplicaState,
   now: Order,
   before: Value,
 ): Value | undefined {
+  const { houses } = state
   const { elsewhere, lines } = before
-  const taken = lines.filter(
-    line => !now.lines.some(own => isSamePlace(own, line)) && places.holderOf(line, elsewhere?.agency),
-  )
+  const regained = lines.filter(line => !now.lines.some(own => isSamePlace(own, line)))
+  const isOutdated = (line: TicketLine) => {
+    const house = houses.get(line.eventId)
+    const { status, start } = house?.event?.value ?? {}
+    return (
+      !house ||
+      status === 'cancelled' ||
+      start !== line.eventStart ||
+      placeAt(state, house, line)?.placeLabel !== line.placeLabel
+    )
+  }
+  if (regained.some(isOutdated)) return undefined
+  const taken = regained.filter(line => places.holderOf(line, elsewhere?.agency))
   if (!elsewhere || taken.length === 0) return before
   const isSeat = ({ eventId, areaId }: Place) =>
     houses.get(eventId)?.areas.get(areaId)?.area?.value.kind === 'seated'
   if (taken.some(isSeat)) return undefined
   // The order's other tickets must not be picked for these.
-  const planned: Place[] = lines.filter(
-    line => !taken.includes(line) && !now.lines.some(own => isSamePlace(own, line)),
-  )
+  const planned = regained.filter(line => !taken.includes(line))
   for (const place of planned) places.plan(place, before.orderId)
   const others = taken.map(({ eventId, areaId }) => {
     const place = places.pick(eventId, areaId, elsewhere.agency)

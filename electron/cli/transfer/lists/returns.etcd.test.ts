@@ -1,0 +1,58 @@
+import { expect, it } from 'vitest'
+import type { Importing } from '../../../testing/importing'
+import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
+import { answerOf } from '../../testing'
+
+let house: Importing
+const { orderWith, scan, agreesWithBookKeeper } = ticketImportsForEachTest(answerOf, own => {
+  house = own
+})
+
+const file = (...rows: string[]) => ['Order,Sold on,Barcode,Event,Row,Seats,Qty,Price each,Name', ...rows]
+const imported = (name: string, ...rows: string[]) =>
+  house.imported(name, file(...rows), '--answers', 'price-of=each')
+const seatsOf = async (text: string) => (await orderWith(text)).lines.map(({ slot }) => slot + 1)
+
+it('lets a party in with its one barcode after its first seat has gone back', async () => {
+  await imported('a.csv', 'K1,2025-12-01,770001,play,1,1-3,3,20,Ida Varga')
+  await imported('b.csv', 'K1,2025-12-02,,play,1,1,-1,20,Ida Varga')
+  expect([await seatsOf('770001'), await scan('770001')]).toEqual([[2, 3], 'admitted'])
+})
+
+it('takes back further tickets with each row that has a minus, and none twice', async () => {
+  await house.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,9,20'])
+  await imported('a.csv', 'K1,2025-12-01,770001,gig,,,5,20,Ida Varga')
+  const rows = ['K1,2025-12-02,770001,gig,,,-1,20,Ida Varga', 'K1,2025-12-03,,gig,,,-2,20,Ida Varga']
+  const left: number[] = []
+  for (const row of [...rows, ...rows]) {
+    await imported('b.csv', row)
+    left.push((await orderWith('770001')).lines.length)
+  }
+  expect(left).toEqual([4, 2, 2, 2])
+  expect(await imported('c.csv', 'K1,2025-12-01,770001,gig,,,5,20,Ida Varga', ...rows)).toMatchObject({
+    written: 0,
+  })
+  await agreesWithBookKeeper()
+})
+
+it('counts a ticket that joins an order later on its own day', async () => {
+  const rows = [
+    'K1,2025-12-16,770001,gala,1,1,1,18,Ida Varga',
+    'K1,2026-01-02,770002,gala,1,2,1,21,Ida Varga',
+  ]
+  await imported('a.csv', ...rows.slice(0, 1))
+  await imported('b.csv', ...rows)
+  const days = await Promise.all(
+    ['770001', '770002'].map(async code => (await orderWith(code)).settledAt?.slice(0, 10)),
+  )
+  expect(days).toEqual(['2025-12-16', '2026-01-02'])
+  for (const those of [rows, rows.toReversed()])
+    expect(await imported('c.csv', ...those)).toMatchObject({ written: 0 })
+})
+
+it('gives no ticket back for a performance that was cancelled since', async () => {
+  await imported('a.csv', 'K1,2025-12-01,770001,gala,1,1,1,20,Ida Varga')
+  await imported('b.csv', 'K1,2025-12-02,770001,gala,1,1,-1,20,Ida Varga')
+  await house.foyer.staff.events.cancel({ eventId: 'gala' })
+  expect(await house.takenBack('b.csv')).toMatchObject({ undone: 0, stay: ['X00-000001, K1'] })
+})

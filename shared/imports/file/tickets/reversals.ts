@@ -1,0 +1,126 @@
+import { ticketsMinor } from '../../../orders/order'
+import { sharesOf } from '../../../seasons/shares'
+import type { Entry } from '../../entries'
+import { Rejection } from '../reading'
+
+type Sold = Entry<'tickets'>
+type Ticket = Sold['tickets'][number]
+
+const isOn = (one: Ticket, other: Ticket) => one.areaId === other.areaId && one.slot === other.slot
+
+/** The tickets of a sale that a return means: by barcode, by seat, or else the last ones, as those have no barcode. Undefined unless it has all. */
+function meantOf(sale: Sold, returned: readonly Ticket[]): Ticket[] | undefined {
+  const left = [...sale.tickets]
+  const found = returned.flatMap(ticket => {
+    const isOwnCode = (own: Ticket) => ticket.code !== undefined && own.code === ticket.code
+    const fits = (own: Ticket) =>
+      isOn(own, ticket) && (own.slot !== undefined || !ticket.code || !own.code || own.isCodeShared)
+    const at = [left.findIndex(own => isOwnCode(own) && !own.isCodeShared), left.findLastIndex(fits)].find(
+      n => n >= 0,
+    )
+    return at === undefined ? [] : left.splice(at, 1)
+  })
+  return found.length === returned.length ? found : undefined
+}
+
+/** What is left of a sale costs its sum less the refund, and keeps its party's barcode. @returns the tickets that go */
+function takeFrom(sale: Sold, gone: Ticket[], refundMinor: number): Ticket[] {
+  const left = sale.tickets.filter(own => !gone.includes(own))
+  const isOtherSum = refundMinor > 0 && refundMinor !== ticketsMinor(gone)
+  const shares = isOtherSum
+    ? sharesOf(
+        Math.max(0, ticketsMinor(sale.tickets) - refundMinor),
+        left.map(() => 1),
+      )
+    : []
+  const { code, isCodeShared } = gone.find(own => own.isCodeShared) ?? {}
+  sale.tickets = left.map((own, n) => ({
+    ...own,
+    priceMinor: shares[n] ?? own.priceMinor,
+    ...(n === 0 && code && { code, isCodeShared }),
+  }))
+  return gone.map(own => (own.isCodeShared ? { ...own, code: undefined, isCodeShared: undefined } : own))
+}
+
+/** A row that takes tickets back. */
+interface Return {
+  entry: Sold
+  /** When, as far as the row says. */
+  at: string | undefined
+  /** It says how many tickets. */
+  isCounted: boolean
+}
+
+/** Takes a return's tickets from the last of these sales that has them. @returns whether one has */
+function settle({ entry, isCounted }: Return, sales: readonly Sold[]): boolean {
+  const refundMinor = ticketsMinor(entry.tickets)
+  const found = sales.flatMap(sale => {
+    const gone = meantOf(sale, entry.tickets)
+    if (!gone) return []
+    const isSameSum = [0, ticketsMinor(gone)].includes(refundMinor)
+    // A small sum without a number of tickets may only lower a price.
+    const isOfTickets = isCounted || (isNamed(entry) && refundMinor > ticketsMinor(gone) / 2)
+    return isSameSum || (sale.order.key === entry.order.key && isOfTickets) ? { sale, gone, isSameSum } : []
+  })
+  const { sale, gone = [] } = found.findLast(own => own.isSameSum) ?? found.at(-1) ?? {}
+  if (!sale) return false
+  if (gone.length < sale.tickets.length)
+    Object.assign(entry, { order: sale.order, tickets: takeFrom(sale, gone, refundMinor) })
+  else sale.state = 'cancelled'
+  return true
+}
+
+const isNamed = ({ tickets }: Sold) => tickets.some(({ code, slot }) => (code ?? slot) !== undefined)
+
+/** A row's order, and then its buyer or its ticket, because a refund may have a number of its own. */
+function keysOf({ performance, order, tickets: [first] }: Sold): string[] {
+  const of = typeof performance === 'string' ? performance : `${performance.name} ${performance.start}`
+  const ticket = first?.code ?? (first?.slot !== undefined && `${first.areaId} ${first.slot}`)
+  return [`#${order.key}`, order.buyer ? `@${order.buyer.name}` : ticket].flatMap(own =>
+    own ? `${of} ${own}` : [],
+  )
+}
+
+/**
+ * In a list of transactions, a return or a row with a minus takes back tickets of another row, or of an earlier file.
+ * @param isFirstFile no earlier file has brought tickets
+ */
+export function openReversals(isFirstFile: boolean) {
+  const sales = new Map<string, Sold[]>()
+  /** The returns that have found no sale above them. The newest row may stand first. */
+  const waiting = new Map<string, Return[]>()
+  const counts = new Map<string, number>()
+  return {
+    sell(sale: Sold): void {
+      const [key = '', ...more] = keysOf(sale)
+      for (const own of [key, ...more]) if (!sales.get(own)?.push(sale)) sales.set(own, [sale])
+      const soldAt = sale.at ?? sale.order.at
+      const isSettled = (own: Return) =>
+        sale.state !== 'cancelled' &&
+        (isFirstFile || (soldAt && own.at && soldAt < own.at)) &&
+        settle(own, [sale])
+      if (waiting.has(key)) waiting.set(key, waiting.get(key)?.filter(own => !isSettled(own)) ?? [])
+    },
+    /**
+     * @returns the tickets that an earlier file may have brought; undefined if a whole row is cancelled in their place
+     * @throws Rejection if the row's order has tickets, and the row does not say which of them go
+     */
+    takeBack(given: Return): Sold | undefined {
+      const { entry, at = '' } = given
+      const keys = keysOf(entry)
+      const [own = [], others = []] = keys.map(key =>
+        sales.get(key)?.filter(({ state }) => state !== 'cancelled'),
+      )
+      const said = `${at} ${entry.tickets.length}`
+      const nth = (counts.get(`${keys[0]} ${said}`) ?? 0) + 1
+      counts.set(`${keys[0]} ${said}`, nth)
+      entry.reversal = `${said} ${nth}`
+      const all = [...others, ...own]
+      if (settle(given, all)) return all.some(({ state }) => state === 'cancelled') ? undefined : entry
+      if (own.some(sale => !isNamed(entry) || meantOf(sale, entry.tickets)))
+        throw new Rejection('which-tickets')
+      waiting.set(keys[0] ?? '', [...(waiting.get(keys[0] ?? '') ?? []), given])
+      return entry
+    },
+  }
+}

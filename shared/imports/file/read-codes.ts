@@ -31,9 +31,10 @@ function isWithdrawn(row: CodeRow, reading: Reading): boolean {
   return withdrawn.test(joined(about)) || isMeantSo(about)
 }
 
-/** Such as `G110-G112`. Other codes have a hyphen between two numbers too, but not between two so near. */
-function isRange(cell: string): boolean {
-  const [, , from = '', to = ''] = /^(\D*)(\d{3,}) ?(?:[-–&]|to) ?\1(\d+)$/i.exec(cell) ?? []
+/** Such as `G110-G112`, `G110, G115` or `G110 (lost)`. Other codes have a hyphen between two numbers too, but not between two so near. */
+function saysMore(cell: string): boolean {
+  if (/\d ?[,;&] ?\w{0,4}\d{3}|\(.*\)/.test(cell)) return true
+  const [, , from = '', to = ''] = /^(\D*)(\d{3,}) ?(?:[-–/]|to) ?\1(\d+)$/i.exec(cell) ?? []
   return from.length === to.length && Number(to) > Number(from) && Number(to) - Number(from) < rangeAtMost
 }
 
@@ -57,7 +58,7 @@ function withCodes<R extends CodeRow, Rest extends { until?: string | undefined;
   return (row: R) => {
     const cell = row.text('code')
     if (!cell || !joined(cell)) throw new Rejection('no-code')
-    if (isRange(cell) && reading.ask('range', cell) === 'none') throw new Rejection('several-codes', cell)
+    if (saysMore(cell) && reading.ask('range', cell) === 'none') throw new Rejection('several-codes', cell)
     const code = asPrinted(cell)
     if (row.text('notes')) reading.ask('code-notes', `${code}: ${row.text('notes')}`)
     const rest = read(row, code)

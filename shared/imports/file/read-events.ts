@@ -17,7 +17,7 @@ const selling =
 const calledOff = /^\W*(cancel+ed|abgesagt)\s*[^\w\s]+\s*|\s*[^\w\s]+\s*(cancel+ed|abgesagt)\W*$/i
 /** Such as in `Open Day - POSTPONED`. */
 const onHold =
-  /(^|[^\w\s]\s*)((postponed|moved|rescheduled)( to [\w ]+)?|private hire|provisional|tbc|verschoben)\s*($|[^\w\s])/i
+  /(^|[^\w\s]\s*)((postponed|moved|rescheduled)( to [\w ]+)?|private hire|(dress |tech )?rehearsal|provisional|tbc|verschoben)\s*($|[^\w\s])|\(\?\)/i
 const runAtMostDays = 100
 
 /** The answer that stands for a layout. */

@@ -15,7 +15,8 @@ export const rejected: Catalogue['importsText']['rejected'] = {
   weekday: value => `In „${value}“ passt der Wochentag nicht zum Datum.`,
   'time-order': value => `„${value}“ liegt auf der falschen Seite des Beginns.`,
   'no-issue': value => `„${value}“ zählt ab dem Tag der Ausstellung, und der fehlt in der Zeile.`,
-  'several-codes': value => `„${value}“ steht für mehrere Codes. Geben Sie jedem eine Zeile.`,
+  'several-codes': value =>
+    `„${value}“ ist mehr als ein Code. Geben Sie jedem Code eine Zeile und jeder Bemerkung eine Spalte.`,
   'no-balance': () =>
     'Das Guthaben ist leer. Tragen Sie ein, was auf der Karte übrig ist, auch wenn das 0 ist.',
   left: value =>

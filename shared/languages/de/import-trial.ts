@@ -124,8 +124,8 @@ export const questions: Words['questions'] = {
     answers: { none: 'Nicht gewählt: Sie werden nicht übernommen', full: 'Der ganze Wert', empty: 'Nichts' },
   },
   range: {
-    ask: n => `Mit einem Code, der wie ein Bereich aussieht: ${rows(n)}. Was ist er?`,
-    answers: { none: 'Mehrere Codes: nicht zu übernehmen', one: 'Ein Code, der so gedruckt ist' },
+    ask: n => `Mit einem Code, der wie mehrere aussieht oder eine Bemerkung hat: ${rows(n)}. Was ist er?`,
+    answers: { none: 'Mehr als ein Code: nicht zu übernehmen', one: 'Ein Code, der so gedruckt ist' },
   },
   'used-balance': {
     ask: n =>

@@ -116,8 +116,8 @@ export const questions: Questions = {
     answers: { none: 'Not chosen: they cannot come in', full: 'Their whole value', empty: 'Nothing' },
   },
   range: {
-    ask: n => `With a code that looks like a range: ${rows(n)}. What is it?`,
-    answers: { none: 'Several codes: they cannot come in', one: 'One code, printed like this' },
+    ask: n => `With a code that looks like several, or has a remark: ${rows(n)}. What is it?`,
+    answers: { none: 'More than a code: they cannot come in', one: 'One code, printed like this' },
   },
   'used-balance': {
     ask: n => `Marked as used, but with a balance: ${counted(n, 'gift card')}. What is left on them?`,

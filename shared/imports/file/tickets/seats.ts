@@ -24,6 +24,10 @@ const fillers = /\b(rows?|seats?|no|nr|reihe|pl[aä]tze?|sitz|table|tisch)\b/g
 export const labelKey = (label: string): string =>
   (folded(label).replace(fillers, '').replaceAll(' ', '') || joined(label)).replace(/^0+(?=.)/, '')
 
+/** A remark that only describes a seat or its guest. Any other, such as `odd` or `cancelled`, may change the row. */
+const ofSeat =
+  /^( |wheel ?chair|w ?c|access(ible)?|carer|companion|aisle|end|of|row|restricted|view|r ?v|seats?|space|front|back|left|right|centre|adults?|child(ren)?|conc(ession)?s?|comps?|rollstuhl|begleitung|gang)*$/
+
 const rangeAtMost = 100
 
 /** What stands between the seats of two rows: after `A1` or `A 1-3`, and before a word that does not go on with that seat. */
@@ -86,7 +90,9 @@ export function seatsSaid(row: Row<'tickets'>): SeatSaid[] {
   if (!cell || !/\d/.test(cell)) return []
   // In `C7 +1`, the guest brings somebody.
   const [, seat, more] = /(\d+) ?\+ ?(\d+)\b/.exec(cell) ?? []
-  if (Number(more) <= Number(seat) || cell.includes('?')) throw new Rejection('unclear-seats', cell)
+  const [, remark] = /\d ?\((\D*)\)/.exec(cell) ?? []
+  if (Number(more) <= Number(seat) || cell.includes('?') || (remark && !ofSeat.test(folded(remark))))
+    throw new Rejection('unclear-seats', cell)
   if (isMadeDate(cell)) throw new Rejection('spoiled', cell)
   const last = row.text('lastSeat')?.replace(/\.0$/, '')
   const each = groupsIn(last && last !== cell ? `${cell}-${last}` : cell).flatMap(group =>

@@ -20,7 +20,7 @@ const words: [State, RegExp][] = [
   ],
   [
     'paid',
-    /paid|sold|^active$|acquired|attending|check(ed)?in|complete|valid|confirmed|issued|^(used|collected|printed|scanned|noshow|comp(limentary)?|abgeholt)$|^(ok|sale|purchase|verkauf)$|bezahlt|verkauft|gultig/,
+    /paid|sold|^active$|acquired|attending|(yetto)?check(ed)?in|complete|valid|confirmed|issued|^(used|collected|printed|scanned|noshow|comp(limentary)?|abgeholt)$|^(ok|sale|purchase|verkauf)$|bezahlt|verkauft|gultig/,
   ],
 ]
 
@@ -49,17 +49,22 @@ export const tellingStates = (row: Row<'tickets'>): string[] => [
   ...row.cancellation().unclear,
 ]
 
-/** Undefined for a phrase that may mean two things, such as `Reserved, paid` or `Refund declined`. */
+/** The endings of those words, and what may stand beside them without changing their sense. */
+const harmless =
+  /^( |l?ed|d|l?ation|ated|iert|ierung|o|and|und|in|full|fully|by|via|with|per|on|at|the|am|customer|guest|kunde|order|ticket|booking|payment|zahlung|online|offline|cash|bar|card|karte|che(ck|que)|bacs|bank|transfer|paypal|stripe|eventbrite|door|boxoffice)*$/
+
+/** Undefined unless each word is understood: `Paid £10`, `Reserved, paid` and `Refund declined` say more than a state. */
 export function stateIn(cell: string): State | undefined {
-  let rest = isQueried(cell) ? '' : joined(cell)
+  let rest = isQueried(cell)
+    ? ''
+    : joined(cell.replace(/\b\d{1,4}[./-]\d\d?[./-]\d{2,4}\b|\b\d\d?\/\d\d$/, ''))
   if (partRefunded.test(rest)) return 'paid'
   const found = words.filter(([, own]) => {
     const had = rest
     rest = rest.replace(new RegExp(own, 'g'), ' ')
     return rest !== had
   })
-  const isInDoubt = /not|nicht|refund|part|deposit|anzahl|angezahlt|teil|(un|re|non) /.test(rest)
-  return found.length === 1 && !isInDoubt ? found[0]?.[0] : undefined
+  return found.length === 1 && harmless.test(rest) ? found[0]?.[0] : undefined
 }
 
 /** Other states, such as `Confirmed`, say only that a booking stands. */

@@ -112,7 +112,17 @@ it('reads each cell under “Refunded” by itself, and asks about words', () =>
   expect(read(lines).asked['status:refunded:-f7-only']).toBe('open')
 })
 
-it.each(['Status,Paid?', 'Paid,Yes?', 'Paid,?', 'Paid,cash?', 'Cancelled,?'])('asks about %s', said => {
+it.each([
+  'Status,Paid £10',
+  'Status,Half paid',
+  'Status,Cancellation requested',
+  'Status,Awaiting collection',
+  'Status,Paid?',
+  'Paid,Yes?',
+  'Paid,?',
+  'Paid,cash?',
+  'Cancelled,?',
+])('asks about %s', said => {
   const [heading, cell] = said.split(',')
   const { asked } = read([`Order,Event,Seat,Price,${heading}`, `K1,Salt Road,F1,20,${cell}`])
   expect(Object.values(asked)).toContain('open')
@@ -124,7 +134,12 @@ it('reads the price of each ticket under the row’s sum', () => {
 })
 
 it('takes a companion for no seat', () => {
-  const { seats, reasons } = read(['Order,Event,Seats', 'K1,Gala,F7 +1', 'K2,Gala,F2+3', 'K3,Gala,F9?'])
+  const { seats, reasons } = read([
+    'Order,Event,Seats',
+    'K1,Gala,F7 +1',
+    'K2,Gala,F2+3',
+    'K3,Gala,F9-13 (odd)',
+  ])
   expect([seats, reasons]).toEqual([
     ['Stalls F 2', 'Stalls F 3'],
     ['2 unclear-seats', '4 unclear-seats'],

@@ -13,6 +13,9 @@ const text = importsText.proof
 export const differs = ({ old, new: now }: ProofRow): boolean =>
   old.tickets !== now.tickets || old.minor !== now.minor
 
+const lacksTickets = ({ old, new: now, changedHere }: ProofRow) =>
+  old.tickets > now.tickets + changedHere.tickets
+
 /** Each performance's tickets in the file, beside those that the house has of them. */
 export function ProofSheet({ rows }: { rows: readonly ProofRow[] }) {
   if (rows.length === 0) return null
@@ -54,9 +57,19 @@ export function ProofSheet({ rows }: { rows: readonly ProofRow[] }) {
             return (
               <tr
                 key={row.performance + row.currency}
-                className={classes('border-line border-t', differs(row) && 'text-danger')}
+                className={classes('border-line border-t', lacksTickets(row) && 'text-danger')}
               >
-                <td className="py-1">{row.performance}</td>
+                <td className="py-1">
+                  {row.performance}
+                  {row.changedHere.tickets > 0 && (
+                    <span className="block text-warn">
+                      {text.changedHere(
+                        row.changedHere.tickets,
+                        formatMoney(row.changedHere.minor, row.currency),
+                      )}
+                    </span>
+                  )}
+                </td>
                 {Object.entries({ old: row.old, now: row.new, lacking }).map(
                   ([column, { tickets, minor }]) => (
                     <td key={column} className="figures whitespace-nowrap pl-2 text-right">

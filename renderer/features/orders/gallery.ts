@@ -10,6 +10,14 @@ function unpaid({ answers }: Recording) {
   Object.assign(order, { customerName: 'Tansey', settledAt: undefined, receipt: undefined })
 }
 
+/** The same order, as the earlier system sold it and a later file changed it. */
+function imported({ answers }: Recording) {
+  const { order } = answers['orders.view'].value
+  const moved = order.lines.slice(0, 1).map(to => ({ from: { ...to, placeLabel: 'Row B, seat 2' }, to }))
+  const changes = [{ at: '2026-03-12T09:30:00.000Z', moved, added: 1, moreMinor: 12_00, also: ['buyer'] }]
+  Object.assign(order, { terminalId: 'X00', sellerName: 'Sold before', elsewhere: { tickets: [], changes } })
+}
+
 const reservation = { path: '/orders/:order', change: unpaid } as const
 
 export const states: Record<string, State> = {
@@ -31,6 +39,11 @@ export const states: Record<string, State> = {
     path: '/orders/:order',
     keys: ['1', 'Alt+r'],
     shows: ({ ordersText }) => ordersText.leave,
+  },
+  'order/imported': {
+    path: '/orders/:order',
+    change: imported,
+    shows: ({ ordersText }) => ordersText.detail.byFile.buyer,
   },
   'order/failing': {
     path: '/orders/:order',

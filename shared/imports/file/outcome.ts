@@ -57,6 +57,8 @@ export interface ProofRow {
   currency: string
   old: Tally
   new: Tally
+  /** Of those that the house lacks, the ones whose orders it has changed, as by an exchange or a refund. */
+  changedHere: Tally
 }
 
 /** @param isHad whether a fate counts for the house. Before an import, those that will be written do. */
@@ -67,16 +69,17 @@ export function proofOf(
   isHad: (fate: Fate) => boolean,
 ): ProofRow[] {
   const rows = new Map<string, ProofRow>()
-  function add({ performance, currency, tickets, minor }: NonNullable<Rejection['sale']>, isHere: boolean) {
+  function add({ performance, currency, tickets, minor }: NonNullable<Rejection['sale']>, fate: Fate) {
     const key = `${performance.slice(-16)} ${performance} ${currency}`
     const row = rows.get(key) ?? {
       performance,
       currency,
       old: { tickets: 0, minor: 0 },
       new: { tickets: 0, minor: 0 },
+      changedHere: { tickets: 0, minor: 0 },
     }
     rows.set(key, row)
-    for (const tally of isHere ? [row.old, row.new] : [row.old]) {
+    for (const tally of [row.old, ...(isHad(fate) ? [row.new] : fate === 'kept' ? [row.changedHere] : [])]) {
       tally.tickets += tickets
       tally.minor += minor
     }
@@ -89,9 +92,9 @@ export function proofOf(
       tickets: entry.tickets.length,
       minor: worthOf(entry),
     }
-    if (entry.state !== 'cancelled') add(sale, isHad(fates[n] ?? 'refused'))
+    if (entry.state !== 'cancelled') add(sale, fates[n] ?? 'refused')
   }
-  for (const { sale } of rejected) if (sale) add(sale, false)
+  for (const { sale } of rejected) if (sale) add(sale, 'refused')
   return [...rows].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, row]) => row)
 }
 

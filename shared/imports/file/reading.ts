@@ -165,6 +165,7 @@ export type RejectionReason =
   | 'no-seat'
   | 'unclear-seats'
   | 'which-tickets'
+  | 'how-many'
   | 'counts'
   | 'order-discount'
   | RefusedEntry['reason']

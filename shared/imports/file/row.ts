@@ -152,9 +152,12 @@ export class Row<K extends Kind> {
   /** Its tickets by their prices: from a column for each, or from a cell such as `2 x Adult, 1 x Child`. */
   party(): { priceName: string; count: number }[] {
     const row = this.as<'tickets'>()
-    const parts = row.text('quantity')?.split(/ ?[,;+&] ?| and /) ?? []
+    const parts = row.text('quantity')?.split(/ ?[,;+&] ?| and |(?<=\p{L}{2}) (?=\d)/u) ?? []
     const named = parts.map(part => /^(\d+) ?(?:[x×] ?)?(\p{L}[\p{L} ]*)$/u.exec(part) ?? [])
-    if (parts.length > 0 && named.every(([whole]) => whole))
+    if (
+      parts.length > 0 &&
+      named.every(([whole]) => whole && !/cancel|refund|paid|return|reserv|owe/i.test(whole))
+    )
       return named.map(([, count, priceName = '']) => ({ priceName, count: Number(count) }))
     return row.headed('people').map(({ heading, cell }) => {
       if (!/^\d+$/.test(cell)) throw new Rejection('number', cell)

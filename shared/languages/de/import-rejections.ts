@@ -39,7 +39,8 @@ export const rejected: Catalogue['importsText']['rejected'] = {
   'no-seat': value => `Der Plan hat keinen Platz „${value}“, oder mehrere.`,
   'unclear-seats': value => `„${value}“ sagt nicht, welche Plätze es sind. Nennen Sie jeden, etwa C7, C8.`,
   'which-tickets': () =>
-    'Sie nimmt einen Teil ihrer Bestellung zurück und sagt nicht, welche Tickets. Nennen Sie deren Plätze oder Anzahl, oder ziehen Sie ihren Betrag vom Preis der Bestellung ab.',
+    'Sie nimmt einen Teil ihres Auftrags zurück und sagt nicht, welche Tickets. Nennen Sie deren Plätze oder Anzahl, oder ziehen Sie ihren Betrag vom Preis des Auftrags ab.',
+  'how-many': value => `„${value}“ können mehrere Gäste sein. Geben Sie der Zeile ihre Zahl der Tickets.`,
   counts: value =>
     `Ihre Plätze oder Strichcodes passen nicht zu ${value} Tickets. Jedes braucht eigene, und eine Zeile fasst bis zu 2.000.`,
   'order-discount': value =>

@@ -53,7 +53,7 @@ export const questions: Words['questions'] = {
     answers: { further: 'Das sind weitere Vorstellungen', moved: 'Der Tag hat sich geändert' },
   },
   'same-code': {
-    ask: n => `Ohne Platz und mit dem Barcode einer früheren Zeile ihrer Bestellung: ${rows(n)}.`,
+    ask: n => `Ohne Platz und mit dem Barcode einer früheren Zeile ihres Auftrags: ${rows(n)}.`,
     answers: {
       once: 'Dasselbe Ticket doppelt: Es kommt einmal',
       each: 'Weitere Tickets: Einlass über den Namen oder nach einem Nachdruck',
@@ -193,7 +193,7 @@ export const questions: Words['questions'] = {
     ask: n => `Mit mehreren Tickets und einem Barcode: ${rows(n)}.`,
     answers: {
       first:
-        'Er öffnet die Bestellung und lässt einen Gast ein. Die anderen kommen über den Namen oder nach einem Nachdruck hinein',
+        'Er öffnet den Auftrag und lässt einen Gast ein. Die anderen kommen über den Namen oder nach einem Nachdruck hinein',
     },
   },
   'short-codes': {
@@ -326,7 +326,7 @@ export const questions: Words['questions'] = {
       'Eine frühere Datei hat Tickets gebracht. Was gilt, wenn einer ihrer Aufträge jetzt andere hat?',
     answers: {
       whole: 'Diese Datei gilt für ihre Vorstellungen: Was ihr davon fehlt, wird storniert',
-      all: 'Diese Datei gilt für alle kommenden Vorstellungen: Was ihr von so einer Bestellung fehlt, wird storniert',
+      all: 'Diese Datei gilt für alle kommenden Vorstellungen: Was ihr von so einem Auftrag fehlt, wird storniert',
       adds: 'Diese Datei fügt nur Tickets hinzu',
     },
   },

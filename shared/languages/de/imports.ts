@@ -12,8 +12,8 @@ export const importsText: Catalogue['importsText'] = {
   intro: 'Übernehmen Sie Ihre Listen aus einem anderen System. Zuerst sehen Sie eine Probe.',
   usualType: 'Veranstaltung',
   soldBefore: 'Vorher verkauft',
-  oldOrder: number => `Alte Bestellung ${number}`,
-  agencyOrder: (agency, number) => `Bestellung ${number} bei ${agency}`,
+  oldOrder: number => `Alter Auftrag ${number}`,
+  agencyOrder: (agency, number) => `Auftrag ${number} bei ${agency}`,
   paidAtAgency: (minor, currency) =>
     `${formatMoney(minor, currency)} wurden schon bei der Vorverkaufsstelle bezahlt`,
   nobody: 'ohne Namen',
@@ -184,7 +184,7 @@ export const importsText: Catalogue['importsText'] = {
     namesake: 'Neu, neben jemandem gleichen Namens',
     changed: 'Geändert oder ergänzt',
     joins:
-      'Neu, in einer Bestellung, die ihre Tickets für eine Vorstellung behält, die dieser Datei fehlt. Wurde umgebucht, ändern Sie die Antwort unten',
+      'Neu, in einem Auftrag, der seine Tickets für eine Vorstellung behält, die dieser Datei fehlt. Wurde umgebucht, ändern Sie die Antwort unten',
     'same-number':
       'Neu, obwohl jemand mit anderem Namen diese Nummer hat. Ist es dieselbe Person, führen Sie beide danach zusammen',
     'shares-code':
@@ -199,7 +199,7 @@ export const importsText: Catalogue['importsText'] = {
     'refunded-twice':
       'In der Datei storniert, und auch hier erstattet: Prüfen Sie, ob der Gast das Geld doppelt bekam. Hat eine Vorverkaufsstelle sie verkauft, schuldet sie diese weiter',
     'still-due':
-      'In der Datei storniert, und ihr Geld steht hier noch aus. Hat der Gast es schon, buchen Sie das an der Bestellung oder mit „Sie hat erstattet…“',
+      'In der Datei storniert, und ihr Geld steht hier noch aus. Hat der Gast es schon, buchen Sie das am Auftrag oder mit „Sie hat erstattet…“',
     'has-deposit':
       'In der Datei storniert, aber mit Anzahlung: Geben Sie jede an der Kasse frei, dann ist die Anzahlung zurückzuzahlen. Hat das alte System sie erstattet, tragen Sie 0 als bezahlten Betrag ein',
     'came-in': 'In der Datei storniert, aber der Gast war schon da: Sie bleiben verkauft',
@@ -220,7 +220,7 @@ export const importsText: Catalogue['importsText'] = {
   draft: 'Entwurf',
   besides: {
     'tickets kept':
-      'Das Haus hat bei ihren Bestellungen erstattet, umgetauscht oder geändert. Hat die Datei recht, ändern Sie sie an der Kasse.',
+      'Das Haus hat bei ihren Aufträgen erstattet, umgetauscht oder geändert. Hat die Datei recht, ändern Sie sie an der Kasse.',
     'tickets namesake':
       'Ihre Käufer werden neu angelegt, weil nur der Name passt. Sind es dieselben, führen Sie sie danach zusammen.',
     'gift-cards kept':
@@ -269,6 +269,8 @@ export const importsText: Catalogue['importsText'] = {
       'Tickets, Differenz',
       'Differenz',
     ],
+    changedHere: (n, sum) =>
+      `Von der Differenz hier umgetauscht, erstattet oder geändert: ${count(n)} · ${sum}`,
     agrees: 'Das Haus hat jedes gültige Ticket der Datei.',
     differs: 'Dem Haus fehlen Tickets der Datei, oder es hat sie seither geändert.',
     save: 'Als CSV speichern',

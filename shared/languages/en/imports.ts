@@ -272,6 +272,8 @@ export const importsText = {
       'Tickets, difference',
       'Difference',
     ],
+    changedHere: (n: number, sum: string) =>
+      `Of the difference, exchanged, refunded or changed here: ${count(n)} · ${sum}`,
     agrees: 'The house has every valid ticket of the file.',
     differs: 'The house lacks tickets of the file, or has changed them since.',
     save: 'Save as CSV',

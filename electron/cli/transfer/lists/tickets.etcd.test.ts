@@ -97,7 +97,11 @@ it('refunds and exchanges such a ticket, and books only that', async () => {
   const { basketId } = await holdSingle(staff, 'gala', 0)
   await staff.orders.exchange({ ...stepOn(order), from: [second], basketId, payments: cash(16_00) })
   expect([await scan('aB/c='), await scan('0001')]).toEqual(['refunded', 'replaced'])
-  expect(await house.imported('a.csv', sold)).toMatchObject({ written: 0, ok: true })
+  expect(await house.imported('a.csv', sold)).toMatchObject({
+    written: 0,
+    ok: true,
+    proof: expect.arrayContaining([expect.objectContaining({ changedHere: { tickets: 2, minor: 42_00 } })]),
+  })
   await agreesWithBookKeeper()
 
   const report = async (...args: string[]) =>

@@ -21,6 +21,9 @@ type TicketRow = Row<'tickets'>
 const discounts = /\b(discount|promo|coupon|rabatt|nachlass)/i
 const forSeveral = /\b(famil\w+|admits \d|couple|pair|table (of|for))\b|\+ ?(carer|companion)/i
 
+/** Such as `Ann Lee +2`. */
+const withOthers = /\p{L}[ (]*(\+| [x×]) ?\d\d?\)?$/u
+
 const signsOfSale = [
   'order',
   'barcode',
@@ -64,6 +67,8 @@ export const ticketReader: Reader<'tickets', Sold> = {
       sale.performance = performance
       const seats = seatsSaid(row)
       const codes = codesFor(row.all('barcode')[0] ?? '', row.tickets() ?? seats.length).map(asPrinted)
+      if (!row.tickets() && !seats[0] && withOthers.test(nameIn(row)))
+        throw new Rejection('how-many', nameIn(row))
       if (!row.tickets()) sale.tickets = Math.max(seats.length, codes.length, 1)
       Object.assign(
         sale,
@@ -151,8 +156,8 @@ export const ticketReader: Reader<'tickets', Sold> = {
         if (isPartRefunded(row) && !row.text('refunded')) reading.ask('part-refunded', nameIn(row))
         if (row.minor('refunded', sale.currency))
           reading.ask('refunded-sum', `${nameIn(row)}: ${row.text('refunded')}`)
-        if (!isOver && seats.length === 0 && forSeveral.test(priceName ?? ''))
-          reading.ask('for-several', `${nameIn(row)}: ${priceName}`)
+        if (!isOver && seats.length === 0 && forSeveral.test(`${priceName} ${row.text('quantity')}`))
+          reading.ask('for-several', `${nameIn(row)}: ${priceName ?? row.text('quantity')}`)
         if (!isOver && wasScanned(row)) reading.ask('scanned', nameIn(row))
         if (!isOver && row.text('notes') && reading.origin !== ownSystem)
           reading.ask('order-notes', `${nameIn(row)}: ${row.text('notes')}`)

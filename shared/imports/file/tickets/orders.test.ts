@@ -86,3 +86,22 @@ it('puts an agency’s standing tickets where its quota is, and asks about its f
   })
   expect(read(['Order,Event,Seat', 'A1,Gala,F1']).asked).not.toHaveProperty('final')
 })
+
+it('shows a name that says more than the performance’s, and takes no dinner for it', () => {
+  const lines = [
+    'Order,Event,Date,Seat',
+    'K1,The Salt Road (relaxed),27.03.2027,F1',
+    'K2,Salt Road dinner,27.03.2027,F2',
+  ]
+  const { asked, reasons } = read(lines)
+  expect([asked['performance:the-salt-road-(relaxed)-27.03.2027'], reasons]).toEqual([
+    'play',
+    ['3 no-performance'],
+  ])
+})
+
+it('counts a party in words, and guesses none from a name or a state', () => {
+  const rows = ['Al Bo,Loud Night,2 adults 1 child', 'Cy Do +2,Loud Night,', 'Ed Fa,Loud Night,2 cancelled']
+  const { seats, reasons } = read(['Name,Event,Tickets', ...rows])
+  expect([seats.length, reasons]).toEqual([3, ['3 how-many', '4 number']])
+})

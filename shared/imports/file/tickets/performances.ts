@@ -29,6 +29,17 @@ export function areAlike(one: string, other: string): boolean {
   return a.trim() !== '' && b.trim() !== '' && (a.includes(b) || b.includes(a))
 }
 
+const ofOccasion =
+  /^(the|an?|and|und|de[rn]|die|das|mat(inee)?|eve(ning)?|(mon|tues|wednes|thurs|fri|satur|sun)day|(19|20)\d\d)$/
+const ofOtherThing =
+  /\b(cancel|postpon|wait|park|dinner|supper|meal|talk|tour|workshop|reception|party|programme|abgesagt|warte)/
+
+/** `Gala dinner` has the name of `Gala` in it, and may be something else. */
+const saysMore = (said: string, name: string): boolean =>
+  folded(said)
+    .split(' ')
+    .some(word => !folded(name).split(' ').includes(word) && !ofOccasion.test(word))
+
 const minuteOf = (at: string) => Math.floor(Date.parse(at) / 60_000)
 
 /** Whether a start fits a word such as `Mat` or `Evening`. Any other text fits all. */
@@ -71,7 +82,7 @@ export function performanceFinder(reading: Reading): (row: Row<'tickets'>) => Me
       [
         then.filter(own => oldId && [own.oldId, own.eventId].includes(oldId)),
         then.filter(own => name && folded(own.name) === folded(name)),
-        then.filter(isNamed),
+        then.filter(own => isNamed(own) && !saysMore(name ?? '', own.name)),
         row.text('event') || !start ? [] : then,
       ].find(those => those.length === 1) ?? []
     if (sure) return () => meantAs(sure)
@@ -93,12 +104,20 @@ export function performanceFinder(reading: Reading): (row: Row<'tickets'>) => Me
     const offered = (near.length > 0 ? near : performances)
       .toSorted((a, b) => Number(isNamed(b)) - Number(isNamed(a)) || awayMs(a) - awayMs(b))
       .slice(0, offeredAtMost)
+    const [likely, other] = then.filter(isNamed)
+    const isOtherThing = ofOtherThing.test(folded(name ?? '').replace(folded(likely?.name ?? ''), ''))
     const question = {
       about: said,
       own: made ? undefined : ['none'],
       named: () =>
         offered.map((own): [string, string] => [own.eventId, `${dated(own, timeZone)}, ${own.location}`]),
-      usual: !start && performances.length === 1 ? performances[0]?.eventId : undefined,
+      usual: isOtherThing
+        ? undefined
+        : likely && !other
+          ? likely.eventId
+          : !start && performances.length === 1
+            ? performances[0]?.eventId
+            : undefined,
     }
     return () => {
       const { answer } = reading.askAbout('performance', '', question)

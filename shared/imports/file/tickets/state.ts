@@ -28,7 +28,7 @@ const partPaid = /^(part(ial)?(ly)?paid|deposit(paid)?|angezahlt)$/
 const partRefunded = /^(part(ial)?(ly)?refund(ed)?|teil(weise)?erstattet)/
 
 export const isComp = (row: Row<'tickets'>): boolean =>
-  [...row.all('status'), ...row.all('paidBy'), ...row.all('isPaid')].some(cell =>
+  [...row.all('status'), ...row.all('paidBy'), ...row.all('isPaid'), ...row.all('priceName')].some(cell =>
     /^(comp(limentary)?|free|foc|freikarte)$/.test(joined(cell)),
   )
 
@@ -104,6 +104,7 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
     notedDebt.exec(
       isOpen && !row.has('paidSum') && !row.has('outstanding') ? [note, ...names].join(' ') : '',
     ) ??
+    notedEnd.exec(row.text('priceName') ?? '') ??
     keptSeats.exec(names.join(' ')) ??
     statePrice.exec(hasState ? '' : (row.text('priceName') ?? '')) ??
     []

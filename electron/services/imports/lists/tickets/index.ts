@@ -3,47 +3,29 @@ import type { Fate } from '#shared/imports/contract'
 import type { Entry } from '#shared/imports/entries'
 import type { OldTicket } from '#shared/orders/old-ticket'
 import type { Order } from '#shared/orders/order'
-import { isSamePlace } from '#shared/orders/order-rules'
 import { caughtUp } from '../../../../terminal/caught-up'
-import { instantOf } from '../../../../terminal/clock'
-import { orderKey } from '../../../orders'
-import { termsOf } from '../../house/terms'
 import { codesInUse } from '../codes-in-use'
 import { eventShelf } from '../events'
 import { once } from '../once'
-import {
-  changed,
-  made,
-  newHeld,
-  type Occasion,
-  type Records,
-  type Shelf,
-  type Stored,
-  type Turn,
-} from '../shelf'
-import { amend, isOfItsDay, soldAt } from './amending'
+import type { Occasion, Records, Shelf, Stored, Turn } from '../shelf'
+import { amend } from './amending'
 import { asEntry } from './as-entry'
 import { openLists, openPackages } from './beside'
 import { openBuyers } from './buyers'
+import { createDrafts } from './drafts'
 import { enteredTickets } from './entered'
 import { allTickets } from './export'
-import { withChangeNoted } from './history'
 import {
   codesAfter,
-  fateOfGone,
   isImported,
   isStillCounted,
   isStillThere,
-  losesDeposit,
   type Match,
   matchOf,
-  passCodesOn,
   saysOtherwise,
-  wasRefunded,
   withCompanions,
 } from './matching'
 import { createMeant } from './meant'
-import { noteOf, orderOf, withStepsOf } from './order'
 import { familyOf, type HeldOrder, type Known, nameOf, openOrders, orderWrite, rowsOf } from './orders'
 import { openPlaces } from './places'
 import { withPlacesAgain } from './regained'
@@ -51,16 +33,13 @@ import { createSeating, type Verdict } from './seating'
 import { zerosOf } from './zeros'
 
 type Sold = Entry<'tickets'>
-type Performance = { eventId: string; start: string; currency: string }
 
-/** One transaction compares the claims of so many tickets. A larger order becomes several. */
-const ticketsInOrder = 40
 const dayMs = 86_400_000
 const showsHere: readonly Fate[] = ['changed', 'joins', 'replaces', 'kept']
 
 /** Tickets that were sold elsewhere. The rows of an order change a draft of it, and the last of them writes it. */
 export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order & Stored>> {
-  const { parts, importId } = occasion
+  const { parts } = occasion
   const { connection, replica, clock } = parts
   await caughtUp(parts)
   const orders = await openOrders(parts)
@@ -73,12 +52,11 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   const entered = once(() => enteredTickets(connection))
   const seat = createSeating(parts, orders, places)
   const withZeros = zerosOf(orders.records)
-  const began = instantOf(clock)
-  const { timeZone } = termsOf(replica.state, {})
   const { matched, unmatched, ofSameBuyer, onOtherDates, isAhead } = createMeant(parts)
+  const drafts = createDrafts(occasion, { orders, places, matched, buyerOf, entered })
+  const { orderFor, replace, cancel, setDeposit } = drafts
   /** What each refused row has meant, by the row's text. */
   const meantByRefused = new Map<string, OldTicket[]>()
-  const drafts = new Set<Known>()
   /** The orders that this file has made paid or unpaid. That changes all their rows. */
   const repaid = new WeakSet<Known>()
   /** The last order with a valid row, and the last with one that did not come in. */
@@ -104,68 +82,6 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
         : first.order.held?.value.status !== 'reserved',
       await buyerNameOf(first.order),
     )
-
-  /** The order that a new ticket joins. */
-  async function orderFor(entry: Sold, { eventId, start }: Performance, turn: Turn): Promise<Known> {
-    const { order, agency, currency } = entry
-    const username = await buyerOf(entry, turn)
-    const isPaid = entry.state !== 'unpaid'
-    const { family, nextId } = await familyOf(orders, entry, eventId)
-    const fits = (own: Known) =>
-      own.isOpen &&
-      own.isPaid === isPaid &&
-      own.currency === currency &&
-      own.buyer === username &&
-      isOfItsDay(own, entry, clock.now(), timeZone) &&
-      own.elsewhere.tickets.length < ticketsInOrder
-    // Without a date, what the earlier system sold must count on no day that the house has sold on since.
-    const undatedMs = agency ? clock.now() : Math.min(Date.parse(start), clock.now() - dayMs)
-    const at = soldAt(entry, clock.now()) ?? new Date(undatedMs).toISOString()
-    return (
-      family.find(fits) ??
-      orders.list({
-        orderId: nextId,
-        number: orders.nextNumber(),
-        currency,
-        buyer: username,
-        buyerName: order.buyer?.name,
-        note: noteOf(replica.state, entry),
-        elsewhere: { agency: agency?.name, number: order.number, tickets: [] },
-        isPaid,
-        isOpen: true,
-        at,
-      })
-    )
-  }
-
-  function replace(order: Known, old: OldTicket | undefined, ticket: OldTicket): void {
-    const { tickets } = order.elsewhere
-    tickets[old ? tickets.indexOf(old) : tickets.length] = ticket
-    if (old && !old.isCancelled) places.plan(old)
-    if (!ticket.isCancelled) places.plan(ticket, order.orderId)
-    matched.add(ticket)
-    drafts.add(orders.list(order))
-  }
-
-  async function cancel(matches: readonly (Match | undefined)[], entry: Sold): Promise<Verdict> {
-    const known = matches.filter(own => own !== undefined)
-    const valid = known.filter(own => !own.old.isCancelled && !wasRefunded(own))
-    if (valid.some(({ order }) => !order.isOpen)) return { fate: 'kept' }
-    for (const { order, old } of valid)
-      if ((await entered()).get(order.orderId)?.includes(`${old.eventId} ${placeId(old)}`))
-        return { fate: 'came-in' }
-    if (entry.order.paidMinor !== 0 && losesDeposit(valid)) return { fate: 'has-deposit' }
-    for (const { order, old } of valid) {
-      const { placeLabel } = order.held?.value.lines.find(line => isSamePlace(line, old)) ?? {}
-      replace(order, old, {
-        ...old,
-        isCancelled: true,
-        cancelled: { at: began, wasPaid: order.isPaid, placeLabel, reversal: entry.reversal },
-      })
-    }
-    for (const { order } of valid) passCodesOn(order.elsewhere.tickets, matched)
-    return { fate: valid.length > 0 ? 'changed' : fateOfGone(known) }
-  }
 
   async function decide(entry: Sold, turn: Turn): Promise<Verdict> {
     const refusal = (reason: 'called-off' | 'currency' | 'no-places'): Verdict => ({
@@ -222,7 +138,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     const { order: first } = matches[0] ?? {}
     const isAmended =
       first && [await passOn(first, entry, turn), amend(first, entry, clock.now())].includes(true)
-    if (first && isAmended) drafts.add(first)
+    if (first && isAmended) drafts.touch(first)
     if (!differs.includes(true)) return { fate: isAmended ? 'changed' : isThere ? 'same' : 'kept' }
     if (isThere && !isOther.includes(true) && matches.some(own => !own?.order.isOpen))
       // The house's own export has the number that the order has here, and what was paid here.
@@ -301,39 +217,6 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     return true
   }
 
-  /** Gives a reservation the deposit that the file says. @returns whether it had another */
-  async function setDeposit(entry: Sold): Promise<boolean> {
-    if (entry.state !== 'unpaid' || entry.agency) return false
-    const { paidMinor } = entry.order
-    const order = (await familyOf(orders, entry, '')).family.find(own => own.isOpen && !own.isPaid)
-    if (!order || paidMinor === undefined || (order.depositMinor ?? 0) === paidMinor) return false
-    order.depositMinor = paidMinor
-    drafts.add(order)
-    return true
-  }
-
-  function write(draft: Known) {
-    const { held: had, isOpen: _, buyerName: __, ...said } = draft
-    const order = orderOf(
-      replica.state,
-      {
-        ...said,
-        elsewhere: { ...said.elsewhere, tickets: [...said.elsewhere.tickets] },
-      },
-      clock.now(),
-    )
-    const before = had?.value
-    // An order whose rows fill two parts of its first file has not been changed.
-    const isFirst = before?.brought?.importId === importId && !before.brought.before
-    const next = before && !isFirst ? withChangeNoted(before, order, began) : order
-    const value = before
-      ? (changed(before, withStepsOf(before, next), importId) ?? before)
-      : made(order, { importId })
-    draft.elsewhere.changes = next.elsewhere?.changes
-    draft.held = Object.assign(had ?? newHeld(orderKey(order.orderId), value), { value })
-    return orderWrite(places, draft.held, before, value)
-  }
-
   return {
     // Taking back removes orders first, because an order that it restores may need one of their seats.
     records: orders.records.toSorted(
@@ -367,13 +250,11 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
         // A final list is news, even if its tickets are not.
         if (fate === 'same' || fate === 'void') fate = list.fate === 'changed' ? 'final' : fate
       }
-      const due = turn.goesOn ? [] : [...drafts]
+      const due = turn.goesOn ? [] : drafts.finish()
       const last = due.pop()
       const verdict = { fate, refused, here: showsHere.includes(fate) ? here : undefined }
-      if (!last) return verdict
-      drafts.clear()
-      for (const draft of due) await turn.writeFirst({ write: () => write(draft) })
-      return { ...verdict, write: () => write(last) }
+      for (const write of due) await turn.writeFirst({ write })
+      return last ? { ...verdict, write: last } : verdict
     },
 
     unlisted: eventIds =>

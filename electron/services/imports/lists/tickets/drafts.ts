@@ -1,0 +1,151 @@
+import { placeId } from '#shared/door/listed-order'
+import type { Entry } from '#shared/imports/entries'
+import type { OldTicket } from '#shared/orders/old-ticket'
+import { isSamePlace } from '#shared/orders/order-rules'
+import { instantOf } from '../../../../terminal/clock'
+import { orderKey } from '../../../orders'
+import { termsOf } from '../../house/terms'
+import { changed, made, newHeld, type Occasion, type Turn } from '../shelf'
+import { isOfItsDay, soldAt } from './amending'
+import type { enteredTickets } from './entered'
+import { withChangeNoted } from './history'
+import { fateOfGone, losesDeposit, type Match, passCodesOn, wasRefunded } from './matching'
+import { noteOf, orderOf, withStepsOf } from './order'
+import { familyOf, type Known, type Orders, orderWrite } from './orders'
+import type { Places } from './places'
+import type { Verdict } from './seating'
+
+type Sold = Entry<'tickets'>
+type Performance = { eventId: string; start: string }
+
+/** One transaction compares the claims of so many tickets. A larger order becomes several. */
+const ticketsInOrder = 40
+const dayMs = 86_400_000
+
+interface Beside {
+  orders: Orders
+  places: Places
+  /** The tickets that a row has meant. */
+  matched: WeakSet<OldTicket>
+  buyerOf(entry: Sold, turn: Turn): Promise<string | undefined>
+  entered(): ReturnType<typeof enteredTickets>
+}
+
+/** The orders that the rows of one order of a file change, until the last of those rows writes them. */
+export function createDrafts(
+  { parts: { replica, clock }, importId }: Occasion,
+  { orders, places, matched, buyerOf, entered }: Beside,
+) {
+  const drafts = new Set<Known>()
+  const began = instantOf(clock)
+  const { timeZone } = termsOf(replica.state, {})
+
+  /** The order that a new ticket joins. */
+  async function orderFor(entry: Sold, { eventId, start }: Performance, turn: Turn): Promise<Known> {
+    const { order, agency, currency } = entry
+    const username = await buyerOf(entry, turn)
+    const isPaid = entry.state !== 'unpaid'
+    const { family, nextId } = await familyOf(orders, entry, eventId)
+    const fits = (own: Known) =>
+      own.isOpen &&
+      own.isPaid === isPaid &&
+      own.currency === currency &&
+      own.buyer === username &&
+      isOfItsDay(own, entry, clock.now(), timeZone) &&
+      own.elsewhere.tickets.length < ticketsInOrder
+    // Without a date, what the earlier system sold must count on no day that the house has sold on since.
+    const undatedMs = agency ? clock.now() : Math.min(Date.parse(start), clock.now() - dayMs)
+    const at = soldAt(entry, clock.now()) ?? new Date(undatedMs).toISOString()
+    return (
+      family.find(fits) ??
+      orders.list({
+        orderId: nextId,
+        number: orders.nextNumber(),
+        currency,
+        buyer: username,
+        buyerName: order.buyer?.name,
+        note: noteOf(replica.state, entry),
+        elsewhere: { agency: agency?.name, number: order.number, tickets: [] },
+        isPaid,
+        isOpen: true,
+        at,
+      })
+    )
+  }
+
+  function replace(order: Known, old: OldTicket | undefined, ticket: OldTicket): void {
+    const { tickets } = order.elsewhere
+    tickets[old ? tickets.indexOf(old) : tickets.length] = ticket
+    if (old && !old.isCancelled) places.plan(old)
+    if (!ticket.isCancelled) places.plan(ticket, order.orderId)
+    matched.add(ticket)
+    drafts.add(orders.list(order))
+  }
+
+  async function cancel(matches: readonly (Match | undefined)[], entry: Sold): Promise<Verdict> {
+    const known = matches.filter(own => own !== undefined)
+    const valid = known.filter(own => !own.old.isCancelled && !wasRefunded(own))
+    if (valid.some(({ order }) => !order.isOpen)) return { fate: 'kept' }
+    for (const { order, old } of valid)
+      if ((await entered()).get(order.orderId)?.includes(`${old.eventId} ${placeId(old)}`))
+        return { fate: 'came-in' }
+    if (entry.order.paidMinor !== 0 && losesDeposit(valid)) return { fate: 'has-deposit' }
+    for (const { order, old } of valid) {
+      const { placeLabel } = order.held?.value.lines.find(line => isSamePlace(line, old)) ?? {}
+      replace(order, old, {
+        ...old,
+        isCancelled: true,
+        cancelled: { at: began, wasPaid: order.isPaid, placeLabel, reversal: entry.reversal },
+      })
+    }
+    for (const { order } of valid) passCodesOn(order.elsewhere.tickets, matched)
+    return { fate: valid.length > 0 ? 'changed' : fateOfGone(known) }
+  }
+
+  /** Gives a reservation the deposit that the file says. @returns whether it had another */
+  async function setDeposit(entry: Sold): Promise<boolean> {
+    if (entry.state !== 'unpaid' || entry.agency) return false
+    const { paidMinor } = entry.order
+    const order = (await familyOf(orders, entry, '')).family.find(own => own.isOpen && !own.isPaid)
+    if (!order || paidMinor === undefined || (order.depositMinor ?? 0) === paidMinor) return false
+    order.depositMinor = paidMinor
+    drafts.add(order)
+    return true
+  }
+
+  function write(draft: Known) {
+    const { held: had, isOpen: _, buyerName: __, ...said } = draft
+    const order = orderOf(
+      replica.state,
+      {
+        ...said,
+        elsewhere: { ...said.elsewhere, tickets: [...said.elsewhere.tickets] },
+      },
+      clock.now(),
+    )
+    const before = had?.value
+    // An order whose rows fill two parts of its first file has not been changed.
+    const isFirst = before?.brought?.importId === importId && !before.brought.before
+    const next = before && !isFirst ? withChangeNoted(before, order, began) : order
+    const value = before
+      ? (changed(before, withStepsOf(before, next), importId) ?? before)
+      : made(order, { importId })
+    draft.elsewhere.changes = next.elsewhere?.changes
+    draft.held = Object.assign(had ?? newHeld(orderKey(order.orderId), value), { value })
+    return orderWrite(places, draft.held, before, value)
+  }
+
+  return {
+    orderFor,
+    replace,
+    cancel,
+    setDeposit,
+    touch: (order: Known): void => void drafts.add(order),
+    /** @returns the write of each order that has changed since the last call */
+    finish() {
+      const writes = [...drafts].map(draft => () => write(draft))
+      drafts.clear()
+      return writes
+    },
+  }
+}

@@ -64,13 +64,13 @@ test(
       await page.getByRole('combobox', { name }).selectOption({ label })
     }
     /** She reads each column and each question before she begins. */
-    async function begin(rows: string) {
+    async function begin(rows: string, what = 'rows') {
       await expect(main).toContainText(`New: ${rows}`)
       did.questions += await main.locator('[data-question]').count()
       did.decision += await main.locator('select, [data-question]').count()
       did.key += 2
       await page.keyboard.press('Control+Enter')
-      await expect(main).toContainText(`Imported: ${rows} rows.`, { timeout: 60_000 })
+      await expect(main).toContainText(`Imported: ${rows} ${what}.`, { timeout: 60_000 })
     }
     const dayFirst = () => choose(/two days/, 'The day: 04/05 is 4 May')
 
@@ -78,10 +78,10 @@ test(
     await choose('Merker', 'Notes')
     await begin('2,500')
     await bring('programme.csv', programme)
-    await expect(page.getByRole('button', { name: /^Import 40 rows/ })).toBeDisabled()
+    await expect(page.getByRole('button', { name: /^Import 40 performances/ })).toBeDisabled()
     await dayFirst()
     await expect(main).toContainText('Tide Tables · 2099-01-02 19:30')
-    await begin('40')
+    await begin('40', 'performances')
     await bring('tickets.csv', tickets)
     await dayFirst()
     await expect(main).toContainText('60 rows cannot come in')

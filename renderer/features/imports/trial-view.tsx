@@ -46,6 +46,7 @@ export function TrialView({ file, table, house, onSheet, onLeave }: TrialViewPro
   const [isWriting, setWriting] = useState(false)
   const hasFailed = run?.isTrial === false && run.state.status === 'failed'
   const rows = understood?.found.entries.length ?? 0
+  const arePerformances = understood?.found.kind === 'events'
   const coming = hasFailed ? rows : writtenOf(run?.verdicts?.fates ?? [])
   // Until the seller is known, the house would judge the rows by a guess.
   const verdicts = understood?.questions.some(own => own.id === 'seller' && own.isOpen)
@@ -69,7 +70,11 @@ export function TrialView({ file, table, house, onSheet, onLeave }: TrialViewPro
         ? proofOf(understood, after, house, fate => ['same', 'final', 'unpaid-here'].includes(fate))
         : undefined
     if (fates)
-      onLeave(fates.length < rows ? { said: text.stopped } : { said: text.done(writtenOf(fates)), proof })
+      onLeave(
+        fates.length < rows
+          ? { said: text.stopped }
+          : { said: text.done(writtenOf(fates), arePerformances), proof },
+      )
   }
   // The key may come before the trial has ended.
   const [isWanted, setWanted] = useState(false)
@@ -126,7 +131,7 @@ export function TrialView({ file, table, house, onSheet, onLeave }: TrialViewPro
           {isWriting ? text.stop : text.cancel}
         </Button>
         <Button kind="primary" keys="Ctrl+Enter" disabled={!canBegin} onClick={() => setWanted(true)}>
-          {text.begin(run?.state.status === 'busy' ? rows : coming)}
+          {text.begin(run?.state.status === 'busy' ? rows : coming, arePerformances)}
         </Button>
       </div>
     </>

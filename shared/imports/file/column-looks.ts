@@ -72,8 +72,11 @@ export const isClock = (cell: string) => timeIn(cell) !== undefined && !/^\d+\.\
 export const isSalutation = (cell: string) =>
   /^(mrs?|ms|mx|miss|dr|prof|rev|sir|fr|herr|frau)$/.test(joined(cell))
 
-export const areCounts = (cells: readonly string[]) =>
-  cells.length > 0 && cells.every(cell => /^\d{1,3}$/.test(cell))
+/** One odd cell must not keep a whole column from being read. Its own row is rejected. */
+export const mostAre = (cells: readonly string[], fits: (cell: string) => boolean): boolean =>
+  cells.length > 0 && 2 * cells.filter(fits).length >= cells.length
+
+export const areCounts = (cells: readonly string[]) => mostAre(cells, cell => /^\d{1,3}$/.test(cell))
 
 export const isSum = (cell: string) => /^\W{0,4}\d[\d ,.']*\W{0,4}$/.test(cell) && !isDay(cell)
 

@@ -9,18 +9,25 @@ export const partlyUsed = /^(part(ial)?(ly)?(used|redeemed|spent)|teil(weise)?ei
 const unused = /^((un|not(yet)?)(used|redeemed|spent)|notyet|never|none|open|new|offen|nichteingelost)$/
 const notedUse = /\b(used|redeemed|spent|left|remaining|balance|eingel\S+st|rest)\b/i
 
+/** All sums that were spent of a card. `1` may be a yes. */
+function spentOf(row: Row<'gift-cards'>, currency: string): number | undefined {
+  const sums = row
+    .all('spent')
+    .flatMap(cell => (isDate(cell) || cell === '1' ? [] : (minorIn(cell, currency) ?? [])))
+  return sums.length > 0 ? sum(sums) : undefined
+}
+
 /** What is left on a gift card. Without a balance, it is the value less what was spent. */
 export function balanceOf(row: Row<'gift-cards'>, currency: string, reading: Reading): number {
   const balance = row.minor('balance', currency)
   if (balance !== undefined) {
-    const [used = '', value] = [row.text('spent'), minorIn(row.text('value') ?? '', currency)]
-    // A balance below the card's value has that use off it already.
-    const isUsed =
-      balance > 0 &&
-      balance >= (value ?? 0) &&
-      (flagIn(used) === 'yes' || isDate(used) || usedUp.test(joined(used)))
-    return isUsed && reading.ask('used-balance', `${row.text('code')} ${row.text('balance')}`) === 'empty'
-      ? 0
+    const [used = '', value = balance] = [row.text('spent'), minorIn(row.text('value') ?? '', currency)]
+    const isUsedUp = flagIn(used) === 'yes' || isDate(used) || usedUp.test(joined(used))
+    const restMinor = Math.max(0, value - (spentOf(row, currency) ?? (isUsedUp ? value : 0)))
+    // A balance below the card's value has a use off it already.
+    const isInDoubt = balance >= value && restMinor < value && (isUsedUp || row.text('value') !== undefined)
+    return isInDoubt && reading.ask('used-balance', `${row.text('code')} ${row.text('balance')}`) === 'rest'
+      ? restMinor
       : balance
   }
   const minor = row.minor('value', currency)
@@ -31,11 +38,7 @@ export function balanceOf(row: Row<'gift-cards'>, currency: string, reading: Rea
     if (answer === 'none') throw new Rejection('no-balance')
     return answer === 'empty' ? 0 : minor
   }
-  // `1` may be a yes.
-  const sums = row
-    .all('spent')
-    .flatMap(cell => (isDate(cell) || cell === '1' ? [] : (minorIn(cell, currency) ?? [])))
-  const spentMinor = sums.length > 0 ? sum(sums) : undefined
+  const spentMinor = spentOf(row, currency)
   if (spentMinor) return Math.max(0, minor - spentMinor)
   if (partlyUsed.test(state)) throw new Rejection('no-balance')
   if (usedUp.test(state)) return 0

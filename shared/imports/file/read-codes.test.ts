@@ -53,8 +53,17 @@ it('asks about a card that is used and has a balance, about words under “Cance
     'code-status:cancelled:-reinstated': 'open',
     range: 1,
   })
-  expect(read(text, { 'used-balance': 'empty' })).toMatchObject({
+  expect(read(text, { 'used-balance': 'rest' })).toMatchObject({
     entries: [0, 30_00, 50_00, 10_00].map(balanceMinor => ({ balanceMinor })),
     reasons: ['5 several-codes'],
   })
+})
+
+it('asks about a card whose balance has not lost what was spent', () => {
+  const text = 'Card,Amount,Redeemed,Remaining\nGC303,50,20,50\nGC304,50,20,30\n'
+  expect(read(text).asked).toEqual({ 'used-balance': 'open' })
+  expect(read(text, { 'used-balance': 'rest' }).entries).toMatchObject([
+    { balanceMinor: 30_00 },
+    { balanceMinor: 30_00 },
+  ])
 })

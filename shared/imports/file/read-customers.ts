@@ -223,7 +223,11 @@ function consentsIn(row: CustomerRow, reading: Reading, name: string): Customer[
           : answerTo(purpose)
     const source = (cellsOf(purpose, 'Source')[0] ?? reading.origin).slice(0, 40)
     const isDateOfYes =
-      !isGiven && !leftAt && row.headed(`${purpose}At`).some(own => /opt.?in/i.test(own.heading))
+      at &&
+      isGiven === false &&
+      !leftAt &&
+      row.headed(`${purpose}At`).some(own => /opt.?in/i.test(own.heading)) &&
+      reading.ask('date-of-no', name) === 'of-yes'
     if (isGiven !== undefined) consents[purpose] = { isGiven, ...(at && !isDateOfYes && { at }), source }
   }
   return Object.keys(consents).length > 0 ? consents : undefined

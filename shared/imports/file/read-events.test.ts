@@ -161,3 +161,11 @@ it.each(['7.30pm & Sat mat 2.30pm', '7.30pm (Sat mat 2.30pm)'])(
     ])
   },
 )
+
+it.each(['Fridays 7-21 May 2027', 'Every Fri 7 May - 21 May 2027', '7-21 May 2027 (Fridays)'])(
+  'reads %s as three performances',
+  days => {
+    const { entries } = read(`Show,Date,Time\nClub,${days},8pm\n`)
+    expect(entries.map(own => 'start' in own && own.start.slice(8, 10))).toEqual(['07', '14', '21'])
+  },
+)

@@ -18,7 +18,7 @@ export function pricesIn(
     name: /^price for: (.+)/i.exec(heading)?.[1] ?? bare(heading),
     priceMinor: minorIn(cell, currency) ?? unreadable(cell),
   }))
-  if (said.length === 0) return prices
+  if (said.length === 0 || (row.text('otherPrice') && !prices.otherPrices)) return prices
   const { areas = [], zones = [] } = layout ?? {}
   const standing = areas.flatMap(({ name, sectionId }) => (sectionId ? [] : { name, sections: [name] }))
   const parts = [...zones, ...standing]
@@ -70,6 +70,11 @@ function pricesOfAll(row: Row<'events'>, currency: string, reading: Reading): Pr
     return {}
   }
   const others = [...(isPair ? [{ heading: 'Concession', cell: reduced }] : []), ...row.headed('otherPrice')]
+  const worded = others.find(own => minorOf(own.cell) === undefined && /\p{L}{2}/u.test(own.cell))
+  if (worded) {
+    reading.ask('price-words', `${worded.heading}: ${worded.cell}`)
+    return {}
+  }
   const otherPrices = others.map(({ heading, cell }) => ({
     name:
       (/^further price: (.+)/i.exec(heading) ?? /^(?:tickets?|prices?) \((\p{L}+)\)$/iu.exec(heading))?.[1] ??

@@ -6,6 +6,7 @@ import {
   isSalutation,
   isSum,
   type Match,
+  mostAre,
   plain,
   samplesOf,
   wordsIn,
@@ -33,7 +34,10 @@ export function refineCustomers(table: Columns, match: Match): void {
           !hasName && /^(contact)?$/.test(heading) && !match[n] && samples.every(isName),
       ),
     ],
-    ['post', find((heading, samples) => heading === 'post' && samples.every(flagIn))],
+    [
+      'post',
+      find((heading, samples) => heading === 'post' && mostAre(samples, cell => flagIn(cell) !== undefined)),
+    ],
     // `Subscribed` may say when.
     ['newsletterAt', find((_, samples, n) => match[n] === 'newsletter' && samples.every(isDay))],
   ]
@@ -78,7 +82,7 @@ export function refineTickets(table: Columns, match: Match): void {
     else if (field === 'event' && samples.length > 0 && samples.every(isSalutation)) match[n] = ''
     // Beside the sum of its own row, a price is that before a discount.
     else if (field === 'price' && headings.some(own => /^(line|row)total/.test(own))) match[n] = ''
-    else if (field === 'discount' && (!mayBeUndiscounted || !samples.every(isSum))) match[n] = ''
+    else if (field === 'discount' && (!mayBeUndiscounted || !mostAre(samples, isSum))) match[n] = ''
     else if (field === 'people' && !areCounts(samples)) match[n] = ''
     else if (field === 'priceName' && headings[n] === 'concession' && areCounts(samples)) match[n] = 'people'
     else if (
@@ -154,7 +158,7 @@ function refineDiscounted(table: Columns, match: Match): void {
   if (
     discountAt < 0 ||
     !sumHeadings.test(headings[sumAt] ?? '') ||
-    !samplesOf(table, discountAt).every(isSum)
+    !mostAre(samplesOf(table, discountAt), isSum)
   )
     return
   const netAt = headings.findIndex(heading => /^net(to|amount|total|value|sales)?$/.test(heading))

@@ -41,6 +41,15 @@ export function currencyIn(cell: string): string | undefined {
 /** `8.1E+17`, or more digits than a spreadsheet keeps, with zeros in place of the rest. */
 export const isSpoiled = (cell: string): boolean => /^\d([.,]\d+)?E\+\d+$|^[1-9]\d{14}0{3,}$/i.test(cell)
 
+/** The tickets of a cell such as `2 x Adult, 1 x Child`, by their prices. None for any other text. */
+export function partyIn(cell = ''): { priceName: string; count: number }[] {
+  const parts = cell.split(/ ?[,;+&] ?| and |(?<=\p{L}{2}) (?=\d)/u)
+  const named = parts.map(part => /^(\d+) ?(?:[x×] ?)?(\p{L}[\p{L} ]*)$/u.exec(part) ?? [])
+  return named.every(([whole]) => whole && !/cancel|refund|paid|return|reserv|owe/i.test(whole))
+    ? named.map(([, count, priceName = '']) => ({ priceName, count: Number(count) }))
+    : []
+}
+
 /** One row by its fields. A value that cannot be read throws a `Rejection`; an empty one is undefined. */
 export class Row<K extends Kind> {
   constructor(
@@ -152,13 +161,9 @@ export class Row<K extends Kind> {
   /** Its tickets by their prices: from a column for each, or from a cell such as `2 x Adult, 1 x Child`. */
   party(): { priceName: string; count: number }[] {
     const row = this.as<'tickets'>()
-    const parts = row.text('quantity')?.split(/ ?[,;+&] ?| and |(?<=\p{L}{2}) (?=\d)/u) ?? []
-    const named = parts.map(part => /^(\d+) ?(?:[x×] ?)?(\p{L}[\p{L} ]*)$/u.exec(part) ?? [])
-    if (
-      parts.length > 0 &&
-      named.every(([whole]) => whole && !/cancel|refund|paid|return|reserv|owe/i.test(whole))
-    )
-      return named.map(([, count, priceName = '']) => ({ priceName, count: Number(count) }))
+    const [counted, named] = [partyIn(row.text('quantity')), partyIn(row.text('priceName'))]
+    if (counted.length > 0) return counted
+    if (named.length > 1) return named
     return row.headed('people').map(({ heading, cell }) => {
       if (!/^\d+$/.test(cell)) throw new Rejection('number', cell)
       return { priceName: heading.slice(0, 80), count: Number(cell) }

@@ -84,6 +84,10 @@ export const questions: Words['questions'] = {
     ask: n => `Ohne Jahr: ${counted(n, 'Termin', 'Termine')}.`,
     answers: { next: 'Gemeint ist der nächste solche Tag' },
   },
+  'date-of-no': {
+    ask: n => `Kunden mit einem Nein und einem Datum der Einwilligung: ${count(n)}. Wofür steht das Datum?`,
+    answers: { 'of-yes': 'Für ein früheres Ja: Das Nein gilt ab heute', 'of-no': 'Für das Nein' },
+  },
   'no-day': {
     ask: n => `Daten, die nur einen Monat oder ein Jahr nennen: ${count(n)}.`,
     answers: { undated: 'Diese Einwilligungen kommen ohne Datum' },
@@ -130,7 +134,10 @@ export const questions: Words['questions'] = {
   'used-balance': {
     ask: n =>
       `Geschenkkarten, die als eingelöst markiert sind, aber ein Guthaben haben: ${count(n)}. Was ist noch darauf?`,
-    answers: { balance: 'Dieses Guthaben', empty: 'Nichts' },
+    answers: {
+      balance: 'Dieses Guthaben',
+      rest: 'Das abzüglich des Eingelösten; nichts, wenn kein Betrag dasteht',
+    },
   },
   ledger: {
     ask: n => `Mit dem Code einer anderen Zeile, aber anderen Zellen: ${rows(n)}. Welche Zeile hat den Rest?`,

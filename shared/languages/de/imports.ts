@@ -5,6 +5,8 @@ import { questions, rows } from './import-trial'
 
 const laterConsent =
   'Eine Einwilligung ändert sich nur, wenn die Antwort der Datei jünger ist. Ein Nein ohne Datum zählt ab seinem Import.'
+const entries = (n: number, arePerformances: boolean) =>
+  arePerformances ? counted(n, 'Vorstellung', 'Vorstellungen') : rows(n)
 const asList = 'Speichern Sie die Liste als CSV, XLSX oder ODS.'
 
 export const importsText: Catalogue['importsText'] = {
@@ -252,11 +254,12 @@ export const importsText: Catalogue['importsText'] = {
   more: n => `Und ${count(n)} weitere.`,
   without: 'Die anderen trotzdem importieren',
   cancel: 'Abbrechen',
-  begin: n => (n > 0 ? `${rows(n)} importieren` : 'Nichts zu importieren'),
+  begin: (n, arePerformances) =>
+    n > 0 ? `${entries(n, arePerformances)} importieren` : 'Nichts zu importieren',
   progress: (done, of) => `${count(done)} von ${rows(of)}`,
   stop: 'Anhalten',
   stopped: 'Angehalten. Importieren Sie dieselbe Datei noch einmal, um fortzufahren.',
-  done: n => `Importiert: ${rows(n)}.`,
+  done: (n, arePerformances) => `Importiert: ${entries(n, arePerformances)}.`,
   onPlan: 'Klicken Sie im Plan auf die Reihe.',
   proof: {
     title: 'Alte und neue Summen',

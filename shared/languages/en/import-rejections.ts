@@ -36,7 +36,7 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
     'It takes back a part of its order, and does not say which tickets. Name their seats or their number, or take its sum off the order’s price.',
   'how-many': value => `“${value}” may be several guests. Give the row its number of tickets.`,
   counts: value =>
-    `Its seats or barcodes do not fit its ${value} tickets. Each ticket needs its own, and a row takes up to 2,000.`,
+    `Its seats or barcodes do not fit its number of tickets, ${value}. Each ticket needs its own, and a row takes up to 2,000.`,
   'order-discount': value =>
     `“${value}” lowers a whole order. Take it off that order’s prices in the file, and delete the row.`,
   'seat-taken': (seat, buyer, other) =>

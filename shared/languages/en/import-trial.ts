@@ -79,6 +79,10 @@ export const questions: Questions = {
     ask: n => `Without a year: ${counted(n, 'date')}.`,
     answers: { next: 'Each is the next such day' },
   },
+  'date-of-no': {
+    ask: n => `With a no, and a date of opting in: ${counted(n, 'customer')}. What is that the date of?`,
+    answers: { 'of-yes': 'An earlier yes: the no counts from today', 'of-no': 'The no' },
+  },
   'no-day': {
     ask: n => `With only a month or a year: ${counted(n, 'date')}.`,
     answers: { undated: 'These consents come in without a date' },
@@ -92,12 +96,12 @@ export const questions: Questions = {
     answers: { any: 'Any number of times', once: 'Once' },
   },
   'code-notes': {
-    ask: n => `With a note: ${counted(n, 'code')}. Do they still hold?`,
+    ask: n => `With a note: ${counted(n, 'code')}. Check that they still hold.`,
     answers: { ignore: 'Their notes do not come in. Take a code that is over out of the file' },
   },
   'order-notes': {
-    ask: n => `With a note: ${rows(n)}. Do their tickets still hold?`,
-    answers: { kept: 'They come in as they stand, and the order keeps the note' },
+    ask: n => `With a note: ${rows(n)}. Check that their tickets still hold.`,
+    answers: { kept: 'The order keeps the note' },
   },
   scanned: {
     ask: n => `Scanned already, for a performance that is still to come: ${rows(n)}.`,
@@ -121,7 +125,7 @@ export const questions: Questions = {
   },
   'used-balance': {
     ask: n => `Marked as used, but with a balance: ${counted(n, 'gift card')}. What is left on them?`,
-    answers: { balance: 'That balance', empty: 'Nothing' },
+    answers: { balance: 'That balance', rest: 'That less what was used; nothing, if no sum says how much' },
   },
   ledger: {
     ask: n => `With the code of another row, but other cells: ${rows(n)}. Which row has what is left?`,

@@ -9,6 +9,9 @@ import { questions, rows } from './import-trial'
 
 const laterConsent =
   'A consent changes only if the file’s answer is later. A no without a date counts from its import.'
+/** One row of a programme may be several performances. */
+const entries = (n: number, arePerformances: boolean) =>
+  arePerformances ? counted(n, 'performance') : rows(n)
 const asList = 'Save the list as CSV, XLSX or ODS.'
 
 const unreadable: Partial<Record<Unreadable, (figure: number) => string>> = {
@@ -255,11 +258,12 @@ export const importsText = {
   more: (n: number) => `And ${count(n)} more.`,
   without: 'Import the others all the same',
   cancel: 'Cancel',
-  begin: (n: number) => (n > 0 ? `Import ${rows(n)}` : 'Nothing to import'),
+  begin: (n: number, arePerformances: boolean) =>
+    n > 0 ? `Import ${entries(n, arePerformances)}` : 'Nothing to import',
   progress: (done: number, of: number) => `${count(done)} of ${rows(of)}`,
   stop: 'Stop',
   stopped: 'Stopped. Import the same file again to go on.',
-  done: (n: number) => `Imported: ${rows(n)}.`,
+  done: (n: number, arePerformances: boolean) => `Imported: ${entries(n, arePerformances)}.`,
   onPlan: 'Click the row on the plan.',
   proof: {
     title: 'Old and new totals',

@@ -56,3 +56,24 @@ it('gives no ticket back for a performance that was cancelled since', async () =
   await house.foyer.staff.events.cancel({ eventId: 'gala' })
   expect(await house.takenBack('b.csv')).toMatchObject({ undone: 0, stay: ['X00-000001, K1'] })
 })
+
+it.each([
+  ['3-5,3', [3, 4, 5]],
+  ['3-4,2', [3, 4]],
+  ['1-4,4', [1, 2, 3, 4]],
+])('moves a party from seats 2 to 4 to %s', async (later, seats) => {
+  const party = (those: string) => `K1,2025-12-01,770001,gala,1,${those},20,Ida Varga`
+  await imported('a.csv', party('2-4,3'))
+  expect(await imported('b.csv', party(later))).toMatchObject({ ok: true })
+  expect((await seatsOf('770001')).sort()).toEqual(seats)
+  expect(await imported('b.csv', party(later))).toMatchObject({ written: 0, ok: true })
+  expect(await house.takenBack('b.csv')).toMatchObject({ stay: [] })
+})
+
+it('lets two tickets of one order swap their seats', async () => {
+  const rows = (...seats: number[]) =>
+    seats.map((seat, n) => `K1,2025-12-01,77000${n},gala,1,${seat},1,20,Ida Varga`)
+  await imported('a.csv', ...rows(1, 2))
+  expect(await imported('b.csv', ...rows(2, 1))).toMatchObject({ ok: true })
+  expect(await seatsOf('770001')).toEqual([2, 1])
+})

@@ -151,8 +151,11 @@ export async function eventShelf({
         had.status === 'draft' && replica.state.houses.get(had.eventId)?.ticketTypes.size === 0
       const places = placesOf(replica.state, { ...entry, plan: had.plan, capacity: here.capacity })
       const getsPrices = isDraft && isUnpriced && places.ticketTypes.length > 0
+      const costsOtherwise = held.modRevision > 0 && hasOtherPrice(entry, here)
       const opened = isDraft &&
-        (getsPrices || (here.priceMinor ?? here.partPrices) !== undefined) && { status: 'on-sale' as const }
+        (getsPrices || (!costsOtherwise && (here.priceMinor ?? here.partPrices) !== undefined)) && {
+          status: 'on-sale' as const,
+        }
       const value = changed(
         had,
         entry.isCancelled
@@ -168,7 +171,6 @@ export async function eventShelf({
             },
         importId,
       )
-      const costsOtherwise = held.modRevision > 0 && hasOtherPrice(entry, here)
       const hasOtherHall = entry.plan !== undefined && entry.plan.hallId !== had.plan?.hallId
       if (!value && !costsOtherwise && !hasOtherHall && !isDraft) return { fate: 'same', held }
       const guard = value && isFromFiles(had) && (await unsold(had))

@@ -40,6 +40,11 @@ export function withDoorsApart(table: Matched): Matched {
 const weekday = '(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*'
 const weekdays = `${weekday}(?:(?:,| ?&| and) ${weekday})*`
 const except = new RegExp(` \\(?(?:not|no|except|excl\\.?) (${weekdays})\\)?$`, 'i')
+const plurals = `${weekday}ays(?:(?:,| ?&| and) ${weekday}ays)*`
+const only = new RegExp(
+  `^(?:every (${weekdays})|(${plurals})),? (?:from )?|,? \\(?(?:(${weekdays}) only|(${plurals}))\\)?$`,
+  'i',
+)
 /** Without such a sign or word, `7.30pm (Sat 2.30pm)` could be instead of the evening. */
 const besides = new RegExp(
   `^(.+?),? (?:(?:[&+]|and|plus) (${weekdays})(?: mat\\w*)?|\\((?:[&+] |also |plus )?(${weekdays}) mat\\w*) (${clock})\\)?$`,
@@ -50,10 +55,11 @@ const besides = new RegExp(
 export function withWeekdaysApart(table: Matched): Matched {
   const [[dayAt = -1], [timeAt = -1]] = [columnsOf(table, 'start'), columnsOf(table, 'time')]
   const rows = table.rows.flatMap(given => {
-    const [remark = '', left] = except.exec(given.cells[dayAt] ?? '') ?? []
-    const row = left ? withCells(given, [[dayAt, given.cells[dayAt]?.replace(remark, '') ?? '']]) : given
+    const cell = given.cells[dayAt] ?? ''
+    const [remark = '', ...named] = except.exec(cell) ?? only.exec(cell) ?? []
+    const row = remark ? withCells(given, [[dayAt, cell.replace(remark, '')]]) : given
     const [, usual = '', plain, matinee, time = ''] = besides.exec(row.cells[timeAt] ?? '') ?? []
-    const days = left ? `not ${left}` : ''
+    const days = (except.test(cell) ? 'not ' : '') + named.join('')
     if (!time) return { row, days }
     const numberless = withCells(
       row,

@@ -5,7 +5,7 @@ import { type Entry, ticketsInRow } from '../../entries'
 import { ownSystem } from '../fields'
 import { printedCodes } from '../printed-codes'
 import { type Reading, Rejection } from '../reading'
-import type { Reader, Row } from '../row'
+import { partyIn, type Reader, type Row } from '../row'
 import { codesFor, codesIn } from './codes'
 import { addNote, finishedOrder, orderFinder, otherDayOf } from './orders'
 import { dated, type Meant, performanceFinder, performanceSaid } from './performances'
@@ -89,7 +89,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
       )
         throw new Rejection('counts', String(sale.tickets))
       const priceName =
-        [...new Set(row.all('priceName'))]
+        [...new Set(row.all('priceName').filter(cell => partyIn(cell).length < 2))]
           .join(', ')
           .replace(/^\d+ ?[x×] /, '')
           .slice(0, 80) || undefined
@@ -207,7 +207,14 @@ export const ticketReader: Reader<'tickets', Sold> = {
       }
       try {
         try {
-          state = reversal ? 'cancelled' : stateOf(row, reading)
+          state = reversal
+            ? 'cancelled'
+            : stateOf(
+                row,
+                reading,
+                () =>
+                  sumOf(row, { tickets: row.tickets() || seatsSaid(row).length || 1, isPaid: false }).minor,
+              )
         } finally {
           // The proof counts a row whose state cannot be read, too.
           sale.tickets = row.tickets() ?? 1

@@ -4,7 +4,6 @@ import { isDate } from '../dates'
 import { ownSystem } from '../fields'
 import type { Reading } from '../reading'
 import { flagIn, isQueried, minorIn, type Row } from '../row'
-import { discountOf } from './sums'
 
 type State = Entry<'tickets'>['state']
 
@@ -116,8 +115,8 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
   ].flatMap(own => own || [])
 }
 
-/** Whether a row's tickets are paid. Of several columns, the one that says the least counts. */
-export function stateOf(row: Row<'tickets'>, reading: Reading): State {
+/** Whether a row's tickets are paid. Of several columns, the one that says the least counts. `worthOf` gives their prices together. */
+export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => number): State {
   const meaning = (about: string) => reading.askAbout('status', '', { about }).answer
   const { isCertain, unclear } = row.cancellation()
   // The sums say how much, and the trial asks about them.
@@ -133,10 +132,7 @@ export function stateOf(row: Row<'tickets'>, reading: Reading): State {
     field => minorIn(row.text(field) ?? '', row.currency(row.text(field))),
   )
   const example = row.text('order') ?? row.text('name') ?? ''
-  const isShort =
-    paid !== undefined &&
-    paid < (total ?? (price ?? 0) - discountOf(row, row.currency(row.text('price')), reading)) &&
-    !row.text('refunded')
+  const isShort = paid !== undefined && !row.text('refunded') && paid < (total ?? (price ? worthOf() : 0))
   if (said.includes('unpaid'))
     return paid && isShort && reading.askAbout('part-paid', example, { isInDoubt: false }).answer === 'paid'
       ? 'paid'

@@ -180,3 +180,31 @@ it('reads a barcode without the spaces of its print', () => {
     { tickets: [{ code: '88000005' }] },
   ])
 })
+
+it.each(['Price each,Amount paid', 'Price,Deposit', 'Unit price,Paid?'])(
+  'takes a part of several tickets under %s for a deposit',
+  headings => {
+    const { entries, asked } = read([
+      `Order,Event,Seats,${headings}`,
+      'K1,Gala,F1-3,20,€30',
+      'K2,Gala,F4-5,20,€40',
+    ])
+    expect(entries).toMatchObject([
+      { state: 'unpaid', order: { paidMinor: 30_00 }, tickets: Array(3).fill({ priceMinor: 20_00 }) },
+      { state: 'paid', tickets: Array(2).fill({ priceMinor: 20_00 }) },
+    ])
+    expect(asked['part-paid']).toBe('open')
+  },
+)
+
+it('rejects only the row of an odd cell among the children, and reads a party under the price type', () => {
+  const { seats, reasons } = read([
+    'Name,Event,Adults,Children',
+    'Al Bo,Loud Night,2,2',
+    'Cy Do,Loud Night,1,1 baby',
+  ])
+  expect([seats.length, reasons]).toEqual([4, ['3 number']])
+  expect(read(['Order,Event,Type,Total', 'K1,Loud Night,1 Adult + 1 Child,30']).entries).toMatchObject([
+    { priceName: undefined, tickets: [{ priceName: 'Adult' }, { priceName: 'Child' }] },
+  ])
+})

@@ -8,10 +8,14 @@ type TicketRow = Row<'tickets'>
 const currencyOf = (row: TicketRow, usual?: string) =>
   row.currency(row.text('price') ?? row.text('total') ?? row.text('paidSum'), usual)
 
+/** Such a heading settles what a price is for. A price that had `each` in its cell has none. */
+const saysEach = (row: TicketRow) =>
+  /^$|each|unit|per (ticket|seat|person)|einzel/i.test(row.headed('price')[0]?.heading ?? '-')
+
 const discounts = new WeakMap<TicketRow, number>()
 
 /** What a row's price must be lowered by. Only the manager knows whether it is the price before the discount. */
-export function discountOf(row: TicketRow, currency: string, reading: Reading): number {
+function discountOf(row: TicketRow, currency: string, reading: Reading): number {
   const minor = (row.reversed(['discount']) ?? row).minor('discount', currency)
   if (!minor) return 0
   const example = `${row.text('price') ?? row.text('total')} − ${row.text('discount')}`
@@ -39,6 +43,7 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
   let isInDoubt: boolean | undefined
   const answers = new WeakMap<TicketRow, string>()
   function isForEach(row: TicketRow, tickets: number): boolean {
+    if (saysEach(row)) return true
     isInDoubt ??= looksLikeTotals(rows)
     const example = [row.text('order'), `${tickets} ×`, row.text('price')].filter(Boolean).join(' ')
     if (!answers.has(row)) answers.set(row, reading.askAbout('price-of', example, { isInDoubt }).answer)
@@ -71,7 +76,10 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
         ? feeMinor
         : 0
     // Beside one ticket's price, a higher sum may be the whole order's.
-    const goesBySum = total !== undefined && (tickets !== 1 || (given ?? Infinity) < (price ?? 0))
+    const isRowsSum = tickets !== 1 || (given ?? Infinity) < (price ?? 0)
+    // What was paid of several tickets may be only a part of their prices.
+    const isPart = given === undefined && overMinor < 0 && !outstanding && (total !== price || saysEach(row))
+    const goesBySum = total !== undefined && isRowsSum && !isPart
     const paid =
       price === undefined || goesBySum
         ? (total ?? 0) - extraMinor

@@ -76,7 +76,8 @@ export function createDrafts(
   function replace(order: Known, old: OldTicket | undefined, ticket: OldTicket): void {
     const { tickets } = order.elsewhere
     tickets[old ? tickets.indexOf(old) : tickets.length] = ticket
-    if (old && !old.isCancelled) places.plan(old)
+    const isKept = (place: OldTicket) => tickets.some(own => !own.isCancelled && isSamePlace(own, place))
+    if (old && !old.isCancelled && !isKept(old)) places.plan(old)
     if (!ticket.isCancelled) places.plan(ticket, order.orderId)
     matched.add(ticket)
     drafts.add(orders.list(order))
@@ -140,6 +141,12 @@ export function createDrafts(
     replace,
     cancel,
     setDeposit,
+    /** Moves a ticket that no row has meant so far. */
+    reseat(order: Known, ticket: OldTicket, { areaId, slot }: OldTicket): void {
+      const moved = { ...ticket, areaId, slot }
+      replace(order, ticket, moved)
+      matched.delete(moved)
+    },
     touch: (order: Known): void => void drafts.add(order),
     /** @returns the write of each order that has changed since the last call */
     finish() {

@@ -2,7 +2,8 @@ import { placeId } from '#shared/door/listed-order'
 import type { Fate } from '#shared/imports/contract'
 import type { Entry } from '#shared/imports/entries'
 import type { OldTicket } from '#shared/orders/old-ticket'
-import type { Order } from '#shared/orders/order'
+import type { Order, Place } from '#shared/orders/order'
+import { isSamePlace } from '#shared/orders/order-rules'
 import { caughtUp } from '../../../../terminal/caught-up'
 import { codesInUse } from '../codes-in-use'
 import { eventShelf } from '../events'
@@ -22,6 +23,7 @@ import {
   isStillThere,
   type Match,
   matchOf,
+  movesAway,
   saysOtherwise,
   withCompanions,
 } from './matching'
@@ -158,7 +160,22 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     for (const own of matches) if (own) await places.load(own.old.eventId)
     if (event.status === 'cancelled') return refusal('called-off')
     if (event.currency !== entry.currency) return refusal('currency')
-    const seated = await seat(entry, eventId, matches, meant)
+    /** The ticket that gives its seat to the row's ticket `n`, and gets that one's until its own row or the end of its order. */
+    function displacedBy(place: Place, n: number): OldTicket | undefined {
+      const { order, old } = matches[n] ?? {}
+      return entry.order.isWhole && order?.isOpen && old?.eventId === eventId && !old.isCancelled
+        ? order.elsewhere.tickets.find(
+            own => !own.isCancelled && !matched.has(own) && isSamePlace(own, place),
+          )
+        : undefined
+    }
+    const isLeft = (place: Place, n: number) =>
+      displacedBy(place, n) !== undefined ||
+      matches.some(
+        (own, at) =>
+          own && !own.old.isCancelled && isSamePlace(own.old, place) && movesAway(entry.tickets[at], own.old),
+      )
+    const seated = await seat(entry, eventId, matches, meant, isLeft)
     if (!Array.isArray(seated)) {
       if (seated.refused)
         meantByRefused.set(
@@ -186,7 +203,9 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
         priceName: priceName ?? old?.priceName,
         season: season ?? old?.season,
       }
+      const displaced = displacedBy({ eventId, areaId, slot }, n)
       replace(order, old, { eventId, areaId, slot, priceMinor, ...said })
+      if (displaced && old) drafts.reseat(order, displaced, old)
     }
     if (matches.some(Boolean)) return { fate: 'changed' }
     const { family } = await familyOf(orders, entry, '')

@@ -146,6 +146,10 @@ export function codesAfter(
 const isOtherName = (said: string | undefined, had: string | undefined) =>
   said !== undefined && had !== undefined && said !== had && !said.startsWith(`${had} (`)
 
+/** Whether a file names another seat for a ticket. */
+export const movesAway = (ticket: Ticket | undefined, old: OldTicket): boolean =>
+  ticket?.slot !== undefined && (ticket.slot !== old.slot || ticket.areaId !== old.areaId)
+
 /** Whether a file's ticket is not what the house has: it is new, valid again, elsewhere, or has another price or barcode. */
 export function saysOtherwise(
   { areaId, slot, code, priceMinor, priceName }: Ticket,

@@ -12,7 +12,7 @@ import type { Holder, Places } from './places'
 
 export type Verdict = Pick<Taken, 'fate' | 'refused'>
 
-/** Finds a place for each ticket of a row that has none yet, or has moved. It keeps none of them unless it finds all. */
+/** Finds a place for each ticket of a row that has none yet, or has moved. It keeps none of them unless it finds all. A seat that `isLeft` by another ticket of the same order is free for the row's ticket `n`. */
 export function createSeating({ connection, replica }: Parts, orders: Orders, places: Places) {
   async function nameOf(holder: Holder): Promise<string> {
     if ('name' in holder) return holder.name
@@ -31,6 +31,7 @@ export function createSeating({ connection, replica }: Parts, orders: Orders, pl
     eventId: string,
     matches: readonly (Match | undefined)[],
     meant: readonly Known[],
+    isLeft: (place: Place, n: number) => boolean,
   ): Promise<Place[] | Verdict> {
     const house = replica.state.houses.get(eventId)
     const agency = entry.agency?.name
@@ -52,7 +53,8 @@ export function createSeating({ connection, replica }: Parts, orders: Orders, pl
           ? old
           : undefined
       const place = stays ?? named ?? places.pick(eventId, areaId, agency)
-      const holder = place && !stays ? places.holderOf(place, agency) : undefined
+      const isOwn = stays !== undefined || (named !== undefined && isLeft(named, n))
+      const holder = place && !isOwn ? places.holderOf(place, agency) : undefined
       const owner = orders.byCode.get(code)
       const hasCode = (own: OldTicket) =>
         own !== old &&
@@ -74,7 +76,7 @@ export function createSeating({ connection, replica }: Parts, orders: Orders, pl
       else if (holder) verdict = await refused('seat-taken', holder)
       if (verdict || !place) break
       found.push(place)
-      if (stays) continue
+      if (isOwn) continue
       fresh.push(place)
       places.plan(place, 'this row')
     }

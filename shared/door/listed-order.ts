@@ -73,7 +73,7 @@ export function listedOrder(order: Order, name: string | undefined): ListedOrder
     tickets,
     ...(order.elsewhere && {
       oldNumber: order.elsewhere.number,
-      oldPapers: oldPapersOf(order).map(({ code, eventId, areaId, slot, issue, isCancelled }) => ({
+      oldPapers: oldPapersOf(order, [...kept]).map(({ code, eventId, areaId, slot, issue, isCancelled }) => ({
         code,
         paper: { eventId, areaId, slot, issue },
         isCancelled,

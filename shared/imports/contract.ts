@@ -92,6 +92,7 @@ const quota = z.looseObject({
   /** What it has yet to refund to guests, because the performance was called off. */
   dueMinor: z.number().optional(),
   isFinal: z.boolean(),
+  isCancelled: z.boolean().optional(),
 })
 export type Quota = z.infer<typeof quota>
 
@@ -156,7 +157,7 @@ export const importsContract = {
   quotas: reads('manager')
     .input(z.strictObject({}))
     .output(z.looseObject({ quotas: z.array(quota) })),
-  /** The places that an agency holds, of all performances. From now on its final lists are awaited. */
+  /** The places that an agency holds, of all coming performances. From now on its final lists are awaited. */
   handOutQuota: writes('manager')
     .input(z.strictObject({ agency: nameId }))
     .output(entriesShape(Number.MAX_SAFE_INTEGER)),

@@ -1,5 +1,5 @@
 import type { OldTicket } from './old-ticket'
-import type { Order, Payment, PaymentMethod, Refund } from './order'
+import type { Order, Payment, PaymentMethod, Place, Refund } from './order'
 
 /* Orders that an import has brought from the house's earlier system, or from an agency. */
 
@@ -35,12 +35,29 @@ export const oldCodesIn = (scanned: string): string[] => [
   ...(/^[0-9a-f-]{36}(?=\/)/i.exec(scanned.trim()) ?? []),
 ]
 
-/** The papers of an imported order. Each stands for a first printing, or for none that holds if its barcode was replaced. */
-export const oldPapersOf = ({ elsewhere }: Pick<Order, 'elsewhere'>) =>
-  (elsewhere?.tickets ?? []).flatMap(({ code, formerCodes = [], ...ticket }) => [
-    ...(code ? [{ ...ticket, code, issue: 1 }] : []),
-    ...formerCodes.map(former => ({ ...ticket, code: former, issue: 0 })),
-  ])
+/**
+ * The papers of an imported order. Each stands for a first printing, or for none that holds if its barcode was replaced.
+ * @param kept the order's tickets. A party's one barcode stands for another of them once its own has gone back
+ */
+export function oldPapersOf({ elsewhere }: Pick<Order, 'elsewhere'>, kept: readonly Place[] = []) {
+  const { tickets = [] } = elsewhere ?? {}
+  const isKept = (own: OldTicket) =>
+    !own.isCancelled &&
+    kept.some(
+      ({ eventId, areaId, slot }) => eventId === own.eventId && areaId === own.areaId && slot === own.slot,
+    )
+  return tickets.flatMap(own => {
+    const { code, formerCodes = [], ...ticket } = own
+    const heir =
+      own.isCodeShared && !isKept(own)
+        ? tickets.find(other => !other.code && other.eventId === own.eventId && isKept(other))
+        : undefined
+    return [
+      ...(code ? [{ ...ticket, ...heir, code, issue: 1 }] : []),
+      ...formerCodes.map(former => ({ ...ticket, code: former, issue: 0 })),
+    ]
+  })
+}
 
 /** The tickets that have a scanned barcode. A subscriber's card stands for several. A scanner may get capitals wrong. */
 export function ticketsWithCode<Ticket extends Pick<OldTicket, 'code'>>(

@@ -1,5 +1,6 @@
 import { dueFromAgency, isElsewhere, withAgencyMinor } from './elsewhere'
-import type { Order, Payment, Refund } from './order'
+import type { Order, Payment, Place, Refund } from './order'
+import { isSamePlace, keptLines } from './order-rules'
 
 /** How money goes back. A gift card is credited. */
 type WayBack =
@@ -65,9 +66,23 @@ export function dueFor(order: Pick<Order, 'payments' | 'refunds'>, payment: Paym
 const freeAtAgencyMinor = (order: Pick<Order, 'payments' | 'refunds'>): number =>
   dueFromAgency(order).reduce((left, own) => left - own.amountMinor, withAgencyMinor(order))
 
-/** An agency refunds as much of `dueMinor` as it has. The rest was paid here, and goes back the way it came. */
-export function throughAgency(order: Pick<Order, 'payments' | 'refunds'>, dueMinor: number) {
-  const amountMinor = Math.min(dueMinor, freeAtAgencyMinor(order) || dueMinor)
+/** What an agency has of these tickets: its prices for those on its own seats. Exchanged ones share the rest of its money. */
+function agencyShareMinor(order: Order, lines: readonly Place[]): number {
+  const listedMinor = (line: Place) =>
+    order.elsewhere?.tickets.find(own => !own.isCancelled && isSamePlace(own, line))?.priceMinor
+  const isExchanged = (line: Place) => listedMinor(line) === undefined
+  const worthOf = (those: readonly Place[]) => those.reduce((all, own) => all + (listedMinor(own) ?? 0), 0)
+  const kept = keptLines(order)
+  const restMinor = Math.max(0, freeAtAgencyMinor(order) - worthOf(kept))
+  const exchanged = lines.filter(isExchanged).length
+  return worthOf(lines) + (exchanged && Math.round((restMinor * exchanged) / kept.filter(isExchanged).length))
+}
+
+/** An agency refunds as much of `dueMinor` as it has of these tickets. The rest was paid here, and goes back the way it came. */
+export function throughAgency(order: Order, dueMinor: number, lines: readonly Place[]) {
+  const isPart = lines.length > 0 && lines.length < keptLines(order).length
+  const atMostMinor = Math.min(freeAtAgencyMinor(order), isPart ? agencyShareMinor(order, lines) : Infinity)
+  const amountMinor = Math.min(dueMinor, freeAtAgencyMinor(order) > 0 ? atMostMinor : dueMinor)
   const here = {
     payments: order.payments.filter(own => !isElsewhere(own)),
     refunds: order.refunds.filter(own => !isElsewhere(own)),
@@ -77,8 +92,10 @@ export function throughAgency(order: Pick<Order, 'payments' | 'refunds'>, dueMin
 }
 
 /** Like `waysBack`, for a guest who is not at the window: what an agency took is the agency's to refund. */
-export const waysOwed = (order: Pick<Order, 'payments' | 'refunds'>, dueMinor: number) =>
-  dueMinor > 0 && freeAtAgencyMinor(order) > 0 ? throughAgency(order, dueMinor) : waysBack(order, dueMinor)
+export const waysOwed = (order: Order, dueMinor: number, lines: readonly Place[]) =>
+  dueMinor > 0 && freeAtAgencyMinor(order) > 0
+    ? throughAgency(order, dueMinor, lines)
+    : waysBack(order, dueMinor)
 
 /** The due refunds that go the way `method`: all, or as many as an agency has the money for. */
 export function goingBy(

@@ -165,7 +165,7 @@ function rowOf(
   const counted = keptTickets === 0 && open.length > 0 ? open : losses
   const lost = (some: Loss[]) => sum(some.map(loss => Math.max(1, loss.lines.length)))
   const money = [
-    ...waysOwed(order, isClash ? order.totalMinor : wouldGetMinor(party)).map(
+    ...waysOwed(order, isClash ? order.totalMinor : wouldGetMinor(party), lines).map(
       ({ to, amountMinor }): MoneyPart => ({
         method: dueWay(order, to) ?? 'before',
         amountMinor,

@@ -72,7 +72,8 @@ export function createQuotas(
           return {
             agency,
             eventId,
-            held: held.length,
+            held: event?.status === 'cancelled' ? 0 : held.length,
+            ...(event?.status === 'cancelled' && { isCancelled: true }),
             sold,
             owesMinor,
             isFinal,
@@ -92,7 +93,11 @@ export function createQuotas(
     async handOutQuota(by, { agency }) {
       const state = await caughtUp(parts)
       const entries: Entry<'tickets'>[] = []
-      const events = [...state.houses.values()].flatMap(({ event }) => event?.value ?? [])
+      const events = [...state.houses.values()]
+        .flatMap(({ event }) => event?.value ?? [])
+        .filter(
+          ({ status, start, end = start }) => status !== 'cancelled' && Date.parse(end) > parts.clock.now(),
+        )
       for (const { eventId, currency } of events.sort((a, b) => a.start.localeCompare(b.start))) {
         const held = agenciesAt(state, eventId).find(own => own.agency === agency)?.held ?? []
         if (held.length > 0) await note(by, eventId, agency, false)

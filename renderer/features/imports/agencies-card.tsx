@@ -81,6 +81,7 @@ export function AgenciesCard({ house, version }: { house: HouseTerms; version: s
                     <p className="min-w-0 grow">
                       <span className="block">{`${row.name}, ${fullMoment(row.start, house.timeZone)}`}</span>
                       <span className="text-ink-soft text-meta">
+                        {row.isCancelled && `${text.cancelled} · `}
                         {text.state(row.held, row.sold, formatMoney(row.owesMinor, row.currency))}
                         {row.refundedHere && text.refundedHere(row.refundedHere)}
                       </span>

@@ -204,7 +204,8 @@ export const importsText: Catalogue['importsText'] = {
       'In der Datei storniert, und ihr Geld steht hier noch aus. Hat der Gast es schon, buchen Sie das am Auftrag oder mit „Sie hat erstattet…“',
     'has-deposit':
       'In der Datei storniert, aber mit Anzahlung: Geben Sie jede an der Kasse frei, dann ist die Anzahlung zurückzuzahlen. Hat das alte System sie erstattet, tragen Sie 0 als bezahlten Betrag ein',
-    'came-in': 'In der Datei storniert, aber der Gast war schon da: Sie bleiben verkauft',
+    'came-in':
+      'In der Datei storniert oder umgesetzt, aber der Gast ist schon eingelassen: Sie bleiben verkauft, auf ihren Plätzen',
     'beyond-quota':
       'Neu, aber nicht im Kontingent der Vorverkaufsstelle, oder erst nach dessen Rücknahme gemeldet: Sie belegen Plätze des Hauses',
     void: 'Storniert oder vorbei: Sie zählen nicht',
@@ -300,6 +301,7 @@ export const importsText: Catalogue['importsText'] = {
         'Währung',
       ],
     },
+    cancelled: 'Die Vorstellung ist abgesagt',
     handOut: 'Kontingent exportieren',
     state: (held, sold, sum) => `${count(held)} gesperrt · ${count(sold)} verkauft für ${sum}`,
     isFinal: 'Die letzte Liste ist da',

@@ -212,7 +212,7 @@ export const importsText = {
       'Cancelled in the file, and their money is still due back here. If the guest has had it, book that on the order, or with “It has refunded…”',
     'has-deposit':
       'Cancelled in the file, but they have a deposit: release each at the counter, and the deposit is due back. If the old system has paid it back, put 0 under the sum paid',
-    'came-in': 'Cancelled in the file, but the guest has come in: they stay sold',
+    'came-in': 'Cancelled or moved in the file, but the guest has come in: they stay sold, on their seats',
     'beyond-quota':
       'New, but not in the agency’s quota, or reported only after that was taken back: they take places of the house',
     void: 'Cancelled or over: they count for nothing',
@@ -304,6 +304,7 @@ export const importsText = {
         'Currency',
       ],
     },
+    cancelled: 'The performance is cancelled',
     handOut: 'Export the quota',
     state: (held: number, sold: number, sum: string) =>
       `${count(held)} held · ${count(sold)} sold for ${sum}`,

@@ -65,7 +65,7 @@ it('hands an agency its quota, reads its lists, shows what it owes, and warns un
   expect(await quota()).toMatchObject({ held: 3, sold: 1, owesMinor: 30_00 })
   const odd = [cancelled[0] ?? '', 'A1,TL1,play,1,1,30,cancelled', 'A9,TL9,play,2,1,30,paid']
   expect((await house.imported('o.csv', odd, '--agency', agency, '--trial')).said).toMatch(
-    /has come in: they stay sold: 1.*not in the agency’s quota.*: 1/s,
+    /has come in: they stay sold, on their seats: 1.*not in the agency’s quota.*: 1/s,
   )
   await house.imported('g.csv', [cancelled[0] ?? '', 'G1,TLG,gala,1,1,30,paid'], '--agency', agency)
   await house.takenBack('g.csv')
@@ -237,4 +237,40 @@ it('awaits the final list again once an earlier one is taken back, and names the
   expect(tills.rows).toMatchObject([{ terminal: 'X00', name: agency, net: 60_00 }])
   await house.takenBack('early.csv')
   expect(await quota()).toMatchObject({ sold: 1, isFinal: false })
+})
+
+it('lets an agency refund only its own price of one exchanged ticket, and offers it no cancelled performance', async () => {
+  const { staff } = house.foyer
+  await holdQuota('gala')
+  await house.imported(
+    'l.csv',
+    ['Order,Barcode,Event,Row,Seat,Price', 'A1,TL1,gala,1,1,18', 'A1,TL2,gala,1,2,18'],
+    '--agency',
+    agency,
+  )
+  const placeAt = (eventId: string, slot: number) => ({ eventId, areaId: 'stalls', slot })
+  for (const slot of [0, 1]) {
+    const { basketId } = await holdSingle(staff, 'play', slot)
+    await staff.orders.exchange({
+      ...stepOn(await orderWith('A1')),
+      from: [placeAt('gala', slot)],
+      basketId,
+      payments: cash(12_00),
+    })
+  }
+  await staff.orders.refund({
+    ...stepOn(await orderWith('A1')),
+    places: [placeAt('play', 0)],
+    amountMinor: 30_00,
+    to: { method: 'agency' },
+  })
+  expect((await orderWith('A1')).refunds).toMatchObject([
+    { method: 'agency', amountMinor: 18_00 },
+    { method: 'cash', amountMinor: 12_00 },
+  ])
+  await staff.events.cancel({ eventId: 'gala' })
+  expect((await staff.imports.handOutQuota({ agency })).entries).toEqual([])
+  expect((await staff.imports.quotas({})).quotas).toMatchObject([
+    { held: 0, isCancelled: true, owesMinor: 18_00 },
+  ])
 })

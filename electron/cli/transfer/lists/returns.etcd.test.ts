@@ -1,4 +1,7 @@
 import { expect, it } from 'vitest'
+import { allUnder } from '../../../cluster/all-under'
+import { keyspace } from '../../../keyspace'
+import { stepOn } from '../../../testing/goods-house'
 import type { Importing } from '../../../testing/importing'
 import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
 import { answerOf } from '../../testing'
@@ -76,4 +79,40 @@ it('lets two tickets of one order swap their seats', async () => {
   await imported('a.csv', ...rows(1, 2))
   expect(await imported('b.csv', ...rows(2, 1))).toMatchObject({ ok: true })
   expect(await seatsOf('770001')).toEqual([2, 1])
+})
+
+it('moves no guest who has come in', async () => {
+  await imported('a.csv', 'K1,2025-12-01,770001,play,1,1,1,20,Ida Varga')
+  expect(await scan('770001')).toBe('admitted')
+  await expect
+    .poll(() => allUnder(house.foyer.keys, keyspace.entry.prefix()), { timeout: 10_000 })
+    .toHaveLength(1)
+  const { said } = await imported('b.csv', 'K1,2025-12-01,770001,play,1,2,1,20,Ida Varga')
+  expect([said, await seatsOf('K1')]).toEqual([expect.stringContaining('the guest has come in'), [1]])
+})
+
+it('lets a party in with its one barcode after the counter has refunded that ticket', async () => {
+  await imported('a.csv', 'K1,2025-12-01,770001,play,1,1-2,2,20,Ida Varga')
+  const places = [{ eventId: 'play', areaId: 'stalls', slot: 0 }]
+  await house.foyer.staff.orders.refund({
+    ...stepOn(await orderWith('K1')),
+    places,
+    amountMinor: 20_00,
+    to: { method: 'transfer' },
+  })
+  expect(await scan('770001')).toBe('admitted')
+})
+
+it('calls no order missing whose row is refused', async () => {
+  await imported(
+    'a.csv',
+    'K1,2025-12-01,770001,gala,1,1,1,20,Ida Varga',
+    'K2,2025-12-01,770002,gala,1,2,1,20,Ole Brandt',
+  )
+  const { said } = await imported(
+    'b.csv',
+    'K1,2025-12-01,770001,gala,1,1,1,20,Ida Varga',
+    'K2,2025-12-01,770009,gala,1,1,1,20,Ole Brandt',
+  )
+  expect([/taken by Ida/.test(said), /not in this one/.test(said)]).toEqual([true, false])
 })

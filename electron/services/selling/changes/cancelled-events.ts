@@ -98,7 +98,7 @@ async function takenBack(
   const isClash = isClashAt(before, eventId)
   const order = isClash ? withReturned(before, before.goods ?? [], numbers.operationId) : before
   const amountMinor = isClash ? order.totalMinor : calledOffMinor(order, lines)
-  const due = await dueBack(connection, by, await asFirstPaid(connection, order), amountMinor, numbers)
+  const due = await dueBack(connection, by, await asFirstPaid(connection, order), amountMinor, numbers, lines)
   const refunds = due.refunds.map((own, n) => ({ ...own, lines: n === 0 ? lines.map(placeOf) : [], ...why }))
   return {
     order: { ...order, refunds: [...order.refunds, ...refunds] },

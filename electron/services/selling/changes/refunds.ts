@@ -86,7 +86,7 @@ export function refundPlan(
     const amountMinor = step.amountMinor + goodsMinor(goods)
     const back =
       to?.method === 'agency'
-        ? throughAgency(order, amountMinor)
+        ? throughAgency(order, amountMinor, lines)
         : to
           ? [{ to, amountMinor }]
           : waysBack(await asFirstPaid(connection, order), amountMinor)

@@ -1,4 +1,4 @@
-import type { Order, Refund } from '#shared/orders/order'
+import type { Order, Place, Refund } from '#shared/orders/order'
 import { waysOwed } from '#shared/orders/way-back'
 import type { Connection } from '../../../cluster/model'
 import type { Seller } from '../seller'
@@ -8,6 +8,7 @@ import type { Other, StepNumbers } from './step-plan'
 /**
  * Returns money the way it came, to a customer who need not be at a counter. Gift cards are credited at once; other
  * money is due until somebody pays it back.
+ * @param lines the tickets that it is for, where the order keeps others
  */
 export async function dueBack(
   connection: Connection,
@@ -15,9 +16,10 @@ export async function dueBack(
   order: Order,
   dueMinor: number,
   numbers: StepNumbers,
+  lines: readonly Place[] = [],
 ): Promise<{ refunds: Refund[]; others: Other[] }> {
   const { operationId, at } = numbers
-  const parts = waysOwed(order, dueMinor)
+  const parts = waysOwed(order, dueMinor, lines)
   const refunds = parts.map(
     ({ to, amountMinor }, n): Refund => ({
       refundId: `${operationId}.${n + 1}`,

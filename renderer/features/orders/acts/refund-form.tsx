@@ -47,7 +47,7 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
     isDonation: chosen.length === 0 && goods.some(({ kind }) => kind === 'donation'),
   })
   const { way, to } = back
-  const parts = way === 'agency' ? throughAgency(order, amountMinor) : []
+  const parts = way === 'agency' ? throughAgency(order, amountMinor, chosen) : []
   const keptMinor = typed === undefined ? 0 : mostMinor - (ticketsMinor ?? mostMinor)
   const feesMinor = feesBorneMinor(order, chosen)
 

@@ -83,13 +83,19 @@ export function createDrafts(
     drafts.add(orders.list(order))
   }
 
+  /** A door knows a ticket by its place, so a file must neither move nor cancel one that it has let in. */
+  async function hasComeIn(matches: readonly Match[]): Promise<boolean> {
+    const all = matches.length > 0 ? await entered() : undefined
+    return matches.some(({ order, old }) =>
+      all?.get(order.orderId)?.includes(`${old.eventId} ${placeId(old)}`),
+    )
+  }
+
   async function cancel(matches: readonly (Match | undefined)[], entry: Sold): Promise<Verdict> {
     const known = matches.filter(own => own !== undefined)
     const valid = known.filter(own => !own.old.isCancelled && !wasRefunded(own))
     if (valid.some(({ order }) => !order.isOpen)) return { fate: 'kept' }
-    for (const { order, old } of valid)
-      if ((await entered()).get(order.orderId)?.includes(`${old.eventId} ${placeId(old)}`))
-        return { fate: 'came-in' }
+    if (await hasComeIn(valid)) return { fate: 'came-in' }
     if (entry.order.paidMinor !== 0 && losesDeposit(valid)) return { fate: 'has-deposit' }
     for (const { order, old } of valid) {
       const { placeLabel } = order.held?.value.lines.find(line => isSamePlace(line, old)) ?? {}
@@ -139,6 +145,7 @@ export function createDrafts(
   return {
     orderFor,
     replace,
+    hasComeIn,
     cancel,
     setDeposit,
     /** Moves a ticket that no row has meant so far. */

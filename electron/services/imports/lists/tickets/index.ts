@@ -37,7 +37,7 @@ import { zerosOf } from './zeros'
 type Sold = Entry<'tickets'>
 
 const dayMs = 86_400_000
-const showsHere: readonly Fate[] = ['changed', 'joins', 'replaces', 'kept']
+const showsHere: readonly Fate[] = ['changed', 'joins', 'replaces', 'kept', 'came-in']
 
 /** Tickets that were sold elsewhere. The rows of an order change a draft of it, and the last of them writes it. */
 export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order & Stored>> {
@@ -59,6 +59,8 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   const { orderFor, replace, cancel, setDeposit } = drafts
   /** What each refused row has meant, by the row's text. */
   const meantByRefused = new Map<string, OldTicket[]>()
+  /** The file has these orders, even if their tickets are not found in it. */
+  const withRefused = new WeakSet<Known>()
   /** The orders that this file has made paid or unpaid. That changes all their rows. */
   const repaid = new WeakSet<Known>()
   /** The last order with a valid row, and the last with one that did not come in. */
@@ -175,8 +177,15 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
         (own, at) =>
           own && !own.old.isCancelled && isSamePlace(own.old, place) && movesAway(entry.tickets[at], own.old),
       )
+    const moving = matches.flatMap((own, n) => {
+      const { areaId = '', slot = -1 } = entry.tickets[n] ?? {}
+      if (!own || (own.old.eventId === eventId && !movesAway(entry.tickets[n], own.old))) return []
+      return [own.old, displacedBy({ eventId, areaId, slot }, n) ?? []].flat().map(old => ({ ...own, old }))
+    })
+    if (await drafts.hasComeIn(moving)) return { fate: 'came-in' }
     const seated = await seat(entry, eventId, matches, meant, isLeft)
     if (!Array.isArray(seated)) {
+      if (seated.refused) for (const order of meant) withRefused.add(order)
       if (seated.refused)
         meantByRefused.set(
           JSON.stringify(entry),
@@ -254,7 +263,13 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       if (entry.agency ? entry.agency.isFinal : entry.order.isWhole)
         whole = { agency: entry.agency?.name, hasAllDates: entry.order.hasAllDates }
       let { fate, refused } = await decide(entry, turn)
-      if (fate === 'refused' || fate === 'kept' || fate === 'unpaid-here') lacking = entry.order.key
+      if (
+        fate === 'refused' ||
+        fate === 'kept' ||
+        fate === 'unpaid-here' ||
+        (fate === 'came-in' && entry.state !== 'cancelled')
+      )
+        lacking = entry.order.key
       else if (entry.state !== 'cancelled') listed = entry.order.key
       if (fate !== 'refused' && (await setDeposit(entry)) && fate === 'same') fate = 'changed'
       const isWhole = entry.order.isWhole && !turn.goesOn && listed === entry.order.key && lacking !== listed
@@ -283,6 +298,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
             ({ order, old }) =>
               whole &&
               isImported(order) &&
+              !withRefused.has(order) &&
               order.elsewhere.agency === whole.agency &&
               (eventIds.includes(old.eventId) || (whole.hasAllDates && isAhead(old.eventId))) &&
               isStillCounted({ order, old }),

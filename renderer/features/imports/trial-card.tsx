@@ -44,6 +44,7 @@ const isPressing = ({ id }: Question) =>
     'scanned',
     'for-several',
     'sum-of',
+    'other-total',
     'fee-in-sum',
     'unsold',
     'no-balance',

@@ -14,13 +14,15 @@ const remembered = z.array(
   z.object({
     headings: z.string(),
     kind: z.enum(kinds),
-    match: z.array(z.string()),
+    /** A column that was empty has `null`: nobody has seen its match. */
+    match: z.array(z.string().nullable()),
     answers: z.record(z.string(), z.string()).default({}),
   }),
 )
 
 /** These answers say nothing about the next file. */
-const ofOneFile = /^(sums|final|new-performances|performance|same-code|consent|noted-no)$/
+const ofOneFile =
+  /^(sums|final|new-performances|performance|same-code|consent|noted-no|used-balance|range|struck)$/
 
 function earlier(): z.infer<typeof remembered> {
   try {
@@ -38,11 +40,14 @@ export function useChoices(table: Table, { performances }: HouseTerms) {
     table.headings.some(Boolean) ? earlier().find(own => own.headings === headings) : undefined,
   )
   const [columns, setColumns] = useState((): { kind: Kind; match: Match } | undefined => {
-    if (last)
+    if (last) {
+      const fresh = matchOf(table, last.kind)
+      const fieldOf = (name: string) => fieldsOf(last.kind).find(own => own === name) ?? ''
       return {
         kind: last.kind,
-        match: last.match.map(name => fieldsOf(last.kind).find(own => own === name) ?? ''),
+        match: last.match.map((name, n) => (name === null ? (fresh[n] ?? '') : fieldOf(name))),
       }
+    }
     const kind = kinds.find(own => own === seems)
     return kind && { kind, match: matchOf(table, kind) }
   })
@@ -62,9 +67,14 @@ export function useChoices(table: Table, { performances }: HouseTerms) {
     remember() {
       const lasting = Object.fromEntries(Object.entries(answers).filter(([key]) => !ofOneFile.test(key)))
       const others = earlier().filter(own => own.headings !== headings)
+      const match = columns?.match.map((field, n) =>
+        table.rows.some(({ cells }) => cells[n]) ? field : null,
+      )
       localStorage.setItem(
         storageKey,
-        JSON.stringify([{ headings, ...columns, answers: lasting }, ...others].slice(0, rememberedAtMost)),
+        JSON.stringify(
+          [{ headings, ...columns, match, answers: lasting }, ...others].slice(0, rememberedAtMost),
+        ),
       )
     },
   }

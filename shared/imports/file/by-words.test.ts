@@ -93,3 +93,39 @@ it('finds the headings above a row that has more of their words', () => {
   )
   expect(entries).toMatchObject([{ order: { number: 'K1' } }])
 })
+
+it('prices a party by its headings, and counts each of its columns', () => {
+  const { entries } = read(['Name,Show,Adults @ €12,Children (€6),Under 5s @ €0', 'Al Bo,Loud Night,1,1,1'])
+  expect(entries[0]?.tickets.map(own => `${own.priceName} ${own.priceMinor}`)).toEqual([
+    'Adults 1200',
+    'Children 600',
+    'Under 5s 0',
+  ])
+})
+
+it.each([
+  ['Cash,Card', '10,30', '10,'],
+  ['Deposit,Balance paid', '10,30', '10,'],
+  ['Deposit,Paid in full?', '10,Y', '10,N'],
+])('reads the payments under %s, and a seat in each column', (headings, whole, part) => {
+  const { entries, seats } = read([
+    `Order,Show,Seat 1,Seat 2,Total,${headings}`,
+    `K1,Gala,F1,F2,40,${whole}`,
+    `K2,Gala,F3,,40,${part}`,
+  ])
+  expect([entries, seats.length]).toMatchObject([
+    [{ state: 'paid' }, { state: 'unpaid', order: { paidMinor: 10_00 } }],
+    3,
+  ])
+})
+
+it('shows a sum that its prices do not explain', () => {
+  expect(read(['Order,Show,Seats,Price,Total', 'K1,Salt Road,F1-3,20,600']).asked).toHaveProperty(
+    'other-total',
+  )
+})
+
+it('reads a run between two columns, on the days of a third', () => {
+  const { entries } = readList('Show,Opens,Closes,Time,Days\nLear,05.03.2027,09.03.2027,19:30,Tue-Sat\n')
+  expect(entries.map(own => 'start' in own && own.start.slice(8, 10))).toEqual(['05', '06', '09'])
+})

@@ -1,7 +1,7 @@
 import type { Kind } from '../entries'
 import { type Columns, isDay, isSum, type Match, samplesOf, wordsIn } from './column-looks'
 import { isDate, isPeriod, lastDayOf } from './dates'
-import type { Field } from './fields'
+import { type Field, paymentParts } from './fields'
 import { flagIn, minorIn } from './row'
 import { isPlainWay, stateIn } from './tickets/state'
 
@@ -22,13 +22,16 @@ interface Sign<K extends Kind> {
 const isMoney = (cell: string) => isSum(cell) || (!/\d/.test(cell) && minorIn(cell, 'EUR') === 0)
 const isName = (cell: string) => /^\p{L}[\p{L}'’.,&/() -]+$/u.test(cell) && !flagIn(cell)
 const isCode = (cell: string) => /^\S*\d\S*$/.test(cell) && !isDay(cell) && !/[.,]\d\d$/.test(cell)
+/** Under `Card` or `Cheque`, four digits or more are its number. */
+const isPayment = (cell: string) => isSum(cell) && !/\d{4}/.test(cell)
+const isCount = (cell: string) => /^\d{1,3}$/.test(cell)
 const isShort = (cell: string) => cell.length <= 30
 const isNumber = (cell: string) => /^[\d\s()+/-]{7,}$/.test(cell) && !isDay(cell)
 const isAnswer = (cell: string) => /^(yes|no)$/.test(flagIn(cell) ?? '')
 
 const number = '(ref|reference|number|no|nr|id|code|serial)'
 const besidePrice =
-  /\b(vat|tax|commission|net|fees?|levy|donation|discount|refund\w*|due|deposit|balance|order|booking|code|band|no|number|id)\b/
+  /\b(vat|tax|commission|net|fees?|levy|donation|discount|refund\w*|due|deposit|balance|order|booking|code|band|no|number|id|adult|child|conc\w*)\b/
 const agrees = '(ok|happy|consents?|permission|opt(ed)? in|agreed?|allow(ed)?|wants?|marketing|receives?)'
 const refuses = /\b(no|not|don t|dont|out|stop|bounced?|sms|text|third|3rd|partners?)\b/
 const consent = (way: string) => ({
@@ -60,6 +63,12 @@ const signs: { [K in Kind]: Sign<K>[] } = {
     { field: 'phone', unless: [], ...phone },
   ],
   events: [
+    { field: 'end', has: /^(closes|closing|ends|last day)$/, fits: isDate },
+    {
+      field: 'weekdays',
+      has: /^(days|plays|nights)$/,
+      fits: cell => /^(not )?(mon|tue|wed|thu|fri|sat|sun)/i.test(cell) && !/\d/.test(cell),
+    },
     {
       field: 'name',
       unless: ['name', 'production'],
@@ -88,6 +97,22 @@ const signs: { [K in Kind]: Sign<K>[] } = {
     },
   ],
   tickets: [
+    {
+      field: 'people',
+      unless: [],
+      has: /^((no|number) (of )?)?(adults?|child\w*|kids?|conc\w*|seniors?|students?|oaps?)( tickets?)?( at)?( \d+)+$/,
+      fits: isCount,
+    },
+    {
+      field: 'people',
+      unless: [],
+      beside: 'people',
+      has: /^((no|number) (of )?)?(adults?|child\w*|full( price)?|standard|under \d+s?|u ?\d+s?|infants?|bab(y|ies)|carers?|companions?|famil(y|ies)|oaps?|members|friends|teachers?|pupils?)( tickets?)?( at)?( \d+)*$/,
+      fits: isCount,
+    },
+    { field: 'seat', unless: [], has: /^seat \d$/, fits: isShort },
+    { field: 'isPaid', has: /^(fully paid|paid (in full|up|yet)|payment received|settled)$/, fits: isAnswer },
+    { field: 'paidSum', unless: [], has: paymentParts, hasNot: /^deposit/, fits: isPayment },
     {
       field: 'barcode',
       has: new RegExp(`\\b(bar ?code|qr)\\b|\\bticket ${number}$`),

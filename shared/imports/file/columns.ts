@@ -26,6 +26,7 @@ import {
 } from './fields'
 import {
   preferPricePaid,
+  preferWholePayment,
   refineCustomers,
   refineEvents,
   refineGiftCards,
@@ -92,7 +93,10 @@ export function matchOf(table: Columns, kind: Kind): Match {
   if (kind === 'events') refineEvents(table, match)
   if (kind === 'tickets') refineTickets(table, match)
   matchByWords(table, kind, match)
-  if (kind === 'tickets') preferPricePaid(table, match)
+  if (kind === 'tickets') {
+    preferPricePaid(table, match)
+    preferWholePayment(table, match)
+  }
   if (kind === 'gift-cards') refineGiftCards(table, match)
   // Beside a first name, `Name` is the last.
   if (match.includes('firstName') && !match.includes('lastName') && match.includes('name')) {

@@ -74,17 +74,28 @@ export function withYear(cell: string, year: number): string | undefined {
 export const isDate = (cell: string): boolean =>
   (['day-first', 'month-first'] as const).some(order => dayIn(withYear(cell, 2028) ?? cell, order))
 
-export const isWeekday = (text: string): boolean => `${text.toLowerCase()} `.replace(weekday, '') === ''
+/** Each weekday by its number from Sunday, as its first two letters in English and in German. */
+const weekdayNames = ['su so', 'mo', 'tu di', 'we mi', 'th do', 'fr', 'sa']
+
+/** The numbers of `Fri` or of `Tue-Sat`. Any other text is -1. */
+export function weekdaysIn(text: string): number[] {
+  const [first = -1, last = first] = text.split(/ ?[-–] ?| to /).map(day => {
+    const [, said = '?'] = /^(\p{L}{2})\p{L}*\.?$/u.exec(day.toLowerCase()) ?? []
+    return weekdayNames.findIndex(own => own.includes(said))
+  })
+  return first < 0 || last < 0
+    ? [-1]
+    : Array.from({ length: ((last - first + 7) % 7) + 1 }, (_, n) => (first + n) % 7)
+}
 
 /** False if the cell names a weekday, and its date is on another. */
 export function fitsWeekday(cell: string, order: DateOrder): boolean {
   const [, said] = weekday.exec(cell.toLowerCase()) ?? []
-  const names = ['su so', 'mo', 'tu di', 'we mi', 'th do', 'fr', 'sa']
   // `Sonnabend` is a Saturday.
   return (
     !said ||
     /^sonna/i.test(cell) ||
-    Boolean(names[new Date(`${dayIn(cell, order)}T12:00Z`).getUTCDay()]?.includes(said))
+    Boolean(weekdayNames[new Date(`${dayIn(cell, order)}T12:00Z`).getUTCDay()]?.includes(said))
   )
 }
 

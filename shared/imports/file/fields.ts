@@ -213,13 +213,16 @@ export const ticketHeadings =
 export const orderSumHeadings = /^(order|booking|auftrags)(total|value|amount|summe)$/
 /** These are the sum of a row, if no column has a better claim. */
 export const sumHeadings = /^(gross(amount|sales)?|value|brutto)$/
+/** What was paid is the sum of all such columns. They are compared with the spaces between their words. */
+export const paymentParts =
+  /^(deposit( paid)?|(balance|rest) (paid|received)|(final|second|2nd) payment|(paid )?(by )?(cash|card|che(ck|que)|bacs))$/
 /** These are the barcode, if no column has a better claim. */
 export const ticketNumberHeadings = /^((ticket|karten)(id|no|nr|number|nummer)|code|id)$/
 export const seatHeadings = /^(rows?|seats?(number)?|reihe|platz|sitz)$/
 
 /** A column with such a heading may say that its row holds only in part. */
 export const tellingHeadings =
-  /redeem|used|spent|^owe|owing|outstanding|balance|credit|deposit|^validfor|^validity|^qty|^quantity|^uses|usage|minimum|percustomer|perperson|eingelost|anzahlung/
+  /redeem|used|spent|^owe|owing|outstanding|balance|credit|deposit|^validfor|^validity|^qty|^quantity|^uses|usage|minimum|percustomer|perperson|eingelost|anzahlung|topup|^matinee$/
 
 /** Of several columns for one of these fields, only the first that is filled is read. */
 export const singleFields: readonly Field[] = [

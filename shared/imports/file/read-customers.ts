@@ -200,7 +200,8 @@ function consentsIn(row: CustomerRow, reading: Reading, name: string): Customer[
   function answerTo(purpose: Purpose) {
     const ways = waysIn(row.text('newsletter'))
     if (ways && (purpose === 'newsletter' || (purpose === 'post' && !row.has('post')))) return ways[purpose]
-    const cell = row.text(purpose) ?? ''
+    // Of several columns, a no counts.
+    const cell = row.all(purpose).find(own => flagIn(own) === 'no') ?? row.text(purpose) ?? ''
     const said = flagIn(cell) ?? reading.ask('consent', `${name}: ${cell}`)
     return said === 'none' ? undefined : said === 'yes'
   }

@@ -2,7 +2,7 @@ import { folded, joined } from '../../base/folded'
 import { localAt } from '../../base/local-time'
 import type { Entry } from '../entries'
 import type { HouseLayout } from '../house-terms'
-import { fitsWeekday, hasTime, isWeekday, timeIn } from './dates'
+import { hasTime, timeIn, weekdaysIn } from './dates'
 import { pricesIn } from './read-prices'
 import { type Reading, Rejection } from './reading'
 import type { Reader, Row } from './row'
@@ -181,14 +181,11 @@ function onWeekdays(row: Row<'events'>, dates: Times[], { house }: Reading): Tim
   const cell = row.text('weekdays')
   if (!cell) return dates
   const [, not, named = ''] = /^(not )?(.*)/i.exec(cell) ?? []
-  const days = named.split(/,? ?(?:[,&]|and) ?/)
+  const days = named.split(/,? ?(?:[,&]|and) ?/).flatMap(weekdaysIn)
   const isOn = ({ start }: Times) =>
-    days.some(day =>
-      fitsWeekday(`${day} ${localAt(Date.parse(start), house.timeZone).slice(0, 10)}`, 'day-first'),
-    )
+    days.includes(new Date(`${localAt(Date.parse(start), house.timeZone)}Z`).getUTCDay())
   const those = dates.filter(times => isOn(times) !== Boolean(not))
-  if (those.length === 0 || !days.every(isWeekday))
-    throw new Rejection('weekday', `${row.text('start')} ${cell}`)
+  if (those.length === 0 || days.includes(-1)) throw new Rejection('weekday', `${row.text('start')} ${cell}`)
   return those
 }
 

@@ -16,6 +16,7 @@ export const answersTo = {
   run: ['one', 'each'],
   'one-code': ['first'],
   'price-of': ['each', 'row'],
+  'other-total': ['total'],
   'sum-of': ['row', 'order'],
   discounted: ['less', 'included'],
   'fee-in-sum': ['included', 'apart'],

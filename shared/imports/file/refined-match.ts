@@ -12,7 +12,14 @@ import {
   wordsIn,
 } from './column-looks'
 import { hasTime, isDate, isPeriod, timeIn } from './dates'
-import { type Field, headingsOf, orderSumHeadings, sumHeadings, ticketNumberHeadings } from './fields'
+import {
+  type Field,
+  headingsOf,
+  orderSumHeadings,
+  paymentParts,
+  sumHeadings,
+  ticketNumberHeadings,
+} from './fields'
 import { flagIn, minorIn } from './row'
 import { stateIn } from './tickets/state'
 
@@ -192,4 +199,13 @@ export function refineGiftCards(table: Columns, match: Match): void {
   const hasPeriods = match.some((field, n) => field === 'until' && samplesOf(table, n).some(isPeriod))
   for (const [n, field] of match.entries())
     if (field === 'issuedAt' && !(hasPeriods && samplesOf(table, n).some(isDay))) match[n] = ''
+}
+
+/** Beside a column for all that was paid, those for its parts are not read. */
+export function preferWholePayment({ headings }: Columns, match: Match): void {
+  const parts = match.flatMap((field, n) =>
+    field === 'paidSum' && paymentParts.test(wordsIn(headings[n] ?? '')) ? n : [],
+  )
+  if (match.some((field, n) => field === 'paidSum' && !parts.includes(n)))
+    for (const n of parts) match[n] = ''
 }

@@ -158,15 +158,17 @@ export class Row<K extends Kind> {
     return isNegative ? new Row(cells, this.headings, this.columns, this.reading, this.order) : undefined
   }
 
-  /** Its tickets by their prices: from a column for each, or from a cell such as `2 x Adult, 1 x Child`. */
-  party(): { priceName: string; count: number }[] {
+  /** Its tickets by their prices: from a column for each, whose heading may have the price, or from a cell such as `2 x Adult, 1 x Child`. */
+  party(): { priceName: string; count: number; price?: string | undefined }[] {
     const row = this.as<'tickets'>()
     const [counted, named] = [partyIn(row.text('quantity')), partyIn(row.text('priceName'))]
     if (counted.length > 0) return counted
     if (named.length > 1) return named
     return row.headed('people').map(({ heading, cell }) => {
       if (!/^\d+$/.test(cell)) throw new Rejection('number', cell)
-      return { priceName: heading.slice(0, 80), count: Number(cell) }
+      const [, priceName = heading, price] =
+        /^(.+?) ?(?:@|at|\() ?([€£$] ?[\d.,]+|\d+[.,]\d\d)\)?$/.exec(heading) ?? []
+      return { priceName: priceName.slice(0, 80), count: Number(cell), price }
     })
   }
 

@@ -29,8 +29,8 @@ export const questions: Words['questions'] = {
   },
   'telling-columns': {
     ask: () =>
-      'Diese Spalten sagen vielleicht, dass eine Zeile nicht mehr gilt. Wählen Sie dann links ihr Feld.',
-    answers: { none: 'Nicht gelesen: Jede Zeile wird als gültig übernommen' },
+      'Diese Spalten können ändern, was eine Zeile bedeutet. Wählen Sie dann links ihr Feld, oder berichtigen Sie die Datei.',
+    answers: { none: 'Nicht gelesen: Die Zeilen kommen ohne sie' },
   },
   unticked: {
     ask: n => `Ohne Eintrag unter „Bezahlt“: ${rows(n)}. Was sind sie?`,
@@ -62,6 +62,10 @@ export const questions: Words['questions'] = {
   'price-of': {
     ask: n => `Mit mehreren Tickets und einem Preis: ${rows(n)}. Wofür gilt der Preis?`,
     answers: { each: 'Für jedes Ticket', row: 'Für alle Tickets der Zeile' },
+  },
+  'other-total': {
+    ask: n => `Mit einem Betrag, der nicht Preis mal Anzahl ist: ${rows(n)}.`,
+    answers: { total: 'Die Tickets teilen sich diesen Betrag' },
   },
   'sum-of': {
     ask: n =>

@@ -25,8 +25,9 @@ export const questions: Questions = {
   },
   'unread-columns': { ask: n => `${counted(n, 'column')} without a field:`, answers: { ignore: 'Not read' } },
   'telling-columns': {
-    ask: () => 'These columns may say that a row no longer holds. If so, choose their field on the left.',
-    answers: { none: 'Not read: every row comes in as valid' },
+    ask: () =>
+      'These columns may change what a row means. If so, choose their field on the left, or mend the file.',
+    answers: { none: 'Not read: the rows come in without them' },
   },
   unticked: {
     ask: n => `With nothing under “Paid”: ${rows(n)}. What are they?`,
@@ -58,6 +59,10 @@ export const questions: Questions = {
   'price-of': {
     ask: n => `With several tickets and one price: ${rows(n)}. What is the price for?`,
     answers: { each: 'For each ticket', row: 'For all tickets of the row' },
+  },
+  'other-total': {
+    ask: n => `With a sum that is not their price times their tickets: ${rows(n)}.`,
+    answers: { total: 'The tickets share that sum' },
   },
   'sum-of': {
     ask: n => `With several rows and one sum: ${counted(n, 'order')}. What is the sum for?`,

@@ -7,6 +7,7 @@ import type { Reading } from '../reading'
 import { columnsOf, type Matched, withCells } from './columns'
 import { withDoubtsSettled } from './doubts'
 import { withOrderSumsShared } from './order-sums'
+import { withPartsTogether } from './parts'
 import { withDepositsApart, withEachApart, withPaymentsShared, withRefundsApart } from './payments'
 import { withDatesApart, withTitles } from './performances'
 import { withPricesTogether } from './prices'
@@ -22,11 +23,12 @@ export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[],
       ),
     )
   if (kind !== 'tickets') return table
-  const titled = withTitles(table, titles, reading)
+  const joined = withPartsTogether(table, reading)
+  const titled = withTitles(joined, titles, reading)
   const dated = withDatesApart(titled)
   const ordered =
     columnsOf(dated, ...performance).length > 0
-      ? filledDown(dated, reading, titled === table ? ofOrder : ofOrderUnderTitle)
+      ? filledDown(dated, reading, titled === joined ? ofOrder : ofOrderUnderTitle)
       : dated
   const whole = withRefundsApart(withDepositsApart(filledDown(ordered, reading, ofPerformance)))
   return withEachApart(

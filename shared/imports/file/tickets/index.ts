@@ -13,7 +13,7 @@ import { areaFor, plan, withQuotaFirst } from './places'
 import { openReversals } from './reversals'
 import { seatsOnPlan, seatsSaid, seatText } from './seats'
 import { isComp, isPartRefunded, isReturn, stateOf, wasScanned } from './state'
-import { paidOf, sumFinder } from './sums'
+import { paidOf, partyPricesOf, sumFinder } from './sums'
 
 type Sold = Entry<'tickets'>
 type TicketRow = Row<'tickets'>
@@ -134,7 +134,10 @@ export const ticketReader: Reader<'tickets', Sold> = {
         .filter(own => own.priceName && !/^(tickets?|seats?|karten?)$/i.test(own.priceName))
       const names = party.flatMap(own => Array<string>(Math.min(own.count, sale.tickets)).fill(own.priceName))
       const found = isOnPlan ? seatsOnPlan(reading, meant.areas, seats) : []
-      const tickets = sharesOf(sale.minor, Array(sale.tickets).fill(1)).map((priceMinor, n) => ({
+      const listed = partyPricesOf(row, sale.currency)
+      const weights =
+        listed?.length === sale.tickets && listed.some(Boolean) ? listed : Array(sale.tickets).fill(1)
+      const tickets = sharesOf(sale.minor, weights).map((priceMinor, n) => ({
         ...(found[n] ?? anywhere),
         code: codes[n],
         ...(hasOneCode && n === 0 && { isCodeShared: true }),
@@ -156,14 +159,15 @@ export const ticketReader: Reader<'tickets', Sold> = {
         if (isPartRefunded(row) && !row.text('refunded')) reading.ask('part-refunded', nameIn(row))
         if (row.minor('refunded', sale.currency))
           reading.ask('refunded-sum', `${nameIn(row)}: ${row.text('refunded')}`)
-        if (!isOver && seats.length === 0 && forSeveral.test(`${priceName} ${row.text('quantity')}`))
-          reading.ask('for-several', `${nameIn(row)}: ${priceName ?? row.text('quantity')}`)
+        if (!isOver && seats.length === 0 && forSeveral.test([priceName, ...names].join(' ')))
+          reading.ask('for-several', `${nameIn(row)}: ${priceName ?? [...new Set(names)].join(', ')}`)
         if (!isOver && wasScanned(row)) reading.ask('scanned', nameIn(row))
         if (!isOver && row.text('notes') && reading.origin !== ownSystem)
           reading.ask('order-notes', `${nameIn(row)}: ${row.text('notes')}`)
         if (state === 'unpaid' && !isOver) reading.ask('unpaid', shown)
         if (codes.some(code => code.length < shortestScan)) reading.ask('short-codes', codes.join(', '))
-        if (!row.text('price') && !row.text('total') && !row.text('paidSum')) reading.ask('no-price', shown)
+        if (!listed && !row.text('price') && !row.text('total') && !row.text('paidSum'))
+          reading.ask('no-price', shown)
         if (!order.at && !agency && !isOver && state === 'paid') reading.ask('undated', '')
         if (typeof is !== 'string' && !is.plan) is.capacity = (is.capacity ?? 0) + sale.tickets
       }

@@ -132,7 +132,15 @@ export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => nu
     field => minorIn(row.text(field) ?? '', row.currency(row.text(field))),
   )
   const example = row.text('order') ?? row.text('name') ?? ''
-  const isShort = paid !== undefined && !row.text('refunded') && paid < (total ?? (price ? worthOf() : 0))
+  const isSettled =
+    flagIn(row.text('isPaid') ?? '') === 'yes' &&
+    /^deposit/i.test(row.headed('paidSum')[0]?.heading ?? '') &&
+    !outstanding
+  if (isSettled && !said.includes('unpaid')) return 'paid'
+  const isShort =
+    paid !== undefined &&
+    !row.text('refunded') &&
+    paid < (total ?? (price || row.has('people') ? worthOf() : 0))
   if (said.includes('unpaid'))
     return paid && isShort && reading.askAbout('part-paid', example, { isInDoubt: false }).answer === 'paid'
       ? 'paid'

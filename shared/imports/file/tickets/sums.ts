@@ -38,6 +38,14 @@ function looksLikeTotals(rows: readonly TicketRow[]): boolean {
   return divided.size < whole.size
 }
 
+/** The price of each ticket of a party, if the headings of its columns have them all, such as `Adults @ £12`. */
+export function partyPricesOf(row: TicketRow, currency: string): number[] | undefined {
+  const prices = row
+    .party()
+    .flatMap(({ count, price = '' }) => Array<number | undefined>(count).fill(minorIn(price, currency)))
+  return prices.length > 0 && prices.every(own => own !== undefined) ? prices : undefined
+}
+
 /** Gives what the house has kept for a row. `total` is for all its tickets, and `price` for one, unless the manager says otherwise. */
 export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
   let isInDoubt: boolean | undefined
@@ -49,6 +57,7 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
     if (!answers.has(row)) answers.set(row, reading.askAbout('price-of', example, { isInDoubt }).answer)
     return answers.get(row) === 'each'
   }
+  const told = new WeakSet<TicketRow>()
   const fees = new WeakMap<TicketRow, string>()
   /** Whether a sum without a price beside it has the row's fees and donations in it. */
   function hasFee(row: TicketRow): boolean {
@@ -65,7 +74,11 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
     const [price, given, paidSoFar, outstanding = 0, refunded = 0] = (
       ['price', 'total', 'paidSum', 'outstanding', 'refunded'] as const
     ).map(field => row.minor(field, currency))
-    const total = given ?? (paidSoFar === undefined ? undefined : paidSoFar + outstanding || undefined)
+    const listed = price === undefined ? partyPricesOf(row, currency) : undefined
+    const total =
+      given ??
+      (listed && sum(listed)) ??
+      (paidSoFar === undefined ? undefined : paidSoFar + outstanding || undefined)
     // A ticket is worth its price, so a fee on top stays out, as it does in a row of one ticket.
     const overMinor = (total ?? 0) - (price ?? 0) * tickets
     const feeMinor = sum(row.all('fee').map(cell => minorIn(cell, currency) ?? 0))
@@ -86,6 +99,19 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
         : price * (tickets > 1 && price > 0 && !isForEach(row, tickets) ? 1 : tickets)
     const offMinor =
       paid === total && goesBySum && price !== undefined ? 0 : discountOf(row, currency, reading)
+    if (
+      price &&
+      given !== undefined &&
+      tickets > 1 &&
+      overMinor !== 0 &&
+      given !== price &&
+      !isFeeOnTop &&
+      !row.text('discount') &&
+      !told.has(row)
+    ) {
+      told.add(row)
+      reading.ask('other-total', `${tickets} × ${row.text('price')} ≠ ${row.text('total')}`)
+    }
     const atMost = isPaid && reading.isAnsweredWith('part-paid', 'reduced') ? paidSoFar : undefined
     return { minor: Math.max(0, Math.min(paid - offMinor, atMost ?? Infinity) - refunded), currency }
   }

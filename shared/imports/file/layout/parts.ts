@@ -1,0 +1,39 @@
+import { amountText } from '../../../base/money'
+import { sum } from '../../../orders/worth'
+import { wordsIn } from '../column-looks'
+import { type Field, paymentParts } from '../fields'
+import type { Reading } from '../reading'
+import { currencyIn, minorIn } from '../row'
+import { columnsOf, type Matched, withCells } from './columns'
+
+/** Where all columns of a field are its parts, the first gets what they say together. */
+function joinedBy(table: Matched, field: Field, isPart: RegExp, join: (cells: string[]) => string): Matched {
+  const columns = columnsOf(table, field)
+  if (columns.length < 2 || !columns.every(n => isPart.test(wordsIn(table.headings[n] ?? '')))) return table
+  const rows = table.rows.map(row => {
+    const cells = columns.flatMap(n => row.cells[n] || [])
+    return withCells(
+      row,
+      columns.map((n, at) => [n, at === 0 && cells.length > 0 ? join(cells) : ''] as const),
+    )
+  })
+  return { ...table, rows }
+}
+
+/** A sheet may have a column for each of a row's seats, and one for each payment, such as `Cash` and `Card`. */
+export function withPartsTogether(table: Matched, { house }: Reading): Matched {
+  function added(cells: string[]): string {
+    const currency = currencyIn(cells.join(' ')) ?? house.currency
+    const sums = cells.map(cell => minorIn(cell, currency))
+    return (
+      cells.find((_, n) => cells.length === 1 || sums[n] === undefined) ??
+      `${amountText(sum(sums.map(own => own ?? 0)), currency)} ${currency}`
+    )
+  }
+  return joinedBy(
+    joinedBy(table, 'seat', /^seat \d$/, cells => cells.join(', ')),
+    'paidSum',
+    paymentParts,
+    added,
+  )
+}

@@ -129,3 +129,8 @@ it('reads a run between two columns, on the days of a third', () => {
   const { entries } = readList('Show,Opens,Closes,Time,Days\nLear,05.03.2027,09.03.2027,19:30,Tue-Sat\n')
   expect(entries.map(own => 'start' in own && own.start.slice(8, 10))).toEqual(['05', '06', '09'])
 })
+
+it('asks about a customer’s unusual state beside a yes', () => {
+  const { asked } = readList('Name,Newsletter,Status\nAl Bo,Y,Removed\nCy Do,N,Lapsed\nEd Fa,Y,Active\n')
+  expect(asked).toEqual({ 'customer-status:removed': 'open' })
+})

@@ -92,6 +92,9 @@ const noEnd = /^(never|none|no(expiry|end|limit)(date)?|unlimited|nie|keine?|unb
 function endOf(row: CodeRow, { house }: Reading): string | undefined {
   const cells = row.all('until')
   if (cells.some(cell => noEnd.test(joined(cell)))) return undefined
+  // `01/12` is a day without its year, and no month of 2012.
+  const unclear = cells.find(cell => /^\d\d?\/(0\d|1[0-2])$/.test(cell))
+  if (unclear) throw new Rejection('date', unclear)
   function afterIssue(cell: string) {
     const issued = row.instant(row.as<'gift-cards'>().text('issuedAt'), '12:00')
     if (!issued) throw new Rejection('no-issue', cell)

@@ -18,6 +18,10 @@ const languages = { en: /^(en|eng|english|englisch)\b/, de: /^(de|ger|german|deu
 
 const nothing = /^(none|no( e-?mail| phone)?|unknown|keine?|\?+)$/i
 
+/** Beside a yes, the trial asks about any other state. */
+const usualState =
+  /^(|a[ck]tive?|current|live|new|ok|regular|subscribed|customer|member|friend|patron|vip|kunde)$/
+
 /** The columns whose mark is a no. */
 const refusedBy = {
   newsletter: ['isOptedOut', 'noEmail'],
@@ -185,11 +189,20 @@ function consentsIn(row: CustomerRow, reading: Reading, name: string): Customer[
     : [
         ...row.all('notes'),
         ...row.all('phone').filter(cell => /\p{L}{2}/u.test(cell)),
+        ...[...row.all('email'), ...row.all('address')].filter(cell =>
+          /gone away|unsubscribed|deceased|do not/i.test(cell),
+        ),
         ...(/\(.*\)|^(the )?late (?=mrs?\b|miss |ms |dr )|^the late | (RIP|R\.I\.P\.?|deceased)$/i
           .exec(name)
           ?.slice(0, 1) ?? []),
       ]
   const noted = refusedInNotes(notes, name, reading)
+  const isInDoubt =
+    !usualState.test(status) &&
+    ![headingsOf.customers.isOptedOut, headingsOf.customers.noEmail].some(own => own.test(status)) &&
+    purposes.some(purpose => flagIn(row.text(purpose) ?? '') === 'yes')
+  const isNoByState =
+    isInDoubt && reading.askAbout('customer-status', name, { about: row.text('status') }).answer === 'no'
   /** A date or a source whose heading names no way is that of all answers in its row. */
   const cellsOf = (purpose: Purpose, part: 'At' | 'Source') =>
     row.has(`${purpose}${part}`)
@@ -208,6 +221,7 @@ function consentsIn(row: CustomerRow, reading: Reading, name: string): Customer[
   for (const purpose of purposes) {
     const isNews = purpose === 'newsletter'
     const isRefused =
+      isNoByState ||
       noted.includes(purpose) ||
       refusedBy[purpose].some(row.isMarked) ||
       headingsOf.customers.isOptedOut.test(status) ||

@@ -85,7 +85,10 @@ export function seatsSaid(row: Row<'tickets'>): SeatSaid[] {
   const [area = '', label, cell] = [row.text('area'), row.text('row'), row.all('seat').at(-1)].map(text =>
     text?.replace(/^(\d+)\.0$/, '$1'),
   )
-  if (cell && /^((whole )?(rows?|reihe) \p{L}{1,2}|\d+ ?(seats?|tickets?|plätze))$/iu.test(cell))
+  if (
+    cell &&
+    /^((whole )?(rows?|reihe) \p{L}{1,2}|all|whole row|\d+ ?(seats?|tickets?|plätze))$/iu.test(cell)
+  )
     throw new Rejection('no-seat', cell)
   if (!cell || !/\d/.test(cell)) return []
   // In `C7 +1`, the guest brings somebody.
@@ -181,7 +184,9 @@ function seatOnPlan(reading: Reading, all: readonly HouseArea[], said: SeatSaid)
   const [, seat = '', letters = ''] = /^(\d+)(\p{L}{1,2})$/u.exec(said.row ? '' : said.seat) ?? []
   const [found, other] =
     like(said).length === 0 && letters ? like({ ...said, row: letters, seat }) : like(said)
-  if (found && !other) return found
+  // A number alone may be how many seats there are, so it means no seat of a box.
+  const isBare = !said.area && !said.row && !letters && seated.length > 1
+  if (found && !other && !isBare) return found
 
   const rows = seated.flatMap(area =>
     (house.sections[area.sectionId ?? ''] ?? []).map(row => ({ area, row })),

@@ -1,6 +1,6 @@
 import { joined } from '../../../base/folded'
 import type { Entry } from '../../entries'
-import { isDate } from '../dates'
+import { dayIn, isDate } from '../dates'
 import { ownSystem } from '../fields'
 import type { Reading } from '../reading'
 import { flagIn, isQueried, minorIn, type Row } from '../row'
@@ -70,8 +70,10 @@ export function stateIn(cell: string): State | undefined {
 const saysPaid = /paid|bezahlt|complete|collected|abgeholt|check|used|scanned/
 /** Any other way to pay is shown to the manager. */
 const plainWay =
-  /^(cash|(credit|debit|gift|bank)?(card|voucher)|visa(debit)?|mastercard|maestro|amex|che(ck|que)|chq|bacs|(bank)?transfer|paypal|stripe|sumup|online|web|comp(limentary)?|free|bar|ec(karte)?|karte|uberweisung|uberwiesen)\d*$/
-export const isPlainWay = (cell: string): boolean => plainWay.test(joined(cell)) && !isQueried(cell)
+  /^(cash|(credit|debit|gift|bank)?(card|voucher)|visa(debit)?|mastercard|maestro|amex|che(ck|que)|chq|bacs|(bank)?transfer|paypal|stripe|sumup|online|web|comp(limentary)?|free|bar|ec(karte)?|karte|uberweisung|uberwiesen)$/
+/** Its day or its number may follow, but no sum. */
+export const isPlainWay = (cell: string): boolean =>
+  plainWay.test(joined(cell.replace(/\d\d?\/\d\d?(\/\d+)?$|(?<![€£$\d] ?)\d{4,}$/, ''))) && !isQueried(cell)
 const wayInDoubt =
   /\?|invoice|rechnung|account|door|abendkasse|follow|night|collect|cobo|later|debt|await|promis|outstand|arriv|offen|\b(due|owe[sd]|owing|iou|none|nil|not?|hold|tb[ac])\b/i
 const notedEnd =
@@ -85,6 +87,12 @@ const keptSeats =
 
 const statePrice = /^(reservation|unpaid|refund(ed)?|cancel+ed|void|hold)$/i
 
+/** A day that is still to come says when a payment is due. */
+function hasPassed(cell: string, { house }: Reading): boolean {
+  const days = (['day-first', 'month-first'] as const).flatMap(order => dayIn(cell, order) ?? [])
+  return days.length > 0 ? days.some(day => Date.parse(day) <= house.nowMs + 86_400_000) : isDate(cell)
+}
+
 /** What the columns beside a row's state say of it: `Paid`, the way to pay, and a note. */
 function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
   const meaning = (about: string, isInDoubt = true) =>
@@ -94,7 +102,8 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
   const hasState = states.length > 0 || row.has('isCancelled')
   const isOpen = !paid && !states.some(cell => stateIn(cell) !== 'paid' || saysPaid.test(joined(cell)))
   const flag =
-    flagIn(paid) ?? (isDate(paid) || isPlainWay(paid.replace(/^(y|yes|paid)\b/i, '')) ? 'yes' : undefined)
+    flagIn(paid) ??
+    (hasPassed(paid, reading) || isPlainWay(paid.replace(/^(y|yes|paid)\b/i, '')) ? 'yes' : undefined)
   const names = [...row.all('name'), ...row.all('lastName')]
   // Beside a state, a note speaks against it only with its first words.
   const remarks = hasState ? note.split(' ', 2) : [note, ...names]

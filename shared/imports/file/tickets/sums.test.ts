@@ -121,6 +121,8 @@ it.each([
   'Paid,Yes?',
   'Paid,?',
   'Paid,cash?',
+  'Paid,cash 10',
+  'Paid,31.03.2027',
   'Cancelled,?',
 ])('asks about %s', said => {
   const [heading, cell] = said.split(',')
@@ -207,4 +209,14 @@ it('rejects only the row of an odd cell among the children, and reads a party un
   expect(read(['Order,Event,Type,Total', 'K1,Loud Night,1 Adult + 1 Child,30']).entries).toMatchObject([
     { priceName: undefined, tickets: [{ priceName: 'Adult' }, { priceName: 'Child' }] },
   ])
+})
+
+it('takes a percentage off a row', () => {
+  expect(
+    pricesIn(['Order,Event,Seats,Price,Discount', 'K1,Gala,F1-2,20,10%'], { discounted: 'less' }),
+  ).toEqual([18_00, 18_00])
+})
+
+it('takes a number alone for no seat of a box', () => {
+  expect(read(['Name,Event,Seats,Total', 'Al Bo,Gala,2,40']).reasons).toEqual(['2 no-seat'])
 })

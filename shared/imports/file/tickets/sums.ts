@@ -12,15 +12,18 @@ const currencyOf = (row: TicketRow, usual?: string) =>
 const saysEach = (row: TicketRow) =>
   /^$|each|unit|per (ticket|seat|person)|einzel/i.test(row.headed('price')[0]?.heading ?? '-')
 
-const discounts = new WeakMap<TicketRow, number>()
+const discounts = new WeakMap<TicketRow, boolean>()
 
 /** What a row's price must be lowered by. Only the manager knows whether it is the price before the discount. */
-function discountOf(row: TicketRow, currency: string, reading: Reading): number {
-  const minor = (row.reversed(['discount']) ?? row).minor('discount', currency)
+function discountOf(row: TicketRow, fromMinor: number, currency: string, reading: Reading): number {
+  const [, percent] = /^(\d{1,3}(?:\.\d+)?) ?%$/.exec(row.text('discount') ?? '') ?? []
+  const minor = percent
+    ? Math.round((fromMinor * Number(percent)) / 100)
+    : (row.reversed(['discount']) ?? row).minor('discount', currency)
   if (!minor) return 0
   const example = `${row.text('price') ?? row.text('total')} − ${row.text('discount')}`
-  if (!discounts.has(row)) discounts.set(row, reading.ask('discounted', example) === 'less' ? minor : 0)
-  return discounts.get(row) ?? 0
+  if (!discounts.has(row)) discounts.set(row, reading.ask('discounted', example) === 'less')
+  return discounts.get(row) ? minor : 0
 }
 
 /** Whether a file's prices, divided by the tickets of their rows, come to fewer different ones. */
@@ -98,7 +101,7 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
         ? (total ?? 0) - extraMinor
         : price * (tickets > 1 && price > 0 && !isForEach(row, tickets) ? 1 : tickets)
     const offMinor =
-      paid === total && goesBySum && price !== undefined ? 0 : discountOf(row, currency, reading)
+      paid === total && goesBySum && price !== undefined ? 0 : discountOf(row, paid, currency, reading)
     if (
       price &&
       given !== undefined &&

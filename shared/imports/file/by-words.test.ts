@@ -131,6 +131,6 @@ it('reads a run between two columns, on the days of a third', () => {
 })
 
 it('asks about a customer’s unusual state beside a yes', () => {
-  const { asked } = readList('Name,Newsletter,Status\nAl Bo,Y,Removed\nCy Do,N,Lapsed\nEd Fa,Y,Active\n')
+  const { asked } = readList('Name,Newsletter,Status\nAl Bo,Y,Removed\nCy Do,N,Gone\nEd Fa,Y,Active\n')
   expect(asked).toEqual({ 'customer-status:removed': 'open' })
 })

@@ -20,7 +20,7 @@ const nothing = /^(none|no( e-?mail| phone)?|unknown|keine?|\?+)$/i
 
 /** Beside a yes, the trial asks about any other state. */
 const usualState =
-  /^(|a[ck]tive?|current|live|new|ok|regular|subscribed|customer|member|friend|patron|vip|kunde)$/
+  /^(|a[ck]tive?|current|live|new|ok|regular|lapsed|subscribed|customer|member|friend|patron|vip|kunde)$/
 
 /** The columns whose mark is a no. */
 const refusedBy = {

@@ -39,6 +39,7 @@ const performance = z.looseObject({
   oldId: z.string().optional(),
   name: z.string(),
   start: instant,
+  status: z.string().optional(),
   postponedFrom: instant.optional(),
   location: z.string(),
   currency: z.string(),

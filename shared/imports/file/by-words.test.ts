@@ -134,3 +134,23 @@ it('asks about a customer’s unusual state beside a yes', () => {
   const { asked } = readList('Name,Newsletter,Status\nAl Bo,Y,Removed\nCy Do,N,Gone\nEd Fa,Y,Active\n')
   expect(asked).toEqual({ 'customer-status:removed': 'open' })
 })
+
+it('reads each block of a sheet by its own headings', () => {
+  const { entries, reasons } = read([
+    'The Salt Road',
+    'Name,Seats,Adults €20,Concs €16',
+    'Al Bo,F1-2,1,1',
+    'Gala',
+    'Name,Seats,Concs @ €8,Adults @ €10',
+    'Cy Do,F1-3,2,1',
+  ])
+  expect([entries.map(own => own.tickets.map(one => `${one.priceName} ${one.priceMinor}`)), reasons]).toEqual(
+    [
+      [
+        ['Adults 2000', 'Concs 1600'],
+        ['Concs 800', 'Concs 800', 'Adults 1000'],
+      ],
+      [],
+    ],
+  )
+})

@@ -8,6 +8,7 @@ import {
   isDay,
   isMailAddress,
   type Match,
+  mostAre,
   plain,
   sampleRows,
   samplesOf,
@@ -58,7 +59,10 @@ const looks: { [K in Kind]?: Partial<Record<Field<K>, (cell: string) => boolean>
 
 const beginsWithTime = (cell: string) =>
   Boolean(timeIn(cell)) ||
-  (!isDate(cell) && /^(doors )?\d\d?([:.]\d\d(?![./]| ?[-–] ?\d+\.\d+\.)| ?[ap]m| ?&)/i.test(cell))
+  (!isDate(cell) &&
+    /^(doors |(mon|tue|wed|thu|fri|sat|sun)\S* )?\d\d?([:.]\d\d(?![./]| ?[-–] ?\d+\.\d+\.)| ?[ap]m| ?&)/i.test(
+      cell,
+    ))
 
 /** Matches by heading, and then by content: for a column without a known heading, and for one whose heading misleads. */
 export function matchOf(table: Columns, kind: Kind): Match {
@@ -146,7 +150,9 @@ export function kindOf(table: Columns): Kind | 'plan' | undefined {
     sold.includes('seat') &&
     (['event', 'start', 'email', 'lastName'] as const).some(own => sold.includes(own))
   const isBooked =
-    has('event', 'seat') && has('name', 'lastName', 'email') && has('quantity', 'people', 'total', 'paidSum')
+    has('event', 'seat', 'people') &&
+    has('name', 'lastName', 'email') &&
+    has('quantity', 'people', 'total', 'paidSum')
   const isDoorList = count(seatHeadings) === 1 && has('seat') && has('name') && has('price')
   if (count(ticketHeadings) > 0 || isSold || isBooked || isDoorList) return 'tickets'
   return count(seatHeadings) > 1 || (count(seatHeadings) > 0 && !best) ? 'plan' : best?.kind
@@ -159,7 +165,7 @@ function signsOf(table: Columns, kind: Kind, match: Match): number {
   const isDiscount =
     says(/^(discount|percent|promo|coupon|rabatt|prozent|setprice|amountoff|max|usage)/) ||
     match.some(
-      (own, n) => /^(value|discount)$/.test(own) && samplesOf(table, n).some(cell => /%|off/i.test(cell)),
+      (own, n) => /^(value|discount)$/.test(own) && mostAre(samplesOf(table, n), cell => /%|off/i.test(cell)),
     )
   // People call a gift card a voucher. One that is taken for a discount could be used again and again.
   if (kind === 'gift-cards') return match.includes('balance') || says(/gift/) ? 11 : isDiscount ? 0 : 5

@@ -22,6 +22,7 @@ export function balanceOf(row: Row<'gift-cards'>, currency: string, reading: Rea
   const balance = row.minor('balance', currency)
   if (balance !== undefined) {
     const [used = '', value = balance] = [row.text('spent'), minorIn(row.text('value') ?? '', currency)]
+    if (balance > value) reading.ask('over-value', `${row.text('code')} ${row.text('balance')}`)
     const isUsedUp = flagIn(used) === 'yes' || isDate(used) || usedUp.test(joined(used))
     const restMinor = Math.max(0, value - (spentOf(row, currency) ?? (isUsedUp ? value : 0)))
     // A balance below the card's value has a use off it already.

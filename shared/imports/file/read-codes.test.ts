@@ -67,3 +67,12 @@ it('asks about a card whose balance has not lost what was spent', () => {
     { balanceMinor: 30_00 },
   ])
 })
+
+it('takes sums beside one percentage for gift cards, and asks about a redemption', () => {
+  const { found, reasons, asked } = read('Code,Type,Value\nV200,Sale,€40\nV201,Redeemed,€25\nV205,Sale,20%\n')
+  expect([found.kind, reasons, asked['code-status:type:-redeemed']]).toEqual([
+    'gift-cards',
+    ['4 sum'],
+    'open',
+  ])
+})

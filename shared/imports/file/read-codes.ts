@@ -155,8 +155,18 @@ const namesLimit =
 /** How often a voucher may be used in all. */
 function limitOf(row: Row<'vouchers'>, code: string, reading: Reading): number | undefined {
   if (row.isMarked('isSingleUse')) return 1
+  // A sum may be a gift card's, which must not be spent again and again.
   if (!row.has('maxUses') && !row.has('isSingleUse'))
-    return reading.ask('no-limit', code) === 'once' ? 1 : undefined
+    return reading.askAbout('no-limit', code, {
+      isInDoubt: row
+        .headed('discount')
+        .some(
+          ({ heading, cell }) =>
+            /^(value|amount|wert|betrag)$/i.test(heading) && /^[€£$] ?[\d.,]+$/.test(cell),
+        ),
+    }).answer === 'once'
+      ? 1
+      : undefined
   return noEnd.test(joined(row.text('maxUses') ?? '')) ? undefined : row.count('maxUses')
 }
 

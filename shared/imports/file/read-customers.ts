@@ -16,7 +16,7 @@ type CustomerRow = Row<'customers'>
 
 const languages = { en: /^(en|eng|english|englisch)\b/, de: /^(de|ger|german|deutsch)\b/ }
 
-const nothing = /^(none|no( e-?mail| phone)?|unknown|keine?|\?+)$/i
+const nothing = /^(none|no( e-?mail| phone)?|unknown|keine?|\?+|(no-?e?-?mail|none|keine)@\S+)$/i
 
 /** Beside a yes, the trial asks about any other state. */
 const usualState =

@@ -169,3 +169,22 @@ it.each(['Fridays 7-21 May 2027', 'Every Fri 7 May - 21 May 2027', '7-21 May 202
     expect(entries.map(own => 'start' in own && own.start.slice(8, 10))).toEqual(['07', '14', '21'])
   },
 )
+
+it('reads the times of each weekday, and takes nothing of a row that it cannot read whole', () => {
+  const rows = [
+    'Lear,4-6 March 2027,"Thu-Fri 7.30pm, Sat 2pm & 7pm"',
+    'Tempest,11-13 March 2027,7.30pm & Sat 2pm & 6pm',
+  ]
+  const { entries, reasons } = read(['Show,Date,Start', ...rows].join('\n'), { run: 'each' })
+  expect(entries.map(own => 'start' in own && own.start.slice(8, 16))).toEqual([
+    '04T18:30',
+    '05T18:30',
+    '06T13:00',
+    '06T18:00',
+  ])
+  expect(reasons).toEqual(['3 no-time'])
+})
+
+it.each(['Jazz CANCELLED', 'CANCELLED Jazz', 'Jazz POSTPONED'])('puts no %s on sale', name => {
+  expect(read(`Show,Date,Price\n${name},13.03.2027 20:00,10\n`).entries).toMatchObject([{ isOnSale: false }])
+})

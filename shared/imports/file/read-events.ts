@@ -13,11 +13,12 @@ const descriptionAtMost = 4_000
 const selling =
   /^(|onsale|selling|confirmed|active|live|published|open|scheduled|soldout|imverkauf|aktiv|bestatigt|ausverkauft)$/
 
-/** Such as in `CANCELLED - Hamlet` or `Hamlet (cancelled)`. */
-const calledOff = /^\W*(cancel+ed|abgesagt)\s*[^\w\s]+\s*|\s*[^\w\s]+\s*(cancel+ed|abgesagt)\W*$/i
+/** Such as in `CANCELLED - Hamlet` or `Hamlet cancelled`, but not in `Cancelled Plans`. */
+const calledOff =
+  /^\W*([Cc]ancel+ed|[Aa]bgesagt)\s*[^\w\s]+\s*|^\W*(CANCEL+ED|ABGESAGT)\W+|\W+([Cc]ancel+ed|[Aa]bgesagt|CANCEL+ED|ABGESAGT)\W*$/
 /** Such as in `Open Day - POSTPONED`. */
 const onHold =
-  /(^|[^\w\s]\s*)((postponed|moved|rescheduled)( to [\w ]+)?|private hire|(dress |tech )?rehearsal|provisional|tbc|verschoben)\s*($|[^\w\s])|\(\?\)/i
+  /(^|[^\w\s]\s*)((postponed|moved|rescheduled)( to [\w ]+)?|private hire|(dress |tech )?rehearsal|provisional|tbc|verschoben)\s*($|[^\w\s])|\(\?\)|\b(postponed|rescheduled|verschoben|tbc)\b/i
 const runAtMostDays = 100
 
 /** The answer that stands for a layout. */
@@ -140,6 +141,16 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
       left,
       (entry, own) => folded(own.name) === folded(entry.name) && isAhead(own) && isAhead(entry),
     )
+    const names = new Set(rows.map(({ entry }) => folded(entry.name)))
+    const oldIds = new Set(rows.map(({ entry }) => entry.oldId))
+    for (const own of unlisted)
+      if (
+        own.status === 'on-sale' &&
+        isAhead(own) &&
+        names.has(folded(own.name)) &&
+        !oldIds.has(own.oldId ?? own.eventId)
+      )
+        reading.ask('not-listed', `${own.name}, ${own.key.slice(-16).replace('T', ' ')}`)
     return rows
   },
 }
@@ -181,7 +192,7 @@ function onWeekdays(row: Row<'events'>, dates: Times[], { house }: Reading): Tim
   const cell = row.text('weekdays')
   if (!cell) return dates
   const [, not, named = ''] = /^(not )?(.*)/i.exec(cell) ?? []
-  const days = named.split(/,? ?(?:[,&]|and) ?/).flatMap(weekdaysIn)
+  const days = named.split(/,? ?(?:[,&/]|\band\b) ?/).flatMap(weekdaysIn)
   const isOn = ({ start }: Times) =>
     days.includes(new Date(`${localAt(Date.parse(start), house.timeZone)}Z`).getUTCDay())
   const those = dates.filter(times => isOn(times) !== Boolean(not))

@@ -167,7 +167,7 @@ export class Row<K extends Kind> {
     return row.headed('people').map(({ heading, cell }) => {
       if (!/^\d+$/.test(cell)) throw new Rejection('number', cell)
       const [, priceName = heading, price] =
-        /^(.+?) ?(?:@|at|\() ?([€£$] ?[\d.,]+|\d+[.,]\d\d)\)?$/.exec(heading) ?? []
+        /^(.+?) ?(?:@|at|\(| ) ?([€£$] ?[\d.,]+|\d+[.,]\d\d)\)?$/.exec(heading) ?? []
       return { priceName: priceName.slice(0, 80), count: Number(cell), price }
     })
   }

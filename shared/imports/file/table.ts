@@ -4,6 +4,7 @@ import { textOf } from '../../files/text'
 import { UnreadableFile } from '../../files/unreadable'
 import { workbookSheets } from '../../files/workbook'
 import { checkBeginning } from '../../halls/files/open'
+import { underAllHeadings } from './blocks'
 import { calendarSheet } from './calendar'
 import { knownHeadings } from './columns'
 
@@ -45,14 +46,14 @@ export function openTable(bytes: Uint8Array, wanted?: string): Table {
   if (!best) throw new UnreadableFile('empty')
   const { sheet, at } = best
   const named = sheet.lines[at]?.cells.map(cleaned)
-  // A report repeats its headings on each page.
-  const rows = sheet.lines
+  const below = sheet.lines
     .slice(at + 1)
     .map(cleanLine)
     .filter(({ cells }) => !isFooter(cells))
-    .filter(({ cells }) => !named || cells[0] !== named[0] || cells.join() !== named.join())
-  const headings =
-    named ?? Array<string>(rows.reduce((most, row) => Math.max(most, row.cells.length), 0)).fill('')
+  const widest = below.reduce((most, row) => Math.max(most, row.cells.length), 0)
+  const { headings, rows } = named
+    ? underAllHeadings(named, below)
+    : { headings: Array<string>(widest).fill(''), rows: below }
   const titles = sheet.lines.slice(0, Math.max(0, at)).map(cleanLine)
   return {
     headings,

@@ -67,7 +67,7 @@ export function understand(
   const order = dateOrder(reading, ordersIn(reader.dates.flatMap(column), columns.has('start')), answers)
   const byField = rows.map(({ cells }) => new Row(cells, plain.headings, columns, reading, order))
   const read = reader.begin(reading, column, byField)
-  const taken: { entry: Entry; line: number }[] = []
+  let taken: { entry: Entry; line: number }[] = []
   const rejected: Rejection[] = []
   for (const [n, row] of missing.length > 0 ? [] : rows.entries())
     try {
@@ -77,13 +77,17 @@ export function understand(
       taken.push(...entries.map(entry => ({ entry: fitting(kind, entry), line: row.number })))
     } catch (error) {
       if (!(error instanceof Rejection)) throw error
-      rejected.push(
-        Object.assign(new Rejection(error.reason, shortened(error.value)), {
-          line: row.number,
-          sale: error.sale,
-        }),
-      )
+      if (rejected.at(-1)?.line !== row.number)
+        rejected.push(
+          Object.assign(new Rejection(error.reason, shortened(error.value)), {
+            line: row.number,
+            sale: error.sale,
+          }),
+        )
     }
+  // One line may have become several rows. It comes in whole, or not at all.
+  const rejectedLines = new Set(rejected.map(own => own.line))
+  taken = taken.filter(own => !rejectedLines.has(own.line))
   const valid = taken.filter(
     ({ entry }) =>
       !('state' in entry && entry.state === 'cancelled') && !('isCancelled' in entry || 'isLeftOut' in entry),

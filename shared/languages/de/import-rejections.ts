@@ -5,7 +5,7 @@ export const rejected: Catalogue['importsText']['rejected'] = {
   'more-cells': value => `Sie hat mehr Zellen, als es Überschriften gibt, etwa „${value}“.`,
   'no-name': () => 'Sie hat keinen Namen.',
   'no-code': () => 'Sie hat keinen Code.',
-  'no-time': value => `„${value}“ hat keine Uhrzeit oder mehr als eine.`,
+  'no-time': value => `„${value}“ hat keine lesbare Uhrzeit. Schreiben Sie 19:30, oder 15:00 und 19:30.`,
   date: value => (value ? `„${value}“ ist kein vollständiges Datum.` : 'Sie hat kein Datum.'),
   run: name =>
     `„${name}“ ist eine Serie von über 100 Tagen. Geben Sie jeder Vorstellung eine Zeile, oder legen Sie die Serie unter Veranstaltungen an.`,

@@ -112,6 +112,22 @@ export const questions: Words['questions'] = {
     ask: n => `Mit einer Notiz: ${rows(n)}. Gelten ihre Tickets noch?`,
     answers: { kept: 'Sie kommen so herein, und der Auftrag behält die Notiz' },
   },
+  'for-drafts': {
+    ask: n => `Für eine Vorstellung, die ein Entwurf ist: ${rows(n)}.`,
+    answers: {
+      drafts:
+        'Sie werden übernommen. Geben Sie ihr unter Veranstaltungen Preise und den Verkauf frei: Bis dahin fehlt sie unter Heute und am Einlass',
+    },
+  },
+  'not-listed': {
+    ask: n =>
+      `Vorstellungen, die hier im Verkauf sind, aber unter den Terminen ihrer Produktion in der Datei fehlen: ${count(n)}.`,
+    answers: { stay: 'Sie bleiben im Verkauf' },
+  },
+  'over-value': {
+    ask: n => `Geschenkkarten mit mehr Guthaben als Wert: ${count(n)}.`,
+    answers: { balance: 'Sie kommen mit diesem Guthaben' },
+  },
   scanned: {
     ask: n => `Schon gescannt, für eine kommende Vorstellung: ${rows(n)}.`,
     answers: { valid: 'Der Einlass hier weiß das nicht, und lässt sie noch einmal ein' },

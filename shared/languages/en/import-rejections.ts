@@ -6,7 +6,8 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
   'more-cells': value => `It has more cells than there are headings, such as “${value}”.`,
   'no-name': () => 'It has no name.',
   'no-code': () => 'It has no code.',
-  'no-time': value => `“${value}” has no time of day, or more than one.`,
+  'no-time': value =>
+    `“${value}” has no time that can be read. Write it as 7.30pm, as 2pm & 7.30pm, or as Tue-Fri 7.30pm, Sat 2pm.`,
   date: value => (value ? `“${value}” is no whole date.` : 'It has no date.'),
   run: name =>
     `“${name}” is a run of more than 100 days. Give each performance a row, or make the run under Events.`,

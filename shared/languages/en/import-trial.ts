@@ -108,6 +108,22 @@ export const questions: Questions = {
     ask: n => `With a note: ${rows(n)}. Check that their tickets still hold.`,
     answers: { kept: 'The order keeps the note' },
   },
+  'for-drafts': {
+    ask: n => `For a performance that is a draft: ${rows(n)}.`,
+    answers: {
+      drafts:
+        'They come in. Give it prices and put it on sale under Events: until then, Tonight and the doors do not list it',
+    },
+  },
+  'not-listed': {
+    ask: n =>
+      `On sale here, but not among the file’s dates of their production: ${counted(n, 'performance')}.`,
+    answers: { stay: 'They stay on sale' },
+  },
+  'over-value': {
+    ask: n => `With a balance above their value: ${counted(n, 'gift card')}.`,
+    answers: { balance: 'They come in with that balance' },
+  },
   scanned: {
     ask: n => `Scanned already, for a performance that is still to come: ${rows(n)}.`,
     answers: { valid: 'The doors here do not know that, and let them in once more' },

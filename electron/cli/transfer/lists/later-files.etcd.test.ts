@@ -240,3 +240,19 @@ it('gives a ticket to the spouse who shares an address, and names a buyer of who
   )
   expect((await orderWith('030 5550002')).number).toBe('X00-000001')
 })
+
+it('names tickets for a draft, and a date that a later programme lacks', async () => {
+  const programme = [
+    'Event,Start,Capacity,Price',
+    'gig,2099-01-01 20:00,5,20',
+    'gig,2099-01-02 20:00,5,20',
+    'talk,2099-01-03 20:00,5,TBC',
+  ]
+  await house.imported('p.csv', programme)
+  expect((await house.imported('q.csv', programme.slice(0, 2))).said).toContain(
+    '1 performance. gig, 2099-01-02 20:00 → They stay on sale',
+  )
+  expect((await house.imported('t.csv', ['Order,Event,Qty', 'K1,talk,1', 'K2,gala,1'])).said).toContain(
+    'For a performance that is a draft: 1 row. talk',
+  )
+})

@@ -64,6 +64,7 @@ export function houseTermsOf(state: ReplicaState): HouseTerms {
     const agencies = quotas.map(({ agency }) => agency)
     const known = {
       oldId: brought?.oldId,
+      status: house.event.value.status,
       postponedFrom: postponement?.from,
       currency: house.event.value.currency,
     }

@@ -16,7 +16,7 @@ function spanIn(text: string): { start: string; end?: string } {
 
 const clock = '\\d\\d?(?:[:.]\\d\\d)? ?(?:[ap]m|uhr)?'
 const doorsFirst = new RegExp(
-  `^(?:(?:doors|einlass):? (${clock}),? (?:for|show|starts?|beginn):?|(${clock}) for) (${clock})$`,
+  `^(?:(?:doors|einlass):? (${clock})(?:,| ?/)? (?:for|show|starts?|beginn):?|(${clock}) for) (${clock})$`,
   'i',
 )
 const doorsLast = new RegExp(`^(${clock}),? \\(?(?:doors|einlass):? (${clock})\\)?$`, 'i')
@@ -38,7 +38,7 @@ export function withDoorsApart(table: Matched): Matched {
 }
 
 const weekday = '(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*'
-const weekdays = `${weekday}(?:(?:,| ?&| and) ${weekday})*`
+const weekdays = `${weekday}(?:(?:,| ?[&/–-]| and| to) ?${weekday})*`
 const except = new RegExp(` \\(?(?:not|no|except|excl\\.?) (${weekdays})\\)?$`, 'i')
 const plurals = `${weekday}ays(?:(?:,| ?&| and) ${weekday}ays)*`
 const only = new RegExp(
@@ -51,6 +51,15 @@ const besides = new RegExp(
   'i',
 )
 
+const ofDays = new RegExp(`(${weekdays}):? (${clock}(?:(?: ?&| and) ${clock})*)(?:[,;] |$)`, 'giy')
+
+/** `Tue-Fri 7.30pm, Sat 2pm & 7pm` as the times of each group of days. None unless that is all of the cell. */
+function byDays(cell: string): { days: string; times: string }[] {
+  const groups = [...cell.matchAll(ofDays)]
+  const isWhole = groups.length > 1 && groups.map(([text]) => text).join('') === cell
+  return isWhole ? groups.map(([, days = '', times = '']) => ({ days, times })) : []
+}
+
 /** A run such as `2-6 March (not Thu)` at `7.30pm & Sat mat 2.30pm` is a row for each time, with its weekdays. */
 export function withWeekdaysApart(table: Matched): Matched {
   const [[dayAt = -1], [timeAt = -1]] = [columnsOf(table, 'start'), columnsOf(table, 'time')]
@@ -60,11 +69,14 @@ export function withWeekdaysApart(table: Matched): Matched {
     const row = remark ? withCells(given, [[dayAt, cell.replace(remark, '')]]) : given
     const [, usual = '', plain, matinee, time = ''] = besides.exec(row.cells[timeAt] ?? '') ?? []
     const days = (except.test(cell) ? 'not ' : '') + named.join('')
-    if (!time) return { row, days }
+    const groups = days ? [] : byDays(row.cells[timeAt] ?? '')
+    if (!time && groups.length === 0) return { row, days }
     const numberless = withCells(
       row,
       columnsOf(table, 'oldId').map(n => [n, ''] as const),
     )
+    if (groups.length > 0)
+      return groups.map(own => ({ row: withCells(numberless, [[timeAt, own.times]]), days: own.days }))
     return [
       { row: withCells(numberless, [[timeAt, usual]]), days },
       { row: withCells(numberless, [[timeAt, time]]), days: plain ?? matinee ?? '' },

@@ -161,6 +161,8 @@ export const ticketReader: Reader<'tickets', Sold> = {
           reading.ask('refunded-sum', `${nameIn(row)}: ${row.text('refunded')}`)
         if (!isOver && seats.length === 0 && forSeveral.test([priceName, ...names].join(' ')))
           reading.ask('for-several', `${nameIn(row)}: ${priceName ?? [...new Set(names)].join(', ')}`)
+        if (!isOver && (meant.status === 'draft' || typeof is !== 'string'))
+          reading.ask('for-drafts', performance)
         if (!isOver && wasScanned(row)) reading.ask('scanned', nameIn(row))
         if (!isOver && row.text('notes') && reading.origin !== ownSystem)
           reading.ask('order-notes', `${nameIn(row)}: ${row.text('notes')}`)
@@ -245,7 +247,12 @@ export const ticketReader: Reader<'tickets', Sold> = {
         )
           sale.performance = nameOf(row)
         orderOf.lacksRow(row)
-        throw Object.assign(error, { sale })
+        const seatsTyped = (['area', 'row', 'seat'] as const)
+          .flatMap(field => row.all(field).at(-1) ?? [])
+          .join(' ')
+        throw Object.assign(error.reason === 'no-seat' ? new Rejection('no-seat', seatsTyped) : error, {
+          sale,
+        })
       }
     }
   },

@@ -13,6 +13,7 @@ export interface Meant {
   start: string
   areas: readonly HouseArea[]
   currency?: string
+  status?: string | undefined
   agencies: readonly string[]
 }
 

@@ -87,6 +87,8 @@ const keptSeats =
 
 const statePrice = /^(reservation|unpaid|refund(ed)?|cancel+ed|void|hold)$/i
 
+const exampleOf = (row: Row<'tickets'>) => row.text('order') ?? row.text('name') ?? row.text('lastName') ?? ''
+
 /** A day that is still to come says when a payment is due. */
 function hasPassed(cell: string, { house }: Reading): boolean {
   const days = (['day-first', 'month-first'] as const).flatMap(order => dayIn(cell, order) ?? [])
@@ -96,7 +98,7 @@ function hasPassed(cell: string, { house }: Reading): boolean {
 /** What the columns beside a row's state say of it: `Paid`, the way to pay, and a note. */
 function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
   const meaning = (about: string, isInDoubt = true) =>
-    reading.askAbout('status', '', { about, isInDoubt }).answer
+    reading.askAbout('status', exampleOf(row), { about, isInDoubt }).answer
   const [paid = '', by = '', note = ''] = [row.text('isPaid'), row.text('paidBy'), row.text('notes')]
   const states = row.all('status')
   const hasState = states.length > 0 || row.has('isCancelled')
@@ -126,7 +128,7 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
 
 /** Whether a row's tickets are paid. Of several columns, the one that says the least counts. `worthOf` gives their prices together. */
 export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => number): State {
-  const meaning = (about: string) => reading.askAbout('status', '', { about }).answer
+  const meaning = (about: string) => reading.askAbout('status', exampleOf(row), { about }).answer
   const { isCertain, unclear } = row.cancellation()
   // The sums say how much, and the trial asks about them.
   const isPartPaid = (cell: string) =>
@@ -140,7 +142,7 @@ export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => nu
   const [price, total, paid, outstanding] = (['price', 'total', 'paidSum', 'outstanding'] as const).map(
     field => minorIn(row.text(field) ?? '', row.currency(row.text(field))),
   )
-  const example = row.text('order') ?? row.text('name') ?? ''
+  const example = exampleOf(row)
   const isSettled =
     flagIn(row.text('isPaid') ?? '') === 'yes' &&
     /^deposit/i.test(row.headed('paidSum')[0]?.heading ?? '') &&

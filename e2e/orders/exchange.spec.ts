@@ -359,7 +359,7 @@ test('two customers change seats, and each order says so', inSoak, async ({ coun
   await orders.acts.getByLabel('The other order').press('Enter')
   await expect(orders.acts).toContainText(`Ticket of ${another.number}`)
   await expectAccessible(manager.page)
-  await orders.acts.getByLabel('The other order').press('Enter')
+  await orders.confirm.click()
   await expect(orders.acts.getByRole('status')).toContainText('swapped with')
   await expect(manager.page.getByText(`Row Q, seat ${another.seats[0]}`, { exact: true })).toBeVisible()
   await expect(orders.timeline).toContainText(`with ${another.number}`)

@@ -233,7 +233,9 @@ export const ordersContract = {
    * With `to`, refunds go that way instead of their own. A charge that bought nothing always goes back to its card.
    */
   paidBack: changes('paid-back')
-    .input(step.extend({ only: id.optional(), to: refundMethod.optional() }))
+    .input(
+      step.extend({ only: id.optional(), to: refundMethod.optional(), onlyBefore: z.boolean().optional() }),
+    )
     .errors(refusing('GIFT_TOO_LOW', 'REFUND_TOO_HIGH')),
 
   /** Determines for certain whether a step whose answer was lost was carried out. */

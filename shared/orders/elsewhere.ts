@@ -73,15 +73,14 @@ export function ticketsWithCode<Ticket extends Pick<OldTicket, 'code'>>(
 }
 
 /** How due money will go back. Undefined if nobody here knows how it came. */
-export const dueWay = (
-  order: Pick<Order, 'payments'>,
-  { method }: { method: PaymentMethod },
-): PaymentMethod | undefined =>
-  method === 'cash' && order.payments.some(own => own.method === 'before') ? undefined : method
+export const dueWay = ({
+  method,
+  cameBefore,
+}: {
+  method: PaymentMethod
+  cameBefore?: boolean | undefined
+}): PaymentMethod | undefined => (cameBefore ? undefined : method)
 
 /** Whether some of these due refunds would go back another way than their money came. */
-export const isOtherWay = (
-  order: Pick<Order, 'payments'>,
-  due: readonly Refund[],
-  way: PaymentMethod | undefined,
-): boolean => way !== undefined && due.some(own => (dueWay(order, own) ?? way) !== way)
+export const isOtherWay = (due: readonly Refund[], way: PaymentMethod | undefined): boolean =>
+  way !== undefined && due.some(own => (dueWay(own) ?? way) !== way)

@@ -198,6 +198,8 @@ export const refund = z.looseObject({
   status: z.enum(['due', 'paid']).optional(),
   /** A deposit goes back, because its reservation was let go or became cheaper than the deposit. */
   isDeposit: z.boolean().optional(),
+  /** It gives back what the earlier system took, so nobody here knows how that came. */
+  cameBefore: z.boolean().optional(),
   /** The guest cannot come on this event's new date. */
   postponedEventId: id.optional(),
   /** The gift card was made for this money. The till prints it with this sum. */

@@ -16,13 +16,16 @@ export function wayBack({ method, reference }: Payment | Refund): WayBack {
 }
 
 /** The method whose payment a refund gives back, whichever way its money left in the end. */
-const owedBy = ({ dueBy, method }: Refund) => dueBy ?? method
+const owedBy = ({ dueBy, method, cameBefore }: Refund) => (cameBefore ? 'before' : (dueBy ?? method))
+
+interface Part<To = WayBack> {
+  to: To
+  amountMinor: number
+  cameBefore?: true
+}
 
 /** Splits `dueMinor` over the payments that are not yet refunded. A free ticket gives one part of zero. */
-export function waysBack(
-  order: Pick<Order, 'payments' | 'refunds'>,
-  dueMinor: number,
-): { to: WayBack; amountMinor: number }[] {
+export function waysBack(order: Pick<Order, 'payments' | 'refunds'>, dueMinor: number): Part[] {
   const returned = new Map<string, number>()
   const wayOf = (method: string, reference: string | undefined) =>
     method === 'gift' ? `gift ${reference}` : method
@@ -31,11 +34,11 @@ export function waysBack(
     returned.set(way, (returned.get(way) ?? 0) + refund.amountMinor)
   }
   let leftMinor = dueMinor
-  const parts: { to: WayBack; amountMinor: number }[] = []
-  const take = (to: WayBack, atMostMinor: number) => {
+  const parts: Part[] = []
+  const take = (to: WayBack, atMostMinor: number, cameBefore = false) => {
     const amountMinor = Math.min(leftMinor, atMostMinor)
     leftMinor -= amountMinor
-    if (amountMinor > 0) parts.push({ to, amountMinor })
+    if (amountMinor > 0) parts.push({ to, amountMinor, ...(cameBefore && { cameBefore }) })
   }
   for (const payment of order.payments) {
     const { method, status, amountMinor, reference } = payment
@@ -43,7 +46,7 @@ export function waysBack(
     const way = wayOf(method, reference)
     const goneMinor = Math.min(amountMinor, returned.get(way) ?? 0)
     returned.set(way, (returned.get(way) ?? 0) - goneMinor)
-    take(wayBack(payment), amountMinor - goneMinor)
+    take(wayBack(payment), amountMinor - goneMinor, method === 'before')
   }
   // An earlier refund by another method can leave a remainder that matches no payment.
   take({ method: 'cash' }, leftMinor)
@@ -79,7 +82,11 @@ function agencyShareMinor(order: Order, lines: readonly Place[]): number {
 }
 
 /** An agency refunds as much of `dueMinor` as it has of these tickets. The rest was paid here, and goes back the way it came. */
-export function throughAgency(order: Order, dueMinor: number, lines: readonly Place[]) {
+export function throughAgency(
+  order: Order,
+  dueMinor: number,
+  lines: readonly Place[],
+): Part<WayBack | { method: 'agency' }>[] {
   const isPart = lines.length > 0 && lines.length < keptLines(order).length
   const atMostMinor = Math.min(freeAtAgencyMinor(order), isPart ? agencyShareMinor(order, lines) : Infinity)
   const amountMinor = Math.min(dueMinor, freeAtAgencyMinor(order) > 0 ? atMostMinor : dueMinor)
@@ -97,13 +104,14 @@ export const waysOwed = (order: Order, dueMinor: number, lines: readonly Place[]
     ? throughAgency(order, dueMinor, lines)
     : waysBack(order, dueMinor)
 
-/** The due refunds that go the way `method`: all, or as many as an agency has the money for. */
+/** The due refunds that go the way `method`: all, or as many as an agency has the money for. With `onlyBefore`, what was paid here keeps its own way. */
 export function goingBy(
   order: Pick<Order, 'payments' | 'refunds'>,
   due: readonly Refund[],
   method: string | undefined,
+  onlyBefore = false,
 ): Refund[] {
-  if (method !== 'agency') return method ? [...due] : []
+  if (method !== 'agency') return due.filter(own => method && (own.cameBefore || !onlyBefore))
   const upTo = (n: number) => due.slice(0, n + 1).reduce((all, own) => all + own.amountMinor, 0)
   return due.filter((_, n) => n === 0 || upTo(n) <= withAgencyMinor(order))
 }

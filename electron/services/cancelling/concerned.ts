@@ -166,8 +166,8 @@ function rowOf(
   const lost = (some: Loss[]) => sum(some.map(loss => Math.max(1, loss.lines.length)))
   const money = [
     ...waysOwed(order, isClash ? order.totalMinor : wouldGetMinor(party), lines).map(
-      ({ to, amountMinor }): MoneyPart => ({
-        method: dueWay(order, to) ?? 'before',
+      ({ to, amountMinor, cameBefore }): MoneyPart => ({
+        method: dueWay({ method: to.method, cameBefore }) ?? 'before',
         amountMinor,
         state: 'taken',
       }),
@@ -175,10 +175,10 @@ function rowOf(
     ...losses
       .flatMap(loss => loss.refunds)
       .map(
-        ({ method, amountMinor, status }): MoneyPart =>
+        ({ method, amountMinor, status, cameBefore }): MoneyPart =>
           status === 'due'
             ? {
-                method: dueWay(order, { method }) ?? 'before',
+                method: dueWay({ method, cameBefore }) ?? 'before',
                 amountMinor,
                 state: 'due',
                 ...paymentBy(order, method),

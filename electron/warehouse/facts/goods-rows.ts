@@ -23,7 +23,12 @@ export const depositRows = (order: Order, momentOf: MomentOf): DepositRow[] =>
     ...occasionOf(order, done, momentOf),
     held_minor: heldMinor,
     due_minor: dueMinor,
+    cancelled_event: order.goods ? undefined : cancelledEventOf(order),
   }))
+
+/** The performance whose cancellation has released a reservation, or a part of it. */
+const cancelledEventOf = ({ steps = [], lines, cancelled = [] }: Order): string | undefined =>
+  (steps.some(({ action }) => action === 'reservation-cancelled') ? lines : cancelled)[0]?.eventId
 
 function debtsForGoods(order: Order) {
   if (!order.goods) return []

@@ -116,10 +116,10 @@ function countedFor({ method, extra }: ReportFilter): string {
 /** Deposits and cards charged in error belong to no performance, so only the whole house has them. */
 const isWholeHouse = '($eventId IS NULL AND $productionId IS NULL)'
 
-/** What is due back for deposits and articles. A blank without a place is an article, but of a performance. */
+/** What is due back for deposits and articles. A blank without a place is of a performance, and so is the deposit for one that was cancelled. */
 const dueBesideTickets = `(
-            SELECT order_id, blank_of AS event_id, due_minor FROM deposits JOIN orders USING (order_id)
-            WHERE ${isWholeHouse} OR blank_of IN (SELECT event_id FROM chosen_events))`
+            SELECT order_id, coalesce(blank_of, cancelled_event) AS event_id, due_minor FROM deposits JOIN orders USING (order_id)
+            WHERE ${isWholeHouse} OR coalesce(blank_of, cancelled_event) IN (SELECT event_id FROM chosen_events))`
 
 /** The orders of this many latest movements are listed individually; earlier ones are summed. */
 const mostListed = 5_000

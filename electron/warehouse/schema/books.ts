@@ -22,6 +22,7 @@ export const deposits = table('deposits', 'order_id', {
   ...who,
   held_minor: minor,
   due_minor: minor,
+  cancelled_event: optional(text),
 })
 export type DepositRow = RowOf<typeof deposits.columns>
 

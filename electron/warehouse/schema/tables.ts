@@ -299,4 +299,4 @@ export const sales = {
 }
 
 /** The version of the tables and of how their rows are computed. A file with another version is rebuilt. */
-export const schemaVersion = 25
+export const schemaVersion = 26

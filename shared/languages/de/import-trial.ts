@@ -129,7 +129,7 @@ export const questions: Words['questions'] = {
     answers: { balance: 'Sie kommen mit diesem Guthaben' },
   },
   scanned: {
-    ask: n => `Schon gescannt, für eine kommende Vorstellung: ${rows(n)}.`,
+    ask: n => `Schon gescannt, für eine Vorstellung, die nicht vorbei ist: ${rows(n)}.`,
     answers: { valid: 'Der Einlass hier weiß das nicht, und lässt sie noch einmal ein' },
   },
   'for-several': {

@@ -125,7 +125,7 @@ export const questions: Questions = {
     answers: { balance: 'They come in with that balance' },
   },
   scanned: {
-    ask: n => `Scanned already, for a performance that is still to come: ${rows(n)}.`,
+    ask: n => `Scanned already, for a performance that is not over: ${rows(n)}.`,
     answers: { valid: 'The doors here do not know that, and let them in once more' },
   },
   'for-several': {

@@ -1,8 +1,11 @@
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { allUnder } from '../../../cluster/all-under'
 import { keyspace } from '../../../keyspace'
 import { stepOn } from '../../../testing/goods-house'
 import type { Importing } from '../../../testing/importing'
+import { cash } from '../../../testing/terminal'
 import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
 import { answerOf } from '../../testing'
 
@@ -101,6 +104,51 @@ it('lets a party in with its one barcode after the counter has refunded that tic
     to: { method: 'transfer' },
   })
   expect(await scan('770001')).toBe('admitted')
+  const path = join(house.folder, 'out.csv')
+  await house.run('export', 'tickets', path)
+  expect(await readFile(path, 'utf8')).toContain('770001')
+  expect((await house.run('import', path)).said).toContain('Here already: 1')
+})
+
+it('gives an old deposit back the chosen way, and the rest as it came', async () => {
+  const { staff } = house.foyer
+  await house.imported(
+    'a.csv',
+    ['Order,Event,Row,Seat,Price,Paid', 'K1,gala,1,1,24,4.00'],
+    '--answers',
+    'part-paid=unpaid',
+  )
+  await staff.orders.collect({
+    ...stepOn(await orderWith('K1')),
+    payments: cash(20_00),
+  })
+  await staff.events.cancel({ eventId: 'gala' })
+  await expect.poll(async () => (await orderWith('K1')).refunds, { timeout: 20_000 }).toHaveLength(2)
+  const { parties } = await staff.cancelling.concerned({ eventId: 'gala' })
+  expect(parties[0]?.money.map(own => own.method)).toEqual(['before', 'cash'])
+  await staff.orders.paidBack({
+    ...stepOn(await orderWith('K1')),
+    to: { method: 'transfer' },
+    onlyBefore: true,
+  })
+  expect((await orderWith('K1')).refunds).toMatchObject([
+    { method: 'transfer', amountMinor: 4_00, status: 'paid' },
+    { method: 'cash', amountMinor: 20_00, status: 'paid' },
+  ])
+  await agreesWithBookKeeper()
+})
+
+it('lists a deposit under the performance that was cancelled', async () => {
+  await house.imported(
+    'a.csv',
+    ['Order,Event,Row,Seat,Price,Paid', 'K1,gala,1,1,24,4.00'],
+    '--answers',
+    'part-paid=unpaid',
+  )
+  await house.foyer.staff.events.cancel({ eventId: 'gala' })
+  await expect.poll(async () => (await orderWith('K1')).refunds, { timeout: 20_000 }).toHaveLength(1)
+  expect((await house.run('report', 'due-back')).rows).toMatchObject([{ events: 'gala', due: 4_00 }])
+  await agreesWithBookKeeper()
 })
 
 it('calls no order missing whose row is refused', async () => {

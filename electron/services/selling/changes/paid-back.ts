@@ -11,12 +11,16 @@ import type { RefundMethod } from './tenders'
 /**
  * Records that due money was paid back: all of it, or `only` the card refunds of that step. The order's own id
  * names what cards were charged for a sale that was not made. Such a charge goes back to its card; refunds go the way
- * `to`, if that is given.
+ * `to`, if that is given, or with `onlyBefore` just those for money that the earlier system took.
  */
 export function paidBackPlan(
   connection: Connection,
   by: Seller,
-  { only, to }: { only?: string | undefined; to?: RefundMethod | undefined },
+  {
+    only,
+    to,
+    onlyBefore,
+  }: { only?: string | undefined; to?: RefundMethod | undefined; onlyBefore?: boolean | undefined },
 ): PlanStep {
   const isMeant = ({ status, method, operationId }: Refund) =>
     status === 'due' && (!only || (operationId === only && method === 'card'))
@@ -30,7 +34,7 @@ export function paidBackPlan(
     const payments = order.payments.map(payment =>
       charged.includes(payment) ? { ...payment, status: 'refunded' as const } : payment,
     )
-    const diverted = goingBy(order, due, to?.method)
+    const diverted = goingBy(order, due, to?.method, onlyBefore)
     const refunds = order.refunds.map(refund =>
       isMeant(refund) ? asPaid(refund, by, numbers, diverted.includes(refund) ? to : undefined) : refund,
     )
@@ -39,11 +43,11 @@ export function paidBackPlan(
       order: { ...order, payments, refunds },
       action: 'paid-back',
       detail: { amountMinor, currency: order.currency },
-      isOtherWay: isOtherWay(order, due, to?.method),
+      isOtherWay: isOtherWay(onlyBefore ? diverted : due, to?.method),
       others: await creditOf(
         connection,
         order,
-        to ? due.map(own => ({ to, amountMinor: own.amountMinor })) : [],
+        to ? diverted.map(own => ({ to, amountMinor: own.amountMinor })) : [],
       ),
     }
   }

@@ -21,12 +21,13 @@ export async function dueBack(
   const { operationId, at } = numbers
   const parts = waysOwed(order, dueMinor, lines)
   const refunds = parts.map(
-    ({ to, amountMinor }, n): Refund => ({
+    ({ to, amountMinor, cameBefore }, n): Refund => ({
       refundId: `${operationId}.${n + 1}`,
       operationId,
       amountMinor,
       by: by.username,
       lines: [],
+      ...(cameBefore && { cameBefore }),
       ...(to.method === 'gift' || amountMinor === 0
         ? moneyBack(to, numbers)
         : { method: to.method, status: 'due' as const, at }),

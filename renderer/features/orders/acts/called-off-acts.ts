@@ -16,20 +16,22 @@ import { steps } from './steps'
 
 /** Everything that is due on an order, by method. Cash is rounded as it will be paid. */
 function dueByMethod({ payments, refunds, currency }: Order): [PaymentMethod, number][] {
-  const due = [...payments, ...refunds].filter(({ status }) => status === 'due' || status === 'refund-due')
+  const due = [
+    ...payments,
+    ...refunds.map(own => ({ ...own, method: dueWay(own) ?? ('before' as const) })),
+  ].filter(({ status }) => status === 'due' || status === 'refund-due')
   return [...new Set(due.map(own => own.method))].map(method => {
     const amounts = due.filter(own => own.method === method).map(own => own.amountMinor)
     return [method, sum(method === 'cash' ? amounts.map(minor => inCash(minor, currency)) : amounts)]
   })
 }
 
-export const dueInCashMinor = (order: Order): number =>
-  dueWay(order, { method: 'cash' }) ? (new Map(dueByMethod(order)).get('cash') ?? 0) : 0
+export const dueInCashMinor = (order: Order): number => new Map(dueByMethod(order)).get('cash') ?? 0
 
 export const dueInWords = (order: Order): string =>
   dueByMethod(order)
     .map(([method, minor]) =>
-      dueWay(order, { method })
+      method !== 'before'
         ? ordersText.detail.money(minor, order.currency, method)
         : formatMoney(minor, order.currency),
     )

@@ -19,7 +19,7 @@ export function moneyBackOf(order: Order, operationId: string): string[] {
 
 function sentenceOf(refund: Refund, order: Order): string {
   const [{ method, status, amountMinor, reference }, { currency }] = [refund, order]
-  if (status === 'due' && !dueWay(order, refund))
+  if (status === 'due' && !dueWay(refund))
     return `${ordersText.isDueBack(amountMinor, currency, undefined)}. ${ordersText.chooseWayBack}`
   if (status === 'due')
     return `${ordersText.isDueBack(amountMinor, currency, method)}. ${method === 'card' || refund.postponedEventId ? '' : ordersText.notPaidYet}`.trim()

@@ -1,6 +1,6 @@
 import { dueCalledOff } from '#shared/cancelling/called-off'
 import { amountOf } from '#shared/drawers/figures'
-import { dueWay, isOtherWay, wasPaidElsewhere, withAgencyMinor } from '#shared/orders/elsewhere'
+import { dueWay, isOtherWay, withAgencyMinor } from '#shared/orders/elsewhere'
 import { dueFromShops } from '#shared/orders/shop-money'
 import { goingBy, wayBack } from '#shared/orders/way-back'
 import { useSupervisor } from '../../../stores/approvals'
@@ -35,14 +35,16 @@ export function MoneyBackForm({
     currency,
     {
       wantsOtherWay,
-      mustChoose: due.length > 0 && wasPaidElsewhere(order),
+      mustChoose: due.some(own => own.cameBefore || own.method === 'agency'),
       isWithAgency: withAgencyMinor(order) > 0,
     },
   )
   const shop = dueFromShops(order)[0]?.shop
   const { way, to } = back
+  const onlyBefore = !wantsOtherWay && due.some(own => own.cameBefore)
+  const diverted = back.isUnchosen ? [] : goingBy(order, due, way, onlyBefore)
   const supervisor = useSupervisor('paid-back', {
-    isOtherWay: isOtherWay(order, due, way),
+    isOtherWay: isOtherWay(onlyBefore ? diverted : due, way),
   })
   const parts = [
     ...order.payments
@@ -50,10 +52,7 @@ export function MoneyBackForm({
       .map(({ paymentId, method, amountMinor }) => ({ id: paymentId, method, amountMinor })),
     ...due.map(own => {
       const { refundId: id, amountMinor } = own
-      const method =
-        way && !back.isUnchosen && goingBy(order, due, way).includes(own)
-          ? way
-          : ((back.isUnchosen ? dueWay(order, own) : own.method) ?? 'before')
+      const method = way && diverted.includes(own) ? way : (dueWay(own) ?? 'before')
       return { id, method, amountMinor: method === 'cash' ? inCash(amountMinor, currency) : amountMinor }
     }),
   ]
@@ -85,6 +84,7 @@ export function MoneyBackForm({
           terminal.orders.paidBack({
             ...ids,
             approval: await supervisor.approve(orderId),
+            ...(onlyBefore && { onlyBefore }),
             to: to && (await withStoredCode(to)),
           }),
       )

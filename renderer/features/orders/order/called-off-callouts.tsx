@@ -49,7 +49,7 @@ export function CalledOffCallouts({ view: { order, losses, postponed } }: { view
               .map(own => (
                 <p key={own.refundId} className="text-ink text-title">
                   {own.status === 'due'
-                    ? ordersText.isDueBack(own.amountMinor, order.currency, dueWay(order, own))
+                    ? ordersText.isDueBack(own.amountMinor, order.currency, dueWay(own))
                     : ordersText.did.refund(own.amountMinor, order.currency, own.method)}
                 </p>
               ))

@@ -126,7 +126,7 @@ function RefundRow({ refund, order }: { refund: Refund; order: Order }) {
   // The void of a blank only corrects its typing.
   const done = blank !== undefined && orderStatus === 'void' ? ordersText.unbooked : ordersText.givenBack
   const { method, status, amountMinor, reference, receipt, reason } = refund
-  const way = status === 'due' ? dueWay(order, refund) : method
+  const way = status === 'due' ? dueWay(refund) : method
   const parts = [reference, receipt, status === 'due' && ordersText.refundDue, reason]
   return (
     <Row

@@ -122,7 +122,7 @@ function detailsOf(
         own.dueSince
           ? formatMoney(own.amountMinor, currency)
           : own.status === 'due'
-            ? ordersText.isDueBack(own.amountMinor, currency, dueWay(order, own))
+            ? ordersText.isDueBack(own.amountMinor, currency, dueWay(own))
             : detail.money(own.amountMinor, currency, own.method),
       ),
     ...paidBack.map(({ amountMinor, method }) => detail.money(amountMinor, currency, method)),

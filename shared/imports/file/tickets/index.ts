@@ -24,6 +24,9 @@ const forSeveral = /\b(famil\w+|admits \d|couple|pair|table (of|for))\b|\+ ?(car
 /** Such as `Ann Lee +2`. */
 const withOthers = /\p{L}[ (]*(\+| [x×]) ?\d\d?\)?$/u
 
+/** So long after the start, a door may still let guests in. */
+const doorOpenMs = 12 * 3_600_000
+
 const signsOfSale = [
   'order',
   'barcode',
@@ -163,7 +166,8 @@ export const ticketReader: Reader<'tickets', Sold> = {
           reading.ask('for-several', `${nameIn(row)}: ${priceName ?? [...new Set(names)].join(', ')}`)
         if (!isOver && (meant.status === 'draft' || typeof is !== 'string'))
           reading.ask('for-drafts', performance)
-        if (!isOver && wasScanned(row)) reading.ask('scanned', nameIn(row))
+        if (Date.parse(meant.start) + doorOpenMs > reading.house.nowMs && wasScanned(row))
+          reading.ask('scanned', nameIn(row))
         if (!isOver && row.text('notes') && reading.origin !== ownSystem)
           reading.ask('order-notes', `${nameIn(row)}: ${row.text('notes')}`)
         if (state === 'unpaid' && !isOver) reading.ask('unpaid', shown)

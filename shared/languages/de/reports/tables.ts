@@ -118,6 +118,8 @@ export const tablesText: Catalogue['tablesText'] = {
       ...who,
       held_minor: 'Wie viel mehr das Haus an Anzahlungen hält.',
       due_minor: 'Negativ, was zu erstatten wurde; positiv bei der Auszahlung.',
+      cancelled_event:
+        'Die Veranstaltung, deren Absage die Reservierung ganz oder teilweise freigegeben hat.',
     },
   },
   reservations: {

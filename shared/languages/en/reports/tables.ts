@@ -119,6 +119,7 @@ export const tablesText = {
       ...who,
       held_minor: 'How much more the house holds in deposits.',
       due_minor: 'Below zero what became due back; above zero when that was paid.',
+      cancelled_event: 'The event whose cancellation has released the reservation, or a part of it.',
     },
   },
   reservations: {

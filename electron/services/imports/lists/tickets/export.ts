@@ -1,5 +1,6 @@
 import type { Entry } from '#shared/imports/entries'
 import { depositedMinor } from '#shared/orders/deposits'
+import { oldPapersOf } from '#shared/orders/elsewhere'
 import type { TicketLine } from '#shared/orders/order'
 import { isSamePlace, keptLines, nameOn, paidPricesMinor } from '#shared/orders/order-rules'
 import { hasValidTickets, stateOf } from '#shared/orders/order-states'
@@ -33,6 +34,7 @@ export async function allTickets({ connection }: Parts): Promise<Entry<'tickets'
     const priceOf = (line: TicketLine) => prices[order.lines.indexOf(line)] ?? 0
     const depositMinor = hasValidTickets(order) ? 0 : depositedMinor(order)
     const deposits = depositMinor > 0 ? sharesOf(depositMinor, lines.map(priceOf)) : []
+    const papers = oldPapersOf(order, lines).filter(own => own.issue === 1 && !own.isCancelled)
     for (const [n, line] of lines.entries()) {
       const { eventId, areaId, slot, issue = 1 } = line
       const old = elsewhere?.tickets.find(own => !own.isCancelled && isSamePlace(own, line))
@@ -50,7 +52,14 @@ export async function allTickets({ connection }: Parts): Promise<Entry<'tickets'
         currency,
         priceName: (old?.priceName ?? line.priceName).slice(0, 80) || undefined,
         season: line.season?.name.slice(0, 70),
-        tickets: [{ areaId, slot, code: issue === 1 ? old?.code : undefined, priceMinor: priceOf(line) }],
+        tickets: [
+          {
+            areaId,
+            slot,
+            code: issue === 1 ? papers.find(own => isSamePlace(own, line))?.code : undefined,
+            priceMinor: priceOf(line),
+          },
+        ],
       })
     }
   }

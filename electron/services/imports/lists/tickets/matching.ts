@@ -54,7 +54,9 @@ export function matchOf(
       ? (areaId ?? old.areaId) === old.areaId && !hasOtherCode(old)
       : old.areaId === areaId && old.slot === slot && !(isCancelled && hasOtherCode(old))
   return (
-    all.find(({ old }) => isOwnCode(old)) ??
+    all.find(
+      own => isOwnCode(own.old) && !(own.old.isCodeShared && slot !== undefined && !isStillThere(own)),
+    ) ??
     all.find(({ old }) => isThere(old)) ??
     all.find(({ old }) => code && old.code === code) ??
     left.find(({ old }) => mayHaveMoved && code && old.code === code && !old.season && !old.isCancelled)
@@ -162,7 +164,10 @@ export function saysOtherwise(
     old.eventId !== eventId || (slot !== undefined && (slot !== old.slot || areaId !== old.areaId))
   const hasOtherPrice =
     isImported(order) && (priceMinor !== old.priceMinor || isOtherName(priceName, old.priceName))
-  const hasOtherCode = code && code !== old.code && !old.isSplitOff
+  // The house's own export has a party's barcode on the ticket that it has passed to.
+  const isPassedOn =
+    !order.isOpen && order.elsewhere.tickets.some(own => own.isCodeShared && own.code === code)
+  const hasOtherCode = code && code !== old.code && !old.isSplitOff && !isPassedOn
   return Boolean(old.isCancelled || hasMoved || hasOtherPrice || hasOtherCode)
 }
 

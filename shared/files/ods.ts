@@ -1,5 +1,5 @@
 import { type XmlElement, XmlText } from '@rgrove/parse-xml'
-import { columnsAtMost, newSheet, type Sheet, wholeMonth } from './sheet'
+import { columnsAtMost, newSheet, numberAsShown, type Sheet, wholeMonth } from './sheet'
 import { childrenOf, elementsIn, tagOf } from './xml'
 
 type Attributes = Record<string, string | undefined>
@@ -64,8 +64,10 @@ function textIn(cell: XmlElement): string {
     return `${Number((100 * Number(value)).toPrecision(15))}%`
   const shown = childrenOf(cell, 'p').map(wordsIn).join('\n')
   if (date && /^[\p{L}\d]+\.?[ /.-]\d+$/u.test(shown)) return wholeMonth(date)
+  if (date || value === undefined) return date ?? shown
   // A number's format may show zeros in front.
-  return date ?? (/^0[\d -]+$/.test(shown) ? shown : (value ?? shown))
+  if (/^0[\d -]+$/.test(shown)) return shown
+  return numberAsShown(value, { hasCents: /[.,]\d\d\D*$/.test(shown), sign: /[€£$]/.exec(shown)?.[0] })
 }
 
 const wordsIn = (element: XmlElement): string =>

@@ -58,3 +58,17 @@ export function wholeMonth(day: string): string {
   const [, year, month] = /^(\d{4})-(\d\d)-01$/.exec(day) ?? []
   return month ? new Date(Date.UTC(Number(year), Number(month), 0)).toISOString().slice(0, 10) : day
 }
+
+/** A workbook's number as people read it: with the sign of its currency, and a formula's fraction in cents. */
+export function numberAsShown(
+  value: string,
+  { hasCents = false, sign = '' }: { hasCents?: boolean | undefined; sign?: string | undefined },
+): string {
+  const number = Number(value)
+  // A spreadsheet keeps fifteen digits, so a longer code is spoiled.
+  if (Math.abs(number) >= 1e15) return number.toExponential().toUpperCase()
+  const rounded = (times: number) => Number((number * times).toPrecision(15))
+  return (
+    sign + (hasCents && !Number.isInteger(number) ? (Math.round(rounded(100)) / 100).toFixed(2) : rounded(1))
+  )
+}

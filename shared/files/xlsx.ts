@@ -1,5 +1,5 @@
 import type { XmlElement } from '@rgrove/parse-xml'
-import { columnsAtMost, newSheet, type Sheet, wholeMonth } from './sheet'
+import { columnsAtMost, newSheet, numberAsShown, type Sheet, wholeMonth } from './sheet'
 import { childrenOf, elementsIn, tagOf } from './xml'
 
 interface Style {
@@ -9,6 +9,8 @@ interface Style {
   /** A format such as `00000000` shows zeros in front, up to so many digits. */
   digits: number
   hasCents: boolean
+  /** The sign of a currency. */
+  sign: string | undefined
 }
 
 /** @param part gives the XML file at a path of the archive */
@@ -82,11 +84,9 @@ function textIn(cell: XmlElement, strings: string[], style: Style | undefined): 
   if (style?.shows === 'date') return momentOf(Number(value)) ?? value
   if (style?.shows === 'month') return wholeMonth(momentOf(Number(value)) ?? value)
   if (style?.digits && /^\d+$/.test(value)) return value.padStart(style.digits, '0')
-  // A formula's sum, such as a third of a price, means what its cell shows.
-  if (style?.hasCents && /\.\d{3}/.test(value))
-    return String(Math.round(Number((Number(value) * 100).toPrecision(15))) / 100)
-  const isPercent = style?.shows === 'percent'
-  return `${Number((Number(value) * (isPercent ? 100 : 1)).toPrecision(15))}${isPercent ? '%' : ''}`
+  return style?.shows === 'percent'
+    ? `${Number((Number(value) * 100).toPrecision(15))}%`
+    : numberAsShown(value, style ?? {})
 }
 
 /** A day, a time of day, or both. */
@@ -115,6 +115,7 @@ function stylesOf(root: XmlElement | undefined): Style[] {
     hasCents:
       /^(2|4|7|8|39|40|43|44)$/.test(numFmtId ?? '') ||
       /^[^%]*0\.00(?!0)[^%]*$/.test(codes.get(numFmtId) ?? ''),
+    sign: /[€£]|(?<!\[)\$/.exec(codes.get(numFmtId) ?? '')?.[0],
     digits: /^[0\s\\"-]+$/.test(codes.get(numFmtId) ?? '')
       ? (codes.get(numFmtId)?.match(/0/g)?.length ?? 0)
       : 0,

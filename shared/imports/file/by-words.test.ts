@@ -154,3 +154,10 @@ it('reads each block of a sheet by its own headings', () => {
     ],
   )
 })
+
+it.each([
+  [['Salt Road - Saturday 27 March evening', 'Name,Seats,Total', 'Al Bo,F1,20']],
+  [['Name,Show,Date,Seats', 'Al Bo,Salt Road,Sat 27 Mar (eve),F1']],
+])('finds a performance by its day and a word for its time', lines => {
+  expect(read(lines).entries).toMatchObject([{ performance: 'play' }])
+})

@@ -210,8 +210,8 @@ function consentsIn(row: CustomerRow, reading: Reading, name: string): Customer[
       : row
           .headed(`newsletter${part}`)
           .flatMap(({ heading, cell }) => (/mail|news|subscr|opt.?in/i.test(heading) ? [] : cell))
+  const ways = waysIn(row.text('newsletter'))
   function answerTo(purpose: Purpose) {
-    const ways = waysIn(row.text('newsletter'))
     if (ways && (purpose === 'newsletter' || (purpose === 'post' && !row.has('post')))) return ways[purpose]
     // Of several columns, a no counts.
     const cell = row.all(purpose).find(own => flagIn(own) === 'no') ?? row.text(purpose) ?? ''

@@ -175,14 +175,14 @@ it('reads the times of each weekday, and takes nothing of a row that it cannot r
     'Lear,4-6 March 2027,"Thu-Fri 7.30pm, Sat 2pm & 7pm"',
     'Tempest,11-13 March 2027,7.30pm & Sat 2pm & 6pm',
   ]
-  const { entries, reasons } = read(['Show,Date,Start', ...rows].join('\n'), { run: 'each' })
+  const { entries, reasons, asked } = read(['Show,Date,Start', ...rows].join('\n'), { run: 'each' })
   expect(entries.map(own => 'start' in own && own.start.slice(8, 16))).toEqual([
     '04T18:30',
     '05T18:30',
     '06T13:00',
     '06T18:00',
   ])
-  expect(reasons).toEqual(['3 no-time'])
+  expect([reasons, asked.hall]).toEqual([['3 no-time'], 4])
 })
 
 it.each(['Jazz CANCELLED', 'CANCELLED Jazz', 'Jazz POSTPONED'])('puts no %s on sale', name => {

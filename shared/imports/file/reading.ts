@@ -122,6 +122,9 @@ export const mustBeAnswered: readonly QuestionId[] = [
   'seller',
 ]
 
+/** No answer to these makes a rejected row readable. */
+const ofWhatComes: readonly QuestionId[] = ['hall', 'on-sale', 'drafts', 'price-words', 'other-parts']
+
 /** The answers that somebody has chosen, by the keys of their questions. */
 export type Answers = Partial<Record<string, string>>
 
@@ -208,6 +211,21 @@ export class Reading {
     this.country = countryOfTimeZone(house.timeZone)
   }
 
+  /** The line that is being read. */
+  line = 0
+  private readonly askedOfLines: { line: number; question: Question; shown: string }[] = []
+
+  /** These lines cannot come in, so the questions about what will come do not count them. */
+  forget(lines: ReadonlySet<number>): void {
+    const questions = new Set(this.askedOfLines.flatMap(own => (lines.has(own.line) ? own.question : [])))
+    for (const question of questions) {
+      const left = this.askedOfLines.filter(own => own.question === question && !lines.has(own.line))
+      question.count = left.length
+      question.examples = [...new Set(left.map(own => own.shown))].slice(0, examplesAtMost(question.id))
+      if (left.length === 0) this.questions.delete(question.key)
+    }
+  }
+
   /** Whether somebody has answered a question, which may not have come up. */
   isAnswered = (id: QuestionId): boolean => this.given[id] !== undefined
 
@@ -262,6 +280,7 @@ export class Reading {
     // An answer that the question does not have, such as a mistyped agency, must not turn into the usual one.
     question.isOpen ||= given === undefined ? isInDoubt : !question.answers.includes(given)
     const shown = shortened(example)
+    if (ofWhatComes.includes(id)) this.askedOfLines.push({ line: this.line, question, shown })
     if (shown && question.examples.length < examplesAtMost(id) && !question.examples.includes(shown))
       question.examples.push(shown)
     return question

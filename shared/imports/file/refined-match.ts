@@ -80,7 +80,11 @@ export function refineTickets(table: Columns, match: Match): void {
     const samples = samplesOf(table, n)
     const isSecond = !isPurchasers(n) && match.some((own, at) => own === field && isPurchasers(at))
     // pretix has the performance's name under `Date`, and a part of the address under `State`.
-    if (field === 'start' && samples.length > 0 && !samples.some(isDate))
+    if (
+      field === 'start' &&
+      samples.length > 0 &&
+      !samples.some(cell => isDate(cell.replace(/[ (]+(mat|eve)\w*\)?$/i, '')))
+    )
       match[n] = samples.every(timeIn)
         ? 'time'
         : samples.some(cell => /\d[./-]\d|^\d+$/.test(cell))

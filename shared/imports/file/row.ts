@@ -141,7 +141,8 @@ export class Row<K extends Kind> {
             /^(\d\d?)(\d\d)$|^(\d\d?)$/,
             (_, hours, minutes, whole) => `${hours ?? whole}:${minutes ?? '00'}`,
           )
-    return text?.replace(/(?<=^|\s)[1-8][:.]\d\d$/, time =>
+    // A spreadsheet makes `07:30` of a typed `7:30`.
+    return text?.replace(field === 'start' ? /(?<=^|\s)[1-8][:.]\d\d$/ : /(?<=^|\s)0?[1-8][:.]\d\d$/, time =>
       this.reading.ask('early-time', time) === 'pm' ? `${time}pm` : time,
     )
   }

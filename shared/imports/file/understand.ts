@@ -71,6 +71,7 @@ export function understand(
   const rejected: Rejection[] = []
   for (const [n, row] of missing.length > 0 ? [] : rows.entries())
     try {
+      reading.line = row.number
       if (table.isCut && row.number === table.rows.at(-1)?.number) throw new Rejection('cut')
       if (row.cells.length > plain.match.length) throw new Rejection('more-cells', row.cells.at(-1))
       const entries = [(byField[n] && read(byField[n])) ?? []].flat()
@@ -88,6 +89,7 @@ export function understand(
   // One line may have become several rows. It comes in whole, or not at all.
   const rejectedLines = new Set(rejected.map(own => own.line))
   taken = taken.filter(own => !rejectedLines.has(own.line))
+  reading.forget(rejectedLines)
   const valid = taken.filter(
     ({ entry }) =>
       !('state' in entry && entry.state === 'cancelled') && !('isCancelled' in entry || 'isLeftOut' in entry),

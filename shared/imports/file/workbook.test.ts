@@ -7,7 +7,7 @@ const struck = 1
 
 /** A workbook of one sheet. A number comes with the id of its format. */
 function workbook(rows: (string | [number, number])[][]) {
-  const formats = [14, 20, 9, 164, 17, struck, 2]
+  const formats = [14, 20, 9, 164, 17, struck, 2, 165]
   const cell = (own: string | [number, number]) =>
     typeof own === 'string'
       ? `<c t="inlineStr"><is><t>${own}</t></is></c>`
@@ -16,7 +16,7 @@ function workbook(rows: (string | [number, number])[][]) {
     'xl/workbook.xml': '<workbook><sheets><sheet name="A" r:id="a"/></sheets></workbook>',
     'xl/_rels/workbook.xml.rels':
       '<Relationships><Relationship Id="a" Target="worksheets/a.xml"/></Relationships>',
-    'xl/styles.xml': `<styleSheet><fonts><font/><font><strike/></font></fonts><numFmts><numFmt numFmtId="164" formatCode="0000000"/></numFmts><cellXfs>${[0, ...formats].map(id => `<xf numFmtId="${id}" fontId="${Number(id === struck)}"/>`).join('')}</cellXfs></styleSheet>`,
+    'xl/styles.xml': `<styleSheet><fonts><font/><font><strike/></font></fonts><numFmts><numFmt numFmtId="164" formatCode="0000000"/><numFmt numFmtId="165" formatCode="[$£-809]#,##0.00"/></numFmts><cellXfs>${[0, ...formats].map(id => `<xf numFmtId="${id}" fontId="${Number(id === struck)}"/>`).join('')}</cellXfs></styleSheet>`,
     'xl/worksheets/a.xml': `<worksheet>${rows.map(row => `<row>${row.map(cell).join('')}</row>`).join('')}</worksheet>`,
   }
   return zipSync(Object.fromEntries(Object.entries(parts).map(([path, xml]) => [path, strToU8(xml)])))
@@ -68,4 +68,31 @@ it('reads a formula’s sum as its cell shows it', () => {
     ['X301', [50 / 3, 2]],
   ])
   expect(read(cards).entries).toMatchObject([{ balanceMinor: 16_67 }])
+})
+
+it('keeps a cell’s currency, and takes no number of sixteen digits for a code', () => {
+  const { entries, reasons } = read(
+    workbook([
+      ['Gift card', 'Balance'],
+      ['X301', [20, 165]],
+      [
+        [6_035_710_012_345_670, 0],
+        [5, 0],
+      ],
+    ]),
+  )
+  expect([entries, reasons]).toMatchObject([[{ balanceMinor: 20_00, currency: 'GBP' }], ['3 spoiled']])
+})
+
+it('asks about a time that a spreadsheet has put into the morning, and reads 7.30 as its cell shows it', () => {
+  const programme = workbook([
+    ['Show', 'Date', 'Time'],
+    ['Gala', [46_473, 14], [0.3125, 20]],
+    ['Gala', [46_474, 14], [7.3, 2]],
+  ])
+  expect(read(programme).asked['early-time']).toBe('open')
+  expect(read(programme).entries).toMatchObject([
+    { start: '2027-03-27T18:30:00.000Z' },
+    { start: '2027-03-28T17:30:00.000Z' },
+  ])
 })

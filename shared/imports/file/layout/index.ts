@@ -9,7 +9,7 @@ import { withDoubtsSettled } from './doubts'
 import { withOrderSumsShared } from './order-sums'
 import { withPartsTogether } from './parts'
 import { withDepositsApart, withEachApart, withPaymentsShared, withRefundsApart } from './payments'
-import { withDatesApart, withTitles } from './performances'
+import { withDatesApart, withTimeOfDayApart, withTitles } from './performances'
 import { withPricesTogether } from './prices'
 import { withDoorsApart, withOneDayEach, withOneTimeEach, withWeekdaysApart } from './times'
 
@@ -25,7 +25,7 @@ export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[],
   if (kind !== 'tickets') return table
   const joined = withPartsTogether(table, reading)
   const titled = withTitles(joined, titles, reading)
-  const dated = withDatesApart(titled)
+  const dated = withDatesApart(withTimeOfDayApart(titled))
   const ordered =
     columnsOf(dated, ...performance).length > 0
       ? filledDown(dated, reading, titled === joined ? ofOrder : ofOrderUnderTitle)

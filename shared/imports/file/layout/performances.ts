@@ -4,12 +4,16 @@ import type { Reading } from '../reading'
 import { areAlike } from '../tickets/performances'
 import { columnsOf, type Matched, withCells, withColumn } from './columns'
 
+const timeOfDay = /[ ,(-]+(mat(inee)?|eve(ning)?)\)?$/i
+
 const textOf = ({ cells }: Line) => cells.filter(Boolean).join(' ')
 
 /** A list without a column for the performance may name it above its rows, and another one further down. */
 export function withTitles(table: Matched, titles: readonly Line[], { house }: Reading): Matched {
   const isNamed = (text: string) =>
-    [text, apart(text).name].some(said => house.performances.some(({ name }) => areAlike(name, said)))
+    [text, apart(text.replace(timeOfDay, '')).name].some(said =>
+      house.performances.some(({ name }) => areAlike(name, said)),
+    )
   const isTitle = ({ cells }: Line) => table.match.length > 2 && cells.filter(Boolean).length === 1
   const titleIn = (texts: readonly string[]) => {
     const name = texts.findLast(isNamed) ?? texts.findLast(text => !isDate(text)) ?? ''
@@ -43,6 +47,19 @@ function apart(text: string): { name: string; date: string } {
   ]
   const found = parts.find(({ date }) => isDate(bare(date)))
   return found ? { name: bare(found.name), date: bare(found.date) } : { name: text, date: '' }
+}
+
+/** Without a column for the time, a word such as `matinee` may follow the date. */
+export function withTimeOfDayApart(table: Matched): Matched {
+  const [at = -1] = [...columnsOf(table, 'start'), ...columnsOf(table, 'event')]
+  const words = table.rows.map(({ cells: { [at]: cell = '' } }) => {
+    const [, word = ''] = timeOfDay.exec(cell) ?? []
+    const rest = cell.replace(timeOfDay, '')
+    return word && (isDate(rest) || apart(rest).date) ? { word, rest } : undefined
+  })
+  if (columnsOf(table, 'time').length > 0 || !words.some(Boolean)) return table
+  const rows = table.rows.map((row, n) => (words[n] ? withCells(row, [[at, words[n].rest]]) : row))
+  return withColumn({ ...table, rows }, 'time', (_, n) => words[n]?.word ?? '')
 }
 
 /** Without a column for the date, that may stand beside the performance's name. */

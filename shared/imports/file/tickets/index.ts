@@ -5,7 +5,7 @@ import { type Entry, ticketsInRow } from '../../entries'
 import { ownSystem } from '../fields'
 import { printedCodes } from '../printed-codes'
 import { type Reading, Rejection } from '../reading'
-import { partyIn, type Reader, type Row } from '../row'
+import { minorIn, partyIn, type Reader, type Row } from '../row'
 import { codesFor, codesIn } from './codes'
 import { addNote, finishedOrder, orderFinder, otherDayOf } from './orders'
 import { dated, type Meant, performanceFinder, performanceSaid } from './performances'
@@ -251,6 +251,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
         )
           sale.performance = nameOf(row)
         orderOf.lacksRow(row)
+        sale.minor ||= minorIn(row.text('total') ?? '', sale.currency) ?? 0
         const seatsTyped = (['area', 'row', 'seat'] as const)
           .flatMap(field => row.all(field).at(-1) ?? [])
           .join(' ')

@@ -75,7 +75,7 @@ const plainWay =
 export const isPlainWay = (cell: string): boolean =>
   plainWay.test(joined(cell.replace(/\d\d?\/\d\d?(\/\d+)?$|(?<![€£$\d] ?)\d{4,}$/, ''))) && !isQueried(cell)
 const wayInDoubt =
-  /\?|invoice|rechnung|account|door|abendkasse|follow|night|collect|cobo|later|debt|await|promis|outstand|arriv|offen|\b(due|owe[sd]|owing|iou|none|nil|not?|hold|tb[ac])\b/i
+  /\?|invoice|rechnung|account|door|abendkasse|follow|night|collect|cobo|later|debt|await|promis|outstand|arriv|offen|bounc|chargeback|revers|disput|stopped|\b(due|owe[sd]|owing|iou|none|nil|not?|hold|tb[ac])\b/i
 const notedEnd =
   /\b(cancel+(ed|ation)?|refunded|void|returned|money back|transferred|rebooked|moved to|bounced|storniert)\b/i
 const notedDebt =

@@ -120,6 +120,7 @@ it.each([
   'Status,Paid?',
   'Paid,Yes?',
   'Paid,?',
+  'Payment,cheque bounced',
   'Paid,cash?',
   'Paid,cash 10',
   'Paid,31.03.2027',

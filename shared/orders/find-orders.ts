@@ -3,6 +3,7 @@ import { id } from '../base/ids'
 import { price } from '../events/event'
 import { order } from './order'
 import { orderState } from './order-states'
+import { place } from './place'
 
 /** A buyer, as a till names them. */
 export const buyerName = z.looseObject({
@@ -117,7 +118,9 @@ export const orderView = z.looseObject({
   people: z.record(z.string(), z.string()),
   said: z.record(z.string(), z.record(z.string(), z.unknown())),
   /** The tickets that have come in at a door, and when each first did. */
-  used: z.array(z.looseObject({ placeLabel: z.string(), at: z.string() })).optional(),
+  used: z
+    .array(z.looseObject({ placeLabel: z.string(), at: z.string(), place: place.optional() }))
+    .optional(),
   /** The payments that money goes back to. For another date, they are those of the date that was called off. */
   firstPayments: order.shape.payments.optional(),
   /** The prices that its ticket types have now. */

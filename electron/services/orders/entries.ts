@@ -93,11 +93,14 @@ export async function cameOf(reading: Reading, { order, lines }: Party): Promise
 export async function usedTickets(reading: Reading, order: Order): Promise<NonNullable<OrderView['used']>> {
   const [entries, strays] = await Promise.all([readEntries(reading, order), readStrayEntries(reading)])
   if (entries.length + strays.length === 0) return []
-  return listedOrder(order, undefined).tickets.flatMap(({ eventId, ticketId, placeLabel, gone }) => {
+  return listedOrder(order, undefined).tickets.flatMap(({ eventId, ticketId, placeLabel, gone }, n) => {
     const first =
       entries.find(own => own.eventId === eventId && own.ticketId === ticketId) ??
       strays.find(own => own.ticketId === strayTicketId(order.orderId, { eventId, ticketId }))
     const at = arrivalIn(first?.passages ?? [])?.at
-    return at && gone !== 'replaced' ? { placeLabel, at } : []
+    // The list begins with the order's own lines.
+    const line = order.lines[n]
+    const place = line && { eventId, areaId: line.areaId, slot: line.slot }
+    return at && gone !== 'replaced' ? { placeLabel, at, place } : []
   })
 }

@@ -54,7 +54,7 @@ export function AgenciesCard({ house, version }: { house: HouseTerms; version: s
             <section key={agency} aria-label={agency} className="grid grid-cols-1 gap-1">
               <div className="flex flex-wrap items-center gap-x-3 gap-y-1">
                 <h3 className="grow text-label">{`${agency} ${text.owes(owed.join(' + '))}`}</h3>
-                {own.some(({ sold }) => sold > 0) && (
+                {own.some(({ sold, held }) => sold > 0 || held === 0) && (
                   <Button
                     size="small"
                     busy={step.busy}

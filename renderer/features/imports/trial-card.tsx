@@ -42,6 +42,7 @@ const isPressing = ({ id }: Question) =>
     'no-way',
     'code-notes',
     'scanned',
+    'unnumbered',
     'for-drafts',
     'not-listed',
     'over-value',

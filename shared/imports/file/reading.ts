@@ -27,6 +27,7 @@ export const answersTo = {
   'past-weekday': ['next', 'past'],
   'code-notes': ['ignore'],
   'order-notes': ['kept'],
+  unnumbered: ['known'],
   'for-drafts': ['drafts'],
   'not-listed': ['stay'],
   'over-value': ['balance'],

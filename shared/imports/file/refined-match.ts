@@ -8,6 +8,7 @@ import {
   type Match,
   mostAre,
   plain,
+  sampleRows,
   samplesOf,
   wordsIn,
 } from './column-looks'
@@ -154,6 +155,14 @@ export function refineTickets(table: Columns, match: Match): void {
       match[at] = 'total'
   }
   if (!match.includes('price')) refineDiscounted(table, match)
+  // An agency gives each guest a voucher. One that pays stands in only some rows.
+  const voucherAt = headings.findIndex(
+    (heading, n) =>
+      /^voucher(no|number|ref)?$/.test(heading) &&
+      !match[n] &&
+      new Set(samplesOf(table, n)).size === Math.min(table.rows.length, sampleRows),
+  )
+  if (voucherAt >= 0 && !match.includes('order')) match[voucherAt] = 'order'
   const isTicketNumber = (heading: string, n: number) =>
     ticketNumberHeadings.test(heading) &&
     (heading !== 'id' || samplesOf(table, n).every(cell => cell.length >= 8))

@@ -112,6 +112,13 @@ export const questions: Words['questions'] = {
     ask: n => `Mit einer Notiz: ${rows(n)}. Gelten ihre Tickets noch?`,
     answers: { kept: 'Sie kommen so herein, und der Auftrag behält die Notiz' },
   },
+  unnumbered: {
+    ask: n => `Ohne Auftragsnummer, Strichcode und Platz: ${rows(n)}.`,
+    answers: {
+      known:
+        'Hat ihr Käufer solche Tickets, gelten sie als schon vorhanden. Geben Sie einem weiteren Kauf eine Auftragsnummer',
+    },
+  },
   'for-drafts': {
     ask: n => `Für eine Vorstellung, die ein Entwurf ist: ${rows(n)}.`,
     answers: {

@@ -108,6 +108,13 @@ export const questions: Questions = {
     ask: n => `With a note: ${rows(n)}. Check that their tickets still hold.`,
     answers: { kept: 'The order keeps the note' },
   },
+  unnumbered: {
+    ask: n => `Without an order number, a barcode or a seat: ${rows(n)}.`,
+    answers: {
+      known:
+        'If their buyer has such tickets, they count as here already. Give a further sale an order number',
+    },
+  },
   'for-drafts': {
     ask: n => `For a performance that is a draft: ${rows(n)}.`,
     answers: {

@@ -74,7 +74,7 @@ function Shown({ view, code }: { view: OrderView; code: string | undefined }) {
   const mail = useOrderMail(order.orderId)
   const isLocked = useIsLocked('order', order.orderId)
   const scans = useOpenedScans()
-  const choice = useChoice(order, code)
+  const choice = useChoice(view, code)
   return (
     // On a wide screen seat and price stay near each other.
     <div className="grid min-h-0 grow grid-cols-[minmax(0,--spacing(180))_--spacing(100)] justify-center narrow:grid-cols-[minmax(0,1fr)_--spacing(90)]">

@@ -1,18 +1,17 @@
 import { useEffect, useState } from 'react'
 import { keptGoods } from '#shared/codes/goods'
-import { scannedPaper } from '#shared/moves/moved-tickets'
-import type { Order } from '#shared/orders/order'
+import type { OrderView } from '#shared/orders/find-orders'
 import { keptLines } from '#shared/orders/order-rules'
 import { inListOrder } from '#shared/seasons/card'
 import { steps } from '../acts/steps'
-import { scannedIn } from '../rules/scanned-in'
+import { scannedKey } from '../rules/scanned-in'
 import { ticketKey } from '../rules/ticket-key'
 
 /** The tickets and goods that the next act is for. The ticket whose `code` was scanned is marked, but not chosen. */
-export function useChoice(order: Order, code: string | undefined) {
+export function useChoice({ order, used }: Pick<OrderView, 'order' | 'used'>, code: string | undefined) {
   const kept = inListOrder(keptLines(order))
   const goods = keptGoods(order).map(line => order.goods?.indexOf(line) ?? 0)
-  const scanned = scannedKey(order, code)
+  const scanned = scannedKey({ order, used }, code)
   const [ticked, setTicked] = useState<ReadonlySet<string>>(new Set())
   const [tickedGoods, setTickedGoods] = useState<readonly number[]>([])
   // Ticks end with their step, so that the next step takes only what is chosen for it.
@@ -56,9 +55,3 @@ export function useChoice(order: Order, code: string | undefined) {
   }
 }
 export type Choice = ReturnType<typeof useChoice>
-
-function scannedKey(order: Order, code: string | undefined): string | undefined {
-  const ticket = scannedIn(order, code)
-  const paper = ticket && scannedPaper(order, ticket)
-  return paper && paper.is !== 'given-up' ? ticketKey(paper.line) : undefined
-}

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
 import { scannedPaper } from '#shared/moves/moved-tickets'
 import { anOrder } from '../testing/order'
-import { scannedIn } from './scanned-in'
+import { scannedIn, scannedKey } from './scanned-in'
+import { ticketKey } from './ticket-key'
 import { timelineOf } from './timeline'
 
 const sold = anOrder()
@@ -27,4 +28,12 @@ it('keeps in the history what a later file has cancelled', () => {
     { what: 'cancelled-by-file', at: cancelledAt, tickets: 1, listed: { worthMinor: 20_00 } },
     { what: 'sold', tickets: sold.lines.length + 1, listed: { worthMinor: sold.totalMinor + 20_00 } },
   ])
+})
+
+it('marks a ticket of a party that has not come in', () => {
+  const party = { ...sold, elsewhere: { tickets: [{ ...place, code: '73', isCodeShared: true }] } }
+  const used = [{ placeLabel: '', at: cancelledAt, place }]
+  expect([[], used].map(own => scannedKey({ order: party, used: own }, '73'))).toEqual(
+    sold.lines.map(ticketKey),
+  )
 })

@@ -1,7 +1,10 @@
 import { scannedTicket } from '#shared/codes/ticket-code'
+import { scannedPaper } from '#shared/moves/moved-tickets'
 import { oldPapersOf, ticketsWithCode } from '#shared/orders/elsewhere'
+import type { OrderView } from '#shared/orders/find-orders'
 import type { Order } from '#shared/orders/order'
-import { keptLines } from '#shared/orders/order-rules'
+import { isSamePlace, keptLines } from '#shared/orders/order-rules'
+import { ticketKey } from './ticket-key'
 
 /** The place and the printing that a scan names. */
 export function scannedIn(order: Order, text: string | undefined) {
@@ -11,4 +14,20 @@ export function scannedIn(order: Order, text: string | undefined) {
   // A cancelled ticket's place may be another ticket's now.
   if (all[0] && !place) return { place: { ...all[0], areaId: '' }, issue: 1 }
   return place && more.length === 0 ? { place, issue: place.issue } : scannedTicket(text)
+}
+
+/** The ticket that a scan marks. A party's one barcode stands for a ticket that has not come in, if there is one. */
+export function scannedKey(
+  { order, used = [] }: Pick<OrderView, 'order' | 'used'>,
+  text: string | undefined,
+): string | undefined {
+  const ticket = scannedIn(order, text)
+  const paper = ticket && scannedPaper(order, ticket)
+  if (!paper || paper.is === 'given-up') return undefined
+  const isOfParty = ticketsWithCode(order.elsewhere?.tickets ?? [], text ?? '').some(own => own.isCodeShared)
+  const party = isOfParty ? keptLines(order).filter(own => own.eventId === paper.line.eventId) : []
+  const unused = [paper.line, ...party].find(
+    line => !used.some(({ place }) => place && isSamePlace(place, line)),
+  )
+  return ticketKey(unused ?? paper.line)
 }

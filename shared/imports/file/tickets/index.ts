@@ -159,6 +159,14 @@ export const ticketReader: Reader<'tickets', Sold> = {
       if (paidMinor !== undefined) order.paidMinor = (order.paidMinor ?? 0) + paidMinor
       if (said === 'cancelled') reading.ask('cancelled', shown)
       else if (!isVoid) {
+        if (
+          order.isWhole === false &&
+          !order.number &&
+          !codes[0] &&
+          !seats[0] &&
+          reading.isAnsweredWith('later-file', 'adds')
+        )
+          reading.ask('unnumbered', nameIn(row))
         if (isPartRefunded(row) && !row.text('refunded')) reading.ask('part-refunded', nameIn(row))
         if (row.minor('refunded', sale.currency))
           reading.ask('refunded-sum', `${nameIn(row)}: ${row.text('refunded')}`)

@@ -105,3 +105,17 @@ it('counts a party in words, and guesses none from a name or a state', () => {
   const { seats, reasons } = read(['Name,Event,Tickets', ...rows])
   expect([seats.length, reasons]).toEqual([3, ['3 how-many', '4 number']])
 })
+
+it('takes a voucher in each row for the order’s number', () => {
+  const { entries } = read([
+    'Voucher,Name,Event,Tickets,Gross',
+    'A-2,Bo Two,Loud Night,2,36',
+    'A-4,Bo Two,Loud Night,2,36',
+  ])
+  expect(entries.map(own => own.order.number)).toEqual(['A-2', 'A-4'])
+})
+
+it('asks for each kind of hall where rows without a seat go', () => {
+  const { asked } = read(['Order,Event,Type', 'K1,Late Club,Adult', 'K2,Salt Road,Adult'])
+  expect(asked).toMatchObject({ 'no-seat:adult': 'floor', 'no-seat:adult-the-salt-road': 'free' })
+})

@@ -7,6 +7,9 @@ import { type SeatSaid, seatsLike } from './seats'
 const articles =
   /\b(program(me|mheft)?s?|merch\w*|shirt|parking|drinks?|donation|spende|fees?|gebuhr|shipping|postage|versand|levy|ice cream|wine|prosecco|membership|gift (card|voucher)|insurance|protection|cloakroom|garderobe|delivery|commission|raffle|supper|meal)\b/
 
+/** For each text that was asked about, the areas that its first question offers. */
+const askedFor = new WeakMap<Reading, Map<string, string>>()
+
 /** A performance that the import makes gets the first plan that has its first seat, or else a standing place for each ticket. */
 export function plan(
   { house }: Reading,
@@ -42,7 +45,7 @@ export const withQuotaFirst = (meant: Meant, agency: string): Meant => ({
  */
 export function areaFor(
   reading: Reading,
-  { areas }: Meant,
+  { areas, name: performance }: Meant,
   area: string | undefined,
   priceName = '',
   isUnlikeSeated = false,
@@ -64,8 +67,15 @@ export function areaFor(
   const isArticle = !named && articles.test(folded(`${priceName} ${area ?? ''}`))
   const sure = named ?? (areas.length === 1 && !isArticle ? standing[0] : undefined)
   if (sure || areas.length === 0) return { areaId: sure?.areaId }
-  const { answer } = reading.askAbout('no-seat', '', {
-    about: area ?? priceName,
+  // One answer cannot serve performances with different areas.
+  const said = askedFor.get(reading) ?? new Map<string, string>()
+  const [about, offered] = [
+    area ?? priceName,
+    `${standing.map(own => own.areaId)} ${standing.length < areas.length}`,
+  ]
+  askedFor.set(reading, said.set(about, said.get(about) ?? offered))
+  const { answer } = reading.askAbout('no-seat', performance, {
+    about: said.get(about) === offered ? about : [about, performance].filter(Boolean).join(', '),
     own: standing.length < areas.length ? undefined : ['note'],
     named: () => standing.map(own => [own.areaId, own.name || priceName]),
     isInDoubt: isUnlikeSeated && !isArticle && standing.length === 0,

@@ -51,7 +51,7 @@ export const actsText = {
   placeOrMoney: 'Ein Platz oder das Geld',
   payOtherWay: 'Auf anderem Weg zurückzahlen',
   actHints: {
-    'money-back': 'Der Weg, auf dem es kam, braucht keine PIN.',
+    'money-back': 'Ohne PIN, außer auf anderem Weg, als es kam.',
     'other-date': 'Gleichwertige Plätze, ohne Aufpreis.',
     'gift-card': 'Eine neue Karte über den ganzen Betrag.',
     'give-up': 'Nimmt die Tickets samt Gebühren zurück.',

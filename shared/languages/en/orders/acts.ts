@@ -52,7 +52,7 @@ export const actsText = {
   placeOrMoney: 'A place, or the money',
   payOtherWay: 'Pay back another way',
   actHints: {
-    'money-back': 'The way it came needs no PIN.',
+    'money-back': 'Without a PIN, unless it goes another way than it came.',
     'other-date': 'Places like these, at no extra cost.',
     'gift-card': 'A new card for the whole sum.',
     'give-up': 'Takes the tickets back, with their fees.',

@@ -45,6 +45,7 @@ const isPressing = ({ id }: Question) =>
     'unnumbered',
     'for-drafts',
     'not-listed',
+    'over-spent',
     'over-value',
     'for-several',
     'sum-of',

@@ -40,6 +40,7 @@ export function balanceOf(row: Row<'gift-cards'>, currency: string, reading: Rea
     return answer === 'empty' ? 0 : minor
   }
   const spentMinor = spentOf(row, currency)
+  if (spentMinor && spentMinor > minor) reading.ask('over-spent', `${row.text('code')} ${row.text('value')}`)
   if (spentMinor) return Math.max(0, minor - spentMinor)
   if (partlyUsed.test(state)) throw new Rejection('no-balance')
   if (usedUp.test(state)) return 0

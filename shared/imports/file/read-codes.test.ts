@@ -76,3 +76,11 @@ it('takes sums beside one percentage for gift cards, and asks about a redemption
     'open',
   ])
 })
+
+it('keeps a card whose use is crossed, and names one that is used for more than its value', () => {
+  const { entries, asked } = read('Code,Value,Used\nG201,25,✓\nG202,25,x\nG203,25,30\n')
+  expect([entries, asked]).toMatchObject([
+    [0, 25_00, 0].map(balanceMinor => ({ balanceMinor })),
+    { 'over-spent': 1 },
+  ])
+})

@@ -14,6 +14,13 @@ export function pricesIn(
   reading: Reading,
 ): Prices {
   const prices = pricesOfAll(row, currency, reading)
+  const worded = row
+    .headed('partPrice')
+    .find(({ cell }) => !/\d/.test(cell) && minorIn(cell, currency) === undefined)
+  if (worded) {
+    reading.ask('price-words', `${worded.heading}: ${worded.cell}`)
+    return {}
+  }
   const said = row.headed('partPrice').map(({ heading, cell }) => ({
     name: /^price for: (.+)/i.exec(heading)?.[1] ?? bare(heading),
     priceMinor: minorIn(cell, currency) ?? unreadable(cell),

@@ -30,6 +30,7 @@ export const answersTo = {
   unnumbered: ['known'],
   'for-drafts': ['drafts'],
   'not-listed': ['stay'],
+  'over-spent': ['empty'],
   'over-value': ['balance'],
   scanned: ['valid'],
   'for-several': ['one'],

@@ -11,7 +11,7 @@ import { type Reading, Rejection, shortened } from './reading'
 const yes = /^(y(es)?|t(rue)?|1|x|ja?|wahr|on|subscribed|optedin|optin|ok|agreed|given|granted|consented)$/
 const no = /^(no?|f(alse)?|0|nein|falsch|off|unsubscribed|optedout|optout|declined|refused|withdrawn)$/
 const noAnswer = /^(|unknown|notasked|notset|unbekannt)$/
-const tick = /^[✓✔☑✅]/
+const tick = /^[✓✔☑✅√]/
 const signs: Record<string, string> = { '€': 'EUR', '£': 'GBP' }
 
 /** Whoever has written this was not sure, so its words settle nothing. */

@@ -10,8 +10,19 @@ import type { Table } from './table'
 const sumWords = /^((grand|sub)? ?totals?|sum(me)?|(gesamt|zwischen)(summe|betrag)?|insgesamt)( \d+)*$/
 const sumWordIn = /\b((sub)?totals?|summe|gesamt|zwischensumme|liability|outstanding)\b/
 
+/** A sum without a word is compared with no more rows than this, so that a long list of bare figures is read quickly. */
+const blockAtMost = 2_000
+
+const minorAt = ({ cells }: Line, column: number, currency: string) =>
+  minorIn((cells[column] ?? '').replace(/[^\d.,'’ ]/g, '').trim(), currency)
+
 /** The rows that add others up. @param fields those whose columns have sums of money */
-export function totalsIn({ rows, isCut }: Table, match: Match, fields: readonly string[]): Set<Line> {
+export function totalsIn(
+  { rows, isCut }: Table,
+  match: Match,
+  fields: readonly string[],
+  currency: string,
+): Set<Line> {
   const summed = [...fields, 'quantity', 'people']
   const isNamedSum = ({ cells }: Line) =>
     sumWords.test(folded(cells.find(Boolean)?.replace(/(?<=: ?\d+) \p{L}+$/u, '') ?? '')) &&
@@ -19,14 +30,28 @@ export function totalsIn({ rows, isCut }: Table, match: Match, fields: readonly 
   /** Its cells that are no figures. */
   const labelsOf = ({ cells }: Line) =>
     cells.filter((cell, n) => cell && (/\p{L}{4}/u.test(cell) || (match[n] && !summed.includes(match[n]))))
-  function isTotal(row: Line): boolean {
+  const columns = match.flatMap((field, n) => (fields.includes(field) ? n : []))
+  const totals = new Set<Line>()
+  let since: Line[] = []
+  function isTotal(row: Line, next: Line | undefined): boolean {
     if (isNamedSum(row)) return true
     if (fields.length === 0) return false
     const [label, other] = labelsOf(row)
-    // The last row may have sums without a word.
-    return label ? !other && sumWordIn.test(folded(label)) : row === rows.at(-1) && !isCut && rows.length > 1
+    if (label) return !other && sumWordIn.test(folded(label))
+    // Sums without a word end the file or a block, or else add up the rows above them.
+    if (!next) return !isCut && rows.length > 1
+    const above = since.length > blockAtMost ? [] : since.filter(own => columns.some(n => own.cells[n]))
+    const isLast = next.cells.filter(Boolean).length === 1 && labelsOf(next).length === 1
+    const addsUp = (n: number) =>
+      minorAt(row, n, currency) === sum(above.map(own => minorAt(own, n, currency) ?? 0))
+    return above.length > 0 && (isLast || (above.length > 1 && columns.some(addsUp)))
   }
-  return new Set(rows.filter(isTotal))
+  for (const [n, row] of rows.entries())
+    if (isTotal(row, rows[n + 1])) {
+      totals.add(row)
+      since = []
+    } else since.push(row)
+  return totals
 }
 
 /** A total is that of the rows since the last one, or of all rows. It may have only the lines that are `counted` as valid. */
@@ -38,8 +63,7 @@ export function checkSums(
 ): void {
   const { currency } = reading.house
   for (const column of sums.size > 0 ? columns : []) {
-    const minorOf = ({ cells }: Line) =>
-      minorIn((cells[column] ?? '').replace(/[^\d.,'’ ]/g, '').trim(), currency)
+    const minorOf = (line: Line) => minorAt(line, column, currency)
     const totalsOf = (rows: readonly Line[]) =>
       [rows, rows.filter(row => counted.has(row.number))].map(those =>
         sum(those.map(row => minorOf(row) ?? 0)),

@@ -53,7 +53,7 @@ export function understand(
   const missing = missingFields(kind, match)
   const reading = new Reading({ ...house, nowMs }, systemOf(table) ?? fileName, answers)
   const reader = readers[kind] as Reader<Kind, Entry>
-  const sums = totalsIn(table, match, reader.sums ?? [])
+  const sums = totalsIn(table, match, reader.sums ?? [], house.currency)
   const listed = { ...table, match, rows: table.rows.filter(row => !sums.has(row)) }
   const plain = asPlainRows(kind, listed, table.titles, reading)
   const { rows } = plain

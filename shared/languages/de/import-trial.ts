@@ -131,6 +131,10 @@ export const questions: Words['questions'] = {
       `Vorstellungen, die hier im Verkauf sind, aber unter den Terminen ihrer Produktion in der Datei fehlen: ${count(n)}.`,
     answers: { stay: 'Sie bleiben im Verkauf' },
   },
+  'over-spent': {
+    ask: n => `Geschenkkarten, von denen mehr als ihr Wert eingelöst ist: ${count(n)}.`,
+    answers: { empty: 'Sie kommen ohne Guthaben' },
+  },
   'over-value': {
     ask: n => `Geschenkkarten mit mehr Guthaben als Wert: ${count(n)}.`,
     answers: { balance: 'Sie kommen mit diesem Guthaben' },

@@ -127,6 +127,10 @@ export const questions: Questions = {
       `On sale here, but not among the file’s dates of their production: ${counted(n, 'performance')}.`,
     answers: { stay: 'They stay on sale' },
   },
+  'over-spent': {
+    ask: n => `Used for more than their value: ${counted(n, 'gift card')}.`,
+    answers: { empty: 'They come in empty' },
+  },
   'over-value': {
     ask: n => `With a balance above their value: ${counted(n, 'gift card')}.`,
     answers: { balance: 'They come in with that balance' },

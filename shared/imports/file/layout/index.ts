@@ -15,7 +15,11 @@ import { withDoorsApart, withOneDayEach, withOneTimeEach, withWeekdaysApart } fr
 
 /** People lay a sheet out for the eye. The readers need rows that each say everything by themselves. */
 export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[], reading: Reading): Matched {
-  const table = withDoubtsSettled(kind, withNotesNamed(kind, withoutCents(withoutDittos(given))), reading)
+  const table = withDoubtsSettled(
+    kind,
+    withNotesNamed(kind, withoutCents(withCrosses(withoutDittos(given)))),
+    reading,
+  )
   if (kind === 'events')
     return withOneTimeEach(
       withOneDayEach(
@@ -109,6 +113,24 @@ function withoutDittos(table: Matched): Matched {
     return above
   })
   return { ...table, rows }
+}
+
+const ofYesOrNo = /^(is[A-Z]\w+|no[A-Z]\w+|newsletter|post|telephone|presenters|spent|uses)$/
+
+/** Alone in its column, an `x` is a yes. Beside ticks it is a no, and beside `Y` it is in doubt. */
+function withCrosses(table: Matched): Matched {
+  const isX = (cell = '') => /^[x×]$/i.test(cell)
+  const crosses = table.match.flatMap((field, n): (readonly [number, string])[] => {
+    if (!ofYesOrNo.test(field) || !table.rows.some(({ cells }) => isX(cells[n]))) return []
+    const has = (mark: RegExp) => table.rows.some(({ cells }) => mark.test(cells[n] ?? ''))
+    return has(/^[✓✔☑✅√]/) ? [[n, '✗'] as const] : has(/^(y|yes|j|ja)$/i) ? [[n, 'x?'] as const] : []
+  })
+  const crossed = (row: Line) =>
+    withCells(
+      row,
+      crosses.filter(([n]) => isX(row.cells[n])),
+    )
+  return crosses.length > 0 ? { ...table, rows: table.rows.map(crossed) } : table
 }
 
 /** A database may count sums in cents, and then says so in the heading. */

@@ -221,3 +221,20 @@ it('takes a percentage off a row', () => {
 it('takes a number alone for no seat of a box', () => {
   expect(read(['Name,Event,Seats,Total', 'Al Bo,Gala,2,40']).reasons).toEqual(['2 no-seat'])
 })
+
+it.each([
+  [['Salt Road', 'Name,Seats,Qty,Total', 'Al Bo,F1-2,2,16', ',,2,16', 'Gala', 'Cy Do,F1,1,8', ',,1,8']],
+  [['Name,Show,Qty,Total', 'Al Bo,Loud Night,1,8', 'Cy Do,Loud Night,1,8', ',,2,16', 'Ed Fa,Loud Night,1,8']],
+])('passes over a subtotal without a word', lines => {
+  expect([pricesIn(lines), read(lines).asked.sums]).toEqual([[8_00, 8_00, 8_00], undefined])
+})
+
+it('takes an x beside ticks for a no, and asks about one beside Y', () => {
+  const paid = (yes: string) => [
+    'Order,Event,Seat,Price,Paid',
+    `K1,Salt Road,F1,20,${yes}`,
+    'K2,Salt Road,F2,20,x',
+  ]
+  expect(['✓', 'X'].map(yes => pricesIn(paid(yes)).length)).toEqual([1, 2])
+  expect(read(paid('Y')).asked['status:x?']).toBe('open')
+})

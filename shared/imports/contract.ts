@@ -66,7 +66,7 @@ export const listedAtMost = 200
 /** Only the till makes these entries, from records that need not fit the limits of a file. */
 const ofHouse = z.custom<Entry>()
 
-/** What the house says of entries. Only a trial has `here` and `unlisted`. */
+/** What the house says of entries. Only a trial has `unlisted`, and `here` for entries that would be written. */
 const verdicts = z.looseObject({
   fates: z.array(fate),
   refused: z.array(refusedEntry),

@@ -64,7 +64,7 @@ export interface ProofRow {
 /** @param isHad whether a fate counts for the house. Before an import, those that will be written do. */
 export function proofOf(
   { found, rejected }: Understood,
-  { fates }: Verdicts,
+  { fates, here }: Verdicts,
   house: HouseTerms,
   isHad: (fate: Fate) => boolean,
 ): ProofRow[] {
@@ -92,7 +92,19 @@ export function proofOf(
       tickets: entry.tickets.length,
       minor: worthOf(entry),
     }
-    if (entry.state !== 'cancelled') add(sale, fates[n] ?? 'refused')
+    if (entry.state === 'cancelled') continue
+    // Of a party that was changed here, the house may still have a part.
+    const had = fates[n] === 'kept' ? here.find(own => own.n === n)?.entry : undefined
+    const left = had && 'tickets' in had && had.state !== 'cancelled' && !had.isExchanged ? had.tickets : []
+    const part =
+      left.length < sale.tickets
+        ? { tickets: left.length, minor: sum(left.map(own => own.priceMinor)) }
+        : { tickets: 0, minor: 0 }
+    if (part.tickets > 0) add({ ...sale, ...part }, 'same')
+    add(
+      { ...sale, tickets: sale.tickets - part.tickets, minor: sale.minor - part.minor },
+      fates[n] ?? 'refused',
+    )
   }
   for (const { sale } of rejected) if (sale) add(sale, 'refused')
   return [...rows].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, row]) => row)

@@ -151,8 +151,11 @@ it('owes imported gift cards in the books, takes them as printed until their end
   expect((await staff.codes.giftsOwed({})).owedMinor).toEqual({ EUR: 60_00 })
   expect((await checkFigures(foyer.keys, quietLog)).differences).toEqual([])
 
-  expect(await staff.codes.gift({ code: '0004711' })).toHaveProperty('until')
   await staff.orders.void({ orderId: order.orderId, operationId: newId() })
+  expect((await staff.codes.gift({ code: '0004711' })).until, 'a void leaves the end').toMatch(/^2099/)
+  const { orderId, lines } = (await payWith('0004711', 2)).order
+  const places = lines.map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
+  await staff.orders.refund({ orderId, operationId: newId(), places, amountMinor: 30_00 })
   expect((await staff.codes.gift({ code: '0004711' })).until, 'a refund does not lapse').toBeUndefined()
 })
 

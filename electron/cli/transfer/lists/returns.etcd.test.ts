@@ -164,3 +164,38 @@ it('calls no order missing whose row is refused', async () => {
   )
   expect([/taken by Ida/.test(said), /not in this one/.test(said)]).toEqual([true, false])
 })
+
+it('gives a standing ticket a later file’s new barcode, and tells that from a further ticket', async () => {
+  await house.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,9,20'])
+  const rows = (...codes: number[]) => codes.map(code => `K1,2025-12-01,${code},gig,,,1,20,Ida Varga`)
+  await imported('a.csv', ...rows(770001, 770002))
+  await imported('b.csv', ...rows(770091, 770003, 770002))
+  expect(
+    (await orderWith('K1')).elsewhere?.tickets.map(own => [own.code, own.formerCodes, own.isCancelled]),
+  ).toEqual([
+    ['770091', ['770001'], undefined],
+    ['770002', undefined, undefined],
+    ['770003', undefined, undefined],
+  ])
+})
+
+it('counts what is left of a party in the totals, and calls no ticket refunded that a file has cancelled', async () => {
+  const { orders } = house.foyer.staff
+  const rows = ['K1,2025-12-01,770001,gala,1,1-3,3,20,Ida Varga', 'K1,2025-12-02,,gala,1,3,-1,20,Ida Varga']
+  const refund = async (slot: number) =>
+    orders.refund({
+      ...stepOn(await orderWith('K1')),
+      places: [{ eventId: 'gala', areaId: 'stalls', slot }],
+      amountMinor: 20_00,
+      to: { method: 'transfer' },
+    })
+  await imported('a.csv', ...rows.slice(0, 1))
+  await imported('b.csv', ...rows)
+  await refund(1)
+  const one = { tickets: 1, minor: 20_00 }
+  expect((await imported('b.csv', ...rows)).proof).toMatchObject([
+    { old: { tickets: 2 }, new: one, changedHere: one },
+  ])
+  await refund(0)
+  expect((await imported('b.csv', ...rows)).said).not.toContain('paid twice')
+})

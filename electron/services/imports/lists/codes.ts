@@ -99,7 +99,7 @@ export async function giftShelf({
       const had = held.value
       const here = entryOf(held)
       if (!isFromFiles(had) || had.currency !== currency)
-        return had.balanceMinor === balanceMinor && had.currency === currency
+        return had.balanceMinor === balanceMinor && had.currency === currency && had.until === until
           ? { fate: 'same' }
           : { fate: 'kept', here }
       const value = changed(had, { ...fields, state: isCancelled ? 'cancelled' : undefined }, importId)

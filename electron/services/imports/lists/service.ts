@@ -90,12 +90,17 @@ export function createImports(parts: Parts): Imports {
       refused.length = 0
       let rows = { made: 0, changed: 0 }
       for (const [n, entry] of entries.entries()) {
-        const taken = await shelf.take(entry, { goesOn: goesOnAfter(part, n), eventIds, writeFirst })
+        const taken = await shelf.take(entry, {
+          goesOn: goesOnAfter(part, n),
+          part: entries,
+          eventIds,
+          writeFirst,
+        })
         const { fate, write } = taken
         // After a transaction that failed, all entries are taken again, and those that were written are the same.
         if (fate !== 'same' || fates[n] === undefined) fates[n] = fate
         if (taken.refused) refused.push({ ...taken.refused, n })
-        if (isTrial && taken.here && here.length < listedAtMost)
+        if ((isTrial || fate === 'kept') && taken.here && here.length < listedAtMost)
           here.push({ n, entry: taken.here, after: taken.after })
         if (isNew(fate)) rows.made++
         if (fate === 'changed' || fate === 'replaces') rows.changed++

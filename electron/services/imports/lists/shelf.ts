@@ -48,6 +48,8 @@ export interface Taken<Value extends Stored = Stored> {
 export interface Turn {
   /** The next entry belongs to the same record, which may wait for it. */
   goesOn: boolean
+  /** The entries that have come with it. An order's stand together. */
+  part: readonly ListEntry[]
   /** The performances that the file has tickets for. */
   eventIds: readonly string[]
   /** Writes another record that the entry needs, unless this is a trial. */

@@ -16,7 +16,7 @@ import type { Tender } from './tenders'
  */
 export async function giftMoves(
   connection: Connection,
-  moved: readonly { code: string; byMinor: number; isOtherCard?: boolean }[],
+  moved: readonly { code: string; byMinor: number; isOtherCard?: boolean; isRefund?: boolean }[],
   currency: string,
 ): Promise<Other[]> {
   const byCode = new Map<string, number>()
@@ -39,10 +39,10 @@ export async function giftMoves(
         })
       if (byMinor < 0 && hasEnded(gift, Date.now()))
         throw new Refusal('GIFT_TOO_LOW', { code, balanceMinor, reason: 'ended' })
-      // A refund must not lapse with the card that it goes onto.
+      // A refund must not lapse with the card that it goes onto. A payment that is only undone leaves its end.
       const after = {
         ...gift,
-        ...(byMinor > 0 && { until: undefined }),
+        ...(byMinor > 0 && moved.some(own => own.code === code && own.isRefund) && { until: undefined }),
         balanceMinor: balanceMinor + byMinor,
       }
       return {

@@ -138,7 +138,7 @@ export function voidPlan(
         amountMinor: back.reduce((sum, part) => sum + part.amountMinor, 0),
         currency: order.currency,
       },
-      others: await creditOf(connection, order, back),
+      others: await creditOf(connection, order, back, { isRefund: false }),
     }
   }
 }
@@ -180,6 +180,7 @@ export function creditOf(
   connection: Connection,
   { currency, payments }: Order,
   back: readonly { to: RefundMethod; amountMinor: number }[],
+  { isRefund = true } = {},
 ) {
   const credited = back.flatMap(({ to, amountMinor }) =>
     to.method === 'gift'
@@ -187,6 +188,7 @@ export function creditOf(
           {
             code: to.code,
             byMinor: amountMinor,
+            isRefund,
             isOtherCard: payments.every(own => own.reference !== to.code),
           },
         ]

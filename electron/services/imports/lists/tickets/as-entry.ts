@@ -6,10 +6,13 @@ import { isStillThere, type Match, wasRefunded } from './matching'
  * @param wasPaid as their order was before this file
  */
 export function asEntry(
-  [first, ...more]: readonly [Match, ...Match[]],
+  all: readonly [Match, ...Match[]],
   wasPaid: boolean,
   name: string | undefined,
 ): Entry<'tickets'> {
+  // Of a party that has lost some tickets here, the house still has the others.
+  const left = all.filter(isStillThere)
+  const [first = all[0], ...more] = left.length > 0 ? left : all
   const { order, old } = first
   const isGone = old.isCancelled || wasRefunded(first)
   const those = [first, ...more.filter(own => own.old.eventId === old.eventId)]

@@ -71,6 +71,15 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   /** The seller of whom this file should have all tickets: it is an agency's final list, or a later file of the earlier system. */
   let whole: { agency: string | undefined; hasAllDates: boolean | undefined } | undefined
 
+  const codes = new WeakMap<Turn['part'], Set<string | undefined>>()
+  function codesOf(part: Turn['part']) {
+    const all =
+      codes.get(part) ??
+      new Set((part as Sold[]).flatMap(own => withZeros(own).tickets.map(({ code }) => code)))
+    codes.set(part, all)
+    return all
+  }
+
   async function performanceOf({ performance }: Sold, turn: Turn) {
     if (typeof performance === 'string') return replica.state.houses.get(performance)?.event?.value
     const taken = await (await events()).take(performance, turn)
@@ -106,6 +115,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
         reversal: entry.reversal,
         mayHaveMoved: Boolean(entry.order.isWhole) && !isCancelled,
         isMatched: old => matched.has(old),
+        isListed: code => codesOf(turn.part).has(code),
       })
       if (match) matched.add(match.old)
       return match

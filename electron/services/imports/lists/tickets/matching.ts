@@ -18,6 +18,7 @@ export interface Match {
  * are counted.
  * @param mayHaveMoved its barcode may be on a ticket for another performance
  * @param isMatched an earlier row meant it
+ * @param isListed a row of the file has this barcode
  */
 export function matchOf(
   orders: readonly Known[],
@@ -28,7 +29,9 @@ export function matchOf(
     reversal,
     mayHaveMoved,
     isMatched,
+    isListed,
   }: {
+    isListed(code: string): boolean
     isCancelled: boolean
     reversal: string | undefined
     mayHaveMoved: boolean
@@ -49,6 +52,9 @@ export function matchOf(
   /** A party's one barcode does not say which of its tickets is cancelled. */
   const isOwnCode = (old: OldTicket) => code && old.code === code && !(isCancelled && old.isCodeShared)
   const hasOtherCode = (old: OldTicket) => Boolean(code && old.code && old.code !== code)
+  /** A ticket without a seat has got a new barcode if the file no longer has its own. */
+  const hasLostCode = (old: OldTicket) =>
+    !old.isCancelled && (areaId ?? old.areaId) === old.areaId && old.code && !isListed(old.code)
   const isThere = (old: OldTicket) =>
     slot === undefined
       ? (areaId ?? old.areaId) === old.areaId && !hasOtherCode(old)
@@ -59,7 +65,8 @@ export function matchOf(
     ) ??
     all.find(({ old }) => isThere(old)) ??
     all.find(({ old }) => code && old.code === code) ??
-    left.find(({ old }) => mayHaveMoved && code && old.code === code && !old.season && !old.isCancelled)
+    left.find(({ old }) => mayHaveMoved && code && old.code === code && !old.season && !old.isCancelled) ??
+    all.find(({ old }) => mayHaveMoved && code && slot === undefined && hasLostCode(old))
   )
 }
 
@@ -113,7 +120,8 @@ export const wasPaidBackHere = (match: Match): boolean =>
   )
 
 /** What a cancelled row comes to whose tickets the house no longer has. */
-export function fateOfGone(matches: readonly Match[]): Fate {
+export function fateOfGone(all: readonly Match[]): Fate {
+  const matches = all.filter(own => !own.old.isCancelled)
   if (matches.some(wasPaidBackHere)) return 'refunded-twice'
   const isDue = (match: Match) =>
     wasRefunded(match) && match.order.held?.value.refunds.some(own => own.status === 'due')

@@ -38,19 +38,21 @@ export function ticketImportsForEachTest(
     return orders.get({ orderId: rows[0]?.orderId ?? '' })
   }
 
-  async function scan(code: string) {
+  async function verdictOn(code: string) {
     const { door } = house.foyer.staff
     await vi.waitFor(() => door.open({ eventId: 'play', admitsSales: false }), 10_000)
     // A program waits for the cluster, and an usher for only 50 ms.
     return vi.waitFor(async () => {
       const { verdicts } = await door.scan({ scanId: newId(), way: 'in', readings: [code] })
-      if (code !== 'nonsense') expect(verdicts[0]?.result).not.toMatch(/unreadable|ask/)
-      return verdicts[0]?.result
+      if (code !== 'nonsense')
+        expect(verdicts[0]?.doubt ?? verdicts[0]?.result).not.toMatch(/^(unreadable|paid|left|gone)$/)
+      return verdicts[0]
     }, 10_000)
   }
+  const scan = async (code: string) => (await verdictOn(code))?.result
 
   const agreesWithBookKeeper = async () =>
     expect((await checkFigures(house.foyer.keys, quietLog)).differences).toEqual([])
 
-  return { orderWith, scan, agreesWithBookKeeper }
+  return { orderWith, scan, verdictOn, agreesWithBookKeeper }
 }

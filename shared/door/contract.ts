@@ -23,13 +23,17 @@ export const verdict = z.object({
   result: doorResult,
   /** For `ask`: the house's question for this price, or else what only the cluster could tell. */
   question: z.string().optional(),
-  doubt: z.enum(['key', 'paid', 'left', 'gone', 'old-paper']).optional(),
+  doubt: z.enum(['key', 'paid', 'left', 'gone', 'old-paper', 'old-door']).optional(),
   /** The ticket is genuine, and newer than the door's list. */
   isUnlisted: z.boolean().optional(),
   /** The seat that the guest has now, whatever the paper shows. */
   seat: seat.optional(),
   /** The ticket was given back, and another guest has its seat now. */
   isSeatSoldAgain: z.boolean().optional(),
+  /** For `refunded`: it is another system's ticket, and a list of that system has it as cancelled. */
+  isWithdrawn: z.boolean().optional(),
+  /** The barcode is the only one of its party, and so many others of it are not in. */
+  companions: z.number().optional(),
   number: z.string().optional(),
   name: z.string().optional(),
   used: passed.optional(),

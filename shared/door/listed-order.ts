@@ -18,6 +18,8 @@ export interface ListedTicket
   issue: number
   /** The season card that stands for it, with its valid printing. */
   card?: { holderId: string; issue: number; paper: Paper }
+  /** The door of the house's earlier system has scanned it. */
+  wasScanned?: boolean | undefined
   gone?: 'refunded' | 'replaced' | undefined
 }
 
@@ -42,7 +44,12 @@ export interface ListedOrder {
   /** Its number at another system or seller. */
   oldNumber?: string | undefined
   /** The papers that another system or seller has printed for it. */
-  oldPapers?: { code: string; paper: Paper; isCancelled?: boolean | undefined }[]
+  oldPapers?: {
+    code: string
+    paper: Paper
+    isCancelled?: boolean | undefined
+    isCodeShared?: boolean | undefined
+  }[]
 }
 
 export const placeId = ({ areaId, slot }: Pick<Place, 'areaId' | 'slot'>): string => `${areaId}.${slot}`
@@ -73,11 +80,14 @@ export function listedOrder(order: Order, name: string | undefined): ListedOrder
     tickets,
     ...(order.elsewhere && {
       oldNumber: order.elsewhere.number,
-      oldPapers: oldPapersOf(order, [...kept]).map(({ code, eventId, areaId, slot, issue, isCancelled }) => ({
-        code,
-        paper: { eventId, areaId, slot, issue },
-        isCancelled,
-      })),
+      oldPapers: oldPapersOf(order, [...kept]).map(
+        ({ code, eventId, areaId, slot, issue, isCancelled, isCodeShared }) => ({
+          code,
+          paper: { eventId, areaId, slot, issue },
+          isCancelled,
+          isCodeShared,
+        }),
+      ),
     }),
     ...(blankOf && {
       blank: {
@@ -134,6 +144,10 @@ function listedTicket(
     papers,
     issue,
     gone,
+    wasScanned:
+      order.elsewhere?.tickets.some(
+        own => own.wasScanned && own.eventId === eventId && placeId(own) === ticketId,
+      ) || undefined,
     ...(season?.card && {
       card: { holderId: season.holderId, issue: season.card, paper: { eventId, areaId, slot, issue } },
     }),

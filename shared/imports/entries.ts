@@ -120,6 +120,8 @@ const sold = z.strictObject({
         code: z.string().min(1).max(400).optional(),
         /** Its barcode is the only one of its party. */
         isCodeShared: z.boolean().optional(),
+        /** The old system's door has scanned it, and a door here may still open for its performance. */
+        wasScanned: z.boolean().optional(),
         /** Instead of the row's. */
         priceName: z.string().min(1).max(80).optional(),
         priceMinor,

@@ -9,6 +9,8 @@ const oldTicket = place.extend({
   code: z.string().max(400).optional(),
   /** Its barcode is the only one of its party, so another ticket gets that when this one is cancelled. */
   isCodeShared: z.boolean().optional(),
+  /** The other system's door has scanned it. */
+  wasScanned: z.boolean().optional(),
   /** The barcodes that a later file has replaced. */
   formerCodes: z.array(z.string()).optional(),
   priceName: z.string().optional(),

@@ -1,19 +1,28 @@
 import { readTicketCode } from '#shared/codes/ticket-code'
 import type { Verdict } from '#shared/door/contract'
 import type { DoorResult } from '#shared/door/entry'
-import { type ListedTicket, type Paper, placeId, standIn, ticketOn } from '#shared/door/listed-order'
+import {
+  type ListedOrder,
+  type ListedTicket,
+  type Paper,
+  placeId,
+  standIn,
+  ticketOn,
+} from '#shared/door/listed-order'
 import { ticketsWithCode } from '#shared/orders/elsewhere'
 import { holderOnCard } from '#shared/seasons/card'
 import { verifyTicket } from '../codes'
 import { clockSlackMs, type DoorList } from './list'
 
 /** One person at the door, and what the list says of their ticket. */
-export interface Comer extends Pick<Verdict, 'doubt' | 'isUnlisted'> {
+export interface Comer extends Pick<Verdict, 'doubt' | 'isUnlisted' | 'isWithdrawn'> {
   orderId?: string | undefined
   /** Absent if what they showed is no ticket of this house. */
   holds?: { eventId: string; ticketId: string; paper?: Paper }
   ticket?: ListedTicket | undefined
   flaw?: DoorResult | undefined
+  /** The tickets that have no barcode but the one that was shown. */
+  companions?: readonly ListedTicket[] | undefined
   /** What they showed, if the list does not know it. It may be the old barcode of an order that the list lacks. */
   unknown?: readonly string[]
 }
@@ -73,7 +82,9 @@ export function byCode(list: DoorList, readings: readonly string[], served?: str
     })
     .sort((one, other) => telling.indexOf(one.signed) - telling.indexOf(other.signed))
   if (!best)
-    return isFresh => [byOldCode(list, readings, served, isFresh) ?? byNumber(list, readings, isFresh)]
+    return isFresh => [
+      byOldCode(list, readings, served, isFresh) ?? byNumber(list, readings, served, isFresh),
+    ]
   const { code, signed } = best
   const { orderId, areaId, slot, issue } = code
   const holderId = holderOnCard(code)
@@ -123,7 +134,7 @@ function byOldCode(
   )
   for (const reading of readings) {
     const [first] = ticketsWithCode(papers, reading)
-      .map(({ order, paper, isCancelled }) => {
+      .map(({ order, paper, isCancelled, isCodeShared }) => {
         const { ticket, flaw } = isCancelled
           ? { ticket: undefined, flaw: 'refunded' as const }
           : ticketOn(order, paper)
@@ -131,29 +142,58 @@ function byOldCode(
           order,
           paper,
           ticket,
+          isCancelled,
+          isCodeShared,
           eventId: paper.eventId,
           gone: flaw === 'unlisted' ? ('replaced' as const) : flaw,
         }
       })
       .sort(byTurn(list, served))
     if (!first) continue
-    const { order, paper, ticket, eventId, gone } = first
+    const { order, paper, ticket, eventId, gone, isCancelled, isCodeShared } = first
     const holds = { eventId, ticketId: ticket?.ticketId ?? placeId(paper), paper }
-    const comer: Comer = { orderId: order.orderId, ticket, holds, flaw: gone }
+    const companions = isCodeShared && !gone ? withoutPaper(order, eventId) : undefined
+    const comer: Comer = {
+      orderId: order.orderId,
+      ticket,
+      holds,
+      flaw: gone,
+      isWithdrawn: isCancelled,
+      companions,
+    }
     return gone || order.isPaid ? comer : { ...comer, ...unpaid(isFresh) }
   }
   return undefined
 }
 
-/** A receipt, a reservation's slip and a guest's code for collecting have the order's number. None of them is a ticket. */
-function byNumber(list: DoorList, readings: readonly string[], isFresh: boolean): Comer {
+/** An imported order's tickets that have no barcode of their own. */
+function withoutPaper(order: ListedOrder, eventId: string): ListedTicket[] {
+  const coded = new Set(order.oldPapers?.map(({ paper }) => ticketOn(order, paper).ticket))
+  return order.tickets.filter(
+    own => own.eventId === eventId && !own.gone && own.issue === 1 && !coded.has(own),
+  )
+}
+
+/** A receipt, a reservation's slip and a guest's code for collecting have the order's number, and an old confirmation has its old one. None of them is a ticket. */
+function byNumber(
+  list: DoorList,
+  readings: readonly string[],
+  served: string | undefined,
+  isFresh: boolean,
+): Comer {
   const numbers = readings.map(text =>
     text
       .trim()
       .toUpperCase()
       .replace(/(?<=\d{6})-[A-Z2-7]{8}$/, ''),
   )
-  const order = [...list.orders.values()].find(({ number }) => numbers.includes(number))
+  const orders = [...list.orders.values()]
+  // One old order may have become several.
+  const [old] = orders
+    .filter(({ oldNumber }) => oldNumber && numbers.includes(oldNumber.toUpperCase()))
+    .flatMap(order => order.tickets.map(ticket => ({ ...ticket, order })))
+    .sort(byTurn(list, served))
+  const order = orders.find(({ number }) => numbers.includes(number)) ?? old?.order
   if (!order) return { flaw: 'unreadable', unknown: readings }
   return { orderId: order.orderId, flaw: order.isPaid || !isFresh ? 'receipt' : 'unpaid' }
 }

@@ -33,13 +33,14 @@ export interface Judged {
 /** Decides about one person by what the door knows now. Changes nothing. */
 export function judge({ list, own }: Knowledge, wish: Wish, comer: Comer, isFresh: boolean): Judged {
   const { scanId, way, how, by, door } = wish
-  const { orderId = noOrder, holds, ticket, isUnlisted } = comer
+  const { orderId = noOrder, holds, ticket, isUnlisted, isWithdrawn } = comer
   const { number, name } = list.orders.get(orderId) ?? {}
-  const about = {
+  const about: Omit<Verdict, 'result'> = {
     number,
     name,
     seat: ticket,
     isUnlisted,
+    isWithdrawn,
     ...(way === 'in' && isSoldAgain(list, comer) && { isSeatSoldAgain: true }),
   }
   const served = way === 'in' ? list.admitting(wish.eventId) : list.hosting(wish.eventId)
@@ -54,6 +55,10 @@ export function judge({ list, own }: Knowledge, wish: Wish, comer: Comer, isFres
       : { eventId: entered.eventId, day, orderId: noOrder, ticketId: strayId(comer) ?? scanId }
   const key = keyOf(entry)
   const passages = own.passagesOf(key)
+  const awaited = (way === 'in' && performance ? (comer.companions ?? []) : []).filter(
+    ({ ticketId }) => !insideSince(own.passagesOf(keyOf({ ...entry, ticketId }))),
+  )
+  if (awaited.length > 0) about.companions = awaited.length
   const isForGood = !performance || comer.flaw !== undefined || list.isOff(entered)
   const through: Verdict =
     way === 'in'
@@ -164,6 +169,7 @@ function objectionToEntering({
   const last = passages.at(-1)
   if (last?.way === 'in' && wish.how !== 'program')
     return { result: 'ask', doubt: 'old-paper', used: list.passed(last) }
+  if (!last && ticket?.wasScanned) return { result: 'ask', doubt: 'old-door' }
   const asked = list.house.questions.find(({ priceType }) => priceType === ticket?.priceType)
   const question = passages.length === 0 ? asked?.question : undefined
   if (wish.door && ticket?.door && ticket.door !== wish.door) return { result: 'other-door', question }

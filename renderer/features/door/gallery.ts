@@ -19,6 +19,12 @@ const open: DoorState = {
   heads: entries.heads,
   phoneAddresses: ['http://192.168.1.20:8481/#k7dq3xw9hc4p'],
 }
+const party = [12, 13, 14].map(n => ({
+  ...seat,
+  ticketId: `${n}`,
+  placeLabel: `Row F, seat ${n}`,
+  ...(n === 12 && { used }),
+}))
 const late = { ...guest, seat, at: '2026-11-20T19:11:00.000Z', till: 'Foyer' }
 const exceptions: DoorException[] = [
   { ...late, scanId: 'a', why: 'already-in', before: used, door: '1', isOverruled: false },
@@ -41,6 +47,16 @@ export const states: Record<string, State> = {
     answers: { 'door.state': open, 'door.scan': { verdicts: [{ ...guest, result: 'admitted', seat }] } },
     scans: 'ABCDEFGHIJKL',
     shows: ({ doorText }) => doorText.last.takeBack,
+  },
+  'door/party': {
+    path: '/door',
+    answers: {
+      'door.state': open,
+      'door.scan': { verdicts: [{ ...guest, result: 'admitted', seat, companions: 2 }] },
+      'door.find': { parties: [{ ...guest, eventId: 'carmen', isPaid: true, tickets: party }], more: false },
+    },
+    scans: 'ABCDEFGHIJKL',
+    shows: ({ doorText }) => doorText.companions(2),
   },
   'door/postponed': {
     path: '/door',

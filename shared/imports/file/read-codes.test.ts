@@ -84,3 +84,9 @@ it('keeps a card whose use is crossed, and names one that is used for more than 
     { 'over-spent': 1 },
   ])
 })
+
+it('lets a card that has only a year as its end last through that year', () => {
+  expect(read('Gift card,Balance,Expires\nK100,20,2027\n').entries).toMatchObject([
+    { until: '2027-12-31T22:59:00.000Z' },
+  ])
+})

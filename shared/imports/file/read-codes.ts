@@ -11,7 +11,7 @@ import { isQueried, minorIn, type Reader, type Row } from './row'
 type CodeRow = Row<'gift-cards'> | Row<'vouchers'>
 
 const withdrawn =
-  /^(cancel+ed|void(ed)?|disabled|inactive|blocked|deleted|expired|lost|stolen|storniert|gesperrt|inaktiv|abgelaufen)$/
+  /^(cancel+ed|void(ed)?|disabled|inactive|blocked|deleted|expired|lost|stolen|suspended|frozen|refunded|storniert|gesperrt|inaktiv|abgelaufen)$/
 const valid = /^(active|valid|issued|enabled|open|unused|unredeemed|live|new|aktiv|gultig|offen)$/
 
 const rangeAtMost = 20
@@ -88,9 +88,9 @@ function withCodes<R extends CodeRow, Rest extends { until?: string | undefined;
 
 const noEnd = /^(never|none|no(expiry|end|limit)(date)?|unlimited|nie|keine?|unbefristet|unbegrenzt)$/
 
-/** The last minute of the day, or of a month such as `12/27`. A second column may have extended it. */
+/** The last minute of the day, of a month such as `12/27`, or of a year. A second column may have extended it. */
 function endOf(row: CodeRow, { house }: Reading): string | undefined {
-  const cells = row.all('until')
+  const cells = row.all('until').map(cell => cell.replace(/^(?:end (?:of )?|ende )?(20\d\d)$/i, '$1-12-31'))
   if (cells.some(cell => noEnd.test(joined(cell)))) return undefined
   // `01/12` is a day without its year, and no month of 2012.
   const unclear = cells.find(cell => /^\d\d?\/(0\d|1[0-2])$/.test(cell))

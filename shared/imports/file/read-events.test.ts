@@ -149,7 +149,7 @@ it('puts no performance on sale at the first of several rows’ prices', () => {
   expect(entries[0]).not.toHaveProperty('priceMinor')
 })
 
-it.each(['7.30pm & Sat mat 2.30pm', '7.30pm (Sat mat 2.30pm)'])(
+it.each(['7.30pm & Sat mat 2.30pm', '7.30pm (Sat mat 2.30pm)', '7.30pm + 2.30pm Sat'])(
   'reads a run without Thursday at %s',
   time => {
     const { entries } = read(`Show,Dates,Start\nLear,3-6 March 2027 (not Thu),${time}\n`)
@@ -187,4 +187,14 @@ it('reads the times of each weekday, and takes nothing of a row that it cannot r
 
 it.each(['Jazz CANCELLED', 'CANCELLED Jazz', 'Jazz POSTPONED'])('puts no %s on sale', name => {
   expect(read(`Show,Date,Price\n${name},13.03.2027 20:00,10\n`).entries).toMatchObject([{ isOnSale: false }])
+})
+
+it('reads two days with a slash between them, and a concession as a sum off the price', () => {
+  const { entries } = read('Show,Dates,Time,Price,Concession\nLear,27/28 Jul 2027,19:30,€12,€2 off\n')
+  expect(entries).toMatchObject(
+    ['27', '28'].map(day => ({
+      start: `2027-07-${day}T17:30:00.000Z`,
+      otherPrices: [{ priceMinor: 10_00 }],
+    })),
+  )
 })

@@ -77,7 +77,13 @@ function pricesOfAll(row: Row<'events'>, currency: string, reading: Reading): Pr
     return {}
   }
   const others = [...(isPair ? [{ heading: 'Concession', cell: reduced }] : []), ...row.headed('otherPrice')]
-  const worded = others.find(own => minorOf(own.cell) === undefined && /\p{L}{2}/u.test(own.cell))
+  const priceMinor = isPair ? minorOf(full) : row.minor('price', currency)
+  /** `£2 off` is the full price less that. */
+  function otherMinorOf(text: string): number | undefined {
+    const offMinor = minorOf(/^(.+) (?:off|less|weniger)$/i.exec(text)?.[1] ?? '')
+    return offMinor && priceMinor && offMinor <= priceMinor ? priceMinor - offMinor : minorOf(text)
+  }
+  const worded = others.find(own => otherMinorOf(own.cell) === undefined && /\p{L}{2}/u.test(own.cell))
   if (worded) {
     reading.ask('price-words', `${worded.heading}: ${worded.cell}`)
     return {}
@@ -86,10 +92,10 @@ function pricesOfAll(row: Row<'events'>, currency: string, reading: Reading): Pr
     name:
       (/^further price: (.+)/i.exec(heading) ?? /^(?:tickets?|prices?) \((\p{L}+)\)$/iu.exec(heading))?.[1] ??
       bare(heading),
-    priceMinor: minorOf(cell) ?? unreadable(cell),
+    priceMinor: otherMinorOf(cell) ?? unreadable(cell),
   }))
   return {
-    priceMinor: isPair ? minorOf(full) : row.minor('price', currency),
+    priceMinor,
     ...(others.length > 0 && { otherPrices }),
   }
 }

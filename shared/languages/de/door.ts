@@ -41,10 +41,17 @@ export const doorText: Catalogue['doorText'] = {
     key: 'Die Kasse, die es gedruckt hat, lässt sich hier nicht prüfen. Sieht es aus wie Ihre Tickets?',
     paid: 'Laut Liste ist es nicht bezahlt. Hat der Gast inzwischen bezahlt?',
     'old-paper': 'Dieses Ticket gilt, aber jemand kam mit dem alten herein. Ist der Platz frei?',
+    'old-door': 'Das alte System hat dieses Ticket schon gescannt. War der Gast inzwischen draußen?',
     left: 'Ist der Gast an einer anderen Tür hinausgegangen?',
     gone: 'Es ist älter als die Liste und steht nicht darauf. Wurde es erstattet oder umgetauscht?',
   },
   several: (word, n) => `${word}: ${count(n)}`,
+  withdrawn: {
+    word: 'Ticket storniert',
+    advice: 'Der Verkäufer hat es storniert. Schicken Sie den Gast zur Kasse.',
+  },
+  companions: n =>
+    `Dieser Barcode gilt für ${counted(n, 'weiteren Gast', 'weitere Gäste')}. Einlass über die Liste.`,
   soldAgain: 'Diesen Platz hat jetzt ein anderer Gast.',
   unlisted: 'Echt, aber nicht auf der Liste dieser Tür. Der Platz steht auf dem Ticket.',
   door: door => `Tür ${door}`,

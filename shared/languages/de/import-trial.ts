@@ -141,7 +141,7 @@ export const questions: Words['questions'] = {
   },
   scanned: {
     ask: n => `Schon gescannt, für eine Vorstellung, die nicht vorbei ist: ${rows(n)}.`,
-    answers: { valid: 'Der Einlass hier weiß das nicht, und lässt sie noch einmal ein' },
+    answers: { valid: 'Der Einlass hier fragt nach, bevor er sie noch einmal einlässt' },
   },
   'for-several': {
     ask: n => `Mit einem Ticket, das vielleicht für mehrere gilt, und ohne Plätze: ${rows(n)}.`,
@@ -230,8 +230,7 @@ export const questions: Words['questions'] = {
   'one-code': {
     ask: n => `Mit mehreren Tickets und einem Barcode: ${rows(n)}.`,
     answers: {
-      first:
-        'Er öffnet den Auftrag und lässt einen Gast ein. Die anderen kommen über den Namen oder nach einem Nachdruck hinein',
+      first: 'Er öffnet den Auftrag. An der Tür lässt er einen Gast ein und bietet die anderen an',
     },
   },
   'short-codes': {
@@ -370,7 +369,10 @@ export const questions: Words['questions'] = {
   },
   cancelled: {
     ask: n => `Storniert oder erstattet: ${rows(n)}.`,
-    answers: { 'no-seat': 'Sie belegen keinen Platz, außer ihr Auftrag wurde hier geändert' },
+    answers: {
+      'no-seat':
+        'Sie belegen keinen Platz, außer ihr Auftrag wurde hier geändert oder der Gast ist schon eingelassen',
+    },
   },
   unpaid: {
     ask: n => `Nicht bezahlt: ${rows(n)}.`,

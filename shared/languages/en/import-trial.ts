@@ -137,7 +137,7 @@ export const questions: Questions = {
   },
   scanned: {
     ask: n => `Scanned already, for a performance that is not over: ${rows(n)}.`,
-    answers: { valid: 'The doors here do not know that, and let them in once more' },
+    answers: { valid: 'A door here asks before it lets them in again' },
   },
   'for-several': {
     ask: n => `With a ticket that may be for several people, and no seats: ${rows(n)}.`,
@@ -209,7 +209,7 @@ export const questions: Questions = {
   'one-code': {
     ask: n => `With several tickets and one barcode: ${rows(n)}.`,
     answers: {
-      first: 'It opens the order, and lets one guest in. The others get in by name, or after a reprint',
+      first: 'It opens the order. At the door it lets one guest in, and offers the others',
     },
   },
   'short-codes': {
@@ -340,7 +340,9 @@ export const questions: Questions = {
   },
   cancelled: {
     ask: n => `Cancelled or refunded: ${rows(n)}.`,
-    answers: { 'no-seat': 'They take no seat, unless their order has been changed here' },
+    answers: {
+      'no-seat': 'They take no seat, unless their order has been changed here or the guest has come in',
+    },
   },
   unpaid: {
     ask: n => `Not paid: ${rows(n)}.`,

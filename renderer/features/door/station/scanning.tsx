@@ -39,7 +39,7 @@ export function Scanning({ state, lost, children }: ScanningProps) {
     setTurnRefused(false)
     searchAnew()
     const verdict = await ask(way, who)
-    if (verdict && isOfNumber(verdict)) searchAnew(verdict.number)
+    if (verdict && (isOfNumber(verdict) || verdict.companions)) searchAnew(verdict.number)
   }
   useScans(
     isLongerThanName,

@@ -47,7 +47,8 @@ export function Light({
   )
 }
 
-function wordOf({ result, question, seat }: Verdict, people: number): string {
+function wordOf({ result, question, seat, isWithdrawn }: Verdict, people: number): string {
+  if (result === 'refunded' && isWithdrawn) return text.withdrawn.word
   if (result === 'ask' && question) return people > 1 ? `${people} × ${named(question)}` : named(question)
   if (result === 'other-door' && seat?.door) return text.goTo(seat.door)
   return people > 1 ? text.several(text.results[result], people) : text.results[result]
@@ -66,7 +67,10 @@ export function VerdictPanel(props: { answer: Answer; timeZone: string; onOverru
   const alike = answer.verdicts.filter(one => one.result === result)
   const seats = [...new Set(alike.flatMap(one => (one.seat ? seatWords(one.seat) : [])))]
   const prices = new Set(alike.flatMap(one => (one.seat ? named(one.seat.priceName) : [])))
-  const advice: Partial<Record<DoorResult, string>> = text.advice
+  const advice: Partial<Record<DoorResult, string>> = {
+    ...text.advice,
+    ...(verdict.isWithdrawn && { refunded: text.withdrawn.advice }),
+  }
   const note = doubt ? text.doubts[doubt] : result === 'other-door' ? question : advice[result]
   return (
     <Light is={signals[result]} word={wordOf(verdict, alike.length)}>
@@ -78,6 +82,7 @@ export function VerdictPanel(props: { answer: Answer; timeZone: string; onOverru
       {performance && <p className="text-figure">{performanceWords(performance, timeZone)}</p>}
       {note && !verdict.isForGood && <p className="max-w-[44ch] text-title">{note}</p>}
       {isUnlisted && result === 'admitted' && <p className="text-title">{text.unlisted}</p>}
+      {verdict.companions && <p className="text-title">{text.companions(verdict.companions)}</p>}
       {verdict.isSeatSoldAgain && <p className="text-title">{text.soldAgain}</p>}
       <ul className="text-figure">
         {seats.slice(0, seatsShown).map(words => (

@@ -9,7 +9,7 @@ import { Slot } from '../../../declared/slot'
 import { useOrderMail } from '../../../stores/mail'
 import { useIsLocked } from '../../../stores/missing'
 import { useTimeZone } from '../../../stores/terminal'
-import { dayAndTime, shortDay } from '../../../ui/dates'
+import { dayAndTime, dayName, shortDay } from '../../../ui/dates'
 import { Money } from '../../../ui/money'
 import { KeysWait } from '../../../ui/next-screen'
 import { orderOrigin } from '../../../ui/order-origin'
@@ -169,7 +169,9 @@ function OrderHead({ view: { order, buyer } }: { view: OrderView }) {
           {buyer?.email && ` · ${readableAddress(buyer.email)}`}
           {buyer?.phone && ` · ${buyer.phone}`}
           {' · '}
-          <time dateTime={madeAt(order)}>{dayAndTime(madeAt(order), now, timeZone)}</time>
+          <time dateTime={madeAt(order)}>
+            {(order.elsewhere ? dayName : dayAndTime)(madeAt(order), now, timeZone)}
+          </time>
           {' · '}
           {terminalId === tillElsewhere ? sellerName : ordersText.by(sellerName, terminalId)}
           {order.splitFrom && ` · ${ordersText.change.splitFrom(order.splitFrom)}`}

@@ -29,6 +29,8 @@ export function Timeline({ view }: { view: OrderView }) {
         {happenings.map((happening, n) => {
           const isNewDay =
             n === 0 || dayKey(happening.at, timeZone) !== dayKey(happenings[n - 1]?.at ?? now, timeZone)
+          // Most files have only the day of a sale.
+          const isTimed = !view.order.elsewhere || happening.id !== view.order.orderId
           return (
             <li
               key={happening.id}
@@ -47,8 +49,10 @@ export function Timeline({ view }: { view: OrderView }) {
                 <p className="text-ink-faint text-meta">{whoOf(happening)}</p>
               </div>
               <time dateTime={happening.at} className="text-right text-ink-faint text-meta">
-                {clockTime(happening.at, timeZone)}
-                {isNewDay && <span className="block">{dayName(happening.at, now, timeZone)}</span>}
+                {isTimed && clockTime(happening.at, timeZone)}
+                {(isNewDay || !isTimed) && (
+                  <span className="block">{dayName(happening.at, now, timeZone)}</span>
+                )}
               </time>
             </li>
           )

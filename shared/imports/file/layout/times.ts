@@ -51,6 +51,8 @@ const besides = new RegExp(
   'i',
 )
 
+const dayLast = new RegExp(`([&+]|and|plus) (${clock}) \\(?(?:on )?(${weekdays})\\)?$`, 'i')
+
 const ofDays = new RegExp(`(${weekdays}):? (${clock}(?:(?: ?&| and) ${clock})*)(?:[,;] |$)`, 'giy')
 
 /** `Tue-Fri 7.30pm, Sat 2pm & 7pm` as the times of each group of days. None unless that is all of the cell. */
@@ -67,7 +69,8 @@ export function withWeekdaysApart(table: Matched): Matched {
     const cell = given.cells[dayAt] ?? ''
     const [remark = '', ...named] = except.exec(cell) ?? only.exec(cell) ?? []
     const row = remark ? withCells(given, [[dayAt, cell.replace(remark, '')]]) : given
-    const [, usual = '', plain, matinee, time = ''] = besides.exec(row.cells[timeAt] ?? '') ?? []
+    const [, usual = '', plain, matinee, time = ''] =
+      besides.exec(row.cells[timeAt]?.replace(dayLast, '$1 $3 $2') ?? '') ?? []
     const days = (except.test(cell) ? 'not ' : '') + named.join('')
     const groups = days ? [] : byDays(row.cells[timeAt] ?? '')
     if (!time && groups.length === 0) return { row, days }
@@ -106,7 +109,7 @@ function inYearUpTo(first: string, last: string): string {
   )
 }
 
-/** `5, 6 & 7 March` as its days, and `Fri 5 - Sat 6 March` as its first and its last. */
+/** `5, 6 & 7 March` and `5/6 March` as their days, and `Fri 5 - Sat 6 March` as its first and its last. */
 function daysIn(cell: string): { start: string; end?: string }[] {
   const whole = (day: string, last: string) =>
     isDate(day) && !/^\D*\d\d?\D{0,2}$/.test(day)
@@ -117,7 +120,9 @@ function daysIn(cell: string): { start: string; end?: string }[] {
   )
   if (!isDate(cell) && !more && isDate(to) && isDate(whole(from, to)))
     return [{ start: inYearUpTo(whole(from, to), to), end: to }]
-  const listed = cell.split(/(?<=\d\D{0,2}) ?(?:[,&+]| and | und ) ?(?!\d{4}| )/)
+  const listed = cell
+    .replace(/^\d\d?(\/\d\d?)+(?= \p{L}{3})/u, days => days.replaceAll('/', ', '))
+    .split(/(?<=\d\D{0,2}) ?(?:[,&+]| and | und ) ?(?!\d{4}| )/)
   const days = listed.map(day => whole(day, listed.at(-1) ?? ''))
   return (!isDate(cell) && days.every(isDate) ? days : [cell]).map(start => ({ start }))
 }

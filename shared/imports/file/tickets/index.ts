@@ -84,6 +84,12 @@ export const ticketReader: Reader<'tickets', Sold> = {
         reading.ask('priced-comp', nameIn(row)) === 'free'
       )
         sale.minor = 0
+      // A family's ticket is one for each of its seats, and they share its price.
+      if (
+        seats.length > sale.tickets &&
+        forSeveral.test([...row.all('priceName'), ...row.party().map(own => own.priceName)].join(' '))
+      )
+        sale.tickets = seats.length
       const hasOneCode = codes.length === 1 && sale.tickets > 1
       if (hasOneCode) reading.ask('one-code', codes[0] ?? '')
       if (
@@ -140,10 +146,13 @@ export const ticketReader: Reader<'tickets', Sold> = {
       const listed = partyPricesOf(row, sale.currency)
       const weights =
         listed?.length === sale.tickets && listed.some(Boolean) ? listed : Array(sale.tickets).fill(1)
+      const isScanned =
+        !isVoid && Date.parse(meant.start) + doorOpenMs > reading.house.nowMs && wasScanned(row)
       const tickets = sharesOf(sale.minor, weights).map((priceMinor, n) => ({
         ...(found[n] ?? anywhere),
         code: codes[n],
         ...(hasOneCode && n === 0 && { isCodeShared: true }),
+        ...(isScanned && { wasScanned: true }),
         priceName: names[n],
         priceMinor,
       }))
@@ -174,8 +183,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
           reading.ask('for-several', `${nameIn(row)}: ${priceName ?? [...new Set(names)].join(', ')}`)
         if (!isOver && (meant.status === 'draft' || typeof is !== 'string'))
           reading.ask('for-drafts', performance)
-        if (Date.parse(meant.start) + doorOpenMs > reading.house.nowMs && wasScanned(row))
-          reading.ask('scanned', nameIn(row))
+        if (isScanned) reading.ask('scanned', nameIn(row))
         if (!isOver && row.text('notes') && reading.origin !== ownSystem)
           reading.ask('order-notes', `${nameIn(row)}: ${row.text('notes')}`)
         if (state === 'unpaid' && !isOver) reading.ask('unpaid', shown)

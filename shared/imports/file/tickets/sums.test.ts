@@ -238,3 +238,9 @@ it('takes an x beside ticks for a no, and asks about one beside Y', () => {
   expect(['✓', 'X'].map(yes => pricesIn(paid(yes)).length)).toEqual([1, 2])
   expect(read(paid('Y')).asked['status:x?']).toBe('open')
 })
+
+it('shares the price of a family’s ticket between its seats', () => {
+  expect(pricesIn(['Order,Event,Seats,Qty,Ticket type,Price', 'K1,Gala,F1-4,1,Family,40'])).toEqual(
+    Array(4).fill(10_00),
+  )
+})

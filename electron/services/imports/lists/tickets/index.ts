@@ -209,7 +209,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     const season = pack && { packageId: pack.held.value.packageId, name: pack.held.value.name }
     for (const [
       n,
-      { code, isCodeShared, priceMinor, priceName = entry.priceName },
+      { code, isCodeShared, wasScanned, priceMinor, priceName = entry.priceName },
     ] of entry.tickets.entries()) {
       const { areaId = '', slot = 0 } = seated[n] ?? {}
       if (!differs[n]) continue
@@ -219,6 +219,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       const said = {
         ...codesAfter(old, code),
         isCodeShared: code ? isCodeShared : old?.isCodeShared,
+        wasScanned: wasScanned ?? (old?.eventId === eventId ? old.wasScanned : undefined),
         priceName: priceName ?? old?.priceName,
         season: season ?? old?.season,
       }

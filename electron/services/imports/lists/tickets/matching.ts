@@ -160,9 +160,9 @@ const isOtherName = (said: string | undefined, had: string | undefined) =>
 export const movesAway = (ticket: Ticket | undefined, old: OldTicket): boolean =>
   ticket?.slot !== undefined && (ticket.slot !== old.slot || ticket.areaId !== old.areaId)
 
-/** Whether a file's ticket is not what the house has: it is new, valid again, elsewhere, or has another price or barcode. */
+/** Whether a file's ticket is not what the house has: it is new, valid again, elsewhere, scanned, or has another price or barcode. */
 export function saysOtherwise(
-  { areaId, slot, code, priceMinor, priceName }: Ticket,
+  { areaId, slot, code, priceMinor, priceName, wasScanned }: Ticket,
   eventId: string,
   match: Match | undefined,
 ): boolean {
@@ -176,7 +176,9 @@ export function saysOtherwise(
   const isPassedOn =
     !order.isOpen && order.elsewhere.tickets.some(own => own.isCodeShared && own.code === code)
   const hasOtherCode = code && code !== old.code && !old.isSplitOff && !isPassedOn
-  return Boolean(old.isCancelled || hasMoved || hasOtherPrice || hasOtherCode)
+  return Boolean(
+    old.isCancelled || hasMoved || hasOtherPrice || hasOtherCode || (wasScanned && !old.wasScanned),
+  )
 }
 
 /** Whether a later list should still have a ticket: it is valid, also on another place, or its agency still owes it. */

@@ -1,0 +1,46 @@
+import { expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
+import type { Importing } from '../../../testing/importing'
+import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
+import { answerOf } from '../../testing'
+
+let house: Importing
+const { orderWith, scan, verdictOn } = ticketImportsForEachTest(answerOf, own => {
+  house = own
+})
+
+const imported = (name: string, ...rows: string[]) =>
+  house.imported(name, ['Order,Barcode,Event,Row,Seat,Price,Name,Status', ...rows])
+
+it('counts the others of a party that has one barcode, until they are in', async () => {
+  await imported('a.csv', 'K1,770001,play,1,1-3,20,Ida Varga,paid', 'K2,770002,play,1,4,20,Ole Brandt,paid')
+  expect(await verdictOn('770001')).toMatchObject({ result: 'admitted', companions: 2 })
+  const { orderId } = await orderWith('K1')
+  const second = { scanId: newId(), orderId, eventId: 'play', ticketIds: ['stalls.1'] }
+  await house.foyer.staff.door.admit({ ...second, way: 'in' })
+  expect(await verdictOn('770001')).toMatchObject({ result: 'already-in', companions: 1 })
+  expect(await verdictOn('770002')).not.toHaveProperty('companions')
+})
+
+it('offers the party of an old order number', async () => {
+  await imported('a.csv', 'WEB-4471,770001,play,1,1,20,Ida Varga,paid')
+  expect(await verdictOn('web-4471')).toMatchObject({ result: 'receipt', number: 'X00-000001' })
+})
+
+it('asks about a ticket that the old system has scanned, also if only a later file says so', async () => {
+  const rows = (state: string) => [
+    'K1,770001,play,1,1,20,Ida Varga,checked in',
+    `K2,770002,play,1,2,20,Ole Brandt,${state}`,
+  ]
+  await imported('a.csv', ...rows('paid'))
+  expect(await imported('b.csv', ...rows('checked in'))).toMatchObject({ written: 1 })
+  for (const code of ['770001', '770002'])
+    expect(await verdictOn(code)).toMatchObject({ result: 'ask', doubt: 'old-door' })
+  await house.foyer.staff.door.scan({ scanId: newId(), way: 'in', readings: ['770001'], despite: 'ask' })
+  expect(await scan('770001')).toBe('already-in')
+})
+
+it('says that a list has cancelled a ticket, which need not have been refunded', async () => {
+  await imported('a.csv', 'K1,770001,play,1,1,20,Ida Varga,expired')
+  expect(await verdictOn('770001')).toMatchObject({ result: 'refunded', isWithdrawn: true })
+})

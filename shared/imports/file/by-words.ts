@@ -33,7 +33,8 @@ const number = '(ref|reference|number|no|nr|id|code|serial)'
 const besidePrice =
   /\b(vat|tax|commission|net|fees?|levy|donation|discount|refund\w*|due|deposit|balance|order|booking|code|band|no|number|id|adult|child|conc\w*)\b/
 const agrees = '(ok|happy|consents?|permission|opt(ed)? in|agreed?|allow(ed)?|wants?|marketing|receives?)'
-const refuses = /\b(no|not|don t|dont|out|stop|bounced?|sms|text|third|3rd|partners?)\b/
+const refuses =
+  /\b(no|not|don t|dont|out|stop|withdr\w+|revoked|expir\w+|ends?|until|bounced?|sms|text|third|3rd|partners?)\b/
 const consent = (way: string) => ({
   has: new RegExp(`^(?=.*\\b${agrees}\\b).*\\b(${way})\\b`),
   hasNot: refuses,
@@ -110,8 +111,20 @@ const signs: { [K in Kind]: Sign<K>[] } = {
       has: /^((no|number) (of )?)?(adults?|child\w*|full( price)?|standard|under \d+s?|u ?\d+s?|infants?|bab(y|ies)|carers?|companions?|famil(y|ies)|oaps?|members|friends|teachers?|pupils?)( tickets?)?( at)?( \d+)*$/,
       fits: isCount,
     },
+    { field: 'quantity', has: /^net (sold|qty|quantity|tickets)$/, fits: isCount },
+    {
+      field: 'quantity',
+      unless: ['quantity', 'people'],
+      has: /^((qty|quantity|no|number|seats|places) )?(sold|booked|ordered)$|^(people|persons|guests|places)$/,
+      fits: isCount,
+    },
     { field: 'seat', unless: [], has: /^seat \d$/, fits: isShort },
     { field: 'isPaid', has: /^(fully paid|paid (in full|up|yet)|payment received|settled)$/, fits: isAnswer },
+    {
+      field: 'isPaid',
+      has: /^(balance|rest) (paid|received)( on| date)?$/,
+      fits: cell => isDay(cell) || (isAnswer(cell) && !isSum(cell)),
+    },
     { field: 'paidSum', unless: [], has: paymentParts, hasNot: /^deposit/, fits: isPayment },
     {
       field: 'barcode',
@@ -146,6 +159,11 @@ const signs: { [K in Kind]: Sign<K>[] } = {
       field: 'seat',
       has: /\bseats? (allocated|booked|given|ref)$|\b(allocated|booked) seats?$/,
       fits: cell => /\p{L} ?\d/u.test(cell),
+    },
+    {
+      field: 'price',
+      has: /^(ticket )?(price|cost) (inc|incl|including|inkl|with) (vat|tax)$/,
+      fits: isMoney,
     },
     { field: 'price', has: /\b(price|cost|charged)\b|^each$/, hasNot: besidePrice, fits: isMoney },
     {

@@ -57,6 +57,10 @@ export const wordsIn = (heading: string): string =>
 export const plain = (heading: string): string =>
   wordsIn(heading.replace(inCents, '').replace(/\s*[([].*/, '')).replaceAll(' ', '')
 
+/** Of a heading such as `New date`, the words for what it replaces. */
+export const replacedBy = (heading: string): string | undefined =>
+  /^(?:new|revised|amended|corrected|neue[rs]?) (.+)/.exec(wordsIn(heading))?.[1]
+
 export const sampleRows = 200
 
 /** The first filled cells of a column. */

@@ -10,6 +10,7 @@ import {
   type Match,
   mostAre,
   plain,
+  replacedBy,
   sampleRows,
   samplesOf,
 } from './column-looks'
@@ -40,6 +41,26 @@ export function fieldNamed(kind: Kind, heading: string): Field | undefined {
   return fieldsOf(kind).find(field => patterns[field]?.test(text))
 }
 
+/** `New customer` may be a yes or a no, so only these fields have a column that replaces them. */
+const replaceable: readonly string[] = [
+  'start',
+  'time',
+  'row',
+  'seat',
+  'barcode',
+  'email',
+  'phone',
+  'price',
+  'location',
+  'balance',
+  'code',
+] satisfies Field[]
+
+export function replacingField(kind: Kind, heading: string): Field | undefined {
+  const field = fieldNamed(kind, replacedBy(heading) ?? '')
+  return field && replaceable.includes(field) ? field : undefined
+}
+
 export const knownHeadings = (cells: readonly string[]): number =>
   cells.filter(
     cell =>
@@ -66,7 +87,9 @@ const beginsWithTime = (cell: string) =>
 
 /** Matches by heading, and then by content: for a column without a known heading, and for one whose heading misleads. */
 export function matchOf(table: Columns, kind: Kind): Match {
-  const match: Match = table.headings.map(heading => fieldNamed(kind, heading) ?? '')
+  const match: Match = table.headings.map(
+    heading => fieldNamed(kind, heading) ?? replacingField(kind, heading) ?? '',
+  )
   const share = (column: number, fits: (cell: string) => boolean) => {
     const samples = samplesOf(table, column)
     return samples.filter(fits).length / samples.length
@@ -163,7 +186,7 @@ function signsOf(table: Columns, kind: Kind, match: Match): number {
   const { headings } = table
   const says = (pattern: RegExp) => headings.some(heading => pattern.test(plain(heading)))
   const isDiscount =
-    says(/^(discount|percent|promo|coupon|rabatt|prozent|setprice|amountoff|max|usage)/) ||
+    says(/^(discount|offer|percent|promo|coupon|rabatt|prozent|setprice|amountoff|max|usage)/) ||
     match.some(
       (own, n) => /^(value|discount)$/.test(own) && mostAre(samplesOf(table, n), cell => /%|off/i.test(cell)),
     )

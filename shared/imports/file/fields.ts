@@ -23,16 +23,18 @@ const ofCustomers = {
   accessNeeds: /^(access(needs|requirements)?|barrierefreiheit)$/,
   notes: /^(notes?|comments?|remarks?|notiz(en)?|bemerkung(en)?)$/,
   newsletter:
-    /^(e?news(letter)?(consent|optin|ok|signup|subscriber)?|(e?mail|gdpr)?(marketing)?(optin|optedin|consent|permission)|(email|marketing)ok|consentgiven|(okto|can|may|allow|contactby)(e?mail)|(accepts|optedinto|email)marketing|marketing(emails?)?|(on)?(e?mailing|email)list|subscribed|gdpr|einwilligung|werbung)$/,
+    /^(e?news(letter)?(consent|optin|ok|signup|subscriber)?|(e?mail|gdpr)?(marketing)?(optin|optedin|consent|permission)|(email|marketing)ok|consentgiven|(okto|can|may|allow|contactby)(e?mail)|(accepts|optedinto|email)marketing|marketing(emails?|pref(erence)?s?)?|(contact)?permissions|(on)?(e?mailing|email)list|subscribed|gdpr|einwilligung|werbung)$/,
   newsletterAt:
     /^((newsletter|(gdpr|marketing|email)?(consent|optin)|confirm|gdpr)(date|time|updated|changed)|dateof(consent|optin)|consented(on|at)|einwilligung(am|vom|sdatum))$/,
   newsletterSource: /^((newsletter|consent|optin)source|quelle)$/,
-  leftAt: /^(unsub(scribed?)?(time|date|at)|abgemeldetam)$/,
+  leftAt:
+    /^((unsub(scribed?)?|opt(ed)?out)(time|date|at|on)|date(of)?(unsubscribed|opt(ed)?out)|abgemeldetam)$/,
   isOptedOut:
-    /^((donot|dont|no)(contact|market(ing)?)|(marketing)?opt(ed)?out|deceased|werbesperre|keinewerbung|verstorben)$/,
+    /^((donot|dont|no)(contact|market(ing)?)|(marketing)?opt(ed)?out|(consent)?(withdrawn|revoked)(on|date)?|widerruf(en)?(am)?|deceased|werbesperre|keinewerbung|verstorben)$/,
   noEmail: /^((donot|dont|no)(emails?|newsletters?)|(email|newsletter)opt(ed)?out|unsubscribed)$/,
   noPost: /^((donot|dont|no)(mail|post)|post(al)?opt(ed)?out)$/,
   noCalls: /^((donot|dont|no)(calls?|phone)|(tele)?phoneopt(ed)?out)$/,
+  noPresenters: /^(promoters?|thirdparty|3rdparty|partners?)opt(ed)?out$|^(donot|dont|no)shar(e|ing)$/,
   post: /^(post(al)?(marketing)?(consent|optin|marketing|permission|ok)|(programme|brochure|marketing|contact)bypost|marketingpost|(okto|can|may)post|bypost)$/,
   postAt: /^postconsentdate$/,
   postSource: /^postconsentsource$/,
@@ -162,7 +164,7 @@ export const headingsOf = {
   vouchers: {
     code: /^((voucher|promo|discount|coupon|rabatt|gutschein)?code|voucher|coupon)$/,
     name: /^(name|title|description|tag|bezeichnung)$/,
-    discount: /^(discount(value|amount)?|amount(off)?|value|rabatt|nachlass|wert|betrag)$/,
+    discount: /^(discount(value|amount)?|amount(off)?|offer|saving|value|rabatt|nachlass|wert|betrag)$/,
     percent: /^((discount)?percent(age|off)?|prozent)$/,
     setPrice: /^((set|fixed)price|festpreis)$/,
     mode: /^((price|discount)?(mode|effect|type)|art)$/,
@@ -170,7 +172,7 @@ export const headingsOf = {
     uses: /^((times)?(used|redeemed)|eingelost)$/,
     isSingleUse: /^(singleuse|onetime(use)?|onceonly|einmalig)$/,
     onlyFor:
-      /^(events?|shows?|productions?|performances?|valid(for|on)|appliesto|restrictions?|restrictedto|conditions?|limitedto|terms|einschrankung(en)?|bedingung(en)?|min(imum)?(spend|order|amount|tickets)(value)?|veranstaltung|mindestbestellwert)$/,
+      /^(events?|shows?|productions?|performances?|valid(for|on)|(valid)?days|tickettypes?|exclu(des|sions)|appliesto|restrictions?|restrictedto|conditions?|limitedto|terms|einschrankung(en)?|bedingung(en)?|min(imum)?(spend|order|amount|tickets)(value)?|veranstaltung|mindestbestellwert)$/,
     ...ofCodes,
     from: /^((valid)?from|start(s|date)?|gultigab)$/,
     until: /^(expir(y|es|ation)(date|on|at)?|(valid)?(until|to)|end(s|date)?|gultigbis|ablauf(datum)?)$/,
@@ -222,7 +224,7 @@ export const seatHeadings = /^(rows?|seats?(number)?|reihe|platz|sitz)$/
 
 /** A column with such a heading may say that its row holds only in part. */
 export const tellingHeadings =
-  /redeem|used|spent|^owe|owing|outstanding|balance|credit|deposit|^validfor|^validity|^qty|^quantity|^uses|usage|minimum|percustomer|perperson|eingelost|anzahlung|topup|^matinee$/
+  /redeem|(?<!last)used|spent|^discountpercent|^owe|owing|outstanding|balance|credit|deposit|^validfor|^validity|^qty|^quantity|^uses|usage|minimum|percustomer|perperson|eingelost|anzahlung|topup|^matinee$/
 
 /** Of several columns for one of these fields, only the first that is filled is read. */
 export const singleFields: readonly Field[] = [

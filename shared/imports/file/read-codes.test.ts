@@ -90,3 +90,8 @@ it('lets a card that has only a year as its end last through that year', () => {
     { until: '2027-12-31T22:59:00.000Z' },
   ])
 })
+
+it('names a balance below zero, and the days that limit an offer', () => {
+  expect(read('Gift card,Balance\nK100,-5.00\n').reasons).toEqual(['2 minus'])
+  expect(read('Code,Offer,Days\nSPRING,10% off,Mon-Thu\n').reasons).toEqual(['2 only-for'])
+})

@@ -2,12 +2,10 @@ import { folded, joined } from '../../base/folded'
 import { mailAddress } from '../../base/mail-address'
 import { nationalNumber } from '../../base/national-number'
 import { townLine } from '../../base/postal-address'
-import { type Purpose, purposes } from '../../customers/profile'
+import { purposes } from '../../customers/profile'
 import { personKey } from '../../customers/surname'
 import type { Entry } from '../entries'
-import { lastDayOf } from './dates'
-import { headingsOf } from './fields'
-import { refusedInNotes } from './noted-no'
+import { consentsIn } from './read-consents'
 import { type Reading, Rejection } from './reading'
 import { flagIn, isSpoiled, type Reader, type Row } from './row'
 
@@ -17,18 +15,6 @@ type CustomerRow = Row<'customers'>
 const languages = { en: /^(en|eng|english|englisch)\b/, de: /^(de|ger|german|deutsch)\b/ }
 
 const nothing = /^(none|no( e-?mail| phone)?|unknown|keine?|\?+|(no-?e?-?mail|none|keine)@\S+)$/i
-
-/** Beside a yes, the trial asks about any other state. */
-const usualState =
-  /^(|a[ck]tive?|current|live|new|ok|regular|lapsed|subscribed|customer|member|friend|patron|vip|kunde)$/
-
-/** The columns whose mark is a no. */
-const refusedBy = {
-  newsletter: ['isOptedOut', 'noEmail'],
-  post: ['isOptedOut', 'noPost'],
-  telephone: ['isOptedOut', 'noCalls'],
-  presenters: ['isOptedOut'],
-} as const
 
 export const customerReader: Reader<'customers', Customer> = {
   dates: ['leftAt', ...purposes.map(purpose => `${purpose}At` as const)],
@@ -153,97 +139,4 @@ function addressIn(row: CustomerRow, { country }: Reading): string | undefined {
       .filter(Boolean)
       .join('\n') || undefined
   )
-}
-
-/** A date in the future would outweigh every answer that the customer gives until then. */
-function dateOfAnswer(row: CustomerRow, cell: string, reading: Reading): string | undefined {
-  const { house } = reading
-  if (/^(19|20)\d\d$/.test(cell) || lastDayOf(cell)) return void reading.ask('no-day', cell)
-  const at = row.instant(cell, '00:00')
-  if (Date.parse(at ?? '') > house.nowMs + 86_400_000) throw new Rejection('future', cell)
-  return at
-}
-
-/** Under `Mailing list`, a cell may say by which ways. */
-function waysIn(cell = '') {
-  const ways = joined(cell)
-    .replace(/only|and|by/g, '')
-    .replace('both', 'emailpost')
-  return /^(email|post){1,2}$/.test(ways)
-    ? { newsletter: ways.includes('email'), post: ways.includes('post') }
-    : undefined
-}
-
-function consentsIn(row: CustomerRow, reading: Reading, name: string): Customer['consents'] {
-  const consents: NonNullable<Customer['consents']> = {}
-  // A state says no in the words of those columns' headings, such as `Deceased`.
-  const status = joined(row.text('status') ?? '')
-  const latest = (cells: string[]) =>
-    cells
-      .map(cell => dateOfAnswer(row, cell, reading))
-      .sort()
-      .at(-1)
-  // The house's own export has each answer as the house has it, whatever the notes say.
-  const notes = row.has('presentersSource')
-    ? []
-    : [
-        ...row.all('notes'),
-        ...row.all('phone').filter(cell => /\p{L}{2}/u.test(cell)),
-        ...[...row.all('email'), ...row.all('address')].filter(cell =>
-          /gone away|unsubscribed|deceased|do not/i.test(cell),
-        ),
-        ...(/\(.*\)|^(the )?late (?=mrs?\b|miss |ms |dr )|^the late | (RIP|R\.I\.P\.?|deceased)$/i
-          .exec(name)
-          ?.slice(0, 1) ?? []),
-      ]
-  const noted = refusedInNotes(notes, name, reading)
-  const isInDoubt =
-    !usualState.test(status) &&
-    ![headingsOf.customers.isOptedOut, headingsOf.customers.noEmail].some(own => own.test(status)) &&
-    purposes.some(purpose => flagIn(row.text(purpose) ?? '') === 'yes')
-  const isNoByState =
-    isInDoubt && reading.askAbout('customer-status', name, { about: row.text('status') }).answer === 'no'
-  /** A date or a source whose heading names no way is that of all answers in its row. */
-  const cellsOf = (purpose: Purpose, part: 'At' | 'Source') =>
-    row.has(`${purpose}${part}`)
-      ? row.all(`${purpose}${part}`)
-      : row
-          .headed(`newsletter${part}`)
-          .flatMap(({ heading, cell }) => (/mail|news|subscr|opt.?in/i.test(heading) ? [] : cell))
-  const ways = waysIn(row.text('newsletter'))
-  function answerTo(purpose: Purpose) {
-    if (ways && (purpose === 'newsletter' || (purpose === 'post' && !row.has('post')))) return ways[purpose]
-    // Of several columns, a no counts.
-    const cell = row.all(purpose).find(own => flagIn(own) === 'no') ?? row.text(purpose) ?? ''
-    const said = flagIn(cell) ?? reading.ask('consent', `${name}: ${cell}`)
-    return said === 'none' ? undefined : said === 'yes'
-  }
-  for (const purpose of purposes) {
-    const isNews = purpose === 'newsletter'
-    const isRefused =
-      isNoByState ||
-      noted.includes(purpose) ||
-      refusedBy[purpose].some(row.isMarked) ||
-      headingsOf.customers.isOptedOut.test(status) ||
-      (isNews && headingsOf.customers.noEmail.test(status))
-    const leftAt = isNews ? latest(row.all('leftAt')) : undefined
-    const at = leftAt ?? (isRefused ? undefined : latest(cellsOf(purpose, 'At')))
-    // A newsletter service's list has no column for the yes: whoever is on it has agreed.
-    const isListed = isNews && !row.has('newsletter') && at !== undefined
-    const isGiven =
-      leftAt || isRefused
-        ? false
-        : isListed
-          ? reading.ask('subscribed', name) === 'yes' || undefined
-          : answerTo(purpose)
-    const source = (cellsOf(purpose, 'Source')[0] ?? reading.origin).slice(0, 40)
-    const isDateOfYes =
-      at &&
-      isGiven === false &&
-      !leftAt &&
-      row.headed(`${purpose}At`).some(own => /opt.?in/i.test(own.heading)) &&
-      reading.ask('date-of-no', name) === 'of-yes'
-    if (isGiven !== undefined) consents[purpose] = { isGiven, ...(at && !isDateOfYes && { at }), source }
-  }
-  return Object.keys(consents).length > 0 ? consents : undefined
 }

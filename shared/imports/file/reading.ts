@@ -165,6 +165,7 @@ export type RejectionReason =
   | 'left'
   | 'only-for'
   | 'sum'
+  | 'minus'
   | 'number'
   | 'yes-no'
   | 'spoiled'

@@ -142,7 +142,7 @@ export function refineTickets(table: Columns, match: Match): void {
   ] as const) {
     const isIt = (heading: string, n: number) =>
       !match[n] &&
-      !/^time$|order|sale|sold|book|purchas|creat|updat|cancel|refund|paid|check|end|birth|valid|bestell|kauf/.test(
+      !/^time$|order|sale|sold|book|purchas|creat|updat|cancel|refund|paid|check|end|until|due|expir|deadline|original|birth|valid|bestell|kauf/.test(
         heading,
       ) &&
       samplesOf(table, n).length > 0 &&

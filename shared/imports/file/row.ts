@@ -128,7 +128,8 @@ export class Row<K extends Kind> {
   minor(field: Field<K>, currency: string): number | undefined {
     const cell = this.text(field)
     const minor = cell && minorIn(cell, currency)
-    if (minor === '' || (cell && minor === undefined)) throw new Rejection('sum', cell)
+    if (minor === '' || (cell && minor === undefined))
+      throw new Rejection(/^\D{0,4}[-−]\D{0,4}\d/.test(cell ?? '') ? 'minus' : 'sum', cell)
     return minor
   }
 

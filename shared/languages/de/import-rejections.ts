@@ -27,6 +27,7 @@ export const rejected: Catalogue['importsText']['rejected'] = {
     value
       ? `„${value}“ ist nicht als Betrag in dieser Währung zu lesen, wie etwa 12,50.`
       : 'Sie hat keinen Betrag.',
+  minus: value => `„${value}“ liegt unter null; das kann dieser Betrag nicht.`,
   number: value => `„${value}“ ist keine ganze Zahl.`,
   'yes-no': value => `„${value}“ ist weder ja noch nein.`,
   spoiled: value =>

@@ -158,6 +158,7 @@ export const importsText: Catalogue['importsText'] = {
     noEmail: 'Keine E-Mails',
     noPost: 'Keine Post',
     noCalls: 'Keine Anrufe',
+    noPresenters: 'Nicht an Veranstalter weitergeben',
     isSingleUse: 'Nur einmal: ja oder nein',
     isScanned: 'Eingelassen: ja oder nein',
     isPaid: 'Bezahlt: ja oder nein',

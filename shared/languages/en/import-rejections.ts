@@ -23,6 +23,7 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
   'only-for': value => `It is limited by “${value}”, which an import cannot keep. Make it under Vouchers.`,
   sum: value =>
     value ? `“${value}” cannot be read as a sum in this currency, such as 12.50.` : 'It has no sum.',
+  minus: value => `“${value}” is below zero, which this sum cannot be.`,
   number: value => `“${value}” is no whole number.`,
   'yes-no': value => `“${value}” is neither yes nor no.`,
   spoiled: value =>

@@ -166,6 +166,7 @@ export const importsText = {
     noEmail: 'Do not e-mail',
     noPost: 'Do not send post',
     noCalls: 'Do not call',
+    noPresenters: 'Do not pass on to promoters',
     isSingleUse: 'Single use: yes or no',
     isScanned: 'Has come in: yes or no',
     isPaid: 'Paid: yes or no',

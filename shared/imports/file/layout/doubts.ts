@@ -2,7 +2,7 @@ import { folded } from '../../../base/folded'
 import type { Line } from '../../../files/sheet'
 import type { Kind } from '../../entries'
 import { plain } from '../column-looks'
-import { dayIn } from '../dates'
+import { dayIn, isDate } from '../dates'
 import type { Field } from '../fields'
 import { type QuestionId, type Reading, shortened } from '../reading'
 import { flagIn } from '../row'
@@ -24,7 +24,7 @@ interface Doubt {
 const ofCodes: Doubt = {
   against:
     /\b(cancel+ed|void(ed)?|refund(ed)?|expired|blocked|frozen|suspended|stopped|(do not|don t) (accept|honou?r|use)|lost|stolen|replaced|re ?issued|exchanged|swapped|(un|not (yet )?)paid|closed|deleted|written off|storniert|gesperrt|abgelaufen)\b|^(redeem(ed)?|redemption|spen[dt]|used?( up)?|debit|eingelost|einlosung)$/,
-  inFavour: /^(is)?(still)?(valid|active|live|usable|activated)$/,
+  inFavour: /^(is)?(still)?(valid|active|live|usable|activated|paid(for)?)$/,
   question: 'code-status',
   field: 'isCancelled',
   cells: { cancelled: 'yes' },
@@ -33,7 +33,7 @@ const ofCodes: Doubt = {
 const doubts: Record<Kind, Doubt> = {
   customers: {
     against:
-      /\b(deceased|died|dead|the late|^late mrs?|exors|executors?|estate of|gone away|suppress(ed)?|bounced|unsubscribed|opt(ed)? out|do not|dnc|erased|deleted|verstorben|gesperrt|abgemeldet)\b/,
+      /\b(deceased|died|dead|the late|^late mrs?|exors|executors?|estate of|gone away|suppress(ed)?|bounced|cleaned|spam|undeliverable|unconfirmed|^pending$|unsubscribed|opt(ed)? out|do not|dnc|erased|deleted|verstorben|gesperrt|abgemeldet)\b/,
     inFavour: /^(contactable|(okto|can|may)contact|contactok)$/,
     question: 'customer-status',
     field: 'isOptedOut',
@@ -49,7 +49,7 @@ const doubts: Record<Kind, Doubt> = {
   },
   tickets: {
     against:
-      /\b(cancel+(ed|ation)|void(ed)?|refund(ed)?|return(ed)?|exchanged|released|deleted|chargeback|unpaid|pay (on|at|later)|to pay|on hold|storniert|storno|erstattet)\b|^reserved( only| until)?$/,
+      /\b(cancel+(ed|ation)|void(ed)?|refund(ed)?|return(ed)?|exchanged|resold|(moved|transferred|swapped) to|released|deleted|chargeback|unpaid|pay (on|at|later)|to pay|on hold|storniert|storno|erstattet)\b|^reserved( only)?$|^test( order| booking| mode)?$/,
     inFavour: /^(is)?(valid|active|live|gultig)$/,
     question: 'status',
     field: 'status',
@@ -61,6 +61,7 @@ const doubts: Record<Kind, Doubt> = {
 
 const opensSale =
   /^(onsale(from|date|at)?|(sales?|booking)(start|open)s?(date)?|verkaufs(start|beginn)|vorverkaufab)$/
+const endsConsent = /^(consent|gdpr|optin|permission)(expir\w+|ends?|validuntil|until)/
 const remarkAtMost = 80
 /** Stands for a row that is left out, where its kind knows no cancelled ones. */
 const struck = 'struck'
@@ -74,8 +75,12 @@ function objectionsUnder(heading: string, kind: Kind, { house }: Reading) {
   const today = new Date(house.nowMs).toISOString().slice(0, 10)
   const isAhead = (cell: string) => (dayIn(cell, 'day-first') ?? dayIn(cell, 'month-first') ?? '') > today
   const [isAgainst, isInFavour] = [against.test(folded(heading)), inFavour.test(plain(heading))]
+  // The house sends no text messages.
+  if (kind === 'customers' && /\b(sms|texts?)\b/.test(folded(heading))) return () => undefined
   const isOpening = kind === 'events' && opensSale.test(plain(heading))
+  const isEnd = kind === 'customers' && endsConsent.test(plain(heading))
   return (cell: string): string | undefined => {
+    if (isEnd) return isDate(cell) && !isAhead(cell) ? heading : undefined
     if (isAgainst && !isOpening) return isMark(cell) ? heading : undefined
     const isObjection =
       (isInFavour && flagIn(cell) === 'no') ||

@@ -1,11 +1,10 @@
 import type { Line } from '../../../files/sheet'
 import type { Kind } from '../../entries'
-import { inCents } from '../column-looks'
-import { fieldNamed } from '../columns'
 import type { Field } from '../fields'
 import type { Reading } from '../reading'
 import { columnsOf, type Matched, withCells } from './columns'
 import { withDoubtsSettled } from './doubts'
+import { withCurrency, withNewValues, withNotesNamed, withoutCents } from './headings'
 import { withOrderSumsShared } from './order-sums'
 import { withPartsTogether } from './parts'
 import { withDepositsApart, withEachApart, withPaymentsShared, withRefundsApart } from './payments'
@@ -17,7 +16,7 @@ import { withDoorsApart, withOneDayEach, withOneTimeEach, withWeekdaysApart } fr
 export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[], reading: Reading): Matched {
   const table = withDoubtsSettled(
     kind,
-    withNotesNamed(kind, withoutCents(withCrosses(withoutDittos(given)))),
+    withNotesNamed(kind, withCurrency(withoutCents(withNewValues(kind, withCrosses(withoutDittos(given)))))),
     reading,
   )
   if (kind === 'events')
@@ -131,31 +130,4 @@ function withCrosses(table: Matched): Matched {
       crosses.filter(([n]) => isX(row.cells[n])),
     )
   return crosses.length > 0 ? { ...table, rows: table.rows.map(crossed) } : table
-}
-
-/** A database may count sums in cents, and then says so in the heading. */
-function withoutCents(table: Matched): Matched {
-  const columns = table.match.flatMap((field, n) => (field && inCents.test(table.headings[n] ?? '') ? n : []))
-  const converted = (row: Line) =>
-    withCells(
-      row,
-      columns.flatMap(n =>
-        /^-?\d+$/.test(row.cells[n] ?? '') ? [[n, (Number(row.cells[n]) / 100).toFixed(2)] as const] : [],
-      ),
-    )
-  return columns.length > 0 ? { ...table, rows: table.rows.map(converted) } : table
-}
-
-/** A column that the manager has put into the notes keeps its heading there. */
-function withNotesNamed(kind: Kind, table: Matched): Matched {
-  const { headings } = table
-  const columns = columnsOf(table, 'notes').filter(
-    n => headings[n] && fieldNamed(kind, headings[n]) !== 'notes',
-  )
-  const named = (row: Line) =>
-    withCells(
-      row,
-      columns.filter(n => row.cells[n]).map(n => [n, `${headings[n]}: ${row.cells[n]}`] as const),
-    )
-  return columns.length > 0 ? { ...table, rows: table.rows.map(named) } : table
 }

@@ -13,7 +13,7 @@ import { areaFor, plan, withQuotaFirst } from './places'
 import { openReversals } from './reversals'
 import { seatsOnPlan, seatsSaid, seatText } from './seats'
 import { isComp, isPartRefunded, isReturn, stateOf, wasScanned } from './state'
-import { paidOf, partyPricesOf, sumFinder } from './sums'
+import { evenWeights, paidOf, partyPricesOf, sumFinder } from './sums'
 
 type Sold = Entry<'tickets'>
 type TicketRow = Row<'tickets'>
@@ -145,7 +145,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
       const found = isOnPlan ? seatsOnPlan(reading, meant.areas, seats) : []
       const listed = partyPricesOf(row, sale.currency)
       const weights =
-        listed?.length === sale.tickets && listed.some(Boolean) ? listed : Array(sale.tickets).fill(1)
+        listed?.length === sale.tickets && listed.some(Boolean) ? listed : evenWeights(sale.tickets, names)
       const isScanned =
         !isVoid && Date.parse(meant.start) + doorOpenMs > reading.house.nowMs && wasScanned(row)
       const tickets = sharesOf(sale.minor, weights).map((priceMinor, n) => ({

@@ -83,7 +83,7 @@ const notedDebt =
 
 /** A seat list may have the house's own holds among its buyers. */
 const keptSeats =
-  /^(house( seats?)?|(house|tech|company|production) holds?|holds?|held|blocked|killed|kills?|(sound|lighting|lx|mixing|tech) desk|not for sale|gesperrt|dienstplatz)$/i
+  /^(house( seats?)?|(house|tech|company|production) holds?|holds?|held|blocked|killed|kills?|(sound|lighting|lx|mixing|tech) desk|not for sale|gesperrt|dienstplatz)$|\b(allocation|keep (free|clear|empty)|broken seat|do not sell)\b/i
 
 const statePrice = /^(reservation|unpaid|refund(ed)?|cancel+ed|void|hold)$/i
 
@@ -144,7 +144,9 @@ export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => nu
   )
   const example = exampleOf(row)
   const isSettled =
-    flagIn(row.text('isPaid') ?? '') === 'yes' &&
+    (flagIn(row.text('isPaid') ?? '') === 'yes' ||
+      (/^(balance|rest)/i.test(row.headed('isPaid')[0]?.heading ?? '') &&
+        hasPassed(row.text('isPaid') ?? '', reading))) &&
     /^deposit/i.test(row.headed('paidSum')[0]?.heading ?? '') &&
     !outstanding
   if (isSettled && !said.includes('unpaid')) return 'paid'
@@ -157,7 +159,7 @@ export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => nu
       ? 'paid'
       : 'unpaid'
   const isUnticked = row.has('isPaid')
-    ? !row.text('isPaid') && said.length === 0
+    ? !row.text('isPaid') && said.length === 0 && (!paid || isShort)
     : row.has('paidSum') &&
       !row.text('paidSum') &&
       outstanding === undefined &&

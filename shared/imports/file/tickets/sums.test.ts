@@ -244,3 +244,22 @@ it('shares the price of a family’s ticket between its seats', () => {
     Array(4).fill(10_00),
   )
 })
+
+it('takes the price that includes the tax', () => {
+  expect(
+    pricesIn(['Order,Event,Seat,Price excl VAT,VAT,Price incl VAT', 'K1,Gala,F1,16.67,3.33,20']),
+  ).toEqual([20_00])
+})
+
+it.each([
+  ['Seats,Adults,Comps,Total', 'F1-3,2,1,40', [20_00, 20_00, 0]],
+  ['Seats,Total,Deposit,Balance paid on', 'F1-2,40,10,20.12.2026', [20_00, 20_00]],
+  ['Qty booked,Price each', '2,20', [20_00, 20_00]],
+])('reads what was paid under %s', (headings, cells, prices) => {
+  expect(
+    pricesIn([
+      `Order,Event,${headings}`,
+      `K1,${headings.startsWith('Seats') ? 'Gala' : 'Loud Night'},${cells}`,
+    ]),
+  ).toEqual(prices)
+})

@@ -131,3 +131,11 @@ export function paidOf(
   const part = paid ?? (rest && minor - rest)
   return part !== undefined && part >= 0 && part < minor ? part : undefined
 }
+
+/** A party's tickets share its sum evenly, except the free ones. `names` are the prices of its first tickets. */
+export function evenWeights(tickets: number, names: readonly string[]): number[] {
+  const weights = Array.from({ length: tickets }, (_, n) =>
+    Number(!/^(comps?|complimentary|free|freikarten?)$/i.test(names[n] ?? '')),
+  )
+  return weights.includes(1) ? weights : weights.map(() => 1)
+}

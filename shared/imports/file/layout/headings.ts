@@ -1,0 +1,61 @@
+import type { Line } from '../../../files/sheet'
+import type { Kind } from '../../entries'
+import { inCents } from '../column-looks'
+import { fieldNamed, replacingField } from '../columns'
+import { currencyIn } from '../row'
+import { columnsOf, type Matched, withCells, withColumn } from './columns'
+
+/* What a heading says about its cells, beyond their field. */
+
+/** A filled cell under `New date` replaces the row's date. */
+export function withNewValues(kind: Kind, table: Matched): Matched {
+  const columns = table.match.flatMap((field, n) =>
+    field && replacingField(kind, table.headings[n] ?? '') === field
+      ? { n, all: columnsOf(table, field) }
+      : [],
+  )
+  const replaced = (row: Line) =>
+    withCells(
+      row,
+      columns.flatMap(({ n, all }) => {
+        const cell = row.cells[n]
+        return cell ? all.map((own, at) => [own, at === 0 ? cell : ''] as const) : []
+      }),
+    )
+  return columns.length > 0 ? { ...table, rows: table.rows.map(replaced) } : table
+}
+
+/** The sums under `Price (€)` are in that currency. */
+export function withCurrency(table: Matched): Matched {
+  const [currency] = columnsOf(table, 'price', 'total', 'paidSum', 'balance', 'value').flatMap(
+    n => currencyIn(/[€£]|\b(EUR|GBP|USD|CHF)\b/.exec(table.headings[n] ?? '')?.[0] ?? '') ?? [],
+  )
+  return currency && !table.match.includes('currency') ? withColumn(table, 'currency', () => currency) : table
+}
+
+/** A database may count sums in cents, and then says so in the heading. */
+export function withoutCents(table: Matched): Matched {
+  const columns = table.match.flatMap((field, n) => (field && inCents.test(table.headings[n] ?? '') ? n : []))
+  const converted = (row: Line) =>
+    withCells(
+      row,
+      columns.flatMap(n =>
+        /^-?\d+$/.test(row.cells[n] ?? '') ? [[n, (Number(row.cells[n]) / 100).toFixed(2)] as const] : [],
+      ),
+    )
+  return columns.length > 0 ? { ...table, rows: table.rows.map(converted) } : table
+}
+
+/** A column that the manager has put into the notes keeps its heading there. */
+export function withNotesNamed(kind: Kind, table: Matched): Matched {
+  const { headings } = table
+  const columns = columnsOf(table, 'notes').filter(
+    n => headings[n] && fieldNamed(kind, headings[n]) !== 'notes',
+  )
+  const named = (row: Line) =>
+    withCells(
+      row,
+      columns.filter(n => row.cells[n]).map(n => [n, `${headings[n]}: ${row.cells[n]}`] as const),
+    )
+  return columns.length > 0 ? { ...table, rows: table.rows.map(named) } : table
+}

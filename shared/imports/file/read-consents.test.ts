@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest'
+import { read } from '../../testing/list-sheets'
+
+/** The answers of one customer, such as `newsletter yes`. */
+function answersIn(headings: string, cells: string) {
+  const [entry] = read(`Name,Email,${headings}\nAnn Lee,ann@example.org,${cells}\n`).entries
+  return Object.entries((entry && 'consents' in entry && entry.consents) || {})
+    .map(([purpose, { isGiven }]) => `${purpose} ${isGiven ? 'yes' : 'no'}`)
+    .join(', ')
+}
+
+it.each([
+  ['Newsletter', 'y (by phone)', 'newsletter yes'],
+  ['Newsletter', 'Yes - but not often', ''],
+  ['Newsletter', 'No - asked 2025', 'newsletter no'],
+  ['Newsletter', 'No - but yes since May', ''],
+  ['Marketing preferences', 'Email + Phone', 'newsletter yes, post no, telephone yes'],
+  ['Marketing preferences', 'None', 'newsletter no'],
+  ['Newsletter,Opt out', 'Yes,Post', 'newsletter yes, post no'],
+  ['Newsletter,SMS opt-out,Third party opt-out', 'Yes,Y,Y', 'newsletter yes, presenters no'],
+  ['Newsletter,Opt-out date', 'Yes,2025-02-01', 'newsletter no'],
+  ['Newsletter,Consent withdrawn', 'Yes,2025-02-01', 'newsletter no, post no, telephone no, presenters no'],
+])('reads %s: %s', (headings, cells, answers) => {
+  expect(answersIn(headings, cells)).toBe(answers)
+})
+
+it.each([
+  ['Email status', 'cleaned'],
+  ['Consent expires', '2025-01-01'],
+])('asks about a yes beside %s: %s', (heading, cell) => {
+  const { asked } = read(`Name,Email,Newsletter,${heading}\nAnn Lee,ann@example.org,Yes,${cell}\n`)
+  expect(Object.values(asked)).toContain('open')
+})
+
+it('counts a date without its day once, although it is that of several answers', () => {
+  expect(
+    read('Name,Email,Newsletter,Post OK,Date of consent\nAnn Lee,ann@example.org,Y,Y,March 2023\n').asked,
+  ).toEqual({ 'no-day': 1 })
+})

@@ -1,0 +1,142 @@
+import { folded, joined } from '../../base/folded'
+import { type Purpose, purposes } from '../../customers/profile'
+import type { Entry } from '../entries'
+import { lastDayOf } from './dates'
+import { headingsOf } from './fields'
+import { refusedInNotes } from './noted-no'
+import { type Reading, Rejection } from './reading'
+import { flagIn, isQueried, type Row } from './row'
+
+type Customer = Entry<'customers'>
+type CustomerRow = Row<'customers'>
+
+/** Beside a yes, the trial asks about any other state. */
+const usualState =
+  /^(|a[ck]tive?|current|live|new|ok|regular|lapsed|subscribed|customer|member|friend|patron|vip|kunde)$/
+
+/** The column whose mark is a no to one purpose. */
+const refusedBy = {
+  newsletter: 'noEmail',
+  post: 'noPost',
+  telephone: 'noCalls',
+  presenters: 'noPresenters',
+} as const
+
+/** A date in the future would outweigh every answer that the customer gives until then. */
+function dateOfAnswer(row: CustomerRow, cell: string, reading: Reading): string | undefined {
+  const { house } = reading
+  if (/^(19|20)\d\d$/.test(cell) || lastDayOf(cell)) return void reading.ask('no-day', cell)
+  const at = row.instant(cell, '00:00')
+  if (Date.parse(at ?? '') > house.nowMs + 86_400_000) throw new Rejection('future', cell)
+  return at
+}
+
+const wordsForWays: [Purpose | 'text', RegExp][] = [
+  ['newsletter', /\b(e ?mails?|e? ?newsletters?|both)\b/],
+  ['post', /\b(post(al)?|letters?|brochures?|brief|both)\b/],
+  ['telephone', /\b((tele)?phone|calls?|tel(efon)?)\b/],
+  ['text', /\b(sms|texts?)\b/],
+]
+
+/** A cell such as `Email, Post` as the ways that it names. Undefined if it says anything else. */
+function waysIn(cell = ''): string[] | undefined {
+  const text = folded(cell)
+  const named = wordsForWays.filter(([, words]) => words.test(text))
+  const rest = named.reduce((left, [, words]) => left.replace(words, ''), text)
+  return named.length > 0 && !isQueried(cell) && /^( |only|and|by|nur|und)*$/.test(rest)
+    ? named.map(([way]) => way)
+    : undefined
+}
+
+const howAsked =
+  /^( |by|at|on|in|via|the|(tele)?phone|person|counter|box office|online|web(site)?|form|card|verbal(ly)?|signed|asked|confirmed|\d)*$/
+
+/** A remark may follow the answer. After a yes, it may only say how or when that was given. */
+function answerIn(cell: string): ReturnType<typeof flagIn> {
+  const [, word = '', remark = ''] = /^(\p{L}+) ?[(,;:–-] ?(.+)/u.exec(cell) ?? []
+  const said = isQueried(cell) ? undefined : flagIn(word)
+  const holds =
+    said === 'no' ? !/\b(yes|but|now|ok)\b/i.test(remark) : said === 'yes' && howAsked.test(folded(remark))
+  return flagIn(cell) ?? (holds ? said : /^none$/i.test(cell) ? 'no' : undefined)
+}
+
+export function consentsIn(row: CustomerRow, reading: Reading, name: string): Customer['consents'] {
+  const consents: NonNullable<Customer['consents']> = {}
+  // A state says no in the words of those columns' headings, such as `Deceased`.
+  const status = joined(row.text('status') ?? '')
+  const dates = new Map<string, string | undefined>()
+  function latest(cells: string[]) {
+    for (const cell of cells) if (!dates.has(cell)) dates.set(cell, dateOfAnswer(row, cell, reading))
+    return cells
+      .map(cell => dates.get(cell))
+      .sort()
+      .at(-1)
+  }
+  // The house's own export has each answer as the house has it, whatever the notes say.
+  const notes = row.has('presentersSource')
+    ? []
+    : [
+        ...row.all('notes'),
+        ...row.all('phone').filter(cell => /\p{L}{2}/u.test(cell)),
+        ...[...row.all('email'), ...row.all('address')].filter(cell =>
+          /gone away|unsubscribed|deceased|do not/i.test(cell),
+        ),
+        ...(/\(.*\)|^(the )?late (?=mrs?\b|miss |ms |dr )|^the late | (RIP|R\.I\.P\.?|deceased)$/i
+          .exec(name)
+          ?.slice(0, 1) ?? []),
+      ]
+  const noted = refusedInNotes(notes, name, reading)
+  const isInDoubt =
+    !usualState.test(status) &&
+    ![headingsOf.customers.isOptedOut, headingsOf.customers.noEmail].some(own => own.test(status)) &&
+    purposes.some(purpose => flagIn(row.text(purpose) ?? '') === 'yes')
+  const isNoByState =
+    isInDoubt && reading.askAbout('customer-status', name, { about: row.text('status') }).answer === 'no'
+  /** A date or a source whose heading names no way is that of all answers in its row. */
+  const cellsOf = (purpose: Purpose, part: 'At' | 'Source') =>
+    row.has(`${purpose}${part}`)
+      ? row.all(`${purpose}${part}`)
+      : row
+          .headed(`newsletter${part}`)
+          .flatMap(({ heading, cell }) => (/mail|news|subscr|opt.?in/i.test(heading) ? [] : cell))
+  const ways = waysIn(row.text('newsletter'))
+  const [optedOut, ...further] = row.all('isOptedOut')
+  const onlyOutOf = further.length === 0 ? waysIn(optedOut) : undefined
+  function answerTo(purpose: Purpose) {
+    if (ways && (purpose === 'newsletter' || !row.has(purpose)))
+      return ways.includes(purpose) || (purpose === 'newsletter' || purpose === 'post' ? false : undefined)
+    // Of several columns, a no counts.
+    const cell = row.all(purpose).find(own => answerIn(own) === 'no') ?? row.text(purpose) ?? ''
+    const said = answerIn(cell) ?? reading.ask('consent', `${name}: ${cell}`)
+    return said === 'none' ? undefined : said === 'yes'
+  }
+  for (const purpose of purposes) {
+    const isNews = purpose === 'newsletter'
+    const isRefused =
+      isNoByState ||
+      noted.includes(purpose) ||
+      (onlyOutOf ? onlyOutOf.includes(purpose) : row.isMarked('isOptedOut')) ||
+      row.isMarked(refusedBy[purpose]) ||
+      headingsOf.customers.isOptedOut.test(status) ||
+      (isNews && headingsOf.customers.noEmail.test(status))
+    const leftAt = isNews ? latest(row.all('leftAt')) : undefined
+    const at = leftAt ?? (isRefused ? undefined : latest(cellsOf(purpose, 'At')))
+    // A newsletter service's list has no column for the yes: whoever is on it has agreed.
+    const isListed = isNews && !row.has('newsletter') && at !== undefined
+    const isGiven =
+      leftAt || isRefused
+        ? false
+        : isListed
+          ? reading.ask('subscribed', name) === 'yes' || undefined
+          : answerTo(purpose)
+    const source = (cellsOf(purpose, 'Source')[0] ?? reading.origin).slice(0, 40)
+    const isDateOfYes =
+      at &&
+      isGiven === false &&
+      !leftAt &&
+      row.headed(`${purpose}At`).some(own => /opt.?in/i.test(own.heading)) &&
+      reading.ask('date-of-no', name) === 'of-yes'
+    if (isGiven !== undefined) consents[purpose] = { isGiven, ...(at && !isDateOfYes && { at }), source }
+  }
+  return Object.keys(consents).length > 0 ? consents : undefined
+}

@@ -46,6 +46,8 @@ const fileChange = z.looseObject({
   /** How many tickets have come, and how much more they and the changed ones cost. */
   added: z.number(),
   moreMinor: z.number(),
+  /** How much more of a reservation is paid. */
+  depositMinor: z.number().optional(),
   also: z.array(z.enum(['buyer', 'barcode', 'paid', 'unpaid', 'other'])),
 })
 export type FileChange = z.infer<typeof fileChange>

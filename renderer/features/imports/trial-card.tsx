@@ -45,6 +45,7 @@ const isPressing = ({ id }: Question) =>
     'unnumbered',
     'for-drafts',
     'not-listed',
+    'other-currency',
     'over-spent',
     'over-value',
     'for-several',

@@ -131,7 +131,7 @@ export function TrialView({ file, table, house, onSheet, onLeave }: TrialViewPro
           {isWriting ? text.stop : text.cancel}
         </Button>
         <Button kind="primary" keys="Ctrl+Enter" disabled={!canBegin} onClick={() => setWanted(true)}>
-          {text.begin(run?.state.status === 'busy' ? rows : coming, arePerformances)}
+          {text.begin(run?.state.status === 'busy' || !verdicts ? rows : coming, arePerformances)}
         </Button>
       </div>
     </>

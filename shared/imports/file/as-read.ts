@@ -125,6 +125,11 @@ export function linesWith(fate: Fate, { found, verdicts, house, words, money }: 
       return [
         line,
         had !== line && (fate === 'replaces' ? words.lost : words.here)(had),
+        had === line &&
+          fate === 'changed' &&
+          found.kind === 'customers' &&
+          'oldId' in after &&
+          `    ${words.fields.oldId}: ${after.oldId}`,
         'priceMinor' in entry &&
           'priceMinor' in after &&
           entry.priceMinor !== undefined &&

@@ -125,7 +125,15 @@ const signs: { [K in Kind]: Sign<K>[] } = {
       has: /^(balance|rest) (paid|received)( on| date)?$/,
       fits: cell => isDay(cell) || (isAnswer(cell) && !isSum(cell)),
     },
-    { field: 'paidSum', unless: [], has: paymentParts, hasNot: /^deposit/, fits: isPayment },
+    { field: 'paidSum', unless: [], has: paymentParts, hasNot: /^deposit|gift|voucher/, fits: isPayment },
+    {
+      field: 'paidSum',
+      unless: [],
+      beside: 'paidSum',
+      has: paymentParts,
+      hasNot: /^deposit/,
+      fits: isPayment,
+    },
     {
       field: 'barcode',
       has: new RegExp(`\\b(bar ?code|qr)\\b|\\bticket ${number}$`),

@@ -217,7 +217,7 @@ export const orderSumHeadings = /^(order|booking|auftrags)(total|value|amount|su
 export const sumHeadings = /^(gross(amount|sales)?|value|brutto)$/
 /** What was paid is the sum of all such columns. They are compared with the spaces between their words. */
 export const paymentParts =
-  /^(deposit( paid)?|(balance|rest) (paid|received)|(final|second|2nd) payment|(paid )?(by )?(cash|card|che(ck|que)|bacs))$/
+  /^(deposit( paid)?|(balance|rest) (paid|received)|(final|second|2nd) payment|(paid )?(by )?(cash|card|che(ck|que)|bacs)|paid by (gift card|voucher)|(gift card|voucher) used)$/
 /** These are the barcode, if no column has a better claim. */
 export const ticketNumberHeadings = /^((ticket|karten)(id|no|nr|number|nummer)|code|id)$/
 export const seatHeadings = /^(rows?|seats?(number)?|reihe|platz|sitz)$/

@@ -8,6 +8,9 @@ const somebodyElse =
 const not =
   '(no( more| further| longer)?|not|don t|dont|doesn t|doesnt|never|stop|keine?n?)( (send(ing)?|wants?|wish(es)?|like|to|be|get|receive|any|more|our|the)\\b)*'
 
+const noRefusal =
+  /\b(never|not) (unsubscribed|opted out)\b|\b(call|calls|phone|ring) (before|after|between|during|at work)\b/g
+
 /** What a note's words refuse. */
 const refusals: [RegExp, readonly Purpose[]][] = [
   [new RegExp(`\\b${not} (contact(ed)?|marketing|werbung)\\b|\\bopt(ed)? out\\b`), purposes],
@@ -36,7 +39,7 @@ const refusals: [RegExp, readonly Purpose[]][] = [
 /** The purposes that a customer's notes say no to. The manager is asked, and about another person's death one by one. */
 export function refusedInNotes(notes: readonly string[], name: string, reading: Reading): Purpose[] {
   return notes.flatMap(note => {
-    const text = folded(note)
+    const text = folded(note).replace(noRefusal, '')
     const isDeath = hasDied.test(text)
     if (isDeath && somebodyElse.test(text)) {
       const { answer } = reading.askAbout('noted-of-other', name, { about: shortened(note) })

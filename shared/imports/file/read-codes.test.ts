@@ -95,3 +95,15 @@ it('names a balance below zero, and the days that limit an offer', () => {
   expect(read('Gift card,Balance\nK100,-5.00\n').reasons).toEqual(['2 minus'])
   expect(read('Code,Offer,Days\nSPRING,10% off,Mon-Thu\n').reasons).toEqual(['2 only-for'])
 })
+
+it('asks about a card that was not paid for, and names one in another currency', () => {
+  const { asked } = read('Gift card,Balance,Payment received\nK100,20,No\nK101,£30,Yes\n')
+  expect(asked).toMatchObject({ 'code-status:payment-received:-no': 'open', 'other-currency': 1 })
+})
+
+it.each(['£10 off when you spend £50', '£2 off per ticket', 'Any seat for £5'])(
+  'takes “%s” for no plain amount off',
+  name => {
+    expect(read(`Code,Name,Discount\nA,${name},€5\n`).reasons).toEqual(['2 only-for'])
+  },
+)

@@ -1,4 +1,4 @@
-import { joined } from '../../base/folded'
+import { folded, joined } from '../../base/folded'
 import { localAt } from '../../base/local-time'
 import { shortestScan } from '../../codes/shortest-scan'
 import type { Entry } from '../entries'
@@ -113,6 +113,7 @@ export const giftCardReader: Reader<'gift-cards', Entry<'gift-cards'>> = {
     withCodes(reading, rows, (row: Row<'gift-cards'>, code) => {
       if (/^\d+$/.test(code) && code.length < shortestScan) reading.ask('short-cards', code)
       const currency = row.currency(row.text('balance') ?? row.text('value'))
+      if (currency !== reading.house.currency) reading.ask('other-currency', `${code} ${currency}`)
       const [balanceMinor, until] = [balanceOf(row, currency, reading), endOf(row, reading)]
       return row.flag('isTest') ? undefined : { balanceMinor, currency, until }
     }),
@@ -134,14 +135,16 @@ export const voucherReader: Reader<'vouchers', Entry<'vouchers'>> = {
       }
       // The house's own export has both of these columns, and no voucher with a limit.
       const name = row.has('percent') && row.has('setPrice') ? '' : (row.text('name') ?? '')
-      const isNamedLimit = namesLimit.test(name) && reading.ask('named-limit', `${code}: ${name}`) === 'limit'
+      const discount = discountIn(row, reading)
+      const isNamedLimit =
+        saysMoreThan(discount, name, reading) && reading.ask('named-limit', `${code}: ${name}`) === 'limit'
       const [limit] = [...row.all('onlyFor'), ...(isNamedLimit ? [name] : [])].filter(
         cell => !/^(all|any|alle)(events|shows)?$|^(0+|none|no(restrictions)?|keine)$/.test(joined(cell)),
       )
       if (limit && !isWithdrawn(row, reading)) throw new Rejection('only-for', limit)
       return {
         name: row.text('name') ?? code,
-        discount: discountIn(row, reading),
+        discount,
         maxUses: maxUses || undefined,
         from: row.instant(row.text('from'), '00:00'),
         until: endOf(row, reading),
@@ -150,7 +153,21 @@ export const voucherReader: Reader<'vouchers', Entry<'vouchers'>> = {
 }
 
 const namesLimit =
-  /\b(only|over|above|min(imum)?|or more|at least|groups?|matinees?|nur|ab|mindest\w+)\b|\d\+/i
+  /\b(only|over|above|min(imum)?|or more|at least|spend|when you|if you|excl\w*|except|not valid|first (\d|order|booking)|groups?|matinees?|(mon|tues|wednes|thurs|fri|satur|sun|week)days?|nur|ab|mindest\w+)\b|\d\+/i
+const forEachTicket =
+  /\b(per|each|every|any|all|a|pro|je(de)?) (tickets?|seats?|person|adult|child|karten?)\b|\b(tickets?|seats?) (for|at) |\beach$/i
+
+/** Whether a voucher's name limits it, as a production's name does, or makes its sum one for each ticket. */
+function saysMoreThan({ kind }: Entry<'vouchers'>['discount'], name: string, { house }: Reading): boolean {
+  const words = ` ${folded(name)} `
+  return (
+    namesLimit.test(name) ||
+    (kind === 'amount' && forEachTicket.test(name)) ||
+    house.performances.some(own =>
+      words.includes(` ${folded(own.name).replace(/^(the|an?|der|die|das) /, '')} `),
+    )
+  )
+}
 
 /** How often a voucher may be used in all. */
 function limitOf(row: Row<'vouchers'>, code: string, reading: Reading): number | undefined {

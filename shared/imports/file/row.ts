@@ -41,6 +41,10 @@ export function currencyIn(cell: string): string | undefined {
 /** `8.1E+17`, or more digits than a spreadsheet keeps, with zeros in place of the rest. */
 export const isSpoiled = (cell: string): boolean => /^\d([.,]\d+)?E\+\d+$|^[1-9]\d{14}0{3,}$/i.test(cell)
 
+/** An accountant puts a sum below zero in brackets. */
+export const withoutMinus = (cell: string): string =>
+  cell.replace(/^(\D{0,4})[-−](?=\D{0,4}\d)/, '$1').replace(/^\((.*\d.*)\)$/, '$1')
+
 /** The tickets of a cell such as `2 x Adult, 1 x Child`, by their prices. None for any other text. */
 export function partyIn(cell = ''): { priceName: string; count: number }[] {
   const parts = cell.split(/ ?[,;+&] ?| and |(?<=\p{L}{2}) (?=\d)/u)
@@ -129,7 +133,7 @@ export class Row<K extends Kind> {
     const cell = this.text(field)
     const minor = cell && minorIn(cell, currency)
     if (minor === '' || (cell && minor === undefined))
-      throw new Rejection(/^\D{0,4}[-−]\D{0,4}\d/.test(cell ?? '') ? 'minus' : 'sum', cell)
+      throw new Rejection(cell && withoutMinus(cell) !== cell ? 'minus' : 'sum', cell)
     return minor
   }
 
@@ -151,11 +155,7 @@ export class Row<K extends Kind> {
   /** The same row without the minus signs of these fields; undefined if they have none. */
   reversed(fields: readonly Field<K>[]): Row<K> | undefined {
     const columns = fields.flatMap(field => this.columns.get(field) ?? [])
-    const cells = this.cells.map((cell, n) =>
-      columns.includes(n)
-        ? cell.replace(/^(\D{0,4})[-−](?=\D{0,4}\d)/, '$1').replace(/^\((.*)\)$/, '$1')
-        : cell,
-    )
+    const cells = this.cells.map((cell, n) => (columns.includes(n) ? withoutMinus(cell) : cell))
     const isNegative = columns.some(n => cells[n] !== this.cells[n] && /[1-9]/.test(cells[n] ?? ''))
     return isNegative ? new Row(cells, this.headings, this.columns, this.reading, this.order) : undefined
   }
@@ -221,13 +221,13 @@ export class Row<K extends Kind> {
   }
 }
 
-/** Also `12,-`, `free`, and the `12.5000` of a database. */
+/** Also `12,-`, `£1,000`, `free`, and the `12.5000` of a database. */
 export const minorIn = (cell: string, currency: string): number | undefined =>
   /^([€£$] ?[-–]|free|foc|nil|no charge|comp(limentary)?|(eintritt )?frei(karte)?|free entry|gratis|kostenlos)$/i.test(
     cell,
   )
     ? 0
-    : typedMinor(cell.replace(/[.,][-–]+|(?<=[.,]\d\d)00+$/, ''), currency)
+    : typedMinor(cell.replace(/(?<=^[€£$] ?\d{1,3}),(?=\d{3}$)|[.,][-–]+|(?<=[.,]\d\d)00+$/, ''), currency)
 
 /** Reads one kind. `read` answers undefined for a row that is left out, after it has asked why. */
 export interface Reader<K extends Kind, Entry> {

@@ -4,7 +4,7 @@ import type { Line } from '../../files/sheet'
 import { sum } from '../../orders/worth'
 import type { Match } from './column-looks'
 import type { Reading } from './reading'
-import { minorIn } from './row'
+import { minorIn, withoutMinus } from './row'
 import type { Table } from './table'
 
 const sumWords = /^((grand|sub)? ?totals?|sum(me)?|(gesamt|zwischen)(summe|betrag)?|insgesamt)( \d+)*$/
@@ -13,8 +13,11 @@ const sumWordIn = /\b((sub)?totals?|summe|gesamt|zwischensumme|liability|outstan
 /** A sum without a word is compared with no more rows than this, so that a long list of bare figures is read quickly. */
 const blockAtMost = 2_000
 
-const minorAt = ({ cells }: Line, column: number, currency: string) =>
-  minorIn((cells[column] ?? '').replace(/[^\d.,'’ ]/g, '').trim(), currency)
+function minorAt({ cells }: Line, column: number, currency: string): number | undefined {
+  const cell = cells[column] ?? ''
+  const minor = minorIn(cell.replace(/[^\d.,'’ ]/g, '').trim(), currency)
+  return minor && withoutMinus(cell) !== cell ? -minor : minor
+}
 
 /** The rows that add others up. @param fields those whose columns have sums of money */
 export function totalsIn(

@@ -14,7 +14,8 @@ export const rejected: Catalogue['importsText']['rejected'] = {
   future: value => `Das Datum der Einwilligung, „${value}“, liegt in der Zukunft.`,
   weekday: value => `In „${value}“ passt der Wochentag nicht zum Datum.`,
   'time-order': value => `„${value}“ liegt auf der falschen Seite des Beginns.`,
-  'no-issue': value => `„${value}“ zählt ab dem Tag der Ausstellung, und der fehlt in der Zeile.`,
+  'no-issue': value =>
+    `„${value}“ zählt ab dem Tag der Ausstellung, und der fehlt in der Zeile, oder seine Spalte ist nicht als „Ausgestellt am“ gewählt.`,
   'several-codes': value =>
     `„${value}“ ist mehr als ein Code. Geben Sie jedem Code eine Zeile und jeder Bemerkung eine Spalte.`,
   'no-balance': () =>

@@ -48,6 +48,10 @@ export const questions: Words['questions'] = {
       paid: 'Ganz bezahlt',
     },
   },
+  'paid-in-full': {
+    ask: n => `Reserviert oder unbezahlt, aber mit dem ganzen Preis als gezahltem Betrag: ${rows(n)}.`,
+    answers: { paid: 'Sie sind bezahlt', unpaid: 'Es wurde nichts gezahlt: Sie sind Reservierungen' },
+  },
   'other-day': {
     ask: n => `Vorstellungen dieser Produktionen an einem Tag, der in der Datei fehlt: ${count(n)}.`,
     answers: { further: 'Das sind weitere Vorstellungen', moved: 'Der Tag hat sich geändert' },
@@ -131,6 +135,11 @@ export const questions: Words['questions'] = {
       `Vorstellungen, die hier im Verkauf sind, aber unter den Terminen ihrer Produktion in der Datei fehlen: ${count(n)}.`,
     answers: { stay: 'Sie bleiben im Verkauf' },
   },
+  'other-currency': {
+    ask: n =>
+      `In einer anderen Währung als der des Hauses: ${counted(n, 'Geschenkkarte', 'Geschenkkarten')}.`,
+    answers: { kept: 'Sie bezahlen nur, was in dieser Währung verkauft wird' },
+  },
   'over-spent': {
     ask: n => `Geschenkkarten, von denen mehr als ihr Wert eingelöst ist: ${count(n)}.`,
     answers: { empty: 'Sie kommen ohne Guthaben' },
@@ -175,8 +184,12 @@ export const questions: Words['questions'] = {
     answers: { none: 'Keine: Sie können nicht hereinkommen', first: 'Die erste', last: 'Die letzte' },
   },
   'named-limit': {
-    ask: n => `Gutscheine, deren Name sie vielleicht einschränkt: ${count(n)}.`,
-    answers: { limit: 'Sie sind eingeschränkt, und können nicht hereinkommen', name: 'Sie gelten für alles' },
+    ask: n =>
+      `Gutscheine, deren Name sie vielleicht einschränkt oder einen Betrag je Ticket nennt: ${count(n)}.`,
+    answers: {
+      limit: 'Der Name gilt: Sie können nicht hereinkommen',
+      name: 'Sie gelten für alles, und ein Betrag geht vom Auftrag ab',
+    },
   },
   'how-used': {
     ask: (n, about) =>

@@ -15,7 +15,8 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
   future: value => `The consent’s date “${value}” is in the future.`,
   weekday: value => `In “${value}”, the weekday does not fit the date.`,
   'time-order': value => `“${value}” lies on the wrong side of the start.`,
-  'no-issue': value => `“${value}” counts from the day of issue, which the row lacks.`,
+  'no-issue': value =>
+    `“${value}” counts from the day of issue, which the row lacks, or whose column is not chosen as “Issued on”.`,
   'several-codes': value =>
     `“${value}” is more than one code. Give each code a row, and each remark a column.`,
   'no-balance': () => 'Its balance is empty. Type what is left on the card, also if that is 0.',

@@ -45,6 +45,10 @@ export const questions: Questions = {
       paid: 'Paid in full',
     },
   },
+  'paid-in-full': {
+    ask: n => `Reserved or not paid, but with their whole price as the sum paid: ${rows(n)}.`,
+    answers: { paid: 'They are paid', unpaid: 'Nothing was paid: they are reservations' },
+  },
   'other-day': {
     ask: n => `The house has ${counted(n, 'performance')} of these productions on a day that the file lacks.`,
     answers: { further: 'These are further performances', moved: 'The day has changed' },
@@ -127,6 +131,10 @@ export const questions: Questions = {
       `On sale here, but not among the file’s dates of their production: ${counted(n, 'performance')}.`,
     answers: { stay: 'They stay on sale' },
   },
+  'other-currency': {
+    ask: n => `In another currency than the house’s: ${counted(n, 'gift card')}.`,
+    answers: { kept: 'They pay only for what is sold in that currency' },
+  },
   'over-spent': {
     ask: n => `Used for more than their value: ${counted(n, 'gift card')}.`,
     answers: { empty: 'They come in empty' },
@@ -164,8 +172,11 @@ export const questions: Questions = {
     answers: { none: 'None: they cannot come in', first: 'The first', last: 'The last' },
   },
   'named-limit': {
-    ask: n => `With a name that may limit them: ${counted(n, 'voucher')}.`,
-    answers: { limit: 'They are limited, and cannot come in', name: 'They hold for everything' },
+    ask: n => `With a name that may limit them, or give a sum for each ticket: ${counted(n, 'voucher')}.`,
+    answers: {
+      limit: 'The name counts: they cannot come in',
+      name: 'They hold for everything, and a sum is off the order',
+    },
   },
   'how-used': {
     ask: (n, about) => `“${about}” stands beside ${counted(n, 'gift card')}. What is left there?`,

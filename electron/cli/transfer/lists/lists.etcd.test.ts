@@ -50,12 +50,12 @@ it('finds the house’s customers, changes what a later file changes, and takes 
     kind: 'customers',
     read: 5,
     written: 0,
-    wouldWrite: 4,
+    wouldWrite: 5,
     ok: true,
   })
   expect(await customers()).toEqual(before)
 
-  expect(await imported('a.csv', people)).toMatchObject({ status: 0, written: 4, unchanged: 1 })
+  expect(await imported('a.csv', people)).toMatchObject({ status: 0, written: 5, unchanged: 0 })
   const first = await customers()
   expect(first.map(own => own.name)).toEqual([
     'Ben Roth',
@@ -84,7 +84,7 @@ it('finds the house’s customers, changes what a later file changes, and takes 
 
   const buyer = first[1]?.username
   await staff.selling.commit({ ...(await holdSingle(staff, 'play', 0)), buyer, payments: cash(30_00) })
-  expect(await takenBack('a.csv')).toMatchObject({ undone: 3, stay: ['Cleo Gill'] })
+  expect(await takenBack('a.csv')).toMatchObject({ undone: 4, stay: ['Cleo Gill'] })
   expect((await customers()).filter(own => own.username !== buyer)).toEqual(before)
 })
 
@@ -249,7 +249,7 @@ it('follows a later file that says no, blocks a card, corrects a time or cancels
   expect((await customers()).map(own => own.consents?.newsletter?.isGiven)).toEqual([false, false])
 
   await imported('g.csv', ['Code,Balance,Status', 'A,10,Active', 'B,5,Active'])
-  const cards = ['Code,Balance,Status', 'A,10,Blocked', 'C,7,Frozen']
+  const cards = ['Code,Balance,Status', 'A,10,Blocked', 'C,7,Parked']
   expect(await imported('h.csv', cards)).toMatchObject({ written: 0, ok: false })
   expect(await imported('h.csv', cards, '--answers', 'code-status=cancelled')).toMatchObject({ written: 1 })
   expect((await foyer.staff.codes.giftsOwed({})).owedMinor).toEqual({ EUR: 5_00 })

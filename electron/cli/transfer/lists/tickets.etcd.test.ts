@@ -256,7 +256,7 @@ it('moves or lessens an order that a later file has changed, unless that file on
   )
   expect([await held('A'), await held('B'), await held('C')]).toEqual([
     ['gala 0'],
-    ['next-1 2', 'play 5'],
+    ['play 5', 'next-1 2'],
     ['play 6', 'play 7'],
   ])
   await house.imported('c.csv', file('B,,play,1/5,20'), '--answers', 'later-file=adds')

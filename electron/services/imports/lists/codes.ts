@@ -1,4 +1,5 @@
 import { joined } from '#shared/base/folded'
+import { hasEnded } from '#shared/codes/gift-end'
 import type { Entry } from '#shared/imports/entries'
 import { put, remove } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
@@ -49,7 +50,8 @@ export async function giftShelf({
 
   const entryOf = (held: Held<StoredGift>) => {
     const { balanceMinor, currency, until } = held.value
-    const isCancelled = held.value.state === 'cancelled' && balanceMinor === 0
+    const isCancelled =
+      held.value.state === 'cancelled' && balanceMinor === 0 && !hasEnded({ until }, parts.clock.now())
     return { code: codeOf(held), balanceMinor, currency, until, ...(isCancelled && { isCancelled }) }
   }
 

@@ -235,7 +235,10 @@ export async function customerShelf(
     }
     // Several columns share the notes, so a line that a file lacks may be an empty cell.
     if (fields.notes) fields.notes = withLines(had.notes, fields.notes)
-    const value = changed(had, fields, importId)
+    // A later file finds the customer by this number. The house's own export has the username in its place.
+    const getsNumber =
+      !fillsOnly && !had.brought?.oldId && oldId !== had.username && under('#', oldId).length === 0
+    const value = changed(had, fields, importId, getsNumber ? oldId : undefined)
     if (value) {
       const [here, write] = [entryOf(had), saved(held, value, had.email)]
       return { fate: 'changed', held, here, after: entryOf(value), write }

@@ -150,14 +150,19 @@ function shortened(brought: Brought, left = 4): Brought {
   return { ...brought, before: { ...brought.before, brought: earlier && shortened(earlier, left - 1) } }
 }
 
-/** A record with these fields, and a note of what they were. @returns undefined if it has them already */
+/**
+ * A record with these fields, and a note of what they were.
+ * @param oldId its number in the old system, if it has had none
+ * @returns undefined if it has them already
+ */
 export function changed<Value extends Stored>(
   value: Value,
   fields: Partial<Value>,
   importId: string,
+  oldId?: string,
 ): Value | undefined {
   const differing = Object.keys(fields).filter(field => textOf(fields[field]) !== textOf(value[field]))
-  if (differing.length === 0) return undefined
+  if (differing.length === 0 && !oldId) return undefined
   const next = { ...value, ...fields }
   const { before: earlier, ...last } = value.brought ?? { before: undefined }
   const had = Object.fromEntries(differing.map(field => [field, value[field] ?? null]))
@@ -167,7 +172,14 @@ export function changed<Value extends Stored>(
     : { ...had, brought: value.brought ? shortened(value.brought) : null }
   return {
     ...next,
-    brought: { ...last, importId, isMade: isFromFiles(value) || undefined, mark: markOf(next), before },
+    brought: {
+      ...last,
+      ...(oldId && { oldId }),
+      importId,
+      isMade: isFromFiles(value) || undefined,
+      mark: markOf(next),
+      before,
+    },
   }
 }
 

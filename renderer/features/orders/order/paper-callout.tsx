@@ -37,7 +37,7 @@ export function PaperCallout({
   if (paper?.is === 'replaced')
     return (
       <Callout tone="danger" title={text.replaced}>
-        {text.replacedBy(placeWords(paper.line))}
+        {(paper.line.issue ? text.replacedBy : text.replacedByList)(placeWords(paper.line))}
       </Callout>
     )
   if (paper?.was)

@@ -145,7 +145,7 @@ function detailsOf(
 }
 
 function changeLines(
-  { moved, added, moreMinor, also }: FileChange,
+  { moved, added, moreMinor, depositMinor, also }: FileChange,
   currency: string,
   when: (instant: string) => string,
 ) {
@@ -165,6 +165,7 @@ function changeLines(
     ),
     added > 0 && detail.added(added),
     moreMinor !== 0 && detail.difference(moreMinor, currency),
+    depositMinor !== undefined && `${ordersText.deposit.name}: ${detail.difference(depositMinor, currency)}`,
     ...also.map(own => own !== 'other' && detail.byFile[own]),
   ]
 }

@@ -87,7 +87,12 @@ function beginningOf(order: Order): Happening {
     payments:
       (what === 'sold' || what === 'begun') && !isListed
         ? payments.filter(isOf(orderId)).map(asFirstBooked)
-        : payments.filter(own => own.isDeposit && isElsewhere(own)),
+        : payments
+            .filter(own => own.isDeposit && isElsewhere(own))
+            .map(own => ({
+              ...own,
+              amountMinor: own.amountMinor - sum(changes.map(change => change.depositMinor ?? 0)),
+            })),
     // The order no longer says how many tickets a changed reservation began with.
     tickets:
       (!wasChanged &&

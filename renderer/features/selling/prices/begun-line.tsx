@@ -1,4 +1,5 @@
 import { Clock } from 'lucide-react'
+import { whyNotOnSale } from '#shared/events/event'
 import type { HouseFacts } from '../../../stores/house'
 import { useTimeZone } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
@@ -8,11 +9,12 @@ import { nextPerformance } from '../events/next-performance'
 import { openNextPerformance } from '../keys/commands'
 import { keyOf } from '../keys/keys'
 
-/** Before the first ticket, warns that the performance has begun and offers the next. The price keys still work. */
-export function BegunLine({ event, now }: { event: HouseFacts['event']; now: number }) {
+/** Before the first ticket, warns that the performance has begun and offers the next. */
+export function BegunLine({ house: { event, ticketTypes }, now }: { house: HouseFacts; now: number }) {
   const timeZone = useTimeZone()
   const next = nextPerformance(now)
   const { begun } = counterText
+  const isSelling = ticketTypes.some(type => !whyNotOnSale(event, type, now, timeZone))
   return (
     <div
       role="status"
@@ -26,7 +28,7 @@ export function BegunLine({ event, now }: { event: HouseFacts['event']; now: num
             Math.floor((now - Date.parse(event.start)) / 60_000),
           )}
         </strong>{' '}
-        {begun.allTheSame}
+        {isSelling ? begun.allTheSame : `${counterText.whyNot.ended}.`}
       </p>
       {next && (
         <Button size="small" keys={keyOf('next')} onClick={openNextPerformance} className="max-w-80">

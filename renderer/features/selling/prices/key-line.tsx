@@ -38,7 +38,7 @@ export function KeyLine({ house }: { house: HouseFacts }) {
   const now = useNow(minuteMs)
   if (notice) return <NoticeLine notice={notice} />
   if (staleSince !== undefined) return <StaleLine since={staleSince} />
-  if (isBeforeFirst && hasBegun(house.event, now)) return <BegunLine event={house.event} now={now} />
+  if (isBeforeFirst && hasBegun(house.event, now)) return <BegunLine house={house} now={now} />
   return (
     <div className="flex h-9 shrink-0 items-center gap-2 border-line border-t bg-surface px-3 text-ink-soft text-meta">
       <p role="status" className="flex min-w-0 grow items-center gap-1.5 truncate">

@@ -42,11 +42,22 @@ const signsOfSale = [
 ] as const
 const isSale = (row: TicketRow) => signsOfSale.some(field => row.text(field))
 
+/** A row that cannot be read is rejected later. */
+function codesOfRow(row: TicketRow): string[] {
+  const [cell = ''] = row.all('barcode')
+  try {
+    return /[\s/&+–-]/.test(cell) ? codesFor(cell, row.tickets() ?? seatsSaid(row).length) : codesIn(cell)
+  } catch (error) {
+    if (error instanceof Rejection) return []
+    throw error
+  }
+}
+
 export const ticketReader: Reader<'tickets', Sold> = {
   dates: ['start', 'soldAt'],
   sums: ['price', 'total', 'paidSum'],
 
-  begin(reading, column, rows) {
+  begin(reading, _, rows) {
     const sumOf = sumFinder(reading, rows)
     /** The names of the prices that rows with a seat have. */
     const seatedPrices = new Set(
@@ -55,7 +66,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
     // A list of all seats has the free ones too.
     const hasSales = rows.some(isSale)
     const performanceOf = performanceFinder(reading)
-    const asPrinted = printedCodes(reading, column('barcode').flatMap(codesIn))
+    const asPrinted = printedCodes(reading, rows.flatMap(codesOfRow))
     const orderOf = orderFinder(reading)
     const seen = new Set<string>()
 

@@ -119,3 +119,11 @@ it('asks for each kind of hall where rows without a seat go', () => {
   const { asked } = read(['Order,Event,Type', 'K1,Late Club,Adult', 'K2,Salt Road,Adult'])
   expect(asked).toMatchObject({ 'no-seat:adult': 'floor', 'no-seat:adult-the-salt-road': 'free' })
 })
+
+it.each(['88004 88005', '88004-88005', '88004/88005'])('reads %s as the barcodes of two tickets', cell => {
+  const { entries, asked } = read(['Order,Event,Seats,Barcodes', `K1,Gala,F1-2,${cell}`, 'K2,Gala,F3,88006'])
+  expect([entries[0]?.tickets.map(own => own.code), asked['lost-zeros']]).toEqual([
+    ['88004', '88005'],
+    undefined,
+  ])
+})

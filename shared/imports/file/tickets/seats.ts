@@ -98,7 +98,11 @@ export function seatsSaid(row: Row<'tickets'>): SeatSaid[] {
     throw new Rejection('unclear-seats', cell)
   if (isMadeDate(cell)) throw new Rejection('spoiled', cell)
   const last = row.text('lastSeat')?.replace(/\.0$/, '')
-  const each = groupsIn(last && last !== cell ? `${cell}-${last}` : cell).flatMap(group =>
+  // `G12-10` runs backwards only if the row has so many tickets.
+  const rising = cell.replace(/(\d+) ?[-–] ?(\d+)$/, (range, from, to) =>
+    from - to > 0 && from - to + 1 === row.tickets() ? `${to}-${from}` : range,
+  )
+  const each = groupsIn(last && last !== cell ? `${cell}-${last}` : rising).flatMap(group =>
     eachIn(group, label !== undefined),
   )
   return each.map(text => {

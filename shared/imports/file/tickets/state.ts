@@ -154,6 +154,8 @@ export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => nu
     paid !== undefined &&
     !row.text('refunded') &&
     paid < (total ?? (price || row.has('people') ? worthOf() : 0))
+  const isCovered = paid && !isShort && !outstanding && (total ?? price) && reading.origin !== ownSystem
+  if (said.includes('unpaid') && isCovered) return reading.ask('paid-in-full', example)
   if (said.includes('unpaid'))
     return paid && isShort && reading.askAbout('part-paid', example, { isInDoubt: false }).answer === 'paid'
       ? 'paid'

@@ -254,6 +254,10 @@ it('takes the price that includes the tax', () => {
 it.each([
   ['Seats,Adults,Comps,Total', 'F1-3,2,1,40', [20_00, 20_00, 0]],
   ['Seats,Total,Deposit,Balance paid on', 'F1-2,40,10,20.12.2026', [20_00, 20_00]],
+  ['Seats,Total,Paid by card,Gift card used', 'F1-2,40,30,10', [20_00, 20_00]],
+  ['Seats,Total', 'F1-2,"£1,000"', [500_00, 500_00]],
+  ['Seats,Qty,Total', 'F12-10,3,30', [10_00, 10_00, 10_00]],
+  ['Seats,Total,Fee,Amount paid', 'F1-2,44,1.50,45.50', [22_00, 22_00]],
   ['Qty booked,Price each', '2,20', [20_00, 20_00]],
 ])('reads what was paid under %s', (headings, cells, prices) => {
   expect(

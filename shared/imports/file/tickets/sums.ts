@@ -65,7 +65,11 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
   /** Whether a sum without a price beside it has the row's fees and donations in it. */
   function hasFee(row: TicketRow): boolean {
     const [{ heading = '', cell = '' } = {}] = [...row.headed('total'), ...row.headed('paidSum')]
-    if (/ticket|sub/i.test(heading)) return false
+    const [total, paid, ...others] = [row.text('total'), row.text('paidSum'), ...row.all('fee')].map(own =>
+      minorIn(own ?? '', currencyOf(row)),
+    )
+    const wasPaidOnTop = total && paid === total + sum(others.map(own => own ?? 0))
+    if (wasPaidOnTop || /ticket|sub/i.test(heading)) return false
     if (!fees.has(row)) fees.set(row, reading.ask('fee-in-sum', [cell, ...row.all('fee')].join(' − ')))
     return fees.get(row) === 'included'
   }

@@ -76,6 +76,7 @@ export const ordersText: Catalogue['ordersText'] = {
     movedFrom: place => `Darauf steht ${place}, aber die Vorstellung ist auf einen neuen Plan umgezogen.`,
     replaced: 'Das gescannte Ticket wurde ersetzt und gilt nicht mehr.',
     replacedBy: place => `Für ${place} wurde ein neues gedruckt.`,
+    replacedByList: place => `Eine importierte Liste gab dem Ticket für ${place} einen neuen Barcode.`,
     givenUp: 'Das gescannte Ticket gilt nicht mehr: Es wurde zurückgegeben oder getauscht.',
     outdated: n => `${tickets(n)} ${isOne(n) ? 'zeigt' : 'zeigen'} noch den alten Platz.`,
     outdatedNext:

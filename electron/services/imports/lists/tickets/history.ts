@@ -1,3 +1,4 @@
+import { depositedMinor } from '#shared/orders/deposits'
 import type { FileChange, OldTicket } from '#shared/orders/old-ticket'
 import type { Order } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
@@ -30,6 +31,7 @@ export function withChangeNoted(before: Order, after: Order, at: string): Order 
     paid: before.status === 'reserved' && after.status === 'sold',
     unpaid: before.status === 'sold' && after.status === 'reserved',
   }
+  const depositMinor = before.status === after.status ? depositedMinor(after) - depositedMinor(before) : 0
   const change: FileChange = {
     at,
     moved: kept.flatMap(({ now, had }) =>
@@ -39,9 +41,15 @@ export function withChangeNoted(before: Order, after: Order, at: string): Order 
     moreMinor:
       sum(added.map(({ now }) => now.priceMinor)) +
       sum(kept.map(({ now, had }) => now.priceMinor - had.priceMinor)),
+    ...(depositMinor !== 0 && { depositMinor }),
     also: (Object.keys(flags) as (keyof typeof flags)[]).filter(own => flags[own]),
   }
-  if (!elsewhere || (change.moved.length + change.added + change.also.length === 0 && change.moreMinor === 0))
+  if (
+    !elsewhere ||
+    (change.moved.length + change.added + change.also.length === 0 &&
+      change.moreMinor === 0 &&
+      depositMinor === 0)
+  )
     return after
   return {
     ...after,

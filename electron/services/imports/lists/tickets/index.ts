@@ -22,15 +22,14 @@ import {
   isStillCounted,
   isStillThere,
   type Match,
-  matchOf,
   movesAway,
   saysOtherwise,
-  withCompanions,
 } from './matching'
 import { createMeant } from './meant'
 import { familyOf, type HeldOrder, type Known, nameOf, openOrders, orderWrite, rowsOf } from './orders'
 import { openPlaces } from './places'
 import { withPlacesAgain } from './regained'
+import { createRowMatcher } from './row-matcher'
 import { createSeating, type Verdict } from './seating'
 import { zerosOf } from './zeros'
 
@@ -55,6 +54,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   const seat = createSeating(parts, orders, places)
   const withZeros = zerosOf(orders.records)
   const { matched, unmatched, ofSameBuyer, onOtherDates, isAhead } = createMeant(parts)
+  const matchRow = createRowMatcher({ matched, withZeros, buyerNameOf })
   const drafts = createDrafts(occasion, { orders, places, matched, buyerOf, entered })
   const { orderFor, replace, cancel, setDeposit } = drafts
   /** What each refused row has meant, by the row's text. */
@@ -70,15 +70,6 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   let here: Sold | undefined
   /** The seller of whom this file should have all tickets: it is an agency's final list, or a later file of the earlier system. */
   let whole: { agency: string | undefined; hasAllDates: boolean | undefined } | undefined
-
-  const codes = new WeakMap<Turn['part'], Set<string | undefined>>()
-  function codesOf(part: Turn['part']) {
-    const all =
-      codes.get(part) ??
-      new Set((part as Sold[]).flatMap(own => withZeros(own).tickets.map(({ code }) => code)))
-    codes.set(part, all)
-    return all
-  }
 
   async function performanceOf({ performance }: Sold, turn: Turn) {
     if (typeof performance === 'string') return replica.state.houses.get(performance)?.event?.value
@@ -109,20 +100,8 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     const isCancelled = entry.state === 'cancelled'
     if (meantByRefused.size > 0)
       for (const old of meantByRefused.get(JSON.stringify(entry)) ?? []) matched.delete(old)
-    const named = entry.tickets.map(ticket => {
-      const match = matchOf(meant, eventId, ticket, {
-        isCancelled,
-        reversal: entry.reversal,
-        mayHaveMoved: Boolean(entry.order.isWhole) && !isCancelled,
-        isMatched: old => matched.has(old),
-        isListed: code => codesOf(turn.part).has(code),
-      })
-      if (match) matched.add(match.old)
-      return match
-    })
-    const matches = withCompanions(named, eventId, old => matched.has(old))
+    const matches = await matchRow(entry, eventId, meant, turn)
     const known = matches.filter(own => own !== undefined)
-    for (const { old } of known) matched.add(old)
     here = known[0] && isImported(known[0].order) ? await entryOf(known[0], ...known.slice(1)) : undefined
     if (isCancelled) {
       // A door must know a cancelled barcode, so that it can turn it away.

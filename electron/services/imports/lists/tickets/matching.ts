@@ -85,6 +85,25 @@ export function withCompanions(
   return matches.map(own => own ?? left.shift())
 }
 
+/**
+ * The tickets of these orders that have no barcode, and whose seats no row of their order names. A row's new seats are theirs.
+ * @param listed the tickets that the order's rows have for this performance
+ */
+export function leftBehind(
+  orders: readonly Known[],
+  eventId: string,
+  listed: readonly Ticket[],
+  isMatched: (old: OldTicket) => boolean,
+): Match[] {
+  const isLeft = (old: OldTicket) =>
+    old.eventId === eventId &&
+    !old.code &&
+    !old.isCancelled &&
+    !isMatched(old) &&
+    listed.every(own => movesAway(own, old))
+  return orders.flatMap(order => order.elsewhere.tickets.filter(isLeft).map(old => ({ order, old })))
+}
+
 /** Any other order is the house's own, and its rows come from the house's export. */
 export const isImported = ({ isOpen, held }: Known) => isOpen || held !== undefined
 

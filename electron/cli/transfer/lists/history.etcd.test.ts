@@ -1,0 +1,46 @@
+import { expect, it } from 'vitest'
+import type { Importing } from '../../../testing/importing'
+import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
+import { answerOf } from '../../testing'
+
+let house: Importing
+const { orderWith } = ticketImportsForEachTest(answerOf, own => {
+  house = own
+})
+
+it.each(['770001', ''])(
+  'notes a party with the barcode “%s” as moved, and cancels none of it',
+  async code => {
+    const party = (seats: string) => [
+      'Order,Barcode,Event,Row,Seats,Total,Name',
+      `K1,${code},gala,1,${seats},40,Ida Varga`,
+    ]
+    await house.imported('a.csv', party('1-2'))
+    await house.imported('b.csv', party('3-4'))
+    expect((await orderWith('K1')).elsewhere).toMatchObject({
+      tickets: [{ slot: 2 }, { slot: 3 }],
+      changes: [{ moved: [{}, {}], added: 0, moreMinor: 0 }],
+    })
+  },
+)
+
+it('notes what a later file has added to a deposit, and asks when that is the whole price', async () => {
+  const reserved = (paid: number) => [
+    'Order,Event,Row,Seats,Total,Amount paid,Status',
+    `K1,gala,1,1-2,40,${paid},Reserved`,
+  ]
+  for (const paid of [10, 30]) await house.imported(`${paid}.csv`, reserved(paid))
+  expect((await orderWith('K1')).elsewhere?.changes).toMatchObject([{ depositMinor: 20_00 }])
+  expect(await house.imported('40.csv', reserved(40))).toMatchObject({ written: 0, ok: false })
+  await house.imported('40.csv', reserved(40), '--answers', 'paid-in-full=paid')
+  expect((await orderWith('K1')).status).toBe('sold')
+})
+
+it('gives a buyer her old number, so that a later file finds her at a new address', async () => {
+  const people = (email: string) => ['Customer ID,Name,Email', `1014,Ida Varga,${email}`]
+  await house.imported('t.csv', ['Order,Event,Row,Seat,Name,Email', 'K1,gala,1,1,Ida Varga,ida@example.org'])
+  await house.imported('a.csv', people('ida@example.org'))
+  expect(await house.imported('a.csv', people('ida@example.org'))).toMatchObject({ written: 0 })
+  await house.imported('b.csv', people('varga@example.org'))
+  expect((await orderWith('varga@example.org')).number).toBe('X00-000001')
+})

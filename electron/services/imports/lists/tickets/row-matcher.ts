@@ -1,0 +1,81 @@
+import { personKey } from '#shared/customers/surname'
+import type { Entry } from '#shared/imports/entries'
+import type { OldTicket } from '#shared/orders/old-ticket'
+import type { Turn } from '../shelf'
+import { leftBehind, type Match, matchOf, withCompanions } from './matching'
+import type { Known } from './orders'
+
+type Sold = Entry<'tickets'>
+
+interface Beside {
+  /** The tickets that a row has meant. */
+  matched: WeakSet<OldTicket>
+  withZeros(entry: Sold): Sold
+  buyerNameOf(order: Known): Promise<string | undefined>
+}
+
+/** Gives each ticket of a row the house's ticket that it means, among those of the orders `meant`. No later row gets that one. */
+export function createRowMatcher({ matched, withZeros, buyerNameOf }: Beside) {
+  const isMatched = (old: OldTicket) => matched.has(old)
+  const codes = new WeakMap<Turn['part'], Set<string | undefined>>()
+  function codesOf(part: Turn['part']) {
+    const all =
+      codes.get(part) ??
+      new Set((part as Sold[]).flatMap(own => withZeros(own).tickets.map(({ code }) => code)))
+    codes.set(part, all)
+    return all
+  }
+
+  async function movedAlong(
+    entry: Sold,
+    eventId: string,
+    meant: readonly Known[],
+    { part }: Turn,
+  ): Promise<Match[]> {
+    const ofBuyer: Known[] = []
+    for (const order of meant.filter(own => own.isOpen))
+      if (personKey((await buyerNameOf(order)) || '') === personKey(entry.order.buyer?.name ?? ''))
+        ofBuyer.push(order)
+    if (ofBuyer.length === 0) return []
+    const rows = (part as Sold[]).filter(
+      own => own.performance === entry.performance && withZeros(own).order.key === entry.order.key,
+    )
+    return leftBehind(
+      ofBuyer,
+      eventId,
+      rows.flatMap(own => own.tickets),
+      isMatched,
+    )
+  }
+
+  function taken(match: Match | undefined) {
+    if (match) matched.add(match.old)
+    return match
+  }
+
+  return async function matchRow(
+    entry: Sold,
+    eventId: string,
+    meant: readonly Known[],
+    turn: Turn,
+  ): Promise<(Match | undefined)[]> {
+    const isCancelled = entry.state === 'cancelled'
+    const mayHaveMoved = Boolean(entry.order.isWhole) && !isCancelled
+    const isListed = (code: string) => codesOf(turn.part).has(code)
+    const named = entry.tickets.map(ticket =>
+      taken(
+        matchOf(meant, eventId, ticket, {
+          isCancelled,
+          reversal: entry.reversal,
+          mayHaveMoved,
+          isMatched,
+          isListed,
+        }),
+      ),
+    )
+    const matches = withCompanions(named, eventId, isMatched).map(taken)
+    if (!mayHaveMoved || matches.every(Boolean)) return matches
+    const left = await movedAlong(entry, eventId, meant, turn)
+    return matches.map(own => own ?? taken(left.shift()))
+  }
+}

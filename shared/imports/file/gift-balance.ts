@@ -27,6 +27,10 @@ export function balanceOf(row: Row<'gift-cards'>, currency: string, reading: Rea
     const restMinor = Math.max(0, value - (spentOf(row, currency) ?? (isUsedUp ? value : 0)))
     // A balance below the card's value has a use off it already.
     const isInDoubt = balance >= value && restMinor < value && (isUsedUp || row.text('value') !== undefined)
+    const isPartUsed =
+      balance === minorIn(row.text('value') ?? '', currency) &&
+      partlyUsed.test(joined(row.text('status') ?? ''))
+    if (isPartUsed && !isInDoubt) throw new Rejection('left', row.text('status'))
     return isInDoubt && reading.ask('used-balance', `${row.text('code')} ${row.text('balance')}`) === 'rest'
       ? restMinor
       : balance

@@ -107,3 +107,11 @@ it.each(['£10 off when you spend £50', '£2 off per ticket', 'Any seat for £5
     expect(read(`Code,Name,Discount\nA,${name},€5\n`).reasons).toEqual(['2 only-for'])
   },
 )
+
+it('rejects what no voucher or card can be', () => {
+  expect(read('Code,Discount,From,Until\nA,150%,,\nB,5%,2027-06-01,2027-03-01\n').reasons).toEqual([
+    '2 percent',
+    '3 time-order',
+  ])
+  expect(read('Gift card,Value,Balance,Status\nK100,50,50,Part used\n').reasons).toEqual(['2 left'])
+})

@@ -142,18 +142,20 @@ export const voucherReader: Reader<'vouchers', Entry<'vouchers'>> = {
         cell => !/^(all|any|alle)(events|shows)?$|^(0+|none|no(restrictions)?|keine)$/.test(joined(cell)),
       )
       if (limit && !isWithdrawn(row, reading)) throw new Rejection('only-for', limit)
+      const [from, until] = [row.instant(row.text('from'), '00:00'), endOf(row, reading)]
+      if (from && until && until < from) throw new Rejection('time-order', row.text('until'))
       return {
         name: row.text('name') ?? code,
         discount,
         maxUses: maxUses || undefined,
-        from: row.instant(row.text('from'), '00:00'),
-        until: endOf(row, reading),
+        from,
+        until,
       }
     }),
 }
 
 const namesLimit =
-  /\b(only|over|above|min(imum)?|or more|at least|spend|when you|if you|excl\w*|except|not valid|first (\d|order|booking)|groups?|matinees?|(mon|tues|wednes|thurs|fri|satur|sun|week)days?|nur|ab|mindest\w+)\b|\d\+/i
+  /\b(only|over|above|min(imum)?|or more|at least|up to|max(imum)?|capped|spend|when you|if you|excl\w*|except|not valid|first (\d|order|booking)|groups?|matinees?|(mon|tues|wednes|thurs|fri|satur|sun|week)days?|nur|ab|mindest\w+)\b|\d\+/i
 const forEachTicket =
   /\b(per|each|every|any|all|a|pro|je(de)?) (tickets?|seats?|person|adult|child|karten?)\b|\b(tickets?|seats?) (for|at) |\beach$/i
 
@@ -210,7 +212,9 @@ function discountIn(row: Row<'vouchers'>, reading: Reading): Entry<'vouchers'>['
   ) {
     const percent = /^(\d{1,3}(?:[.,]\d\d?)?) ?%?(?: off)?$/i.exec(cell)?.[1]
     if (!percent) throw new Rejection('sum', cell)
-    return { kind: 'percentage', basisPoints: Math.round(100 * Number(percent.replace(',', '.'))) }
+    const basisPoints = Math.round(100 * Number(percent.replace(',', '.')))
+    if (basisPoints === 0 || basisPoints > 10_000) throw new Rejection('percent', cell)
+    return { kind: 'percentage', basisPoints }
   }
   const minor = minorIn(cell.replace(/ off$/i, ''), currency)
   if (minor === undefined) throw new Rejection('sum', cell)

@@ -198,3 +198,12 @@ it('reads two days with a slash between them, and a concession as a sum off the 
     })),
   )
 })
+
+it.each([
+  ['Lear (SOLD OUT)', { name: 'Lear', isOnSale: true }],
+  ['Lear - schools only', { isOnSale: false }],
+  ['PRIVATE: wedding', { isOnSale: false }],
+  ['Private Lives', { isOnSale: true }],
+])('reads the remark in the name %s', (name, entry) => {
+  expect(read(`Show,Start,Price\n${name},2027-03-05 19:30,12\n`).entries).toMatchObject([entry])
+})

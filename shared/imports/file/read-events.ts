@@ -18,7 +18,9 @@ const calledOff =
   /^\W*([Cc]ancel+ed|[Aa]bgesagt)\s*[^\w\s]+\s*|^\W*(CANCEL+ED|ABGESAGT)\W+|\W+([Cc]ancel+ed|[Aa]bgesagt|CANCEL+ED|ABGESAGT)\W*$/
 /** Such as in `Open Day - POSTPONED`. */
 const onHold =
-  /(^|[^\w\s]\s*)((postponed|moved|rescheduled)( to [\w ]+)?|private hire|(dress |tech )?rehearsal|provisional|tbc|verschoben)\s*($|[^\w\s])|\(\?\)|\b(postponed|rescheduled|verschoben|tbc)\b/i
+  /(^|[^\w\s]\s*)((postponed|moved|rescheduled)( to [\w ]+)?|private( hire| event)?|(schools?|members|invit\w+) only|(dress |tech )?rehearsal|provisional|tbc|verschoben)\s*($|[^\w\s])|\(\?\)|\b(postponed|rescheduled|verschoben|tbc)\b/i
+/** Such as in `Hamlet (SOLD OUT)`. */
+const soldOut = / ?[^\w\s]+ ?(sold out|ausverkauft)\W*$/i
 const runAtMostDays = 100
 
 /** The answer that stands for a layout. */
@@ -34,7 +36,7 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
       timesOf.set(row.text('oldId'), times.add(`${row.text('start')} ${row.text('time')}`))
     }
     return row => {
-      const name = nameIn(row)
+      const name = nameIn(row)?.replace(soldOut, '')
       if (!name) throw new Rejection('no-name')
       const dates = onWeekdays(row, datesIn(row, name, reading), reading)
       // A number that several dates share is their production's.

@@ -79,6 +79,7 @@ export const answersTo = {
   'part-refunded': ['noted'],
   'refunded-sum': ['lowered'],
   'no-price': ['free'],
+  'sold-ahead': ['undated'],
   undated: ['day-before'],
   history: ['make', 'leave-out'],
   'new-performances': ['none', 'make'],
@@ -169,6 +170,7 @@ export type RejectionReason =
   | 'only-for'
   | 'sum'
   | 'minus'
+  | 'percent'
   | 'number'
   | 'yes-no'
   | 'spoiled'
@@ -181,6 +183,8 @@ export type RejectionReason =
   | 'which-tickets'
   | 'how-many'
   | 'counts'
+  | 'seat-count'
+  | 'unbalanced'
   | 'order-discount'
   | RefusedEntry['reason']
 

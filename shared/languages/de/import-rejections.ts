@@ -29,6 +29,7 @@ export const rejected: Catalogue['importsText']['rejected'] = {
       ? `„${value}“ ist nicht als Betrag in dieser Währung zu lesen, wie etwa 12,50.`
       : 'Sie hat keinen Betrag.',
   minus: value => `„${value}“ liegt unter null; das kann dieser Betrag nicht.`,
+  percent: value => `„${value}“ ist kein Rabatt: Der liegt über 0 % und bei höchstens 100 %.`,
   number: value => `„${value}“ ist keine ganze Zahl.`,
   'yes-no': value => `„${value}“ ist weder ja noch nein.`,
   spoiled: value =>
@@ -43,8 +44,11 @@ export const rejected: Catalogue['importsText']['rejected'] = {
   'which-tickets': () =>
     'Sie nimmt einen Teil ihres Auftrags zurück und sagt nicht, welche Tickets. Nennen Sie deren Plätze oder Anzahl, oder ziehen Sie ihren Betrag vom Preis des Auftrags ab.',
   'how-many': value => `„${value}“ können mehrere Gäste sein. Geben Sie der Zeile ihre Zahl der Tickets.`,
+  'seat-count': value =>
+    `„${value}“ nennt nicht so viele Plätze, wie die Zeile Tickets hat. Nennen Sie jeden, etwa C7, C8.`,
+  unbalanced: value => `Gezahltes und Offenes, ${value}, ist weniger, als die Tickets kosten.`,
   counts: value =>
-    `Ihre Plätze oder Strichcodes passen nicht zu ${value} Tickets. Jedes braucht eigene, und eine Zeile fasst bis zu 2.000.`,
+    `Ihre Strichcodes passen nicht zu ${value} Tickets. Jedes braucht eigene, und eine Zeile fasst bis zu 2.000.`,
   'order-discount': value =>
     `„${value}“ mindert einen ganzen Auftrag. Ziehen Sie es in der Datei von dessen Preisen ab, und löschen Sie die Zeile.`,
   'seat-taken': (seat, buyer, other) =>

@@ -395,6 +395,10 @@ export const questions: Words['questions'] = {
     ask: n => `Ohne Preis: ${rows(n)}.`,
     answers: { free: 'Sie kosten nichts, und es wird nichts erstattet' },
   },
+  'sold-ahead': {
+    ask: n => `Mit einem Verkaufsdatum in der Zukunft: ${rows(n)}.`,
+    answers: { undated: 'Sie zählen, als hätten sie keines' },
+  },
   undated: {
     ask: n => `Ohne Verkaufsdatum: ${rows(n)}.`,
     answers: { 'day-before': 'In Berichten gelten sie als gestern verkauft' },

@@ -20,11 +20,12 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
   'several-codes': value =>
     `“${value}” is more than one code. Give each code a row, and each remark a column.`,
   'no-balance': () => 'Its balance is empty. Type what is left on the card, also if that is 0.',
-  left: value => `“${value}” does not say what is left on the card. Give the file a column “Balance”.`,
+  left: value => `“${value}” does not say what is left on the card. Type that into a column “Balance”.`,
   'only-for': value => `It is limited by “${value}”, which an import cannot keep. Make it under Vouchers.`,
   sum: value =>
     value ? `“${value}” cannot be read as a sum in this currency, such as 12.50.` : 'It has no sum.',
   minus: value => `“${value}” is below zero, which this sum cannot be.`,
+  percent: value => `“${value}” is no discount: that is above 0 % and at most 100 %.`,
   number: value => `“${value}” is no whole number.`,
   'yes-no': value => `“${value}” is neither yes nor no.`,
   spoiled: value =>
@@ -38,8 +39,11 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
   'which-tickets': () =>
     'It takes back a part of its order, and does not say which tickets. Name their seats or their number, or take its sum off the order’s price.',
   'how-many': value => `“${value}” may be several guests. Give the row its number of tickets.`,
+  'seat-count': value =>
+    `“${value}” does not name as many seats as the row has tickets. Name each, such as C7, C8.`,
+  unbalanced: value => `What is paid and what is still to pay, ${value}, is less than its tickets cost.`,
   counts: value =>
-    `Its seats or barcodes do not fit its number of tickets, ${value}. Each ticket needs its own, and a row takes up to 2,000.`,
+    `Its barcodes do not fit its number of tickets, ${value}. Each ticket needs its own, and a row takes up to 2,000.`,
   'order-discount': value =>
     `“${value}” lowers a whole order. Take it off that order’s prices in the file, and delete the row.`,
   'seat-taken': (seat, buyer, other) =>

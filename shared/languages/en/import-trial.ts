@@ -363,6 +363,10 @@ export const questions: Questions = {
     ask: n => `Without a price: ${rows(n)}.`,
     answers: { free: 'They cost nothing, and a refund gives nothing back' },
   },
+  'sold-ahead': {
+    ask: n => `With a date of sale that is still to come: ${rows(n)}.`,
+    answers: { undated: 'They count as if they had none' },
+  },
   undated: {
     ask: n => `Without a date of sale: ${rows(n)}.`,
     answers: { 'day-before': 'Reports count them as sold yesterday' },

@@ -7,7 +7,7 @@ import { printedCodes } from '../printed-codes'
 import { type Reading, Rejection } from '../reading'
 import { minorIn, partyIn, type Reader, type Row } from '../row'
 import { codesFor, codesIn } from './codes'
-import { addNote, finishedOrder, orderFinder, otherDayOf } from './orders'
+import { addNote, finishedOrder, isSoldAhead, orderFinder, otherDayOf } from './orders'
 import { dated, type Meant, performanceFinder, performanceSaid } from './performances'
 import { areaFor, plan, withQuotaFirst } from './places'
 import { openReversals } from './reversals'
@@ -103,10 +103,9 @@ export const ticketReader: Reader<'tickets', Sold> = {
         sale.tickets = seats.length
       const hasOneCode = codes.length === 1 && sale.tickets > 1
       if (hasOneCode) reading.ask('one-code', codes[0] ?? '')
-      if (
-        [seats, hasOneCode ? [] : codes].some(({ length }) => length > 0 && length !== sale.tickets) ||
-        sale.tickets > ticketsInRow
-      )
+      if (seats.length > 0 && seats.length !== sale.tickets)
+        throw new Rejection('seat-count', row.all('seat').at(-1))
+      if ((codes.length > 1 && codes.length !== sale.tickets) || sale.tickets > ticketsInRow)
         throw new Rejection('counts', String(sale.tickets))
       const priceName =
         [...new Set(row.all('priceName').filter(cell => partyIn(cell).length < 2))]
@@ -201,6 +200,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
         if (codes.some(code => code.length < shortestScan)) reading.ask('short-codes', codes.join(', '))
         if (!listed && !row.text('price') && !row.text('total') && !row.text('paidSum'))
           reading.ask('no-price', shown)
+        if (isSoldAhead(row, reading)) reading.ask('sold-ahead', `${nameIn(row)}: ${row.text('soldAt')}`)
         if (!order.at && !agency && !isOver && state === 'paid') reading.ask('undated', '')
         if (typeof is !== 'string' && !is.plan) is.capacity = (is.capacity ?? 0) + sale.tickets
       }

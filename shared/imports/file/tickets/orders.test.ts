@@ -74,7 +74,7 @@ it('reads a booking sheet whose column No. counts tickets', () => {
     'Ann Lee,Salt Road,F1-2,2,36',
     'Bo Ray,Salt Road,F3-5,2,36',
   ])
-  expect([entries.length, reasons]).toEqual([1, ['3 counts']])
+  expect([entries.length, reasons]).toEqual([1, ['3 seat-count']])
 })
 
 it('puts an agency’s standing tickets where its quota is, and asks about its final list once it is chosen', () => {
@@ -125,5 +125,17 @@ it.each(['88004 88005', '88004-88005', '88004/88005'])('reads %s as the barcodes
   expect([entries[0]?.tickets.map(own => own.code), asked['lost-zeros']]).toEqual([
     ['88004', '88005'],
     undefined,
+  ])
+})
+
+it('makes no customer of a word for nobody, and names a sale in the future', () => {
+  const { entries, asked } = read([
+    'Order,Event,Seat,Name,Order date',
+    'K1,Gala,F 1 - F 2,Walk-up sale,2099-01-01',
+  ])
+  expect([entries[0]?.order.buyer, entries[0]?.tickets.length, asked['sold-ahead']]).toEqual([
+    undefined,
+    2,
+    'undated',
   ])
 })

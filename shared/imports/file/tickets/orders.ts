@@ -10,7 +10,7 @@ import { stateIn, tellingStates } from './state'
 type Sold = Entry<'tickets'>
 
 const nobody =
-  /^(walk(up|in)|anonymous|unknown|door(sales?)?|cash(sales?|customer)?|boxoffice|abendkasse|laufkunde|anonym)$/
+  /^((walk(up|in)|door|cash|counter|boxoffice|agency|web)(sales?|customer)?(door)?|anonymous|unknown|guest|noname|tb[ac]|abendkasse|laufkunde|anonym)$/
 
 /** Such a word stands where a sale has no number. */
 const noNumber = /^(0+|none|tb[ac]|box|phone|comp)$/
@@ -34,6 +34,10 @@ export function addNote(order: Sold['order'], note: string, isUnpaid: boolean): 
 /** A row's order, once all rows are read. */
 export const finishedOrder = ({ order, state }: Sold): Sold['order'] =>
   state === 'unpaid' ? { ...order, notes: ofUnpaid.get(order)?.notes } : order
+
+/** A day without a time stands for its noon. */
+export const isSoldAhead = (row: Row<'tickets'>, { house }: Reading): boolean =>
+  Date.parse(row.instant(row.text('soldAt'), '12:00') ?? '') >= house.nowMs + 43_200_000
 
 /** When a row was sold, if that was on another day than its order's first row. */
 export function otherDayOf(

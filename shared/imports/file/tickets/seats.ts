@@ -43,7 +43,7 @@ function groupsIn(cell: string): string[] {
     .replace(/(?<=\d) (?:to|thru|bis) (?=[a-z]{0,2} ?\d)/gi, '-')
     .replace(/(?<=\b([a-z]{1,2})\d+) (?=\1\d)/gi, ', ')
     .replace(
-      /\b([a-z]{1,2})(\d+)[-–]\1(\d+)/gi,
+      /\b([a-z]{1,2}) ?(\d+) ?[-–] ?\1 ?(\d+)/gi,
       (_, row, ...ends) => `${row}${Math.min(ends[0], ends[1])}-${Math.max(ends[0], ends[1])}`,
     )
     .split(betweenRows)

@@ -267,3 +267,11 @@ it.each([
     ]),
   ).toEqual(prices)
 })
+
+it('leaves to pay what the file says, and rejects sums that fall short of the price', () => {
+  const { entries, reasons } = read(
+    ['Order,Event,Seats,Total,Paid,Owing', 'K1,Gala,F1-2,40,40,10', 'K2,Gala,F3-4,40,20,10'],
+    { 'part-paid': 'unpaid' },
+  )
+  expect([entries.map(own => own.order.paidMinor), reasons]).toEqual([[30_00], ['3 unbalanced']])
+})

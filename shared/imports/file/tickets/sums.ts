@@ -132,7 +132,10 @@ export function paidOf(
 ): number | undefined {
   const [paid, rest] = [row.minor('paidSum', currency), row.minor('outstanding', currency)]
   if (isCancelled) return paid === 0 || row.minor('refunded', currency) ? 0 : undefined
-  const part = paid ?? (rest && minor - rest)
+  if (paid && rest && paid + rest < minor)
+    throw new Rejection('unbalanced', `${row.text('paidSum')} + ${row.text('outstanding')}`)
+  // A fee may be paid or owed beside the tickets.
+  const part = paid !== undefined && paid < minor ? paid : rest && minor - rest
   return part !== undefined && part >= 0 && part < minor ? part : undefined
 }
 

@@ -187,7 +187,7 @@ it.each([
 })
 
 it('refuses more seats than tickets', () => {
-  expect(read(['Event,Seat,Quantity', 'Salt Road,F1-3,2']).reasons).toEqual(['2 counts'])
+  expect(read(['Event,Seat,Quantity', 'Salt Road,F1-3,2']).reasons).toEqual(['2 seat-count'])
 })
 
 it('asks what an empty cell under “Paid” means', () => {

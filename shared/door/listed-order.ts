@@ -20,6 +20,8 @@ export interface ListedTicket
   card?: { holderId: string; issue: number; paper: Paper }
   /** The door of the house's earlier system has scanned it. */
   wasScanned?: boolean | undefined
+  /** That system gave it no barcode of its own, and the house has printed none. */
+  hasNoPaper?: boolean | undefined
   gone?: 'refunded' | 'replaced' | undefined
 }
 
@@ -131,6 +133,9 @@ function listedTicket(
     const paper = scannedPaper(order, { place, issue })
     return paper.is !== 'valid' || paper.line === line
   }
+  const old = order.elsewhere?.tickets.find(
+    own => !own.isCancelled && own.eventId === eventId && placeId(own) === ticketId,
+  )
   const papers = (earlier.length > 0 ? [line, ...earlier].filter(isOwn) : [line]).map(placeId)
   return {
     ticketId,
@@ -144,10 +149,8 @@ function listedTicket(
     papers,
     issue,
     gone,
-    wasScanned:
-      order.elsewhere?.tickets.some(
-        own => own.wasScanned && own.eventId === eventId && placeId(own) === ticketId,
-      ) || undefined,
+    ...(old?.wasScanned && { wasScanned: true }),
+    ...(old && !old.code && issue === 1 && isSamePlace(old, line) && { hasNoPaper: true }),
     ...(season?.card && {
       card: { holderId: season.holderId, issue: season.card, paper: { eventId, areaId, slot, issue } },
     }),

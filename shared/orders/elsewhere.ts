@@ -1,5 +1,5 @@
 import type { OldTicket } from './old-ticket'
-import type { Order, Payment, PaymentMethod, Place, Refund } from './order'
+import type { Order, Payment, PaymentMethod, Refund, TicketLine } from './order'
 
 /* Orders that an import has brought from the house's earlier system, or from an agency. */
 
@@ -37,14 +37,15 @@ export const oldCodesIn = (scanned: string): string[] => [
 
 /**
  * The papers of an imported order. Each stands for a first printing, or for none that holds if its barcode was replaced.
- * @param kept the order's tickets. A party's one barcode stands for another of them once its own has gone back
+ * @param kept the order's tickets. A party's one barcode stands for another of them once its own has gone back or was printed again
  */
-export function oldPapersOf({ elsewhere }: Pick<Order, 'elsewhere'>, kept: readonly Place[] = []) {
+export function oldPapersOf({ elsewhere }: Pick<Order, 'elsewhere'>, kept: readonly TicketLine[] = []) {
   const { tickets = [] } = elsewhere ?? {}
   const isKept = (own: OldTicket) =>
     !own.isCancelled &&
     kept.some(
-      ({ eventId, areaId, slot }) => eventId === own.eventId && areaId === own.areaId && slot === own.slot,
+      ({ eventId, areaId, slot, issue = 1 }) =>
+        issue === 1 && eventId === own.eventId && areaId === own.areaId && slot === own.slot,
     )
   return tickets.flatMap(own => {
     const { code, formerCodes = [], ...ticket } = own

@@ -1,14 +1,7 @@
 import { readTicketCode } from '#shared/codes/ticket-code'
 import type { Verdict } from '#shared/door/contract'
 import type { DoorResult } from '#shared/door/entry'
-import {
-  type ListedOrder,
-  type ListedTicket,
-  type Paper,
-  placeId,
-  standIn,
-  ticketOn,
-} from '#shared/door/listed-order'
+import { type ListedTicket, type Paper, placeId, standIn, ticketOn } from '#shared/door/listed-order'
 import { ticketsWithCode } from '#shared/orders/elsewhere'
 import { holderOnCard } from '#shared/seasons/card'
 import { verifyTicket } from '../codes'
@@ -152,7 +145,12 @@ function byOldCode(
     if (!first) continue
     const { order, paper, ticket, eventId, gone, isCancelled, isCodeShared } = first
     const holds = { eventId, ticketId: ticket?.ticketId ?? placeId(paper), paper }
-    const companions = isCodeShared && !gone ? withoutPaper(order, eventId) : undefined
+    const companions =
+      isCodeShared && !gone
+        ? order.tickets.filter(
+            own => own.hasNoPaper && own.eventId === eventId && !own.gone && own !== ticket,
+          )
+        : undefined
     const comer: Comer = {
       orderId: order.orderId,
       ticket,
@@ -164,14 +162,6 @@ function byOldCode(
     return gone || order.isPaid ? comer : { ...comer, ...unpaid(isFresh) }
   }
   return undefined
-}
-
-/** An imported order's tickets that have no barcode of their own. */
-function withoutPaper(order: ListedOrder, eventId: string): ListedTicket[] {
-  const coded = new Set(order.oldPapers?.map(({ paper }) => ticketOn(order, paper).ticket))
-  return order.tickets.filter(
-    own => own.eventId === eventId && !own.gone && own.issue === 1 && !coded.has(own),
-  )
 }
 
 /** A receipt, a reservation's slip and a guest's code for collecting have the order's number, and an old confirmation has its old one. None of them is a ticket. */

@@ -93,6 +93,8 @@ export function findParties({ list, own }: Knowledge, performances: readonly Per
   const seeks = seeker(text)
   const isNamed = ({ name, number, oldNumber = '' }: ListedOrder) =>
     [number, oldNumber].some(own => own && joined(own) === typed) ||
+    // An old number is found without its letters, too.
+    (typed.length >= fewestLetters && oldNumber.replace(/^\D+/, '') === typed) ||
     isTypedNumber(text, number) ||
     // A surname of two letters is found when it is typed whole.
     (name &&

@@ -1,8 +1,10 @@
 import { useState } from 'react'
 import type { VoucherView } from '#shared/codes/contract'
+import { hasEnded } from '#shared/codes/gift-end'
 import { useTimeZone } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
+import { Tag } from '../../ui/chip'
 import { shortDay } from '../../ui/dates'
 import { Page } from '../../ui/page'
 import { Table } from '../../ui/table'
@@ -114,9 +116,13 @@ function VoucherTable(props: {
           title: text.columns.window,
           className: 'text-ink-soft whitespace-nowrap',
           cell: ({ from, until }) =>
-            [from && text.fromDay(shortDay(from, zone)), until && text.untilDay(shortDay(until, zone))]
-              .filter(Boolean)
-              .join(' ') || text.always,
+            hasEnded({ until }, Date.now()) ? (
+              <Tag>{codesText.gifts.ended}</Tag>
+            ) : (
+              [from && text.fromDay(shortDay(from, zone)), until && text.untilDay(shortDay(until, zone))]
+                .filter(Boolean)
+                .join(' ') || text.always
+            ),
         },
         {
           id: 'events',

@@ -67,7 +67,7 @@ export function linesOf(found: Entries, house: HouseTerms, words: Words, money: 
           [...new Set(own.tickets.flatMap(({ priceName = own.priceName }) => priceName ?? []))].join(', '),
           firstOf([...new Set(own.tickets.map((_, n) => placeText(own, n, house)))]),
           money(ticketsMinor(own.tickets), own.currency),
-          own.tickets[0]?.code && shortened(own.tickets[0].code),
+          shortened(own.tickets.flatMap(({ code }) => code ?? []).join(', ')),
           (own.at ?? own.order.at) &&
             `${words.fields.soldAt} ${at(own.at ?? own.order.at ?? '').slice(0, 10)}`,
           own.order.notes && shortened(own.order.notes),
@@ -96,7 +96,7 @@ export function linesOf(found: Entries, house: HouseTerms, words: Words, money: 
           off.kind === 'set-price' && `${words.fields.setPrice} ${money(off.priceMinor, currency)}`,
           own.from && `${words.fields.from} ${at(own.from)}`,
           own.maxUses !== undefined && words.uses(own.maxUses),
-          until(own.until),
+          own.isCancelled ? words.ends : until(own.until),
         ),
       )
   }
@@ -122,14 +122,13 @@ export function linesWith(fate: Fate, { found, verdicts, house, words, money }: 
       const { entry: before = entry, after = entry } = here.get(n) ?? {}
       const [line, had] = [lineOf(after), lineOf(before)]
       const kept = outweighed(entry, after).map(purpose => words.purposes[purpose])
+      const unshown = differingFields(fate === 'kept' ? entry : after, before).map(
+        field => words.fields[field],
+      )
       return [
         line,
         had !== line && (fate === 'replaces' ? words.lost : words.here)(had),
-        had === line &&
-          fate === 'changed' &&
-          found.kind === 'customers' &&
-          'oldId' in after &&
-          `    ${words.fields.oldId}: ${after.oldId}`,
+        had === line && unshown.length > 0 && words.differsIn(unshown.join(', ')),
         'priceMinor' in entry &&
           'priceMinor' in after &&
           entry.priceMinor !== undefined &&
@@ -140,6 +139,25 @@ export function linesWith(fate: Fate, { found, verdicts, house, words, money }: 
         .filter(Boolean)
         .join('\n')
     })
+}
+
+/** A line does not show these. */
+const unshownFields = [
+  'oldId',
+  'language',
+  'notes',
+  'name',
+  'description',
+  'presenter',
+  'type',
+  'end',
+  'doors',
+  'capacity',
+] as const
+
+function differingFields(said: Entry, had: Entry) {
+  const [one, other] = [said, had] as Partial<Record<(typeof unshownFields)[number], unknown>>[]
+  return unshownFields.filter(field => one?.[field] !== undefined && one[field] !== other?.[field])
 }
 
 /** The purposes for which the house keeps its own answer, against the file's. */

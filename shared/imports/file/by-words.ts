@@ -45,6 +45,12 @@ const phone = { has: /\b(tel|(tele)?phone|mobile?|cell)\b/, hasNot: /\bfax\b/, f
 /** A column gets the first field that it fits. */
 const signs: { [K in Kind]: Sign<K>[] } = {
   customers: [
+    {
+      field: 'presenters',
+      has: /\b(share|sharing)\b/,
+      hasNot: /\b(no|not|don t|dont|out)\b/,
+      fits: isAnswer,
+    },
     { field: 'newsletter', ...consent('e ?mail\\w*|e ?news\\w*|news\\w*') },
     { field: 'post', ...consent('post\\w*|(?<!e )mail|brochures?|letters?') },
     { field: 'telephone', ...consent('(tele)?phoned?|call(s|ed)?') },

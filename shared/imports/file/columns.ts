@@ -187,6 +187,11 @@ function signsOf(table: Columns, kind: Kind, match: Match): number {
   const says = (pattern: RegExp) => headings.some(heading => pattern.test(plain(heading)))
   const isDiscount =
     says(/^(discount|offer|percent|promo|coupon|rabatt|prozent|setprice|amountoff|max|usage)/) ||
+    headings.some(
+      (heading, n) =>
+        headingsOf.vouchers.mode.test(plain(heading)) &&
+        samplesOf(table, n).some(cell => /percent|prozent|%|discount/i.test(cell)),
+    ) ||
     match.some(
       (own, n) => /^(value|discount)$/.test(own) && mostAre(samplesOf(table, n), cell => /%|off/i.test(cell)),
     )

@@ -31,9 +31,10 @@ const ofCustomers = {
     /^((unsub(scribed?)?|opt(ed)?out)(time|date|at|on)|date(of)?(unsubscribed|opt(ed)?out)|abgemeldetam)$/,
   isOptedOut:
     /^((donot|dont|no)(contact|market(ing)?)|(marketing)?opt(ed)?out|(consent)?(withdrawn|revoked)(on|date)?|widerruf(en)?(am)?|deceased|werbesperre|keinewerbung|verstorben)$/,
-  noEmail: /^((donot|dont|no)(emails?|newsletters?)|(email|newsletter)opt(ed)?out|unsubscribed)$/,
-  noPost: /^((donot|dont|no)(mail|post)|post(al)?opt(ed)?out)$/,
-  noCalls: /^((donot|dont|no)(calls?|phone)|(tele)?phoneopt(ed)?out)$/,
+  noEmail:
+    /^((donot|dont|no)(emails?|newsletters?)|(email|newsletter)opt(ed)?out|opt(ed)?out(of)?(emails?|newsletters?)|unsubscribed)$/,
+  noPost: /^((donot|dont|no)(mail|post)|post(al)?opt(ed)?out|opt(ed)?out(of)?post)$/,
+  noCalls: /^((donot|dont|no)(calls?|phone)|(tele)?phoneopt(ed)?out|opt(ed)?out(of)?((tele)?phone|calls))$/,
   noPresenters: /^(promoters?|thirdparty|3rdparty|partners?)opt(ed)?out$|^(donot|dont|no)shar(e|ing)$/,
   post: /^(post(al)?(marketing)?(consent|optin|marketing|permission|ok)|(programme|brochure|marketing|contact)bypost|marketingpost|(okto|can|may)post|bypost)$/,
   postAt: /^postconsentdate$/,

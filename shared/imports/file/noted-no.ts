@@ -9,16 +9,17 @@ const not =
   '(no( more| further| longer)?|not|don t|dont|doesn t|doesnt|never|stop|keine?n?)( (send(ing)?|wants?|wish(es)?|like|to|be|get|receive|any|more|our|the)\\b)*'
 
 const noRefusal =
-  /\b(never|not) (unsubscribed|opted out)\b|\b(call|calls|phone|ring) (before|after|between|during|at work)\b/g
+  /\b(never|not) (unsubscribed|opted out)\b|\b(call|calls|phone|ring|contact) (before|after|between|during|at work)\b/g
 
 /** What a note's words refuse. */
 const refusals: [RegExp, readonly Purpose[]][] = [
   [new RegExp(`\\b${not} (contact(ed)?|marketing|werbung)\\b|\\bopt(ed)? out\\b`), purposes],
   [
-    /\b(dnc|erasure|(withdrew|withdrawn|withdraws) consent|consent withdrawn|(asked|wants) to be (removed|deleted|forgotten))\b/,
+    /\b(dnc|erasure|(withdrew|withdrawn|withdraws) consent|consent withdrawn|(asked|wants) to be (removed|deleted|forgotten)|(delete|erase|remove) (\w+ )?(data|details|record))\b/,
     purposes,
   ],
   [/\b(unsub|(post|phone) only|only by (post|phone)|no e ?mail please)\b/, ['newsletter']],
+  [/\b(e ?mails? only|only by e ?mail)\b/, ['post', 'telephone']],
   [/\b(remove\w*|take\w*|off) .*\b(mailing )?lists?\b/, ['newsletter', 'post']],
   [
     new RegExp(
@@ -27,7 +28,9 @@ const refusals: [RegExp, readonly Purpose[]][] = [
     ['newsletter'],
   ],
   [
-    new RegExp(`\\b${not} (post|brochures?|mailings?)\\b|\\b(do not|don t|dont) mail|\\bgone away\\b`),
+    new RegExp(
+      `\\b${not} (post|brochures?|mailings?)\\b|\\b(do not|don t|dont) mail|\\b((gone|moved) away|return(ed)? to sender|rts|address unknown)\\b`,
+    ),
     ['post'],
   ],
   [
@@ -42,7 +45,10 @@ export function refusedInNotes(notes: readonly string[], name: string, reading: 
     const text = folded(note).replace(noRefusal, '')
     const isDeath = hasDied.test(text)
     if (isDeath && somebodyElse.test(text)) {
-      const { answer } = reading.askAbout('noted-of-other', name, { about: shortened(note) })
+      // In `Died in May, her son has the seats`, the relative comes after the death.
+      const usual =
+        text.search(hasDied) < text.search(somebodyElse) && !/\bthe late\b/.test(text) ? 'no' : 'note'
+      const { answer } = reading.askAbout('noted-of-other', name, { about: shortened(note), usual })
       if (answer === 'no') return purposes
     }
     const refused =

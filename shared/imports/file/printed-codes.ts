@@ -15,11 +15,19 @@ export function printedCodes(reading: Reading, codes: readonly string[]): (cell:
   const mayLackZeros =
     codes.some(code => /^0\d+$/.test(code)) ||
     lengths.filter(own => own === longest).length > lengths.length / 2
+  // A spreadsheet keeps 15 digits of a number.
+  const long = codes.filter(code => /^[1-9]\d{15,}$/.test(code))
+  const cut = new Set(long.every(code => /^0+$/.test(code.slice(15))) ? long : [])
   const written = new Set(codes)
   return cell => {
     // A barcode font needs the stars, and a database adds `.0`.
     const code = cell.replace(/^\*(\w+)\*$|^(\d+)\.0$/, '$1$2')
-    if (isSpoiled(code) || isMadeDate(code)) throw new Rejection('spoiled', code)
+    if (
+      isSpoiled(code) ||
+      isMadeDate(code) ||
+      (cut.has(code) && reading.ask('cut-digits', code) === 'spoiled')
+    )
+      throw new Rejection('spoiled', code)
     const padded = code.padStart(longest, '0')
     const isShort = mayLackZeros && /^[1-9]\d*$/.test(code) && padded !== code
     return isShort && reading.ask('lost-zeros', code) === 'pad' && !written.has(padded) ? padded : code

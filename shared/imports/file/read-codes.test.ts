@@ -115,3 +115,28 @@ it('rejects what no voucher or card can be', () => {
   ])
   expect(read('Gift card,Value,Balance,Status\nK100,50,50,Part used\n').reasons).toEqual(['2 left'])
 })
+
+it('takes a list with percentages for vouchers, and asks about one below 1', () => {
+  const text = 'Code,Type,Value\nA,% off,10\nB,Percentage,0.15\n'
+  expect(read(text).asked.fraction).toBe('open')
+  expect(read(text, { fraction: 'share' }).entries).toMatchObject(
+    [10_00, 15_00].map(basisPoints => ({ discount: { basisPoints } })),
+  )
+})
+
+it('leaves out a discount whose note limits it, and reads the words after a tick', () => {
+  expect(read('Code,Discount,Notes\nA,10%,Tue-Thu\nB,10%,min spend €50\n').reasons).toEqual([
+    '2 only-for',
+    '3 only-for',
+  ])
+  expect(read('Gift card,Value,Used\nK100,30,✓ (€10 left)\n').reasons).toEqual(['2 left'])
+})
+
+it('asks about codes whose 16th digit a spreadsheet may have lost', () => {
+  const cards = (last: number) => `Gift card,Balance\n6035710000002010,50\n603571000000213${last},25\n`
+  expect(read(cards(0))).toMatchObject({
+    asked: { 'cut-digits': 'open' },
+    reasons: ['2 spoiled', '3 spoiled'],
+  })
+  expect(read(cards(7)).reasons).toEqual([])
+})

@@ -136,9 +136,12 @@ export const voucherReader: Reader<'vouchers', Entry<'vouchers'>> = {
       // The house's own export has both of these columns, and no voucher with a limit.
       const name = row.has('percent') && row.has('setPrice') ? '' : (row.text('name') ?? '')
       const discount = discountIn(row, reading)
-      const isNamedLimit =
-        saysMoreThan(discount, name, reading) && reading.ask('named-limit', `${code}: ${name}`) === 'limit'
-      const [limit] = [...row.all('onlyFor'), ...(isNamedLimit ? [name] : [])].filter(
+      const named = [name, ...row.all('notes')].filter(
+        words =>
+          saysMoreThan(discount, words, reading) &&
+          reading.ask('named-limit', `${code}: ${words}`) === 'limit',
+      )
+      const [limit] = [...row.all('onlyFor'), ...named].filter(
         cell => !/^(all|any|alle)(events|shows)?$|^(0+|none|no(restrictions)?|keine)$/.test(joined(cell)),
       )
       if (limit && !isWithdrawn(row, reading)) throw new Rejection('only-for', limit)
@@ -155,11 +158,11 @@ export const voucherReader: Reader<'vouchers', Entry<'vouchers'>> = {
 }
 
 const namesLimit =
-  /\b(only|over|above|min(imum)?|or more|at least|up to|max(imum)?|capped|spend|when you|if you|excl\w*|except|not valid|first (\d|order|booking)|groups?|matinees?|(mon|tues|wednes|thurs|fri|satur|sun|week)days?|nur|ab|mindest\w+)\b|\d\+/i
+  /\b(only|over|above|min(imum)?|or more|at least|up to|max(imum)?|capped|spend|when you|if you|excl\w*|except|not (valid|for|on|with)|valid (for|on)|(mon|tue|wed|thu|fri|sat)[-–]\w+|first (\d|order|booking)|groups?|matinees?|(mon|tues|wednes|thurs|fri|satur|sun|week)days?|nur|ab|mindest\w+)\b|\d\+/i
 const forEachTicket =
   /\b(per|each|every|any|all|a|pro|je(de)?) (tickets?|seats?|person|adult|child|karten?)\b|\b(tickets?|seats?) (for|at) |\beach$/i
 
-/** Whether a voucher's name limits it, as a production's name does, or makes its sum one for each ticket. */
+/** Whether a voucher's name or note limits it, as a production's name does, or makes its sum one for each ticket. */
 function saysMoreThan({ kind }: Entry<'vouchers'>['discount'], name: string, { house }: Reading): boolean {
   const words = ` ${folded(name)} `
   return (
@@ -201,7 +204,8 @@ function discountIn(row: Row<'vouchers'>, reading: Reading): Entry<'vouchers'>['
   const field = (['percent', 'setPrice', 'discount'] as const).find(own => row.text(own))
   const cell = field && row.text(field)
   if (!field || !cell) throw new Rejection('sum')
-  const mode = field === 'discount' ? joined(row.text('mode') ?? '') : field.toLowerCase()
+  const mode =
+    field === 'discount' ? joined(row.text('mode')?.replace('%', 'percent') ?? '') : field.toLowerCase()
   if (/perticket|proticket|prokarte/.test(mode) && !/percent|prozent|price|preis/.test(mode))
     throw new Rejection('only-for', row.text('mode'))
   const isPlain = !/percent|prozent|set|fixed|amount|subtract|betrag/.test(mode) && /^[\d.,]+$/.test(cell)
@@ -212,7 +216,14 @@ function discountIn(row: Row<'vouchers'>, reading: Reading): Entry<'vouchers'>['
   ) {
     const percent = /^(\d{1,3}(?:[.,]\d\d?)?) ?%?(?: off)?$/i.exec(cell)?.[1]
     if (!percent) throw new Rejection('sum', cell)
-    const basisPoints = Math.round(100 * Number(percent.replace(',', '.')))
+    const said = Number(percent.replace(',', '.'))
+    const isShare =
+      said > 0 &&
+      said < 1 &&
+      !cell.includes('%') &&
+      !row.has('setPrice') &&
+      reading.ask('fraction', cell) === 'share'
+    const basisPoints = Math.round((isShare ? 10_000 : 100) * said)
     if (basisPoints === 0 || basisPoints > 10_000) throw new Rejection('percent', cell)
     return { kind: 'percentage', basisPoints }
   }

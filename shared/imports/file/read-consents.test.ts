@@ -18,6 +18,12 @@ it.each([
   ['Marketing preferences', 'None', 'newsletter no'],
   ['Newsletter,Opt out', 'Yes,Post', 'newsletter yes, post no'],
   ['Newsletter,SMS opt-out,Third party opt-out', 'Yes,Y,Y', 'newsletter yes, presenters no'],
+  ['Newsletter', '✓ (unsubscribed)', ''],
+  [
+    'Newsletter,Opt out post,OK to share with visiting companies',
+    'Yes,Y,Y',
+    'newsletter yes, post no, presenters yes',
+  ],
   ['Newsletter,Opt-out date', 'Yes,2025-02-01', 'newsletter no'],
   ['Newsletter,Consent withdrawn', 'Yes,2025-02-01', 'newsletter no, post no, telephone no, presenters no'],
 ])('reads %s: %s', (headings, cells, answers) => {
@@ -25,6 +31,7 @@ it.each([
 })
 
 it.each([
+  ['Contact preference', 'None'],
   ['Email status', 'cleaned'],
   ['Consent expires', '2025-01-01'],
 ])('asks about a yes beside %s: %s', (heading, cell) => {

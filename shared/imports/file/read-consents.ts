@@ -79,7 +79,7 @@ export function consentsIn(row: CustomerRow, reading: Reading, name: string): Cu
         ...row.all('notes'),
         ...row.all('phone').filter(cell => /\p{L}{2}/u.test(cell)),
         ...[...row.all('email'), ...row.all('address')].filter(cell =>
-          /gone away|unsubscribed|deceased|do not/i.test(cell),
+          /(gone|moved) away|to sender|unsubscribed|deceased|do not/i.test(cell),
         ),
         ...(/\(.*\)|^(the )?late (?=mrs?\b|miss |ms |dr )|^the late | (RIP|R\.I\.P\.?|deceased)$/i
           .exec(name)
@@ -138,5 +138,8 @@ export function consentsIn(row: CustomerRow, reading: Reading, name: string): Cu
       reading.ask('date-of-no', name) === 'of-yes'
     if (isGiven !== undefined) consents[purpose] = { isGiven, ...(at && !isDateOfYes && { at }), source }
   }
+  const [note] = notes.length > 0 && noted.length === 0 ? row.all('notes') : []
+  if (note && Object.values(consents).some(own => own.isGiven))
+    reading.ask('consent-notes', `${name}: ${note}`)
   return Object.keys(consents).length > 0 ? consents : undefined
 }

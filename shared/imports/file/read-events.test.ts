@@ -207,3 +207,13 @@ it.each([
 ])('reads the remark in the name %s', (name, entry) => {
   expect(read(`Show,Start,Price\n${name},2027-03-05 19:30,12\n`).entries).toMatchObject([entry])
 })
+
+it.each([
+  ['besides', ['05T18', '06T18', '06T13']],
+  ['instead', ['05T18', '06T13']],
+])('reads another time for Saturday as one %s', (answer, starts) => {
+  const { entries } = read('Show,Dates,Time\nLear,4-6 March 2027 (not Thu),7pm (Sat 2pm)\n', {
+    'other-times': answer,
+  })
+  expect(entries.map(own => 'start' in own && own.start.slice(8, 13))).toEqual(starts)
+})

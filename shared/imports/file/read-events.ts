@@ -193,12 +193,14 @@ function datesIn(row: Row<'events'>, name: string, reading: Reading): Times[] {
 function onWeekdays(row: Row<'events'>, dates: Times[], { house }: Reading): Times[] {
   const cell = row.text('weekdays')
   if (!cell) return dates
-  const [, not, named = ''] = /^(not )?(.*)/i.exec(cell) ?? []
-  const days = named.split(/,? ?(?:[,&/]|\band\b) ?/).flatMap(weekdaysIn)
-  const isOn = ({ start }: Times) =>
-    days.includes(new Date(`${localAt(Date.parse(start), house.timeZone)}Z`).getUTCDay())
-  const those = dates.filter(times => isOn(times) !== Boolean(not))
-  if (those.length === 0 || days.includes(-1)) throw new Rejection('weekday', `${row.text('start')} ${cell}`)
+  const dayOf = ({ start }: Times) => new Date(`${localAt(Date.parse(start), house.timeZone)}Z`).getUTCDay()
+  const rules = cell.split('; ').map(rule => {
+    const [, not, named = ''] = /^(not )?(.*)/i.exec(rule) ?? []
+    return { isOn: !not, days: named.split(/,? ?(?:[,&/]|\band\b) ?/).flatMap(weekdaysIn) }
+  })
+  const those = dates.filter(times => rules.every(({ isOn, days }) => days.includes(dayOf(times)) === isOn))
+  if (those.length === 0 || rules.some(({ days }) => days.includes(-1)))
+    throw new Rejection('weekday', `${row.text('start')} ${cell}`)
   return those
 }
 

@@ -45,15 +45,18 @@ export const answersTo = {
   'how-used': ['none', 'full', 'empty'],
   'priced-comp': ['free', 'paid'],
   consent: ['none', 'yes', 'no'],
+  'consent-notes': ['kept'],
   'noted-no': ['no', 'note'],
   'noted-of-other': ['note', 'no'],
   'shared-address': ['first'],
   'odd-details': ['notes'],
   subscribed: ['yes', 'unknown'],
+  'cut-digits': ['spoiled', 'printed'],
   'lost-zeros': ['keep', 'pad'],
   ended: ['leave-out', 'bring'],
   unusable: ['leave-out'],
   'plain-discount': ['amount', 'percent'],
+  fraction: ['share', 'percent'],
   past: ['bring', 'leave-out'],
   'on-sale': ['yes', 'draft'],
   drafts: ['draft'],
@@ -64,11 +67,13 @@ export const answersTo = {
   'no-way': ['paid', 'unpaid'],
   'part-paid': ['unpaid', 'reduced', 'paid'],
   'paid-in-full': ['paid', 'unpaid'],
+  'noted-deposit': ['deposit', 'note'],
   'code-status': ['valid', 'cancelled'],
   'customer-status': ['no', 'nothing'],
   'event-status': ['draft', 'cancelled', 'nothing'],
   'phone-zeros': ['keep', 'pad'],
   withdrawn: ['withdraw'],
+  'other-times': ['besides', 'instead'],
   'early-time': ['pm', 'am'],
   'other-time': ['moved', 'further'],
   'other-day': ['further', 'moved'],
@@ -117,6 +122,10 @@ export const mustBeAnswered: readonly QuestionId[] = [
   'status',
   'unticked',
   'part-paid',
+  'cut-digits',
+  'other-times',
+  'noted-deposit',
+  'fraction',
   'paid-in-full',
   'code-status',
   'customer-status',
@@ -223,6 +232,7 @@ export class Reading {
 
   /** The line that is being read. */
   line = 0
+  private readonly lastLines = new Map<string, number>()
   private readonly askedOfLines: { line: number; question: Question; shown: string }[] = []
 
   /** These lines cannot come in, so the questions about what will come do not count them. */
@@ -286,7 +296,9 @@ export class Reading {
       }
       this.questions.set(key, question)
     }
-    question.count++
+    // A row may have the same word in two columns.
+    if (id !== 'status' || this.line === 0 || this.lastLines.get(key) !== this.line) question.count++
+    this.lastLines.set(key, this.line)
     // An answer that the question does not have, such as a mistyped agency, must not turn into the usual one.
     question.isOpen ||= given === undefined ? isInDoubt : !question.answers.includes(given)
     const shown = shortened(example)

@@ -38,7 +38,7 @@ export const rejected: Catalogue['importsText']['rejected'] = {
     `Mehrere verschiedene Zeilen haben den Code „${value}“. Behalten Sie eine, mit dem Rest.`,
   'no-performance': value =>
     value ? `Das Haus hat keine Vorstellung „${value}“.` : 'Sie nennt keine Vorstellung.',
-  'which-date': value => `„${value}“ hat mehrere Termine, und keine Spalte sagt, welchen.`,
+  'which-date': value => `„${value}“ hat mehrere Termine oder Zeiten, und keine Spalte sagt, welchen.`,
   'no-seat': value => `Der Plan hat keinen Platz „${value}“, oder mehrere.`,
   'unclear-seats': value => `„${value}“ sagt nicht, welche Plätze es sind. Nennen Sie jeden, etwa C7, C8.`,
   'which-tickets': () =>

@@ -185,9 +185,9 @@ export const questions: Words['questions'] = {
   },
   'named-limit': {
     ask: n =>
-      `Gutscheine, deren Name sie vielleicht einschränkt oder einen Betrag je Ticket nennt: ${count(n)}.`,
+      `Gutscheine, deren Name oder Notiz sie vielleicht einschränkt oder einen Betrag je Ticket nennt: ${count(n)}.`,
     answers: {
-      limit: 'Der Name gilt: Sie können nicht hereinkommen',
+      limit: 'Das gilt: Sie können nicht hereinkommen',
       name: 'Sie gelten für alles, und ein Betrag geht vom Auftrag ab',
     },
   },
@@ -207,6 +207,11 @@ export const questions: Words['questions'] = {
   consent: {
     ask: n => `Weder Ja noch Nein: ${counted(n, 'Einwilligung', 'Einwilligungen')}.`,
     answers: { none: 'Keine Antwort vermerken', yes: 'Sie gelten als Ja', no: 'Sie gelten als Nein' },
+  },
+  'consent-notes': {
+    ask: n =>
+      `Mit einem Ja und einer Notiz: ${counted(n, 'Kunde', 'Kunden')}. Die Kasse kennt nur die üblichen Worte für ein Nein; lesen Sie diese.`,
+    answers: { kept: 'Ja und Notiz bleiben. Um eines zu ändern, tragen Sie ein Nein in die Datei ein' },
   },
   'noted-no': {
     ask: n => `Mit einer Notiz, die vielleicht den Kontakt verbietet: ${counted(n, 'Kunde', 'Kunden')}.`,
@@ -284,9 +289,14 @@ export const questions: Words['questions'] = {
       `Das sieht nach einem Verteiler mit ${counted(n, 'Adresse', 'Adressen')} aus. Haben alle Neuigkeiten per E-Mail zugestimmt?`,
     answers: { yes: 'Ja', unknown: 'Keine Antwort eintragen' },
   },
+  'cut-digits': {
+    ask: n =>
+      `Nur Nullen nach der 15. Ziffer: ${counted(n, 'Code', 'Codes')}. Hat eine Tabelle sie dorthin gesetzt?`,
+    answers: { spoiled: 'Ja: Sie können nicht hereinkommen', printed: 'Nein, sie sind so gedruckt' },
+  },
   'lost-zeros': {
     ask: n =>
-      `Kürzer als die anderen: ${counted(n, 'Code', 'Codes')}. Hat eine Tabelle führende Nullen entfernt?`,
+      `Kürzer als der längste, und ohne führende Null: ${counted(n, 'Code', 'Codes')}. Hat eine Tabelle führende Nullen entfernt?`,
     answers: { keep: 'Nein, sie sind so gedruckt', pad: 'Ja, die Nullen ergänzen' },
   },
   ended: {
@@ -304,13 +314,17 @@ export const questions: Words['questions'] = {
     ask: () => 'Diese Rabatte sind bloße Zahlen. Was bedeuten sie?',
     answers: { amount: 'Einen Betrag', percent: 'Prozent' },
   },
+  fraction: {
+    ask: () => 'Diese Prozentsätze liegen unter 1. Was bedeuten sie?',
+    answers: { share: '0,15 sind 15 %', percent: '0,15 sind 0,15 %' },
+  },
   past: {
     ask: n => `Schon vorbei: ${shows(n)}.`,
     answers: { bring: 'Für die Berichte übernehmen', 'leave-out': 'Weglassen' },
   },
   'on-sale': {
     ask: n => `Mit Plätzen und Preis: ${shows(n)}. In den Verkauf geben?`,
-    answers: { yes: 'Ja, sofort', draft: 'Nein, als Entwürfe' },
+    answers: { yes: 'Ja, sofort, außer eine bleibt, wie sie ist', draft: 'Nein, als Entwürfe' },
   },
   'price-words': {
     ask: n => `Vorstellungen, deren Preis mehr als ein Betrag ist: ${count(n)}.`,
@@ -335,6 +349,10 @@ export const questions: Words['questions'] = {
       cancelled: 'Storniert',
       unsold: 'Nicht verkauft: Der Platz bleibt frei',
     },
+  },
+  'noted-deposit': {
+    ask: (_, about) => `Eine Reservierung hat die Notiz „${about}“. Wurde dieser Betrag gezahlt?`,
+    answers: { deposit: 'Ja: Er ist ihre Anzahlung', note: 'Nein: Der ganze Preis ist noch offen' },
   },
   'code-status': {
     ask: (n, about) => `Was bedeutet „${about}“, in ${rows(n)}?`,
@@ -361,6 +379,13 @@ export const questions: Words['questions'] = {
     answers: {
       withdraw:
         'Sie gelten hier nicht. Was eine frühere Datei gebracht hat, wird zurückgezogen, wenn es hier nicht benutzt oder geändert wurde',
+    },
+  },
+  'other-times': {
+    ask: n => `Mit einer anderen Zeit an manchen Wochentagen: ${rows(n)}. Was ist das?`,
+    answers: {
+      besides: 'Eine weitere Vorstellung an diesen Tagen',
+      instead: 'Die einzige Zeit an diesen Tagen',
     },
   },
   'early-time': {

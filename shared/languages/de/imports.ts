@@ -215,6 +215,8 @@ export const importsText: Catalogue['importsText'] = {
   lost: line => `    Nicht mehr gültig: ${line}`,
   outweighed: purposes => `    Die Antwort der Datei gilt nicht, weil sie nicht jünger ist: ${purposes}`,
   priceStays: sum => `    Der Preis der Datei, ${sum}, wird nicht übernommen`,
+  differsIn: fields => `    Hier anders: ${fields}`,
+  ends: 'endet jetzt',
   here: line => `    Jetzt hier: ${line}`,
   unlisted: n => `Aus einer früheren Datei, aber nicht in dieser: ${counted(n, 'Ticket', 'Tickets')}`,
   unlistedNext:
@@ -232,7 +234,7 @@ export const importsText: Catalogue['importsText'] = {
     'customers changed': `Eine leere Zelle löscht nichts. ${laterConsent}`,
     'customers kept': `Was das Haus eingegeben hat, bleibt. ${laterConsent}`,
     'events kept':
-      'Eine spätere Datei ändert keinen Preis, keinen Saalplan und nichts, wofür Tickets verkauft sind. Ändern Sie diese unter Veranstaltungen.',
+      'Eine spätere Datei ändert keinen Preis und keinen Saalplan, und nach dem ersten Verkauf weder Name noch Zeit. Ändern Sie diese unter Veranstaltungen.',
     'events changed':
       'Preise und Saalpläne bleiben, wie sie hier sind. Nur ein Entwurf ohne Preise erhält die der Datei.',
   },

@@ -33,7 +33,7 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
   'other-values': value => `Several different rows have the code “${value}”. Keep one, with what is left.`,
   'no-performance': value =>
     value ? `The house has no performance “${value}”.` : 'It names no performance.',
-  'which-date': value => `“${value}” has several dates, and no column says which.`,
+  'which-date': value => `“${value}” has several dates or times, and no column says which.`,
   'no-seat': value => `The plan has no seat “${value}”, or more than one.`,
   'unclear-seats': value => `“${value}” does not say which seats they are. Name each, such as C7, C8.`,
   'which-tickets': () =>

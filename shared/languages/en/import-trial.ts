@@ -172,9 +172,10 @@ export const questions: Questions = {
     answers: { none: 'None: they cannot come in', first: 'The first', last: 'The last' },
   },
   'named-limit': {
-    ask: n => `With a name that may limit them, or give a sum for each ticket: ${counted(n, 'voucher')}.`,
+    ask: n =>
+      `With a name or a note that may limit them, or give a sum for each ticket: ${counted(n, 'voucher')}.`,
     answers: {
-      limit: 'The name counts: they cannot come in',
+      limit: 'That counts: they cannot come in',
       name: 'They hold for everything, and a sum is off the order',
     },
   },
@@ -189,6 +190,11 @@ export const questions: Questions = {
   consent: {
     ask: n => `Neither yes nor no: ${counted(n, 'consent')}.`,
     answers: { none: 'Record no answer', yes: 'They are a yes', no: 'They are a no' },
+  },
+  'consent-notes': {
+    ask: n =>
+      `With a yes and a note: ${counted(n, 'customer')}. The till knows only the usual words for a no, so read these.`,
+    answers: { kept: 'They keep the yes and the note. To change one, type a no into the file' },
   },
   'noted-no': {
     ask: n => `With a note that may forbid contact: ${counted(n, 'customer')}.`,
@@ -254,8 +260,14 @@ export const questions: Questions = {
       `This looks like a newsletter’s list of ${counted(n, 'subscriber')}. Have they agreed to news by e-mail?`,
     answers: { yes: 'Yes, they have', unknown: 'Record no answer' },
   },
+  'cut-digits': {
+    ask: n =>
+      `With only zeros after the 15th digit: ${counted(n, 'code')}. Has a spreadsheet put them there?`,
+    answers: { spoiled: 'Yes: they cannot come in', printed: 'No, they are printed like this' },
+  },
   'lost-zeros': {
-    ask: n => `Shorter than the others: ${counted(n, 'code')}. Has a spreadsheet dropped zeros in front?`,
+    ask: n =>
+      `Shorter than the longest, with no zero in front: ${counted(n, 'code')}. Has a spreadsheet dropped zeros in front?`,
     answers: { keep: 'No, they are printed like this', pad: 'Yes, put the zeros back' },
   },
   ended: {
@@ -273,13 +285,17 @@ export const questions: Questions = {
     ask: () => 'These discounts are plain numbers. What do they mean?',
     answers: { amount: 'An amount off', percent: 'A percentage off' },
   },
+  fraction: {
+    ask: () => 'These percentages are below 1. What do they mean?',
+    answers: { share: '0.15 is 15 %', percent: '0.15 is 0.15 %' },
+  },
   past: {
     ask: n => `Already over: ${counted(n, 'performance')}.`,
     answers: { bring: 'Bring them in, as history', 'leave-out': 'Leave them out' },
   },
   'on-sale': {
     ask: n => `With places and a price: ${counted(n, 'performance')}. Put them on sale?`,
-    answers: { yes: 'Yes, at once', draft: 'No, keep them as drafts' },
+    answers: { yes: 'Yes, at once, unless one is left as it is', draft: 'No, keep them as drafts' },
   },
   'price-words': {
     ask: n => `With more than a sum as their price: ${counted(n, 'performance')}.`,
@@ -304,6 +320,10 @@ export const questions: Questions = {
       cancelled: 'Cancelled',
       unsold: 'Not sold: the seat stays free',
     },
+  },
+  'noted-deposit': {
+    ask: (_, about) => `A reservation has the note “${about}”. Was this sum paid?`,
+    answers: { deposit: 'Yes: it is its deposit', note: 'No: the whole price is still to pay' },
   },
   'code-status': {
     ask: (n, about) => `What does “${about}” mean, in ${rows(n)}?`,
@@ -331,6 +351,10 @@ export const questions: Questions = {
       withdraw:
         'They do not count. One that an earlier file brought is withdrawn, unless it was used or changed here',
     },
+  },
+  'other-times': {
+    ask: n => `With another time on some weekdays: ${rows(n)}. What is that?`,
+    answers: { besides: 'A further performance on those days', instead: 'The only time on those days' },
   },
   'early-time': {
     ask: () => 'Are these times in the evening, or early in the morning?',

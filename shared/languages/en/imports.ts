@@ -223,6 +223,8 @@ export const importsText = {
   outweighed: (purposes: string) =>
     `    The file’s answer is not taken, because it is not later: ${purposes}`,
   priceStays: (sum: string) => `    The file’s price, ${sum}, is not taken`,
+  differsIn: (fields: string) => `    Different here: ${fields}`,
+  ends: 'ends now',
   here: (line: string) => `    Here now: ${line}`,
   unlisted: (n: number) => `Brought by an earlier file, but not in this one: ${counted(n, 'ticket')}`,
   unlistedNext:
@@ -241,7 +243,7 @@ export const importsText = {
     'customers changed': `An empty cell deletes nothing. ${laterConsent}`,
     'customers kept': `What the house has typed stays. ${laterConsent}`,
     'events kept':
-      'A later file changes no price or plan, and nothing that has sold tickets. Change these under Events.',
+      'A later file changes no price or plan, nor the name or time of what has sold tickets. Change these under Events.',
     'events changed': 'Prices and plans stay as they are here. Only a draft without prices gets the file’s.',
   } as Partial<Record<`${Kind} ${Fate}`, string>>,
   mayChange: 'Your answers above may change this.',

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
+import { stepOn } from '../../../testing/goods-house'
 import type { Importing } from '../../../testing/importing'
 import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
 import { answerOf } from '../../testing'
@@ -43,4 +44,15 @@ it('asks about a ticket that the old system has scanned, also if only a later fi
 it('says that a list has cancelled a ticket, which need not have been refunded', async () => {
   await imported('a.csv', 'K1,770001,play,1,1,20,Ida Varga,expired')
   expect(await verdictOn('770001')).toMatchObject({ result: 'refunded', isWithdrawn: true })
+})
+
+it('gives a party’s barcode to the next ticket after a reprint, and counts no printed ticket with it', async () => {
+  await imported('a.csv', 'K1,770001,play,1,1-3,20,Ida Varga,paid')
+  const places = [{ eventId: 'play', areaId: 'stalls', slot: 0 }]
+  await house.foyer.staff.paper.reprint({ ...stepOn(await orderWith('K1')), places })
+  expect(await verdictOn('770001')).toMatchObject({
+    result: 'admitted',
+    seat: { placeLabel: expect.stringMatching(/2$/) },
+    companions: 1,
+  })
 })

@@ -44,3 +44,19 @@ it('gives a buyer her old number, so that a later file finds her at a new addres
   await house.imported('b.csv', people('varga@example.org'))
   expect((await orderWith('varga@example.org')).number).toBe('X00-000001')
 })
+
+it('gives a draft its prices and a text although it has tickets, but no other time', async () => {
+  const programme = (rest: string) => [
+    'ID,Event,Capacity,Start,Price,Description',
+    `7,talk,5,2099-01-03 ${rest}`,
+  ]
+  await house.imported('p.csv', programme('20:00,TBC,'))
+  await house.imported('t.csv', ['Order,Event,Qty', 'K1,talk,1'])
+  expect(await house.imported('q.csv', programme('20:00,12,'))).toMatchObject({ written: 1 })
+  const { said } = await house.imported('r.csv', programme('20:00,12,With slides'), '--trial')
+  expect(said).toContain('Changed or completed: 1')
+  await house.imported('r.csv', programme('20:00,12,With slides'))
+  expect(await house.imported('s.csv', programme('21:00,12,With slides'))).toMatchObject({ written: 0 })
+  expect(await house.takenBack('r.csv')).toMatchObject({ undone: 1 })
+  expect(await house.takenBack('q.csv')).toMatchObject({ undone: 0 })
+})

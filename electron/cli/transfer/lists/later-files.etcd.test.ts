@@ -157,7 +157,7 @@ it('takes a free ticket for a comp, so that it stays free on another seat', asyn
     'Event,Start,Capacity,Price,Further price: Comp',
     'gig,2099-01-01 20:00,5,20,0',
   ])
-  const rows = ['Guest,0', 'Adult,0', 'Child,0', 'Adult,20'].map((own, n) => `K1,gala,1,${n + 1},${own}`)
+  const rows = ['Guest,0', 'Adult,0', 'Under 16,0', 'Adult,20'].map((own, n) => `K1,gala,1,${n + 1},${own}`)
   await house.imported('a.csv', ['Order,Event,Row,Seat,Ticket type,Price', ...rows])
   expect((await orderWith('K1')).lines.map(own => own.priceType)).toEqual(['comp', 'comp', 'child', 'adult'])
 })

@@ -40,6 +40,10 @@ const isAlike = (one: Customer, other: User) =>
   personKey(one.name) === personKey(other.name) ||
   areAlike(wordsOf(one.name), wordsOf(other.name))
 
+/** `Able, Bob (Dr)` is `Bob Able`, but `Bob Able (Jr)` is not. */
+const unremarkedKey = (name: string) =>
+  personKey(name.replace(/ ?\((?![js][nue]*r?\.?\)|junior|senior)[^)]*\)/i, ''))
+
 const titles = new Set(['mrs', 'miss', 'and', 'the', 'herr', 'frau', 'und'])
 const sharesWord = (one: Customer, other: User) =>
   wordsOf(one.name).some(word => word.length > 2 && !titles.has(word) && wordsOf(other.name).includes(word))
@@ -116,7 +120,7 @@ export async function customerShelf(
       // An answer about the newsletter is about the address, whatever the name.
       atAddress.find(({ value }) => isAlike(entry, value) || consents?.newsletter) ??
       customers(under('+', phoneEnd(phone))).find(
-        held => personKey(held.value.name) === personKey(name) && !isOther(held),
+        held => unremarkedKey(held.value.name) === unremarkedKey(name) && !isOther(held),
       ) ??
       customers(address && !entry.isAddressPart && (phone ?? email) ? under(' ', personKey(name)) : []).find(
         held => joined(held.value.address ?? '') === joined(address) && !isOther(held) && !hasOtherId(held),

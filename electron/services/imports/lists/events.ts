@@ -33,6 +33,9 @@ type StoredEvent = ReturnType<typeof keyspace.event.read>
 /** A show that comes back after a longer break is a new production. */
 const breakAtMostMs = 180 * 86_400_000
 
+/** Guests have relied on these. */
+const printed = ['name', 'start', 'end', 'doors', 'currency'] as const
+
 const sameDate = ({ name, start }: Pick<Event, 'name' | 'start'>) => `${Date.parse(start)} ${folded(name)}`
 
 export async function eventShelf({
@@ -65,6 +68,15 @@ export async function eventShelf({
     requireOnlyBlocks(connection, event).catch((error: unknown) =>
       isRefusal(error, 'STILL_CLAIMED') ? undefined : Promise.reject(error),
     )
+
+  /** The compares for a change; undefined if tickets are sold that it would make untrue. */
+  async function guardsFor(had: Event, next: Event) {
+    const isHarmless =
+      printed.every(field => had[field] === next[field]) &&
+      (next.status !== 'draft' || had.status === 'draft')
+    const guard = isHarmless || (await unsold(had))
+    return guard === true ? [] : guard && [guard]
+  }
 
   function eventOf(entry: Performance): StoredEvent {
     const { state } = replica
@@ -173,16 +185,21 @@ export async function eventShelf({
       )
       const hasOtherHall = entry.plan !== undefined && entry.plan.hallId !== had.plan?.hallId
       if (!value && !costsOtherwise && !hasOtherHall && !isDraft) return { fate: 'same', held }
-      const guard = value && isFromFiles(had) && (await unsold(had))
-      if (!guard) return { fate: 'kept', held, here }
+      const guards = value && isFromFiles(had) && (await guardsFor(had, value))
+      if (!guards) return { fate: 'kept', held, here }
       held.value =
         getsPrices && value.brought ? { ...value, brought: { ...value.brought, pricedIn: importId } } : value
       const write = async (): Promise<Write> => {
-        const own = { ...saved(held), guards: [guard] }
+        const own = { ...saved(held), guards }
         if (!getsPrices) return own
         const { compare, also } = await partsOfPrices(parts, had.eventId, places.ticketTypes)
-        const guards = [guard, noneUnder(keyspace.ticketType.prefix(had.eventId)), ...compare]
-        return { ...own, ops: [...own.ops, ...also], guards, isLarge: true }
+        const isStillUnpriced = noneUnder(keyspace.ticketType.prefix(had.eventId))
+        return {
+          ...own,
+          ops: [...own.ops, ...also],
+          guards: [...guards, isStillUnpriced, ...compare],
+          isLarge: true,
+        }
       }
       return {
         fate: 'changed',
@@ -194,15 +211,16 @@ export async function eventShelf({
     },
 
     async restore(held, value) {
-      const guard = await unsold(held.value)
-      if (!guard) return undefined
+      const guards = value
+        ? await guardsFor(held.value, value)
+        : await unsold(held.value).then(own => own && [own])
+      if (!guards) return undefined
       const { pricedIn, importId: last } = held.value.brought ?? {}
       const prices = pricedIn === last ? [removePrefix(keyspace.ticketType.prefix(held.value.eventId))] : []
-      if (value)
-        return { held, ops: [...saved(Object.assign(held, { value })).ops, ...prices], guards: [guard] }
+      if (value) return { held, ops: [...saved(Object.assign(held, { value })).ops, ...prices], guards }
       return {
         held,
-        guards: [guard],
+        guards,
         ops: [remove(held.key), ...partsRemoved(held.value.eventId)],
         isLarge: true,
       }

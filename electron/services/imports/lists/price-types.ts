@@ -4,7 +4,7 @@ import type { ReplicaState } from '../../../replica'
 import { entriesOf } from '../../events'
 
 const usual = {
-  child: /\b(child(ren)?|kids?|kind(er)?)\b/,
+  child: /\b(child(ren)?|kids?|kind(er)?|juniors?|(under|u) ?(\d|1[0-8])s?)\b/,
   concession: /\b(conc(ession)?s?|reduced|oaps?|pensioners?|unwaged|rentner|erm(assigt\w*)?)\b/,
 }
 

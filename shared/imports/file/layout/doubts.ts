@@ -78,11 +78,13 @@ function objectionsUnder(heading: string, kind: Kind, { house }: Reading) {
   // The house sends no text messages.
   if (kind === 'customers' && /\b(sms|texts?)\b/.test(folded(heading))) return () => undefined
   const isOpening = kind === 'events' && opensSale.test(plain(heading))
+  const isPreference = kind === 'customers' && /^(contactpref|preferredcontact)/.test(plain(heading))
   const isEnd = kind === 'customers' && endsConsent.test(plain(heading))
   return (cell: string): string | undefined => {
     if (isEnd) return isDate(cell) && !isAhead(cell) ? heading : undefined
     if (isAgainst && !isOpening) return isMark(cell) ? heading : undefined
     const isObjection =
+      (isPreference && !/mail|any|all|both/i.test(cell)) ||
       (isInFavour && flagIn(cell) === 'no') ||
       (isOpening && isAhead(cell)) ||
       (cell.length <= remarkAtMost &&

@@ -16,13 +16,18 @@ import { withDoorsApart, withOneDayEach, withOneTimeEach, withWeekdaysApart } fr
 export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[], reading: Reading): Matched {
   const table = withDoubtsSettled(
     kind,
-    withNotesNamed(kind, withCurrency(withoutCents(withNewValues(kind, withCrosses(withoutDittos(given)))))),
+    withNotesNamed(
+      kind,
+      withCurrency(withoutCents(withNewValues(kind, withTicksWorded(withCrosses(withoutDittos(given)))))),
+    ),
     reading,
   )
   if (kind === 'events')
     return withOneTimeEach(
       withOneDayEach(
-        withDoorsApart(withWeekdaysApart(withPricesTogether(filledDown(table, reading, ofProduction)))),
+        withDoorsApart(
+          withWeekdaysApart(withPricesTogether(filledDown(table, reading, ofProduction)), reading),
+        ),
       ),
     )
   if (kind !== 'tickets') return table
@@ -130,4 +135,14 @@ function withCrosses(table: Matched): Matched {
       crosses.filter(([n]) => isX(row.cells[n])),
     )
   return crosses.length > 0 ? { ...table, rows: table.rows.map(crossed) } : table
+}
+
+/** Words may follow a tick or a cross, and are then read as they are after a yes or a no. */
+function withTicksWorded(table: Matched): Matched {
+  const worded = (cell: string) =>
+    cell.replace(/^[✓✔☑✅√]+\ufe0f? ?(?=.*[\p{L}\d])/u, 'Yes ').replace(/^[✗✘❌]+ ?(?=.*[\p{L}\d])/u, 'No ')
+  const rows = table.rows.map(row =>
+    row.cells.some(cell => /^[✓✔☑✅√✗✘❌]./u.test(cell)) ? { ...row, cells: row.cells.map(worded) } : row,
+  )
+  return { ...table, rows }
 }

@@ -1,5 +1,6 @@
 import type { Line } from '../../../files/sheet'
 import { dayIn, isDate, timeIn, withYear } from '../dates'
+import type { Reading } from '../reading'
 import { columnsOf, type Matched, withCells, withColumn } from './columns'
 
 /** `8-10pm` as its start and its end. Any other text is a start. */
@@ -53,6 +54,8 @@ const besides = new RegExp(
 
 const dayLast = new RegExp(`([&+]|and|plus) (${clock}) \\(?(?:on )?(${weekdays})\\)?$`, 'i')
 
+const unsaid = new RegExp(`^(${clock})(?:, | \\()(${weekdays}):? (${clock})\\)?$`, 'i')
+
 const ofDays = new RegExp(`(${weekdays}):? (${clock}(?:(?: ?&| and) ${clock})*)(?:[,;] |$)`, 'giy')
 
 /** `Tue-Fri 7.30pm, Sat 2pm & 7pm` as the times of each group of days. None unless that is all of the cell. */
@@ -63,14 +66,15 @@ function byDays(cell: string): { days: string; times: string }[] {
 }
 
 /** A run such as `2-6 March (not Thu)` at `7.30pm & Sat mat 2.30pm` is a row for each time, with its weekdays. */
-export function withWeekdaysApart(table: Matched): Matched {
+export function withWeekdaysApart(table: Matched, reading: Reading): Matched {
   const [[dayAt = -1], [timeAt = -1]] = [columnsOf(table, 'start'), columnsOf(table, 'time')]
   const rows = table.rows.flatMap(given => {
     const cell = given.cells[dayAt] ?? ''
     const [remark = '', ...named] = except.exec(cell) ?? only.exec(cell) ?? []
     const row = remark ? withCells(given, [[dayAt, cell.replace(remark, '')]]) : given
-    const [, usual = '', plain, matinee, time = ''] =
-      besides.exec(row.cells[timeAt]?.replace(dayLast, '$1 $3 $2') ?? '') ?? []
+    const times = row.cells[timeAt]?.replace(dayLast, '$1 $3 $2') ?? ''
+    const isInstead = unsaid.test(times) && reading.ask('other-times', times) === 'instead'
+    const [, usual = '', plain, matinee, time = ''] = besides.exec(times.replace(unsaid, '$1 & $2 $3')) ?? []
     const days = (except.test(cell) ? 'not ' : '') + named.join('')
     const groups = days ? [] : byDays(row.cells[timeAt] ?? '')
     if (!time && groups.length === 0) return { row, days }
@@ -81,7 +85,10 @@ export function withWeekdaysApart(table: Matched): Matched {
     if (groups.length > 0)
       return groups.map(own => ({ row: withCells(numberless, [[timeAt, own.times]]), days: own.days }))
     return [
-      { row: withCells(numberless, [[timeAt, usual]]), days },
+      {
+        row: withCells(numberless, [[timeAt, usual]]),
+        days: isInstead ? [days, `not ${plain}`].filter(Boolean).join('; ') : days,
+      },
       { row: withCells(numberless, [[timeAt, time]]), days: plain ?? matinee ?? '' },
     ]
   })

@@ -13,13 +13,14 @@ import { areaFor, plan, withQuotaFirst } from './places'
 import { openReversals } from './reversals'
 import { seatsOnPlan, seatsSaid, seatText } from './seats'
 import { isComp, isPartRefunded, isReturn, stateOf, wasScanned } from './state'
-import { evenWeights, paidOf, partyPricesOf, sumFinder } from './sums'
+import { evenWeights, notedDeposits, paidOf, partyPricesOf, sumFinder } from './sums'
 
 type Sold = Entry<'tickets'>
 type TicketRow = Row<'tickets'>
 
 const discounts = /\b(discount|promo|coupon|rabatt|nachlass)/i
-const forSeveral = /\b(famil\w+|admits \d|couple|pair|table (of|for))\b|\+ ?(carer|companion)/i
+const forSeveral =
+  /\b(famil\w+|admits? (\d+|two|three|four)|couple|pair|double|duo|table|(group|party|box|booth|ticket) (of|for) \w+|\d for \d|\d+ (people|persons|adults|pers)|(gruppen|partner|paar)\w*)\b|\+ ?\d|[x×] ?[2-9]\b|\+ ?(carer|companion)/i
 
 /** Such as `Ann Lee +2`. */
 const withOthers = /\p{L}[ (]*(\+| [x×]) ?\d\d?\)?$/u
@@ -68,6 +69,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
     const performanceOf = performanceFinder(reading)
     const asPrinted = printedCodes(reading, rows.flatMap(codesOfRow))
     const orderOf = orderFinder(reading)
+    const notedDeposit = notedDeposits(reading)
     const seen = new Set<string>()
 
     function read(
@@ -174,7 +176,10 @@ export const ticketReader: Reader<'tickets', Sold> = {
         for (const ticket of tickets) ticket.code = undefined
       }
       seen.add(same)
-      const paidMinor = state === 'paid' ? undefined : paidOf(row, sale, isVoid)
+      const paidMinor =
+        state === 'paid'
+          ? undefined
+          : (paidOf(row, sale, isVoid) ?? (isVoid ? undefined : notedDeposit(row, order.key, sale.currency)))
       if (paidMinor !== undefined) order.paidMinor = (order.paidMinor ?? 0) + paidMinor
       if (said === 'cancelled') reading.ask('cancelled', shown)
       else if (!isVoid) {

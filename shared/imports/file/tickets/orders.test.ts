@@ -139,3 +139,13 @@ it('makes no customer of a word for nobody, and names a sale in the future', () 
     'undated',
   ])
 })
+
+it.each([
+  ['Group of 4', 'one'],
+  ['Admit 2', 'one'],
+  ['2 for 1', 'one'],
+  ['Under 16', undefined],
+  ['60+', undefined],
+])('warns that “%s” may be for several people', (name, answer) => {
+  expect(read(['Order,Event,Ticket type,Qty', `K1,Loud Night,${name},1`]).asked['for-several']).toBe(answer)
+})

@@ -93,7 +93,12 @@ export function performanceFinder(reading: Reading): (row: Row<'tickets'>) => Me
     const near = start ? onDay.filter(own => then.includes(own) || isNamed(own)) : []
     const orReject = (meant: Meant | undefined) => {
       if (!meant)
-        throw new Rejection(!start && performances.some(isNamed) ? 'which-date' : 'no-performance', said)
+        throw new Rejection(
+          (start ? !isTimed && then.filter(isNamed).length > 1 : performances.some(isNamed))
+            ? 'which-date'
+            : 'no-performance',
+          said,
+        )
       return meant
     }
     if (made && near.length === 0)

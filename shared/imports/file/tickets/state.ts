@@ -118,11 +118,15 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
     keptSeats.exec(names.join(' ')) ??
     statePrice.exec(hasState ? '' : (row.text('priceName') ?? '')) ??
     []
+  const waiting = row
+    .all('seat')
+    .find(cell => /wait|reserve list|stand ?by|cancel|return|warte/i.test(cell) && !/\d/.test(cell))
   const isByInDoubt = wayInDoubt.test(by)
   return [
     flag === 'no' ? 'unpaid' : paid && flag !== 'yes' && (stateIn(paid) ?? meaning(paid)),
     isOpen && by && (stateIn(by) ?? ((isByInDoubt || !isPlainWay(by)) && meaning(by, isByInDoubt))),
     noted && meaning(noted),
+    waiting && meaning(waiting),
   ].flatMap(own => own || [])
 }
 

@@ -275,3 +275,12 @@ it('leaves to pay what the file says, and rejects sums that fall short of the pr
   )
   expect([entries.map(own => own.order.paidMinor), reasons]).toEqual([[30_00], ['3 unbalanced']])
 })
+
+it('asks whether a sum in a reservation’s note was paid, and counts it once', () => {
+  const lines = [
+    'Order,Event,Seat,Price,Status,Notes',
+    ...[1, 2].map(n => `K1,Gala,F${n},30,Reserved,€40 deposit paid`),
+  ]
+  expect(read(lines).asked['noted-deposit:€40-deposit-paid']).toBe('open')
+  expect(read(lines, { 'noted-deposit': 'deposit' }).entries[1]?.order.paidMinor).toBe(40_00)
+})

@@ -1,5 +1,7 @@
+import { amountText } from '../../../base/money'
 import { sum } from '../../../orders/worth'
-import { type Reading, Rejection } from '../reading'
+import { ownSystem } from '../fields'
+import { type Reading, Rejection, shortened } from '../reading'
 import { minorIn, type Row } from '../row'
 import { seatsSaid } from './seats'
 
@@ -145,4 +147,23 @@ export function evenWeights(tickets: number, names: readonly string[]): number[]
     Number(!/^(comps?|complimentary|free|freikarten?)$/i.test(names[n] ?? '')),
   )
   return weights.includes(1) ? weights : weights.map(() => 1)
+}
+
+const notedSum =
+  /[€£$] ?\d+(?:[.,]\d\d)?|\d+[.,]\d\d(?![./\d])|\d+(?= ?(?:€|euros?\b|deposit))|(?<=deposit:? (?:of )?)\d+(?![./\d])/i
+
+/** Gives the deposit that an unpaid row's note speaks of, if the manager agrees. An order's rows may repeat their note. */
+export function notedDeposits(reading: Reading) {
+  const seen = new Set<string>()
+  return (row: TicketRow, orderKey: string, currency: string): number | undefined => {
+    const note = row.text('notes') ?? ''
+    const isOfPayment = /\b(deposit|paid|anzahlung|angezahlt)\b/i.test(note) && reading.origin !== ownSystem
+    const minor = isOfPayment ? minorIn(notedSum.exec(note)?.[0] ?? '', currency) : undefined
+    if (!minor || seen.has(`${orderKey} ${note}`)) return undefined
+    seen.add(`${orderKey} ${note}`)
+    const { answer } = reading.askAbout('noted-deposit', amountText(minor, currency), {
+      about: shortened(note),
+    })
+    return answer === 'deposit' ? minor : undefined
+  }
 }

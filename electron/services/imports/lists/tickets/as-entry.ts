@@ -11,7 +11,7 @@ export function asEntry(
   name: string | undefined,
 ): Entry<'tickets'> {
   // Of a party that has lost some tickets here, the house still has the others.
-  const left = all.filter(isStillThere)
+  const left = all.filter(own => isStillThere(own) && !own.old.isCancelled)
   const [first = all[0], ...more] = left.length > 0 ? left : all
   const { order, old } = first
   const isGone = old.isCancelled || wasRefunded(first)

@@ -46,6 +46,7 @@ const isPressing = ({ id }: Question) =>
     'for-drafts',
     'not-listed',
     'other-currency',
+    'odd-code',
     'over-spent',
     'over-value',
     'for-several',

@@ -15,7 +15,7 @@ const noRefusal =
 const refusals: [RegExp, readonly Purpose[]][] = [
   [new RegExp(`\\b${not} (contact(ed)?|marketing|werbung)\\b|\\bopt(ed)? out\\b`), purposes],
   [
-    /\b(dnc|erasure|(withdrew|withdrawn|withdraws) consent|consent withdrawn|(asked|wants) to be (removed|deleted|forgotten)|(delete|erase|remove) (\w+ )?(data|details|record))\b/,
+    /\b(dnc|do not use|erasure|(withdrew|withdrawn|withdraws) consent|consent withdrawn|(asked|wants) to be (removed|deleted|forgotten)|(delete|erase|remove) (\w+ )?(data|details|record))\b/,
     purposes,
   ],
   [/\b(unsub|(post|phone) only|only by (post|phone)|no e ?mail please)\b/, ['newsletter']],

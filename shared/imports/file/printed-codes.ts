@@ -33,3 +33,14 @@ export function printedCodes(reading: Reading, codes: readonly string[]): (cell:
     return isShort && reading.ask('lost-zeros', code) === 'pad' && !written.has(padded) ? padded : code
   }
 }
+
+/** Tells a remark such as `lost` or `see 12` from the codes beside it, if most of those have digits. */
+export function remarksAmong(codes: readonly string[]): (cell: string) => boolean {
+  const numbered = codes.filter(code => /\d/.test(code))
+  const hasLetters = new Set(numbered.flatMap(code => (/^\p{L}*\d+$/u.test(code) ? [] : code.length)))
+  return cell =>
+    /\(.*\)|\b(see|void|lost|was|now|cancel+ed|reprint(ed)?)\b/i.test(cell) ||
+    (2 * numbered.length >= codes.length &&
+      !/\d/.test(cell) &&
+      ((!hasLetters.has(cell.length) && /\p{Ll}/u.test(cell)) || /\s|^(tb[ac]|cobo)$/i.test(cell)))
+}

@@ -140,3 +140,7 @@ it('asks about codes whose 16th digit a spreadsheet may have lost', () => {
   })
   expect(read(cards(7)).reasons).toEqual([])
 })
+
+it('makes no gift card of a remark in the place of its code', () => {
+  expect(read('Gift card,Balance\nGV1001,20\nGV1002,20\nlost,20\n').reasons).toEqual(['4 several-codes'])
+})

@@ -4,7 +4,7 @@ import { shortestScan } from '../../codes/shortest-scan'
 import type { Entry } from '../entries'
 import { endOfPeriod, isDate, isPeriod, lastDayOf } from './dates'
 import { balanceOf, partlyUsed, usedUp } from './gift-balance'
-import { printedCodes } from './printed-codes'
+import { printedCodes, remarksAmong } from './printed-codes'
 import { type Reading, Rejection } from './reading'
 import { isQueried, minorIn, type Reader, type Row } from './row'
 
@@ -48,6 +48,11 @@ function withCodes<R extends CodeRow, Rest extends { until?: string | undefined;
     reading,
     rows.flatMap(row => row.text('code') ?? []),
   )
+  const isRemark = rows.some(
+    row => row.as<'gift-cards'>().has('balance') || row.as<'gift-cards'>().has('value'),
+  )
+    ? remarksAmong(rows.flatMap(row => row.text('code') ?? []))
+    : () => false
   /** The different rows of each code. Several may be a list of its uses, in which no row is the balance. */
   const rowsOf = new Map<string, Set<string>>()
   for (const row of rows) {
@@ -58,7 +63,8 @@ function withCodes<R extends CodeRow, Rest extends { until?: string | undefined;
   return (row: R) => {
     const cell = row.text('code')
     if (!cell || !joined(cell)) throw new Rejection('no-code')
-    if (saysMore(cell) && reading.ask('range', cell) === 'none') throw new Rejection('several-codes', cell)
+    if ((saysMore(cell) || isRemark(cell)) && reading.ask('range', cell) === 'none')
+      throw new Rejection('several-codes', cell)
     const code = asPrinted(cell)
     if (row.text('notes')) reading.ask('code-notes', `${code}: ${row.text('notes')}`)
     const rest = read(row, code)
@@ -206,7 +212,10 @@ function discountIn(row: Row<'vouchers'>, reading: Reading): Entry<'vouchers'>['
   if (!field || !cell) throw new Rejection('sum')
   const mode =
     field === 'discount' ? joined(row.text('mode')?.replace('%', 'percent') ?? '') : field.toLowerCase()
-  if (/perticket|proticket|prokarte/.test(mode) && !/percent|prozent|price|preis/.test(mode))
+  if (
+    /perticket|proticket|prokarte|bogof|\dfor\d|free|gift/.test(mode) &&
+    !/percent|prozent|price|preis/.test(mode)
+  )
     throw new Rejection('only-for', row.text('mode'))
   const isPlain = !/percent|prozent|set|fixed|amount|subtract|betrag/.test(mode) && /^[\d.,]+$/.test(cell)
   if (

@@ -10,6 +10,8 @@ import { flagIn, isQueried, type Row } from './row'
 type Customer = Entry<'customers'>
 type CustomerRow = Row<'customers'>
 
+export const sourceAtMost = 40
+
 /** Beside a yes, the trial asks about any other state. */
 const usualState =
   /^(|a[ck]tive?|current|live|new|ok|regular|lapsed|subscribed|customer|member|friend|patron|vip|kunde)$/
@@ -129,7 +131,7 @@ export function consentsIn(row: CustomerRow, reading: Reading, name: string): Cu
         : isListed
           ? reading.ask('subscribed', name) === 'yes' || undefined
           : answerTo(purpose)
-    const source = (cellsOf(purpose, 'Source')[0] ?? reading.origin).slice(0, 40)
+    const source = (cellsOf(purpose, 'Source')[0] ?? reading.origin).slice(0, sourceAtMost)
     const isDateOfYes =
       at &&
       isGiven === false &&

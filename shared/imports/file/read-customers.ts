@@ -5,7 +5,7 @@ import { townLine } from '../../base/postal-address'
 import { purposes } from '../../customers/profile'
 import { personKey } from '../../customers/surname'
 import type { Entry } from '../entries'
-import { consentsIn } from './read-consents'
+import { consentsIn, sourceAtMost } from './read-consents'
 import { type Reading, Rejection } from './reading'
 import { flagIn, isSpoiled, type Reader, type Row } from './row'
 
@@ -83,6 +83,12 @@ export function customerIn(row: CustomerRow, reading: Reading, isBuyer = false):
     ...numbers.filter(own => own !== phone),
   ]
   if (spoken && !language) odd.push(spoken)
+  // A consent keeps only the beginning of a long source.
+  odd.push(
+    ...new Set(
+      purposes.flatMap(purpose => row.all(`${purpose}Source`)).filter(own => own.length > sourceAtMost),
+    ),
+  )
   if (odd.length > 0) reading.ask('odd-details', `${name}: ${odd.join(', ')}`)
   const address = addressIn(row, reading)
   const company = row.text('company')

@@ -11,6 +11,7 @@ export const answersTo = {
   'telling-columns': ['none'],
   twice: ['once'],
   'same-code': ['once', 'each'],
+  'odd-code': ['note', 'code'],
   'short-codes': ['typed'],
   'short-cards': ['key'],
   run: ['one', 'each'],

@@ -17,7 +17,7 @@ export const rejected: Catalogue['importsText']['rejected'] = {
   'no-issue': value =>
     `„${value}“ zählt ab dem Tag der Ausstellung, und der fehlt in der Zeile, oder seine Spalte ist nicht als „Ausgestellt am“ gewählt.`,
   'several-codes': value =>
-    `„${value}“ ist mehr als ein Code. Geben Sie jedem Code eine Zeile und jeder Bemerkung eine Spalte.`,
+    `„${value}“ ist kein einzelner Code. Geben Sie jedem Code eine Zeile und jeder Bemerkung eine Spalte.`,
   'no-balance': () =>
     'Das Guthaben ist leer. Tragen Sie ein, was auf der Karte übrig ist, auch wenn das 0 ist.',
   left: value =>

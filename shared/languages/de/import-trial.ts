@@ -168,8 +168,8 @@ export const questions: Words['questions'] = {
     answers: { none: 'Nicht gewählt: Sie werden nicht übernommen', full: 'Der ganze Wert', empty: 'Nichts' },
   },
   range: {
-    ask: n => `Mit einem Code, der wie mehrere aussieht oder eine Bemerkung hat: ${rows(n)}. Was ist er?`,
-    answers: { none: 'Mehr als ein Code: nicht zu übernehmen', one: 'Ein Code, der so gedruckt ist' },
+    ask: n => `Mit einem Code, der wie mehrere oder wie eine Bemerkung aussieht: ${rows(n)}. Was ist er?`,
+    answers: { none: 'Kein einzelner Code: nicht zu übernehmen', one: 'Ein Code, der so gedruckt ist' },
   },
   'used-balance': {
     ask: n =>
@@ -251,6 +251,13 @@ export const questions: Words['questions'] = {
       first: 'Er öffnet den Auftrag. An der Tür lässt er einen Gast ein und bietet die anderen an',
     },
   },
+  'odd-code': {
+    ask: n => `Mit Worten anstelle eines Barcodes: ${rows(n)}.`,
+    answers: {
+      note: 'Sie haben keinen Barcode, und der Auftrag behält die Worte',
+      code: 'Das sind Barcodes',
+    },
+  },
   'short-codes': {
     ask: n => `Mit einem Barcode aus weniger als vier Zeichen: ${rows(n)}.`,
     answers: {
@@ -281,7 +288,8 @@ export const questions: Words['questions'] = {
     answers: { first: 'Die erste behält sie; bei den anderen steht sie in den Notizen' },
   },
   'odd-details': {
-    ask: n => `Mit weiterer oder unbrauchbarer Adresse, Nummer oder Sprache: ${count(n)}.`,
+    ask: n =>
+      `Mit weiterer oder unbrauchbarer Adresse, Nummer oder Sprache, oder mit langer Quelle: ${count(n)}.`,
     answers: { notes: 'Sie kommt in die Notizen' },
   },
   subscribed: {

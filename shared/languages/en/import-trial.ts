@@ -160,8 +160,8 @@ export const questions: Questions = {
     answers: { none: 'Not chosen: they cannot come in', full: 'Their whole value', empty: 'Nothing' },
   },
   range: {
-    ask: n => `With a code that looks like several, or has a remark: ${rows(n)}. What is it?`,
-    answers: { none: 'More than a code: they cannot come in', one: 'One code, printed like this' },
+    ask: n => `With a code that looks like several, or like a remark: ${rows(n)}. What is it?`,
+    answers: { none: 'No single code: they cannot come in', one: 'One code, printed like this' },
   },
   'used-balance': {
     ask: n => `Marked as used, but with a balance: ${counted(n, 'gift card')}. What is left on them?`,
@@ -229,6 +229,10 @@ export const questions: Questions = {
       first: 'It opens the order. At the door it lets one guest in, and offers the others',
     },
   },
+  'odd-code': {
+    ask: n => `With words in the place of a barcode: ${rows(n)}.`,
+    answers: { note: 'They have no barcode, and the order keeps the words', code: 'These are barcodes' },
+  },
   'short-codes': {
     ask: n => `With a barcode of fewer than four characters: ${rows(n)}.`,
     answers: {
@@ -252,7 +256,7 @@ export const questions: Questions = {
     answers: { first: 'The first keeps it; the others have it in their notes' },
   },
   'odd-details': {
-    ask: n => `With a further or unusable address, number or language: ${count(n)}.`,
+    ask: n => `With a further or unusable address, number or language, or a long source: ${count(n)}.`,
     answers: { notes: 'It goes into their notes' },
   },
   subscribed: {

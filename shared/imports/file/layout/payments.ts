@@ -8,7 +8,8 @@ import { currencyIn, minorIn } from '../row'
 import { columnsOf, type Matched, withCells, withColumn } from './columns'
 import { rowsByOrder } from './order-sums'
 
-const deposit = /^(?:(?:deposit|anzahlung):? (.+?)|(.+) (?:dep(?:osit|\.)?|anzahlung))(?: paid)?$/i
+const deposit =
+  /^(?:no? ?[-–,] ?)?(?:(?:deposit|anzahlung):? (.+?)|(.+) (?:dep(?:osit|\.)?|anzahlung))(?: paid)?$/i
 
 /** Among the yeses and noes under `Paid`, a cell may be the sum that was paid, such as `£30` or `£20 deposit`. */
 export function withDepositsApart(table: Matched): Matched {

@@ -3,7 +3,7 @@ import { shortestScan } from '../../../codes/shortest-scan'
 import { sharesOf } from '../../../seasons/shares'
 import { type Entry, ticketsInRow } from '../../entries'
 import { ownSystem } from '../fields'
-import { printedCodes } from '../printed-codes'
+import { printedCodes, remarksAmong } from '../printed-codes'
 import { type Reading, Rejection } from '../reading'
 import { minorIn, partyIn, type Reader, type Row } from '../row'
 import { codesFor, codesIn } from './codes'
@@ -67,7 +67,8 @@ export const ticketReader: Reader<'tickets', Sold> = {
     // A list of all seats has the free ones too.
     const hasSales = rows.some(isSale)
     const performanceOf = performanceFinder(reading)
-    const asPrinted = printedCodes(reading, rows.flatMap(codesOfRow))
+    const allCodes = rows.flatMap(codesOfRow)
+    const [asPrinted, isRemark] = [printedCodes(reading, allCodes), remarksAmong(allCodes)]
     const orderOf = orderFinder(reading)
     const notedDeposit = notedDeposits(reading)
     const seen = new Set<string>()
@@ -82,7 +83,9 @@ export const ticketReader: Reader<'tickets', Sold> = {
       const performance = dated(meant, reading.house.timeZone)
       sale.performance = performance
       const seats = seatsSaid(row)
-      const codes = codesFor(row.all('barcode')[0] ?? '', row.tickets() ?? seats.length).map(asPrinted)
+      const [written = ''] = row.all('barcode')
+      const isNoted = codesIn(written).some(isRemark) && reading.ask('odd-code', written) === 'note'
+      const codes = codesFor(isNoted ? '' : written, row.tickets() ?? seats.length).map(asPrinted)
       if (!row.tickets() && !seats[0] && withOthers.test(nameIn(row)))
         throw new Rejection('how-many', nameIn(row))
       if (!row.tickets()) sale.tickets = Math.max(seats.length, codes.length, 1)
@@ -125,6 +128,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
       if (isVoid && meant.is === undefined) return void reading.ask('cancelled', shown)
       const agency = agencyOf(reading, meant)
       const order = orderOf.row(row, performance, codes, state === 'unpaid')
+      if (isNoted) addNote(order, written, state === 'unpaid')
       const isBare =
         (agency && row.has('barcode') && !codes[0] && !order.buyer && !order.number) ||
         (seats.length > 0 && hasSales && !isSale(row))

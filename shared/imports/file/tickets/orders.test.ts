@@ -149,3 +149,17 @@ it.each([
 ])('warns that “%s” may be for several people', (name, answer) => {
   expect(read(['Order,Event,Ticket type,Qty', `K1,Loud Night,${name},1`]).asked['for-several']).toBe(answer)
 })
+
+it('keeps words in the place of a barcode as a note, and takes “Not checked in” for no scan', () => {
+  const rows = ['K1,Gala,F1,880041,', 'K2,Gala,F2,880042,Not checked in', 'K3,Gala,F3,e-ticket,']
+  const { entries, asked } = read(['Order,Event,Seat,Barcode,Checked in', ...rows])
+  expect([entries[2]?.tickets[0]?.code, entries[2]?.order.notes, asked.scanned]).toEqual([
+    undefined,
+    'e-ticket',
+    undefined,
+  ])
+})
+
+it('asks about a performance whose name has another year', () => {
+  expect(read(['Order,Event,Seat', 'K1,Gala 2019,F1']).asked).toHaveProperty(['performance:gala-2019'])
+})

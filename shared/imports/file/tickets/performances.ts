@@ -31,15 +31,17 @@ export function areAlike(one: string, other: string): boolean {
 }
 
 const ofOccasion =
-  /^(the|an?|and|und|de[rn]|die|das|mat(inee)?|eve(ning)?|(mon|tues|wednes|thurs|fri|satur|sun)day|(19|20)\d\d)$/
+  /^(the|an?|and|und|de[rn]|die|das|mat(inee)?|eve(ning)?|(mon|tues|wednes|thurs|fri|satur|sun)day)$/
 const ofOtherThing =
   /\b(cancel|postpon|wait|park|dinner|supper|meal|talk|tour|workshop|reception|party|programme|abgesagt|warte)/
 
 /** `Gala dinner` has the name of `Gala` in it, and may be something else. */
-const saysMore = (said: string, name: string): boolean =>
+const saysMore = (said: string, { name, start }: HousePerformance): boolean =>
   folded(said)
     .split(' ')
-    .some(word => !folded(name).split(' ').includes(word) && !ofOccasion.test(word))
+    .some(
+      word => !folded(name).split(' ').includes(word) && !ofOccasion.test(word) && word !== start.slice(0, 4),
+    )
 
 const minuteOf = (at: string) => Math.floor(Date.parse(at) / 60_000)
 
@@ -83,7 +85,7 @@ export function performanceFinder(reading: Reading): (row: Row<'tickets'>) => Me
       [
         then.filter(own => oldId && [own.oldId, own.eventId].includes(oldId)),
         then.filter(own => name && folded(own.name) === folded(name)),
-        then.filter(own => isNamed(own) && !saysMore(name ?? '', own.name)),
+        then.filter(own => isNamed(own) && !saysMore(name ?? '', own)),
         row.text('event') || !start ? [] : then,
       ].find(those => those.length === 1) ?? []
     if (sure) return () => meantAs(sure)
@@ -94,9 +96,7 @@ export function performanceFinder(reading: Reading): (row: Row<'tickets'>) => Me
     const orReject = (meant: Meant | undefined) => {
       if (!meant)
         throw new Rejection(
-          (start ? !isTimed && then.filter(isNamed).length > 1 : performances.some(isNamed))
-            ? 'which-date'
-            : 'no-performance',
+          !isTimed && then.filter(isNamed).length > 1 ? 'which-date' : 'no-performance',
           said,
         )
       return meant

@@ -32,7 +32,7 @@ export const isComp = (row: Row<'tickets'>): boolean =>
   )
 
 export const wasScanned = (row: Row<'tickets'>): boolean =>
-  row.isMarked('isScanned') ||
+  (row.isMarked('isScanned') && !/^(not?|nicht)\b/i.test(row.text('isScanned') ?? '')) ||
   row.all('status').some(cell => /^(check(ed)?in|used|scanned)$/.test(joined(cell)))
 
 export const isPartRefunded = (row: Row<'tickets'>): boolean =>
@@ -114,7 +114,7 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
     notedDebt.exec(
       isOpen && !row.has('paidSum') && !row.has('outstanding') ? [note, ...names].join(' ') : '',
     ) ??
-    notedEnd.exec(row.text('priceName') ?? '') ??
+    notedEnd.exec([row.text('priceName'), row.text('barcode')].join(' ')) ??
     keptSeats.exec(names.join(' ')) ??
     statePrice.exec(hasState ? '' : (row.text('priceName') ?? '')) ??
     []

@@ -85,6 +85,8 @@ const sold = z.strictObject({
   /** The rows of one order have the same. `key` is the same in every file that has the order. */
   order: z.strictObject({
     key: z.string().min(1).max(1_000),
+    /** Instead of `key`, where the file has an earlier buyer of the same name: a later file may have them the other way round. */
+    lastingKey: z.string().min(1).max(1_000).optional(),
     number: z.string().min(1).max(80).optional(),
     at: instant.optional(),
     buyer: customer.optional(),

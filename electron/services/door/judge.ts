@@ -55,7 +55,7 @@ export function judge({ list, own }: Knowledge, wish: Wish, comer: Comer, isFres
       : { eventId: entered.eventId, day, orderId: noOrder, ticketId: strayId(comer) ?? scanId }
   const key = keyOf(entry)
   const passages = own.passagesOf(key)
-  const awaited = (way === 'in' && performance ? (comer.companions ?? []) : []).filter(
+  const awaited = (way === 'in' && performance && !comer.flaw ? (comer.companions ?? []) : []).filter(
     ({ ticketId }) => !insideSince(own.passagesOf(keyOf({ ...entry, ticketId }))),
   )
   if (awaited.length > 0) about.companions = awaited.length

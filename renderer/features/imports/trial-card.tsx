@@ -47,6 +47,7 @@ const isPressing = ({ id }: Question) =>
     'not-listed',
     'other-currency',
     'odd-code',
+    'any-seats',
     'over-spent',
     'over-value',
     'for-several',

@@ -47,7 +47,7 @@ const signs: { [K in Kind]: Sign<K>[] } = {
   customers: [
     {
       field: 'presenters',
-      has: /\b(share|sharing)\b/,
+      has: /\b(share|sharing)\b|^(third|3rd) part(y|ies)$/,
       hasNot: /\b(no|not|don t|dont|out)\b/,
       fits: isAnswer,
     },
@@ -64,7 +64,7 @@ const signs: { [K in Kind]: Sign<K>[] } = {
     {
       field: 'newsletterSource',
       beside: 'newsletter',
-      has: /^how asked$|\b(consent|gdpr)\b.*\b(source|how|via|method)\b/,
+      has: /^how (asked|obtained|given)$|\b(consent|gdpr)\b.*\b(source|how|via|method)\b/,
       fits: isShort,
     },
     { field: 'phone', unless: [], ...phone },

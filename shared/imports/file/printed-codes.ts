@@ -42,5 +42,6 @@ export function remarksAmong(codes: readonly string[]): (cell: string) => boolea
     /\(.*\)|\b(see|void|lost|was|now|cancel+ed|reprint(ed)?)\b/i.test(cell) ||
     (2 * numbered.length >= codes.length &&
       !/\d/.test(cell) &&
-      ((!hasLetters.has(cell.length) && /\p{Ll}/u.test(cell)) || /\s|^(tb[ac]|cobo)$/i.test(cell)))
+      ((!hasLetters.has(cell.length) && /^\p{Lu}?[\p{Ll}-]+$/u.test(cell)) ||
+        /\p{Ll} |^(TB[AC]|COBO)$/u.test(cell)))
 }

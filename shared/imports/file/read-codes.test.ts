@@ -144,3 +144,7 @@ it('asks about codes whose 16th digit a spreadsheet may have lost', () => {
 it('makes no gift card of a remark in the place of its code', () => {
   expect(read('Gift card,Balance\nGV1001,20\nGV1002,20\nlost,20\n').reasons).toEqual(['4 several-codes'])
 })
+
+it('makes no discount of a gift card in a list of vouchers', () => {
+  expect(read('Code,Type,Value\nA,Percent,10\nB,Gift card,€50\n').reasons).toEqual(['3 no-discount'])
+})

@@ -212,10 +212,9 @@ function discountIn(row: Row<'vouchers'>, reading: Reading): Entry<'vouchers'>['
   if (!field || !cell) throw new Rejection('sum')
   const mode =
     field === 'discount' ? joined(row.text('mode')?.replace('%', 'percent') ?? '') : field.toLowerCase()
-  if (
-    /perticket|proticket|prokarte|bogof|\dfor\d|free|gift/.test(mode) &&
-    !/percent|prozent|price|preis/.test(mode)
-  )
+  if (/bogof|\dfor\d|free|gift|credit|guthaben/.test(mode))
+    throw new Rejection('no-discount', row.text('mode'))
+  if (/perticket|proticket|prokarte/.test(mode) && !/percent|prozent|price|preis/.test(mode))
     throw new Rejection('only-for', row.text('mode'))
   const isPlain = !/percent|prozent|set|fixed|amount|subtract|betrag/.test(mode) && /^[\d.,]+$/.test(cell)
   if (

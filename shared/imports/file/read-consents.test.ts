@@ -18,7 +18,9 @@ it.each([
   ['Marketing preferences', 'None', 'newsletter no'],
   ['Newsletter,Opt out', 'Yes,Post', 'newsletter yes, post no'],
   ['Newsletter,SMS opt-out,Third party opt-out', 'Yes,Y,Y', 'newsletter yes, presenters no'],
-  ['Newsletter', '✓ (unsubscribed)', ''],
+  ['Newsletter', '✓ (unsubscribed)', 'newsletter no'],
+  ['Newsletter', '✓ (lapsed)', ''],
+  ['Newsletter,Opt-in date,Opt-out date', 'Yes,2026-11-20,2022-03-15', 'newsletter yes'],
   [
     'Newsletter,Opt out post,OK to share with visiting companies',
     'Yes,Y,Y',

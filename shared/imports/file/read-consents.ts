@@ -57,6 +57,7 @@ const howAsked =
 function answerIn(cell: string): ReturnType<typeof flagIn> {
   const [, word = '', remark = ''] = /^(\p{L}+) ?[(,;:–-] ?(.+)/u.exec(cell) ?? []
   const said = isQueried(cell) ? undefined : flagIn(word)
+  if (said && /^(unsubscribed|withdrawn|opted out|abgemeldet)[ \d]*$/.test(folded(remark))) return 'no'
   const holds =
     said === 'no' ? !/\b(yes|but|now|ok)\b/i.test(remark) : said === 'yes' && howAsked.test(folded(remark))
   return flagIn(cell) ?? (holds ? said : /^none$/i.test(cell) ? 'no' : undefined)
@@ -121,8 +122,11 @@ export function consentsIn(row: CustomerRow, reading: Reading, name: string): Cu
       row.isMarked(refusedBy[purpose]) ||
       headingsOf.customers.isOptedOut.test(status) ||
       (isNews && headingsOf.customers.noEmail.test(status))
-    const leftAt = isNews ? latest(row.all('leftAt')) : undefined
-    const at = leftAt ?? (isRefused ? undefined : latest(cellsOf(purpose, 'At')))
+    const givenAt = isRefused ? undefined : latest(cellsOf(purpose, 'At'))
+    const wentAt = isNews ? latest(row.all('leftAt')) : undefined
+    const hasComeBack = wentAt && givenAt && givenAt > wentAt && flagIn(row.text(purpose) ?? '') === 'yes'
+    const leftAt = hasComeBack ? undefined : wentAt
+    const at = leftAt ?? givenAt
     // A newsletter service's list has no column for the yes: whoever is on it has agreed.
     const isListed = isNews && !row.has('newsletter') && at !== undefined
     const isGiven =

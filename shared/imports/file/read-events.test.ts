@@ -217,3 +217,8 @@ it.each([
   })
   expect(entries.map(own => 'start' in own && own.start.slice(8, 13))).toEqual(starts)
 })
+
+it('reads a run over New Year without a year, and no time that the clocks skip', () => {
+  expect(read('Show,Dates,Time\nLear,30 Dec - 2 Jan,19:30\n', { run: 'each' }).entries).toHaveLength(4)
+  expect(read('Show,Date,Time\nLear,28.03.2027,2.30am\n').reasons).toEqual(['2 skipped-time'])
+})

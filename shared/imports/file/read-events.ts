@@ -217,11 +217,13 @@ function timesIn(row: Row<'events'>, { house }: Reading) {
   if (written && !time && !hasTime(day)) throw new Rejection('no-time', written)
   const start = row.instant(row.inNextYear(day), time || undefined) ?? ''
   const startDay = localAt(Date.parse(start), house.timeZone).slice(0, 10)
+  if (time && !hasTime(day) && !localAt(Date.parse(start), house.timeZone).endsWith(time))
+    throw new Rejection('skipped-time', time)
   /** A time alone is on the start's day. */
   const beside = (cell: string | undefined) =>
     cell && timeIn(cell)
       ? row.instant(startDay, timeIn(cell))
-      : row.instant(cell && row.inNextYear(cell), '23:59')
+      : row.instant(cell && row.notBefore(cell, startDay), '23:59')
   const [saidEnd, doors] = [beside(endIn(row)), beside(row.clock('doors'))]
   // After a start at 7.30pm, `10.00` is in the same evening.
   const inEvening = /^([1-9]|1[01])[:.]\d\d$/.test(endIn(row) ?? '') && beside(`${endIn(row)}pm`)

@@ -89,6 +89,7 @@ export const answersTo = {
   undated: ['day-before'],
   history: ['make', 'leave-out'],
   'new-performances': ['none', 'make'],
+  'any-seats': ['section'],
   'no-plan': ['standing'],
   final: ['no', 'yes'],
   unsold: ['leave-out', 'sold'],
@@ -180,6 +181,8 @@ export type RejectionReason =
   | 'only-for'
   | 'sum'
   | 'minus'
+  | 'no-discount'
+  | 'skipped-time'
   | 'percent'
   | 'number'
   | 'yes-no'

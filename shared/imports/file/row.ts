@@ -206,6 +206,13 @@ export class Row<K extends Kind> {
     return this.reading.ask('past-weekday', example) === 'past' ? fitting[0] : next.replace(/^\S+ /, '')
   }
 
+  /** A day without a year is the first such day from `day` on. */
+  notBefore(cell: string, day: string): string {
+    const year = Number(day.slice(0, 4))
+    const dated = [year, year + 1].flatMap(own => withYear(cell, own) ?? [])
+    return dated.find(own => (dayIn(own, this.order) ?? '') >= day) ?? cell
+  }
+
   /** The same row, read as one of another kind. The fields that it lacks are empty. */
   as = <Other extends Kind>() => this as unknown as Row<Other>
 

@@ -48,7 +48,7 @@ export const doorText: Catalogue['doorText'] = {
   several: (word, n) => `${word}: ${count(n)}`,
   withdrawn: {
     word: 'Ticket storniert',
-    advice: 'Der Verkäufer hat es storniert. Schicken Sie den Gast zur Kasse.',
+    advice: 'Laut einer importierten Liste ist es storniert. Schicken Sie den Gast zur Kasse.',
   },
   companions: n =>
     `Dieser Barcode gilt für ${counted(n, 'weiteren Gast', 'weitere Gäste')}. Einlass über die Liste.`,

@@ -30,6 +30,9 @@ export const rejected: Catalogue['importsText']['rejected'] = {
       : 'Sie hat keinen Betrag.',
   minus: value => `„${value}“ liegt unter null; das kann dieser Betrag nicht.`,
   percent: value => `„${value}“ ist kein Rabatt: Der liegt über 0 % und bei höchstens 100 %.`,
+  'no-discount': value =>
+    `„${value}“ ist kein Prozentsatz, Betrag oder Festpreis. Importieren Sie Geschenkkarten und Guthaben als eigene Liste.`,
+  'skipped-time': value => `${value} gibt es in dieser Nacht nicht, weil die Uhr vorgestellt wird.`,
   number: value => `„${value}“ ist keine ganze Zahl.`,
   'yes-no': value => `„${value}“ ist weder ja noch nein.`,
   spoiled: value =>

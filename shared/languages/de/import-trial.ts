@@ -33,7 +33,7 @@ export const questions: Words['questions'] = {
     answers: { none: 'Nicht gelesen: Die Zeilen kommen ohne sie' },
   },
   unticked: {
-    ask: n => `Ohne Eintrag unter „Bezahlt“: ${rows(n)}. Was sind sie?`,
+    ask: n => `Ohne Eintrag, der eine Zahlung zeigt: ${rows(n)}. Was sind sie?`,
     answers: { unpaid: 'Reserviert, nicht bezahlt', paid: 'Bezahlt' },
   },
   'no-way': {
@@ -443,6 +443,10 @@ export const questions: Words['questions'] = {
   'new-performances': {
     ask: n => `Für kommende Vorstellungen, die das Haus nicht hat: ${rows(n)}.`,
     answers: { none: 'Nicht übernehmen', make: 'Die Vorstellungen als Entwürfe anlegen' },
+  },
+  'any-seats': {
+    ask: n => `Mit einem Bereich, aber ohne Platznummern: ${rows(n)}.`,
+    answers: { section: 'Sie bekommen die ersten freien Plätze dieses Bereichs, gleich in welcher Reihe' },
   },
   'no-plan': {
     ask: n => `Mit Sitzplatz, für eine Vorstellung ohne Saalplan: ${rows(n)}.`,

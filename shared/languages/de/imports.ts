@@ -230,7 +230,7 @@ export const importsText: Catalogue['importsText'] = {
     'tickets namesake':
       'Ihre Käufer werden neu angelegt, weil nur der Name passt. Sind es dieselben, führen Sie sie danach zusammen.',
     'gift-cards kept':
-      'Sie wurden hier benutzt oder geändert und bleiben, wie sie sind, auch wenn die Datei sie sperrt. Stornieren können Sie eine unter Geschenkkarten.',
+      'Sie wurden hier benutzt oder geändert und bleiben, wie sie sind, auch wenn die Datei sie sperrt. Prüfen Sie, ob eine in beiden Systemen eingelöst wurde. Stornieren können Sie eine unter Geschenkkarten.',
     'customers changed': `Eine leere Zelle löscht nichts. ${laterConsent}`,
     'customers kept': `Was das Haus eingegeben hat, bleibt. ${laterConsent}`,
     'events kept':

@@ -48,7 +48,7 @@ export const doorText = {
   several: (word: string, n: number) => `${word}: ${count(n)}`,
   withdrawn: {
     word: 'Ticket cancelled',
-    advice: 'Its seller has cancelled it. Send the guest to the box office.',
+    advice: 'An imported list has it as cancelled. Send the guest to the box office.',
   },
   companions: (n: number) => `This barcode is for ${counted(n, 'more guest')}. Let them in from the list.`,
   soldAgain: 'Another guest has this seat now.',

@@ -25,6 +25,9 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
     value ? `“${value}” cannot be read as a sum in this currency, such as 12.50.` : 'It has no sum.',
   minus: value => `“${value}” is below zero, which this sum cannot be.`,
   percent: value => `“${value}” is no discount: that is above 0 % and at most 100 %.`,
+  'no-discount': value =>
+    `“${value}” is no percentage, amount or set price. Import gift cards and credit as a list of their own.`,
+  'skipped-time': value => `There is no ${value} on that night, because the clocks go forward.`,
   number: value => `“${value}” is no whole number.`,
   'yes-no': value => `“${value}” is neither yes nor no.`,
   spoiled: value =>

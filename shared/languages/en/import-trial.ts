@@ -30,7 +30,7 @@ export const questions: Questions = {
     answers: { none: 'Not read: the rows come in without them' },
   },
   unticked: {
-    ask: n => `With nothing under “Paid”: ${rows(n)}. What are they?`,
+    ask: n => `With nothing that shows a payment: ${rows(n)}. What are they?`,
     answers: { unpaid: 'Reserved, not paid', paid: 'Paid' },
   },
   'no-way': {
@@ -406,6 +406,10 @@ export const questions: Questions = {
   'new-performances': {
     ask: n => `For coming performances that the house does not have: ${rows(n)}.`,
     answers: { none: 'They cannot come in', make: 'Make the performances, as drafts' },
+  },
+  'any-seats': {
+    ask: n => `With a section, but no seat numbers: ${rows(n)}.`,
+    answers: { section: 'They get the first free seats of that section, in whichever row' },
   },
   'no-plan': {
     ask: n => `With a seat, for a performance without a seating plan: ${rows(n)}.`,

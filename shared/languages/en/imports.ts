@@ -239,7 +239,7 @@ export const importsText = {
     'tickets namesake':
       'Their buyers are made anew, because only the name fits. If they are the same, merge them afterwards.',
     'gift-cards kept':
-      'They were used or changed here, and stay as they are, even if the file blocks them. You can cancel one under Gift cards.',
+      'They were used or changed here, and stay as they are, even if the file blocks them. Check that none was spent in both systems. You can cancel one under Gift cards.',
     'customers changed': `An empty cell deletes nothing. ${laterConsent}`,
     'customers kept': `What the house has typed stays. ${laterConsent}`,
     'events kept':

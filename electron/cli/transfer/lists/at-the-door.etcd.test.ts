@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
+import { allUnder } from '../../../cluster/all-under'
+import { keyspace } from '../../../keyspace'
 import { stepOn } from '../../../testing/goods-house'
 import type { Importing } from '../../../testing/importing'
 import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
@@ -55,4 +57,14 @@ it('gives a party’s barcode to the next ticket after a reprint, and counts no 
     seat: { placeLabel: expect.stringMatching(/2$/) },
     companions: 1,
   })
+})
+
+it('takes back no barcode with which a guest has come in', async () => {
+  for (const code of ['770001', '770002'])
+    await imported(`${code}.csv`, `K1,${code},play,1,1,20,Ida Varga,paid`)
+  expect(await scan('770002')).toBe('admitted')
+  await expect
+    .poll(() => allUnder(house.foyer.keys, keyspace.entry.prefix()), { timeout: 10_000 })
+    .toHaveLength(1)
+  expect(await house.takenBack('770002.csv')).toMatchObject({ undone: 0 })
 })

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { openSmallHouse, smallHouse } from '../../../testing/house'
 import type { Importing } from '../../../testing/importing'
 import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
 import { answerOf } from '../../testing'
@@ -59,4 +60,29 @@ it('gives a draft its prices and a text although it has tickets, but no other ti
   expect(await house.imported('s.csv', programme('21:00,12,With slides'))).toMatchObject({ written: 0 })
   expect(await house.takenBack('r.csv')).toMatchObject({ undone: 1 })
   expect(await house.takenBack('q.csv')).toMatchObject({ undone: 0 })
+})
+
+it('keeps namesakes with different telephone numbers apart, in one file and in the next', async () => {
+  const booked = (...rows: string[]) => [
+    'Name,Phone,Event,Row,Seats,Amount',
+    ...rows.map(row => `Ida Varga,030 555000${row},20`),
+  ]
+  const [one, two] = ['1,gala,1,1', '2,gala,1,2']
+  await house.imported('a.csv', booked(one, two))
+  expect(await house.imported('a.csv', booked(two, one))).toMatchObject({ written: 0, unchanged: 2 })
+  await house.imported('b.csv', booked('3,gala,1,3'))
+  for (const n of [1, 2, 3])
+    expect((await orderWith(`030 555000${n}`)).lines).toMatchObject([{ slot: n - 1 }])
+})
+
+it('moves a ticket without a seat number to the area that a later file names', async () => {
+  await openSmallHouse(house.foyer.keys)
+  for (const area of ['Hall', 'Floor'])
+    expect(
+      await house.imported(`${area}.csv`, [
+        'Order,Barcode,Event,Section,Price',
+        `K1,770001,A Recital,${area},20`,
+      ]),
+    ).toMatchObject({ written: 1 })
+  expect((await orderWith('K1')).lines).toMatchObject([{ areaId: smallHouse.floor.areaId }])
 })

@@ -287,7 +287,8 @@ export const ticketReader: Reader<'tickets', Sold> = {
         )
           sale.performance = nameOf(row)
         orderOf.lacksRow(row)
-        sale.minor ||= minorIn(row.text('total') ?? '', sale.currency) ?? 0
+        sale.minor ||=
+          minorIn(row.text('total') ?? row.text('paidSum') ?? row.text('price') ?? '', sale.currency) ?? 0
         const seatsTyped = (['area', 'row', 'seat'] as const)
           .flatMap(field => row.all(field).at(-1) ?? [])
           .join(' ')

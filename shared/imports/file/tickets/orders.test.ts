@@ -163,3 +163,16 @@ it('keeps words in the place of a barcode as a note, and takes “Not checked in
 it('asks about a performance whose name has another year', () => {
   expect(read(['Order,Event,Seat', 'K1,Gala 2019,F1']).asked).toHaveProperty(['performance:gala-2019'])
 })
+
+it('keeps tickets without seat numbers in their section', () => {
+  expect(read(['Order,Event,Section,Qty', 'K1,Gala,Circle,2']).seats).toEqual(['Circle', 'Circle'])
+})
+
+it('gives a row with a barcode and no order that of the row above, although it repeats the performance', () => {
+  const { entries } = read([
+    'Order,Barcode,Event,Seat,Status',
+    'K1,550013,Gala,F1,Unpaid',
+    ',550014,Gala,F2,',
+  ])
+  expect(entries.map(own => `${own.order.number} ${own.state}`)).toEqual(['K1 unpaid', 'K1 unpaid'])
+})

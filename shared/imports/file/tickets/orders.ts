@@ -1,5 +1,6 @@
 import { joined } from '../../../base/folded'
 import { localAt } from '../../../base/local-time'
+import { nationalNumber } from '../../../base/national-number'
 import { personKey } from '../../../customers/surname'
 import type { Entry } from '../../entries'
 import { customerIn, nameIn } from '../read-customers'
@@ -53,6 +54,8 @@ export function otherDayOf(
 /** Gives the rows of one order the same object. Without a number, an order is what one buyer has of one performance or package. */
 export function orderFinder(reading: Reading) {
   const orders = new Map<string, Sold['order']>()
+  /** The telephone numbers of the people who share a name and a performance. */
+  const phones = new Map<string, Set<string>>()
   const cards = new Map<string, string>()
   /** The numbers of the orders that lack a row. Undefined stands for all without a number. */
   const lacking = new Set<string | undefined>()
@@ -85,7 +88,15 @@ export function orderFinder(reading: Reading) {
       if (code && person) key = cards.get(`${person} ${code}`) ?? key
       if (code && person) cards.set(`${person} ${code}`, key)
     }
-    const order = orders.get(key) ?? { key, number, at }
+    const lastingKey = key
+    const phone = !number && !named?.email && !named?.oldId && named?.phone && nationalNumber(named.phone)
+    // A row without a telephone number goes on with the last one of that name.
+    if (phone) phones.set(lastingKey, phones.get(lastingKey)?.add(phone) ?? new Set([phone]))
+    const nth = phone
+      ? [...(phones.get(lastingKey) ?? [])].indexOf(phone)
+      : (phones.get(lastingKey)?.size ?? 1) - 1
+    if (nth > 0) key = `${lastingKey}|${nth}`
+    const order = orders.get(key) ?? { key, ...(nth > 0 && { lastingKey }), number, at }
     order.buyer ??= buyerIn()
     // The counter finds an order by its note, so that has the names of its other guests.
     const guest = isNamed && nameIn(row.as<'customers'>())

@@ -67,6 +67,16 @@ export function areaFor(
   const isArticle = !named && articles.test(folded(`${priceName} ${area ?? ''}`))
   const sure = named ?? (areas.length === 1 && !isArticle ? standing[0] : undefined)
   if (sure || areas.length === 0) return { areaId: sure?.areaId }
+  const [section] = areas
+    .filter(
+      ({ sectionId, name }) =>
+        sectionId && !isArticle && ` ${folded(area ?? priceName)} `.includes(` ${folded(name)} `),
+    )
+    .sort((a, b) => b.name.length - a.name.length)
+  if (section) {
+    reading.ask('any-seats', `${performance}, ${section.name}`)
+    return { areaId: section.areaId }
+  }
   // One answer cannot serve performances with different areas.
   const said = askedFor.get(reading) ?? new Map<string, string>()
   const [about, offered] = [

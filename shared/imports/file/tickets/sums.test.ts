@@ -258,6 +258,7 @@ it.each([
   ['Seats,Total', 'F1-2,"£1,000"', [500_00, 500_00]],
   ['Seats,Qty,Total', 'F12-10,3,30', [10_00, 10_00, 10_00]],
   ['Seats,Total,Fee,Amount paid', 'F1-2,44,1.50,45.50', [22_00, 22_00]],
+  ['Seats,Tickets,Total', 'F1-2,1 Adult + 1 free carer,24', [24_00, 0]],
   ['Qty booked,Price each', '2,20', [20_00, 20_00]],
 ])('reads what was paid under %s', (headings, cells, prices) => {
   expect(

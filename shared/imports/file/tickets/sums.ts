@@ -144,7 +144,9 @@ export function paidOf(
 /** A party's tickets share its sum evenly, except the free ones. `names` are the prices of its first tickets. */
 export function evenWeights(tickets: number, names: readonly string[]): number[] {
   const weights = Array.from({ length: tickets }, (_, n) =>
-    Number(!/^(comps?|complimentary|free|freikarten?)$/i.test(names[n] ?? '')),
+    Number(
+      !/\b(comps?|complimentary|free|carers?|companions?|freikarten?|begleitung)\b/i.test(names[n] ?? ''),
+    ),
   )
   return weights.includes(1) ? weights : weights.map(() => 1)
 }
@@ -156,7 +158,7 @@ const notedSum =
 export function notedDeposits(reading: Reading) {
   const seen = new Set<string>()
   return (row: TicketRow, orderKey: string, currency: string): number | undefined => {
-    const note = row.text('notes') ?? ''
+    const note = [...row.all('status'), ...row.all('notes')].find(cell => notedSum.test(cell)) ?? ''
     const isOfPayment = /\b(deposit|paid|anzahlung|angezahlt)\b/i.test(note) && reading.origin !== ownSystem
     const minor = isOfPayment ? minorIn(notedSum.exec(note)?.[0] ?? '', currency) : undefined
     if (!minor || seen.has(`${orderKey} ${note}`)) return undefined

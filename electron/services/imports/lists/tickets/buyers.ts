@@ -1,6 +1,8 @@
 import { personKey } from '#shared/customers/surname'
 import type { Fate } from '#shared/imports/contract'
 import type { Entry } from '#shared/imports/entries'
+import type { OldTicket } from '#shared/orders/old-ticket'
+import { phoneEnd } from '../../../customers'
 import { customerShelf } from '../customers'
 import { once } from '../once'
 import { isFromFiles, type Occasion, type Turn } from '../shelf'
@@ -34,6 +36,24 @@ export function openBuyers(occasion: Occasion) {
       last?.key === order.key && (last.fate === 'same-number' || last.fate === 'namesake')
         ? last.fate
         : undefined,
+    /** Without an order number, another telephone number shows another person, unless the row has one of the order's tickets. */
+    async withoutNamesakes(
+      orders: readonly Known[],
+      { order: { number, buyer }, tickets }: Sold,
+    ): Promise<Known[]> {
+      const said = number || buyer?.email || buyer?.oldId ? undefined : phoneEnd(buyer?.phone)
+      if (!said) return [...orders]
+      const known = await people()
+      return orders.filter(({ buyer: username = '', buyerPhone, elsewhere }) => {
+        const had = phoneEnd(buyerPhone ?? known.get(username)?.phone) || said
+        const isNamed = (old: OldTicket) =>
+          tickets.some(
+            ({ code, areaId, slot }) =>
+              (code && code === old.code) || (areaId === old.areaId && slot === old.slot),
+          )
+        return had === said || (!buyerPhone && elsewhere.tickets.some(isNamed))
+      })
+    },
     buyerNameOf: async (order: Known) =>
       order.buyerName ?? (order.buyer && (await people()).get(order.buyer)?.name),
     /**

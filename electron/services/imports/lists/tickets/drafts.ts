@@ -64,6 +64,7 @@ export function createDrafts(
         currency,
         buyer: username,
         buyerName: order.buyer?.name,
+        buyerPhone: order.buyer?.phone,
         note: noteOf(replica.state, entry),
         elsewhere: { agency: agency?.name, number: order.number, tickets: [] },
         isPaid,
@@ -109,11 +110,13 @@ export function createDrafts(
     return { fate: valid.length > 0 ? 'changed' : fateOfGone(known) }
   }
 
-  /** Gives a reservation the deposit that the file says. @returns whether it had another */
-  async function setDeposit(entry: Sold): Promise<boolean> {
+  /** Gives a reservation the deposit that the file says. Without a number, it is that of `buyer`. @returns whether it had another */
+  async function setDeposit(entry: Sold, buyer: string | undefined): Promise<boolean> {
     if (entry.state !== 'unpaid' || entry.agency) return false
     const { paidMinor } = entry.order
-    const order = (await familyOf(orders, entry, '')).family.find(own => own.isOpen && !own.isPaid)
+    const order = (await familyOf(orders, entry, '')).family.find(
+      own => own.isOpen && !own.isPaid && (entry.order.number || own.buyer === buyer),
+    )
     if (!order || paidMinor === undefined || (order.depositMinor ?? 0) === paidMinor) return false
     order.depositMinor = paidMinor
     drafts.add(order)
@@ -121,7 +124,7 @@ export function createDrafts(
   }
 
   function write(draft: Known) {
-    const { held: had, isOpen: _, buyerName: __, ...said } = draft
+    const { held: had, isOpen: _, buyerName: __, buyerPhone: ___, ...said } = draft
     const order = orderOf(
       replica.state,
       {

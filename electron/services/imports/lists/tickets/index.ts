@@ -46,7 +46,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   const orders = await openOrders(parts)
   const places = openPlaces(parts)
   const isGiftCode = await codesInUse(connection, 'gift')
-  const { customers, buyerOf, buyerNameOf, doubtOf, passOn } = openBuyers(occasion)
+  const { customers, buyerOf, buyerNameOf, doubtOf, passOn, withoutNamesakes } = openBuyers(occasion)
   const events = once(() => eventShelf(occasion))
   const packages = once(() => openPackages(occasion))
   const lists = once(() => openLists(occasion))
@@ -68,6 +68,9 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   let lacking: string | undefined
   /** What the house had of the last row. */
   let here: Sold | undefined
+  /** The username of the last row's buyer, and the tickets that its order's rows have moved, as they were. */
+  let buyer: string | undefined
+  let left: Match[] = []
   /** The seller of whom this file should have all tickets: it is an agency's final list, or a later file of the earlier system. */
   let whole: { agency: string | undefined; hasAllDates: boolean | undefined } | undefined
 
@@ -96,12 +99,13 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     if (!event) return refusal('no-places')
     const { eventId } = event
     await places.load(eventId)
-    const { meant } = await familyOf(orders, entry, eventId)
+    const meant = await withoutNamesakes((await familyOf(orders, entry, eventId)).meant, entry)
     const isCancelled = entry.state === 'cancelled'
     if (meantByRefused.size > 0)
       for (const old of meantByRefused.get(JSON.stringify(entry)) ?? []) matched.delete(old)
     const matches = await matchRow(entry, eventId, meant, turn)
     const known = matches.filter(own => own !== undefined)
+    buyer = known[0]?.order.buyer
     here = known[0] && isImported(known[0].order) ? await entryOf(known[0], ...known.slice(1)) : undefined
     if (isCancelled) {
       // A door must know a cancelled barcode, so that it can turn it away.
@@ -193,6 +197,8 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       const { areaId = '', slot = 0 } = seated[n] ?? {}
       if (!differs[n]) continue
       const { order = await orderFor(entry, event, turn), old } = matches[n] ?? {}
+      buyer = order.buyer
+      if (old && !old.isCancelled && !isSamePlace(old, { eventId, areaId, slot })) left.push({ order, old })
       if (order.isPaid !== isPaid) repaid.add(order)
       order.isPaid = isPaid
       const said = {
@@ -223,13 +229,16 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
 
   /** Cancels what an earlier file had of an order, and this one lacks. @returns whether there was any */
   async function cancelRest(entry: Sold, turn: Turn): Promise<boolean> {
-    const family = ofSameBuyer((await familyOf(orders, entry, '')).family)
+    const family = ofSameBuyer((await familyOf(orders, entry, '')).family).filter(
+      own => entry.order.number || own.buyer === buyer,
+    )
     const rest = [
       ...unmatched(family).filter(({ order, old }) => order.isOpen && turn.eventIds.includes(old.eventId)),
       ...(entry.order.hasAllDates ? onOtherDates(family, turn) : []),
     ]
     for (const { old } of rest) await places.load(old.eventId)
-    const lost = rest[0] && (await entryOf(rest[0], ...rest.slice(1)))
+    const [first, ...more] = [...left.filter(({ old }) => old.eventId === rest[0]?.old.eventId), ...rest]
+    const lost = first && (await entryOf(first, ...more))
     if ((await cancel(rest, entry)).fate !== 'changed') return false
     here = lost
     return true
@@ -261,10 +270,10 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       )
         lacking = entry.order.key
       else if (entry.state !== 'cancelled') listed = entry.order.key
-      if (fate !== 'refused' && (await setDeposit(entry)) && fate === 'same') fate = 'changed'
+      if (fate !== 'refused' && (await setDeposit(entry, buyer)) && fate === 'same') fate = 'changed'
       const isWhole = entry.order.isWhole && !turn.goesOn && listed === entry.order.key && lacking !== listed
       if (isWhole && (await cancelRest(entry, turn))) fate = 'replaces'
-      if (!turn.goesOn) listed = lacking = undefined
+      if (!turn.goesOn) [listed, lacking, left] = [undefined, undefined, []]
       if (entry.agency && typeof entry.performance === 'string') {
         const list = (await lists()).take(entry.performance, entry.agency, {
           row: JSON.stringify(entry),
@@ -297,9 +306,12 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       ),
 
     async restore(held: HeldOrder, value) {
-      const kept = value?.lines.map(line => `${line.eventId} ${placeId(line)}`) ?? []
       const cameIn = (await entered()).get(held.value.orderId) ?? []
-      if (cameIn.some(ticket => value?.status !== 'sold' || !kept.includes(ticket))) return undefined
+      const paperOf = (order: Order | undefined, ticket: string) =>
+        order?.elsewhere?.tickets.find(own => !own.isCancelled && `${own.eventId} ${placeId(own)}` === ticket)
+      const isKept = (ticket: string) =>
+        paperOf(value, ticket) && paperOf(value, ticket)?.code === paperOf(held.value, ticket)?.code
+      if (cameIn.some(ticket => value?.status !== 'sold' || !isKept(ticket))) return undefined
       for (const { eventId } of held.value.elsewhere?.tickets ?? []) await places.load(eventId)
       const seated = value && withPlacesAgain(places, replica.state, held.value, value)
       if (value && !seated) return undefined

@@ -175,20 +175,16 @@ export function codesAfter(
 const isOtherName = (said: string | undefined, had: string | undefined) =>
   said !== undefined && had !== undefined && said !== had && !said.startsWith(`${had} (`)
 
-/** Whether a file names another seat for a ticket. */
+/** Whether a file names another seat or another area for a ticket. */
 export const movesAway = (ticket: Ticket | undefined, old: OldTicket): boolean =>
-  ticket?.slot !== undefined && (ticket.slot !== old.slot || ticket.areaId !== old.areaId)
+  (ticket?.areaId ?? old.areaId) !== old.areaId || (ticket?.slot ?? old.slot) !== old.slot
 
 /** Whether a file's ticket is not what the house has: it is new, valid again, elsewhere, scanned, or has another price or barcode. */
-export function saysOtherwise(
-  { areaId, slot, code, priceMinor, priceName, wasScanned }: Ticket,
-  eventId: string,
-  match: Match | undefined,
-): boolean {
+export function saysOtherwise(ticket: Ticket, eventId: string, match: Match | undefined): boolean {
   if (!match) return true
   const { order, old } = match
-  const hasMoved =
-    old.eventId !== eventId || (slot !== undefined && (slot !== old.slot || areaId !== old.areaId))
+  const { code, priceMinor, priceName, wasScanned } = ticket
+  const hasMoved = old.eventId !== eventId || movesAway(ticket, old)
   const hasOtherPrice =
     isImported(order) && (priceMinor !== old.priceMinor || isOtherName(priceName, old.priceName))
   // The house's own export has a party's barcode on the ticket that it has passed to.

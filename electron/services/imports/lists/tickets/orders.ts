@@ -20,6 +20,7 @@ export interface Known extends Said {
   /** Its tickets and its money are as files made them, so a file may change it. */
   isOpen: boolean
   buyerName?: string | undefined
+  buyerPhone?: string | undefined
 }
 
 export async function readImported({ connection }: Pick<Parts, 'connection'>): Promise<HeldOrder[]> {
@@ -118,11 +119,11 @@ export function orderWrite(
 /** The orders that one order of the file has become, and the id for a further one. */
 export async function familyOf(
   orders: Orders,
-  { order: { key, number }, agency, tickets }: Entry<'tickets'>,
+  { order: { key, lastingKey = key, number }, agency, tickets }: Entry<'tickets'>,
   eventId: string,
 ) {
   const family: Known[] = []
-  const idAt = (n: number) => idStart + shortHash(agency?.name, key, n)
+  const idAt = (n: number) => idStart + shortHash(agency?.name, lastingKey, n)
   for (let own = orders.byId.get(idAt(0)); own; own = orders.byId.get(idAt(family.length))) family.push(own)
   const nextId = idAt(family.length)
   const numbered = number && eventId && (await orders.numbered(number, eventId))

@@ -1,12 +1,12 @@
 import type { Entry } from '#shared/imports/entries'
 import type { OldTicket } from '#shared/orders/old-ticket'
 import type { Place } from '#shared/orders/order'
-import { isSamePlace, nameOn } from '#shared/orders/order-rules'
+import { nameOn } from '#shared/orders/order-rules'
 import { placeAt } from '../../../../replica'
 import { buyerNamed } from '../../../customers'
 import { readOrders } from '../../../orders'
 import type { Parts, Taken } from '../shelf'
-import type { Match } from './matching'
+import { type Match, movesAway } from './matching'
 import type { Known, Orders } from './orders'
 import type { Holder, Places } from './places'
 
@@ -49,7 +49,7 @@ export function createSeating({ connection, replica }: Parts, orders: Orders, pl
       const { old } = matches[n] ?? {}
       const named = areaId !== undefined && slot !== undefined ? { eventId, areaId, slot } : undefined
       const stays =
-        old && !old.isCancelled && old.eventId === eventId && (!named || isSamePlace(old, named))
+        old && !old.isCancelled && old.eventId === eventId && !movesAway(entry.tickets[n], old)
           ? old
           : undefined
       const place = stays ?? named ?? places.pick(eventId, areaId, agency)

@@ -1,0 +1,30 @@
+import type { Line } from '../../../files/sheet'
+import { type Matched, withCells } from './columns'
+
+const ofYesOrNo = /^(is[A-Z]\w+|no[A-Z]\w+|newsletter|post|telephone|presenters|spent|uses)$/
+
+/** Alone in its column, an `x` is a yes. Beside ticks it is a no, and beside `Y` it is in doubt. */
+export function withCrosses(table: Matched): Matched {
+  const isX = (cell = '') => /^[x×]$/i.test(cell)
+  const crosses = table.match.flatMap((field, n): (readonly [number, string])[] => {
+    if (!ofYesOrNo.test(field) || !table.rows.some(({ cells }) => isX(cells[n]))) return []
+    const has = (mark: RegExp) => table.rows.some(({ cells }) => mark.test(cells[n] ?? ''))
+    return has(/^[✓✔☑✅√]/) ? [[n, '✗'] as const] : has(/^(y|yes|j|ja)$/i) ? [[n, 'x?'] as const] : []
+  })
+  const crossed = (row: Line) =>
+    withCells(
+      row,
+      crosses.filter(([n]) => isX(row.cells[n])),
+    )
+  return crosses.length > 0 ? { ...table, rows: table.rows.map(crossed) } : table
+}
+
+/** Words may follow a tick or a cross, and are then read as they are after a yes or a no. */
+export function withTicksWorded(table: Matched): Matched {
+  const worded = (cell: string) =>
+    cell.replace(/^[✓✔☑✅√]+\ufe0f? ?(?=.*[\p{L}\d])/u, 'Yes ').replace(/^[✗✘❌]+ ?(?=.*[\p{L}\d])/u, 'No ')
+  const rows = table.rows.map(row =>
+    row.cells.some(cell => /^[✓✔☑✅√✗✘❌]./u.test(cell)) ? { ...row, cells: row.cells.map(worded) } : row,
+  )
+  return { ...table, rows }
+}

@@ -1,0 +1,104 @@
+import type { Line } from '../../../files/sheet'
+import type { Field } from '../fields'
+import type { Reading } from '../reading'
+import { columnsOf, type Matched, withCells } from './columns'
+
+/** A row in which the columns of `when` are all empty has these fields from the row above. */
+interface Repeated {
+  needs: Field[]
+  when: Field[]
+  fields: Field[]
+}
+
+export const performance: Field[] = ['event', 'eventId', 'start', 'time']
+const buyer: Field[] = ['oldId', 'name', 'firstName', 'lastName', 'email', 'phone']
+export const ofPerformance: Repeated = { needs: performance, when: performance, fields: performance }
+export const ofOrder: Repeated = {
+  needs: ['order', ...buyer],
+  when: ['order', 'soldAt', ...buyer, ...performance],
+  fields: ['order', 'soldAt', 'status', 'isPaid', 'paidBy', ...buyer, ...performance],
+}
+/** A title gives each row its performance. Without order numbers, a row without a name may be a sale at the door. */
+export const ofOrderUnderTitle: Repeated = {
+  ...ofOrder,
+  needs: ['order'],
+  when: ['order', 'soldAt', ...buyer],
+}
+export const ofProduction: Repeated = {
+  needs: ['name', 'production'],
+  when: ['name', 'production'],
+  fields: [
+    'name',
+    'production',
+    'location',
+    'type',
+    'presenter',
+    'description',
+    'capacity',
+    'price',
+    'partPrice',
+    'otherPrice',
+    'currency',
+  ],
+}
+
+export function filledDown(table: Matched, reading: Reading, { needs, when, fields }: Repeated): Matched {
+  if (columnsOf(table, ...needs).length === 0) return table
+  const [empty, repeated] = [columnsOf(table, ...when), columnsOf(table, ...fields)]
+  const hasCell = ({ cells }: Line, columns: readonly number[]) => columns.some(n => cells[n])
+  let above: Line | undefined
+  const rows = table.rows.map(row => {
+    if (hasCell(row, empty)) above = row
+    const { cells = [] } = above ?? {}
+    const example = row.cells.filter(Boolean)
+    if (
+      above === row ||
+      !above ||
+      example.length < 2 ||
+      reading.ask('as-above', example.join(' ')) === 'alone'
+    )
+      return row
+    const lacking = repeated.filter(n => !hasCell(row, columnsOf(table, table.match[n] as Field)))
+    return withCells(
+      row,
+      lacking.map(n => [n, cells[n] ?? ''] as const),
+    )
+  })
+  return { ...table, rows }
+}
+
+/** A row that repeats its performance, and says nothing of an order, may belong to the one above. With a barcode, it usually does. */
+export function withOrdersContinued(table: Matched, reading: Reading): Matched {
+  const [[orderAt = -1], [codeAt = -1]] = [columnsOf(table, 'order'), columnsOf(table, 'barcode')]
+  const ofWhole = columnsOf(table, 'order', 'soldAt', 'status', 'isPaid', 'paidBy', ...buyer)
+  const question = { about: 'order', usual: codeAt < 0 ? 'alone' : 'above' }
+  let above: readonly string[] = []
+  const rows = table.rows.map(row => {
+    const { cells } = row
+    if (ofWhole.some(n => cells[n])) above = cells
+    if (above === cells || !above[orderAt] || (codeAt >= 0 && !cells[codeAt])) return row
+    const { answer } = reading.askAbout('as-above', cells.filter(Boolean).join(' '), question)
+    return answer === 'above'
+      ? withCells(
+          row,
+          ofWhole.map(n => [n, above[n] ?? ''] as const),
+        )
+      : row
+  })
+  return { ...table, rows }
+}
+
+const ditto = /^(["”“„〃]|''|ditto|dito)$/i
+
+/** A ditto mark stands for the cell above. */
+export function withoutDittos(table: Matched): Matched {
+  let above: Line | undefined
+  const rows = table.rows.map(row => {
+    const marks = row.cells.flatMap((cell, n) =>
+      ditto.test(cell) ? [[n, above?.cells[n] ?? ''] as const] : [],
+    )
+    above = marks.length > 0 ? withCells(row, marks) : row
+    return above
+  })
+  return { ...table, rows }
+}

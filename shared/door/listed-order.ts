@@ -20,8 +20,8 @@ export interface ListedTicket
   card?: { holderId: string; issue: number; paper: Paper }
   /** The door of the house's earlier system has scanned it. */
   wasScanned?: boolean | undefined
-  /** That system gave it no barcode of its own, and the house has printed none. */
-  hasNoPaper?: boolean | undefined
+  /** It has no paper but this barcode of that system, which its whole party shares. */
+  partyCode?: string | undefined
   gone?: 'refunded' | 'replaced' | undefined
 }
 
@@ -50,7 +50,6 @@ export interface ListedOrder {
     code: string
     paper: Paper
     isCancelled?: boolean | undefined
-    isCodeShared?: boolean | undefined
   }[]
 }
 
@@ -82,14 +81,11 @@ export function listedOrder(order: Order, name: string | undefined): ListedOrder
     tickets,
     ...(order.elsewhere && {
       oldNumber: order.elsewhere.number,
-      oldPapers: oldPapersOf(order, [...kept]).map(
-        ({ code, eventId, areaId, slot, issue, isCancelled, isCodeShared }) => ({
-          code,
-          paper: { eventId, areaId, slot, issue },
-          isCancelled,
-          isCodeShared,
-        }),
-      ),
+      oldPapers: oldPapersOf(order, [...kept]).map(({ code, eventId, areaId, slot, issue, isCancelled }) => ({
+        code,
+        paper: { eventId, areaId, slot, issue },
+        isCancelled,
+      })),
     }),
     ...(blankOf && {
       blank: {
@@ -150,7 +146,7 @@ function listedTicket(
     issue,
     gone,
     ...(old?.wasScanned && { wasScanned: true }),
-    ...(old && !old.code && issue === 1 && isSamePlace(old, line) && { hasNoPaper: true }),
+    ...(old?.partyCode && issue === 1 && isSamePlace(old, line) && { partyCode: old.partyCode }),
     ...(season?.card && {
       card: { holderId: season.holderId, issue: season.card, paper: { eventId, areaId, slot, issue } },
     }),

@@ -54,7 +54,7 @@ export type ImportRecord = z.infer<typeof importRecord>
 /** Why the house cannot take the entry `n`. `ticket` counts its tickets; `other` is whoever has that place or barcode. */
 const refusedEntry = z.object({
   n: z.number(),
-  reason: z.enum(['seat-taken', 'code-taken', 'full', 'no-places', 'called-off', 'currency']),
+  reason: z.enum(['seat-taken', 'seat-held', 'code-taken', 'full', 'no-places', 'called-off', 'currency']),
   ticket: z.number(),
   other: z.string(),
 })

@@ -122,6 +122,8 @@ const sold = z.strictObject({
         code: z.string().min(1).max(400).optional(),
         /** Its barcode is the only one of its party. */
         isCodeShared: z.boolean().optional(),
+        /** For the others of such a party: that barcode. */
+        partyCode: z.string().min(1).max(400).optional(),
         /** The old system's door has scanned it, and a door here may still open for its performance. */
         wasScanned: z.boolean().optional(),
         /** Instead of the row's. */

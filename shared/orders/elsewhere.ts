@@ -35,6 +35,10 @@ export const oldCodesIn = (scanned: string): string[] => [
   ...(/^[0-9a-f-]{36}(?=\/)/i.exec(scanned.trim()) ?? []),
 ]
 
+/** Whether a ticket has no barcode but that of `first`. */
+export const isOfParty = (own: OldTicket, first: OldTicket): boolean =>
+  !own.code && own.eventId === first.eventId && own.partyCode !== undefined && own.partyCode === first.code
+
 /**
  * The papers of an imported order. Each stands for a first printing, or for none that holds if its barcode was replaced.
  * @param kept the order's tickets. A party's one barcode stands for another of them once its own has gone back or was printed again
@@ -51,7 +55,7 @@ export function oldPapersOf({ elsewhere }: Pick<Order, 'elsewhere'>, kept: reado
     const { code, formerCodes = [], ...ticket } = own
     const heir =
       own.isCodeShared && !isKept(own)
-        ? tickets.find(other => !other.code && other.eventId === own.eventId && isKept(other))
+        ? tickets.find(other => isOfParty(other, own) && isKept(other))
         : undefined
     return [
       ...(code ? [{ ...ticket, ...heir, code, issue: 1 }] : []),

@@ -9,6 +9,8 @@ const oldTicket = place.extend({
   code: z.string().max(400).optional(),
   /** Its barcode is the only one of its party, so another ticket gets that when this one is cancelled. */
   isCodeShared: z.boolean().optional(),
+  /** For the others of such a party: that barcode. */
+  partyCode: z.string().optional(),
   /** The other system's door has scanned it. */
   wasScanned: z.boolean().optional(),
   /** The barcodes that a later file has replaced. */
@@ -25,6 +27,8 @@ const oldTicket = place.extend({
       wasPaid: z.boolean(),
       placeLabel: z.string().optional(),
       reversal: z.string().optional(),
+      /** No row did: the file lacked it. */
+      wasLeftOut: z.boolean().optional(),
     })
     .optional(),
   /** It was collected alone, and so is in another order now. */

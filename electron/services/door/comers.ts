@@ -127,7 +127,7 @@ function byOldCode(
   )
   for (const reading of readings) {
     const [first] = ticketsWithCode(papers, reading)
-      .map(({ order, paper, isCancelled, isCodeShared }) => {
+      .map(({ order, paper, isCancelled, code }) => {
         const { ticket, flaw } = isCancelled
           ? { ticket: undefined, flaw: 'refunded' as const }
           : ticketOn(order, paper)
@@ -136,21 +136,20 @@ function byOldCode(
           paper,
           ticket,
           isCancelled,
-          isCodeShared,
+          code,
           eventId: paper.eventId,
           gone: flaw === 'unlisted' ? ('replaced' as const) : flaw,
         }
       })
       .sort(byTurn(list, served))
     if (!first) continue
-    const { order, paper, ticket, eventId, gone, isCancelled, isCodeShared } = first
+    const { order, paper, ticket, eventId, gone, isCancelled, code } = first
     const holds = { eventId, ticketId: ticket?.ticketId ?? placeId(paper), paper }
-    const companions =
-      isCodeShared && !gone
-        ? order.tickets.filter(
-            own => own.hasNoPaper && own.eventId === eventId && !own.gone && own !== ticket,
-          )
-        : undefined
+    const companions = !gone
+      ? order.tickets.filter(
+          own => own.partyCode === code && own.eventId === eventId && !own.gone && own !== ticket,
+        )
+      : undefined
     const comer: Comer = {
       orderId: order.orderId,
       ticket,

@@ -135,7 +135,9 @@ function objectionToLeaving({ list, comer, performance, passages, isFresh }: Cas
   const isValid = !comer.flaw && !list.isOff(performance)
   if (isValid && !performance.allowsReentry) return { result: 'no-reentry' }
   const order = list.orders.get(comer.orderId ?? noOrder)
-  if (isInsideOn(passages, order !== undefined && list.cameUnscanned(order, performance))) return undefined
+  const cameUnscanned =
+    comer.ticket?.wasScanned ?? (order !== undefined && list.cameUnscanned(order, performance))
+  if (isInsideOn(passages, cameUnscanned)) return undefined
   // The guest may have come in at another door.
   if (isValid && !isFresh) return undefined
   const last = passages.at(-1)

@@ -28,9 +28,9 @@ export const ticketsAt = ({ tickets }: ListedOrder, { eventId }: { eventId: stri
 
 export function tallyOf({ list, own }: Knowledge, performances: readonly Performance[]): Tally {
   const tally = { sold: 0, came: 0, inside: 0 }
-  function count(passages: readonly Passage[], isBlank: boolean): void {
+  function count(passages: readonly Passage[], cameUnscanned: boolean): void {
     tally.sold++
-    if (!isBlank && !arrivalIn(passages)) return
+    if (!cameUnscanned && !arrivalIn(passages)) return
     tally.came++
     if (passages.at(-1)?.way !== 'out') tally.inside++
   }
@@ -45,9 +45,13 @@ export function tallyOf({ list, own }: Knowledge, performances: readonly Perform
       if (isBlank && order.blank?.isWithoutPlace)
         for (const ticket of standIn(order))
           count(own.passagesOf(keyOf({ ...ticket, day: usual.day, orderId: order.orderId })), true)
-      for (const { eventId, ticketId, ticketType } of ticketsAt(order, performance)) {
+      for (const { eventId, ticketId, ticketType, wasScanned = false } of ticketsAt(order, performance)) {
         const { day, isValid } = days.get(ticketType) ?? usual
-        if (isValid) count(own.passagesOf(keyOf({ eventId, day, orderId: order.orderId, ticketId })), isBlank)
+        if (isValid)
+          count(
+            own.passagesOf(keyOf({ eventId, day, orderId: order.orderId, ticketId })),
+            isBlank || wasScanned,
+          )
       }
     }
   }
@@ -75,6 +79,7 @@ export function headsAt({ list, own }: Knowledge, performances: readonly Perform
         own.passagesOf(keyOf({ eventId, day, orderId: order.orderId, ticketId })).length === 0
       if (list.cameUnscanned(order, performance) && [...order.tickets, ...standIn(order)].every(isUnscanned))
         heads++
+      heads += ticketsAt(order, performance).filter(ticket => ticket.wasScanned && isUnscanned(ticket)).length
     }
   }
   return heads

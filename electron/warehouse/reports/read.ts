@@ -7,7 +7,7 @@ import type { Store } from '../store'
 import { sharedRows } from './audience-queries'
 import { chosen, queries } from './queries'
 
-/** The currency of the reports while a house has no sales. */
+/** The currency of the reports while a house has neither sales nor events. */
 const noCurrency = 'EUR'
 
 /** Answers each question of one page, all at the store's current revision. */
@@ -20,13 +20,18 @@ export function readReports(
   return store.read(async reader => {
     const [loaded] = (await reader.runAndReadAll('SELECT revision FROM loaded')).getRows()
     const found = await reader.runAndReadAll(
-      'SELECT currency FROM orders GROUP BY currency ORDER BY sum(total_minor) DESC',
+      `SELECT currency FROM (SELECT currency, total_minor FROM orders UNION ALL SELECT currency, 0 FROM issued_gifts)
+       GROUP BY currency ORDER BY sum(total_minor) DESC, count(*) DESC`,
     )
     const stamp = { revision: Number(loaded?.[0] ?? 0), at }
     const currencies = found.getRows().map(([name]) => String(name))
     const pages: ReportPage[] = []
     for (const { names, filter } of questions) {
-      const currency = filter.currency ?? (await currencyOf(reader, filter)) ?? currencies[0] ?? noCurrency
+      const currency =
+        filter.currency ??
+        (await currencyOf(reader, filter)) ??
+        currencies[0] ??
+        (await usualCurrency(reader))
       const parameters: Parameters = {
         productionId: null,
         eventId: null,
@@ -62,6 +67,11 @@ async function currencyOf(reader: DuckDBConnection, { productionId }: ReportFilt
     [productionId],
   )
   return found.getRows()[0]?.[0]?.toString()
+}
+
+async function usualCurrency(reader: DuckDBConnection): Promise<string> {
+  const found = await reader.runAndReadAll('SELECT mode(currency) FROM events')
+  return found.getRows()[0]?.[0]?.toString() ?? noCurrency
 }
 
 type Parameters = Record<string, string | number | null | undefined>

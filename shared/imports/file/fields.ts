@@ -211,7 +211,7 @@ export const systems = {
 }
 
 export const ticketHeadings =
-  /^(barcodes?|strichcode|(ticket)?secret|ticket(id|type|class|spurchased)|order(id|code|no|number)?|reservationid|publicid|registrationid\w*|bestellnummer)$/
+  /^(barcodes?|strichcode|(ticket)?secret|ticket(id|code|no|number|type|class|spurchased)|order(id|code|no|number)?|reservationid|publicid|registrationid\w*|bestellnummer)$/
 /** These are the sum of a whole order. */
 export const orderSumHeadings = /^(order|booking|auftrags)(total|value|amount|summe)$/
 /** These are the sum of a row, if no column has a better claim. */

@@ -22,7 +22,7 @@ function isWithdrawn(row: CodeRow, reading: Reading): boolean {
   const about = row.text('status')
   const { isCertain, unclear } = row.cancellation()
   const isMeantSo = (words: string) =>
-    reading.askAbout('code-status', '', { about: words }).answer === 'cancelled'
+    reading.askAbout('code-status', row.text('code') ?? '', { about: words }).answer === 'cancelled'
   if (isCertain || row.flag('isActive') === false || unclear.some(isMeantSo)) return true
   if (about && isQueried(about)) return isMeantSo(about)
   const hasBalance = /[1-9]/.test(row.as<'gift-cards'>().text('balance') ?? '')

@@ -13,6 +13,9 @@ it.each([
   ['Newsletter', 'y (by phone)', 'newsletter yes'],
   ['Newsletter', 'Yes - but not often', ''],
   ['Newsletter', 'No - asked 2025', 'newsletter no'],
+  ['Newsletter', 'No thanks', 'newsletter no'],
+  ['Newsletter', 'No reply', ''],
+  ['Newsletter', 'No (was yes until 14/10/2026)', 'newsletter no'],
   ['Newsletter', 'No - but yes since May', ''],
   ['Marketing preferences', 'Email + Phone', 'newsletter yes, post no, telephone yes'],
   ['Marketing preferences', 'None', 'newsletter no'],
@@ -45,4 +48,19 @@ it('counts a date without its day once, although it is that of several answers',
   expect(
     read('Name,Email,Newsletter,Post OK,Date of consent\nAnn Lee,ann@example.org,Y,Y,March 2023\n').asked,
   ).toEqual({ 'no-day': 1 })
+})
+
+it.each([
+  ['Y (withdrawn 14/10/2026)', '2026-10-13T22:00:00.000Z'],
+  ['No 14/10/2026', '2026-10-13T22:00:00.000Z'],
+  ['Y (withdrawn)', undefined],
+])('does not give “%s” the date of the earlier yes', (cell, at) => {
+  const [entry] = read(
+    `Name,Email,Newsletter,Consent date\nAnn Lee,ann@example.org,${cell},15/01/2022\n`,
+  ).entries
+  expect(entry && 'consents' in entry && entry.consents?.newsletter).toEqual({
+    isGiven: false,
+    at,
+    source: expect.any(String),
+  })
 })

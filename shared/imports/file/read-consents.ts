@@ -4,7 +4,7 @@ import type { Entry } from '../entries'
 import { lastDayOf } from './dates'
 import { headingsOf } from './fields'
 import { refusedInNotes } from './noted-no'
-import { type Reading, Rejection } from './reading'
+import { type Reading, Rejection, shortened } from './reading'
 import { flagIn, isQueried, type Row } from './row'
 
 type Customer = Entry<'customers'>
@@ -55,11 +55,15 @@ const howAsked =
 
 /** A remark may follow the answer. After a yes, it may only say how or when that was given. */
 function answerIn(cell: string): ReturnType<typeof flagIn> {
-  const [, word = '', remark = ''] = /^(\p{L}+) ?[(,;:–-] ?(.+)/u.exec(cell) ?? []
+  const [, word = '', remark = ''] = /^(\p{L}+)[ (,;:–-]+(.+)/u.exec(cell) ?? []
   const said = isQueried(cell) ? undefined : flagIn(word)
   if (said && /^(unsubscribed|withdrawn|opted out|abgemeldet)[ \d]*$/.test(folded(remark))) return 'no'
   const holds =
-    said === 'no' ? !/\b(yes|but|now|ok)\b/i.test(remark) : said === 'yes' && howAsked.test(folded(remark))
+    said === 'no'
+      ? !/(?<!was )\byes\b|\b(but|now|ok|answer|reply|response|idea|record|form|problem|objection)\b/i.test(
+          remark,
+        )
+      : said === 'yes' && howAsked.test(folded(remark))
   return flagIn(cell) ?? (holds ? said : /^none$/i.test(cell) ? 'no' : undefined)
 }
 
@@ -97,7 +101,7 @@ export function consentsIn(row: CustomerRow, reading: Reading, name: string): Cu
     isInDoubt && reading.askAbout('customer-status', name, { about: row.text('status') }).answer === 'no'
   /** A date or a source whose heading names no way is that of all answers in its row. */
   const cellsOf = (purpose: Purpose, part: 'At' | 'Source') =>
-    row.has(`${purpose}${part}`)
+    row.text(`${purpose}${part}`)
       ? row.all(`${purpose}${part}`)
       : row
           .headed(`newsletter${part}`)
@@ -110,7 +114,7 @@ export function consentsIn(row: CustomerRow, reading: Reading, name: string): Cu
       return ways.includes(purpose) || (purpose === 'newsletter' || purpose === 'post' ? false : undefined)
     // Of several columns, a no counts.
     const cell = row.all(purpose).find(own => answerIn(own) === 'no') ?? row.text(purpose) ?? ''
-    const said = answerIn(cell) ?? reading.ask('consent', `${name}: ${cell}`)
+    const said = answerIn(cell) ?? reading.askAbout('consent', name, { about: shortened(cell) }).answer
     return said === 'none' ? undefined : said === 'yes'
   }
   for (const purpose of purposes) {
@@ -136,12 +140,16 @@ export function consentsIn(row: CustomerRow, reading: Reading, name: string): Cu
           ? reading.ask('subscribed', name) === 'yes' || undefined
           : answerTo(purpose)
     const source = (cellsOf(purpose, 'Source')[0] ?? reading.origin).slice(0, sourceAtMost)
+    const cell = row.text(purpose) ?? ''
     const isDateOfYes =
       at &&
       isGiven === false &&
       !leftAt &&
-      row.headed(`${purpose}At`).some(own => /opt.?in/i.test(own.heading)) &&
-      reading.ask('date-of-no', name) === 'of-yes'
+      !/\d\D+\d+\D+\d/.test(cell) &&
+      // `Yes (unsubscribed)` has been changed since its date.
+      (/^y/i.test(cell) ||
+        (row.headed(`${purpose}At`).some(own => /opt.?in/i.test(own.heading)) &&
+          reading.ask('date-of-no', name) === 'of-yes'))
     if (isGiven !== undefined) consents[purpose] = { isGiven, ...(at && !isDateOfYes && { at }), source }
   }
   const [note] = notes.length > 0 && noted.length === 0 ? row.all('notes') : []

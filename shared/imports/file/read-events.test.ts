@@ -173,7 +173,7 @@ it.each(['Fridays 7-21 May 2027', 'Every Fri 7 May - 21 May 2027', '7-21 May 202
 it('reads the times of each weekday, and takes nothing of a row that it cannot read whole', () => {
   const rows = [
     'Lear,4-6 March 2027,"Thu-Fri 7.30pm, Sat 2pm & 7pm"',
-    'Tempest,11-13 March 2027,7.30pm & Sat 2pm & 6pm',
+    'Tempest,11-13 March 2027,7.30pm & 2pm most days',
   ]
   const { entries, reasons, asked } = read(['Show,Date,Start', ...rows].join('\n'), { run: 'each' })
   expect(entries.map(own => 'start' in own && own.start.slice(8, 16))).toEqual([
@@ -221,4 +221,11 @@ it.each([
 it('reads a run over New Year without a year, and no time that the clocks skip', () => {
   expect(read('Show,Dates,Time\nLear,30 Dec - 2 Jan,19:30\n', { run: 'each' }).entries).toHaveLength(4)
   expect(read('Show,Date,Time\nLear,28.03.2027,2.30am\n').reasons).toEqual(['2 skipped-time'])
+})
+
+it('reads two times for Saturday beside the usual one', () => {
+  const { entries } = read('Show,Dates,Time\nLear,5-6 March 2027,"7.30pm, Sat 2pm & 6pm"\n', {
+    'other-times': 'instead',
+  })
+  expect(entries.map(own => 'start' in own && own.start.slice(8, 13))).toEqual(['05T18', '06T13', '06T17'])
 })

@@ -214,7 +214,8 @@ export class Rejection {
   ) {}
 }
 
-const examplesAtMost = (id: QuestionId) => (/-(columns|notes)$|^refunded-sum$|^noted-no$/.test(id) ? 40 : 3)
+const examplesAtMost = (id: QuestionId) =>
+  /-(columns|notes)$|^refunded-sum$|^noted-no$|^named-limit$/.test(id) ? 40 : 5
 
 export const shortened = (text: string) =>
   (text.length > 60 ? `${text.slice(0, 59)}…` : text).replaceAll('\n', ' ')
@@ -245,7 +246,8 @@ export class Reading {
     for (const question of questions) {
       const left = this.askedOfLines.filter(own => own.question === question && !lines.has(own.line))
       question.count = left.length
-      question.examples = [...new Set(left.map(own => own.shown))].slice(0, examplesAtMost(question.id))
+      const [all, most] = [[...new Set(left.map(own => own.shown))], examplesAtMost(question.id)]
+      question.examples = all.length > most ? [...all.slice(0, most), '…'] : all
       if (left.length === 0) this.questions.delete(question.key)
     }
   }
@@ -307,8 +309,9 @@ export class Reading {
     question.isOpen ||= given === undefined ? isInDoubt : !question.answers.includes(given)
     const shown = shortened(example)
     if (ofWhatComes.includes(id)) this.askedOfLines.push({ line: this.line, question, shown })
-    if (shown && question.examples.length < examplesAtMost(id) && !question.examples.includes(shown))
-      question.examples.push(shown)
+    const room = examplesAtMost(id) - question.examples.length
+    if (shown && room >= 0 && !question.examples.includes(shown))
+      question.examples.push(room > 0 ? shown : '…')
     return question
   }
 }

@@ -28,6 +28,6 @@ it('takes a database’s empty date for none, and no consent from the future', (
   expect(read('Name,Newsletter,Consent date\nAnn Lee,yes,25/12/2030\n').reasons).toEqual(['2 future'])
 })
 
-it('takes a sum below zero off a total', () => {
-  expect(read('Card number,Balance\n6001,50\n6002,-4.00\nTotal,46.00\n').asked).toEqual({})
+it('takes a sum below zero off a total, and adds no words to it', () => {
+  expect(read('Card number,Balance\n6001,50\n6002,-4.00\n6003,4 tickets\nTotal,46.00\n').asked).toEqual({})
 })

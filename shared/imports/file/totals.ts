@@ -69,7 +69,7 @@ export function checkSums(
     const minorOf = (line: Line) => minorAt(line, column, currency)
     const totalsOf = (rows: readonly Line[]) =>
       [rows, rows.filter(row => counted.has(row.number))].map(those =>
-        sum(those.map(row => minorOf(row) ?? 0)),
+        sum(those.map(row => (/\p{L}{5}/u.test(row.cells[column] ?? '') ? 0 : (minorOf(row) ?? 0)))),
       )
     const all = totalsOf(lines.filter(line => !sums.has(line)))
     let since: Line[] = []

@@ -218,7 +218,7 @@ it('reads a house number, a column of mixed contacts, an odd consent, and a no i
     { phone: '030 555124', consents: undefined },
     { consents: { newsletter: { isGiven: false } } },
   ])
-  expect([asked, reasons]).toEqual([{ consent: 1, 'noted-no': 1 }, []])
+  expect([asked, reasons]).toEqual([{ 'consent:maybe': 1, 'noted-no': 1 }, []])
 })
 
 it('lets the manager say what an empty balance means', () => {

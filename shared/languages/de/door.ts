@@ -51,7 +51,7 @@ export const doorText: Catalogue['doorText'] = {
     advice: 'Laut einer importierten Liste ist es storniert. Schicken Sie den Gast zur Kasse.',
   },
   companions: n =>
-    `Dieser Barcode gilt für ${counted(n, 'weiteren Gast', 'weitere Gäste')}. Einlass über die Liste.`,
+    `Dieser Barcode gilt für ${counted(n, 'weiteren Gast', 'weitere Gäste')}. Enter öffnet ihre Liste.`,
   soldAgain: 'Diesen Platz hat jetzt ein anderer Gast.',
   unlisted: 'Echt, aber nicht auf der Liste dieser Tür. Der Platz steht auf dem Ticket.',
   door: door => `Tür ${door}`,
@@ -62,6 +62,7 @@ export const doorText: Catalogue['doorText'] = {
   left: whenAndWhere => `Hinausgegangen um ${whenAndWhere}`,
   moreSeats: n => `und ${count(n)} mehr`,
   usedTickets: n => `${counted(n, 'Ticket wurde', 'Tickets wurden')} am Einlass benutzt`,
+  scannedBefore: n => `Der Einlass des alten Systems hat ${counted(n, 'Ticket', 'Tickets')} gescannt`,
   ready: { in: 'Ticket scannen', out: 'Scannen, wer hinausgeht' },
   anyway: 'Trotzdem einlassen',
   letIn: 'Einlassen',

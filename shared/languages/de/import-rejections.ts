@@ -56,6 +56,8 @@ export const rejected: Catalogue['importsText']['rejected'] = {
     `„${value}“ mindert einen ganzen Auftrag. Ziehen Sie es in der Datei von dessen Preisen ab, und löschen Sie die Zeile.`,
   'seat-taken': (seat, buyer, other) =>
     `${seat}: bestimmt für ${buyer}, aber belegt von ${other}. Soll der Gast woanders sitzen, tragen Sie einen freien Platz in die Zeile ein.`,
+  'seat-held': (seat, buyer, other) =>
+    `${seat}: für ${buyer} gewünscht, aber im Kontingent von ${other}. Tragen Sie einen freien Platz ein, oder nehmen Sie das Kontingent zurück.`,
   'code-taken': (code, buyer, other) =>
     `Der Strichcode „${code}“ von ${buyer} steht auch auf einem Ticket von ${other}.`,
   full: (place, buyer) => `${place}: Für ${buyer} ist kein Platz frei.`,

@@ -205,7 +205,8 @@ export const questions: Words['questions'] = {
     answers: { free: 'Nichts', paid: 'Diesen Preis' },
   },
   consent: {
-    ask: n => `Weder Ja noch Nein: ${counted(n, 'Einwilligung', 'Einwilligungen')}.`,
+    ask: (n, about) =>
+      `„${about}“ ist weder Ja noch Nein, bei ${counted(n, 'Einwilligung', 'Einwilligungen')}.`,
     answers: { none: 'Keine Antwort vermerken', yes: 'Sie gelten als Ja', no: 'Sie gelten als Nein' },
   },
   'consent-notes': {
@@ -310,7 +311,7 @@ export const questions: Words['questions'] = {
   ended: {
     ask: n => `Abgelaufen: ${count(n)}.`,
     answers: {
-      'leave-out': 'Sie sind nichts wert; eine Geschenkkarte steht als abgelaufen in der Liste',
+      'leave-out': 'Sie sind nichts wert',
       bring: 'Übernehmen, ohne Ablauf',
     },
   },
@@ -390,7 +391,7 @@ export const questions: Words['questions'] = {
     },
   },
   'other-times': {
-    ask: n => `Mit einer anderen Zeit an manchen Wochentagen: ${rows(n)}. Was ist das?`,
+    ask: (_, about) => `Was ist die Zeit für die Wochentage in „${about}“?`,
     answers: {
       besides: 'Eine weitere Vorstellung an diesen Tagen',
       instead: 'Die einzige Zeit an diesen Tagen',

@@ -50,6 +50,8 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
     `“${value}” lowers a whole order. Take it off that order’s prices in the file, and delete the row.`,
   'seat-taken': (seat, buyer, other) =>
     `${seat}: wanted for ${buyer}, but taken by ${other}. To seat that guest elsewhere, type a free seat into the row.`,
+  'seat-held': (seat, buyer, other) =>
+    `${seat}: wanted for ${buyer}, but in the quota of ${other}. Type a free seat into the row, or take the quota back.`,
   'code-taken': (code, buyer, other) => `The barcode “${code}” of ${buyer} is also on a ticket of ${other}.`,
   full: (place, buyer) => `${place}: no place is free for ${buyer}.`,
   'no-places': place =>

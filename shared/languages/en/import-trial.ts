@@ -188,7 +188,7 @@ export const questions: Questions = {
     answers: { free: 'Nothing', paid: 'That price' },
   },
   consent: {
-    ask: n => `Neither yes nor no: ${counted(n, 'consent')}.`,
+    ask: (n, about) => `“${about}” is neither yes nor no, in ${counted(n, 'consent')}.`,
     answers: { none: 'Record no answer', yes: 'They are a yes', no: 'They are a no' },
   },
   'consent-notes': {
@@ -277,7 +277,7 @@ export const questions: Questions = {
   ended: {
     ask: n => `Past their end: ${count(n)}.`,
     answers: {
-      'leave-out': 'They are worth nothing; a gift card is listed as expired',
+      'leave-out': 'They are worth nothing',
       bring: 'Bring them in, without an end',
     },
   },
@@ -357,7 +357,7 @@ export const questions: Questions = {
     },
   },
   'other-times': {
-    ask: n => `With another time on some weekdays: ${rows(n)}. What is that?`,
+    ask: (_, about) => `What is the time for the weekdays in “${about}”?`,
     answers: { besides: 'A further performance on those days', instead: 'The only time on those days' },
   },
   'early-time': {

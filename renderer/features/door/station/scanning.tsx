@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useState } from 'react'
-import type { DoorState } from '#shared/door/contract'
+import type { DoorState, Verdict } from '#shared/door/contract'
 import type { Way } from '#shared/door/entry'
 import { Banner } from '../../../ui/banner'
 import { KeyedButton } from '../../../ui/keyed-button'
@@ -10,7 +10,7 @@ import { usePageKeys } from '../../../ui/use-page-keys'
 import { dotted, momentWords, performanceWords, tallyWords, text } from '../words'
 import { LastPassageBar } from './last-passage'
 import { longestCode, longestName, PartySearch } from './party-search'
-import { isOfNumber, readySound } from './signal'
+import { companionsOf, isOfNumber, readySound } from './signal'
 import { useAnswers, type Who } from './use-door'
 import { Light, VerdictPanel } from './verdict-panel'
 
@@ -38,8 +38,10 @@ export function Scanning({ state, lost, children }: ScanningProps) {
   async function check(who: Who) {
     setTurnRefused(false)
     searchAnew()
-    const verdict = await ask(way, who)
-    if (verdict && (isOfNumber(verdict) || verdict.companions)) searchAnew(verdict.number)
+    offerParty(await ask(way, who))
+  }
+  function offerParty(verdict: Verdict | undefined) {
+    if (verdict && (isOfNumber(verdict) || companionsOf(verdict) > 0)) searchAnew(verdict.number)
   }
   useScans(
     isLongerThanName,
@@ -127,7 +129,11 @@ export function Scanning({ state, lost, children }: ScanningProps) {
               <p className="text-title">{lost}</p>
             </Light>
           ) : answer ? (
-            <VerdictPanel answer={answer} timeZone={timeZone} onOverrule={overrule} />
+            <VerdictPanel
+              answer={answer}
+              timeZone={timeZone}
+              onOverrule={async () => offerParty(await overrule())}
+            />
           ) : (
             <Light is="ready" word={text.ready[way]} />
           )}

@@ -6,7 +6,7 @@ import { classes } from '../../../ui/classes'
 import { KeyedButton } from '../../../ui/keyed-button'
 import { named } from '../../../ui/text'
 import { dotted, passedWords, performanceWords, seatWords, text } from '../words'
-import { isOfNumber, isThrough, leading, signals } from './signal'
+import { companionsOf, isOfNumber, isThrough, leading, signals } from './signal'
 import type { Answer } from './use-door'
 
 /** A traffic light has the same colours in both themes. */
@@ -82,7 +82,7 @@ export function VerdictPanel(props: { answer: Answer; timeZone: string; onOverru
       {performance && <p className="text-figure">{performanceWords(performance, timeZone)}</p>}
       {note && !verdict.isForGood && <p className="max-w-[44ch] text-title">{note}</p>}
       {isUnlisted && result === 'admitted' && <p className="text-title">{text.unlisted}</p>}
-      {verdict.companions && <p className="text-title">{text.companions(verdict.companions)}</p>}
+      {companionsOf(verdict) > 0 && <p className="text-title">{text.companions(companionsOf(verdict))}</p>}
       {verdict.isSeatSoldAgain && <p className="text-title">{text.soldAgain}</p>}
       <ul className="text-figure">
         {seats.slice(0, seatsShown).map(words => (

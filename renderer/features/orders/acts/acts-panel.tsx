@@ -127,7 +127,8 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
     if (asksPaperFirst()) return
     steps.clear()
     setChoosing(false)
-    if (forChosen.has(name) && isNoneChosen && choice.scanned) choice.toggle(ticketKey(choice.scanned))
+    if (forChosen.has(name) && isNoneChosen && choice.scanned && !choice.isOfParty)
+      choice.toggle(ticketKey(choice.scanned))
     // The counter shows one performance, so all these dates would get their seats on that night.
     const spansSeason = new Set(meant.flatMap(line => (line.season ? line.eventId : []))).size > 1
     const movesSeats = name === 'exchange' || name === 'seats'

@@ -62,12 +62,12 @@ export function Form(props: {
       const focused = document.activeElement
       if (event.defaultPrevented || event.ctrlKey || event.altKey || event.metaKey || isText(focused)) return
       // Moving the focus during keydown sends the character to the newly focused field.
-      if (/^[\d.,]$/.test(event.key))
-        digitFields
-          .map(field => form.current?.querySelector<HTMLElement>(field))
-          .find(field => field)
-          ?.focus()
-      else if (event.key === 'Enter' && !event.repeat && !focused?.matches('button, a')) {
+      if (/^[\d.,]$/.test(event.key)) {
+        const field = digitFields.map(own => form.current?.querySelector<HTMLInputElement>(own)).find(Boolean)
+        field?.focus()
+        // The first digit replaces a proposed sum.
+        if (field?.type !== 'password') field?.select()
+      } else if (event.key === 'Enter' && !event.repeat && !focused?.matches('button, a')) {
         event.preventDefault()
         form.current?.requestSubmit()
       }

@@ -89,7 +89,7 @@ function Shown({ view, code }: { view: OrderView; code: string | undefined }) {
         <CalledOffCallouts view={view} />
         <GivenUp orderId={order.orderId} />
         {!isLocked && <MayLackSteps order={order} />}
-        <UsedCallout used={view.used} />
+        <UsedCallout used={view.used} order={order} />
         <MailCallout mail={mail} />
         {!isLocked &&
           ['sold', 'void'].includes(order.status) &&

@@ -8,9 +8,13 @@ import { laterText } from '../../../ui/text/later'
 const timesAtMost = 4
 
 /** Tells a cashier, before she pays anything back, that these guests have come in. */
-export function UsedCallout({ used = [] }: Pick<OrderView, 'used'>) {
+export function UsedCallout({ used = [], order }: Pick<OrderView, 'used' | 'order'>) {
   const timeZone = useTimeZone()
-  if (used.length === 0) return null
+  const scannedBefore = order.elsewhere?.tickets.filter(own => own.wasScanned && !own.isCancelled).length ?? 0
+  if (used.length === 0)
+    return (
+      scannedBefore > 0 && <Callout tone="warn" title={laterText.doorText.scannedBefore(scannedBefore)} />
+    )
   const when = ({ at }: { at: string }) => `${shortDay(at, timeZone)} ${timeOfDay(at, timeZone)}`
   const times = [...new Set(used.map(when))]
   return (

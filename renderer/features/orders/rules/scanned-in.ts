@@ -16,6 +16,9 @@ export function scannedIn(order: Order, text: string | undefined) {
   return place && more.length === 0 ? { place, issue: place.issue } : scannedTicket(text)
 }
 
+export const isPartyCode = ({ elsewhere }: Order, text = ''): boolean =>
+  ticketsWithCode(elsewhere?.tickets ?? [], text).some(own => own.isCodeShared)
+
 /** The ticket that a scan marks. A party's one barcode stands for a ticket that has not come in, if there is one. */
 export function scannedKey(
   { order, used = [] }: Pick<OrderView, 'order' | 'used'>,
@@ -24,8 +27,9 @@ export function scannedKey(
   const ticket = scannedIn(order, text)
   const paper = ticket && scannedPaper(order, ticket)
   if (!paper || paper.is === 'given-up') return undefined
-  const isOfParty = ticketsWithCode(order.elsewhere?.tickets ?? [], text ?? '').some(own => own.isCodeShared)
-  const party = isOfParty ? keptLines(order).filter(own => own.eventId === paper.line.eventId) : []
+  const party = isPartyCode(order, text)
+    ? keptLines(order).filter(own => own.eventId === paper.line.eventId)
+    : []
   const unused = [paper.line, ...party].find(
     line => !used.some(({ place }) => place && isSamePlace(place, line)),
   )

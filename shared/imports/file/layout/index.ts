@@ -1,6 +1,7 @@
 import type { Line } from '../../../files/sheet'
 import type { Kind } from '../../entries'
 import type { Reading } from '../reading'
+import { withAnswerDatesApart } from './answers'
 import { columnsOf, type Matched } from './columns'
 import { withDoubtsSettled } from './doubts'
 import { withCurrency, withNewValues, withNotesNamed, withoutCents } from './headings'
@@ -8,7 +9,7 @@ import { withCrosses, withTicksWorded } from './marks'
 import { withOrderSumsShared } from './order-sums'
 import { withPartsTogether } from './parts'
 import { withDepositsApart, withEachApart, withPaymentsShared, withRefundsApart } from './payments'
-import { withDatesApart, withTimeOfDayApart, withTitles } from './performances'
+import { withArticlesApart, withDatesApart, withTimeOfDayApart, withTitles } from './performances'
 import { withPricesTogether } from './prices'
 import {
   filledDown,
@@ -40,8 +41,9 @@ export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[],
         ),
       ),
     )
+  if (kind === 'customers') return withAnswerDatesApart(table)
   if (kind !== 'tickets') return table
-  const joined = withPartsTogether(table, reading)
+  const joined = withPartsTogether(withArticlesApart(table, reading), reading)
   const titled = withTitles(joined, titles, reading)
   const dated = withDatesApart(withTimeOfDayApart(titled))
   const ordered =

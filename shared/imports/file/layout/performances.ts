@@ -1,7 +1,9 @@
+import { folded } from '../../../base/folded'
 import type { Line } from '../../../files/sheet'
 import { isDate } from '../dates'
 import type { Reading } from '../reading'
 import { areAlike } from '../tickets/performances'
+import { articles } from '../tickets/places'
 import { columnsOf, type Matched, withCells, withColumn } from './columns'
 
 const timeOfDay = /[ ,(-]+(mat(inee)?|eve(ning)?)\)?$/i
@@ -72,4 +74,24 @@ export function withDatesApart(table: Matched): Matched {
   if (![...parts.values()].some(({ date }) => date)) return table
   const rows = table.rows.map((row, n) => withCells(row, [[at, partsAt(n)?.name ?? '']]))
   return withColumn({ ...table, rows }, 'start', (_, n) => partsAt(n)?.date ?? '')
+}
+
+/** An article's row may have its name in the place of the show's. It is then for the show above. */
+export function withArticlesApart(table: Matched, { house }: Reading): Matched {
+  const [[eventAt = -1], [nameAt]] = [columnsOf(table, 'event'), columnsOf(table, 'priceName')]
+  const placed = columnsOf(table, 'start', 'seat', 'barcode')
+  const names = table.rows.map(({ cells, cells: { [eventAt]: name = '' } }) =>
+    !placed.some(n => cells[n]) &&
+    articles.test(folded(name)) &&
+    !house.performances.some(own => areAlike(own.name, name))
+      ? name
+      : '',
+  )
+  if (!names.some(Boolean)) return table
+  const rows = table.rows.map((row, n) =>
+    names[n]
+      ? withCells(row, [[eventAt, ''], ...(nameAt === undefined ? [] : [[nameAt, ''] as const])])
+      : row,
+  )
+  return withColumn({ ...table, rows }, 'priceName', (_, n) => names[n] ?? '')
 }

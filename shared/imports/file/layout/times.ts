@@ -16,6 +16,7 @@ function spanIn(text: string): { start: string; end?: string } {
 }
 
 const clock = '\\d\\d?(?:[:.]\\d\\d)? ?(?:[ap]m|uhr)?'
+const clocks = `${clock}(?:(?: ?&| and) ${clock})*`
 const doorsFirst = new RegExp(
   `^(?:(?:doors|einlass):? (${clock})(?:,| ?/)? (?:for|show|starts?|beginn):?|(${clock}) for) (${clock})$`,
   'i',
@@ -48,15 +49,15 @@ const only = new RegExp(
 )
 /** Without such a sign or word, `7.30pm (Sat 2.30pm)` could be instead of the evening. */
 const besides = new RegExp(
-  `^(.+?),? (?:(?:[&+]|and|plus) (${weekdays})(?: mat\\w*)?|\\((?:[&+] |also |plus )?(${weekdays}) mat\\w*) (${clock})\\)?$`,
+  `^(.+?),? (?:(?:[&+]|and|plus) (${weekdays})(?: mat\\w*)?|\\((?:[&+] |also |plus )?(${weekdays}) mat\\w*) (${clocks})\\)?$`,
   'i',
 )
 
 const dayLast = new RegExp(`([&+]|and|plus) (${clock}) \\(?(?:on )?(${weekdays})\\)?$`, 'i')
 
-const unsaid = new RegExp(`^(${clock})(?:, | \\()(${weekdays}):? (${clock})\\)?$`, 'i')
+const unsaid = new RegExp(`^(${clock})(?:[,;] | \\()(${weekdays}):? (${clocks})(?: only)?\\)?$`, 'i')
 
-const ofDays = new RegExp(`(${weekdays}):? (${clock}(?:(?: ?&| and) ${clock})*)(?:[,;] |$)`, 'giy')
+const ofDays = new RegExp(`(${weekdays}):? (${clocks})(?:[,;] |$)`, 'giy')
 
 /** `Tue-Fri 7.30pm, Sat 2pm & 7pm` as the times of each group of days. None unless that is all of the cell. */
 function byDays(cell: string): { days: string; times: string }[] {
@@ -73,7 +74,8 @@ export function withWeekdaysApart(table: Matched, reading: Reading): Matched {
     const [remark = '', ...named] = except.exec(cell) ?? only.exec(cell) ?? []
     const row = remark ? withCells(given, [[dayAt, cell.replace(remark, '')]]) : given
     const times = row.cells[timeAt]?.replace(dayLast, '$1 $3 $2') ?? ''
-    const isInstead = unsaid.test(times) && reading.ask('other-times', times) === 'instead'
+    const isInstead =
+      unsaid.test(times) && reading.askAbout('other-times', cell, { about: times }).answer === 'instead'
     const [, usual = '', plain, matinee, time = ''] = besides.exec(times.replace(unsaid, '$1 & $2 $3')) ?? []
     const days = (except.test(cell) ? 'not ' : '') + named.join('')
     const groups = days ? [] : byDays(row.cells[timeAt] ?? '')
@@ -103,7 +105,13 @@ export function withOneTimeEach(table: Matched): Matched {
     columns.flatMap(
       n => cells[n]?.split(/ ?[&+;,/\n] ?(?=\d{3}|\d\d?[^\d\s]|\d\d? ?[apU])| (?:and|und) /) ?? [],
     )
-  return spread(table, row => [...new Set(textsIn(row))].filter(Boolean).map(spanIn), columns)
+  function spansIn(row: Line) {
+    const spans = [...new Set(textsIn(row))].filter(Boolean).map(spanIn)
+    // A cell that is rejected must be quoted whole.
+    const isUnread = spans.length > 1 && spans.some(({ start }) => /\p{L}{3}/u.test(start) && !timeIn(start))
+    return isUnread ? [{ start: columns.flatMap(n => row.cells[n] || []).join(', ') }] : spans
+  }
+  return spread(table, spansIn, columns)
 }
 
 /** The first day of `29 Dec - 3 Jan 2027` has its year from the last. */

@@ -12,7 +12,7 @@ import { dated, type Meant, performanceFinder, performanceSaid } from './perform
 import { areaFor, plan, withQuotaFirst } from './places'
 import { openReversals } from './reversals'
 import { seatsOnPlan, seatsSaid, seatText } from './seats'
-import { isComp, isPartRefunded, isReturn, stateOf, wasScanned } from './state'
+import { isComp, isPartRefunded, isReturn, scannedCount, stateOf, wasScanned } from './state'
 import { evenWeights, notedDeposits, paidOf, partyPricesOf, sumFinder } from './sums'
 
 type Sold = Entry<'tickets'>
@@ -167,8 +167,8 @@ export const ticketReader: Reader<'tickets', Sold> = {
       const tickets = sharesOf(sale.minor, weights).map((priceMinor, n) => ({
         ...(found[n] ?? anywhere),
         code: codes[n],
-        ...(hasOneCode && n === 0 && { isCodeShared: true }),
-        ...(isScanned && { wasScanned: true }),
+        ...(hasOneCode && (n === 0 ? { isCodeShared: true } : { partyCode: codes[0] })),
+        ...(isScanned && n < scannedCount(row) && { wasScanned: true }),
         priceName: names[n],
         priceMinor,
       }))
@@ -177,7 +177,8 @@ export const ticketReader: Reader<'tickets', Sold> = {
         const named = [order.number, codes[0], shown].filter(Boolean).join(', ')
         if (isOnPlan || isVoid) return void reading.ask('twice', named)
         if (reading.ask('same-code', named) === 'once') return undefined
-        for (const ticket of tickets) ticket.code = undefined
+        for (const ticket of tickets)
+          Object.assign(ticket, { code: undefined, isCodeShared: undefined, partyCode: codes[0] })
       }
       seen.add(same)
       const paidMinor =

@@ -176,3 +176,17 @@ it('gives a row with a barcode and no order that of the row above, although it r
   ])
   expect(entries.map(own => `${own.order.number} ${own.state}`)).toEqual(['K1 unpaid', 'K1 unpaid'])
 })
+
+it('notes an article on its order, although its name stands in the place of the show', () => {
+  const { entries, reasons } = read([
+    'Ref,Show,Ticket code,Price',
+    'K1,Loud Night,880041,20',
+    'K1,Souvenir programme,,5',
+  ])
+  expect([entries.map(own => own.order.notes), reasons]).toEqual([['Souvenir programme 5.00'], []])
+})
+
+it('marks only as many of a party as the old system has scanned', () => {
+  const [entry] = read(['Order,Event,Seats,Scanned', 'K1,Gala,F1-3,2 of 3']).entries
+  expect(entry?.tickets.map(own => own.wasScanned)).toEqual([true, true, undefined])
+})

@@ -26,7 +26,9 @@ export const performanceSaid = (row: Row<'tickets'>): string =>
 
 /** `The Glass Orchard` is `Glass Orchard`, and `glass-orchard`. */
 export function areAlike(one: string, other: string): boolean {
-  const [a = '', b = ''] = [one, other].map(name => ` ${folded(name)} `.replace(/ (and|und) /g, ' '))
+  const [a = '', b = ''] = [one, other].map(name =>
+    ` ${folded(name)} `.replace(/ (and|und) /g, ' ').replace(/(?<=\w) the $/, ' '),
+  )
   return a.trim() !== '' && b.trim() !== '' && (a.includes(b) || b.includes(a))
 }
 

@@ -4,7 +4,7 @@ import type { Reading } from '../reading'
 import type { Meant } from './performances'
 import { type SeatSaid, seatsLike } from './seats'
 
-const articles =
+export const articles =
   /\b(program(me|mheft)?s?|merch\w*|shirt|parking|drinks?|donation|spende|fees?|gebuhr|shipping|postage|versand|levy|ice cream|wine|prosecco|membership|gift (card|voucher)|insurance|protection|cloakroom|garderobe|delivery|commission|raffle|supper|meal)\b/
 
 /** For each text that was asked about, the areas that its first question offers. */

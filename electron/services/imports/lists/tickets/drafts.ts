@@ -11,7 +11,7 @@ import type { enteredTickets } from './entered'
 import { withChangeNoted } from './history'
 import { fateOfGone, losesDeposit, type Match, passCodesOn, wasRefunded } from './matching'
 import { noteOf, orderOf, withStepsOf } from './order'
-import { familyOf, type Known, type Orders, orderWrite } from './orders'
+import { familyOf, type HeldOrder, type Known, type Orders, orderWrite } from './orders'
 import type { Places } from './places'
 import type { Verdict } from './seating'
 
@@ -21,6 +21,14 @@ type Performance = { eventId: string; start: string }
 /** One transaction compares the claims of so many tickets. A larger order becomes several. */
 const ticketsInOrder = 40
 const dayMs = 86_400_000
+
+/** Taking back may give standing tickets other places. So an order remembers its lines whenever it remembers its tickets. */
+function withPlacesRemembered(had: HeldOrder['value'], next: HeldOrder['value']): HeldOrder['value'] {
+  const { brought } = next
+  return brought?.before?.elsewhere && next !== had
+    ? { ...next, brought: { ...brought, before: { lines: had.lines, ...brought.before } } }
+    : next
+}
 
 interface Beside {
   orders: Orders
@@ -87,12 +95,18 @@ export function createDrafts(
   /** A door knows a ticket by its place, so a file must neither move nor cancel one that it has let in. */
   async function hasComeIn(matches: readonly Match[]): Promise<boolean> {
     const all = matches.length > 0 ? await entered() : undefined
-    return matches.some(({ order, old }) =>
-      all?.get(order.orderId)?.includes(`${old.eventId} ${placeId(old)}`),
+    return matches.some(
+      ({ order, old }) =>
+        old.wasScanned || all?.get(order.orderId)?.includes(`${old.eventId} ${placeId(old)}`),
     )
   }
 
-  async function cancel(matches: readonly (Match | undefined)[], entry: Sold): Promise<Verdict> {
+  /** @param isLeftOut no row cancels them: the rows of their order lack them */
+  async function cancel(
+    matches: readonly (Match | undefined)[],
+    entry: Sold,
+    isLeftOut = false,
+  ): Promise<Verdict> {
     const known = matches.filter(own => own !== undefined)
     const valid = known.filter(own => !own.old.isCancelled && !wasRefunded(own))
     if (valid.some(({ order }) => !order.isOpen)) return { fate: 'kept' }
@@ -103,7 +117,13 @@ export function createDrafts(
       replace(order, old, {
         ...old,
         isCancelled: true,
-        cancelled: { at: began, wasPaid: order.isPaid, placeLabel, reversal: entry.reversal },
+        cancelled: {
+          at: began,
+          wasPaid: order.isPaid,
+          placeLabel,
+          reversal: entry.reversal,
+          ...(isLeftOut && { wasLeftOut: true }),
+        },
       })
     }
     for (const { order } of valid) passCodesOn(order.elsewhere.tickets, matched)
@@ -138,7 +158,7 @@ export function createDrafts(
     const isFirst = before?.brought?.importId === importId && !before.brought.before
     const next = before && !isFirst ? withChangeNoted(before, order, began) : order
     const value = before
-      ? (changed(before, withStepsOf(before, next), importId) ?? before)
+      ? withPlacesRemembered(before, changed(before, withStepsOf(before, next), importId) ?? before)
       : made(order, { importId })
     draft.elsewhere.changes = next.elsewhere?.changes
     draft.held = Object.assign(had ?? newHeld(orderKey(order.orderId), value), { value })

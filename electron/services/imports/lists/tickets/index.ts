@@ -192,7 +192,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     const season = pack && { packageId: pack.held.value.packageId, name: pack.held.value.name }
     for (const [
       n,
-      { code, isCodeShared, wasScanned, priceMinor, priceName = entry.priceName },
+      { code, isCodeShared, partyCode, wasScanned, priceMinor, priceName = entry.priceName },
     ] of entry.tickets.entries()) {
       const { areaId = '', slot = 0 } = seated[n] ?? {}
       if (!differs[n]) continue
@@ -202,8 +202,8 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       if (order.isPaid !== isPaid) repaid.add(order)
       order.isPaid = isPaid
       const said = {
-        ...codesAfter(old, code),
-        isCodeShared: code ? isCodeShared : old?.isCodeShared,
+        ...codesAfter(old, { code, partyCode }),
+        isCodeShared: (code ?? partyCode) ? isCodeShared : old?.isCodeShared,
         wasScanned: wasScanned ?? (old?.eventId === eventId ? old.wasScanned : undefined),
         priceName: priceName ?? old?.priceName,
         season: season ?? old?.season,
@@ -239,7 +239,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     for (const { old } of rest) await places.load(old.eventId)
     const [first, ...more] = [...left.filter(({ old }) => old.eventId === rest[0]?.old.eventId), ...rest]
     const lost = first && (await entryOf(first, ...more))
-    if ((await cancel(rest, entry)).fate !== 'changed') return false
+    if ((await cancel(rest, entry, true)).fate !== 'changed') return false
     here = lost
     return true
   }

@@ -1,5 +1,6 @@
 import type { Fate } from '#shared/imports/contract'
 import type { Entry } from '#shared/imports/entries'
+import { isOfParty } from '#shared/orders/elsewhere'
 import type { OldTicket } from '#shared/orders/old-ticket'
 import { ticketsMinor } from '#shared/orders/order'
 import { isSamePlace, keptLines } from '#shared/orders/order-rules'
@@ -16,36 +17,39 @@ export interface Match {
 /**
  * The ticket of these orders that a file means: the one with its barcode, or else the one on its seat. Tickets without either
  * are counted.
- * @param mayHaveMoved its barcode may be on a ticket for another performance
+ * @param isWhole the file has the whole order, so a barcode may have moved from another performance
  * @param isMatched an earlier row meant it
  * @param isListed a row of the file has this barcode
  */
 export function matchOf(
   orders: readonly Known[],
   eventId: string,
-  { code, areaId, slot }: Ticket,
+  { code, areaId, slot, partyCode = code }: Ticket,
   {
     isCancelled,
     reversal,
-    mayHaveMoved,
+    isWhole,
     isMatched,
     isListed,
   }: {
     isListed(code: string): boolean
     isCancelled: boolean
     reversal: string | undefined
-    mayHaveMoved: boolean
+    isWhole: boolean
     isMatched(old: OldTicket): boolean
   },
 ): Match | undefined {
+  const mayHaveMoved = isWhole && !isCancelled
   const left = orders.flatMap(order =>
     order.elsewhere.tickets.flatMap(old => (isMatched(old) ? [] : { order, old })),
   )
   const isUsed = ({ cancelled }: OldTicket) =>
     reversal && cancelled?.reversal && cancelled.reversal !== reversal
-  // A cancelled row means a ticket that is cancelled already, if there is one, and else one without a barcode.
+  // A cancelled row means a ticket that is cancelled already, if a row did that, and else one without a barcode.
   const rankOf = ({ old }: Match) =>
-    2 * Number(Boolean(old.isCancelled) !== isCancelled) + Number(isCancelled && old.code !== undefined)
+    (isWhole && !reversal && old.cancelled?.wasLeftOut
+      ? 4
+      : 2 * Number(Boolean(old.isCancelled) !== isCancelled)) + Number(isCancelled && old.code !== undefined)
   const all = left
     .filter(({ old }) => old.eventId === eventId && !isUsed(old))
     .sort((a, b) => rankOf(a) - rankOf(b))
@@ -55,6 +59,9 @@ export function matchOf(
   /** A ticket without a seat has got a new barcode if the file no longer has its own. */
   const hasLostCode = (old: OldTicket) =>
     !old.isCancelled && (areaId ?? old.areaId) === old.areaId && old.code && !isListed(old.code)
+  /** Tickets without a seat are told apart by their party's barcode, while the file has that. */
+  const isOfOtherParty = ({ code: own, partyCode: had = own }: OldTicket) =>
+    slot === undefined && had && had !== partyCode && (partyCode ?? !isCancelled) && isListed(had)
   const isThere = (old: OldTicket) =>
     slot === undefined
       ? (areaId ?? old.areaId) === old.areaId && !hasOtherCode(old)
@@ -63,10 +70,24 @@ export function matchOf(
     all.find(
       own => isOwnCode(own.old) && !(own.old.isCodeShared && slot !== undefined && !isStillThere(own)),
     ) ??
-    all.find(({ old }) => isThere(old)) ??
+    left.find(
+      ({ old }) =>
+        mayHaveMoved &&
+        code &&
+        old.code === code &&
+        old.eventId !== eventId &&
+        !old.season &&
+        !old.isCancelled &&
+        slot === undefined,
+    ) ??
+    all.find(({ old }) => mayHaveMoved && code && slot === undefined && hasLostCode(old)) ??
+    all.find(
+      ({ old }) =>
+        !isCancelled && !old.isCancelled && isThere(old) && partyCode && old.partyCode === partyCode,
+    ) ??
+    all.find(({ old }) => isThere(old) && !isOfOtherParty(old)) ??
     all.find(({ old }) => code && old.code === code) ??
-    left.find(({ old }) => mayHaveMoved && code && old.code === code && !old.season && !old.isCancelled) ??
-    all.find(({ old }) => mayHaveMoved && code && slot === undefined && hasLostCode(old))
+    left.find(({ old }) => mayHaveMoved && code && old.code === code && !old.season && !old.isCancelled)
   )
 }
 
@@ -150,10 +171,10 @@ export function fateOfGone(all: readonly Match[]): Fate {
 /** Gives the barcode of a party's cancelled ticket to one that is left. */
 export function passCodesOn(tickets: OldTicket[], matched: WeakSet<OldTicket>): void {
   for (const gone of tickets.filter(own => own.isCancelled && own.isCodeShared)) {
-    const heir = tickets.find(own => !own.isCancelled && !own.code && own.eventId === gone.eventId)
+    const heir = tickets.find(own => !own.isCancelled && isOfParty(own, gone))
     if (!heir) continue
     const { code, formerCodes } = gone
-    const next = { ...heir, code, formerCodes, isCodeShared: true }
+    const next = { ...heir, code, formerCodes, partyCode: undefined, isCodeShared: true }
     tickets[tickets.indexOf(heir)] = next
     if (matched.has(heir)) matched.add(next)
     Object.assign(gone, { code: undefined, formerCodes: undefined, isCodeShared: undefined })
@@ -162,13 +183,14 @@ export function passCodesOn(tickets: OldTicket[], matched: WeakSet<OldTicket>): 
 
 const formerCodesAtMost = 5
 
-/** A ticket's barcodes once a file has given it this one. A door must know a replaced one, so that it can say so. */
+/** A ticket's barcodes once a file has said these. A door must know a replaced one, so that it can say so. */
 export function codesAfter(
   old: OldTicket | undefined,
-  code = old?.code,
-): Pick<OldTicket, 'code' | 'formerCodes'> {
-  const former = [old?.formerCodes ?? [], old?.code ?? []].flat().filter(own => own !== code)
-  return { code, formerCodes: former.length > 0 ? former.slice(-formerCodesAtMost) : undefined }
+  said: Pick<Ticket, 'code' | 'partyCode'>,
+): Pick<OldTicket, 'code' | 'partyCode' | 'formerCodes'> {
+  const { code, partyCode } = (said.code ?? said.partyCode) ? said : (old ?? {})
+  const former = [old?.formerCodes ?? [], old?.code ?? []].flat().filter(own => own !== (code ?? partyCode))
+  return { code, partyCode, formerCodes: former.length > 0 ? former.slice(-formerCodesAtMost) : undefined }
 }
 
 /** The house's own export may have the seller behind the name of a price. */
@@ -183,14 +205,16 @@ export const movesAway = (ticket: Ticket | undefined, old: OldTicket): boolean =
 export function saysOtherwise(ticket: Ticket, eventId: string, match: Match | undefined): boolean {
   if (!match) return true
   const { order, old } = match
-  const { code, priceMinor, priceName, wasScanned } = ticket
+  const { code, partyCode, priceMinor, priceName, wasScanned } = ticket
   const hasMoved = old.eventId !== eventId || movesAway(ticket, old)
   const hasOtherPrice =
     isImported(order) && (priceMinor !== old.priceMinor || isOtherName(priceName, old.priceName))
   // The house's own export has a party's barcode on the ticket that it has passed to.
   const isPassedOn =
     !order.isOpen && order.elsewhere.tickets.some(own => own.isCodeShared && own.code === code)
-  const hasOtherCode = code && code !== old.code && !old.isSplitOff && !isPassedOn
+  const hasOtherCode = code
+    ? code !== old.code && !old.isSplitOff && !isPassedOn
+    : partyCode && partyCode !== (old.partyCode ?? old.code)
   return Boolean(
     old.isCancelled || hasMoved || hasOtherPrice || hasOtherCode || (wasScanned && !old.wasScanned),
   )

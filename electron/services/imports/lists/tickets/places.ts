@@ -11,7 +11,7 @@ import type { Parts } from '../shelf'
 const { claim, lent } = keyspace
 
 /** Who has a place: an order, or else somebody with this name. */
-export type Holder = { orderId: string } | { name: string }
+export type Holder = { orderId: string } | { name: string; isQuota?: true }
 
 export type Places = ReturnType<typeof openPlaces>
 
@@ -52,7 +52,7 @@ export function openPlaces({ connection, replica }: Parts) {
       if (found && found.state !== 'block') return { orderId: found.orderId }
       if (!found) continue
       const other = agencyAt(own, found)
-      if (other && other !== agency) return { name: other }
+      if (other && other !== agency) return { name: other, isQuota: true }
       if (found.kind === 'withdrawn' || found.lostSale || found.keptInsteadOf) return { name: found.reason }
     }
     return undefined

@@ -60,21 +60,21 @@ export function createRowMatcher({ matched, withZeros, buyerNameOf }: Beside) {
     turn: Turn,
   ): Promise<(Match | undefined)[]> {
     const isCancelled = entry.state === 'cancelled'
-    const mayHaveMoved = Boolean(entry.order.isWhole) && !isCancelled
+    const isWhole = Boolean(entry.order.isWhole)
     const isListed = (code: string) => codesOf(turn.part).has(code)
     const named = entry.tickets.map(ticket =>
       taken(
         matchOf(meant, eventId, ticket, {
           isCancelled,
           reversal: entry.reversal,
-          mayHaveMoved,
+          isWhole,
           isMatched,
           isListed,
         }),
       ),
     )
     const matches = withCompanions(named, eventId, isMatched).map(taken)
-    if (!mayHaveMoved || matches.every(Boolean)) return matches
+    if (!isWhole || isCancelled || matches.every(Boolean)) return matches
     const left = await movedAlong(entry, eventId, meant, turn)
     return matches.map(own => own ?? taken(left.shift()))
   }

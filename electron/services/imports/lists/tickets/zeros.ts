@@ -26,6 +26,7 @@ export function zerosOf(records: readonly HeldOrder[]): (entry: Entry<'tickets'>
       tickets: tickets.map(own => ({
         ...own,
         code: own.code && whole([performance, number && bare(number)], own.code),
+        partyCode: own.partyCode && whole([performance, number && bare(number)], own.partyCode),
       })),
     }
   }

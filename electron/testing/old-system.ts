@@ -8,6 +8,8 @@ interface Booking {
   count: number
   price: number
   codes: string[]
+  /** Its tickets have one barcode. */
+  isParty: boolean
   isCancelled?: boolean
 }
 
@@ -30,9 +32,9 @@ const validOf = ({ bookings }: Order) => bookings.filter(own => !own.isCancelled
 const stateOf = ({ isPaid }: Order) => (isPaid ? 'paid' : 'unpaid')
 
 /** Another ticketing system that goes on selling and changing its orders at random, for up to four files. */
-export function openOldSystem(seed: number) {
+export function openOldSystem(seed: number, { needsNumbers = false } = {}) {
   const { below, pick } = seededRandom('old system', seed)
-  const hasNumbers = below(4) > 0
+  const hasNumbers = below(4) > 0 || needsNumbers
   const codeKinds = pick([['none'], ['each'], ['party'], ['none', 'each', 'party']] as const)
   const orders: Order[] = []
   let lastCode = 770_000
@@ -63,7 +65,7 @@ export function openOldSystem(seed: number) {
   function book(order: Order, isNew: boolean): void {
     const count = 1 + below(3)
     const codes = Array.from({ length: { none: 0, each: count, party: 1 }[pick(codeKinds)] }, nextCode)
-    const booking = { ...standing, count, price: pick([10, 15, 20]), codes }
+    const booking = { ...standing, count, price: pick([10, 15, 20]), codes, isParty: codes.length < count }
     place(booking, (!hasNumbers && order.bookings[0]?.event) || pick(events), isNew)
     order.bookings.push(booking)
   }
@@ -83,7 +85,7 @@ export function openOldSystem(seed: number) {
   function lessen(booking: Booking): void {
     if (booking.count === 1) return
     const gone = below(booking.count)
-    if (booking.codes.length === booking.count) booking.codes.splice(gone, 1)
+    if (!booking.isParty) booking.codes.splice(gone, 1)
     booking.seats = booking.seats.toSpliced(gone, 1)
     booking.count--
   }
@@ -134,6 +136,27 @@ export function openOldSystem(seed: number) {
       }
       for (let left = orders.length > 0 ? 2 : 4; left > 0; left--) sell()
       return [headings, ...orders.flatMap(order => order.bookings.map(own => rowOf(order, own)))]
+    },
+    /** Takes some tickets back, sells some more, and lists only that: the first with a minus. */
+    nextDay(day: string): string[] {
+      const back = orders.flatMap(order => {
+        if (validOf(order).length === 0 || below(2) === 0) return []
+        const booking = pick(validOf(order))
+        const count = 1 + below(booking.count)
+        const gone = {
+          ...booking,
+          count: -count,
+          seats: booking.seats.splice(0, count),
+          codes: booking.isParty ? booking.codes : booking.codes.splice(0, count),
+        }
+        booking.count -= count
+        booking.isCancelled = booking.count === 0
+        return rowOf(order, gone)
+      })
+      const had = orders.length
+      for (let left = had > 0 ? 2 : 4; left > 0; left--) sell()
+      const sold = orders.slice(had).flatMap(order => order.bookings.map(own => rowOf(order, own)))
+      return [`${headings},Transaction date`, ...[...back, ...sold].map(row => `${row},${day}`)]
     },
     /** Its valid tickets and barcodes, sorted. */
     valid: () => ({

@@ -10,6 +10,7 @@ import {
 } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { keptGoods, leftAsDonationMinor } from '#shared/codes/goods'
+import { tillElsewhere } from '#shared/orders/elsewhere'
 import type { OrderRow } from '#shared/orders/find-orders'
 import type { Order } from '#shared/orders/order'
 import { dueBackMinor, keptLines, refundedMinor } from '#shared/orders/order-rules'
@@ -69,6 +70,10 @@ export const statusWords = (status: Status, refunded: Refunded): string =>
         tickets: ordersText.ticketsReturned,
       }[refunded]
     : stateWords[status]
+
+/** An imported order that a file has left without tickets. */
+export const isCancelledByFile = ({ terminalId, status, events }: OrderRow): boolean =>
+  terminalId === tillElsewhere && status === 'released' && events.length === 0
 
 /** An order's state as words and a shape; the colour only supports them. */
 export function StatusTag(props: {

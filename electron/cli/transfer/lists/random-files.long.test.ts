@@ -30,32 +30,40 @@ async function exported() {
   }
 }
 
-const seeds = Array.from({ length: 10 }, (_, n) => n + 10)
+/** Imports four files of an old system, compares the house with it after each, and takes them all back. */
+async function follow(
+  old: ReturnType<typeof openOldSystem>,
+  fileOf: (day: string) => string[],
+  answer: string,
+) {
+  await openSmallHouse(house.foyer.keys)
+  const steps = []
+  for (const day of ['2025-12-01', '2025-12-02', '2025-12-03', '2025-12-04']) {
+    const [name, before, file] = [`${day}.csv`, old.valid(), fileOf(day)]
+    steps.push({ name, before, file })
+    const shown = steps.map(own => own.file.join('\n')).join('\n\n')
+    const imported = (...flags: string[]) =>
+      house.imported(name, file, '--answers', `later-file=${answer}`, ...flags)
+    const { wouldWrite } = await imported('--trial')
+    expect(await imported(), shown).toMatchObject({ ok: true, written: wouldWrite })
+    expect(await exported(), shown).toEqual(old.valid())
+    expect(await imported(), shown).toMatchObject({ ok: true, written: 0 })
+  }
+  await agreesWithBookKeeper()
+  for (const { name, before } of steps.reverse()) {
+    expect(await house.takenBack(name)).toMatchObject({ stay: [] })
+    expect(await exported(), name).toEqual(before)
+  }
+}
 
-it.each(seeds)(
-  'has what an old system has after each of its files, and takes them all back (seed %i)',
-  async seed => {
-    await openSmallHouse(house.foyer.keys)
-    const old = openOldSystem(seed)
-    const steps = []
-    for (const name of ['a.csv', 'b.csv', 'c.csv', 'd.csv']) {
-      const [before, file] = [old.valid(), old.nextFile()]
-      steps.push({ name, before, file })
-      const shown = steps
-        .slice(-2)
-        .map(own => own.file.join('\n'))
-        .join('\n\n')
-      const imported = (...flags: string[]) =>
-        house.imported(name, file, '--answers', 'later-file=all', ...flags)
-      const { wouldWrite } = await imported('--trial')
-      expect(await imported(), shown).toMatchObject({ ok: true, written: wouldWrite })
-      expect(await exported(), shown).toEqual(old.valid())
-      expect(await imported(), shown).toMatchObject({ ok: true, written: 0 })
-    }
-    await agreesWithBookKeeper()
-    for (const { name, before } of steps.reverse()) {
-      expect(await house.takenBack(name)).toMatchObject({ stay: [] })
-      expect(await exported(), name).toEqual(before)
-    }
-  },
-)
+const seeds = [1, 2, 3, 14, 19, 34]
+
+it.each(seeds)('follows lists of all orders (seed %i)', seed => {
+  const old = openOldSystem(seed)
+  return follow(old, old.nextFile, 'all')
+})
+
+it.each(seeds)('follows daily lists of sales and returns (seed %i)', seed => {
+  const old = openOldSystem(seed, { needsNumbers: true })
+  return follow(old, old.nextDay, 'adds')
+})

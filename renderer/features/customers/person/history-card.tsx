@@ -11,7 +11,7 @@ import { dayAndYear } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Money } from '../../../ui/money'
 import { orderPath } from '../../../ui/paths'
-import { paidBackMinor, refundedOf, StatusTag } from '../../../ui/status-tag'
+import { isCancelledByFile, paidBackMinor, refundedOf, StatusTag } from '../../../ui/status-tag'
 import { named } from '../../../ui/text'
 import { ordersText, customersText as text } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
@@ -82,6 +82,7 @@ function Row({ row }: { row: OrderRow }) {
           invoiced={row.isInvoiced}
           refunded={refundedOf(row)}
           dueBack={row.dueBackMinor > 0}
+          isCancelled={isCancelledByFile(row)}
         />
         <span className="min-w-16 shrink-0 text-right text-label">
           <Money minor={totalMinor} currency={currency} />

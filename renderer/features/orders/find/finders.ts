@@ -3,9 +3,9 @@ import { terminal } from '../../../transport'
 import { dayAndTime } from '../../../ui/dates'
 import { askedOnce, type Finder, mostOfAKind } from '../../../ui/finder'
 import { orderPath } from '../../../ui/paths'
-import { refundedOf, statusWords } from '../../../ui/status-tag'
+import { isCancelledByFile, refundedOf, statusWords } from '../../../ui/status-tag'
 import { formatMoney, paletteText } from '../../../ui/text'
-import { missingText } from '../../../ui/text/later'
+import { missingText, ordersText } from '../../../ui/text/later'
 
 const searchOrders = askedOnce((text, signal) =>
   terminal.orders.find({ of: { by: 'text', text } }, { signal }),
@@ -47,7 +47,7 @@ const orders =
             ? paletteText.reserved(sum)
             : status === 'sold' && !refunded
               ? sum
-              : `${sum} · ${statusWords(status, refunded)}`,
+              : `${sum} · ${isCancelledByFile(row) ? ordersText.cancelledByFile : statusWords(status, refunded)}`,
           path: orderPath(orderId),
         }
       })

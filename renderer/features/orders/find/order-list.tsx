@@ -11,7 +11,7 @@ import { classes } from '../../../ui/classes'
 import { dayAndTime } from '../../../ui/dates'
 import { Money } from '../../../ui/money'
 import { orderPath } from '../../../ui/paths'
-import { paidBackMinor, refundedOf, StatusTag } from '../../../ui/status-tag'
+import { isCancelledByFile, paidBackMinor, refundedOf, StatusTag } from '../../../ui/status-tag'
 import { named } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
@@ -123,9 +123,7 @@ function Row({ row }: { row: OrderRow }) {
           invoiced={row.isInvoiced}
           refunded={refundedOf(row)}
           dueBack={row.dueBackMinor > 0}
-          isCancelled={
-            row.terminalId === tillElsewhere && row.status === 'released' && row.events.length === 0
-          }
+          isCancelled={isCancelledByFile(row)}
         />
       </td>
       <td className={cell}>

@@ -37,7 +37,7 @@ function takeFrom(sale: Sold, gone: Ticket[], refundMinor: number): Ticket[] {
   sale.tickets = left.map((own, n) => ({
     ...own,
     priceMinor: shares[n] ?? own.priceMinor,
-    ...(n === 0 && code && { code, isCodeShared }),
+    ...(n === 0 && code && { code, isCodeShared, partyCode: undefined }),
   }))
   return gone.map(own => (own.isCodeShared ? { ...own, code: undefined, isCodeShared: undefined } : own))
 }

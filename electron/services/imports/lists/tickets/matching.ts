@@ -24,7 +24,7 @@ export interface Match {
 export function matchOf(
   orders: readonly Known[],
   eventId: string,
-  { code, areaId, slot, partyCode = code }: Ticket,
+  { code, areaId, slot, priceMinor, partyCode = code }: Ticket,
   {
     isCancelled,
     reversal,
@@ -45,11 +45,12 @@ export function matchOf(
   )
   const isUsed = ({ cancelled }: OldTicket) =>
     reversal && cancelled?.reversal && cancelled.reversal !== reversal
-  // A cancelled row means a ticket that is cancelled already, if a row did that, and else one without a barcode.
+  // A cancelled row means a ticket that is cancelled already, if a row did that; then one at its price; then one without a barcode.
   const rankOf = ({ old }: Match) =>
     (isWhole && !reversal && old.cancelled?.wasLeftOut
-      ? 4
-      : 2 * Number(Boolean(old.isCancelled) !== isCancelled)) + Number(isCancelled && old.code !== undefined)
+      ? 8
+      : 4 * Number(Boolean(old.isCancelled) !== isCancelled)) +
+    (isCancelled ? 2 * Number(old.priceMinor !== priceMinor) + Number(old.code !== undefined) : 0)
   const all = left
     .filter(({ old }) => old.eventId === eventId && !isUsed(old))
     .sort((a, b) => rankOf(a) - rankOf(b))
@@ -59,35 +60,31 @@ export function matchOf(
   /** A ticket without a seat has got a new barcode if the file no longer has its own. */
   const hasLostCode = (old: OldTicket) =>
     !old.isCancelled && (areaId ?? old.areaId) === old.areaId && old.code && !isListed(old.code)
+  const isKnownParty = all.some(({ old }) => old.code === partyCode)
   /** Tickets without a seat are told apart by their party's barcode, while the file has that. */
   const isOfOtherParty = ({ code: own, partyCode: had = own }: OldTicket) =>
-    slot === undefined && had && had !== partyCode && (partyCode ?? !isCancelled) && isListed(had)
+    slot === undefined &&
+    had &&
+    had !== partyCode &&
+    (partyCode ?? !isCancelled) &&
+    (isListed(had) || (isCancelled && isKnownParty))
   const isThere = (old: OldTicket) =>
     slot === undefined
       ? (areaId ?? old.areaId) === old.areaId && !hasOtherCode(old)
       : old.areaId === areaId && old.slot === slot && !(isCancelled && hasOtherCode(old))
+  const hasMoved = ({ old }: Match) =>
+    mayHaveMoved && code && old.code === code && !old.season && !old.isCancelled && old.eventId !== eventId
+  const isOfItsParty = (old: OldTicket) =>
+    !isCancelled && !old.isCancelled && partyCode && old.partyCode === partyCode
   return (
     all.find(
       own => isOwnCode(own.old) && !(own.old.isCodeShared && slot !== undefined && !isStillThere(own)),
     ) ??
-    left.find(
-      ({ old }) =>
-        mayHaveMoved &&
-        code &&
-        old.code === code &&
-        old.eventId !== eventId &&
-        !old.season &&
-        !old.isCancelled &&
-        slot === undefined,
-    ) ??
+    left.find(hasMoved) ??
     all.find(({ old }) => mayHaveMoved && code && slot === undefined && hasLostCode(old)) ??
-    all.find(
-      ({ old }) =>
-        !isCancelled && !old.isCancelled && isThere(old) && partyCode && old.partyCode === partyCode,
-    ) ??
+    all.find(({ old }) => isThere(old) && isOfItsParty(old)) ??
     all.find(({ old }) => isThere(old) && !isOfOtherParty(old)) ??
-    all.find(({ old }) => code && old.code === code) ??
-    left.find(({ old }) => mayHaveMoved && code && old.code === code && !old.season && !old.isCancelled)
+    all.find(({ old }) => code && old.code === code)
   )
 }
 

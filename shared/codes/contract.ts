@@ -17,6 +17,8 @@ const gift = z.looseObject({
   orderId: z.string().optional(),
   /** `unpaid` while that order is not paid, or `cancelled`. */
   state: z.string().optional(),
+  /** An import brought it, and `issuedMinor` is what was left on it then. */
+  isImported: z.boolean().optional(),
   /** From then on it pays for nothing. */
   until: z.string().optional(),
 })

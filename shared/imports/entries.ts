@@ -59,6 +59,8 @@ const event = z.strictObject({
   /** Beside these, such as a child's. */
   otherPrices: z.array(namedPrice).max(otherPricesAtMost).optional(),
   isOnSale: z.boolean(),
+  /** Its state or its name says that it is not on sale, so one that an earlier file put on sale is taken off. */
+  isWithheld: z.literal(true).optional(),
   isCancelled,
   /** The house's performance whose time has changed to this one. */
   eventId: id.optional(),
@@ -113,6 +115,8 @@ const sold = z.strictObject({
   priceName: z.string().min(1).max(80).optional(),
   /** The name of the package that it is a season ticket of. */
   season: z.string().min(1).max(70).optional(),
+  /** The row has one sum, which its tickets share evenly. */
+  isSumShared: z.literal(true).optional(),
   tickets: z
     .array(
       z.strictObject({

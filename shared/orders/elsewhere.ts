@@ -25,9 +25,9 @@ export const withAgencyMinor = ({ payments, refunds }: Pick<Order, 'payments' | 
 export const dueFromAgency = ({ refunds }: Pick<Order, 'refunds'>): Refund[] =>
   refunds.filter(own => own.status === 'due' && own.method === 'agency')
 
-/** Long numbers are printed in groups, and scanned without the spaces. */
+/** Long numbers are printed in groups, and scanned without the spaces or hyphens. */
 export const withoutGaps = (code: string): string =>
-  /^\d{1,5}( \d{2,6})+$/.test(code) ? code.replaceAll(' ', '') : code
+  /^\d{1,5}(( \d{2,6})+|(-\d{3,6}){2,})$/.test(code) ? code.replace(/[ -]/g, '') : code
 
 /** The barcodes that a scanned text can stand for, the likeliest first. alf.io prints a signature after the exported id. */
 export const oldCodesIn = (scanned: string): string[] => [

@@ -48,7 +48,7 @@ export function createCodes(options: EditOptions & RecogniseOptions): Codes {
 
     async gifts(part) {
       const { readable, more } = await listed(keyspace.gift, part)
-      return { gifts: readable, more }
+      return { gifts: readable.map(gift => ({ ...gift, ...(gift.brought && { isImported: true }) })), more }
     },
 
     async gift({ code: typed }) {

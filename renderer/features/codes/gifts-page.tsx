@@ -84,7 +84,12 @@ export function GiftsPage() {
                   title: text.columns.issued,
                   align: 'end',
                   className: 'text-ink-soft',
-                  cell: ({ issuedMinor, currency }) => <Money minor={issuedMinor} currency={currency} />,
+                  cell: ({ issuedMinor, currency, isImported }) => (
+                    <>
+                      <Money minor={issuedMinor} currency={currency} />
+                      {isImported && <span className="block text-meta">{text.atImport}</span>}
+                    </>
+                  ),
                 },
               ]}
             />

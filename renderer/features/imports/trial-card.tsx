@@ -48,6 +48,8 @@ const isPressing = ({ id }: Question) =>
     'other-currency',
     'odd-code',
     'any-seats',
+    'parts-without-plan',
+    'with-article',
     'over-spent',
     'over-value',
     'for-several',

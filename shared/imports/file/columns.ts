@@ -81,7 +81,7 @@ const looks: { [K in Kind]?: Partial<Record<Field<K>, (cell: string) => boolean>
 const beginsWithTime = (cell: string) =>
   Boolean(timeIn(cell)) ||
   (!isDate(cell) &&
-    /^(doors |(mon|tue|wed|thu|fri|sat|sun)\S* )?\d\d?([:.]\d\d(?![./]| ?[-–] ?\d+\.\d+\.)| ?[ap]m| ?&)/i.test(
+    /^(doors |(mon|tue|wed|thu|fri|sat|sun)\S* )?\d\d?([:.]\d\d(?![./]| ?[-–] ?\d+\.\d+\.)| ?[ap]m| ?&(?! ?\d\d?(st|nd|rd|th)? [a-z]{3}))/i.test(
       cell,
     ))
 
@@ -176,8 +176,10 @@ export function kindOf(table: Columns): Kind | 'plan' | undefined {
     has('event', 'seat', 'people') &&
     has('name', 'lastName', 'email') &&
     has('quantity', 'people', 'total', 'paidSum')
+  const isGuestList =
+    has('name', 'lastName') && has('quantity') && has('total', 'price') && best?.kind === 'customers'
   const isDoorList = count(seatHeadings) === 1 && has('seat') && has('name') && has('price')
-  if (count(ticketHeadings) > 0 || isSold || isBooked || isDoorList) return 'tickets'
+  if (count(ticketHeadings) > 0 || isSold || isBooked || isDoorList || isGuestList) return 'tickets'
   return count(seatHeadings) > 1 || (count(seatHeadings) > 0 && !best) ? 'plan' : best?.kind
 }
 

@@ -29,6 +29,7 @@ it.each([
     'Yes,Y,Y',
     'newsletter yes, post no, presenters yes',
   ],
+  ['Post consent,Consent date', 'No,15/03/2024', 'post no'],
   ['Newsletter,Opt-out date', 'Yes,2025-02-01', 'newsletter no'],
   ['Newsletter,Consent withdrawn', 'Yes,2025-02-01', 'newsletter no, post no, telephone no, presenters no'],
 ])('reads %s: %s', (headings, cells, answers) => {

@@ -132,7 +132,7 @@ export function consentsIn(row: CustomerRow, reading: Reading, name: string): Cu
     const leftAt = hasComeBack ? undefined : wentAt
     const at = leftAt ?? givenAt
     // A newsletter service's list has no column for the yes: whoever is on it has agreed.
-    const isListed = isNews && !row.has('newsletter') && at !== undefined
+    const isListed = isNews && at !== undefined && !purposes.some(row.has)
     const isGiven =
       leftAt || isRefused
         ? false

@@ -229,3 +229,8 @@ it('reads two times for Saturday beside the usual one', () => {
   })
   expect(entries.map(own => 'start' in own && own.start.slice(8, 13))).toEqual(['05T18', '06T13', '06T17'])
 })
+
+it('gives each of a list of days the times of its weekday', () => {
+  const { entries } = read('Show,Dates,Time,Price\nLear,4 & 6 March 2027,"Thu-Fri 7.30pm, Sat 2pm",12\n')
+  expect(entries.map(own => 'start' in own && own.start.slice(8, 13))).toEqual(['04T18', '06T13'])
+})

@@ -11,7 +11,7 @@ const dayMs = 86_400_000
 const descriptionAtMost = 4_000
 /** Any other state makes a draft. */
 const selling =
-  /^(|onsale|selling|confirmed|active|live|published|open|scheduled|soldout|imverkauf|aktiv|bestatigt|ausverkauft)$/
+  /^(|onsale|selling|confirmed|active|live|published|open|scheduled|soldout|imverkauf|aktiv|bestatigt|ausverkauft|limited(availability)?|selling(fast|well)|few(left|tickets)|available)$/
 
 /** Such as in `CANCELLED - Hamlet` or `Hamlet cancelled`, but not in `Cancelled Plans`. */
 const calledOff =
@@ -78,12 +78,11 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
       seen.add(key)
       const { hallId = '', layoutId = '', version = 0 } = layout?.plan ?? {}
       const plan = layout && { hallId, layoutId, version }
+      const isWithheld = !selling.test(status) || row.text('status')?.includes('?') || onHold.test(title)
       const canSell =
         (prices.priceMinor ?? prices.partPrices) !== undefined &&
         (plan ?? capacity) !== undefined &&
-        selling.test(status) &&
-        !row.text('status')?.includes('?') &&
-        !onHold.test(title)
+        !isWithheld
       if (!canSell && !isPast) reading.ask('drafts', shown)
       return {
         oldId,
@@ -97,6 +96,7 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
         currency,
         ...(plan ? { plan } : { capacity }),
         ...prices,
+        ...(isWithheld && !isPast && { isWithheld: true as const }),
         isOnSale: canSell && (isPast || reading.ask('on-sale', shown) === 'yes'),
       }
     }
@@ -199,7 +199,11 @@ function onWeekdays(row: Row<'events'>, dates: Times[], { house }: Reading): Tim
     return { isOn: !not, days: named.split(/,? ?(?:[,&/]|\band\b) ?/).flatMap(weekdaysIn) }
   })
   const those = dates.filter(times => rules.every(({ isOn, days }) => days.includes(dayOf(times)) === isOn))
-  if (those.length === 0 || rules.some(({ days }) => days.includes(-1)))
+  // One of several listed days need not have each time. Only the file's own column must fit.
+  if (
+    (those.length === 0 && (dates.length > 1 || row.headed('weekdays')[0]?.heading)) ||
+    rules.some(({ days }) => days.includes(-1))
+  )
     throw new Rejection('weekday', `${row.text('start')} ${cell}`)
   return those
 }

@@ -26,7 +26,12 @@ export function pricesIn(
     priceMinor: minorIn(cell, currency) ?? unreadable(cell),
   }))
   if (said.length === 0 || (row.text('otherPrice') && !prices.otherPrices)) return prices
-  const { areas = [], zones = [] } = layout ?? {}
+  const show = row.text('name') ?? row.text('production') ?? ''
+  if (!layout) {
+    reading.ask('parts-without-plan', show)
+    return {}
+  }
+  const { areas, zones = [] } = layout
   const standing = areas.flatMap(({ name, sectionId }) => (sectionId ? [] : { name, sections: [name] }))
   const parts = [...zones, ...standing]
   const priceFor = (name: string) => said.find(own => joined(own.name) === joined(name))?.priceMinor
@@ -40,10 +45,8 @@ export function pricesIn(
   const names = parts.flatMap(({ name, sections }) => [name, ...sections].map(joined))
   if (partPrices.length === parts.length && said.every(({ name }) => names.includes(joined(name))))
     return { partPrices, otherPrices: prices.otherPrices }
-  reading.ask(
-    'other-parts',
-    [said, parts].flatMap(those => those.map(own => own.name).join(', ') || []).join(' ≠ '),
-  )
+  const [inFile, onPlan] = [said, parts].map(those => those.map(own => own.name).join(', '))
+  reading.ask('other-parts', `${show}: ${inFile} ≠ ${onPlan}`)
   return {}
 }
 

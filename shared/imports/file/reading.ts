@@ -18,6 +18,7 @@ export const answersTo = {
   'one-code': ['first'],
   'price-of': ['each', 'row'],
   'other-total': ['total'],
+  'with-article': ['shared'],
   'sum-of': ['row', 'order'],
   discounted: ['less', 'included'],
   'fee-in-sum': ['included', 'apart'],
@@ -62,6 +63,7 @@ export const answersTo = {
   'on-sale': ['yes', 'draft'],
   drafts: ['draft'],
   'price-words': ['draft'],
+  'parts-without-plan': ['draft'],
   'other-parts': ['draft'],
   status: ['paid', 'unpaid', 'cancelled', 'unsold'],
   unticked: ['unpaid', 'paid'],
@@ -140,7 +142,14 @@ export const mustBeAnswered: readonly QuestionId[] = [
 ]
 
 /** No answer to these makes a rejected row readable. */
-const ofWhatComes: readonly QuestionId[] = ['hall', 'on-sale', 'drafts', 'price-words', 'other-parts']
+const ofWhatComes: readonly QuestionId[] = [
+  'hall',
+  'on-sale',
+  'drafts',
+  'price-words',
+  'other-parts',
+  'parts-without-plan',
+]
 
 /** The answers that somebody has chosen, by the keys of their questions. */
 export type Answers = Partial<Record<string, string>>

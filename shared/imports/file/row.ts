@@ -165,7 +165,7 @@ export class Row<K extends Kind> {
     const row = this.as<'tickets'>()
     const [counted, named] = [partyIn(row.text('quantity')), partyIn(row.text('priceName'))]
     if (counted.length > 0) return counted
-    if (named.length > 1) return named
+    if (named.length > 1 || /^\d+ ?[x×] /.test(row.text('priceName') ?? '')) return named
     return row.headed('people').map(({ heading, cell }) => {
       if (!/^\d+$/.test(cell)) throw new Rejection('number', cell)
       const [, priceName = heading, price] =

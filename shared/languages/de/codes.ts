@@ -75,6 +75,7 @@ export const codesText: Catalogue['codesText'] = {
     issuedHint: 'Dafür wurde kein Geld gebucht.',
     until: when => `bis ${when}`,
     ended: 'abgelaufen',
+    atImport: 'Rest beim Import',
     usedUp: 'aufgebraucht',
     unpaid: 'noch unbezahlt',
     cancelled: 'storniert',

@@ -71,6 +71,13 @@ export const questions: Words['questions'] = {
     ask: n => `Mit einem Betrag, der nicht Preis mal Anzahl ist: ${rows(n)}.`,
     answers: { total: 'Die Tickets teilen sich diesen Betrag' },
   },
+  'with-article': {
+    ask: n => `Mit einem Artikel oder einer Spende neben den Tickets: ${rows(n)}.`,
+    answers: {
+      shared:
+        'Der Auftrag vermerkt das, und die Tickets teilen sich die ganze Summe. Damit es nicht im Preis steckt, geben Sie ihm eine eigene Zeile',
+    },
+  },
   'sum-of': {
     ask: n =>
       `Mit mehreren Zeilen und einem Betrag: ${counted(n, 'Auftrag', 'Aufträge')}. Wofür gilt der Betrag?`,
@@ -127,7 +134,7 @@ export const questions: Words['questions'] = {
     ask: n => `Für eine Vorstellung, die ein Entwurf ist: ${rows(n)}.`,
     answers: {
       drafts:
-        'Sie werden übernommen. Geben Sie ihr unter Veranstaltungen Preise und den Verkauf frei: Bis dahin fehlt sie unter Heute und am Einlass',
+        'Geben Sie ihr unter Veranstaltungen Plätze und Preise, und geben Sie den Verkauf frei: Bis dahin fehlt sie unter Heute und am Einlass',
     },
   },
   'not-listed': {
@@ -339,6 +346,13 @@ export const questions: Words['questions'] = {
     ask: n => `Vorstellungen, deren Preis mehr als ein Betrag ist: ${count(n)}.`,
     answers: { draft: 'Sie kommen ohne Preise; tragen Sie diese unter Veranstaltungen ein' },
   },
+  'parts-without-plan': {
+    ask: n => `Mit Preisen für Bereiche, aber ohne Saalplan: ${counted(n, 'Vorstellung', 'Vorstellungen')}.`,
+    answers: {
+      draft:
+        'Sie kommen ohne Preise. Um hier einen Saalplan zu wählen, veröffentlichen Sie zuerst seinen Saal',
+    },
+  },
   'other-parts': {
     ask: n => `Vorstellungen, deren Preise nicht zu den Preiszonen ihres Saalplans passen: ${count(n)}.`,
     answers: {
@@ -434,7 +448,7 @@ export const questions: Words['questions'] = {
     answers: { undated: 'Sie zählen, als hätten sie keines' },
   },
   undated: {
-    ask: n => `Ohne Verkaufsdatum: ${rows(n)}.`,
+    ask: n => `Bezahlt, und ohne Verkaufsdatum: ${rows(n)}.`,
     answers: { 'day-before': 'In Berichten gelten sie als gestern verkauft' },
   },
   history: {

@@ -222,7 +222,7 @@ export const importsText: Catalogue['importsText'] = {
   unlistedNext:
     'Sie bleiben verkauft, und eine Vorverkaufsstelle schuldet ihre. Wurden sie storniert oder umgebucht, nehmen Sie sie mit dem Status „storniert“ in die Datei auf.',
   deposit: sum => `Anzahlung des Auftrags ${sum}`,
-  exchanged: 'gegen andere Plätze umgetauscht',
+  exchanged: 'nicht mehr: gegen andere Plätze getauscht, die ihr Auftrag zeigt',
   draft: 'Entwurf',
   besides: {
     'tickets kept':

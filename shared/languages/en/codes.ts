@@ -78,6 +78,7 @@ export const codesText = {
     issuedHint: 'No money was booked for it.',
     until: (when: string) => `until ${when}`,
     ended: 'expired',
+    atImport: 'left at its import',
     usedUp: 'used up',
     unpaid: 'not paid yet',
     cancelled: 'cancelled',

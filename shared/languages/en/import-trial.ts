@@ -68,6 +68,13 @@ export const questions: Questions = {
     ask: n => `With a sum that is not their price times their tickets: ${rows(n)}.`,
     answers: { total: 'The tickets share that sum' },
   },
+  'with-article': {
+    ask: n => `With an article or a donation beside their tickets: ${rows(n)}.`,
+    answers: {
+      shared:
+        'The order notes it, and the tickets share the whole sum. To keep it out of their price, give it a row of its own',
+    },
+  },
   'sum-of': {
     ask: n => `With several rows and one sum: ${counted(n, 'order')}. What is the sum for?`,
     answers: { row: 'For each row', order: 'For the whole order: its tickets share it' },
@@ -123,7 +130,7 @@ export const questions: Questions = {
     ask: n => `For a performance that is a draft: ${rows(n)}.`,
     answers: {
       drafts:
-        'They come in. Give it prices and put it on sale under Events: until then, Tonight and the doors do not list it',
+        'Give it places and prices, and put it on sale under Events: until then, Tonight and the doors do not list it',
     },
   },
   'not-listed': {
@@ -305,6 +312,10 @@ export const questions: Questions = {
     ask: n => `With more than a sum as their price: ${counted(n, 'performance')}.`,
     answers: { draft: 'They come in without prices; give them those under Events' },
   },
+  'parts-without-plan': {
+    ask: n => `With prices for sections, but without a plan: ${counted(n, 'performance')}.`,
+    answers: { draft: 'They come in without prices. To choose a plan here, publish its hall first' },
+  },
   'other-parts': {
     ask: n => `With prices that do not fit the price zones of their plan: ${counted(n, 'performance')}.`,
     answers: {
@@ -396,7 +407,7 @@ export const questions: Questions = {
     answers: { undated: 'They count as if they had none' },
   },
   undated: {
-    ask: n => `Without a date of sale: ${rows(n)}.`,
+    ask: n => `Paid, and without a date of sale: ${rows(n)}.`,
     answers: { 'day-before': 'Reports count them as sold yesterday' },
   },
   history: {

@@ -230,7 +230,7 @@ export const importsText = {
   unlistedNext:
     'They stay sold. If they were cancelled or moved to another day, add them to the file with the state “cancelled”.',
   deposit: (sum: string) => `deposit of the order ${sum}`,
-  exchanged: 'exchanged for other places',
+  exchanged: 'no longer: exchanged for other places, which its order shows',
   draft: 'draft',
   /** What stands below the rows of a kind and a fate. */
   besides: {

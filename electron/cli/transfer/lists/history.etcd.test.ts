@@ -86,3 +86,30 @@ it('moves a ticket without a seat number to the area that a later file names', a
     ).toMatchObject({ written: 1 })
   expect((await orderWith('K1')).lines).toMatchObject([{ areaId: smallHouse.floor.areaId }])
 })
+
+it('takes a performance off sale that a later programme calls postponed', async () => {
+  const programme = (state: string) => [
+    'Event,Capacity,Start,Price,Status',
+    `talk,5,2099-01-03 20:00,12,${state}`,
+  ]
+  await house.imported('p.csv', programme('On sale'))
+  expect(await house.imported('q.csv', programme('Postponed'))).toMatchObject({ written: 1 })
+  const { entries } = await house.foyer.staff.imports.all({ kind: 'events' })
+  expect(entries.at(-1)).toMatchObject({ name: 'talk', isOnSale: false })
+})
+
+it('shares a row’s sum by the house’s prices if they add up to it, and finds a barcode without its hyphens', async () => {
+  await house.imported('p.csv', ['Event,Start,Capacity,Price,Child', 'gig,2099-01-01 20:00,9,16,9'])
+  const sold = [
+    'Order,Barcode,Event,Tickets,Total',
+    'K1,5500-1234-0001,gig,2 Adult + 1 Child,41',
+    'K2,,gig,1 Adult + 1 Child,20',
+  ]
+  await house.imported('t.csv', sold)
+  const pricesOf = async (text: string) => (await orderWith(text)).lines.map(own => own.priceMinor)
+  expect([await pricesOf('550012340001'), await pricesOf('K2')]).toEqual([
+    [16_00, 16_00, 9_00],
+    [10_00, 10_00],
+  ])
+  expect(await house.imported('t.csv', sold)).toMatchObject({ written: 0 })
+})

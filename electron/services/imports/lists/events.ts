@@ -179,6 +179,7 @@ export async function eventShelf({
               type,
               ...times,
               ...opened,
+              ...(entry.isWithheld && withdrawn),
               ...(getsPrices && { currency: entry.currency }),
             },
         importId,

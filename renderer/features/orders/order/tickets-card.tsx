@@ -82,7 +82,11 @@ export function TicketsCard({ order, choice }: { order: Order; choice: Choice })
                 onPaper={gone ? undefined : seatOnPaper(order, line)}
                 currency={order.currency}
                 hasBoxes={hasBoxes}
-                isScanned={ticketKey(line) === (choice.scanned && ticketKey(choice.scanned)) && !gone}
+                isScanned={
+                  choice.isInHand &&
+                  ticketKey(line) === (choice.scanned && ticketKey(choice.scanned)) &&
+                  !gone
+                }
                 {...(hasBoxes &&
                   !gone && {
                     chosen: chosen.has(ticketKey(line)),

@@ -4,7 +4,7 @@ import type { OrderView } from '#shared/orders/find-orders'
 import { keptLines } from '#shared/orders/order-rules'
 import { inListOrder } from '#shared/seasons/card'
 import { steps } from '../acts/steps'
-import { isPartyCode, scannedKey } from '../rules/scanned-in'
+import { isPartyCode, isReplaced, scannedKey } from '../rules/scanned-in'
 import { ticketKey } from '../rules/ticket-key'
 
 /** The tickets and goods that the next act is for. The ticket whose `code` was scanned is marked, but not chosen. */
@@ -42,6 +42,8 @@ export function useChoice({ order, used }: Pick<OrderView, 'order' | 'used'>, co
     goods: chosenGoods,
     isSingle,
     scanned: kept.find(line => ticketKey(line) === scanned),
+    /** The scanned paper is that ticket's, and has not been replaced. */
+    isInHand: !isReplaced(order, code),
     /** The barcode is that of several tickets, so an act asks which it is for. */
     isOfParty: kept.length > 1 && isPartyCode(order, code),
     toggle,

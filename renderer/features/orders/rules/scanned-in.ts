@@ -16,6 +16,11 @@ export function scannedIn(order: Order, text: string | undefined) {
   return place && more.length === 0 ? { place, issue: place.issue } : scannedTicket(text)
 }
 
+export function isReplaced(order: Order, text: string | undefined): boolean {
+  const ticket = scannedIn(order, text)
+  return ticket !== undefined && scannedPaper(order, ticket).is === 'replaced'
+}
+
 export const isPartyCode = ({ elsewhere }: Order, text = ''): boolean =>
   ticketsWithCode(elsewhere?.tickets ?? [], text).some(own => own.isCodeShared)
 

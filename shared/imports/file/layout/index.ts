@@ -5,6 +5,7 @@ import { withAnswerDatesApart } from './answers'
 import { columnsOf, type Matched } from './columns'
 import { withDoubtsSettled } from './doubts'
 import { withCurrency, withNewValues, withNotesNamed, withoutCents } from './headings'
+import { withItemsApart } from './items'
 import { withCrosses, withTicksWorded } from './marks'
 import { withOrderSumsShared } from './order-sums'
 import { withPartsTogether } from './parts'
@@ -43,7 +44,7 @@ export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[],
     )
   if (kind === 'customers') return withAnswerDatesApart(table)
   if (kind !== 'tickets') return table
-  const joined = withPartsTogether(withArticlesApart(table, reading), reading)
+  const joined = withPartsTogether(withArticlesApart(withItemsApart(table, reading), reading), reading)
   const titled = withTitles(joined, titles, reading)
   const dated = withDatesApart(withTimeOfDayApart(titled))
   const ordered =

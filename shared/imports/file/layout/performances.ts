@@ -46,6 +46,9 @@ function apart(text: string): { name: string; date: string } {
   const parts = [
     ...cuts.map(n => ({ name: words.slice(0, n), date: words.slice(n) })),
     ...cuts.reverse().map(n => ({ name: words.slice(n), date: words.slice(0, n) })),
+    ...[6, 5, 4, 3, 2, 1].flatMap(length =>
+      cuts.toReversed().map(n => ({ name: words.toSpliced(n, length), date: words.slice(n, n + length) })),
+    ),
   ]
   const found = parts.find(({ date }) => isDate(bare(date)))
   return found ? { name: bare(found.name), date: bare(found.date) } : { name: text, date: '' }

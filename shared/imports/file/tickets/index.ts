@@ -9,7 +9,7 @@ import { minorIn, partyIn, type Reader, type Row } from '../row'
 import { codesFor, codesIn } from './codes'
 import { addNote, finishedOrder, isSoldAhead, orderFinder, otherDayOf } from './orders'
 import { dated, type Meant, performanceFinder, performanceSaid } from './performances'
-import { areaFor, plan, withQuotaFirst } from './places'
+import { areaFor, plan, standingNamed, withQuotaFirst } from './places'
 import { openReversals } from './reversals'
 import { seatsOnPlan, seatsSaid, seatText } from './seats'
 import { isComp, isPartRefunded, isReturn, scannedCount, stateOf, wasScanned } from './state'
@@ -138,15 +138,22 @@ export const ticketReader: Reader<'tickets', Sold> = {
       const is = meant.is ?? plan(reading, meant, seats[0], sale.currency)
       const isOnPlan = seats.length > 0 && meant.areas.some(({ sectionId }) => sectionId)
       if (seats.length > 0 && !isOnPlan && meant.areas.length > 0) reading.ask('no-plan', shown)
-      const anywhere = isOnPlan
-        ? {}
-        : areaFor(
-            reading,
-            agency ? withQuotaFirst(meant, agency.name) : meant,
-            row.text('area') ?? (seats[0] ? undefined : row.text('seat')),
-            priceName,
-            seatedPrices.size > 0 && !seatedPrices.has(row.text('priceName')),
-          )
+      const party = row
+        .party()
+        .filter(own => own.priceName && !/^(tickets?|seats?|karten?)$/i.test(own.priceName))
+      const names = party.flatMap(own => Array<string>(Math.min(own.count, sale.tickets)).fill(own.priceName))
+      const inAreas =
+        isOnPlan || row.text('area') ? [] : names.map(name => standingNamed(meant.areas, name)?.areaId)
+      const anywhere =
+        isOnPlan || inAreas.filter(Boolean).length === sale.tickets
+          ? {}
+          : areaFor(
+              reading,
+              agency ? withQuotaFirst(meant, agency.name) : meant,
+              row.text('area') ?? (seats[0] ? undefined : row.text('seat')),
+              priceName,
+              seatedPrices.size > 0 && !seatedPrices.has(row.text('priceName')),
+            )
       if (!anywhere) {
         const article = [sale.tickets > 1 && `${sale.tickets} ×`, priceName, sale.minor > 0 && worth]
           .filter(Boolean)
@@ -154,10 +161,6 @@ export const ticketReader: Reader<'tickets', Sold> = {
         if (!isVoid) addNote(order, article, state === 'unpaid')
         return undefined
       }
-      const party = row
-        .party()
-        .filter(own => own.priceName && !/^(tickets?|seats?|karten?)$/i.test(own.priceName))
-      const names = party.flatMap(own => Array<string>(Math.min(own.count, sale.tickets)).fill(own.priceName))
       const found = isOnPlan ? seatsOnPlan(reading, meant.areas, seats) : []
       const listed = partyPricesOf(row, sale.currency)
       const weights =
@@ -165,7 +168,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
       const isScanned =
         !isVoid && Date.parse(meant.start) + doorOpenMs > reading.house.nowMs && wasScanned(row)
       const tickets = sharesOf(sale.minor, weights).map((priceMinor, n) => ({
-        ...(found[n] ?? anywhere),
+        ...(found[n] ?? (inAreas[n] ? { areaId: inAreas[n] } : anywhere)),
         code: codes[n],
         ...(hasOneCode && (n === 0 ? { isCodeShared: true } : { partyCode: codes[0] })),
         ...(isScanned && n < scannedCount(row) && { wasScanned: true }),
@@ -224,6 +227,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
         currency: sale.currency,
         priceName,
         season,
+        ...(!listed && sale.tickets > 1 && !row.text('price') && { isSumShared: true as const }),
         tickets,
       }
     }

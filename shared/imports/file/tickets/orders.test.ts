@@ -190,3 +190,21 @@ it('marks only as many of a party as the old system has scanned', () => {
   const [entry] = read(['Order,Event,Seats,Scanned', 'K1,Gala,F1-3,2 of 3']).entries
   expect(entry?.tickets.map(own => own.wasScanned)).toEqual([true, true, undefined])
 })
+
+it('makes no ticket of an article in a list of items, and finds each ticket’s area', () => {
+  const rows = [
+    'K1,Late Club,"1 x Floor, 1 x Floor bench, 1 x Programme",40',
+    'K1,Late Club,1 x Donation,5',
+    'K2,Late Club,2 x Floor bench,40',
+  ]
+  const { entries, seats } = read(['Order,Event,Order items,Total', ...rows])
+  expect([seats, entries[0]?.order.notes]).toEqual([
+    ['Floor', 'Benches', 'Benches', 'Benches'],
+    '1 x Programme · Donation 5.00',
+  ])
+})
+
+it('finds the date in the middle of a title', () => {
+  const { entries } = read(['Door list: Loud Night 20/05/2027 (Leeside),,', 'Name,Qty,Total', 'Ann Lee,2,30'])
+  expect(entries).toMatchObject([{ performance: 'gig' }])
+})

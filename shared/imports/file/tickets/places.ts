@@ -1,5 +1,6 @@
 import { folded, joined } from '../../../base/folded'
 import { type Entry, floorId } from '../../entries'
+import type { HouseArea } from '../../house-terms'
 import type { Reading } from '../reading'
 import type { Meant } from './performances'
 import { type SeatSaid, seatsLike } from './seats'
@@ -38,6 +39,25 @@ export const withQuotaFirst = (meant: Meant, agency: string): Meant => ({
   ),
 })
 
+/** The standing area that one of these texts names. */
+export function standingNamed(areas: readonly HouseArea[], ...texts: string[]): HouseArea | undefined {
+  // `Gallery bench` has the name of the gallery in it too, so the longest name counts.
+  const [{ own: named } = { own: undefined }] = areas
+    .filter(({ sectionId }) => !sectionId)
+    .flatMap(own =>
+      [own.name, ...(own.ticketNames ?? [])].map(name => ({ own, name: joined(name.split(' · ')[0] ?? '') })),
+    )
+    .filter(
+      ({ name }) =>
+        name &&
+        texts.some(
+          text => joined(text).includes(name) || [`${joined(text)}s`, `${joined(text)}es`].includes(name),
+        ),
+    )
+    .sort((a, b) => b.name.length - a.name.length)
+  return named
+}
+
 /**
  * Where the tickets of a row without a seat go.
  * @param isUnlikeSeated other rows have seats, and none of them has this kind of price
@@ -51,19 +71,7 @@ export function areaFor(
   isUnlikeSeated = false,
 ): { areaId?: string | undefined } | undefined {
   const standing = areas.filter(({ sectionId }) => !sectionId)
-  // `Gallery bench` has the name of the gallery in it too, so the longest name counts.
-  const [{ own: named } = { own: undefined }] = standing
-    .flatMap(own =>
-      [own.name, ...(own.ticketNames ?? [])].map(name => ({ own, name: joined(name.split(' · ')[0] ?? '') })),
-    )
-    .filter(
-      ({ name }) =>
-        name &&
-        [area ?? '', priceName].some(
-          text => joined(text).includes(name) || [`${joined(text)}s`, `${joined(text)}es`].includes(name),
-        ),
-    )
-    .sort((a, b) => b.name.length - a.name.length)
+  const named = standingNamed(areas, area ?? '', priceName)
   const isArticle = !named && articles.test(folded(`${priceName} ${area ?? ''}`))
   const sure = named ?? (areas.length === 1 && !isArticle ? standing[0] : undefined)
   if (sure || areas.length === 0) return { areaId: sure?.areaId }

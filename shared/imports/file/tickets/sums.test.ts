@@ -285,3 +285,8 @@ it('asks whether a sum in a reservation’s note was paid, and counts it once', 
   expect(read(lines).asked['noted-deposit:€40-deposit-paid']).toBe('open')
   expect(read(lines, { 'noted-deposit': 'deposit' }).entries[1]?.order.paidMinor).toBe(40_00)
 })
+
+it('leaves open what a price is for, if it is three times a single ticket’s', () => {
+  const rows = ['K1,Gala,F1,26', 'K2,Gala,F2-3,26 each', 'K3,Gala,F4-6,78']
+  expect(read(['Order,Event,Seats,Price', ...rows]).asked['price-of']).toBe('open')
+})

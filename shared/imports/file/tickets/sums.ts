@@ -28,19 +28,29 @@ function discountOf(row: TicketRow, fromMinor: number, currency: string, reading
   return discounts.get(row) ? minor : 0
 }
 
-/** Whether a file's prices, divided by the tickets of their rows, come to fewer different ones. */
+/** Whether a file's prices, divided by the tickets of their rows, come to fewer different ones, or one of them to a single ticket's. */
 function looksLikeTotals(rows: readonly TicketRow[]): boolean {
-  const [whole, divided] = [new Set<number>(), new Set<number>()]
+  const [whole, divided, single, shares] = [
+    new Set<number>(),
+    new Set<number>(),
+    new Set<number>(),
+    new Map<number, number>(),
+  ]
   for (const row of rows)
     try {
       const minor = row.minor('price', currencyOf(row)) ?? 0
       whole.add(minor)
-      divided.add(minor / (row.tickets() || seatsSaid(row).length || 1))
+      const tickets = (!saysEach(row) && (row.tickets() || seatsSaid(row).length)) || 1
+      divided.add(minor / tickets)
+      if (tickets === 1) single.add(minor)
+      else shares.set(minor, minor / tickets)
     } catch (error) {
       // The row is rejected when its turn comes.
       if (!(error instanceof Rejection)) throw error
     }
-  return divided.size < whole.size
+  return (
+    divided.size < whole.size || [...shares].some(([minor, share]) => single.has(share) && !single.has(minor))
+  )
 }
 
 /** The price of each ticket of a party, if the headings of its columns have them all, such as `Adults @ £12`. */

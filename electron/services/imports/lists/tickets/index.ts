@@ -16,6 +16,7 @@ import { openBuyers } from './buyers'
 import { createDrafts } from './drafts'
 import { enteredTickets } from './entered'
 import { allTickets } from './export'
+import { withSumShared } from './house-prices'
 import {
   codesAfter,
   isImported,
@@ -90,20 +91,21 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       await buyerNameOf(first.order),
     )
 
-  async function decide(entry: Sold, turn: Turn): Promise<Verdict> {
+  async function decide(given: Sold, turn: Turn): Promise<Verdict> {
     const refusal = (reason: 'called-off' | 'currency' | 'no-places'): Verdict => ({
       fate: 'refused',
       refused: { reason, ticket: 0, other: '' },
     })
-    const event = await performanceOf(entry, turn)
+    const event = await performanceOf(given, turn)
     if (!event) return refusal('no-places')
     const { eventId } = event
     await places.load(eventId)
-    const meant = await withoutNamesakes((await familyOf(orders, entry, eventId)).meant, entry)
-    const isCancelled = entry.state === 'cancelled'
+    const meant = await withoutNamesakes((await familyOf(orders, given, eventId)).meant, given)
+    const isCancelled = given.state === 'cancelled'
     if (meantByRefused.size > 0)
-      for (const old of meantByRefused.get(JSON.stringify(entry)) ?? []) matched.delete(old)
-    const matches = await matchRow(entry, eventId, meant, turn)
+      for (const old of meantByRefused.get(JSON.stringify(given)) ?? []) matched.delete(old)
+    const matches = await matchRow(given, eventId, meant, turn)
+    const entry = withSumShared(replica.state, given, eventId, matches)
     const known = matches.filter(own => own !== undefined)
     buyer = known[0]?.order.buyer
     here = known[0] && isImported(known[0].order) ? await entryOf(known[0], ...known.slice(1)) : undefined
@@ -181,7 +183,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       if (seated.refused) for (const order of meant) withRefused.add(order)
       if (seated.refused)
         meantByRefused.set(
-          JSON.stringify(entry),
+          JSON.stringify(given),
           known.map(({ old }) => old),
         )
       return seated

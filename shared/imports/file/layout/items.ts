@@ -1,0 +1,31 @@
+import { folded } from '../../../base/folded'
+import type { Reading } from '../reading'
+import { partyIn } from '../row'
+import { articles } from '../tickets/places'
+import { columnsOf, type Matched, withCells, withColumn } from './columns'
+
+const worded = (parts: ReturnType<typeof partyIn>) =>
+  parts.map(({ count, priceName }) => `${count} x ${priceName}`).join(', ')
+
+/** A cell such as `2 x Adult, 1 x Programme` keeps its tickets, and its articles go into the notes. Without tickets, it is an article's row. */
+export function withItemsApart(table: Matched, reading: Reading): Matched {
+  const columns = columnsOf(table, 'quantity', 'priceName')
+  const found = table.rows.map(row => {
+    const at = columns.find(n => partyIn(row.cells[n]).some(isArticle))
+    if (at === undefined) return { row }
+    const parts = partyIn(row.cells[at])
+    const [tickets, bought] = [parts.filter(own => !isArticle(own)), worded(parts.filter(isArticle))]
+    if (tickets.length === 0) return { row: withCells(row, [[at, '']]), article: bought }
+    reading.ask('with-article', worded(parts))
+    return { row: withCells(row, [[at, worded(tickets)]]), note: bought }
+  })
+  if (!found.some(own => own.note ?? own.article)) return table
+  const noted = withColumn(
+    { ...table, rows: found.map(own => own.row) },
+    'notes',
+    (_, n) => found[n]?.note ?? '',
+  )
+  return withColumn(noted, 'priceName', (_, n) => found[n]?.article ?? '')
+}
+
+const isArticle = ({ priceName }: { priceName: string }) => articles.test(folded(priceName))

@@ -1,12 +1,11 @@
-import type { Catalogue } from '..'
 import { count, counted } from './format'
+import { type Questions, rows, ticketQuestions } from './import-ticket-questions'
 
-type Words = Catalogue['importsText']
-
-export const rows = (n: number) => counted(n, 'Zeile', 'Zeilen')
 const shows = (n: number) => counted(n, 'Vorstellung', 'Vorstellungen')
 
-export const questions: Words['questions'] = {
+/** What the trial of an import asks. */
+export const questions: Questions = {
+  ...ticketQuestions,
   'date-order': {
     ask: () => 'Diese Daten können zwei Tage meinen. Was steht vorn?',
     answers: {
@@ -32,64 +31,9 @@ export const questions: Words['questions'] = {
       'Diese Spalten können ändern, was eine Zeile bedeutet. Wählen Sie dann links ihr Feld, oder berichtigen Sie die Datei.',
     answers: { none: 'Nicht gelesen: Die Zeilen kommen ohne sie' },
   },
-  unticked: {
-    ask: n => `Ohne Eintrag, der eine Zahlung zeigt: ${rows(n)}. Was sind sie?`,
-    answers: { unpaid: 'Reserviert, nicht bezahlt', paid: 'Bezahlt' },
-  },
-  'no-way': {
-    ask: n => `Ohne Zahlart: ${rows(n)}. Was sind sie?`,
-    answers: { paid: 'Bezahlt', unpaid: 'Reserviert, nicht bezahlt' },
-  },
-  'part-paid': {
-    ask: n => `Weniger bezahlt als der Preis: ${rows(n)}. Was sind sie?`,
-    answers: {
-      unpaid: 'Reservierungen mit Anzahlung',
-      reduced: 'Ermäßigt oder frei: Sie kosten, was bezahlt wurde',
-      paid: 'Ganz bezahlt',
-    },
-  },
-  'paid-in-full': {
-    ask: n => `Reserviert oder unbezahlt, aber mit dem ganzen Preis als gezahltem Betrag: ${rows(n)}.`,
-    answers: { paid: 'Sie sind bezahlt', unpaid: 'Es wurde nichts gezahlt: Sie sind Reservierungen' },
-  },
   'other-day': {
     ask: n => `Vorstellungen dieser Produktionen an einem Tag, der in der Datei fehlt: ${count(n)}.`,
     answers: { further: 'Das sind weitere Vorstellungen', moved: 'Der Tag hat sich geändert' },
-  },
-  'same-code': {
-    ask: n => `Ohne Platz und mit dem Barcode einer früheren Zeile ihres Auftrags: ${rows(n)}.`,
-    answers: {
-      once: 'Dasselbe Ticket doppelt: Es kommt einmal',
-      each: 'Weitere Tickets: Einlass über den Namen oder nach einem Nachdruck',
-    },
-  },
-  'price-of': {
-    ask: n => `Mit mehreren Tickets und einem Preis: ${rows(n)}. Wofür gilt der Preis?`,
-    answers: { each: 'Für jedes Ticket', row: 'Für alle Tickets der Zeile' },
-  },
-  'other-total': {
-    ask: n => `Mit einem Betrag, der nicht Preis mal Anzahl ist: ${rows(n)}.`,
-    answers: { total: 'Die Tickets teilen sich diesen Betrag' },
-  },
-  'with-article': {
-    ask: n => `Mit einem Artikel oder einer Spende neben den Tickets: ${rows(n)}.`,
-    answers: {
-      shared:
-        'Der Auftrag vermerkt das, und die Tickets teilen sich die ganze Summe. Damit es nicht im Preis steckt, geben Sie ihm eine eigene Zeile',
-    },
-  },
-  'sum-of': {
-    ask: n =>
-      `Mit mehreren Zeilen und einem Betrag: ${counted(n, 'Auftrag', 'Aufträge')}. Wofür gilt der Betrag?`,
-    answers: { row: 'Für jede Zeile', order: 'Für den ganzen Auftrag: Seine Tickets teilen ihn' },
-  },
-  discounted: {
-    ask: n => `Mit Preis und Rabatt: ${rows(n)}. Was hat der Gast bezahlt?`,
-    answers: { less: 'Den Preis abzüglich Rabatt', included: 'Den Preis: Der Rabatt ist schon abgezogen' },
-  },
-  'fee-in-sum': {
-    ask: n => `Mit einer Summe und einer Gebühr oder Spende: ${rows(n)}. Was kosten die Tickets?`,
-    answers: { included: 'Die Summe ohne Gebühren und Spenden', apart: 'Die ganze Summe' },
   },
   'as-above': {
     ask: n => `Mit leeren Zellen, wo die Zeile darüber Auftrag oder Vorstellung nennt: ${rows(n)}.`,
@@ -119,24 +63,6 @@ export const questions: Words['questions'] = {
     ask: n => `Codes mit einer Notiz: ${count(n)}. Gelten sie noch?`,
     answers: { ignore: 'Die Notizen werden nicht übernommen. Entfernen Sie erledigte Codes aus der Datei' },
   },
-  'order-notes': {
-    ask: n => `Mit einer Notiz: ${rows(n)}. Gelten ihre Tickets noch?`,
-    answers: { kept: 'Sie kommen so herein, und der Auftrag behält die Notiz' },
-  },
-  unnumbered: {
-    ask: n => `Ohne Auftragsnummer, Strichcode und Platz: ${rows(n)}.`,
-    answers: {
-      known:
-        'Hat ihr Käufer solche Tickets, gelten sie als schon vorhanden. Geben Sie einem weiteren Kauf eine Auftragsnummer',
-    },
-  },
-  'for-drafts': {
-    ask: n => `Für eine Vorstellung, die ein Entwurf ist: ${rows(n)}.`,
-    answers: {
-      drafts:
-        'Geben Sie ihr unter Veranstaltungen Plätze und Preise, und geben Sie den Verkauf frei: Bis dahin fehlt sie unter Heute und am Einlass',
-    },
-  },
   'not-listed': {
     ask: n =>
       `Vorstellungen, die hier im Verkauf sind, aber unter den Terminen ihrer Produktion in der Datei fehlen: ${count(n)}.`,
@@ -154,16 +80,6 @@ export const questions: Words['questions'] = {
   'over-value': {
     ask: n => `Geschenkkarten mit mehr Guthaben als Wert: ${count(n)}.`,
     answers: { balance: 'Sie kommen mit diesem Guthaben' },
-  },
-  scanned: {
-    ask: n => `Schon gescannt, für eine Vorstellung, die nicht vorbei ist: ${rows(n)}.`,
-    answers: { valid: 'Der Einlass hier fragt nach, bevor er sie noch einmal einlässt' },
-  },
-  'for-several': {
-    ask: n => `Mit einem Ticket, das vielleicht für mehrere gilt, und ohne Plätze: ${rows(n)}.`,
-    answers: {
-      one: 'Jedes Ticket bekommt einen Platz. Tragen Sie die Zahl der Personen als Anzahl in die Datei ein',
-    },
   },
   struck: {
     ask: n => `Ganz oder teilweise durchgestrichen: ${rows(n)}.`,
@@ -207,10 +123,6 @@ export const questions: Words['questions'] = {
       empty: 'Nichts',
     },
   },
-  'priced-comp': {
-    ask: n => `Freikarten, aber mit einem Preis: ${rows(n)}. Was hat der Gast bezahlt?`,
-    answers: { free: 'Nichts', paid: 'Diesen Preis' },
-  },
   consent: {
     ask: (n, about) =>
       `„${about}“ ist weder Ja noch Nein, bei ${counted(n, 'Einwilligung', 'Einwilligungen')}.`,
@@ -231,47 +143,6 @@ export const questions: Words['questions'] = {
   'noted-of-other': {
     ask: (_, about) => `Meint die Notiz „${about}“ den Kunden selbst?`,
     answers: { note: 'Nein, jemand anderen', no: 'Ja: nicht mehr ansprechen' },
-  },
-  'unpaid-past': {
-    ask: n => `Nicht bezahlt, für eine vergangene Vorstellung: ${rows(n)}. Was sind sie?`,
-    answers: {
-      'leave-out': 'Nie abgeholt: Sie bleiben draußen und zählen in keiner Summe',
-      owed: 'Noch offen: Sie werden Reservierungen und können hier bezahlt werden',
-      paid: 'Inzwischen bezahlt',
-    },
-  },
-  'part-refunded': {
-    ask: n => `Teilweise erstattet, und die Datei nennt den Betrag nicht: ${rows(n)}.`,
-    answers: {
-      noted: 'Sie kommen mit allen Tickets. Die Notiz des Auftrags warnt vor einer zweiten Erstattung',
-    },
-  },
-  'refunded-sum': {
-    ask: n => `Mit einer Erstattung eines Teils ihrer Summe: ${rows(n)}.`,
-    answers: {
-      lowered:
-        'Alle ihre Tickets kommen herein, und kosten so viel weniger. Wurde eines zurückgegeben, entfernen Sie es zuerst aus der Zeile',
-    },
-  },
-  'one-code': {
-    ask: n => `Mit mehreren Tickets und einem Barcode: ${rows(n)}.`,
-    answers: {
-      first: 'Er öffnet den Auftrag. An der Tür lässt er einen Gast ein und bietet die anderen an',
-    },
-  },
-  'odd-code': {
-    ask: n => `Mit Worten anstelle eines Barcodes: ${rows(n)}.`,
-    answers: {
-      note: 'Sie haben keinen Barcode, und der Auftrag behält die Worte',
-      code: 'Das sind Barcodes',
-    },
-  },
-  'short-codes': {
-    ask: n => `Mit einem Barcode aus weniger als vier Zeichen: ${rows(n)}.`,
-    answers: {
-      typed:
-        'Die Kasse hält so einen Scan für einen Betrag. Drücken Sie vorher Strg+K, und am Einlass danach Enter',
-    },
   },
   'short-cards': {
     ask: n =>
@@ -364,19 +235,6 @@ export const questions: Words['questions'] = {
     ask: n => `Entwürfe, oder ohne Preis oder Plätze: ${shows(n)}.`,
     answers: { draft: 'Sie sind Entwürfe; ergänzen Sie sie unter Veranstaltungen' },
   },
-  status: {
-    ask: (n, about) => `Was bedeutet „${about}“, in ${rows(n)}?`,
-    answers: {
-      paid: 'Bezahlt',
-      unpaid: 'Reserviert, nicht bezahlt',
-      cancelled: 'Storniert',
-      unsold: 'Nicht verkauft: Der Platz bleibt frei',
-    },
-  },
-  'noted-deposit': {
-    ask: (_, about) => `Eine Reservierung hat die Notiz „${about}“. Wurde dieser Betrag gezahlt?`,
-    answers: { deposit: 'Ja: Er ist ihre Anzahlung', note: 'Nein: Der ganze Preis ist noch offen' },
-  },
   'code-status': {
     ask: (n, about) => `Was bedeutet „${about}“, in ${rows(n)}?`,
     answers: { valid: 'Sie sind gültig', cancelled: 'Sie sind gesperrt' },
@@ -418,86 +276,6 @@ export const questions: Words['questions'] = {
   'other-time': {
     ask: n => `Das Haus hat ${shows(n)} am selben Tag, zu einer Zeit, die der Datei fehlt.`,
     answers: { moved: 'Die Zeit hat sich geändert', further: 'Es sind weitere Vorstellungen' },
-  },
-  'later-file': {
-    ask: () =>
-      'Eine frühere Datei hat Tickets gebracht. Was gilt, wenn einer ihrer Aufträge jetzt andere hat?',
-    answers: {
-      whole: 'Diese Datei gilt für ihre Vorstellungen: Was ihr davon fehlt, wird storniert',
-      all: 'Diese Datei gilt für alle kommenden Vorstellungen: Was ihr von so einem Auftrag fehlt, wird storniert',
-      adds: 'Diese Datei fügt nur Tickets hinzu',
-    },
-  },
-  cancelled: {
-    ask: n => `Storniert oder erstattet: ${rows(n)}.`,
-    answers: {
-      'no-seat':
-        'Sie belegen keinen Platz, außer ihr Auftrag wurde hier geändert oder der Gast ist schon eingelassen',
-    },
-  },
-  unpaid: {
-    ask: n => `Nicht bezahlt: ${rows(n)}.`,
-    answers: { reservations: 'Sie werden bis zum Beginn reserviert, mit Anzahlung ohne Frist' },
-  },
-  'no-price': {
-    ask: n => `Ohne Preis: ${rows(n)}.`,
-    answers: { free: 'Sie kosten nichts, und es wird nichts erstattet' },
-  },
-  'sold-ahead': {
-    ask: n => `Mit einem Verkaufsdatum in der Zukunft: ${rows(n)}.`,
-    answers: { undated: 'Sie zählen, als hätten sie keines' },
-  },
-  undated: {
-    ask: n => `Bezahlt, und ohne Verkaufsdatum: ${rows(n)}.`,
-    answers: { 'day-before': 'In Berichten gelten sie als gestern verkauft' },
-  },
-  history: {
-    ask: n => `Für vergangene Vorstellungen, die das Haus nicht hat: ${rows(n)}.`,
-    answers: { make: 'Die Vorstellungen für die Berichte anlegen', 'leave-out': 'Weglassen' },
-  },
-  'new-performances': {
-    ask: n => `Für kommende Vorstellungen, die das Haus nicht hat: ${rows(n)}.`,
-    answers: { none: 'Nicht übernehmen', make: 'Die Vorstellungen als Entwürfe anlegen' },
-  },
-  'any-seats': {
-    ask: n => `Mit einem Bereich, aber ohne Platznummern: ${rows(n)}.`,
-    answers: { section: 'Sie bekommen die ersten freien Plätze dieses Bereichs, gleich in welcher Reihe' },
-  },
-  'no-plan': {
-    ask: n => `Mit Sitzplatz, für eine Vorstellung ohne Saalplan: ${rows(n)}.`,
-    answers: { standing: 'Sie erhalten Stehplätze' },
-  },
-  final: {
-    ask: () => 'Ist das die letzte Liste der Vorverkaufsstelle?',
-    answers: {
-      no: 'Nein, es kann mehr kommen',
-      yes: 'Ja. Sie gilt als eingelesen, sobald alle ihre Plätze hier sind',
-    },
-  },
-  unsold: {
-    ask: n => `Ohne Strichcode, Auftrag und Käufer: ${rows(n)}.`,
-    answers: { 'leave-out': 'Sie sind nicht verkauft', sold: 'Sie sind verkauft' },
-  },
-  seller: { ask: () => 'Wer hat diese Tickets verkauft?', answers: { before: 'Wir, im früheren System' } },
-  performance: {
-    ask: (n, about) => `Welche Vorstellung ist ${about ? `„${about}“` : 'gemeint'}, in ${rows(n)}?`,
-    answers: { none: 'Nicht gewählt: nicht übernehmen', make: 'Eine neue' },
-  },
-  area: {
-    ask: (n, about) => `Welcher Bereich ist „${about}“, in ${rows(n)}?`,
-    answers: { any: 'Der, der einen solchen Platz hat' },
-  },
-  row: {
-    ask: (n, about) =>
-      `Nicht oder mehrfach im Plan gefunden: ${counted(n, 'Platz', 'Plätze')}${about ? ` in „${about}“` : ''}. Welche Reihe ist es?`,
-    answers: { none: 'Nicht gewählt: nicht übernehmen', free: 'Beliebige freie Plätze geben' },
-  },
-  'no-seat': {
-    ask: (n, about) => `Ohne Platz: ${rows(n)}${about ? ` mit „${about}“` : ''}. Wohin gehören sie?`,
-    answers: {
-      note: 'Es sind keine Tickets: im Auftrag notieren; ein Auftrag ohne Tickets bleibt draußen',
-      free: 'Auf beliebige freie Plätze',
-    },
   },
   hall: {
     ask: (n, about) => `Welcher Plan gilt für ${shows(n)}${about ? ` in „${about}“` : ''}?`,

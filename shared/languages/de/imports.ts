@@ -1,7 +1,8 @@
 import type { Catalogue } from '..'
 import { bytes, count, counted, formatMoney } from './format'
 import { rejected } from './import-rejections'
-import { questions, rows } from './import-trial'
+import { rows } from './import-ticket-questions'
+import { questions } from './import-trial'
 
 const laterConsent =
   'Eine Einwilligung ändert sich nur, wenn die Antwort der Datei jünger ist. Ein Nein ohne Datum zählt ab seinem Import.'

@@ -5,7 +5,8 @@ import type { Field } from '../../imports/file/fields'
 import type { ShopQuestion } from '../../imports/ticketcd'
 import { bytes, count, counted, formatMoney } from './format'
 import { rejected } from './import-rejections'
-import { questions, rows } from './import-trial'
+import { rows } from './import-ticket-questions'
+import { questions } from './import-trial'
 
 const laterConsent =
   'A consent changes only if the file’s answer is later. A no without a date counts from its import.'

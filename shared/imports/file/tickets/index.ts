@@ -1,26 +1,23 @@
 import { amountText } from '../../../base/money'
-import { shortestScan } from '../../../codes/shortest-scan'
 import { sharesOf } from '../../../seasons/shares'
 import { type Entry, ticketsInRow } from '../../entries'
-import { ownSystem } from '../fields'
 import { printedCodes, remarksAmong } from '../printed-codes'
 import { type Reading, Rejection } from '../reading'
 import { minorIn, partyIn, type Reader, type Row } from '../row'
 import { codesFor, codesIn } from './codes'
-import { addNote, finishedOrder, isSoldAhead, orderFinder, otherDayOf } from './orders'
+import { forSeveral, nameIn, noteWhatComes } from './notices'
+import { addNote, finishedOrder, orderFinder, otherDayOf } from './orders'
 import { dated, type Meant, performanceFinder, performanceSaid } from './performances'
 import { areaFor, plan, standingNamed, withQuotaFirst } from './places'
 import { openReversals } from './reversals'
 import { seatsOnPlan, seatsSaid, seatText } from './seats'
-import { isComp, isPartRefunded, isReturn, scannedCount, stateOf, wasScanned } from './state'
+import { isComp, isReturn, scannedCount, stateOf, wasScanned } from './state'
 import { evenWeights, notedDeposits, paidOf, partyPricesOf, sumFinder } from './sums'
 
 type Sold = Entry<'tickets'>
 type TicketRow = Row<'tickets'>
 
 const discounts = /\b(discount|promo|coupon|rabatt|nachlass)/i
-const forSeveral =
-  /\b(famil\w+|admits? (\d+|two|three|four)|couple|pair|double|duo|table|(group|party|box|booth|ticket) (of|for) \w+|\d for \d|\d+ (people|persons|adults|pers)|(gruppen|partner|paar)\w*)\b|\+ ?\d|[x×] ?[2-9]\b|\+ ?(carer|companion)/i
 
 /** Such as `Ann Lee +2`. */
 const withOthers = /\p{L}[ (]*(\+| [x×]) ?\d\d?\)?$/u
@@ -189,36 +186,8 @@ export const ticketReader: Reader<'tickets', Sold> = {
           ? undefined
           : (paidOf(row, sale, isVoid) ?? (isVoid ? undefined : notedDeposit(row, order.key, sale.currency)))
       if (paidMinor !== undefined) order.paidMinor = (order.paidMinor ?? 0) + paidMinor
-      if (said === 'cancelled') reading.ask('cancelled', shown)
-      else if (!isVoid) {
-        if (
-          order.isWhole === false &&
-          !order.number &&
-          !codes[0] &&
-          !seats[0] &&
-          reading.isAnsweredWith('later-file', 'adds')
-        )
-          reading.ask('unnumbered', nameIn(row))
-        if (isPartRefunded(row) && !row.text('refunded')) reading.ask('part-refunded', nameIn(row))
-        if (row.minor('refunded', sale.currency))
-          reading.ask('refunded-sum', `${nameIn(row)}: ${row.text('refunded')}`)
-        if (!isOver && seats.length === 0 && forSeveral.test([priceName, ...names].join(' ')))
-          reading.ask('for-several', `${nameIn(row)}: ${priceName ?? [...new Set(names)].join(', ')}`)
-        if (!isOver && (meant.status === 'draft' || typeof is !== 'string'))
-          reading.ask('for-drafts', performance)
-        if (isScanned) reading.ask('scanned', nameIn(row))
-        if (!isOver && row.text('notes') && reading.origin !== ownSystem)
-          reading.ask('order-notes', `${nameIn(row)}: ${row.text('notes')}`)
-        if (state === 'unpaid' && !isOver) reading.ask('unpaid', shown)
-        if (codes.some(code => code.length < shortestScan)) reading.ask('short-codes', codes.join(', '))
-        if (!listed && !row.text('price') && !row.text('total') && !row.text('paidSum'))
-          reading.ask('no-price', shown)
-        if (isSoldAhead(row, reading)) reading.ask('sold-ahead', `${nameIn(row)}: ${row.text('soldAt')}`)
-        if (!order.at && !agency && !isOver && state === 'paid') reading.ask('undated', '')
-        if (typeof is !== 'string' && !is.plan) is.capacity = (is.capacity ?? 0) + sale.tickets
-      }
       const season = row.text('season')?.slice(0, 70)
-      return {
+      const entry: Sold = {
         order,
         agency,
         performance: is,
@@ -230,6 +199,11 @@ export const ticketReader: Reader<'tickets', Sold> = {
         ...(!listed && sale.tickets > 1 && !row.text('price') && { isSumShared: true as const }),
         tickets,
       }
+      if (said === 'cancelled') reading.ask('cancelled', shown)
+      if (isVoid) return entry
+      noteWhatComes(reading, { row, entry, meant, shown, hasSeats: seats.length > 0 })
+      if (typeof is !== 'string' && !is.plan) is.capacity = (is.capacity ?? 0) + sale.tickets
+      return entry
     }
 
     /** The performance of a row that cannot come in, as the proof names it. */
@@ -323,9 +297,6 @@ function afterwards(reading: Reading, example: string): Sold['state'] {
     reading.ask('unpaid-past', example)
   ]
 }
-
-const nameIn = (row: TicketRow) =>
-  [row.text('order'), row.text('name') ?? row.text('lastName')].filter(Boolean).join(' ')
 
 function agencyOf(reading: Reading, { agencies }: Meant): Sold['agency'] {
   const { performances } = reading.house

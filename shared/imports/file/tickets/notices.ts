@@ -1,0 +1,54 @@
+import { shortestScan } from '../../../codes/shortest-scan'
+import type { Entry } from '../../entries'
+import { ownSystem } from '../fields'
+import type { Reading } from '../reading'
+import type { Row } from '../row'
+import { isSoldAhead } from './orders'
+import { dated, type Meant } from './performances'
+import { isPartRefunded } from './state'
+import { partyPricesOf } from './sums'
+
+type TicketRow = Row<'tickets'>
+
+/** The name of a price that may admit more than one guest. */
+export const forSeveral =
+  /\b(famil\w+|admits? (\d+|two|three|four)|couple|pair|double|duo|table|(group|party|box|booth|ticket) (of|for) \w+|\d for \d|\d+ (people|persons|adults|pers)|(gruppen|partner|paar)\w*)\b|\+ ?\d|[x×] ?[2-9]\b|\+ ?(carer|companion)/i
+
+/** How the trial names a row. */
+export const nameIn = (row: TicketRow) =>
+  [row.text('order'), row.text('name') ?? row.text('lastName')].filter(Boolean).join(' ')
+
+interface Valid {
+  row: TicketRow
+  entry: Entry<'tickets'>
+  meant: Meant
+  /** Its performance and its seats. */
+  shown: string
+  hasSeats: boolean
+}
+
+/** Tells the manager what she should know of a row that comes in. None of this changes the row. */
+export function noteWhatComes(reading: Reading, { row, entry, meant, shown, hasSeats }: Valid): void {
+  const { order, agency, state, currency, tickets } = entry
+  const name = nameIn(row)
+  const codes = tickets.flatMap(own => own.code ?? [])
+  const isUnnumbered = order.isWhole === false && !order.number && codes.length === 0 && !hasSeats
+  if (isUnnumbered && reading.isAnsweredWith('later-file', 'adds')) reading.ask('unnumbered', name)
+  if (isPartRefunded(row) && !row.text('refunded')) reading.ask('part-refunded', name)
+  if (row.minor('refunded', currency)) reading.ask('refunded-sum', `${name}: ${row.text('refunded')}`)
+  if (tickets.some(own => own.wasScanned)) reading.ask('scanned', name)
+  if (codes.some(code => code.length < shortestScan)) reading.ask('short-codes', codes.join(', '))
+  if (!(row.text('price') ?? row.text('total') ?? row.text('paidSum') ?? partyPricesOf(row, currency)))
+    reading.ask('no-price', shown)
+  if (isSoldAhead(row, reading)) reading.ask('sold-ahead', `${name}: ${row.text('soldAt')}`)
+
+  if (Date.parse(meant.start) <= reading.house.nowMs) return
+  const priceNames = [...new Set(tickets.map(own => own.priceName ?? entry.priceName))].join(', ')
+  if (!hasSeats && forSeveral.test(priceNames)) reading.ask('for-several', `${name}: ${priceNames}`)
+  if (meant.status === 'draft' || typeof entry.performance !== 'string')
+    reading.ask('for-drafts', dated(meant, reading.house.timeZone))
+  if (row.text('notes') && reading.origin !== ownSystem)
+    reading.ask('order-notes', `${name}: ${row.text('notes')}`)
+  if (state === 'unpaid') reading.ask('unpaid', shown)
+  else if (!order.at && !agency) reading.ask('undated', '')
+}

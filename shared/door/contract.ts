@@ -54,7 +54,9 @@ const party = z.object({
   isPaid: z.boolean(),
   /** A blank that was sold for this day, and so counts as in. One without a place has no `tickets`. */
   needsNoScan: z.boolean().optional(),
-  tickets: z.array(seat.extend({ ticketId: z.string(), used: passed.optional() })),
+  tickets: z.array(
+    seat.extend({ ticketId: z.string(), used: passed.optional(), wasScanned: z.boolean().optional() }),
+  ),
 })
 export type DoorParty = z.infer<typeof party>
 

@@ -56,7 +56,7 @@ export function judge({ list, own }: Knowledge, wish: Wish, comer: Comer, isFres
   const key = keyOf(entry)
   const passages = own.passagesOf(key)
   const awaited = (way === 'in' && performance && !comer.flaw ? (comer.companions ?? []) : []).filter(
-    ({ ticketId }) => !insideSince(own.passagesOf(keyOf({ ...entry, ticketId }))),
+    ({ ticketId, wasScanned }) => !wasScanned && !insideSince(own.passagesOf(keyOf({ ...entry, ticketId }))),
   )
   if (awaited.length > 0) about.companions = awaited.length
   const isForGood = !performance || comer.flaw !== undefined || list.isOff(entered)

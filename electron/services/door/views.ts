@@ -153,8 +153,14 @@ export function findParties({ list, own }: Knowledge, performances: readonly Per
         ...order,
         eventId: performance.eventId,
         tickets: tickets.map(ticket => {
-          const since = insideSince(passagesOf(order.orderId, performance, ticket))
-          return { ...ticket, used: since && list.passed(since) }
+          const passages = passagesOf(order.orderId, performance, ticket)
+          const since = insideSince(passages)
+          // The old system's scan counts until a door here has one.
+          return {
+            ...ticket,
+            used: since && list.passed(since),
+            wasScanned: passages.length > 0 ? undefined : ticket.wasScanned,
+          }
         }),
       }),
     )

@@ -84,12 +84,13 @@ export function GiftsPage() {
                   title: text.columns.issued,
                   align: 'end',
                   className: 'text-ink-soft',
-                  cell: ({ issuedMinor, currency, isImported }) => (
-                    <>
-                      <Money minor={issuedMinor} currency={currency} />
-                      {isImported && <span className="block text-meta">{text.atImport}</span>}
-                    </>
-                  ),
+                  cell: ({ issuedMinor, currency, isImported }) =>
+                    (!isImported || issuedMinor > 0) && (
+                      <>
+                        <Money minor={issuedMinor} currency={currency} />
+                        {isImported && <span className="block text-meta">{text.atImport}</span>}
+                      </>
+                    ),
                 },
               ]}
             />

@@ -50,6 +50,7 @@ const isPressing = ({ id }: Question) =>
     'any-seats',
     'parts-without-plan',
     'with-article',
+    'plan-counts',
     'over-spent',
     'over-value',
     'for-several',

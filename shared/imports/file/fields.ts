@@ -30,7 +30,7 @@ const ofCustomers = {
   leftAt:
     /^((unsub(scribed?)?|opt(ed)?out)(time|date|at|on)|date(of)?(unsubscribed|opt(ed)?out)|abgemeldetam)$/,
   isOptedOut:
-    /^((donot|dont|no)(contact|market(ing)?)|(marketing)?opt(ed)?out|(consent)?(withdrawn|revoked)(on|date)?|widerruf(en)?(am)?|deceased|werbesperre|keinewerbung|verstorben)$/,
+    /^((donot|dont|no|stop|excluded?from)(all)?(contact|market(ing)?|mailings?|mailshots?)|(marketing)?opt(ed)?out|(consent)?(withdrawn|revoked)(on|date)?|widerruf(en)?(am)?|deceased|werbesperre|keinewerbung|verstorben)$/,
   noEmail:
     /^((donot|dont|no)(emails?|newsletters?)|(email|newsletter)opt(ed)?out|opt(ed)?out(of)?(emails?|newsletters?)|unsubscribed)$/,
   noPost: /^((donot|dont|no)(mail|post)|post(al)?opt(ed)?out|opt(ed)?out(of)?post)$/,

@@ -23,14 +23,11 @@ export function balanceOf(row: Row<'gift-cards'>, currency: string, reading: Rea
   if (balance !== undefined) {
     const [used = '', value = balance] = [row.text('spent'), minorIn(row.text('value') ?? '', currency)]
     if (balance > value) reading.ask('over-value', `${row.text('code')} ${row.text('balance')}`)
-    const isUsedUp = flagIn(used) === 'yes' || isDate(used) || usedUp.test(joined(used))
+    const isPartUsed = row.text('value') !== undefined && partlyUsed.test(joined(row.text('status') ?? ''))
+    const isUsedUp = flagIn(used) === 'yes' || isDate(used) || usedUp.test(joined(used)) || isPartUsed
     const restMinor = Math.max(0, value - (spentOf(row, currency) ?? (isUsedUp ? value : 0)))
     // A balance below the card's value has a use off it already.
     const isInDoubt = balance >= value && restMinor < value && (isUsedUp || row.text('value') !== undefined)
-    const isPartUsed =
-      balance === minorIn(row.text('value') ?? '', currency) &&
-      partlyUsed.test(joined(row.text('status') ?? ''))
-    if (isPartUsed && !isInDoubt) throw new Rejection('left', row.text('status'))
     return isInDoubt && reading.ask('used-balance', `${row.text('code')} ${row.text('balance')}`) === 'rest'
       ? restMinor
       : balance

@@ -21,7 +21,7 @@ export function printedCodes(reading: Reading, codes: readonly string[]): (cell:
   const written = new Set(codes)
   return cell => {
     // A barcode font needs the stars, and a database adds `.0`.
-    const code = cell.replace(/^\*(\w+)\*$|^(\d+)\.0$/, '$1$2')
+    const code = cell.replace(/^\*([^*]+)\*$|^(\d+)\.0$/, '$1$2')
     if (
       isSpoiled(code) ||
       isMadeDate(code) ||

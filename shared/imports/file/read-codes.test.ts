@@ -108,12 +108,12 @@ it.each(['£10 off when you spend £50', '£2 off per ticket', 'Any seat for £5
   },
 )
 
-it('rejects what no voucher or card can be', () => {
+it('rejects what no voucher can be, and asks about a used card with its whole balance', () => {
   expect(read('Code,Discount,From,Until\nA,150%,,\nB,5%,2027-06-01,2027-03-01\n').reasons).toEqual([
     '2 percent',
     '3 time-order',
   ])
-  expect(read('Gift card,Value,Balance,Status\nK100,50,50,Part used\n').reasons).toEqual(['2 left'])
+  expect(read('Gift card,Value,Balance,Status\nK100,50,50,Part used\n').asked['used-balance']).toBe('open')
 })
 
 it('takes a list with percentages for vouchers, and asks about one below 1', () => {

@@ -30,6 +30,7 @@ it.each([
     'newsletter yes, post no, presenters yes',
   ],
   ['Post consent,Consent date', 'No,15/03/2024', 'post no'],
+  ['Newsletter,No mailings', 'Yes,x', 'newsletter no, post no, telephone no, presenters no'],
   ['Newsletter,Opt-out date', 'Yes,2025-02-01', 'newsletter no'],
   ['Newsletter,Consent withdrawn', 'Yes,2025-02-01', 'newsletter no, post no, telephone no, presenters no'],
 ])('reads %s: %s', (headings, cells, answers) => {

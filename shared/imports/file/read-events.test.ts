@@ -234,3 +234,10 @@ it('gives each of a list of days the times of its weekday', () => {
   const { entries } = read('Show,Dates,Time,Price\nLear,4 & 6 March 2027,"Thu-Fri 7.30pm, Sat 2pm",12\n')
   expect(entries.map(own => 'start' in own && own.start.slice(8, 13))).toEqual(['04T18', '06T13'])
 })
+
+it('keeps a name that is its production’s, and says that a plan outweighs a capacity', () => {
+  const { entries, asked } = read(
+    'Event,Production,Start,Location,Capacity\nPress Night,press night,2027-03-05 19:30,Main House,60\n',
+  )
+  expect([entries, asked['plan-counts']]).toMatchObject([[{ name: 'Press Night' }], 1])
+})

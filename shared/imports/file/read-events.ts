@@ -74,6 +74,7 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
       const currency = row.currency(row.text('price') ?? row.text('partPrice'))
       const capacity = row.count('capacity') || undefined
       const layout = layoutFor(reading, location, shown, capacity !== undefined)
+      if (layout && capacity && !isPast) reading.ask('plan-counts', `${shown}: ${capacity}`)
       const prices = pricesIn(row, currency, layout, reading)
       seen.add(key)
       const { hallId = '', layoutId = '', version = 0 } = layout?.plan ?? {}
@@ -164,7 +165,7 @@ const timeOfDay = /^(\p{L}+day )?(matinee|evening|afternoon|morning|(perf(ormanc
 
 function nameIn(row: Row<'events'>): string | undefined {
   const [name, production] = [row.text('name'), row.text('production')]
-  if (!name || !production) return name ?? production
+  if (!name || !production || folded(name) === folded(production)) return name ?? production
   if (timeOfDay.test(folded(name))) return production
   return occasion.test(folded(name)) ? `${production} (${name})` : name
 }

@@ -64,6 +64,7 @@ export const answersTo = {
   drafts: ['draft'],
   'price-words': ['draft'],
   'parts-without-plan': ['draft'],
+  'plan-counts': ['plan'],
   'other-parts': ['draft'],
   status: ['paid', 'unpaid', 'cancelled', 'unsold'],
   unticked: ['unpaid', 'paid'],
@@ -149,6 +150,7 @@ const ofWhatComes: readonly QuestionId[] = [
   'price-words',
   'other-parts',
   'parts-without-plan',
+  'plan-counts',
 ]
 
 /** The answers that somebody has chosen, by the keys of their questions. */

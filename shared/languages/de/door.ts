@@ -114,6 +114,7 @@ export const doorText: Catalogue['doorText'] = {
     more: 'Es gibt weitere. Tippen Sie weiter.',
     needsNoScan: 'Zählt als eingelassen',
     unpaid: 'Nicht bezahlt: entscheiden…',
+    wasScanned: 'Vom alten System gescannt',
     noPlace: 'Kein Platz: an der Kasse fragen',
     noName: 'Ohne Namen',
     inside: (inside, all) => `${count(inside)} von ${count(all)} im Haus`,

@@ -82,7 +82,10 @@ export const ticketQuestions = {
   },
   scanned: {
     ask: n => `Schon gescannt, für eine Vorstellung, die nicht vorbei ist: ${rows(n)}.`,
-    answers: { valid: 'Der Einlass hier fragt nach, bevor er sie noch einmal einlässt' },
+    answers: {
+      valid:
+        'Der Einlass hier fragt nach, bevor er sie noch einmal einlässt, außer ihr Auftrag wurde vor dieser Datei hier geändert',
+    },
   },
   'for-several': {
     ask: n => `Mit einem Ticket, das vielleicht für mehrere gilt, und ohne Plätze: ${rows(n)}.`,
@@ -145,8 +148,8 @@ export const ticketQuestions = {
     },
   },
   'noted-deposit': {
-    ask: (_, about) => `Eine Reservierung hat die Notiz „${about}“. Wurde dieser Betrag gezahlt?`,
-    answers: { deposit: 'Ja: Er ist ihre Anzahlung', note: 'Nein: Der ganze Preis ist noch offen' },
+    ask: (_, about) => `Eine Reservierung hat die Notiz „${about}“. Was ist ihre Anzahlung?`,
+    answers: { deposit: 'Der erste Betrag der Notiz', note: 'Nichts: Der ganze Preis ist noch offen' },
   },
   'later-file': {
     ask: () =>

@@ -224,6 +224,12 @@ export const questions: Questions = {
         'Sie kommen ohne Preise. Um hier einen Saalplan zu wählen, veröffentlichen Sie zuerst seinen Saal',
     },
   },
+  'plan-counts': {
+    ask: n => `Mit Saalplan und einer Zahl von Plätzen: ${counted(n, 'Vorstellung', 'Vorstellungen')}.`,
+    answers: {
+      plan: 'Sie bekommen alle Plätze des Saalplans. Um weniger zu verkaufen, sperren Sie die übrigen',
+    },
+  },
   'other-parts': {
     ask: n => `Vorstellungen, deren Preise nicht zu den Preiszonen ihres Saalplans passen: ${count(n)}.`,
     answers: {

@@ -111,6 +111,7 @@ export const doorText = {
     givenBack: 'The ticket for this seat was given back, and nobody has a new one.',
     more: 'There are more. Type on.',
     needsNoScan: 'Counts as in',
+    wasScanned: 'Scanned by the old system',
     noPlace: 'No place: ask the box office',
     unpaid: 'Not paid: decide…',
     noName: 'No name',

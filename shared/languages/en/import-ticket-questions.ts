@@ -84,7 +84,10 @@ export const ticketQuestions = {
   },
   scanned: {
     ask: n => `Scanned already, for a performance that is not over: ${rows(n)}.`,
-    answers: { valid: 'A door here asks before it lets them in again' },
+    answers: {
+      valid:
+        'A door here asks before it lets them in again, unless their order was changed here before this file',
+    },
   },
   'for-several': {
     ask: n => `With a ticket that may be for several people, and no seats: ${rows(n)}.`,
@@ -140,8 +143,8 @@ export const ticketQuestions = {
     },
   },
   'noted-deposit': {
-    ask: (_, about) => `A reservation has the note “${about}”. Was this sum paid?`,
-    answers: { deposit: 'Yes: it is its deposit', note: 'No: the whole price is still to pay' },
+    ask: (_, about) => `A reservation has the note “${about}”. What is its deposit?`,
+    answers: { deposit: 'The note’s first sum', note: 'Nothing: the whole price is still to pay' },
   },
   'later-file': {
     ask: () => 'An earlier file has brought tickets. What if one of its orders has other tickets now?',

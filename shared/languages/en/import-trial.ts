@@ -189,6 +189,10 @@ export const questions: Questions = {
     ask: n => `With prices for sections, but without a plan: ${counted(n, 'performance')}.`,
     answers: { draft: 'They come in without prices. To choose a plan here, publish its hall first' },
   },
+  'plan-counts': {
+    ask: n => `With a plan and a number of places: ${counted(n, 'performance')}.`,
+    answers: { plan: 'They get all places of the plan. To sell fewer, hold the others under House seats' },
+  },
   'other-parts': {
     ask: n => `With prices that do not fit the price zones of their plan: ${counted(n, 'performance')}.`,
     answers: {

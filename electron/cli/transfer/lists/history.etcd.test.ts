@@ -113,3 +113,11 @@ it('shares a row’s sum by the house’s prices if they add up to it, and finds
   ])
   expect(await house.imported('t.csv', sold)).toMatchObject({ written: 0 })
 })
+
+it('notes that an import was taken back, although a later one keeps a part of it', async () => {
+  const sold = (seat: number) => ['Order,Event,Row,Seat', 'K1,gala,1,1', `K2,gala,1,${seat}`]
+  for (const seat of [2, 3]) await house.imported(`${seat}.csv`, sold(seat))
+  await house.takenBack('2.csv')
+  const { imports } = await house.foyer.staff.imports.list({})
+  expect(imports.find(own => own.fileName === '2.csv')).toMatchObject({ state: 'done', stayed: 0 })
+})

@@ -74,7 +74,8 @@ export async function openWriter(
   /** Sends what waits, once the transaction before it is through. If that has failed, nothing more is sent. */
   async function handOver(end: End = {}): Promise<void> {
     await sent
-    const isEnded = record !== first && end.state !== undefined && end.state !== record.state
+    const { state = record.state, stayed = record.stayed } = end
+    const isEnded = record !== first && (state !== record.state || stayed !== record.stayed)
     if (waiting.length === 0 && !isEnded) return
     sent = send(waiting, [...guards.values()], end)
     // Whoever waits for it next gets its failure.

@@ -24,6 +24,7 @@ export function UsedCallout({ used = [], order }: Pick<OrderView, 'used' | 'orde
         return <p key={time}>{`${placesInWords(labels, labels.length)}: ${time}`}</p>
       })}
       {times.length > timesAtMost && '…'}
+      {scannedBefore > 0 && <p>{laterText.doorText.scannedBefore(scannedBefore)}</p>}
     </Callout>
   )
 }

@@ -33,7 +33,7 @@ const ofCodes: Doubt = {
 const doubts: Record<Kind, Doubt> = {
   customers: {
     against:
-      /\b(deceased|died|dead|the late|^late mrs?|exors|executors?|estate of|gone away|suppress(ed)?|bounced|cleaned|spam|undeliverable|unconfirmed|^pending$|unsubscribed|opt(ed)? out|do not|dnc|erased|erasure|deleted|verstorben|gesperrt|abgemeldet)\b/,
+      /\b(deceased|died|dead|the late|^late mrs?|exors|executors?|estate of|gone away|suppress(ed)?|bounced|cleaned|spam|undeliverable|unconfirmed|^pending$|unsubscribed|opt(ed)? out|do not|dnc|excluded?|erased|erasure|deleted|verstorben|gesperrt|abgemeldet)\b/,
     inFavour: /^(contactable|(okto|can|may)contact|contactok)$/,
     question: 'customer-status',
     field: 'isOptedOut',

@@ -9,7 +9,13 @@ import { withItemsApart } from './items'
 import { withCrosses, withTicksWorded } from './marks'
 import { withOrderSumsShared } from './order-sums'
 import { withPartsTogether } from './parts'
-import { withDepositsApart, withEachApart, withPaymentsShared, withRefundsApart } from './payments'
+import {
+  withDepositsApart,
+  withEachApart,
+  withPaymentsShared,
+  withRefundsApart,
+  withWaysApart,
+} from './payments'
 import { withArticlesApart, withDatesApart, withTimeOfDayApart, withTitles } from './performances'
 import { withPricesTogether } from './prices'
 import {
@@ -52,7 +58,9 @@ export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[],
       ? filledDown(dated, reading, titled === joined ? ofOrder : ofOrderUnderTitle)
       : dated
   const whole = withRefundsApart(
-    withDepositsApart(withOrdersContinued(filledDown(ordered, reading, ofPerformance), reading)),
+    withDepositsApart(
+      withWaysApart(withOrdersContinued(filledDown(ordered, reading, ofPerformance), reading)),
+    ),
   )
   return withEachApart(
     (columnsOf(whole, 'price').length > 0 ? withPaymentsShared : withOrderSumsShared)(whole, reading),

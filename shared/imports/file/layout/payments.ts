@@ -5,11 +5,25 @@ import { sharesOf } from '../../../seasons/shares'
 import { isSum } from '../column-looks'
 import type { Reading } from '../reading'
 import { currencyIn, minorIn } from '../row'
+import { isPlainWay } from '../tickets/state'
 import { columnsOf, type Matched, withCells, withColumn } from './columns'
 import { rowsByOrder } from './order-sums'
 
 const deposit =
   /^(?:no? ?[-–,] ?)?(?:(?:deposit|anzahlung):? (.+?)|(.+) (?:dep(?:osit|\.)?|anzahlung))(?: paid)?$/i
+
+/** A payment's cell may say how, as in `£60 cash`. */
+export function withWaysApart(table: Matched): Matched {
+  const [at = -1] = columnsOf(table, 'isPaid', 'paidSum')
+  const said = table.rows.map(({ cells }) => {
+    const [, paid = '', way = ''] =
+      /^([€£$] ?[\d.,]+|\d+[.,]\d\d) \(?(?:by |in )?(\p{L}[^)]*)\)?$/u.exec(cells[at] ?? '') ?? []
+    return isPlainWay(way) ? { paid, way } : undefined
+  })
+  if (!said.some(Boolean)) return table
+  const rows = table.rows.map((row, n) => (said[n] ? withCells(row, [[at, said[n].paid]]) : row))
+  return withColumn({ ...table, rows }, 'paidBy', (_, n) => said[n]?.way ?? '')
+}
 
 /** Among the yeses and noes under `Paid`, a cell may be the sum that was paid, such as `£30` or `£20 deposit`. */
 export function withDepositsApart(table: Matched): Matched {

@@ -151,11 +151,12 @@ export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => nu
     field => minorIn(row.text(field) ?? '', row.currency(row.text(field))),
   )
   const example = exampleOf(row)
+  const isDeposit = /^(deposit|anzahlung)/i.test(row.headed('paidSum')[0]?.heading ?? '')
   const isSettled =
     (flagIn(row.text('isPaid') ?? '') === 'yes' ||
       (/^(balance|rest)/i.test(row.headed('isPaid')[0]?.heading ?? '') &&
         hasPassed(row.text('isPaid') ?? '', reading))) &&
-    /^deposit/i.test(row.headed('paidSum')[0]?.heading ?? '') &&
+    isDeposit &&
     !outstanding
   if (isSettled && !said.includes('unpaid')) return 'paid'
   const isShort =
@@ -185,5 +186,9 @@ export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => nu
     !row.has('outstanding')
   if (hasNoWay && (total ?? price)) return reading.ask('no-way', example)
   if (outstanding && paid === 0) return 'unpaid'
-  return (outstanding ?? isShort) && reading.ask('part-paid', example) === 'unpaid' ? 'unpaid' : 'paid'
+  // With nothing left to pay, the rest of a deposit has been paid since.
+  const isPaidUp = outstanding === 0 && isDeposit
+  return (outstanding || (isShort && !isPaidUp)) && reading.ask('part-paid', example) === 'unpaid'
+    ? 'unpaid'
+    : 'paid'
 }

@@ -259,6 +259,7 @@ it.each([
   ['Seats,Qty,Total', 'F12-10,3,30', [10_00, 10_00, 10_00]],
   ['Seats,Total,Fee,Amount paid', 'F1-2,44,1.50,45.50', [22_00, 22_00]],
   ['Seats,Tickets,Total', 'F1-2,1 Adult + 1 free carer,24', [24_00, 0]],
+  ['Seats,Paid?', 'F1-2,€60 cash', [30_00, 30_00]],
   ['Qty booked,Price each', '2,20', [20_00, 20_00]],
 ])('reads what was paid under %s', (headings, cells, prices) => {
   expect(
@@ -289,4 +290,20 @@ it('asks whether a sum in a reservation’s note was paid, and counts it once', 
 it('leaves open what a price is for, if it is three times a single ticket’s', () => {
   const rows = ['K1,Gala,F1,26', 'K2,Gala,F2-3,26 each', 'K3,Gala,F4-6,78']
   expect(read(['Order,Event,Seats,Price', ...rows]).asked['price-of']).toBe('open')
+})
+
+it('asks about a row that was paid less than its sum, although nothing is left to pay', () => {
+  const lines = ['Order,Event,Seat,Total,Paid,Balance due', 'K1,Gala,F1,16.00,8.00,0.00']
+  expect([read(lines).asked['part-paid'], pricesIn(lines, { 'part-paid': 'reduced' })]).toEqual([
+    'open',
+    [8_00],
+  ])
+})
+
+it('offers the total of a note’s payments as the deposit', () => {
+  const lines = [
+    'Order,Event,Seat,Price,Status,Notes',
+    'K1,Gala,F1,90,Reserved,€20 deposit paid 1/12; €30 paid 15/12',
+  ]
+  expect(read(lines, { 'noted-deposit': 'all' }).entries[0]?.order.paidMinor).toBe(50_00)
 })

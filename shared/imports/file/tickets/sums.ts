@@ -173,9 +173,11 @@ export function notedDeposits(reading: Reading) {
     const minor = isOfPayment ? minorIn(notedSum.exec(note)?.[0] ?? '', currency) : undefined
     if (!minor || seen.has(`${orderKey} ${note}`)) return undefined
     seen.add(`${orderKey} ${note}`)
-    const { answer } = reading.askAbout('noted-deposit', amountText(minor, currency), {
+    const all = [...note.matchAll(new RegExp(notedSum, 'gi'))].map(([own]) => minorIn(own, currency) ?? 0)
+    const { answer } = reading.askAbout('noted-deposit', '', {
       about: shortened(note),
+      named: () => (all.length > 1 ? [['all', all.map(own => amountText(own, currency)).join(' + ')]] : []),
     })
-    return answer === 'deposit' ? minor : undefined
+    return { deposit: minor, all: sum(all) }[answer]
   }
 }

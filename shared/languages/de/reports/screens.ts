@@ -222,7 +222,7 @@ export const reportsText: Catalogue['reportsText'] = {
     tickets: 'Verkaufte Tickets',
     returned: tickets => `${count(tickets)} zurück`,
     orders: 'Aufträge',
-    reserved: 'Reserviert, offen',
+    reserved: 'Reservierungen',
     against: days => `Verglichen mit ${days}`,
     until: hour => `bis heute ${hour} Uhr`,
     from: value => `zuvor ${value}`,

@@ -231,7 +231,7 @@ export const reportsText = {
     tickets: 'Tickets sold',
     returned: (tickets: number) => `${count(tickets)} came back`,
     orders: 'Orders',
-    reserved: 'Reserved, not paid',
+    reserved: 'Open reservations',
     /** For an unfinished day, only the completed hours are compared. */
     against: (days: string) => `Compared with ${days}`,
     until: (hour: number) => `up to ${String(hour).padStart(2, '0')}:00 today`,

@@ -213,7 +213,11 @@ export function saysOtherwise(ticket: Ticket, eventId: string, match: Match | un
     ? code !== old.code && !old.isSplitOff && !isPassedOn
     : partyCode && partyCode !== (old.partyCode ?? old.code)
   return Boolean(
-    old.isCancelled || hasMoved || hasOtherPrice || hasOtherCode || (wasScanned && !old.wasScanned),
+    old.isCancelled ||
+      hasMoved ||
+      hasOtherPrice ||
+      hasOtherCode ||
+      (wasScanned && !old.wasScanned && order.isOpen),
   )
 }
 

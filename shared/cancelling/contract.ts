@@ -23,6 +23,8 @@ export type MoneyPart = z.infer<typeof part>
 const party = z.looseObject({
   orderId: z.string(),
   number: z.string(),
+  /** An imported order's number and barcodes at its seller. */
+  oldCodes: z.array(z.string()).optional(),
   name: z.string().optional(),
   phone: z.string().optional(),
   email: z.string().optional(),

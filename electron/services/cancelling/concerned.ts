@@ -190,6 +190,11 @@ function rowOf(
   return {
     orderId: order.orderId,
     number: order.number,
+    ...(order.elsewhere && {
+      oldCodes: [order.elsewhere.number, ...order.elsewhere.tickets.map(own => own.code)].flatMap(
+        own => own ?? [],
+      ),
+    }),
     name,
     phone,
     email,

@@ -1,5 +1,5 @@
 import { csvFile, csvText } from '#shared/base/csv'
-import { searchText, seeker } from '#shared/base/folded'
+import { joined, searchText, seeker } from '#shared/base/folded'
 import { localAt } from '#shared/base/local-time'
 import type { Concerned, ConcernedParty, MoneyPart } from '#shared/cancelling/contract'
 import { amountOf } from '#shared/drawers/figures'
@@ -70,13 +70,14 @@ export function stillToRing(concerned: Concerned): number {
   return rowsOn('phone', concerned).filter(row => row.phone && !hasTick(row, rung)).length
 }
 
-/** Whether a typed name, telephone, order number, seat or end of a card's number is a party's. */
+/** Whether a typed name, telephone, order number, old barcode, seat or end of a card's number is a party's. */
 export function fitting(sought: string): (party: ConcernedParty) => boolean {
   const [answers, isSeat] = [seeker(sought), seeksSeat(sought)]
-  return ({ name = '', phone, number, seats = [], money }) =>
+  return ({ name = '', phone, number, oldCodes = [], seats = [], money }) =>
     sought === '' ||
     isTypedNumber(sought, number) ||
     (sought.includes('-') && number.includes(sought.toUpperCase())) ||
+    oldCodes.some(own => joined(own) === joined(sought)) ||
     answers(searchText(name, { phone })) ||
     seats.some(isSeat) ||
     money.some(({ cardLastFour }) => cardLastFour?.split(' / ').includes(sought))

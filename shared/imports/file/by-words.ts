@@ -57,7 +57,7 @@ const signs: { [K in Kind]: Sign<K>[] } = {
     {
       field: 'newsletterAt',
       beside: 'newsletter',
-      has: /\b(consent|gdpr|opt(ed)? in|permission|asked)\b/,
+      has: /\b(consent|gdpr|opt(ed)? in|permission|asked|signed up)\b/,
       hasNot: refuses,
       fits: isDay,
     },

@@ -27,6 +27,7 @@ import {
   ticketHeadings,
 } from './fields'
 import {
+  matchDiscount,
   preferPricePaid,
   preferWholePayment,
   refineCustomers,
@@ -121,6 +122,7 @@ export function matchOf(table: Columns, kind: Kind): Match {
   if (kind === 'tickets') refineTickets(table, match)
   matchByWords(table, kind, match)
   if (kind === 'tickets') {
+    matchDiscount(table, match)
     preferPricePaid(table, match)
     preferWholePayment(table, match)
   }
@@ -197,6 +199,12 @@ function signsOf(table: Columns, kind: Kind, match: Match): number {
     match.some(
       (own, n) => /^(value|discount)$/.test(own) && mostAre(samplesOf(table, n), cell => /%|off/i.test(cell)),
     )
+  const hasPercentages = headings.some(
+    (heading, n) =>
+      fieldNamed('vouchers', heading) === 'discount' &&
+      mostAre(samplesOf(table, n), cell => cell.includes('%')),
+  )
+  if (kind === 'gift-cards' && hasPercentages) return 0
   // People call a gift card a voucher. One that is taken for a discount could be used again and again.
   if (kind === 'gift-cards') return match.includes('balance') || says(/gift/) ? 11 : isDiscount ? 0 : 5
   if (kind === 'vouchers') return isDiscount ? 10 : 0

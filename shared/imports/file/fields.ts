@@ -169,7 +169,8 @@ export const headingsOf = {
     percent: /^((discount)?percent(age|off)?|prozent)$/,
     setPrice: /^((set|fixed)price|festpreis)$/,
     mode: /^((price|discount)?(mode|effect|type)|art)$/,
-    maxUses: /^(max(imum)?(uses|usages)|(usage)?limit|uses(left|allowed)|einlosungen)$/,
+    maxUses: /^(max(imum)?(uses|usages)|(usage)?limit|usesallowed|einlosungen)$/,
+    usesLeft: /^((uses)?(left|remaining)|remaininguses|verbleibend)$/,
     uses: /^((times)?(used|redeemed)|eingelost)$/,
     isSingleUse: /^(singleuse|onetime(use)?|onceonly|einmalig)$/,
     onlyFor:

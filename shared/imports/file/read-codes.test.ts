@@ -148,3 +148,13 @@ it('makes no gift card of a remark in the place of its code', () => {
 it('makes no discount of a gift card in a list of vouchers', () => {
   expect(read('Code,Type,Value\nA,Percent,10\nB,Gift card,€50\n').reasons).toEqual(['3 no-discount'])
 })
+
+it.each(['Max uses,Uses left', 'Times used,Remaining'])(
+  'gives a voucher the uses that are left, under %s',
+  headings => {
+    expect(read(`Code,Discount,${headings}\nA,10%,50,0\nB,10%,50,3\n`).entries).toMatchObject([
+      { isCancelled: true },
+      { maxUses: 3 },
+    ])
+  },
+)

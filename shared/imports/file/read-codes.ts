@@ -129,9 +129,8 @@ export const voucherReader: Reader<'vouchers', Entry<'vouchers'>> = {
   dates: ['from', 'until'],
   begin: (reading, _, rows) =>
     withCodes(reading, rows, (row: Row<'vouchers'>, code) => {
-      const most = limitOf(row, code, reading)
-      const maxUses = most && most - usesOf(row, most)
-      if (usedUp.test(stateOf(row)) || (most ? (maxUses ?? 0) <= 0 : usesOf(row, Infinity) === Infinity)) {
+      const maxUses = usesLeftOf(row, code, reading)
+      if (usedUp.test(stateOf(row)) || maxUses === 0) {
         reading.ask('unusable', code)
         return {
           name: row.text('name') ?? code,
@@ -156,7 +155,7 @@ export const voucherReader: Reader<'vouchers', Entry<'vouchers'>> = {
       return {
         name: row.text('name') ?? code,
         discount,
-        maxUses: maxUses || undefined,
+        maxUses,
         from,
         until,
       }
@@ -180,11 +179,20 @@ function saysMoreThan({ kind }: Entry<'vouchers'>['discount'], name: string, { h
   )
 }
 
+/** How often a voucher may still be used. A limit of 0 is none, but nothing left is nothing. */
+function usesLeftOf(row: Row<'vouchers'>, code: string, reading: Reading): number | undefined {
+  const left = noEnd.test(joined(row.text('usesLeft') ?? '')) ? undefined : row.count('usesLeft')
+  if (left !== undefined) return left
+  const most = limitOf(row, code, reading)
+  if (most) return Math.max(0, most - usesOf(row, most))
+  return usesOf(row, Infinity) === Infinity ? 0 : undefined
+}
+
 /** How often a voucher may be used in all. */
 function limitOf(row: Row<'vouchers'>, code: string, reading: Reading): number | undefined {
   if (row.isMarked('isSingleUse')) return 1
   // A sum may be a gift card's, which must not be spent again and again.
-  if (!row.has('maxUses') && !row.has('isSingleUse'))
+  if (!row.has('maxUses') && !row.has('usesLeft') && !row.has('isSingleUse'))
     return reading.askAbout('no-limit', code, {
       isInDoubt: row
         .headed('discount')

@@ -241,3 +241,9 @@ it('keeps a name that is its production’s, and says that a plan outweighs a ca
   )
   expect([entries, asked['plan-counts']]).toMatchObject([[{ name: 'Press Night' }], 1])
 })
+
+it.each(['11-1am', '11-midnight'])('lets %s begin in the evening', time => {
+  expect(read(`Show,Date,Time\nClub,05.03.2027,${time}\n`).entries).toMatchObject([
+    { start: '2027-03-05T22:00:00.000Z' },
+  ])
+})

@@ -75,7 +75,6 @@ const isOfStates = (field: string, samples: readonly string[]) =>
 /** Lists of tickets have many columns, and the same heading means different things in different systems. */
 export function refineTickets(table: Columns, match: Match): void {
   const headings = table.headings.map(plain)
-  const mayBeUndiscounted = /^(?!.*paid)./.test(headings[match.indexOf('price')] ?? '')
   const isPurchasers = (n: number) => /^(purchaser|buyer|kaufer)/.test(headings[n] ?? '')
   for (const [n, field] of match.entries()) {
     const samples = samplesOf(table, n)
@@ -94,7 +93,7 @@ export function refineTickets(table: Columns, match: Match): void {
     else if (field === 'event' && samples.length > 0 && samples.every(isSalutation)) match[n] = ''
     // Beside the sum of its own row, a price is that before a discount.
     else if (field === 'price' && headings.some(own => /^(line|row)total/.test(own))) match[n] = ''
-    else if (field === 'discount' && (!mayBeUndiscounted || !mostAre(samples, isSum))) match[n] = ''
+    else if (field === 'discount') match[n] = ''
     else if (field === 'people' && !areCounts(samples)) match[n] = ''
     else if (field === 'priceName' && headings[n] === 'concession' && areCounts(samples)) match[n] = 'people'
     else if (
@@ -185,6 +184,14 @@ function refineDiscounted(table: Columns, match: Match): void {
   if (netAt < 0 || headings.some(heading => /^(vat|tax|commission|mwst)/.test(heading)))
     match[discountAt] = 'discount'
   else [match[sumAt], match[netAt]] = ['', 'total']
+}
+
+/** A discount is read only beside a price that may be the one before it. */
+export function matchDiscount(table: Columns, match: Match): void {
+  if (!/^(?!.*paid)./.test(plain(table.headings[match.indexOf('price')] ?? ''))) return
+  for (const [n, heading] of table.headings.entries())
+    if (headingsOf.tickets.discount.test(plain(heading)) && mostAre(samplesOf(table, n), isSum))
+      match[n] = 'discount'
 }
 
 const paidPrice = /^(?=.*\b(paid|sold|actual|final|charged|sale)\b)(?=.*\b(price|charged)\b)/

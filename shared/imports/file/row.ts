@@ -165,7 +165,13 @@ export class Row<K extends Kind> {
     const row = this.as<'tickets'>()
     const [counted, named] = [partyIn(row.text('quantity')), partyIn(row.text('priceName'))]
     if (counted.length > 0) return counted
-    if (named.length > 1 || /^\d+ ?[x×] /.test(row.text('priceName') ?? '')) return named
+    const [quantity, cell = ''] = [Number(row.text('quantity')), row.text('priceName')]
+    const each = cell.split(/ ?\+ ?/)
+    // `Adult + Carer` is one ticket of each, and `2 Adult` two, if the row has so many.
+    if (quantity > 1 && each.length === quantity && !/\d/.test(cell))
+      return each.map(priceName => ({ priceName, count: 1 }))
+    if (quantity > 1 && named[0]?.count === quantity) return named
+    if (named.length > 1 || /^\d+ ?[x×] /.test(cell)) return named
     return row.headed('people').map(({ heading, cell }) => {
       if (!/^\d+$/.test(cell)) throw new Rejection('number', cell)
       const [, priceName = heading, price] =

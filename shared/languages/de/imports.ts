@@ -178,6 +178,7 @@ export const importsText: Catalogue['importsText'] = {
     setPrice: 'Festpreis',
     mode: 'Art des Rabatts',
     maxUses: 'Erlaubte Einlösungen',
+    usesLeft: 'Verbleibende Einlösungen',
     uses: 'Schon eingelöst',
     from: 'Gültig ab',
   },

@@ -186,6 +186,7 @@ export const importsText = {
     setPrice: 'Set price',
     mode: 'Kind of discount',
     maxUses: 'Uses allowed',
+    usesLeft: 'Uses left',
     uses: 'Times used',
     from: 'Valid from',
   } satisfies Record<Field, string>,

@@ -92,7 +92,7 @@ it('takes a cancellation back onto another standing place, if somebody has that 
 
 it('leaves an order with its buyer, although she has another name by now', async () => {
   const people = (name: string) => ['Customer ID,Name,Email', `1003,${name},ZOE@example.org`]
-  const sold = ['Order,Event,Row,Seat,Customer ID,Name,Email', 'K1,gala,1,1,1003,Zoe Bronte,zoe@example.org']
+  const sold = ['Order,Event,Row,Seat,Name,Email', 'K1,gala,1,1,Zoe Bronte,zoe@example.org']
   await house.imported('a.csv', people('Zoe Bronte'))
   await house.imported('b.csv', sold)
   await house.imported('c.csv', people('Zoe Clarke'))

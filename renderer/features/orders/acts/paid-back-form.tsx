@@ -67,7 +67,7 @@ export function MoneyBackForm({
   const deed =
     method && !another
       ? ordersText.confirm.refund(amountOf(parts), currency, method)
-      : ordersText.confirm.asPaid(amountOf(parts), currency)
+      : ordersText.confirm[way && diverted.length > 0 ? 'inTheseWays' : 'asPaid'](amountOf(parts), currency)
   const confirm = () =>
     void steps
       .run(

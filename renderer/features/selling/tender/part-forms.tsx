@@ -16,8 +16,9 @@ const text = tenderText.split
 export function GiftCode(props: {
   currency: string
   onFound(gift: { code: string; balanceMinor: number; currency: string }): void
+  onTyping(): void
 }) {
-  const { currency, onFound } = props
+  const { currency, onFound, onTyping } = props
   const [code, setCode] = useState('')
   const [problem, setProblem] = useState<string>()
   const mayBeLost = useAbsentTills().length > 0
@@ -59,6 +60,7 @@ export function GiftCode(props: {
             onChange={event => {
               setCode(event.target.value)
               setProblem(undefined)
+              onTyping()
             }}
             className={`${controlLook} h-11`}
           />

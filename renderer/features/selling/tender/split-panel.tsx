@@ -150,6 +150,7 @@ export function SplitPanel(props: {
       ) : isAsking ? (
         <GiftCode
           currency={currency}
+          onTyping={() => setProblem(undefined)}
           onFound={gift => {
             if (add({ method: 'gift', gift })) showPanel('split')
           }}

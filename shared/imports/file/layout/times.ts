@@ -6,13 +6,16 @@ import { columnsOf, type Matched, withCells, withColumn } from './columns'
 /** `8-10pm` as its start and its end. Any other text is a start. */
 function spanIn(text: string): { start: string; end?: string } {
   const [from = '', to = '', more] = text.split(/ ?[-–] ?| (?:to|till|until|bis) /i)
+  if (/^midnight$/i.test(to)) return spanIn(`${from}-12am`)
   const end = timeIn(to)
   if (/^late$/i.test(to)) return { start: from }
   if (!end || more) return { start: text }
   const [half = ''] = /[ap]\.?m\.?$|uhr$/i.exec(to) ?? []
   // Of `11-1pm`, only the end is in the afternoon.
   const start = [from + half, `${from}am`].map(timeIn).find(own => half && own && own < end)
-  return { start: start ?? from, end }
+  // `11-1am` begins in the evening.
+  const evening = /^a/i.test(half) ? timeIn(`${from}pm`) : undefined
+  return { start: start ?? evening ?? from, end }
 }
 
 const clock = '\\d\\d?(?:[:.]\\d\\d)? ?(?:[ap]m|uhr)?'
@@ -41,7 +44,10 @@ export function withDoorsApart(table: Matched): Matched {
 
 const weekday = '(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*'
 const weekdays = `${weekday}(?:(?:,| ?[&/–-]| and| to) ?${weekday})*`
-const except = new RegExp(` \\(?(?:not|no|except|excl\\.?) (${weekdays})\\)?$`, 'i')
+const except = new RegExp(
+  ` \\(?(?:not|no(?: show| performance)?s?|except|excl\\.?)(?: on)? (${weekdays})\\)?$`,
+  'i',
+)
 const plurals = `${weekday}ays(?:(?:,| ?&| and) ${weekday}ays)*`
 const only = new RegExp(
   `^(?:every (${weekdays})|(${plurals})),? (?:from )?|,? \\(?(?:(${weekdays}) only|(${plurals}))\\)?$`,

@@ -49,6 +49,7 @@ export const isReturn = (row: Row<'tickets'>): boolean =>
 /** The states that say more than paid, unpaid or cancelled. The cashier finds them in the order's note. */
 export const tellingStates = (row: Row<'tickets'>): string[] => [
   ...row.all('status').filter(cell => !stateIn(cell) || partRefunded.test(joined(cell))),
+  ...row.all('isPaid').filter(cell => /\p{L}/u.test(cell) && !flagIn(cell) && !stateIn(cell)),
   ...row.cancellation().unclear,
 ]
 

@@ -54,6 +54,8 @@ it('shares what was paid of an order, where each of its rows repeats that', () =
 it.each([
   ['Cash', 'paid', undefined, undefined],
   ['€20 deposit', 'unpaid', 20_00, undefined],
+  ['€20 so far', 'unpaid', 20_00, undefined],
+  ['€20 of €36', 'unpaid', 20_00, undefined],
   ['cash on door', 'paid', undefined, 'open'],
   ['cheque bounced', 'paid', undefined, 'open'],
 ])('reads “%s” under Paid', (cell, state, paidMinor, asks) => {
@@ -260,6 +262,8 @@ it.each([
   ['Seats,Total,Fee,Amount paid', 'F1-2,44,1.50,45.50', [22_00, 22_00]],
   ['Seats,Tickets,Total', 'F1-2,1 Adult + 1 free carer,24', [24_00, 0]],
   ['Seats,Paid?', 'F1-2,€60 cash', [30_00, 30_00]],
+  ['Seats,Qty,Ticket type,Total', 'F1-2,2,Adult + Carer,24', [24_00, 0]],
+  ['Seats,Full price,Discount', 'F1,16.00,4.00', [12_00]],
   ['Qty booked,Price each', '2,20', [20_00, 20_00]],
 ])('reads what was paid under %s', (headings, cells, prices) => {
   expect(

@@ -168,8 +168,12 @@ const notedSum =
 export function notedDeposits(reading: Reading) {
   const seen = new Set<string>()
   return (row: TicketRow, orderKey: string, currency: string): number | undefined => {
-    const note = [...row.all('status'), ...row.all('notes')].find(cell => notedSum.test(cell)) ?? ''
-    const isOfPayment = /\b(deposit|paid|anzahlung|angezahlt)\b/i.test(note) && reading.origin !== ownSystem
+    const note =
+      [...row.all('status'), ...row.all('isPaid'), ...row.all('notes')].find(cell => notedSum.test(cell)) ??
+      ''
+    const isOfPayment =
+      (/\b(deposit|paid|received|taken|anzahlung|angezahlt)\b/i.test(note) || note === row.text('isPaid')) &&
+      reading.origin !== ownSystem
     const minor = isOfPayment ? minorIn(notedSum.exec(note)?.[0] ?? '', currency) : undefined
     if (!minor || seen.has(`${orderKey} ${note}`)) return undefined
     seen.add(`${orderKey} ${note}`)

@@ -212,6 +212,7 @@ export const actsText = {
     refund: (minor, currency, method) => `${formatMoney(minor, currency)} zurück ${inMethod[method]}`,
     noMoney: 'Zurücknehmen, ohne Geld',
     asPaid: (minor, currency) => `${formatMoney(minor, currency)} zurück wie bezahlt`,
+    inTheseWays: (minor, currency) => `${formatMoney(minor, currency)} auf diesen Wegen zurück`,
     void: (minor, currency) => `Stornieren, ${formatMoney(minor, currency)} zurück`,
     correct: to => `Als ${to} buchen`,
     tendered: (minor, currency) => `${formatMoney(minor, currency)} erhalten`,

@@ -214,6 +214,8 @@ export const actsText = {
       `${method === 'donation' ? 'Keep' : 'Give back'} ${formatMoney(minor, currency)} ${inMethod[method]}`,
     noMoney: 'Take back, without money',
     asPaid: (minor: number, currency: string) => `Give back ${formatMoney(minor, currency)} as it was paid`,
+    inTheseWays: (minor: number, currency: string) =>
+      `Give back ${formatMoney(minor, currency)} in these ways`,
     void: (minor: number, currency: string) => `Void, ${formatMoney(minor, currency)} back`,
     correct: (to: string) => `Book as ${to.toLowerCase()}`,
     tendered: (minor: number, currency: string) => `${formatMoney(minor, currency)} was received`,

@@ -63,10 +63,13 @@ export function openBuyers(occasion: Occasion) {
     async passOn(order: Known, entry: Sold, turn: Turn): Promise<boolean> {
       const { buyer } = entry.order
       if (!buyer || !order.isOpen) return false
-      const { name, oldId } = buyer
+      const { name, oldId, email } = buyer
       const had = order.buyer ? (await people()).get(order.buyer) : undefined
       // An order may still have the name that its buyer had then.
-      if (had && (personKey(had.name) === personKey(name) || (oldId && oldId === had.brought?.oldId))) {
+      const isReached =
+        (oldId && oldId === had?.brought?.oldId) ||
+        (email && email.toLowerCase() === had?.email?.toLowerCase())
+      if (had && (personKey(had.name) === personKey(name) || isReached)) {
         const taken = (await customers()).takeAs(had.username, buyer)
         await turn.writeFirst(taken)
         return taken.fate === 'changed'

@@ -114,7 +114,7 @@ const signs: { [K in Kind]: Sign<K>[] } = {
       field: 'people',
       unless: [],
       beside: 'people',
-      has: /^((no|number) (of )?)?(adults?|child\w*|full( price)?|standard|under \d+s?|u ?\d+s?|infants?|bab(y|ies)|carers?|companions?|famil(y|ies)|oaps?|members|friends|teachers?|pupils?)( tickets?)?( at)?( \d+)*$/,
+      has: /^((no|number) (of )?)?(adults?|child\w*|full( price)?|standard|(under|over) \d+s?|u ?\d+s?|infants?|bab(y|ies)|carers?|companions?|famil(y|ies)|oaps?|members|friends|teachers?|pupils?)( tickets?)?( at)?( \d+)*$/,
       fits: isCount,
     },
     { field: 'quantity', has: /^net (sold|qty|quantity|tickets)$/, fits: isCount },

@@ -84,7 +84,7 @@ export const headingsOf = {
     capacity: /^(capacity|places|seats|kapazitat|platze)$/,
     price: /^((ticket|adult|full|standard)?prices?|adults?|full|standard|cost|preis|normalpreis|eintritt)$/,
     otherPrice:
-      /^(price|preis)?(child(ren)?|kids?|conc(ession)?s?|reduced|oaps?|seniors?|students?|members?|under\d\ds?|kind(er)?|ermassigt(er)?)(price|preis)?$|^furtherprice./,
+      /^(price|preis)?(child(ren)?|kids?|conc(ession)?s?|reduced|oaps?|seniors?|students?|members?|(under|over)\d\d?s?|kind(er)?|ermassigt(er)?)(price|preis)?$|^furtherprice./,
     partPrice: /^pricefor./,
     currency: /^(currency|wahrung)$/,
     status: /^(status|state)$/,

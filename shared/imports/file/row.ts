@@ -45,10 +45,17 @@ export const isSpoiled = (cell: string): boolean => /^\d([.,]\d+)?E\+\d+$|^[1-9]
 export const withoutMinus = (cell: string): string =>
   cell.replace(/^(\D{0,4})[-−](?=\D{0,4}\d)/, '$1').replace(/^\((.*\d.*)\)$/, '$1')
 
-/** The tickets of a cell such as `2 x Adult, 1 x Child`, by their prices. None for any other text. */
+/** The tickets of a cell such as `2 x Adult, 1 x Under 16`, by their prices. None for any other text. */
 export function partyIn(cell = ''): { priceName: string; count: number }[] {
-  const parts = cell.split(/ ?[,;+&] ?| and |(?<=\p{L}{2}) (?=\d)/u)
-  const named = parts.map(part => /^(\d+) ?(?:[x×] ?)?(\p{L}[\p{L} ]*)$/u.exec(part) ?? [])
+  const parts = cell.split(
+    / ?[,;+&] ?| and |(?<=\p{L}{2})(?<!under|over|unter|über|\bab|\bbis|aged?) (?=\d)/iu,
+  )
+  const named = parts.map(
+    part =>
+      /^(\d+) ?(?:[x×] ?)?(?!s$)(\p{L}[\p{L} ]*(?:(?<=(?:under|over|unter|über|ab|bis|aged?|u) ?)\d\d?s?)?)$/iu.exec(
+        part,
+      ) ?? [],
+  )
   return named.every(([whole]) => whole && !/cancel|refund|paid|return|reserv|owe/i.test(whole))
     ? named.map(([, count, priceName = '']) => ({ priceName, count: Number(count) }))
     : []

@@ -121,3 +121,14 @@ it('notes that an import was taken back, although a later one keeps a part of it
   const { imports } = await house.foyer.staff.imports.list({})
   expect(imports.find(own => own.fileName === '2.csv')).toMatchObject({ state: 'done', stayed: 0 })
 })
+
+it('keeps both prices where two columns could be one price type', async () => {
+  await house.imported('p.csv', ['Event,Start,Capacity,Price,Kids,Child', 'gig,2099-01-01 20:00,9,16,7,4'])
+  const { entries } = await house.foyer.staff.imports.all({ kind: 'events' })
+  expect(entries.at(-1)).toMatchObject({
+    otherPrices: [
+      { name: 'Kids', priceMinor: 7_00 },
+      { name: 'Child', priceMinor: 4_00 },
+    ],
+  })
+})

@@ -103,8 +103,12 @@ export function placesOf(
   const isFree = (own: { priceType: string }) =>
     [{ priceType }, ...further].every(had => had.priceType !== own.priceType)
   for (const other of others) {
-    // Two columns may mean one of the house's price types, such as `Concession` and `OAP`.
-    const named = [listedPriceType(state, other.name) ?? [], newPriceType(other.name)].flat().find(isFree)
+    // Two columns may mean one of the house's price types, such as `OAP` and `Concession`. The one with its name gets it.
+    const listed = listedPriceType(state, other.name)
+    const isOthers = others.some(
+      own => own !== other && newPriceType(own.name).priceType === listed?.priceType,
+    )
+    const named = [(!isOthers && listed) || [], newPriceType(other.name)].flat().find(isFree)
     if (named) further.push({ ...other, ...named })
   }
   return {

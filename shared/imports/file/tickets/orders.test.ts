@@ -208,3 +208,13 @@ it('finds the date in the middle of a title', () => {
   const { entries } = read(['Door list: Loud Night 20/05/2027 (Leeside),,', 'Name,Qty,Total', 'Ann Lee,2,30'])
   expect(entries).toMatchObject([{ performance: 'gig' }])
 })
+
+it.each([
+  ['Tickets', '"1 x Adult, 2 x Under 16s"', ['Adult', 'Under 16s', 'Under 16s']],
+  ['Tickets', '1 Adult 1 Over 65', ['Adult', 'Over 65']],
+  ['Tickets', '1 Under 5s', ['Under 5s']],
+  ['Adults,Over 60s', '1,1', ['Adults', 'Over 60s']],
+])('takes no age under %s for a number of tickets: %s', (headings, cells, names) => {
+  const [entry] = read([`Order,Event,${headings}`, `K1,Loud Night,${cells}`]).entries
+  expect(entry?.tickets.map(own => own.priceName)).toEqual(names)
+})

@@ -14,12 +14,18 @@ export function withSumShared(
   matches: readonly (Match | undefined)[],
 ): Entry<'tickets'> {
   if (!entry.isSumShared) return entry
-  const ofHouse = entry.tickets.map(({ areaId = '', slot = 0, priceName = entry.priceName ?? '' }) => {
-    const { priceType } = listedPriceType(state, priceName) ?? termsOf(state, {})
-    return typesSelling(state, { eventId, areaId, slot })
-      .flatMap(({ prices }) => prices)
-      .find(own => own.priceType === priceType)?.priceMinor
-  })
+  // A ticket without an area gets a seat of the first section that has one free.
+  const [firstSection = ''] = [...(state.houses.get(eventId)?.areas ?? [])].flatMap(([areaId, { area }]) =>
+    area?.value.kind === 'seated' ? areaId : [],
+  )
+  const ofHouse = entry.tickets.map(
+    ({ areaId = firstSection, slot = 0, priceName = entry.priceName ?? '' }) => {
+      const { priceType } = listedPriceType(state, priceName) ?? termsOf(state, {})
+      return typesSelling(state, { eventId, areaId, slot })
+        .flatMap(({ prices }) => prices)
+        .find(own => own.priceType === priceType)?.priceMinor
+    },
+  )
   const prices = [matches.map(own => own?.old.priceMinor), ofHouse].find(
     all => sum(all.map(own => own ?? Number.NaN)) === ticketsMinor(entry.tickets),
   )

@@ -159,7 +159,8 @@ export function kindOf(table: Columns): Kind | 'plan' | undefined {
   const sold = matchOf(table, 'tickets')
   // A list of tickets names a voucher in only some of its rows.
   const codes = best && samplesOf(table, best.match.indexOf('code')).length
-  if (codes && !sold.includes('seat') && codes > 0.8 * Math.min(table.rows.length, sampleRows))
+  const isOrdered = (['order', 'event', 'start'] as const).every(own => sold.includes(own))
+  if (codes && !sold.includes('seat') && !isOrdered && codes > 0.8 * Math.min(table.rows.length, sampleRows))
     return best.kind
   const has = (...fields: Field<'tickets'>[]) => fields.some(own => sold.includes(own))
   // In a programme, `Seats` is how many there are.

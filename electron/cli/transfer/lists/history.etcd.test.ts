@@ -132,3 +132,15 @@ it('keeps both prices where two columns could be one price type', async () => {
     ],
   })
 })
+
+it('leaves an order to its guest, if another list has its number with another name and barcode', async () => {
+  await house.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,9,16'])
+  const sold = (rest: string) => ['Order,Event,Name,Barcode', `2007,gig,${rest}`]
+  await house.imported('a.csv', sold('Ida Varga,880041'))
+  await house.imported('b.csv', sold('Ole Brandt,990041'))
+  for (const [name, code] of [
+    ['Varga', '880041'],
+    ['Brandt', '990041'],
+  ] as const)
+    expect((await orderWith(name)).elsewhere?.tickets).toMatchObject([{ code }])
+})

@@ -2,7 +2,7 @@ import { amountText } from '../../../base/money'
 import { sharesOf } from '../../../seasons/shares'
 import { type Entry, ticketsInRow } from '../../entries'
 import { printedCodes, remarksAmong } from '../printed-codes'
-import { type Reading, Rejection } from '../reading'
+import { type AnswerTo, type Reading, Rejection } from '../reading'
 import { minorIn, partyIn, type Reader, type Row } from '../row'
 import { codesFor, codesIn } from './codes'
 import { forSeveral, nameIn, noteWhatComes } from './notices'
@@ -115,10 +115,12 @@ export const ticketReader: Reader<'tickets', Sold> = {
           .replace(/^\d+ ?[x×] /, '')
           .slice(0, 80) || undefined
       const shown = [performance, ...seats.map(seatText)].join(', ')
-      const isOver = Date.parse(meant.start) <= reading.house.nowMs
+      const isOver = Date.parse(meant.start) + doorOpenMs <= reading.house.nowMs
       const worth = amountText(sale.minor, sale.currency)
       const state =
-        said === 'unpaid' && isOver ? afterwards(reading, `${nameIn(row)} ${worth}, ${performance}`) : said
+        said === 'unpaid' && isOver
+          ? afterwards(reading, `${nameIn(row)} ${worth}, ${performance}`, Boolean(paidOf(row, sale, false)))
+          : said
       const isVoid = state === 'cancelled'
       const isUncollected = isVoid && said === 'unpaid'
       if (isUncollected && meant.is === undefined) return undefined
@@ -162,8 +164,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
       const listed = partyPricesOf(row, sale.currency)
       const weights =
         listed?.length === sale.tickets && listed.some(Boolean) ? listed : evenWeights(sale.tickets, names)
-      const isScanned =
-        !isVoid && Date.parse(meant.start) + doorOpenMs > reading.house.nowMs && wasScanned(row)
+      const isScanned = !isVoid && !isOver && wasScanned(row)
       const tickets = sharesOf(sale.minor, weights).map((priceMinor, n) => ({
         ...(found[n] ?? (inAreas[n] ? { areaId: inAreas[n] } : anywhere)),
         code: codes[n],
@@ -292,9 +293,9 @@ export const ticketReader: Reader<'tickets', Sold> = {
 }
 
 /** What has become of a booking that is unpaid after its performance. */
-function afterwards(reading: Reading, example: string): Sold['state'] {
+function afterwards(reading: Reading, example: string, hasDeposit: boolean): Sold['state'] {
   return ({ 'leave-out': 'cancelled', owed: 'unpaid', paid: 'paid' } as const)[
-    reading.ask('unpaid-past', example)
+    reading.askAbout('unpaid-past', example, { isInDoubt: hasDeposit }).answer as AnswerTo<'unpaid-past'>
   ]
 }
 

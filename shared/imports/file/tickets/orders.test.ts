@@ -218,3 +218,14 @@ it.each([
   const [entry] = read([`Order,Event,${headings}`, `K1,Loud Night,${cells}`]).entries
   expect(entry?.tickets.map(own => own.priceName)).toEqual(names)
 })
+
+it('makes no ticket of an article in a standing section, and no gift card of a ticket’s code and balance', () => {
+  const rows = [
+    'K1,Loud Night,20/05/2027,Floor,Adult incl. programme,16,0,880041',
+    'K1,Loud Night,20/05/2027,Floor,Cloakroom,2,0,880042',
+  ]
+  const { entries } = read(['Order,Show,Date,Section,Ticket,Total,Balance due,Code', ...rows])
+  expect(entries.map(own => [own.priceName, own.order.notes])).toEqual([
+    ['Adult incl. programme', 'Cloakroom 2.00'],
+  ])
+})

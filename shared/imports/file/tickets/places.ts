@@ -8,6 +8,9 @@ import { type SeatSaid, seatsLike } from './seats'
 export const articles =
   /\b(program(me|mheft)?s?|merch\w*|shirt|parking|drinks?|donation|spende|fees?|gebuhr|shipping|postage|versand|levy|ice cream|wine|prosecco|membership|gift (card|voucher)|insurance|protection|cloakroom|garderobe|delivery|commission|raffle|supper|meal)\b/
 
+/** Such as `Adult incl. programme`. */
+const withTicket = /\b(adult|child|conc\w*|admission|entry|incl?|including|inkl|with|mit)\b|\+/i
+
 /** For each text that was asked about, the areas that its first question offers. */
 const askedFor = new WeakMap<Reading, Map<string, string>>()
 
@@ -71,8 +74,10 @@ export function areaFor(
   isUnlikeSeated = false,
 ): { areaId?: string | undefined } | undefined {
   const standing = areas.filter(({ sectionId }) => !sectionId)
-  const named = standingNamed(areas, area ?? '', priceName)
-  const isArticle = !named && articles.test(folded(`${priceName} ${area ?? ''}`))
+  const isArticle = [priceName, area ?? ''].some(
+    text => articles.test(folded(text)) && !withTicket.test(text) && !standingNamed(areas, text),
+  )
+  const named = isArticle ? undefined : standingNamed(areas, area ?? '', priceName)
   const sure = named ?? (areas.length === 1 && !isArticle ? standing[0] : undefined)
   if (sure || areas.length === 0) return { areaId: sure?.areaId }
   const [section] = areas
@@ -88,7 +93,7 @@ export function areaFor(
   // One answer cannot serve performances with different areas.
   const said = askedFor.get(reading) ?? new Map<string, string>()
   const [about, offered] = [
-    area ?? priceName,
+    (isArticle && priceName) || (area ?? priceName),
     `${standing.map(own => own.areaId)} ${standing.length < areas.length}`,
   ]
   askedFor.set(reading, said.set(about, said.get(about) ?? offered))

@@ -77,7 +77,7 @@ export const ordersText: Catalogue['ordersText'] = {
     replaced: 'Das gescannte Ticket wurde ersetzt und gilt nicht mehr.',
     replacedBy: place => `Für ${place} wurde ein neues gedruckt.`,
     replacedByList: place => `Eine importierte Liste gab dem Ticket für ${place} einen neuen Barcode.`,
-    givenUp: 'Das gescannte Ticket gilt nicht mehr: Es wurde zurückgegeben oder getauscht.',
+    givenUp: 'Das gescannte Ticket gilt nicht mehr: Es wurde storniert, zurückgegeben oder getauscht.',
     outdated: n => `${tickets(n)} ${isOne(n) ? 'zeigt' : 'zeigen'} noch den alten Platz.`,
     outdatedNext:
       'Die Vorstellung ist auf einen neuen Plan umgezogen. Ein altes Ticket gilt, bis es nachgedruckt wird.',

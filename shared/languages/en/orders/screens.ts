@@ -85,7 +85,7 @@ export const ordersText = {
     replaced: 'The scanned ticket was replaced, and is no longer valid.',
     replacedBy: (place: string) => `A new one was printed for ${place}.`,
     replacedByList: (place: string) => `An imported list gave the ticket for ${place} a new barcode.`,
-    givenUp: 'The scanned ticket is no longer valid: it was given back, exchanged or swapped.',
+    givenUp: 'The scanned ticket is no longer valid: it was cancelled, given back, exchanged or swapped.',
     outdated: (n: number) => `${tickets(n)} still ${isOne(n) ? 'shows the old seat' : 'show the old seats'}.`,
     outdatedNext:
       'The performance has moved to a new plan. An old ticket stays valid until it is printed again.',

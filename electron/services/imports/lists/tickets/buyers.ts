@@ -2,6 +2,7 @@ import { personKey } from '#shared/customers/surname'
 import type { Fate } from '#shared/imports/contract'
 import type { Entry } from '#shared/imports/entries'
 import type { OldTicket } from '#shared/orders/old-ticket'
+import type { User } from '../../../../keyspace'
 import { phoneEnd } from '../../../customers'
 import { customerShelf } from '../customers'
 import { once } from '../once'
@@ -9,6 +10,12 @@ import { isFromFiles, type Occasion, type Turn } from '../shelf'
 import type { Known } from './orders'
 
 type Sold = Entry<'tickets'>
+
+/** An order may still have the name that its buyer had then. */
+const isSamePerson = (had: User, { name, oldId, email }: Entry<'customers'>) =>
+  personKey(had.name) === personKey(name) ||
+  (oldId && oldId === had.brought?.oldId) ||
+  (email && email.toLowerCase() === had.email?.toLowerCase())
 
 /** The customers that the rows of a list of tickets name. They are read only if a row names one. */
 export function openBuyers(occasion: Occasion) {
@@ -36,22 +43,32 @@ export function openBuyers(occasion: Occasion) {
       last?.key === order.key && (last.fate === 'same-number' || last.fate === 'namesake')
         ? last.fate
         : undefined,
-    /** Without an order number, another telephone number shows another person, unless the row has one of the order's tickets. */
-    async withoutNamesakes(
+    /**
+     * Leaves out the orders of other people, unless the row has one of their tickets. Two lists may use one order number
+     * for two names with different barcodes. Without a number, another telephone number shows another person.
+     */
+    async withoutStrangers(
       orders: readonly Known[],
       { order: { number, buyer }, tickets }: Sold,
     ): Promise<Known[]> {
-      const said = number || buyer?.email || buyer?.oldId ? undefined : phoneEnd(buyer?.phone)
-      if (!said) return [...orders]
+      if (!buyer || orders.length === 0) return [...orders]
       const known = await people()
-      return orders.filter(({ buyer: username = '', buyerPhone, elsewhere }) => {
-        const had = phoneEnd(buyerPhone ?? known.get(username)?.phone) || said
-        const isNamed = (old: OldTicket) =>
-          tickets.some(
-            ({ code, areaId, slot }) =>
-              (code && code === old.code) || (areaId === old.areaId && slot === old.slot),
-          )
-        return had === said || (!buyerPhone && elsewhere.tickets.some(isNamed))
+      const isNamed = (old: OldTicket) =>
+        tickets.some(
+          ({ code, areaId, slot }) =>
+            (code && code === old.code) || (areaId === old.areaId && slot === old.slot),
+        )
+      return orders.filter(({ buyer: username = '', buyerName, buyerPhone, elsewhere }) => {
+        const had = known.get(username)
+        const [said, phone] = [phoneEnd(buyer.phone), phoneEnd(buyerPhone ?? had?.phone)]
+        const isOther = number
+          ? had &&
+            !buyerName &&
+            !isSamePerson(had, buyer) &&
+            tickets.some(own => own.code) &&
+            elsewhere.tickets.some(old => old.code)
+          : !buyer.email && !buyer.oldId && said && phone && said !== phone
+        return !isOther || (!buyerPhone && elsewhere.tickets.some(isNamed))
       })
     },
     buyerNameOf: async (order: Known) =>
@@ -63,13 +80,8 @@ export function openBuyers(occasion: Occasion) {
     async passOn(order: Known, entry: Sold, turn: Turn): Promise<boolean> {
       const { buyer } = entry.order
       if (!buyer || !order.isOpen) return false
-      const { name, oldId, email } = buyer
       const had = order.buyer ? (await people()).get(order.buyer) : undefined
-      // An order may still have the name that its buyer had then.
-      const isReached =
-        (oldId && oldId === had?.brought?.oldId) ||
-        (email && email.toLowerCase() === had?.email?.toLowerCase())
-      if (had && (personKey(had.name) === personKey(name) || isReached)) {
+      if (had && isSamePerson(had, buyer)) {
         const taken = (await customers()).takeAs(had.username, buyer)
         await turn.writeFirst(taken)
         return taken.fate === 'changed'
@@ -77,7 +89,7 @@ export function openBuyers(occasion: Occasion) {
       if (order.buyer && (!had || !isFromFiles(had))) return false
       const username = await buyerOf(entry, turn)
       if (username === order.buyer) return false
-      Object.assign(order, { buyer: username, buyerName: name })
+      Object.assign(order, { buyer: username, buyerName: buyer.name })
       return true
     },
   }

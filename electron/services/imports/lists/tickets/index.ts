@@ -47,7 +47,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   const orders = await openOrders(parts)
   const places = openPlaces(parts)
   const isGiftCode = await codesInUse(connection, 'gift')
-  const { customers, buyerOf, buyerNameOf, doubtOf, passOn, withoutNamesakes } = openBuyers(occasion)
+  const { customers, buyerOf, buyerNameOf, doubtOf, passOn, withoutStrangers } = openBuyers(occasion)
   const events = once(() => eventShelf(occasion))
   const packages = once(() => openPackages(occasion))
   const lists = once(() => openLists(occasion))
@@ -100,7 +100,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     if (!event) return refusal('no-places')
     const { eventId } = event
     await places.load(eventId)
-    const meant = await withoutNamesakes((await familyOf(orders, given, eventId)).meant, given)
+    const meant = await withoutStrangers((await familyOf(orders, given, eventId)).meant, given)
     const isCancelled = given.state === 'cancelled'
     if (meantByRefused.size > 0)
       for (const old of meantByRefused.get(JSON.stringify(given)) ?? []) matched.delete(old)

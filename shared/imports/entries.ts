@@ -79,6 +79,9 @@ const giftCard = z.strictObject({
 })
 const voucher = voucherSettings.omit({ eventIds: true }).extend({ code: nameId, isCancelled, isLeftOut })
 
+/** A day without a time stands for its noon, so the time of a sale is only certain to within this. */
+export const halfDayMs = 43_200_000
+
 /** So many tickets may stand in one row. */
 export const ticketsInRow = 2_000
 

@@ -32,37 +32,43 @@ import { withDoorsApart, withOneDayEach, withOneTimeEach, withWeekdaysApart } fr
 
 /** People lay a sheet out for the eye. The readers need rows that each say everything by themselves. */
 export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[], reading: Reading): Matched {
-  const table = withDoubtsSettled(
-    kind,
-    withNotesNamed(
-      kind,
-      withCurrency(withoutCents(withNewValues(kind, withTicksWorded(withCrosses(withoutDittos(given)))))),
-    ),
-    reading,
-  )
+  const through = (first: Matched, steps: ((table: Matched, reading: Reading) => Matched)[]) =>
+    steps.reduce((table, step) => step(table, reading), first)
+  const table = through(given, [
+    withoutDittos,
+    withCrosses,
+    withTicksWorded,
+    own => withNewValues(kind, own),
+    withoutCents,
+    withCurrency,
+    own => withNotesNamed(kind, own),
+    own => withDoubtsSettled(kind, own, reading),
+  ])
   if (kind === 'events')
-    return withOneTimeEach(
-      withOneDayEach(
-        withDoorsApart(
-          withWeekdaysApart(withPricesTogether(filledDown(table, reading, ofProduction)), reading),
-        ),
-      ),
-    )
+    return through(filledDown(table, reading, ofProduction), [
+      withPricesTogether,
+      withWeekdaysApart,
+      withDoorsApart,
+      withOneDayEach,
+      withOneTimeEach,
+    ])
   if (kind === 'customers') return withAnswerDatesApart(table)
   if (kind !== 'tickets') return table
-  const joined = withPartsTogether(withArticlesApart(withItemsApart(table, reading), reading), reading)
+  const joined = through(table, [withItemsApart, withArticlesApart, withPartsTogether])
   const titled = withTitles(joined, titles, reading)
-  const dated = withDatesApart(withTimeOfDayApart(titled))
-  const ordered =
-    columnsOf(dated, ...performance).length > 0
-      ? filledDown(dated, reading, titled === joined ? ofOrder : ofOrderUnderTitle)
-      : dated
-  const whole = withRefundsApart(
-    withDepositsApart(
-      withWaysApart(withOrdersContinued(filledDown(ordered, reading, ofPerformance), reading)),
-    ),
-  )
-  return withEachApart(
-    (columnsOf(whole, 'price').length > 0 ? withPaymentsShared : withOrderSumsShared)(whole, reading),
-  )
+  return through(titled, [
+    withTimeOfDayApart,
+    withDatesApart,
+    own =>
+      columnsOf(own, ...performance).length > 0
+        ? filledDown(own, reading, titled === joined ? ofOrder : ofOrderUnderTitle)
+        : own,
+    own => filledDown(own, reading, ofPerformance),
+    withOrdersContinued,
+    withWaysApart,
+    withDepositsApart,
+    withRefundsApart,
+    own => (columnsOf(own, 'price').length > 0 ? withPaymentsShared : withOrderSumsShared)(own, reading),
+    withEachApart,
+  ])
 }

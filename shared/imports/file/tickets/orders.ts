@@ -2,7 +2,7 @@ import { joined } from '../../../base/folded'
 import { localAt } from '../../../base/local-time'
 import { nationalNumber } from '../../../base/national-number'
 import { personKey } from '../../../customers/surname'
-import type { Entry } from '../../entries'
+import { type Entry, halfDayMs } from '../../entries'
 import { customerIn, nameIn } from '../read-customers'
 import { type Reading, Rejection } from '../reading'
 import { isSpoiled, type Row } from '../row'
@@ -36,9 +36,8 @@ export function addNote(order: Sold['order'], note: string, isUnpaid: boolean): 
 export const finishedOrder = ({ order, state }: Sold): Sold['order'] =>
   state === 'unpaid' ? { ...order, notes: ofUnpaid.get(order)?.notes } : order
 
-/** A day without a time stands for its noon. */
 export const isSoldAhead = (row: Row<'tickets'>, { house }: Reading): boolean =>
-  Date.parse(row.instant(row.text('soldAt'), '12:00') ?? '') >= house.nowMs + 43_200_000
+  Date.parse(row.instant(row.text('soldAt'), '12:00') ?? '') >= house.nowMs + halfDayMs
 
 /** When a row was sold, if that was on another day than its order's first row. */
 export function otherDayOf(

@@ -1,12 +1,9 @@
 import { localAt } from '#shared/base/local-time'
-import type { Entry } from '#shared/imports/entries'
+import { type Entry, halfDayMs } from '#shared/imports/entries'
 import { noteAtMost } from './order'
 import type { Known } from './orders'
 
 /* What a later file may say of an order, beside its tickets and its buyer. */
-
-/** A day without a time stands for its noon, so a time is only certain to within this. */
-const halfDayMs = 43_200_000
 
 /** When a file says that an order was sold. Undefined if it does not, or names a day to come. */
 export function soldAt({ order, at = order.at }: Entry<'tickets'>, nowMs: number): string | undefined {

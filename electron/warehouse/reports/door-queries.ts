@@ -48,7 +48,7 @@ export const doorQueries = {
       came / nullif(kept, 0), entries + coalesce(unscanned, 0), exceptions
     FROM chosen_events JOIN scanned USING (event_id) LEFT JOIN heads USING (event_id)
       LEFT JOIN unscanned USING (event_id)
-    ORDER BY starts_at DESC, name`,
+    ORDER BY starts_at DESC, name, event_id`,
   'door-exceptions': `
     , ${judged}
     SELECT coalesce(orders.order_id, strays.order_id), coalesce(orders.number, stray_number), chosen_events.name, judged.happened_at,

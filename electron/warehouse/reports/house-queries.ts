@@ -141,7 +141,8 @@ export const houseQueries = {
     UNION ALL SELECT area_id, 'reserved', json_group_array(slot), '[]', '[]', '[]'
     FROM reservations WHERE event_id = $eventId GROUP BY area_id
     UNION ALL SELECT area_id, ${heldForInWords}, json_group_array(slot), '[]', '[]', '[]'
-    FROM blocks WHERE event_id = $eventId GROUP BY ALL`,
+    FROM blocks WHERE event_id = $eventId GROUP BY ALL
+    ORDER BY 1, 2`,
   stock({ ticket }: ReportFilter) {
     const { parts, among } = ticket === undefined ? everyPlace : placesOfTicket
     return `

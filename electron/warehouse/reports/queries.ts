@@ -157,7 +157,10 @@ const tillNames = `
       UNION ALL SELECT terminal_id, string_agg(DISTINCT seller, ', ' ORDER BY seller) FROM chosen
       WHERE terminal_id = '${tillElsewhere}' AND seller NOT IN (SELECT username FROM people) GROUP BY terminal_id`
 
-/** The query of each report, after `chosen`. Its columns are in the order of shared/reports/reports.ts. */
+/**
+ * The query of each report, after `chosen`. Its columns are in the order of shared/reports/reports.ts. Its ORDER BY ends
+ * with what tells its rows apart, because DuckDB lists equal rows in any order.
+ */
 const written: Record<Exclude<ReportName, RunName>, Query> = {
   ...houseQueries,
   ...audienceQueries,
@@ -203,7 +206,7 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
   ),
   'by-seller': byWho('seller', 'LEFT JOIN people ON people.username = seller'),
   'by-terminal': byWho('terminal_id', `LEFT JOIN (${tillNames}) USING (terminal_id)`),
-  'by-method': `${byMethod('chosen_payments')} ORDER BY 5 DESC`,
+  'by-method': `${byMethod('chosen_payments')} ORDER BY 5 DESC, 1`,
   received: `
     SELECT method, times, if(is_money, gross, 0), if(is_money, refunds, 0), if(is_money, net, 0), if(is_money, 0, net)
     FROM (
@@ -266,7 +269,7 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
     UNION ALL SELECT 'Tax, in what was kept', NULL, coalesce(sum(tax_minor), 0) FROM chosen`,
   orders: `
     , latest AS MATERIALIZED (
-        SELECT DISTINCT order_id FROM (SELECT order_id FROM counted ORDER BY happened_at DESC LIMIT ${mostListed})),
+        SELECT DISTINCT order_id FROM (SELECT order_id FROM counted ORDER BY happened_at DESC, order_id DESC LIMIT ${mostListed})),
       listed AS MATERIALIZED (
         SELECT order_id, count(*) AS movements, sum(tickets) AS tickets, sum(gross) AS gross, sum(refunds) AS refunds,
           sum(due) AS due, sum(net) AS net
@@ -301,7 +304,7 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
       WHERE ended_at IS NOT NULL AND coalesce(status, 'released') = 'released'
         AND given_up.day BETWEEN $from::DATE AND $until::DATE AND given_up.currency = $currency
     ) AS told SEMI JOIN chosen_events USING (event_id) LEFT JOIN events USING (event_id)
-    GROUP BY ALL ORDER BY 5 DESC, 1, 2`,
+    GROUP BY ALL ORDER BY 5 DESC, 1, 2, 7, 6`,
   occupancy: `
     , held AS (SELECT event_id, count(*) AS held FROM held_places GROUP BY event_id),
       reserved AS (SELECT event_id, count(*) AS reserved FROM reservations GROUP BY event_id),
@@ -313,7 +316,7 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
       coalesce(sold, 0) / nullif(capacity, 0), coalesce(unpriced, 0)
     FROM ahead JOIN house USING (event_id) LEFT JOIN sold USING (event_id) LEFT JOIN held USING (event_id)
       LEFT JOIN reserved USING (event_id) LEFT JOIN lost_in_all USING (event_id) LEFT JOIN unpriced_in_all USING (event_id)
-    ORDER BY starts_at, name`,
+    ORDER BY starts_at, name, event_id`,
   'due-back': `
     , owed AS (
         SELECT order_id, string_agg(DISTINCT name, ', ' ORDER BY name) AS events, -sum(due_minor) AS due
@@ -336,7 +339,7 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
     SELECT order_id, number, coalesce(people.name, orders.name), coalesce(orders.phone, people.phone),
       coalesce(events.name, event_id), due, wrong, event_id, starts_at
     FROM owed JOIN orders USING (order_id) ${buyerToday} LEFT JOIN events USING (event_id)
-    WHERE orders.currency = $currency AND (due <> 0 OR wrong > 0) ORDER BY number, starts_at`,
+    WHERE orders.currency = $currency AND (due <> 0 OR wrong > 0) ORDER BY number, starts_at, event_id`,
   pace: `
     , days AS (
         SELECT greatest(0, events.day - tickets.day) AS days, sum(quantity) AS more

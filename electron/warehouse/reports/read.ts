@@ -21,7 +21,7 @@ export function readReports(
     const [loaded] = (await reader.runAndReadAll('SELECT revision FROM loaded')).getRows()
     const found = await reader.runAndReadAll(
       `SELECT currency FROM (SELECT currency, total_minor FROM orders UNION ALL SELECT currency, 0 FROM issued_gifts)
-       GROUP BY currency ORDER BY sum(total_minor) DESC, count(*) DESC`,
+       GROUP BY currency ORDER BY sum(total_minor) DESC, count(*) DESC, currency`,
     )
     const stamp = { revision: Number(loaded?.[0] ?? 0), at }
     const currencies = found.getRows().map(([name]) => String(name))
@@ -70,7 +70,7 @@ async function currencyOf(reader: DuckDBConnection, { productionId }: ReportFilt
 }
 
 async function usualCurrency(reader: DuckDBConnection): Promise<string> {
-  const found = await reader.runAndReadAll('SELECT mode(currency) FROM events')
+  const found = await reader.runAndReadAll('SELECT mode(currency ORDER BY currency) FROM events')
   return found.getRows()[0]?.[0]?.toString() ?? noCurrency
 }
 

@@ -26,10 +26,10 @@ export const statementQueries = {
       sum(discounts), sum(fees), sum(gross), sum(tax), sum(gross - fees - tax), sum(gross - fees - listed - discounts),
       price_key
     FROM settled LEFT JOIN ${typeNames} ON type_key = settled.event_id || ':' || split_part(price_key, ':', 2)
-    WHERE settled.event_id = $eventId GROUP BY price_key ORDER BY 1, 4 DESC, 2`,
+    WHERE settled.event_id = $eventId GROUP BY price_key ORDER BY 1, 4 DESC, 2, price_key`,
   statement: `${settled}
     SELECT event_id, coalesce(name, event_id), starts_at, presenter, sum(tickets), sum(gross), sum(fees), sum(tax), sum(gross - fees - tax)
-    FROM settled LEFT JOIN events USING (event_id) GROUP BY ALL ORDER BY 3 NULLS FIRST, 2`,
+    FROM settled LEFT JOIN events USING (event_id) GROUP BY ALL ORDER BY 3 NULLS FIRST, 2, 1`,
   'statement-dates': `${settled},
       earned AS (
         SELECT event_id, tickets, gross, fees, tax FROM settled

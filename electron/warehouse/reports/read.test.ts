@@ -1,0 +1,50 @@
+import { expect, it } from 'vitest'
+import { reportNames } from '#shared/reports/reports'
+import { areas, events, orders, payments, tickets } from '../schema/tables'
+import { openStore } from '../store'
+import { readReports } from './read'
+
+const dayMs = 86_400_000
+const night = Date.parse('2098-12-26') / dayMs
+
+/** Three sales that differ only in their ids and in the way they were paid, so every report's rows are level. */
+const sales = ['card', 'cash', 'gift'].map(method => ({
+  method,
+  event_id: `${method}-night`,
+  production_id: `${method}-night`,
+  order_id: method,
+  number: method,
+  area_key: method,
+  area_id: 'stalls',
+  name: 'Cinderella',
+  status: 'sold',
+  currency: 'EUR',
+  direction: 'in',
+  day: night,
+  starts_at: night * dayMs,
+  capacity: 4,
+  quantity: 1,
+  paid_minor: 10,
+  amount_minor: 10,
+  total_minor: 10,
+  price_key: `${method}-night:seat:adult`,
+}))
+
+async function reportsOf(rows: typeof sales) {
+  const store = await openStore(':memory:', 'UTC')
+  try {
+    await store.clear()
+    await store.write([events, areas, orders, tickets, payments].map(table => ({ table, gone: [], rows })))
+    const filter = { from: '2000-01-01', until: '2200-01-01' }
+    const [page] = await readReports(store, [{ names: [...reportNames], filter }], 0)
+    return Object.fromEntries(page?.reports.map(({ name, rows }) => [name, rows]) ?? [])
+  } finally {
+    store.close()
+  }
+}
+
+it('lists rows with equal figures in one order, however the copy has stored them', async () => {
+  const reports = await reportsOf(sales)
+  expect(reports['by-method']?.map(([method]) => method)).toEqual(['card', 'cash', 'gift'])
+  expect(await reportsOf(sales.toReversed())).toEqual(reports)
+})

@@ -7,7 +7,7 @@ import { placeText } from '../imports/file/tickets/names'
 import { understand } from '../imports/file/understand'
 import type { HouseTerms } from '../imports/house-terms'
 
-const rowsOf = (labels: string[]) =>
+export const rowsOf = (labels: string[]) =>
   labels.map((label, y) => ({
     label,
     seats: Array.from({ length: 14 }, (_, x) => ({
@@ -37,7 +37,7 @@ const performance = (
   currency: 'EUR',
   agencies: eventId === 'gala' ? ['Ticketline'] : [],
 })
-const house: HouseTerms = {
+export const house: HouseTerms = {
   timeZone: 'Europe/Berlin',
   currency: 'EUR',
   layouts: [

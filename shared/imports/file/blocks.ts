@@ -45,3 +45,21 @@ export function underAllHeadings(
   })
   return { headings, rows }
 }
+
+/** To save paper, a sheet may have two or three lists with the same headings side by side. This gives them one below the other. */
+export function oneBelowTheOther(
+  headings: readonly string[],
+  rows: readonly Line[],
+): { headings: string[]; rows: Line[] } {
+  const starts = headings.flatMap((own, n) => (own && own === headings.find(Boolean) ? n : []))
+  const parts = starts.map((start, n) => (cells: readonly string[]) => cells.slice(start, starts[n + 1]))
+  const [first = [], ...others] = parts.map(part => part(headings).filter(Boolean))
+  if (first.length < 2 || others.length === 0 || others.some(own => own.join() !== first.join()))
+    return { headings: [...headings], rows: [...rows] }
+  return {
+    headings: parts[0]?.(headings) ?? [],
+    rows: parts
+      .flatMap(part => rows.map(row => ({ ...row, cells: part(row.cells) })))
+      .filter(({ cells }) => cells.some(Boolean)),
+  }
+}

@@ -1,7 +1,7 @@
 import type { Kind } from '../entries'
 import { type Columns, isDay, isSum, type Match, samplesOf, wordsIn } from './column-looks'
-import { isDate, isPeriod, lastDayOf } from './dates'
-import { type Field, paymentParts } from './fields'
+import { isDate, isMonth, isPeriod, isWeekday, lastDayOf } from './dates'
+import { dateParts, type Field, paymentParts } from './fields'
 import { flagIn, minorIn } from './row'
 import { isPlainWay, stateIn } from './tickets/state'
 
@@ -42,6 +42,14 @@ const consent = (way: string) => ({
 })
 const phone = { has: /\b(tel|(tele)?phone|mobile?|cell)\b/, hasNot: /\bfax\b/, fits: isNumber }
 
+const datePart: Sign<'events'> & Sign<'tickets'> = {
+  field: 'start',
+  unless: [],
+  beside: 'start',
+  has: dateParts,
+  fits: cell => isWeekday(cell) || isMonth(cell),
+}
+
 /** A column gets the first field that it fits. */
 const signs: { [K in Kind]: Sign<K>[] } = {
   customers: [
@@ -70,6 +78,7 @@ const signs: { [K in Kind]: Sign<K>[] } = {
     { field: 'phone', unless: [], ...phone },
   ],
   events: [
+    datePart,
     { field: 'end', has: /^(closes|closing|ends|last day)$/, fits: isDate },
     {
       field: 'weekdays',
@@ -99,11 +108,12 @@ const signs: { [K in Kind]: Sign<K>[] } = {
     {
       field: 'price',
       has: /^how much$|\b(price|admission)\b/,
-      hasNot: /\b(family|group|code|band)\b/,
+      hasNot: /\b(family|group|code|band|net|cost|min\w*|max\w*|lowest|top|matinee|evening)\b/,
       fits: isMoney,
     },
   ],
   tickets: [
+    datePart,
     {
       field: 'people',
       unless: [],
@@ -144,7 +154,7 @@ const signs: { [K in Kind]: Sign<K>[] } = {
       field: 'barcode',
       has: new RegExp(`\\b(bar ?code|qr)\\b|\\bticket ${number}$`),
       hasNot: /\b(type|price)\b/,
-      fits: isCode,
+      fits: cell => isCode(cell) && cell.length > 2,
     },
     {
       field: 'order',
@@ -198,7 +208,9 @@ const signs: { [K in Kind]: Sign<K>[] } = {
   'gift-cards': [
     {
       field: 'code',
-      has: new RegExp(`^(gift )?(token|voucher|card|giftcard|certificate|credit note)( ${number})?$`),
+      has: new RegExp(
+        `^(gift )?(token|voucher|card|giftcard|certificate|credit note)( ${number})?$|^ref(erence)?$`,
+      ),
       fits: isCode,
     },
     {
@@ -218,13 +230,18 @@ const signs: { [K in Kind]: Sign<K>[] } = {
   vouchers: [],
 }
 
-/** Gives columns without a field the one that their words and their cells show. It changes `match`. */
-export function matchByWords(table: Columns, kind: Kind, match: Match): void {
+/** Gives columns with an unknown heading the field that their words and their cells show. It changes `match`. */
+export function matchByWords(
+  table: Columns,
+  kind: Kind,
+  match: Match,
+  isUnknown: (heading: string) => boolean,
+): void {
   for (const { field, unless = [field], beside, has, hasNot, fits } of signs[kind] as Sign<Kind>[])
     for (const [n, heading] of table.headings.entries()) {
       if (match[n] || unless.some(own => match.includes(own)) || (beside && !match.includes(beside))) continue
       const words = wordsIn(heading)
-      const samples = has.test(words) && !hasNot?.test(words) ? samplesOf(table, n) : []
+      const samples = has.test(words) && !hasNot?.test(words) && isUnknown(heading) ? samplesOf(table, n) : []
       if (samples.filter(cell => fits(cell)).length > 0.6 * samples.length) match[n] = field
     }
 }

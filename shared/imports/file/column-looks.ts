@@ -1,6 +1,6 @@
 import { folded, joined } from '../../base/folded'
 import type { Line } from '../../files/sheet'
-import { dayIn, timeIn } from './dates'
+import { dayIn, isDate, timeIn } from './dates'
 import type { Field } from './fields'
 
 /* What a column's heading and its cells look like. */
@@ -11,6 +11,7 @@ export type Match = (Field | '')[]
 export interface Columns {
   headings: readonly string[]
   rows: readonly Line[]
+  titles?: readonly Line[]
 }
 
 /** Such as in `Price (pence)` or `price_cents`. */
@@ -85,3 +86,16 @@ export const areCounts = (cells: readonly string[]) => mostAre(cells, cell => /^
 export const isSum = (cell: string) => /^\W{0,4}\d[\d ,.']*\W{0,4}$/.test(cell) && !isDay(cell)
 
 export const isMailAddress = (cell: string) => /^\S+@\S+\.\S+$/.test(cell)
+
+export const beginsWithTime = (cell: string) =>
+  Boolean(timeIn(cell)) ||
+  (!isDate(cell) &&
+    /^(doors |(mon|tue|wed|thu|fri|sat|sun)\S* )?\d\d?([:.]\d\d(?![./]| ?[-–] ?\d+\.\d+\.)| ?[ap]m| ?&(?! ?\d\d?(st|nd|rd|th)? [a-z]{3}))/i.test(
+      cell,
+    ))
+
+/** A title may say how long all gift cards hold, such as `valid for 12 months`. */
+export const periodIn = (titles: readonly Line[]): string | undefined =>
+  /\b(?:valid|expire|gültig)\D{1,10}(\d{1,2} (?:months|years?|monate|jahre?))\b/i.exec(
+    titles.flatMap(({ cells }) => cells).join(' '),
+  )?.[1]

@@ -3,6 +3,7 @@ import { type Kind, kinds } from '../entries'
 import { matchByWords } from './by-words'
 import {
   areCounts,
+  beginsWithTime,
   type Columns,
   isClock,
   isDay,
@@ -14,7 +15,7 @@ import {
   sampleRows,
   samplesOf,
 } from './column-looks'
-import { isDate, timeIn } from './dates'
+import { isDate, isWeekday } from './dates'
 import {
   type Field,
   fieldsOf,
@@ -79,13 +80,6 @@ const looks: { [K in Kind]?: Partial<Record<Field<K>, (cell: string) => boolean>
   tickets: { email: isMailAddress },
 }
 
-const beginsWithTime = (cell: string) =>
-  Boolean(timeIn(cell)) ||
-  (!isDate(cell) &&
-    /^(doors |(mon|tue|wed|thu|fri|sat|sun)\S* )?\d\d?([:.]\d\d(?![./]| ?[-–] ?\d+\.\d+\.)| ?[ap]m| ?&(?! ?\d\d?(st|nd|rd|th)? [a-z]{3}))/i.test(
-      cell,
-    ))
-
 /** Matches by heading, and then by content: for a column without a known heading, and for one whose heading misleads. */
 export function matchOf(table: Columns, kind: Kind): Match {
   const match: Match = table.headings.map(
@@ -107,6 +101,7 @@ export function matchOf(table: Columns, kind: Kind): Match {
       own === '' &&
       !match.includes(field) &&
       !/running|duration|length|dauer/i.test(table.headings[n] ?? '') &&
+      !isWeekday(table.headings[n] ?? '') &&
       share(n, fits) > 0.6
     const at = match.findIndex(match.some(isMisled) ? isMisled : isUnnamed)
     if (at >= 0) match[at] = field
@@ -120,19 +115,21 @@ export function matchOf(table: Columns, kind: Kind): Match {
   if (kind === 'customers') refineCustomers(table, match)
   if (kind === 'events') refineEvents(table, match)
   if (kind === 'tickets') refineTickets(table, match)
-  matchByWords(table, kind, match)
+  matchByWords(table, kind, match, heading => !fieldNamed(kind, heading))
   if (kind === 'tickets') {
     matchDiscount(table, match)
     preferPricePaid(table, match)
     preferWholePayment(table, match)
   }
   if (kind === 'gift-cards') refineGiftCards(table, match)
-  // Beside a first name, `Name` is the last.
-  if (match.includes('firstName') && !match.includes('lastName') && match.includes('name')) {
-    const [first, at] = [match.indexOf('firstName'), match.indexOf('name')]
-    if (!table.rows.some(({ cells }) => cells[first] && cells[at]?.includes(cells[first])))
-      match[at] = 'lastName'
-  }
+  // Beside one part of a name, `Name` is the other, unless it has that part too.
+  const [part, otherPart] = match.includes('firstName')
+    ? (['firstName', 'lastName'] as const)
+    : (['lastName', 'firstName'] as const)
+  const [partAt, nameAt] = [match.indexOf(part), match.indexOf('name')]
+  const hasPart = ({ cells }: Line) => cells[partAt] && cells[nameAt]?.includes(cells[partAt])
+  if (partAt >= 0 && nameAt >= 0 && !match.includes(otherPart) && !table.rows.some(hasPart))
+    match[nameAt] = otherPart
   return match
 }
 
@@ -172,6 +169,7 @@ export function kindOf(table: Columns): Kind | 'plan' | undefined {
     areCounts(samplesOf(table, sold.indexOf('seat')))
   )
     return 'events'
+  if (best?.kind === 'events' && missingFields('tickets', sold).length > 0) return 'events'
   const isSold =
     sold.includes('seat') &&
     (['event', 'start', 'email', 'lastName'] as const).some(own => sold.includes(own))
@@ -180,7 +178,10 @@ export function kindOf(table: Columns): Kind | 'plan' | undefined {
     has('name', 'lastName', 'email') &&
     has('quantity', 'people', 'total', 'paidSum')
   const isGuestList =
-    has('name', 'lastName') && has('quantity') && has('total', 'price') && best?.kind === 'customers'
+    has('name', 'lastName') &&
+    has('quantity') &&
+    has('total', 'price', 'paidSum') &&
+    best?.kind === 'customers'
   const isDoorList = count(seatHeadings) === 1 && has('seat') && has('name') && has('price')
   if (count(ticketHeadings) > 0 || isSold || isBooked || isDoorList || isGuestList) return 'tickets'
   return count(seatHeadings) > 1 || (count(seatHeadings) > 0 && !best) ? 'plan' : best?.kind
@@ -209,6 +210,8 @@ function signsOf(table: Columns, kind: Kind, match: Match): number {
   // People call a gift card a voucher. One that is taken for a discount could be used again and again.
   if (kind === 'gift-cards') return match.includes('balance') || says(/gift/) ? 11 : isDiscount ? 0 : 5
   if (kind === 'vouchers') return isDiscount ? 10 : 0
+  // A diary names who has hired the hall.
+  if (kind === 'events') return match.includes('time') && match.includes('price') ? 1.5 : 0
   return kind === 'customers' && match.includes('email') ? 1 : 0
 }
 

@@ -23,7 +23,8 @@ const two = (n: number | string) => String(n).padStart(2, '0')
 export function timeIn(text: string): string | undefined {
   if (/^(12 ?)?noon$/i.test(text)) return '12:00'
   const [, hours, minutes, half] =
-    /^(\d\d?)(?:[:.h](\d\d)(?::\d\d(?:\.\d+)?)?)? ?(?:([ap])\.?m\.?|uhr|h)?$/.exec(text.toLowerCase()) ?? []
+    /^(\d\d?)(?:[:.h](\d\d)(?::\d\d(?:\.\d+)?)?)? ?(?:([ap])(?:\.?m\.?)?|uhr|h)?$/.exec(text.toLowerCase()) ??
+    []
   if (hours === undefined || /^\d+$/.test(text) || (half && (Number(hours) > 12 || Number(hours) < 1)))
     return undefined
   const hour = half ? (Number(hours) % 12) + (half === 'p' ? 12 : 0) : Number(hours)
@@ -64,7 +65,7 @@ export function dayIn(cell: string, order: DateOrder): string | undefined {
 /** A cell such as `Fri 15 Jan 19:30` or `15/01`, in this year. Undefined if it has a year, or is no day. */
 export function withYear(cell: string, year: number): string | undefined {
   const [, day, mark = ' ', time = ''] =
-    /^((?:\p{L}+\.?,? )?(?:\d\d?(?:st|nd|rd|th|\.)?[ -]\p{L}{3,9}\.?|\p{L}{3,9} \d\d?(?:st|nd|rd|th)?|\d\d?(\/)\d\d?|\d\d?\.\d\d?\.))(,? (?:at |[-–@] )?\d\d?(?:[:.]\d\d.*| ?[ap]m))?$/iu.exec(
+    /^((?:\p{L}+\.?,? )?(?:\d\d?(?:st|nd|rd|th|\.)?[ -]\p{L}{3,9}\.?|\p{L}{3,9}\.? \d\d?(?:st|nd|rd|th)?|\d\d?(\/)\d\d?|\d\d?\.\d\d?\.))(,? (?:at |[-–@] )?\d\d?(?:[:.]\d\d.*| ?[ap]m))?$/iu.exec(
       cell,
     ) ?? []
   return day && `${day}${/\d\.$/.test(day) ? '' : mark}${year}${time}`
@@ -87,6 +88,12 @@ export function weekdaysIn(text: string): number[] {
     ? [-1]
     : Array.from({ length: ((last - first + 7) % 7) + 1 }, (_, n) => (first + n) % 7)
 }
+
+export const isWeekday = (cell: string): boolean =>
+  /^(mo|tu|we|th|fr|sa|su|di|mi|do|so)(\p{L}{0,3}|\p{L}*(day|tag|woch))\.?$/iu.test(cell)
+
+export const isMonth = (cell: string): boolean =>
+  /^\p{L}+\.?( \d{4})?$/u.test(cell) && months.some(month => month.test(cell.toLowerCase()))
 
 /** False if the cell names a weekday, and its date is on another. */
 export function fitsWeekday(cell: string, order: DateOrder): boolean {

@@ -14,23 +14,23 @@ const ofCustomers = {
     /^((home|mobile|business|work|cell|day(time)?|evening|contact)?((tele)?phone|tel(efon)?)\d?(number|nummer|no|nr|value|home|work|day|evening|mobile?|privat|dienstlich)?|(mobile?|cell|landline|handy)(number|nummer|no)?|contact(number|no)|festnetz)$/,
   houseNumber: /^(house(name)?(or)?(no|number|name)|(haus|hs)(nummer|nr))$/,
   address:
-    /^((home|postal|mailing|street)?(address|addr?|street)(line)?\d?(street)?|str(asse)?(und)?((haus)?(nr|nummer))?|adresse|anschrift)$/,
-  postalCode: /^((home|address1)?(post(al)?code(zip)?|zip(code)?)|eircode|plz|postleitzahl)$/,
-  city: /^((home|address1)?(city|(post(al)?)?town|towncity|citytown)|ort|stadt|wohnort)$/,
+    /^((home|postal|mailing|street)?(address|addr?|street)(line)?\d?(street)?|apt|apartment|str(asse)?(und)?((haus)?(nr|nummer))?|adresse|anschrift)$/,
+  postalCode: /^((home|mailing|address1)?(post(al)?code(zip)?|zip(code)?)|eircode|plz|postleitzahl)$/,
+  city: /^((home|mailing|address1)?(city|(post(al)?)?town|towncity|citytown)|(plz)?ort|stadt|wohnort)$/,
   county: /^((home|address1)?(county|province|region)(state)?|stateprovince|bundesland)$/,
   country: /^((home|address1)?country(region|code)?|land)$/,
   language: /^(language|locale|sprache)$/,
   accessNeeds: /^(access(needs|requirements)?|barrierefreiheit)$/,
   notes: /^(notes?|comments?|remarks?|notiz(en)?|bemerkung(en)?)$/,
   newsletter:
-    /^(e?news(letter)?(consent|optin|ok|signup|subscriber)?|(e?mail|gdpr)?(marketing)?(optin|optedin|consent|permission)|(email|marketing)ok|consentgiven|(okto|can|may|allow|contactby)(e?mail)|(accepts|optedinto|email)marketing|marketing(emails?|pref(erence)?s?)?|(contact)?permissions|(on)?(e?mailing|email)list|subscribed|gdpr|einwilligung|werbung)$/,
+    /^(e?news(letter)?(consent|optin|ok|signup|subscriber)?|(e?mail|gdpr)?(marketing)?(optin|optedin|consent|permission)|(email|marketing)ok|consentgiven|(okto|can|may|allow|contactby)(e?mail)|(accepts|optedinto|email)marketing|marketing(emails?|pref(erence)?s?)?|(contact)?permissions|(on)?(e?mailing|email)list|subscribed|emailsubscri(ption|ber)status|gdpr|einwilligung|werbung)$/,
   newsletterAt:
     /^((newsletter|(gdpr|marketing|email)?(consent|optin)|confirm|gdpr)(date|time|updated|changed)|dateof(consent|optin)|consented(on|at)|einwilligung(am|vom|sdatum))$/,
   newsletterSource: /^((newsletter|consent|optin)source|quelle)$/,
   leftAt:
     /^((unsub(scribed?)?|opt(ed)?out)(time|date|at|on)|date(of)?(unsubscribed|opt(ed)?out)|abgemeldetam)$/,
   isOptedOut:
-    /^((donot|dont|no|stop|excluded?from)(all)?(contact|market(ing)?|mailings?|mailshots?)|(marketing)?opt(ed)?out|(consent)?(withdrawn|revoked)(on|date)?|widerruf(en)?(am)?|deceased|werbesperre|keinewerbung|verstorben)$/,
+    /^((donot|dont|no|stop|excluded?from)(all)?(contact|market(ing)?|mailings?|mailshots?)|(marketing)?opt(ed)?out|(consent)?(withdrawn|revoked)(on|date)?|widerruf(en)?(am)?|deceased|dateofdeath|werbesperre|keinewerbung|verstorben)$/,
   noEmail:
     /^((donot|dont|no)(emails?|newsletters?)|(email|newsletter)opt(ed)?out|opt(ed)?out(of)?(emails?|newsletters?)|unsubscribed)$/,
   noPost: /^((donot|dont|no)(mail|post)|post(al)?opt(ed)?out|opt(ed)?out(of)?post)$/,
@@ -82,7 +82,8 @@ export const headingsOf = {
     presenter: /^(presenter|promoter|company|organi[sz]er|veranstalter)$/,
     description: /^(description|beschreibung)$/,
     capacity: /^(capacity|places|seats|kapazitat|platze)$/,
-    price: /^((ticket|adult|full|standard)?prices?|adults?|full|standard|cost|preis|normalpreis|eintritt)$/,
+    price:
+      /^((ticket|adult|full|standard)?prices?|adults?|full|standard|cost|adv(ance)?|nonmembers?|erwachsene|vvk|vorverkauf|preis|normalpreis|eintritt)$/,
     otherPrice:
       /^(price|preis)?(child(ren)?|kids?|conc(ession)?s?|reduced|oaps?|seniors?|students?|members?|(under|over)\d\d?s?|kind(er)?|ermassigt(er)?)(price|preis)?$|^furtherprice./,
     partPrice: /^pricefor./,
@@ -150,12 +151,12 @@ export const headingsOf = {
     balance:
       /^((current|remaining)?bal(ance)?|(current|remaining)(value|amount)|(balance|value|amount)(left|remaining)|remaining|left|guthaben|rest(wert|betrag|guthaben)?|aktuellerwert|saldo)$/,
     value:
-      /^((initial|original|face|issued?|start(ing)?|opening)?(value|amount)(issued)?|(initial|original|start(ing)?|opening)balance|wert|betrag|nennwert)$/,
+      /^((initial|original|face|issued?|start(ing)?|opening|(gift)?(card|voucher))?(value|amount)(issued)?|(initial|original|start(ing)?|opening)balance|wert|betrag|nennwert)$/,
     currency: /^(currency|wahrung)$/,
     until:
       /^(expir(y|es|ation)(date|on|at)?|(valid)?(until|to|thru|through)|validtill|useby|extended(to|until)?|newexpiry(date)?|end(date)?|gultigbis|ablauf(datum)?)$/,
     spent:
-      /^((amount|value|date)?(used|redeemed|spent|cashed(in)?|claimed)(amount|value|on|at|date)?\d?|eingelost(am)?|verbraucht)$/,
+      /^((amount|value|date)?(used|redeemed|(of)?redemption|spent|cashed(in)?|claimed|presented)(amount|value|on|at|date)?\d?|eingelost(am)?|einlosedatum|verbraucht)$/,
     issuedAt:
       /^((date)?(issued|sold|bought|purchased)(on|at)?|(issue|sale|purchase)date|date(of(issue|sale|purchase))?|ausgestellt(am)?)$/,
     isTest: /^test(mode)?(card|gutschein)?$/,
@@ -163,12 +164,13 @@ export const headingsOf = {
     status: /^(status|state)$/,
   },
   vouchers: {
-    code: /^((voucher|promo|discount|coupon|rabatt|gutschein)?code|voucher|coupon)$/,
+    code: /^((voucher|promo(tion)?|offer|discount|coupon|rabatt|aktions|gutschein)?code|voucher|coupon)$/,
     name: /^(name|title|description|tag|bezeichnung)$/,
-    discount: /^(discount(value|amount)?|amount(off)?|offer|saving|value|rabatt|nachlass|wert|betrag)$/,
+    discount:
+      /^((discount|coupon)(value|amount)|discount|amount(off)?|offer|saving|value|rabatt|nachlass|wert|betrag)$/,
     percent: /^((discount)?percent(age|off)?|prozent)$/,
     setPrice: /^((set|fixed)price|festpreis)$/,
-    mode: /^((price|discount)?(mode|effect|type)|art)$/,
+    mode: /^((price|discount|coupon)?(mode|effect|type)|art)$/,
     maxUses: /^(max(imum)?(uses|usages)|(usage)?limit|usesallowed|einlosungen)$/,
     usesLeft: /^((uses)?(left|remaining)|remaininguses|verbleibend)$/,
     uses: /^((times)?(used|redeemed)|eingelost)$/,
@@ -220,13 +222,18 @@ export const sumHeadings = /^(gross(amount|sales)?|value|brutto)$/
 /** What was paid is the sum of all such columns. They are compared with the spaces between their words. */
 export const paymentParts =
   /^(deposit( paid)?|(balance|rest) (paid|received)|(final|second|2nd) payment|(paid )?(by )?(cash|card|che(ck|que)|bacs)|paid by (gift card|voucher)|(gift card|voucher) used)$/
+/** Beside a date, these are a part of it. */
+export const dateParts = /^(day|weekday|(wochen)?tag|month|monat)$/
+/** Each of these columns is a further performance of its row's day. */
+export const showings =
+  /^((morning|matinee|afternoon|evening)s?(time)?|(show|house|time|performance)\d|(\d\w\w|first|second)(house|show))$/
 /** These are the barcode, if no column has a better claim. */
 export const ticketNumberHeadings = /^((ticket|karten)(id|no|nr|number|nummer)|code|id)$/
 export const seatHeadings = /^(rows?|seats?(number)?|reihe|platz|sitz)$/
 
 /** A column with such a heading may say that its row holds only in part. */
 export const tellingHeadings =
-  /redeem|(?<!last)used|spent|^discountpercent|^owe|owing|outstanding|balance|credit|deposit|^validfor|^validity|^qty|^quantity|^uses|usage|minimum|percustomer|perperson|eingelost|anzahlung|topup|^matinee$/
+  /redeem|(?<!last)used|spent|^discountpercent|^owe|owing|outstanding|balance|credit|deposit|^validfor|^validity|^qty|^quantity|^uses|usage|minimum|percustomer|perperson|eingelost|anzahlung|topup|^matinee$|^(date|datum)\d|^(further|other|weitere)(dates|termine)/
 
 /** Of several columns for one of these fields, only the first that is filled is read. */
 export const singleFields: readonly Field[] = [

@@ -9,22 +9,32 @@ export const partlyUsed = /^(part(ial)?(ly)?(used|redeemed|spent)|teil(weise)?ei
 const unused = /^((un|not(yet)?)(used|redeemed|spent)|notyet|never|none|open|new|offen|nichteingelost)$/
 const notedUse = /\b(used|redeemed|spent|left|remaining|balance|eingel\S+st|rest)\b/i
 
+/** Under `Date used`, `15.06` is no sum. */
+const isUsedOn = (heading: string, cell: string) =>
+  isDate(cell) || (/date|datum|\b(on|am)$/i.test(heading) && isDate(`${cell}.`))
+
 /** All sums that were spent of a card. `1` may be a yes. */
 function spentOf(row: Row<'gift-cards'>, currency: string): number | undefined {
   const sums = row
-    .all('spent')
-    .flatMap(cell => (isDate(cell) || cell === '1' ? [] : (minorIn(cell, currency) ?? [])))
+    .headed('spent')
+    .flatMap(({ heading, cell }) =>
+      isUsedOn(heading, cell) || cell === '1' ? [] : (minorIn(cell, currency) ?? []),
+    )
   return sums.length > 0 ? sum(sums) : undefined
 }
 
 /** What is left on a gift card. Without a balance, it is the value less what was spent. */
 export function balanceOf(row: Row<'gift-cards'>, currency: string, reading: Reading): number {
   const balance = row.minor('balance', currency)
+  const hasDayOfUse = row
+    .headed('spent')
+    .slice(0, 1)
+    .some(own => isUsedOn(own.heading, own.cell))
   if (balance !== undefined) {
     const [used = '', value = balance] = [row.text('spent'), minorIn(row.text('value') ?? '', currency)]
     if (balance > value) reading.ask('over-value', `${row.text('code')} ${row.text('balance')}`)
     const isPartUsed = row.text('value') !== undefined && partlyUsed.test(joined(row.text('status') ?? ''))
-    const isUsedUp = flagIn(used) === 'yes' || isDate(used) || usedUp.test(joined(used)) || isPartUsed
+    const isUsedUp = flagIn(used) === 'yes' || hasDayOfUse || usedUp.test(joined(used)) || isPartUsed
     const restMinor = Math.max(0, value - (spentOf(row, currency) ?? (isUsedUp ? value : 0)))
     // A balance below the card's value has a use off it already.
     const isInDoubt = balance >= value && restMinor < value && (isUsedUp || row.text('value') !== undefined)
@@ -46,7 +56,7 @@ export function balanceOf(row: Row<'gift-cards'>, currency: string, reading: Rea
   if (partlyUsed.test(state)) throw new Rejection('no-balance')
   if (usedUp.test(state)) return 0
   const isKept = spentMinor === 0 || !spent || flagIn(spent) === 'no' || unused.test(joined(spent))
-  if (!isKept && spent !== '1' && (flagIn(spent) === 'yes' || isDate(spent) || usedUp.test(joined(spent))))
+  if (!isKept && spent !== '1' && (flagIn(spent) === 'yes' || hasDayOfUse || usedUp.test(joined(spent))))
     return 0
   const words = isKept ? notedUse.test(note) && !unused.test(joined(note)) && note : spent
   if (!words) return minor

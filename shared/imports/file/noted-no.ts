@@ -42,7 +42,7 @@ const refusals: [RegExp, readonly Purpose[]][] = [
 /** The purposes that a customer's notes say no to. The manager is asked, and about another person's death one by one. */
 export function refusedInNotes(notes: readonly string[], name: string, reading: Reading): Purpose[] {
   return notes.flatMap(note => {
-    const text = folded(note).replace(noRefusal, '')
+    const text = folded(note.replace('†', ' deceased ')).replace(noRefusal, '')
     const isDeath = hasDied.test(text)
     if (isDeath && somebodyElse.test(text)) {
       // In `Died in May, her son has the seats`, the relative comes after the death.

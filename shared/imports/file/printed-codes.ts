@@ -45,3 +45,12 @@ export function remarksAmong(codes: readonly string[]): (cell: string) => boolea
       ((!hasLetters.has(cell.length) && /^\p{Lu}?[\p{Ll}-]+$/u.test(cell)) ||
         /\p{Ll} |^(TB[AC]|COBO)$/u.test(cell)))
 }
+
+const rangeAtMost = 20
+
+/** Such as `G110-G112`, `G110, G115` or `G110 (lost)`. Other codes have a hyphen between two numbers too, but not between two so near. */
+export function isMoreThanCode(cell: string): boolean {
+  if (/\d ?[,;&] ?\w{0,4}\d{3}|\(.*\)/.test(cell)) return true
+  const [, , from = '', to = ''] = /^(\D*)(\d{3,}) ?(?:[-–/]|to) ?\1(\d+)$/i.exec(cell) ?? []
+  return from.length === to.length && Number(to) > Number(from) && Number(to) - Number(from) < rangeAtMost
+}

@@ -4,7 +4,7 @@ import { shortestScan } from '../../codes/shortest-scan'
 import type { Entry } from '../entries'
 import { endOfPeriod, isDate, isPeriod, lastDayOf } from './dates'
 import { balanceOf, partlyUsed, usedUp } from './gift-balance'
-import { printedCodes, remarksAmong } from './printed-codes'
+import { isMoreThanCode, printedCodes, remarksAmong } from './printed-codes'
 import { type Reading, Rejection } from './reading'
 import { isQueried, minorIn, type Reader, type Row } from './row'
 
@@ -13,8 +13,6 @@ type CodeRow = Row<'gift-cards'> | Row<'vouchers'>
 const withdrawn =
   /^(cancel+ed|void(ed)?|disabled|inactive|blocked|deleted|expired|lost|stolen|suspended|frozen|refunded|storniert|gesperrt|inaktiv|abgelaufen)$/
 const valid = /^(active|valid|issued|enabled|open|unused|unredeemed|live|new|aktiv|gultig|offen)$/
-
-const rangeAtMost = 20
 
 const stateOf = (row: CodeRow) => joined(row.text('status') ?? '')
 
@@ -29,13 +27,6 @@ function isWithdrawn(row: CodeRow, reading: Reading): boolean {
   const known = hasBalance ? [valid, partlyUsed] : [valid, partlyUsed, usedUp]
   if (!about || known.some(own => own.test(joined(about)))) return false
   return withdrawn.test(joined(about)) || isMeantSo(about)
-}
-
-/** Such as `G110-G112`, `G110, G115` or `G110 (lost)`. Other codes have a hyphen between two numbers too, but not between two so near. */
-function saysMore(cell: string): boolean {
-  if (/\d ?[,;&] ?\w{0,4}\d{3}|\(.*\)/.test(cell)) return true
-  const [, , from = '', to = ''] = /^(\D*)(\d{3,}) ?(?:[-–/]|to) ?\1(\d+)$/i.exec(cell) ?? []
-  return from.length === to.length && Number(to) > Number(from) && Number(to) - Number(from) < rangeAtMost
 }
 
 /** @param read gives the entry of a row, without its code */
@@ -63,7 +54,7 @@ function withCodes<R extends CodeRow, Rest extends { until?: string | undefined;
   return (row: R) => {
     const cell = row.text('code')
     if (!cell || !joined(cell)) throw new Rejection('no-code')
-    if ((saysMore(cell) || isRemark(cell)) && reading.ask('range', cell) === 'none')
+    if ((isMoreThanCode(cell) || isRemark(cell)) && reading.ask('range', cell) === 'none')
       throw new Rejection('several-codes', cell)
     const code = asPrinted(cell)
     if (row.text('notes')) reading.ask('code-notes', `${code}: ${row.text('notes')}`)
@@ -147,7 +138,10 @@ export const voucherReader: Reader<'vouchers', Entry<'vouchers'>> = {
           reading.ask('named-limit', `${code}: ${words}`) === 'limit',
       )
       const [limit] = [...row.all('onlyFor'), ...named].filter(
-        cell => !/^(all|any|alle)(events|shows)?$|^(0+|none|no(restrictions)?|keine)$/.test(joined(cell)),
+        cell =>
+          !/^(all|any|alle)((event|show|ticket|performance|production)s?)?$|^(every|any)thing$|^(0+|none|no(restrictions)?|keine)$/.test(
+            joined(cell),
+          ),
       )
       if (limit && !isWithdrawn(row, reading)) throw new Rejection('only-for', limit)
       const [from, until] = [row.instant(row.text('from'), '00:00'), endOf(row, reading)]
@@ -213,10 +207,13 @@ function usesOf(row: Row<'vouchers'>, most: number): number {
   return row.isMarked('uses') ? most : 0
 }
 
+const inFigures = (cell: string) =>
+  cell.replace(/^(free|comp(limentary)?|gratis|frei(karte)?)$/i, '100%').replace(/^half[ -]price$/i, '50%')
+
 function discountIn(row: Row<'vouchers'>, reading: Reading): Entry<'vouchers'>['discount'] {
   const { currency } = reading.house
   const field = (['percent', 'setPrice', 'discount'] as const).find(own => row.text(own))
-  const cell = field && row.text(field)
+  const cell = field && inFigures(row.text(field) ?? '')
   if (!field || !cell) throw new Rejection('sum')
   const mode =
     field === 'discount' ? joined(row.text('mode')?.replace('%', 'percent') ?? '') : field.toLowerCase()
@@ -243,9 +240,9 @@ function discountIn(row: Row<'vouchers'>, reading: Reading): Entry<'vouchers'>['
     if (basisPoints === 0 || basisPoints > 10_000) throw new Rejection('percent', cell)
     return { kind: 'percentage', basisPoints }
   }
-  const minor = minorIn(cell.replace(/ off$/i, ''), currency)
+  const minor = minorIn(cell.replace(/ (off|tickets)$/i, ''), currency)
   if (minor === undefined) throw new Rejection('sum', cell)
-  return /^set|fixedprice|festpreis/.test(mode)
+  return /^set|fixedprice|festpreis/.test(mode) || / tickets$/i.test(cell)
     ? { kind: 'set-price', priceMinor: minor }
     : { kind: 'amount', amountMinor: minor }
 }

@@ -88,7 +88,7 @@ export function consentsIn(row: CustomerRow, reading: Reading, name: string): Cu
         ...[...row.all('email'), ...row.all('address')].filter(cell =>
           /(gone|moved) away|to sender|unsubscribed|deceased|do not/i.test(cell),
         ),
-        ...(/\(.*\)|^(the )?late (?=mrs?\b|miss |ms |dr )|^the late | (RIP|R\.I\.P\.?|deceased)$/i
+        ...(/\(.*\)|^(the )?late (?=mrs?\b|miss |ms |dr )|^the late | (RIP|R\.I\.P\.?|deceased)$|†/i
           .exec(name)
           ?.slice(0, 1) ?? []),
       ]
@@ -113,7 +113,8 @@ export function consentsIn(row: CustomerRow, reading: Reading, name: string): Cu
     if (ways && (purpose === 'newsletter' || !row.has(purpose)))
       return ways.includes(purpose) || (purpose === 'newsletter' || purpose === 'post' ? false : undefined)
     // Of several columns, a no counts.
-    const cell = row.all(purpose).find(own => answerIn(own) === 'no') ?? row.text(purpose) ?? ''
+    const byState = purpose === 'newsletter' && status === 'subscribed' ? status : ''
+    const cell = row.all(purpose).find(own => answerIn(own) === 'no') ?? row.text(purpose) ?? byState
     const said = answerIn(cell) ?? reading.askAbout('consent', name, { about: shortened(cell) }).answer
     return said === 'none' ? undefined : said === 'yes'
   }

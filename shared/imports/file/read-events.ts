@@ -15,10 +15,10 @@ const selling =
 
 /** Such as in `CANCELLED - Hamlet` or `Hamlet cancelled`, but not in `Cancelled Plans`. */
 const calledOff =
-  /^\W*([Cc]ancel+ed|[Aa]bgesagt)\s*[^\w\s]+\s*|^\W*(CANCEL+ED|ABGESAGT)\W+|\W+([Cc]ancel+ed|[Aa]bgesagt|CANCEL+ED|ABGESAGT)\W*$/
+  /^\W*([Cc]ancel+ed|[Aa]bgesagt)\s*[^\w\s]+\s*|^\W*(CANCEL+ED|ABGESAGT)\W+|\W+([Cc]ancel+ed|[Aa]bgesagt|CANCEL+ED|ABGESAGT|[Ee]ntfällt|ENTFÄLLT|fällt aus)\W*$/
 /** Such as in `Open Day - POSTPONED`. */
 const onHold =
-  /(^|[^\w\s]\s*)((postponed|moved|rescheduled)( to [\w ]+)?|private( hire| event)?|(schools?|members|invit\w+) only|(dress |tech )?rehearsal|provisional|tbc|verschoben)\s*($|[^\w\s])|\(\?\)|\b(postponed|rescheduled|verschoben|tbc)\b/i
+  /(^|[^\w\s]\s*)((postponed|moved|rescheduled)( to [\w ]+)?|private( hire| event)?|(schools?|members|invit\w+) only|(dress |tech )?rehearsal|provisional|tbc|verschoben)\s*($|[^\w\s])|\(\?\)|^(hold|hire) ?[-–:]|\b((dress|tech\w*) rehearsal|postponed|rescheduled|verschoben|tbc)\b/i
 /** Such as in `Hamlet (SOLD OUT)`. */
 const soldOut = / ?[^\w\s]+ ?(sold out|ausverkauft)\W*$/i
 const runAtMostDays = 100
@@ -53,7 +53,7 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
       const name = title.replace(calledOff, '') || title
       const shown = `${name}, ${localAt(Date.parse(times.start), reading.house.timeZone).replace('T', ' ')}`
       const status = joined(row.text('status') ?? '')
-      if (/^(cancel+ed|canx|abgesagt)/.test(status) || name !== title) {
+      if (/^(cancel+ed|canx|abgesagt|entfallt|falltaus)/.test(status) || name !== title) {
         reading.ask('withdrawn', shown)
         const { currency } = reading.house
         return {

@@ -47,9 +47,12 @@ export const withoutMinus = (cell: string): string =>
 
 /** The tickets of a cell such as `2 x Adult, 1 x Under 16`, by their prices. None for any other text. */
 export function partyIn(cell = ''): { priceName: string; count: number }[] {
-  const parts = cell.split(
-    / ?[,;+&] ?| and |(?<=\p{L}{2})(?<!under|over|unter|über|\bab|\bbis|aged?) (?=\d)/iu,
-  )
+  const parts = cell
+    .replace(
+      /(?<=^|[,;+&] ?)(\p{L}{2}[\p{L} ]*?) ?[x×] ?(\d+)(?=$| ?[,;+&])/gu,
+      cell.includes(',') ? '$2 x $1' : '$&',
+    )
+    .split(/ ?[,;+&] ?| and |(?<=\p{L}{2})(?<!under|over|unter|über|\bab|\bbis|aged?) (?=\d)/iu)
   const named = parts.map(
     part =>
       /^(\d+) ?(?:[x×] ?)?(?!s$)(\p{L}[\p{L} ]*(?:(?<=(?:under|over|unter|über|ab|bis|aged?|u) ?)\d\d?s?)?)$/iu.exec(
@@ -154,9 +157,12 @@ export class Row<K extends Kind> {
             (_, hours, minutes, whole) => `${hours ?? whole}:${minutes ?? '00'}`,
           )
     // A spreadsheet makes `07:30` of a typed `7:30`.
-    return text?.replace(field === 'start' ? /(?<=^|\s)[1-8][:.]\d\d$/ : /(?<=^|\s)0?[1-8][:.]\d\d$/, time =>
-      this.reading.ask('early-time', time) === 'pm' ? `${time}pm` : time,
-    )
+    const early = field === 'start' ? /(?<=^|\s)[1-9][:.]\d\d$/ : /(?<=^|\s)(0?[1-8]|9)[:.]\d\d$/
+    return text?.replace(early, time => {
+      // Schools come at half past nine, so that hour has a question of its own.
+      const about = time.startsWith('9') ? '9' : undefined
+      return this.reading.askAbout('early-time', time, { about }).answer === 'pm' ? `${time}pm` : time
+    })
   }
 
   /** The same row without the minus signs of these fields; undefined if they have none. */

@@ -4,7 +4,7 @@ import { textOf } from '../../files/text'
 import { UnreadableFile } from '../../files/unreadable'
 import { workbookSheets } from '../../files/workbook'
 import { checkBeginning } from '../../halls/files/open'
-import { underAllHeadings } from './blocks'
+import { oneBelowTheOther, underAllHeadings } from './blocks'
 import { calendarSheet } from './calendar'
 import { knownHeadings } from './columns'
 
@@ -51,14 +51,15 @@ export function openTable(bytes: Uint8Array, wanted?: string): Table {
     .map(cleanLine)
     .filter(({ cells }) => !isFooter(cells))
   const widest = below.reduce((most, row) => Math.max(most, row.cells.length), 0)
-  const { headings, rows } = named
+  const placed = named
     ? underAllHeadings(named, below)
     : { headings: Array<string>(widest).fill(''), rows: below }
+  const { headings, rows } = oneBelowTheOther(placed.headings, placed.rows)
   const titles = sheet.lines.slice(0, Math.max(0, at)).map(cleanLine)
   return {
     headings,
     titles,
-    rows,
+    rows: withoutDittos(rows),
     isCut: sheet.isCut ?? false,
     sheet: sheet.name,
     sheets: sheets.map(own => own.name),
@@ -88,6 +89,18 @@ const footer =
 const isFooter = (cells: readonly string[]) =>
   footer.test(cells.find(Boolean) ?? '') && cells.filter(Boolean).length <= 2
 
+const ditto = /^(["”“„〃]|''|dit?to|do\.|(same )?as above|wie oben)$/i
+
+/** A ditto mark stands for the cell above. */
+function withoutDittos(rows: readonly Line[]): Line[] {
+  let above: readonly string[] = []
+  return rows.map(row => {
+    const cells = row.cells.map((cell, n) => (ditto.test(cell) ? (above[n] ?? '') : cell))
+    above = cells
+    return { ...row, cells }
+  })
+}
+
 const cleanLine = ({ number, cells, isStruck }: Line): Line => ({
   number,
   cells: cells.map(cleaned),
@@ -104,7 +117,7 @@ const cleaned = (cell: string): string =>
         .replace(/(?!\n)[\p{Cc}\p{Zs}]+/gu, ' ')
         .trim()
         .replace(/^="(.*)"$|^'(?=[=+\-@\d])/, '$1')
-        .replace(/^(NULL|N\/A|#N\/A|n\/a|-+|–|"|〃|[Dd]itto)$/, '')
+        .replace(/^(NULL|N\/A|#N\/A|n\/a|-+|–)$/, '')
         // A database has these for no date.
         .replace(
           /^(0000-00-00|00[./]00[./]0000|19[07]0-01-01|01[./]01[./]19[07]0|1899-12-30|30[./]12[./]1899)( 00:00\S*)?$/,

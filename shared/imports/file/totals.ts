@@ -10,6 +10,13 @@ import type { Table } from './table'
 const sumWords = /^((grand|sub)? ?totals?|sum(me)?|(gesamt|zwischen)(summe|betrag)?|insgesamt)( \d+)*$/
 const sumWordIn = /\b((sub)?totals?|summe|gesamt|zwischensumme|liability|outstanding)\b/
 
+/** Below a list, such a row counts something, and need not be the sum of the rows above it. */
+const summary =
+  /^((tickets|seats|places) (sold|left|remaining|available)|sold so far|[bc] f(wd)?|(brought|carried) (forward|over)|capacity|ubertrag)$/
+const wayBelowTotal = /^(cash|cards?|che(que|ck)s?|bacs|bar|karte)$/
+const labelOf = ({ cells }: Line) => folded(cells.find(Boolean) ?? '')
+const isSummary = (row: Line) => [summary, wayBelowTotal].some(own => own.test(labelOf(row)))
+
 /** A sum without a word is compared with no more rows than this, so that a long list of bare figures is read quickly. */
 const blockAtMost = 2_000
 
@@ -39,6 +46,10 @@ export function totalsIn(
   function isTotal(row: Line, next: Line | undefined): boolean {
     if (isNamedSum(row)) return true
     if (fields.length === 0) return false
+    if (summary.test(labelOf(row))) return true
+    // Elsewhere, `Cash` may be a sale at the door.
+    if (wayBelowTotal.test(labelOf(row)) && totals.size > 0 && since.length === 0)
+      return row.cells.filter(Boolean).length === 2
     const [label, other] = labelsOf(row)
     if (label) return !other && sumWordIn.test(folded(label))
     // Sums without a word end the file or a block, or else add up the rows above them.
@@ -74,7 +85,7 @@ export function checkSums(
     const all = totalsOf(lines.filter(line => !sums.has(line)))
     let since: Line[] = []
     for (const line of lines) {
-      const minor = sums.has(line) ? minorOf(line) : undefined
+      const minor = sums.has(line) && !isSummary(line) ? minorOf(line) : undefined
       const totals = minor === undefined ? [] : [...(since.length > 0 ? totalsOf(since) : []), ...all]
       if (minor !== undefined && !totals.includes(minor))
         reading.ask(

@@ -24,7 +24,8 @@ interface Doubt {
 const ofCodes: Doubt = {
   against:
     /\b(cancel+ed|void(ed)?|refund(ed)?|expired|blocked|frozen|suspended|stopped|(do not|don t) (accept|honou?r|use)|lost|stolen|replaced|re ?issued|exchanged|swapped|(un|not (yet )?)paid|closed|deleted|written off|storniert|gesperrt|abgelaufen)\b|^(redeem(ed)?|redemption|spen[dt]|used?( up)?|debit|eingelost|einlosung)$/,
-  inFavour: /^(is)?(still)?(valid|active|live|usable|activated|paid(for)?|paymentreceived|bezahlt)$/,
+  inFavour:
+    /^(is)?(still)?(valid|active|live|usable|activated|paid(for)?|paymentreceived|bezahlt|datesold|soldon)$/,
   question: 'code-status',
   field: 'isCancelled',
   cells: { cancelled: 'yes' },
@@ -41,7 +42,7 @@ const doubts: Record<Kind, Doubt> = {
   },
   events: {
     against:
-      /\b(cancel+ed|postponed|moved|rescheduled|rearranged|tbc|private|hire|(do not|don t) sell|not (yet )?(on|for) sale|(booking|sales?) (opens?|starts?)|on sale (from|in|on)|not (yet )?bookable|off sale|on hold|hidden|no (performance|show)|(schools?|members|friends) only|invit\w+ only|embargo(ed)?|provisional|pencil+(ed)?|draft|abgesagt|verschoben|geschlossene?)\b/,
+      /\b(cancel+ed|postponed|moved|rescheduled|rearranged|tbc|private|hire|(do not|don t) sell|not (yet )?(on|for) sale|(booking|sales?) (opens?|starts?)|on sale (from|in|on)|not (yet )?bookable|off sale|on hold|hidden|no (performance|show)|(schools?|members|friends) only|invit\w+ only|embargo(ed)?|provisional|pencil+(ed)?|draft|rehearsal|abgesagt|entfallt|fallt aus|verschoben|geschlossene?)\b/,
     inFavour: /^(is)?(onsale|forsale|published|public|active|live|confirmed|bookable|imverkauf)$/,
     question: 'event-status',
     field: 'status',
@@ -49,7 +50,7 @@ const doubts: Record<Kind, Doubt> = {
   },
   tickets: {
     against:
-      /\b(cancel+(ed|ation)|void(ed)?|refund(ed)?|return(ed)?|exchanged|resold|(moved|transferred|swapped) to|released|deleted|chargeback|unpaid|pay (on|at|later)|to pay|on hold|storniert|storno|erstattet)\b|^reserved( only)?$|^test( order| booking| mode)?$/,
+      /\b(cancel+(ed|ation)|void(ed)?|refund(ed)?|return(ed)?|exchanged|resold|(moved|transferred|swapped) to|released|deleted|chargeback|(un|not (yet )?)paid|pay (on|at|later)|to pay|on hold|storniert|storno|erstattet)\b|^reserved( only)?$|^test( order| booking| mode)?$/,
     inFavour: /^(is)?(valid|active|live|gultig)$/,
     question: 'status',
     field: 'status',
@@ -63,8 +64,10 @@ const opensSale =
   /^(onsale(from|date|at)?|(sales?|booking)(start|open)s?(date)?|verkaufs(start|beginn)|vorverkaufab)$/
 const endsConsent = /^(consent|gdpr|optin|permission)(expir\w+|ends?|validuntil|until)/
 const remarkAtMost = 80
-/** Stands for a row that is left out, where its kind knows no cancelled ones. */
-const struck = 'struck'
+/** Stands for a block's title, and for a struck row of a kind that knows no cancelled ones. */
+const leftOut = 'left out'
+/** A title such as `Used vouchers` speaks against all rows below it. */
+const ofList = / (gift )?(vouchers|cards|customers|contacts|bookings|orders|tickets|shows|dates|list)$/
 
 /** A yes, a date, a sum above 0, or any other word. */
 const isMark = (cell: string) => !/^no/.test(flagIn(cell) ?? '') && /[\p{L}1-9✓✔]/u.test(cell)
@@ -97,25 +100,45 @@ function objectionsUnder(heading: string, kind: Kind, { house }: Reading) {
 
 /** Asks what each such remark means, and gives the rows their answers as a further column. */
 export function withDoubtsSettled(kind: Kind, table: Matched, reading: Reading): Matched {
-  const { against, question, field, cells: cellOf } = doubts[kind]
-  // A code keeps no note.
-  const unread = table.match.flatMap((own, n) =>
-    own && !(own === 'notes' && question === 'code-status')
-      ? []
-      : { n, objection: objectionsUnder(table.headings[n] ?? '', kind, reading) },
-  )
+  const { against, inFavour, question, field, cells: cellOf } = doubts[kind]
+  // A code keeps no note, and a performance's type only sorts it.
+  const isRead = (own: string) => own && own !== 'type' && !(own === 'notes' && question === 'code-status')
+  const unread = table.match.flatMap((own, n) => {
+    if (isRead(own)) return []
+    const heading = table.headings[n] ?? ''
+    const isTicked =
+      inFavour.test(plain(heading)) &&
+      table.rows.some(({ cells }) => flagIn(cells[n] ?? '') === 'yes' || isDate(cells[n] ?? ''))
+    return {
+      n,
+      objection: objectionsUnder(heading, kind, reading),
+      ifEmpty: isTicked ? `${heading}: –` : undefined,
+    }
+  })
   const [states, marks] = [columnsOf(table, 'status'), columnsOf(table, 'isCancelled', 'isOptedOut')]
   const isEnded = ({ cells }: Line) =>
     states.some(n => against.test(folded(cells[n] ?? ''))) || marks.some(n => isMark(cells[n] ?? ''))
+  let blockTitle: string | undefined
   function settled(row: Line): string {
     const { cells } = row
+    const [title = '', ...more] = cells.filter(Boolean)
+    if (more.length === 0 && table.match.length > 1) {
+      const words = folded(title).replace(ofList, '')
+      if (against.exec(words)?.[0] === words) {
+        blockTitle = title
+        return leftOut
+      }
+      if (kind !== 'customers') blockTitle = undefined
+    }
     const example = cells.filter(Boolean).slice(0, 3).join(' ')
     if (row.isStruck && !isEnded(row) && reading.ask('struck', example) === 'cancelled')
-      return cellOf.cancelled ?? struck
-    for (const { n, objection } of unread) {
-      const about = cells[n] && objection(cells[n])
+      return cellOf.cancelled ?? leftOut
+    const objections = unread.map(({ n, objection, ifEmpty }) =>
+      cells[n] ? objection(cells[n]) : cells.filter(Boolean).length > 1 && ifEmpty,
+    )
+    for (const about of [blockTitle, ...objections]) {
       if (!about || isEnded(row)) continue
-      const usual = kind === 'events' && /cancel|abgesagt/i.test(about) ? 'cancelled' : undefined
+      const usual = kind === 'events' && /cancel|abgesagt|fällt/i.test(about) ? 'cancelled' : undefined
       const cell = cellOf[reading.askAbout(question, example, { about, usual }).answer]
       if (cell) return cell
     }
@@ -124,5 +147,5 @@ export function withDoubtsSettled(kind: Kind, table: Matched, reading: Reading):
   const answers = table.rows.map(settled)
   if (!answers.some(Boolean)) return table
   const answered = withColumn(table, field, (_, n) => answers[n] ?? '')
-  return { ...answered, rows: answered.rows.filter((_, n) => answers[n] !== struck) }
+  return { ...answered, rows: answered.rows.filter((_, n) => answers[n] !== leftOut) }
 }

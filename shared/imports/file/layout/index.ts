@@ -1,14 +1,16 @@
 import type { Line } from '../../../files/sheet'
 import type { Kind } from '../../entries'
+import { periodIn } from '../column-looks'
 import type { Reading } from '../reading'
 import { withAnswerDatesApart } from './answers'
-import { columnsOf, type Matched } from './columns'
+import { columnsOf, type Matched, withColumn } from './columns'
+import { withOneDayEach } from './days'
 import { withDoubtsSettled } from './doubts'
 import { withCurrency, withNewValues, withNotesNamed, withoutCents } from './headings'
 import { withItemsApart } from './items'
-import { withCrosses, withTicksWorded } from './marks'
-import { withOrderSumsShared } from './order-sums'
-import { withPartsTogether } from './parts'
+import { withCancelledCounted, withCrosses, withTicksWorded } from './marks'
+import { withOrderSumsShared, withoutOrderCounts } from './order-sums'
+import { withDateTogether, withPartsTogether } from './parts'
 import {
   withDepositsApart,
   withEachApart,
@@ -16,36 +18,52 @@ import {
   withRefundsApart,
   withWaysApart,
 } from './payments'
-import { withArticlesApart, withDatesApart, withTimeOfDayApart, withTitles } from './performances'
+import {
+  withArticlesApart,
+  withDatesApart,
+  withDayOfSale,
+  withTimeOfDayApart,
+  withTitles,
+} from './performances'
 import { withPricesTogether } from './prices'
 import {
   filledDown,
+  ofDay,
   ofOrder,
   ofOrderUnderTitle,
   ofPerformance,
   ofProduction,
   performance,
   withOrdersContinued,
-  withoutDittos,
 } from './repeated'
-import { withDoorsApart, withOneDayEach, withOneTimeEach, withWeekdaysApart } from './times'
+import {
+  withDoorsApart,
+  withOneTimeEach,
+  withoutTimesOfDay,
+  withPlainTimes,
+  withWeekdaysApart,
+} from './times'
 
 /** People lay a sheet out for the eye. The readers need rows that each say everything by themselves. */
 export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[], reading: Reading): Matched {
   const through = (first: Matched, steps: ((table: Matched, reading: Reading) => Matched)[]) =>
     steps.reduce((table, step) => step(table, reading), first)
   const table = through(given, [
-    withoutDittos,
     withCrosses,
     withTicksWorded,
     own => withNewValues(kind, own),
     withoutCents,
     withCurrency,
+    withDateTogether,
     own => withNotesNamed(kind, own),
     own => withDoubtsSettled(kind, own, reading),
   ])
   if (kind === 'events')
-    return through(filledDown(table, reading, ofProduction), [
+    return through(table, [
+      withoutTimesOfDay,
+      own => filledDown(own, reading, ofProduction),
+      own => filledDown(own, reading, ofDay),
+      withPlainTimes,
       withPricesTogether,
       withWeekdaysApart,
       withDoorsApart,
@@ -53,10 +71,12 @@ export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[],
       withOneTimeEach,
     ])
   if (kind === 'customers') return withAnswerDatesApart(table)
-  if (kind !== 'tickets') return table
+  const period = kind === 'gift-cards' && !table.match.includes('until') && periodIn(titles)
+  if (kind !== 'tickets') return period ? withColumn(table, 'until', () => period) : table
   const joined = through(table, [withItemsApart, withArticlesApart, withPartsTogether])
   const titled = withTitles(joined, titles, reading)
   return through(titled, [
+    withDayOfSale,
     withTimeOfDayApart,
     withDatesApart,
     own =>
@@ -65,6 +85,8 @@ export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[],
         : own,
     own => filledDown(own, reading, ofPerformance),
     withOrdersContinued,
+    withoutOrderCounts,
+    withCancelledCounted,
     withWaysApart,
     withDepositsApart,
     withRefundsApart,

@@ -1,5 +1,5 @@
 import type { Line } from '../../../files/sheet'
-import { type Matched, withCells } from './columns'
+import { columnsOf, type Matched, withCells } from './columns'
 
 const ofYesOrNo = /^(is[A-Z]\w+|no[A-Z]\w+|newsletter|post|telephone|presenters|spent|uses)$/
 
@@ -27,4 +27,14 @@ export function withTicksWorded(table: Matched): Matched {
     row.cells.some(cell => /^[✓✔☑✅√✗✘❌]./u.test(cell)) ? { ...row, cells: row.cells.map(worded) } : row,
   )
   return { ...table, rows }
+}
+
+/** Where other rows count their cancelled tickets, a `1` is no yes. */
+export function withCancelledCounted(table: Matched): Matched {
+  const [at = -1] = columnsOf(table, 'isCancelled')
+  if (!table.rows.some(({ cells }) => /^[2-9]$/.test(cells[at] ?? ''))) return table
+  return {
+    ...table,
+    rows: table.rows.map(row => (row.cells[at] === '1' ? withCells(row, [[at, '1 ticket']]) : row)),
+  }
 }

@@ -67,3 +67,14 @@ export function withOrderSumsShared(table: Matched, reading: Reading): Matched {
   }
   return { ...table, rows: table.rows.map(row => shared.get(row) ?? row) }
 }
+
+/** A list with a row for each seat may repeat how many its order has. */
+export function withoutOrderCounts(table: Matched): Matched {
+  const [[countAt = -1], [seatAt = -1]] = [columnsOf(table, 'quantity'), columnsOf(table, 'seat')]
+  const orders = [...rowsByOrder(table).values()]
+  const isRepeated = (rows: readonly Line[]) =>
+    rows.every(({ cells }) => Number(cells[countAt]) === rows.length && /^\D*\d+$/.test(cells[seatAt] ?? ''))
+  return orders.some(rows => rows.length > 1) && orders.every(isRepeated)
+    ? { ...table, rows: table.rows.map(row => withCells(row, [[countAt, '']])) }
+    : table
+}

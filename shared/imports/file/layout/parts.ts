@@ -1,7 +1,8 @@
 import { amountText } from '../../../base/money'
 import { sum } from '../../../orders/worth'
 import { wordsIn } from '../column-looks'
-import { type Field, paymentParts } from '../fields'
+import { isDate, isMonth, isWeekday } from '../dates'
+import { dateParts, type Field, paymentParts } from '../fields'
 import type { Reading } from '../reading'
 import { currencyIn, minorIn } from '../row'
 import { columnsOf, type Matched, withCells } from './columns'
@@ -36,4 +37,18 @@ export function withPartsTogether(table: Matched, { house }: Reading): Matched {
     paymentParts,
     added,
   )
+}
+
+/** A date's weekday and its month may have columns of their own. */
+export function withDateTogether(table: Matched): Matched {
+  const isApart = table.headings.some(
+    (heading, n) => table.match[n] === 'start' && dateParts.test(wordsIn(heading)),
+  )
+  if (!isApart) return table
+  return joinedBy(table, 'start', /^/, cells => {
+    const [date = ''] = cells.filter(cell => !isWeekday(cell) && !isMonth(cell))
+    const weekday = /^\d/.test(date) && cells.find(isWeekday)
+    const month = /\d\D{0,2}$/.test(date) && !isDate(date) && cells.find(isMonth)
+    return [weekday, date, month].filter(Boolean).join(' ')
+  })
 }

@@ -14,7 +14,7 @@ const deposit =
 
 /** A payment's cell may say how, as in `£60 cash`. */
 export function withWaysApart(table: Matched): Matched {
-  const [at = -1] = columnsOf(table, 'isPaid', 'paidSum')
+  const [at = -1] = [...columnsOf(table, 'isPaid', 'paidSum'), ...columnsOf(table, 'total')]
   const said = table.rows.map(({ cells }) => {
     const [, paid = '', way = ''] =
       /^([€£$] ?[\d.,]+|\d+[.,]\d\d) \(?(?:by |in )?(\p{L}[^)]*)\)?$/u.exec(cells[at] ?? '') ?? []
@@ -22,7 +22,12 @@ export function withWaysApart(table: Matched): Matched {
   })
   if (!said.some(Boolean)) return table
   const rows = table.rows.map((row, n) => (said[n] ? withCells(row, [[at, said[n].paid]]) : row))
-  return withColumn({ ...table, rows }, 'paidBy', (_, n) => said[n]?.way ?? '')
+  // Beside a price, an empty way says nothing about the other rows.
+  return withColumn(
+    { ...table, rows },
+    table.match[at] === 'total' ? 'notes' : 'paidBy',
+    (_, n) => said[n]?.way ?? '',
+  )
 }
 
 /** Among the yeses and noes under `Paid`, a cell may be the sum that was paid, such as `£30` or `£20 deposit`. */

@@ -1,6 +1,7 @@
 import { folded } from '../../../base/folded'
+import { localAt } from '../../../base/local-time'
 import type { Line } from '../../../files/sheet'
-import { isDate } from '../dates'
+import { dayIn, isDate, withYear } from '../dates'
 import type { Reading } from '../reading'
 import { areAlike } from '../tickets/performances'
 import { articles } from '../tickets/places'
@@ -16,7 +17,10 @@ export function withTitles(table: Matched, titles: readonly Line[], { house }: R
     [text, apart(text.replace(timeOfDay, '')).name].some(said =>
       house.performances.some(({ name }) => areAlike(name, said)),
     )
-  const isTitle = ({ cells }: Line) => table.match.length > 2 && cells.filter(Boolean).length === 1
+  const isSeat = (cell = '', n: number) =>
+    table.match[n] === 'seat' && /^(\p{L}+ )?\p{L}{0,2} ?\d+$/u.test(cell)
+  const isTitle = ({ cells }: Line) =>
+    table.match.length > 2 && cells.filter(Boolean).length === 1 && !cells.some(isSeat)
   const titleIn = (texts: readonly string[]) => {
     const name = texts.findLast(isNamed) ?? texts.findLast(text => !isDate(text)) ?? ''
     return [name, apart(name).date ? undefined : texts.findLast(isDate)].filter(Boolean).join(' ')
@@ -65,6 +69,24 @@ export function withTimeOfDayApart(table: Matched): Matched {
   if (columnsOf(table, 'time').length > 0 || !words.some(Boolean)) return table
   const rows = table.rows.map((row, n) => (words[n] ? withCells(row, [[at, words[n].rest]]) : row))
   return withColumn({ ...table, rows }, 'time', (_, n) => words[n]?.word ?? '')
+}
+
+/** Beside a performance with its date, a plain `Date` on which the house never plays it is that of the sale. */
+export function withDayOfSale(table: Matched, { house }: Reading): Matched {
+  const [[eventAt = -1], [dayAt = -1]] = [columnsOf(table, 'event'), columnsOf(table, 'start')]
+  if (!/^(date|datum)$/i.test(table.headings[dayAt] ?? '') || table.match.includes('soldAt')) return table
+  const distinct = (at: number) => [...new Set(table.rows.flatMap(({ cells }) => cells[at] || []))]
+  const named = distinct(eventAt)
+  if (named.length === 0 || !named.every(text => apart(text).date)) return table
+  const played = house.performances
+    .filter(own => named.some(text => areAlike(own.name, text)))
+    .map(own => localAt(Date.parse(own.start), house.timeZone).slice(5, 10))
+  const isPlayed = (cell: string) =>
+    (['day-first', 'month-first'] as const).some(order => played.includes(dayIn(cell, order)?.slice(5) ?? ''))
+  const days = distinct(dayAt)
+  return days.some(own => withYear(own, 2028) ?? isPlayed(own))
+    ? table
+    : { ...table, match: table.match.with(dayAt, 'soldAt') }
 }
 
 /** Without a column for the date, that may stand beside the performance's name. */

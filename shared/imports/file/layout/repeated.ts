@@ -8,6 +8,8 @@ interface Repeated {
   needs: Field[]
   when: Field[]
   fields: Field[]
+  /** Empty cells may as well be unknown, so somebody must say. */
+  isInDoubt?: true
 }
 
 export const performance: Field[] = ['event', 'eventId', 'start', 'time']
@@ -42,7 +44,14 @@ export const ofProduction: Repeated = {
   ],
 }
 
-export function filledDown(table: Matched, reading: Reading, { needs, when, fields }: Repeated): Matched {
+export const ofDay: Repeated = { needs: ['time'], when: ['start'], fields: ['start'], isInDoubt: true }
+
+export function filledDown(
+  table: Matched,
+  reading: Reading,
+  { needs, when, fields, isInDoubt }: Repeated,
+): Matched {
+  const question = isInDoubt ? { about: when.join(), isInDoubt } : {}
   if (columnsOf(table, ...needs).length === 0) return table
   const [empty, repeated] = [columnsOf(table, ...when), columnsOf(table, ...fields)]
   const hasCell = ({ cells }: Line, columns: readonly number[]) => columns.some(n => cells[n])
@@ -54,8 +63,14 @@ export function filledDown(table: Matched, reading: Reading, { needs, when, fiel
     if (
       above === row ||
       !above ||
-      example.length < 2 ||
-      reading.ask('as-above', example.join(' ')) === 'alone'
+      (example.length < 2 &&
+        !(
+          fields.includes('order') &&
+          hasCell(row, columnsOf(table, 'seat')) &&
+          !hasCell(row, columnsOf(table, ...performance))
+        )) ||
+      (isInDoubt && !hasCell(row, columnsOf(table, ...needs))) ||
+      reading.askAbout('as-above', example.join(' '), question).answer === 'alone'
     )
       return row
     const lacking = repeated.filter(n => !hasCell(row, columnsOf(table, table.match[n] as Field)))
@@ -84,21 +99,6 @@ export function withOrdersContinued(table: Matched, reading: Reading): Matched {
           ofWhole.map(n => [n, above[n] ?? ''] as const),
         )
       : row
-  })
-  return { ...table, rows }
-}
-
-const ditto = /^(["”“„〃]|''|ditto|dito)$/i
-
-/** A ditto mark stands for the cell above. */
-export function withoutDittos(table: Matched): Matched {
-  let above: Line | undefined
-  const rows = table.rows.map(row => {
-    const marks = row.cells.flatMap((cell, n) =>
-      ditto.test(cell) ? [[n, above?.cells[n] ?? ''] as const] : [],
-    )
-    above = marks.length > 0 ? withCells(row, marks) : row
-    return above
   })
   return { ...table, rows }
 }

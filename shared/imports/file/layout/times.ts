@@ -1,5 +1,5 @@
 import type { Line } from '../../../files/sheet'
-import { dayIn, isDate, timeIn, withYear } from '../dates'
+import { timeIn } from '../dates'
 import type { Reading } from '../reading'
 import { columnsOf, type Matched, withCells, withColumn } from './columns'
 
@@ -16,6 +16,36 @@ function spanIn(text: string): { start: string; end?: string } {
   // `11-1am` begins in the evening.
   const evening = /^a/i.test(half) ? timeIn(`${from}pm`) : undefined
   return { start: start ?? evening ?? from, end }
+}
+
+/** `Matinee` in the place of a name is a further performance of the show above. */
+export function withoutTimesOfDay(table: Matched): Matched {
+  const [at = -1] = columnsOf(table, 'name')
+  const rows = table.rows.map((row, n) =>
+    n > 0 && /^(matin[eé]e|evening)$/i.test(row.cells[at] ?? '') ? withCells(row, [[at, '']]) : row,
+  )
+  return columnsOf(table, 'production').length > 0 ? table : { ...table, rows }
+}
+
+/** Times without the words that add nothing, as in `8pm sharp`. A time for certain weekdays joins the usual one. */
+export function withPlainTimes(table: Matched): Matched {
+  const columns = columnsOf(table, 'time')
+  const plainAt = ({ cells }: Line, n: number) =>
+    (cells[n] ?? '')
+      .replace(/^(eves?|evenings?|nightly|starts?):? (?=\d)| (nightly|daily|sharp|prompt|start)\b/gi, '')
+      .replace(/,? \(?(?:ends|finish(?:es)?) (\S+?)\)?$/i, '-$1')
+      .replace(/^(9|1[01])[:.]\d\d$/, /^eve/i.test(table.headings[n] ?? '') ? '$&pm' : '$&')
+  const rows = table.rows.map(row => {
+    const times = columns.map(n => plainAt(row, n))
+    const [usual, ofDays] = [times.filter(own => /^\d/.test(own)), times.filter(own => /^\D+ \d/.test(own))]
+    const isJoined = usual.length > 0 && ofDays.length > 0
+    const cells = isJoined ? [[...usual, ...ofDays].join(' & ')] : times
+    return withCells(
+      row,
+      columns.map((n, at) => [n, cells[at] ?? ''] as const),
+    )
+  })
+  return { ...table, rows }
 }
 
 const clock = '\\d\\d?(?:[:.]\\d\\d)? ?(?:[ap]m|uhr)?'
@@ -55,7 +85,7 @@ const only = new RegExp(
 )
 /** Without such a sign or word, `7.30pm (Sat 2.30pm)` could be instead of the evening. */
 const besides = new RegExp(
-  `^(.+?),? (?:(?:[&+]|and|plus) (${weekdays})(?: mat\\w*)?|\\((?:[&+] |also |plus )?(${weekdays}) mat\\w*) (${clocks})\\)?$`,
+  `^(.+?),? (?:(?:[&+]|and|plus) (${weekdays})(?: mat\\w*)?|(?:\\(|(?<=, ))(?:[&+] |also |plus )?(${weekdays}) mat\\w*) (${clocks})\\)?$`,
   'i',
 )
 
@@ -120,42 +150,8 @@ export function withOneTimeEach(table: Matched): Matched {
   return spread(table, spansIn, columns)
 }
 
-/** The first day of `29 Dec - 3 Jan 2027` has its year from the last. */
-function inYearUpTo(first: string, last: string): string {
-  const end = dayIn(last, 'day-first') ?? ''
-  const years = end ? [0, 1].map(back => Number(end.slice(0, 4)) - back) : []
-  return (
-    years.flatMap(year => withYear(first, year) ?? []).find(own => (dayIn(own, 'day-first') ?? '') <= end) ??
-    first
-  )
-}
-
-/** `5, 6 & 7 March` and `5/6 March` as their days, and `Fri 5 - Sat 6 March` as its first and its last. */
-function daysIn(cell: string): { start: string; end?: string }[] {
-  const whole = (day: string, last: string) =>
-    isDate(day) && !/^\D*\d\d?\D{0,2}$/.test(day)
-      ? day
-      : day + last.replace(/^\D*\d\d?(st|nd|rd|th|\.(?= ))?/, '')
-  const [from = '', to = '', more] = cell.split(
-    / [-–] |(?<=^\D*\d\d?\D{0,2})[-–](?=\D*\d\d?\D{0,2} )| (?:to|bis) /,
-  )
-  if (!isDate(cell) && !more && isDate(to) && isDate(whole(from, to)))
-    return [{ start: inYearUpTo(whole(from, to), to), end: to }]
-  const listed = cell
-    .replace(/^\d\d?(\/\d\d?)+(?= \p{L}{3})/u, days => days.replaceAll('/', ', '))
-    .split(/(?<=\d\D{0,2}) ?(?:[,&+]| and | und ) ?(?!\d{4}| )/)
-  const days = listed.map(day => whole(day, listed.at(-1) ?? ''))
-  return (!isDate(cell) && days.every(isDate) ? days : [cell]).map(start => ({ start }))
-}
-
-/** A row that lists several days is a row for each. */
-export function withOneDayEach(table: Matched): Matched {
-  const [at = -1] = columnsOf(table, 'start')
-  return spread(table, row => (row.cells[at] ? daysIn(row.cells[at]) : []), [at])
-}
-
 /** Makes a row of each span that a row has in these columns. */
-function spread(
+export function spread(
   table: Matched,
   spansIn: (row: Line) => { start: string; end?: string }[],
   columns: number[],

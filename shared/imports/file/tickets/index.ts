@@ -1,7 +1,7 @@
 import { amountText } from '../../../base/money'
 import { sharesOf } from '../../../seasons/shares'
 import { type Entry, ticketsInRow } from '../../entries'
-import { printedCodes, remarksAmong } from '../printed-codes'
+import { isMoreThanCode, printedCodes, remarksAmong } from '../printed-codes'
 import { type AnswerTo, type Reading, Rejection } from '../reading'
 import { minorIn, partyIn, type Reader, type Row } from '../row'
 import { codesFor, codesIn } from './codes'
@@ -20,7 +20,8 @@ type TicketRow = Row<'tickets'>
 const discounts = /\b(discount|promo|coupon|rabatt|nachlass)/i
 
 /** Such as `Ann Lee +2`. */
-const withOthers = /\p{L}[ (]*(\+| [x×]) ?\d\d?\)?$/u
+const withOthers =
+  /\p{L}[ (]*(\+| [x×]| \() ?\d\d?\)?$| (&|and|\+) (guests?|friends?|partner|wife|husband|family)$/u
 
 /** So long after the start, a door may still let guests in. */
 const doorOpenMs = 12 * 3_600_000
@@ -85,6 +86,8 @@ export const ticketReader: Reader<'tickets', Sold> = {
       const codes = codesFor(isNoted ? '' : written, row.tickets() ?? seats.length).map(asPrinted)
       if (!row.tickets() && !seats[0] && withOthers.test(nameIn(row)))
         throw new Rejection('how-many', nameIn(row))
+      if (!row.tickets() && !seats[0] && codes.length === 1 && isMoreThanCode(written))
+        throw new Rejection('how-many', written)
       if (!row.tickets()) sale.tickets = Math.max(seats.length, codes.length, 1)
       Object.assign(
         sale,

@@ -38,7 +38,15 @@ export function noteWhatComes(reading: Reading, { row, entry, meant, shown, hasS
   if (row.minor('refunded', currency)) reading.ask('refunded-sum', `${name}: ${row.text('refunded')}`)
   if (tickets.some(own => own.wasScanned)) reading.ask('scanned', name)
   if (codes.some(code => code.length < shortestScan)) reading.ask('short-codes', codes.join(', '))
-  if (!(row.text('price') ?? row.text('total') ?? row.text('paidSum') ?? partyPricesOf(row, currency)))
+  if (
+    !(
+      row.text('price') ??
+      row.text('total') ??
+      row.text('paidSum') ??
+      row.text('outstanding') ??
+      partyPricesOf(row, currency)
+    )
+  )
     reading.ask('no-price', shown)
   if (isSoldAhead(row, reading)) reading.ask('sold-ahead', `${name}: ${row.text('soldAt')}`)
 

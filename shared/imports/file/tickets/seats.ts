@@ -39,6 +39,7 @@ function groupsIn(cell: string): string[] {
   let area = ''
   return cell
     .replace(/(?<=\d) ?\(\D*\)/g, '')
+    .replace(/(?<=^|[ ,])([A-Z]{1,2})(?:-|: )(?=\d)/gi, '$1')
     .replace(/\b((?:seats?|platz) [\d ,&-]*\d),? ((?:row|reihe) \w+)$/i, '$2, $1')
     .replace(/(?<=\d) (?:to|thru|bis) (?=[a-z]{0,2} ?\d)/gi, '-')
     .replace(/(?<=\b([a-z]{1,2})\d+) (?=\1\d)/gi, ', ')
@@ -116,8 +117,10 @@ export function seatsSaid(row: Row<'tickets'>): SeatSaid[] {
     if (area && words.some(word => word.length < 3 && !folded(area).split(' ').includes(folded(word))))
       throw new Rejection('no-seat', cell)
     if (label && /\d/.test(said) && labelKey(said) !== labelKey(label)) throw new Rejection('no-seat', cell)
+    // Beside a row, a further group of seats may name its own.
+    const isOtherRow = each.length > 1 && /^\p{Lu}$/u.test(said) && /^\p{L}$/u.test(label ?? '')
     const seatId = each.length === 1 ? row.text('seatId') : undefined
-    return { area: area || words.join(' '), row: label ?? said, seat, seatId }
+    return { area: area || words.join(' '), row: (isOtherRow ? said : label) ?? said, seat, seatId }
   })
 }
 

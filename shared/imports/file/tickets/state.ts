@@ -82,9 +82,9 @@ export const isPlainWay = (cell: string): boolean =>
 const wayInDoubt =
   /\?|invoice|rechnung|account|door|abendkasse|follow|night|collect|cobo|later|debt|await|promis|outstand|arriv|offen|bounc|chargeback|revers|disput|stopped|\b(due|owe[sd]|owing|iou|none|nil|not?|hold|tb[ac])\b/i
 const notedEnd =
-  /\b(cancel+(ed|ation)?|refunded|void|returned|money back|transferred|rebooked|moved to|bounced|storniert)\b/i
+  /\b(cancel+(ed|ation)?|refunded|void|returned|money back|transferred|rebooked|moved to|bounced|no longer (needed|coming)|can'?not come|can['’]?t come|storniert|abgesagt|zurückgegeben)\b/i
 const notedDebt =
-  /\b(unpaid|not (yet )?paid|to pay|will pay|pay(s|ing)? (on|at|later)|owe[sd]|owing|due(?! to)|outstanding|deposit|balance|part[ -]paid|awaiting|invoiced?|to follow|bounced|provisional|reserved(?! seat)|on hold|wait(ing )?list|unbezahlt|nicht bezahlt|anzahlung|offen|rechnung)\b/i
+  /\b(unpaid|not (yet )?paid|to pay|will pay|pay(s|ing)? (on|at|later|\w+day)|zahlt|owe[sd]|owing|due(?! to)|outstanding|deposit|balance|part[ -]paid|awaiting|invoiced?|to follow|bounced|provisional|reserved(?! seat)|on hold|wait(ing )?list|unbezahlt|nicht bez(ahlt)?|anzahlung|offen|rechnung)\b/i
 
 /** A seat list may have the house's own holds among its buyers. */
 const keptSeats =
@@ -186,7 +186,10 @@ export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => nu
     !row.has('paidSum') &&
     !row.has('outstanding')
   if (hasNoWay && (total ?? price)) return reading.ask('no-way', example)
-  if (outstanding && paid === 0) return 'unpaid'
+  if (outstanding && (paid === 0 || (paid ?? total ?? price) === undefined)) return 'unpaid'
+  if (paid === 0 && (total ?? price) === undefined && said.length === 0 && !isComp(row))
+    return reading.askAbout('unticked', example, { about: '0', usual: 'paid', isInDoubt: false })
+      .answer as State
   // With nothing left to pay, the rest of a deposit has been paid since.
   const isPaidUp = outstanding === 0 && isDeposit
   return (outstanding || (isShort && !isPaidUp)) && reading.ask('part-paid', example) === 'unpaid'

@@ -97,7 +97,9 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
     const total =
       given ??
       (listed && sum(listed)) ??
-      (paidSoFar === undefined ? undefined : paidSoFar + outstanding || undefined)
+      (paidSoFar === undefined && price !== undefined
+        ? undefined
+        : (paidSoFar ?? 0) + outstanding || undefined)
     // A ticket is worth its price, so a fee on top stays out, as it does in a row of one ticket.
     const overMinor = (total ?? 0) - (price ?? 0) * tickets
     const feeMinor = sum(row.all('fee').map(cell => minorIn(cell, currency) ?? 0))

@@ -1,0 +1,50 @@
+import { dayIn, isDate, withYear } from '../dates'
+import { columnsOf, type Matched } from './columns'
+import { spread } from './times'
+
+/** The first day of `29 Dec - 3 Jan 2027` has its year from the last. */
+function inYearUpTo(first: string, last: string): string {
+  const end = dayIn(last, 'day-first') ?? ''
+  const years = end ? [0, 1].map(back => Number(end.slice(0, 4)) - back) : []
+  return (
+    years.flatMap(year => withYear(first, year) ?? []).find(own => (dayIn(own, 'day-first') ?? '') <= end) ??
+    first
+  )
+}
+
+const bareDay = /^\D*\d\d?\D{0,2}$/
+const monthFirst =
+  /^(\p{L}{3,9})\.? (\d\d?(?:\p{L}{2})?(?:(?:,| ?[-–&]| and) ?\d\d?(?:\p{L}{2})?)+)(?:,?( \d{4}))?$/u
+const betweenDays = /(?<=\d\D{0,2}|\d\S* \p{L}{3,9}) ?(?:[,&+]| and | und |(?<=\.)\/) ?(?!\d{4}| )/u
+const betweenEnds = / [-–] |(?<=^\D*\d\d?\D{0,2}|\d\.)[-–](?=\D*\d\d?(?:\D{0,2} |[./]|$))| (?:to|bis) /
+
+/** A day with the month and the year of a later one, as far as it lacks them. */
+function completed(day: string, later: string): string {
+  const rest = later.replace(/^\D*\d\d?(st|nd|rd|th|\.(?= ))?/, '')
+  const isBare = bareDay.test(day) && !(isDate(day) && /^\D/.test(later.replace(/^\p{L}+\.?,? (?=\d)/u, '')))
+  return inYearUpTo(isBare ? day.replace(/\.$/, rest.startsWith('.') ? '' : '.') + rest : day, later)
+}
+
+/** `5, 6 & 7 March` and `5/6 March` as their days, and `Fri 5 - Sat 6 March` as its first and its last. */
+function daysIn(cell: string): { start: string; end?: string }[] {
+  const listed = cell
+    .replace(monthFirst, '$2 $1$3')
+    .replace(/^\d\d?(\/\d\d?)+(?= \p{L}{3})/u, days => days.replaceAll('/', ', '))
+    .split(betweenDays)
+    .map(own => own.split(betweenEnds))
+  // The last day has the month, so they are read backwards.
+  let later: string | undefined
+  for (const ends of listed.toReversed())
+    for (const [n, day] of [...ends.entries()].reverse()) {
+      later = later ? completed(day, later) : day
+      ends[n] = later
+    }
+  const isRead = !isDate(cell) && listed.every(ends => ends.length < 3 && ends.every(isDate))
+  return isRead ? listed.map(([start = '', end]) => ({ start, ...(end && { end }) })) : [{ start: cell }]
+}
+
+/** A row that lists several days is a row for each. */
+export function withOneDayEach(table: Matched): Matched {
+  const [at = -1] = columnsOf(table, 'start')
+  return spread(table, row => (row.cells[at] ? daysIn(row.cells[at]) : []), [at])
+}

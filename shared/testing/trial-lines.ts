@@ -1,0 +1,42 @@
+import { strToU8 } from 'fflate'
+import { linesOf } from '../imports/file/as-read'
+import { kindOf, matchOf } from '../imports/file/columns'
+import { openTable } from '../imports/file/table'
+import { understand } from '../imports/file/understand'
+import type { HouseTerms } from '../imports/house-terms'
+import { importsText } from '../languages/en/imports'
+import { rowsOf, house as smallHouse } from './ticket-sheets'
+
+const house: HouseTerms = {
+  ...smallHouse,
+  timeZone: 'Europe/London',
+  currency: 'GBP',
+  performances: smallHouse.performances.map(own => ({ ...own, currency: 'GBP', agencies: [] })),
+  sections: { ...smallHouse.sections, S: rowsOf([...'ABCDEF']), C: rowsOf(['Z']) },
+}
+
+/** Nearly every small sheet is asked these. */
+const routine = /^(hall|on-sale|drafts|undated|no-seat|no-year|no-limit|unpaid|order-notes|unread-columns)$/
+
+/** The trial of a sheet for a small British house: its kind, its rows, its questions after `?`, and its rejections after `!`. */
+export function trialLines(sheet: string): string[] {
+  const table = openTable(strToU8(sheet))
+  const kind = kindOf(table)
+  if (!kind || kind === 'plan') return [`${kind}`]
+  const { found, questions, rejected } = understand(table, {
+    kind,
+    match: matchOf(table, kind),
+    answers: {},
+    fileName: 'old.csv',
+    house,
+    nowMs: Date.parse('2027-01-01'),
+  })
+  return [
+    kind,
+    ...linesOf(found, house, importsText, (minor, currency) => `${minor / 100} ${currency}`),
+    ...questions.flatMap(({ id, key, isOpen, answer }) =>
+      routine.test(id) && !isOpen ? [] : `? ${key} ${isOpen ? 'open' : answer}`,
+    ),
+    ...rejected.map(({ line, reason }) => `! ${line} ${reason}`),
+  ]
+}

@@ -6,6 +6,8 @@ import { keyspace, prefixEnd } from '../keyspace'
 export interface HouseDays {
   name: string
   momentOf(at: number): HouseMoment
+  /** The one in its settings. */
+  currency: string | undefined
 }
 
 /** By the clock of the venue that this cluster sells for; by UTC before it has one. */
@@ -20,5 +22,9 @@ export async function houseDays(connection: Connection): Promise<HouseDays> {
   const setting = chosen && keyspace.config.venue.decode(chosen.value)
   const named = setting?.ok ? venues.find(({ venueId }) => venueId === setting.value.venueId) : undefined
   const { timeZone = 'UTC', businessDayStartsAt = usualDayStart } = named ?? venues[0] ?? {}
-  return { name: `${timeZone} ${businessDayStartsAt}`, momentOf: businessDays(timeZone, businessDayStartsAt) }
+  return {
+    name: `${timeZone} ${businessDayStartsAt}`,
+    momentOf: businessDays(timeZone, businessDayStartsAt),
+    currency: setting?.ok ? setting.value.currency : undefined,
+  }
 }

@@ -8,7 +8,7 @@ import { startLoader } from './loader'
 import { readReports } from './reports/read'
 import { openStore, type Store } from './store'
 
-export interface Copy extends Pick<HouseDays, 'momentOf'> {
+export interface Copy extends Omit<HouseDays, 'name'> {
   store: Store
   revision: number
 }
@@ -20,13 +20,13 @@ export async function withCopyNow<T>(
   work: (copy: Copy) => Promise<T>,
 ): Promise<T> {
   const { revision: now } = await connection.range('', '\0', { limit: 1 })
-  const { name, momentOf } = await houseDays(connection)
+  const { name, momentOf, currency } = await houseDays(connection)
   const store = await openStore(':memory:', name)
   try {
     const loader = await startLoader({ connection, store, momentOf, log, onState: () => {} })
     await loader.reached(now).finally(loader.close)
     const loaded = await store.read(reader => reader.runAndReadAll('SELECT revision FROM loaded'))
-    return await work({ store, momentOf, revision: Number(loaded.getRows()[0]?.[0] ?? now) })
+    return await work({ store, momentOf, currency, revision: Number(loaded.getRows()[0]?.[0] ?? now) })
   } finally {
     store.close()
   }
@@ -38,7 +38,9 @@ export async function readNow(
   question: ReportQuestion,
   log: Log,
 ): Promise<ReportPage> {
-  const [page] = await withCopyNow(connection, log, ({ store }) => readReports(store, [question], Date.now()))
+  const [page] = await withCopyNow(connection, log, ({ store, currency }) =>
+    readReports(store, [question], Date.now(), currency),
+  )
   if (!page) throw new Error('A question has an answer')
   return page
 }

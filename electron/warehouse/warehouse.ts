@@ -21,7 +21,7 @@ let beginning = Promise.resolve()
 async function begin(plan: WarehousePlan): Promise<typeof running> {
   const { file, ...access } = plan
   const connection = connect({ ...access, seed: `warehouse-${process.pid}`, log })
-  let opened: { store: Store; loader: Loader } | undefined
+  let opened: { store: Store; loader: Loader; currency: string | undefined } | undefined
   let state: WarehouseState = { phase: 'opening' }
   const onState = (next: WarehouseState) => {
     state = next
@@ -30,11 +30,11 @@ async function begin(plan: WarehousePlan): Promise<typeof running> {
 
   const open = async () => {
     try {
-      const { name, momentOf } = await houseDays(connection)
+      const { name, momentOf, currency } = await houseDays(connection)
       const store = await openStore(file, name)
       const onVenueChange = () => void inTurn(() => reopenIfOtherThan(name))
       const loader = await startLoader({ connection, store, momentOf, log, onState, onVenueChange })
-      opened = { store, loader }
+      opened = { store, loader, currency }
     } catch (error) {
       log.error(
         { 'event.action': 'warehouse-failed', err: error },
@@ -51,7 +51,9 @@ async function begin(plan: WarehousePlan): Promise<typeof running> {
   }
   /** Reopening the file rebuilds its rows if the rule for business days has changed. */
   const reopenIfOtherThan = async (known: string) => {
-    if ((await houseDays(connection)).name === known) return
+    const { name, currency } = await houseDays(connection)
+    if (opened) opened.currency = currency
+    if (name === known) return
     await close()
     await open()
   }
@@ -69,7 +71,7 @@ async function begin(plan: WarehousePlan): Promise<typeof running> {
 
   const read: WarehouseCalls['read'] = async questions => {
     if (!opened || state.phase !== 'live') throw new Error('not ready')
-    return readReports(opened.store, questions, Date.now()).catch((error: unknown) => {
+    return readReports(opened.store, questions, Date.now(), opened.currency).catch((error: unknown) => {
       log.error({ 'event.action': 'report-failed', err: error }, 'cannot read a report')
       throw error
     })

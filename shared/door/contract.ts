@@ -54,9 +54,7 @@ const party = z.object({
   isPaid: z.boolean(),
   /** A blank that was sold for this day, and so counts as in. One without a place has no `tickets`. */
   needsNoScan: z.boolean().optional(),
-  tickets: z.array(
-    seat.extend({ ticketId: z.string(), used: passed.optional(), wasScanned: z.boolean().optional() }),
-  ),
+  tickets: z.array(seat.extend({ ticketId: z.string(), used: passed.optional() })),
 })
 export type DoorParty = z.infer<typeof party>
 

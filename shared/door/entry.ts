@@ -38,7 +38,7 @@ export const passage = z.looseObject({
   door: z.string().optional(),
   /** Who was signed in, or had opened the door. */
   by: nameId.optional(),
-  /** `scan`, `name`, `sale` or `program`. */
+  /** `scan`, `name`, `sale`, `program`, or `import` for a scan of the house's earlier system. */
   how: z.string(),
   /** The result that the usher overruled, or the question that was answered. */
   despite: z.string().optional(),

@@ -18,9 +18,7 @@ export interface ListedTicket
   issue: number
   /** The season card that stands for it, with its valid printing. */
   card?: { holderId: string; issue: number; paper: Paper }
-  /** The door of the house's earlier system has scanned it. */
-  wasScanned?: boolean | undefined
-  /** It has no paper but this barcode of that system, which its whole party shares. */
+  /** It has no paper but this barcode of the house's earlier system, which its whole party shares. */
   partyCode?: string | undefined
   gone?: 'refunded' | 'replaced' | undefined
 }
@@ -145,7 +143,6 @@ function listedTicket(
     papers,
     issue,
     gone,
-    ...(old?.wasScanned && { wasScanned: true }),
     ...(old?.partyCode && issue === 1 && isSamePlace(old, line) && { partyCode: old.partyCode }),
     ...(season?.card && {
       card: { holderId: season.holderId, issue: season.card, paper: { eventId, areaId, slot, issue } },

@@ -65,8 +65,8 @@ function textIn(cell: XmlElement): string {
   const shown = childrenOf(cell, 'p').map(wordsIn).join('\n')
   if (date && /^[\p{L}\d]+\.?[ /.-]\d+$/u.test(shown)) return wholeMonth(date)
   if (date || value === undefined) return date ?? shown
-  // A number's format may show zeros in front.
-  if (/^0[\d -]+$/.test(shown)) return shown
+  // A number's format may show zeros or letters in front.
+  if (/^(0[\d -]+|\p{L}[\p{L}\d/-]*\d)$/u.test(shown)) return shown
   return numberAsShown(value, { hasCents: /[.,]\d\d\D*$/.test(shown), sign: /[€£$]/.exec(shown)?.[0] })
 }
 

@@ -6,8 +6,8 @@ interface Style {
   fill: string | undefined
   isStruck: boolean
   shows: 'date' | 'month' | 'percent' | 'number'
-  /** A format such as `00000000` shows zeros in front, up to so many digits. */
-  digits: number
+  /** A format such as `"LT-"0000` shows this in front of a whole number, and zeros up to so many digits. */
+  code: { start: string; digits: number } | undefined
   hasCents: boolean
   /** The sign of a currency. */
   sign: string | undefined
@@ -83,7 +83,7 @@ function textIn(cell: XmlElement, strings: string[], style: Style | undefined): 
   // A spreadsheet turns `1-12` into a date. Its number must not pass for a seat's.
   if (style?.shows === 'date') return momentOf(Number(value)) ?? value
   if (style?.shows === 'month') return wholeMonth(momentOf(Number(value)) ?? value)
-  if (style?.digits && /^\d+$/.test(value)) return value.padStart(style.digits, '0')
+  if (style?.code && /^\d+$/.test(value)) return style.code.start + value.padStart(style.code.digits, '0')
   return style?.shows === 'percent'
     ? `${Number((Number(value) * 100).toPrecision(15))}%`
     : numberAsShown(value, style ?? {})
@@ -116,10 +116,14 @@ function stylesOf(root: XmlElement | undefined): Style[] {
       /^(2|4|7|8|39|40|43|44)$/.test(numFmtId ?? '') ||
       /^[^%]*0\.00(?!0)[^%]*$/.test(codes.get(numFmtId) ?? ''),
     sign: /[€£]|(?<!\[)\$/.exec(codes.get(numFmtId) ?? '')?.[0],
-    digits: /^[0\s\\"-]+$/.test(codes.get(numFmtId) ?? '')
-      ? (codes.get(numFmtId)?.match(/0/g)?.length ?? 0)
-      : 0,
+    code: codeShownBy(codes.get(numFmtId) ?? ''),
   }))
+}
+
+function codeShownBy(format: string): Style['code'] {
+  const [, start = '', digits = ''] = /^((?:"[\p{L}\d /-]*"|\\[\p{L}-])*)(0[0\s\\"-]*|#)$/u.exec(format) ?? []
+  const shown = start.replace(/["\\]/g, '')
+  return digits ? { start: shown, digits: digits.replace(/[^0]/g, '').length } : undefined
 }
 
 /** The formats up to 49 are built in, and have no code. */

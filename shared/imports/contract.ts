@@ -15,6 +15,7 @@ const fate = z.enum([
   'new',
   'namesake',
   'same-number',
+  'same-address',
   'joins',
   'shares-code',
   'like-code',
@@ -54,7 +55,16 @@ export type ImportRecord = z.infer<typeof importRecord>
 /** Why the house cannot take the entry `n`. `ticket` counts its tickets; `other` is whoever has that place or barcode. */
 const refusedEntry = z.object({
   n: z.number(),
-  reason: z.enum(['seat-taken', 'seat-held', 'code-taken', 'full', 'no-places', 'called-off', 'currency']),
+  reason: z.enum([
+    'seat-taken',
+    'seat-held',
+    'in-basket',
+    'code-taken',
+    'full',
+    'no-places',
+    'called-off',
+    'currency',
+  ]),
   ticket: z.number(),
   other: z.string(),
 })

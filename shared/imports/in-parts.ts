@@ -67,7 +67,16 @@ export const countOf = (fates: readonly Fate[], ...wanted: Fate[]): number =>
   fates.filter(fate => wanted.includes(fate)).length
 
 export const isNew = (fate: Fate): boolean =>
-  ['new', 'namesake', 'same-number', 'joins', 'shares-code', 'like-code', 'beyond-quota'].includes(fate)
+  [
+    'new',
+    'namesake',
+    'same-number',
+    'same-address',
+    'joins',
+    'shares-code',
+    'like-code',
+    'beyond-quota',
+  ].includes(fate)
 
 export const writtenOf = (fates: readonly Fate[]): number =>
   fates.filter(isNew).length + countOf(fates, 'changed', 'replaces', 'final')

@@ -1,5 +1,5 @@
 import { dueFromAgency, isElsewhere, withAgencyMinor } from './elsewhere'
-import type { Order, Payment, Place, Refund } from './order'
+import { type Order, type Payment, type Place, type Refund, ticketsMinor } from './order'
 import { isSamePlace, keptLines } from './order-rules'
 
 /** How money goes back. A gift card is credited. */
@@ -98,11 +98,33 @@ export function throughAgency(
   return [{ to: { method: 'agency' } as const, amountMinor }, ...rest]
 }
 
+/** The payments of an order, with no more from the earlier system than it took for these tickets, or for those that they replace. */
+function paidFor(order: Order, lines: readonly Place[]): Pick<Order, 'payments' | 'refunds'> {
+  const old = order.elsewhere?.tickets.filter(own => !own.isCancelled) ?? []
+  const isAmong = (those: readonly Place[]) => (place: Place) => those.some(own => isSamePlace(own, place))
+  const exchangedOf = (those: readonly Place[]) => those.filter(line => !isAmong(old)(line)).length
+  if (exchangedOf(lines) === 0 || !order.payments.some(own => own.method === 'before')) return order
+  const givenMinor = ticketsMinor(old.filter(own => !isAmong(order.lines)(own)))
+  const shareMinor =
+    ticketsMinor(old.filter(isAmong(lines))) +
+    Math.round((givenMinor * exchangedOf(lines)) / exchangedOf(order.lines))
+  const goneMinor = order.refunds.reduce(
+    (all, own) => all + (owedBy(own) === 'before' ? own.amountMinor : 0),
+    0,
+  )
+  const payments = order.payments.map(own =>
+    own.method === 'before'
+      ? { ...own, amountMinor: Math.min(own.amountMinor, goneMinor + shareMinor) }
+      : own,
+  )
+  return { payments, refunds: order.refunds }
+}
+
 /** Like `waysBack`, for a guest who is not at the window: what an agency took is the agency's to refund. */
 export const waysOwed = (order: Order, dueMinor: number, lines: readonly Place[]) =>
   dueMinor > 0 && freeAtAgencyMinor(order) > 0
     ? throughAgency(order, dueMinor, lines)
-    : waysBack(order, dueMinor)
+    : waysBack(paidFor(order, lines), dueMinor)
 
 /** The due refunds that go the way `method`: all, or as many as an agency has the money for. With `onlyBefore`, what was paid here keeps its own way. */
 export function goingBy(

@@ -56,14 +56,14 @@ export const house: HouseTerms = {
 }
 
 /** Reads these lines as a list of tickets for a small house. */
-export function read(lines: string[], answers: Answers = {}) {
+export function read(lines: string[], answers: Answers = {}, now = '2027-01-01') {
   const table = openTable(strToU8(`${lines.join('\n')}\n`))
   if (kindOf(table) !== 'tickets') throw new Error(`It is read as ${kindOf(table)}`)
   const choices = { match: matchOf(table, 'tickets'), answers, fileName: 'old.csv', house }
   const { found, questions, rejected } = understand(table, {
     kind: 'tickets',
     ...choices,
-    nowMs: Date.parse('2027-01-01'),
+    nowMs: Date.parse(now),
   })
   const entries = found.entries as Entry<'tickets'>[]
   return {

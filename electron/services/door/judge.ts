@@ -2,6 +2,7 @@ import type { DoorChoice, Verdict } from '#shared/door/contract'
 import { type DoorResult, insideSince, isInsideOn, noOrder, type Passage, type Way } from '#shared/door/entry'
 import type { ListedTicket } from '#shared/door/listed-order'
 import { seatOf } from '#shared/halls/place-label'
+import { tillElsewhere } from '#shared/orders/elsewhere'
 import { strayTicketId } from '../orders'
 import type { Comer } from './comers'
 import type { DoorList } from './list'
@@ -56,7 +57,7 @@ export function judge({ list, own }: Knowledge, wish: Wish, comer: Comer, isFres
   const key = keyOf(entry)
   const passages = own.passagesOf(key)
   const awaited = (way === 'in' && performance && !comer.flaw ? (comer.companions ?? []) : []).filter(
-    ({ ticketId, wasScanned }) => !wasScanned && !insideSince(own.passagesOf(keyOf({ ...entry, ticketId }))),
+    ({ ticketId }) => !insideSince(own.passagesOf(keyOf({ ...entry, ticketId }))),
   )
   if (awaited.length > 0) about.companions = awaited.length
   const isForGood = !performance || comer.flaw !== undefined || list.isOff(entered)
@@ -135,8 +136,7 @@ function objectionToLeaving({ list, comer, performance, passages, isFresh }: Cas
   const isValid = !comer.flaw && !list.isOff(performance)
   if (isValid && !performance.allowsReentry) return { result: 'no-reentry' }
   const order = list.orders.get(comer.orderId ?? noOrder)
-  const cameUnscanned =
-    comer.ticket?.wasScanned ?? (order !== undefined && list.cameUnscanned(order, performance))
+  const cameUnscanned = order !== undefined && list.cameUnscanned(order, performance)
   if (isInsideOn(passages, cameUnscanned)) return undefined
   // The guest may have come in at another door.
   if (isValid && !isFresh) return undefined
@@ -158,6 +158,7 @@ function objectionToEntering({
   if (performance.isCancelled) return { result: 'cancelled' }
   if (flaw) return { result: flaw }
   if (since) {
+    if (passages.at(-1)?.terminalId === tillElsewhere) return { result: 'ask', doubt: 'old-door' }
     const used = list.passed(since)
     // The guest may have gone out at another door.
     return performance.allowsReentry && !isFresh
@@ -171,7 +172,6 @@ function objectionToEntering({
   const last = passages.at(-1)
   if (last?.way === 'in' && wish.how !== 'program')
     return { result: 'ask', doubt: 'old-paper', used: list.passed(last) }
-  if (!last && ticket?.wasScanned) return { result: 'ask', doubt: 'old-door' }
   const asked = list.house.questions.find(({ priceType }) => priceType === ticket?.priceType)
   const question = passages.length === 0 ? asked?.question : undefined
   if (wish.door && ticket?.door && ticket.door !== wish.door) return { result: 'other-door', question }

@@ -30,9 +30,7 @@ export async function readNoShows(
     const { orderId, number, isPaid } = listed
     if (!isPaid || list.needsNoScan(listed, event)) return []
     const tickets = ticketsAt(listed, { eventId })
-    const seats = tickets.filter(
-      ({ ticketId, wasScanned }) => !wasScanned && !came.has(`${orderId} ${ticketId}`),
-    )
+    const seats = tickets.filter(({ ticketId }) => !came.has(`${orderId} ${ticketId}`))
     return seats.length > 0 ? { orderId, number, name, phone, seats, tickets: tickets.length } : []
   })
 }

@@ -45,13 +45,9 @@ export function tallyOf({ list, own }: Knowledge, performances: readonly Perform
       if (isBlank && order.blank?.isWithoutPlace)
         for (const ticket of standIn(order))
           count(own.passagesOf(keyOf({ ...ticket, day: usual.day, orderId: order.orderId })), true)
-      for (const { eventId, ticketId, ticketType, wasScanned = false } of ticketsAt(order, performance)) {
+      for (const { eventId, ticketId, ticketType } of ticketsAt(order, performance)) {
         const { day, isValid } = days.get(ticketType) ?? usual
-        if (isValid)
-          count(
-            own.passagesOf(keyOf({ eventId, day, orderId: order.orderId, ticketId })),
-            isBlank || wasScanned,
-          )
+        if (isValid) count(own.passagesOf(keyOf({ eventId, day, orderId: order.orderId, ticketId })), isBlank)
       }
     }
   }
@@ -79,7 +75,6 @@ export function headsAt({ list, own }: Knowledge, performances: readonly Perform
         own.passagesOf(keyOf({ eventId, day, orderId: order.orderId, ticketId })).length === 0
       if (list.cameUnscanned(order, performance) && [...order.tickets, ...standIn(order)].every(isUnscanned))
         heads++
-      heads += ticketsAt(order, performance).filter(ticket => ticket.wasScanned && isUnscanned(ticket)).length
     }
   }
   return heads
@@ -153,14 +148,8 @@ export function findParties({ list, own }: Knowledge, performances: readonly Per
         ...order,
         eventId: performance.eventId,
         tickets: tickets.map(ticket => {
-          const passages = passagesOf(order.orderId, performance, ticket)
-          const since = insideSince(passages)
-          // The old system's scan counts until a door here has one.
-          return {
-            ...ticket,
-            used: since && list.passed(since),
-            wasScanned: passages.length > 0 ? undefined : ticket.wasScanned,
-          }
+          const since = insideSince(passagesOf(order.orderId, performance, ticket))
+          return { ...ticket, used: since && list.passed(since) }
         }),
       }),
     )

@@ -48,3 +48,12 @@ it('lists rows with equal figures in one order, however the copy has stored them
   expect(reports['by-method']?.map(([method]) => method)).toEqual(['card', 'cash', 'gift'])
   expect(await reportsOf(sales.toReversed())).toEqual(reports)
 })
+
+it('reports in the house’s currency while it has neither sales nor events', async () => {
+  const store = await openStore(':memory:', 'UTC')
+  await store.clear()
+  const question = { names: [], filter: { from: '2000-01-01', until: '2200-01-01' } }
+  expect(await readReports(store, [question], 0, 'GBP').finally(store.close)).toMatchObject([
+    { currency: 'GBP' },
+  ])
+})

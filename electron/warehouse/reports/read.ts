@@ -7,14 +7,15 @@ import type { Store } from '../store'
 import { sharedRows } from './audience-queries'
 import { chosen, queries } from './queries'
 
-/** The currency of the reports while a house has neither sales nor events. */
-const noCurrency = 'EUR'
-
-/** Answers each question of one page, all at the store's current revision. */
+/**
+ * Answers each question of one page, all at the store's current revision.
+ * @param houseCurrency that of the reports while the house has neither sales nor events
+ */
 export function readReports(
   store: Store,
   questions: readonly ReportQuestion[],
   now: number,
+  houseCurrency = 'EUR',
 ): Promise<ReportPage[]> {
   const at = new Date(now).toISOString()
   return store.read(async reader => {
@@ -31,7 +32,8 @@ export function readReports(
         filter.currency ??
         (await currencyOf(reader, filter)) ??
         currencies[0] ??
-        (await usualCurrency(reader))
+        (await usualCurrency(reader)) ??
+        houseCurrency
       const parameters: Parameters = {
         productionId: null,
         eventId: null,
@@ -69,9 +71,9 @@ async function currencyOf(reader: DuckDBConnection, { productionId }: ReportFilt
   return found.getRows()[0]?.[0]?.toString()
 }
 
-async function usualCurrency(reader: DuckDBConnection): Promise<string> {
+async function usualCurrency(reader: DuckDBConnection): Promise<string | undefined> {
   const found = await reader.runAndReadAll('SELECT mode(currency ORDER BY currency) FROM events')
-  return found.getRows()[0]?.[0]?.toString() ?? noCurrency
+  return found.getRows()[0]?.[0]?.toString()
 }
 
 type Parameters = Record<string, string | number | null | undefined>

@@ -1,4 +1,5 @@
 import type { DoorSeat, Passed, Tally } from '#shared/door/contract'
+import { tillElsewhere } from '#shared/orders/elsewhere'
 import { shortDay, timeOfDay } from '../../ui/dates'
 import { named } from '../../ui/text'
 import { laterText } from '../../ui/text/later'
@@ -14,7 +15,11 @@ export const seatWords = ({ areaName, placeLabel }: DoorSeat): string =>
   dotted(named(areaName), placeLabel !== areaName && named(placeLabel))
 
 export const passedWords = ({ at, door, till }: Passed, timeZone: string): string =>
-  door ? text.atDoor(timeOfDay(at, timeZone), door) : text.atTill(timeOfDay(at, timeZone), till)
+  till === tillElsewhere
+    ? text.atOldDoor(timeOfDay(at, timeZone))
+    : door
+      ? text.atDoor(timeOfDay(at, timeZone), door)
+      : text.atTill(timeOfDay(at, timeZone), till)
 
 export const momentWords = (at: string, timeZone: string): string =>
   `${shortDay(at, timeZone)} ${timeOfDay(at, timeZone)}`

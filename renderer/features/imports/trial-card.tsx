@@ -1,7 +1,7 @@
 import { type Fate, listedAtMost, type Verdicts } from '#shared/imports/contract'
 import type { Entries, Entry } from '#shared/imports/entries'
 import { answerText, linesOf, linesWith, rejectionText } from '#shared/imports/file/as-read'
-import { comesIn, proofOf, totalOf } from '#shared/imports/file/outcome'
+import { comesIn, needsLook, proofOf, totalOf } from '#shared/imports/file/outcome'
 import type { Question, Rejection } from '#shared/imports/file/reading'
 import { mustBeAnswered } from '#shared/imports/file/reading'
 import type { Understood } from '#shared/imports/file/understand'
@@ -51,6 +51,7 @@ const isPressing = ({ id }: Question) =>
     'parts-without-plan',
     'with-article',
     'plan-counts',
+    'dearer',
     'over-spent',
     'over-value',
     'for-several',
@@ -68,22 +69,6 @@ const isPressing = ({ id }: Question) =>
     'no-seat',
     'later-file',
   ].includes(id)
-
-const needsLook = (fate: Fate) =>
-  [
-    'kept',
-    'unpaid-here',
-    'came-in',
-    'has-deposit',
-    'refunded-twice',
-    'still-due',
-    'beyond-quota',
-    'replaces',
-    'joins',
-    'same-number',
-    'shares-code',
-    'like-code',
-  ].includes(fate)
 
 interface TrialCardProps {
   understood: Understood

@@ -111,3 +111,21 @@ export function proofOf(
 }
 
 export const comesIn = (fate: Fate): boolean => fate !== 'refused' && fate !== 'kept'
+
+/** The manager should read the rows of these fates. */
+export const needsLook = (fate: Fate) =>
+  [
+    'kept',
+    'unpaid-here',
+    'came-in',
+    'has-deposit',
+    'refunded-twice',
+    'still-due',
+    'beyond-quota',
+    'replaces',
+    'joins',
+    'same-number',
+    'same-address',
+    'shares-code',
+    'like-code',
+  ].includes(fate)

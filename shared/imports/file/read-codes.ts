@@ -11,7 +11,7 @@ import { isQueried, minorIn, type Reader, type Row } from './row'
 type CodeRow = Row<'gift-cards'> | Row<'vouchers'>
 
 const withdrawn =
-  /^(cancel+ed|void(ed)?|disabled|inactive|blocked|deleted|expired|lost|stolen|suspended|frozen|refunded|storniert|gesperrt|inaktiv|abgelaufen)$/
+  /^(cancel+ed|void(ed)?|disabled|inactive|blocked|deleted|expired|lost|stolen|suspended|paused|frozen|refunded|storniert|gesperrt|inaktiv|abgelaufen)$/
 const valid = /^(active|valid|issued|enabled|open|unused|unredeemed|live|new|aktiv|gultig|offen)$/
 
 const stateOf = (row: CodeRow) => joined(row.text('status') ?? '')

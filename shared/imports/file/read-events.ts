@@ -197,7 +197,7 @@ function onWeekdays(row: Row<'events'>, dates: Times[], { house }: Reading): Tim
   const dayOf = ({ start }: Times) => new Date(`${localAt(Date.parse(start), house.timeZone)}Z`).getUTCDay()
   const rules = cell.split('; ').map(rule => {
     const [, not, named = ''] = /^(not )?(.*)/i.exec(rule) ?? []
-    return { isOn: !not, days: named.split(/,? ?(?:[,&/]|\band\b) ?/).flatMap(weekdaysIn) }
+    return { isOn: !not, days: named.split(/,? ?(?:[,&/]|\b(?:and|or)\b) ?/).flatMap(weekdaysIn) }
   })
   const those = dates.filter(times => rules.every(({ isOn, days }) => days.includes(dayOf(times)) === isOn))
   // One of several listed days need not have each time. Only the file's own column must fit.

@@ -43,8 +43,14 @@ export function pricesIn(
     return priceMinor === undefined || others.length > 0 ? [] : { name, priceMinor }
   })
   const names = parts.flatMap(({ name, sections }) => [name, ...sections].map(joined))
-  if (partPrices.length === parts.length && said.every(({ name }) => names.includes(joined(name))))
+  if (partPrices.length === parts.length && said.every(({ name }) => names.includes(joined(name)))) {
+    const full = partPrices.map(own => own.priceMinor)
+    const dearer = prices.otherPrices?.find(
+      ({ priceMinor }) => priceMinor > Math.min(...full) && priceMinor < Math.max(...full),
+    )
+    if (dearer) reading.ask('dearer', `${show}: ${dearer.name}`)
     return { partPrices, otherPrices: prices.otherPrices }
+  }
   const [inFile, onPlan] = [said, parts].map(those => those.map(own => own.name).join(', '))
   reading.ask('other-parts', `${show}: ${inFile} ≠ ${onPlan}`)
   return {}

@@ -61,6 +61,7 @@ export const answersTo = {
   fraction: ['share', 'percent'],
   past: ['bring', 'leave-out'],
   'on-sale': ['yes', 'draft'],
+  dearer: ['kept'],
   drafts: ['draft'],
   'price-words': ['draft'],
   'parts-without-plan': ['draft'],
@@ -151,6 +152,7 @@ const ofWhatComes: readonly QuestionId[] = [
   'other-parts',
   'parts-without-plan',
   'plan-counts',
+  'dearer',
 ]
 
 /** The answers that somebody has chosen, by the keys of their questions. */

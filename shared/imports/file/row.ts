@@ -152,11 +152,13 @@ export class Row<K extends Kind> {
     const text =
       field === 'start'
         ? this.text(field)
-        : this.text(field)?.replace(
-            /^(\d\d?)(\d\d)$|^(\d\d?)$/,
-            (_, hours, minutes, whole) => `${hours ?? whole}:${minutes ?? '00'}`,
-          )
-    // A spreadsheet makes `07:30` of a typed `7:30`.
+        : this.text(field)
+            ?.replace(
+              /^(\d\d?)(\d\d)$|^(\d\d?)$/,
+              (_, hours, minutes, whole) => `${hours ?? whole}:${minutes ?? '00'}`,
+            )
+            ?.replace(/^\d\d?\.3$/, '$&0')
+    // A spreadsheet makes `07:30` of a typed `7:30`, and `19.3` of `19.30`.
     const early = field === 'start' ? /(?<=^|\s)[1-9][:.]\d\d$/ : /(?<=^|\s)(0?[1-8]|9)[:.]\d\d$/
     return text?.replace(early, time => {
       // Schools come at half past nine, so that hour has a question of its own.

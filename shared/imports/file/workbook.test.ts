@@ -7,7 +7,7 @@ const struck = 1
 
 /** A workbook of one sheet. A number comes with the id of its format. */
 function workbook(rows: (string | [number, number])[][]) {
-  const formats = [14, 20, 9, 164, 17, struck, 2, 165]
+  const formats = [14, 20, 9, 164, 17, struck, 2, 165, 166]
   const cell = (own: string | [number, number]) =>
     typeof own === 'string'
       ? `<c t="inlineStr"><is><t>${own}</t></is></c>`
@@ -16,7 +16,7 @@ function workbook(rows: (string | [number, number])[][]) {
     'xl/workbook.xml': '<workbook><sheets><sheet name="A" r:id="a"/></sheets></workbook>',
     'xl/_rels/workbook.xml.rels':
       '<Relationships><Relationship Id="a" Target="worksheets/a.xml"/></Relationships>',
-    'xl/styles.xml': `<styleSheet><fonts><font/><font><strike/></font></fonts><numFmts><numFmt numFmtId="164" formatCode="0000000"/><numFmt numFmtId="165" formatCode="[$£-809]#,##0.00"/></numFmts><cellXfs>${[0, ...formats].map(id => `<xf numFmtId="${id}" fontId="${Number(id === struck)}"/>`).join('')}</cellXfs></styleSheet>`,
+    'xl/styles.xml': `<styleSheet><fonts><font/><font><strike/></font></fonts><numFmts><numFmt numFmtId="164" formatCode="0000000"/><numFmt numFmtId="165" formatCode="[$£-809]#,##0.00"/><numFmt numFmtId="166" formatCode="&quot;LT-&quot;0000"/></numFmts><cellXfs>${[0, ...formats].map(id => `<xf numFmtId="${id}" fontId="${Number(id === struck)}"/>`).join('')}</cellXfs></styleSheet>`,
     'xl/worksheets/a.xml': `<worksheet>${rows.map(row => `<row>${row.map(cell).join('')}</row>`).join('')}</worksheet>`,
   }
   return zipSync(Object.fromEntries(Object.entries(parts).map(([path, xml]) => [path, strToU8(xml)])))
@@ -41,15 +41,19 @@ it('reads the times and percentages of a workbook', () => {
   expect(vouchers.asked).toEqual({ 'plain-discount': 'open', 'no-limit': 2 })
 })
 
-it('reads a code with the zeros that its format shows', () => {
+it('reads a code with the zeros and the letters that its format shows', () => {
   const cards = workbook([
     ['Gift card', 'Balance'],
     [
       [8801, 164],
       [5, 0],
     ],
+    [
+      [72, 166],
+      [5, 0],
+    ],
   ])
-  expect(read(cards).entries).toMatchObject([{ code: '0008801' }])
+  expect(read(cards).entries).toMatchObject([{ code: '0008801' }, { code: 'LT-0072' }])
 })
 
 it('asks about a row that is struck through, and ends a card with the month that its cell shows', () => {

@@ -58,6 +58,8 @@ export const rejected: Catalogue['importsText']['rejected'] = {
     `${seat}: bestimmt für ${buyer}, aber belegt von ${other}. Soll der Gast woanders sitzen, tragen Sie einen freien Platz in die Zeile ein.`,
   'seat-held': (seat, buyer, other) =>
     `${seat}: für ${buyer} gewünscht, aber im Kontingent von ${other}. Tragen Sie einen freien Platz ein, oder nehmen Sie das Kontingent zurück.`,
+  'in-basket': (seat, buyer, other) =>
+    `${seat}: für ${buyer} gewünscht, aber im Warenkorb von ${other} und noch nicht verkauft. Lassen Sie den Platz herausnehmen, und versuchen Sie die Datei erneut.`,
   'code-taken': (code, buyer, other) =>
     `Der Strichcode „${code}“ von ${buyer} steht auch auf einem Ticket von ${other}.`,
   full: (place, buyer) => `${place}: Für ${buyer} ist kein Platz frei.`,

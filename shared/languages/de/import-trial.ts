@@ -237,6 +237,10 @@ export const questions: Questions = {
         'Sie kommen ohne Preise. Jede Zone braucht einen Preis: Ändern Sie die Spalten der Datei oder die Zonen des Saals',
     },
   },
+  dearer: {
+    ask: n => `Mit einem ermäßigten Preis über dem vollen Preis einer Preiszone: ${shows(n)}.`,
+    answers: { kept: 'Er gilt in allen Preiszonen. Senken Sie ihn für diese Zone unter Veranstaltungen' },
+  },
   drafts: {
     ask: n => `Entwürfe, oder ohne Preis oder Plätze: ${shows(n)}.`,
     answers: { draft: 'Sie sind Entwürfe; ergänzen Sie sie unter Veranstaltungen' },

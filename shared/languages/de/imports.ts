@@ -192,6 +192,8 @@ export const importsText: Catalogue['importsText'] = {
       'Neu, in einem Auftrag, der seine Tickets für eine Vorstellung behält, die dieser Datei fehlt. Wurde umgebucht, ändern Sie die Antwort unten',
     'same-number':
       'Neu, obwohl jemand mit anderem Namen diese Nummer hat. Ist es dieselbe Person, führen Sie beide danach zusammen',
+    'same-address':
+      'Neu, aber jemand anderes hat die E-Mail-Adresse; sie kommt darum in die Notizen. Ist es dieselbe Person, führen Sie beide danach zusammen',
     'shares-code':
       'Neu, aber eine Geschenkkarte hat denselben Code wie ein Ticket oder Gutschein. Beim Verkauf meint ein Scan die Karte, sonst öffnet er das Ticket',
     'like-code':
@@ -222,7 +224,7 @@ export const importsText: Catalogue['importsText'] = {
   here: line => `    Jetzt hier: ${line}`,
   unlisted: n => `Aus einer früheren Datei, aber nicht in dieser: ${counted(n, 'Ticket', 'Tickets')}`,
   unlistedNext:
-    'Sie bleiben verkauft, und eine Vorverkaufsstelle schuldet ihre. Wurden sie storniert oder umgebucht, nehmen Sie sie mit dem Status „storniert“ in die Datei auf.',
+    'Sie bleiben, wie sie hier sind, und eine Vorverkaufsstelle schuldet ihre. Wurden sie storniert oder umgebucht, nehmen Sie sie mit dem Status „storniert“ in die Datei auf.',
   deposit: sum => `Anzahlung des Auftrags ${sum}`,
   exchanged: 'nicht mehr: gegen andere Plätze getauscht, die ihr Auftrag zeigt',
   draft: 'Entwurf',
@@ -332,11 +334,11 @@ export const importsText: Catalogue['importsText'] = {
     wouldGo: (n, areTickets) =>
       `Zurückgenommen würden: ${areTickets ? counted(n, 'Ticket', 'Tickets') : rows(n)}.`,
     ask: (file, wouldGo, staying) =>
-      `Zurücknehmen, was „${file}“ gebracht hat, auch wenn eine spätere Datei es nur wiederholt? ${wouldGo}${staying && ` Seither benutzt oder geändert, und darum bleiben: ${staying}.`}`,
+      `Zurücknehmen, was „${file}“ gebracht hat, auch wenn eine spätere Datei es nur wiederholt? ${wouldGo}${staying && ` In Gebrauch oder seither geändert, und darum bleiben, wie sie sind: ${staying}.`}`,
     answers: { yes: 'Zurücknehmen', no: 'Behalten' },
     takenBack: (n, areTickets) =>
       `Zurückgenommen: ${areTickets ? counted(n, 'Ticket', 'Tickets') : rows(n)}.`,
-    stay: 'Diese bleiben, weil sie oder ihre Plätze seither benutzt oder geändert wurden:',
+    stay: 'Diese bleiben, wie sie sind, weil sie in Gebrauch sind, wie eine Vorstellung mit Karten, oder seither geändert wurden:',
   },
   out: {
     title: 'Exportieren',

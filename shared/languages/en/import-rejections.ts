@@ -52,6 +52,8 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
     `${seat}: wanted for ${buyer}, but taken by ${other}. To seat that guest elsewhere, type a free seat into the row.`,
   'seat-held': (seat, buyer, other) =>
     `${seat}: wanted for ${buyer}, but in the quota of ${other}. Type a free seat into the row, or take the quota back.`,
+  'in-basket': (seat, buyer, other) =>
+    `${seat}: wanted for ${buyer}, but in the basket of ${other}, and not sold yet. Have it taken out, and try the file again.`,
   'code-taken': (code, buyer, other) => `The barcode “${code}” of ${buyer} is also on a ticket of ${other}.`,
   full: (place, buyer) => `${place}: no place is free for ${buyer}.`,
   'no-places': place =>

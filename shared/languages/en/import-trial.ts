@@ -200,6 +200,10 @@ export const questions: Questions = {
         'They come in without prices. Each zone needs one price: change the file’s columns, or the hall’s zones',
     },
   },
+  dearer: {
+    ask: n => `With a reduced price above a zone’s full price: ${counted(n, 'performance')}.`,
+    answers: { kept: 'It holds in all zones. Lower it for that zone under Events' },
+  },
   drafts: {
     ask: n => `Drafts, or without a price or places: ${counted(n, 'performance')}.`,
     answers: { draft: 'They are drafts; finish them under Events' },

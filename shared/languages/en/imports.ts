@@ -200,6 +200,8 @@ export const importsText = {
       'New, in an order that keeps its tickets for a performance which this file lacks. If they have moved, change the answer below',
     'same-number':
       'New, although a customer of another name has this customer number. If they are one, merge them afterwards',
+    'same-address':
+      'New, but somebody else has the e-mail address, so it goes into the notes. If they are one, merge them afterwards',
     'shares-code':
       'New, but a gift card shares its code with a ticket or a voucher. During a sale, a scan means the gift card; otherwise it opens the ticket',
     'like-code':
@@ -230,7 +232,7 @@ export const importsText = {
   here: (line: string) => `    Here now: ${line}`,
   unlisted: (n: number) => `Brought by an earlier file, but not in this one: ${counted(n, 'ticket')}`,
   unlistedNext:
-    'They stay sold. If they were cancelled or moved to another day, add them to the file with the state “cancelled”.',
+    'They stay as they are here, and an agency still owes its own. If they were cancelled or moved to another day, add them to the file with the state “cancelled”.',
   deposit: (sum: string) => `deposit of the order ${sum}`,
   exchanged: 'no longer: exchanged for other places, which its order shows',
   draft: 'draft',
@@ -336,11 +338,11 @@ export const importsText = {
     wouldGo: (n: number, areTickets: boolean) =>
       `Would be taken back: ${areTickets ? counted(n, 'ticket') : rows(n)}.`,
     ask: (file: string, wouldGo: string, staying: string) =>
-      `Take back what “${file}” brought, also what a later file only repeats? ${wouldGo}${staying && ` Used or changed since, and staying: ${staying}.`}`,
+      `Take back what “${file}” brought, also what a later file only repeats? ${wouldGo}${staying && ` In use or changed since, and staying as they are now: ${staying}.`}`,
     answers: { yes: 'Take it back', no: 'Keep it' },
     takenBack: (n: number, areTickets: boolean) =>
       `Taken back: ${areTickets ? counted(n, 'ticket') : rows(n)}.`,
-    stay: 'These stay, because they or their seats were used or changed since:',
+    stay: 'These stay as they are now, because they are in use, as a performance with tickets is, or were changed since:',
   },
   out: {
     title: 'Export',

@@ -4,7 +4,9 @@ import { allUnder } from '../../../cluster/all-under'
 import { keyspace } from '../../../keyspace'
 import { stepOn } from '../../../testing/goods-house'
 import type { Importing } from '../../../testing/importing'
+import { quietLog } from '../../../testing/log'
 import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
+import { readNow } from '../../../warehouse/read-now'
 import { answerOf } from '../../testing'
 
 let house: Importing
@@ -69,4 +71,29 @@ it('takes back no barcode with which a guest has come in', async () => {
     .poll(() => allUnder(house.foyer.keys, keyspace.entry.prefix()), { timeout: 10_000 })
     .toHaveLength(1)
   expect(await house.takenBack('770002.csv')).toMatchObject({ undone: 0 })
+})
+
+it('counts a guest whom the old system has scanned like any other, also after a refund', async () => {
+  await imported(
+    'a.csv',
+    'K1,770001,play,1,1,20,Ida Varga,checked in',
+    'K2,770002,play,1,2,20,Ole Brandt,paid',
+  )
+  const attendance = async () => {
+    const filter = { from: '2000-01-01', until: '2200-01-01' }
+    const { reports } = await readNow(house.foyer.keys, { names: ['attendance'], filter }, quietLog)
+    return reports[0]?.rows[0]?.slice(3)
+  }
+  expect(await attendance()).toEqual([2, 1, null, 0.5, 1, 0])
+  expect(await house.takenBack('a.csv')).toMatchObject({
+    stay: [expect.stringContaining('K1'), 'Ida Varga'],
+  })
+  const places = [{ eventId: 'play', areaId: 'stalls', slot: 0 }]
+  await house.foyer.staff.orders.refund({
+    ...stepOn(await orderWith('K1')),
+    places,
+    amountMinor: 20_00,
+    to: { method: 'cash' },
+  })
+  expect(await attendance()).toEqual([0, 0, null, null, 1, 1])
 })

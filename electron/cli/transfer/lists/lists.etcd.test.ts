@@ -4,6 +4,7 @@ import { beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { checkFigures } from '../../../book-keeper'
 import { allUnder } from '../../../cluster/all-under'
+import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import { type Foyer, refusalOf } from '../../../testing/foyer'
 import { openHall } from '../../../testing/hall'
@@ -157,6 +158,20 @@ it('owes imported gift cards in the books, takes them as printed until their end
   const places = lines.map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
   await staff.orders.refund({ orderId, operationId: newId(), places, amountMinor: 30_00 })
   expect((await staff.codes.gift({ code: '0004711' })).until, 'a refund does not lapse').toBeUndefined()
+
+  const late = (await payWith('0004711', 3)).order
+  const key = keyspace.gift.key('0004711')
+  const [card] = (await allUnder(foyer.keys, key)).map(kv => keyspace.gift.read(kv))
+  if (card)
+    await foyer.keys.txn({
+      compare: [],
+      success: [put(key, keyspace.gift.encode({ ...card, until: ended.until }))],
+    })
+  await staff.orders.void({ orderId: late.orderId, operationId: newId() })
+  expect(
+    (await staff.codes.gift({ code: '0004711' })).until,
+    'a void lifts an end that has passed',
+  ).toBeUndefined()
 })
 
 it('makes productions of a programme, sells it, and moves a date only while it has no tickets', async () => {

@@ -1,6 +1,6 @@
 import type { Fate, Verdicts } from '#shared/imports/contract'
 import { answerText, linesOf, linesWith, proofTable, rejectionText } from '#shared/imports/file/as-read'
-import { comesIn, proofOf, rejectedOf, totalOf } from '#shared/imports/file/outcome'
+import { comesIn, needsLook, proofOf, rejectedOf, totalOf } from '#shared/imports/file/outcome'
 import type { Understood } from '#shared/imports/file/understand'
 import type { HouseTerms } from '#shared/imports/house-terms'
 import { countOf, writtenOf } from '#shared/imports/in-parts'
@@ -72,14 +72,16 @@ export function reportOf({ understood, house, verdicts, importId, isTrial, ok, n
     ...(refused.length > shown.rejected ? [text.more(refused.length - shown.rejected)] : []),
     ...(proof?.length ? proofTable(proof, text, formatMoney).map(cells => cells.join(' | ')) : []),
     ...counts.flatMap(([name, n]) => (n > 0 ? `${name}: ${n}.` : [])),
-    ...(['changed', 'kept'] as const).flatMap(fate =>
-      isTrial
-        ? linesWith(fate, { found, verdicts, house, words: text, money: formatMoney }).slice(
-            0,
-            shown.rejected,
-          )
-        : [],
-    ),
+    ...(Object.keys(text.fates) as Fate[])
+      .filter(fate => fate === 'changed' || needsLook(fate))
+      .flatMap(fate =>
+        isTrial
+          ? linesWith(fate, { found, verdicts, house, words: text, money: formatMoney }).slice(
+              0,
+              shown.rejected,
+            )
+          : [],
+      ),
     ...(unlisted.length > 0 ? [text.unlisted(unlisted.length), ...unlisted, text.unlistedNext] : []),
     ...notes,
   ]

@@ -282,6 +282,7 @@ it('lets an old barcode follow a ticket that is collected alone, and keeps its p
   expect(whole.lines.map(line => line.priceType)).toEqual(['child', 'adult'])
   const places = [{ eventId: 'play', areaId: 'stalls', slot: 0 }]
   await staff.orders.splitReservation({ orderId: whole.orderId, places, newOrderId: newId() })
+  expect((await staff.orders.find({ of: { by: 'text', text: 'R' } })).rows).toHaveLength(2)
   await staff.orders.collect({ ...stepOn(await orderWith('71')), payments: cash(9_00) })
   expect([await scan('71'), await scan('72'), await scan('73')]).toEqual(['admitted', 'unpaid', 'refunded'])
   for (const state of ['reserved', 'paid'])

@@ -198,6 +198,7 @@ export async function customerShelf(
       const person = personKey(said.name)
       const isNamesake = under(' ', person).length > 0
       const [numbered] = customers(under('#', oldId))
+      const sharing = ownerOf(said.email)
       const reach = isFree
         ? {}
         : { email: undefined, notes: [said.email, said.notes].filter(Boolean).join('\n').slice(0, 2_000) }
@@ -211,11 +212,12 @@ export async function customerShelf(
       const value = made<User>({ ...fresh, v: 1, role: 'customer', state: 'active' }, { importId, oldId })
       const held = newHeld(user.key(value.username), value)
       const write = saved(held, value, undefined, person)
-      const fate = numbered ? 'same-number' : isNamesake ? 'namesake' : 'new'
+      const fate = numbered ? 'same-number' : sharing ? 'same-address' : isNamesake ? 'namesake' : 'new'
+      const [other] = customers([numbered ?? sharing ?? []].flat())
       return {
         fate,
         held,
-        here: numbered && entryOf(numbered.value),
+        here: other && entryOf(other.value),
         write: () => ({ ...write(), isFresh: true }),
       }
     }

@@ -39,10 +39,13 @@ export async function giftMoves(
         })
       if (byMinor < 0 && hasEnded(gift, Date.now()))
         throw new Refusal('GIFT_TOO_LOW', { code, balanceMinor, reason: 'ended' })
-      // A refund must not lapse with the card that it goes onto. A payment that is only undone leaves its end.
+      // A refund must not lapse with the card that it goes onto. A payment that is only undone leaves an end that is still ahead.
       const after = {
         ...gift,
-        ...(byMinor > 0 && moved.some(own => own.code === code && own.isRefund) && { until: undefined }),
+        ...(byMinor > 0 &&
+          (hasEnded(gift, Date.now()) || moved.some(own => own.code === code && own.isRefund)) && {
+            until: undefined,
+          }),
         balanceMinor: balanceMinor + byMinor,
       }
       return {

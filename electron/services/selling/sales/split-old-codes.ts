@@ -4,7 +4,7 @@ import type { Op } from '../../../cluster/model'
 import { put, remove } from '../../../cluster/txn'
 import { keyspace, oldCodePrefix } from '../../../keyspace'
 
-/** When an imported reservation is split, each old barcode goes with its ticket. */
+/** When an imported reservation is split, each old barcode goes with its ticket. Its old number finds both parts. */
 export function withOldCodes<Goes extends Pick<Order, 'lines'>>(
   { orderId, elsewhere }: Order,
   stays: Order,
@@ -19,14 +19,20 @@ export function withOldCodes<Goes extends Pick<Order, 'lines'>>(
   const tickets = elsewhere.tickets.map(own =>
     going.includes(own) ? { ...own, code: undefined, isSplitOff: true } : own,
   )
-  const prefixes = new Set(going.flatMap(({ code }) => (code ? oldCodePrefix(code) : [])))
-  const isLeft = (prefix: string) => tickets.some(({ code }) => code && oldCodePrefix(code) === prefix)
+  const prefixesOf = (those: typeof tickets) =>
+    new Set(
+      [elsewhere.number, ...those.map(own => own.code)].flatMap(text => (text ? oldCodePrefix(text) : [])),
+    )
+  const [prefixes, left] = [prefixesOf(going), prefixesOf(tickets)]
   return {
     stays: { ...stays, elsewhere: { ...elsewhere, tickets } },
-    goes: { ...goes, elsewhere: { tickets: going.map(({ formerCodes: _, ...own }) => own) } },
+    goes: {
+      ...goes,
+      elsewhere: { number: elsewhere.number, tickets: going.map(({ formerCodes: _, ...own }) => own) },
+    },
     reindexed: [...prefixes].flatMap(prefix => [
       put(prefix + newOrderId, keyspace.oldCode.encode({})),
-      ...(isLeft(prefix) ? [] : [remove(prefix + orderId)]),
+      ...(left.has(prefix) ? [] : [remove(prefix + orderId)]),
     ]),
   }
 }

@@ -39,7 +39,7 @@ const seatsShown = 6
 
 /** Whoever was let in unpaid is in all the same. */
 function standingOf({ isPaid, needsNoScan, tickets }: DoorParty): string {
-  const inside = tickets.filter(({ used, wasScanned }) => used ?? wasScanned).length
+  const inside = tickets.filter(({ used }) => used).length
   const howMany = tickets.length > 0 && text.find.inside(inside, tickets.length)
   if (!isPaid) return dotted(text.results.unpaid, inside > 0 && howMany)
   return dotted(needsNoScan ? text.find.needsNoScan : howMany)
@@ -184,9 +184,7 @@ interface PartyProps extends Props {
 function Party({ party, way, timeZone, onChosen, onBack, onOther }: PartyProps) {
   const { orderId, eventId, name, number, isPaid, tickets } = party
   // A blank is in already.
-  const awaited = tickets.filter(
-    ({ used, wasScanned }) => Boolean(used || wasScanned || party.needsNoScan) === (way === 'out'),
-  )
+  const awaited = tickets.filter(({ used }) => Boolean(used || party.needsNoScan) === (way === 'out'))
   const choose = (some: typeof tickets) =>
     onChosen({ orderId, eventId, ticketIds: some.map(({ ticketId }) => ticketId) })
   const [digits, setDigits] = useState('')
@@ -254,7 +252,6 @@ function Party({ party, way, timeZone, onChosen, onBack, onOther }: PartyProps) 
                 <span className="text-ink-soft">
                   {dotted(
                     named(ticket.priceName),
-                    ticket.wasScanned && text.find.wasScanned,
                     ticket.used && text.used(passedWords(ticket.used, timeZone)),
                   )}
                 </span>

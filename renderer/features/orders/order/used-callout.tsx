@@ -11,10 +11,7 @@ const timesAtMost = 4
 export function UsedCallout({ used = [], order }: Pick<OrderView, 'used' | 'order'>) {
   const timeZone = useTimeZone()
   const scannedBefore = order.elsewhere?.tickets.filter(own => own.wasScanned && !own.isCancelled).length ?? 0
-  if (used.length === 0)
-    return (
-      scannedBefore > 0 && <Callout tone="warn" title={laterText.doorText.scannedBefore(scannedBefore)} />
-    )
+  if (used.length === 0) return null
   const when = ({ at }: { at: string }) => `${shortDay(at, timeZone)} ${timeOfDay(at, timeZone)}`
   const times = [...new Set(used.map(when))]
   return (

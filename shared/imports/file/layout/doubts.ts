@@ -42,7 +42,7 @@ const doubts: Record<Kind, Doubt> = {
   },
   events: {
     against:
-      /\b(cancel+ed|postponed|moved|rescheduled|rearranged|tbc|private|hire|(do not|don t) sell|not (yet )?(on|for) sale|(booking|sales?) (opens?|starts?)|on sale (from|in|on)|not (yet )?bookable|off sale|on hold|hidden|no (performance|show)|(schools?|members|friends) only|invit\w+ only|embargo(ed)?|provisional|pencil+(ed)?|draft|rehearsal|abgesagt|entfallt|fallt aus|verschoben|geschlossene?)\b/,
+      /\b(cancel+ed|postponed|moved|rescheduled|rearranged|tbc|private|hire|(do not|don t) sell|not (yet )?(on|for) sale|(booking|sales?) (opens?|starts?)|on sale (from|in|on)|not (yet )?bookable|off sale|on hold|hidden|no (performance|show)|(schools?|members|friends) only|invit\w+ only|embargo(ed)?|provisional|pencil+(ed)?|draft|rehearsal|(?<=day |sat |sun )mat(inee)? \d|abgesagt|entfallt|fallt aus|verschoben|geschlossene?)\b/,
     inFavour: /^(is)?(onsale|forsale|published|public|active|live|confirmed|bookable|imverkauf)$/,
     question: 'event-status',
     field: 'status',

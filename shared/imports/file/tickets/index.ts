@@ -10,7 +10,7 @@ import { addNote, finishedOrder, orderFinder, otherDayOf } from './orders'
 import { dated, type Meant, performanceFinder, performanceSaid } from './performances'
 import { areaFor, plan, standingNamed, withQuotaFirst } from './places'
 import { openReversals } from './reversals'
-import { seatsOnPlan, seatsSaid, seatText } from './seats'
+import { seatCount, seatsOnPlan, seatsSaid, seatText } from './seats'
 import { isComp, isReturn, scannedCount, stateOf, wasScanned } from './state'
 import { evenWeights, notedDeposits, paidOf, partyPricesOf, sumFinder } from './sums'
 
@@ -23,7 +23,7 @@ const discounts = /\b(discount|promo|coupon|rabatt|nachlass)/i
 const withOthers =
   /\p{L}[ (]*(\+| [x×]| \() ?\d\d?\)?$| (&|and|\+) (guests?|friends?|partner|wife|husband|family)$/u
 
-/** So long after the start, a door may still let guests in. */
+/** So long before and after the start, a door may still let guests in. */
 const doorOpenMs = 12 * 3_600_000
 
 const signsOfSale = [
@@ -167,7 +167,8 @@ export const ticketReader: Reader<'tickets', Sold> = {
       const listed = partyPricesOf(row, sale.currency)
       const weights =
         listed?.length === sale.tickets && listed.some(Boolean) ? listed : evenWeights(sale.tickets, names)
-      const isScanned = !isVoid && !isOver && wasScanned(row)
+      const isTonight = !isOver && Date.parse(meant.start) < reading.house.nowMs + doorOpenMs
+      const isScanned = !isVoid && isTonight && wasScanned(row)
       const tickets = sharesOf(sale.minor, weights).map((priceMinor, n) => ({
         ...(found[n] ?? (inAreas[n] ? { areaId: inAreas[n] } : anywhere)),
         code: codes[n],
@@ -246,7 +247,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
               )
         } finally {
           // The proof counts a row whose state cannot be read, too.
-          sale.tickets = row.tickets() ?? 1
+          sale.tickets = row.tickets() ?? (seatCount(row) || 1)
           Object.assign(sale, sumOf(row, { tickets: sale.tickets, isPaid: state === 'paid' }))
         }
         const isRefunded = sale.minor === 0 && Boolean(row.minor('refunded', sale.currency))

@@ -187,8 +187,12 @@ it('notes an article on its order, although its name stands in the place of the 
 })
 
 it('marks only as many of a party as the old system has scanned', () => {
-  const [entry] = read(['Order,Event,Seats,Scanned', 'K1,Gala,F1-3,2 of 3']).entries
-  expect(entry?.tickets.map(own => own.wasScanned)).toEqual([true, true, undefined])
+  const scannedOn = (day: string) =>
+    read(['Order,Event,Seats,Scanned', 'K1,Gala,F1-3,2 of 3'], {}, day).entries[0]?.tickets.map(
+      own => own.wasScanned,
+    )
+  expect(scannedOn('2027-04-30T17:00Z')).toEqual([true, true, undefined])
+  expect(scannedOn('2027-04-20T17:00Z')).toEqual([undefined, undefined, undefined])
 })
 
 it('makes no ticket of an article in a list of items, and finds each ticket’s area', () => {

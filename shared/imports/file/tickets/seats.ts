@@ -124,6 +124,16 @@ export function seatsSaid(row: Row<'tickets'>): SeatSaid[] {
   })
 }
 
+/** None, if they cannot be read. */
+export function seatCount(row: Row<'tickets'>): number {
+  try {
+    return seatsSaid(row).length
+  } catch (error) {
+    if (error instanceof Rejection) return 0
+    throw error
+  }
+}
+
 export const seatText = ({ area, row, seat }: SeatSaid): string => [area, row, seat].filter(Boolean).join(' ')
 
 const indexed = new WeakMap<readonly HouseRow[], Map<string, number>>()

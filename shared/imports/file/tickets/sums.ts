@@ -2,7 +2,7 @@ import { amountText } from '../../../base/money'
 import { sum } from '../../../orders/worth'
 import { ownSystem } from '../fields'
 import { type Reading, Rejection, shortened } from '../reading'
-import { minorIn, type Row } from '../row'
+import { minorIn, type Row, withoutMinus } from '../row'
 import { seatsSaid } from './seats'
 
 type TicketRow = Row<'tickets'>
@@ -26,6 +26,14 @@ function discountOf(row: TicketRow, fromMinor: number, currency: string, reading
   const example = `${row.text('price') ?? row.text('total')} − ${row.text('discount')}`
   if (!discounts.has(row)) discounts.set(row, reading.ask('discounted', example) === 'less')
   return discounts.get(row) ? minor : 0
+}
+
+/** What may be off a row's prices: nothing, its discount, or that for each ticket. */
+function discountsSaid(row: TicketRow, priceMinor: number, tickets: number, currency: string): number[] {
+  const cell = withoutMinus(row.text('discount') ?? '')
+  const share = cell.endsWith('%') ? Math.round((priceMinor * Number.parseFloat(cell)) / 100) : undefined
+  const minor = share ?? minorIn(cell, currency) ?? 0
+  return [0, minor, minor * tickets]
 }
 
 /** Whether a file's prices, divided by the tickets of their rows, come to fewer different ones, or one of them to a single ticket's. */
@@ -103,14 +111,16 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
     // A ticket is worth its price, so a fee on top stays out, as it does in a row of one ticket.
     const overMinor = (total ?? 0) - (price ?? 0) * tickets
     const feeMinor = sum(row.all('fee').map(cell => minorIn(cell, currency) ?? 0))
-    const isFeeOnTop = price && overMinor > 0 && [feeMinor, feeMinor * tickets].includes(overMinor)
+    const offs = price ? discountsSaid(row, price, tickets, currency) : []
+    const onTopMinor = [feeMinor, feeMinor * tickets].find(own => own > 0 && offs.includes(own - overMinor))
+    const isFeeOnTop = onTopMinor !== undefined
     const extraMinor = isFeeOnTop
-      ? overMinor
+      ? onTopMinor
       : price === undefined && total && feeMinor > 0 && hasFee(row)
         ? feeMinor
         : 0
     // Beside one ticket's price, a higher sum may be the whole order's.
-    const isRowsSum = tickets !== 1 || (given ?? Infinity) < (price ?? 0)
+    const isRowsSum = tickets !== 1 || (given ?? Infinity) - extraMinor < (price ?? 0)
     // What was paid of several tickets may be only a part of their prices.
     const isPart = given === undefined && overMinor < 0 && !outstanding && (total !== price || saysEach(row))
     const goesBySum = total !== undefined && isRowsSum && !isPart
@@ -118,8 +128,7 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
       price === undefined || goesBySum
         ? (total ?? 0) - extraMinor
         : price * (tickets > 1 && price > 0 && !isForEach(row, tickets) ? 1 : tickets)
-    const offMinor =
-      paid === total && goesBySum && price !== undefined ? 0 : discountOf(row, paid, currency, reading)
+    const offMinor = goesBySum && price !== undefined ? 0 : discountOf(row, paid, currency, reading)
     if (
       price &&
       given !== undefined &&

@@ -3,7 +3,7 @@ import type { Fate } from '#shared/imports/contract'
 import type { Entry } from '#shared/imports/entries'
 import type { OldTicket } from '#shared/orders/old-ticket'
 import type { User } from '../../../../keyspace'
-import { phoneEnd } from '../../../customers'
+import { areAlike, phoneEnd, wordsOf } from '../../../customers'
 import { customerShelf } from '../customers'
 import { once } from '../once'
 import { isFromFiles, type Occasion, type Turn } from '../shelf'
@@ -58,17 +58,30 @@ export function openBuyers(occasion: Occasion) {
           ({ code, areaId, slot }) =>
             (code && code === old.code) || (areaId === old.areaId && slot === old.slot),
         )
-      return orders.filter(({ buyer: username = '', buyerName, buyerPhone, elsewhere }) => {
+      const hasOtherName = ({ buyer: username = '', buyerName, elsewhere }: Known) => {
         const had = known.get(username)
-        const [said, phone] = [phoneEnd(buyer.phone), phoneEnd(buyerPhone ?? had?.phone)]
-        const isOther = number
-          ? had &&
-            !buyerName &&
-            !isSamePerson(had, buyer) &&
-            tickets.some(own => own.code) &&
-            elsewhere.tickets.some(old => old.code)
-          : !buyer.email && !buyer.oldId && said && phone && said !== phone
-        return !isOther || (!buyerPhone && elsewhere.tickets.some(isNamed))
+        const haveCodes = tickets.some(own => own.code) && elsewhere.tickets.some(old => old.code)
+        return had && !buyerName && !isSamePerson(had, buyer) && haveCodes
+      }
+      const hasOtherPhone = ({ buyer: username = '', buyerPhone }: Known) => {
+        const [said, phone] = [phoneEnd(buyer.phone), phoneEnd(buyerPhone ?? known.get(username)?.phone)]
+        return !buyer.email && !buyer.oldId && said && phone && said !== phone
+      }
+      const isOther = number ? hasOtherName : hasOtherPhone
+      return orders.filter(own => !isOther(own) || (!own.buyerPhone && own.elsewhere.tickets.some(isNamed)))
+    },
+    /** Of the orders that have a row's seats, those whose buyer it names with a corrected name or address. */
+    async correctedAmong(
+      orders: readonly Known[],
+      { order: { number, buyer, isWhole }, agency }: Sold,
+    ): Promise<Known[]> {
+      if (number || !buyer || !isWhole) return []
+      const known = await people()
+      return orders.filter(({ isOpen, elsewhere, buyer: username = '' }) => {
+        const had = known.get(username)
+        if (!had || !isOpen || elsewhere.number || elsewhere.agency !== agency?.name) return false
+        const hasSamePhone = buyer.phone && phoneEnd(buyer.phone) === phoneEnd(had.phone)
+        return hasSamePhone || isSamePerson(had, buyer) || areAlike(wordsOf(buyer.name), wordsOf(had.name))
       })
     },
     buyerNameOf: async (order: Known) =>

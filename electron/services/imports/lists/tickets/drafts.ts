@@ -1,13 +1,13 @@
-import { placeId } from '#shared/door/listed-order'
 import type { Entry } from '#shared/imports/entries'
 import type { OldTicket } from '#shared/orders/old-ticket'
+import type { Order } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
 import { instantOf } from '../../../../terminal/clock'
 import { orderKey } from '../../../orders'
 import { termsOf } from '../../house/terms'
 import { changed, made, newHeld, type Occasion, type Turn } from '../shelf'
 import { isOfItsDay, soldAt } from './amending'
-import type { enteredTickets } from './entered'
+import { type enteredTickets, oldScans, ticketAt } from './entered'
 import { withChangeNoted } from './history'
 import { fateOfGone, losesDeposit, type Match, passCodesOn, wasRefunded } from './matching'
 import { noteOf, orderOf, withStepsOf } from './order'
@@ -96,8 +96,7 @@ export function createDrafts(
   async function hasComeIn(matches: readonly Match[]): Promise<boolean> {
     const all = matches.length > 0 ? await entered() : undefined
     return matches.some(
-      ({ order, old }) =>
-        old.wasScanned || all?.get(order.orderId)?.includes(`${old.eventId} ${placeId(old)}`),
+      ({ order, old }) => old.wasScanned || all?.get(order.orderId)?.includes(ticketAt(old)),
     )
   }
 
@@ -143,7 +142,7 @@ export function createDrafts(
     return true
   }
 
-  function write(draft: Known) {
+  async function write(draft: Known) {
     const { held: had, isOpen: _, buyerName: __, buyerPhone: ___, ...said } = draft
     const order = orderOf(
       replica.state,
@@ -162,7 +161,15 @@ export function createDrafts(
       : made(order, { importId })
     draft.elsewhere.changes = next.elsewhere?.changes
     draft.held = Object.assign(had ?? newHeld(orderKey(order.orderId), value), { value })
-    return orderWrite(places, draft.held, before, value)
+    const { ops, guards = [], ...rest } = orderWrite(places, draft.held, before, value)
+    const scanned = ({ elsewhere }: Pick<Order, 'elsewhere'> = {}) =>
+      elsewhere?.tickets.filter(old => old.wasScanned).map(ticketAt) ?? []
+    const isNews = scanned(value).some(ticket => !scanned(before).includes(ticket))
+    const cameIn = isNews
+      ? [...scanned(before), ...((await entered()).get(value.orderId) ?? [])]
+      : scanned(value)
+    const scans = oldScans(replica.state, value, cameIn, began)
+    return { ...rest, ops: [...ops, ...scans.ops], guards: [...guards, ...scans.guards] }
   }
 
   return {

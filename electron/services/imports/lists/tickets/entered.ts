@@ -1,5 +1,16 @@
+import { businessDays, dayText } from '#shared/base/business-day'
+import { newId } from '#shared/base/ids'
+import { placeId } from '#shared/door/listed-order'
+import { tillElsewhere } from '#shared/orders/elsewhere'
+import type { Order, Place } from '#shared/orders/order'
+import { isSamePlace } from '#shared/orders/order-rules'
 import type { Connection } from '../../../../cluster/model'
+import { absent, put } from '../../../../cluster/txn'
 import { keyspace } from '../../../../keyspace'
+import { type ReplicaState, venueOf } from '../../../../replica'
+
+/** How `enteredTickets` names a ticket. */
+export const ticketAt = (place: Place): string => `${place.eventId} ${placeId(place)}`
 
 /** By order, the performance and the place of each ticket that has come in. */
 export async function enteredTickets(connection: Connection): Promise<Map<string, string[]>> {
@@ -10,4 +21,30 @@ export async function enteredTickets(connection: Connection): Promise<Map<string
       tickets.set(orderId, [...(tickets.get(orderId) ?? []), `${eventId} ${ticketId}`])
     }
   return tickets
+}
+
+/**
+ * Lets in the tickets that the old system has scanned, so that doors and reports count them like any other.
+ * @param entered those of the order that have come in already
+ */
+export function oldScans(state: ReplicaState, order: Order, entered: readonly string[], at: string) {
+  const { timeZone = 'UTC', businessDayStartsAt } = venueOf(state) ?? {}
+  const keys = order.lines
+    .filter(line => order.elsewhere?.tickets.some(old => old.wasScanned && isSamePlace(old, line)))
+    .filter(line => !entered.includes(ticketAt(line)))
+    .map(line => {
+      const { day } = businessDays(timeZone, businessDayStartsAt)(Date.parse(line.eventStart))
+      return keyspace.entry.key(line.eventId, dayText(day), order.orderId, placeId(line))
+    })
+  const passage = () => ({
+    scanId: newId(),
+    way: 'in' as const,
+    at,
+    terminalId: tillElsewhere,
+    how: 'import',
+  })
+  return {
+    guards: keys.map(key => absent(key)),
+    ops: keys.map(key => put(key, keyspace.entry.encode({ passages: [passage()] }))),
+  }
 }

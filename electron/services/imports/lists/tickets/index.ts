@@ -1,4 +1,3 @@
-import { placeId } from '#shared/door/listed-order'
 import type { Fate } from '#shared/imports/contract'
 import type { Entry } from '#shared/imports/entries'
 import type { OldTicket } from '#shared/orders/old-ticket'
@@ -14,7 +13,7 @@ import { asEntry } from './as-entry'
 import { openLists, openPackages } from './beside'
 import { openBuyers } from './buyers'
 import { createDrafts } from './drafts'
-import { enteredTickets } from './entered'
+import { enteredTickets, ticketAt } from './entered'
 import { allTickets } from './export'
 import { withSumShared } from './house-prices'
 import {
@@ -47,7 +46,8 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   const orders = await openOrders(parts)
   const places = openPlaces(parts)
   const isGiftCode = await codesInUse(connection, 'gift')
-  const { customers, buyerOf, buyerNameOf, doubtOf, passOn, withoutStrangers } = openBuyers(occasion)
+  const { customers, buyerOf, buyerNameOf, correctedAmong, doubtOf, passOn, withoutStrangers } =
+    openBuyers(occasion)
   const events = once(() => eventShelf(occasion))
   const packages = once(() => openPackages(occasion))
   const lists = once(() => openLists(occasion))
@@ -82,6 +82,16 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     return taken.held?.value
   }
 
+  /** The orders that a row speaks of: by its number, its buyer or its barcodes, or else by its seats. */
+  async function ordersMeant(entry: Sold, eventId: string): Promise<Known[]> {
+    const named = await withoutStrangers((await familyOf(orders, entry, eventId)).meant, entry)
+    const seated = entry.tickets.flatMap(({ areaId, slot }) => {
+      const holder = areaId && slot !== undefined && places.holderOf({ eventId, areaId, slot }, undefined)
+      return (holder && 'orderId' in holder && orders.byId.get(holder.orderId)) || []
+    })
+    return [...new Set([...named, ...(await correctedAmong(seated, entry))])]
+  }
+
   const entryOf = async (first: Match, ...more: Match[]) =>
     asEntry(
       [first, ...more],
@@ -100,7 +110,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     if (!event) return refusal('no-places')
     const { eventId } = event
     await places.load(eventId)
-    const meant = await withoutStrangers((await familyOf(orders, given, eventId)).meant, given)
+    const meant = await ordersMeant(given, eventId)
     const isCancelled = given.state === 'cancelled'
     if (meantByRefused.size > 0)
       for (const old of meantByRefused.get(JSON.stringify(given)) ?? []) matched.delete(old)
@@ -261,7 +271,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     async take(said, turn) {
       const entry = withZeros(said)
       here = undefined
-      if (entry.agency ? entry.agency.isFinal : entry.order.isWhole)
+      if (entry.agency?.isFinal || entry.order.isWhole)
         whole = { agency: entry.agency?.name, hasAllDates: entry.order.hasAllDates }
       let { fate, refused } = await decide(entry, turn)
       if (
@@ -310,7 +320,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     async restore(held: HeldOrder, value) {
       const cameIn = (await entered()).get(held.value.orderId) ?? []
       const paperOf = (order: Order | undefined, ticket: string) =>
-        order?.elsewhere?.tickets.find(own => !own.isCancelled && `${own.eventId} ${placeId(own)}` === ticket)
+        order?.elsewhere?.tickets.find(own => !own.isCancelled && ticketAt(own) === ticket)
       const isKept = (ticket: string) =>
         paperOf(value, ticket) && paperOf(value, ticket)?.code === paperOf(held.value, ticket)?.code
       if (cameIn.some(ticket => value?.status !== 'sold' || !isKept(ticket))) return undefined

@@ -11,7 +11,7 @@ import type { Parts } from '../shelf'
 const { claim, lent } = keyspace
 
 /** Who has a place: an order, or else somebody with this name. */
-export type Holder = { orderId: string } | { name: string; isQuota?: true }
+export type Holder = { orderId: string } | { name: string; reason?: 'seat-held' | 'in-basket' }
 
 export type Places = ReturnType<typeof openPlaces>
 
@@ -48,11 +48,11 @@ export function openPlaces({ connection, replica }: Parts) {
   function holderOf(place: Place, agency: string | undefined): Holder | undefined {
     for (const own of [place, ...rivals(place)]) {
       const found = claimAt(own)
-      if (found?.state === 'hold') return { name: found.sellerName }
+      if (found?.state === 'hold') return { name: found.sellerName, reason: 'in-basket' }
       if (found && found.state !== 'block') return { orderId: found.orderId }
       if (!found) continue
       const other = agencyAt(own, found)
-      if (other && other !== agency) return { name: other, isQuota: true }
+      if (other && other !== agency) return { name: other, reason: 'seat-held' }
       if (found.kind === 'withdrawn' || found.lostSale || found.keptInsteadOf) return { name: found.reason }
     }
     return undefined

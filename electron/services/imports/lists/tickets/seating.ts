@@ -73,7 +73,7 @@ export function createSeating({ connection, replica }: Parts, orders: Orders, pl
         meant.some(own => own.orderId === holder.orderId && !own.isOpen)
       )
         verdict = { fate: 'kept' }
-      else if (holder) verdict = await refused('isQuota' in holder ? 'seat-held' : 'seat-taken', holder)
+      else if (holder) verdict = await refused(('reason' in holder && holder.reason) || 'seat-taken', holder)
       if (verdict || !place) break
       found.push(place)
       if (isOwn) continue

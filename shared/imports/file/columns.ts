@@ -27,15 +27,11 @@ import {
   tellingHeadings,
   ticketHeadings,
 } from './fields'
-import {
-  matchDiscount,
-  preferPricePaid,
-  preferWholePayment,
-  refineCustomers,
-  refineEvents,
-  refineGiftCards,
-  refineTickets,
-} from './refined-match'
+import { refineCustomers } from './refined/customers'
+import { refineEvents } from './refined/events'
+import { refineGiftCards } from './refined/gift-cards'
+import { matchDiscount, preferPricePaid, preferWholePayment } from './refined/ticket-sums'
+import { refineTickets } from './refined/tickets'
 
 export function fieldNamed(kind: Kind, heading: string): Field | undefined {
   const patterns: Record<string, RegExp> = headingsOf[kind]

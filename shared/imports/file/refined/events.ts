@@ -1,0 +1,47 @@
+import {
+  beginsWithTime,
+  type Columns,
+  type Match,
+  mostAre,
+  plain,
+  replacedBy,
+  samplesOf,
+} from '../column-looks'
+import { type Field, showings } from '../fields'
+import { flagIn } from '../row'
+
+import { headCountIn } from './head-count'
+
+/** Of several columns for one of these fields, the one with the best heading is read. Showings are all read. */
+const bestHeadings: [Field<'events'>, RegExp[]][] = [
+  ['name', [/title|titel/, /^(?!name$)/]],
+  ['time', [showings, /perf|show|curtain/]],
+  ['price', [/ticket|adult|full|standard/, /pri[cs]e|preis/, /^(?!cost$)/]],
+]
+
+export function refineEvents(table: Columns, match: Match): void {
+  const headings = table.headings.map(plain)
+  for (const [n, heading] of headings.entries()) {
+    const samples = samplesOf(table, n)
+    const isShowing =
+      showings.test(heading) || (/^schools?$/.test(heading) && showings.test(headings[n + 1] ?? ''))
+    if (isShowing && mostAre(samples, beginsWithTime)) match[n] = 'time'
+    // `Time 2` may be that of `Date 2`, which is not read.
+    if (/^time[2-9]$/.test(heading) && headings.includes(heading.replace('time', 'date'))) match[n] = ''
+    // `Matinee` may have a time or a tick, and `Tickets` a price or a number.
+    if (match[n] === 'time' && samples.length > 0 && samples.every(cell => /\D/.test(cell) && flagIn(cell)))
+      match[n] = ''
+    if (heading === 'tickets' && samples.some(cell => /[€£$]/.test(cell))) match[n] = 'price'
+  }
+  // A programme may count who came.
+  for (const n of headCountIn(table).people) match[n] = ''
+  for (const [field, ranks] of bestHeadings) {
+    const rivals = match.flatMap((own, n) =>
+      own === field && !replacedBy(table.headings[n] ?? '') && samplesOf(table, n).length > 0 ? n : [],
+    )
+    const best = ranks.find(rank => rivals.some(n => rank.test(headings[n] ?? '')))
+    if (best === showings) continue
+    const winner = rivals.find(n => best?.test(headings[n] ?? '')) ?? rivals[0]
+    for (const n of rivals) if (n !== winner) match[n] = ''
+  }
+}

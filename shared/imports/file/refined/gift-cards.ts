@@ -1,0 +1,19 @@
+import { type Columns, isDay, isSum, type Match, mostAre, periodIn, plain, samplesOf } from '../column-looks'
+import { isPeriod } from '../dates'
+
+export function refineGiftCards(table: Columns, match: Match): void {
+  const headings = table.headings.map(plain)
+  for (const [n, field] of match.entries()) {
+    const samples = samplesOf(table, n)
+    // `To` may be whom it is for, `No.` may count the rows, and `Sold` may be its value.
+    if (headings[n] === 'to' && !samples.some(cell => /\d/.test(cell))) match[n] = ''
+    if (/^(no|nr|number)$/.test(headings[n] ?? '') && match.lastIndexOf('code') > n) match[n] = ''
+    if (field === 'issuedAt' && !match.includes('value') && mostAre(samples, isSum)) match[n] = 'value'
+  }
+  // The day of issue is read only where a card's end counts from it.
+  const hasPeriods = match.includes('until')
+    ? match.some((field, n) => field === 'until' && samplesOf(table, n).some(isPeriod))
+    : periodIn(table.titles ?? [])
+  for (const [n, field] of match.entries())
+    if (field === 'issuedAt' && !(hasPeriods && samplesOf(table, n).some(isDay))) match[n] = ''
+}

@@ -1,0 +1,67 @@
+import { type Columns, isSum, type Match, mostAre, plain, samplesOf, wordsIn } from '../column-looks'
+import { headingsOf, paymentParts, sumHeadings } from '../fields'
+import { minorIn } from '../row'
+
+/** Without another sum, `Due` before the column of payments is the price, and not what is left of it. */
+export function refineDue(table: Columns, match: Match): void {
+  const at = table.headings.findIndex(heading => /^(amount|total)?(due|topay)$/.test(plain(heading)))
+  const paidAt = match.findIndex(own => own === 'isPaid' || own === 'paidSum')
+  const minorOf = (cell = '') => minorIn(cell, 'EUR') ?? 0
+  const coversPayments = table.rows.every(({ cells }) => minorOf(cells[at]) >= minorOf(cells[paidAt]))
+  if (at >= 0 && at < paidAt && coversPayments && !match.some(own => own === 'price' || own === 'total'))
+    match[at] = 'total'
+}
+
+/** Beside a gross sum and a discount, the net sum is what the guest has paid, unless it is net of tax or a commission. */
+export function refineDiscounted(table: Columns, match: Match): void {
+  const headings = table.headings.map(plain)
+  const sumAt = match.indexOf('total')
+  const discountAt = headings.findIndex(heading => headingsOf.tickets.discount.test(heading))
+  if (
+    discountAt < 0 ||
+    !sumHeadings.test(headings[sumAt] ?? '') ||
+    !mostAre(samplesOf(table, discountAt), isSum)
+  )
+    return
+  const netAt = headings.findIndex(heading => /^net(to|amount|total|value|sales)?$/.test(heading))
+  if (netAt < 0 || headings.some(heading => /^(vat|tax|commission|mwst)/.test(heading)))
+    match[discountAt] = 'discount'
+  else [match[sumAt], match[netAt]] = ['', 'total']
+}
+
+/** A discount is read only beside a price that may be the one before it. */
+export function matchDiscount(table: Columns, match: Match): void {
+  if (!/^(?!.*paid)./.test(plain(table.headings[match.indexOf('price')] ?? ''))) return
+  for (const [n, heading] of table.headings.entries())
+    if (headingsOf.tickets.discount.test(plain(heading)) && mostAre(samplesOf(table, n), isSum))
+      match[n] = 'discount'
+}
+
+const paidPrice = /^(?=.*\b(paid|sold|actual|final|charged|sale)\b)(?=.*\b(price|charged)\b)/
+
+/** Beside a ticket's face value, a lower price that the guest has paid is the one that counts. */
+export function preferPricePaid(table: Columns, match: Match): void {
+  const at = match.indexOf('price')
+  const isLower = (n: number) => {
+    const pairs = table.rows.map(({ cells }) => [n, at].map(own => minorIn(cells[own] ?? '', 'EUR') ?? NaN))
+    return (
+      pairs.some(([paid = 0, face = 0]) => paid < face) && !pairs.some(([paid = 0, face = 0]) => paid > face)
+    )
+  }
+  const paidAt = table.headings.findIndex(
+    (heading, n) =>
+      n !== at && /^(price)?$/.test(match[n] ?? '') && paidPrice.test(wordsIn(heading)) && isLower(n),
+  )
+  if (at < 0 || paidAt < 0 || paidPrice.test(wordsIn(table.headings[at] ?? ''))) return
+  ;[match[at], match[paidAt]] = ['', 'price']
+  for (const [n, field] of match.entries()) if (field === 'discount') match[n] = ''
+}
+
+/** Beside a column for all that was paid, those for its parts are not read. */
+export function preferWholePayment({ headings }: Columns, match: Match): void {
+  const parts = match.flatMap((field, n) =>
+    field === 'paidSum' && paymentParts.test(wordsIn(headings[n] ?? '')) ? n : [],
+  )
+  if (match.some((field, n) => field === 'paidSum' && !parts.includes(n)))
+    for (const n of parts) match[n] = ''
+}

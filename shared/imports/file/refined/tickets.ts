@@ -1,0 +1,151 @@
+import {
+  areCounts,
+  type Columns,
+  isClock,
+  isDay,
+  isSalutation,
+  isSum,
+  type Match,
+  plain,
+  sampleRows,
+  samplesOf,
+} from '../column-looks'
+import { hasTime, isDate, timeIn } from '../dates'
+import { orderSumHeadings, sumHeadings, ticketNumberHeadings } from '../fields'
+import { flagIn, minorIn } from '../row'
+import { stateIn } from '../tickets/state'
+
+import { headCountIn } from './head-count'
+import { refineDiscounted, refineDue } from './ticket-sums'
+
+/** Unlike `free`, which is a sum. */
+const isWord = (cell: string) => !/\d/.test(cell) && minorIn(cell, 'EUR') === undefined
+
+/** `Type` may be a price or a kind of transaction, and states stand under many headings. */
+const isOfStates = (field: string, samples: readonly string[]) =>
+  (field === 'priceName' || field === '') &&
+  samples.some(cell => /^(sale|sold|paid|verkauf)$/i.test(cell)) &&
+  samples.filter(stateIn).length > 0.6 * samples.length
+
+/** Lists of tickets have many columns, and the same heading means different things in different systems. */
+export function refineTickets(table: Columns, match: Match): void {
+  const headings = table.headings.map(plain)
+  const isPurchasers = (n: number) => /^(purchaser|buyer|kaufer)/.test(headings[n] ?? '')
+  for (const [n, field] of match.entries()) {
+    const samples = samplesOf(table, n)
+    const isSecond = !isPurchasers(n) && match.some((own, at) => own === field && isPurchasers(at))
+    // pretix has the performance's name under `Date`, and a part of the address under `State`.
+    if (
+      field === 'start' &&
+      samples.length > 0 &&
+      !samples.some(cell => isDate(cell.replace(/[ (]+(mat|eve)\w*\)?$/i, '')))
+    )
+      match[n] = samples.every(timeIn)
+        ? 'time'
+        : samples.some(cell => /\d[./-]\d|^\d+$/.test(cell))
+          ? field
+          : 'event'
+    else if (field === 'event' && samples.length > 0 && samples.every(isSalutation)) match[n] = ''
+    else if (headings[n] === 'stuck' && areCounts(samples)) match[n] = 'quantity'
+    // Beside the sum of its own row, a price is that before a discount.
+    else if (field === 'price' && headings.some(own => /^(line|row)total/.test(own))) match[n] = ''
+    else if (field === 'discount') match[n] = ''
+    else if (field === 'people' && (!areCounts(samples) || /^\D*[€£$]\D*$/.test(table.headings[n] ?? '')))
+      match[n] = ''
+    else if (field === 'priceName' && headings[n] === 'concession' && areCounts(samples)) match[n] = 'people'
+    else if (
+      field === 'isPaid' &&
+      samples.some(cell => isSum(cell) && cell.length > 1) &&
+      !samples.some(isWord)
+    )
+      match[n] = 'paidSum'
+    else if (field === 'refunded' && samples.some(cell => (/\p{L}/u.test(cell) ? flagIn(cell) : isDay(cell))))
+      match[n] = 'isCancelled'
+    else if (field === 'soldAt' && !samples.some(isDay)) match[n] = ''
+    else if (headings[n] === 'state' && headings.includes('status')) match[n] = ''
+    else if (!field && /^access(ibility|needs|requirements)?$/.test(headings[n] ?? '')) match[n] = 'notes'
+    // `No.` may count the rows, or the tickets of each.
+    else if (
+      headings[n] === 'no' &&
+      !match.includes('quantity') &&
+      areCounts(samples) &&
+      new Set(samples).size < samples.length
+    )
+      match[n] = 'quantity'
+    else if (isOfStates(field, samples)) match[n] = 'status'
+    else if (field === 'order' && match.indexOf(field) < n) match[n] = ''
+    else if (isSecond) match[n] = ''
+  }
+  refineCounts(table, match)
+  refineDue(table, match)
+  // Beside the date of the performance, a plain `Date` and its `Time` are those of the sale.
+  const saleAt = headings.findIndex(
+    (heading, n) => match[n] === 'start' && /^(date(time)?|datum)$/.test(heading),
+  )
+  if (
+    saleAt >= 0 &&
+    match.some((own, n) => own === 'start' && n !== saleAt && samplesOf(table, n).some(isDate))
+  ) {
+    match[saleAt] = match.includes('soldAt') ? '' : 'soldAt'
+    const hasOwnTime = match.some(
+      (own, n) =>
+        n !== saleAt + 1 && (own === 'time' || (own === 'start' && samplesOf(table, n).some(hasTime))),
+    )
+    if (match[saleAt + 1] === 'time' && hasOwnTime) match[saleAt + 1] = ''
+  }
+  // Without its date, a ticket could land on the wrong performance, so the content may tell it.
+  for (const [field, fits] of [
+    ['start', isDay],
+    ['time', isClock],
+  ] as const) {
+    const isIt = (heading: string, n: number) =>
+      !match[n] &&
+      !/^time$|order|sale|sold|book|purchas|creat|updat|cancel|refund|paid|check|end|until|due|expir|deadline|original|birth|valid|bestell|kauf/.test(
+        heading,
+      ) &&
+      samplesOf(table, n).length > 0 &&
+      samplesOf(table, n).every(fits)
+    if (!match.includes(field) && headings.some(isIt)) match[headings.findIndex(isIt)] = field
+  }
+  for (const named of [sumHeadings, orderSumHeadings]) {
+    const at = headings.findIndex(heading => named.test(heading))
+    if (at >= 0 && !match.some(own => own === 'price' || own === 'total' || own === 'paidSum'))
+      match[at] = 'total'
+  }
+  if (!match.includes('price')) refineDiscounted(table, match)
+  // An agency gives each guest a voucher. One that pays stands in only some rows.
+  const voucherAt = headings.findIndex(
+    (heading, n) =>
+      /^voucher(no|number|ref)?$/.test(heading) &&
+      !match[n] &&
+      new Set(samplesOf(table, n)).size === Math.min(table.rows.length, sampleRows),
+  )
+  if (voucherAt >= 0 && !match.includes('order')) match[voucherAt] = 'order'
+  const isTicketNumber = (heading: string, n: number) =>
+    ticketNumberHeadings.test(heading) &&
+    !countsWithinOrders(samplesOf(table, n)) &&
+    (heading !== 'id' || samplesOf(table, n).every(cell => cell.length >= 8))
+  const number = headings.findIndex(isTicketNumber)
+  if (number >= 0 && !match.includes('barcode')) match[number] = 'barcode'
+}
+
+/** Such as `1, 2, 1`. */
+const countsWithinOrders = (cells: readonly string[]) =>
+  cells.every(cell => /^\d\d?$/.test(cell)) && cells.filter(cell => cell === '1').length > 1
+
+/** The number of a row's tickets may stand under `Total`, or under `Seats` if each sum is so many times one price. */
+function refineCounts(table: Columns, match: Match): void {
+  if (match.includes('quantity')) return
+  const { totalAt } = headCountIn(table)
+  const seatsAt = table.headings.findIndex(heading => /^(seats|platze)$/.test(plain(heading)))
+  const sumAt = match.findIndex(own => own === 'total' || own === 'paidSum')
+  const prices = table.rows
+    .slice(0, sampleRows)
+    .flatMap(({ cells }) => (minorIn(cells[sumAt] ?? '', 'EUR') ?? 0) / Number(cells[seatsAt]) || [])
+  const counts = samplesOf(table, seatsAt)
+  if (totalAt >= 0) match[totalAt] = 'quantity'
+  else if (areCounts(counts) && new Set(counts).size > 1 && prices.length > 1 && new Set(prices).size === 1) {
+    match[seatsAt] = 'quantity'
+    if (match.includes('row')) match[match.indexOf('row')] = ''
+  }
+}

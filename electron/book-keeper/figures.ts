@@ -1,4 +1,5 @@
 import type { HouseMoment } from '#shared/base/business-day'
+import { tillElsewhere } from '#shared/orders/elsewhere'
 import type { Order } from '#shared/orders/order'
 import type { ReportName } from '#shared/reports/reports'
 import {
@@ -159,7 +160,7 @@ function bookTaken(order: Order, { add, book, when }: Books): void {
   const sold = bookedAs(order, settledAt)
   take(order.totalMinor - total(exchanges.map(own => own.differenceMinor)), sold)
   add('overview', '', { orders: Math.sign(order.lines.length) }, sold)
-  add('load', String(when(sold).hour), { orders: 1 }, sold)
+  if (order.terminalId !== tillElsewhere) add('load', String(when(sold).hour), { orders: 1 }, sold)
   for (const { at, operationId, differenceMinor } of exchanges) {
     const booked = bookedAs(order, at, operationId)
     take(differenceMinor, booked)

@@ -79,7 +79,10 @@ export function listedOrder(order: Order, name: string | undefined): ListedOrder
     tickets,
     ...(order.elsewhere && {
       oldNumber: order.elsewhere.number,
-      oldPapers: oldPapersOf(order, [...kept]).map(({ code, eventId, areaId, slot, issue, isCancelled }) => ({
+      oldPapers: oldPapersOf(
+        order,
+        [...kept].map(line => beforeMoves(order, line)),
+      ).map(({ code, eventId, areaId, slot, issue, isCancelled }) => ({
         code,
         paper: { eventId, areaId, slot, issue },
         isCancelled,
@@ -103,6 +106,12 @@ export function goneTickets({ tickets }: ListedOrder): ListedTicket[] {
   const latest = new Map(tickets.toReversed().map(one => [`${one.eventId} ${one.ticketId}`, one]))
   return [...latest.values()].filter(({ gone }) => gone)
 }
+
+/** An old paper names the place that its ticket had before the performance moved to another plan. */
+const beforeMoves = (order: Order, line: TicketLine): TicketLine => ({
+  ...line,
+  ...movesOf(order, line)[0]?.from,
+})
 
 function firstPlace(order: Order, line: TicketLine, exchanges: readonly Exchange[]): string {
   let first = line
@@ -143,7 +152,9 @@ function listedTicket(
     papers,
     issue,
     gone,
-    ...(old?.partyCode && issue === 1 && isSamePlace(old, line) && { partyCode: old.partyCode }),
+    ...(old?.partyCode &&
+      issue === 1 &&
+      isSamePlace(old, beforeMoves(order, line)) && { partyCode: old.partyCode }),
     ...(season?.card && {
       card: { holderId: season.holderId, issue: season.card, paper: { eventId, areaId, slot, issue } },
     }),

@@ -15,6 +15,8 @@ type Ticket = Pick<
   | 'fromCount'
   | 'repriced'
   | 'season'
+  | 'oldPrice'
+  | 'isComp'
 >
 
 type Seat = Pick<TicketLine, 'areaName' | 'placeLabel'>
@@ -113,12 +115,21 @@ export function withSharesOf<Line extends Ticket>(
     }
     const member = replaced(old => Boolean(old.party) && partyName(old) === partyName(line))
     if (member) return { ...line, priceMinor: member.repriced?.listedMinor ?? member.priceMinor }
+    const oldComp = !line.party && replaced(old => isOldCompFor(old, line))
+    if (oldComp) {
+      const { priceType, priceName, oldPrice, isComp } = oldComp
+      return { ...line, priceMinor: 0, priceType, priceName, oldPrice, isComp }
+    }
     const { repriced } = (!line.party && replaced(old => isGiftFor(old, line))) || {}
     return repriced
       ? { ...line, priceMinor: 0, repriced: { ...repriced, listedMinor: line.priceMinor } }
       : line
   })
 }
+
+/** An imported ticket has no list price, so only its own ticket type is known to be no dearer. */
+const isOldCompFor = ({ eventId, ticketType, priceMinor, oldPrice }: Ticket, line: Ticket): boolean =>
+  oldPrice !== undefined && priceMinor === 0 && eventId === line.eventId && ticketType === line.ticketType
 
 const isGiftFor = ({ eventId, priceMinor, party, repriced }: Ticket, line: Ticket): boolean =>
   eventId === line.eventId &&

@@ -13,6 +13,16 @@ export const likeType = ({ ticketTypes }: HouseState, line: TicketLine) =>
     ticketTypes.get(line.ticketType)
   )?.value
 
+/** An imported ticket may have a price type that no performance has. It then gets the first one. */
+export function likePriceType(house: HouseState, line: TicketLine): string {
+  const { prices = [] } = likeType(house, line) ?? {}
+  return (
+    prices.find(own => own.priceType === line.priceType) ??
+    (line.oldPrice ? prices[0] : undefined) ??
+    line
+  ).priceType
+}
+
 /**
  * What to ask for so that a party gets places like its own at another performance: the same seats if all are free, and
  * else the best of the same kind. Undefined if the performance has neither.
@@ -20,9 +30,10 @@ export const likeType = ({ ticketTypes }: HouseState, line: TicketLine) =>
 export function likePlaces(
   state: ReplicaState,
   house: HouseState,
-  lines: readonly TicketLine[],
+  lost: readonly TicketLine[],
   nowMs: number,
 ): { places: 'same' | 'other'; wanted: Wanted[]; lines: readonly TicketLine[] } | undefined {
+  const lines = lost.map(line => ({ ...line, priceType: likePriceType(house, line) }))
   // An imported ticket, or one of an early release, does not name its seat's kind.
   const kindOf = (line: TicketLine) => {
     const old = state.houses.get(line.eventId)

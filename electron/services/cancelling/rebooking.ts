@@ -11,7 +11,7 @@ import type { HouseState } from '../../replica'
 import { found } from '../../terminal/edit-record'
 import { otherDatesOf, readOrder, readOrders } from '../orders'
 import { type Approved, giftsSpent, placeOf } from '../selling'
-import { likePlaces, likeType } from './like-places'
+import { likePlaces, likePriceType, likeType } from './like-places'
 import { type Parts, readEvent } from './parts'
 
 type Asked = Input<'cancelling', 'otherDates'>
@@ -130,7 +130,7 @@ function dearerThanPaid(house: HouseState, held: readonly TicketLine[], order: O
   const byPaid = new Map<number, TicketLine[]>()
   for (const line of held) {
     const at = left.findIndex(
-      old => old.priceType === line.priceType && likeType(house, old)?.type === line.ticketType,
+      old => likePriceType(house, old) === line.priceType && likeType(house, old)?.type === line.ticketType,
     )
     const paidMinor = unplaced(order)[0]?.priceMinor ?? refundableMinor(order, left.splice(at, 1))
     if (line.priceMinor > paidMinor) byPaid.set(paidMinor, [...(byPaid.get(paidMinor) ?? []), line])

@@ -4,7 +4,7 @@ import type { Routes } from '../../terminal/routes'
 import { createCodes } from './service'
 import { isSignedIn } from './tickets/ticket-keys'
 
-export { isBlank, type StoredGift } from './gift-card'
+export { isBlank, isReusable, type StoredGift } from './gift-card'
 export { storedCode } from './stored-code'
 export { createSigner, newPrivateKey, type Signer, type TicketKey, verifyTicket } from './tickets/signature'
 export { revokeTicketKey, ticketKeysOf } from './tickets/ticket-keys'

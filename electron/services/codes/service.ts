@@ -7,7 +7,7 @@ import { type Decoded, keyspace, prefixEnd } from '../../keyspace'
 import { withChangedFields } from '../../terminal/changed-fields'
 import { type EditOptions, editRecord, found } from '../../terminal/edit-record'
 import { createArticles } from './articles'
-import { isBlank, type StoredGift } from './gift-card'
+import { isReusable, type StoredGift } from './gift-card'
 import { type RecogniseOptions, recognise } from './recognise'
 import { allCodes, type CodeKind, storedCode } from './stored-code'
 
@@ -76,7 +76,7 @@ export function createCodes(options: EditOptions & RecogniseOptions): Codes {
       const edit = { kind: keyspace.gift, key: keyspace.gift.key(code), by, what: code, operationId }
       const gift = await editRecord(options, edit, async stored => {
         const compare =
-          stored && isBlank(stored, currency) ? [] : await unused(connection, keyspace.gift, code)
+          stored && isReusable(stored, currency) ? [] : await unused(connection, keyspace.gift, code)
         const value = { balanceMinor: amountMinor, issuedMinor: amountMinor, currency }
         return { value, compare, action: 'gift-issued', detail: { amountMinor, currency } }
       })

@@ -34,7 +34,9 @@ export function keptUntil({ invoice }: Order, { at, retention }: Moment): string
 /** An order without anything that names its customer, except the address of an invoice that must be kept. */
 export function nameless(order: Order, moment: Moment): Order {
   const { customerName: _name, customerPhone: _phone, note: _note, guestOf: _host, invoice, ...rest } = order
-  const erased = { ...rest, erasedAt: order.erasedAt ?? moment.at }
+  // An import remembers the note that it has changed.
+  const brought = order.brought && { brought: { ...order.brought, before: order.brought.before && {} } }
+  const erased = { ...rest, ...brought, erasedAt: order.erasedAt ?? moment.at }
   if (!invoice) return erased
   const { country } = invoice.buyer
   const nobody = { name: noName, street: noName, postalCode: noPostalCode, city: noName, country }

@@ -6,7 +6,7 @@ import { catalogues } from '#shared/languages/all'
 import { movesOf } from '#shared/moves/moved-tickets'
 import type { News, NewsOf } from '#shared/notifications/news'
 import { depositedMinor } from '#shared/orders/deposits'
-import { dueFromAgency } from '#shared/orders/elsewhere'
+import { dueFromAgency, withAgencyMinor } from '#shared/orders/elsewhere'
 import type { Order, Refund } from '#shared/orders/order'
 import { isSomething, keptLines } from '#shared/orders/order-rules'
 import { shopThatPays, shopThatTook } from '#shared/orders/shop-money'
@@ -98,6 +98,7 @@ export function whatToDo(
     const isReserved = order.status === 'reserved' && !order.invoice
     const stands = (isReserved ? text.reservationMoved : text.staysValid)(order.number)
     if (amountMinor === 0) return { facts: [stands], advice: text.cannotCome }
+    if (withAgencyMinor(order) > 0) return { facts: [stands], advice: text.askAgency(order.sellerName) }
     return {
       facts: [`${stands} ${text.mayHaveBack(money(order, [{ amountMinor }]))}`],
       advice: isPaidAtShop(order) ? text.askShopBeforeDoors : text.chooseBeforeDoors(choices(event)),
@@ -119,6 +120,9 @@ export function whatToDo(
         : []),
       ...(hasReturned ? [text.returned(keptLines(order).length)] : []),
     ]
+    const byAgency = dueFromAgency(order).filter(own => refunds.includes(own))
+    if (isDue && byAgency.length === refunds.length)
+      return { facts: [...facts, text.byAgency(money(order, byAgency), order.sellerName)] }
     const isShops = refunds
       .map(own => shopThatPays(order, own))
       .some(shop => (isDue ? hasKey(state, shop) : shop))

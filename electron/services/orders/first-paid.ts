@@ -22,7 +22,9 @@ async function paymentsBehind(connection: Connection, order: Order, payment: Pay
     own.method === 'gift' && own.reference === code
   const carried = earlier.refunds
     .filter(isOfCard)
-    .flatMap(({ dueBy, amountMinor }) => (dueBy ? { method: dueBy, amountMinor } : []))
+    .flatMap(({ dueBy, cameBefore, amountMinor }) =>
+      dueBy ? { method: cameBefore ? 'before' : dueBy, amountMinor } : [],
+    )
   const spent = order.payments.filter(isOfCard)
   let leftMinor = amountOf(spent) - amountOf(order.refunds.filter(isOfCard))
   // A card that has paid more than it carried is an ordinary gift card by now.

@@ -1,5 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
+import { wasPaidElsewhere } from '#shared/orders/elsewhere'
 import { keptLines } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
 import { isToHandOut } from '#shared/pick-ups/pick-up'
@@ -57,7 +58,10 @@ export function createDesk(parts: Parts): Service<'pickUps', 'markCall' | 'handO
           collected: undefined,
           leftAt: instantOf(clock),
           // Only paper that is known to exist goes back into an envelope.
-          printed: now.collected?.asPdf ? now.printed : ticketsHash(parts, order),
+          printed:
+            now.collected?.asPdf || (wasPaidElsewhere(order) && !now.collected)
+              ? now.printed
+              : ticketsHash(parts, order),
         }
         return { value, action: 'envelope-left', detail: { order: order.number } }
       })

@@ -246,13 +246,14 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
     SELECT weekday, hour, sum(quantity), sum(paid_minor)
     FROM chosen WHERE movement <> 'refund' GROUP BY weekday, hour ORDER BY weekday, hour`,
   load: `
+    , sold_here AS NOT MATERIALIZED (FROM chosen_orders WHERE terminal_id <> '${tillElsewhere}')
     SELECT hour, sales, tickets, most, seconds
     FROM (
         SELECT hour, count(*) AS sales, sum(ticket_count) AS tickets, median(seconds)::INTEGER AS seconds
-        FROM chosen_orders GROUP BY hour)
+        FROM sold_here GROUP BY hour)
       JOIN (
         SELECT hour, max(sales) AS most
-        FROM (SELECT any_value(hour) AS hour, count(*) AS sales FROM chosen_orders GROUP BY epoch_us(happened_at) // 60000000)
+        FROM (SELECT any_value(hour) AS hour, count(*) AS sales FROM sold_here GROUP BY epoch_us(happened_at) // 60000000)
         GROUP BY hour) USING (hour)
     ORDER BY hour`,
   corrections: `

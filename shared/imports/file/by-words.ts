@@ -230,18 +230,22 @@ const signs: { [K in Kind]: Sign<K>[] } = {
   vouchers: [],
 }
 
-/** Gives columns with an unknown heading the field that their words and their cells show. It changes `match`. */
+/**
+ * Gives columns without a field the one that their words and their cells show. It changes `match`.
+ * @param named the field of a heading. A column that has lost it does not get it again
+ */
 export function matchByWords(
   table: Columns,
   kind: Kind,
   match: Match,
-  isUnknown: (heading: string) => boolean,
+  named: (heading: string) => Field | undefined,
 ): void {
   for (const { field, unless = [field], beside, has, hasNot, fits } of signs[kind] as Sign<Kind>[])
     for (const [n, heading] of table.headings.entries()) {
       if (match[n] || unless.some(own => match.includes(own)) || (beside && !match.includes(beside))) continue
       const words = wordsIn(heading)
-      const samples = has.test(words) && !hasNot?.test(words) && isUnknown(heading) ? samplesOf(table, n) : []
+      const samples =
+        has.test(words) && !hasNot?.test(words) && named(heading) !== field ? samplesOf(table, n) : []
       if (samples.filter(cell => fits(cell)).length > 0.6 * samples.length) match[n] = field
     }
 }

@@ -111,7 +111,7 @@ export function matchOf(table: Columns, kind: Kind): Match {
   if (kind === 'customers') refineCustomers(table, match)
   if (kind === 'events') refineEvents(table, match)
   if (kind === 'tickets') refineTickets(table, match)
-  matchByWords(table, kind, match, heading => !fieldNamed(kind, heading))
+  matchByWords(table, kind, match, heading => fieldNamed(kind, heading))
   if (kind === 'tickets') {
     matchDiscount(table, match)
     preferPricePaid(table, match)

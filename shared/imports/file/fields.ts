@@ -221,7 +221,7 @@ export const orderSumHeadings = /^(order|booking|auftrags)(total|value|amount|su
 export const sumHeadings = /^(gross(amount|sales)?|value|brutto)$/
 /** What was paid is the sum of all such columns. They are compared with the spaces between their words. */
 export const paymentParts =
-  /^(deposit( paid)?|(balance|rest) (paid|received)|(final|second|2nd) payment|(paid )?(by )?(cash|card|che(ck|que)|bacs)|paid by (gift card|voucher)|(gift card|voucher) used)$/
+  /^(deposit( paid)?|(balance|rest) (paid|received)|(first|1st|second|2nd|third|3rd|final) (payment|instal+ment)|(paid )?(by )?(cash|card|che(ck|que)|bacs)|paid by (gift card|voucher)|(gift card|voucher) used)$/
 /** Beside a date, these are a part of it. */
 export const dateParts = /^(day|weekday|(wochen)?tag|month|monat)$/
 /** Each of these columns is a further performance of its row's day. */

@@ -88,6 +88,7 @@ export const answersTo = {
   'unpaid-past': ['leave-out', 'owed', 'paid'],
   'part-refunded': ['noted'],
   'refunded-sum': ['lowered'],
+  'no-tickets': ['leave-out'],
   'no-price': ['free'],
   'sold-ahead': ['undated'],
   undated: ['day-before'],

@@ -199,9 +199,11 @@ export class Row<K extends Kind> {
   tickets(): number | undefined {
     const [row, party] = [this.as<'tickets'>(), this.party()]
     const counted = party.length > 0 ? sum(party.map(own => own.count)) : undefined
-    return counted !== undefined && /\p{L}/u.test(row.text('quantity') ?? '')
-      ? counted
-      : (row.count('quantity') ?? counted)
+    const said =
+      counted !== undefined && /\p{L}/u.test(row.text('quantity') ?? '') ? counted : row.count('quantity')
+    // `Tickets` may count only those at the full price.
+    if (said && counted && counted > said) throw new Rejection('how-many', `${said} + ${counted}`)
+    return said ?? counted
   }
 
   /** A day without a year gets the nearest year in which it is one of these days. */

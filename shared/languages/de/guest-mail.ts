@@ -27,6 +27,8 @@ export const guestMailText: Catalogue['guestMailText'] = {
   renewalRunsOut: when => `Ihre Plätze bleiben bis ${when} reserviert. Bitte bezahlen Sie bis dahin.`,
   offerRunsOut: when =>
     `Die Reservierung verfällt am ${when}, wenn Sie bis dahin weder bezahlen noch zusagen.`,
+  askAgency: agency =>
+    `Wenn Sie nicht kommen können, sagen Sie es der Kasse. ${agency}, wo Sie die Tickets gekauft haben, erstattet sie dann.`,
   byAgency: (amount, agency) => `${amount} erstattet Ihnen ${agency}, wo Sie die Tickets gekauft haben.`,
   donated: amount => `Danke, dass Sie dem Haus ${amount} gespendet haben.`,
   thanksForDonation: amount => `Herzlichen Dank für Ihre Spende von ${amount}.`,

@@ -171,6 +171,10 @@ export const ticketQuestions = {
     ask: n => `Nicht bezahlt: ${rows(n)}.`,
     answers: { reservations: 'Sie werden bis zum Beginn reserviert, mit Anzahlung ohne Frist' },
   },
+  'no-tickets': {
+    ask: n => `Nur mit einer Spende oder einer Gebühr: ${rows(n)}.`,
+    answers: { 'leave-out': 'Sie bleiben draußen' },
+  },
   'no-price': {
     ask: n => `Ohne Preis: ${rows(n)}.`,
     answers: { free: 'Sie kosten nichts, und es wird nichts erstattet' },

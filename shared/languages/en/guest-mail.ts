@@ -25,6 +25,8 @@ export const guestMailText = {
   renewalRunsOut: (when: string) => `Your seats are kept until ${when}. Please pay by then.`,
   offerRunsOut: (when: string) =>
     `The reservation runs out on ${when}, unless you pay by then, or tell us that you are coming.`,
+  askAgency: (agency: string) =>
+    `If you cannot come, tell the box office. ${agency}, where you bought the tickets, then refunds them.`,
   byAgency: (amount: string, agency: string) =>
     `${amount} is refunded by ${agency}, where you bought the tickets.`,
   donated: (amount: string) => `Thank you for leaving ${amount} to the house as a donation.`,

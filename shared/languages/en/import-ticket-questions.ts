@@ -165,6 +165,10 @@ export const ticketQuestions = {
     ask: n => `Not paid: ${rows(n)}.`,
     answers: { reservations: 'They are reservations: kept until the start, or for good with a deposit' },
   },
+  'no-tickets': {
+    ask: n => `With only a donation or a fee: ${rows(n)}.`,
+    answers: { 'leave-out': 'They stay out' },
+  },
   'no-price': {
     ask: n => `Without a price: ${rows(n)}.`,
     answers: { free: 'They cost nothing, and a refund gives nothing back' },

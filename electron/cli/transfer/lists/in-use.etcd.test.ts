@@ -1,4 +1,9 @@
 import { expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
+import { detailsOf } from '#shared/events/event-details'
+import { allUnder } from '../../../cluster/all-under'
+import { keyspace } from '../../../keyspace'
+import { refusalOf } from '../../../testing/foyer'
 import { stepOn } from '../../../testing/goods-house'
 import type { Importing } from '../../../testing/importing'
 import { holdSingle } from '../../../testing/season-house'
@@ -9,10 +14,11 @@ import { answerOf } from '../../testing'
 /* Imports beside what the house does itself. */
 
 let house: Importing
-const { orderWith } = ticketImportsForEachTest(answerOf, own => {
+const { orderWith, scan, agreesWithBookKeeper } = ticketImportsForEachTest(answerOf, own => {
   house = own
 })
 
+const firstSeat = { eventId: 'play', areaId: 'stalls', slot: 0 }
 const imported = (name: string, ...rows: string[]) =>
   house.imported(name, ['Order,Barcode,Event,Row,Seat,Price,Name,Status', ...rows])
 
@@ -20,7 +26,7 @@ it('owes an exchanged ticket’s extra payment the way it came, when its new dat
   const { staff } = house.foyer
   await imported('a.csv', 'K1,770001,play,1,1,20,Ida Varga,paid', 'K1,770002,play,1,2,20,Ida Varga,paid')
   const { basketId } = await holdSingle(staff, 'gala', 0)
-  const from = [{ eventId: 'play', areaId: 'stalls', slot: 0 }]
+  const from = [firstSeat]
   await staff.orders.exchange({ ...stepOn(await orderWith('K1')), from, basketId, payments: cash(10_00) })
   await staff.events.cancel({ eventId: 'gala' })
   await expect
@@ -29,6 +35,92 @@ it('owes an exchanged ticket’s extra payment the way it came, when its new dat
       { amountMinor: 20_00, cameBefore: true },
       { amountMinor: 10_00, method: 'cash' },
     ])
+})
+
+it('keeps a comp free on another seat, and a subscriber’s saving on another date', async () => {
+  await house.imported('a.csv', [
+    'Order,Event,Row,Seat,Price,Subscription',
+    'C1,play,1,1,0,',
+    'S1,play,1,2,18,Fridays',
+    'S1,gala,1,2,18,Fridays',
+  ])
+  for (const [number, eventId, slot] of [
+    ['C1', 'play', 0],
+    ['S1', 'next-1', 1],
+  ] as const) {
+    const { basketId } = await holdSingle(house.foyer.staff, eventId, 3)
+    const from = [{ ...firstSeat, slot }]
+    await house.foyer.staff.orders.exchange({
+      ...stepOn(await orderWith(number)),
+      from,
+      basketId,
+      payments: [],
+    })
+  }
+  expect([(await orderWith('C1')).totalMinor, (await orderWith('S1')).totalMinor]).toEqual([0, 36_00])
+  await agreesWithBookKeeper()
+})
+
+it('gives another date to a ticket whose price type no performance has, and does not void that for cash', async () => {
+  const { staff } = house.foyer
+  await house.imported('a.csv', ['Order,Event,Row,Seat,Ticket type,Price', 'K1,gala,1,1,Student,12'])
+  await staff.events.cancel({ eventId: 'gala' })
+  await expect.poll(async () => (await orderWith('K1')).refunds, { timeout: 20_000 }).toHaveLength(1)
+  const { orderId, refunds } = await orderWith('K1')
+  const made = await staff.cancelling.rebook({
+    orderId,
+    eventId: 'gala',
+    toEventId: 'next-1',
+    lostIn: refunds[0]?.operationId ?? '',
+    code: 'CARRY',
+  })
+  expect(made).toMatchObject({ totalMinor: 12_00, lines: [{ eventId: 'next-1' }] })
+  expect(await refusalOf(staff.orders.void(stepOn(made)))).toMatchObject({ code: 'ORDER_IS' })
+})
+
+it('still has to print an order that is left for collection', async () => {
+  await imported('a.csv', 'K1,,play,1,1,20,Ida Varga,paid')
+  const { orderId } = await orderWith('K1')
+  expect(await house.foyer.staff.pickUps.leave({ orderId })).toMatchObject({ isPrinted: false })
+})
+
+it('leaves a party’s barcode with those who have yet to pay', async () => {
+  const { staff } = house.foyer
+  await imported('a.csv', 'K1,770001,play,1,1-3,20,Ida Varga,reserved')
+  const { orderId } = await orderWith('K1')
+  await staff.orders.splitReservation({ orderId, places: [firstSeat], newOrderId: newId() })
+  expect((await orderWith('770001')).lines).toHaveLength(2)
+  expect(await scan('770001')).toBe('unpaid')
+})
+
+it('issues no gift card with a code that the old system has blocked', async () => {
+  await house.imported('a.csv', ['Gift card,Balance,Status', 'G100,20,blocked'])
+  const gift = { operationId: newId(), code: 'G100', amountMinor: 10_00, currency: 'EUR' }
+  expect(await refusalOf(house.foyer.staff.codes.issueGift(gift))).toHaveProperty('code')
+})
+
+it('erases a note that a later file has added to', async () => {
+  const { staff } = house.foyer
+  for (const note of ['Call 07700 900123', 'Aisle'])
+    await house.imported(`${note}.csv`, [
+      'Order,Event,Row,Seat,Price,Name,Notes',
+      `K1,play,1,1,20,Ida Varga,${note}`,
+    ])
+  const { buyer: username = '' } = await orderWith('K1')
+  await staff.customerRecords.erase({ operationId: newId(), username })
+  await expect.poll(async () => JSON.stringify(await orderWith('X00-000001'))).not.toContain('900123')
+})
+
+it('keeps the start that a ticket was sold for, when a file comes after a postponement', async () => {
+  const sheet = (note: string) =>
+    house.imported(`${note}.csv`, ['Order,Event,Row,Seat,Price,Notes', `K1,gala,1,1,20,${note}`])
+  await sheet('Aisle')
+  const [stored] = await allUnder(house.foyer.keys, keyspace.event.key('gala'))
+  const seen = detailsOf(JSON.parse(stored?.value ?? ''))
+  const start = new Date(Date.parse(seen.start) + 7 * 86_400_000).toISOString()
+  await house.foyer.staff.events.edit({ eventId: 'gala', seen, wanted: { ...seen, start } })
+  expect(await sheet('Late')).toMatchObject({ written: 1 })
+  expect((await orderWith('K1')).lines).toMatchObject([{ eventStart: seen.start }])
 })
 
 it('says that a seat is only in a basket', async () => {

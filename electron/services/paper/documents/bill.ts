@@ -2,6 +2,7 @@ import { townLine } from '#shared/base/postal-address'
 import { goodsRows, hasDonation, leftAsDonationMinor } from '#shared/codes/goods'
 import type { PaperLine } from '#shared/drawers/paper/index'
 import { depositedMinor, restMinor } from '#shared/orders/deposits'
+import { tillElsewhere } from '#shared/orders/elsewhere'
 import { feesByName } from '#shared/orders/fees'
 import { noPostalCode } from '#shared/orders/invoice'
 import { type Order, type Payment, type TicketLine, ticketsMinor } from '#shared/orders/order'
@@ -78,6 +79,7 @@ export function receiptPaper(order: Order, house: PaperHouse): BillPaper {
     .filter(own => own > at)
     .sort()
     .at(-1)
+  const [isImported, till] = [order.terminalId === tillElsewhere, order.settledBy ?? order.terminalId]
   const bill = common(order, house)
   const givenUp = exchanges.flatMap(own =>
     goneItemsOf(order, own.from, text.givenInExchange(when(own.at)), house),
@@ -96,12 +98,15 @@ export function receiptPaper(order: Order, house: PaperHouse): BillPaper {
     number: deposit?.receipt ?? (receiptNumbers(order) || order.number),
     facts: [
       { label: text.order, value: order.number },
-      { label: text.date, value: when(at) },
+      // A file may have had only the day of the sale.
+      { label: text.date, value: isImported && at === order.startedAt ? shortDate(at) : when(at) },
       { label: text.servedBy, value: order.sellerName },
       // The paper has room for four, and a receipt's number names its till too.
-      changedAt
-        ? { label: text.lastChange, value: when(changedAt) }
-        : { label: text.till, value: order.settledBy ?? order.terminalId },
+      ...(changedAt
+        ? [{ label: text.lastChange, value: when(changedAt) }]
+        : till === tillElsewhere
+          ? []
+          : [{ label: text.till, value: till }]),
     ],
     billTo:
       (stateOf(order).owes || hasDonation(order) || leftAsDonationMinor(order) > 0) && name ? [name] : [],

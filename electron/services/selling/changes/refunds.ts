@@ -116,9 +116,9 @@ export function voidPlan(
   return async (order, numbers): Promise<StepPlan> => {
     requireStatus(order, 'sold')
     const isDueBack = isBlankDueBack(order)
-    if ((order.refunds.length > 0 && !isDueBack) || order.exchanges || wasPaidElsewhere(order))
-      throw notPlain(order)
     const { payments } = await asFirstPaid(connection, order)
+    if ((order.refunds.length > 0 && !isDueBack) || order.exchanges || wasPaidElsewhere({ payments }))
+      throw notPlain(order)
     const captured = payments.filter(({ status }) => status === 'captured')
     // Typing a blank in charged no card, so its void refunds none.
     const onPaper = order.blank !== undefined && { reference: `#${order.blank}` }

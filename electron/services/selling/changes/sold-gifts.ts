@@ -5,7 +5,7 @@ import { hasValidTickets } from '#shared/orders/order-states'
 import type { Connection, KeyValue } from '../../../cluster/model'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
-import { isBlank, type StoredGift, storedCode } from '../../codes'
+import { isReusable, type StoredGift, storedCode } from '../../codes'
 import type { Other } from './step-plan'
 
 /*
@@ -24,7 +24,7 @@ export async function giftMade(
   const stored = await storedCode(connection, keyspace.gift, code)
   const key = keyspace.gift.key(stored)
   const kv = await connection.get(key)
-  if (kv && (stored !== code || !isBlank(keyspace.gift.edit(kv), currency)))
+  if (kv && (stored !== code || !isReusable(keyspace.gift.edit(kv), currency)))
     throw new Refusal('CODE_TAKEN', { code: stored })
   const unpaid: StoredGift = { balanceMinor: 0, issuedMinor: 0, currency, orderId, state: 'unpaid' }
   return written(key, kv, isPaid ? paid(unpaid, priceMinor) : unpaid)

@@ -1,8 +1,28 @@
+import { isOfParty } from '#shared/orders/elsewhere'
+import type { OldTicket } from '#shared/orders/old-ticket'
 import type { Order } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
 import type { Op } from '../../../cluster/model'
 import { put, remove } from '../../../cluster/txn'
 import { keyspace, oldCodePrefix } from '../../../keyspace'
+
+/** A party's one barcode stays with those who have yet to pay. The others get tickets of the house. */
+function withPartyCodesKept(
+  tickets: readonly OldTicket[],
+  isGoing: (own: OldTicket) => boolean,
+): OldTicket[] {
+  const all = [...tickets]
+  for (const [n, first] of tickets.entries()) {
+    const heir =
+      first.isCodeShared &&
+      isGoing(first) &&
+      all.find(own => isOfParty(own, first) && !isGoing(own) && !own.isCancelled && !own.isSplitOff)
+    if (!heir) continue
+    all[all.indexOf(heir)] = { ...heir, code: first.code, isCodeShared: true, partyCode: undefined }
+    all[n] = { ...first, code: undefined, isCodeShared: undefined }
+  }
+  return all
+}
 
 /** When an imported reservation is split, each old barcode goes with its ticket. Its old number finds both parts. */
 export function withOldCodes<Goes extends Pick<Order, 'lines'>>(
@@ -12,13 +32,11 @@ export function withOldCodes<Goes extends Pick<Order, 'lines'>>(
   newOrderId: string,
 ): { stays: Order; goes: Goes & Pick<Order, 'elsewhere'>; reindexed: Op[] } {
   if (!elsewhere) return { stays, goes, reindexed: [] }
-  const going = elsewhere.tickets.filter(
-    own => !own.isCancelled && goes.lines.some(line => isSamePlace(line, own)),
-  )
+  const isGoing = (own: OldTicket) => !own.isCancelled && goes.lines.some(line => isSamePlace(line, own))
+  const all = withPartyCodesKept(elsewhere.tickets, isGoing)
+  const going = all.filter(isGoing)
   // The old order goes on listing them, so that a later file does not bring them again.
-  const tickets = elsewhere.tickets.map(own =>
-    going.includes(own) ? { ...own, code: undefined, isSplitOff: true } : own,
-  )
+  const tickets = all.map(own => (going.includes(own) ? { ...own, code: undefined, isSplitOff: true } : own))
   const prefixesOf = (those: typeof tickets) =>
     new Set(
       [elsewhere.number, ...those.map(own => own.code)].flatMap(text => (text ? oldCodePrefix(text) : [])),

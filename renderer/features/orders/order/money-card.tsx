@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { leftAsDonationMinor } from '#shared/codes/goods'
 import { restMinor } from '#shared/orders/deposits'
-import { dueWay } from '#shared/orders/elsewhere'
+import { dueWay, isElsewhere } from '#shared/orders/elsewhere'
 import { feesByName } from '#shared/orders/fees'
 import { type Order, type Payment, type Refund, ticketsMinor } from '#shared/orders/order'
 import {
@@ -18,7 +18,7 @@ import { useTimeZone } from '../../../stores/terminal'
 import { goodsInShort } from '../../../till/rules/goods'
 import { Card } from '../../../ui/card'
 import { classes } from '../../../ui/classes'
-import { dayAndTime } from '../../../ui/dates'
+import { dayAndTime, shortDay } from '../../../ui/dates'
 import { Money } from '../../../ui/money'
 import { commonText, formatMoney } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
@@ -112,7 +112,7 @@ function PaymentRow({ payment, currency }: { payment: Payment; currency: string 
   return (
     <Row
       name={ordersText.methods[method]}
-      detail={<Details at={payment.at} parts={details} />}
+      detail={<Details at={payment.at} isDayOnly={isElsewhere(payment)} parts={details} />}
       minor={amountMinor}
       currency={currency}
       tone={status === 'pending' || status === 'refund-due' ? 'text-warn' : ''}
@@ -146,10 +146,25 @@ function RefundRow({ refund, order }: { refund: Refund; order: Order }) {
   )
 }
 
-function Details({ at, parts }: { at: string; parts: readonly (string | false | undefined)[] }) {
+/** @param isDayOnly a file may have had no time */
+function Details({
+  at,
+  isDayOnly,
+  parts,
+}: {
+  at: string
+  isDayOnly?: boolean
+  parts: readonly (string | false | undefined)[]
+}) {
   const timeZone = useTimeZone()
   const now = useNow(minuteMs)
-  return <>{[dayAndTime(at, now, timeZone), ...parts].filter(Boolean).join(' · ')}</>
+  return (
+    <>
+      {[isDayOnly ? shortDay(at, timeZone) : dayAndTime(at, now, timeZone), ...parts]
+        .filter(Boolean)
+        .join(' · ')}
+    </>
+  )
 }
 
 function Row(props: {

@@ -91,16 +91,23 @@ export function withPaymentsShared(table: Matched, reading: Reading): Matched {
   const orders = [...rowsByOrder(table)].filter(([, rows]) => rows.length > 1 && rows.some(worthOf))
   const shared = new Map<Line, Line>()
   const mayBeOrders = (at: number) => !/share|each|per ticket/i.test(table.headings[at] ?? '')
-  for (const at of columnsOf(table, 'paidSum', 'outstanding').filter(mayBeOrders)) {
+  const states = columnsOf(table, 'status')
+  const isPartRefunded = ({ cells }: Line) => states.some(n => /^part\w* ?refund/i.test(cells[n] ?? ''))
+  for (const at of columnsOf(table, 'paidSum', 'outstanding', 'refunded').filter(mayBeOrders)) {
+    const isRefund = table.match[at] === 'refunded'
     const sums = orders.map(([number, rows]) => {
       const [minor = 0, other] = new Set(rows.flatMap(row => minorAt(row, at) ?? []))
       return { number, rows, minor, isOne: other === undefined }
     })
     const odd = sums.filter(
-      ({ rows, minor }) => minor > 0 && rows.some(row => minorAt(row, at) !== worthOf(row)),
+      ({ rows, minor }) =>
+        minor > 0 &&
+        (isRefund
+          ? rows.every(row => isPartRefunded(row) && row.cells[at])
+          : rows.some(row => minorAt(row, at) !== worthOf(row))),
     )
     if (!sums.every(own => own.isOne)) continue
-    const isLikely = odd.some(({ rows, minor }) => minor >= sum(rows.map(worthOf)))
+    const isLikely = isRefund || odd.some(({ rows, minor }) => minor >= sum(rows.map(worthOf)))
     const question = { usual: isLikely ? 'order' : 'row', isInDoubt: !isLikely }
     const answers = odd.map(({ number, rows }) =>
       reading.askAbout(
@@ -110,7 +117,9 @@ export function withPaymentsShared(table: Matched, reading: Reading): Matched {
       ),
     )
     if (answers[0]?.answer !== 'order') continue
-    for (const { rows, minor } of sums.filter(({ rows }) => rows.some(row => row.cells[at]))) {
+    for (const { rows, minor } of isRefund
+      ? odd
+      : sums.filter(({ rows }) => rows.some(row => row.cells[at]))) {
       const shares = sharesOf(minor, rows.map(worthOf))
       for (const [n, row] of rows.entries())
         shared.set(

@@ -65,3 +65,12 @@ export function preferWholePayment({ headings }: Columns, match: Match): void {
   if (match.some((field, n) => field === 'paidSum' && !parts.includes(n)))
     for (const n of parts) match[n] = ''
 }
+
+/** Of several sums, that of the tickets counts, or else the total: a subtotal lacks its discount and its tax. */
+export function preferTotal({ headings }: Columns, match: Match): void {
+  const sums = match.flatMap((field, n) => (field === 'total' ? n : []))
+  const [best] = [/^(line|row|ticket)/, /^(total|gesamt)/].flatMap(named =>
+    sums.filter(n => named.test(plain(headings[n] ?? ''))),
+  )
+  for (const n of best === undefined ? [] : sums) if (n !== best) match[n] = ''
+}

@@ -16,7 +16,7 @@ import { flagIn, minorIn } from '../row'
 import { stateIn } from '../tickets/state'
 
 import { headCountIn } from './head-count'
-import { refineDiscounted, refineDue } from './ticket-sums'
+import { preferTotal, refineDiscounted, refineDue } from './ticket-sums'
 
 /** Unlike `free`, which is a sum. */
 const isWord = (cell: string) => !/\d/.test(cell) && minorIn(cell, 'EUR') === undefined
@@ -49,6 +49,12 @@ export function refineTickets(table: Columns, match: Match): void {
     else if (headings[n] === 'stuck' && areCounts(samples)) match[n] = 'quantity'
     // Beside the sum of its own row, a price is that before a discount.
     else if (field === 'price' && headings.some(own => /^(line|row)total/.test(own))) match[n] = ''
+    else if (
+      field === 'price' &&
+      match.includes('total') &&
+      /\b(ex|excl?\w*|net|before)\b/i.test(table.headings[n] ?? '')
+    )
+      match[n] = ''
     else if (field === 'discount') match[n] = ''
     else if (field === 'people' && (!areCounts(samples) || /^\D*[€£$]\D*$/.test(table.headings[n] ?? '')))
       match[n] = ''
@@ -78,6 +84,7 @@ export function refineTickets(table: Columns, match: Match): void {
   }
   refineCounts(table, match)
   refineDue(table, match)
+  preferTotal(table, match)
   // Beside the date of the performance, a plain `Date` and its `Time` are those of the sale.
   const saleAt = headings.findIndex(
     (heading, n) => match[n] === 'start' && /^(date(time)?|datum)$/.test(heading),

@@ -8,11 +8,19 @@ import { codesFor, codesIn } from './codes'
 import { forSeveral, nameIn, noteWhatComes } from './notices'
 import { addNote, finishedOrder, orderFinder, otherDayOf } from './orders'
 import { dated, type Meant, performanceFinder, performanceSaid } from './performances'
-import { areaFor, plan, standingNamed, withQuotaFirst } from './places'
+import { areaFor, isArticleAt, plan, standingNamed, withQuotaFirst } from './places'
 import { openReversals } from './reversals'
 import { seatCount, seatsOnPlan, seatsSaid, seatText } from './seats'
-import { isComp, isReturn, scannedCount, stateOf, wasScanned } from './state'
-import { evenWeights, notedDeposits, paidOf, partyPricesOf, sumFinder } from './sums'
+import { isComp, isPartRefunded, isReturn, scannedCount, stateOf, wasScanned } from './state'
+import {
+  evenWeights,
+  hasSumOfSeveral,
+  isOnlyExtras,
+  notedDeposits,
+  paidOf,
+  partyPricesOf,
+  sumFinder,
+} from './sums'
 
 type Sold = Entry<'tickets'>
 type TicketRow = Row<'tickets'>
@@ -80,7 +88,11 @@ export const ticketReader: Reader<'tickets', Sold> = {
       if (!meant) return undefined
       const performance = dated(meant, reading.house.timeZone)
       sale.performance = performance
-      const seats = seatsSaid(row)
+      // A fee's row may repeat the seat of its ticket.
+      const isFee =
+        /\b(fees?|levy|gebühr)$/i.test(row.text('priceName') ?? '') &&
+        isArticleAt(meant.areas, row.text('priceName') ?? '')
+      const seats = isFee ? [] : seatsSaid(row)
       const [written = ''] = row.all('barcode')
       const isNoted = codesIn(written).some(isRemark) && reading.ask('odd-code', written) === 'note'
       const codes = codesFor(isNoted ? '' : written, row.tickets() ?? seats.length).map(asPrinted)
@@ -88,6 +100,9 @@ export const ticketReader: Reader<'tickets', Sold> = {
         throw new Rejection('how-many', nameIn(row))
       if (!row.tickets() && !seats[0] && codes.length === 1 && isMoreThanCode(written))
         throw new Rejection('how-many', written)
+      if (!row.tickets() && !seats[0] && hasSumOfSeveral(row))
+        throw new Rejection('how-many', row.text('total'))
+      if (isOnlyExtras(row)) return void reading.ask('no-tickets', nameIn(row))
       if (!row.tickets()) sale.tickets = Math.max(seats.length, codes.length, 1)
       Object.assign(
         sale,
@@ -224,10 +239,11 @@ export const ticketReader: Reader<'tickets', Sold> = {
 
     const reversals = openReversals(!reading.house.hasOldTickets)
     return given => {
-      const reversal = given.reversed(['quantity', 'price', 'total', 'paidSum'])
+      const reversal = given.reversed(['quantity', 'people', 'price', 'total', 'paidSum'])
       const row = reversal ?? given
       if (reversal && !row.text('seat') && discounts.test(row.text('priceName') ?? ''))
         throw new Rejection('order-discount', row.text('priceName'))
+      if (reversal && isPartRefunded(row)) throw new Rejection('which-tickets')
       let state: Sold['state'] | undefined
       const sale = {
         performance: performanceSaid(row),
@@ -250,7 +266,8 @@ export const ticketReader: Reader<'tickets', Sold> = {
           sale.tickets = row.tickets() ?? (seatCount(row) || 1)
           Object.assign(sale, sumOf(row, { tickets: sale.tickets, isPaid: state === 'paid' }))
         }
-        const isRefunded = sale.minor === 0 && Boolean(row.minor('refunded', sale.currency))
+        const isRefunded =
+          sale.minor === 0 && Boolean(row.minor('refunded', sale.currency)) && !isPartRefunded(row)
         const entry = read(row, isRefunded || sale.tickets === 0 ? 'cancelled' : state, sale)
         if (entry && entry.state !== 'cancelled') reversals.sell(entry)
         if (!entry || !(reversal || isReturn(row))) return entry
@@ -260,7 +277,12 @@ export const ticketReader: Reader<'tickets', Sold> = {
           isCounted: row.tickets() !== undefined,
         })
       } catch (error) {
-        if (!(error instanceof Rejection) || error.reason === 'which-tickets') throw error
+        if (
+          !(error instanceof Rejection) ||
+          error.reason === 'which-tickets' ||
+          error.reason === 'order-discount'
+        )
+          throw error
         // What takes no seat need not be understood, unless it may end a ticket that an earlier file has brought.
         if (state === 'cancelled' && reading.house.hasOldTickets && error.reason !== 'no-performance')
           throw error

@@ -6,7 +6,7 @@ import type { Meant } from './performances'
 import { type SeatSaid, seatsLike } from './seats'
 
 export const articles =
-  /\b(program(me|mheft)?s?|merch\w*|shirt|parking|drinks?|donation|spende|fees?|gebuhr|shipping|postage|versand|levy|ice cream|wine|prosecco|membership|gift (card|voucher)|insurance|protection|cloakroom|garderobe|delivery|commission|raffle|supper|meal)\b/
+  /\b(program(me|mheft)?s?|merch\w*|shirt|parking|drinks?|donation|spende|fees?|gebuhr|shipping|postage|versand|levy|ice cream|wine|prosecco|membership|gift (card|voucher)|insurance|protection|cloakroom|garderobe|delivery|commission|raffle|p p|surcharge|handling|gift aid|^vat$|round up|^deposit$|supper|meal)\b/
 
 /** Such as `Adult incl. programme`. */
 const withTicket = /\b(adult|child|conc\w*|admission|entry|incl?|including|inkl|with|mit)\b|\+/i
@@ -61,6 +61,9 @@ export function standingNamed(areas: readonly HouseArea[], ...texts: string[]): 
   return named
 }
 
+export const isArticleAt = (areas: readonly HouseArea[], text: string): boolean =>
+  articles.test(folded(text)) && !withTicket.test(text) && !standingNamed(areas, text)
+
 /**
  * Where the tickets of a row without a seat go.
  * @param isUnlikeSeated other rows have seats, and none of them has this kind of price
@@ -74,9 +77,7 @@ export function areaFor(
   isUnlikeSeated = false,
 ): { areaId?: string | undefined } | undefined {
   const standing = areas.filter(({ sectionId }) => !sectionId)
-  const isArticle = [priceName, area ?? ''].some(
-    text => articles.test(folded(text)) && !withTicket.test(text) && !standingNamed(areas, text),
-  )
+  const isArticle = [priceName, area ?? ''].some(text => isArticleAt(areas, text))
   const named = isArticle ? undefined : standingNamed(areas, area ?? '', priceName)
   const sure = named ?? (areas.length === 1 && !isArticle ? standing[0] : undefined)
   if (sure || areas.length === 0) return { areaId: sure?.areaId }

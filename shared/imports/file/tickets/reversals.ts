@@ -15,9 +15,11 @@ function meantOf(sale: Sold, returned: readonly Ticket[]): Ticket[] | undefined 
     const isOwnCode = (own: Ticket) => ticket.code !== undefined && own.code === ticket.code
     const fits = (own: Ticket) =>
       isOn(own, ticket) && (own.slot !== undefined || !ticket.code || !own.code || own.isCodeShared)
-    const at = [left.findIndex(own => isOwnCode(own) && !own.isCodeShared), left.findLastIndex(fits)].find(
-      n => n >= 0,
-    )
+    const at = [
+      left.findIndex(own => isOwnCode(own) && !own.isCodeShared),
+      left.findLastIndex(own => fits(own) && own.priceName === ticket.priceName),
+      left.findLastIndex(fits),
+    ].find(n => n >= 0)
     return at === undefined ? [] : left.splice(at, 1)
   })
   return found.length === returned.length ? found : undefined
@@ -70,6 +72,8 @@ function settle({ entry, isCounted }: Return, sales: readonly Sold[]): boolean {
   return true
 }
 
+const takesBack = /refund|return|cancel|storno|rückgabe|erstatt/i
+
 const isNamed = ({ tickets }: Sold) => tickets.some(({ code, slot }) => (code ?? slot) !== undefined)
 
 /** A row's order, and then its buyer or its ticket, because a refund may have a number of its own. */
@@ -116,6 +120,16 @@ export function openReversals(isFirstFile: boolean) {
       counts.set(`${keys[0]} ${said}`, nth)
       entry.reversal = `${said} ${nth}`
       const all = [...others, ...own]
+      // A name that none of the order's tickets has is that of a discount or a credit.
+      const { priceName } = entry
+      if (
+        priceName &&
+        !isNamed(entry) &&
+        !takesBack.test(priceName) &&
+        own.length > 0 &&
+        own.every(sale => sale.priceName && sale.priceName !== priceName)
+      )
+        throw new Rejection('order-discount', priceName)
       if (settle(given, all)) return all.some(({ state }) => state === 'cancelled') ? undefined : entry
       if (own.some(sale => !isNamed(entry) || meantOf(sale, entry.tickets)))
         throw new Rejection('which-tickets')

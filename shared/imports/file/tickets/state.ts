@@ -175,7 +175,7 @@ export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => nu
     : row.has('paidSum') &&
       !row.text('paidSum') &&
       outstanding === undefined &&
-      (total ?? price) !== undefined &&
+      (total ?? price ?? row.party()[0]?.price) !== undefined &&
       !row.all('status').some(cell => saysPaid.test(joined(cell)))
   if (isUnticked && (total ?? price) !== 0) return reading.ask('unticked', example)
   const hasNoWay =

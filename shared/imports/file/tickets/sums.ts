@@ -98,9 +98,12 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
     { tickets, isPaid, usual }: { tickets: number; isPaid: boolean; usual?: string | undefined },
   ) => {
     const currency = currencyOf(row, usual)
-    const [price, given, paidSoFar, outstanding = 0, refunded = 0] = (
+    const [price, said, paidSoFar, outstanding = 0, back = 0] = (
       ['price', 'total', 'paidSum', 'outstanding', 'refunded'] as const
     ).map(field => row.minor(field, currency))
+    // A reservation's sum may be 0 because nothing is paid yet, and a sum may have its refund off already.
+    const given = said === 0 && price && !isPaid && !back && !row.text('discount') ? undefined : said
+    const refunded = price && back > 0 && price * tickets - back === given ? 0 : back
     const listed = price === undefined ? partyPricesOf(row, currency) : undefined
     const total =
       given ??
@@ -116,7 +119,7 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
     const isFeeOnTop = onTopMinor !== undefined
     const extraMinor = isFeeOnTop
       ? onTopMinor
-      : price === undefined && total && feeMinor > 0 && hasFee(row)
+      : price === undefined && total && (given ?? !listed) && feeMinor > 0 && hasFee(row)
         ? feeMinor
         : 0
     // Beside one ticket's price, a higher sum may be the whole order's.
@@ -195,4 +198,19 @@ export function notedDeposits(reading: Reading) {
     })
     return { deposit: minor, all: sum(all) }[answer]
   }
+}
+
+/** Without an order's number, a sum of so many prices is not that of one ticket. */
+export function hasSumOfSeveral(row: TicketRow): boolean {
+  const [price = 0, total = 0] = (['price', 'total'] as const).map(field => row.minor(field, currencyOf(row)))
+  return !row.has('order') && total > price && total % price === 0 && !row.text('fee')
+}
+
+/** A donor may stand among the bookings, with empty counts. */
+export function isOnlyExtras(row: TicketRow): boolean {
+  const [total, ...extras] = [row.text('total'), ...row.all('fee')].map(cell =>
+    minorIn(cell ?? '', currencyOf(row)),
+  )
+  const isUncounted = (row.has('quantity') || row.has('people')) && !row.tickets() && !row.text('seat')
+  return isUncounted && Boolean(total) && total === sum(extras.map(own => own ?? 0))
 }

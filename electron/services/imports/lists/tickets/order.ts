@@ -135,11 +135,11 @@ export function orderOf(
   }
 }
 
-/** A new state of an order, with the steps and the reprints that it has had here. */
+/** A new state of an order, with the steps and the reprints that it has had here. A ticket stays one for the start that it was sold for. */
 export function withStepsOf({ operations, lines }: Order, order: Order): Order {
   const printed = (line: TicketLine) => {
-    const { issue } = lines.find(own => isSamePlace(own, line)) ?? {}
-    return issue ? { ...line, issue } : line
+    const { issue, eventStart = line.eventStart } = lines.find(own => isSamePlace(own, line)) ?? {}
+    return { ...line, eventStart, ...(issue && { issue }) }
   }
   return { ...order, operations, lines: order.lines.map(printed) }
 }
@@ -213,9 +213,12 @@ function withSeasons(
     if (!season) return line
     const holderId = holders[n] ?? ''
     const dates = Math.max(2, holders.filter(own => own === holderId).length)
+    const { prices = [] } = typesSelling(state, line)[0] ?? {}
+    const listed = prices.find(own => own.priceType === line.priceType) ?? prices[0]
+    const singleMinor = Math.max(line.priceMinor, listed?.priceMinor ?? 0)
     return {
       ...line,
-      season: { ...season, holderId, ...priceTypeOf(state, priceName), dates, singleMinor: line.priceMinor },
+      season: { ...season, holderId, ...priceTypeOf(state, priceName), dates, singleMinor },
     }
   })
 }

@@ -160,7 +160,8 @@ function bookTaken(order: Order, { add, book, when }: Books): void {
   const sold = bookedAs(order, settledAt)
   take(order.totalMinor - total(exchanges.map(own => own.differenceMinor)), sold)
   add('overview', '', { orders: Math.sign(order.lines.length) }, sold)
-  if (order.terminalId !== tillElsewhere) add('load', String(when(sold).hour), { orders: 1 }, sold)
+  if ((order.settledBy ?? order.terminalId) !== tillElsewhere)
+    add('load', String(when(sold).hour), { orders: 1 }, sold)
   for (const { at, operationId, differenceMinor } of exchanges) {
     const booked = bookedAs(order, at, operationId)
     take(differenceMinor, booked)

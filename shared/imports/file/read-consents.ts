@@ -51,7 +51,7 @@ function waysIn(cell = ''): string[] | undefined {
 }
 
 const howAsked =
-  /^( |by|at|on|in|via|the|(tele)?phone|person|counter|box office|online|web(site)?|form|card|verbal(ly)?|signed|asked|confirmed|\d)*$/
+  /^( |by|at|on|in|via|the|(tele)?phone|e ?mail|person|counter|box office|online|web(site)?|form|card|verbal(ly)?|signed|asked|confirmed|\d)*$/
 
 /** A remark may follow the answer. After a yes, it may only say how or when that was given. */
 function answerIn(cell: string): ReturnType<typeof flagIn> {
@@ -107,11 +107,15 @@ export function consentsIn(row: CustomerRow, reading: Reading, name: string): Cu
           .headed(`newsletter${part}`)
           .flatMap(({ heading, cell }) => (/mail|news|subscr|opt.?in/i.test(heading) ? [] : cell))
   const ways = waysIn(row.text('newsletter'))
+  const isOfAllWays = !/mail|news/i.test(row.headed('newsletter')[0]?.heading ?? '')
   const [optedOut, ...further] = row.all('isOptedOut')
   const onlyOutOf = further.length === 0 ? waysIn(optedOut) : undefined
   function answerTo(purpose: Purpose) {
     if (ways && (purpose === 'newsletter' || !row.has(purpose)))
-      return ways.includes(purpose) || (purpose === 'newsletter' || purpose === 'post' ? false : undefined)
+      return (
+        ways.includes(purpose) ||
+        (purpose === 'newsletter' || (purpose === 'post' && isOfAllWays) ? false : undefined)
+      )
     // Of several columns, a no counts.
     const byState = purpose === 'newsletter' && status === 'subscribed' ? status : ''
     const cell = row.all(purpose).find(own => answerIn(own) === 'no') ?? row.text(purpose) ?? byState

@@ -4,6 +4,7 @@ import { nationalNumber } from '../../base/national-number'
 import { townLine } from '../../base/postal-address'
 import { purposes } from '../../customers/profile'
 import { personKey } from '../../customers/surname'
+import { addressMark } from '../address-mark'
 import type { Entry } from '../entries'
 import { consentsIn, sourceAtMost } from './read-consents'
 import { type Reading, Rejection } from './reading'
@@ -41,7 +42,7 @@ export const customerReader: Reader<'customers', Customer> = {
         customer.notes = [email, customer.notes].filter(Boolean).join('\n')
       } else if (email && reach) owned.add(reach)
       if (!customer.email && !phone) {
-        const key = `${person} ${joined(address)}`
+        const key = `${person} ${addressMark(address)}`
         customer.namesakes = namesakes.get(key)
         namesakes.set(key, (customer.namesakes ?? 0) + 1)
       }

@@ -76,6 +76,8 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
       const layout = layoutFor(reading, location, shown, capacity !== undefined)
       if (layout && capacity && !isPast) reading.ask('plan-counts', `${shown}: ${capacity}`)
       const prices = pricesIn(row, currency, layout, reading)
+      if (!layout && !capacity && !isPast && prices.priceMinor !== undefined)
+        reading.ask('parts-without-plan', name)
       seen.add(key)
       const { hallId = '', layoutId = '', version = 0 } = layout?.plan ?? {}
       const plan = layout && { hallId, layoutId, version }

@@ -25,6 +25,12 @@ export function pricesIn(
     name: /^price for: (.+)/i.exec(heading)?.[1] ?? bare(heading),
     priceMinor: minorIn(cell, currency) ?? unreadable(cell),
   }))
+  // The house has one further price for all zones.
+  const off = said.length > 0 && row.headed('otherPrice').find(({ cell }) => isLess.test(cell))
+  if (off) {
+    reading.ask('price-words', `${off.heading}: ${off.cell}`)
+    return {}
+  }
   if (said.length === 0 || (row.text('otherPrice') && !prices.otherPrices)) return prices
   const show = row.text('name') ?? row.text('production') ?? ''
   if (!layout) {
@@ -55,6 +61,8 @@ export function pricesIn(
   reading.ask('other-parts', `${show}: ${inFile} ≠ ${onPlan}`)
   return {}
 }
+
+const isLess = / (off|less|weniger)$|^half[ -]price$/i
 
 const bare = (heading: string) => heading.replace(/\s*[([].*|\b(price|preis)\b|[€£$]/gi, '').trim() || heading
 
@@ -87,9 +95,12 @@ function pricesOfAll(row: Row<'events'>, currency: string, reading: Reading): Pr
   }
   const others = [...(isPair ? [{ heading: 'Concession', cell: reduced }] : []), ...row.headed('otherPrice')]
   const priceMinor = isPair ? minorOf(full) : row.minor('price', currency)
-  /** `£2 off` is the full price less that. */
+  /** `£2 off` and `10% off` are the full price less that. */
   function otherMinorOf(text: string): number | undefined {
-    const offMinor = minorOf(/^(.+) (?:off|less|weniger)$/i.exec(text)?.[1] ?? '')
+    const off = isLess.test(text) ? text.replace(/^half.price$/i, '50%').replace(isLess, '') : ''
+    const offMinor = off.endsWith('%')
+      ? Math.round(((priceMinor ?? 0) * Number.parseFloat(off)) / 100)
+      : minorOf(off)
     return offMinor && priceMinor && offMinor <= priceMinor ? priceMinor - offMinor : minorOf(text)
   }
   const worded = others.find(own => otherMinorOf(own.cell) === undefined && /\p{L}{2}/u.test(own.cell))

@@ -218,7 +218,8 @@ export const questions: Questions = {
     answers: { draft: 'Sie kommen ohne Preise; tragen Sie diese unter Veranstaltungen ein' },
   },
   'parts-without-plan': {
-    ask: n => `Mit Preisen für Bereiche, aber ohne Saalplan: ${counted(n, 'Vorstellung', 'Vorstellungen')}.`,
+    ask: n =>
+      `Mit Preisen, aber ohne die Plätze, für die sie gelten: ${counted(n, 'Vorstellung', 'Vorstellungen')}.`,
     answers: {
       draft:
         'Sie kommen ohne Preise. Um hier einen Saalplan zu wählen, veröffentlichen Sie zuerst seinen Saal',

@@ -186,8 +186,8 @@ export const questions: Questions = {
     answers: { draft: 'They come in without prices; give them those under Events' },
   },
   'parts-without-plan': {
-    ask: n => `With prices for sections, but without a plan: ${counted(n, 'performance')}.`,
-    answers: { draft: 'They come in without prices. To choose a plan here, publish its hall first' },
+    ask: n => `With prices, but without the places that they are for: ${counted(n, 'performance')}.`,
+    answers: { draft: 'New ones come in without prices. To choose a plan here, publish its hall first' },
   },
   'plan-counts': {
     ask: n => `With a plan and a number of places: ${counted(n, 'performance')}.`,

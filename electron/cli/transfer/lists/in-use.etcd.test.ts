@@ -145,3 +145,13 @@ it('takes a corrected name on the same seats for the same booking, and another n
   expect((await orderWith('Simm')).lines).toHaveLength(2)
   expect(await sheet('Ole Brandt')).toMatchObject({ rejected: 1 })
 })
+
+it('knows a customer whose street is shortened, and counts one that a later file keeps from being taken back', async () => {
+  await house.imported('a.csv', ['Name,Address', 'Ann Lee,9 Corve Street', 'Bo Day,2 Bell Lane'])
+  expect(
+    await house.imported('b.csv', ['Name,Address,Phone', 'Ann Lee,9 Corve St,01584 876543']),
+  ).toMatchObject({ written: 1 })
+  await house.takenBack('a.csv')
+  const { imports } = await house.foyer.staff.imports.list({})
+  expect(imports).toMatchObject([{ made: 0, changed: 1 }, { stayed: 1 }])
+})

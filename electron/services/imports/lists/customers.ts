@@ -1,7 +1,7 @@
-import { joined } from '#shared/base/folded'
 import { newId } from '#shared/base/ids'
 import { purposes } from '#shared/customers/profile'
 import { personKey } from '#shared/customers/surname'
+import { addressMark } from '#shared/imports/address-mark'
 import type { Entry } from '#shared/imports/entries'
 import { absent, put, remove } from '../../../cluster/txn'
 import { type Aggregate, keyspace, type User } from '../../../keyspace'
@@ -123,12 +123,13 @@ export async function customerShelf(
         held => unremarkedKey(held.value.name) === unremarkedKey(name) && !isOther(held),
       ) ??
       customers(address && !entry.isAddressPart && (phone ?? email) ? under(' ', personKey(name)) : []).find(
-        held => joined(held.value.address ?? '') === joined(address) && !isOther(held) && !hasOtherId(held),
+        held =>
+          addressMark(held.value.address) === addressMark(address) && !isOther(held) && !hasOtherId(held),
       )
     if (found || phone || (email && !ownerOf(email))) return found
     const isBare = ({ value }: Person) =>
       address
-        ? joined(value.address ?? '') === joined(address)
+        ? addressMark(value.address) === addressMark(address)
         : value.brought && !value.email && !value.phone && !value.address
     return customers(under(' ', personKey(name))).filter(
       held => isBare(held) && !hasOtherId(held) && !isNumbered(held),
@@ -229,7 +230,7 @@ export async function customerShelf(
       isFromFiles(had) &&
       held === found &&
       (oldId === undefined || oldId === had.brought?.oldId)
-    const hasMore = isAddressPart || joined(had.address ?? '').includes(joined(said.address ?? ''))
+    const hasMore = isAddressPart || addressMark(had.address).includes(addressMark(said.address))
     if (had.address && hasMore && said.address !== had.address) said.address = undefined
     const given = details.filter(field => said[field] && (replaces || !had[field]))
     const takesName = !isNameless(said) && (isNameless(had) || (replaces && oldId !== undefined))

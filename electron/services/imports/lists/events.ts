@@ -163,7 +163,8 @@ export async function eventShelf({
         had.status === 'draft' && replica.state.houses.get(had.eventId)?.ticketTypes.size === 0
       const places = placesOf(replica.state, { ...entry, plan: had.plan, capacity: here.capacity })
       const getsPrices = isDraft && isUnpriced && places.ticketTypes.length > 0
-      const costsOtherwise = held.modRevision > 0 && hasOtherPrice(entry, here)
+      const costsOtherwise =
+        held.modRevision > 0 && (had.plan ?? here.capacity) !== undefined && hasOtherPrice(entry, here)
       const opened = isDraft &&
         (getsPrices || (!costsOtherwise && (here.priceMinor ?? here.partPrices) !== undefined)) && {
           status: 'on-sale' as const,

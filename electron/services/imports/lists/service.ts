@@ -17,7 +17,15 @@ import { customerShelf } from './customers'
 import { eventShelf } from './events'
 import { houseTermsOf } from './house-terms'
 import type { Records, Taken } from './shelf'
-import { isUntouched, type Occasion, type Parts, type Shelf, unchangedFrom, wasChangedAfter } from './shelf'
+import {
+  type Held,
+  isUntouched,
+  type Occasion,
+  type Parts,
+  type Shelf,
+  unchangedFrom,
+  wasChangedAfter,
+} from './shelf'
 import { ticketShelf } from './tickets'
 import { Outdated, openWriter, type Writer } from './writer'
 
@@ -145,6 +153,8 @@ export function createImports(parts: Parts): Imports {
         const shelf = await openShelf(kind, occasion)
         const stay: string[] = []
         let hasLater = false
+        const rowsIn = (kept: Records, those: readonly Held[]) =>
+          those.reduce((all, held) => all + (kept.rowsOf?.(held) ?? 1), 0)
         /** @returns how many rows stay */
         async function undo(kept: Records) {
           const later = kept.records.filter(({ value }) => wasChangedAfter(value, importId))
@@ -162,10 +172,14 @@ export function createImports(parts: Parts): Imports {
           }
           for (const write of isTrial ? [] : (kept.consequences?.() ?? [])) await writer.add(write)
           stay.push(...[...later, ...left].map(held => kept.nameOf(held)))
-          return left.reduce((all, held) => all + (kept.rowsOf?.(held) ?? 1), 0)
+          return rowsIn(kept, left)
         }
         const own = shelf.records.filter(({ value }) => value.brought?.importId === importId)
-        brought ??= own.reduce((all, held) => all + (shelf.rowsOf?.(held) ?? 1), 0)
+        brought ??= rowsIn(shelf, own)
+        const changedLater = rowsIn(
+          shelf,
+          shelf.records.filter(({ value }) => wasChangedAfter(value, importId)),
+        )
         const staying = await undo(shelf)
         if (isTrial) return { undone: brought - staying, stay: stay.filter(Boolean) }
         for (const open of shelf.others ?? []) {
@@ -173,7 +187,7 @@ export function createImports(parts: Parts): Imports {
           await undo(await open())
         }
         // The rest can be taken back after the later import.
-        await writer.flush({ ...(!hasLater && { state: 'taken-back' }), stayed: staying })
+        await writer.flush({ ...(!hasLater && { state: 'taken-back' }), stayed: staying + changedLater })
         return { undone: brought - staying, stay: stay.filter(Boolean) }
       })
     },

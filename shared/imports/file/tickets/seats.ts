@@ -83,9 +83,18 @@ function eachIn(cell: string, hasRow: boolean): string[] {
 
 /** The seats that a row names: in columns of their own, or as `F12` or `Stalls, Row C, Seat 7`. */
 export function seatsSaid(row: Row<'tickets'>): SeatSaid[] {
-  const [area = '', label, cell] = [row.text('area'), row.text('row'), row.all('seat').at(-1)].map(text =>
-    text?.replace(/^(\d+)\.0$/, '$1'),
-  )
+  // A row's cell may begin with its section.
+  const [, section, inSection] =
+    (!row.text('area') &&
+      /^(?!row|reihe|box|loge|ta)(\p{L}{3}[\p{L} ]*?),? (?:row )?(\p{L}{1,2})$/iu.exec(
+        row.text('row') ?? '',
+      )) ||
+    []
+  const [area = '', label, cell] = [
+    section ?? row.text('area'),
+    inSection ?? row.text('row'),
+    row.all('seat').at(-1),
+  ].map(text => text?.replace(/^(\d+)\.0$/, '$1'))
   if (
     cell &&
     /^((whole )?(rows?|reihe) \p{L}{1,2}|all|whole row|\d+ ?(seats?|tickets?|plätze))$/iu.test(cell)

@@ -111,7 +111,10 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
   const flag =
     flagIn(paid) ??
     (hasPassed(paid, reading) || isPlainWay(paid.replace(/^(y|yes|paid)\b/i, '')) ? 'yes' : undefined)
-  const names = [...row.all('name'), ...row.all('lastName')]
+  // Some words for a debt are surnames too.
+  const names = [...row.all('name'), ...row.all('lastName')].map(name =>
+    name.replace(/(?<=^|\p{L} )(Due|Offen)$/u, ''),
+  )
   // Beside a state, a note speaks against it only with its first words.
   const remarks = hasState ? note.split(' ', 2) : [note, ...names]
   const [noted] =

@@ -50,7 +50,8 @@ export async function allTickets({ connection }: Parts): Promise<Entry<'tickets'
         performance: eventId,
         state: hasValidTickets(order) ? 'paid' : 'unpaid',
         currency,
-        priceName: (old?.priceName ?? line.priceName).slice(0, 80) || undefined,
+        priceName:
+          (old?.priceName ?? line.priceName.replace(` (${order.sellerName})`, '')).slice(0, 80) || undefined,
         season: line.season?.name.slice(0, 70),
         tickets: [
           {

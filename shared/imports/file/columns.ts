@@ -219,6 +219,13 @@ export function unreadColumns({ headings, rows }: Columns, match: Match) {
       cells[n] &&
       (!field || (singleFields.includes(field) && first < n && cells[first] && cells[first] !== cells[n]))
     const heading = headings[n] || `${n + 1}`
-    return rows.some(isPassedOver) ? { heading, tells: tellingHeadings.test(plain(heading)) } : []
+    return rows.some(isPassedOver)
+      ? {
+          heading,
+          tells:
+            tellingHeadings.test(plain(heading)) &&
+            !(match.includes('balance') && /^lastused/.test(plain(heading))),
+        }
+      : []
   })
 }

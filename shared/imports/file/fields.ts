@@ -125,7 +125,7 @@ export const headingsOf = {
     refunded: /^(refunded|refund(ed)?(amount|value)|amountrefunded|erstattet)$/,
     currency: /^(currency|wahrung)$/,
     status: /^((order|ticket|attendee|payment|zahlungs?)?status|state)$/,
-    isScanned: /^(scanned|checkedin|admitted|attended|eingelassen)(on|at)?$/,
+    isScanned: /^(tickets?)?(scanned|checkedin|admitted|attended|eingelassen)(on|at)?$/,
     isPaid: /^(paid(on|date)?|datepaid|bezahlt(am)?)$/,
     paidBy: /^(payment(method|type)?|(paid|pay)(by|with|method)|methodofpayment|zahl(ungs)?(art|weise))$/,
     isCancelled:
@@ -156,7 +156,7 @@ export const headingsOf = {
     until:
       /^(expir(y|es|ation)(date|on|at)?|(valid)?(until|to|thru|through)|validtill|useby|extended(to|until)?|newexpiry(date)?|end(date)?|gultigbis|ablauf(datum)?)$/,
     spent:
-      /^((amount|value|date)?(used|redeemed|(of)?redemption|spent|cashed(in)?|claimed|presented)(amount|value|on|at|date)?\d?|eingelost(am)?|einlosedatum|verbraucht)$/,
+      /^((amount|value|date)?(used|redeemed|(of)?redemption|spent|cashed(in)?|claimed|presented)(amount|value|on|at|date)?(\d|20\d\d)?|(\d\w\w|first|second|third)use|eingelost(am)?|einlosedatum|verbraucht)$/,
     issuedAt:
       /^((date)?(issued|sold|bought|purchased)(on|at)?|(issue|sale|purchase)date|date(of(issue|sale|purchase))?|ausgestellt(am)?)$/,
     isTest: /^test(mode)?(card|gutschein)?$/,
@@ -233,7 +233,7 @@ export const seatHeadings = /^(rows?|seats?(number)?|reihe|platz|sitz)$/
 
 /** A column with such a heading may say that its row holds only in part. */
 export const tellingHeadings =
-  /redeem|(?<!last)used|spent|^discountpercent|^owe|owing|outstanding|balance|credit|deposit|^validfor|^validity|^qty|^quantity|^uses|usage|minimum|percustomer|perperson|eingelost|anzahlung|topup|^matinee$|^(date|datum)\d|^(further|other|weitere)(dates|termine)/
+  /redeem|used|spent|^discountpercent|^owe|owing|outstanding|balance|credit|deposit|^validfor|^validity|^qty|^quantity|^uses|usage|minimum|percustomer|perperson|eingelost|anzahlung|topup|^(\d\w\w|first|second)use|^use\d|^matinee$|^(date|datum)\d|^(further|other|weitere)(dates|termine)/
 
 /** Of several columns for one of these fields, only the first that is filled is read. */
 export const singleFields: readonly Field[] = [

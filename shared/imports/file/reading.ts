@@ -89,6 +89,7 @@ export const answersTo = {
   'part-refunded': ['noted'],
   'refunded-sum': ['lowered'],
   'no-tickets': ['leave-out'],
+  'scanned-ahead': ['valid'],
   'no-price': ['free'],
   'sold-ahead': ['undated'],
   undated: ['day-before'],

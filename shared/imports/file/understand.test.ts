@@ -144,7 +144,7 @@ it('reads what a card has left, and what has switched a code or a customer off',
     { consents: { newsletter: { isGiven: false }, post: { isGiven: false } } },
   ])
   expect(read('Gift card,Value,Used in shop,Till\nA1,5,x,1\n').asked).toEqual({
-    'telling-columns': 1,
+    'telling-columns': 'open',
     'unread-columns': 1,
   })
 })

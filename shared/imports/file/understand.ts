@@ -96,8 +96,11 @@ export function understand(
   )
   const counted = new Set([...valid, ...rejected].map(own => own.line))
   checkSums(reading, table.rows, { sums, counted }, columnsOf({ ...table, match }, ...(reader.sums ?? [])))
+  // Without a balance, what is left on a card rests on all its columns.
+  const isInDoubt = kind === 'gift-cards' && !columns.has('balance')
   for (const { heading, tells } of unreadColumns(plain, plain.match))
-    reading.ask(tells ? 'telling-columns' : 'unread-columns', heading)
+    if (tells) reading.askAbout('telling-columns', heading, { isInDoubt })
+    else reading.ask('unread-columns', heading)
   const inOrder = reader.finish?.(taken, reading) ?? taken
   const questions = [...reading.questions.values()]
   const found = { kind, entries: inOrder.map(({ entry }) => entry) } as Entries

@@ -31,7 +31,7 @@ export const appText: Catalogue['appText'] = {
   },
   scans: {
     severalOrders: code =>
-      `Mehrere Aufträge haben die Nummer ${code}. Drücken Sie Strg+K und tippen Sie sie ein, um einen zu wählen.`,
+      `Mehrere Aufträge haben ${code} als Nummer oder Strichcode. Drücken Sie Strg+K und tippen Sie sie ein, um einen zu wählen.`,
     opensNothing: code =>
       `Der Code ${code} ist hier unbekannt. Scannen Sie ein Ticket, einen Beleg oder eine Geschenkkarte dieses Hauses, oder suchen Sie den Auftrag mit Strg+K.`,
     part: 'Der Code ist hier unbekannt, oder nur ein Teil kam an. Scannen Sie ihn noch einmal.',

@@ -175,6 +175,10 @@ export const ticketQuestions = {
     ask: n => `Nur mit einer Spende oder einer Gebühr: ${rows(n)}.`,
     answers: { 'leave-out': 'Sie bleiben draußen' },
   },
+  'scanned-ahead': {
+    ask: n => `Als gescannt markiert, für eine Vorstellung in mehr als einem Tag: ${rows(n)}.`,
+    answers: { valid: 'Die Markierung wird nicht übernommen, und sie kommen hinein' },
+  },
   'no-price': {
     ask: n => `Ohne Preis: ${rows(n)}.`,
     answers: { free: 'Sie kosten nichts, und es wird nichts erstattet' },

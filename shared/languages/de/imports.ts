@@ -310,7 +310,7 @@ export const importsText: Catalogue['importsText'] = {
     },
     cancelled: 'Die Vorstellung ist abgesagt',
     handOut: 'Kontingent exportieren',
-    state: (held, sold, sum) => `${count(held)} gesperrt · ${count(sold)} verkauft für ${sum}`,
+    state: (held, sold, sum) => `${count(held)} gesperrt · ${count(sold)} verkauft · schuldet ${sum}`,
     isFinal: 'Die letzte Liste ist da',
     refundedHere: n => `, davon ${count(n)} vom Haus erstattet und weiter geschuldet`,
     refunded: {

@@ -30,7 +30,7 @@ export const appText = {
   },
   scans: {
     severalOrders: (code: string) =>
-      `Several orders have the number ${code}. Press Ctrl+K and type it, to choose one.`,
+      `Several orders have ${code} as their number or barcode. Press Ctrl+K and type it, to choose one.`,
     opensNothing: (code: string) =>
       `The code ${code} is not known here. Scan a ticket, a receipt or a gift card from this venue, or find the order with Ctrl+K.`,
     part: 'The code is not known here, or only a part of it arrived. Scan it again.',

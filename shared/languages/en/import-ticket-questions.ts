@@ -169,6 +169,10 @@ export const ticketQuestions = {
     ask: n => `With only a donation or a fee: ${rows(n)}.`,
     answers: { 'leave-out': 'They stay out' },
   },
+  'scanned-ahead': {
+    ask: n => `Marked as scanned, for a performance more than a day from now: ${rows(n)}.`,
+    answers: { valid: 'The mark is not taken, and they get in' },
+  },
   'no-price': {
     ask: n => `Without a price: ${rows(n)}.`,
     answers: { free: 'They cost nothing, and a refund gives nothing back' },

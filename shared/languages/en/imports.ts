@@ -314,7 +314,7 @@ export const importsText = {
     cancelled: 'The performance is cancelled',
     handOut: 'Export the quota',
     state: (held: number, sold: number, sum: string) =>
-      `${count(held)} held · ${count(sold)} sold for ${sum}`,
+      `${count(held)} held · ${count(sold)} sold · owes ${sum}`,
     isFinal: 'The final list is in',
     refundedHere: (n: number) => `, of which the house has refunded ${count(n)}; the agency still owes them`,
     refunded: {

@@ -42,6 +42,7 @@ it('asks about a ticket that the old system has scanned, also if only a later fi
   for (const code of ['770001', '770002'])
     expect(await verdictOn(code)).toMatchObject({ result: 'ask', doubt: 'old-door' })
   expect((await house.foyer.staff.entries.noShows({ eventId: 'play' })).parties).toEqual([])
+  expect(await house.takenBack('b.csv')).toMatchObject({ undone: 0, stay: [expect.stringContaining('K2')] })
   expect((await imported('c.csv', ...rows('refunded'))).said).toContain('the guest has come in')
   await house.foyer.staff.door.scan({ scanId: newId(), way: 'in', readings: ['770001'], despite: 'ask' })
   expect(await scan('770001')).toBe('already-in')

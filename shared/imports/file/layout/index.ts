@@ -8,7 +8,7 @@ import { withOneDayEach } from './days'
 import { withDoubtsSettled } from './doubts'
 import { withCurrency, withNewValues, withNotesNamed, withoutCents } from './headings'
 import { withItemsApart } from './items'
-import { withCancelledCounted, withCrosses, withTicksWorded } from './marks'
+import { withCrosses, withOnesCounted, withTicksWorded } from './marks'
 import { withOrderSumsShared, withoutOrderCounts } from './order-sums'
 import { withDateTogether, withPartsTogether } from './parts'
 import {
@@ -86,7 +86,7 @@ export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[],
     own => filledDown(own, reading, ofPerformance),
     withOrdersContinued,
     withoutOrderCounts,
-    withCancelledCounted,
+    withOnesCounted,
     withWaysApart,
     withDepositsApart,
     withRefundsApart,

@@ -29,12 +29,15 @@ export function withTicksWorded(table: Matched): Matched {
   return { ...table, rows }
 }
 
-/** Where other rows count their cancelled tickets, a `1` is no yes. */
-export function withCancelledCounted(table: Matched): Matched {
-  const [at = -1] = columnsOf(table, 'isCancelled')
-  if (!table.rows.some(({ cells }) => /^[2-9]$/.test(cells[at] ?? ''))) return table
-  return {
-    ...table,
-    rows: table.rows.map(row => (row.cells[at] === '1' ? withCells(row, [[at, '1 ticket']]) : row)),
-  }
+/** Where other rows count their cancelled or scanned tickets, a `1` is no yes. */
+export function withOnesCounted(table: Matched): Matched {
+  const columns = columnsOf(table, 'isCancelled', 'isScanned').filter(n =>
+    table.rows.some(({ cells }) => /^([2-9]|\d+ of \d+)$/.test(cells[n] ?? '')),
+  )
+  const counted = (row: Line) =>
+    withCells(
+      row,
+      columns.filter(n => row.cells[n] === '1').map(n => [n, '1 ticket'] as const),
+    )
+  return columns.length > 0 ? { ...table, rows: table.rows.map(counted) } : table
 }

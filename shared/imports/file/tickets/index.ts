@@ -31,7 +31,7 @@ const discounts = /\b(discount|promo|coupon|rabatt|nachlass)/i
 const withOthers =
   /\p{L}[ (]*(\+| [x×]| \() ?\d\d?\)?$| (&|and|\+) (guests?|friends?|partner|wife|husband|family)$/u
 
-/** So long before and after the start, a door may still let guests in. */
+/** So long after the start, a door may still let guests in. */
 const doorOpenMs = 12 * 3_600_000
 
 const signsOfSale = [
@@ -182,7 +182,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
       const listed = partyPricesOf(row, sale.currency)
       const weights =
         listed?.length === sale.tickets && listed.some(Boolean) ? listed : evenWeights(sale.tickets, names)
-      const isTonight = !isOver && Date.parse(meant.start) < reading.house.nowMs + doorOpenMs
+      const isTonight = !isOver && Date.parse(meant.start) < reading.house.nowMs + 2 * doorOpenMs
       const isScanned = !isVoid && isTonight && wasScanned(row)
       const tickets = sharesOf(sale.minor, weights).map((priceMinor, n) => ({
         ...(found[n] ?? (inAreas[n] ? { areaId: inAreas[n] } : anywhere)),

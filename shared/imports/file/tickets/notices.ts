@@ -5,7 +5,7 @@ import type { Reading } from '../reading'
 import type { Row } from '../row'
 import { isSoldAhead } from './orders'
 import { dated, type Meant } from './performances'
-import { isPartRefunded } from './state'
+import { isPartRefunded, wasScanned } from './state'
 import { partyPricesOf } from './sums'
 
 type TicketRow = Row<'tickets'>
@@ -36,7 +36,8 @@ export function noteWhatComes(reading: Reading, { row, entry, meant, shown, hasS
   if (isUnnumbered && reading.isAnsweredWith('later-file', 'adds')) reading.ask('unnumbered', name)
   if (isPartRefunded(row) && !row.text('refunded')) reading.ask('part-refunded', name)
   if (row.minor('refunded', currency)) reading.ask('refunded-sum', `${name}: ${row.text('refunded')}`)
-  if (tickets.some(own => own.wasScanned)) reading.ask('scanned', name)
+  if (tickets.some(own => own.wasScanned))
+    reading.ask('scanned', `${name}: ${tickets.filter(own => own.wasScanned).length}`)
   if (codes.some(code => code.length < shortestScan)) reading.ask('short-codes', codes.join(', '))
   if (
     !(
@@ -51,6 +52,7 @@ export function noteWhatComes(reading: Reading, { row, entry, meant, shown, hasS
   if (isSoldAhead(row, reading)) reading.ask('sold-ahead', `${name}: ${row.text('soldAt')}`)
 
   if (Date.parse(meant.start) <= reading.house.nowMs) return
+  if (wasScanned(row) && !tickets.some(own => own.wasScanned)) reading.ask('scanned-ahead', name)
   const priceNames = [...new Set(tickets.map(own => own.priceName ?? entry.priceName))].join(', ')
   if (!hasSeats && forSeveral.test(priceNames)) reading.ask('for-several', `${name}: ${priceNames}`)
   if (meant.status === 'draft' || typeof entry.performance !== 'string')

@@ -192,6 +192,8 @@ it('marks only as many of a party as the old system has scanned', () => {
       own => own.wasScanned,
     )
   expect(scannedOn('2027-04-30T17:00Z')).toEqual([true, true, undefined])
+  const counted = read(['Order,Event,Seats,Checked in', 'K1,Gala,F1-3,1', 'K2,Gala,F4-6,2'], {}, '2027-04-30')
+  expect(counted.entries.map(own => own.tickets.filter(one => one.wasScanned).length)).toEqual([1, 2])
   expect(scannedOn('2027-04-20T17:00Z')).toEqual([undefined, undefined, undefined])
 })
 

@@ -37,7 +37,7 @@ export const wasScanned = (row: Row<'tickets'>): boolean =>
 
 /** How many of a scanned row's tickets have come in, if it says so, as in `2 of 4`. A lone `1` may be a yes. */
 export const scannedCount = (row: Row<'tickets'>): number =>
-  Number(/^(?!1$)(\d\d?)(?: of \d+)?$/.exec(row.text('isScanned') ?? '')?.[1] ?? Infinity)
+  Number(/^(?!1$)(\d\d?)(?: of \d+| ticket)?$/.exec(row.text('isScanned') ?? '')?.[1] ?? Infinity)
 
 export const isPartRefunded = (row: Row<'tickets'>): boolean =>
   row.all('status').some(cell => partRefunded.test(joined(cell)))

@@ -321,8 +321,10 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       const cameIn = (await entered()).get(held.value.orderId) ?? []
       const paperOf = (order: Order | undefined, ticket: string) =>
         order?.elsewhere?.tickets.find(own => !own.isCancelled && ticketAt(own) === ticket)
-      const isKept = (ticket: string) =>
-        paperOf(value, ticket) && paperOf(value, ticket)?.code === paperOf(held.value, ticket)?.code
+      const isKept = (ticket: string) => {
+        const [then, now] = [paperOf(value, ticket), paperOf(held.value, ticket)]
+        return then && then.code === now?.code && then.wasScanned === now?.wasScanned
+      }
       if (cameIn.some(ticket => value?.status !== 'sold' || !isKept(ticket))) return undefined
       for (const { eventId } of held.value.elsewhere?.tickets ?? []) await places.load(eventId)
       const seated = value && withPlacesAgain(places, replica.state, held.value, value)

@@ -118,6 +118,8 @@ const sold = z.strictObject({
   priceName: z.string().min(1).max(80).optional(),
   /** The name of the package that it is a season ticket of. */
   season: z.string().min(1).max(70).optional(),
+  /** The row has no price, so a ticket that the house has keeps its own. */
+  isUnpriced: z.literal(true).optional(),
   /** The row has one sum, which its tickets share evenly. */
   isSumShared: z.literal(true).optional(),
   tickets: z

@@ -1,5 +1,7 @@
-import type { Order } from '../orders/order'
+import type { Order, Place } from '../orders/order'
+import { isSamePlace } from '../orders/order-rules'
 import { sum } from '../orders/worth'
+import { sharesOf } from '../seasons/shares'
 import type { StatementRow } from './contract'
 
 /** What an agency owes for an order, by performance: the valid tickets of its lists, less what it has refunded since. */
@@ -7,15 +9,25 @@ export function statementOf({ number, elsewhere, payments, refunds }: Order): St
   if (payments[0]?.method !== 'agency' || !elsewhere) return []
   const valid = elsewhere.tickets.filter(own => !own.isCancelled)
   const eventIds = [...new Set(valid.map(own => own.eventId))]
+  // A ticket may have been exchanged here before it came back.
+  const listedFor = (line: Place | undefined) => eventIds.find(own => own === line?.eventId) ?? eventIds[0]
+  const paid = refunds
+    .filter(own => own.status !== 'due')
+    .flatMap(({ method, amountMinor, lines }) => {
+      const prices = lines.map(line => valid.find(own => isSamePlace(own, line))?.priceMinor || 1)
+      const shares = lines.length > 0 ? sharesOf(amountMinor, prices) : [amountMinor]
+      return shares.map((minor, n) => ({
+        method,
+        minor,
+        eventId: listedFor(lines[n]),
+        tickets: Number(n < lines.length),
+      }))
+    })
   return eventIds.map(eventId => {
     const tickets = valid.filter(own => own.eventId === eventId)
-    // A ticket may have been exchanged here before it came back.
-    const paid = refunds.filter(
-      ({ status, lines }) =>
-        status !== 'due' && (eventIds.find(own => own === lines[0]?.eventId) ?? eventIds[0]) === eventId,
-    )
-    const byAgency = paid.filter(own => own.method === 'agency')
-    const refunded = sum(byAgency.map(own => own.lines.length))
+    const back = paid.filter(own => own.eventId === eventId)
+    const byAgency = back.filter(own => own.method === 'agency')
+    const refunded = sum(byAgency.map(own => own.tickets))
     return {
       eventId,
       number,
@@ -24,8 +36,8 @@ export function statementOf({ number, elsewhere, payments, refunds }: Order): St
       listed: tickets.length,
       listedMinor: sum(tickets.map(own => own.priceMinor)),
       refunded,
-      refundedMinor: sum(byAgency.map(own => own.amountMinor)),
-      refundedHere: sum(paid.map(own => own.lines.length)) - refunded,
+      refundedMinor: sum(byAgency.map(own => own.minor)),
+      refundedHere: sum(back.map(own => own.tickets)) - refunded,
     }
   })
 }

@@ -62,8 +62,18 @@ export function createQuotas(
           if (!sales.get(key)?.push(row)) sales.set(key, [row])
         }
       const due = orders.filter(order => dueFromAgency(order).length > 0)
+      /** An exchange may have brought an agency's guest to a performance of which it has no quota. */
+      function agenciesOf(eventId: string) {
+        const listed = agenciesAt(state, eventId)
+        const event = state.houses.get(eventId)?.event?.value
+        const owing = new Set(
+          due.flatMap(order => (dueAt(order, event).length > 0 && order.elsewhere?.agency) || []),
+        )
+        const others = [...owing].filter(name => listed.every(own => own.agency !== name))
+        return [...listed, ...others.map(agency => ({ agency, held: [], isFinal: true }))]
+      }
       const quotas = [...state.houses.keys()].flatMap(eventId =>
-        agenciesAt(state, eventId).map(({ agency, held, isFinal }) => {
+        agenciesOf(eventId).map(({ agency, held, isFinal }) => {
           const { sold, owesMinor, refundedHere } = totalsOf(sales.get(`${eventId} ${agency}`) ?? [])
           const event = state.houses.get(eventId)?.event?.value
           const dueMinor = amountOf(

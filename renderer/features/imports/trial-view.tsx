@@ -67,7 +67,9 @@ export function TrialView({ file, table, house, onSheet, onLeave }: TrialViewPro
     setWriting(false)
     const proof =
       after && understood
-        ? proofOf(understood, after, house, fate => ['same', 'final', 'unpaid-here'].includes(fate))
+        ? proofOf(understood, after, house, fate =>
+            ['same', 'final', 'unpaid-here', 'came-in'].includes(fate),
+          )
         : undefined
     if (fates)
       onLeave(

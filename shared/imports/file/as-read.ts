@@ -175,16 +175,21 @@ export const rejectionText = ({ reason, value, buyers = ['', ''] }: Rejection, w
   words.rejected[reason](value, buyers[0] || words.nobody, buyers[1] || words.nobody)
 
 /** The proof as a table under its headings. */
-export const proofTable = (rows: readonly ProofRow[], words: Words, money: Money): string[][] => [
-  words.proof.headings,
-  ...rows.map(({ performance, currency, old, new: now }) => [
-    performance,
-    ...[old, now, { tickets: now.tickets - old.tickets, minor: now.minor - old.minor }].flatMap(own => [
-      String(own.tickets),
-      money(own.minor, currency),
+export function proofTable(rows: readonly ProofRow[], words: Words, money: Money): string[][] {
+  const hasChanges = rows.some(({ changedHere }) => changedHere.tickets > 0 || changedHere.minor !== 0)
+  return [
+    [...words.proof.headings, ...(hasChanges ? words.proof.changedHeadings : [])],
+    ...rows.map(({ performance, currency, old, new: now, changedHere }) => [
+      performance,
+      ...[
+        old,
+        now,
+        { tickets: now.tickets - old.tickets, minor: now.minor - old.minor },
+        ...(hasChanges ? [changedHere] : []),
+      ].flatMap(own => [String(own.tickets), money(own.minor, currency)]),
     ]),
-  ]),
-]
+  ]
+}
 
 /** Why a whole file was refused. */
 export const refusalIn = (error: unknown, words: Words): string =>

@@ -97,7 +97,7 @@ export function proofOf(
     const had = fates[n] === 'kept' ? here.find(own => own.n === n)?.entry : undefined
     const left = had && 'tickets' in had && had.state !== 'cancelled' && !had.isExchanged ? had.tickets : []
     const part =
-      left.length < sale.tickets
+      left.length <= sale.tickets
         ? { tickets: left.length, minor: sum(left.map(own => own.priceMinor)) }
         : { tickets: 0, minor: 0 }
     if (part.tickets > 0) add({ ...sale, ...part }, 'same')

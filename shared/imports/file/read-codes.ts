@@ -29,11 +29,33 @@ function isWithdrawn(row: CodeRow, reading: Reading): boolean {
   return withdrawn.test(joined(about)) || isMeantSo(about)
 }
 
+interface Standing {
+  until?: string | undefined
+  isCancelled?: true
+  isLeftOut?: true
+}
+
+/** Whether a code is withdrawn or has ended. What has ended comes in only to be used, and so loses its end. */
+function standingOf(
+  row: CodeRow,
+  code: string,
+  { until, isCancelled }: Standing,
+  reading: Reading,
+): Standing {
+  if (isCancelled) return {}
+  if (isWithdrawn(row, reading)) {
+    reading.ask('withdrawn', code)
+    return { isCancelled: true }
+  }
+  if (until === undefined || Date.parse(until) > reading.house.nowMs) return {}
+  return reading.ask('ended', code) === 'leave-out' ? { isLeftOut: true } : { until: undefined }
+}
+
 /** @param read gives the entry of a row, without its code */
-function withCodes<R extends CodeRow, Rest extends { until?: string | undefined; isCancelled?: true }>(
+function withCodes<R extends CodeRow, Rest extends Standing>(
   reading: Reading,
   rows: readonly R[],
-  read: (row: R, code: string) => Rest | undefined,
+  read: (row: R, code: string) => Rest,
 ) {
   const asPrinted = printedCodes(
     reading,
@@ -59,25 +81,12 @@ function withCodes<R extends CodeRow, Rest extends { until?: string | undefined;
     const code = asPrinted(cell)
     if (row.text('notes')) reading.ask('code-notes', `${code}: ${row.text('notes')}`)
     const rest = read(row, code)
-    if (!rest) return void reading.ask('unusable', code)
-    if (rest.isCancelled) return { code, ...rest }
-    if (isWithdrawn(row, reading)) {
-      reading.ask('withdrawn', code)
-      return { code, ...rest, isCancelled: true as const }
-    }
-    const hasEnded = rest.until !== undefined && Date.parse(rest.until) <= reading.house.nowMs
-    if (hasEnded && reading.ask('ended', code) === 'leave-out')
-      return { code, ...rest, isLeftOut: true as const }
     const earlier = seen.get(joined(code))
     const counts = (rowsOf.get(joined(cell))?.size ?? 0) > 1 ? reading.ask('ledger', code) : undefined
     if (counts === 'none') throw new Rejection('other-values', code)
     if (earlier && counts !== 'last') return void reading.ask('twice', code)
-    // What has ended comes in only to be used.
-    const entry = Object.assign(earlier ?? {}, {
-      code,
-      ...rest,
-      ...(hasEnded && { until: undefined }),
-    })
+    for (const field of Object.keys(earlier ?? {})) Reflect.deleteProperty(earlier ?? {}, field)
+    const entry = Object.assign(earlier ?? {}, { code, ...rest, ...standingOf(row, code, rest, reading) })
     seen.set(joined(code), entry)
     return earlier ? undefined : entry
   }
@@ -112,7 +121,9 @@ export const giftCardReader: Reader<'gift-cards', Entry<'gift-cards'>> = {
       const currency = row.currency(row.text('balance') ?? row.text('value'))
       if (currency !== reading.house.currency) reading.ask('other-currency', `${code} ${currency}`)
       const [balanceMinor, until] = [balanceOf(row, currency, reading), endOf(row, reading)]
-      return row.flag('isTest') ? undefined : { balanceMinor, currency, until }
+      const isTest = row.flag('isTest')
+      if (isTest) reading.ask('unusable', code)
+      return { balanceMinor, currency, until, ...(isTest && { isCancelled: true as const }) }
     }),
 }
 

@@ -2,6 +2,7 @@ import { folded, joined } from '../../base/folded'
 import { localAt } from '../../base/local-time'
 import type { Entry } from '../entries'
 import type { HouseLayout } from '../house-terms'
+import { askAboutChanges } from './changed-dates'
 import { hasTime, timeIn, weekdaysIn } from './dates'
 import { pricesIn } from './read-prices'
 import { type Reading, Rejection } from './reading'
@@ -105,57 +106,11 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
     }
   },
 
-  /** Without an id, only the manager knows whether another time or day is a change. */
-  finish(rows, reading) {
-    const { performances, timeZone } = reading.house
-    const keyOf = ({ name, start }: { name: string; start: string }) =>
-      `${folded(name)} ${localAt(Date.parse(start), timeZone)}`
-    const dayOf = (key: string) => key.slice(0, -6)
-    const [had, listed] = [performances, rows.map(({ entry }) => entry)].map(all => new Set(all.map(keyOf)))
-    const unlisted = performances
-      .map(own => ({ ...own, key: keyOf(own) }))
-      .filter(({ key }) => !listed?.has(key))
-    const added = rows
-      .map(({ entry }) => entry)
-      .filter(entry => !entry.oldId && !entry.isCancelled && !had?.has(keyOf(entry)))
-    const isAhead = ({ start }: { start: string }) => Date.parse(start) > reading.house.nowMs
-    /** Pairs each added performance with one that the file lacks. @returns those that have none */
-    const pair = (
-      id: 'other-time' | 'other-day',
-      entries: typeof added,
-      fits: (entry: Entry<'events'>, own: (typeof unlisted)[number]) => boolean,
-    ) =>
-      entries.filter(entry => {
-        const at = unlisted.findIndex(own => fits(entry, own))
-        const [other] = at < 0 ? [] : unlisted.splice(at, 1)
-        const [from, to] = [other?.key, keyOf(entry)].map(key => key?.slice(-16).replace('T', ' '))
-        if (!other) return true
-        // An event with one date is more likely to have moved than to have got a second.
-        const isOnly = performances.filter(own => own.name === other.name).length === 1
-        const { answer } = reading.askAbout(
-          id,
-          `${entry.name}, ${from} → ${to}`,
-          isOnly ? { isInDoubt: true } : {},
-        )
-        if (answer === 'moved') entry.eventId = other.eventId
-        return false
-      })
-    const left = pair('other-time', added, (entry, own) => dayOf(own.key) === dayOf(keyOf(entry)))
-    pair(
-      'other-day',
-      left,
-      (entry, own) => folded(own.name) === folded(entry.name) && isAhead(own) && isAhead(entry),
+  finish: (rows, reading) => {
+    askAboutChanges(
+      rows.map(({ entry }) => entry),
+      reading,
     )
-    const names = new Set(rows.map(({ entry }) => folded(entry.name)))
-    const oldIds = new Set(rows.map(({ entry }) => entry.oldId))
-    for (const own of unlisted)
-      if (
-        own.status === 'on-sale' &&
-        isAhead(own) &&
-        names.has(folded(own.name)) &&
-        !oldIds.has(own.oldId ?? own.eventId)
-      )
-        reading.ask('not-listed', `${own.name}, ${own.key.slice(-16).replace('T', ' ')}`)
     return rows
   },
 }

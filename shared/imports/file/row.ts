@@ -271,5 +271,9 @@ export interface Reader<K extends Kind, Entry> {
     rows: readonly Row<K>[],
   ): (row: Row<K>) => Entry | Entry[] | undefined
   /** Sees all entries at the end, and puts them in the order in which the house must get them. */
-  finish?<Read extends { entry: Entry }>(rows: Read[], reading: Reading): Read[]
+  finish?<Read extends { entry: Entry }>(
+    rows: Read[],
+    reading: Reading,
+    rejected: readonly Rejection[],
+  ): Read[]
 }

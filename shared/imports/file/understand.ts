@@ -101,7 +101,7 @@ export function understand(
   for (const { heading, tells } of unreadColumns(plain, plain.match))
     if (tells) reading.askAbout('telling-columns', heading, { isInDoubt })
     else reading.ask('unread-columns', heading)
-  const inOrder = reader.finish?.(taken, reading) ?? taken
+  const inOrder = reader.finish?.(taken, reading, rejected) ?? taken
   const questions = [...reading.questions.values()]
   const found = { kind, entries: inOrder.map(({ entry }) => entry) } as Entries
   const lines = inOrder.map(({ line }) => line)

@@ -242,6 +242,10 @@ export const questions: Questions = {
     ask: n => `Mit einem ermäßigten Preis über dem vollen Preis einer Preiszone: ${shows(n)}.`,
     answers: { kept: 'Er gilt in allen Preiszonen. Senken Sie ihn für diese Zone unter Veranstaltungen' },
   },
+  'other-name': {
+    ask: n => `Das Haus hat ${shows(n)} zur selben Zeit, unter einem Namen, der in der Datei fehlt.`,
+    answers: { moved: 'Der Name hat sich geändert', further: 'Es sind weitere Vorstellungen' },
+  },
   drafts: {
     ask: n => `Entwürfe, oder ohne Preis oder Plätze: ${shows(n)}.`,
     answers: { draft: 'Sie sind Entwürfe; ergänzen Sie sie unter Veranstaltungen' },

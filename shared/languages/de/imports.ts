@@ -197,7 +197,7 @@ export const importsText: Catalogue['importsText'] = {
     'shares-code':
       'Neu, aber eine Geschenkkarte hat denselben Code wie ein Ticket oder Gutschein. Beim Verkauf meint ein Scan die Karte, sonst öffnet er das Ticket',
     'like-code':
-      'Neu, obwohl eine frühere Datei denselben Code mit führenden Nullen hatte. Hat eine Tabellenkalkulation sie entfernt, berichtigen Sie die Datei',
+      'Neu, obwohl eine frühere Datei denselben Code mit mehr oder weniger führenden Nullen hatte. Ist es dieselbe Karte, berichtigen Sie die Datei, oder nehmen Sie den früheren Import zurück',
     replaces: 'Geändert: Ihre Aufträge verlieren Tickets, die in dieser Datei fehlen',
     final: 'Schon hier; diese Zeile markiert die Liste als endgültig, wenn alle ihre Plätze hereinkommen',
     same: 'Schon vorhanden',
@@ -280,6 +280,7 @@ export const importsText: Catalogue['importsText'] = {
       'Tickets, Differenz',
       'Differenz',
     ],
+    changedHeadings: ['Hier geänderte Tickets', 'Hier geändert'],
     changedHere: (n, sum) =>
       `Von der Differenz hier umgetauscht, erstattet oder geändert: ${count(n)} · ${sum}`,
     agrees: 'Das Haus hat jedes gültige Ticket der Datei.',

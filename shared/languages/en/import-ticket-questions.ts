@@ -175,7 +175,7 @@ export const ticketQuestions = {
   },
   'no-price': {
     ask: n => `Without a price: ${rows(n)}.`,
-    answers: { free: 'They cost nothing, and a refund gives nothing back' },
+    answers: { free: 'New ones cost nothing, and a refund gives nothing back' },
   },
   'sold-ahead': {
     ask: n => `With a date of sale that is still to come: ${rows(n)}.`,

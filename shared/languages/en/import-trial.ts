@@ -204,6 +204,11 @@ export const questions: Questions = {
     ask: n => `With a reduced price above a zone’s full price: ${counted(n, 'performance')}.`,
     answers: { kept: 'It holds in all zones. Lower it for that zone under Events' },
   },
+  'other-name': {
+    ask: n =>
+      `The house has ${counted(n, 'performance')} at the same time, under a name that the file lacks.`,
+    answers: { moved: 'The name has changed', further: 'These are further performances' },
+  },
   drafts: {
     ask: n => `Drafts, or without a price or places: ${counted(n, 'performance')}.`,
     answers: { draft: 'They are drafts; finish them under Events' },

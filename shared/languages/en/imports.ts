@@ -205,7 +205,7 @@ export const importsText = {
     'shares-code':
       'New, but a gift card shares its code with a ticket or a voucher. During a sale, a scan means the gift card; otherwise it opens the ticket',
     'like-code':
-      'New, although an earlier file had the same code with zeros in front. If a spreadsheet has dropped them, mend the file',
+      'New, although an earlier file had the same code with more or fewer zeros in front. If they are one card, mend the file, or take the earlier import back',
     replaces: 'Changed: their orders lose tickets that this file lacks',
     final: 'Here already; this row marks the list as final, if all its seats come in',
     same: 'Here already',
@@ -283,6 +283,7 @@ export const importsText = {
       'Tickets, difference',
       'Difference',
     ],
+    changedHeadings: ['Tickets changed here', 'Changed here'],
     changedHere: (n: number, sum: string) =>
       `Of the difference, exchanged, refunded or changed here: ${count(n)} · ${sum}`,
     agrees: 'The house has every valid ticket of the file.',

@@ -274,3 +274,45 @@ it('lets an agency refund only its own price of one exchanged ticket, and offers
     { held: 0, isCancelled: true, owesMinor: 18_00 },
   ])
 })
+
+it('awaits a final list that has an unreadable row, and counts one whose first order was changed here', async () => {
+  const { staff } = house.foyer
+  await holdQuota('play')
+  const rows = ['Order,Event,Row,Seat,Price', 'A1,play,1,1,30', 'A2,play,1,2,30']
+  const final = (name: string, ...more: string[]) =>
+    house.imported(name, [...rows, ...more], '--agency', agency, '--answers', 'final=yes', '--allow-rejected')
+  const awaited = async () => (await staff.holds.list({ eventId: 'play' })).awaited
+  await final('a.csv', 'A3,play,1,3,much')
+  expect(await awaited()).toEqual([agency])
+  const places = [{ eventId: 'play', areaId: 'stalls', slot: 0 }]
+  await staff.orders.refund({
+    ...stepOn(await orderWith('A1')),
+    places,
+    amountMinor: 30_00,
+    to: { method: 'agency' },
+  })
+  expect(await final('b.csv')).toMatchObject({ written: 1 })
+  expect(await awaited()).toEqual([])
+})
+
+it('takes a refund for two dates off each of them', async () => {
+  const { staff } = house.foyer
+  for (const eventId of ['play', 'gala']) await holdQuota(eventId)
+  await house.imported(
+    'a.csv',
+    ['Order,Event,Row,Seat,Price', 'A1,play,1,1,30', 'A1,gala,1,1,20'],
+    '--agency',
+    agency,
+  )
+  const places = ['play', 'gala'].map(eventId => ({ eventId, areaId: 'stalls', slot: 0 }))
+  await staff.orders.refund({
+    ...stepOn(await orderWith('A1')),
+    places,
+    amountMinor: 50_00,
+    to: { method: 'agency' },
+  })
+  expect((await staff.imports.quotas({})).quotas).toMatchObject([
+    { sold: 0, owesMinor: 0 },
+    { sold: 0, owesMinor: 0 },
+  ])
+})

@@ -44,7 +44,8 @@ export function listFlags(invocation: Invocation) {
   }
   const { agency, final } = invocation.values
   if (final && !agency) throw new CommandFailure('--final needs --agency.', 2)
-  if (agency) Object.assign(answers, { seller: `agency:${agency}`, final: final ? 'yes' : 'no' })
+  if (agency)
+    Object.assign(answers, { seller: `agency:${agency}`, final: final ? 'yes' : (answers.final ?? 'no') })
   return {
     ...flags,
     takesBack: invocation.values['take-back'] === true,

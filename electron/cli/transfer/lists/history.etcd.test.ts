@@ -119,7 +119,7 @@ it('notes that an import was taken back, although a later one keeps a part of it
   for (const seat of [2, 3]) await house.imported(`${seat}.csv`, sold(seat))
   await house.takenBack('2.csv')
   const { imports } = await house.foyer.staff.imports.list({})
-  expect(imports.find(own => own.fileName === '2.csv')).toMatchObject({ state: 'done', stayed: 0 })
+  expect(imports.find(own => own.fileName === '2.csv')).toMatchObject({ state: 'done', stayed: 1 })
 })
 
 it('keeps both prices where two columns could be one price type', async () => {

@@ -37,6 +37,7 @@ export async function giftShelf({
   const records = await readAll(parts.connection, gift)
   const { codeOf, known } = byCode(records, gift)
   const withoutZeros = new Set(records.flatMap(held => /^0+(.+)/.exec(codeOf(held))?.[1] ?? []))
+  const brought = new Set(records.flatMap(held => (held.value.brought ? codeOf(held) : [])))
   const others = await Promise.all([
     codesInUse(parts.connection, 'oldCode'),
     codesInUse(parts.connection, 'voucher'),
@@ -44,7 +45,7 @@ export async function giftShelf({
 
   function fateOfNew(code: string) {
     if (others.some(has => has(code))) return 'shares-code'
-    return withoutZeros.has(code) ? 'like-code' : 'new'
+    return withoutZeros.has(code) || brought.has(/^0+(.+)/.exec(code)?.[1] ?? '') ? 'like-code' : 'new'
   }
   const inOrders = once(() => codesInOrders(parts.connection))
 

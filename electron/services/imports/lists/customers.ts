@@ -111,12 +111,18 @@ export async function customerShelf(
     const isReached = ({ value }: Person) =>
       (email && value.email?.toLowerCase() === email.toLowerCase()) ||
       (phoneEnd(phone) && phoneEnd(value.phone) === phoneEnd(phone))
+    // Of two who share an address, a later file may name the other first.
+    const noted = customers([ownerOf(entry.notes?.split('\n')[0]) ?? []].flat())
     const found =
+      // The house's own export has the username as the number.
+      [byName.get(oldId ?? '')].find(held => held && isAlike(entry, held.value)) ??
       // A list of tickets often has a short or an earlier name beside the number.
       customers(under('#', oldId)).find(
         held => isAlike(entry, held.value) || isReached(held) || (fillsOnly && sharesWord(entry, held.value)),
       ) ??
-      sharing.find(held => personKey(held.value.name) === personKey(name) && !hasOtherId(held)) ??
+      [...sharing, ...(email ? [] : noted)].find(
+        held => personKey(held.value.name) === personKey(name) && !hasOtherId(held),
+      ) ??
       // An answer about the newsletter is about the address, whatever the name.
       atAddress.find(({ value }) => isAlike(entry, value) || consents?.newsletter) ??
       customers(under('+', phoneEnd(phone))).find(
@@ -229,11 +235,17 @@ export async function customerShelf(
       !fillsOnly &&
       isFromFiles(had) &&
       held === found &&
-      (oldId === undefined || oldId === had.brought?.oldId)
+      (oldId === undefined || [had.brought?.oldId ?? oldId, had.username].includes(oldId))
     const hasMore = isAddressPart || addressMark(had.address).includes(addressMark(said.address))
     if (had.address && hasMore && said.address !== had.address) said.address = undefined
     const given = details.filter(field => said[field] && (replaces || !had[field]))
-    const takesName = !isNameless(said) && (isNameless(had) || (replaces && oldId !== undefined))
+    // Without a number, `J Smith` does not replace `John Smith`, nor does another person at the address.
+    const isCorrected =
+      isAlike(entry, had) &&
+      personKey(said.name) !== personKey(had.name) &&
+      said.name.length >= had.name.length
+    const isNumbered = oldId !== undefined && [had.brought?.oldId, had.username].includes(oldId)
+    const takesName = !isNameless(said) && (isNameless(had) || (replaces && (isNumbered || isCorrected)))
     const fields: Partial<User> = {
       ...Object.fromEntries(given.map(field => [field, said[field]])),
       ...(takesName && { name: said.name }),

@@ -162,14 +162,14 @@ export async function eventShelf({
       const isUnpriced =
         had.status === 'draft' && replica.state.houses.get(had.eventId)?.ticketTypes.size === 0
       const places = placesOf(replica.state, { ...entry, plan: had.plan, capacity: here.capacity })
-      const getsPrices = isDraft && isUnpriced && places.ticketTypes.length > 0
+      const getsPrices = !entry.isCancelled && isUnpriced && places.ticketTypes.length > 0
       const costsOtherwise =
         held.modRevision > 0 && (had.plan ?? here.capacity) !== undefined && hasOtherPrice(entry, here)
       const opened = isDraft &&
         (getsPrices || (!costsOtherwise && (here.priceMinor ?? here.partPrices) !== undefined)) && {
           status: 'on-sale' as const,
         }
-      const value = changed(
+      const said = changed(
         had,
         entry.isCancelled
           ? withdrawn
@@ -185,8 +185,11 @@ export async function eventShelf({
             },
         importId,
       )
-      const hasOtherHall = entry.plan !== undefined && entry.plan.hallId !== had.plan?.hallId
-      if (!value && !costsOtherwise && !hasOtherHall && !isDraft) return { fate: 'same', held }
+      // Prices are keys of their own, so a draft that gets only those would not count as changed.
+      const value =
+        said ?? (getsPrices ? changed(had, {}, importId, had.brought?.oldId ?? had.eventId) : undefined)
+      if (!value && !costsOtherwise && !hasOtherPlaces(entry, here, had.plan) && !isDraft)
+        return { fate: 'same', held }
       const guards = value && isFromFiles(had) && (await guardsFor(had, value))
       if (!guards) return { fate: 'kept', held, here }
       held.value =
@@ -216,8 +219,11 @@ export async function eventShelf({
       const guards = value
         ? await guardsFor(held.value, value)
         : await unsold(held.value).then(own => own && [own])
-      if (!guards) return undefined
       const { pricedIn, importId: last } = held.value.brought ?? {}
+      const types = [...(replica.state.houses.get(held.value.eventId)?.ticketTypes.values() ?? [])]
+      const losesTyped =
+        (!value || pricedIn === last) && types.some(own => own.modRevision > held.modRevision)
+      if (!guards || losesTyped) return undefined
       const prices = pricedIn === last ? [removePrefix(keyspace.ticketType.prefix(held.value.eventId))] : []
       if (value) return { held, ops: [...saved(Object.assign(held, { value })).ops, ...prices], guards }
       return {
@@ -235,6 +241,11 @@ export async function eventShelf({
         .sort((a, b) => a.start.localeCompare(b.start))
         .map(event => entryOf(replica.state, event)),
   }
+}
+
+function hasOtherPlaces({ plan, capacity }: Performance, here: Performance, had: Event['plan']): boolean {
+  if (plan) return plan.hallId !== had?.hallId || plan.layoutId !== had.layoutId
+  return capacity !== undefined && here.capacity !== undefined && capacity !== here.capacity
 }
 
 function entryOf(state: ReplicaState, event: StoredEvent): Performance {

@@ -14,6 +14,7 @@ import { seatCount, seatsOnPlan, seatsSaid, seatText } from './seats'
 import { isComp, isPartRefunded, isReturn, scannedCount, stateOf, wasScanned } from './state'
 import {
   evenWeights,
+  hasPrice,
   hasSumOfSeveral,
   isOnlyExtras,
   notedDeposits,
@@ -217,6 +218,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
         priceName,
         season,
         ...(!listed && sale.tickets > 1 && !row.text('price') && { isSumShared: true as const }),
+        ...(!hasPrice(row, sale.currency) && { isUnpriced: true as const }),
         tickets,
       }
       if (said === 'cancelled') reading.ask('cancelled', shown)
@@ -306,7 +308,9 @@ export const ticketReader: Reader<'tickets', Sold> = {
   },
 
   /** An order's rows stand together. Orders with a cancelled row come first, because a later one may have its seat. */
-  finish(rows) {
+  finish(rows, _, rejected) {
+    // A list is not in while one of its guests has no ticket.
+    for (const { entry } of rejected.length > 0 ? rows : []) if (entry.agency) entry.agency.isFinal = false
     const orders = new Map<string, typeof rows>()
     for (const { entry } of rows) entry.order = finishedOrder(entry)
     for (const row of rows)

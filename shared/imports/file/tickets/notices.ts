@@ -6,7 +6,6 @@ import type { Row } from '../row'
 import { isSoldAhead } from './orders'
 import { dated, type Meant } from './performances'
 import { isPartRefunded, wasScanned } from './state'
-import { partyPricesOf } from './sums'
 
 type TicketRow = Row<'tickets'>
 
@@ -39,16 +38,7 @@ export function noteWhatComes(reading: Reading, { row, entry, meant, shown, hasS
   if (tickets.some(own => own.wasScanned))
     reading.ask('scanned', `${name}: ${tickets.filter(own => own.wasScanned).length}`)
   if (codes.some(code => code.length < shortestScan)) reading.ask('short-codes', codes.join(', '))
-  if (
-    !(
-      row.text('price') ??
-      row.text('total') ??
-      row.text('paidSum') ??
-      row.text('outstanding') ??
-      partyPricesOf(row, currency)
-    )
-  )
-    reading.ask('no-price', shown)
+  if (entry.isUnpriced) reading.ask('no-price', shown)
   if (isSoldAhead(row, reading)) reading.ask('sold-ahead', `${name}: ${row.text('soldAt')}`)
 
   if (Date.parse(meant.start) <= reading.house.nowMs) return

@@ -214,3 +214,7 @@ export function isOnlyExtras(row: TicketRow): boolean {
   const isUncounted = (row.has('quantity') || row.has('people')) && !row.tickets() && !row.text('seat')
   return isUncounted && Boolean(total) && total === sum(extras.map(own => own ?? 0))
 }
+
+export const hasPrice = (row: TicketRow, currency: string): boolean =>
+  (['price', 'total', 'paidSum', 'outstanding'] as const).some(field => row.text(field)) ||
+  partyPricesOf(row, currency) !== undefined

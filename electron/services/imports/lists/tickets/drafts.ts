@@ -184,6 +184,11 @@ export function createDrafts(
       replace(order, ticket, moved)
       matched.delete(moved)
     },
+    /** Takes a ticket out of its order, for another that gets it. */
+    remove({ order, old }: Match): void {
+      order.elsewhere.tickets.splice(order.elsewhere.tickets.indexOf(old), 1)
+      drafts.add(order)
+    },
     touch: (order: Known): void => void drafts.add(order),
     /** @returns the write of each order that has changed since the last call */
     finish() {

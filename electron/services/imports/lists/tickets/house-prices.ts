@@ -13,6 +13,11 @@ export function withSumShared(
   eventId: string,
   matches: readonly (Match | undefined)[],
 ): Entry<'tickets'> {
+  if (entry.isUnpriced)
+    return {
+      ...entry,
+      tickets: entry.tickets.map((own, n) => ({ ...own, priceMinor: matches[n]?.old.priceMinor ?? 0 })),
+    }
   if (!entry.isSumShared) return entry
   // A ticket without an area gets a seat of the first section that has one free.
   const [firstSection = ''] = [...(state.houses.get(eventId)?.areas ?? [])].flatMap(([areaId, { area }]) =>

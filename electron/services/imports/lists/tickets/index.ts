@@ -1,5 +1,6 @@
 import type { Fate } from '#shared/imports/contract'
 import type { Entry } from '#shared/imports/entries'
+import { writtenOf } from '#shared/imports/in-parts'
 import type { OldTicket } from '#shared/orders/old-ticket'
 import type { Order, Place } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
@@ -38,6 +39,11 @@ type Sold = Entry<'tickets'>
 const dayMs = 86_400_000
 const showsHere: readonly Fate[] = ['changed', 'joins', 'replaces', 'kept', 'came-in']
 
+const hasRowsInOtherState = ({ order, state }: Sold, { part }: Turn) =>
+  (part as Sold[]).some(
+    own => own.order.key === order.key && own.state !== state && own.state !== 'cancelled',
+  )
+
 /** Tickets that were sold elsewhere. The rows of an order change a draft of it, and the last of them writes it. */
 export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order & Stored>> {
   const { parts } = occasion
@@ -67,6 +73,8 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   /** The last order with a valid row, and the last with one that did not come in. */
   let listed: string | undefined
   let lacking: string | undefined
+  /** A list has become final, and no row counts as written yet. */
+  let isFinalUntold = false
   /** What the house had of the last row. */
   let here: Sold | undefined
   /** The username of the last row's buyer, and the tickets that its order's rows have moved, as they were. */
@@ -208,7 +216,12 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     ] of entry.tickets.entries()) {
       const { areaId = '', slot = 0 } = seated[n] ?? {}
       if (!differs[n]) continue
-      const { order = await orderFor(entry, event, turn), old } = matches[n] ?? {}
+      const match = matches[n]
+      // Where only some rows of an order are paid, those go to an order of their own.
+      const isParted = match && match.order.isPaid !== isPaid && hasRowsInOtherState(entry, turn)
+      if (isParted) drafts.remove(match)
+      const order = match && !isParted ? match.order : await orderFor(entry, event, turn)
+      const old = match?.old
       buyer = order.buyer
       if (old && !old.isCancelled && !isSamePlace(old, { eventId, areaId, slot })) left.push({ order, old })
       if (order.isPaid !== isPaid) repaid.add(order)
@@ -221,10 +234,12 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
         season: season ?? old?.season,
       }
       const displaced = displacedBy({ eventId, areaId, slot }, n)
-      replace(order, old, { eventId, areaId, slot, priceMinor, ...said })
+      replace(order, isParted ? undefined : old, { eventId, areaId, slot, priceMinor, ...said })
       if (displaced && old) drafts.reseat(order, displaced, old)
     }
-    if (matches.some(Boolean)) return { fate: 'changed' }
+    const { name } = entry.agency ?? {}
+    const isBeyond = name && seated.some((place, n) => !matches[n] && !places.isInQuota(place, name))
+    if (matches.some(Boolean)) return { fate: isBeyond ? 'beyond-quota' : 'changed' }
     const { family } = await familyOf(orders, entry, '')
     const [other] =
       entry.order.isWhole && !entry.order.hasAllDates ? onOtherDates(ofSameBuyer(family), turn) : []
@@ -235,8 +250,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     if (entry.tickets.some(({ code }) => isGiftCode(code))) return { fate: 'shares-code' }
     const doubt = entry.agency ? undefined : doubtOf(entry)
     if (doubt) return { fate: doubt }
-    const { name } = entry.agency ?? {}
-    return { fate: name && seated.some(place => !places.isInQuota(place, name)) ? 'beyond-quota' : 'new' }
+    return { fate: isBeyond ? 'beyond-quota' : 'new' }
   }
 
   /** Cancels what an earlier file had of an order, and this one lacks. @returns whether there was any */
@@ -293,7 +307,9 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
         })
         await turn.writeFirst(list)
         // A final list is news, even if its tickets are not.
-        if (fate === 'same' || fate === 'void') fate = list.fate === 'changed' ? 'final' : fate
+        isFinalUntold ||= list.fate === 'changed'
+        if (isFinalUntold && (fate === 'same' || fate === 'void')) fate = 'final'
+        if (writtenOf([fate]) > 0) isFinalUntold = false
       }
       const due = turn.goesOn ? [] : drafts.finish()
       const last = due.pop()

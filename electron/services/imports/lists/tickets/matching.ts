@@ -150,11 +150,18 @@ export const losesDeposit = (matches: readonly Match[]): boolean =>
   })
 
 /** Whether the house has given its own money back for a ticket. */
-export const wasPaidBackHere = (match: Match): boolean =>
-  wasRefunded(match) &&
-  (match.order.held?.value.refunds ?? []).some(
-    own => own.method !== 'agency' && own.status !== 'due' && own.amountMinor > 0 && own.lines.length > 0,
+export function wasPaidBackHere(match: Match): boolean {
+  const { refunds = [] } = match.order.held?.value ?? {}
+  const own = refunds.filter(({ lines }) => lines.some(line => isSamePlace(line, match.old)))
+  // No refund names a ticket that was exchanged first.
+  return (
+    wasRefunded(match) &&
+    (own.length > 0 ? own : refunds).some(
+      ({ method, status, amountMinor, lines }) =>
+        method !== 'agency' && status !== 'due' && amountMinor > 0 && lines.length > 0,
+    )
   )
+}
 
 /** What a cancelled row comes to whose tickets the house no longer has. */
 export function fateOfGone(all: readonly Match[]): Fate {

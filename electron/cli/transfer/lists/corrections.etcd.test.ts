@@ -1,0 +1,97 @@
+import { expect, it } from 'vitest'
+import { allUnder } from '../../../cluster/all-under'
+import { put } from '../../../cluster/txn'
+import { keyspace } from '../../../keyspace'
+import type { Importing } from '../../../testing/importing'
+import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
+import { answerOf } from '../../testing'
+
+/* A manager corrects her sheet, and imports it again. */
+
+let house: Importing
+const { orderWith } = ticketImportsForEachTest(answerOf, own => {
+  house = own
+})
+
+const programme = (name: string, row: string, ...flags: string[]) =>
+  house.imported(name, ['Show,Date,Venue,Capacity,Price,Child', row], ...flags)
+const brought = async <Kind extends typeof keyspace.event | typeof keyspace.user>(kind: Kind) =>
+  (await allUnder(house.foyer.keys, kind.prefix())).map(kv => kind.read(kv)).filter(own => own.brought)
+
+it('asks whether another name at the same time is a change', async () => {
+  await programme('a.csv', 'Hamlett,2099-05-03 19:30,Barn,80,12,6')
+  const corrected = 'Hamlet,2099-05-03 19:30,Barn,80,12,6'
+  expect(await programme('b.csv', corrected)).toMatchObject({ written: 0, ok: false })
+  await programme('b.csv', corrected, '--answers', 'other-name=moved')
+  expect(await brought(keyspace.event)).toMatchObject([{ name: 'Hamlet' }])
+})
+
+it.each(['80,12,8', '120,12,6'])('lists a performance with %s as different', async figures => {
+  await programme('a.csv', 'Hamlet,2099-05-03 19:30,Barn,80,12,6')
+  expect((await programme('b.csv', `Hamlet,2099-05-03 19:30,Barn,${figures}`)).said).toContain(
+    'Different here',
+  )
+})
+
+it('gives a draft its first prices although it stays one, and takes back no price that was changed since', async () => {
+  await programme('a.csv', 'Hamlet,2099-05-03 19:30,Barn,80,,')
+  await programme('b.csv', 'Hamlet,2099-05-03 19:30,Barn,80,12,6', '--answers', 'on-sale=draft')
+  const [{ eventId = '', status = '' } = {}] = await brought(keyspace.event)
+  const [type] = await allUnder(house.foyer.keys, keyspace.ticketType.prefix(`${eventId}`))
+  expect([status, type?.value]).toEqual(['draft', expect.stringContaining('1200')])
+  await house.foyer.keys.txn({
+    compare: [],
+    success: [put(type?.key ?? '', type?.value.replace('1200', '1400') ?? '')],
+  })
+  expect(await house.takenBack('b.csv')).toMatchObject({ undone: 0 })
+})
+
+it('takes a corrected name, and corrections that come with the first numbers', async () => {
+  await house.imported('a.csv', ['Name,Email,Phone', 'Jon Smith,jon@example.org,01584 111111'])
+  await house.imported('b.csv', ['Name,Email', 'John Smith,jon@example.org'])
+  await house.imported('c.csv', ['ID,Name,Email,Phone', '7,J Smith,jon@example.org,01584 222222'])
+  expect(await brought(keyspace.user)).toMatchObject([{ name: 'John Smith', phone: '01584 222222' }])
+})
+
+it('doubles neither of two who share an address when the sheet is sorted anew', async () => {
+  const rows = ['Ann Lee,lee@example.org', 'Bob Lee,lee@example.org']
+  await house.imported('a.csv', ['Name,Email', ...rows])
+  await house.imported('b.csv', ['Name,Email', ...rows.toReversed()])
+  expect(await brought(keyspace.user)).toHaveLength(2)
+})
+
+it('warns of a gift card whose zeros were put back, and ends one that was only a test', async () => {
+  await house.imported('a.csv', ['Gift card,Balance', '4711,20'])
+  expect((await house.imported('b.csv', ['Gift card,Balance', '0004711,20'], '--trial')).said).toContain(
+    'more or fewer zeros',
+  )
+  await house.imported('c.csv', ['Gift card,Balance,Test card', '4711,20,yes'])
+  expect(await house.foyer.staff.codes.gift({ code: '4711' })).toMatchObject({ balanceMinor: 0 })
+})
+
+it.each([
+  ['paid', 'reserved'],
+  ['reserved', 'paid'],
+])(
+  'parts an order of which a later file has one ticket %s and one %s, and takes that back',
+  async (...states) => {
+    const sheet = (name: string, ...all: string[]) =>
+      house.imported(name, [
+        'Order,Barcode,Event,Row,Seat,Price,Status',
+        ...all.map((state, n) => `K1,77000${n},play,1,${n + 1},20,${state}`),
+      ])
+    await sheet('a.csv', 'reserved', 'reserved')
+    await sheet('b.csv', ...states)
+    const statuses = async () => [(await orderWith('770000')).status, (await orderWith('770001')).status]
+    expect(await statuses()).toEqual(states.map(own => (own === 'paid' ? 'sold' : own)))
+    expect(await sheet('b.csv', ...states)).toMatchObject({ written: 0, unchanged: 2 })
+    await house.takenBack('b.csv')
+    expect(await statuses()).toEqual(['reserved', 'reserved'])
+  },
+)
+
+it('keeps the prices of tickets that a later list has without any', async () => {
+  await house.imported('a.csv', ['Order,Event,Row,Seat,Price', 'K1,play,1,1,20'])
+  await house.imported('b.csv', ['Order,Barcode,Event,Row,Seat', 'K1,770001,play,1,1'])
+  expect(await orderWith('770001')).toMatchObject({ totalMinor: 20_00 })
+})

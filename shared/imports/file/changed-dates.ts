@@ -1,0 +1,69 @@
+import { folded } from '../../base/folded'
+import { localAt } from '../../base/local-time'
+import type { Entry } from '../entries'
+import type { HousePerformance } from '../house-terms'
+import type { Reading } from './reading'
+import { areAlike } from './tickets/performances'
+
+type Listed = Entry<'events'>
+type Dated = Pick<Listed, 'name' | 'start'>
+
+/**
+ * Without an id, only the manager knows whether a performance that the house lacks is one of the house's with another name,
+ * time or day. If she says so, the entry gets that one's `eventId`.
+ */
+export function askAboutChanges(entries: readonly Listed[], reading: Reading): void {
+  const { performances, layouts, timeZone, nowMs } = reading.house
+  const when = ({ start }: Dated) => localAt(Date.parse(start), timeZone).replace('T', ' ')
+  const keyOf = (own: Dated) => `${folded(own.name)} ${when(own)}`
+  const isAhead = ({ start }: Dated) => Date.parse(start) > nowMs
+  const [had, listed] = [new Set(performances.map(keyOf)), new Set(entries.map(keyOf))]
+  const unlisted = performances.filter(own => !listed.has(keyOf(own)))
+  let added = entries.filter(entry => !entry.oldId && !entry.isCancelled && !had.has(keyOf(entry)))
+
+  /** Pairs each added performance with one that the file lacks. */
+  function pair(
+    id: 'other-name' | 'other-time' | 'other-day',
+    fits: (entry: Listed, own: HousePerformance) => boolean,
+  ) {
+    added = added.filter(entry => {
+      const at = unlisted.findIndex(own => fits(entry, own))
+      const [other] = at < 0 ? [] : unlisted.splice(at, 1)
+      if (!other) return true
+      const example =
+        id === 'other-name'
+          ? `${other.name} → ${entry.name}, ${when(entry)}`
+          : `${entry.name}, ${when(other)} → ${when(entry)}`
+      // An event with one date is more likely to have moved than to have got a second.
+      const isOnly = performances.filter(own => own.name === other.name).length === 1
+      if (reading.askAbout(id, example, isOnly ? { isInDoubt: true } : {}).answer === 'moved')
+        entry.eventId = other.eventId
+      return false
+    })
+  }
+  const isNamed = (entry: Listed, own: Dated) => folded(own.name) === folded(entry.name)
+  const hallOf = ({ plan, location = '' }: Listed) =>
+    layouts.find(own => own.plan.hallId === plan?.hallId)?.hall ?? location
+  pair(
+    'other-time',
+    (entry, own) => isNamed(entry, own) && when(own).slice(0, 10) === when(entry).slice(0, 10),
+  )
+  pair('other-day', (entry, own) => isNamed(entry, own) && isAhead(own) && isAhead(entry))
+  pair(
+    'other-name',
+    (entry, own) =>
+      Date.parse(own.start) === Date.parse(entry.start) &&
+      (areAlike(own.name, entry.name) || folded(own.location) === folded(hallOf(entry))),
+  )
+
+  const names = new Set(entries.map(({ name }) => folded(name)))
+  const oldIds = new Set(entries.map(({ oldId }) => oldId))
+  for (const own of unlisted)
+    if (
+      own.status === 'on-sale' &&
+      isAhead(own) &&
+      names.has(folded(own.name)) &&
+      !oldIds.has(own.oldId ?? own.eventId)
+    )
+      reading.ask('not-listed', `${own.name}, ${when(own)}`)
+}

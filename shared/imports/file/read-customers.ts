@@ -51,8 +51,17 @@ export const customerReader: Reader<'customers', Customer> = {
   },
 }
 
-/** The first row gets what it lacks. Of two answers the later counts, or else the no. */
+/** The first row gets what it lacks, and other details in its notes. Of two answers the later counts, or else the no. */
 function joinInto(first: Customer, { consents, email: _, ...more }: Customer): void {
+  const others = [
+    first.phone && more.phone && nationalNumber(first.phone) !== nationalNumber(more.phone) && more.phone,
+    first.address &&
+      !addressMark(first.address).includes(addressMark(more.address)) &&
+      more.address?.replaceAll('\n', ', '),
+    first.accessNeeds && first.accessNeeds !== more.accessNeeds && more.accessNeeds,
+  ]
+  const lines = [first.notes, more.notes, ...others].flatMap(own => (own ? own.split('\n') : []))
+  if (lines.length > 0) first.notes = [...new Set(lines)].join('\n')
   const lacking = Object.entries(more).filter(([field]) => first[field as keyof Customer] === undefined)
   Object.assign(first, Object.fromEntries(lacking))
   for (const purpose of purposes) {

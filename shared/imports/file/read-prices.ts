@@ -14,6 +14,8 @@ export function pricesIn(
   reading: Reading,
 ): Prices {
   const prices = pricesOfAll(row, currency, reading)
+  // The trial has named the price that it cannot read.
+  if (row.text('otherPrice') && !prices.otherPrices) return prices
   const worded = row
     .headed('partPrice')
     .find(({ cell }) => !/\d/.test(cell) && minorIn(cell, currency) === undefined)
@@ -31,7 +33,7 @@ export function pricesIn(
     reading.ask('price-words', `${off.heading}: ${off.cell}`)
     return {}
   }
-  if (said.length === 0 || (row.text('otherPrice') && !prices.otherPrices)) return prices
+  if (said.length === 0) return prices
   const show = row.text('name') ?? row.text('production') ?? ''
   if (!layout) {
     reading.ask('parts-without-plan', show)

@@ -215,6 +215,7 @@ export type RejectionReason =
   | 'counts'
   | 'seat-count'
   | 'unbalanced'
+  | 'only-deposit'
   | 'order-discount'
   | RefusedEntry['reason']
 

@@ -49,6 +49,8 @@ export const rejected: Catalogue['importsText']['rejected'] = {
   'how-many': value => `„${value}“ können mehrere Gäste sein. Geben Sie der Zeile ihre Zahl der Tickets.`,
   'seat-count': value =>
     `„${value}“ nennt nicht so viele Plätze, wie die Zeile Tickets hat. Nennen Sie jeden, etwa C7, C8.`,
+  'only-deposit': () =>
+    'Sie nennt die Anzahlung einer Reservierung, aber nicht, was die Tickets kosten. Fügen Sie eine Spalte „Summe“ hinzu.',
   unbalanced: value => `Gezahltes und Offenes, ${value}, ist weniger, als die Tickets kosten.`,
   counts: value =>
     `Ihre Strichcodes passen nicht zu ${value} Tickets. Jedes braucht eigene, und eine Zeile fasst bis zu 2.000.`,

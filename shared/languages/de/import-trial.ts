@@ -130,7 +130,7 @@ export const questions: Questions = {
   },
   'consent-notes': {
     ask: n =>
-      `Mit einem Ja und einer Notiz: ${counted(n, 'Kunde', 'Kunden')}. Die Kasse kennt nur die üblichen Worte für ein Nein; lesen Sie diese.`,
+      `Mit einem Ja und einer Notiz: ${rows(n)}. Die Kasse kennt nur die üblichen Worte für ein Nein; lesen Sie diese.`,
     answers: { kept: 'Ja und Notiz bleiben. Um eines zu ändern, tragen Sie ein Nein in die Datei ein' },
   },
   'noted-no': {

@@ -233,6 +233,8 @@ export const importsText: Catalogue['importsText'] = {
       'Das Haus hat bei ihren Aufträgen erstattet, umgetauscht oder geändert. Hat die Datei recht, ändern Sie sie an der Kasse.',
     'tickets namesake':
       'Ihre Käufer werden neu angelegt, weil nur der Name passt. Sind es dieselben, führen Sie sie danach zusammen.',
+    'gift-cards void':
+      'Sie stehen als abgelaufen oder storniert unter Geschenkkarten, damit die Kasse das sagen kann. Als importierte Zeilen zählen sie nicht.',
     'gift-cards kept':
       'Sie wurden hier benutzt oder geändert und bleiben, wie sie sind, auch wenn die Datei sie sperrt. Prüfen Sie, ob eine in beiden Systemen eingelöst wurde. Stornieren können Sie eine unter Geschenkkarten.',
     'customers changed': `Eine leere Zelle löscht nichts. ${laterConsent}`,

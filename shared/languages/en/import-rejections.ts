@@ -43,6 +43,8 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
   'how-many': value => `“${value}” may be several guests. Give the row its number of tickets.`,
   'seat-count': value =>
     `“${value}” does not name as many seats as the row has tickets. Name each, such as C7, C8.`,
+  'only-deposit': () =>
+    'It says what was paid of a reservation, but not what its tickets cost. Add a column “Total”.',
   unbalanced: value => `What is paid and what is still to pay, ${value}, is less than its tickets cost.`,
   counts: value =>
     `Its barcodes do not fit its number of tickets, ${value}. Each ticket needs its own, and a row takes up to 2,000.`,

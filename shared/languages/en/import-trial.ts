@@ -109,7 +109,7 @@ export const questions: Questions = {
   },
   'consent-notes': {
     ask: n =>
-      `With a yes and a note: ${counted(n, 'customer')}. The till knows only the usual words for a no, so read these.`,
+      `With a yes and a note: ${rows(n)}. The till knows only the usual words for a no, so read these.`,
     answers: { kept: 'They keep the yes and the note. To change one, type a no into the file' },
   },
   'noted-no': {

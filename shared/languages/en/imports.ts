@@ -242,6 +242,8 @@ export const importsText = {
       'The house has refunded, exchanged or changed their orders. If the file is right, change these at the counter.',
     'tickets namesake':
       'Their buyers are made anew, because only the name fits. If they are the same, merge them afterwards.',
+    'gift-cards void':
+      'They are listed under Gift cards as ended or cancelled, so that the counter can say so. No count of imported rows has them.',
     'gift-cards kept':
       'They were used or changed here, and stay as they are, even if the file blocks them. Check that none was spent in both systems. You can cancel one under Gift cards.',
     'customers changed': `An empty cell deletes nothing. ${laterConsent}`,

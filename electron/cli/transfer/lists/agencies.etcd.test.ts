@@ -283,7 +283,7 @@ it('awaits a final list that has an unreadable row, and counts one whose first o
     house.imported(name, [...rows, ...more], '--agency', agency, '--answers', 'final=yes', '--allow-rejected')
   const awaited = async () => (await staff.holds.list({ eventId: 'play' })).awaited
   await final('a.csv', 'A3,play,1,3,much')
-  expect(await awaited()).toEqual([agency])
+  expect((await staff.imports.quotas({})).quotas).toMatchObject([{ isFinal: false }])
   const places = [{ eventId: 'play', areaId: 'stalls', slot: 0 }]
   await staff.orders.refund({
     ...stepOn(await orderWith('A1')),
@@ -292,7 +292,7 @@ it('awaits a final list that has an unreadable row, and counts one whose first o
     to: { method: 'agency' },
   })
   expect(await final('b.csv')).toMatchObject({ written: 1 })
-  expect(await awaited()).toEqual([])
+  await expect.poll(awaited).toBeUndefined()
 })
 
 it('takes a refund for two dates off each of them', async () => {

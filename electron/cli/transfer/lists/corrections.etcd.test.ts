@@ -95,3 +95,15 @@ it('keeps the prices of tickets that a later list has without any', async () => 
   await house.imported('b.csv', ['Order,Barcode,Event,Row,Seat', 'K1,770001,play,1,1'])
   expect(await orderWith('770001')).toMatchObject({ totalMinor: 20_00 })
 })
+
+it('moves a whole party whose buyer the house knows by a longer name', async () => {
+  await house.imported('people.csv', ['Name,Email', 'John Smith,john@example.org'])
+  const sheet = (name: string, seats: string) =>
+    house.imported(name, [
+      'Order,Name,Email,Event,Row,Seats,Total',
+      `K1,J Smith,john@example.org,play,1,${seats},40`,
+    ])
+  await sheet('a.csv', '1-2')
+  await sheet('b.csv', '3-4')
+  expect((await orderWith('K1')).elsewhere?.tickets).toMatchObject([{ slot: 2 }, { slot: 3 }])
+})

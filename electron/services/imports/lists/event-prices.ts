@@ -40,8 +40,8 @@ export function partPrices(state: ReplicaState, event: Event): Performance['part
 export function hasOtherPrice(said: Performance, here: Performance): boolean {
   const priceFor = ({ partPrices: parts, priceMinor }: Performance, name: string) =>
     parts?.find(own => own.name === name)?.priceMinor ?? priceMinor
-  const further = here.otherPrices?.map(own => own.priceMinor)
-  if (further && said.otherPrices?.some(own => !further.includes(own.priceMinor))) return true
+  const further = here.otherPrices?.map(own => own.priceMinor) ?? []
+  if (said.otherPrices?.some(own => !further.includes(own.priceMinor))) return true
   if (!said.partPrices) return said.priceMinor !== undefined && said.priceMinor !== here.priceMinor
   return [...said.partPrices, ...(here.partPrices ?? [])].some(
     ({ name }) => priceFor(said, name) !== priceFor(here, name),

@@ -14,7 +14,7 @@ import { seatCount, seatsOnPlan, seatsSaid, seatText } from './seats'
 import { isComp, isPartRefunded, isReturn, scannedCount, stateOf, wasScanned } from './state'
 import {
   evenWeights,
-  hasPrice,
+  hasOwnPrice,
   hasSumOfSeveral,
   isOnlyExtras,
   notedDeposits,
@@ -206,6 +206,12 @@ export const ticketReader: Reader<'tickets', Sold> = {
         state === 'paid'
           ? undefined
           : (paidOf(row, sale, isVoid) ?? (isVoid ? undefined : notedDeposit(row, order.key, sale.currency)))
+      if (
+        state === 'unpaid' &&
+        !hasOwnPrice(row, sale.currency) &&
+        (paidMinor || row.minor('paidSum', sale.currency))
+      )
+        throw new Rejection('only-deposit')
       if (paidMinor !== undefined) order.paidMinor = (order.paidMinor ?? 0) + paidMinor
       const season = row.text('season')?.slice(0, 70)
       const entry: Sold = {
@@ -218,7 +224,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
         priceName,
         season,
         ...(!listed && sale.tickets > 1 && !row.text('price') && { isSumShared: true as const }),
-        ...(!hasPrice(row, sale.currency) && { isUnpriced: true as const }),
+        ...(!hasOwnPrice(row, sale.currency) && !row.text('paidSum') && { isUnpriced: true as const }),
         tickets,
       }
       if (said === 'cancelled') reading.ask('cancelled', shown)

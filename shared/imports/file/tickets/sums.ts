@@ -215,6 +215,7 @@ export function isOnlyExtras(row: TicketRow): boolean {
   return isUncounted && Boolean(total) && total === sum(extras.map(own => own ?? 0))
 }
 
-export const hasPrice = (row: TicketRow, currency: string): boolean =>
-  (['price', 'total', 'paidSum', 'outstanding'] as const).some(field => row.text(field)) ||
+/** Whether a row says what its tickets cost, and not only what was paid. */
+export const hasOwnPrice = (row: TicketRow, currency: string): boolean =>
+  (['price', 'total', 'outstanding'] as const).some(field => row.text(field)) ||
   partyPricesOf(row, currency) !== undefined

@@ -84,6 +84,13 @@ export function openBuyers(occasion: Occasion) {
         return hasSamePhone || isSamePerson(had, buyer) || areAlike(wordsOf(buyer.name), wordsOf(had.name))
       })
     },
+    /** Whether a row names an order's buyer, or neither has one. */
+    async isBuyerOf({ buyer: username, buyerName }: Known, { order: { buyer } }: Sold): Promise<boolean> {
+      if (buyerName || !username || !buyer)
+        return personKey(buyerName ?? username ?? '') === personKey(buyer?.name ?? '')
+      const had = (await people()).get(username)
+      return Boolean(had && isSamePerson(had, buyer))
+    },
     buyerNameOf: async (order: Known) =>
       order.buyerName ?? (order.buyer && (await people()).get(order.buyer)?.name),
     /**

@@ -52,7 +52,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   const orders = await openOrders(parts)
   const places = openPlaces(parts)
   const isGiftCode = await codesInUse(connection, 'gift')
-  const { customers, buyerOf, buyerNameOf, correctedAmong, doubtOf, passOn, withoutStrangers } =
+  const { customers, buyerOf, buyerNameOf, correctedAmong, doubtOf, isBuyerOf, passOn, withoutStrangers } =
     openBuyers(occasion)
   const events = once(() => eventShelf(occasion))
   const packages = once(() => openPackages(occasion))
@@ -61,7 +61,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   const seat = createSeating(parts, orders, places)
   const withZeros = zerosOf(orders.records)
   const { matched, unmatched, ofSameBuyer, onOtherDates, isAhead } = createMeant(parts)
-  const matchRow = createRowMatcher({ matched, withZeros, buyerNameOf })
+  const matchRow = createRowMatcher({ matched, withZeros, isBuyerOf })
   const drafts = createDrafts(occasion, { orders, places, matched, buyerOf, entered })
   const { orderFor, replace, cancel, setDeposit } = drafts
   /** What each refused row has meant, by the row's text. */

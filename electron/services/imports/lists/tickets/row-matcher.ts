@@ -1,4 +1,3 @@
-import { personKey } from '#shared/customers/surname'
 import type { Entry } from '#shared/imports/entries'
 import type { OldTicket } from '#shared/orders/old-ticket'
 import type { Turn } from '../shelf'
@@ -11,11 +10,11 @@ interface Beside {
   /** The tickets that a row has meant. */
   matched: WeakSet<OldTicket>
   withZeros(entry: Sold): Sold
-  buyerNameOf(order: Known): Promise<string | undefined>
+  isBuyerOf(order: Known, entry: Sold): Promise<boolean>
 }
 
 /** Gives each ticket of a row the house's ticket that it means, among those of the orders `meant`. No later row gets that one. */
-export function createRowMatcher({ matched, withZeros, buyerNameOf }: Beside) {
+export function createRowMatcher({ matched, withZeros, isBuyerOf }: Beside) {
   const isMatched = (old: OldTicket) => matched.has(old)
   const codes = new WeakMap<Turn['part'], Set<string | undefined>>()
   function codesOf(part: Turn['part']) {
@@ -30,12 +29,12 @@ export function createRowMatcher({ matched, withZeros, buyerNameOf }: Beside) {
     entry: Sold,
     eventId: string,
     meant: readonly Known[],
+    found: readonly (Match | undefined)[],
     { part }: Turn,
   ): Promise<Match[]> {
     const ofBuyer: Known[] = []
     for (const order of meant.filter(own => own.isOpen))
-      if (personKey((await buyerNameOf(order)) || '') === personKey(entry.order.buyer?.name ?? ''))
-        ofBuyer.push(order)
+      if (found.some(own => own?.order === order) || (await isBuyerOf(order, entry))) ofBuyer.push(order)
     if (ofBuyer.length === 0) return []
     const rows = (part as Sold[]).filter(
       own => own.performance === entry.performance && withZeros(own).order.key === entry.order.key,
@@ -75,7 +74,7 @@ export function createRowMatcher({ matched, withZeros, buyerNameOf }: Beside) {
     )
     const matches = withCompanions(named, eventId, isMatched).map(taken)
     if (!isWhole || isCancelled || matches.every(Boolean)) return matches
-    const left = await movedAlong(entry, eventId, meant, turn)
+    const left = await movedAlong(entry, eventId, meant, matches, turn)
     return matches.map(own => own ?? taken(left.shift()))
   }
 }

@@ -38,7 +38,7 @@ export const rejected: Catalogue['importsText']['rejected'] = {
   spoiled: value =>
     `Eine Tabelle hat den Code „${value}“ verdorben. Exportieren Sie die Datei neu, und öffnen Sie sie nicht.`,
   'other-values': value =>
-    `Mehrere verschiedene Zeilen haben den Code „${value}“. Behalten Sie eine, mit dem Rest.`,
+    `Mehrere verschiedene Zeilen haben den Code „${value}“, wenn Großbuchstaben, Leerzeichen und Bindestriche nicht zählen. Behalten Sie eine, mit dem Rest.`,
   'no-performance': value =>
     value ? `Das Haus hat keine Vorstellung „${value}“.` : 'Sie nennt keine Vorstellung.',
   'which-date': value => `„${value}“ hat mehrere Termine oder Zeiten, und keine Spalte sagt, welchen.`,

@@ -206,7 +206,7 @@ export const importsText: Catalogue['importsText'] = {
     'refunded-twice':
       'In der Datei storniert, und auch hier erstattet: Prüfen Sie, ob der Gast das Geld doppelt bekam. Hat eine Vorverkaufsstelle sie verkauft, schuldet sie diese weiter',
     'still-due':
-      'In der Datei storniert, und ihr Geld steht hier noch aus. Hat der Gast es schon, buchen Sie das am Auftrag oder mit „Sie hat erstattet…“',
+      'In der Datei storniert, und ihr Geld steht hier noch aus. Hat eine Vorverkaufsstelle es gezahlt, drücken Sie „Sie hat erstattet…“. War es das alte System, buchen Sie es am Auftrag als Überweisung mit diesem Vermerk, und sagen Sie es der Buchhaltung',
     'has-deposit':
       'In der Datei storniert, aber mit Anzahlung: Geben Sie jede an der Kasse frei, dann ist die Anzahlung zurückzuzahlen. Hat das alte System sie erstattet, tragen Sie 0 als bezahlten Betrag ein',
     'came-in':

@@ -32,7 +32,8 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
   'yes-no': value => `“${value}” is neither yes nor no.`,
   spoiled: value =>
     `A spreadsheet has spoiled the code “${value}”. Export the file again, and do not open it.`,
-  'other-values': value => `Several different rows have the code “${value}”. Keep one, with what is left.`,
+  'other-values': value =>
+    `Several different rows have the code “${value}”, if capitals, spaces and hyphens do not count. Keep one, with what is left.`,
   'no-performance': value =>
     value ? `The house has no performance “${value}”.` : 'It names no performance.',
   'which-date': value => `“${value}” has several dates or times, and no column says which.`,

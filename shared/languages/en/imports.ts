@@ -214,7 +214,7 @@ export const importsText = {
     'refunded-twice':
       'Cancelled in the file, and refunded here too: check that the guest was not paid twice. If an agency sold them, it still owes them',
     'still-due':
-      'Cancelled in the file, and their money is still due back here. If the guest has had it, book that on the order, or with “It has refunded…”',
+      'Cancelled in the file, and their money is still due back here. If an agency has paid it, press “It has refunded…”. If the old system has, pay it back on the order as a transfer with that reference, and tell your accountant',
     'has-deposit':
       'Cancelled in the file, but they have a deposit: release each at the counter, and the deposit is due back. If the old system has paid it back, put 0 under the sum paid',
     'came-in': 'Cancelled or moved in the file, but the guest has come in: they stay sold, on their seats',

@@ -107,3 +107,20 @@ it('moves a whole party whose buyer the house knows by a longer name', async () 
   await sheet('b.csv', '3-4')
   expect((await orderWith('K1')).elsewhere?.tickets).toMatchObject([{ slot: 2 }, { slot: 3 }])
 })
+
+it('adds a further sale of a known order on another day, once, if the file only adds', async () => {
+  const sheet = (name: string, row: string) =>
+    house.imported(name, ['Order,Event,Tickets,Total,Sold on', row], '--answers', 'later-file=adds')
+  await sheet('a.csv', 'K1,play,2,40,2026-01-05')
+  expect(await sheet('b.csv', 'K1,play,1,20,2026-01-09')).toMatchObject({
+    written: 1,
+    proof: [{ new: { tickets: 1 } }],
+  })
+  expect(await sheet('b.csv', 'K1,play,1,20,2026-01-09')).toMatchObject({ written: 0 })
+  expect((await house.foyer.staff.orders.find({ of: { by: 'text', text: 'K1' } })).rows).toHaveLength(2)
+})
+
+it('refuses a barcode that differs from another only in its capitals', async () => {
+  const rows = ['Order,Barcode,Event,Row,Seat,Price', 'K1,aB3dE5gH,play,1,1,20', 'K2,Ab3De5Gh,play,1,2,20']
+  expect(await house.imported('a.csv', rows)).toMatchObject({ rejected: 1 })
+})

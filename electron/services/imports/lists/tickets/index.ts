@@ -5,11 +5,12 @@ import type { OldTicket } from '#shared/orders/old-ticket'
 import type { Order, Place } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
 import { caughtUp } from '../../../../terminal/caught-up'
+import { termsOf } from '../../house/terms'
 import { codesInUse } from '../codes-in-use'
 import { eventShelf } from '../events'
 import { once } from '../once'
 import type { Occasion, Records, Shelf, Stored, Turn } from '../shelf'
-import { amend } from './amending'
+import { amend, isOfItsDay } from './amending'
 import { asEntry } from './as-entry'
 import { openLists, openPackages } from './beside'
 import { openBuyers } from './buyers'
@@ -59,6 +60,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   const lists = once(() => openLists(occasion))
   const entered = once(() => enteredTickets(connection))
   const seat = createSeating(parts, orders, places)
+  const { timeZone } = termsOf(replica.state, {})
   const withZeros = zerosOf(orders.records)
   const { matched, unmatched, ofSameBuyer, onOtherDates, isAhead } = createMeant(parts)
   const matchRow = createRowMatcher({ matched, withZeros, isBuyerOf })
@@ -97,6 +99,12 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       const holder = areaId && slot !== undefined && places.holderOf({ eventId, areaId, slot }, undefined)
       return (holder && 'orderId' in holder && orders.byId.get(holder.orderId)) || []
     })
+    // In a file that only adds, places that were sold on another day are further ones.
+    const isFurther =
+      entry.order.isWhole === false &&
+      entry.state === 'paid' &&
+      entry.tickets.every(own => own.slot === undefined)
+    if (isFurther) return named.filter(own => !own.isPaid || isOfItsDay(own, entry, clock.now(), timeZone))
     return [...new Set([...named, ...(await correctedAmong(seated, entry))])]
   }
 
@@ -130,7 +138,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     if (isCancelled) {
       // A door must know a cancelled barcode, so that it can turn it away.
       for (const [n, { code = '', areaId = '-', slot = 0, priceMinor }] of entry.tickets.entries())
-        if (code && !matches[n] && !orders.byCode.has(code) && Date.parse(event.start) > clock.now() - dayMs)
+        if (code && !matches[n] && !orders.withCode(code) && Date.parse(event.start) > clock.now() - dayMs)
           replace(await orderFor(entry, event, turn), undefined, {
             eventId,
             areaId,

@@ -56,7 +56,7 @@ export async function openOrders(parts: Parts) {
     byId.set(known.orderId, known)
     byNumber.set(known.number, known)
     for (const { code, isCancelled } of known.elsewhere.tickets)
-      if (code && !(isCancelled && byCode.has(code))) byCode.set(code, known)
+      if (code && !(isCancelled && byCode.has(code.toLowerCase()))) byCode.set(code.toLowerCase(), known)
     return known
   }
   for (const held of records) {
@@ -67,7 +67,8 @@ export async function openOrders(parts: Parts) {
     records,
     list,
     byId,
-    byCode,
+    /** A scanner may get capitals wrong, so they do not count. */
+    withCode: (code: string) => byCode.get(code.toLowerCase()),
     lastOrder: () => last,
     nextNumber: () => numberText(tillElsewhere, 'order', ++last),
     /** The order that has this as its number here, as in the house's own export. */
@@ -129,7 +130,7 @@ export async function familyOf(
   const numbered = number && eventId && (await orders.numbered(number, eventId))
   // Where one of the two has no order number, the barcode shows that they are the same.
   const withCode = tickets
-    .flatMap(({ code = '' }) => orders.byCode.get(code) ?? [])
+    .flatMap(({ code = '' }) => orders.withCode(code) ?? [])
     .filter(({ elsewhere: own }) => own.agency === agency?.name && !(number && own.number))
     .filter(own => own.elsewhere.tickets.some(old => old.eventId === eventId))
   return { family, nextId, meant: [...new Set([...family, ...(numbered ? [numbered] : []), ...withCode])] }

@@ -55,10 +55,10 @@ export function createSeating({ connection, replica }: Parts, orders: Orders, pl
       const place = stays ?? named ?? places.pick(eventId, areaId, agency)
       const isOwn = stays !== undefined || (named !== undefined && isLeft(named, n))
       const holder = place && !isOwn ? places.holderOf(place, agency) : undefined
-      const owner = orders.byCode.get(code)
+      const owner = orders.withCode(code)
       const hasCode = (own: OldTicket) =>
         own !== old &&
-        own.code === code &&
+        own.code?.toLowerCase() === code.toLowerCase() &&
         !own.isCancelled &&
         (own.eventId === eventId || !(owner && meant.includes(owner)))
       if (owner?.elsewhere.tickets.some(hasCode)) verdict = await refused('code-taken', owner)

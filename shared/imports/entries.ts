@@ -100,7 +100,9 @@ const sold = z.strictObject({
     paidMinor: amountMinor.optional(),
     /** The file has all that the order has of the file's performances. What an earlier file had beyond that is cancelled. */
     isWhole: z.boolean().optional(),
-    /** That goes for the coming performances that the file lacks, too. */
+    /** The manager says that the file has only what is new. */
+    onlyAdds: z.boolean().optional(),
+    /** `isWhole` goes for the coming performances that the file lacks, too. */
     hasAllDates: z.boolean().optional(),
   }),
   /** Absent for the house's earlier system. */

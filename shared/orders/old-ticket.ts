@@ -61,6 +61,8 @@ export const elsewhere = z.looseObject({
   /** Absent for the house's earlier system. */
   agency: z.string().optional(),
   number: z.string().optional(),
+  /** Its first file had no day of sale. */
+  isUndated: z.boolean().optional(),
   tickets: z.array(oldTicket),
   changes: z.array(fileChange).optional(),
 })

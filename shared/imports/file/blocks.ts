@@ -46,20 +46,34 @@ export function underAllHeadings(
   return { headings, rows }
 }
 
-/** To save paper, a sheet may have two or three lists with the same headings side by side. This gives them one below the other. */
-export function oneBelowTheOther(
-  headings: readonly string[],
-  rows: readonly Line[],
-): { headings: string[]; rows: Line[] } {
+interface Lists {
+  headings: string[]
+  titles: Line[]
+  rows: Line[]
+}
+
+/**
+ * To save paper, a sheet may have two or three lists with the same headings side by side. This gives them one below the other,
+ * each under its own titles.
+ */
+export function oneBelowTheOther({ headings, titles, rows }: Lists): Lists {
   const starts = headings.flatMap((own, n) => (own && own === headings.find(Boolean) ? n : []))
-  const parts = starts.map((start, n) => (cells: readonly string[]) => cells.slice(start, starts[n + 1]))
-  const [first = [], ...others] = parts.map(part => part(headings).filter(Boolean))
+  const cellsOf = (cells: readonly string[], n: number) => cells.slice(starts[n], starts[n + 1])
+  const [first = [], ...others] = starts.map((_, n) => cellsOf(headings, n).filter(Boolean))
   if (first.length < 2 || others.length === 0 || others.some(own => own.join() !== first.join()))
-    return { headings: [...headings], rows: [...rows] }
+    return { headings, titles, rows }
+  const partOf = (lines: readonly Line[], n: number) =>
+    lines.map(line => ({ ...line, cells: cellsOf(line.cells, n) })).filter(({ cells }) => cells.some(Boolean))
+  if (partOf(titles, 1).length > 0)
+    return {
+      headings: cellsOf(headings, 0),
+      titles: partOf(titles, 0),
+      rows: starts.flatMap((_, n) => partOf(n === 0 ? rows : [...titles, ...rows], n)),
+    }
+  // A title further down is for all lists, so they are read row by row.
   return {
-    headings: parts[0]?.(headings) ?? [],
-    rows: parts
-      .flatMap(part => rows.map(row => ({ ...row, cells: part(row.cells) })))
-      .filter(({ cells }) => cells.some(Boolean)),
+    headings: cellsOf(headings, 0),
+    titles,
+    rows: rows.flatMap(row => starts.flatMap((_, n) => partOf([row], n))),
   }
 }

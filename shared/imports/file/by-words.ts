@@ -13,6 +13,8 @@ interface Sign<K extends Kind> {
   unless?: Field<K>[]
   /** It is sought only beside this one. */
   beside?: Field<K>
+  /** That one must be the next column, or the one before. */
+  isAdjacent?: true
   has: RegExp
   hasNot?: RegExp
   /** Most cells of the column fit this. */
@@ -46,6 +48,7 @@ const datePart: Sign<'events'> & Sign<'tickets'> = {
   field: 'start',
   unless: [],
   beside: 'start',
+  isAdjacent: true,
   has: dateParts,
   fits: cell => isWeekday(cell) || isMonth(cell),
 }
@@ -240,9 +243,12 @@ export function matchByWords(
   match: Match,
   named: (heading: string) => Field | undefined,
 ): void {
-  for (const { field, unless = [field], beside, has, hasNot, fits } of signs[kind] as Sign<Kind>[])
+  for (const { field, unless = [field], beside, isAdjacent, has, hasNot, fits } of signs[
+    kind
+  ] as Sign<Kind>[])
     for (const [n, heading] of table.headings.entries()) {
       if (match[n] || unless.some(own => match.includes(own)) || (beside && !match.includes(beside))) continue
+      if (isAdjacent && match[n - 1] !== beside && match[n + 1] !== beside) continue
       const words = wordsIn(heading)
       const samples =
         has.test(words) && !hasNot?.test(words) && named(heading) !== field ? samplesOf(table, n) : []

@@ -1,3 +1,4 @@
+import { folded } from '../../base/folded'
 import type { Line } from '../../files/sheet'
 import { type Kind, kinds } from '../entries'
 import { matchByWords } from './by-words'
@@ -123,7 +124,8 @@ export function matchOf(table: Columns, kind: Kind): Match {
     ? (['firstName', 'lastName'] as const)
     : (['lastName', 'firstName'] as const)
   const [partAt, nameAt] = [match.indexOf(part), match.indexOf('name')]
-  const hasPart = ({ cells }: Line) => cells[partAt] && cells[nameAt]?.includes(cells[partAt])
+  const hasPart = ({ cells }: Line) =>
+    cells[partAt] && folded(cells[nameAt] ?? '').includes(folded(cells[partAt]))
   if (partAt >= 0 && nameAt >= 0 && !match.includes(otherPart) && !table.rows.some(hasPart))
     match[nameAt] = otherPart
   return match
@@ -165,6 +167,7 @@ export function kindOf(table: Columns): Kind | 'plan' | undefined {
     areCounts(samplesOf(table, sold.indexOf('seat')))
   )
     return 'events'
+  if (best?.kind === 'events' && sharesPerformances(table, sold)) return 'tickets'
   if (best?.kind === 'events' && missingFields('tickets', sold).length > 0) return 'events'
   const isSold =
     sold.includes('seat') &&
@@ -181,6 +184,19 @@ export function kindOf(table: Columns): Kind | 'plan' | undefined {
   const isDoorList = count(seatHeadings) === 1 && has('seat') && has('name') && has('price')
   if (count(ticketHeadings) > 0 || isSold || isBooked || isDoorList || isGuestList) return 'tickets'
   return count(seatHeadings) > 1 || (count(seatHeadings) > 0 && !best) ? 'plan' : best?.kind
+}
+
+/** Whether most rows have the performance of another name, as in a list of guests and unlike in a programme. */
+function sharesPerformances({ rows }: Columns, sold: Match): boolean {
+  const distinct = (...fields: string[]) =>
+    new Set(
+      rows
+        .slice(0, sampleRows)
+        .map(({ cells }) => cells.filter((_, n) => fields.includes(sold[n] ?? '')).join()),
+    ).size
+  const performance = ['event', 'start', 'time']
+  const isOfGuests = sold.includes('event') || sold.includes('quantity')
+  return isOfGuests && distinct(...performance, 'name', 'lastName') >= 2 * distinct(...performance)
 }
 
 /** A gift card's list names its owners too, so a balance outweighs the columns of a customer. */

@@ -25,7 +25,8 @@ export function timeIn(text: string): string | undefined {
   const [, hours, minutes, half] =
     /^(\d\d?)(?:[:.h](\d\d)(?::\d\d(?:\.\d+)?)?)? ?(?:([ap])(?:\.?m\.?)?|uhr|h)?$/.exec(text.toLowerCase()) ??
     []
-  if (hours === undefined || /^\d+$/.test(text) || (half && (Number(hours) > 12 || Number(hours) < 1)))
+  // `12A` is a film's certificate.
+  if (hours === undefined || /^\d+[ap]?$/i.test(text) || (half && (Number(hours) > 12 || Number(hours) < 1)))
     return undefined
   const hour = half ? (Number(hours) % 12) + (half === 'p' ? 12 : 0) : Number(hours)
   return hour < 24 && Number(minutes ?? 0) < 60 ? `${two(hour)}:${minutes ?? '00'}` : undefined

@@ -237,6 +237,7 @@ export const tellingHeadings =
 
 /** Of several columns for one of these fields, only the first that is filled is read. */
 export const singleFields: readonly Field[] = [
+  'name',
   'event',
   'start',
   'time',

@@ -49,10 +49,17 @@ export function remarksAmong(codes: readonly string[]): (cell: string) => boolea
 const rangeAtMost = 20
 
 /** Such as `G110-G112`, `G110, G115` or `G110 (lost)`. Other codes have a hyphen between two numbers too, but not between two so near. */
-export function isMoreThanCode(cell: string): boolean {
+function isMoreThanCode(cell: string): boolean {
   if (/\d ?[,;&] ?\w{0,4}\d{3}|\(.*\)/.test(cell)) return true
   const [, letters, from = '', end = ''] = /^(\D*)(\d{3,}) ?(?:[-–/]|to) ?(?:\1)?(\d{2,})$/i.exec(cell) ?? []
   // `GV026/27` names only the last digits again.
   const to = letters && cell.includes('/') ? from.slice(0, -end.length) + end : end
   return from.length === to.length && Number(to) > Number(from) && Number(to) - Number(from) < rangeAtMost
+}
+
+/** The same, unless a slash is part of most codes of the file, as in `GV012/26`. */
+export function severalAmong(codes: readonly string[]): (cell: string) => boolean {
+  const isOfOneCode = /^\D+\d+\/\d\d$/
+  const isUsual = 2 * codes.filter(code => isOfOneCode.test(code)).length > codes.length
+  return cell => !(isUsual && isOfOneCode.test(cell)) && isMoreThanCode(cell)
 }

@@ -4,7 +4,7 @@ import { shortestScan } from '../../codes/shortest-scan'
 import type { Entry } from '../entries'
 import { endOfPeriod, isDate, isPeriod, lastDayOf } from './dates'
 import { balanceOf, partlyUsed, usedUp } from './gift-balance'
-import { isMoreThanCode, printedCodes, remarksAmong } from './printed-codes'
+import { printedCodes, remarksAmong, severalAmong } from './printed-codes'
 import { type Reading, Rejection } from './reading'
 import { isQueried, minorIn, type Reader, type Row } from './row'
 
@@ -61,6 +61,7 @@ function withCodes<R extends CodeRow, Rest extends Standing>(
     reading,
     rows.flatMap(row => row.text('code') ?? []),
   )
+  const isSeveral = severalAmong(rows.flatMap(row => row.text('code') ?? []))
   const isRemark = rows.some(
     row => row.as<'gift-cards'>().has('balance') || row.as<'gift-cards'>().has('value'),
   )
@@ -76,7 +77,7 @@ function withCodes<R extends CodeRow, Rest extends Standing>(
   return (row: R) => {
     const cell = row.text('code')
     if (!cell || !joined(cell)) throw new Rejection('no-code')
-    if ((isMoreThanCode(cell) || isRemark(cell)) && reading.ask('range', cell) === 'none')
+    if ((isSeveral(cell) || isRemark(cell)) && reading.ask('range', cell) === 'none')
       throw new Rejection('several-codes', cell)
     const code = asPrinted(cell)
     if (row.text('notes')) reading.ask('code-notes', `${code}: ${row.text('notes')}`)
@@ -251,8 +252,9 @@ function discountIn(row: Row<'vouchers'>, reading: Reading): Entry<'vouchers'>['
     if (basisPoints === 0 || basisPoints > 10_000) throw new Rejection('percent', cell)
     return { kind: 'percentage', basisPoints }
   }
-  const minor = minorIn(cell.replace(/ (off|tickets)$/i, ''), currency)
+  const minor = minorIn(cell.replace(/( off)?( tickets)?$/i, ''), currency)
   if (minor === undefined) throw new Rejection('sum', cell)
+  if (/ off tickets$/i.test(cell)) throw new Rejection('only-for', cell)
   return /^set|fixedprice|festpreis/.test(mode) || / tickets$/i.test(cell)
     ? { kind: 'set-price', priceMinor: minor }
     : { kind: 'amount', amountMinor: minor }

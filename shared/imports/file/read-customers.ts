@@ -61,7 +61,7 @@ function joinInto(first: Customer, { consents, email: _, ...more }: Customer): v
     first.accessNeeds && first.accessNeeds !== more.accessNeeds && more.accessNeeds,
   ]
   const lines = [first.notes, more.notes, ...others].flatMap(own => (own ? own.split('\n') : []))
-  if (lines.length > 0) first.notes = [...new Set(lines)].join('\n')
+  if (lines.length > 0) first.notes = [...new Set(lines)].join('\n').slice(0, 2_000)
   const lacking = Object.entries(more).filter(([field]) => first[field as keyof Customer] === undefined)
   Object.assign(first, Object.fromEntries(lacking))
   for (const purpose of purposes) {

@@ -202,7 +202,8 @@ export class Row<K extends Kind> {
     const said =
       counted !== undefined && /\p{L}/u.test(row.text('quantity') ?? '') ? counted : row.count('quantity')
     // `Tickets` may count only those at the full price.
-    if (said && counted && counted > said) throw new Rejection('how-many', `${said} + ${counted}`)
+    if (said && counted && counted > said && row.text('people'))
+      throw new Rejection('how-many', `${said} + ${counted}`)
     return said ?? counted
   }
 

@@ -54,8 +54,8 @@ export function openTable(bytes: Uint8Array, wanted?: string): Table {
   const placed = named
     ? underAllHeadings(named, below)
     : { headings: Array<string>(widest).fill(''), rows: below }
-  const { headings, rows } = oneBelowTheOther(placed.headings, placed.rows)
-  const titles = sheet.lines.slice(0, Math.max(0, at)).map(cleanLine)
+  const above = sheet.lines.slice(0, Math.max(0, at)).map(cleanLine)
+  const { headings, titles, rows } = oneBelowTheOther({ ...placed, titles: above })
   return {
     headings,
     titles,
@@ -89,7 +89,7 @@ const footer =
 const isFooter = (cells: readonly string[]) =>
   footer.test(cells.find(Boolean) ?? '') && cells.filter(Boolean).length <= 2
 
-const ditto = /^(["”“„〃]|''|dit?to|do\.|(same )?as above|wie oben)$/i
+const ditto = /^(["”“„〃]|''|[Dd]it?to|DITTO|do\.|([Ss]ame )?[Aa]s above|[Ww]ie oben)$/
 
 /** A ditto mark stands for the cell above. */
 function withoutDittos(rows: readonly Line[]): Line[] {

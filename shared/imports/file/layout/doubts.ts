@@ -128,7 +128,8 @@ export function withDoubtsSettled(kind: Kind, table: Matched, reading: Reading):
         blockTitle = title
         return leftOut
       }
-      if (kind !== 'customers') blockTitle = undefined
+      // Among customers it may be a name or the next title, so the rows from here on have a question of their own.
+      blockTitle = kind === 'customers' && blockTitle ? `${blockTitle.split(' … ')[0]} … ${title}` : undefined
     }
     const example = cells.filter(Boolean).slice(0, 3).join(' ')
     if (row.isStruck && !isEnded(row) && reading.ask('struck', example) === 'cancelled')

@@ -71,7 +71,11 @@ export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[],
       withOneTimeEach,
     ])
   if (kind === 'customers') return withAnswerDatesApart(table)
-  const period = kind === 'gift-cards' && !table.match.includes('until') && periodIn(titles)
+  const period =
+    kind === 'gift-cards' &&
+    table.match.includes('issuedAt') &&
+    !table.match.includes('until') &&
+    periodIn(titles)
   if (kind !== 'tickets') return period ? withColumn(table, 'until', () => period) : table
   const joined = through(table, [withItemsApart, withArticlesApart, withPartsTogether])
   const titled = withTitles(joined, titles, reading)

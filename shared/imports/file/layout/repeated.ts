@@ -51,26 +51,26 @@ export function filledDown(
   reading: Reading,
   { needs, when, fields, isInDoubt }: Repeated,
 ): Matched {
-  const question = isInDoubt ? { about: when.join(), isInDoubt } : {}
   if (columnsOf(table, ...needs).length === 0) return table
   const [empty, repeated] = [columnsOf(table, ...when), columnsOf(table, ...fields)]
   const hasCell = ({ cells }: Line, columns: readonly number[]) => columns.some(n => cells[n])
+  const [seats, placed] = [columnsOf(table, 'seat'), columnsOf(table, 'seat', 'row', 'area', ...performance)]
   let above: Line | undefined
   const rows = table.rows.map(row => {
     if (hasCell(row, empty)) above = row
     const { cells = [] } = above ?? {}
     const example = row.cells.filter(Boolean)
+    // A seat alone may be a further one of the booking above, or unsold.
+    const isSeatAlone =
+      fields.includes('order') &&
+      hasCell(row, seats) &&
+      !row.cells.some((cell, n) => cell && !placed.includes(n))
+    if (above === row || !above || (example.length < 2 && !isSeatAlone)) return row
+    if (isInDoubt && !hasCell(row, columnsOf(table, ...needs))) return row
+    const about = isSeatAlone ? 'seat' : isInDoubt && when.join()
     if (
-      above === row ||
-      !above ||
-      (example.length < 2 &&
-        !(
-          fields.includes('order') &&
-          hasCell(row, columnsOf(table, 'seat')) &&
-          !hasCell(row, columnsOf(table, ...performance))
-        )) ||
-      (isInDoubt && !hasCell(row, columnsOf(table, ...needs))) ||
-      reading.askAbout('as-above', example.join(' '), question).answer === 'alone'
+      reading.askAbout('as-above', example.join(' '), about ? { about, isInDoubt: true } : {}).answer ===
+      'alone'
     )
       return row
     const lacking = repeated.filter(n => !hasCell(row, columnsOf(table, table.match[n] as Field)))

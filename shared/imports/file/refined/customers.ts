@@ -10,13 +10,17 @@ export function refineCustomers(table: Columns, match: Match): void {
     )
   const isName = (cell: string) => /^\p{L}[\p{L}'’.,&-]*( [\p{L}'’.&-]+)+$/u.test(cell)
   const hasName = match.some(own => own === 'name' || own === 'firstName' || own === 'lastName')
+  const isStreet = (n: number) =>
+    match[n] === 'address' && !mostAre(samplesOf(table, n), cell => /\d/.test(cell))
   const better: [Field, number][] = [
     ['firstName', find(heading => /^initials?$/.test(heading) && match.includes('lastName'))],
     [
       'houseNumber',
       find(
-        (heading, _, n) =>
-          /^(no|nr|number|house)$/.test(heading) && [match[n - 1], match[n + 1]].includes('address'),
+        (heading, samples, n) =>
+          /^(no|nr|number|house)$/.test(heading) &&
+          mostAre(samples, cell => !/\d{5}/.test(cell)) &&
+          [n - 1, n + 1].some(isStreet),
       ),
     ],
     ['county', find((heading, _, n) => heading === 'state' && match[n - 1] === 'city')],

@@ -31,7 +31,12 @@ export function refineEvents(table: Columns, match: Match): void {
     // `Matinee` may have a time or a tick, and `Tickets` a price or a number.
     if (match[n] === 'time' && samples.length > 0 && samples.every(cell => /\D/.test(cell) && flagIn(cell)))
       match[n] = ''
-    if (heading === 'tickets' && samples.some(cell => /[€£$]/.test(cell))) match[n] = 'price'
+    if (
+      heading === 'tickets' &&
+      !headings.some(own => /pri[cs]e|preis/.test(own)) &&
+      samples.some(cell => /[€£$]/.test(cell))
+    )
+      match[n] = 'price'
   }
   // A programme may count who came.
   for (const n of headCountIn(table).people) match[n] = ''
@@ -42,6 +47,8 @@ export function refineEvents(table: Columns, match: Match): void {
     const best = ranks.find(rank => rivals.some(n => rank.test(headings[n] ?? '')))
     if (best === showings) continue
     const winner = rivals.find(n => best?.test(headings[n] ?? '')) ?? rivals[0]
-    for (const n of rivals) if (n !== winner) match[n] = ''
+    // A rival that fills the winner's gaps stays, and the first filled cell counts.
+    const fillsGaps = (n: number) => table.rows.some(({ cells }) => cells[n] && !cells[winner ?? -1])
+    for (const n of rivals) if (n !== winner && !fillsGaps(n)) match[n] = ''
   }
 }

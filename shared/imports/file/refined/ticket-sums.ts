@@ -66,10 +66,12 @@ export function preferWholePayment({ headings }: Columns, match: Match): void {
     for (const n of parts) match[n] = ''
 }
 
-/** Of several sums, that of the tickets counts, or else the total: a subtotal lacks its discount and its tax. */
+/** Of several sums, that of the tickets counts. Beside a discount, a tax or a fee it is the total, because a subtotal lacks those. */
 export function preferTotal({ headings }: Columns, match: Match): void {
   const sums = match.flatMap((field, n) => (field === 'total' ? n : []))
-  const [best] = [/^(line|row|ticket)/, /^(total|gesamt)/].flatMap(named =>
+  const isAdjusted =
+    match.includes('fee') || headings.some(own => /^(discount|rabatt|vat|tax|mwst)/.test(plain(own)))
+  const [best] = [/^(line|row|ticket)/, ...(isAdjusted ? [/^(total|gesamt)/] : [])].flatMap(named =>
     sums.filter(n => named.test(plain(headings[n] ?? ''))),
   )
   for (const n of best === undefined ? [] : sums) if (n !== best) match[n] = ''

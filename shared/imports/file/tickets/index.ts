@@ -1,14 +1,14 @@
 import { amountText } from '../../../base/money'
 import { sharesOf } from '../../../seasons/shares'
 import { type Entry, ticketsInRow } from '../../entries'
-import { isMoreThanCode, printedCodes, remarksAmong } from '../printed-codes'
+import { printedCodes, remarksAmong, severalAmong } from '../printed-codes'
 import { type AnswerTo, type Reading, Rejection } from '../reading'
 import { minorIn, partyIn, type Reader, type Row } from '../row'
 import { codesFor, codesIn } from './codes'
 import { forSeveral, nameIn, noteWhatComes } from './notices'
 import { addNote, finishedOrder, orderFinder, otherDayOf } from './orders'
 import { dated, type Meant, performanceFinder, performanceSaid } from './performances'
-import { areaFor, isArticleAt, plan, standingNamed, withQuotaFirst } from './places'
+import { areaFor, plan, standingNamed, withQuotaFirst } from './places'
 import { openReversals } from './reversals'
 import { seatCount, seatsOnPlan, seatsSaid, seatText } from './seats'
 import { isComp, isPartRefunded, isReturn, scannedCount, stateOf, wasScanned } from './state'
@@ -25,6 +25,10 @@ import {
 
 type Sold = Entry<'tickets'>
 type TicketRow = Row<'tickets'>
+
+/** Such a row may repeat the seat of its ticket. */
+const feeRow =
+  /^((booking|transaction|service|handling|card|restoration|theatre|venue|facility) )?(fees?|levy)$|^\p{L}*gebühr$/iu
 
 const discounts = /\b(discount|promo|coupon|rabatt|nachlass)/i
 
@@ -76,6 +80,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
     const performanceOf = performanceFinder(reading)
     const allCodes = rows.flatMap(codesOfRow)
     const [asPrinted, isRemark] = [printedCodes(reading, allCodes), remarksAmong(allCodes)]
+    const isSeveral = severalAmong(allCodes)
     const orderOf = orderFinder(reading)
     const notedDeposit = notedDeposits(reading)
     const seen = new Set<string>()
@@ -89,19 +94,15 @@ export const ticketReader: Reader<'tickets', Sold> = {
       if (!meant) return undefined
       const performance = dated(meant, reading.house.timeZone)
       sale.performance = performance
-      // A fee's row may repeat the seat of its ticket.
-      const isFee =
-        /\b(fees?|levy|gebühr)$/i.test(row.text('priceName') ?? '') &&
-        isArticleAt(meant.areas, row.text('priceName') ?? '')
-      const seats = isFee ? [] : seatsSaid(row)
+      const seats = feeRow.test(row.text('priceName') ?? '') ? [] : seatsSaid(row)
       const [written = ''] = row.all('barcode')
       const isNoted = codesIn(written).some(isRemark) && reading.ask('odd-code', written) === 'note'
       const codes = codesFor(isNoted ? '' : written, row.tickets() ?? seats.length).map(asPrinted)
       if (!row.tickets() && !seats[0] && withOthers.test(nameIn(row)))
         throw new Rejection('how-many', nameIn(row))
-      if (!row.tickets() && !seats[0] && codes.length === 1 && isMoreThanCode(written))
+      if (!row.tickets() && !seats[0] && codes.length === 1 && isSeveral(written))
         throw new Rejection('how-many', written)
-      if (!row.tickets() && !seats[0] && hasSumOfSeveral(row))
+      if (!row.tickets() && !seats[0] && codes.length < 2 && hasSumOfSeveral(row))
         throw new Rejection('how-many', row.text('total'))
       if (isOnlyExtras(row)) return void reading.ask('no-tickets', nameIn(row))
       if (!row.tickets()) sale.tickets = Math.max(seats.length, codes.length, 1)
@@ -251,7 +252,8 @@ export const ticketReader: Reader<'tickets', Sold> = {
       const row = reversal ?? given
       if (reversal && !row.text('seat') && discounts.test(row.text('priceName') ?? ''))
         throw new Rejection('order-discount', row.text('priceName'))
-      if (reversal && isPartRefunded(row)) throw new Rejection('which-tickets')
+      if (reversal && isPartRefunded(row) && !given.reversed(['quantity', 'people']))
+        throw new Rejection('which-tickets')
       let state: Sold['state'] | undefined
       const sale = {
         performance: performanceSaid(row),

@@ -113,6 +113,7 @@ export function orderFinder(reading: Reading) {
     if (reading.house.hasOldTickets && (number || order.buyer) && order.isWhole === undefined) {
       const answer = reading.ask('later-file', '')
       order.isWhole = answer !== 'adds' && !lacking.has(number)
+      order.onlyAdds = answer === 'adds'
       order.hasAllDates = answer === 'all'
     }
     orders.set(key, order)

@@ -6,10 +6,10 @@ import type { Meant } from './performances'
 import { type SeatSaid, seatsLike } from './seats'
 
 export const articles =
-  /\b(program(me|mheft)?s?|merch\w*|shirt|parking|drinks?|donation|spende|fees?|gebuhr|shipping|postage|versand|levy|ice cream|wine|prosecco|membership|gift (card|voucher)|insurance|protection|cloakroom|garderobe|delivery|commission|raffle|p p|surcharge|handling|gift aid|^vat$|round up|^deposit$|supper|meal)\b/
+  /\b(program(me|mheft)?s?|merch\w*|shirt|parking|drinks?|donation|spende|fees?|gebuhr|shipping|postage|versand|levy|ice cream|wine|prosecco|membership|gift (card|voucher)|insurance|protection|cloakroom|garderobe|delivery|commission|raffle|^p p$|surcharge|handling|^gift aid$|^vat$|round up|^deposit$|supper|meal)\b/
 
 /** Such as `Adult incl. programme`. */
-const withTicket = /\b(adult|child|conc\w*|admission|entry|incl?|including|inkl|with|mit)\b|\+/i
+const withTicket = /\b(adult|child|conc\w*|admission|entry|incl?|including|inkl|with|mit|no|plus|ohne)\b|\+/i
 
 /** For each text that was asked about, the areas that its first question offers. */
 const askedFor = new WeakMap<Reading, Map<string, string>>()
@@ -61,7 +61,7 @@ export function standingNamed(areas: readonly HouseArea[], ...texts: string[]): 
   return named
 }
 
-export const isArticleAt = (areas: readonly HouseArea[], text: string): boolean =>
+const isArticleAt = (areas: readonly HouseArea[], text: string): boolean =>
   articles.test(folded(text)) && !withTicket.test(text) && !standingNamed(areas, text)
 
 /**

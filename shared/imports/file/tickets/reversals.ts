@@ -127,7 +127,7 @@ export function openReversals(isFirstFile: boolean) {
         !isNamed(entry) &&
         !takesBack.test(priceName) &&
         own.length > 0 &&
-        own.every(sale => sale.priceName && sale.priceName !== priceName)
+        own.every(sale => sale.priceName && sale.priceName.toLowerCase() !== priceName.toLowerCase())
       )
         throw new Rejection('order-discount', priceName)
       if (settle(given, all)) return all.some(({ state }) => state === 'cancelled') ? undefined : entry

@@ -74,7 +74,12 @@ export function createDrafts(
         buyerName: order.buyer?.name,
         buyerPhone: order.buyer?.phone,
         note: noteOf(replica.state, entry),
-        elsewhere: { agency: agency?.name, number: order.number, tickets: [] },
+        elsewhere: {
+          agency: agency?.name,
+          number: order.number,
+          tickets: [],
+          ...(!soldAt(entry, clock.now()) && { isUndated: true }),
+        },
         isPaid,
         isOpen: true,
         at,

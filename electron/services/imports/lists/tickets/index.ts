@@ -100,11 +100,10 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       return (holder && 'orderId' in holder && orders.byId.get(holder.orderId)) || []
     })
     // In a file that only adds, places that were sold on another day are further ones.
-    const isFurther =
-      entry.order.isWhole === false &&
-      entry.state === 'paid' &&
-      entry.tickets.every(own => own.slot === undefined)
-    if (isFurther) return named.filter(own => !own.isPaid || isOfItsDay(own, entry, clock.now(), timeZone))
+    if (entry.order.onlyAdds && entry.state === 'paid' && entry.tickets.every(own => own.slot === undefined))
+      return named.filter(
+        own => !own.isPaid || own.elsewhere.isUndated || isOfItsDay(own, entry, clock.now(), timeZone),
+      )
     return [...new Set([...named, ...(await correctedAmong(seated, entry))])]
   }
 
@@ -203,7 +202,9 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       if (!own || (own.old.eventId === eventId && !movesAway(entry.tickets[n], own.old))) return []
       return [own.old, displacedBy({ eventId, areaId, slot }, n) ?? []].flat().map(old => ({ ...own, old }))
     })
-    if (await drafts.hasComeIn(moving)) return { fate: 'came-in' }
+    // Where only some rows of an order are paid, those go to an order of their own.
+    const parted = known.filter(own => own.order.isPaid !== isPaid && hasRowsInOtherState(entry, turn))
+    if (await drafts.hasComeIn([...moving, ...parted])) return { fate: 'came-in' }
     const seated = await seat(entry, eventId, matches, meant, isLeft)
     if (!Array.isArray(seated)) {
       if (seated.refused) for (const order of meant) withRefused.add(order)
@@ -225,8 +226,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       const { areaId = '', slot = 0 } = seated[n] ?? {}
       if (!differs[n]) continue
       const match = matches[n]
-      // Where only some rows of an order are paid, those go to an order of their own.
-      const isParted = match && match.order.isPaid !== isPaid && hasRowsInOtherState(entry, turn)
+      const isParted = match && parted.includes(match)
       if (isParted) drafts.remove(match)
       const order = match && !isParted ? match.order : await orderFor(entry, event, turn)
       const old = match?.old

@@ -45,6 +45,7 @@ export const wordsIn = (heading: string): string =>
   folded(
     heading
       .replace(inCents, '')
+      .replace(/^[€£$]$/, 'amount')
       .replace('%', ' percent')
       .replace('#', ' no')
       .replace(/(?<=\p{Ll}{2})(?=\p{Lu})/gu, ' '),

@@ -34,7 +34,8 @@ const ofCustomers = {
   noEmail:
     /^((donot|dont|no)(emails?|newsletters?)|(email|newsletter)opt(ed)?out|opt(ed)?out(of)?(emails?|newsletters?)|unsubscribed)$/,
   noPost: /^((donot|dont|no)(mail|post)|post(al)?opt(ed)?out|opt(ed)?out(of)?post)$/,
-  noCalls: /^((donot|dont|no)(calls?|phone)|(tele)?phoneopt(ed)?out|opt(ed)?out(of)?((tele)?phone|calls))$/,
+  noCalls:
+    /^((donot|dont|no)(calls?|(tele)?phone(calls?)?)|(tele)?phoneopt(ed)?out|opt(ed)?out(of)?((tele)?phone|calls))$/,
   noPresenters: /^(promoters?|thirdparty|3rdparty|partners?)opt(ed)?out$|^(donot|dont|no)shar(e|ing)$/,
   post: /^(post(al)?(marketing)?(consent|optin|marketing|permission|ok)|(programme|brochure|marketing|contact)bypost|marketingpost|(okto|can|may)post|bypost)$/,
   postAt: /^postconsentdate$/,

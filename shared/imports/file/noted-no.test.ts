@@ -13,7 +13,7 @@ it.each([
   ['Dec’d 2024', purposes],
   ['Do not contact', purposes],
   ['Withdrew consent in May', purposes],
-  ['Post only', ['newsletter']],
+  ['Post only', ['newsletter', 'telephone']],
   ['No emails please', ['newsletter']],
   ['Does not want any e-mails', ['newsletter']],
   ['No longer wishes to be contacted', purposes],

@@ -19,6 +19,8 @@ const refusals: [RegExp, readonly Purpose[]][] = [
     purposes,
   ],
   [/\b(unsub|(post|phone) only|only by (post|phone)|no e ?mail please)\b/, ['newsletter']],
+  [/\b(post only|only by post)\b/, ['telephone']],
+  [/\b(phone only|only by phone|no mail)\b/, ['post']],
   [/\b(e ?mails? only|only by e ?mail)\b/, ['post', 'telephone']],
   [/\b(remove\w*|take\w*|off) .*\b(mailing )?lists?\b/, ['newsletter', 'post']],
   [

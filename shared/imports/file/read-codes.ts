@@ -185,11 +185,12 @@ function saysMoreThan({ kind }: Entry<'vouchers'>['discount'], name: string, { h
   )
 }
 
-/** How often a voucher may still be used. A limit of 0 is none, but nothing left is nothing. */
+/** How often a voucher may still be used. Nothing left is nothing, but a limit of 0 may be none. */
 function usesLeftOf(row: Row<'vouchers'>, code: string, reading: Reading): number | undefined {
   const left = noEnd.test(joined(row.text('usesLeft') ?? '')) ? undefined : row.count('usesLeft')
   if (left !== undefined) return left
   const most = limitOf(row, code, reading)
+  if (most === 0 && reading.ask('zero-limit', code) === 'none') return 0
   if (most) return Math.max(0, most - usesOf(row, most))
   return usesOf(row, Infinity) === Infinity ? 0 : undefined
 }

@@ -40,7 +40,9 @@ export function totalsIn(
   /** Its cells that are no figures. */
   const labelsOf = ({ cells }: Line) =>
     cells.filter((cell, n) => cell && (/\p{L}{4}/u.test(cell) || (match[n] && !summed.includes(match[n]))))
-  const columns = match.flatMap((field, n) => (fields.includes(field) ? n : []))
+  const columnsWith = (those: readonly string[]) =>
+    match.flatMap((field, n) => (those.includes(field) ? n : []))
+  const columns = columnsWith(columnsWith(fields).length > 0 ? fields : summed)
   const totals = new Set<Line>()
   let since: Line[] = []
   function isTotal(row: Line, next: Line | undefined): boolean {

@@ -246,6 +246,11 @@ export const questions: Questions = {
     ask: n => `Das Haus hat ${shows(n)} zur selben Zeit, unter einem Namen, der in der Datei fehlt.`,
     answers: { moved: 'Der Name hat sich geändert', further: 'Es sind weitere Vorstellungen' },
   },
+  'zero-limit': {
+    ask: n =>
+      `Mit 0 als Höchstzahl: ${counted(n, 'Gutschein', 'Gutscheine')}. Wie oft darf jeder eingelöst werden?`,
+    answers: { any: 'Beliebig oft', none: 'Gar nicht' },
+  },
   drafts: {
     ask: n => `Entwürfe, oder ohne Preis oder Plätze: ${shows(n)}.`,
     answers: { draft: 'Sie sind Entwürfe; ergänzen Sie sie unter Veranstaltungen' },

@@ -114,7 +114,7 @@ export const questions: Questions = {
   },
   'noted-no': {
     ask: n => `With a note that may forbid contact: ${counted(n, 'customer')}.`,
-    answers: { no: 'It is a no: to what it names, or else to everything', note: 'It is only a note' },
+    answers: { no: 'It is a no: to what it rules out, or else to everything', note: 'It is only a note' },
   },
   'noted-of-other': {
     ask: (_, about) => `Is the note “${about}” about the customer?`,
@@ -208,6 +208,10 @@ export const questions: Questions = {
     ask: n =>
       `The house has ${counted(n, 'performance')} at the same time, under a name that the file lacks.`,
     answers: { moved: 'The name has changed', further: 'These are further performances' },
+  },
+  'zero-limit': {
+    ask: n => `With 0 as their limit: ${counted(n, 'voucher')}. How often may each be used?`,
+    answers: { any: 'Any number of times', none: 'Not at all' },
   },
   drafts: {
     ask: n => `Drafts, or without a price or places: ${counted(n, 'performance')}.`,

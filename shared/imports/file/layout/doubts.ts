@@ -1,7 +1,7 @@
 import { folded } from '../../../base/folded'
 import type { Line } from '../../../files/sheet'
 import type { Kind } from '../../entries'
-import { plain } from '../column-looks'
+import { isDay, plain } from '../column-looks'
 import { dayIn, isDate } from '../dates'
 import type { Field } from '../fields'
 import { type QuestionId, type Reading, shortened } from '../reading'
@@ -89,7 +89,7 @@ function objectionsUnder(heading: string, kind: Kind, { house }: Reading) {
     const isObjection =
       (isPreference && !/mail|any|all|both/i.test(cell)) ||
       (isInFavour && flagIn(cell) === 'no') ||
-      (isOpening && isAhead(cell)) ||
+      (isOpening && (isAhead(cell) || (!isDay(cell) && !flagIn(cell) && !/^(now|sofort)$/i.test(cell)))) ||
       (cell.length <= remarkAtMost &&
         /\p{L}{3}/u.test(cell) &&
         !/@|:\/\//.test(cell) &&

@@ -25,12 +25,14 @@ export function withNewValues(kind: Kind, table: Matched): Matched {
   return columns.length > 0 ? { ...table, rows: table.rows.map(replaced) } : table
 }
 
-/** The sums under `Price (€)` are in that currency. */
+/** The sums under `Price (€)` are in that currency. A title's row keeps its one cell. */
 export function withCurrency(table: Matched): Matched {
   const [currency] = columnsOf(table, 'price', 'total', 'paidSum', 'balance', 'value').flatMap(
     n => currencyIn(/[€£]|\b(EUR|GBP|USD|CHF)\b/.exec(table.headings[n] ?? '')?.[0] ?? '') ?? [],
   )
-  return currency && !table.match.includes('currency') ? withColumn(table, 'currency', () => currency) : table
+  return currency && !table.match.includes('currency')
+    ? withColumn(table, 'currency', ({ cells }) => (cells.filter(Boolean).length > 1 ? currency : ''))
+    : table
 }
 
 /** A database may count sums in cents, and then says so in the heading. */

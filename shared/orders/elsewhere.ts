@@ -29,9 +29,11 @@ export const dueFromAgency = ({ refunds }: Pick<Order, 'refunds'>): Refund[] =>
 export const withoutGaps = (code: string): string =>
   /^\d{1,5}(( \d{2,6})+|(-\d{3,6}){2,})$/.test(code) ? code.replace(/[ -]/g, '') : code
 
-/** The barcodes that a scanned text can stand for, the likeliest first. alf.io prints a signature after the exported id. */
+/** The barcodes that a scanned text can stand for, the likeliest first. alf.io prints a signature after the exported id, and a scanner may send UPC as EAN, with a 0 in front. */
 export const oldCodesIn = (scanned: string): string[] => [
   ...new Set([scanned.trim(), withoutGaps(scanned.trim())]),
+  ...(/(?<=^0)\d{12}$/.exec(scanned.trim()) ?? []),
+  ...(/^\d{12}$/.test(scanned.trim()) ? [`0${scanned.trim()}`] : []),
   ...(/^[0-9a-f-]{36}(?=\/)/i.exec(scanned.trim()) ?? []),
 ]
 
@@ -71,7 +73,7 @@ export function ticketsWithCode<Ticket extends Pick<OldTicket, 'code'>>(
 ): Ticket[] {
   const texts = oldCodesIn(scanned)
   const { code } =
-    tickets.find(own => texts.includes(own.code ?? '')) ??
+    texts.map(text => tickets.find(own => own.code === text)).find(Boolean) ??
     tickets.find(own => texts.some(text => text.toLowerCase() === own.code?.toLowerCase())) ??
     {}
   return code ? tickets.filter(own => own.code === code) : []

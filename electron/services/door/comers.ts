@@ -158,6 +158,8 @@ function byOldCode(
       isWithdrawn: isCancelled,
       companions,
     }
+    // A reservation that has got other seats has no new ticket yet.
+    if (gone === 'replaced' && !order.isPaid && isFresh) return { ...comer, flaw: 'unpaid' }
     return gone || order.isPaid ? comer : { ...comer, ...unpaid(isFresh) }
   }
   return undefined

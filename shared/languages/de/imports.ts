@@ -317,7 +317,7 @@ export const importsText: Catalogue['importsText'] = {
     handOut: 'Kontingent exportieren',
     state: (held, sold, sum) => `${count(held)} gesperrt · ${count(sold)} verkauft · schuldet ${sum}`,
     isFinal: 'Die letzte Liste ist da',
-    refundedHere: n => `, davon ${count(n)} vom Haus erstattet und weiter geschuldet`,
+    refundedHere: n => ` · darin ${counted(n, 'Ticket', 'Tickets')}, vom Haus erstattet`,
     refunded: {
       open: 'Sie hat erstattet…',
       ask: (agency, sum) =>

@@ -321,7 +321,7 @@ export const importsText = {
     state: (held: number, sold: number, sum: string) =>
       `${count(held)} held · ${count(sold)} sold · owes ${sum}`,
     isFinal: 'The final list is in',
-    refundedHere: (n: number) => `, of which the house has refunded ${count(n)}; the agency still owes them`,
+    refundedHere: (n: number) => ` · that includes ${counted(n, 'ticket')} which the house has refunded`,
     refunded: {
       open: 'It has refunded…',
       ask: (agency: string, sum: string) =>

@@ -91,6 +91,17 @@ it('leaves a party’s barcode with those who have yet to pay', async () => {
   await staff.orders.splitReservation({ orderId, places: [firstSeat], newOrderId: newId() })
   expect((await orderWith('770001')).lines).toHaveLength(2)
   expect(await scan('770001')).toBe('unpaid')
+  const later = await imported('b.csv', 'K1,770001,play,1,1-3,20,Ida Varga,paid')
+  expect(later).toMatchObject({ said: expect.stringContaining('check the payment'), written: 0 })
+})
+
+it('finds a UPC that a scanner sends as EAN, and the other way round', async () => {
+  await imported(
+    'a.csv',
+    'K1,036000291452,play,1,1,20,Ida Varga,paid',
+    'K2,0012345678905,play,1,2,20,Ole Brandt,paid',
+  )
+  expect([await scan('0036000291452'), await scan('012345678905')]).toEqual(['admitted', 'admitted'])
 })
 
 it('issues no gift card with a code that the old system has blocked', async () => {

@@ -1,5 +1,6 @@
 import { type Columns, isDay, isSum, type Match, mostAre, periodIn, plain, samplesOf } from '../column-looks'
 import { isPeriod } from '../dates'
+import { headingsOf } from '../fields'
 
 export function refineGiftCards(table: Columns, match: Match): void {
   const headings = table.headings.map(plain)
@@ -9,6 +10,16 @@ export function refineGiftCards(table: Columns, match: Match): void {
     if (headings[n] === 'to' && !samples.some(cell => /\d/.test(cell))) match[n] = ''
     if (/^(no|nr|number)$/.test(headings[n] ?? '') && match.lastIndexOf('code') > n) match[n] = ''
     if (field === 'issuedAt' && !match.includes('value') && mostAre(samples, isSum)) match[n] = 'value'
+  }
+  // The counter scans a card, so its barcode counts before its number.
+  const barcodeAt = headings.findIndex(
+    (heading, n) =>
+      headingsOf.tickets.barcode.test(heading) &&
+      table.rows.every(({ cells }) => cells[n] || !cells[match.indexOf('code')]),
+  )
+  if (barcodeAt >= 0 && match.includes('code')) {
+    match[match.indexOf('code')] = ''
+    match[barcodeAt] = 'code'
   }
   // The day of issue is read only where a card's end counts from it.
   const hasPeriods = match.includes('until')

@@ -26,9 +26,12 @@ export function asEntry(
       ...(name && { buyer: { name } }),
     },
     performance: old.eventId,
-    state: isGone ? 'cancelled' : wasPaid ? 'paid' : 'unpaid',
+    state: isGone ? 'cancelled' : wasPaid || those.every(own => own.old.isSplitOff) ? 'paid' : 'unpaid',
     ...(!isGone && !isStillThere(first) && { isExchanged: true }),
     currency: order.currency,
-    tickets: those.map(own => own.old),
+    // A party's barcode has passed to the first ticket that is left.
+    tickets: those.map(({ old: own }, n) =>
+      n === 0 && !own.code && !isGone ? { ...own, code: own.partyCode } : own,
+    ),
   }
 }

@@ -77,6 +77,7 @@ export function matchOf(
   const isOfItsParty = (old: OldTicket) =>
     !isCancelled && !old.isCancelled && partyCode && old.partyCode === partyCode
   return (
+    all.find(({ old }) => old.isSplitOff && slot !== undefined && isThere(old)) ??
     all.find(
       own => isOwnCode(own.old) && !(own.old.isCodeShared && slot !== undefined && !isStillThere(own)),
     ) ??
@@ -218,7 +219,7 @@ export function saysOtherwise(ticket: Ticket, eventId: string, match: Match | un
     !order.isOpen && order.elsewhere.tickets.some(own => own.isCodeShared && own.code === code)
   const hasOtherCode = code
     ? code !== old.code && !old.isSplitOff && !isPassedOn
-    : partyCode && partyCode !== (old.partyCode ?? old.code)
+    : partyCode && partyCode !== (old.partyCode ?? old.code) && !old.isSplitOff
   return Boolean(
     old.isCancelled ||
       hasMoved ||

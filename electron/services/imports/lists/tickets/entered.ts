@@ -48,3 +48,18 @@ export function oldScans(state: ReplicaState, order: Order, entered: readonly st
     ops: keys.map(key => put(key, keyspace.entry.encode({ passages: [passage()] }))),
   }
 }
+
+/**
+ * Whether an earlier state of an order has these tickets as they came in: paid, with their barcodes and their old scans.
+ * @param earlier undefined if the order would go
+ */
+export function keepsEntries(order: Order, earlier: Order | undefined, entered: readonly string[]): boolean {
+  return entered.every(ticket => {
+    const [now, then] = [order, earlier].map(own =>
+      own?.elsewhere?.tickets.find(old => !old.isCancelled && ticketAt(old) === ticket),
+    )
+    return (
+      earlier?.status === 'sold' && then && then.code === now?.code && then.wasScanned === now?.wasScanned
+    )
+  })
+}

@@ -2,7 +2,7 @@ import type { Fate } from '#shared/imports/contract'
 import type { Entry } from '#shared/imports/entries'
 import { writtenOf } from '#shared/imports/in-parts'
 import type { OldTicket } from '#shared/orders/old-ticket'
-import type { Order, Place } from '#shared/orders/order'
+import type { Order } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
 import { caughtUp } from '../../../../terminal/caught-up'
 import { termsOf } from '../../house/terms'
@@ -15,19 +15,12 @@ import { asEntry } from './as-entry'
 import { openLists, openPackages } from './beside'
 import { openBuyers } from './buyers'
 import { createDrafts } from './drafts'
-import { enteredTickets, ticketAt } from './entered'
+import { enteredTickets, keepsEntries } from './entered'
 import { allTickets } from './export'
 import { withSumShared } from './house-prices'
-import {
-  codesAfter,
-  isImported,
-  isStillCounted,
-  isStillThere,
-  type Match,
-  movesAway,
-  saysOtherwise,
-} from './matching'
+import { codesAfter, isImported, isStillCounted, isStillThere, type Match, saysOtherwise } from './matching'
 import { createMeant } from './meant'
+import { movesOf } from './moves'
 import { familyOf, type HeldOrder, type Known, nameOf, openOrders, orderWrite, rowsOf } from './orders'
 import { openPlaces } from './places'
 import { withPlacesAgain } from './regained'
@@ -44,6 +37,18 @@ const hasRowsInOtherState = ({ order, state }: Sold, { part }: Turn) =>
   (part as Sold[]).some(
     own => own.order.key === order.key && own.state !== state && own.state !== 'cancelled',
   )
+
+/** What the rows of one order of the file have come to so far. */
+interface Rows {
+  hasValid: boolean
+  /** One of them did not come in, so the file does not have the order whole. */
+  isLacking: boolean
+  /** The username of the last one's buyer. */
+  buyer?: string | undefined
+  /** The tickets that they have moved, as they were. */
+  moved: Match[]
+}
+const noRows = (): Rows => ({ hasValid: false, isLacking: false, moved: [] })
 
 /** Tickets that were sold elsewhere. The rows of an order change a draft of it, and the last of them writes it. */
 export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order & Stored>> {
@@ -72,16 +77,11 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   const withRefused = new WeakSet<Known>()
   /** The orders that this file has made paid or unpaid. That changes all their rows. */
   const repaid = new WeakSet<Known>()
-  /** The last order with a valid row, and the last with one that did not come in. */
-  let listed: string | undefined
-  let lacking: string | undefined
+  let rows = noRows()
   /** A list has become final, and no row counts as written yet. */
   let isFinalUntold = false
   /** What the house had of the last row. */
   let here: Sold | undefined
-  /** The username of the last row's buyer, and the tickets that its order's rows have moved, as they were. */
-  let buyer: string | undefined
-  let left: Match[] = []
   /** The seller of whom this file should have all tickets: it is an agency's final list, or a later file of the earlier system. */
   let whole: { agency: string | undefined; hasAllDates: boolean | undefined } | undefined
 
@@ -132,7 +132,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     const matches = await matchRow(given, eventId, meant, turn)
     const entry = withSumShared(replica.state, given, eventId, matches)
     const known = matches.filter(own => own !== undefined)
-    buyer = known[0]?.order.buyer
+    rows.buyer = known[0]?.order.buyer
     here = known[0] && isImported(known[0].order) ? await entryOf(known[0], ...known.slice(1)) : undefined
     if (isCancelled) {
       // A door must know a cancelled barcode, so that it can turn it away.
@@ -182,26 +182,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     for (const own of matches) if (own) await places.load(own.old.eventId)
     if (event.status === 'cancelled') return refusal('called-off')
     if (event.currency !== entry.currency) return refusal('currency')
-    /** The ticket that gives its seat to the row's ticket `n`, and gets that one's until its own row or the end of its order. */
-    function displacedBy(place: Place, n: number): OldTicket | undefined {
-      const { order, old } = matches[n] ?? {}
-      return entry.order.isWhole && order?.isOpen && old?.eventId === eventId && !old.isCancelled
-        ? order.elsewhere.tickets.find(
-            own => !own.isCancelled && !matched.has(own) && isSamePlace(own, place),
-          )
-        : undefined
-    }
-    const isLeft = (place: Place, n: number) =>
-      displacedBy(place, n) !== undefined ||
-      matches.some(
-        (own, at) =>
-          own && !own.old.isCancelled && isSamePlace(own.old, place) && movesAway(entry.tickets[at], own.old),
-      )
-    const moving = matches.flatMap((own, n) => {
-      const { areaId = '', slot = -1 } = entry.tickets[n] ?? {}
-      if (!own || (own.old.eventId === eventId && !movesAway(entry.tickets[n], own.old))) return []
-      return [own.old, displacedBy({ eventId, areaId, slot }, n) ?? []].flat().map(old => ({ ...own, old }))
-    })
+    const { displacedBy, isLeft, moving } = movesOf(entry, eventId, matches, matched)
     // Where only some rows of an order are paid, those go to an order of their own.
     const parted = known.filter(own => own.order.isPaid !== isPaid && hasRowsInOtherState(entry, turn))
     if (await drafts.hasComeIn([...moving, ...parted])) return { fate: 'came-in' }
@@ -230,8 +211,9 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       if (isParted) drafts.remove(match)
       const order = match && !isParted ? match.order : await orderFor(entry, event, turn)
       const old = match?.old
-      buyer = order.buyer
-      if (old && !old.isCancelled && !isSamePlace(old, { eventId, areaId, slot })) left.push({ order, old })
+      rows.buyer = order.buyer
+      if (old && !old.isCancelled && !isSamePlace(old, { eventId, areaId, slot }))
+        rows.moved.push({ order, old })
       if (order.isPaid !== isPaid) repaid.add(order)
       order.isPaid = isPaid
       const said = {
@@ -264,14 +246,17 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   /** Cancels what an earlier file had of an order, and this one lacks. @returns whether there was any */
   async function cancelRest(entry: Sold, turn: Turn): Promise<boolean> {
     const family = ofSameBuyer((await familyOf(orders, entry, '')).family).filter(
-      own => entry.order.number || own.buyer === buyer,
+      own => entry.order.number || own.buyer === rows.buyer,
     )
     const rest = [
       ...unmatched(family).filter(({ order, old }) => order.isOpen && turn.eventIds.includes(old.eventId)),
       ...(entry.order.hasAllDates ? onOtherDates(family, turn) : []),
     ]
     for (const { old } of rest) await places.load(old.eventId)
-    const [first, ...more] = [...left.filter(({ old }) => old.eventId === rest[0]?.old.eventId), ...rest]
+    const [first, ...more] = [
+      ...rows.moved.filter(({ old }) => old.eventId === rest[0]?.old.eventId),
+      ...rest,
+    ]
     const lost = first && (await entryOf(first, ...more))
     if ((await cancel(rest, entry, true)).fate !== 'changed') return false
     here = lost
@@ -296,18 +281,14 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       if (entry.agency?.isFinal || entry.order.isWhole)
         whole = { agency: entry.agency?.name, hasAllDates: entry.order.hasAllDates }
       let { fate, refused } = await decide(entry, turn)
-      if (
-        fate === 'refused' ||
-        fate === 'kept' ||
-        fate === 'unpaid-here' ||
-        (fate === 'came-in' && entry.state !== 'cancelled')
-      )
-        lacking = entry.order.key
-      else if (entry.state !== 'cancelled') listed = entry.order.key
-      if (fate !== 'refused' && (await setDeposit(entry, buyer)) && fate === 'same') fate = 'changed'
-      const isWhole = entry.order.isWhole && !turn.goesOn && listed === entry.order.key && lacking !== listed
+      const isValid = entry.state !== 'cancelled'
+      if (['refused', 'kept', 'unpaid-here'].includes(fate) || (fate === 'came-in' && isValid))
+        rows.isLacking = true
+      else rows.hasValid ||= isValid
+      if (fate !== 'refused' && (await setDeposit(entry, rows.buyer)) && fate === 'same') fate = 'changed'
+      const isWhole = entry.order.isWhole && !turn.goesOn && rows.hasValid && !rows.isLacking
       if (isWhole && (await cancelRest(entry, turn))) fate = 'replaces'
-      if (!turn.goesOn) [listed, lacking, left] = [undefined, undefined, []]
+      if (!turn.goesOn) rows = noRows()
       if (entry.agency && typeof entry.performance === 'string') {
         const list = (await lists()).take(entry.performance, entry.agency, {
           row: JSON.stringify(entry),
@@ -342,14 +323,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       ),
 
     async restore(held: HeldOrder, value) {
-      const cameIn = (await entered()).get(held.value.orderId) ?? []
-      const paperOf = (order: Order | undefined, ticket: string) =>
-        order?.elsewhere?.tickets.find(own => !own.isCancelled && ticketAt(own) === ticket)
-      const isKept = (ticket: string) => {
-        const [then, now] = [paperOf(value, ticket), paperOf(held.value, ticket)]
-        return then && then.code === now?.code && then.wasScanned === now?.wasScanned
-      }
-      if (cameIn.some(ticket => value?.status !== 'sold' || !isKept(ticket))) return undefined
+      if (!keepsEntries(held.value, value, (await entered()).get(held.value.orderId) ?? [])) return undefined
       for (const { eventId } of held.value.elsewhere?.tickets ?? []) await places.load(eventId)
       const seated = value && withPlacesAgain(places, replica.state, held.value, value)
       if (value && !seated) return undefined

@@ -59,7 +59,7 @@ export function judge({ list, own }: Knowledge, wish: Wish, comer: Comer, isFres
   const awaited = (way === 'in' && performance && !comer.flaw ? (comer.companions ?? []) : []).filter(
     ({ ticketId }) => !insideSince(own.passagesOf(keyOf({ ...entry, ticketId }))),
   )
-  if (awaited.length > 0) about.companions = awaited.length
+  if (awaited.length > 0) about.companions = awaited.map(({ ticketId }) => ticketId)
   const isForGood = !performance || comer.flaw !== undefined || list.isOff(entered)
   const through: Verdict =
     way === 'in'

@@ -52,7 +52,9 @@ export const states: Record<string, State> = {
     path: '/door',
     answers: {
       'door.state': open,
-      'door.scan': { verdicts: [{ ...guest, result: 'admitted', seat, companions: 2 }] },
+      'door.scan': {
+        verdicts: [{ ...guest, result: 'admitted', seat, companions: ['stalls.1', 'stalls.2'] }],
+      },
       'door.find': { parties: [{ ...guest, eventId: 'carmen', isPaid: true, tickets: party }], more: false },
     },
     scans: 'ABCDEFGHIJKL',

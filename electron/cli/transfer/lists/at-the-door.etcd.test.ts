@@ -19,11 +19,14 @@ const imported = (name: string, ...rows: string[]) =>
 
 it('counts the others of a party that has one barcode, until they are in', async () => {
   await imported('a.csv', 'K1,770001,play,1,1-3,20,Ida Varga,paid', 'K2,770002,play,1,4,20,Ole Brandt,paid')
-  expect(await verdictOn('770001')).toMatchObject({ result: 'admitted', companions: 2 })
+  expect(await verdictOn('770001')).toMatchObject({
+    result: 'admitted',
+    companions: ['stalls.1', 'stalls.2'],
+  })
   const { orderId } = await orderWith('K1')
   const second = { scanId: newId(), orderId, eventId: 'play', ticketIds: ['stalls.1'] }
   await house.foyer.staff.door.admit({ ...second, way: 'in' })
-  expect(await verdictOn('770001')).toMatchObject({ result: 'already-in', companions: 1 })
+  expect(await verdictOn('770001')).toMatchObject({ result: 'already-in', companions: ['stalls.2'] })
   expect(await verdictOn('770002')).not.toHaveProperty('companions')
 })
 
@@ -60,7 +63,7 @@ it('gives a party’s barcode to the next ticket after a reprint, and counts no 
   expect(await verdictOn('770001')).toMatchObject({
     result: 'admitted',
     seat: { placeLabel: expect.stringMatching(/2$/) },
-    companions: 1,
+    companions: ['stalls.2'],
   })
 })
 

@@ -166,3 +166,14 @@ it('knows a customer whose street is shortened, and counts one that a later file
   const { imports } = await house.foyer.staff.imports.list({})
   expect(imports).toMatchObject([{ made: 0, changed: 1 }, { stayed: 1 }])
 })
+
+it('refunds nothing onto a gift card in another currency', async () => {
+  const { staff } = house.foyer
+  await house.imported('g.csv', ['Gift card,Balance,Currency', 'G100,15,GBP'])
+  await imported('a.csv', 'K1,770001,play,1,1,20,Ida Varga,paid')
+  const refund = { places: [firstSeat], amountMinor: 20_00, to: { method: 'gift', code: 'G100' } as const }
+  expect(await refusalOf(staff.orders.refund({ ...stepOn(await orderWith('K1')), ...refund }))).toMatchObject(
+    { reason: 'other-currency' },
+  )
+  expect(await staff.codes.gift({ code: 'G100' })).toMatchObject({ balanceMinor: 15_00 })
+})

@@ -31,7 +31,7 @@ export async function giftMoves(
       const isStrangers = balanceMinor === 0 && moved.some(own => own.code === code && own.isOtherCard)
       const isUnusable =
         gift?.state === 'unpaid' || (gift?.state === 'cancelled' && (byMinor === 0 || isStrangers))
-      if (!kv || !gift || isUnusable || balanceMinor + byMinor < 0)
+      if (!kv || !gift || gift.currency !== currency || isUnusable || balanceMinor + byMinor < 0)
         throw new Refusal('GIFT_TOO_LOW', {
           code,
           balanceMinor,

@@ -48,9 +48,10 @@ function standingOf({ isPaid, needsNoScan, tickets }: DoorParty): string {
 /** Finds people without a ticket in their hand. The field takes the focus at the first letter, and not before. */
 export function PartySearch({
   begunWith,
+  only,
   onTyping,
   ...props
-}: Props & { begunWith: string; onTyping(): void }) {
+}: Props & Pick<PartyProps, 'only'> & { begunWith: string; onTyping(): void }) {
   const field = useRef<HTMLInputElement>(null)
   const [typed, setTyped] = useState(begunWith)
   const [sought, setSought] = useState(begunWith)
@@ -99,7 +100,15 @@ export function PartySearch({
   }
 
   if (party)
-    return <Party {...props} party={party} onBack={() => setIsOpened(false)} onOther={searchInstead} />
+    return (
+      <Party
+        {...props}
+        only={typed === begunWith ? only : undefined}
+        party={party}
+        onBack={() => setIsOpened(false)}
+        onOther={searchInstead}
+      />
+    )
   return (
     <>
       <TextField
@@ -176,15 +185,20 @@ export function PartySearch({
 
 interface PartyProps extends Props {
   party: DoorParty
+  /** The tickets that a scanned barcode stands for. The party's others have papers of their own. */
+  only?: readonly string[] | undefined
   onBack(): void
   /** The usher types something that is no number of these people. `begun` is what she typed before this key. */
   onOther(begun: string): void
 }
 
-function Party({ party, way, timeZone, onChosen, onBack, onOther }: PartyProps) {
+function Party({ party, only, way, timeZone, onChosen, onBack, onOther }: PartyProps) {
   const { orderId, eventId, name, number, isPaid, tickets } = party
   // A blank is in already.
-  const awaited = tickets.filter(({ used }) => Boolean(used || party.needsNoScan) === (way === 'out'))
+  const awaited = tickets.filter(
+    ({ used, ticketId }) =>
+      Boolean(used || party.needsNoScan) === (way === 'out') && (only?.includes(ticketId) ?? true),
+  )
   const choose = (some: typeof tickets) =>
     onChosen({ orderId, eventId, ticketIds: some.map(({ ticketId }) => ticketId) })
   const [digits, setDigits] = useState('')

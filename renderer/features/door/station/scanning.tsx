@@ -31,8 +31,12 @@ export function Scanning({ state, lost, children }: ScanningProps) {
   const [isLeaving, setIsLeaving] = useState(false)
   const [isTurnRefused, setTurnRefused] = useState(false)
   const way: Way = isLeaving && scansOut ? 'out' : 'in'
-  const [search, setSearch] = useState({ round: 0, begunWith: '' })
-  const searchAnew = (begunWith = '') => setSearch(({ round }) => ({ round: round + 1, begunWith }))
+  const [search, setSearch] = useState<{ round: number; begunWith: string; only?: string[] | undefined }>({
+    round: 0,
+    begunWith: '',
+  })
+  const searchAnew = (begunWith = '', only?: string[]) =>
+    setSearch(({ round }) => ({ round: round + 1, begunWith, only }))
   const { answer, last, takeBack, ask, overrule, clear } = useAnswers(choice?.eventId)
 
   async function check(who: Who) {
@@ -41,7 +45,8 @@ export function Scanning({ state, lost, children }: ScanningProps) {
     offerParty(await ask(way, who))
   }
   function offerParty(verdict: Verdict | undefined) {
-    if (verdict && (isOfNumber(verdict) || companionsOf(verdict) > 0)) searchAnew(verdict.number)
+    if (verdict && (isOfNumber(verdict) || companionsOf(verdict) > 0))
+      searchAnew(verdict.number, verdict.companions)
   }
   useScans(
     isLongerThanName,
@@ -116,6 +121,7 @@ export function Scanning({ state, lost, children }: ScanningProps) {
             <PartySearch
               key={search.round}
               begunWith={search.begunWith}
+              only={search.only}
               way={way}
               timeZone={timeZone}
               onChosen={check}

@@ -31,8 +31,8 @@ export const isOfNumber = ({ result, seat }: Verdict): boolean =>
   result === 'receipt' || (result === 'unpaid' && !seat)
 
 /** How many others of a party wait behind its one barcode, once its first guest is in. */
-export const companionsOf = ({ result, companions = 0 }: Verdict): number =>
-  result === 'admitted' || result === 'already-in' ? companions : 0
+export const companionsOf = ({ result, companions = [] }: Verdict): number =>
+  result === 'admitted' || result === 'already-in' ? companions.length : 0
 
 /** Of a party's verdicts, the one that the usher must deal with. */
 export const leading = (verdicts: readonly Verdict[]) => verdicts.find(one => !isThrough(one)) ?? verdicts[0]

@@ -33,6 +33,7 @@ import { refineEvents } from './refined/events'
 import { refineGiftCards } from './refined/gift-cards'
 import { matchDiscount, preferPricePaid, preferWholePayment } from './refined/ticket-sums'
 import { refineTickets } from './refined/tickets'
+import { refineVouchers } from './refined/vouchers'
 
 export function fieldNamed(kind: Kind, heading: string): Field | undefined {
   const patterns: Record<string, RegExp> = headingsOf[kind]
@@ -118,6 +119,7 @@ export function matchOf(table: Columns, kind: Kind): Match {
     preferPricePaid(table, match)
     preferWholePayment(table, match)
   }
+  if (kind === 'vouchers') refineVouchers(table, match)
   if (kind === 'gift-cards') refineGiftCards(table, match)
   // Beside one part of a name, `Name` is the other, unless it has that part too.
   const [part, otherPart] = match.includes('firstName')

@@ -124,3 +124,24 @@ it('refuses a barcode that differs from another only in its capitals', async () 
   const rows = ['Order,Barcode,Event,Row,Seat,Price', 'K1,aB3dE5gH,play,1,1,20', 'K2,Ab3De5Gh,play,1,2,20']
   expect(await house.imported('a.csv', rows)).toMatchObject({ rejected: 1 })
 })
+
+it('names only the seats that a party loses, if its first ones go', async () => {
+  const sheet = (name: string, row: string, ...flags: string[]) =>
+    house.imported(name, ['Order,Barcode,Event,Row,Seats,Total', `K1,770001,play,1,${row}`], ...flags)
+  await sheet('a.csv', '1-4,100')
+  expect((await sheet('b.csv', '3-4,50', '--trial')).said).toMatch(
+    /No longer valid: K1 .* 2 tickets .*€50.00/,
+  )
+  await sheet('b.csv', '3-4,50')
+  expect((await orderWith('K1')).elsewhere?.changes?.flatMap(own => own.moved) ?? []).toEqual([])
+})
+
+it('removes the buyer of two imports when the later is taken back last', async () => {
+  for (const n of [1, 2])
+    await house.imported(`${n}.csv`, [
+      'Order,Name,Email,Event,Row,Seat,Price',
+      `K${n},Olga Marsh,olga@example.org,play,1,${n},20`,
+    ])
+  for (const n of [1, 2]) await house.takenBack(`${n}.csv`)
+  expect(await brought(keyspace.user)).toEqual([])
+})

@@ -19,6 +19,7 @@ import { houseTermsOf } from './house-terms'
 import type { Records, Taken } from './shelf'
 import {
   type Held,
+  isFromFiles,
   isUntouched,
   type Occasion,
   type Parts,
@@ -147,6 +148,11 @@ export function createImports(parts: Parts): Imports {
       const record = (await stored()).find(own => own.importId === importId)
       const kind = found(record?.kind === 'other' ? undefined : record?.kind, 'import', importId)
       const occasion = { parts, by, importId }
+      const gone = new Set<string | undefined>(
+        (await stored()).flatMap(own =>
+          own.kind === kind && own.state === 'taken-back' && own.importId !== importId ? own.importId : [],
+        ),
+      )
       let brought: number | undefined
       return patiently(importId, async () => {
         const writer = await openWriter(occasion, { ...found(record, 'import', importId) }, 'rows-taken-back')
@@ -184,7 +190,15 @@ export function createImports(parts: Parts): Imports {
         if (isTrial) return { undone: brought - staying, stay: stay.filter(Boolean) }
         for (const open of shelf.others ?? []) {
           await writer.flush()
-          await undo(await open())
+          const kept = await open()
+          await undo(kept)
+          // What an earlier import had to leave for this one's orders goes with them.
+          for (const held of kept.records.filter(
+            ({ value }) => gone.has(value.brought?.importId) && isFromFiles(value),
+          )) {
+            const write = !held.value.brought?.before && (await kept.restore(held, undefined))
+            if (write) await writer.add(write)
+          }
         }
         // The rest can be taken back after the later import.
         await writer.flush({ ...(!hasLater && { state: 'taken-back' }), stayed: staying + changedLater })

@@ -75,7 +75,7 @@ export function withDoorsApart(table: Matched): Matched {
 const weekday = '(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*'
 const weekdays = `${weekday}(?:(?:,| ?[&/–-]| and| or| to) ?${weekday})*`
 const except = new RegExp(
-  ` \\(?(?:not|no(?: show| performance)?s?|except|excl\\.?)(?: on)? (${weekdays})\\)?$`,
+  `,? \\(?(?:not|no(?: show| performance)?s?|except|excl\\.?)(?: on)? (${weekdays})\\)?$`,
   'i',
 )
 const plurals = `${weekday}ays(?:(?:,| ?&| and) ${weekday}ays)*`

@@ -31,7 +31,7 @@ export function asEntry(
     currency: order.currency,
     // A party's barcode has passed to the first ticket that is left.
     tickets: those.map(({ old: own }, n) =>
-      n === 0 && !own.code && !isGone ? { ...own, code: own.partyCode } : own,
+      n === 0 && !own.code && !isGone && !order.isOpen ? { ...own, code: own.partyCode } : own,
     ),
   }
 }

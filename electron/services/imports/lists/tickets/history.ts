@@ -25,6 +25,9 @@ export function withChangeNoted(before: Order, after: Order, at: string): Order 
   // A ticket that is valid again leaves the history as if it had never been cancelled.
   const added = pairs.filter(({ had }) => !had || (had.isCancelled && !had.cancelled))
   const kept = pairs.flatMap(({ now, had }) => (had && !had.isCancelled ? { now, had } : []))
+  // Tickets that only trade the order's own seats have not moved.
+  const gained = kept.flatMap(({ now }) => (before.lines.some(line => isSamePlace(line, now)) ? [] : now))
+  const left = kept.flatMap(({ had }) => (kept.some(({ now }) => isSamePlace(had, now)) ? [] : had))
   const flags = {
     buyer: before.buyer !== after.buyer,
     barcode: kept.some(({ now, had }) => had.code && had.code !== now.code),
@@ -34,8 +37,8 @@ export function withChangeNoted(before: Order, after: Order, at: string): Order 
   const depositMinor = before.status === after.status ? depositedMinor(after) - depositedMinor(before) : 0
   const change: FileChange = {
     at,
-    moved: kept.flatMap(({ now, had }) =>
-      isSamePlace(now, had) ? [] : { from: seatOf(before, had), to: seatOf(after, now) },
+    moved: gained.flatMap((now, n) =>
+      left[n] ? { from: seatOf(before, left[n]), to: seatOf(after, now) } : [],
     ),
     added: added.length,
     moreMinor:

@@ -253,10 +253,11 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       ...(entry.order.hasAllDates ? onOtherDates(family, turn) : []),
     ]
     for (const { old } of rest) await places.load(old.eventId)
-    const [first, ...more] = [
-      ...rows.moved.filter(({ old }) => old.eventId === rest[0]?.old.eventId),
-      ...rest,
-    ]
+    // A moved ticket's seat may be among them already, with the ticket that it has displaced.
+    const moved = rows.moved.filter(
+      ({ old }) => old.eventId === rest[0]?.old.eventId && !rest.some(own => isSamePlace(own.old, old)),
+    )
+    const [first, ...more] = [...moved, ...rest]
     const lost = first && (await entryOf(first, ...more))
     if ((await cancel(rest, entry, true)).fate !== 'changed') return false
     here = lost

@@ -1,0 +1,11 @@
+import { type Columns, type Match, mostAre, samplesOf } from '../column-looks'
+
+/** Beside a column with the discount's figures, `Offer` is its name. */
+export function refineVouchers(table: Columns, match: Match): void {
+  const columns = match.flatMap((field, n) => (field === 'discount' ? n : []))
+  const figuresAt = columns.find(n =>
+    mostAre(samplesOf(table, n), cell => /^\W{0,2}\d\S*( ?%)?( off)?$/i.test(cell)),
+  )
+  for (const n of figuresAt === undefined ? [] : columns.filter(n => n < figuresAt))
+    match[n] = match.includes('name') ? '' : 'name'
+}

@@ -171,7 +171,7 @@ export const voucherReader: Reader<'vouchers', Entry<'vouchers'>> = {
 const namesLimit =
   /\b(only|over|above|min(imum)?|or more|at least|up to|max(imum)?|capped|spend|when you|if you|excl\w*|except|not (valid|for|on|with)|valid (for|on)|(mon|tue|wed|thu|fri|sat)[-–]\w+|first (\d|order|booking)|groups?|(under|over) \d+s?|matinees?|(mon|tues|wednes|thurs|fri|satur|sun|week)days?|nur|ab|mindest\w+)\b|\d\+/i
 const forEachTicket =
-  /\b(per|each|every|any|all|a|pro|je(de)?) (tickets?|seats?|person|adult|child|karten?)\b|\b(tickets?|seats?) (for|at) |\beach$/i
+  /\b(per|each|every|any|all|a|pro|je(de)?) (tickets?|seats?|person|adult|child|karten?)\b|\b(tickets?|seats?) (for|at) |\beach$|\d (tickets|seats)\b|\bfor a (quid|pound|fiver|tenner)/i
 
 /** Whether a voucher's name or note limits it, as a production's name does, or makes its sum one for each ticket. */
 function saysMoreThan({ kind }: Entry<'vouchers'>['discount'], name: string, { house }: Reading): boolean {

@@ -78,7 +78,12 @@ export function customerIn(row: CustomerRow, reading: Reading, isBuyer = false):
     .flatMap(cell => cell.split(/ ::: | \/ |[;,\n] ?(?=\S+@)|(?<=@\S+)[;,\n] ?/))
   const isNumber = (text: string) => /^[\d\s()+/-]{7,}$/.test(text)
   const addresses = contacts.map(text => text.trim()).filter(text => !isNumber(text) && !nothing.test(text))
-  const numbers = [...row.all('phone').flatMap(cell => cell.split(/ ::: |\n/)), ...contacts.filter(isNumber)]
+  const numbers = [
+    ...row
+      .all('phone')
+      .flatMap(cell => cell.split(/ ::: |\n|(?<=(?:\d\D?){8}) ?(?:[/,;]| or | oder ) ?(?=(?:\D?\d){8})/)),
+    ...contacts.filter(isNumber),
+  ]
     .filter(text => !nothing.test(text))
     .map(text => withZero(text, reading))
   const valid = addresses.map(text => mailAddress.safeParse(text.replace(/^mailto:|^.*<|>$/g, '')).data)

@@ -322,8 +322,9 @@ export class Reading {
       }
       this.questions.set(key, question)
     }
-    // A row may have the same word in two columns.
-    if (id !== 'status' || this.line === 0 || this.lastLines.get(key) !== this.line) question.count++
+    // A row may have the same word in two columns, and several seats in one section.
+    if ((id !== 'status' && id !== 'area') || this.line === 0 || this.lastLines.get(key) !== this.line)
+      question.count++
     this.lastLines.set(key, this.line)
     // An answer that the question does not have, such as a mistyped agency, must not turn into the usual one.
     question.isOpen ||= given === undefined ? isInDoubt : !question.answers.includes(given)

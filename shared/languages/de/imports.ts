@@ -233,8 +233,6 @@ export const importsText: Catalogue['importsText'] = {
       'Das Haus hat bei ihren Aufträgen erstattet, umgetauscht oder geändert. Hat die Datei recht, ändern Sie sie an der Kasse.',
     'tickets void':
       'Eine Zeile mit Strichcode bleibt als stornierter Auftrag, damit der Einlass sie abweisen kann. Ihr Kunde wird gefunden oder angelegt.',
-    'tickets changed':
-      'Wächst eine Anzahlung oder ist der Rest bezahlt, ändern sich die Buchungen ihres Verkaufstags.',
     'tickets namesake':
       'Ihre Käufer werden neu angelegt, weil nur der Name passt. Sind es dieselben, führen Sie sie danach zusammen.',
     'gift-cards void':

@@ -242,7 +242,6 @@ export const importsText = {
       'The house has refunded, exchanged or changed their orders. If the file is right, change these at the counter.',
     'tickets void':
       'A row with a barcode is kept as a cancelled order, so that the door can refuse it. Its buyer is found or made.',
-    'tickets changed': 'If a deposit grows or is paid up, the books of its day of sale change.',
     'tickets namesake':
       'Their buyers are made anew, because only the name fits. If they are the same, merge them afterwards.',
     'gift-cards void':

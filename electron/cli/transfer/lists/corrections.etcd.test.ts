@@ -145,3 +145,13 @@ it('removes the buyer of two imports when the later is taken back last', async (
   for (const n of [1, 2]) await house.takenBack(`${n}.csv`)
   expect(await brought(keyspace.user)).toEqual([])
 })
+
+it('finds a buyer by her surname and her address, and keeps the fuller name', async () => {
+  await house.imported('a.csv', ['Name,Email', 'Edith Crane,edith@example.org'])
+  await house.imported('b.csv', [
+    'Order,Name,Email,Event,Row,Seat,Price',
+    'K1,Mrs Crane,edith@example.org,play,1,1,20',
+  ])
+  await house.imported('c.csv', ['Name,Email', '"CRANE, Mrs E",edith@example.org'])
+  expect(await brought(keyspace.user)).toMatchObject([{ name: 'Edith Crane' }])
+})

@@ -177,3 +177,13 @@ it('refunds nothing onto a gift card in another currency', async () => {
   )
   expect(await staff.codes.gift({ code: 'G100' })).toMatchObject({ balanceMinor: 15_00 })
 })
+
+it('names a gift card that both systems have spent alike, and keeps it after its sale was voided', async () => {
+  const { staff } = house.foyer
+  await house.imported('a.csv', ['Gift card,Balance', 'G100,50'])
+  const payments = [{ method: 'gift', code: 'G100', amountMinor: 30_00 } as const]
+  const { order } = await staff.selling.commit({ ...(await holdSingle(staff, 'play', 0)), payments })
+  expect((await house.imported('b.csv', ['Gift card,Balance', 'G100,20'])).said).toContain('Different here')
+  await staff.orders.void(stepOn(order))
+  expect(await house.takenBack('a.csv')).toMatchObject({ stay: ['G100'] })
+})

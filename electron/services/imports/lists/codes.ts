@@ -101,19 +101,21 @@ export async function giftShelf({
       }
       const had = held.value
       const here = entryOf(held)
-      if (!isFromFiles(had) || had.currency !== currency)
-        return had.balanceMinor === balanceMinor && had.currency === currency && had.until === until
-          ? { fate: 'same' }
-          : { fate: 'kept', here }
+      if (!isFromFiles(had) || had.currency !== currency) {
+        // A balance that has fallen in both systems was spent twice, also if it is the same.
+        const hasFallen =
+          had.brought && had.state !== 'cancelled' && (isCancelled || balanceMinor < had.issuedMinor)
+        const isSame = had.balanceMinor === balanceMinor && had.currency === currency && had.until === until
+        return isSame && !hasFallen ? { fate: 'same' } : { fate: 'kept', here }
+      }
       const value = changed(had, { ...fields, state: isCancelled ? 'cancelled' : undefined }, importId)
       return value ? { fate: 'changed', here, write: saved(held, value) } : { fate: 'same' }
     },
     async restore(held, value) {
       if (value) return saved(held, value)()
       const { issuedMinor, currency } = held.value
-      // An order may have paid with it and got the money back. That order still needs its card.
-      if (held.modRevision !== held.createRevision && (await inOrders()).has(codeOf(held)))
-        return saved(held, { v: 1, balanceMinor: 0, issuedMinor: 0, currency, state: 'cancelled' })()
+      // An order may have paid with it and got the money back.
+      if (held.modRevision !== held.createRevision && (await inOrders()).has(codeOf(held))) return undefined
       return { held, ops: [remove(held.key)], entries: owed(held, -issuedMinor, currency) }
     },
     entries: () =>

@@ -48,6 +48,9 @@ const titles = new Set(['mrs', 'miss', 'and', 'the', 'herr', 'frau', 'und'])
 const sharesWord = (one: Customer, other: User) =>
   wordsOf(one.name).some(word => word.length > 2 && !titles.has(word) && wordsOf(other.name).includes(word))
 
+const fullWordsIn = (name: string) =>
+  wordsOf(name).filter(word => word.length > 2 && !titles.has(word)).length
+
 const withLines = (text = '', more: string) =>
   [...new Set([text, more].flatMap(own => own.split('\n')))].filter(Boolean).join('\n').slice(0, 2_000)
 
@@ -113,6 +116,8 @@ export async function customerShelf(
       (phoneEnd(phone) && phoneEnd(value.phone) === phoneEnd(phone))
     // Of two who share an address, a later file may name the other first.
     const noted = customers([ownerOf(entry.notes?.split('\n')[0]) ?? []].flat())
+    // A list of tickets may call its buyer `Mrs Crane`.
+    const isOnlySurname = fillsOnly && fullWordsIn(name) === 1
     const found =
       // The house's own export has the username as the number.
       [byName.get(oldId ?? '')].find(held => held && isAlike(entry, held.value)) ??
@@ -124,7 +129,10 @@ export async function customerShelf(
         held => personKey(held.value.name) === personKey(name) && !hasOtherId(held),
       ) ??
       // An answer about the newsletter is about the address, whatever the name.
-      atAddress.find(({ value }) => isAlike(entry, value) || consents?.newsletter) ??
+      atAddress.find(
+        ({ value }) =>
+          isAlike(entry, value) || consents?.newsletter || (isOnlySurname && sharesWord(entry, value)),
+      ) ??
       customers(under('+', phoneEnd(phone))).find(
         held => unremarkedKey(held.value.name) === unremarkedKey(name) && !isOther(held),
       ) ??
@@ -243,7 +251,7 @@ export async function customerShelf(
     const isCorrected =
       isAlike(entry, had) &&
       personKey(said.name) !== personKey(had.name) &&
-      said.name.length >= had.name.length
+      fullWordsIn(said.name) >= fullWordsIn(had.name)
     const isNumbered = oldId !== undefined && [had.brought?.oldId, had.username].includes(oldId)
     const takesName = !isNameless(said) && (isNameless(had) || (replaces && (isNumbered || isCorrected)))
     const fields: Partial<User> = {

@@ -69,6 +69,14 @@ const leftOut = 'left out'
 /** A title such as `Used vouchers` speaks against all rows below it. */
 const ofList = / (gift )?(vouchers|cards|customers|contacts|bookings|orders|tickets|shows|dates|list)$/
 
+/** `Cancelled` alone is about its performance. In `Matinee cancelled` or `Cancelled if wet` it may be about something else. */
+function ofCancelling(remark: string) {
+  if (!/cancel|abgesagt|fällt/i.test(remark)) return {}
+  return /(^|: )\W*(cancel+ed|abgesagt|entfällt|fällt aus)\W*$/i.test(remark)
+    ? { usual: 'cancelled' }
+    : { isInDoubt: true }
+}
+
 /** A yes, a date, a sum above 0, or any other word. */
 const isMark = (cell: string) => !/^no/.test(flagIn(cell) ?? '') && /[\p{L}1-9✓✔]/u.test(cell)
 
@@ -139,8 +147,10 @@ export function withDoubtsSettled(kind: Kind, table: Matched, reading: Reading):
     )
     for (const about of [blockTitle, ...objections]) {
       if (!about || isEnded(row)) continue
-      const usual = kind === 'events' && /cancel|abgesagt|fällt/i.test(about) ? 'cancelled' : undefined
-      const cell = cellOf[reading.askAbout(question, example, { about, usual }).answer]
+      const cell =
+        cellOf[
+          reading.askAbout(question, example, { about, ...(kind === 'events' && ofCancelling(about)) }).answer
+        ]
       if (cell) return cell
     }
     return ''

@@ -55,6 +55,14 @@ export function refineTickets(table: Columns, match: Match): void {
       /\b(ex|excl?\w*|net|before)\b/i.test(table.headings[n] ?? '')
     )
       match[n] = ''
+    // Beside a commission, a sum may be what the agency pays on.
+    else if (
+      field === 'total' &&
+      match.includes('price') &&
+      headings.some(own => /commission|provision/.test(own)) &&
+      !/^gross/.test(headings[n] ?? '')
+    )
+      match[n] = ''
     else if (field === 'discount') match[n] = ''
     else if (field === 'people' && (!areCounts(samples) || /^\D*[€£$]\D*$/.test(table.headings[n] ?? '')))
       match[n] = ''

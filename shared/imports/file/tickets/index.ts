@@ -195,7 +195,9 @@ export const ticketReader: Reader<'tickets', Sold> = {
         priceMinor,
       }))
       const same = JSON.stringify([order.key, performance, state, tickets])
-      if ((codes[0] || isOnPlan) && seen.has(same)) {
+      const coded = JSON.stringify([order.key, performance, codes[0]])
+      const hasCodeAgain = codes.length === 1 && !isOnPlan && !isVoid && seen.has(coded)
+      if (hasCodeAgain || ((codes[0] || isOnPlan) && seen.has(same))) {
         const named = [order.number, codes[0], shown].filter(Boolean).join(', ')
         if (isOnPlan || isVoid) return void reading.ask('twice', named)
         if (reading.ask('same-code', named) === 'once') return undefined
@@ -203,6 +205,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
           Object.assign(ticket, { code: undefined, isCodeShared: undefined, partyCode: codes[0] })
       }
       seen.add(same)
+      if (!isVoid) seen.add(coded)
       const paidMinor =
         state === 'paid'
           ? undefined

@@ -38,9 +38,9 @@ export function openBuyers(occasion: Occasion) {
   return {
     customers,
     buyerOf,
-    /** For a row whose buyer is new, although somebody has their number or their name. */
+    /** For a row whose buyer is new, although somebody has their number, their address or their name. */
     doubtOf: ({ order }: Sold) =>
-      last?.key === order.key && (last.fate === 'same-number' || last.fate === 'namesake')
+      last?.key === order.key && ['same-number', 'same-address', 'namesake'].includes(last.fate ?? '')
         ? last.fate
         : undefined,
     /**

@@ -316,6 +316,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
               whole &&
               isImported(order) &&
               !withRefused.has(order) &&
+              !old.isSplitOff &&
               order.elsewhere.agency === whole.agency &&
               (eventIds.includes(old.eventId) || (whole.hasAllDates && isAhead(old.eventId))) &&
               isStillCounted({ order, old }),

@@ -1,4 +1,4 @@
-import { useDeferredValue, useMemo, useRef, useState } from 'react'
+import { useMemo, useRef, useState } from 'react'
 import { useLocation } from 'wouter'
 import { localAt } from '#shared/base/local-time'
 import type { Concerned } from '#shared/cancelling/contract'
@@ -66,8 +66,6 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
   )
   const sought = typed.trim()
   const found = listed.filter(fitting(sought))
-  // Drawing other rows must not hold up a scanner's next key.
-  const soughtInTable = useDeferredValue(sought)
   const orders = sought
     ? found
         .flatMap(partsOf)
@@ -154,7 +152,7 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
           <Table
             caption={text.lists[list]}
             columns={columns}
-            rows={isPrinting ? listed : listed.filter(fitting(soughtInTable)).slice(0, shownAtMost)}
+            rows={isPrinting ? listed : found.slice(0, shownAtMost)}
             rowKey={own => own.orderId}
             empty={
               sought && list !== 'all'

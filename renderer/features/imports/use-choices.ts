@@ -52,9 +52,12 @@ export function useChoices(table: Table, { performances }: HouseTerms) {
     return kind && { kind, match: matchOf(table, kind) }
   })
   const [answers, setAnswers] = useState((): Answers => {
-    // The lists of several agencies may look alike.
+    // The lists of several agencies may look alike. An answer that the question lacks leaves it open.
     const hasSeveral = new Set(performances.flatMap(own => own.agencies)).size > 1
-    return { ...last?.answers, ...(hasSeveral && { seller: undefined }) }
+    return {
+      ...last?.answers,
+      ...(hasSeveral && { seller: last?.answers.seller?.startsWith('agency:') ? '?' : undefined }),
+    }
   })
   return {
     seems,

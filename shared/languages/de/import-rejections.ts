@@ -45,7 +45,7 @@ export const rejected: Catalogue['importsText']['rejected'] = {
   'no-seat': value => `Der Plan hat keinen Platz „${value}“, oder mehrere.`,
   'unclear-seats': value => `„${value}“ sagt nicht, welche Plätze es sind. Nennen Sie jeden, etwa C7, C8.`,
   'which-tickets': () =>
-    'Sie nimmt einen Teil ihres Auftrags zurück und sagt nicht, welche Tickets. Nennen Sie deren Plätze oder Anzahl, oder ziehen Sie ihren Betrag vom Preis des Auftrags ab.',
+    'Sie nimmt weniger zurück, als ihre Tickets kosten, oder sagt nicht, welche es sind. Ziehen Sie ihren Betrag vom Preis des Auftrags ab, oder nennen Sie deren Plätze oder Anzahl.',
   'how-many': value => `„${value}“ können mehrere Gäste sein. Geben Sie der Zeile ihre Zahl der Tickets.`,
   'seat-count': value =>
     `„${value}“ nennt nicht so viele Plätze, wie die Zeile Tickets hat. Nennen Sie jeden, etwa C7, C8.`,

@@ -40,7 +40,7 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
   'no-seat': value => `The plan has no seat “${value}”, or more than one.`,
   'unclear-seats': value => `“${value}” does not say which seats they are. Name each, such as C7, C8.`,
   'which-tickets': () =>
-    'It takes back a part of its order, and does not say which tickets. Name their seats or their number, or take its sum off the order’s price.',
+    'It takes back less than its tickets cost, or does not say which they are. Take its sum off the order’s price, or name their seats or their number.',
   'how-many': value => `“${value}” may be several guests. Give the row its number of tickets.`,
   'seat-count': value =>
     `“${value}” does not name as many seats as the row has tickets. Name each, such as C7, C8.`,

@@ -155,3 +155,17 @@ it('finds a buyer by her surname and her address, and keeps the fuller name', as
   await house.imported('c.csv', ['Name,Email', '"CRANE, Mrs E",edith@example.org'])
   expect(await brought(keyspace.user)).toMatchObject([{ name: 'Edith Crane' }])
 })
+
+it('gives nobody the telephone number of another who has the same address', async () => {
+  await house.imported('a.csv', ['Name,Email,Phone', 'Cat Dean,cat@example.org,01632 960103'])
+  for (const [name, answer] of [
+    ['Dan East', 'Y'],
+    ['Eve Ford', 'N'],
+  ])
+    await house.imported(`${name}.csv`, [
+      'Name,Email,Phone,Newsletter',
+      `${name},cat@example.org,01632 96010${answer === 'Y' ? 4 : 5},${answer}`,
+    ])
+  const people = (await brought(keyspace.user)).map(own => `${own.name} ${own.phone}`)
+  expect(people.sort()).toEqual(['Cat Dean 01632 960103', 'Dan East 01632 960104'])
+})

@@ -187,3 +187,15 @@ it('names a gift card that both systems have spent alike, and keeps it after its
   await staff.orders.void(stepOn(order))
   expect(await house.takenBack('a.csv')).toMatchObject({ stay: ['G100'] })
 })
+
+it('warns of a deposit that has grown in the old system since the rest was paid here', async () => {
+  const sheet = (paid: number) =>
+    house.imported(`${paid}.csv`, [
+      'Order,Event,Row,Seat,Total,Amount paid,Status',
+      `K1,play,1,1,30,${paid},reserved`,
+    ])
+  await sheet(10)
+  await house.foyer.staff.orders.collect({ ...stepOn(await orderWith('K1')), payments: cash(20_00) })
+  expect((await sheet(10)).said).not.toContain('check the payment')
+  expect((await sheet(20)).said).toContain('check the payment')
+})

@@ -118,6 +118,9 @@ export async function customerShelf(
     const noted = customers([ownerOf(entry.notes?.split('\n')[0]) ?? []].flat())
     // A list of tickets may call its buyer `Mrs Crane`.
     const isOnlySurname = fillsOnly && fullWordsIn(name) === 1
+    // Somebody with details of their own is another person, but a no must reach the address.
+    const isAboutAddress =
+      consents?.newsletter && !(consents.newsletter.isGiven && (phone ?? oldId ?? entry.address))
     const found =
       // The house's own export has the username as the number.
       [byName.get(oldId ?? '')].find(held => held && isAlike(entry, held.value)) ??
@@ -130,8 +133,7 @@ export async function customerShelf(
       ) ??
       // An answer about the newsletter is about the address, whatever the name.
       atAddress.find(
-        ({ value }) =>
-          isAlike(entry, value) || consents?.newsletter || (isOnlySurname && sharesWord(entry, value)),
+        ({ value }) => isAlike(entry, value) || isAboutAddress || (isOnlySurname && sharesWord(entry, value)),
       ) ??
       customers(under('+', phoneEnd(phone))).find(
         held => unremarkedKey(held.value.name) === unremarkedKey(name) && !isOther(held),
@@ -246,7 +248,9 @@ export async function customerShelf(
       (oldId === undefined || [had.brought?.oldId ?? oldId, had.username].includes(oldId))
     const hasMore = isAddressPart || addressMark(had.address).includes(addressMark(said.address))
     if (had.address && hasMore && said.address !== had.address) said.address = undefined
-    const given = details.filter(field => said[field] && (replaces || !had[field]))
+    const isStranger =
+      !isAlike(entry, had) && !sharesWord(entry, had) && !(oldId && oldId === had.brought?.oldId)
+    const given = details.filter(field => said[field] && !isStranger && (replaces || !had[field]))
     // Without a number, `J Smith` does not replace `John Smith`, nor does another person at the address.
     const isCorrected =
       isAlike(entry, had) &&

@@ -131,7 +131,7 @@ export function openReversals(isFirstFile: boolean) {
       )
         throw new Rejection('order-discount', priceName)
       if (settle(given, all)) return all.some(({ state }) => state === 'cancelled') ? undefined : entry
-      if (own.some(sale => !isNamed(entry) || meantOf(sale, entry.tickets)))
+      if (isNamed(entry) ? all.some(sale => meantOf(sale, entry.tickets)) : own.length > 0)
         throw new Rejection('which-tickets')
       waiting.set(keys[0] ?? '', [...(waiting.get(keys[0] ?? '') ?? []), given])
       return entry

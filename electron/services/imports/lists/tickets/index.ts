@@ -163,6 +163,12 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     const isAmended =
       first && [await passOn(first, entry, turn), amend(first, entry, clock.now())].includes(true)
     if (first && isAmended) drafts.touch(first)
+    const hasMoreDeposit =
+      first?.held &&
+      !first.isOpen &&
+      first.number !== entry.order.number &&
+      (entry.order.paidMinor ?? 0) > (first.depositMinor ?? 0)
+    if (hasMoreDeposit && !differs.includes(true)) return { fate: 'unpaid-here' }
     if (!differs.includes(true)) return { fate: isAmended ? 'changed' : isThere ? 'same' : 'kept' }
     if (isThere && !isOther.includes(true) && matches.some(own => !own?.order.isOpen))
       // The house's own export has the number that the order has here, and what was paid here.

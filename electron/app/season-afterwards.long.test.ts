@@ -55,13 +55,16 @@ it('has imported orders, season tickets, renewals and donations again after a re
   await renew()
   const goods = [{ kind: 'donation' as const, priceMinor: 5_00 }]
   await page.selling.commit({ ...(await holdSingle(page, 'old-2', 0)), goods, payments: cash(35_00) })
-  const books = await booksOf(house)
+  // The refund's e-mail is queued by a duty, before the restore or after it.
+  const withoutMail = async () =>
+    Object.entries(await booksOf(house)).filter(([key]) => !/^(mail:|outbox:|config:outbox$)/.test(key))
+  const books = await withoutMail()
 
   await house.restore(morning)
   await expect
     .poll(() => missingAt(till), untilRecovered)
     .toMatchObject({ tills: [], sales: [], conflicts: [] })
-  expect(await booksOf(house)).toEqual(books)
+  expect(await withoutMail()).toEqual(books)
   expect((await page.codes.recognise({ readings: ['OLD-0000'] })).known).toMatchObject({ kind: 'ticket' })
   expect((await imported()).fates).toEqual(['same', 'kept'])
   expect(await renew()).toMatchObject({ held: 0 })

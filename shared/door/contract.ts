@@ -32,6 +32,8 @@ export const verdict = z.object({
   isSeatSoldAgain: z.boolean().optional(),
   /** For `refunded`: it is another system's ticket, and a list of that system has it as cancelled. */
   isWithdrawn: z.boolean().optional(),
+  /** For `refunded`: it was a reservation, and its place was freed. */
+  isReleased: z.boolean().optional(),
   /** The barcode is the only one of its party, and these other tickets of it are not in. */
   companions: z.array(z.string()).optional(),
   number: z.string().optional(),

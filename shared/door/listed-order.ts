@@ -4,7 +4,7 @@ import { movesOf, scannedPaper } from '../moves/moved-tickets'
 import { oldPapersOf } from '../orders/elsewhere'
 import type { Exchange, Order, Place, TicketLine } from '../orders/order'
 import { isSamePlace, keptLines } from '../orders/order-rules'
-import { hasValidTickets } from '../orders/order-states'
+import { hasValidTickets, stateOf } from '../orders/order-states'
 
 export interface ListedTicket
   extends Pick<
@@ -29,6 +29,8 @@ export interface ListedOrder {
   number: string
   name: string | undefined
   isPaid: boolean
+  /** It is or was a reservation, so a ticket that has gone was not refunded. */
+  wasNeverPaid?: boolean
   /** It was sold on paper, for the start `soldFor`. After a clash its guest has no place, and so no ticket, until the order `goesOnIn` gives one. */
   blank?: {
     eventId: string
@@ -41,6 +43,8 @@ export interface ListedOrder {
   /** Tells the later of two readings. */
   steps: number
   tickets: ListedTicket[]
+  /** Its performances as they were sold. A door names by these the ones that are long past. */
+  soldFor?: { eventId: string; name: string; start: string }[]
   /** Its number at another system or seller. */
   oldNumber?: string | undefined
   /** The papers that another system or seller has printed for it. */
@@ -75,8 +79,14 @@ export function listedOrder(order: Order, name: string | undefined): ListedOrder
     number,
     name,
     isPaid: hasValidTickets(order),
+    ...(!stateOf(order).isRevenue && { wasNeverPaid: true }),
     steps: order.operations.length,
     tickets,
+    soldFor: [...new Map(order.lines.map(own => [own.eventId, own])).values()].map(own => ({
+      eventId: own.eventId,
+      name: own.eventName,
+      start: own.eventStart,
+    })),
     ...(order.elsewhere && {
       oldNumber: order.elsewhere.number,
       oldPapers: oldPapersOf(

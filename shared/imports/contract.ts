@@ -4,36 +4,14 @@ import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { instant } from '../events/event'
 import { type Entry, entriesShape, kinds } from './entries'
+import { type Fate, fateTraits } from './fates'
 import { houseTerms } from './house-terms'
 import { shopContract, shopRecord } from './ticketcd'
 
 /** So many entries go in one call. */
 export const partAtMost = 1_000
 
-/** What becomes of an entry. `importsText.fates` explains each. */
-const fate = z.enum([
-  'new',
-  'namesake',
-  'same-number',
-  'same-address',
-  'joins',
-  'shares-code',
-  'like-code',
-  'changed',
-  'replaces',
-  'final',
-  'same',
-  'kept',
-  'unpaid-here',
-  'came-in',
-  'has-deposit',
-  'refunded-twice',
-  'still-due',
-  'beyond-quota',
-  'void',
-  'refused',
-])
-export type Fate = z.infer<typeof fate>
+const fate = z.enum(Object.keys(fateTraits) as Fate[])
 
 export const importRecord = z.looseObject({
   importId: id,
@@ -103,6 +81,8 @@ const quota = z.looseObject({
   dueMinor: z.number().optional(),
   isFinal: z.boolean(),
   isCancelled: z.boolean().optional(),
+  /** The quota is sold out, and a place goes back to it if a list cancels its ticket. */
+  hasLent: z.boolean().optional(),
 })
 export type Quota = z.infer<typeof quota>
 
@@ -152,10 +132,10 @@ export const importsContract = {
     )
     .output(verdicts)
     .errors(refusing('EDITED_MEANWHILE', 'NOT_FOUND', 'LIMIT_EXCEEDED')),
-  /** Removes what an import made, and undoes what it changed. `stay` names what was used or changed since. A trial only counts. */
+  /** Removes what an import made, and undoes what it changed. Of the rows that are `undone`, `restored` are the second kind. `stay` names what was used or changed since. A trial only counts. */
   takeBack: writes('manager')
     .input(z.strictObject({ importId: id, isTrial: z.boolean().optional() }))
-    .output(z.looseObject({ undone: z.number(), stay: z.array(z.string()) }))
+    .output(z.looseObject({ undone: z.number(), restored: z.number(), stay: z.array(z.string()) }))
     .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
   /** All that the house has of a kind. */
   all: writes('manager')

@@ -1,7 +1,8 @@
 import { newId } from '../base/ids'
 import type { Input } from '../contract/service'
-import { type Fate, partAtMost, type Verdicts } from './contract'
+import { partAtMost, type Verdicts } from './contract'
 import type { Entries } from './entries'
+import { countedAs } from './fates'
 
 export interface Bringing {
   bring(part: Input<'imports', 'bring'>): Promise<Verdicts>
@@ -54,29 +55,11 @@ export async function bringInParts(found: Entries, { bring, goesOn, fileName, is
   // A row further down may have left the seat that a refused one wants.
   let [positions, moved] = [[...entries.keys()], 0]
   while ((await send(positions)) && all.refused.some(({ reason }) => reason === 'seat-taken')) {
-    if (countOf(fates, 'changed', 'replaces') === moved) break
-    moved = countOf(fates, 'changed', 'replaces')
+    if (countedAs(fates, 'changed') === moved) break
+    moved = countedAs(fates, 'changed')
     positions = all.refused.map(({ n }) => n).sort((a, b) => a - b)
   }
   return { importId, ...all }
 }
 
 export const noVerdicts = (): Verdicts => ({ fates: [], refused: [], here: [], unlisted: [] })
-
-export const countOf = (fates: readonly Fate[], ...wanted: Fate[]): number =>
-  fates.filter(fate => wanted.includes(fate)).length
-
-export const isNew = (fate: Fate): boolean =>
-  [
-    'new',
-    'namesake',
-    'same-number',
-    'same-address',
-    'joins',
-    'shares-code',
-    'like-code',
-    'beyond-quota',
-  ].includes(fate)
-
-export const writtenOf = (fates: readonly Fate[]): number =>
-  fates.filter(isNew).length + countOf(fates, 'changed', 'replaces', 'final')

@@ -1,8 +1,9 @@
+import { hash } from 'node:crypto'
 import { readTicketCode } from '#shared/codes/ticket-code'
 import type { Verdict } from '#shared/door/contract'
 import type { DoorResult } from '#shared/door/entry'
 import { type ListedTicket, type Paper, placeId, standIn, ticketOn } from '#shared/door/listed-order'
-import { ticketsWithCode } from '#shared/orders/elsewhere'
+import { ticketsWithCode, withoutGaps } from '#shared/orders/elsewhere'
 import { holderOnCard } from '#shared/seasons/card'
 import { verifyTicket } from '../codes'
 import { clockSlackMs, type DoorList } from './list'
@@ -18,6 +19,8 @@ export interface Comer extends Pick<Verdict, 'doubt' | 'isUnlisted' | 'isWithdra
   companions?: readonly ListedTicket[] | undefined
   /** What they showed, if the list does not know it. It may be the old barcode of an order that the list lacks. */
   unknown?: readonly string[]
+  /** Stands for a code that is not the house's own, whether the list knows it or not. */
+  codeId?: string
 }
 
 /**
@@ -25,6 +28,8 @@ export interface Comer extends Pick<Verdict, 'doubt' | 'isUnlisted' | 'isWithdra
  * @param isFresh their order was read from the cluster a moment ago
  */
 export type Comers = (isFresh: boolean) => Comer[]
+
+const idOf = ([code = '']: readonly string[]) => hash('sha1', withoutGaps(code.trim()).toLowerCase())
 
 const unpaid = (isFresh: boolean): Comer => (isFresh ? { flaw: 'unpaid' } : { doubt: 'paid' })
 
@@ -157,6 +162,7 @@ function byOldCode(
       flaw: gone,
       isWithdrawn: isCancelled,
       companions,
+      codeId: idOf(readings),
     }
     // A reservation that has got other seats has no new ticket yet.
     if (gone === 'replaced' && !order.isPaid && isFresh) return { ...comer, flaw: 'unpaid' }
@@ -185,6 +191,6 @@ function byNumber(
     .flatMap(order => order.tickets.map(ticket => ({ ...ticket, order })))
     .sort(byTurn(list, served))
   const order = orders.find(({ number }) => numbers.includes(number)) ?? old?.order
-  if (!order) return { flaw: 'unreadable', unknown: readings }
+  if (!order) return { flaw: 'unreadable', unknown: readings, codeId: idOf(readings) }
   return { orderId: order.orderId, flaw: order.isPaid || !isFresh ? 'receipt' : 'unpaid' }
 }

@@ -35,13 +35,14 @@ export interface Judged {
 export function judge({ list, own }: Knowledge, wish: Wish, comer: Comer, isFresh: boolean): Judged {
   const { scanId, way, how, by, door } = wish
   const { orderId = noOrder, holds, ticket, isUnlisted, isWithdrawn } = comer
-  const { number, name } = list.orders.get(orderId) ?? {}
+  const { number, name, wasNeverPaid } = list.orders.get(orderId) ?? {}
   const about: Omit<Verdict, 'result'> = {
     number,
     name,
     seat: ticket,
     isUnlisted,
     isWithdrawn,
+    ...(wasNeverPaid && comer.flaw === 'refunded' && !isWithdrawn && { isReleased: true }),
     ...(way === 'in' && isSoldAgain(list, comer) && { isSeatSoldAgain: true }),
   }
   const served = way === 'in' ? list.admitting(wish.eventId) : list.hosting(wish.eventId)
@@ -50,14 +51,13 @@ export function judge({ list, own }: Knowledge, wish: Wish, comer: Comer, isFres
   if (!entered) return { verdict: { ...about, ...notForHere(list, comer), isFinal: true } }
 
   const day = list.nightOf(entered, ticket?.ticketType)
-  const entry =
-    performance && holds
-      ? { ...holds, day, orderId }
-      : { eventId: entered.eventId, day, orderId: noOrder, ticketId: strayId(comer) ?? scanId }
+  const ofTicket = performance && holds && { ...holds, day, orderId }
+  const entry = (ofTicket && enteredUnknown({ list, own }, served, comer)) ??
+    ofTicket ?? { eventId: entered.eventId, day, orderId: noOrder, ticketId: strayId(comer) ?? scanId }
   const key = keyOf(entry)
   const passages = own.passagesOf(key)
-  const awaited = (way === 'in' && performance && !comer.flaw ? (comer.companions ?? []) : []).filter(
-    ({ ticketId }) => !insideSince(own.passagesOf(keyOf({ ...entry, ticketId }))),
+  const awaited = (way === 'in' && !comer.flaw ? (comer.companions ?? []) : []).filter(
+    ({ ticketId }) => ofTicket && !insideSince(own.passagesOf(keyOf({ ...ofTicket, ticketId }))),
   )
   if (awaited.length > 0) about.companions = awaited.map(({ ticketId }) => ticketId)
   const isForGood = !performance || comer.flaw !== undefined || list.isOff(entered)
@@ -105,14 +105,26 @@ function isSoldAgain(list: DoorList, { ticket: given, orderId }: Comer): boolean
 }
 
 /** Another performance's ticket has the same entry at each scan, so that whoever got in with it can go out. */
-export const strayId = ({ orderId = noOrder, holds }: Comer): string | undefined =>
-  holds && strayTicketId(orderId, holds)
+export const strayId = ({ orderId = noOrder, holds, codeId }: Comer): string | undefined =>
+  holds ? strayTicketId(orderId, holds) : codeId
+
+/** The entry of a barcode that was let in anyway before its list came. It stands for that ticket from then on. */
+const enteredUnknown = ({ list, own }: Knowledge, served: readonly Performance[], { codeId }: Comer) =>
+  served
+    .flatMap(one =>
+      codeId ? { eventId: one.eventId, day: list.nightOf(one), orderId: noOrder, ticketId: codeId } : [],
+    )
+    .find(entry => own.passagesOf(keyOf(entry)).length > 0)
 
 /** Why somebody has no ticket for this door. Nobody is sent on to a performance that would turn them away. */
-function notForHere(list: DoorList, { holds, flaw }: Comer): Verdict {
+function notForHere(list: DoorList, { orderId = noOrder, holds, flaw }: Comer): Verdict {
   if (!holds) return { result: flaw ?? 'unreadable' }
   const performance = list.performance(holds.eventId)
-  if (!performance) return { result: 'other-performance' }
+  if (!performance)
+    return {
+      result: 'other-performance',
+      performance: list.orders.get(orderId)?.soldFor?.find(own => own.eventId === holds.eventId),
+    }
   if (performance.isCancelled) return { result: 'cancelled', performance }
   // A reservation can still be paid before its own night.
   const bar = flaw === 'unpaid' ? undefined : flaw

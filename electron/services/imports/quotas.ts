@@ -11,7 +11,7 @@ import type { Order, Refund } from '#shared/orders/order'
 import { agencyOf, blockedAtOnce, rangesOf } from '#shared/selling/block'
 import { remove } from '../../cluster/txn'
 import { keyspace, levels } from '../../keyspace'
-import { typesSelling } from '../../replica'
+import { type ReplicaState, typesSelling } from '../../replica'
 import type { Actor } from '../../terminal/book'
 import { caughtUp } from '../../terminal/caught-up'
 import { editRecord, found } from '../../terminal/edit-record'
@@ -29,6 +29,14 @@ const dueAt = (order: Order, event: Event | undefined): Refund[] =>
     own => event && lossesAt(order, event).some(({ refunds }) => refunds.includes(own)),
   )
 
+/** The keys of the claims that go back to an agency's quota when their tickets are cancelled. */
+function lentBy(state: ReplicaState, eventId: string, agency: string): string[] {
+  const event = state.houses.get(eventId)?.event?.value ?? {}
+  return [...state.lent].flatMap(([key, { value }]) =>
+    key.startsWith(keyspace.claim.prefix(eventId)) && agencyOf(value, event) === agency ? key : [],
+  )
+}
+
 /** The places that agencies sell. A quota is a hold in the agency's name, and its lists come in as imports. */
 export function createQuotas(
   parts: TerminalParts & { selling: Selling },
@@ -38,6 +46,11 @@ export function createQuotas(
   Approved
 > {
   const { connection, replica, selling } = parts
+
+  const isAhead = (event: Event | undefined) =>
+    event !== undefined &&
+    event.status !== 'cancelled' &&
+    Date.parse(event.end ?? event.start) > parts.clock.now()
 
   /** Without `isFinal` it only notes that the agency has had a quota. */
   async function note(by: Actor, eventId: string, agency: string, isFinal?: boolean): Promise<void> {
@@ -84,6 +97,9 @@ export function createQuotas(
             eventId,
             held: event?.status === 'cancelled' ? 0 : held.length,
             ...(event?.status === 'cancelled' && { isCancelled: true }),
+            ...(held.length === 0 &&
+              isAhead(event) &&
+              lentBy(state, eventId, agency).length > 0 && { hasLent: true }),
             sold,
             owesMinor,
             isFinal,
@@ -103,11 +119,7 @@ export function createQuotas(
     async handOutQuota(by, { agency }) {
       const state = await caughtUp(parts)
       const entries: Entry<'tickets'>[] = []
-      const events = [...state.houses.values()]
-        .flatMap(({ event }) => event?.value ?? [])
-        .filter(
-          ({ status, start, end = start }) => status !== 'cancelled' && Date.parse(end) > parts.clock.now(),
-        )
+      const events = [...state.houses.values()].flatMap(({ event }) => event?.value ?? []).filter(isAhead)
       for (const { eventId, currency } of events.sort((a, b) => a.start.localeCompare(b.start))) {
         const held = agenciesAt(state, eventId).find(own => own.agency === agency)?.held ?? []
         if (held.length > 0) await note(by, eventId, agency, false)
@@ -131,12 +143,7 @@ export function createQuotas(
       await note(by, eventId, agency)
       const state = await caughtUp(parts)
       // A ticket that the agency cancels from now on goes on sale, and not back to the quota.
-      const event = state.houses.get(eventId)?.event?.value ?? {}
-      const sold = [...state.lent].filter(
-        ([key, { value }]) =>
-          key.startsWith(keyspace.claim.prefix(eventId)) && agencyOf(value, event) === agency,
-      )
-      const ops = sold.map(([key]) =>
+      const ops = lentBy(state, eventId, agency).map(key =>
         remove(keyspace.lent.prefix() + key.slice(keyspace.claim.prefix().length)),
       )
       while (ops.length > 0) await connection.txn({ compare: [], success: ops.splice(0, keysAtOnce) })

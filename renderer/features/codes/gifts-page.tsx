@@ -85,7 +85,7 @@ export function GiftsPage() {
                   align: 'end',
                   className: 'text-ink-soft',
                   cell: ({ issuedMinor, currency, isImported }) =>
-                    (!isImported || issuedMinor > 0) && (
+                    issuedMinor > 0 && (
                       <>
                         <Money minor={issuedMinor} currency={currency} />
                         {isImported && <span className="block text-meta">{text.atImport}</span>}

@@ -99,7 +99,7 @@ export function AgenciesCard({ house, version }: { house: HouseTerms; version: s
                         {text.refunded.open}
                       </Button>
                     )}
-                    {row.held > 0 && (
+                    {(row.held > 0 || row.hasLent) && (
                       <Button
                         size="small"
                         busy={step.busy}

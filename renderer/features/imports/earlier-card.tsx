@@ -40,19 +40,23 @@ export function EarlierCard({ imports, shops, onChanged }: EarlierCardProps) {
         isWhole: !isBuiltOn,
       })
     }
-    const { undone, stay } = await terminal.imports.takeBack({ importId }).finally(onChanged)
-    setTaken({ said: text.takenBack(undone, areTickets(importId)), stay, isWhole: stay.length === 0 })
+    const { undone, restored, stay } = await terminal.imports.takeBack({ importId }).finally(onChanged)
+    setTaken({
+      said: text.takenBack(undone, areTickets(importId), restored),
+      stay,
+      isWhole: stay.length === 0,
+    })
   })
   const ask = useAction(async (importId: string, fileName: string) => {
     const tried =
       imports.some(own => own.importId === importId) &&
       (await terminal.imports.takeBack({ importId, isTrial: true }))
-    const { undone = 0, stay = [] } = tried || {}
+    const { undone = 0, restored = 0, stay = [] } = tried || {}
     const staying = [
       ...stay.slice(0, namesAsked),
       ...(stay.length > namesAsked ? [`… (${count(stay.length)})`] : []),
     ]
-    const wouldGo = tried ? text.wouldGo(undone, areTickets(importId)) : ''
+    const wouldGo = tried ? text.wouldGo(undone, areTickets(importId), restored) : ''
     unlessDoubtful(text.ask(fileName, wouldGo, staying.join('; ')), () => takeBack.run(importId))
   })
   const all = [

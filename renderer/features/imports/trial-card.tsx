@@ -1,12 +1,12 @@
-import { type Fate, listedAtMost, type Verdicts } from '#shared/imports/contract'
+import { listedAtMost, type Verdicts } from '#shared/imports/contract'
 import type { Entries, Entry } from '#shared/imports/entries'
+import { comesIn, countOf, type Fate, traitsOf } from '#shared/imports/fates'
 import { answerText, linesOf, linesWith, rejectionText } from '#shared/imports/file/as-read'
-import { comesIn, needsLook, proofOf, totalOf } from '#shared/imports/file/outcome'
+import { proofOf, totalOf } from '#shared/imports/file/outcome'
 import type { Question, Rejection } from '#shared/imports/file/reading'
 import { mustBeAnswered } from '#shared/imports/file/reading'
 import type { Understood } from '#shared/imports/file/understand'
 import type { HouseTerms } from '#shared/imports/house-terms'
-import { countOf } from '#shared/imports/in-parts'
 import { Callout } from '../../ui/banner'
 import { Card } from '../../ui/card'
 import { classes } from '../../ui/classes'
@@ -102,7 +102,11 @@ export function TrialCard({ understood, house, verdicts, rejected, onAnswer }: T
           {(Object.keys(text.fates) as Fate[])
             .filter(fate => fate !== 'refused' && fates.includes(fate))
             .map(fate => (
-              <details key={fate} open={needsLook(fate)} className={classes(needsLook(fate) && 'text-warn')}>
+              <details
+                key={fate}
+                open={traitsOf(fate).needsLook}
+                className={classes(traitsOf(fate).needsLook && 'text-warn')}
+              >
                 <summary className="text-label">{`${text.fates[fate]}: ${count(countOf(fates, fate))}`}</summary>
                 {verdicts && (
                   <Lines

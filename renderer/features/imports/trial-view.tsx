@@ -1,9 +1,9 @@
 import { useEffect, useMemo, useState } from 'react'
+import { countOf, traitsOf, writtenOf } from '#shared/imports/fates'
 import { type ProofRow, proofOf, rejectedOf } from '#shared/imports/file/outcome'
 import { nameWithSheet, type Table } from '#shared/imports/file/table'
 import { understand } from '#shared/imports/file/understand'
 import type { HouseTerms } from '#shared/imports/house-terms'
-import { writtenOf } from '#shared/imports/in-parts'
 import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { CheckBox } from '../../ui/check-box'
@@ -48,6 +48,7 @@ export function TrialView({ file, table, house, onSheet, onLeave }: TrialViewPro
   const rows = understood?.found.entries.length ?? 0
   const arePerformances = understood?.found.kind === 'events'
   const coming = hasFailed ? rows : writtenOf(run?.verdicts?.fates ?? [])
+  const onlyNoted = coming === 0 ? countOf(run?.verdicts?.fates ?? [], 'noted') : 0
   // Until the seller is known, the house would judge the rows by a guess.
   const verdicts = understood?.questions.some(own => own.id === 'seller' && own.isOpen)
     ? undefined
@@ -57,7 +58,7 @@ export function TrialView({ file, table, house, onSheet, onLeave }: TrialViewPro
     [understood, verdicts, house],
   )
   const isClear = understood?.questions.every(own => !own.isOpen) && (allowsRejected || rejected.length === 0)
-  const canBegin = isClear && coming > 0 && !isWriting
+  const canBegin = isClear && coming + onlyNoted > 0 && !isWriting
 
   async function begin() {
     choices.remember()
@@ -67,15 +68,16 @@ export function TrialView({ file, table, house, onSheet, onLeave }: TrialViewPro
     setWriting(false)
     const proof =
       after && understood
-        ? proofOf(understood, after, house, fate =>
-            ['same', 'final', 'unpaid-here', 'came-in'].includes(fate),
-          )
+        ? proofOf(understood, after, house, fate => traitsOf(fate).isHere === true)
         : undefined
     if (fates)
       onLeave(
         fates.length < rows
           ? { said: text.stopped }
-          : { said: text.done(writtenOf(fates), arePerformances), proof },
+          : {
+              said: onlyNoted > 0 ? text.doneNoted(onlyNoted) : text.done(writtenOf(fates), arePerformances),
+              proof,
+            },
       )
   }
   // The key may come before the trial has ended.
@@ -133,7 +135,9 @@ export function TrialView({ file, table, house, onSheet, onLeave }: TrialViewPro
           {isWriting ? text.stop : text.cancel}
         </Button>
         <Button kind="primary" keys="Ctrl+Enter" disabled={!canBegin} onClick={() => setWanted(true)}>
-          {text.begin(run?.state.status === 'busy' || !verdicts ? rows : coming, arePerformances)}
+          {onlyNoted > 0
+            ? text.beginNoted(onlyNoted)
+            : text.begin(run?.state.status === 'busy' || !verdicts ? rows : coming, arePerformances)}
         </Button>
       </div>
     </>

@@ -1,6 +1,7 @@
 import { sum } from '../../orders/worth'
-import type { Fate, Verdicts } from '../contract'
+import type { Verdicts } from '../contract'
 import type { Entry } from '../entries'
+import type { Fate } from '../fates'
 import type { HouseTerms } from '../house-terms'
 import { Rejection } from './reading'
 import { performanceOf, placeText } from './tickets/names'
@@ -109,23 +110,3 @@ export function proofOf(
   for (const { sale } of rejected) if (sale) add(sale, 'refused')
   return [...rows].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, row]) => row)
 }
-
-export const comesIn = (fate: Fate): boolean => fate !== 'refused' && fate !== 'kept'
-
-/** The manager should read the rows of these fates. */
-export const needsLook = (fate: Fate) =>
-  [
-    'kept',
-    'unpaid-here',
-    'came-in',
-    'has-deposit',
-    'refunded-twice',
-    'still-due',
-    'beyond-quota',
-    'replaces',
-    'joins',
-    'same-number',
-    'same-address',
-    'shares-code',
-    'like-code',
-  ].includes(fate)

@@ -100,6 +100,8 @@ export const answersTo = {
   'any-seats': ['section'],
   'no-plan': ['standing'],
   final: ['no', 'yes'],
+  'final-for': ['all', 'next'],
+  'each-payment': ['payments', 'tickets'],
   unsold: ['leave-out', 'sold'],
   /* These have further answers, which name something of the house. */
   hall: ['none'],
@@ -132,6 +134,7 @@ export const mustBeAnswered: readonly QuestionId[] = [
   'status',
   'unticked',
   'part-paid',
+  'each-payment',
   'zero-limit',
   'other-name',
   'cut-digits',

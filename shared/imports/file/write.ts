@@ -51,7 +51,7 @@ const columnsOf: { [K in Kind]: Column<K>[] } = {
       ({ priceMinor, currency }) => (priceMinor === undefined ? '' : amountText(priceMinor, currency)),
     ],
     ['Currency', own => own.currency],
-    ['Status', own => (own.isOnSale ? 'on sale' : 'draft')],
+    ['Status', own => (own.isOnSale ? 'on sale' : 'not on sale')],
   ],
   tickets: [
     ['Order', own => own.order.number],

@@ -50,6 +50,10 @@ export const doorText: Catalogue['doorText'] = {
     word: 'Ticket storniert',
     advice: 'Laut einer importierten Liste ist es storniert. Schicken Sie den Gast zur Kasse.',
   },
+  released: {
+    word: 'Nicht mehr reserviert',
+    advice: 'Es wurde nicht bezahlt, und sein Platz wurde freigegeben. Schicken Sie den Gast zur Kasse.',
+  },
   companions: n =>
     `Dieser Barcode gilt für ${counted(n, 'weiteren Gast', 'weitere Gäste')}. Enter öffnet ihre Liste.`,
   soldAgain: 'Diesen Platz hat jetzt ein anderer Gast.',

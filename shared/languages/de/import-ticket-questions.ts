@@ -214,6 +214,17 @@ export const ticketQuestions = {
       yes: 'Ja. Sie gilt als eingelesen, sobald alle ihre Plätze hier sind',
     },
   },
+  'final-for': {
+    ask: () => 'Die Liste hat mehrere kommende Vorstellungen. Für welche ist sie die letzte?',
+    answers: { all: 'Für alle', next: 'Nur für die nächste' },
+  },
+  'each-payment': {
+    ask: n => `Wie eine frühere Zeile ihres Auftrags, aber mit einer anderen Zahlung: ${rows(n)}.`,
+    answers: {
+      payments: 'Es sind weitere Zahlungen für dieselben Tickets',
+      tickets: 'Es sind weitere Tickets',
+    },
+  },
   unsold: {
     ask: n => `Ohne Strichcode, Auftrag und Käufer: ${rows(n)}.`,
     answers: { 'leave-out': 'Sie sind nicht verkauft', sold: 'Sie sind verkauft' },

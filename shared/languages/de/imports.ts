@@ -8,6 +8,8 @@ const laterConsent =
   'Eine Einwilligung ändert sich nur, wenn die Antwort der Datei jünger ist. Ein Nein ohne Datum zählt ab seinem Import.'
 const entries = (n: number, arePerformances: boolean) =>
   arePerformances ? counted(n, 'Vorstellung', 'Vorstellungen') : rows(n)
+const undone = (n: number, areTickets: boolean, restored: number) =>
+  `${areTickets ? counted(n, 'Ticket', 'Tickets') : rows(n)}.${restored > 0 ? ` Entfernt: ${count(n - restored)}. Auf den Stand vor dem Import gesetzt: ${count(restored)}.` : ''}`
 const asList = 'Speichern Sie die Liste als CSV, XLSX oder ODS.'
 
 export const importsText: Catalogue['importsText'] = {
@@ -213,6 +215,7 @@ export const importsText: Catalogue['importsText'] = {
       'In der Datei storniert oder umgesetzt, aber der Gast ist schon eingelassen: Sie bleiben verkauft, auf ihren Plätzen',
     'beyond-quota':
       'Neu, aber nicht im Kontingent der Vorverkaufsstelle, oder erst nach dessen Rücknahme gemeldet: Sie belegen Plätze des Hauses',
+    noted: 'Storniert oder vorbei: Sie werden nur vermerkt, damit Kasse und Einlass das sagen können',
     void: 'Storniert oder vorbei: Sie zählen nicht',
     refused: 'Hier ohne Platz',
   },
@@ -231,12 +234,11 @@ export const importsText: Catalogue['importsText'] = {
   besides: {
     'tickets kept':
       'Das Haus hat bei ihren Aufträgen erstattet, umgetauscht oder geändert. Hat die Datei recht, ändern Sie sie an der Kasse.',
-    'tickets void':
-      'Eine Zeile mit Strichcode bleibt als stornierter Auftrag, damit der Einlass sie abweisen kann. Ihr Kunde wird gefunden oder angelegt.',
+    'tickets noted': 'Jede bleibt als storniertes Ticket. Ihr Kunde wird gefunden oder angelegt.',
     'tickets namesake':
       'Ihre Käufer werden neu angelegt, weil nur der Name passt. Sind es dieselben, führen Sie sie danach zusammen.',
-    'gift-cards void':
-      'Sie stehen als abgelaufen oder storniert unter Geschenkkarten, damit die Kasse das sagen kann. Als importierte Zeilen zählen sie nicht.',
+    'gift-cards noted':
+      'Sie stehen als abgelaufen oder storniert unter Geschenkkarten. Als importierte Zeilen zählen sie nicht.',
     'gift-cards kept':
       'Sie wurden hier benutzt oder geändert und bleiben, wie sie sind, auch wenn die Datei sie sperrt. Prüfen Sie, ob eine in beiden Systemen eingelöst wurde. Stornieren können Sie eine unter Geschenkkarten.',
     'customers changed': `Eine leere Zelle löscht nichts. ${laterConsent}`,
@@ -268,6 +270,8 @@ export const importsText: Catalogue['importsText'] = {
   cancel: 'Abbrechen',
   begin: (n, arePerformances) =>
     n > 0 ? `${entries(n, arePerformances)} importieren` : 'Nichts zu importieren',
+  beginNoted: n => `${rows(n)} als ungültig vermerken`,
+  doneNoted: n => `Als ungültig vermerkt: ${rows(n)}.`,
   progress: (done, of) => `${count(done)} von ${rows(of)}`,
   stop: 'Anhalten',
   stopped: 'Angehalten. Importieren Sie dieselbe Datei noch einmal, um fortzufahren.',
@@ -326,7 +330,7 @@ export const importsText: Catalogue['importsText'] = {
     },
     takeBack: 'Kontingent zurücknehmen',
     ask: (n, agency) =>
-      `${counted(n, 'Platz', 'Plätze')} in den Verkauf geben? Beenden Sie zuerst den Verkauf bei ${agency}, und lesen Sie die neueste Liste ein.`,
+      `${n > 0 ? counted(n, 'Platz', 'Plätze') : 'Plätze, die sie von jetzt an storniert,'} in den Verkauf geben? Beenden Sie zuerst den Verkauf bei ${agency}, und lesen Sie die neueste Liste ein.`,
   },
   earlier: {
     title: 'Bisherige Importe',
@@ -336,13 +340,11 @@ export const importsText: Catalogue['importsText'] = {
     stayed: n => `${count(n)} geblieben`,
     states: { begun: 'Angehalten', done: 'Fertig', 'taken-back': 'Zurückgenommen', other: 'Unbekannt' },
     takeBack: 'Zurücknehmen',
-    wouldGo: (n, areTickets) =>
-      `Zurückgenommen würden: ${areTickets ? counted(n, 'Ticket', 'Tickets') : rows(n)}.`,
+    wouldGo: (n, areTickets, restored) => `Zurückgenommen würden: ${undone(n, areTickets, restored)}`,
     ask: (file, wouldGo, staying) =>
       `Zurücknehmen, was „${file}“ gebracht hat, auch wenn eine spätere Datei es nur wiederholt? ${wouldGo}${staying && ` In Gebrauch oder seither geändert, und darum bleiben, wie sie sind: ${staying}.`}`,
     answers: { yes: 'Zurücknehmen', no: 'Behalten' },
-    takenBack: (n, areTickets) =>
-      `Zurückgenommen: ${areTickets ? counted(n, 'Ticket', 'Tickets') : rows(n)}.`,
+    takenBack: (n, areTickets, restored) => `Zurückgenommen: ${undone(n, areTickets, restored)}`,
     stay: 'Diese bleiben, wie sie sind, weil sie in Gebrauch sind, wie eine Vorstellung mit Karten, oder seither geändert wurden:',
   },
   out: {

@@ -50,6 +50,10 @@ export const doorText = {
     word: 'Ticket cancelled',
     advice: 'An imported list has it as cancelled. Send the guest to the box office.',
   },
+  released: {
+    word: 'No longer reserved',
+    advice: 'It was not paid, and its place was freed. Send the guest to the box office.',
+  },
   companions: (n: number) => `This barcode is for ${counted(n, 'more guest')}. Enter opens their list.`,
   soldAgain: 'Another guest has this seat now.',
   unlisted: 'Genuine, but not on this door’s list. The seat is on the ticket.',

@@ -205,6 +205,17 @@ export const ticketQuestions = {
     ask: () => 'Is this the agency’s final list?',
     answers: { no: 'No, more may come', yes: 'Yes. It counts as in once all its seats are in' },
   },
+  'final-for': {
+    ask: () => 'The list has several coming performances. For which is it final?',
+    answers: { all: 'For all of them', next: 'Only for the next one' },
+  },
+  'each-payment': {
+    ask: n => `Like an earlier row of their order, but with another payment: ${rows(n)}.`,
+    answers: {
+      payments: 'They are further payments for the same tickets',
+      tickets: 'They are further tickets',
+    },
+  },
   unsold: {
     ask: n => `Without a barcode, an order or a buyer: ${rows(n)}.`,
     answers: { 'leave-out': 'They are not sold', sold: 'They are sold' },

@@ -1,6 +1,6 @@
 import type { Unreadable } from '../../files/unreadable'
-import type { Fate } from '../../imports/contract'
 import type { Kind } from '../../imports/entries'
+import type { Fate } from '../../imports/fates'
 import type { Field } from '../../imports/file/fields'
 import type { ShopQuestion } from '../../imports/ticketcd'
 import { bytes, count, counted, formatMoney } from './format'
@@ -13,6 +13,8 @@ const laterConsent =
 /** One row of a programme may be several performances. */
 const entries = (n: number, arePerformances: boolean) =>
   arePerformances ? counted(n, 'performance') : rows(n)
+const undone = (n: number, areTickets: boolean, restored: number) =>
+  `${areTickets ? counted(n, 'ticket') : rows(n)}.${restored > 0 ? ` Removed: ${count(n - restored)}. Set back to before the import: ${count(restored)}.` : ''}`
 const asList = 'Save the list as CSV, XLSX or ODS.'
 
 const unreadable: Partial<Record<Unreadable, (figure: number) => string>> = {
@@ -220,6 +222,7 @@ export const importsText = {
     'came-in': 'Cancelled or moved in the file, but the guest has come in: they stay sold, on their seats',
     'beyond-quota':
       'New, but not in the agency’s quota, or reported only after that was taken back: they take places of the house',
+    noted: 'Cancelled or over: they are kept only so that the counter and the door can say so',
     void: 'Cancelled or over: they count for nothing',
     refused: 'Without room here',
   } satisfies Record<Fate, string>,
@@ -240,12 +243,11 @@ export const importsText = {
   besides: {
     'tickets kept':
       'The house has refunded, exchanged or changed their orders. If the file is right, change these at the counter.',
-    'tickets void':
-      'A row with a barcode is kept as a cancelled order, so that the door can refuse it. Its buyer is found or made.',
+    'tickets noted': 'Each is kept as a cancelled ticket. Its buyer is found or made.',
     'tickets namesake':
       'Their buyers are made anew, because only the name fits. If they are the same, merge them afterwards.',
-    'gift-cards void':
-      'They are listed under Gift cards as ended or cancelled, so that the counter can say so. No count of imported rows has them.',
+    'gift-cards noted':
+      'They are listed under Gift cards as ended or cancelled. No count of imported rows has them.',
     'gift-cards kept':
       'They were used or changed here, and stay as they are, even if the file blocks them. Check that none was spent in both systems. You can cancel one under Gift cards.',
     'customers changed': `An empty cell deletes nothing. ${laterConsent}`,
@@ -271,6 +273,8 @@ export const importsText = {
   cancel: 'Cancel',
   begin: (n: number, arePerformances: boolean) =>
     n > 0 ? `Import ${entries(n, arePerformances)}` : 'Nothing to import',
+  beginNoted: (n: number) => `Keep ${rows(n)} as no longer valid`,
+  doneNoted: (n: number) => `Kept as no longer valid: ${rows(n)}.`,
   progress: (done: number, of: number) => `${count(done)} of ${rows(of)}`,
   stop: 'Stop',
   stopped: 'Stopped. Import the same file again to go on.',
@@ -330,7 +334,7 @@ export const importsText = {
     },
     takeBack: 'Take the quota back',
     ask: (n: number, agency: string) =>
-      `Put ${counted(n, 'place')} on sale? First stop ${agency} from selling, and read its latest list.`,
+      `${n > 0 ? `Put ${counted(n, 'place')} on sale?` : 'Put on sale what it cancels from now on?'} First stop ${agency} from selling, and read its latest list.`,
   },
   earlier: {
     title: 'Imports so far',
@@ -340,13 +344,13 @@ export const importsText = {
     stayed: (n: number) => `${count(n)} stayed`,
     states: { begun: 'Stopped', done: 'Done', 'taken-back': 'Taken back', other: 'Unknown' },
     takeBack: 'Take back',
-    wouldGo: (n: number, areTickets: boolean) =>
-      `Would be taken back: ${areTickets ? counted(n, 'ticket') : rows(n)}.`,
+    wouldGo: (n: number, areTickets: boolean, restored: number) =>
+      `Would be taken back: ${undone(n, areTickets, restored)}`,
     ask: (file: string, wouldGo: string, staying: string) =>
       `Take back what “${file}” brought, also what a later file only repeats? ${wouldGo}${staying && ` In use or changed since, and staying as they are now: ${staying}.`}`,
     answers: { yes: 'Take it back', no: 'Keep it' },
-    takenBack: (n: number, areTickets: boolean) =>
-      `Taken back: ${areTickets ? counted(n, 'ticket') : rows(n)}.`,
+    takenBack: (n: number, areTickets: boolean, restored: number) =>
+      `Taken back: ${undone(n, areTickets, restored)}`,
     stay: 'These stay as they are now, because they are in use, as a performance with tickets is, or were changed since:',
   },
   out: {

@@ -316,3 +316,26 @@ it('takes a refund for two dates off each of them', async () => {
     { sold: 0, owesMinor: 0 },
   ])
 })
+
+it('takes a quota back that is sold out, so that a cancelled ticket goes on sale', async () => {
+  const { imports } = house.foyer.staff
+  await holdQuota('play')
+  const list = (state: string) => ['Order,Event,Row,Seat,Price,Status', `A1,play,1,1-4,30,${state}`]
+  await house.imported('a.csv', list('paid'), '--agency', agency)
+  expect((await imports.quotas({})).quotas).toMatchObject([{ held: 0, hasLent: true }])
+  await imports.takeQuotaBack({ operationId: newId(), agency, eventId: 'play' })
+  await house.imported('b.csv', list('cancelled'), '--agency', agency)
+  const [quota] = (await imports.quotas({})).quotas
+  expect([quota?.held, quota?.sold, quota?.hasLent]).toEqual([0, 0, undefined])
+})
+
+it('takes a list as final only for its next performance', async () => {
+  for (const eventId of ['play', 'gala']) await holdQuota(eventId)
+  const list = ['Order,Event,Row,Seat,Price', 'A1,gala,1,1,30', 'A2,play,1,1,30']
+  await house.imported('a.csv', list, '--agency', agency, '--final', '--answers', 'final-for=next')
+  const { quotas } = await house.foyer.staff.imports.quotas({})
+  expect(Object.fromEntries(quotas.map(own => [own.eventId, own.isFinal]))).toEqual({
+    play: true,
+    gala: false,
+  })
+})

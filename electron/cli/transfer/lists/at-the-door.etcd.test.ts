@@ -101,3 +101,34 @@ it('counts a guest whom the old system has scanned like any other, also after a 
   })
   expect(await attendance()).toEqual([0, 0, null, null, 1, 1])
 })
+
+it('knows a barcode that it has let in anyway, once its list has come', async () => {
+  expect(await scan('nonsense')).toBe('unreadable')
+  await house.foyer.staff.door.scan({
+    scanId: newId(),
+    way: 'in',
+    readings: ['770001'],
+    despite: 'unreadable',
+  })
+  await imported('a.csv', 'K1,770001,play,1,1-2,20,Ida Varga,paid', 'K2,770002,play,1,3,20,Ole Brandt,paid')
+  expect(await verdictOn('770001')).toMatchObject({
+    result: 'already-in',
+    number: 'X00-000001',
+    companions: ['stalls.1'],
+  })
+  expect(await scan('770002')).toBe('admitted')
+})
+
+it('does not call a released reservation refunded', async () => {
+  await imported('a.csv', 'K1,770001,play,1,1,20,Ida Varga,unpaid')
+  await house.foyer.staff.orders.releaseReservation(stepOn(await orderWith('K1')))
+  await expect.poll(() => verdictOn('770001')).toMatchObject({ result: 'refunded', isReleased: true })
+})
+
+it('names the performance of a ticket that is years old', async () => {
+  await house.imported('a.csv', ['Order,Barcode,Event,Date,Price', 'K1,770001,Hamlet,2020-03-05 19:30,20'])
+  expect(await verdictOn('770001')).toMatchObject({
+    result: 'other-performance',
+    performance: { name: 'Hamlet', start: expect.stringContaining('2020-03-05') },
+  })
+})

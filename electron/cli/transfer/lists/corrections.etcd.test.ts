@@ -169,3 +169,34 @@ it('gives nobody the telephone number of another who has the same address', asyn
   const people = (await brought(keyspace.user)).map(own => `${own.name} ${own.phone}`)
   expect(people.sort()).toEqual(['Cat Dean 01632 960103', 'Dan East 01632 960104'])
 })
+
+it('names the tickets that a file without numbers lacks, although another buyer’s row is refused', async () => {
+  const headings = 'Name,Event,Row,Seat,Price'
+  await house.imported('a.csv', [headings, 'Ida Varga,play,1,1,20', 'Ole Brandt,play,1,2,20'])
+  const later = [headings, 'Ida Varga,play,1,1,20', 'Eva Falk,play,1,99,20']
+  expect((await house.imported('b.csv', later, '--trial')).said).toMatch(
+    /not in this one: 1 ticket\n.*Ole Brandt/,
+  )
+})
+
+it('puts an address that is somebody else’s into the notes of a customer who has none', async () => {
+  const headings = 'Customer number,Name,Email'
+  await house.imported('a.csv', [headings, '1,Tom Varga,home@example.org', '2,Ida Varga,'])
+  const later = [headings, '1,Tom Varga,', '2,Ida Varga,home@example.org']
+  expect(await house.imported('b.csv', later)).toMatchObject({ written: 1 })
+  expect((await brought(keyspace.user)).find(own => own.name === 'Ida Varga')).toMatchObject({
+    notes: 'home@example.org',
+  })
+  expect(await house.imported('c.csv', later)).toMatchObject({ written: 0 })
+})
+
+it('says what taking back removes, and what it only sets back', async () => {
+  await house.imported('a.csv', ['Code,Balance', 'GC1001,20'])
+  await house.imported('b.csv', ['Code,Balance', 'GC1001,15', 'GC1002,30', 'GC1003,30'])
+  expect((await house.takenBack('b.csv')).said).toContain('Removed: 2. Set back to before the import: 1.')
+})
+
+it('says that it has kept cards which are all blocked', async () => {
+  const { written, said } = await house.imported('a.csv', ['Code,Balance,Status', 'GC1001,20,blocked'])
+  expect([written, said]).toEqual([0, expect.stringMatching(/the door can say so: 1.\nDone/)])
+})

@@ -3,12 +3,13 @@ import { readFile, stat } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { checkSize } from '#shared/files/unreadable'
 import type { Kind as ListKind } from '#shared/imports/entries'
+import { countOf, writtenOf } from '#shared/imports/fates'
 import { refusalIn } from '#shared/imports/file/as-read'
 import { kindOf } from '#shared/imports/file/columns'
 import { nameWithSheet, openTable, type Table } from '#shared/imports/file/table'
 import { understand } from '#shared/imports/file/understand'
 import { noHouse } from '#shared/imports/house-terms'
-import { bringInParts, noVerdicts, writtenOf } from '#shared/imports/in-parts'
+import { bringInParts, noVerdicts } from '#shared/imports/in-parts'
 import { importsText as text } from '#shared/languages/en/imports'
 import type { Imports } from '../../../services/imports/lists/service'
 import { CommandFailure, type Invocation } from '../../command'
@@ -135,7 +136,7 @@ async function bring(
   const { importId, ...verdicts } = (isTrial && tried) || (await send(isTrial))
   const { fates } = verdicts
   const isWhole = flags.allowsRejected || verdicts.refused.length === 0
-  const isWritten = !isTrial && writtenOf(fates) > 0
+  const isWritten = !isTrial && writtenOf(fates) + countOf(fates, 'noted') > 0
   const isStopped = fates.length < found.entries.length
   const notes = [
     !imports && 'There is no house in this data folder, so the trial saw only the file.',
@@ -166,13 +167,16 @@ async function takeBack(
       own.importId === name || (own.kind === kind && isOfFile(own.fileName) && own.state !== 'taken-back'),
   )
   if (!isIt) throw new CommandFailure(`The house has no import of ${name}, or it was taken back.`)
-  const { undone, stay } = await imports.takeBack(commandActor(), { importId: isIt.importId, isTrial })
+  const { undone, restored, stay } = await imports.takeBack(commandActor(), {
+    importId: isIt.importId,
+    isTrial,
+  })
   const { lines, result } = plainReport(
     [
-      text.earlier[isTrial ? 'wouldGo' : 'takenBack'](undone, kind === 'tickets'),
+      text.earlier[isTrial ? 'wouldGo' : 'takenBack'](undone, kind === 'tickets', restored),
       ...(stay.length > 0 ? [text.earlier.stay, ...stay] : []),
     ],
     true,
   )
-  return { lines, result: { ...result, undone, stay } }
+  return { lines, result: { ...result, undone, restored, stay } }
 }

@@ -1,9 +1,9 @@
-import type { Fate, Verdicts } from '#shared/imports/contract'
+import type { Verdicts } from '#shared/imports/contract'
+import { comesIn, countedAs, countOf, type Fate, traitsOf, writtenOf } from '#shared/imports/fates'
 import { answerText, linesOf, linesWith, proofTable, rejectionText } from '#shared/imports/file/as-read'
-import { comesIn, needsLook, proofOf, rejectedOf, totalOf } from '#shared/imports/file/outcome'
+import { proofOf, rejectedOf, totalOf } from '#shared/imports/file/outcome'
 import type { Understood } from '#shared/imports/file/understand'
 import type { HouseTerms } from '#shared/imports/house-terms'
-import { countOf, writtenOf } from '#shared/imports/in-parts'
 import { formatMoney } from '#shared/languages/en/format'
 import { importsText as text } from '#shared/languages/en/imports'
 import { harmless, type Imported } from '../kind'
@@ -73,7 +73,7 @@ export function reportOf({ understood, house, verdicts, importId, isTrial, ok, n
     ...(proof?.length ? proofTable(proof, text, formatMoney).map(cells => cells.join(' | ')) : []),
     ...counts.flatMap(([name, n]) => (n > 0 ? `${name}: ${n}.` : [])),
     ...(Object.keys(text.fates) as Fate[])
-      .filter(fate => fate === 'changed' || needsLook(fate))
+      .filter(fate => fate === 'changed' || traitsOf(fate).needsLook)
       .flatMap(fate =>
         isTrial
           ? linesWith(fate, { found, verdicts, house, words: text, money: formatMoney }).slice(
@@ -90,17 +90,7 @@ export function reportOf({ understood, house, verdicts, importId, isTrial, ok, n
     written: isTrial ? 0 : writtenOf(fates),
     ...(isTrial && { wouldWrite: writtenOf(fates) }),
     rejected: rejected.length,
-    unchanged: countOf(
-      fates,
-      'same',
-      'kept',
-      'unpaid-here',
-      'came-in',
-      'has-deposit',
-      'refunded-twice',
-      'still-due',
-      'void',
-    ),
+    unchanged: countedAs(fates, 'unchanged', 'noted'),
     totalMinor,
     proof,
     questions,

@@ -96,7 +96,7 @@ export async function giftShelf({
         const value = made<StoredGift>({ v: 1, ...fields, ...(isOver && over), currency }, { importId })
         const own = held ?? newHeld(gift.key(code), value)
         known.set(joined(code), own)
-        const fate = isOver ? 'void' : fateOfNew(code)
+        const fate = isOver ? 'noted' : fateOfNew(code)
         return { fate, write: saved(own, value, 0) }
       }
       const had = held.value

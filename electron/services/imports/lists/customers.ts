@@ -248,6 +248,11 @@ export async function customerShelf(
       (oldId === undefined || [had.brought?.oldId ?? oldId, had.username].includes(oldId))
     const hasMore = isAddressPart || addressMark(had.address).includes(addressMark(said.address))
     if (had.address && hasMore && said.address !== had.address) said.address = undefined
+    const other = ownerOf(said.email)
+    // Whoever shares an address has it in the notes.
+    const isShared =
+      other && keptOf(other) !== held && !had.notes?.toLowerCase().includes(`${said.email}`.toLowerCase())
+    if (isShared && !fillsOnly) said.notes = withLines(said.email, said.notes ?? '')
     const isStranger =
       !isAlike(entry, had) && !sharesWord(entry, had) && !(oldId && oldId === had.brought?.oldId)
     const given = details.filter(field => said[field] && !isStranger && (replaces || !had[field]))
@@ -276,7 +281,7 @@ export async function customerShelf(
     }
     const differs =
       details.some(field => field !== 'notes' && said[field] && said[field] !== had[field]) ||
-      Boolean(said.email && isFree)
+      Boolean(said.email && (isFree || isShared))
     const isOutweighed = purposes.some(
       own => entry.consents?.[own] && entry.consents[own].isGiven !== had.consents?.[own]?.isGiven,
     )

@@ -2,7 +2,9 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Input, Service } from '#shared/contract/service'
 import { type ImportRecord, listedAtMost } from '#shared/imports/contract'
 import type { Entries, Entry, Kind } from '#shared/imports/entries'
-import { goesOnAfter, isNew, noVerdicts } from '#shared/imports/in-parts'
+import { traitsOf } from '#shared/imports/fates'
+import { goesOnAfter, noVerdicts } from '#shared/imports/in-parts'
+import { sum } from '#shared/orders/worth'
 import { allUnder } from '../../../cluster/all-under'
 import { keyspace, levels } from '../../../keyspace'
 import type { Actor } from '../../../terminal/book'
@@ -111,8 +113,8 @@ export function createImports(parts: Parts): Imports {
         if (taken.refused) refused.push({ ...taken.refused, n })
         if ((isTrial || fate === 'kept') && taken.here && here.length < listedAtMost)
           here.push({ n, entry: taken.here, after: taken.after })
-        if (isNew(fate)) rows.made++
-        if (fate === 'changed' || fate === 'replaces') rows.changed++
+        const { counts } = traitsOf(fate)
+        if (counts === 'made' || counts === 'changed') rows[counts]++
         if (!write || isTrial) continue
         await writer.add({ ...(await write()), rows })
         rows = { made: 0, changed: 0 }
@@ -161,7 +163,7 @@ export function createImports(parts: Parts): Imports {
         let hasLater = false
         const rowsIn = (kept: Records, those: readonly Held[]) =>
           those.reduce((all, held) => all + (kept.rowsOf?.(held) ?? 1), 0)
-        /** @returns how many rows stay */
+        /** @returns the records that stay */
         async function undo(kept: Records) {
           const later = kept.records.filter(({ value }) => wasChangedAfter(value, importId))
           hasLater ||= later.length > 0
@@ -178,7 +180,7 @@ export function createImports(parts: Parts): Imports {
           }
           for (const write of isTrial ? [] : (kept.consequences?.() ?? [])) await writer.add(write)
           stay.push(...[...later, ...left].map(held => kept.nameOf(held)))
-          return rowsIn(kept, left)
+          return left
         }
         const own = shelf.records.filter(({ value }) => value.brought?.importId === importId)
         brought ??= rowsIn(shelf, own)
@@ -186,8 +188,14 @@ export function createImports(parts: Parts): Imports {
           shelf,
           shelf.records.filter(({ value }) => wasChangedAfter(value, importId)),
         )
-        const staying = await undo(shelf)
-        if (isTrial) return { undone: brought - staying, stay: stay.filter(Boolean) }
+        const changes = new Map(
+          own.flatMap(held => (held.value.brought?.before ? [[held, rowsIn(shelf, [held])]] : [])),
+        )
+        const left = await undo(shelf)
+        for (const held of left) changes.delete(held)
+        const staying = rowsIn(shelf, left)
+        const counts = { undone: brought - staying, restored: sum([...changes.values()]) }
+        if (isTrial) return { ...counts, stay: stay.filter(Boolean) }
         for (const open of shelf.others ?? []) {
           await writer.flush()
           const kept = await open()
@@ -202,7 +210,7 @@ export function createImports(parts: Parts): Imports {
         }
         // The rest can be taken back after the later import.
         await writer.flush({ ...(!hasLater && { state: 'taken-back' }), stayed: staying + changedLater })
-        return { undone: brought - staying, stay: stay.filter(Boolean) }
+        return { ...counts, stay: stay.filter(Boolean) }
       })
     },
 

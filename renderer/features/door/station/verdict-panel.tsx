@@ -47,8 +47,14 @@ export function Light({
   )
 }
 
-function wordOf({ result, question, seat, isWithdrawn }: Verdict, people: number): string {
-  if (result === 'refunded' && isWithdrawn) return text.withdrawn.word
+/** The words for a ticket that has gone without a refund. */
+const withoutRefund = ({ result, isWithdrawn, isReleased }: Verdict) =>
+  result !== 'refunded' ? undefined : isWithdrawn ? text.withdrawn : isReleased ? text.released : undefined
+
+function wordOf(verdict: Verdict, people: number): string {
+  const { result, question, seat } = verdict
+  const gone = withoutRefund(verdict)
+  if (gone) return gone.word
   if (result === 'ask' && question) return people > 1 ? `${people} × ${named(question)}` : named(question)
   if (result === 'other-door' && seat?.door) return text.goTo(seat.door)
   return people > 1 ? text.several(text.results[result], people) : text.results[result]
@@ -69,7 +75,7 @@ export function VerdictPanel(props: { answer: Answer; timeZone: string; onOverru
   const prices = new Set(alike.flatMap(one => (one.seat ? named(one.seat.priceName) : [])))
   const advice: Partial<Record<DoorResult, string>> = {
     ...text.advice,
-    ...(verdict.isWithdrawn && { refunded: text.withdrawn.advice }),
+    refunded: withoutRefund(verdict)?.advice ?? text.advice.refunded,
   }
   const note = doubt ? text.doubts[doubt] : result === 'other-door' ? question : advice[result]
   return (

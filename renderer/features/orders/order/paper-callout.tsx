@@ -21,12 +21,13 @@ export function PaperCallout({
   view: OrderView
   code: string | undefined
 }) {
-  const ticket = scannedIn(order, code)
   // A ticket that a cancellation took still stands for its money.
   const cancelled = (losses ?? [])
-    .filter(({ eventId, isCancelled }) => isCancelled && eventId === ticket?.place.eventId)
+    .filter(({ isCancelled }) => isCancelled)
     .flatMap(({ eventId, lostIn }) => linesLost(order, eventId, lostIn))
-  const paper = ticket && scannedPaper(order, ticket, [...keptLines(order), ...cancelled])
+  const standing = [...keptLines(order), ...cancelled]
+  const ticket = scannedIn(order, code, standing)
+  const paper = ticket && scannedPaper(order, ticket, standing)
   // A ticket that ends while its order is open was good when it was shown, and needs no alarm.
   const [whenScanned] = useState(paper?.is)
   const hasEnded = (is: typeof whenScanned) => is === 'given-up' || is === 'replaced'

@@ -6,10 +6,10 @@ import type { Order } from '#shared/orders/order'
 import { isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { ticketKey } from './ticket-key'
 
-/** The place and the printing that a scan names. */
-export function scannedIn(order: Order, text: string | undefined) {
+/** The place and the printing that a scan names. @param kept the tickets that a party's barcode may stand for */
+export function scannedIn(order: Order, text: string | undefined, kept = keptLines(order)) {
   if (text === undefined) return undefined
-  const all = ticketsWithCode(oldPapersOf(order, keptLines(order)), text)
+  const all = ticketsWithCode(oldPapersOf(order, kept), text)
   const [place, ...more] = all.filter(({ isCancelled }) => !isCancelled)
   // A cancelled ticket's place may be another ticket's now.
   if (all[0] && !place) return { place: { ...all[0], areaId: '' }, issue: 1 }

@@ -7,6 +7,7 @@ import { columnsOf, type Matched, withColumn } from './columns'
 import { withOneDayEach } from './days'
 import { withDoubtsSettled } from './doubts'
 import { withCurrency, withNewValues, withNotesNamed, withoutCents } from './headings'
+import { withInstalmentsJoined } from './instalments'
 import { withItemsApart } from './items'
 import { withCrosses, withOnesCounted, withTicksWorded } from './marks'
 import { withOrderSumsShared, withoutOrderCounts } from './order-sums'
@@ -94,6 +95,7 @@ export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[],
     withWaysApart,
     withDepositsApart,
     withRefundsApart,
+    withInstalmentsJoined,
     own => (columnsOf(own, 'price').length > 0 ? withPaymentsShared : withOrderSumsShared)(own, reading),
     withEachApart,
   ])

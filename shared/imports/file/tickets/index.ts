@@ -4,10 +4,11 @@ import { type Entry, ticketsInRow } from '../../entries'
 import { printedCodes, remarksAmong, severalAmong } from '../printed-codes'
 import { type AnswerTo, type Reading, Rejection } from '../reading'
 import { minorIn, partyIn, type Reader, type Row } from '../row'
+import { agencyOf, settleFinal } from './agency'
 import { codesFor, codesIn } from './codes'
 import { forSeveral, nameIn, noteWhatComes } from './notices'
 import { addNote, finishedOrder, orderFinder, otherDayOf } from './orders'
-import { dated, type Meant, performanceFinder, performanceSaid } from './performances'
+import { dated, performanceFinder, performanceSaid } from './performances'
 import { areaFor, plan, standingNamed, withQuotaFirst } from './places'
 import { openReversals } from './reversals'
 import { seatCount, seatsOnPlan, seatsSaid, seatText } from './seats'
@@ -319,9 +320,12 @@ export const ticketReader: Reader<'tickets', Sold> = {
   },
 
   /** An order's rows stand together. Orders with a cancelled row come first, because a later one may have its seat. */
-  finish(rows, _, rejected) {
-    // A list is not in while one of its guests has no ticket.
-    for (const { entry } of rejected.length > 0 ? rows : []) if (entry.agency) entry.agency.isFinal = false
+  finish(rows, reading, rejected) {
+    settleFinal(
+      rows.map(own => own.entry),
+      reading,
+      rejected.length > 0,
+    )
     const orders = new Map<string, typeof rows>()
     for (const { entry } of rows) entry.order = finishedOrder(entry)
     for (const row of rows)
@@ -338,17 +342,4 @@ function afterwards(reading: Reading, example: string, hasDeposit: boolean): Sol
   return ({ 'leave-out': 'cancelled', owed: 'unpaid', paid: 'paid' } as const)[
     reading.askAbout('unpaid-past', example, { isInDoubt: hasDeposit }).answer as AnswerTo<'unpaid-past'>
   ]
-}
-
-function agencyOf(reading: Reading, { agencies }: Meant): Sold['agency'] {
-  const { performances } = reading.house
-  if (!performances.some(own => own.agencies.length > 0) && !reading.isAnswered('seller')) return undefined
-  const all = () => [...new Set(performances.flatMap(own => own.agencies))]
-  const { answer, labels, isOpen } = reading.askAbout('seller', '', {
-    named: () => all().map(name => [`agency:${name}`, name]),
-    usual: agencies[0] && `agency:${agencies[0]}`,
-    isInDoubt: agencies.length > 0,
-  })
-  const name = labels[answer]
-  return name === undefined ? undefined : { name, isFinal: !isOpen && reading.ask('final', '') === 'yes' }
 }

@@ -56,8 +56,12 @@ export function orderFinder(reading: Reading) {
   /** The telephone numbers of the people who share a name and a performance. */
   const phones = new Map<string, Set<string>>()
   const cards = new Map<string, string>()
-  /** The numbers of the orders that lack a row. Undefined stands for all without a number. */
+  /** Whose orders lack a row, by `ownerOf`. Undefined stands for all without a number. */
   const lacking = new Set<string | undefined>()
+  const ownerOf = (number: string | undefined, name: string | undefined) =>
+    number ? `#${number}` : name ? personKey(name) : undefined
+  const isLacking = ({ number, buyer }: Sold['order']) =>
+    lacking.has(ownerOf(number, buyer?.name)) || (!number && lacking.has(undefined))
 
   function ofRow(
     row: Row<'tickets'>,
@@ -112,7 +116,7 @@ export function orderFinder(reading: Reading) {
       addNote(order, note, isUnpaid)
     if (reading.house.hasOldTickets && (number || order.buyer) && order.isWhole === undefined) {
       const answer = reading.ask('later-file', '')
-      order.isWhole = answer !== 'adds' && !lacking.has(number)
+      order.isWhole = answer !== 'adds' && !isLacking(order)
       order.onlyAdds = answer === 'adds'
       order.hasAllDates = answer === 'all'
     }
@@ -125,13 +129,11 @@ export function orderFinder(reading: Reading) {
     /** A row of this order cannot come in, so the file does not have the order whole. */
     lacksRow(row: Row<'tickets'>) {
       const number = numberOf(row)
-      const those = number
-        ? [orders.get(`#${number}`)]
-        : lacking.has(number)
-          ? []
-          : [...orders.values()].filter(own => !own.number)
-      for (const order of those) if (order?.isWhole) order.isWhole = false
-      lacking.add(number)
+      const owner = ownerOf(number, nameIn(row.as<'customers'>()))
+      if (lacking.has(owner)) return
+      lacking.add(owner)
+      for (const order of number ? [orders.get(`#${number}`)] : orders.values())
+        if (order?.isWhole && isLacking(order)) order.isWhole = false
     },
   }
 }

@@ -76,9 +76,13 @@ const saysPaid = /paid|bezahlt|complete|collected|abgeholt|check|used|scanned/
 /** Any other way to pay is shown to the manager. */
 const plainWay =
   /^(cash|(credit|debit|gift|bank)?(card|voucher)|visa(debit)?|mastercard|maestro|amex|che(ck|que)|chq|bacs|(bank)?transfer|paypal|stripe|sumup|online|web|comp(limentary)?|free|bar|ec(karte)?|karte|uberweisung|uberwiesen)$/
-/** Its day or its number may follow, but no sum. */
+/** Its day or its number may follow, but no sum. A split payment names several. */
 export const isPlainWay = (cell: string): boolean =>
-  plainWay.test(joined(cell.replace(/\d\d?\/\d\d?(\/\d+)?$|(?<![€£$\d] ?)\d{4,}$/, ''))) && !isQueried(cell)
+  !isQueried(cell) &&
+  cell
+    .replace(/\d\d?\/\d\d?(\/\d+)?$|(?<![€£$\d] ?)\d{4,}$/, '')
+    .split(/, | ?[+&/] ?| and | und /)
+    .every(way => plainWay.test(joined(way)) || /^(credit|debit)$/i.test(way))
 const wayInDoubt =
   /\?|invoice|rechnung|account|door|abendkasse|follow|night|collect|cobo|later|debt|await|promis|outstand|arriv|offen|bounc|chargeback|revers|disput|stopped|\b(due|owe[sd]|owing|iou|none|nil|not?|hold|tb[ac])\b/i
 const notedEnd =

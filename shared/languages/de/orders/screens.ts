@@ -37,7 +37,8 @@ export const ordersText: Catalogue['ordersText'] = {
   nothingScanned:
     'Kein Auftrag hat diesen Code. Vielleicht ist es das Ticket eines anderen Hauses oder gar keines.',
   nothingYet: 'Hier wurde noch nichts verkauft',
-  nothingYetHint: 'Neue Aufträge erscheinen hier sofort.',
+  nothingYetHint:
+    'Neue Aufträge erscheinen hier sofort. Die Suche findet auch die anderer Kassen und importierte.',
   notSold: {
     free: place => `${place} ist frei.`,
     held: place => `${place} liegt gerade in einem Warenkorb und ist nicht verkauft.`,

@@ -41,7 +41,8 @@ export const ordersText = {
   nothingHint: 'Check the number, or try the name of the customer or the seat: Row F 9.',
   nothingScanned: 'No order has this code. It may be another venue’s ticket, or not a ticket at all.',
   nothingYet: 'Nothing has been sold here yet',
-  nothingYetHint: 'Orders appear here as they are made.',
+  nothingYetHint:
+    'Orders appear here as they are made. The search also finds those of other tills, and imported ones.',
   notSold: {
     free: (place: string) => `${place} is free: nobody has it.`,
     held: (place: string) => `${place} is in a basket right now, not sold.`,

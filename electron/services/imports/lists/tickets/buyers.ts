@@ -1,6 +1,6 @@
 import { personKey } from '#shared/customers/surname'
-import type { Fate } from '#shared/imports/contract'
 import type { Entry } from '#shared/imports/entries'
+import type { Fate } from '#shared/imports/fates'
 import type { OldTicket } from '#shared/orders/old-ticket'
 import type { User } from '../../../../keyspace'
 import { areAlike, phoneEnd, wordsOf } from '../../../customers'

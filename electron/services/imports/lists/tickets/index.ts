@@ -1,6 +1,5 @@
-import type { Fate } from '#shared/imports/contract'
 import type { Entry } from '#shared/imports/entries'
-import { writtenOf } from '#shared/imports/in-parts'
+import { type Fate, writtenOf } from '#shared/imports/fates'
 import type { OldTicket } from '#shared/orders/old-ticket'
 import type { Order } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
@@ -136,17 +135,15 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     here = known[0] && isImported(known[0].order) ? await entryOf(known[0], ...known.slice(1)) : undefined
     if (isCancelled) {
       // A door must know a cancelled barcode, so that it can turn it away.
+      let isNoted = false
       for (const [n, { code = '', areaId = '-', slot = 0, priceMinor }] of entry.tickets.entries())
-        if (code && !matches[n] && !orders.withCode(code) && Date.parse(event.start) > clock.now() - dayMs)
-          replace(await orderFor(entry, event, turn), undefined, {
-            eventId,
-            areaId,
-            slot,
-            code,
-            priceMinor,
-            isCancelled,
-          })
-      return cancel(matches, entry)
+        if (code && !matches[n] && !orders.withCode(code) && Date.parse(event.start) > clock.now() - dayMs) {
+          const ticket = { eventId, areaId, slot, code, priceMinor, isCancelled }
+          replace(await orderFor(entry, event, turn), undefined, ticket)
+          isNoted = true
+        }
+      const verdict = await cancel(matches, entry)
+      return isNoted && verdict.fate === 'void' ? { fate: 'noted' } : verdict
     }
 
     const isPaid = entry.state === 'paid'
@@ -304,7 +301,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
         await turn.writeFirst(list)
         // A final list is news, even if its tickets are not.
         isFinalUntold ||= list.fate === 'changed'
-        if (isFinalUntold && (fate === 'same' || fate === 'void')) fate = 'final'
+        if (isFinalUntold && ['same', 'void', 'noted'].includes(fate)) fate = 'final'
         if (writtenOf([fate]) > 0) isFinalUntold = false
       }
       const due = turn.goesOn ? [] : drafts.finish()

@@ -1,5 +1,5 @@
-import type { Fate } from '#shared/imports/contract'
 import type { Entry } from '#shared/imports/entries'
+import type { Fate } from '#shared/imports/fates'
 import { isOfParty } from '#shared/orders/elsewhere'
 import type { OldTicket } from '#shared/orders/old-ticket'
 import { ticketsMinor } from '#shared/orders/order'

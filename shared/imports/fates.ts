@@ -1,0 +1,47 @@
+interface Traits {
+  /** How an import counts the row. It writes those that it `made`, `changed` or `marked`. One that is `noted` is kept, but counts for nothing. */
+  counts: 'made' | 'changed' | 'marked' | 'noted' | 'unchanged' | 'refused'
+  /** The manager should read these rows. */
+  needsLook?: true
+  /** The house has the row's tickets before anything is written. */
+  isHere?: true
+}
+
+/** What can become of an entry. `importsText.fates` explains each. */
+export const fateTraits = {
+  new: { counts: 'made' },
+  namesake: { counts: 'made' },
+  'same-number': { counts: 'made', needsLook: true },
+  'same-address': { counts: 'made', needsLook: true },
+  joins: { counts: 'made', needsLook: true },
+  'shares-code': { counts: 'made', needsLook: true },
+  'like-code': { counts: 'made', needsLook: true },
+  'beyond-quota': { counts: 'made', needsLook: true },
+  changed: { counts: 'changed' },
+  replaces: { counts: 'changed', needsLook: true },
+  final: { counts: 'marked', isHere: true },
+  same: { counts: 'unchanged', isHere: true },
+  kept: { counts: 'unchanged', needsLook: true },
+  'unpaid-here': { counts: 'unchanged', needsLook: true, isHere: true },
+  'came-in': { counts: 'unchanged', needsLook: true, isHere: true },
+  'has-deposit': { counts: 'unchanged', needsLook: true },
+  'refunded-twice': { counts: 'unchanged', needsLook: true },
+  'still-due': { counts: 'unchanged', needsLook: true },
+  noted: { counts: 'noted' },
+  void: { counts: 'unchanged' },
+  refused: { counts: 'refused' },
+} as const satisfies Record<string, Traits>
+
+export type Fate = keyof typeof fateTraits
+
+export const traitsOf = (fate: Fate): Traits => fateTraits[fate]
+
+export const countOf = (fates: readonly Fate[], wanted: Fate): number =>
+  fates.filter(fate => fate === wanted).length
+
+export const countedAs = (fates: readonly Fate[], ...wanted: Traits['counts'][]): number =>
+  fates.filter(fate => wanted.includes(traitsOf(fate).counts)).length
+
+export const writtenOf = (fates: readonly Fate[]): number => countedAs(fates, 'made', 'changed', 'marked')
+
+export const comesIn = (fate: Fate): boolean => fate !== 'refused' && fate !== 'kept'

@@ -60,6 +60,10 @@ const verdicts = z.looseObject({
   refused: z.array(refusedEntry),
   /** What the house has now, for the first entries that differ from it. It takes only a part of some: `after` is what it then has. */
   here: z.array(z.object({ n: z.number(), entry: ofHouse, after: ofHouse.optional() })),
+  /** The prices that the house gives the tickets of entries which leave them open. */
+  priced: z.array(z.object({ n: z.number(), prices: z.array(z.number()) })),
+  /** The price type that each of a file's names for a price stands for, where that is called otherwise. */
+  takenAs: z.record(z.string(), z.string()),
   /** The tickets of earlier files that a later one, or an agency's final list, lacks. */
   unlisted: z.array(ofHouse),
 })

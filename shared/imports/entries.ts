@@ -66,7 +66,7 @@ const event = z.strictObject({
   eventId: id.optional(),
 })
 
-/** A code that is past its end. It is not made, but one that an earlier file brought gets that end. */
+/** A code that is past its end. It is worth nothing, also if an earlier file brought it. */
 const isLeftOut = z.literal(true).optional()
 
 const giftCard = z.strictObject({
@@ -98,6 +98,8 @@ const sold = z.strictObject({
     notes: z.string().optional(),
     /** What was paid of a reservation. */
     paidMinor: amountMinor.optional(),
+    /** The file has one sum for it, which its rows share evenly. */
+    hasOneSum: z.boolean().optional(),
     /** The file has all that the order has of the file's performances. What an earlier file had beyond that is cancelled. */
     isWhole: z.boolean().optional(),
     /** The manager says that the file has only what is new. */
@@ -120,7 +122,7 @@ const sold = z.strictObject({
   priceName: z.string().min(1).max(80).optional(),
   /** The name of the package that it is a season ticket of. */
   season: z.string().min(1).max(70).optional(),
-  /** The row has no price, so a ticket that the house has keeps its own. */
+  /** The row has no price, so a ticket that the house has keeps its own, and a new reservation gets the house's. */
   isUnpriced: z.literal(true).optional(),
   /** The row has one sum, which its tickets share evenly. */
   isSumShared: z.literal(true).optional(),

@@ -5,6 +5,8 @@ interface Traits {
   needsLook?: true
   /** The house has the row's tickets before anything is written. */
   isHere?: true
+  /** The house will not have what the row says. */
+  staysOut?: true
 }
 
 /** What can become of an entry. `importsText.fates` explains each. */
@@ -21,7 +23,9 @@ export const fateTraits = {
   replaces: { counts: 'changed', needsLook: true },
   final: { counts: 'marked', isHere: true },
   same: { counts: 'unchanged', isHere: true },
-  kept: { counts: 'unchanged', needsLook: true },
+  kept: { counts: 'unchanged', needsLook: true, staysOut: true },
+  'other-card': { counts: 'unchanged', needsLook: true, staysOut: true },
+  'used-in-both': { counts: 'unchanged', needsLook: true },
   'unpaid-here': { counts: 'unchanged', needsLook: true, isHere: true },
   'came-in': { counts: 'unchanged', needsLook: true, isHere: true },
   'has-deposit': { counts: 'unchanged', needsLook: true },
@@ -29,7 +33,7 @@ export const fateTraits = {
   'still-due': { counts: 'unchanged', needsLook: true },
   noted: { counts: 'noted' },
   void: { counts: 'unchanged' },
-  refused: { counts: 'refused' },
+  refused: { counts: 'refused', staysOut: true },
 } as const satisfies Record<string, Traits>
 
 export type Fate = keyof typeof fateTraits
@@ -44,4 +48,4 @@ export const countedAs = (fates: readonly Fate[], ...wanted: Traits['counts'][])
 
 export const writtenOf = (fates: readonly Fate[]): number => countedAs(fates, 'made', 'changed', 'marked')
 
-export const comesIn = (fate: Fate): boolean => fate !== 'refused' && fate !== 'kept'
+export const comesIn = (fate: Fate): boolean => !traitsOf(fate).staysOut

@@ -46,6 +46,8 @@ export async function bringInParts(found: Entries, { bring, goesOn, fileName, is
         ...answer.refused.map(placed),
       ]
       all.here.push(...answer.here.map(placed))
+      all.priced.push(...answer.priced.map(placed))
+      Object.assign(all.takenAs, answer.takenAs)
       all.unlisted = answer.unlisted
       if (!goesOn(fates.length)) return false
     }
@@ -62,4 +64,11 @@ export async function bringInParts(found: Entries, { bring, goesOn, fileName, is
   return { importId, ...all }
 }
 
-export const noVerdicts = (): Verdicts => ({ fates: [], refused: [], here: [], unlisted: [] })
+export const noVerdicts = (): Verdicts => ({
+  fates: [],
+  refused: [],
+  here: [],
+  priced: [],
+  takenAs: {},
+  unlisted: [],
+})

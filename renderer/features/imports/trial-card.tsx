@@ -1,7 +1,7 @@
 import { listedAtMost, type Verdicts } from '#shared/imports/contract'
 import type { Entries, Entry } from '#shared/imports/entries'
 import { comesIn, countOf, type Fate, traitsOf } from '#shared/imports/fates'
-import { answerText, linesOf, linesWith, rejectionText } from '#shared/imports/file/as-read'
+import { answerText, linesOf, linesWith, rejectionText, takenAsText } from '#shared/imports/file/as-read'
 import { proofOf, totalOf } from '#shared/imports/file/outcome'
 import type { Question, Rejection } from '#shared/imports/file/reading'
 import { mustBeAnswered } from '#shared/imports/file/reading'
@@ -85,6 +85,7 @@ export function TrialCard({ understood, house, verdicts, rejected, onAnswer }: T
   const { fates = [], unlisted = [] } = verdicts ?? {}
   const lines = (entries: readonly Entry[]) =>
     linesOf({ ...found, entries } as Entries, house, text, formatMoney)
+  const priceTypes = verdicts && takenAsText(verdicts, text)
   const asked = (those: readonly Question[]) =>
     those.map(question => <Asked key={question.key} {...{ question, house, onAnswer }} />)
   const sums = Object.entries((verdicts && totalOf(understood, verdicts)) ?? {}).map(([currency, minor]) =>
@@ -138,6 +139,7 @@ export function TrialCard({ understood, house, verdicts, rejected, onAnswer }: T
           </Callout>
         )}
         {asked(questions.filter(own => !isPressing(own)))}
+        {priceTypes && <p className="text-ink-soft text-meta">{priceTypes}</p>}
         {verdicts && <ProofSheet rows={proofOf(understood, verdicts, house, comesIn)} />}
         {found.entries.length > 0 && (
           <div>

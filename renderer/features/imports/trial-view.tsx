@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react'
 import { countOf, traitsOf, writtenOf } from '#shared/imports/fates'
-import { type ProofRow, proofOf, rejectedOf } from '#shared/imports/file/outcome'
+import { asPriced, type ProofRow, proofOf, rejectedOf } from '#shared/imports/file/outcome'
 import { nameWithSheet, type Table } from '#shared/imports/file/table'
 import { understand } from '#shared/imports/file/understand'
 import type { HouseTerms } from '#shared/imports/house-terms'
@@ -68,7 +68,7 @@ export function TrialView({ file, table, house, onSheet, onLeave }: TrialViewPro
     setWriting(false)
     const proof =
       after && understood
-        ? proofOf(understood, after, house, fate => traitsOf(fate).isHere === true)
+        ? proofOf(asPriced(understood, after), after, house, fate => traitsOf(fate).isHere === true)
         : undefined
     if (fates)
       onLeave(
@@ -98,7 +98,11 @@ export function TrialView({ file, table, house, onSheet, onLeave }: TrialViewPro
       >
         <ColumnsCard {...{ table, choices, onSheet }} />
         {understood && understood.missing.length === 0 ? (
-          <TrialCard {...{ understood, house, verdicts, rejected }} onAnswer={choices.answer} />
+          <TrialCard
+            understood={asPriced(understood, verdicts)}
+            {...{ house, verdicts, rejected }}
+            onAnswer={choices.answer}
+          />
         ) : (
           <div>
             {!understood && seems === 'plan' ? (

@@ -17,8 +17,8 @@ import { dated } from './tickets/performances'
 type Words = Catalogue['importsText']
 type Money = (minor: number, currency: string) => string
 
-const firstOf = (places: readonly string[]) =>
-  [...places.slice(0, 12), ...(places.length > 12 ? ['…'] : [])].join(', ')
+const firstOf = (all: readonly string[], most = 12) =>
+  [...all.slice(0, most), ...(all.length > most ? ['…'] : [])].join(', ')
 
 /** Each entry in one line, as it was understood. */
 export function linesOf(found: Entries, house: HouseTerms, words: Words, money: Money): string[] {
@@ -165,6 +165,12 @@ function differingFields(said: Entry, had: Entry) {
 function outweighed(said: Entry, kept: Entry) {
   const [theirs, ours] = [said, kept].map(own => ('consents' in own ? own.consents : undefined))
   return purposes.filter(own => theirs?.[own] && theirs[own].isGiven !== ours?.[own]?.isGiven)
+}
+
+/** What the names of a file's prices stand for. Empty if they are the house's. */
+export function takenAsText({ takenAs }: Verdicts, words: Words): string {
+  const pairs = Object.entries(takenAs).map(pair => pair.join(' → '))
+  return pairs.length > 0 ? words.takenAs(firstOf(pairs, 40)) : ''
 }
 
 export function answerText({ id, labels }: Question, answer: string, words: Words): string {

@@ -61,7 +61,7 @@ export const plain = (heading: string): string =>
 
 /** Of a heading such as `New date`, the words for what it replaces. */
 export const replacedBy = (heading: string): string | undefined =>
-  /^(?:new|revised|amended|corrected|neue[rs]?) (.+)/.exec(wordsIn(heading))?.[1]
+  /^(?:new|revised|amended|corrected|re ?issued?|replacement|neue[rs]?) (.+)/.exec(wordsIn(heading))?.[1]
 
 export const sampleRows = 200
 

@@ -9,6 +9,7 @@ import {
   isClock,
   isDay,
   isMailAddress,
+  isSum,
   type Match,
   mostAre,
   plain,
@@ -240,6 +241,10 @@ export function unreadColumns({ headings, rows }: Columns, match: Match) {
     return rows.some(isPassedOver)
       ? {
           heading,
+          hasSums: mostAre(
+            samplesOf({ headings, rows }, n),
+            cell => isSum(cell) && /[€£$]|\d[.,]\d\d$/.test(cell),
+          ),
           tells:
             tellingHeadings.test(plain(heading)) &&
             !(match.includes('balance') && /^lastused/.test(plain(heading))),

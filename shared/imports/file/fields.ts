@@ -122,7 +122,7 @@ export const headingsOf = {
     outstanding:
       /^((amount|balance|total)?(outstanding|due|owed|owing|unpaid)|outstanding(amount|balance)|balance(left|remaining|topay)?|(left|still)?topay|offen(erbetrag)?|restbetrag)$/,
     discount: /^(discount(amount)?|rabatt)$/,
-    fee: /^((booking|transaction|service|handling|card)?(fees?|charges?)|postage|donation|spende|(vorverkaufs|vvk)?gebuhr(en)?)$/,
+    fee: /^((booking|transaction|service|handling|card|delivery)?(fees?|charges?)|(restoration|theatre|venue)?levy|postage|donation|spende|(vorverkaufs|vvk)?gebuhr(en)?)$/,
     refunded: /^(refunded|refund(ed)?(amount|value)|amountrefunded|erstattet)$/,
     currency: /^(currency|wahrung)$/,
     status: /^((order|ticket|attendee|payment|zahlungs?)?status|state)$/,
@@ -132,7 +132,7 @@ export const headingsOf = {
     isCancelled:
       /^((order|date)?(cancel+ed|voided)(on|at|date)?|cancel+ationdate|void|storniert(am)?|storno(datum)?)$/,
     soldAt:
-      /^((order|sale|purchase|booking|created)(date|time)?(on|at)?|(transaction|txn)date|(date)?(sold|purchased|booked|ordered)(on|at)?|confirmation|(bestell|kauf|verkaufs)datum|verkauftam)$/,
+      /^((order|sale|purchase|booking|created)(date|time)?(on|at)?|(trans(action)?|txn)date|(date)?(sold|purchased|booked|ordered)(on|at)?|confirmation|(bestell|kauf|verkaufs)datum|verkauftam)$/,
     season: /^(subscription|package|series|seasonticket|abo(nnement)?)$/,
     oldId: new RegExp(`^${customerNumber}$`),
     name: /^(purchaser|buyer|guest|patron|(lead)?booker|kaufer|(purchaser|buyer|invoiceaddress|full|customer|contact|attendee|lead|booker|patron|guest)?name|customer|kunde)$/,
@@ -157,7 +157,7 @@ export const headingsOf = {
     until:
       /^(expir(y|es|ation)(date|on|at)?|(valid)?(until|to|thru|through)|validtill|useby|extended(to|until)?|newexpiry(date)?|end(date)?|gultigbis|ablauf(datum)?)$/,
     spent:
-      /^((amount|value|date)?(used|redeemed|(of)?redemption|spent|cashed(in)?|claimed|presented)(amount|value|on|at|date)?(\d|20\d\d)?|(\d\w\w|first|second|third)use|eingelost(am)?|einlosedatum|verbraucht)$/,
+      /^((amount|value|date)?(used|redeemed|(of)?redemption|spen[dt]|cashed(in)?|claimed|presented)(amount|value|on|at|date)?(\d|20\d\d)?|(\d\w\w|first|second|third)use|eingelost(am)?|einlosedatum|verbraucht)$/,
     issuedAt:
       /^((date)?(issued|sold|bought|purchased)(on|at)?|(issue|sale|purchase)date|date(of(issue|sale|purchase))?|ausgestellt(am)?)$/,
     isTest: /^test(mode)?(card|gutschein)?$/,

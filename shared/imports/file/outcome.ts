@@ -1,7 +1,7 @@
 import { sum } from '../../orders/worth'
 import type { Verdicts } from '../contract'
 import type { Entry } from '../entries'
-import type { Fate } from '../fates'
+import { comesIn, type Fate } from '../fates'
 import type { HouseTerms } from '../house-terms'
 import { Rejection } from './reading'
 import { performanceOf, placeText } from './tickets/names'
@@ -9,6 +9,18 @@ import { dated } from './tickets/performances'
 import type { Understood } from './understand'
 
 /* What a file comes to, once the house has said what it can take. */
+
+/** The file with the prices that the house gives its tickets. */
+export function asPriced(understood: Understood, verdicts: Verdicts | undefined): Understood {
+  const { found } = understood
+  if (found.kind !== 'tickets' || !verdicts?.priced.length) return understood
+  const priced = new Map(verdicts.priced.map(({ n, prices }) => [n, prices]))
+  const entries = found.entries.map((entry, n) => ({
+    ...entry,
+    tickets: entry.tickets.map((own, at) => ({ ...own, priceMinor: priced.get(n)?.[at] ?? own.priceMinor })),
+  }))
+  return { ...understood, found: { ...found, entries } }
+}
 
 /** The rows that cannot be read, and those that the house refuses, by their lines. */
 export function rejectedOf(
@@ -36,7 +48,7 @@ export function totalOf({ found }: Understood, { fates }: Verdicts): Record<stri
   const total: Record<string, number> = {}
   // A gift card that the house has with another balance adds nothing.
   for (const [n, entry] of found.entries.entries())
-    if (fates[n] !== 'refused' && !(found.kind === 'gift-cards' && fates[n] === 'kept'))
+    if (found.kind === 'gift-cards' ? comesIn(fates[n] ?? 'new') : fates[n] !== 'refused')
       total[entry.currency] =
         (total[entry.currency] ?? 0) +
         ('balanceMinor' in entry

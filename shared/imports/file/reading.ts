@@ -154,6 +154,9 @@ export const mustBeAnswered: readonly QuestionId[] = [
 
 /** No answer to these makes a rejected row readable. */
 const ofWhatComes: readonly QuestionId[] = [
+  'cancelled',
+  'unpaid',
+  'undated',
   'hall',
   'on-sale',
   'drafts',
@@ -163,6 +166,9 @@ const ofWhatComes: readonly QuestionId[] = [
   'plan-counts',
   'dearer',
 ]
+
+/** A row may have the same word in two columns, several seats in one section, or two notes. These count it once. */
+const countsRows: readonly QuestionId[] = ['status', 'area', 'noted-no', 'customer-status']
 
 /** The answers that somebody has chosen, by the keys of their questions. */
 export type Answers = Partial<Record<string, string>>
@@ -325,9 +331,7 @@ export class Reading {
       }
       this.questions.set(key, question)
     }
-    // A row may have the same word in two columns, and several seats in one section.
-    if ((id !== 'status' && id !== 'area') || this.line === 0 || this.lastLines.get(key) !== this.line)
-      question.count++
+    if (!countsRows.includes(id) || this.line === 0 || this.lastLines.get(key) !== this.line) question.count++
     this.lastLines.set(key, this.line)
     // An answer that the question does not have, such as a mistyped agency, must not turn into the usual one.
     question.isOpen ||= given === undefined ? isInDoubt : !question.answers.includes(given)

@@ -96,13 +96,15 @@ export function understand(
   )
   const counted = new Set([...valid, ...rejected].map(own => own.line))
   checkSums(reading, table.rows, { sums, counted }, columnsOf({ ...table, match }, ...(reader.sums ?? [])))
-  const isAskedAbout = (heading: string) =>
-    [...reading.questions.values()].some(({ about = '' }) => `${about}: `.startsWith(`${heading}: `))
-  // Without a balance, what is left on a card rests on all its columns.
-  const isInDoubt = kind === 'gift-cards' && !columns.has('balance')
-  for (const { heading, tells } of unreadColumns(plain, plain.match))
-    if (tells) reading.askAbout('telling-columns', heading, { isInDoubt })
-    else if (!isAskedAbout(heading)) reading.ask('unread-columns', heading)
+  // Without a balance, what is left on a card rests on all its columns. A further balance may be the right one.
+  for (const { heading, tells, hasSums } of unreadColumns(plain, plain.match))
+    if (
+      kind === 'gift-cards' &&
+      (columns.has('balance') ? hasSums && /bal/i.test(heading) : tells || hasSums)
+    )
+      reading.askAbout('telling-columns', heading, { isInDoubt: true })
+    else if (tells) reading.ask('telling-columns', heading)
+    else reading.ask('unread-columns', heading)
   const inOrder = reader.finish?.(taken, reading, rejected) ?? taken
   const questions = [...reading.questions.values()]
   const found = { kind, entries: inOrder.map(({ entry }) => entry) } as Entries

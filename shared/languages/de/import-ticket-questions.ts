@@ -181,7 +181,9 @@ export const ticketQuestions = {
   },
   'no-price': {
     ask: n => `Ohne Preis: ${rows(n)}.`,
-    answers: { free: 'Sie kosten nichts, und es wird nichts erstattet' },
+    answers: {
+      free: 'Neue Reservierungen kosten den Preis des Hauses. Neue bezahlte kosten nichts, und es wird nichts erstattet',
+    },
   },
   'sold-ahead': {
     ask: n => `Mit einem Verkaufsdatum in der Zukunft: ${rows(n)}.`,

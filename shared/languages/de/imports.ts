@@ -197,13 +197,17 @@ export const importsText: Catalogue['importsText'] = {
     'same-address':
       'Neu, aber jemand anderes hat die E-Mail-Adresse; sie kommt darum in die Notizen. Ist es dieselbe Person, führen Sie beide danach zusammen',
     'shares-code':
-      'Neu, aber eine Geschenkkarte hat denselben Code wie ein Ticket oder Gutschein. Beim Verkauf meint ein Scan die Karte, sonst öffnet er das Ticket',
+      'Neu, aber eine Geschenkkarte hat denselben Code wie ein Ticket oder Gutschein. Ein Scan meint die Karte; ein Ticket meint er nur außerhalb eines Verkaufs',
     'like-code':
       'Neu, obwohl eine frühere Datei denselben Code mit mehr oder weniger führenden Nullen hatte. Ist es dieselbe Karte, berichtigen Sie die Datei, oder nehmen Sie den früheren Import zurück',
     replaces: 'Geändert: Ihre Aufträge verlieren Tickets, die in dieser Datei fehlen',
     final: 'Schon hier; diese Zeile markiert die Liste als endgültig, wenn alle ihre Plätze hereinkommen',
     same: 'Schon vorhanden',
     kept: 'Hier anders, und so belassen',
+    'other-card':
+      'Das Haus hat selbst eine Karte mit diesem Code ausgegeben; sie bleibt, wie sie ist. Ist die der Datei eine andere, geben Sie für ihr Guthaben eine neue aus',
+    'used-in-both':
+      'Hier benutzt, und die Datei hat dasselbe geringere Guthaben. Stammt die Datei nicht aus diesem Haus, prüfen Sie, ob sie in beiden Systemen eingelöst wurden',
     'unpaid-here': 'In der Datei bezahlt, aber ihre Reservierung wurde hier geändert: Prüfen Sie die Zahlung',
     'refunded-twice':
       'In der Datei storniert, und auch hier erstattet: Prüfen Sie, ob der Gast das Geld doppelt bekam. Hat eine Vorverkaufsstelle sie verkauft, schuldet sie diese weiter',
@@ -248,6 +252,8 @@ export const importsText: Catalogue['importsText'] = {
     'events changed':
       'Preise und Saalpläne bleiben, wie sie hier sind. Nur ein Entwurf ohne Preise erhält die der Datei.',
   },
+  takenAs: pairs =>
+    `Einlass und Umtausch richten sich nach den Preisarten des Hauses: ${pairs}. Für eine andere tragen Sie deren Namen in die Datei ein.`,
   mayChange: 'Ihre Antworten oben können das noch ändern.',
   consent: (purpose, isGiven) => `${purpose}: ${isGiven ? 'ja' : 'nein'}`,
   purposes: {

@@ -175,7 +175,9 @@ export const ticketQuestions = {
   },
   'no-price': {
     ask: n => `Without a price: ${rows(n)}.`,
-    answers: { free: 'New ones cost nothing, and a refund gives nothing back' },
+    answers: {
+      free: 'New reservations cost the house’s price. New paid ones cost nothing, and a refund gives nothing back',
+    },
   },
   'sold-ahead': {
     ask: n => `With a date of sale that is still to come: ${rows(n)}.`,

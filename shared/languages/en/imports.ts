@@ -205,13 +205,17 @@ export const importsText = {
     'same-address':
       'New, but somebody else has the e-mail address, so it goes into the notes. If they are one, merge them afterwards',
     'shares-code':
-      'New, but a gift card shares its code with a ticket or a voucher. During a sale, a scan means the gift card; otherwise it opens the ticket',
+      'New, but a gift card shares its code with a ticket or a voucher. A scan means the gift card; only outside a sale does it mean a ticket',
     'like-code':
       'New, although an earlier file had the same code with more or fewer zeros in front. If they are one card, mend the file, or take the earlier import back',
     replaces: 'Changed: their orders lose tickets that this file lacks',
     final: 'Here already; this row marks the list as final, if all its seats come in',
     same: 'Here already',
     kept: 'Different here, and left as they are',
+    'other-card':
+      'The house has issued a card with that code itself, and it stays as it is. If the file’s is another one, issue a new card for its balance',
+    'used-in-both':
+      'Used here, and the file has the same lower balance. Unless the file is this house’s export, check that they were not spent in both systems',
     'unpaid-here': 'Paid in the file, but their reservation was changed here: check the payment',
     'refunded-twice':
       'Cancelled in the file, and refunded here too: check that the guest was not paid twice. If an agency sold them, it still owes them',
@@ -256,6 +260,8 @@ export const importsText = {
       'A later file changes no price or plan, nor the name or time of what has sold tickets. Change these under Events.',
     'events changed': 'Prices and plans stay as they are here. Only a draft without prices gets the file’s.',
   } as Partial<Record<`${Kind} ${Fate}`, string>>,
+  takenAs: (pairs: string) =>
+    `Doors and exchanges go by the house’s price types: ${pairs}. To change one, put its name into the file.`,
   mayChange: 'Your answers above may change this.',
   consent: (purpose: string, isGiven: boolean) => `${purpose}: ${isGiven ? 'yes' : 'no'}`,
   purposes: { newsletter: 'News by e-mail', post: 'Post', telephone: 'Calls', presenters: 'Promoters' },

@@ -200,3 +200,56 @@ it('says that it has kept cards which are all blocked', async () => {
   const { written, said } = await house.imported('a.csv', ['Code,Balance,Status', 'GC1001,20,blocked'])
   expect([written, said]).toEqual([0, expect.stringMatching(/the door can say so: 1.\nDone/)])
 })
+
+it('writes off a card that a later file has ended', async () => {
+  await house.imported('a.csv', ['Code,Balance,Expires', 'GC1001,20,2099-12-31'])
+  await house.imported('b.csv', ['Code,Balance,Expires', 'GC1001,20,2020-12-31'])
+  const cards = await allUnder(house.foyer.keys, keyspace.gift.prefix())
+  expect(cards.map(kv => keyspace.gift.read(kv)).filter(own => own.brought)).toMatchObject([
+    { balanceMinor: 0 },
+  ])
+})
+
+it('counts a refund that cannot come in against the old total, and frees no seat for it', async () => {
+  const rows = [
+    'Order,Type of transaction,Event,Row,Seat,Amount',
+    'K1,Sale,play,1,1,18',
+    'K1,Refund,play,1,1,-6',
+  ]
+  const { proof, said } = await house.imported('a.csv', rows, '--allow-rejected')
+  expect(proof).toMatchObject([{ old: { tickets: 1, minor: 12_00 }, new: { tickets: 1, minor: 18_00 } }])
+  expect(said).not.toContain('They take no seat')
+})
+
+it('gives a reservation without a price the house’s', async () => {
+  const { totalMinor } = await house.imported('a.csv', ['Order,Event,Row,Seat,Paid', 'K1,play,1,1-2,to pay'])
+  expect([totalMinor, (await orderWith('K1')).totalMinor]).toEqual([{ EUR: 60_00 }, 60_00])
+})
+
+it('shares an order’s sum by the house’s prices, with a carer aside', async () => {
+  const show = 'Hamlet,2099-05-03 19:30'
+  await programme('a.csv', `${show},Barn,80,12,6`)
+  const rows = [
+    'Order,Event,Date,Type,Order total',
+    ...['Adult', 'Child', 'Carer'].map(type => `K1,${show},${type},18`),
+  ]
+  await house.imported('b.csv', rows)
+  expect((await orderWith('K1')).lines.map(own => own.priceMinor)).toEqual([12_00, 6_00, 0])
+  expect(await house.imported('c.csv', rows)).toMatchObject({ written: 0 })
+})
+
+it('takes a price’s name for the house’s type that it does not negate, and says so', async () => {
+  const names = ['Non-child', 'Adult (no concession)', 'Child concession', 'Adult']
+  const rows = names.map((name, n) => `K${n},play,1,${n + 1},20,${name}`)
+  const { said } = await house.imported('a.csv', ['Order,Event,Row,Seat,Price,Ticket type', ...rows])
+  expect(said).toContain(': Non-child → Adult, Child concession → Child. ')
+  expect((await orderWith('K1')).lines).toMatchObject([{ priceType: 'adult' }])
+})
+
+it('says that the house has issued a card of that code itself', async () => {
+  const own = keyspace.gift.encode({ balanceMinor: 50_00, issuedMinor: 50_00, currency: 'EUR' })
+  await house.foyer.keys.txn({ compare: [], success: [put(keyspace.gift.key('RAFFLE50'), own)] })
+  expect((await house.imported('a.csv', ['Code,Balance', 'RAFFLE50,10'])).said).toContain(
+    'has issued a card with that code itself',
+  )
+})

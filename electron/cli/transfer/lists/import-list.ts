@@ -6,6 +6,7 @@ import type { Kind as ListKind } from '#shared/imports/entries'
 import { countOf, writtenOf } from '#shared/imports/fates'
 import { refusalIn } from '#shared/imports/file/as-read'
 import { kindOf } from '#shared/imports/file/columns'
+import { asPriced } from '#shared/imports/file/outcome'
 import { nameWithSheet, openTable, type Table } from '#shared/imports/file/table'
 import { understand } from '#shared/imports/file/understand'
 import { noHouse } from '#shared/imports/house-terms'
@@ -144,7 +145,7 @@ async function bring(
     isStopped ? text.stopped : isWritten ? `Done, as import ${importId}.` : 'Nothing was written.',
   ].filter(note => note !== false)
   return reportOf({
-    understood,
+    understood: asPriced(understood, verdicts),
     house,
     verdicts,
     importId: isWritten ? importId : undefined,

@@ -1,6 +1,13 @@
 import type { Verdicts } from '#shared/imports/contract'
 import { comesIn, countedAs, countOf, type Fate, traitsOf, writtenOf } from '#shared/imports/fates'
-import { answerText, linesOf, linesWith, proofTable, rejectionText } from '#shared/imports/file/as-read'
+import {
+  answerText,
+  linesOf,
+  linesWith,
+  proofTable,
+  rejectionText,
+  takenAsText,
+} from '#shared/imports/file/as-read'
 import { proofOf, rejectedOf, totalOf } from '#shared/imports/file/outcome'
 import type { Understood } from '#shared/imports/file/understand'
 import type { HouseTerms } from '#shared/imports/house-terms'
@@ -83,6 +90,7 @@ export function reportOf({ understood, house, verdicts, importId, isTrial, ok, n
           : [],
       ),
     ...(unlisted.length > 0 ? [text.unlisted(unlisted.length), ...unlisted, text.unlistedNext] : []),
+    ...[takenAsText(verdicts, text)].filter(Boolean),
     ...notes,
   ]
   const result = {

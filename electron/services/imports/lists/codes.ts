@@ -84,16 +84,16 @@ export async function giftShelf({
     nameOf: codeOf,
     rowsOf: ({ value }) => Number(!isBlank(value, value.currency) || value.brought?.before !== undefined),
     take({ code, currency, until, isCancelled, isLeftOut, ...said }) {
-      const balanceMinor = isCancelled ? 0 : said.balanceMinor
+      const isOver = isCancelled || isLeftOut
+      const balanceMinor = isOver ? 0 : said.balanceMinor
       const fields = { balanceMinor, issuedMinor: balanceMinor, until }
       const held = known.get(joined(code))
-      const isOver = isCancelled || isLeftOut
+      const state = isOver ? ('cancelled' as const) : undefined
       const isUnused = !held || isBlank(held.value, currency)
       if (held && isUnused && isOver) return { fate: 'void' }
       if (!held || (isUnused && !isFromFiles(held.value))) {
         // A cashier must be able to tell a card that is over from one that the move has missed.
-        const over = { balanceMinor: 0, issuedMinor: 0, state: 'cancelled' } as const
-        const value = made<StoredGift>({ v: 1, ...fields, ...(isOver && over), currency }, { importId })
+        const value = made<StoredGift>({ v: 1, ...fields, state, currency }, { importId })
         const own = held ?? newHeld(gift.key(code), value)
         known.set(joined(code), own)
         const fate = isOver ? 'noted' : fateOfNew(code)
@@ -104,11 +104,15 @@ export async function giftShelf({
       if (!isFromFiles(had) || had.currency !== currency) {
         // A balance that has fallen in both systems was spent twice, also if it is the same.
         const hasFallen =
-          had.brought && had.state !== 'cancelled' && (isCancelled || balanceMinor < had.issuedMinor)
-        const isSame = had.balanceMinor === balanceMinor && had.currency === currency && had.until === until
-        return isSame && !hasFallen ? { fate: 'same' } : { fate: 'kept', here }
+          had.brought && had.state !== 'cancelled' && (isCancelled || said.balanceMinor < had.issuedMinor)
+        const isSame =
+          had.balanceMinor === (isCancelled ? 0 : said.balanceMinor) &&
+          had.currency === currency &&
+          had.until === until
+        if (isSame) return { fate: hasFallen ? 'used-in-both' : 'same' }
+        return { fate: had.brought ? 'kept' : 'other-card', here }
       }
-      const value = changed(had, { ...fields, state: isCancelled ? 'cancelled' : undefined }, importId)
+      const value = changed(had, { ...fields, state }, importId)
       return value ? { fate: 'changed', here, write: saved(held, value) } : { fate: 'same' }
     },
     async restore(held, value) {

@@ -1,21 +1,30 @@
 import { folded } from '#shared/base/folded'
 import { slugOf } from '#shared/events/event-details'
+import type { Entry } from '#shared/imports/entries'
 import type { ReplicaState } from '../../../replica'
 import { entriesOf } from '../../events'
+import { termsOf } from '../house/terms'
 
 const usual = {
   child: /\b(child(ren)?|kids?|kind(er)?|juniors?|(under|u) ?(\d|1[0-8])s?)\b/,
   concession: /\b(conc(ession)?s?|reduced|oaps?|pensioners?|unwaged|rentner|erm(assigt\w*)?)\b/,
 }
 
-/** The house's price type that a file's name for a price has in it, also in the plural or in short. */
+const negated = / (non|no|not( an?)?|without|nicht|kein\w*|ohne) \w+/g
+
+/** The house's price type that a file's name for a price has in it, also in the plural or in short. `Student concession` is a student's. */
 export function listedPriceType(state: ReplicaState, said: string) {
   const listed = entriesOf(state, 'priceTypes', Date.now()).filter(({ party }) => !party)
-  const text = ` ${folded(said)} `
+  const whole = ` ${folded(said)} `
+  const text = whole.replace(negated, '')
   const [meant] = Object.entries(usual).find(([, words]) => words.test(text)) ?? []
+  const isIn = (name: string) =>
+    [' ', 's '].some(end => (name.search(negated) >= 0 ? whole : text).includes(name + end))
+  const isGeneral = (name: string) =>
+    Number(/^(concession|adult|full price|standard|ermassigt)$/.test(folded(name)))
   const named = listed
-    .filter(({ name }) => [' ', 's '].some(end => text.includes(` ${folded(name)}${end}`)))
-    .sort((a, b) => b.name.length - a.name.length)
+    .filter(({ name }) => isIn(` ${folded(name)}`))
+    .sort((a, b) => isGeneral(a.name) - isGeneral(b.name) || b.name.length - a.name.length)
   const { priceType, name = '' } = named[0] ?? listed.find(own => meant && own.priceType === meant) ?? {}
   return priceType ? { priceType, name } : undefined
 }
@@ -23,5 +32,28 @@ export function listedPriceType(state: ReplicaState, said: string) {
 export const newPriceType = (said: string) => ({ priceType: slugOf(said) || 'other', name: said })
 
 /** The price type that the house gives tickets away with, if it has one by a usual name. */
-export const compType = (state: ReplicaState) =>
-  listedPriceType(state, 'comp complimentary freikarte ehrenkarte')
+const compType = (state: ReplicaState) => listedPriceType(state, 'comp complimentary freikarte ehrenkarte')
+
+/** Doors and exchanges go by the price type. Without one of that name, it is the usual one, or a comp if it cost nothing. */
+export function priceTypeOf(state: ReplicaState, said: string, isFree = false) {
+  const usual = termsOf(state, {})
+  const named = listedPriceType(state, said)
+  const isGiven = isFree && (named?.priceType ?? usual.priceType) === usual.priceType
+  const { priceType = usual.priceType, name = usual.priceName } = (isGiven ? compType(state) : named) ?? {}
+  return { priceType, priceName: name }
+}
+
+/** The price type of each name that these tickets have for a price, where it is called otherwise. */
+export function takenAs(state: ReplicaState, entries: readonly Entry<'tickets'>[]): Record<string, string> {
+  const areFree = new Map<string, boolean>()
+  for (const { tickets, priceName: ofRow, isUnpriced } of entries)
+    for (const { priceName = ofRow, priceMinor } of tickets)
+      if (priceName)
+        areFree.set(priceName, priceMinor === 0 && !isUnpriced && areFree.get(priceName) !== false)
+  return Object.fromEntries(
+    [...areFree].flatMap(([said, isFree]) => {
+      const { priceName } = priceTypeOf(state, said, isFree)
+      return folded(said.replace(/ \(.*\)$/, '')) === folded(priceName) ? [] : [[said, priceName]]
+    }),
+  )
+}

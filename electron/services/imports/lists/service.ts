@@ -18,6 +18,7 @@ import { giftShelf, voucherShelf } from './codes'
 import { customerShelf } from './customers'
 import { eventShelf } from './events'
 import { houseTermsOf } from './house-terms'
+import { takenAs } from './price-types'
 import type { Records, Taken } from './shelf'
 import {
   type Held,
@@ -87,8 +88,8 @@ export function createImports(parts: Parts): Imports {
       changed: 0,
       state: 'begun',
     }
-    const verdicts = noVerdicts()
-    const { fates, refused, here } = verdicts
+    const verdicts = { ...noVerdicts(), takenAs: kind === 'tickets' ? takenAs(replica.state, entries) : {} }
+    const { fates, refused, here, priced } = verdicts
     await patiently(fileName, async () => {
       if (isAgain && last?.importId !== importId) throw new Refusal('EDITED_MEANWHILE', { what: fileName })
       const writer =
@@ -98,7 +99,7 @@ export function createImports(parts: Parts): Imports {
       async function writeFirst({ write }: Pick<Taken, 'write'>) {
         if (write && !isTrial) await writer.add(await write())
       }
-      refused.length = 0
+      refused.length = priced.length = 0
       let rows = { made: 0, changed: 0 }
       for (const [n, entry] of entries.entries()) {
         const taken = await shelf.take(entry, {
@@ -110,6 +111,7 @@ export function createImports(parts: Parts): Imports {
         const { fate, write } = taken
         // After a transaction that failed, all entries are taken again, and those that were written are the same.
         if (fate !== 'same' || fates[n] === undefined) fates[n] = fate
+        if (taken.prices) priced.push({ n, prices: taken.prices })
         if (taken.refused) refused.push({ ...taken.refused, n })
         if ((isTrial || fate === 'kept') && taken.here && here.length < listedAtMost)
           here.push({ n, entry: taken.here, after: taken.after })

@@ -39,6 +39,8 @@ export interface Taken<Value extends Stored = Stored> {
   here?: ListEntry | undefined
   /** What it has afterwards, if it may keep a part of that. */
   after?: ListEntry | undefined
+  /** The prices of its tickets, if the house has set them. */
+  prices?: number[] | undefined
   /** The record that the entry is, for those shelves that others build on. */
   held?: Held<Value>
   /** Not called in a trial. */

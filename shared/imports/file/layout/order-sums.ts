@@ -5,6 +5,7 @@ import { plain } from '../column-looks'
 import { orderSumHeadings } from '../fields'
 import type { Reading } from '../reading'
 import { currencyIn, minorIn } from '../row'
+import { evenWeights } from '../tickets/sums'
 import { columnsOf, type Matched, withCells } from './columns'
 
 /** A row without a number is an order of its own. */
@@ -55,9 +56,23 @@ export function withOrderSumsShared(table: Matched, reading: Reading): Matched {
   for (const rows of several) {
     const example = `${rows[0]?.cells[numberAt]}: ${sumsIn(rows, sumAt)}`
     if (reading.askAbout('sum-of', example, question).answer === 'row') continue
+    const weights = evenWeights(
+      rows.length,
+      rows.map(({ cells }) =>
+        columnsOf(table, 'priceName')
+          .map(n => cells[n])
+          .join(' '),
+      ),
+    )
     for (const at of columnsOf(table, 'total', 'paidSum', 'outstanding', 'refunded', 'fee')) {
       const { minor, currency } = sumOf(rows, at)
-      const shares = minor === undefined ? [] : sharesOf(minor, countsOf(rows))
+      const shares =
+        minor === undefined
+          ? []
+          : sharesOf(
+              minor,
+              countsOf(rows).map((count, n) => count * (weights[n] ?? 1)),
+            )
       for (const [n, row] of rows.slice(0, shares.length).entries())
         shared.set(
           row,

@@ -63,7 +63,7 @@ export function withEachApart(table: Matched): Matched {
     columnsOf(table, 'total'),
     columnsOf(table, 'quantity'),
   ]
-  const at = totalAt ?? priceAt ?? -1
+  const at = totalAt ?? priceAt ?? columnsOf(table, 'isPaid')[0] ?? -1
   const said = table.rows.map(({ cells }) => {
     const [, count, times, each] =
       /^(?:(\d+) ?[x×@] ?(\S+)|(\S+) (?:each|ea|pp))$/i.exec(cells[at] ?? '') ?? []
@@ -71,7 +71,9 @@ export function withEachApart(table: Matched): Matched {
     return fits && isSum(times ?? each ?? '') ? { count: count ?? '', price: times ?? each ?? '' } : undefined
   })
   if (!said.some(Boolean)) return table
-  const rows = table.rows.map((row, n) => (said[n] ? withCells(row, [[at, '']]) : row))
+  const rows = table.rows.map((row, n) =>
+    said[n] ? withCells(row, [[at, table.match[at] === 'isPaid' ? 'yes' : '']]) : row,
+  )
   return withColumn(
     withColumn({ ...table, rows }, 'price', (_, n) => said[n]?.price ?? ''),
     'quantity',

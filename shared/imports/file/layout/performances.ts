@@ -9,6 +9,8 @@ import { columnsOf, type Matched, withCells, withColumn } from './columns'
 
 const timeOfDay = /[ ,(-]+(mat(inee)?|eve(ning)?)\)?$/i
 
+const isWhen = (text: string) => isDate(text.replace(timeOfDay, ''))
+
 const textOf = ({ cells }: Line) => cells.filter(Boolean).join(' ')
 
 /** A list without a column for the performance may name it above its rows, and another one further down. */
@@ -22,8 +24,8 @@ export function withTitles(table: Matched, titles: readonly Line[], { house }: R
   const isTitle = ({ cells }: Line) =>
     table.match.length > 2 && cells.filter(Boolean).length === 1 && !cells.some(isSeat)
   const titleIn = (texts: readonly string[]) => {
-    const name = texts.findLast(isNamed) ?? texts.findLast(text => !isDate(text)) ?? ''
-    return [name, apart(name).date ? undefined : texts.findLast(isDate)].filter(Boolean).join(' ')
+    const name = texts.findLast(isNamed) ?? texts.findLast(text => !isWhen(text)) ?? ''
+    return [name, apart(name).date ? undefined : texts.findLast(isWhen)].filter(Boolean).join(' ')
   }
   const first = [...titles, ...table.rows.slice(0, 1).filter(isTitle)]
   if (columnsOf(table, 'event', 'eventId').length > 0 || !first.map(textOf).some(isNamed)) return table
@@ -34,7 +36,8 @@ export function withTitles(table: Matched, titles: readonly Line[], { house }: R
     if (isTitle(row)) above.push(textOf(row))
     else {
       // A date alone is another one of the same show.
-      if (above.length > 0) title = titleIn(above.every(isDate) ? [apart(title).name, ...above] : above)
+      if (above.length > 0)
+        title = titleIn(above.every(isWhen) ? [apart(title.replace(timeOfDay, '')).name, ...above] : above)
       above = []
       said.push(title)
     }

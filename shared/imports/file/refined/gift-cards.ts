@@ -1,5 +1,5 @@
 import { type Columns, isDay, isSum, type Match, mostAre, periodIn, plain, samplesOf } from '../column-looks'
-import { isPeriod } from '../dates'
+import { dayIn, isPeriod, lastDayOf } from '../dates'
 import { headingsOf } from '../fields'
 
 export function refineGiftCards(table: Columns, match: Match): void {
@@ -10,6 +10,18 @@ export function refineGiftCards(table: Columns, match: Match): void {
     if (headings[n] === 'to' && !samples.some(cell => /\d/.test(cell))) match[n] = ''
     if (/^(no|nr|number)$/.test(headings[n] ?? '') && match.lastIndexOf('code') > n) match[n] = ''
     if (field === 'issuedAt' && !match.includes('value') && mostAre(samples, isSum)) match[n] = 'value'
+  }
+  // Of balances on several days, the latest counts.
+  const dated = table.headings.flatMap((heading, n) => {
+    const cell =
+      /^(?:bal(?:ance)?|guthaben|saldo)(?: as)?(?: (?:at|on|of|am))?[ (]+(.+?)\)?$/i.exec(heading)?.[1] ?? ''
+    const day = dayIn(cell, 'day-first') ?? dayIn(cell, 'month-first') ?? lastDayOf(cell)
+    return day ? { n, day } : []
+  })
+  const [latest, ...earlier] = dated.sort((one, other) => other.day.localeCompare(one.day))
+  if (latest && match.every((field, n) => field !== 'balance' || dated.some(own => own.n === n))) {
+    match[latest.n] = 'balance'
+    for (const { n } of earlier) match[n] = ''
   }
   // The counter scans a card, so its barcode counts before its number.
   const barcodeAt = headings.findIndex(

@@ -13,7 +13,7 @@ import {
 import { hasTime, isDate, timeIn } from '../dates'
 import { orderSumHeadings, sumHeadings, ticketNumberHeadings } from '../fields'
 import { flagIn, minorIn } from '../row'
-import { stateIn } from '../tickets/state'
+import { isPlainWay, stateIn } from '../tickets/state'
 
 import { headCountIn } from './head-count'
 import { preferTotal, refineDiscounted, refineDue } from './ticket-sums'
@@ -26,6 +26,11 @@ const isOfStates = (field: string, samples: readonly string[]) =>
   (field === 'priceName' || field === '') &&
   samples.some(cell => /^(sale|sold|paid|verkauf)$/i.test(cell)) &&
   samples.filter(stateIn).length > 0.6 * samples.length
+
+/** `Method` may say how the guest has paid, or how she gets her tickets. */
+const isOfWays = (heading: string, samples: readonly string[]) =>
+  /^(method|how(paid)?|tender(type)?|mop|via)$/.test(heading) &&
+  samples.some(cell => isPlainWay(cell) && !/^(online|web)$/i.test(cell))
 
 /** Lists of tickets have many columns, and the same heading means different things in different systems. */
 export function refineTickets(table: Columns, match: Match): void {
@@ -87,6 +92,14 @@ export function refineTickets(table: Columns, match: Match): void {
     )
       match[n] = 'quantity'
     else if (isOfStates(field, samples)) match[n] = 'status'
+    else if (!field && !match.includes('paidBy') && isOfWays(headings[n] ?? '', samples)) match[n] = 'paidBy'
+    else if (
+      !field &&
+      /^(delivery|shipping|versand)$/.test(headings[n] ?? '') &&
+      samples.length > 0 &&
+      samples.every(isSum)
+    )
+      match[n] = 'fee'
     else if (field === 'order' && match.indexOf(field) < n) match[n] = ''
     else if (isSecond) match[n] = ''
   }

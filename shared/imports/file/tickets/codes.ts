@@ -5,8 +5,11 @@ import { ticketsInRow } from '../../entries'
 const noCode =
   /^(0*|none|no ?barcode|(not|to be) (yet )?(printed|issued)|unprinted|pending|tb[ac]|keine?r?)$/i
 
+/** A spreadsheet makes `61,234,501` of one number. `101,102,103` are three. */
+const isGrouped = (cell: string) => /^\d{1,3}(,\d{3})+$/.test(cell) && !/^(\d)\d\d(,\1\d\d)+$/.test(cell)
+
 export const codesIn = (cell: string): string[] =>
-  cell
+  (isGrouped(cell) ? cell.replaceAll(',', '') : cell)
     .split(/[,;|]\s*|\n/)
     .filter(code => !noCode.test(code))
     .map(withoutGaps)

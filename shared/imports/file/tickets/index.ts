@@ -15,6 +15,7 @@ import { seatCount, seatsOnPlan, seatsSaid, seatText } from './seats'
 import { isComp, isPartRefunded, isReturn, scannedCount, stateOf, wasScanned } from './state'
 import {
   evenWeights,
+  hasOrderSum,
   hasOwnPrice,
   hasSumOfSeveral,
   isOnlyExtras,
@@ -101,7 +102,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
       const codes = codesFor(isNoted ? '' : written, row.tickets() ?? seats.length).map(asPrinted)
       if (!row.tickets() && !seats[0] && withOthers.test(nameIn(row)))
         throw new Rejection('how-many', nameIn(row))
-      if (!row.tickets() && !seats[0] && codes.length === 1 && isSeveral(written))
+      if (!row.tickets() && !seats[0] && codes.length === 1 && isSeveral(written.replaceAll(',', '')))
         throw new Rejection('how-many', written)
       if (!row.tickets() && !seats[0] && codes.length < 2 && hasSumOfSeveral(row))
         throw new Rejection('how-many', row.text('total'))
@@ -148,6 +149,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
       if (isVoid && meant.is === undefined) return void reading.ask('cancelled', shown)
       const agency = agencyOf(reading, meant)
       const order = orderOf.row(row, performance, codes, state === 'unpaid')
+      if (hasOrderSum(row, reading)) order.hasOneSum = true
       if (isNoted) addNote(order, written, state === 'unpaid')
       const isBare =
         (agency && row.has('barcode') && !codes[0] && !order.buyer && !order.number) ||
@@ -254,10 +256,6 @@ export const ticketReader: Reader<'tickets', Sold> = {
     return given => {
       const reversal = given.reversed(['quantity', 'people', 'price', 'total', 'paidSum'])
       const row = reversal ?? given
-      if (reversal && !row.text('seat') && discounts.test(row.text('priceName') ?? ''))
-        throw new Rejection('order-discount', row.text('priceName'))
-      if (reversal && isPartRefunded(row) && !given.reversed(['quantity', 'people']))
-        throw new Rejection('which-tickets')
       let state: Sold['state'] | undefined
       const sale = {
         performance: performanceSaid(row),
@@ -266,6 +264,10 @@ export const ticketReader: Reader<'tickets', Sold> = {
         currency: reading.house.currency,
       }
       try {
+        if (reversal && !row.text('seat') && discounts.test(row.text('priceName') ?? ''))
+          throw new Rejection('order-discount', row.text('priceName'))
+        if (reversal && isPartRefunded(row) && !given.reversed(['quantity', 'people']))
+          throw new Rejection('which-tickets')
         try {
           state = reversal
             ? 'cancelled'
@@ -291,12 +293,14 @@ export const ticketReader: Reader<'tickets', Sold> = {
           isCounted: row.tickets() !== undefined,
         })
       } catch (error) {
-        if (
-          !(error instanceof Rejection) ||
-          error.reason === 'which-tickets' ||
-          error.reason === 'order-discount'
-        )
-          throw error
+        if (!(error instanceof Rejection)) throw error
+        sale.minor ||=
+          minorIn(row.text('total') ?? row.text('paidSum') ?? row.text('price') ?? '', sale.currency) ?? 0
+        // The old system has taken that money off its total.
+        if (error.reason === 'which-tickets' || error.reason === 'order-discount')
+          throw Object.assign(error, {
+            sale: { ...sale, performance: nameOf(row), tickets: 0, minor: -sale.minor },
+          })
         // What takes no seat need not be understood, unless it may end a ticket that an earlier file has brought.
         if (state === 'cancelled' && reading.house.hasOldTickets && error.reason !== 'no-performance')
           throw error
@@ -307,8 +311,6 @@ export const ticketReader: Reader<'tickets', Sold> = {
         )
           sale.performance = nameOf(row)
         orderOf.lacksRow(row)
-        sale.minor ||=
-          minorIn(row.text('total') ?? row.text('paidSum') ?? row.text('price') ?? '', sale.currency) ?? 0
         const seatsTyped = (['area', 'row', 'seat'] as const)
           .flatMap(field => row.all(field).at(-1) ?? [])
           .join(' ')

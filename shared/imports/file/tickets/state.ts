@@ -84,7 +84,9 @@ export const isPlainWay = (cell: string): boolean =>
     .split(/, | ?[+&/] ?| and | und /)
     .every(way => plainWay.test(joined(way)) || /^(credit|debit)$/i.test(way))
 const wayInDoubt =
-  /\?|invoice|rechnung|account|door|abendkasse|follow|night|collect|cobo|later|debt|await|promis|outstand|arriv|offen|bounc|chargeback|revers|disput|stopped|\b(due|owe[sd]|owing|iou|none|nil|not?|hold|tb[ac])\b/i
+  /\?|invoice|rechnung|account|door|abendkasse|follow|night|collect|cobo|later|debt|await|promis|outstand|arriv|offen|\b(due|owe[sd]|owing|iou|none|nil|not?|hold|tb[ac])\b/i
+/** Such a payment has failed or gone back, whatever the other columns say. */
+const wayUndone = /bounc|chargeback|revers|disput|stopped|declin|failed|refund|cancel|void|storn|erstatt/i
 const notedEnd =
   /\b(cancel+(ed|ation)?|refunded|void|returned|money back|transferred|rebooked|moved to|bounced|no longer (needed|coming)|can'?not come|can['’]?t come|storniert|abgesagt|zurückgegeben)\b/i
 const notedDebt =
@@ -111,7 +113,8 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
   const [paid = '', by = '', note = ''] = [row.text('isPaid'), row.text('paidBy'), row.text('notes')]
   const states = row.all('status')
   const hasState = states.length > 0 || row.has('isCancelled')
-  const isOpen = !paid && !states.some(cell => stateIn(cell) !== 'paid' || saysPaid.test(joined(cell)))
+  const isOpen =
+    !paid && !states.some(cell => (stateIn(cell) ?? 'paid') !== 'paid' || saysPaid.test(joined(cell)))
   const flag =
     flagIn(paid) ??
     (hasPassed(paid, reading) || isPlainWay(paid.replace(/^(y|yes|paid)\b/i, '')) ? 'yes' : undefined)
@@ -133,10 +136,12 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
   const waiting = row
     .all('seat')
     .find(cell => /wait|reserve list|stand ?by|cancel|return|warte/i.test(cell) && !/\d/.test(cell))
-  const isByInDoubt = wayInDoubt.test(by)
+  const isByInDoubt = wayInDoubt.test(by) || wayUndone.test(by)
+  const isEnded = states.some(cell => stateIn(cell) === 'cancelled') || row.cancellation().isCertain
   return [
     flag === 'no' ? 'unpaid' : paid && flag !== 'yes' && (stateIn(paid) ?? meaning(paid)),
     isOpen && by && (stateIn(by) ?? ((isByInDoubt || !isPlainWay(by)) && meaning(by, isByInDoubt))),
+    !isOpen && !isEnded && wayUndone.test(by) && meaning(by),
     noted && meaning(noted),
     waiting && meaning(waiting),
   ].flatMap(own => own || [])

@@ -90,7 +90,8 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
     )
     const wasPaidOnTop = total && paid === total + sum(others.map(own => own ?? 0))
     if (wasPaidOnTop || /ticket|sub/i.test(heading)) return false
-    if (!fees.has(row)) fees.set(row, reading.ask('fee-in-sum', [cell, ...row.all('fee')].join(' − ')))
+    const example = hasOrderSum(row, reading) ? row.text('order') : [cell, ...row.all('fee')].join(' − ')
+    if (!fees.has(row)) fees.set(row, reading.ask('fee-in-sum', example ?? ''))
     return fees.get(row) === 'included'
   }
   return (
@@ -219,3 +220,7 @@ export function isOnlyExtras(row: TicketRow): boolean {
 export const hasOwnPrice = (row: TicketRow, currency: string): boolean =>
   (['price', 'total', 'outstanding'] as const).some(field => row.text(field)) ||
   partyPricesOf(row, currency) !== undefined
+
+/** Whether the row has only its share of its order's sum. */
+export const hasOrderSum = (row: TicketRow, { questions }: Reading): boolean =>
+  questions.get('sum-of')?.answer === 'order' && !row.has('price') && row.text('order') !== undefined

@@ -6,36 +6,72 @@ import { termsOf } from '../../house/terms'
 import { listedPriceType } from '../price-types'
 import type { Match } from './matching'
 
-/** A row's tickets share its sum as an earlier file had them, or else by the house's prices, if either adds up to it. */
-export function withSumShared(
+type Sold = Entry<'tickets'>
+type Prices = (number | undefined)[]
+
+/** What the house asks for each ticket of a row. */
+function housePrices(
   state: ReplicaState,
-  entry: Entry<'tickets'>,
-  eventId: string,
-  matches: readonly (Match | undefined)[],
-): Entry<'tickets'> {
-  if (entry.isUnpriced)
-    return {
-      ...entry,
-      tickets: entry.tickets.map((own, n) => ({ ...own, priceMinor: matches[n]?.old.priceMinor ?? 0 })),
-    }
-  if (!entry.isSumShared) return entry
+  { performance: eventId, tickets, priceName: ofRow = '' }: Sold,
+): Prices {
+  if (typeof eventId !== 'string') return tickets.map(() => undefined)
   // A ticket without an area gets a seat of the first section that has one free.
   const [firstSection = ''] = [...(state.houses.get(eventId)?.areas ?? [])].flatMap(([areaId, { area }]) =>
     area?.value.kind === 'seated' ? areaId : [],
   )
-  const ofHouse = entry.tickets.map(
-    ({ areaId = firstSection, slot = 0, priceName = entry.priceName ?? '' }) => {
-      const { priceType } = listedPriceType(state, priceName) ?? termsOf(state, {})
-      return typesSelling(state, { eventId, areaId, slot })
-        .flatMap(({ prices }) => prices)
-        .find(own => own.priceType === priceType)?.priceMinor
-    },
-  )
-  const prices = [matches.map(own => own?.old.priceMinor), ofHouse].find(
-    all => sum(all.map(own => own ?? Number.NaN)) === ticketsMinor(entry.tickets),
-  )
-  return {
-    ...entry,
-    tickets: entry.tickets.map((own, n) => ({ ...own, priceMinor: prices?.[n] ?? own.priceMinor })),
+  return tickets.map(({ areaId = firstSection, slot = 0, priceName = ofRow }) => {
+    const { priceType } = listedPriceType(state, priceName) ?? termsOf(state, {})
+    return typesSelling(state, { eventId, areaId, slot })
+      .flatMap(({ prices }) => prices)
+      .find(own => own.priceType === priceType)?.priceMinor
+  })
+}
+
+const totalOf = (prices: Prices) => sum(prices.map(own => own ?? Number.NaN))
+
+/** The prices of a row's tickets as shares of their order's sum, if those that it has had or the house's add up to that. */
+function sharesOfOrder(
+  state: ReplicaState,
+  entry: Sold,
+  matches: readonly (Match | undefined)[],
+  part: readonly Sold[],
+) {
+  const rows = part.filter(own => own.order.key === entry.order.key && own.state === entry.state)
+  const tickets = rows.flatMap(own => own.tickets)
+  const had = matches[0]?.order.elsewhere.tickets.filter(own => !own.isCancelled) ?? []
+  if (matches.every(Boolean) && had.length === tickets.length && ticketsMinor(had) === ticketsMinor(tickets))
+    return matches.map(own => own?.old.priceMinor)
+  const listed = (row: Sold) =>
+    ticketsMinor(row.tickets) === 0 ? row.tickets.map(() => 0) : housePrices(state, row)
+  return totalOf(rows.flatMap(listed)) === ticketsMinor(tickets) ? listed(entry) : undefined
+}
+
+/**
+ * Gives a row's tickets the prices that it leaves open. They share a sum as an earlier file had them, or else by the house's prices,
+ * if either adds up to it.
+ * @param part the rows that have come with it
+ */
+export function withPrices(
+  state: ReplicaState,
+  entry: Sold,
+  matches: readonly (Match | undefined)[],
+  part: readonly Sold[],
+): Sold {
+  const had = matches.map(own => own?.old.priceMinor)
+  function pricesOf(): Prices | undefined {
+    if (entry.isUnpriced) {
+      const due = entry.state === 'unpaid' ? housePrices(state, entry) : []
+      return had.map((own, n) => own ?? due[n])
+    }
+    const shares = entry.order.hasOneSum ? sharesOfOrder(state, entry, matches, part) : undefined
+    if (shares || !entry.isSumShared) return shares
+    return [had, housePrices(state, entry)].find(all => totalOf(all) === ticketsMinor(entry.tickets))
   }
+  const prices = pricesOf()
+  return prices
+    ? {
+        ...entry,
+        tickets: entry.tickets.map((own, n) => ({ ...own, priceMinor: prices[n] ?? own.priceMinor })),
+      }
+    : entry
 }

@@ -1,7 +1,7 @@
 import type { Entry } from '#shared/imports/entries'
 import { type Fate, writtenOf } from '#shared/imports/fates'
 import type { OldTicket } from '#shared/orders/old-ticket'
-import type { Order } from '#shared/orders/order'
+import { type Order, ticketsMinor } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
 import { caughtUp } from '../../../../terminal/caught-up'
 import { termsOf } from '../../house/terms'
@@ -16,7 +16,7 @@ import { openBuyers } from './buyers'
 import { createDrafts } from './drafts'
 import { enteredTickets, keepsEntries } from './entered'
 import { allTickets } from './export'
-import { withSumShared } from './house-prices'
+import { withPrices } from './house-prices'
 import { codesAfter, isImported, isStillCounted, isStillThere, type Match, saysOtherwise } from './matching'
 import { createMeant } from './meant'
 import { movesOf } from './moves'
@@ -81,6 +81,8 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   let isFinalUntold = false
   /** What the house had of the last row. */
   let here: Sold | undefined
+  /** The prices that the house has given its tickets, if they come to another sum. */
+  let prices: number[] | undefined
   /** The seller of whom this file should have all tickets: it is an agency's final list, or a later file of the earlier system. */
   let whole: { agency: string | undefined; hasAllDates: boolean | undefined } | undefined
 
@@ -129,7 +131,9 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     if (meantByRefused.size > 0)
       for (const old of meantByRefused.get(JSON.stringify(given)) ?? []) matched.delete(old)
     const matches = await matchRow(given, eventId, meant, turn)
-    const entry = withSumShared(replica.state, given, eventId, matches)
+    const entry = withPrices(replica.state, given, matches, turn.part as Sold[])
+    if (ticketsMinor(entry.tickets) !== ticketsMinor(given.tickets))
+      prices = entry.tickets.map(own => own.priceMinor)
     const known = matches.filter(own => own !== undefined)
     rows.buyer = known[0]?.order.buyer
     here = known[0] && isImported(known[0].order) ? await entryOf(known[0], ...known.slice(1)) : undefined
@@ -281,7 +285,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
 
     async take(said, turn) {
       const entry = withZeros(said)
-      here = undefined
+      here = prices = undefined
       if (entry.agency?.isFinal || entry.order.isWhole)
         whole = { agency: entry.agency?.name, hasAllDates: entry.order.hasAllDates }
       let { fate, refused } = await decide(entry, turn)
@@ -306,7 +310,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       }
       const due = turn.goesOn ? [] : drafts.finish()
       const last = due.pop()
-      const verdict = { fate, refused, here: showsHere.includes(fate) ? here : undefined }
+      const verdict = { fate, refused, prices, here: showsHere.includes(fate) ? here : undefined }
       for (const write of due) await turn.writeFirst({ write })
       return last ? { ...verdict, write: last } : verdict
     },

@@ -12,7 +12,7 @@ import { charged, ticketCharges } from '#shared/selling/charges'
 import { houseCharges, placeAt, type ReplicaState, settingOf, typesSelling } from '../../../../replica'
 import { found } from '../../../../terminal/edit-record'
 import { termsOf } from '../../house/terms'
-import { compType, listedPriceType } from '../price-types'
+import { priceTypeOf } from '../price-types'
 
 /** What files say of an order. All else follows from this and from the house. */
 export interface Said extends Pick<Order, 'orderId' | 'number' | 'currency' | 'buyer' | 'note'> {
@@ -142,15 +142,6 @@ export function withStepsOf({ operations, lines }: Order, order: Order): Order {
     return { ...line, eventStart, ...(issue && { issue }) }
   }
   return { ...order, operations, lines: order.lines.map(printed) }
-}
-
-/** Doors and exchanges go by the price type. Without one of that name, it is the usual one, or a comp if it cost nothing. */
-function priceTypeOf(state: ReplicaState, said: string, isFree = false) {
-  const usual = termsOf(state, {})
-  const named = listedPriceType(state, said)
-  const isGiven = isFree && (named?.priceType ?? usual.priceType) === usual.priceType
-  const { priceType = usual.priceType, name = usual.priceName } = (isGiven ? compType(state) : named) ?? {}
-  return { priceType, priceName: name }
 }
 
 /** @param seller stands in the name of the price, so that every report by price sets these tickets apart */

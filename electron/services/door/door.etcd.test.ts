@@ -1,67 +1,32 @@
-import { beforeEach, expect, it, onTestFinished } from 'vitest'
-import { newId } from '#shared/base/ids'
+import { expect, it } from 'vitest'
 import { clockOffsetMs } from '#shared/base/local-time'
-import type { DoorChoice } from '#shared/door/contract'
 import { listedOrder } from '#shared/door/listed-order'
 import { withSeatsMoved } from '#shared/moves/moved-tickets'
 import { put, removePrefix } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { systemClock } from '../../terminal/clock'
 import { buyingAt, holdSeats, sellSeats } from '../../testing/buying'
-import { bringToTonight, enrolSigner, startDoor, type TestDoor } from '../../testing/door'
+import { bringToTonight, enrolSigner } from '../../testing/door'
+import { doorHouseForEachTest } from '../../testing/door-house'
 import { changeTicketType, smallHouse } from '../../testing/house'
-import { houseForEachTest } from '../../testing/house-for-each-test'
-import { cash, type TestTerminal } from '../../testing/terminal'
+import type { TestTerminal } from '../../testing/terminal'
 import { told } from '../../testing/told'
 import { readNow } from '../../warehouse/read-now'
 import { createSigner, newPrivateKey, type Signer } from '../codes'
 import { readEntries, readOrder } from '../orders'
-import { admitSale, entriesRoutes } from './entries'
-import { exceptionsAt, headsAt, tallyOf } from './views'
+import { admitSale } from './entries'
+import { headsAt, tallyOf } from './views'
 
-const house = houseForEachTest()
-const { eventId } = smallHouse
-const [hourMs, dayMs] = [3_600_000, 86_400_000]
 let till: TestTerminal
 let signer: Signer
-
-beforeEach(async () => {
-  await bringToTonight(house.keys, eventId)
-  signer = await enrolSigner(house.keys, 'T09')
-  till = await house.start()
-})
-
-type Sold = { orderId: string }
-const place = (slot: number) => ({ eventId, areaId: 'hall', slot })
-const codeOf = ({ orderId }: Sold, slot: number, issue = 1, by = signer) =>
-  by.sign({ ...place(slot), orderId, issue })
-const step = ({ orderId }: Sold) => ({ orderId, operationId: newId() })
-const refund = (sold: Sold, slot: number) =>
-  till.selling.refund(till.seller, {
-    ...step(sold),
-    places: [place(slot)],
-    amountMinor: 40_00,
-    to: { method: 'cash' },
+const { house, place, codeOf, step, refund, reprint, entries, resultOf, rules, exceptions, doorAt } =
+  doorHouseForEachTest((own, signing) => {
+    signer = signing
+    till = own
   })
-const reprint = (sold: Sold, slot: number) =>
-  till.selling.reissue(till.seller, { ...step(sold), places: [place(slot)] })
-const entries = async () => (await house.all('entry:')).map(kv => keyspace.entry.read(kv).passages)
-const resultOf = async (door: TestDoor, ...scan: Parameters<TestDoor['scan']>) =>
-  (await door.scan(...scan))?.result
-const rules = (door: TestDoor) => entriesRoutes({ ...till, door })
-const exceptions = (door: TestDoor) => () =>
-  exceptionsAt(door.list, eventId)
-    .map(({ why }) => why)
-    .sort()
-
-/** These terminals have no heartbeat, and a busy computer must not make a door decide alone. */
-async function doorAt(choice: Partial<DoorChoice> = {}, clock = systemClock) {
-  await till.caughtUp()
-  const door = await startDoor({ ...till, clock, waitMs: 60_000 }, { eventId, ...choice })
-  onTestFinished(door.close)
-  door.connect({ ...door.link, isLive: () => true })
-  return door
-}
+const { eventId } = smallHouse
+const hourMs = 3_600_000
+const dayMs = 86_400_000
 
 it('lets a ticket in once, at whichever doors it is scanned together, and a repeated question changes nothing', async () => {
   const code = codeOf(await sellSeats(till, 3), 3)
@@ -193,15 +158,6 @@ it('alone refuses nothing that may be valid, and afterwards names what was not',
   expect(await resultOf(other, codeOf(sold, 2, 2), { despite: 'ask' })).toBe('admitted')
 })
 
-it('shows on an order which of its tickets have come in', async () => {
-  const sold = await sellSeats(till, 0, 1)
-  await (await doorAt()).scan(codeOf(sold, 1))
-  const views = till.orders.follow(sold.orderId, undefined)[Symbol.asyncIterator]()
-  const first = await views.next()
-  await views.return?.()
-  expect(first.value).toMatchObject({ value: { used: [{ placeLabel: 'Row A, seat 2' }] } })
-})
-
 it('hands its scans in again to a cluster that has forgotten them', async () => {
   const door = await doorAt()
   await door.scan(codeOf(await sellSeats(till, 0), 0))
@@ -301,62 +257,6 @@ it('keeps a ticket in through swaps and an exchange, and still admits the other 
   const { basketId } = await holdSeats(till, 5)
   await till.selling.exchange(till.seller, { ...step(early), from: [place(2)], basketId, payments: [] })
   expect(await resultOf(door, codeOf(early, 5, 4))).toBe('already-in')
-})
-
-it('counts and lists as the reports do', async () => {
-  const sold = await sellSeats(till, 0, 1, 2, 3)
-  const door = await doorAt()
-  await rules(door).setReentry(till.seller, { eventId, isAllowed: true })
-  for (const slot of [0, 1]) await door.scan(codeOf(sold, slot))
-  await refund(sold, 1)
-  door.connect(undefined)
-  expect(await resultOf(door, codeOf(sold, 2), { way: 'out' })).toBe('out')
-  await door.link.handingIn.look()
-  expect(tallyOf(door, door.list.near())).toEqual({ sold: 3, came: 1, inside: 1 })
-  await expect.poll(exceptions(door)).toEqual(['refunded-since'])
-
-  await bringToTonight(house.keys, eventId, { start: new Date(Date.now() - hourMs).toISOString() })
-  const filter = { from: '2000-01-01', until: '2100-01-01' }
-  const { reports } = await readNow(
-    house.keys,
-    { names: ['attendance', 'door-exceptions'], filter },
-    till.log,
-  )
-  expect(reports[0]?.rows[0]?.slice(3)).toEqual([3, 1, 2, expect.closeTo(1 / 3), 2, 1])
-  expect(reports[1]?.rows.map(row => row[4])).toEqual(['refunded-since'])
-})
-
-it('finds a party by three letters or a seat, lets a part of it in, and forgets an erased name', async () => {
-  const door = await doorAt()
-  const { username: buyer } = await till.customers.create(till.seller, {
-    username: newId(),
-    name: 'Zoë Müller',
-  })
-  const { amountMinor, ...sale } = await holdSeats(till, 10, 11, 12)
-  await till.selling.commit(till.seller, { ...sale, buyer, payments: cash(amountMinor) })
-  const reserved = await buyingAt(till).reserve(0, { customerName: 'Ada Byron' })
-  await till.caughtUp()
-  await door.following.look()
-  const find = async (text: string) => (await door.routes.find({ text })).parties
-  const admit = async ({ orderId }: Sold, ...ticketIds: string[]) =>
-    (await door.routes.admit({ scanId: newId(), way: 'in', orderId, eventId, ticketIds })).verdicts.map(
-      ({ result }) => result,
-    )
-
-  expect(await find('mu')).toEqual([])
-  for (const seat of ['B 2', 'b2'])
-    expect(await find(seat)).toMatchObject([{ name: 'Zoë Müller', tickets: [{ ticketId: 'hall.11' }] }])
-  expect(await admit(sale, 'hall.10', 'hall.11')).toEqual(['admitted', 'admitted'])
-  expect((await find('mul'))[0]?.tickets.map(({ used }) => used !== undefined)).toEqual([true, true, false])
-  expect(await resultOf(door, codeOf(sale, 10))).toBe('already-in')
-  expect(await admit(reserved, 'hall.0')).toEqual(['unpaid'])
-  expect(await resultOf(door, reserved.number)).toBe('unpaid')
-
-  for (const slot of [10, 11, 12]) await refund(sale, slot)
-  await till.customers.erase(till.seller, { username: buyer, operationId: newId() })
-  await till.caughtUp()
-  await door.following.look()
-  expect(JSON.stringify([...door.list.orders.values()])).not.toContain('Müller')
 })
 
 it('admits a sale or a collected reservation once, and no order that is only changed', async () => {

@@ -183,7 +183,9 @@ it('names a gift card that both systems have spent alike, and keeps it after its
   await house.imported('a.csv', ['Gift card,Balance', 'G100,50'])
   const payments = [{ method: 'gift', code: 'G100', amountMinor: 30_00 } as const]
   const { order } = await staff.selling.commit({ ...(await holdSingle(staff, 'play', 0)), payments })
-  expect((await house.imported('b.csv', ['Gift card,Balance', 'G100,20'])).said).toContain('Different here')
+  expect((await house.imported('b.csv', ['Gift card,Balance', 'G100,20'])).said).toContain(
+    'spent in both systems',
+  )
   await staff.orders.void(stepOn(order))
   expect(await house.takenBack('a.csv')).toMatchObject({ stay: ['G100'] })
 })

@@ -1,0 +1,81 @@
+import { expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
+import { buyingAt, holdSeats, sellSeats } from '../../testing/buying'
+import { bringToTonight } from '../../testing/door'
+import { doorHouseForEachTest, type Sold } from '../../testing/door-house'
+import { smallHouse } from '../../testing/house'
+import { cash, type TestTerminal } from '../../testing/terminal'
+import { readNow } from '../../warehouse/read-now'
+import { tallyOf } from './views'
+
+let till: TestTerminal
+const { house, codeOf, refund, resultOf, rules, exceptions, doorAt } = doorHouseForEachTest(own => {
+  till = own
+})
+const { eventId } = smallHouse
+const hourMs = 3_600_000
+
+it('shows on an order which of its tickets have come in', async () => {
+  const sold = await sellSeats(till, 0, 1)
+  await (await doorAt()).scan(codeOf(sold, 1))
+  const views = till.orders.follow(sold.orderId, undefined)[Symbol.asyncIterator]()
+  const first = await views.next()
+  await views.return?.()
+  expect(first.value).toMatchObject({ value: { used: [{ placeLabel: 'Row A, seat 2' }] } })
+})
+
+it('counts and lists as the reports do', async () => {
+  const sold = await sellSeats(till, 0, 1, 2, 3)
+  const door = await doorAt()
+  await rules(door).setReentry(till.seller, { eventId, isAllowed: true })
+  for (const slot of [0, 1]) await door.scan(codeOf(sold, slot))
+  await refund(sold, 1)
+  door.connect(undefined)
+  expect(await resultOf(door, codeOf(sold, 2), { way: 'out' })).toBe('out')
+  await door.link.handingIn.look()
+  expect(tallyOf(door, door.list.near())).toEqual({ sold: 3, came: 1, inside: 1 })
+  await expect.poll(exceptions(door)).toEqual(['refunded-since'])
+
+  await bringToTonight(house.keys, eventId, { start: new Date(Date.now() - hourMs).toISOString() })
+  const filter = { from: '2000-01-01', until: '2100-01-01' }
+  const { reports } = await readNow(
+    house.keys,
+    { names: ['attendance', 'door-exceptions'], filter },
+    till.log,
+  )
+  expect(reports[0]?.rows[0]?.slice(3)).toEqual([3, 1, 2, expect.closeTo(1 / 3), 2, 1])
+  expect(reports[1]?.rows.map(row => row[4])).toEqual(['refunded-since'])
+})
+
+it('finds a party by three letters or a seat, lets a part of it in, and forgets an erased name', async () => {
+  const door = await doorAt()
+  const { username: buyer } = await till.customers.create(till.seller, {
+    username: newId(),
+    name: 'Zoë Müller',
+  })
+  const { amountMinor, ...sale } = await holdSeats(till, 10, 11, 12)
+  await till.selling.commit(till.seller, { ...sale, buyer, payments: cash(amountMinor) })
+  const reserved = await buyingAt(till).reserve(0, { customerName: 'Ada Byron' })
+  await till.caughtUp()
+  await door.following.look()
+  const find = async (text: string) => (await door.routes.find({ text })).parties
+  const admit = async ({ orderId }: Sold, ...ticketIds: string[]) =>
+    (await door.routes.admit({ scanId: newId(), way: 'in', orderId, eventId, ticketIds })).verdicts.map(
+      ({ result }) => result,
+    )
+
+  expect(await find('mu')).toEqual([])
+  for (const seat of ['B 2', 'b2'])
+    expect(await find(seat)).toMatchObject([{ name: 'Zoë Müller', tickets: [{ ticketId: 'hall.11' }] }])
+  expect(await admit(sale, 'hall.10', 'hall.11')).toEqual(['admitted', 'admitted'])
+  expect((await find('mul'))[0]?.tickets.map(({ used }) => used !== undefined)).toEqual([true, true, false])
+  expect(await resultOf(door, codeOf(sale, 10))).toBe('already-in')
+  expect(await admit(reserved, 'hall.0')).toEqual(['unpaid'])
+  expect(await resultOf(door, reserved.number)).toBe('unpaid')
+
+  for (const slot of [10, 11, 12]) await refund(sale, slot)
+  await till.customers.erase(till.seller, { username: buyer, operationId: newId() })
+  await till.caughtUp()
+  await door.following.look()
+  expect(JSON.stringify([...door.list.orders.values()])).not.toContain('Müller')
+})

@@ -2,7 +2,7 @@ import { isRefusal, type Refusal } from '#shared/contract/refusals'
 import { catalogues } from '#shared/languages/all'
 import { allInEnglish } from '#shared/languages/coded'
 import type { Sentence } from '#shared/languages/sentence'
-import { createReplica } from '../../replica'
+import { createReplica, venueOf } from '../../replica'
 import { systemClock } from '../../terminal/clock'
 import { withinLevel } from '../../terminal/house-level'
 import type { Uses } from '../../terminal/uses'
@@ -11,6 +11,8 @@ import { CommandFailure } from '../command'
 import { commandBook, trailId } from '../trail'
 
 type Parts = Uses<'connection' | 'replica' | 'book' | 'clock' | 'terminalId'>
+
+export const notSetUp = 'The house is not set up yet. Start the application, and give the house its name.'
 
 /** Runs `work` with what a till's services start from. @throws CommandFailure in place of a refusal */
 export function withReplica<T>(access: Access, work: (parts: Parts) => Promise<T>): Promise<T> {
@@ -30,7 +32,8 @@ export function withReplica<T>(access: Access, work: (parts: Parts) => Promise<T
       })
     } catch (error) {
       if (!isRefusal(error)) throw error
-      throw new CommandFailure(sentenceOf(error), 1, { cause: error })
+      const lacksHouse = error.code === 'NOT_FOUND' && !venueOf(replica.state)
+      throw new CommandFailure(lacksHouse ? notSetUp : sentenceOf(error), 1, { cause: error })
     } finally {
       replica.close()
     }

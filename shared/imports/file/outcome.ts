@@ -106,9 +106,16 @@ export function proofOf(
       minor: worthOf(entry),
     }
     if (entry.state === 'cancelled') continue
+    const had =
+      fates[n] === 'kept' || fates[n] === 'came-in' ? here.find(own => own.n === n)?.entry : undefined
+    if (had && 'tickets' in had && had.performance !== entry.performance) {
+      add(sale, 'kept')
+      continue
+    }
     // Of a party that was changed here, the house may still have a part.
-    const had = fates[n] === 'kept' ? here.find(own => own.n === n)?.entry : undefined
-    const left = had && 'tickets' in had && had.state !== 'cancelled' && !had.isExchanged ? had.tickets : []
+    const isLeft =
+      fates[n] === 'kept' && had && 'tickets' in had && had.state !== 'cancelled' && !had.isExchanged
+    const left = isLeft ? had.tickets : []
     const part =
       left.length <= sale.tickets
         ? { tickets: left.length, minor: sum(left.map(own => own.priceMinor)) }

@@ -16,6 +16,16 @@ export const sourceAtMost = 40
 const usualState =
   /^(|a[ck]tive?|current|live|new|ok|regular|lapsed|subscribed|customer|member|friend|patron|vip|kunde)$/
 
+/** People write such words into a name or an address. */
+const refusal =
+  /(?<![\w.@-])((gone|moved) away|(returned )?to sender|unsubscribed?|deceased|died|do ?n[o'’]t |dnc|opt(ed)? out|no (contact|marketing|e-?mails|mailings?|post|calls))(?![\w.-]*@).*/i
+
+function remarksIn(name: string): string[] {
+  const [remark = ''] =
+    /\(.*\)|^(the )?late (?=mrs?\b|miss |ms |dr )|^the late | (RIP|R\.I\.P\.?)$|†/i.exec(name) ?? []
+  return [remark, ...(refusal.exec(name.replace(remark, ''))?.slice(0, 1) ?? [])].filter(Boolean)
+}
+
 /** The column whose mark is a no to one purpose. */
 const refusedBy = {
   newsletter: 'noEmail',
@@ -85,12 +95,8 @@ export function consentsIn(row: CustomerRow, reading: Reading, name: string): Cu
     : [
         ...row.all('notes'),
         ...row.all('phone').filter(cell => /\p{L}{2}/u.test(cell)),
-        ...[...row.all('email'), ...row.all('address')].filter(cell =>
-          /(gone|moved) away|to sender|unsubscribed|deceased|do not/i.test(cell),
-        ),
-        ...(/\(.*\)|^(the )?late (?=mrs?\b|miss |ms |dr )|^the late | (RIP|R\.I\.P\.?|deceased)$|†/i
-          .exec(name)
-          ?.slice(0, 1) ?? []),
+        ...[...row.all('email'), ...row.all('address')].filter(cell => refusal.test(cell)),
+        ...remarksIn(name),
       ]
   const noted = refusedInNotes(notes, name, reading)
   const isInDoubt =

@@ -215,6 +215,7 @@ export type RejectionReason =
   | 'number'
   | 'yes-no'
   | 'spoiled'
+  | 'seat-date'
   | 'other-values'
   | 'unfit'
   | 'no-performance'
@@ -264,6 +265,8 @@ export class Reading {
     this.country = countryOfTimeZone(house.timeZone)
   }
 
+  /** The file's clock has twelve hours. */
+  hasHalfDays = false
   /** The line that is being read. */
   line = 0
   private readonly lastLines = new Map<string, number>()

@@ -160,10 +160,12 @@ export class Row<K extends Kind> {
             ?.replace(/^\d\d?\.3$/, '$&0')
     // A spreadsheet makes `07:30` of a typed `7:30`, and `19.3` of `19.30`.
     const early = field === 'start' ? /(?<=^|\s)[1-9][:.]\d\d$/ : /(?<=^|\s)(0?[1-8]|9)[:.]\d\d$/
-    return text?.replace(early, time => {
-      // Schools come at half past nine, so that hour has a question of its own.
-      const about = time.startsWith('9') ? '9' : undefined
-      return this.reading.askAbout('early-time', time, { about }).answer === 'pm' ? `${time}pm` : time
+    const late = field === 'time' && this.reading.hasHalfDays ? /^1[01][:.]\d\d$/ : early
+    return text?.replace(early.test(text) ? early : late, time => {
+      // Schools come at half past nine, and children at eleven, so these hours have questions of their own.
+      const [about] = /^(9|1[01])/.exec(time) ?? []
+      const usual = about?.length === 2 ? 'am' : 'pm'
+      return this.reading.askAbout('early-time', time, { about, usual }).answer === 'pm' ? `${time}pm` : time
     })
   }
 

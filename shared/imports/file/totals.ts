@@ -70,11 +70,18 @@ export function totalsIn(
   return totals
 }
 
-/** A total is that of the rows since the last one, or of all rows. It may have only the lines that are `counted` as valid. */
+/**
+ * A total is that of the rows since the last one, or of all rows. It may have only the lines that are `counted` as valid, or be
+ * one that the till has `derived`, as it does a balance from a card's value.
+ */
 export function checkSums(
   reading: Reading,
   lines: readonly Line[],
-  { sums, counted }: { sums: ReadonlySet<Line>; counted: ReadonlySet<number> },
+  {
+    sums,
+    counted,
+    derived,
+  }: { sums: ReadonlySet<Line>; counted: ReadonlySet<number>; derived: readonly number[] },
   columns: readonly number[],
 ): void {
   const { currency } = reading.house
@@ -89,7 +96,7 @@ export function checkSums(
     for (const line of lines) {
       const minor = sums.has(line) && !isSummary(line) ? minorOf(line) : undefined
       const totals = minor === undefined ? [] : [...(since.length > 0 ? totalsOf(since) : []), ...all]
-      if (minor !== undefined && !totals.includes(minor))
+      if (minor !== undefined && !totals.includes(minor) && !derived.includes(minor))
         reading.ask(
           'sums',
           `${line.cells.filter(Boolean).join(' ')} ≠ ${amountText(totals[0] ?? 0, currency)}`,

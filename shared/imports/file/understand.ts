@@ -1,3 +1,4 @@
+import { sum } from '../../orders/worth'
 import { type Entries, type Entry, entryShapes, type Kind } from '../entries'
 import type { HouseTerms } from '../house-terms'
 import type { Match } from './column-looks'
@@ -65,6 +66,7 @@ export function understand(
 
   for (const name of table.sheets) if (name !== table.sheet) reading.ask('sheets', name)
   const order = dateOrder(reading, ordersIn(reader.dates.flatMap(column), columns.has('start')), answers)
+  reading.hasHalfDays = column('time').some(cell => /^[1-8]([:.]\d\d?)?$|\d ?pm/i.test(cell))
   const byField = rows.map(({ cells }) => new Row(cells, plain.headings, columns, reading, order))
   const read = reader.begin(reading, column, byField)
   let taken: { entry: Entry; line: number }[] = []
@@ -95,7 +97,15 @@ export function understand(
       !('state' in entry && entry.state === 'cancelled') && !('isCancelled' in entry || 'isLeftOut' in entry),
   )
   const counted = new Set([...valid, ...rejected].map(own => own.line))
-  checkSums(reading, table.rows, { sums, counted }, columnsOf({ ...table, match }, ...(reader.sums ?? [])))
+  const derived = [taken, valid].map(those =>
+    sum(those.map(({ entry }) => ('balanceMinor' in entry ? entry.balanceMinor : Number.NaN))),
+  )
+  checkSums(
+    reading,
+    table.rows,
+    { sums, counted, derived },
+    columnsOf({ ...table, match }, ...(reader.sums ?? [])),
+  )
   // Without a balance, what is left on a card rests on all its columns. A further balance may be the right one.
   for (const { heading, tells, hasSums } of unreadColumns(plain, plain.match))
     if (

@@ -35,6 +35,8 @@ export const rejected: Catalogue['importsText']['rejected'] = {
   'skipped-time': value => `${value} gibt es in dieser Nacht nicht, weil die Uhr vorgestellt wird.`,
   number: value => `„${value}“ ist keine ganze Zahl.`,
   'yes-no': value => `„${value}“ ist weder ja noch nein.`,
+  'seat-date': value =>
+    `Eine Tabelle hat aus den Plätzen das Datum „${value}“ gemacht. Tippen Sie sie neu, mit Kommas dazwischen.`,
   spoiled: value =>
     `Eine Tabelle hat den Code „${value}“ verdorben. Exportieren Sie die Datei neu, und öffnen Sie sie nicht.`,
   'other-values': value =>

@@ -30,6 +30,8 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
   'skipped-time': value => `There is no ${value} on that night, because the clocks go forward.`,
   number: value => `“${value}” is no whole number.`,
   'yes-no': value => `“${value}” is neither yes nor no.`,
+  'seat-date': value =>
+    `A spreadsheet has made the date “${value}” of its seats. Type them again, with commas between them.`,
   spoiled: value =>
     `A spreadsheet has spoiled the code “${value}”. Export the file again, and do not open it.`,
   'other-values': value =>

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { allUnder } from '../../../cluster/all-under'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
+import { stepOn } from '../../../testing/goods-house'
 import type { Importing } from '../../../testing/importing'
 import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
 import { answerOf } from '../../testing'
@@ -244,6 +245,9 @@ it('takes a price’s name for the house’s type that it does not negate, and s
   const { said } = await house.imported('a.csv', ['Order,Event,Row,Seat,Price,Ticket type', ...rows])
   expect(said).toContain(': Non-child → Adult, Child concession → Child. ')
   expect((await orderWith('K1')).lines).toMatchObject([{ priceType: 'adult' }])
+  await programme('b.csv', 'Hamlet,2099-05-03 19:30,Barn,80,12,')
+  const lacking = ['Order,Event,Price,Ticket type', 'K8,Hamlet,6,Child', 'K9,Hamlet,0,Carer']
+  expect((await house.imported('c.csv', lacking)).said).toContain(': Child (Hamlet) → Adult. ')
 })
 
 it('says that the house has issued a card of that code itself', async () => {
@@ -252,4 +256,23 @@ it('says that the house has issued a card of that code itself', async () => {
   expect((await house.imported('a.csv', ['Code,Balance', 'RAFFLE50,10'])).said).toContain(
     'has issued a card with that code itself',
   )
+})
+
+it('counts a ticket that stays on another date here as a difference of the file’s', async () => {
+  const rows = (event: string) => [
+    'Order,Barcode,Event,Row,Seat,Price',
+    `K1,770001,${event},1,1,20`,
+    `K1,770002,${event},1,2,20`,
+  ]
+  await house.imported('a.csv', rows('gala'))
+  const places = [{ eventId: 'gala', areaId: 'stalls', slot: 0 }]
+  await house.foyer.staff.orders.refund({
+    ...stepOn(await orderWith('K1')),
+    places,
+    amountMinor: 20_00,
+    to: { method: 'cash' },
+  })
+  expect((await house.imported('b.csv', rows('next-1'))).proof).toMatchObject([
+    { old: { tickets: 2 }, new: { tickets: 0 } },
+  ])
 })

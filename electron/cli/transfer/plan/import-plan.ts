@@ -10,6 +10,7 @@ import { planFilesText as text } from '#shared/languages/en/halls/files'
 import { CommandFailure } from '../../command'
 import { whyNot } from '../../file-argument'
 import type { Imported, Kind } from '../kind'
+import { notSetUp } from '../with-replica'
 import { type PlanFlags, planFlags, planOptions } from './flags'
 import { type House, withHouse } from './house'
 import { obstaclesOf, refusedReport, reportOf } from './report'
@@ -76,8 +77,7 @@ async function importInto(
   const { names } = house.words.planFilesText
   const trial = trialOf(file, { names, answers: flags.answers, before: target.before })
   const obstacles = obstaclesOf(trial, target.licensedCapacity ?? undefined, flags.allowsRejected)
-  if (!house.isSetUp)
-    obstacles.push('The house is not set up yet. Start the application, and give the house its name.')
+  if (!house.isSetUp) obstacles.push(notSetUp)
   const publishes = obstacles.length === 0 && !flags.isDraft
   const { version, isAboveLevel } = await store(house, target, trial.plan, {
     publishes,

@@ -43,17 +43,22 @@ export function priceTypeOf(state: ReplicaState, said: string, isFree = false) {
   return { priceType, priceName: name }
 }
 
-/** The price type of each name that these tickets have for a price, where it is called otherwise. */
+/** The price type that each name in these rows stands for, where that is called otherwise, or its performance lacks it. */
 export function takenAs(state: ReplicaState, entries: readonly Entry<'tickets'>[]): Record<string, string> {
-  const areFree = new Map<string, boolean>()
-  for (const { tickets, priceName: ofRow, isUnpriced } of entries)
-    for (const { priceName = ofRow, priceMinor } of tickets)
-      if (priceName)
-        areFree.set(priceName, priceMinor === 0 && !isUnpriced && areFree.get(priceName) !== false)
-  return Object.fromEntries(
-    [...areFree].flatMap(([said, isFree]) => {
-      const { priceName } = priceTypeOf(state, said, isFree)
-      return folded(said.replace(/ \(.*\)$/, '')) === folded(priceName) ? [] : [[said, priceName]]
-    }),
-  )
+  const pairs = new Map<string, string>()
+  const seen = new Set<string>()
+  for (const { tickets, performance, priceName: ofRow, isUnpriced } of entries)
+    for (const { priceName: said = ofRow, priceMinor } of tickets) {
+      const house = typeof performance === 'string' ? state.houses.get(performance) : undefined
+      const key = `${house && performance} ${said}`
+      // A free ticket stays free.
+      if (!said || (priceMinor === 0 && !isUnpriced) || seen.has(key)) continue
+      seen.add(key)
+      const { priceType, priceName } = priceTypeOf(state, said)
+      const offered = [...(house?.ticketTypes.values() ?? [])].flatMap(({ value }) => value.prices)
+      if (offered[0] && !offered.some(own => own.priceType === priceType))
+        pairs.set(`${said} (${house?.event?.value.name})`, offered[0].name)
+      else if (folded(said.replace(/ \(.*\)$/, '')) !== folded(priceName)) pairs.set(said, priceName)
+    }
+  return Object.fromEntries(pairs)
 }

@@ -113,7 +113,7 @@ export function createImports(parts: Parts): Imports {
         if (fate !== 'same' || fates[n] === undefined) fates[n] = fate
         if (taken.prices) priced.push({ n, prices: taken.prices })
         if (taken.refused) refused.push({ ...taken.refused, n })
-        if ((isTrial || fate === 'kept') && taken.here && here.length < listedAtMost)
+        if ((isTrial || fate === 'kept' || fate === 'came-in') && taken.here && here.length < listedAtMost)
           here.push({ n, entry: taken.here, after: taken.after })
         const { counts } = traitsOf(fate)
         if (counts === 'made' || counts === 'changed') rows[counts]++

@@ -9,7 +9,7 @@ import { withDoubtsSettled } from './doubts'
 import { withCurrency, withNewValues, withNotesNamed, withoutCents } from './headings'
 import { withInstalmentsJoined } from './instalments'
 import { withItemsApart } from './items'
-import { withCrosses, withOnesCounted, withTicksWorded } from './marks'
+import { withCrosses, withDaysOfUse, withOnesCounted, withTicksWorded } from './marks'
 import { withOrderSumsShared, withoutOrderCounts } from './order-sums'
 import { withDateTogether, withPartsTogether } from './parts'
 import {
@@ -52,6 +52,7 @@ export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[],
   const table = through(given, [
     withCrosses,
     withTicksWorded,
+    withDaysOfUse,
     own => withNewValues(kind, own),
     withoutCents,
     withCurrency,

@@ -1,4 +1,6 @@
 import type { Line } from '../../../files/sheet'
+import { isSum } from '../column-looks'
+import { isDate } from '../dates'
 import { columnsOf, type Matched, withCells } from './columns'
 
 const ofYesOrNo = /^(is[A-Z]\w+|no[A-Z]\w+|newsletter|post|telephone|presenters|spent|uses)$/
@@ -40,4 +42,20 @@ export function withOnesCounted(table: Matched): Matched {
       columns.filter(n => row.cells[n] === '1').map(n => [n, '1 ticket'] as const),
     )
   return columns.length > 0 ? { ...table, rows: table.rows.map(counted) } : table
+}
+
+/** Among days of use such as `05.12.26`, `28.11` is a day too. If the column also has sums, it is in doubt. */
+export function withDaysOfUse(table: Matched): Matched {
+  const mayBeDay = (cell = '') => /^\d\d?\.\d\d$/.test(cell) && isDate(`${cell}.`)
+  const marks = columnsOf(table, 'spent').flatMap(n => {
+    const cells = table.rows.flatMap(row => row.cells[n] || [])
+    if (!cells.some(cell => /^\d\d?\.\d\d?\./.test(cell) && isDate(cell))) return []
+    return { n, mark: cells.some(cell => isSum(cell) && !mayBeDay(cell) && !isDate(cell)) ? '?' : '.' }
+  })
+  const marked = (row: Line) =>
+    withCells(
+      row,
+      marks.flatMap(({ n, mark }) => (mayBeDay(row.cells[n]) ? [[n, row.cells[n] + mark] as const] : [])),
+    )
+  return marks.length > 0 ? { ...table, rows: table.rows.map(marked) } : table
 }

@@ -106,7 +106,7 @@ export function seatsSaid(row: Row<'tickets'>): SeatSaid[] {
   const [, remark] = /\d ?\((\D*)\)/.exec(cell) ?? []
   if (Number(more) <= Number(seat) || cell.includes('?') || (remark && !ofSeat.test(folded(remark))))
     throw new Rejection('unclear-seats', cell)
-  if (isMadeDate(cell)) throw new Rejection('spoiled', cell)
+  if (isMadeDate(cell)) throw new Rejection('seat-date', cell)
   const last = row.text('lastSeat')?.replace(/\.0$/, '')
   // `G12-10` runs backwards only if the row has so many tickets.
   const rising = cell.replace(/(\d+) ?[-–] ?(\d+)$/, (range, from, to) =>

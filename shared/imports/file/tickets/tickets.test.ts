@@ -44,7 +44,7 @@ it('asks for a row that is unknown or in two sections, and notices a seat that b
   expect(withSeat('Z 99', { 'row:z': 'Stalls/f' }).reasons).toEqual(['2 no-seat'])
   expect(withSeat('A2 or F3').reasons).toEqual(['2 no-seat'])
   expect(withSeat('Row F').reasons).toEqual(['2 no-seat'])
-  expect(withSeat('03-Dec').reasons).toEqual(['2 spoiled'])
+  expect(withSeat('03-Dec').reasons).toEqual(['2 seat-date'])
 })
 
 it('reads orders of many rows: a name under “Date”, articles, and cancelled and unpaid rows', () => {

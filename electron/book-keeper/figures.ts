@@ -1,5 +1,5 @@
 import type { HouseMoment } from '#shared/base/business-day'
-import { tillElsewhere } from '#shared/orders/elsewhere'
+import { asListed, tillElsewhere } from '#shared/orders/elsewhere'
 import type { Order } from '#shared/orders/order'
 import type { ReportName } from '#shared/reports/reports'
 import {
@@ -93,7 +93,8 @@ function bookTicket(
   { add, book, when }: Books,
 ): void {
   const { eventId, ticketType } = line
-  const priceType = [line.priceType, line.oldPrice ?? [], line.season?.packageId ?? []].flat().join('.')
+  const oldPrice = line.oldPrice === asListed ? undefined : line.oldPrice
+  const priceType = [line.priceType, oldPrice ?? [], line.season?.packageId ?? []].flat().join('.')
   book(order, booked, { tickets, net: kept })
   for (const report of ['by-event', 'with-comps'] as const)
     add(report, eventId, { tickets, net: kept }, booked)

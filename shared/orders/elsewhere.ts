@@ -6,6 +6,9 @@ import type { Order, Payment, PaymentMethod, Refund, TicketLine } from './order'
 /** Stands for the till in such an order. Its numbers are in no ledger, and may have gaps. */
 export const tillElsewhere = 'X00'
 
+/** The `oldPrice` of a ticket whose price has the name that the house gives it. */
+export const asListed = 'listed'
+
 /** Money that came through no drawer, card terminal or account of a till. */
 export const methodsElsewhere = ['before', 'agency'] as const satisfies PaymentMethod[]
 
@@ -27,7 +30,7 @@ export const dueFromAgency = ({ refunds }: Pick<Order, 'refunds'>): Refund[] =>
 
 /** Long numbers are printed in groups, and scanned without the spaces or hyphens. */
 export const withoutGaps = (code: string): string =>
-  /^\d{1,5}(( \d{2,6})+|(-\d{3,6}){2,})$/.test(code) ? code.replace(/[ -]/g, '') : code
+  /^\d{1,5}(( \d{2,6})+( \d)?|(-\d{3,6}){2,}(-\d\d?)?)$/.test(code) ? code.replace(/[ -]/g, '') : code
 
 /** The barcodes that a scanned text can stand for, the likeliest first. alf.io prints a signature after the exported id, and a scanner may send UPC as EAN, with a 0 in front. */
 export const oldCodesIn = (scanned: string): string[] => [

@@ -52,7 +52,7 @@ export const ticketLine = place.extend({
   partyMinor: amountMinor.optional(),
   /** The price was sold only from this number of tickets on. */
   fromCount: z.number().int().min(2).optional(),
-  /** A file gave it its price, which may be in no price list. Reports keep its price type apart by this hash of `priceName`. */
+  /** A file gave it its price, which may be in no price list. Reports keep its price type apart by this hash of `priceName`, unless it is `asListed`. */
   oldPrice: id.optional(),
   /** It is one date of a season ticket. `priceMinor` is its share of the package's price. */
   season: z

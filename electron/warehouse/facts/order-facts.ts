@@ -1,4 +1,5 @@
 import { isBlankInUse } from '#shared/cancelling/called-off'
+import { asListed } from '#shared/orders/elsewhere'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { dueBackMinor, goodsMinor, keptLines, nameOn } from '#shared/orders/order-rules'
 import { countsAsRevenue, stateOf } from '#shared/orders/order-states'
@@ -158,7 +159,7 @@ function ticketRow(order: Order, movement: TicketFlow, owedMinor: number, moment
     ticket_type: line.ticketType,
     price_type: line.priceType,
     price_name: line.season ? `${line.season.name}, ${line.priceName}` : line.priceName,
-    price_key: `${line.eventId}:${line.ticketType}:${[line.priceType, line.oldPrice, line.season?.packageId].filter(Boolean).join('.')}`,
+    price_key: `${line.eventId}:${line.ticketType}:${[line.priceType, line.oldPrice !== asListed && line.oldPrice, line.season?.packageId].filter(Boolean).join('.')}`,
     is_comp:
       line.priceMinor === 0 &&
       (line.repriced !== undefined || line.isComp === true || line.priceType === 'comp'),

@@ -43,12 +43,17 @@ function standingOf(
   reading: Reading,
 ): Standing {
   if (isCancelled) return {}
-  if (isWithdrawn(row, reading)) {
+  const { nowMs } = reading.house
+  const isCalledEnded = /^(expired|abgelaufen)$/.test(stateOf(row)) && !row.cancellation().isCertain
+  if (!isCalledEnded && isWithdrawn(row, reading)) {
     reading.ask('withdrawn', code)
     return { isCancelled: true }
   }
-  if (until === undefined || Date.parse(until) > reading.house.nowMs) return {}
-  return reading.ask('ended', code) === 'leave-out' ? { isLeftOut: true } : { until: undefined }
+  const isPast = until !== undefined && Date.parse(until) <= nowMs
+  if (!isPast && !isCalledEnded) return {}
+  return reading.ask('ended', code) === 'leave-out'
+    ? { isLeftOut: true, until: isPast ? until : new Date(nowMs).toISOString() }
+    : { until: undefined }
 }
 
 /** @param read gives the entry of a row, without its code */

@@ -4,6 +4,7 @@ import { restMinor } from '#shared/orders/deposits'
 import { closeWith, openShift } from '../../../testing/drawer-house'
 import { stepOn } from '../../../testing/goods-house'
 import type { Importing } from '../../../testing/importing'
+import { holdSingle } from '../../../testing/season-house'
 import { cash } from '../../../testing/terminal'
 import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
 import { answerOf } from '../../testing'
@@ -85,4 +86,21 @@ it('takes the money for a past performance that is still owed, and notes a refun
   const own = join(house.folder, 'own.csv')
   await house.run('export', 'tickets', own)
   expect((await house.run('import', own, '--trial')).said).toMatch(/Here already: 14/)
+})
+
+it('counts a reservation that is paid here in the line of the house’s price of that name', async () => {
+  const { staff } = house.foyer
+  await house.imported('a.csv', ['Order,Event,Row,Seat,Price,Status', 'K1,gala,1,1,30,unpaid'])
+  await staff.orders.collect({ ...stepOn(await orderWith('K1')), payments: cash(30_00) })
+  await staff.selling.commit({ ...(await holdSingle(staff, 'gala', 2)), payments: cash(30_00) })
+  const { rows } = await house.run(
+    'report',
+    'by-ticket-type',
+    '--from',
+    '2000-01-01',
+    '--until',
+    '2099-01-01',
+  )
+  expect(rows).toMatchObject([{ tickets: 2, net: 60_00 }])
+  await agreesWithBookKeeper()
 })

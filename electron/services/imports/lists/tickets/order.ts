@@ -3,7 +3,7 @@ import { languageFor } from '#shared/base/house-languages'
 import { seatOf } from '#shared/halls/place-label'
 import type { Entry } from '#shared/imports/entries'
 import { catalogues } from '#shared/languages/all'
-import { isElsewhere, tillElsewhere } from '#shared/orders/elsewhere'
+import { asListed, isElsewhere, tillElsewhere } from '#shared/orders/elsewhere'
 import type { OldTicket } from '#shared/orders/old-ticket'
 import { type Order, type TicketLine, ticketsMinor } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
@@ -157,6 +157,8 @@ function lineOf(state: ReplicaState, ticket: OldTicket, seller: string | undefin
   const [type] = typesSelling(state, ticket)
   const own = ticket.priceName ?? termsOf(state, {}).priceName
   const priceName = seller && !own.endsWith(`(${seller})`) ? `${own} (${seller})` : own
+  const { priceType } = priceTypeOf(state, own, priceMinor === 0)
+  const isListed = type?.prices.some(price => price.priceType === priceType && price.name === priceName)
   const { charges } = ticketCharges(event, houseCharges(state))
   return {
     eventId,
@@ -168,9 +170,9 @@ function lineOf(state: ReplicaState, ticket: OldTicket, seller: string | undefin
     eventStart: event.start,
     ticketType: type?.type ?? areaId,
     ticketName: type?.name ?? area.name,
-    priceType: priceTypeOf(state, own, priceMinor === 0).priceType,
+    priceType,
     priceName,
-    oldPrice: shortHash(priceName),
+    oldPrice: isListed ? asListed : shortHash(priceName),
     ...(priceMinor === 0 && /\b(comp|frei|ehrenk)/i.test(own) && { isComp: true }),
     priceMinor,
     ...(charges && { charges: { tax: charges.tax } }),

@@ -16,6 +16,7 @@ export const fateTraits = {
   'same-number': { counts: 'made', needsLook: true },
   'same-address': { counts: 'made', needsLook: true },
   joins: { counts: 'made', needsLook: true },
+  'may-have-moved': { counts: 'made', needsLook: true },
   'shares-code': { counts: 'made', needsLook: true },
   'like-code': { counts: 'made', needsLook: true },
   'beyond-quota': { counts: 'made', needsLook: true },

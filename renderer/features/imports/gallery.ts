@@ -87,7 +87,15 @@ export const states: Record<string, State> = {
   'moving-in/tickets': {
     path,
     pastes: sold,
-    answers: { ...none, 'imports.bring': { ...noVerdicts(), fates: ['new', 'refused'], refused } },
+    answers: {
+      ...none,
+      'imports.bring': {
+        ...noVerdicts(),
+        fates: ['new', 'refused'],
+        refused,
+        takenAs: { Rentner: 'Ermäßigt' },
+      },
+    },
     shows: ({ importsText }) => importsText.proof.title,
   },
   'moving-in/ticketcd': {

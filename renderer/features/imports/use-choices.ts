@@ -22,7 +22,7 @@ const remembered = z.array(
 
 /** These answers say nothing about the next file. */
 const ofOneFile =
-  /^(sums|final|new-performances|performance|same-code|noted-no|used-balance|range|run|struck|cut-digits|paid-in-full|named-limit|other-(day|time|name))$/
+  /^(sums|final|final-for|each-payment|just-past|early-time:\d+|new-performances|performance|same-code|noted-no|used-balance|range|run|struck|cut-digits|paid-in-full|named-limit|other-(day|time|name))$/
 
 function earlier(): z.infer<typeof remembered> {
   try {

@@ -26,6 +26,9 @@ export const answersTo = {
   'no-year': ['next'],
   'date-of-no': ['of-yes', 'of-no'],
   'no-day': ['undated'],
+  'just-past': ['past', 'next'],
+  'sold-no-year': ['last'],
+  'no-hour': ['usual'],
   'past-weekday': ['next', 'past'],
   'code-notes': ['ignore'],
   'order-notes': ['kept'],
@@ -146,6 +149,7 @@ export const mustBeAnswered: readonly QuestionId[] = [
   'customer-status',
   'early-time',
   'past-weekday',
+  'just-past',
   'struck',
   'used-balance',
   'other-time',
@@ -168,7 +172,10 @@ const ofWhatComes: readonly QuestionId[] = [
 ]
 
 /** A row may have the same word in two columns, several seats in one section, or two notes. These count it once. */
-const countsRows: readonly QuestionId[] = ['status', 'area', 'noted-no', 'customer-status']
+const countsRows: readonly QuestionId[] = ['status', 'area', 'sold-no-year', 'noted-no', 'customer-status']
+
+/** The answer to such a question says nothing about one of its kind that is about something. */
+const areApart: readonly QuestionId[] = ['early-time', 'unticked']
 
 /** The answers that somebody has chosen, by the keys of their questions. */
 export type Answers = Partial<Record<string, string>>
@@ -315,7 +322,7 @@ export class Reading {
     },
   ): Question {
     const key = about ? `${id}:${about.toLowerCase().replace(/[\s,=]+/g, '-')}` : id
-    const given = this.given[key] ?? this.given[id]
+    const given = this.given[key] ?? (areApart.includes(id) ? undefined : this.given[id])
     let question = this.questions.get(key)
     if (!question) {
       const further = named?.() ?? []

@@ -64,6 +64,9 @@ export function partyIn(cell = ''): { priceName: string; count: number }[] {
     : []
 }
 
+/** A run that has begun so long ago may still be in a programme. */
+const recentMs = 31 * 86_400_000
+
 /** One row by its fields. A value that cannot be read throws a `Rejection`; an empty one is undefined. */
 export class Row<K extends Kind> {
   constructor(
@@ -218,7 +221,7 @@ export class Row<K extends Kind> {
     )
   }
 
-  /** A day without a year is the next such day, unless its weekday shows that it may be over. */
+  /** A day without a year is the next such day, unless its weekday shows that it may be over, or it is only just past. */
   inNextYear(cell: string): string {
     const year = new Date(this.reading.house.nowMs).getUTCFullYear()
     const today = localAt(this.reading.house.nowMs, this.reading.house.timeZone).slice(0, 10)
@@ -226,10 +229,28 @@ export class Row<K extends Kind> {
     const dated = [year, year + 1, year - 1].flatMap(own => withYear(cell, own) ?? [])
     const fitting = dated.filter(own => dayOf(own) && fitsWeekday(own, this.order))
     const [next = '', fits] = [dated, fitting].map(those => those.find(own => dayOf(own) >= today))
+    const recent = fitting.find(
+      own => dayOf(own) < today && Date.parse(today) - Date.parse(dayOf(own)) <= recentMs,
+    )
+    if (fits && recent)
+      return this.reading.ask('just-past', `${cell}: ${dayOf(recent)} / ${dayOf(fits)}`) === 'past'
+        ? recent
+        : fits
     if (fits) this.reading.ask('no-year', `${cell} → ${dayOf(fits)}`)
     if (fits || !fitting[0]) return fits ?? dated[0] ?? cell
     const example = `${cell}: ${dayOf(fitting[0])} / ${dayOf(next)}`
     return this.reading.ask('past-weekday', example) === 'past' ? fitting[0] : next.replace(/^\S+ /, '')
+  }
+
+  /** When it was sold. A day without a year is the last such day. */
+  soldAt(): string | undefined {
+    const cell = this.as<'tickets'>().text('soldAt')
+    const today = localAt(this.reading.house.nowMs, this.reading.house.timeZone).slice(0, 10)
+    const last = [0, 1]
+      .flatMap(less => withYear(cell ?? '', Number(today.slice(0, 4)) - less) ?? [])
+      .find(own => (dayIn(own, this.order) ?? '9') <= today)
+    if (last) this.reading.ask('sold-no-year', `${cell} → ${dayIn(last, this.order)}`)
+    return this.instant(last ?? cell, '12:00')
   }
 
   /** A day without a year is the first such day from `day` on. */

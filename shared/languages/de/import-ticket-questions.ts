@@ -185,6 +185,14 @@ export const ticketQuestions = {
       free: 'Neue Reservierungen kosten den Preis des Hauses. Neue bezahlte kosten nichts, und es wird nichts erstattet',
     },
   },
+  'sold-no-year': {
+    ask: n => `Mit einem Verkaufsdatum ohne Jahr: ${rows(n)}.`,
+    answers: { last: 'Es ist jeweils der letzte solche Tag' },
+  },
+  'no-hour': {
+    ask: n => `Für eine vergangene Vorstellung ohne Uhrzeit: ${rows(n)}.`,
+    answers: { usual: 'Sie wird um 19:30 angelegt, eine Matinee um 14:30' },
+  },
   'sold-ahead': {
     ask: n => `Mit einem Verkaufsdatum in der Zukunft: ${rows(n)}.`,
     answers: { undated: 'Sie zählen, als hätten sie keines' },

@@ -43,6 +43,10 @@ export const questions: Questions = {
     ask: n => `Ohne Jahr: ${counted(n, 'Termin', 'Termine')}.`,
     answers: { next: 'Gemeint ist der nächste solche Tag' },
   },
+  'just-past': {
+    ask: n => `Ohne Jahr, und gerade erst vorbei: ${counted(n, 'Datum', 'Daten')}.`,
+    answers: { past: 'Sie sind vorbei', next: 'Sie sind in fast einem Jahr' },
+  },
   'date-of-no': {
     ask: n => `Kunden mit einem Nein und einem Datum der Einwilligung: ${count(n)}. Wofür steht das Datum?`,
     answers: { 'of-yes': 'Für ein früheres Ja: Das Nein gilt ab heute', 'of-no': 'Für das Nein' },

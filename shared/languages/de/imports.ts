@@ -192,6 +192,8 @@ export const importsText: Catalogue['importsText'] = {
     changed: 'Geändert oder ergänzt',
     joins:
       'Neu, in einem Auftrag, der seine Tickets für eine Vorstellung behält, die dieser Datei fehlt. Wurde umgebucht, ändern Sie die Antwort unten',
+    'may-have-moved':
+      'Neu, obwohl ihr Käufer ebenso viele Tickets für einen anderen Termin des Stücks hat, die in dieser Datei fehlen. Dann zählen beide, samt Anzahlung. Wurden sie umgebucht, antworten Sie, dass die Datei für alle kommenden Vorstellungen gilt',
     'same-number':
       'Neu, obwohl jemand mit anderem Namen diese Nummer hat. Ist es dieselbe Person, führen Sie beide danach zusammen',
     'same-address':
@@ -214,7 +216,7 @@ export const importsText: Catalogue['importsText'] = {
     'still-due':
       'In der Datei storniert, und ihr Geld steht hier noch aus. Hat eine Vorverkaufsstelle es gezahlt, drücken Sie „Sie hat erstattet…“. War es das alte System, buchen Sie es am Auftrag als Überweisung mit diesem Vermerk, und sagen Sie es der Buchhaltung',
     'has-deposit':
-      'In der Datei storniert, aber mit Anzahlung: Geben Sie jede an der Kasse frei, dann ist die Anzahlung zurückzuzahlen. Hat das alte System sie erstattet, tragen Sie 0 als bezahlten Betrag ein',
+      'In der Datei storniert, aber mit Anzahlung: Geben Sie jede an der Kasse frei, dann ist die Anzahlung zurückzuzahlen. Hat das alte System sie erstattet oder umgebucht, tragen Sie 0 als bezahlten Betrag ein',
     'came-in':
       'In der Datei storniert oder umgesetzt, aber der Gast ist schon eingelassen: Sie bleiben verkauft, auf ihren Plätzen',
     'beyond-quota':

@@ -179,6 +179,14 @@ export const ticketQuestions = {
       free: 'New reservations cost the house’s price. New paid ones cost nothing, and a refund gives nothing back',
     },
   },
+  'sold-no-year': {
+    ask: n => `With a date of sale that has no year: ${rows(n)}.`,
+    answers: { last: 'Each is the last such day' },
+  },
+  'no-hour': {
+    ask: n => `For a past performance without a time: ${rows(n)}.`,
+    answers: { usual: 'It is made at 19:30, or a matinee at 14:30' },
+  },
   'sold-ahead': {
     ask: n => `With a date of sale that is still to come: ${rows(n)}.`,
     answers: { undated: 'They count as if they had none' },

@@ -200,6 +200,8 @@ export const importsText = {
     changed: 'Changed or completed',
     joins:
       'New, in an order that keeps its tickets for a performance which this file lacks. If they have moved, change the answer below',
+    'may-have-moved':
+      'New, although their buyer has as many tickets for another date of the show, which this file lacks. Both then count, with their deposits. If they have moved, answer that the file is right for all coming performances',
     'same-number':
       'New, although a customer of another name has this customer number. If they are one, merge them afterwards',
     'same-address':
@@ -222,7 +224,7 @@ export const importsText = {
     'still-due':
       'Cancelled in the file, and their money is still due back here. If an agency has paid it, press “It has refunded…”. If the old system has, pay it back on the order as a transfer with that reference, and tell your accountant',
     'has-deposit':
-      'Cancelled in the file, but they have a deposit: release each at the counter, and the deposit is due back. If the old system has paid it back, put 0 under the sum paid',
+      'Cancelled in the file, but they have a deposit: release each at the counter, and the deposit is due back. If the old system has paid it back or moved it, put 0 under the sum paid',
     'came-in': 'Cancelled or moved in the file, but the guest has come in: they stay sold, on their seats',
     'beyond-quota':
       'New, but not in the agency’s quota, or reported only after that was taken back: they take places of the house',

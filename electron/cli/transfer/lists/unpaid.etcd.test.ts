@@ -104,3 +104,23 @@ it('counts a reservation that is paid here in the line of the house’s price of
   expect(rows).toMatchObject([{ tickets: 2, net: 60_00 }])
   await agreesWithBookKeeper()
 })
+
+it('warns of a booking without a number that may have moved, and moves it with its deposit if told so', async () => {
+  await house.imported('p.csv', [
+    'Show,Date,Venue,Capacity,Price',
+    ...[3, 4].map(day => `Hamlet,2099-05-0${day} 19:30,Barn,80,20`),
+  ])
+  const imported = (day: number, answers: string, ...flags: string[]) =>
+    house.imported(
+      `${day}.csv`,
+      ['Name,Event,Date,Qty,Total,Deposit', `Sea Scouts,Hamlet,2099-05-0${day} 19:30,4,80,30`],
+      ...['--answers', `part-paid=unpaid${answers}`, ...flags],
+    )
+  await imported(3, '')
+  expect((await imported(4, '', '--trial')).said).toContain('has as many tickets for another date')
+  await imported(4, ',later-file=all')
+  const { rows } = await house.run('report', 'owed', '--until', '2099-01-01')
+  expect(rows).toContainEqual(expect.objectContaining({ account: 'deposits', amount: 30_00 }))
+  expect(await imported(4, ',later-file=all')).toMatchObject({ written: 0 })
+  await agreesWithBookKeeper()
+})

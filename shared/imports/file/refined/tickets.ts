@@ -80,7 +80,11 @@ export function refineTickets(table: Columns, match: Match): void {
       match[n] = 'paidSum'
     else if (field === 'refunded' && samples.some(cell => (/\p{L}/u.test(cell) ? flagIn(cell) : isDay(cell))))
       match[n] = 'isCancelled'
-    else if (field === 'soldAt' && !samples.some(isDay)) match[n] = ''
+    else if (
+      field === 'soldAt' &&
+      !samples.some(cell => isDay(cell) || (/\p{L}/u.test(cell) && isDate(cell)))
+    )
+      match[n] = ''
     else if (headings[n] === 'state' && headings.includes('status')) match[n] = ''
     else if (!field && /^access(ibility|needs|requirements)?$/.test(headings[n] ?? '')) match[n] = 'notes'
     // `No.` may count the rows, or the tickets of each.

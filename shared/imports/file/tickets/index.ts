@@ -289,7 +289,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
         if (!entry || !(reversal || isReturn(row))) return entry
         return reversals.takeBack({
           entry,
-          at: row.instant(row.text('soldAt'), '12:00'),
+          at: row.soldAt(),
           isCounted: row.tickets() !== undefined,
         })
       } catch (error) {

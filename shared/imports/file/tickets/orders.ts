@@ -37,7 +37,7 @@ export const finishedOrder = ({ order, state }: Sold): Sold['order'] =>
   state === 'unpaid' ? { ...order, notes: ofUnpaid.get(order)?.notes } : order
 
 export const isSoldAhead = (row: Row<'tickets'>, { house }: Reading): boolean =>
-  Date.parse(row.instant(row.text('soldAt'), '12:00') ?? '') >= house.nowMs + halfDayMs
+  Date.parse(row.soldAt() ?? '') >= house.nowMs + halfDayMs
 
 /** When a row was sold, if that was on another day than its order's first row. */
 export function otherDayOf(
@@ -45,7 +45,7 @@ export function otherDayOf(
   order: Sold['order'],
   { house }: Reading,
 ): string | undefined {
-  const at = row.instant(row.text('soldAt'), '12:00')
+  const at = row.soldAt()
   const dayOf = (instant: string) => localAt(Date.parse(instant), house.timeZone).slice(0, 10)
   return at && at !== order.at && (!order.at || dayOf(at) !== dayOf(order.at)) ? at : undefined
 }
@@ -71,7 +71,7 @@ export function orderFinder(reading: Reading) {
   ): Sold['order'] {
     const number = numberOf(row)
     if (number && isSpoiled(number)) throw new Rejection('spoiled', number)
-    const at = row.instant(row.text('soldAt'), '12:00')
+    const at = row.soldAt()
     const isNamed = (['name', 'lastName', 'firstName', 'company', 'email'] as const).some(
       field => row.text(field) && !nobody.test(joined(row.text(field) ?? '')),
     )

@@ -47,11 +47,11 @@ const saysMore = (said: string, { name, start }: HousePerformance): boolean =>
 
 const minuteOf = (at: string) => Math.floor(Date.parse(at) / 60_000)
 
+const [ofDaytime, ofEvening] = [/^(mat|afternoon|morning|nachm|vorm)/i, /^(eve|night|abend)/i]
+
 /** Whether a start fits a word such as `Mat` or `Evening`. Any other text fits all. */
 const fitsWord = (text = '', localStart: string) =>
-  !(localStart.slice(11) < '17:00' ? /^(eve|night|abend)/i : /^(mat|afternoon|morning|nachm|vorm)/i).test(
-    text,
-  )
+  !(localStart.slice(11) < '17:00' ? ofEvening : ofDaytime).test(text)
 
 const offeredAtMost = 200
 
@@ -107,6 +107,18 @@ export function performanceFinder(reading: Reading): (row: Row<'tickets'>) => Me
       return Date.parse(made.start) <= nowMs
         ? () => (reading.ask('history', dated(made, timeZone)) === 'make' ? made : undefined)
         : () => orReject(reading.ask('new-performances', dated(made, timeZone)) === 'make' ? made : undefined)
+    const usual = row.instant(day, ofDaytime.test(written ?? '') ? '14:30' : '19:30')
+    const untimed: Meant | undefined =
+      name && usual && near.length === 0 && Date.parse(usual) < nowMs - 86_400_000
+        ? { name, start: usual, areas: [], agencies: [] }
+        : undefined
+    function make() {
+      if (untimed) reading.ask('no-hour', said)
+      return made ?? untimed
+    }
+    // For a show that is still to come, a past day may be that of the sale.
+    if (untimed && !performances.some(own => isNamed(own) && Date.parse(own.start) > nowMs))
+      return () => (reading.ask('history', dated(untimed, timeZone)) === 'make' ? make() : undefined)
     const awayMs = (own: HousePerformance) =>
       Math.abs(Date.parse(own.start) - (start ? Date.parse(start) : nowMs))
     const offered = (near.length > 0 ? near : performances)
@@ -116,7 +128,7 @@ export function performanceFinder(reading: Reading): (row: Row<'tickets'>) => Me
     const isOtherThing = ofOtherThing.test(folded(name ?? '').replace(folded(likely?.name ?? ''), ''))
     const question = {
       about: said,
-      own: made ? undefined : ['none'],
+      own: (made ?? untimed) ? undefined : ['none'],
       named: () =>
         offered.map((own): [string, string] => [own.eventId, `${dated(own, timeZone)}, ${own.location}`]),
       usual: isOtherThing
@@ -130,7 +142,7 @@ export function performanceFinder(reading: Reading): (row: Row<'tickets'>) => Me
     return () => {
       const { answer } = reading.askAbout('performance', '', question)
       const chosen = offered.find(own => own.eventId === answer)
-      return orReject(chosen ? meantAs(chosen) : answer === 'make' ? made : undefined)
+      return orReject(chosen ? meantAs(chosen) : answer === 'make' ? make() : undefined)
     }
   }
 

@@ -25,12 +25,13 @@ import { openPlaces } from './places'
 import { withPlacesAgain } from './regained'
 import { createRowMatcher } from './row-matcher'
 import { createSeating, type Verdict } from './seating'
+import { createTwinFinder } from './twins'
 import { zerosOf } from './zeros'
 
 type Sold = Entry<'tickets'>
 
 const dayMs = 86_400_000
-const showsHere: readonly Fate[] = ['changed', 'joins', 'replaces', 'kept', 'came-in']
+const showsHere: readonly Fate[] = ['changed', 'joins', 'may-have-moved', 'replaces', 'kept', 'came-in']
 
 const hasRowsInOtherState = ({ order, state }: Sold, { part }: Turn) =>
   (part as Sold[]).some(
@@ -68,6 +69,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   const withZeros = zerosOf(orders.records)
   const { matched, unmatched, ofSameBuyer, onOtherDates, isAhead } = createMeant(parts)
   const matchRow = createRowMatcher({ matched, withZeros, isBuyerOf })
+  const twinOf = createTwinFinder(parts, orders, matched)
   const drafts = createDrafts(occasion, { orders, places, matched, buyerOf, entered })
   const { orderFor, replace, cancel, setDeposit } = drafts
   /** What each refused row has meant, by the row's text. */
@@ -243,6 +245,15 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     if (other) {
       here = await entryOf(other)
       return { fate: 'joins' }
+    }
+    const [twin, ...itsParty] = twinOf(entry, eventId, rows.buyer, turn)
+    if (twin) {
+      here = await entryOf(twin, ...itsParty)
+      if (!entry.order.hasAllDates) return { fate: 'may-have-moved' }
+      await places.load(twin.old.eventId)
+      // Its deposit is in the new row.
+      await cancel([twin, ...itsParty], { ...entry, order: { ...entry.order, paidMinor: 0 } }, true)
+      return { fate: 'replaces' }
     }
     if (entry.tickets.some(({ code }) => isGiftCode(code))) return { fate: 'shares-code' }
     const doubt = entry.agency ? undefined : doubtOf(entry)

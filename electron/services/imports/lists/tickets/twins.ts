@@ -1,0 +1,36 @@
+import type { Entry } from '#shared/imports/entries'
+import type { OldTicket } from '#shared/orders/old-ticket'
+import type { Parts, Turn } from '../shelf'
+import type { Match } from './matching'
+import type { Known, Orders } from './orders'
+
+type Sold = Entry<'tickets'>
+
+/** Without numbers, nothing shows that a booking has moved to another date. This finds the tickets that a new row may have been. */
+export function createTwinFinder({ replica, clock }: Parts, orders: Orders, matched: WeakSet<OldTicket>) {
+  const ofBuyers = new Map<string | undefined, Known[]>()
+  for (const own of orders.byId.values())
+    if (own.buyer && !own.elsewhere.number && !ofBuyers.get(own.buyer)?.push(own))
+      ofBuyers.set(own.buyer, [own])
+  const eventOf = (eventId: string) => replica.state.houses.get(eventId)?.event?.value
+
+  /** @returns as many tickets of that buyer, for another coming date of the show, which the file does not have for them */
+  return function twinOf(entry: Sold, eventId: string, buyer: string | undefined, { part }: Turn): Match[] {
+    if (entry.order.number || !entry.order.isWhole) return []
+    const isListed = (old: OldTicket) =>
+      (part as Sold[]).some(
+        own => own.performance === old.eventId && own.order.buyer?.name === entry.order.buyer?.name,
+      )
+    const mayHaveMoved = (old: OldTicket) =>
+      !matched.has(old) &&
+      eventOf(old.eventId)?.name === eventOf(eventId)?.name &&
+      Date.parse(eventOf(old.eventId)?.start ?? '') > clock.now() &&
+      !isListed(old)
+    return (
+      (ofBuyers.get(buyer) ?? [])
+        .filter(order => order.isOpen && order.elsewhere.agency === entry.agency?.name)
+        .map(order => order.elsewhere.tickets.flatMap(old => (old.isCancelled ? [] : { order, old })))
+        .find(all => all.length === entry.tickets.length && all.every(({ old }) => mayHaveMoved(old))) ?? []
+    )
+  }
+}

@@ -69,6 +69,16 @@ const verdicts = z.looseObject({
 })
 export type Verdicts = z.infer<typeof verdicts>
 
+/** What taking an import back comes to. */
+const undone = z.looseObject({
+  undone: z.number(),
+  /** Of these rows, those that are only set back to what they were. */
+  restored: z.number(),
+  /** Beside them, the orders and cards that were kept only because they are no longer valid. */
+  forgotten: z.number(),
+})
+export type Undone = z.infer<typeof undone>
+
 const ofAgency = z.strictObject({ operationId: id, agency: nameId, eventId: id })
 
 /** What an agency has of one performance. */
@@ -136,10 +146,10 @@ export const importsContract = {
     )
     .output(verdicts)
     .errors(refusing('EDITED_MEANWHILE', 'NOT_FOUND', 'LIMIT_EXCEEDED')),
-  /** Removes what an import made, and undoes what it changed. Of the rows that are `undone`, `restored` are the second kind. `stay` names what was used or changed since. A trial only counts. */
+  /** Removes what an import made, and undoes what it changed. `stay` names what was used or changed since. A trial only counts. */
   takeBack: writes('manager')
     .input(z.strictObject({ importId: id, isTrial: z.boolean().optional() }))
-    .output(z.looseObject({ undone: z.number(), restored: z.number(), stay: z.array(z.string()) }))
+    .output(undone.extend({ stay: z.array(z.string()) }))
     .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
   /** All that the house has of a kind. */
   all: writes('manager')

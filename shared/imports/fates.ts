@@ -1,5 +1,5 @@
 interface Traits {
-  /** How an import counts the row. It writes those that it `made`, `changed` or `marked`. One that is `noted` is kept, but counts for nothing. */
+  /** How an import counts the row. One that is `marked` or `noted` writes something, but is no imported row. */
   counts: 'made' | 'changed' | 'marked' | 'noted' | 'unchanged' | 'refused'
   /** The manager should read these rows. */
   needsLook?: true
@@ -47,6 +47,9 @@ export const countOf = (fates: readonly Fate[], wanted: Fate): number =>
 export const countedAs = (fates: readonly Fate[], ...wanted: Traits['counts'][]): number =>
   fates.filter(fate => wanted.includes(traitsOf(fate).counts)).length
 
-export const writtenOf = (fates: readonly Fate[]): number => countedAs(fates, 'made', 'changed', 'marked')
+export const writtenOf = (fates: readonly Fate[]): number => countedAs(fates, 'made', 'changed')
+
+export const writesAny = (fates: readonly Fate[]): boolean =>
+  countedAs(fates, 'made', 'changed', 'marked', 'noted') > 0
 
 export const comesIn = (fate: Fate): boolean => !traitsOf(fate).staysOut

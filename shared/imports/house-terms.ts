@@ -44,6 +44,8 @@ const performance = z.looseObject({
   location: z.string(),
   currency: z.string(),
   areas: z.array(area),
+  /** All that a ticket for it may cost. */
+  prices: z.array(z.number()).optional(),
   agencies: z.array(z.string()),
 })
 export type HousePerformance = z.infer<typeof performance>

@@ -9,7 +9,6 @@ import { Card } from '../../ui/card'
 import { fullMoment } from '../../ui/dates'
 import { unlessDoubtful } from '../../ui/doubt'
 import { FailureCallout } from '../../ui/failure-callout'
-import { count } from '../../ui/text'
 import { importsText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 import { Lines } from './trial-card'
@@ -40,9 +39,9 @@ export function EarlierCard({ imports, shops, onChanged }: EarlierCardProps) {
         isWhole: !isBuiltOn,
       })
     }
-    const { undone, restored, stay } = await terminal.imports.takeBack({ importId }).finally(onChanged)
+    const { stay, ...undone } = await terminal.imports.takeBack({ importId }).finally(onChanged)
     setTaken({
-      said: text.takenBack(undone, areTickets(importId), restored),
+      said: text.takenBack(undone, areTickets(importId)),
       stay,
       isWhole: stay.length === 0,
     })
@@ -51,12 +50,12 @@ export function EarlierCard({ imports, shops, onChanged }: EarlierCardProps) {
     const tried =
       imports.some(own => own.importId === importId) &&
       (await terminal.imports.takeBack({ importId, isTrial: true }))
-    const { undone = 0, restored = 0, stay = [] } = tried || {}
+    const { stay = [] } = tried || {}
     const staying = [
       ...stay.slice(0, namesAsked),
-      ...(stay.length > namesAsked ? [`… (${count(stay.length)})`] : []),
+      ...(stay.length > namesAsked ? [text.moreStay(stay.length - namesAsked, areTickets(importId))] : []),
     ]
-    const wouldGo = tried ? text.wouldGo(undone, areTickets(importId), restored) : ''
+    const wouldGo = tried ? text.wouldGo(tried, areTickets(importId)) : ''
     unlessDoubtful(text.ask(fileName, wouldGo, staying.join('; ')), () => takeBack.run(importId))
   })
   const all = [
@@ -66,7 +65,7 @@ export function EarlierCard({ imports, shops, onChanged }: EarlierCardProps) {
       what: [
         own.kind !== 'other' && importsText.kinds[own.kind],
         text.rows(own.made, own.changed),
-        own.stayed && text.stayed(own.stayed),
+        own.stayed && text.stayed(own.stayed, own.kind === 'tickets'),
       ],
     })),
     ...shops.map(own => ({

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'react'
-import { countOf, traitsOf, writtenOf } from '#shared/imports/fates'
+import { countOf, type Fate, traitsOf, writtenOf } from '#shared/imports/fates'
 import { asPriced, type ProofRow, proofOf, rejectedOf } from '#shared/imports/file/outcome'
 import { nameWithSheet, type Table } from '#shared/imports/file/table'
 import { understand } from '#shared/imports/file/understand'
@@ -32,6 +32,14 @@ interface TrialViewProps {
   onLeave(outcome?: Outcome): void
 }
 
+/** The words for an import that brings no row, and yet writes something. */
+function asideOf(fates: readonly Fate[]) {
+  const noted = countOf(fates, 'noted')
+  if (writtenOf(fates) > 0) return undefined
+  if (fates.includes('final')) return { begin: text.beginFinal, done: text.doneFinal }
+  return noted > 0 ? { begin: text.beginNoted(noted), done: text.doneNoted(noted) } : undefined
+}
+
 /** A file's columns on the left, and on the right what it would bring. */
 export function TrialView({ file, table, house, onSheet, onLeave }: TrialViewProps) {
   const fileName = nameWithSheet(file.name, table)
@@ -48,7 +56,7 @@ export function TrialView({ file, table, house, onSheet, onLeave }: TrialViewPro
   const rows = understood?.found.entries.length ?? 0
   const arePerformances = understood?.found.kind === 'events'
   const coming = hasFailed ? rows : writtenOf(run?.verdicts?.fates ?? [])
-  const onlyNoted = coming === 0 ? countOf(run?.verdicts?.fates ?? [], 'noted') : 0
+  const aside = asideOf(run?.verdicts?.fates ?? [])
   // Until the seller is known, the house would judge the rows by a guess.
   const verdicts = understood?.questions.some(own => own.id === 'seller' && own.isOpen)
     ? undefined
@@ -58,7 +66,7 @@ export function TrialView({ file, table, house, onSheet, onLeave }: TrialViewPro
     [understood, verdicts, house],
   )
   const isClear = understood?.questions.every(own => !own.isOpen) && (allowsRejected || rejected.length === 0)
-  const canBegin = isClear && coming + onlyNoted > 0 && !isWriting
+  const canBegin = isClear && (coming > 0 || aside !== undefined) && !isWriting
 
   async function begin() {
     choices.remember()
@@ -75,7 +83,7 @@ export function TrialView({ file, table, house, onSheet, onLeave }: TrialViewPro
         fates.length < rows
           ? { said: text.stopped }
           : {
-              said: onlyNoted > 0 ? text.doneNoted(onlyNoted) : text.done(writtenOf(fates), arePerformances),
+              said: aside?.done ?? text.done(writtenOf(fates), arePerformances),
               proof,
             },
       )
@@ -139,9 +147,8 @@ export function TrialView({ file, table, house, onSheet, onLeave }: TrialViewPro
           {isWriting ? text.stop : text.cancel}
         </Button>
         <Button kind="primary" keys="Ctrl+Enter" disabled={!canBegin} onClick={() => setWanted(true)}>
-          {onlyNoted > 0
-            ? text.beginNoted(onlyNoted)
-            : text.begin(run?.state.status === 'busy' || !verdicts ? rows : coming, arePerformances)}
+          {aside?.begin ??
+            text.begin(run?.state.status === 'busy' || !verdicts ? rows : coming, arePerformances)}
         </Button>
       </div>
     </>

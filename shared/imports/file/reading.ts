@@ -26,6 +26,7 @@ export const answersTo = {
   'no-year': ['next'],
   'date-of-no': ['of-yes', 'of-no'],
   'no-day': ['undated'],
+  'day-number': ['date'],
   'just-past': ['past', 'next'],
   'sold-no-year': ['last'],
   'no-hour': ['usual'],

@@ -47,6 +47,10 @@ export const questions: Questions = {
     ask: n => `Ohne Jahr, und gerade erst vorbei: ${counted(n, 'Datum', 'Daten')}.`,
     answers: { past: 'Sie sind vorbei', next: 'Sie sind in fast einem Jahr' },
   },
+  'day-number': {
+    ask: n => `Mit einer Zahl an seiner Stelle: ${counted(n, 'Datum', 'Daten')}.`,
+    answers: { date: 'Sie wird gelesen, wie eine Tabelle Tage zählt' },
+  },
   'date-of-no': {
     ask: n => `Kunden mit einem Nein und einem Datum der Einwilligung: ${count(n)}. Wofür steht das Datum?`,
     answers: { 'of-yes': 'Für ein früheres Ja: Das Nein gilt ab heute', 'of-no': 'Für das Nein' },

@@ -1,3 +1,4 @@
+import type { Undone } from '../../imports/contract'
 import type { Catalogue } from '..'
 import { bytes, count, counted, formatMoney } from './format'
 import { rejected } from './import-rejections'
@@ -8,8 +9,17 @@ const laterConsent =
   'Eine Einwilligung ändert sich nur, wenn die Antwort der Datei jünger ist. Ein Nein ohne Datum zählt ab seinem Import.'
 const entries = (n: number, arePerformances: boolean) =>
   arePerformances ? counted(n, 'Vorstellung', 'Vorstellungen') : rows(n)
-const undone = (n: number, areTickets: boolean, restored: number) =>
-  `${areTickets ? counted(n, 'Ticket', 'Tickets') : rows(n)}.${restored > 0 ? ` Entfernt: ${count(n - restored)}. Auf den Stand vor dem Import gesetzt: ${count(restored)}.` : ''}`
+const amount = (n: number, areTickets: boolean) => (areTickets ? counted(n, 'Ticket', 'Tickets') : rows(n))
+const undone = ({ undone: n, restored, forgotten }: Undone, areTickets: boolean) =>
+  [
+    `${amount(n, areTickets)}.`,
+    restored > 0 &&
+      `Entfernt: ${count(n - restored)}. Auf den Stand vor dem Import gesetzt: ${count(restored)}.`,
+    forgotten > 0 &&
+      `Außerdem ${areTickets ? counted(forgotten, 'stornierter Auftrag', 'stornierte Aufträge') : counted(forgotten, 'ungültige Karte', 'ungültige Karten')}; die Codes sind dann hier unbekannt.`,
+  ]
+    .filter(Boolean)
+    .join(' ')
 const asList = 'Speichern Sie die Liste als CSV, XLSX oder ODS.'
 
 export const importsText: Catalogue['importsText'] = {
@@ -280,6 +290,8 @@ export const importsText: Catalogue['importsText'] = {
     n > 0 ? `${entries(n, arePerformances)} importieren` : 'Nichts zu importieren',
   beginNoted: n => `${rows(n)} als ungültig vermerken`,
   doneNoted: n => `Als ungültig vermerkt: ${rows(n)}.`,
+  beginFinal: 'Liste als endgültig markieren',
+  doneFinal: 'Die Liste ist als endgültig markiert.',
   progress: (done, of) => `${count(done)} von ${rows(of)}`,
   stop: 'Anhalten',
   stopped: 'Angehalten. Importieren Sie dieselbe Datei noch einmal, um fortzufahren.',
@@ -345,14 +357,18 @@ export const importsText: Catalogue['importsText'] = {
     none: 'Es wurde noch nichts importiert.',
     rows: (made, changed) => `${count(made)} neu, ${count(changed)} geändert`,
     partlyBack: 'Teilweise zurückgenommen',
-    stayed: n => `${count(n)} geblieben`,
+    stayed: (n, areTickets) => `${amount(n, areTickets)} geblieben`,
+    moreStay: (n, areOrders) =>
+      areOrders
+        ? `und ${counted(n, 'weiterer Auftrag', 'weitere Aufträge')}, samt Käufern`
+        : `und ${count(n)} weitere`,
     states: { begun: 'Angehalten', done: 'Fertig', 'taken-back': 'Zurückgenommen', other: 'Unbekannt' },
     takeBack: 'Zurücknehmen',
-    wouldGo: (n, areTickets, restored) => `Zurückgenommen würden: ${undone(n, areTickets, restored)}`,
+    wouldGo: (counts, areTickets) => `Zurückgenommen würden: ${undone(counts, areTickets)}`,
     ask: (file, wouldGo, staying) =>
       `Zurücknehmen, was „${file}“ gebracht hat, auch wenn eine spätere Datei es nur wiederholt? ${wouldGo}${staying && ` In Gebrauch oder seither geändert, und darum bleiben, wie sie sind: ${staying}.`}`,
     answers: { yes: 'Zurücknehmen', no: 'Behalten' },
-    takenBack: (n, areTickets, restored) => `Zurückgenommen: ${undone(n, areTickets, restored)}`,
+    takenBack: (counts, areTickets) => `Zurückgenommen: ${undone(counts, areTickets)}`,
     stay: 'Diese bleiben, wie sie sind, weil sie in Gebrauch sind, wie eine Vorstellung mit Karten, oder seither geändert wurden:',
   },
   out: {

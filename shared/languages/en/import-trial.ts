@@ -38,6 +38,10 @@ export const questions: Questions = {
     ask: n => `Without a year, and only just past: ${counted(n, 'date')}.`,
     answers: { past: 'They are over', next: 'They are almost a year from now' },
   },
+  'day-number': {
+    ask: n => `With a number in its place: ${counted(n, 'date')}.`,
+    answers: { date: 'It is read as a spreadsheet counts days' },
+  },
   'date-of-no': {
     ask: n => `With a no, and a date of opting in: ${counted(n, 'customer')}. What is that the date of?`,
     answers: { 'of-yes': 'An earlier yes: the no counts from today', 'of-no': 'The no' },

@@ -1,4 +1,5 @@
 import type { Unreadable } from '../../files/unreadable'
+import type { Undone } from '../../imports/contract'
 import type { Kind } from '../../imports/entries'
 import type { Fate } from '../../imports/fates'
 import type { Field } from '../../imports/file/fields'
@@ -13,8 +14,16 @@ const laterConsent =
 /** One row of a programme may be several performances. */
 const entries = (n: number, arePerformances: boolean) =>
   arePerformances ? counted(n, 'performance') : rows(n)
-const undone = (n: number, areTickets: boolean, restored: number) =>
-  `${areTickets ? counted(n, 'ticket') : rows(n)}.${restored > 0 ? ` Removed: ${count(n - restored)}. Set back to before the import: ${count(restored)}.` : ''}`
+const amount = (n: number, areTickets: boolean) => (areTickets ? counted(n, 'ticket') : rows(n))
+const undone = ({ undone: n, restored, forgotten }: Undone, areTickets: boolean) =>
+  [
+    `${amount(n, areTickets)}.`,
+    restored > 0 && `Removed: ${count(n - restored)}. Set back to before the import: ${count(restored)}.`,
+    forgotten > 0 &&
+      `Also ${counted(forgotten, areTickets ? 'cancelled order' : 'blocked or ended card')}, whose codes are then unknown here.`,
+  ]
+    .filter(Boolean)
+    .join(' ')
 const asList = 'Save the list as CSV, XLSX or ODS.'
 
 const unreadable: Partial<Record<Unreadable, (figure: number) => string>> = {
@@ -283,6 +292,8 @@ export const importsText = {
     n > 0 ? `Import ${entries(n, arePerformances)}` : 'Nothing to import',
   beginNoted: (n: number) => `Keep ${rows(n)} as no longer valid`,
   doneNoted: (n: number) => `Kept as no longer valid: ${rows(n)}.`,
+  beginFinal: 'Mark the list as final',
+  doneFinal: 'The list is marked as final.',
   progress: (done: number, of: number) => `${count(done)} of ${rows(of)}`,
   stop: 'Stop',
   stopped: 'Stopped. Import the same file again to go on.',
@@ -349,16 +360,16 @@ export const importsText = {
     none: 'Nothing has been imported yet.',
     rows: (made: number, changed: number) => `${count(made)} new, ${count(changed)} changed`,
     partlyBack: 'Taken back in part',
-    stayed: (n: number) => `${count(n)} stayed`,
+    stayed: (n: number, areTickets: boolean) => `${amount(n, areTickets)} stayed`,
+    moreStay: (n: number, areOrders: boolean) =>
+      areOrders ? `and ${counted(n, 'more order')}, with their buyers` : `and ${count(n)} more`,
     states: { begun: 'Stopped', done: 'Done', 'taken-back': 'Taken back', other: 'Unknown' },
     takeBack: 'Take back',
-    wouldGo: (n: number, areTickets: boolean, restored: number) =>
-      `Would be taken back: ${undone(n, areTickets, restored)}`,
+    wouldGo: (counts: Undone, areTickets: boolean) => `Would be taken back: ${undone(counts, areTickets)}`,
     ask: (file: string, wouldGo: string, staying: string) =>
       `Take back what “${file}” brought, also what a later file only repeats? ${wouldGo}${staying && ` In use or changed since, and staying as they are now: ${staying}.`}`,
     answers: { yes: 'Take it back', no: 'Keep it' },
-    takenBack: (n: number, areTickets: boolean, restored: number) =>
-      `Taken back: ${undone(n, areTickets, restored)}`,
+    takenBack: (counts: Undone, areTickets: boolean) => `Taken back: ${undone(counts, areTickets)}`,
     stay: 'These stay as they are now, because they are in use, as a performance with tickets is, or were changed since:',
   },
   out: {

@@ -291,7 +291,7 @@ it('awaits a final list that has an unreadable row, and counts one whose first o
     amountMinor: 30_00,
     to: { method: 'agency' },
   })
-  expect(await final('b.csv')).toMatchObject({ written: 1 })
+  expect(await final('b.csv')).toMatchObject({ written: 0, importId: expect.any(String) })
   await expect.poll(awaited).toBeUndefined()
 })
 
@@ -338,4 +338,19 @@ it('takes a list as final only for its next performance', async () => {
     play: true,
     gala: false,
   })
+})
+
+it('takes a name in other capitals for the same agency', async () => {
+  const { blocks, imports } = house.foyer.staff
+  await holdQuota('play')
+  await imports.quotas({})
+  await blocks.block({
+    operationId: newId(),
+    eventId: 'gala',
+    ranges,
+    kind: 'quota',
+    holder: 'TICKET LINE',
+    reason: '',
+  })
+  expect((await imports.quotas({})).quotas.map(own => own.agency)).toEqual([agency, agency])
 })

@@ -276,3 +276,14 @@ it('counts a ticket that stays on another date here as a difference of the fileâ
     { old: { tickets: 2 }, new: { tickets: 0 } },
   ])
 })
+
+it('asks what a price is for that the houseâ€™s prices show to be a sum', async () => {
+  const tried = async (price: number) =>
+    (await house.imported('a.csv', ['Order,Event,Row,Seat,Price', `K1,play,1,1-3,${price}`], '--trial')).ok
+  expect([await tried(90), await tried(30)]).toEqual([false, true])
+})
+
+it('says that taking back forgets a blocked card', async () => {
+  await house.imported('a.csv', ['Code,Balance,Status', 'GC1001,20,blocked', 'GC1002,20,active'])
+  expect((await house.takenBack('a.csv')).said).toContain('1 row. Also 1 blocked or ended card')
+})

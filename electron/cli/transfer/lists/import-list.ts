@@ -3,7 +3,7 @@ import { readFile, stat } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { checkSize } from '#shared/files/unreadable'
 import type { Kind as ListKind } from '#shared/imports/entries'
-import { countOf, writtenOf } from '#shared/imports/fates'
+import { writesAny } from '#shared/imports/fates'
 import { refusalIn } from '#shared/imports/file/as-read'
 import { kindOf } from '#shared/imports/file/columns'
 import { asPriced } from '#shared/imports/file/outcome'
@@ -137,7 +137,7 @@ async function bring(
   const { importId, ...verdicts } = (isTrial && tried) || (await send(isTrial))
   const { fates } = verdicts
   const isWhole = flags.allowsRejected || verdicts.refused.length === 0
-  const isWritten = !isTrial && writtenOf(fates) + countOf(fates, 'noted') > 0
+  const isWritten = !isTrial && writesAny(fates)
   const isStopped = fates.length < found.entries.length
   const notes = [
     !imports && 'There is no house in this data folder, so the trial saw only the file.',
@@ -168,16 +168,16 @@ async function takeBack(
       own.importId === name || (own.kind === kind && isOfFile(own.fileName) && own.state !== 'taken-back'),
   )
   if (!isIt) throw new CommandFailure(`The house has no import of ${name}, or it was taken back.`)
-  const { undone, restored, stay } = await imports.takeBack(commandActor(), {
+  const { stay, ...undone } = await imports.takeBack(commandActor(), {
     importId: isIt.importId,
     isTrial,
   })
   const { lines, result } = plainReport(
     [
-      text.earlier[isTrial ? 'wouldGo' : 'takenBack'](undone, kind === 'tickets', restored),
+      text.earlier[isTrial ? 'wouldGo' : 'takenBack'](undone, kind === 'tickets'),
       ...(stay.length > 0 ? [text.earlier.stay, ...stay] : []),
     ],
     true,
   )
-  return { lines, result: { ...result, undone, restored, stay } }
+  return { lines, result: { ...result, ...undone, stay } }
 }

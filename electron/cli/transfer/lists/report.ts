@@ -98,7 +98,7 @@ export function reportOf({ understood, house, verdicts, importId, isTrial, ok, n
     written: isTrial ? 0 : writtenOf(fates),
     ...(isTrial && { wouldWrite: writtenOf(fates) }),
     rejected: rejected.length,
-    unchanged: countedAs(fates, 'unchanged', 'noted'),
+    unchanged: countedAs(fates, 'unchanged', 'noted', 'marked'),
     totalMinor,
     proof,
     questions,

@@ -67,6 +67,11 @@ export function houseTermsOf(state: ReplicaState): HouseTerms {
       status: house.event.value.status,
       postponedFrom: postponement?.from,
       currency: house.event.value.currency,
+      prices: [
+        ...new Set(
+          [...house.ticketTypes.values()].flatMap(({ value }) => value.prices.map(own => own.priceMinor)),
+        ),
+      ],
     }
     return { eventId, name, start, location, ...known, areas, agencies }
   })

@@ -193,10 +193,15 @@ export function createImports(parts: Parts): Imports {
         const changes = new Map(
           own.flatMap(held => (held.value.brought?.before ? [[held, rowsIn(shelf, [held])]] : [])),
         )
+        const noted = own.filter(held => rowsIn(shelf, [held]) === 0 && !held.value.brought?.before)
         const left = await undo(shelf)
         for (const held of left) changes.delete(held)
         const staying = rowsIn(shelf, left)
-        const counts = { undone: brought - staying, restored: sum([...changes.values()]) }
+        const counts = {
+          undone: brought - staying,
+          restored: sum([...changes.values()]),
+          forgotten: noted.filter(held => !left.includes(held)).length,
+        }
         if (isTrial) return { ...counts, stay: stay.filter(Boolean) }
         for (const open of shelf.others ?? []) {
           await writer.flush()

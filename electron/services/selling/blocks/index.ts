@@ -10,6 +10,7 @@ import type { Uses } from '../../../terminal/uses'
 import { blockIn, readBlocks } from '../places/claim-reads'
 import { readBack, takenPlaces } from '../places/conflicts'
 import { requireNoRivals } from '../places/rivals'
+import { holderSpelled } from './agency-name'
 import { areasAtOnce, type Block, blockStep, changeStep, comparedAtOnce } from './block-transactions'
 import { entry } from './entry'
 import { createLifting, type Lifting } from './lifting'
@@ -63,10 +64,11 @@ async function change(options: BlocksOptions, by: Actor, step: Input<'blocks', '
   const { eventId, kind, reason, holder, stays, releaseAt } = step
   requireAhead(options, releaseAt)
   const told = { ...(kind && { kind }), ...(reason !== undefined && { reason }) }
+  const agency = holderSpelled(options.replica.state, { kind: 'quota', holder })
   const changed = (block: Block): Block => ({
     ...block,
     ...told,
-    holder: (holder ?? block.holder) || undefined,
+    holder: (((kind ?? block.kind) === 'quota' ? agency : holder) ?? block.holder) || undefined,
     stays: (stays ?? block.stays) || undefined,
     releaseAt: releaseAt === null ? undefined : (releaseAt ?? block.releaseAt),
   })

@@ -5,6 +5,7 @@ import { holdRulesOf } from '../../../replica'
 import type { Actor } from '../../../terminal/book'
 import { houseClockMs } from '../../../terminal/house-clock'
 import type { Uses } from '../../../terminal/uses'
+import { holderSpelled } from './agency-name'
 import type { Block } from './block-transactions'
 
 /** @throws Refusal `IN_THE_PAST` */
@@ -24,5 +25,10 @@ export function newBlock(
     state.houses.get(eventId)?.event?.value.start ?? '',
   )
   const stays = terms.stays || (!terms.releaseAt && atMs <= houseClockMs(state.presences, clock.now()))
-  return { state: 'block', ...whyOf({ ...terms, stays }), by: by.username, operationId }
+  return {
+    state: 'block',
+    ...whyOf({ ...terms, stays, holder: holderSpelled(state, terms) }),
+    by: by.username,
+    operationId,
+  }
 }

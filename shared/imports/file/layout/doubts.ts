@@ -23,7 +23,7 @@ interface Doubt {
 
 const ofCodes: Doubt = {
   against:
-    /\b(cancel+ed|void(ed)?|refund(ed)?|expired|blocked|frozen|suspended|stopped|(do not|don t) (accept|honou?r|use)|lost|stolen|replaced|re ?issued|exchanged|swapped|(un|not (yet )?)paid|closed|deleted|written off|storniert|gesperrt|abgelaufen)\b|^(redeem(ed)?|redemption|spen[dt]|used?( up)?|debit|eingelost|einlosung)$/,
+    /\b(cancel+ed|void(ed)?|refund(ed)?|expired|blocked|frozen|suspended|stopped|(do not|don t) (accept|honou?r|use)|lost|stolen|replaced|re ?issued|exchanged|swapped|(un|never |not (yet )?)paid|bounced|closed|deleted|written off|storniert|gesperrt|abgelaufen)\b|^(redeem(ed)?|redemption|spen[dt]|used?( up)?|debit|eingelost|einlosung)$/,
   inFavour:
     /^(is)?(still)?(valid|active|live|usable|activated|paid(for)?|paymentreceived|bezahlt|datesold|soldon)$/,
   question: 'code-status',

@@ -4,6 +4,7 @@ import { periodIn } from '../column-looks'
 import type { Reading } from '../reading'
 import { withAnswerDatesApart } from './answers'
 import { columnsOf, type Matched, withColumn } from './columns'
+import { withoutDayNumbers } from './day-numbers'
 import { withOneDayEach } from './days'
 import { withDoubtsSettled } from './doubts'
 import { withCurrency, withNewValues, withNotesNamed, withoutCents } from './headings'
@@ -53,6 +54,7 @@ export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[],
     withCrosses,
     withTicksWorded,
     withDaysOfUse,
+    withoutDayNumbers,
     own => withNewValues(kind, own),
     withoutCents,
     withCurrency,

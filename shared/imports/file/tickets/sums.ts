@@ -3,6 +3,7 @@ import { sum } from '../../../orders/worth'
 import { ownSystem } from '../fields'
 import { type Reading, Rejection, shortened } from '../reading'
 import { minorIn, type Row, withoutMinus } from '../row'
+import { areAlike } from './performances'
 import { seatsSaid } from './seats'
 
 type TicketRow = Row<'tickets'>
@@ -61,6 +62,17 @@ function looksLikeTotals(rows: readonly TicketRow[]): boolean {
   )
 }
 
+/** Whether a row has several price types, or the house's prices for its show speak against its price being one ticket's. */
+function looksLikeTotal(row: TicketRow, tickets: number, { house }: Reading): boolean {
+  const minor = row.minor('price', currencyOf(row)) ?? 0
+  const prices = house.performances.flatMap(
+    own => (areAlike(own.name, row.text('event') ?? '') && own.prices) || [],
+  )
+  const isOdd =
+    !prices.includes(minor) && (prices.includes(minor / tickets) || prices.every(own => own < minor))
+  return row.party().filter(own => own.count > 0).length > 1 || (prices.length > 0 && isOdd)
+}
+
 /** The price of each ticket of a party, if the headings of its columns have them all, such as `Adults @ £12`. */
 export function partyPricesOf(row: TicketRow, currency: string): number[] | undefined {
   const prices = row
@@ -71,13 +83,16 @@ export function partyPricesOf(row: TicketRow, currency: string): number[] | unde
 
 /** Gives what the house has kept for a row. `total` is for all its tickets, and `price` for one, unless the manager says otherwise. */
 export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
-  let isInDoubt: boolean | undefined
+  let areTotals: boolean | undefined
   const answers = new WeakMap<TicketRow, string>()
   function isForEach(row: TicketRow, tickets: number): boolean {
     if (saysEach(row)) return true
-    isInDoubt ??= looksLikeTotals(rows)
+    areTotals ??= looksLikeTotals(rows)
     const example = [row.text('order'), `${tickets} ×`, row.text('price')].filter(Boolean).join(' ')
-    if (!answers.has(row)) answers.set(row, reading.askAbout('price-of', example, { isInDoubt }).answer)
+    if (!answers.has(row)) {
+      const isInDoubt = areTotals || looksLikeTotal(row, tickets, reading)
+      answers.set(row, reading.askAbout('price-of', example, { isInDoubt }).answer)
+    }
     return answers.get(row) === 'each'
   }
   const told = new WeakSet<TicketRow>()

@@ -317,7 +317,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
         // A final list is news, even if its tickets are not.
         isFinalUntold ||= list.fate === 'changed'
         if (isFinalUntold && ['same', 'void', 'noted'].includes(fate)) fate = 'final'
-        if (writtenOf([fate]) > 0) isFinalUntold = false
+        if (fate === 'final' || writtenOf([fate]) > 0) isFinalUntold = false
       }
       const due = turn.goesOn ? [] : drafts.finish()
       const last = due.pop()

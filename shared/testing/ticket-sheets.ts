@@ -1,7 +1,7 @@
 import { strToU8 } from 'fflate'
 import type { Entry } from '../imports/entries'
 import { kindOf, matchOf } from '../imports/file/columns'
-import type { Answers } from '../imports/file/reading'
+import type { Answers } from '../imports/file/questions'
 import { openTable } from '../imports/file/table'
 import { placeText } from '../imports/file/tickets/names'
 import { understand } from '../imports/file/understand'

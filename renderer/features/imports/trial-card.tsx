@@ -3,8 +3,9 @@ import type { Entries, Entry } from '#shared/imports/entries'
 import { comesIn, countOf, type Fate, traitsOf } from '#shared/imports/fates'
 import { answerText, linesOf, linesWith, rejectionText, takenAsText } from '#shared/imports/file/as-read'
 import { proofOf, totalOf } from '#shared/imports/file/outcome'
-import type { Question, Rejection } from '#shared/imports/file/reading'
-import { mustBeAnswered } from '#shared/imports/file/reading'
+import type { Question } from '#shared/imports/file/questions'
+import { isPressing } from '#shared/imports/file/questions'
+import type { Rejection } from '#shared/imports/file/rejection'
 import type { Understood } from '#shared/imports/file/understand'
 import type { HouseTerms } from '#shared/imports/house-terms'
 import { Callout } from '../../ui/banner'
@@ -17,58 +18,6 @@ import { ProofSheet } from './proof-sheet'
 import { RowPicker } from './row-picker'
 
 const shown = { entries: 5, rejected: 50 }
-
-/** Such a question can keep rows out, so it stands above them. It stays there when it is answered. */
-const isPressing = ({ id }: Question) =>
-  [
-    ...mustBeAnswered,
-    'performance',
-    'new-performances',
-    'row',
-    'telling-columns',
-    'other-day',
-    'price-of',
-    'no-price',
-    'other-parts',
-    'unpaid-past',
-    'part-refunded',
-    'refunded-sum',
-    'event-status',
-    'noted-no',
-    'noted-of-other',
-    'short-codes',
-    'short-cards',
-    'no-limit',
-    'no-way',
-    'code-notes',
-    'scanned',
-    'unnumbered',
-    'for-drafts',
-    'not-listed',
-    'other-currency',
-    'odd-code',
-    'any-seats',
-    'parts-without-plan',
-    'with-article',
-    'plan-counts',
-    'dearer',
-    'over-spent',
-    'over-value',
-    'for-several',
-    'sum-of',
-    'other-total',
-    'fee-in-sum',
-    'unsold',
-    'no-balance',
-    'ledger',
-    'range',
-    'named-limit',
-    'how-used',
-    'priced-comp',
-    'as-above',
-    'no-seat',
-    'later-file',
-  ].includes(id)
 
 interface TrialCardProps {
   understood: Understood

@@ -4,7 +4,7 @@ import { type Kind, kinds } from '#shared/imports/entries'
 import type { Match } from '#shared/imports/file/column-looks'
 import { kindOf, matchOf } from '#shared/imports/file/columns'
 import { fieldsOf } from '#shared/imports/file/fields'
-import type { Answers } from '#shared/imports/file/reading'
+import type { Answers } from '#shared/imports/file/questions'
 import type { Table } from '#shared/imports/file/table'
 import type { HouseTerms } from '#shared/imports/house-terms'
 

@@ -1,8 +1,8 @@
 import type { Kind } from '../entries'
+import { flagIn, minorIn } from './cells'
 import { type Columns, isDay, isSum, type Match, samplesOf, wordsIn } from './column-looks'
 import { isDate, isMonth, isPeriod, isWeekday, lastDayOf } from './dates'
 import { dateParts, type Field, paymentParts } from './fields'
-import { flagIn, minorIn } from './row'
 import { isPlainWay, stateIn } from './tickets/state'
 
 /* No list of whole headings is complete. So a field that the match still lacks is sought by a heading's words and its cells. */

@@ -1,8 +1,10 @@
 import { joined } from '../../base/folded'
 import { sum } from '../../orders/worth'
+import { flagIn, minorIn } from './cells'
 import { isDate } from './dates'
-import { type Reading, Rejection, shortened } from './reading'
-import { flagIn, minorIn, type Row } from './row'
+import { type Reading, shortened } from './reading'
+import { Rejection } from './rejection'
+import type { Row } from './row'
 
 export const usedUp = /^((fully|all)?(used|redeemed|spent)(up|infull)?|depleted|empty|eingelost|verbraucht)$/
 export const partlyUsed = /^(part(ial)?(ly)?(used|redeemed|spent)|teil(weise)?eingelost)$/

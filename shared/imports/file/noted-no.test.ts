@@ -2,7 +2,8 @@ import { expect, it } from 'vitest'
 import { purposes } from '../../customers/profile'
 import { house } from '../../testing/list-sheets'
 import { refusedInNotes } from './noted-no'
-import { type Answers, Reading } from './reading'
+import type { Answers } from './questions'
+import { Reading } from './reading'
 
 const refused = (note: string, answers: Answers = {}) =>
   refusedInNotes([note], 'Ida', new Reading({ ...house, nowMs: 0 }, 'file', answers))

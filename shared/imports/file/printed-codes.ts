@@ -1,5 +1,6 @@
-import { type Reading, Rejection } from './reading'
-import { isSpoiled } from './row'
+import { isSpoiled } from './cells'
+import type { Reading } from './reading'
+import { Rejection } from './rejection'
 
 /** A spreadsheet makes a date of `1-2`. */
 export const isMadeDate = (cell: string): boolean =>

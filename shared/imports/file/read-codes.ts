@@ -2,11 +2,13 @@ import { folded, joined } from '../../base/folded'
 import { localAt } from '../../base/local-time'
 import { shortestScan } from '../../codes/shortest-scan'
 import type { Entry } from '../entries'
+import { isQueried, minorIn } from './cells'
 import { endOfPeriod, isDate, isPeriod, lastDayOf } from './dates'
 import { balanceOf, partlyUsed, usedUp } from './gift-balance'
 import { printedCodes, remarksAmong, severalAmong } from './printed-codes'
-import { type Reading, Rejection } from './reading'
-import { isQueried, minorIn, type Reader, type Row } from './row'
+import type { Reading } from './reading'
+import { Rejection } from './rejection'
+import type { Reader, Row } from './row'
 
 type CodeRow = Row<'gift-cards'> | Row<'vouchers'>
 

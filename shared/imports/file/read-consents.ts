@@ -1,11 +1,13 @@
 import { folded, joined } from '../../base/folded'
 import { type Purpose, purposes } from '../../customers/profile'
 import type { Entry } from '../entries'
+import { flagIn, isQueried } from './cells'
 import { lastDayOf } from './dates'
 import { headingsOf } from './fields'
 import { refusedInNotes } from './noted-no'
-import { type Reading, Rejection, shortened } from './reading'
-import { flagIn, isQueried, type Row } from './row'
+import { type Reading, shortened } from './reading'
+import { Rejection } from './rejection'
+import type { Row } from './row'
 
 type Customer = Entry<'customers'>
 type CustomerRow = Row<'customers'>

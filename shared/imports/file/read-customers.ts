@@ -6,9 +6,11 @@ import { purposes } from '../../customers/profile'
 import { personKey } from '../../customers/surname'
 import { addressMark } from '../address-mark'
 import type { Entry } from '../entries'
+import { flagIn, isSpoiled } from './cells'
 import { consentsIn, sourceAtMost } from './read-consents'
-import { type Reading, Rejection } from './reading'
-import { flagIn, isSpoiled, type Reader, type Row } from './row'
+import type { Reading } from './reading'
+import { Rejection } from './rejection'
+import type { Reader, Row } from './row'
 
 type Customer = Entry<'customers'>
 type CustomerRow = Row<'customers'>

@@ -5,7 +5,8 @@ import type { HouseLayout } from '../house-terms'
 import { askAboutChanges } from './changed-dates'
 import { hasTime, timeIn, weekdaysIn } from './dates'
 import { pricesIn } from './read-prices'
-import { type Reading, Rejection } from './reading'
+import type { Reading } from './reading'
+import { Rejection } from './rejection'
 import type { Reader, Row } from './row'
 
 const dayMs = 86_400_000

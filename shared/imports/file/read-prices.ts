@@ -1,8 +1,10 @@
 import { joined } from '../../base/folded'
 import type { Entry } from '../entries'
 import type { HouseLayout } from '../house-terms'
-import { type Reading, Rejection } from './reading'
-import { minorIn, type Row } from './row'
+import { minorIn } from './cells'
+import type { Reading } from './reading'
+import { Rejection } from './rejection'
+import type { Row } from './row'
 
 type Prices = Pick<Entry<'events'>, 'priceMinor' | 'partPrices' | 'otherPrices'>
 

@@ -1,68 +1,11 @@
-import { currencyCodes } from '../../base/currencies'
-import { joined } from '../../base/folded'
 import { localAt } from '../../base/local-time'
-import { typedMinor } from '../../base/money'
 import { sum } from '../../orders/worth'
 import type { Kind } from '../entries'
-import { type DateOrder, dayIn, fitsWeekday, hasTime, instantIn, isDate, withYear } from './dates'
+import { currencyIn, flagIn, isCancellation, isMark, minorIn, partyIn, withoutMinus } from './cells'
+import { type DateOrder, dayIn, fitsWeekday, hasTime, instantIn, withYear } from './dates'
 import type { Field } from './fields'
-import { type Reading, Rejection, shortened } from './reading'
-
-const yes = /^(y(es)?|t(rue)?|1|x|ja?|wahr|on|subscribed|optedin|optin|ok|agreed|given|granted|consented)$/
-const no = /^(no?|f(alse)?|0|nein|falsch|off|unsubscribed|optedout|optout|declined|refused|withdrawn)$/
-const noAnswer = /^(|unknown|notasked|notset|unbekannt)$/
-const tick = /^[✓✔☑✅√]/
-const signs: Record<string, string> = { '€': 'EUR', '£': 'GBP' }
-
-/** Whoever has written this was not sure, so its words settle nothing. */
-export const isQueried = (cell = ''): boolean => /\p{L}.*\?|\?.*\p{L}/u.test(cell)
-
-const nothing = /^(0+|not(yet)?|none|nil|never)$/
-const ended =
-  /^((fully)?(cancel+ed|refund(ed)?)(infull)?|cxl|canx|c|full|all|void(ed)?|blocked|lost|stolen|storn(o|iert)|erstattet|gesperrt)$/
-
-/** A date may follow the answer. Undefined for any other text. */
-export function flagIn(cell: string): 'yes' | 'no' | 'none' | undefined {
-  if (isQueried(cell)) return undefined
-  const word = joined(cell.replace(/(?<=^\p{L}+)[\s(,-]+[\d./-]{4,}\)?$/u, ''))
-  if (tick.test(cell) || yes.test(word)) return 'yes'
-  if (no.test(word) || /^[✗✘❌☐]/.test(cell)) return 'no'
-  return noAnswer.test(word) ? 'none' : undefined
-}
-
-const isMark = (cell: string) => ![no, nothing].some(own => own.test(joined(cell))) && !/^[☐?✗✘]/.test(cell)
-
-/** The currency that a cell names by its sign or its code. Other words of three letters, such as `TBC`, name none. */
-export function currencyIn(cell: string): string | undefined {
-  const [named = ''] = /[€£]|\b[A-Z]{3}\b|^[a-z]{3}$/.exec(cell) ?? []
-  return currencyCodes.find(code => code === (signs[named] ?? named.toUpperCase()))
-}
-
-/** `8.1E+17`, or more digits than a spreadsheet keeps, with zeros in place of the rest. */
-export const isSpoiled = (cell: string): boolean => /^\d([.,]\d+)?E\+\d+$|^[1-9]\d{14}0{3,}$/i.test(cell)
-
-/** An accountant puts a sum below zero in brackets. */
-export const withoutMinus = (cell: string): string =>
-  cell.replace(/^(\D{0,4})[-−](?=\D{0,4}\d)/, '$1').replace(/^\((.*\d.*)\)$/, '$1')
-
-/** The tickets of a cell such as `2 x Adult, 1 x Under 16`, by their prices. None for any other text. */
-export function partyIn(cell = ''): { priceName: string; count: number }[] {
-  const parts = cell
-    .replace(
-      /(?<=^|[,;+&] ?)(\p{L}{2}[\p{L} ]*?) ?[x×] ?(\d+)(?=$| ?[,;+&])/gu,
-      cell.includes(',') ? '$2 x $1' : '$&',
-    )
-    .split(/ ?[,;+&] ?| and |(?<=\p{L}{2})(?<!under|over|unter|über|\bab|\bbis|aged?) (?=\d)/iu)
-  const named = parts.map(
-    part =>
-      /^(\d+) ?(?:[x×] ?)?(?!s$)(\p{L}[\p{L} ]*(?:(?<=(?:under|over|unter|über|ab|bis|aged?|u) ?)\d\d?s?)?)$/iu.exec(
-        part,
-      ) ?? [],
-  )
-  return named.every(([whole]) => whole && !/cancel|refund|paid|return|reserv|owe/i.test(whole))
-    ? named.map(([, count, priceName = '']) => ({ priceName, count: Number(count) }))
-    : []
-}
+import { type Reading, shortened } from './reading'
+import { Rejection } from './rejection'
 
 /** A run that has begun so long ago may still be in a programme. */
 const recentMs = 31 * 86_400_000
@@ -115,11 +58,7 @@ export class Row<K extends Kind> {
     const marks = this.as<'tickets'>()
       .headed('isCancelled')
       .filter(({ cell }) => isMark(cell) || cell === '?')
-    const unclear = marks.filter(
-      ({ cell }) =>
-        isQueried(cell) ||
-        !(flagIn(cell) === 'yes' || isDate(cell) || ended.test(joined(cell.replace(/[\d./-]{5,}/, '')))),
-    )
+    const unclear = marks.filter(({ cell }) => !isCancellation(cell))
     return {
       isCertain: marks.length > unclear.length,
       unclear: unclear.map(({ heading, cell }) => shortened(`${heading}: ${cell}`)),
@@ -274,14 +213,6 @@ export class Row<K extends Kind> {
     throw new Rejection(instantIn(day, this.order, timeZone, '12:00') ? 'no-time' : 'date', cell)
   }
 }
-
-/** Also `12,-`, `£1,000`, `free`, and the `12.5000` of a database. */
-export const minorIn = (cell: string, currency: string): number | undefined =>
-  /^([€£$] ?[-–]|free|foc|nil|no charge|comp(limentary)?|(eintritt )?frei(karte)?|free entry|gratis|kostenlos)$/i.test(
-    cell,
-  )
-    ? 0
-    : typedMinor(cell.replace(/(?<=^[€£$] ?\d{1,3}),(?=\d{3}$)|[.,][-–]+|(?<=[.,]\d\d)00+$/, ''), currency)
 
 /** Reads one kind. `read` answers undefined for a row that is left out, after it has asked why. */
 export interface Reader<K extends Kind, Entry> {

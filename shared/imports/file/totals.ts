@@ -2,9 +2,9 @@ import { folded } from '../../base/folded'
 import { amountText } from '../../base/money'
 import type { Line } from '../../files/sheet'
 import { sum } from '../../orders/worth'
+import { minorIn, withoutMinus } from './cells'
 import type { Match } from './column-looks'
 import type { Reading } from './reading'
-import { minorIn, withoutMinus } from './row'
 import type { Table } from './table'
 
 const sumWords = /^((grand|sub)? ?totals?|sum(me)?|(gesamt|zwischen)(summe|betrag)?|insgesamt)( \d+)*$/

@@ -1,4 +1,4 @@
-import type { RejectionReason } from '../../imports/file/reading'
+import type { RejectionReason } from '../../imports/file/rejection'
 
 /** Why the trial of an import rejects a row. */
 export const rejected: Record<RejectionReason, (value: string, buyer: string, other: string) => string> = {

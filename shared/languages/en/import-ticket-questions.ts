@@ -1,4 +1,4 @@
-import type { AnswerTo, QuestionId } from '../../imports/file/reading'
+import type { AnswerTo, QuestionId } from '../../imports/file/questions'
 import { counted } from './format'
 
 /** `ask` takes the number of rows that the question concerns, and the value that it is about. */

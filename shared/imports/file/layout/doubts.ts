@@ -1,11 +1,12 @@
 import { folded } from '../../../base/folded'
 import type { Line } from '../../../files/sheet'
 import type { Kind } from '../../entries'
+import { flagIn } from '../cells'
 import { isDay, plain } from '../column-looks'
 import { dayIn, isDate } from '../dates'
 import type { Field } from '../fields'
-import { type QuestionId, type Reading, shortened } from '../reading'
-import { flagIn } from '../row'
+import type { QuestionId } from '../questions'
+import { type Reading, shortened } from '../reading'
 import { columnsOf, type Matched, withColumn } from './columns'
 
 /* No list of headings is complete. So a column that is not read may still speak against a row, and then the trial asks. */

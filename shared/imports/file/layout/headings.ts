@@ -1,8 +1,8 @@
 import type { Line } from '../../../files/sheet'
 import type { Kind } from '../../entries'
+import { currencyIn } from '../cells'
 import { inCents } from '../column-looks'
 import { fieldNamed, replacingField } from '../columns'
-import { currencyIn } from '../row'
 import { columnsOf, type Matched, withCells, withColumn } from './columns'
 
 /* What a heading says about its cells, beyond their field. */

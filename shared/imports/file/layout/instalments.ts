@@ -1,8 +1,8 @@
 import { amountText } from '../../../base/money'
 import type { Line } from '../../../files/sheet'
 import { sum } from '../../../orders/worth'
+import { currencyIn, minorIn } from '../cells'
 import type { Reading } from '../reading'
-import { currencyIn, minorIn } from '../row'
 import { columnsOf, type Matched, withCells } from './columns'
 
 /** A list may have a row for each payment, and repeat the booking in each. They become its last row, with all that was paid. */

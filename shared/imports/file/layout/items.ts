@@ -1,6 +1,6 @@
 import { folded } from '../../../base/folded'
+import { partyIn } from '../cells'
 import type { Reading } from '../reading'
-import { partyIn } from '../row'
 import { articles } from '../tickets/places'
 import { columnsOf, type Matched, withCells, withColumn } from './columns'
 

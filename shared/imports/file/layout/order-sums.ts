@@ -1,10 +1,10 @@
 import { amountText } from '../../../base/money'
 import type { Line } from '../../../files/sheet'
 import { sharesOf } from '../../../seasons/shares'
+import { currencyIn, minorIn } from '../cells'
 import { plain } from '../column-looks'
 import { orderSumHeadings } from '../fields'
 import type { Reading } from '../reading'
-import { currencyIn, minorIn } from '../row'
 import { evenWeights } from '../tickets/sums'
 import { columnsOf, type Matched, withCells } from './columns'
 

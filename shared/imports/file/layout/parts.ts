@@ -1,10 +1,10 @@
 import { amountText } from '../../../base/money'
 import { sum } from '../../../orders/worth'
+import { currencyIn, minorIn } from '../cells'
 import { wordsIn } from '../column-looks'
 import { isDate, isMonth, isWeekday } from '../dates'
 import { dateParts, type Field, paymentParts } from '../fields'
 import type { Reading } from '../reading'
-import { currencyIn, minorIn } from '../row'
 import { columnsOf, type Matched, withCells } from './columns'
 
 /** Where all columns of a field are its parts, the first gets what they say together. */

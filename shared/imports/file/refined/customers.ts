@@ -1,6 +1,6 @@
+import { flagIn } from '../cells'
 import { type Columns, isDay, type Match, mostAre, plain, samplesOf } from '../column-looks'
 import type { Field } from '../fields'
-import { flagIn } from '../row'
 
 /** The cases in which a heading alone misleads. It changes `match`, as all functions of this folder do. */
 export function refineCustomers(table: Columns, match: Match): void {

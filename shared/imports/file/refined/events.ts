@@ -1,3 +1,4 @@
+import { flagIn } from '../cells'
 import {
   beginsWithTime,
   type Columns,
@@ -8,7 +9,6 @@ import {
   samplesOf,
 } from '../column-looks'
 import { type Field, showings } from '../fields'
-import { flagIn } from '../row'
 
 import { headCountIn } from './head-count'
 

@@ -1,6 +1,6 @@
+import { minorIn } from '../cells'
 import { type Columns, isSum, type Match, mostAre, plain, samplesOf, wordsIn } from '../column-looks'
 import { headingsOf, paymentParts, sumHeadings } from '../fields'
-import { minorIn } from '../row'
 
 /** Without another sum, `Due` before the column of payments is the price, and not what is left of it. */
 export function refineDue(table: Columns, match: Match): void {

@@ -1,3 +1,4 @@
+import { flagIn, minorIn } from '../cells'
 import {
   areCounts,
   type Columns,
@@ -12,7 +13,6 @@ import {
 } from '../column-looks'
 import { hasTime, isDate, timeIn } from '../dates'
 import { orderSumHeadings, sumHeadings, ticketNumberHeadings } from '../fields'
-import { flagIn, minorIn } from '../row'
 import { isPlainWay, stateIn } from '../tickets/state'
 
 import { headCountIn } from './head-count'

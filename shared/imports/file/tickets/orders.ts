@@ -3,9 +3,11 @@ import { localAt } from '../../../base/local-time'
 import { nationalNumber } from '../../../base/national-number'
 import { personKey } from '../../../customers/surname'
 import { type Entry, halfDayMs } from '../../entries'
+import { isSpoiled } from '../cells'
 import { customerIn, nameIn } from '../read-customers'
-import { type Reading, Rejection } from '../reading'
-import { isSpoiled, type Row } from '../row'
+import type { Reading } from '../reading'
+import { Rejection } from '../rejection'
+import type { Row } from '../row'
 import { stateIn, tellingStates } from './state'
 
 type Sold = Entry<'tickets'>

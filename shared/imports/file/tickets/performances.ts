@@ -3,7 +3,8 @@ import { localAt } from '../../../base/local-time'
 import type { Entry } from '../../entries'
 import type { HouseArea, HousePerformance } from '../../house-terms'
 import { hasTime, timeIn, withYear } from '../dates'
-import { type Reading, Rejection } from '../reading'
+import type { Reading } from '../reading'
+import { Rejection } from '../rejection'
 import type { Row } from '../row'
 
 /** The performance that rows of a file are for. `is` is absent until the first of them has shown which plan a new one needs. */

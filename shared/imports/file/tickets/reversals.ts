@@ -1,7 +1,7 @@
 import { ticketsMinor } from '../../../orders/order'
 import { sharesOf } from '../../../seasons/shares'
 import type { Entry } from '../../entries'
-import { Rejection } from '../reading'
+import { Rejection } from '../rejection'
 
 type Sold = Entry<'tickets'>
 type Ticket = Sold['tickets'][number]

@@ -2,7 +2,8 @@ import { folded, joined } from '../../../base/folded'
 import { noRow } from '../../../halls/place-label'
 import type { HouseArea, HouseRow, HouseTerms } from '../../house-terms'
 import { isMadeDate } from '../printed-codes'
-import { type Reading, Rejection } from '../reading'
+import type { Reading } from '../reading'
+import { Rejection } from '../rejection'
 import type { Row } from '../row'
 
 /** A seat as a file names it. */

@@ -1,9 +1,10 @@
 import { joined } from '../../../base/folded'
 import type { Entry } from '../../entries'
+import { flagIn, isQueried, minorIn } from '../cells'
 import { dayIn, isDate } from '../dates'
 import { ownSystem } from '../fields'
 import type { Reading } from '../reading'
-import { flagIn, isQueried, minorIn, type Row } from '../row'
+import type { Row } from '../row'
 
 type State = Entry<'tickets'>['state']
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { read } from '../../../testing/ticket-sheets'
-import type { Answers } from '../reading'
+import type { Answers } from '../questions'
 
 const pricesIn = (lines: string[], answers?: Answers) =>
   read(lines, answers).entries.flatMap(own =>

@@ -1,8 +1,10 @@
 import { amountText } from '../../../base/money'
 import { sum } from '../../../orders/worth'
+import { minorIn, withoutMinus } from '../cells'
 import { ownSystem } from '../fields'
-import { type Reading, Rejection, shortened } from '../reading'
-import { minorIn, type Row, withoutMinus } from '../row'
+import { type Reading, shortened } from '../reading'
+import { Rejection } from '../rejection'
+import type { Row } from '../row'
 import { areAlike } from './performances'
 import { seatsSaid } from './seats'
 

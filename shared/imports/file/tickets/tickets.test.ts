@@ -2,7 +2,7 @@ import { strToU8 } from 'fflate'
 import { expect, it } from 'vitest'
 import { read } from '../../../testing/ticket-sheets'
 import { kindOf } from '../columns'
-import type { Answers } from '../reading'
+import type { Answers } from '../questions'
 import { openTable } from '../table'
 
 const withSeat = (cell: string, answers?: Answers) =>

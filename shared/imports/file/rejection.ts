@@ -1,0 +1,55 @@
+import type { RefusedEntry } from '../contract'
+
+export type RejectionReason =
+  | 'cut'
+  | 'more-cells'
+  | 'no-name'
+  | 'no-code'
+  | 'no-time'
+  | 'date'
+  | 'no-year'
+  | 'weekday'
+  | 'future'
+  | 'run'
+  | 'time-order'
+  | 'no-issue'
+  | 'several-codes'
+  | 'no-balance'
+  | 'left'
+  | 'only-for'
+  | 'sum'
+  | 'minus'
+  | 'no-discount'
+  | 'skipped-time'
+  | 'percent'
+  | 'number'
+  | 'yes-no'
+  | 'spoiled'
+  | 'seat-date'
+  | 'other-values'
+  | 'unfit'
+  | 'no-performance'
+  | 'which-date'
+  | 'no-seat'
+  | 'unclear-seats'
+  | 'which-tickets'
+  | 'how-many'
+  | 'counts'
+  | 'seat-count'
+  | 'unbalanced'
+  | 'only-deposit'
+  | 'order-discount'
+  | RefusedEntry['reason']
+
+/** A row that cannot come in. A reader throws it. */
+export class Rejection {
+  line = 0
+  /** For a row of tickets, as far as it could be read. */
+  sale?: { performance: string; tickets: number; minor: number; currency: string }
+  /** Its buyer, and whoever else has its place or barcode. */
+  buyers?: [own: string, other: string]
+  constructor(
+    readonly reason: RejectionReason,
+    readonly value = '',
+  ) {}
+}

@@ -28,7 +28,7 @@ const customer = z.strictObject({
   namesakes: z.number().int().min(1).optional(),
 })
 
-export const otherPricesAtMost = 12
+export const otherPricesAtMost = 120
 export const partPricesAtMost = 40
 const namedPrice = z.strictObject({ name: z.string().min(1).max(80), priceMinor })
 
@@ -56,8 +56,11 @@ const event = z.strictObject({
   priceMinor: priceMinor.optional(),
   /** Or else one for each, by the plan's names for its zones and its standing areas. */
   partPrices: z.array(namedPrice).max(partPricesAtMost).optional(),
-  /** Beside these, such as a child's. */
-  otherPrices: z.array(namedPrice).max(otherPricesAtMost).optional(),
+  /** Beside these, such as a child's. One with a `part` holds only in that zone or standing area. */
+  otherPrices: z
+    .array(namedPrice.extend({ part: namedPrice.shape.name.optional() }))
+    .max(otherPricesAtMost)
+    .optional(),
   isOnSale: z.boolean(),
   /** Its state or its name says that it is not on sale, so one that an earlier file put on sale is taken off. */
   isWithheld: z.literal(true).optional(),
@@ -118,6 +121,8 @@ const sold = z.strictObject({
   at: instant.optional(),
   /** Only the house says so, of tickets whose guests have other places now. */
   isExchanged: z.literal(true).optional(),
+  /** Or else, how many more the row's party has on other places. */
+  alsoExchanged: z.number().optional(),
   currency,
   priceName: z.string().min(1).max(80).optional(),
   /** The name of the package that it is a season ticket of. */
@@ -159,6 +164,10 @@ export const entryShapes = {
 export type Kind = keyof typeof entryShapes
 export const kinds = Object.keys(entryShapes) as [Kind, ...Kind[]]
 export type Entry<K extends Kind = Kind> = z.infer<(typeof entryShapes)[K]>
+
+/** A price's name as a file has it, such as `Stalls Child`. */
+export const priceHeading = ({ name, part }: { name: string; part?: string | undefined }): string =>
+  part ? `${part} ${name}` : name
 
 /** Entries of one kind. */
 export type Entries = { [K in Kind]: { kind: K; entries: Entry<K>[] } }[Kind]

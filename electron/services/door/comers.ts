@@ -1,11 +1,11 @@
-import { hash } from 'node:crypto'
 import { readTicketCode } from '#shared/codes/ticket-code'
 import type { Verdict } from '#shared/door/contract'
 import type { DoorResult } from '#shared/door/entry'
 import { type ListedTicket, type Paper, placeId, standIn, ticketOn } from '#shared/door/listed-order'
-import { ticketsWithCode, withoutGaps } from '#shared/orders/elsewhere'
+import { ticketsWithCode } from '#shared/orders/elsewhere'
 import { holderOnCard } from '#shared/seasons/card'
 import { verifyTicket } from '../codes'
+import { strayCodeId } from '../orders'
 import { clockSlackMs, type DoorList } from './list'
 
 /** One person at the door, and what the list says of their ticket. */
@@ -28,8 +28,6 @@ export interface Comer extends Pick<Verdict, 'doubt' | 'isUnlisted' | 'isWithdra
  * @param isFresh their order was read from the cluster a moment ago
  */
 export type Comers = (isFresh: boolean) => Comer[]
-
-const idOf = ([code = '']: readonly string[]) => hash('sha1', withoutGaps(code.trim()).toLowerCase())
 
 const unpaid = (isFresh: boolean): Comer => (isFresh ? { flaw: 'unpaid' } : { doubt: 'paid' })
 
@@ -162,7 +160,7 @@ function byOldCode(
       flaw: gone,
       isWithdrawn: isCancelled,
       companions,
-      codeId: idOf(readings),
+      codeId: strayCodeId(readings[0] ?? ''),
     }
     // A reservation that has got other seats has no new ticket yet.
     if (gone === 'replaced' && !order.isPaid && isFresh) return { ...comer, flaw: 'unpaid' }
@@ -191,6 +189,6 @@ function byNumber(
     .flatMap(order => order.tickets.map(ticket => ({ ...ticket, order })))
     .sort(byTurn(list, served))
   const order = orders.find(({ number }) => numbers.includes(number)) ?? old?.order
-  if (!order) return { flaw: 'unreadable', unknown: readings, codeId: idOf(readings) }
+  if (!order) return { flaw: 'unreadable', unknown: readings, codeId: strayCodeId(readings[0] ?? '') }
   return { orderId: order.orderId, flaw: order.isPaid || !isFresh ? 'receipt' : 'unpaid' }
 }

@@ -108,7 +108,7 @@ function isSoldAgain(list: DoorList, { ticket: given, orderId }: Comer): boolean
 export const strayId = ({ orderId = noOrder, holds, codeId }: Comer): string | undefined =>
   holds ? strayTicketId(orderId, holds) : codeId
 
-/** The entry of a barcode that was let in anyway before its list came. It stands for that ticket from then on. */
+/** The entry of a barcode that was let in anyway before its list came. It stands for that ticket, unless the import has moved it there. */
 const enteredUnknown = ({ list, own }: Knowledge, served: readonly Performance[], { codeId }: Comer) =>
   served
     .flatMap(one =>

@@ -2,6 +2,7 @@ import { hash } from 'node:crypto'
 import { dayNumber, dayText } from '#shared/base/business-day'
 import { arrivalIn, noOrder, type Passage, passagesThatCount } from '#shared/door/entry'
 import { listedOrder } from '#shared/door/listed-order'
+import { withoutGaps } from '#shared/orders/elsewhere'
 import type { OrderView } from '#shared/orders/find-orders'
 import type { Order } from '#shared/orders/order'
 import { getPrefix, maxOps, rangeAt } from '../../cluster/txn'
@@ -54,6 +55,9 @@ export function readEarlierEntries(reading: Reading, order: Order): Promise<Ente
 /** What a door records a ticket as when it lets it into another performance. It is the same at each scan. */
 export const strayTicketId = (orderId: string, ticket: { eventId: string; ticketId: string }): string =>
   hash('sha1', `${orderId} ${ticket.eventId} ${ticket.ticketId}`)
+
+/** The same for a code that the door does not know. */
+export const strayCodeId = (code: string): string => hash('sha1', withoutGaps(code.trim()).toLowerCase())
 
 /** Those who were let into the latest performances without a ticket for them. */
 function readStrayEntries(reading: Reading): Promise<Entered[]> {

@@ -69,7 +69,7 @@ export function TrialView({ file, table, house, onSheet, onLeave }: TrialViewPro
   const canBegin = isClear && (coming > 0 || aside !== undefined) && !isWriting
 
   async function begin() {
-    choices.remember()
+    choices.remember(rejected.length > 0)
     setWriting(true)
     const { fates } = (await write()) ?? {}
     const after = fates?.length === rows && understood?.found.kind === 'tickets' && (await tryAgain())

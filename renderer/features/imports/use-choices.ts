@@ -22,7 +22,7 @@ const remembered = z.array(
 
 /** These answers say nothing about the next file. */
 const ofOneFile =
-  /^(sums|final|final-for|each-payment|just-past|early-time:\d+|new-performances|performance|same-code|noted-no|used-balance|range|run|struck|cut-digits|paid-in-full|named-limit|other-(day|time|name))$/
+  /^(sums|each-payment|just-past|early-time:\d+|new-performances|performance|same-code|noted-no|used-balance|range|run|struck|cut-digits|paid-in-full|named-limit|other-(day|time|name))$/
 
 function earlier(): z.infer<typeof remembered> {
   try {
@@ -67,8 +67,10 @@ export function useChoices(table: Table, { performances }: HouseTerms) {
     setField: (column: number, field: Match[number]) =>
       setColumns(columns && { ...columns, match: columns.match.with(column, field) }),
     answer: (key: string, answer: string) => setAnswers({ ...answers, [key]: answer }),
-    remember() {
-      const lasting = Object.fromEntries(Object.entries(answers).filter(([key]) => !ofOneFile.test(key)))
+    /** @param comesAgain rows stay out, so the next file may be the same one, mended */
+    remember(comesAgain: boolean) {
+      const lasts = (key: string) => (key.startsWith('final') ? comesAgain : !ofOneFile.test(key))
+      const lasting = Object.fromEntries(Object.entries(answers).filter(([key]) => lasts(key)))
       const others = earlier().filter(own => own.headings !== headings)
       const match = columns?.match.map((field, n) =>
         table.rows.some(({ cells }) => cells[n]) ? field : null,

@@ -4,7 +4,7 @@ import { UnreadableFile } from '../../files/unreadable'
 import type { Catalogue } from '../../languages/index'
 import { ticketsMinor } from '../../orders/order'
 import { listedAtMost, type Verdicts } from '../contract'
-import type { Entries, Entry } from '../entries'
+import { type Entries, type Entry, priceHeading } from '../entries'
 import type { Fate } from '../fates'
 import type { HouseTerms } from '../house-terms'
 import type { ProofRow } from './outcome'
@@ -56,7 +56,7 @@ export function linesOf(found: Entries, house: HouseTerms, words: Words, money: 
           own.location,
           own.priceMinor !== undefined && money(own.priceMinor, own.currency),
           ...[...(own.partPrices ?? []), ...(own.otherPrices ?? [])].map(
-            ({ name, priceMinor }) => `${name} ${money(priceMinor, own.currency)}`,
+            price => `${priceHeading(price)} ${money(price.priceMinor, own.currency)}`,
           ),
         ),
       )
@@ -75,6 +75,7 @@ export function linesOf(found: Entries, house: HouseTerms, words: Words, money: 
             `${words.fields.soldAt} ${at(own.at ?? own.order.at ?? '').slice(0, 10)}`,
           own.order.notes && shortened(own.order.notes),
           own.isExchanged && words.exchanged,
+          own.alsoExchanged !== undefined && words.alsoExchanged(own.alsoExchanged),
           own.state !== 'paid' && words.questions.status.answers[own.state],
           own.state !== 'paid' && own.order.paidMinor
             ? words.deposit(money(own.order.paidMinor, own.currency))
@@ -131,7 +132,9 @@ export function linesWith(fate: Fate, { found, verdicts, house, words, money }: 
       return [
         line,
         had !== line && (fate === 'replaces' ? words.lost : words.here)(had),
-        had === line && unshown.length > 0 && words.differsIn(unshown.join(', ')),
+        (had === line || found.kind === 'events') &&
+          unshown.length > 0 &&
+          words.differsIn(unshown.join(', ')),
         'priceMinor' in entry &&
           'priceMinor' in after &&
           entry.priceMinor !== undefined &&

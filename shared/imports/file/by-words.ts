@@ -98,13 +98,13 @@ const signs: { [K in Kind]: Sign<K>[] } = {
     {
       field: 'partPrice',
       unless: [],
-      has: /^(price )?(\w+ )?(stalls|circle|balcony|gallery|box(es)?|standing|premium|parkett|rang|loge|balkon|(band|zone|kategorie|pk) ?\w{1,2})( price)?$/,
+      has: /^(price )?(\w+ )?(stalls|circle|balcony|gallery|box(es)?|standing|premium|parkett|rang|loge|balkon|(band|zone|kategorie|pk) ?\w{1,2})( adults?| full| standard)?( price)?$/,
       fits: isMoney,
     },
     {
       field: 'otherPrice',
       unless: [],
-      has: /\b(conc\w*|child\w*|schools?|students?|seniors?|friends?|members?)\b/,
+      has: /\b(conc\w*|child\w*|schools?|students?|seniors?|friends?|members?|unwaged)\b/,
       hasNot: /\b(no|number|seats|sold|discount|off|family|group|age)\b/,
       fits: isMoney,
     },

@@ -86,6 +86,9 @@ export const areCounts = (cells: readonly string[]) => mostAre(cells, cell => /^
 
 export const isSum = (cell: string) => /^\W{0,4}\d[\d ,.']*\W{0,4}$/.test(cell) && !isDay(cell)
 
+/** Unlike a count or a number. */
+export const isMoney = (cell: string) => isSum(cell) && /[€£$]|\d[.,]\d\d$/.test(cell)
+
 export const isMailAddress = (cell: string) => /^\S+@\S+\.\S+$/.test(cell)
 
 export const beginsWithTime = (cell: string) =>

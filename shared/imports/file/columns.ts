@@ -9,7 +9,7 @@ import {
   isClock,
   isDay,
   isMailAddress,
-  isSum,
+  isMoney,
   type Match,
   mostAre,
   plain,
@@ -241,10 +241,7 @@ export function unreadColumns({ headings, rows }: Columns, match: Match) {
     return rows.some(isPassedOver)
       ? {
           heading,
-          hasSums: mostAre(
-            samplesOf({ headings, rows }, n),
-            cell => isSum(cell) && /[€£$]|\d[.,]\d\d$/.test(cell),
-          ),
+          hasSums: mostAre(samplesOf({ headings, rows }, n), isMoney),
           tells:
             tellingHeadings.test(plain(heading)) &&
             !(match.includes('balance') && /^lastused/.test(plain(heading))),

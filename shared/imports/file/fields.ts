@@ -121,7 +121,7 @@ export const headingsOf = {
       /^((total|amount|sum|already|deposit)(paid|collected|received|taken)|paid(amount|sofar|todate|already)|received|deposit(share)?|(bereits|an)?gezahlt|anzahlung)$/,
     outstanding:
       /^((amount|balance|total)?(outstanding|due|owed|owing|unpaid)|outstanding(amount|balance)|balance(left|remaining|topay)?|(left|still)?topay|offen(erbetrag)?|restbetrag)$/,
-    discount: /^(discount(amount)?|rabatt)$/,
+    discount: /^((member(ship)?|promo|group|friends?|earlybird|staff|loyalty)?discount(amount)?|rabatt)$/,
     fee: /^((booking|transaction|service|handling|card|delivery)?(fees?|charges?)|(restoration|theatre|venue)?levy|postage|donation|spende|(vorverkaufs|vvk)?gebuhr(en)?)$/,
     refunded: /^(refunded|refund(ed)?(amount|value)|amountrefunded|erstattet)$/,
     currency: /^(currency|wahrung)$/,
@@ -222,7 +222,7 @@ export const orderSumHeadings = /^(order|booking|auftrags)(total|value|amount|su
 export const sumHeadings = /^(gross(amount|sales)?|value|brutto)$/
 /** What was paid is the sum of all such columns. They are compared with the spaces between their words. */
 export const paymentParts =
-  /^(deposit( paid)?|(balance|rest) (paid|received)|(first|1st|second|2nd|third|3rd|final) (payment|instal+ment)|(paid )?(by )?(cash|card|che(ck|que)|bacs)|paid by (gift card|voucher)|(gift card|voucher) used)$/
+  /^(deposit( paid)?|(balance|rest) (paid|received)|(first|1st|second|2nd|third|3rd|final) (payment|instal+ment)|(paid )?(by )?(cash|card|che(ck|que)|bacs)|paid by (gift card|voucher)|(gift card|voucher) used|gift (card|voucher)s?|vouchers?|sumup|paypal|(bank )?transfer)$/
 /** Beside a date, these are a part of it. */
 export const dateParts = /^(day|weekday|(wochen)?tag|month|monat)$/
 /** Each of these columns is a further performance of its row's day. */
@@ -250,4 +250,7 @@ export const singleFields: readonly Field[] = [
   'balance',
   'value',
   'discount',
+  'paidSum',
+  'outstanding',
+  'refunded',
 ]

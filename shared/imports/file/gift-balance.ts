@@ -11,6 +11,8 @@ export const partlyUsed = /^(part(ial)?(ly)?(used|redeemed|spent)|teil(weise)?ei
 const unused = /^((un|not(yet)?)(used|redeemed|spent)|notyet|never|none|open|new|offen|nichteingelost)$/
 const notedUse = /\b(used|redeemed|spent|left|remaining|balance|eingel\S+st|rest)\b/i
 
+const notedRest = /\b(left|remain\w*|balance|part(ly|ial\w*)?|half|credit|rest|teil\w*|übrig)\b|[€£$] ?\d/i
+
 /** Under `Date used`, `15.06` is no sum. */
 const isUsedOn = (heading: string, cell: string) =>
   isDate(cell) || (/date|datum|\b(on|am)$/i.test(heading) && isDate(`${cell}.`))
@@ -58,9 +60,10 @@ export function balanceOf(row: Row<'gift-cards'>, currency: string, reading: Rea
   if (partlyUsed.test(state)) throw new Rejection('no-balance')
   if (usedUp.test(state)) return 0
   const isKept = spentMinor === 0 || !spent || flagIn(spent) === 'no' || unused.test(joined(spent))
-  if (!isKept && spent !== '1' && (flagIn(spent) === 'yes' || hasDayOfUse || usedUp.test(joined(spent))))
-    return 0
-  const words = isKept ? notedUse.test(note) && !unused.test(joined(note)) && note : spent
+  const isUsedUp =
+    !isKept && spent !== '1' && (flagIn(spent) === 'yes' || hasDayOfUse || usedUp.test(joined(spent)))
+  if (isUsedUp && !notedRest.test(note)) return 0
+  const words = isUsedUp ? note : isKept ? notedUse.test(note) && !unused.test(joined(note)) && note : spent
   if (!words) return minor
   const { answer } = reading.askAbout('how-used', row.text('code') ?? '', { about: shortened(words) })
   if (answer === 'none') throw new Rejection('left', words)

@@ -5,6 +5,9 @@ import { type Reading, shortened } from './reading'
 const hasDied = /\b(deceased|dec d|decd|died|dead|passed away|r ?i ?p|the late|^late$|verstorben|gestorben)\b/
 const somebodyElse =
   /\b(husband|wife|partner|spouse|mother|father|mum|dad|son|daughter|sister|brother|friend|widow(er|ed)?|(ehe)?(mann|frau)|mutter|vater)\b/
+/** Such as `Tom died` or `Mr Nance passed away`. */
+const namedDead =
+  /(?:\b(Mrs?|Ms|Miss|Dr|Herr|Frau)\.? )?\b(?!S?[Hh]e |Customer|Patron|Member|Sadly|Has|Now|Recently|Reported|Believed|Is |Kund|Leider)(\p{Lu}\p{Ll}+) (?:has |sadly |ist )?(?:died|passed away|deceased|verstorben|gestorben)/u
 const not =
   '(no( more| further| longer)?|not|don t|dont|doesn t|doesnt|never|stop|keine?n?)( (send(ing)?|wants?|wish(es)?|like|to|be|get|receive|any|more|our|the)\\b)*'
 
@@ -46,15 +49,22 @@ export function refusedInNotes(notes: readonly string[], name: string, reading: 
   return notes.flatMap(note => {
     const text = folded(note.replace('†', ' deceased ')).replace(noRefusal, '')
     const isDeath = hasDied.test(text)
-    if (isDeath && somebodyElse.test(text)) {
+    const [, title, named = ''] = (isDeath && namedDead.exec(note)) || []
+    const isStranger = named !== '' && !` ${folded(name)} `.includes(` ${folded(named)} `)
+    const mayBeOther = somebodyElse.test(text) || isStranger || title !== undefined
+    if (isDeath && mayBeOther) {
       // In `Died in May, her son has the seats`, the relative comes after the death.
-      const usual =
-        text.search(hasDied) < text.search(somebodyElse) && !/\bthe late\b/.test(text) ? 'no' : 'note'
-      const { answer } = reading.askAbout('noted-of-other', name, { about: shortened(note), usual })
+      const isAfter = text.search(hasDied) < text.search(somebodyElse) && !/\bthe late\b/.test(text)
+      const usual = !isStranger && (isAfter || !somebodyElse.test(text)) ? 'no' : 'note'
+      const { answer } = reading.askAbout('noted-of-other', name, {
+        about: shortened(note),
+        usual,
+        isInDoubt: title !== undefined,
+      })
       if (answer === 'no') return purposes
     }
     const refused =
-      isDeath && !somebodyElse.test(text)
+      isDeath && !mayBeOther
         ? purposes
         : refusals.flatMap(([words, those]) => (words.test(text) ? those : []))
     return refused.length > 0 && reading.ask('noted-no', `${name}: ${note}`) === 'no' ? refused : []

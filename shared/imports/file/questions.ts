@@ -180,7 +180,7 @@ export const countsRows: readonly QuestionId[] = [
 ]
 
 /** The answer to such a question says nothing about one of its kind that is about something. */
-export const areApart: readonly QuestionId[] = ['early-time', 'unticked']
+export const areApart: readonly QuestionId[] = ['early-time', 'unticked', 'ended']
 
 /** The answers that somebody has chosen, by the keys of their questions. */
 export type Answers = Partial<Record<string, string>>

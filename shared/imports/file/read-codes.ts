@@ -13,7 +13,7 @@ import type { Reader, Row } from './row'
 type CodeRow = Row<'gift-cards'> | Row<'vouchers'>
 
 const withdrawn =
-  /^(cancel+ed|void(ed)?|disabled|inactive|blocked|deleted|expired|lost|stolen|suspended|paused|frozen|refunded|storniert|gesperrt|inaktiv|abgelaufen)$/
+  /^(cancel+ed|void(ed)?|disabled|inactive|blocked|deleted|expired|(reported)?(lost|stolen)|suspended|paused|frozen|refunded|storniert|gesperrt|inaktiv|abgelaufen)$/
 const valid = /^(active|valid|issued|enabled|open|unused|unredeemed|live|new|aktiv|gultig|offen)$/
 
 const stateOf = (row: CodeRow) => joined(row.text('status') ?? '')
@@ -53,7 +53,10 @@ function standingOf(
   }
   const isPast = until !== undefined && Date.parse(until) <= nowMs
   if (!isPast && !isCalledEnded) return {}
-  return reading.ask('ended', code) === 'leave-out'
+  const about = row
+    .all('notes')
+    .find(note => /extend|extension|honou?r|still (valid|good)|verläng/i.test(note))
+  return reading.askAbout('ended', code, { about, isInDoubt: about !== undefined }).answer === 'leave-out'
     ? { isLeftOut: true, until: isPast ? until : new Date(nowMs).toISOString() }
     : { until: undefined }
 }

@@ -15,9 +15,9 @@ export function pricesIn(
   layout: HouseLayout | undefined,
   reading: Reading,
 ): Prices {
-  const prices = pricesOfAll(row, currency, reading)
+  const { priceMinor, further } = pricesOfAll(row, currency, reading)
   // The trial has named the price that it cannot read.
-  if (row.text('otherPrice') && !prices.otherPrices) return prices
+  if (!further) return {}
   const worded = row
     .headed('partPrice')
     .find(({ cell }) => !/\d/.test(cell) && minorIn(cell, currency) === undefined)
@@ -26,44 +26,77 @@ export function pricesIn(
     return {}
   }
   const said = row.headed('partPrice').map(({ heading, cell }) => ({
-    name: /^price for: (.+)/i.exec(heading)?.[1] ?? bare(heading),
+    name: /^price for: (.+)/i.exec(heading)?.[1] ?? bare(heading).replace(/ (adults?|full|standard)$/i, ''),
     priceMinor: minorIn(cell, currency) ?? unreadable(cell),
   }))
-  // The house has one further price for all zones.
-  const off = said.length > 0 && row.headed('otherPrice').find(({ cell }) => isLess.test(cell))
-  if (off) {
-    reading.ask('price-words', `${off.heading}: ${off.cell}`)
-    return {}
-  }
-  if (said.length === 0) return prices
+  const { areas = [], zones = [] } = layout ?? {}
+  const standing = areas.flatMap(({ name, sectionId }) => (sectionId ? [] : { name, sections: [name] }))
+  const parts = [...zones, ...standing]
+  const names = parts.flatMap(({ name, sections }) => [name, ...sections])
+  const others = further.map(own => ({ ...own, ...placeApart(own.name, names) }))
+  if (said.length === 0 && others.every(own => !own.place))
+    return {
+      priceMinor,
+      ...(others.length > 0 && {
+        otherPrices: others.map(own => ({ name: own.name, priceMinor: own.minorOf(priceMinor) })),
+      }),
+    }
   const show = row.text('name') ?? row.text('production') ?? ''
   if (!layout) {
     reading.ask('parts-without-plan', show)
     return {}
   }
-  const { areas, zones = [] } = layout
-  const standing = areas.flatMap(({ name, sectionId }) => (sectionId ? [] : { name, sections: [name] }))
-  const parts = [...zones, ...standing]
   const priceFor = (name: string) => said.find(own => joined(own.name) === joined(name))?.priceMinor
   // A ticket is sold by its zone, so all sections of a zone must cost the same.
   const partPrices = parts.flatMap(({ name, sections }) => {
-    const [priceMinor, ...others] = new Set(
-      sections.map(own => priceFor(name) ?? priceFor(own) ?? prices.priceMinor),
-    )
-    return priceMinor === undefined || others.length > 0 ? [] : { name, priceMinor }
+    const [minor, ...more] = new Set(sections.map(own => priceFor(name) ?? priceFor(own) ?? priceMinor))
+    return minor === undefined || more.length > 0 ? [] : { name, sections, priceMinor: minor }
   })
-  const names = parts.flatMap(({ name, sections }) => [name, ...sections].map(joined))
-  if (partPrices.length === parts.length && said.every(({ name }) => names.includes(joined(name)))) {
-    const full = partPrices.map(own => own.priceMinor)
-    const dearer = prices.otherPrices?.find(
-      ({ priceMinor }) => priceMinor > Math.min(...full) && priceMinor < Math.max(...full),
+  const partsOf = (place: string | undefined) =>
+    partPrices.filter(
+      ({ name, sections }) => !place || name === place || sections.every(own => own === place),
     )
-    if (dearer) reading.ask('dearer', `${show}: ${dearer.name}`)
-    return { partPrices, otherPrices: prices.otherPrices }
+  const areKnown = said.every(({ name }) => names.some(own => joined(own) === joined(name)))
+  if (partPrices.length < parts.length || !areKnown || others.some(own => partsOf(own.place).length === 0)) {
+    const [inFile, onPlan] = [
+      [...said.map(own => own.name), ...others.flatMap(own => own.place ?? [])],
+      parts.map(own => own.name),
+    ]
+    reading.ask('other-parts', `${show}: ${[...new Set(inFile)].join(', ')} ≠ ${onPlan.join(', ')}`)
+    return {}
   }
-  const [inFile, onPlan] = [said, parts].map(those => those.map(own => own.name).join(', '))
-  reading.ask('other-parts', `${show}: ${inFile} ≠ ${onPlan}`)
-  return {}
+  const otherPrices = others.flatMap(({ name, place, minorOf }) => {
+    const each = partsOf(place).map(own => ({
+      name,
+      priceMinor: minorOf(own.priceMinor),
+      part: own.name,
+      full: own.priceMinor,
+    }))
+    const [first] = each
+    if (!first || place || each.some(own => own.priceMinor !== first.priceMinor))
+      return each.map(({ full: _, ...own }) => own)
+    if (new Set(each.map(own => own.priceMinor > own.full)).size > 1)
+      reading.ask('dearer', `${show}: ${name}`)
+    return { name, priceMinor: first.priceMinor }
+  })
+  return {
+    partPrices: partPrices.map(({ sections: _, ...own }) => own),
+    otherPrices: otherPrices.length > 0 ? otherPrices : undefined,
+  }
+}
+
+/** `Stalls Child` as a place of the plan and the name of a price. */
+function placeApart(heading: string, places: readonly string[]): { place?: string; name: string } {
+  const words = heading.split(/[\s:()–-]+/).filter(Boolean)
+  const cuts = [...words.keys()].slice(1).flatMap(n => [
+    [words.slice(0, -n), words.slice(-n)],
+    [words.slice(n), words.slice(0, n)],
+  ])
+  for (const [said = [], rest = []] of cuts) {
+    const place = places.find(own => joined(own) === joined(said.join('')))
+    if (place) return { place, name: rest.join(' ') }
+  }
+  return { name: heading }
 }
 
 const isLess = / (off|less|weniger)$|^half[ -]price$/i
@@ -74,11 +107,21 @@ function unreadable(cell: string): never {
   throw new Rejection('sum', cell)
 }
 
+/** A price beside the full one, which it may depend on. */
+interface Further {
+  name: string
+  minorOf(fullMinor: number | undefined): number
+}
+
 /** Such as `£12-£18`, `from £10` or `Private hire`. */
 const severalPrices = / – |\d ?[-–/+] ?\D?\d|\p{L}{2}.* |\d.* \p{L}{2}/u
 
 /** `£10/£8` and `£10 (£8 conc)` are the full price and that of a concession. */
-function pricesOfAll(row: Row<'events'>, currency: string, reading: Reading): Prices {
+function pricesOfAll(
+  row: Row<'events'>,
+  currency: string,
+  reading: Reading,
+): { priceMinor?: number | undefined; further?: Further[] } {
   const minorOf = (cell: string) => minorIn(cell.trim(), currency)
   const [, full = '', reduced = ''] =
     /^([^/(]+)[/(] ?(?:conc\w*|erm\S*)?([^/()]+?)(?:conc\w*\.?|erm\S*?)?\)?$/i.exec(
@@ -89,7 +132,7 @@ function pricesOfAll(row: Row<'events'>, currency: string, reading: Reading): Pr
       row.text('price') ?? '',
     )
   )
-    return {}
+    return row.has('partPrice') && !row.text('otherPrice') ? { further: [] } : {}
   // Beside columns for further prices, a second sum may be that of another zone.
   const isPair = row.all('otherPrice').length === 0 && (minorOf(reduced) ?? Infinity) < (minorOf(full) ?? 0)
   const cell = row.text('price') ?? ''
@@ -100,26 +143,27 @@ function pricesOfAll(row: Row<'events'>, currency: string, reading: Reading): Pr
   const others = [...(isPair ? [{ heading: 'Concession', cell: reduced }] : []), ...row.headed('otherPrice')]
   const priceMinor = isPair ? minorOf(full) : row.minor('price', currency)
   /** `£2 off` and `10% off` are the full price less that. */
-  function otherMinorOf(text: string): number | undefined {
+  function otherMinorOf(text: string, fullMinor = 0): number | undefined {
     const off = isLess.test(text) ? text.replace(/^half.price$/i, '50%').replace(isLess, '') : ''
-    const offMinor = off.endsWith('%')
-      ? Math.round(((priceMinor ?? 0) * Number.parseFloat(off)) / 100)
-      : minorOf(off)
-    return offMinor && priceMinor && offMinor <= priceMinor ? priceMinor - offMinor : minorOf(text)
+    const offMinor = off.endsWith('%') ? Math.round((fullMinor * Number.parseFloat(off)) / 100) : minorOf(off)
+    return offMinor && offMinor <= fullMinor ? fullMinor - offMinor : minorOf(text)
   }
-  const worded = others.find(own => otherMinorOf(own.cell) === undefined && /\p{L}{2}/u.test(own.cell))
+  const fulls = [priceMinor, ...row.all('partPrice').map(minorOf)].filter(own => own !== undefined)
+  const leastMinor = fulls.length > 0 ? Math.min(...fulls) : 0
+  const worded = others.find(
+    own => otherMinorOf(own.cell, leastMinor) === undefined && /\p{L}{2}/u.test(own.cell),
+  )
   if (worded) {
     reading.ask('price-words', `${worded.heading}: ${worded.cell}`)
     return {}
   }
-  const otherPrices = others.map(({ heading, cell }) => ({
-    name:
-      (/^further price: (.+)/i.exec(heading) ?? /^(?:tickets?|prices?) \((\p{L}+)\)$/iu.exec(heading))?.[1] ??
-      bare(heading),
-    priceMinor: otherMinorOf(cell) ?? unreadable(cell),
-  }))
-  return {
-    priceMinor,
-    ...(others.length > 0 && { otherPrices }),
-  }
+  const further = others.map(
+    ({ heading, cell: text }): Further => ({
+      name:
+        (/^further price: (.+)/i.exec(heading) ??
+          /^(?:tickets?|prices?) \((\p{L}+)\)$/iu.exec(heading))?.[1] ?? bare(heading),
+      minorOf: fullMinor => otherMinorOf(text, fullMinor) ?? unreadable(text),
+    }),
+  )
+  return { priceMinor, further }
 }

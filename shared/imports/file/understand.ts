@@ -115,7 +115,9 @@ export function understand(
       (columns.has('balance') ? hasSums && /bal/i.test(heading) : tells || hasSums)
     )
       reading.askAbout('telling-columns', heading, { isInDoubt: true })
-    else if (tells) reading.ask('telling-columns', heading)
+    // Without prices, any other sum may be a part of a row's total.
+    else if (tells || (kind === 'tickets' && hasSums && !columns.has('price')))
+      reading.ask('telling-columns', heading)
     else reading.ask('unread-columns', heading)
   const inOrder = reader.finish?.(taken, reading, rejected) ?? taken
   const questions = [...reading.questions.values()]

@@ -3,6 +3,7 @@ import { localAt } from '../../base/local-time'
 import { amountText } from '../../base/money'
 import type { Purpose } from '../../customers/profile'
 import type { Entries, Entry, Kind } from '../entries'
+import { priceHeading } from '../entries'
 import type { HouseTerms } from '../house-terms'
 import { performanceOf, placeOf } from './tickets/names'
 
@@ -106,10 +107,10 @@ const priceColumns = (
   field: 'partPrices' | 'otherPrices',
   heading: string,
 ): Column<'events'>[] =>
-  [...new Set(entries.flatMap(own => own[field]?.map(({ name }) => name) ?? []))].map(name => [
+  [...new Set(entries.flatMap(own => own[field]?.map(priceHeading) ?? []))].map(name => [
     `${heading}: ${name}`,
     entry => {
-      const price = entry[field]?.find(own => own.name === name)
+      const price = entry[field]?.find(own => priceHeading(own) === name)
       return price && amountText(price.priceMinor, entry.currency)
     },
   ])

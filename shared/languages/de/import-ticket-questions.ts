@@ -59,8 +59,8 @@ export const ticketQuestions = {
     answers: { less: 'Den Preis abzüglich Rabatt', included: 'Den Preis: Der Rabatt ist schon abgezogen' },
   },
   'fee-in-sum': {
-    ask: n => `Mit einer Summe und einer Gebühr oder Spende: ${rows(n)}. Was kosten die Tickets?`,
-    answers: { included: 'Die Summe ohne Gebühren und Spenden', apart: 'Die ganze Summe' },
+    ask: n => `Mit einer Summe und einer Gebühr, Spende oder Ware: ${rows(n)}. Was kosten die Tickets?`,
+    answers: { included: 'Die Summe ohne diese', apart: 'Die ganze Summe' },
   },
   'order-notes': {
     ask: n => `Mit einer Notiz: ${rows(n)}. Gelten ihre Tickets noch?`,

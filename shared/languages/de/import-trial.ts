@@ -195,7 +195,7 @@ export const questions: Questions = {
     answers: { keep: 'Nein, sie sind so gedruckt', pad: 'Ja, die Nullen ergänzen' },
   },
   ended: {
-    ask: n => `Abgelaufen: ${count(n)}.`,
+    ask: (n, about) => `Abgelaufen${about ? `, mit der Notiz „${about}“` : ''}: ${count(n)}.`,
     answers: {
       'leave-out': 'Sie sind nichts wert',
       bring: 'Übernehmen, ohne Ablauf',

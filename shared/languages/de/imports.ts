@@ -246,6 +246,7 @@ export const importsText: Catalogue['importsText'] = {
     'Sie bleiben, wie sie hier sind, und eine Vorverkaufsstelle schuldet ihre. Wurden sie storniert oder umgebucht, nehmen Sie sie mit dem Status „storniert“ in die Datei auf.',
   deposit: sum => `Anzahlung des Auftrags ${sum}`,
   exchanged: 'nicht mehr: gegen andere Plätze getauscht, die ihr Auftrag zeigt',
+  alsoExchanged: n => `und ${count(n)} gegen andere Plätze getauscht, die ihr Auftrag zeigt`,
   draft: 'Entwurf',
   besides: {
     'tickets kept':
@@ -265,7 +266,7 @@ export const importsText: Catalogue['importsText'] = {
       'Preise und Saalpläne bleiben, wie sie hier sind. Nur ein Entwurf ohne Preise erhält die der Datei.',
   },
   takenAs: pairs =>
-    `Einlass und Umtausch richten sich nach den Preisarten des Hauses: ${pairs}. Für eine andere tragen Sie deren Namen in die Datei ein.`,
+    `Diese gelten als Preisarten des Hauses: ${pairs}. Für eine andere tragen Sie deren Namen in die Datei ein.`,
   mayChange: 'Ihre Antworten oben können das noch ändern.',
   consent: (purpose, isGiven) => `${purpose}: ${isGiven ? 'ja' : 'nein'}`,
   purposes: {

@@ -61,8 +61,8 @@ export const ticketQuestions = {
     answers: { less: 'The price less the discount', included: 'The price: the discount is off it already' },
   },
   'fee-in-sum': {
-    ask: n => `With a sum, and a fee or a donation: ${rows(n)}. What do the tickets cost?`,
-    answers: { included: 'The sum less fees and donations', apart: 'The whole sum' },
+    ask: n => `With a sum, and a fee, a donation or an article: ${rows(n)}. What do the tickets cost?`,
+    answers: { included: 'The sum less these', apart: 'The whole sum' },
   },
   'order-notes': {
     ask: n => `With a note: ${rows(n)}. Check that their tickets still hold.`,

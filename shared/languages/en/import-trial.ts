@@ -163,7 +163,7 @@ export const questions: Questions = {
     answers: { keep: 'No, they are printed like this', pad: 'Yes, put the zeros back' },
   },
   ended: {
-    ask: n => `Past their end: ${count(n)}.`,
+    ask: (n, about) => `Past their end${about ? `, with the note “${about}”` : ''}: ${count(n)}.`,
     answers: {
       'leave-out': 'They are worth nothing',
       bring: 'Bring them in, without an end',

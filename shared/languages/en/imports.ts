@@ -253,6 +253,7 @@ export const importsText = {
     'They stay as they are here, and an agency still owes its own. If they were cancelled or moved to another day, add them to the file with the state “cancelled”.',
   deposit: (sum: string) => `deposit of the order ${sum}`,
   exchanged: 'no longer: exchanged for other places, which its order shows',
+  alsoExchanged: (n: number) => `and ${count(n)} exchanged for other places, which its order shows`,
   draft: 'draft',
   /** What stands below the rows of a kind and a fate. */
   besides: {
@@ -272,7 +273,7 @@ export const importsText = {
     'events changed': 'Prices and plans stay as they are here. Only a draft without prices gets the file’s.',
   } as Partial<Record<`${Kind} ${Fate}`, string>>,
   takenAs: (pairs: string) =>
-    `Doors and exchanges go by the house’s price types: ${pairs}. To change one, put its name into the file.`,
+    `These count as price types of the house: ${pairs}. To change one, put its name into the file.`,
   mayChange: 'Your answers above may change this.',
   consent: (purpose: string, isGiven: boolean) => `${purpose}: ${isGiven ? 'yes' : 'no'}`,
   purposes: { newsletter: 'News by e-mail', post: 'Post', telephone: 'Calls', presenters: 'Promoters' },

@@ -110,6 +110,9 @@ it('knows a barcode that it has let in anyway, once its list has come', async ()
     readings: ['770001'],
     despite: 'unreadable',
   })
+  await expect
+    .poll(() => allUnder(house.foyer.keys, keyspace.entry.prefix()), { timeout: 10_000 })
+    .toHaveLength(1)
   await imported('a.csv', 'K1,770001,play,1,1-2,20,Ida Varga,paid', 'K2,770002,play,1,3,20,Ole Brandt,paid')
   expect(await verdictOn('770001')).toMatchObject({
     result: 'already-in',
@@ -117,6 +120,16 @@ it('knows a barcode that it has let in anyway, once its list has come', async ()
     companions: ['stalls.1'],
   })
   expect(await scan('770002')).toBe('admitted')
+  async function evening() {
+    for await (const own of await house.foyer.staff.entries.of({ eventId: 'play' })) return own
+    return undefined
+  }
+  await expect
+    .poll(evening, { timeout: 10_000 })
+    .toMatchObject({ tally: { sold: 3, came: 2 }, heads: 2, exceptions: [] })
+  expect((await imported('b.csv', 'K1,770001,play,1,1-2,20,Ida Varga,refunded')).said).toContain(
+    'the guest has come in',
+  )
 })
 
 it('does not call a released reservation refunded', async () => {

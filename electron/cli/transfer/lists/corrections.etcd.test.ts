@@ -1,3 +1,5 @@
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { allUnder } from '../../../cluster/all-under'
 import { put } from '../../../cluster/txn'
@@ -286,4 +288,29 @@ it('asks what a price is for that the house’s prices show to be a sum', async 
 it('says that taking back forgets a blocked card', async () => {
   await house.imported('a.csv', ['Code,Balance,Status', 'GC1001,20,blocked', 'GC1002,20,active'])
   expect((await house.takenBack('a.csv')).said).toContain('1 row. Also 1 blocked or ended card')
+})
+
+it('gives a further price to its section only, or as a sum off each, and exports them so', async () => {
+  const hall = ['Section,Row,Seat,Price zone', 'Stalls,A,1-4,Band A', 'Circle,B,1-4,Band B']
+  await house.imported('h.csv', hall, '--as', 'plan', '--hall', 'Barn')
+  const rows = [
+    'Show,Date,Venue,Stalls Adult,Circle Adult,Stalls Child,Circle Child,Concession',
+    'Aladdin,2099-05-03 19:30,Barn,20,15,12,8,2.00 off',
+  ]
+  await house.imported('a.csv', rows)
+  const [{ eventId = '' } = {}] = await brought(keyspace.event)
+  const types = await allUnder(house.foyer.keys, keyspace.ticketType.prefix(`${eventId}`))
+  expect(
+    types.map(kv => keyspace.ticketType.read(kv).prices.map(own => `${own.priceType} ${own.priceMinor}`)),
+  ).toEqual([
+    ['adult 2000', 'child 1200', 'concession 1800'],
+    ['adult 1500', 'child 800', 'concession 1300'],
+  ])
+  const own = join(house.folder, 'own.csv')
+  await house.run('export', 'events', own)
+  const exported = (await readFile(own, 'utf8'))
+    .split('\r\n')
+    .filter((line, n) => n === 0 || line.includes('Aladdin'))
+  expect(exported[0]).toContain('Further price: Band B Child')
+  expect((await house.imported('b.csv', exported, '--trial')).said).toContain('Here already: 1')
 })

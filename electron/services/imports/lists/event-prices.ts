@@ -21,27 +21,37 @@ export function singlePrice({ houses }: ReplicaState, { eventId }: Event): numbe
   return prices.size === 1 ? [...prices][0] : undefined
 }
 
-/** Where the first prices differ: each by the name of its area or zone. Undefined unless each of those has one ticket type. */
-export function partPrices(state: ReplicaState, event: Event): Performance['partPrices'] {
+/** The prices of each zone and standing area, by its name. Undefined unless each has one ticket type. */
+function pricesByPart(state: ReplicaState, event: Event) {
   const house = state.houses.get(event.eventId)
   const zones = (event.plan && state.plans.get(planKey(event.plan))?.value.zones) ?? []
   const all = [...(house?.ticketTypes.values() ?? [])].flatMap(({ value: { sells, prices } }) =>
     (sells.by === 'area'
       ? [house?.areas.get(sells.areaId)?.area?.value.name]
       : sells.zones.map(zoneId => zones.find(own => own.zoneId === zoneId)?.name)
-    ).map((name = '') => ({ name, priceMinor: prices[0]?.priceMinor ?? 0 })),
+    ).map((name = '') => ({ name, prices })),
   )
   const isPlain =
     all.length <= partPricesAtMost && new Set(all.map(own => own.name).filter(Boolean)).size === all.length
-  return isPlain && new Set(all.map(own => own.priceMinor)).size > 1 ? all : undefined
+  return isPlain ? all : undefined
+}
+
+/** Undefined unless the first prices differ. */
+export function partPrices(state: ReplicaState, event: Event): Performance['partPrices'] {
+  const all = pricesByPart(state, event)?.map(({ name, prices }) => ({
+    name,
+    priceMinor: prices[0]?.priceMinor ?? 0,
+  }))
+  return new Set(all?.map(own => own.priceMinor)).size > 1 ? all : undefined
 }
 
 /** Whether a file names a price that the house's performance does not have. */
 export function hasOtherPrice(said: Performance, here: Performance): boolean {
   const priceFor = ({ partPrices: parts, priceMinor }: Performance, name: string) =>
     parts?.find(own => own.name === name)?.priceMinor ?? priceMinor
-  const further = here.otherPrices?.map(own => own.priceMinor) ?? []
-  if (said.otherPrices?.some(own => !further.includes(own.priceMinor))) return true
+  const isHere = ({ priceMinor, part }: NonNullable<Performance['otherPrices']>[number]) =>
+    here.otherPrices?.some(own => own.priceMinor === priceMinor && (own.part ?? part) === part)
+  if (said.otherPrices?.some(own => !isHere(own))) return true
   if (!said.partPrices) return said.priceMinor !== undefined && said.priceMinor !== here.priceMinor
   return [...said.partPrices, ...(here.partPrices ?? [])].some(
     ({ name }) => priceFor(said, name) !== priceFor(here, name),
@@ -64,19 +74,25 @@ export function zonesOf(state: ReplicaState, plan: Pick<PlanVersion, 'sections' 
     .filter(({ sections }) => sections.length > 0)
 }
 
-/** The further prices for one person that all its tickets have alike. */
-export function otherPrices({ houses }: ReplicaState, { eventId }: Event): Performance['otherPrices'] {
-  const all = [...(houses.get(eventId)?.ticketTypes.values() ?? [])].map(({ value }) =>
-    value.prices.slice(1).filter(isForOne),
+/** The further prices for one person: those that all its tickets have alike, and then those of single zones. */
+export function otherPrices(state: ReplicaState, event: Event): Performance['otherPrices'] {
+  const furtherOf = ({ prices }: Pick<NewTicketType, 'prices'>) => prices.slice(1).filter(isForOne)
+  const all = [...(state.houses.get(event.eventId)?.ticketTypes.values() ?? [])].map(({ value }) =>
+    furtherOf(value),
   )
-  const alike = all[0]?.filter(one =>
+  const isEverywhere = (one: NewTicketType['prices'][number]) =>
     all.every(prices =>
       prices.some(own => own.priceType === one.priceType && own.priceMinor === one.priceMinor),
+    )
+  const others = [
+    ...(all[0] ?? []).filter(isEverywhere).map(({ name, priceMinor }) => ({ name, priceMinor })),
+    ...(pricesByPart(state, event) ?? []).flatMap(own =>
+      furtherOf(own).flatMap(one =>
+        isEverywhere(one) ? [] : { name: one.name, priceMinor: one.priceMinor, part: own.name },
+      ),
     ),
-  )
-  return alike?.length
-    ? alike.slice(0, otherPricesAtMost).map(({ name, priceMinor }) => ({ name, priceMinor }))
-    : undefined
+  ]
+  return others.length > 0 ? others.slice(0, otherPricesAtMost) : undefined
 }
 
 /** With prices, each zone and each standing area gets a ticket. */
@@ -101,17 +117,21 @@ export function placesOf(
     })),
   ]
   if (sold.some(own => priceFor(own) === undefined)) return { areas, ticketTypes: [] }
-  const further: NewTicketType['prices'] = []
-  const isFree = (own: { priceType: string }) =>
-    [{ priceType }, ...further].every(had => had.priceType !== own.priceType)
-  for (const other of others) {
-    // Two columns may mean one of the house's price types, such as `OAP` and `Concession`. The one with its name gets it.
-    const listed = listedPriceType(state, other.name)
-    const isOthers = others.some(
-      own => own !== other && newPriceType(own.name).priceType === listed?.priceType,
-    )
-    const named = [(!isOthers && listed) || [], newPriceType(other.name)].flat().find(isFree)
-    if (named) further.push({ ...other, ...named })
+  function furtherIn(part: string) {
+    const there = others.filter(own => (own.part ?? part) === part)
+    const further: NewTicketType['prices'] = []
+    const isFree = (own: { priceType: string }) =>
+      [{ priceType }, ...further].every(had => had.priceType !== own.priceType)
+    for (const other of there) {
+      // Two columns may mean one of the house's price types, such as `OAP` and `Concession`. The one with its name gets it.
+      const listed = listedPriceType(state, other.name)
+      const isOthers = there.some(
+        own => own !== other && newPriceType(own.name).priceType === listed?.priceType,
+      )
+      const named = [(!isOthers && listed) || [], newPriceType(other.name)].flat().find(isFree)
+      if (named) further.push({ priceMinor: other.priceMinor, ...named })
+    }
+    return further
   }
   return {
     areas,
@@ -119,7 +139,7 @@ export function placesOf(
       ...own,
       type: `ticket-${n + 1}`,
       note: '',
-      prices: [{ priceType, name: priceName, priceMinor: priceFor(own) ?? 0 }, ...further],
+      prices: [{ priceType, name: priceName, priceMinor: priceFor(own) ?? 0 }, ...furtherIn(own.name)],
       perOrder: null,
     })),
   }

@@ -1,6 +1,6 @@
 import { folded } from '#shared/base/folded'
 import { slugOf } from '#shared/events/event-details'
-import type { Entry } from '#shared/imports/entries'
+import type { Entries } from '#shared/imports/entries'
 import type { ReplicaState } from '../../../replica'
 import { entriesOf } from '../../events'
 import { termsOf } from '../house/terms'
@@ -44,10 +44,15 @@ export function priceTypeOf(state: ReplicaState, said: string, isFree = false) {
 }
 
 /** The price type that each name in these rows stands for, where that is called otherwise, or its performance lacks it. */
-export function takenAs(state: ReplicaState, entries: readonly Entry<'tickets'>[]): Record<string, string> {
+export function takenAs(state: ReplicaState, { kind, entries }: Entries): Record<string, string> {
   const pairs = new Map<string, string>()
+  for (const { otherPrices: others = [] } of kind === 'events' ? entries : [])
+    for (const { name } of others) {
+      const { name: listed = name } = listedPriceType(state, name) ?? {}
+      if (!others.some(own => folded(own.name) === folded(listed))) pairs.set(name, listed)
+    }
   const seen = new Set<string>()
-  for (const { tickets, performance, priceName: ofRow, isUnpriced } of entries)
+  for (const { tickets, performance, priceName: ofRow, isUnpriced } of kind === 'tickets' ? entries : [])
     for (const { priceName: said = ofRow, priceMinor } of tickets) {
       const house = typeof performance === 'string' ? state.houses.get(performance) : undefined
       const key = `${house && performance} ${said}`

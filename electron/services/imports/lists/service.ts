@@ -88,7 +88,7 @@ export function createImports(parts: Parts): Imports {
       changed: 0,
       state: 'begun',
     }
-    const verdicts = { ...noVerdicts(), takenAs: kind === 'tickets' ? takenAs(replica.state, entries) : {} }
+    const verdicts = { ...noVerdicts(), takenAs: takenAs(replica.state, part) }
     const { fates, refused, here, priced } = verdicts
     await patiently(fileName, async () => {
       if (isAgain && last?.importId !== importId) throw new Refusal('EDITED_MEANWHILE', { what: fileName })

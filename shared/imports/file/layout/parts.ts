@@ -2,15 +2,21 @@ import { amountText } from '../../../base/money'
 import { sum } from '../../../orders/worth'
 import { currencyIn, minorIn } from '../cells'
 import { wordsIn } from '../column-looks'
+import { fieldNamed } from '../columns'
 import { isDate, isMonth, isWeekday } from '../dates'
 import { dateParts, type Field, paymentParts } from '../fields'
 import type { Reading } from '../reading'
 import { columnsOf, type Matched, withCells } from './columns'
 
 /** Where all columns of a field are its parts, the first gets what they say together. */
-function joinedBy(table: Matched, field: Field, isPart: RegExp, join: (cells: string[]) => string): Matched {
+function joinedBy(
+  table: Matched,
+  field: Field,
+  isPart: (words: string) => boolean,
+  join: (cells: string[]) => string,
+): Matched {
   const columns = columnsOf(table, field)
-  if (columns.length < 2 || !columns.every(n => isPart.test(wordsIn(table.headings[n] ?? '')))) return table
+  if (columns.length < 2 || !columns.every(n => isPart(wordsIn(table.headings[n] ?? '')))) return table
   const rows = table.rows.map(row => {
     const cells = columns.flatMap(n => row.cells[n] || [])
     return withCells(
@@ -21,7 +27,7 @@ function joinedBy(table: Matched, field: Field, isPart: RegExp, join: (cells: st
   return { ...table, rows }
 }
 
-/** A sheet may have a column for each of a row's seats, and one for each payment, such as `Cash` and `Card`. */
+/** A sheet may have a column for each of a row's seats, and one for each payment, such as `Cash` and `Card`, or for each discount. */
 export function withPartsTogether(table: Matched, { house }: Reading): Matched {
   function added(cells: string[]): string {
     const currency = currencyIn(cells.join(' ')) ?? house.currency
@@ -31,12 +37,20 @@ export function withPartsTogether(table: Matched, { house }: Reading): Matched {
       `${amountText(sum(sums.map(own => own ?? 0)), currency)} ${currency}`
     )
   }
-  return joinedBy(
-    joinedBy(table, 'seat', /^seat \d$/, cells => cells.join(', ')),
+  const seated = joinedBy(
+    table,
+    'seat',
+    words => /^seat \d$/.test(words),
+    cells => cells.join(', '),
+  )
+  // The manager may choose a column that the till does not know, such as `Theatre tokens`.
+  const paid = joinedBy(
+    seated,
     'paidSum',
-    paymentParts,
+    words => paymentParts.test(words) || !fieldNamed('tickets', words),
     added,
   )
+  return joinedBy(paid, 'discount', () => true, added)
 }
 
 /** A date's weekday and its month may have columns of their own. */
@@ -45,10 +59,15 @@ export function withDateTogether(table: Matched): Matched {
     (heading, n) => table.match[n] === 'start' && dateParts.test(wordsIn(heading)),
   )
   if (!isApart) return table
-  return joinedBy(table, 'start', /^/, cells => {
-    const [date = ''] = cells.filter(cell => !isWeekday(cell) && !isMonth(cell))
-    const weekday = /^\d/.test(date) && cells.find(isWeekday)
-    const month = /\d\D{0,2}$/.test(date) && !isDate(date) && cells.find(isMonth)
-    return [weekday, date, month].filter(Boolean).join(' ')
-  })
+  return joinedBy(
+    table,
+    'start',
+    () => true,
+    cells => {
+      const [date = ''] = cells.filter(cell => !isWeekday(cell) && !isMonth(cell))
+      const weekday = /^\d/.test(date) && cells.find(isWeekday)
+      const month = /\d\D{0,2}$/.test(date) && !isDate(date) && cells.find(isMonth)
+      return [weekday, date, month].filter(Boolean).join(' ')
+    },
+  )
 }

@@ -4,12 +4,14 @@ import {
   type Columns,
   isClock,
   isDay,
+  isMoney,
   isSalutation,
   isSum,
   type Match,
   plain,
   sampleRows,
   samplesOf,
+  wordsIn,
 } from '../column-looks'
 import { hasTime, isDate, timeIn } from '../dates'
 import { orderSumHeadings, sumHeadings, ticketNumberHeadings } from '../fields'
@@ -31,6 +33,14 @@ const isOfStates = (field: string, samples: readonly string[]) =>
 const isOfWays = (heading: string, samples: readonly string[]) =>
   /^(method|how(paid)?|tender(type)?|mop|via)$/.test(heading) &&
   samples.some(cell => isPlainWay(cell) && !/^(online|web)$/i.test(cell))
+
+/** A column of sums for something that is no ticket, such as `Delivery` or `Programmes`. */
+const isOfExtras = (heading: string, samples: readonly string[]) =>
+  /^(delivery|shipping|versand|(interval )?drinks|programmes?|ice creams?|merch\w*|raffle|extras|parking)$/.test(
+    wordsIn(heading),
+  ) &&
+  samples.every(isSum) &&
+  samples.some(isMoney)
 
 /** Lists of tickets have many columns, and the same heading means different things in different systems. */
 export function refineTickets(table: Columns, match: Match): void {
@@ -97,13 +107,7 @@ export function refineTickets(table: Columns, match: Match): void {
       match[n] = 'quantity'
     else if (isOfStates(field, samples)) match[n] = 'status'
     else if (!field && !match.includes('paidBy') && isOfWays(headings[n] ?? '', samples)) match[n] = 'paidBy'
-    else if (
-      !field &&
-      /^(delivery|shipping|versand)$/.test(headings[n] ?? '') &&
-      samples.length > 0 &&
-      samples.every(isSum)
-    )
-      match[n] = 'fee'
+    else if (!field && isOfExtras(table.headings[n] ?? '', samples)) match[n] = 'fee'
     else if (field === 'order' && match.indexOf(field) < n) match[n] = ''
     else if (isSecond) match[n] = ''
   }

@@ -15,6 +15,7 @@ export function asEntry(
   const [first = all[0], ...more] = left.length > 0 ? left : all
   const { order, old } = first
   const isGone = old.isCancelled || wasRefunded(first)
+  const exchanged = all.filter(own => !own.old.isCancelled && !isStillThere(own) && !wasRefunded(own)).length
   const those = [first, ...more.filter(own => own.old.eventId === old.eventId)]
   return {
     order: {
@@ -28,6 +29,7 @@ export function asEntry(
     performance: old.eventId,
     state: isGone ? 'cancelled' : wasPaid || those.every(own => own.old.isSplitOff) ? 'paid' : 'unpaid',
     ...(!isGone && !isStillThere(first) && { isExchanged: true }),
+    ...(left.length > 0 && exchanged > 0 && { alsoExchanged: exchanged }),
     currency: order.currency,
     // A party's barcode has passed to the first ticket that is left.
     tickets: those.map(({ old: own }, n) =>

@@ -9,6 +9,7 @@ import { changed, made, newHeld, type Occasion, type Turn } from '../shelf'
 import { isOfItsDay, soldAt } from './amending'
 import { type enteredTickets, oldScans, ticketAt } from './entered'
 import { withChangeNoted } from './history'
+import { earlyEntries } from './let-in-early'
 import { fateOfGone, losesDeposit, type Match, passCodesOn, wasRefunded } from './matching'
 import { noteOf, orderOf, withStepsOf } from './order'
 import { familyOf, type HeldOrder, type Known, type Orders, orderWrite } from './orders'
@@ -41,9 +42,11 @@ interface Beside {
 
 /** The orders that the rows of one order of a file change, until the last of those rows writes them. */
 export function createDrafts(
-  { parts: { replica, clock }, importId }: Occasion,
+  { parts, importId }: Occasion,
   { orders, places, matched, buyerOf, entered }: Beside,
 ) {
+  const { replica, clock } = parts
+  const moveEarlyEntries = earlyEntries(parts)
   const drafts = new Set<Known>()
   const began = instantOf(clock)
   const { timeZone } = termsOf(replica.state, {})
@@ -174,7 +177,12 @@ export function createDrafts(
       ? [...scanned(before), ...((await entered()).get(value.orderId) ?? [])]
       : scanned(value)
     const scans = oldScans(replica.state, value, cameIn, began)
-    return { ...rest, ops: [...ops, ...scans.ops], guards: [...guards, ...scans.guards] }
+    const early = await moveEarlyEntries(value, scans.keys)
+    return {
+      ...rest,
+      ops: [...ops, ...scans.ops, ...early.ops],
+      guards: [...guards, ...scans.guards, ...early.guards],
+    }
   }
 
   return {

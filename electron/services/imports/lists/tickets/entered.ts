@@ -12,6 +12,12 @@ import { type ReplicaState, venueOf } from '../../../../replica'
 /** How `enteredTickets` names a ticket. */
 export const ticketAt = (place: Place): string => `${place.eventId} ${placeId(place)}`
 
+/** The day under which doors record a performance with this start. */
+export function dayOf(state: ReplicaState, start: string): string {
+  const { timeZone = 'UTC', businessDayStartsAt } = venueOf(state) ?? {}
+  return dayText(businessDays(timeZone, businessDayStartsAt)(Date.parse(start)).day)
+}
+
 /** By order, the performance and the place of each ticket that has come in. */
 export async function enteredTickets(connection: Connection): Promise<Map<string, string[]>> {
   const tickets = new Map<string, string[]>()
@@ -28,14 +34,12 @@ export async function enteredTickets(connection: Connection): Promise<Map<string
  * @param entered those of the order that have come in already
  */
 export function oldScans(state: ReplicaState, order: Order, entered: readonly string[], at: string) {
-  const { timeZone = 'UTC', businessDayStartsAt } = venueOf(state) ?? {}
   const keys = order.lines
     .filter(line => order.elsewhere?.tickets.some(old => old.wasScanned && isSamePlace(old, line)))
     .filter(line => !entered.includes(ticketAt(line)))
-    .map(line => {
-      const { day } = businessDays(timeZone, businessDayStartsAt)(Date.parse(line.eventStart))
-      return keyspace.entry.key(line.eventId, dayText(day), order.orderId, placeId(line))
-    })
+    .map(line =>
+      keyspace.entry.key(line.eventId, dayOf(state, line.eventStart), order.orderId, placeId(line)),
+    )
   const passage = () => ({
     scanId: newId(),
     way: 'in' as const,
@@ -44,6 +48,7 @@ export function oldScans(state: ReplicaState, order: Order, entered: readonly st
     how: 'import',
   })
   return {
+    keys,
     guards: keys.map(key => absent(key)),
     ops: keys.map(key => put(key, keyspace.entry.encode({ passages: [passage()] }))),
   }

@@ -1,7 +1,7 @@
 import { csvFile, csvText } from '#shared/base/csv'
 import { amountText } from '#shared/base/money'
 import { proofTable } from '#shared/imports/file/as-read'
-import type { ProofRow } from '#shared/imports/file/outcome'
+import { type ProofRow, withTotals } from '#shared/imports/file/outcome'
 import { Button } from '../../ui/button'
 import { classes } from '../../ui/classes'
 import { saveFile } from '../../ui/documents'
@@ -49,7 +49,7 @@ export function ProofSheet({ rows }: { rows: readonly ProofRow[] }) {
           </tr>
         </thead>
         <tbody>
-          {rows.map(row => {
+          {withTotals(rows, text.total).map((row, n) => {
             const lacking = {
               tickets: row.new.tickets - row.old.tickets,
               minor: row.new.minor - row.old.minor,
@@ -57,7 +57,11 @@ export function ProofSheet({ rows }: { rows: readonly ProofRow[] }) {
             return (
               <tr
                 key={row.performance + row.currency}
-                className={classes('border-line border-t', lacksTickets(row) && 'text-danger')}
+                className={classes(
+                  'border-line border-t',
+                  lacksTickets(row) && 'text-danger',
+                  n >= rows.length && 'font-semibold',
+                )}
               >
                 <td className="py-1">
                   {row.performance}

@@ -7,7 +7,7 @@ import { listedAtMost, type Verdicts } from '../contract'
 import { type Entries, type Entry, priceHeading } from '../entries'
 import type { Fate } from '../fates'
 import type { HouseTerms } from '../house-terms'
-import type { ProofRow } from './outcome'
+import { type ProofRow, withTotals } from './outcome'
 import type { Question } from './questions'
 import { shortened } from './reading'
 import type { Rejection } from './rejection'
@@ -191,7 +191,7 @@ export function proofTable(rows: readonly ProofRow[], words: Words, money: Money
   const hasChanges = rows.some(({ changedHere }) => changedHere.tickets > 0 || changedHere.minor !== 0)
   return [
     [...words.proof.headings, ...(hasChanges ? words.proof.changedHeadings : [])],
-    ...rows.map(({ performance, currency, old, new: now, changedHere }) => [
+    ...withTotals(rows, words.proof.total).map(({ performance, currency, old, new: now, changedHere }) => [
       performance,
       ...[
         old,

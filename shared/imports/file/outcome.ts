@@ -129,3 +129,18 @@ export function proofOf(
   for (const { sale } of rejected) if (sale) add(sale, 'refused')
   return [...rows].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, row]) => row)
 }
+
+/** The rows, and below them the sum of each currency that has several. */
+export function withTotals(rows: readonly ProofRow[], name: string): ProofRow[] {
+  const totals = [...new Set(rows.map(own => own.currency))].flatMap(currency => {
+    const those = rows.filter(own => own.currency === currency)
+    const of = (column: 'old' | 'new' | 'changedHere'): Tally => ({
+      tickets: sum(those.map(own => own[column].tickets)),
+      minor: sum(those.map(own => own[column].minor)),
+    })
+    return those.length > 1
+      ? { performance: name, currency, old: of('old'), new: of('new'), changedHere: of('changedHere') }
+      : []
+  })
+  return [...rows, ...totals]
+}

@@ -309,6 +309,7 @@ export const importsText: Catalogue['importsText'] = {
       'Tickets, Differenz',
       'Differenz',
     ],
+    total: 'Summe',
     changedHeadings: ['Hier geänderte Tickets', 'Hier geändert'],
     changedHere: (n, sum) =>
       `Von der Differenz hier umgetauscht, erstattet oder geändert: ${count(n)} · ${sum}`,

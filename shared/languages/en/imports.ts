@@ -311,6 +311,7 @@ export const importsText = {
       'Tickets, difference',
       'Difference',
     ],
+    total: 'Total',
     changedHeadings: ['Tickets changed here', 'Changed here'],
     changedHere: (n: number, sum: string) =>
       `Of the difference, exchanged, refunded or changed here: ${count(n)} · ${sum}`,

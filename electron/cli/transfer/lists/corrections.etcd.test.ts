@@ -285,6 +285,15 @@ it('asks what a price is for that the house’s prices show to be a sum', async 
   expect([await tried(90), await tried(30)]).toEqual([false, true])
 })
 
+it('ends the old and new totals with their sum', async () => {
+  const { said } = await house.imported('a.csv', [
+    'Order,Event,Row,Seat,Price',
+    'K1,play,1,1,20',
+    'K2,gala,1,1,25',
+  ])
+  expect(said).toContain('Total | 2 | €45.00 | 2 | €45.00 | 0 | €0.00')
+})
+
 it('says that taking back forgets a blocked card', async () => {
   await house.imported('a.csv', ['Code,Balance,Status', 'GC1001,20,blocked', 'GC1002,20,active'])
   expect((await house.takenBack('a.csv')).said).toContain('1 row. Also 1 blocked or ended card')

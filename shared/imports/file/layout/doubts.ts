@@ -94,6 +94,9 @@ function objectionsUnder(heading: string, kind: Kind, { house }: Reading) {
   const isEnd = kind === 'customers' && endsConsent.test(plain(heading))
   return (cell: string): string | undefined => {
     if (isEnd) return isDate(cell) && !isAhead(cell) ? heading : undefined
+    // The house keeps no first day for a card.
+    if (kind === 'gift-cards' && /^(validfrom|startdate|gultigab)$/.test(plain(heading)))
+      return isAhead(cell) ? `${heading}: ${cell}` : undefined
     if (isAgainst && !isOpening) return isMark(cell) ? heading : undefined
     const isObjection =
       (isPreference && !/mail|any|all|both/i.test(cell)) ||

@@ -99,7 +99,8 @@ const signs: { [K in Kind]: Sign<K>[] } = {
       field: 'partPrice',
       unless: [],
       has: /^(price )?(\w+ )?(stalls|circle|balcony|gallery|box(es)?|standing|premium|parkett|rang|loge|balkon|(band|zone|kategorie|pk) ?\w{1,2})( adults?| full| standard)?( price)?$/,
-      fits: isMoney,
+      fits: cell =>
+        isMoney(cell) || /^(closed|shut|not (used|open|on sale)|none|tb[ac]|geschlossen)$/i.test(cell),
     },
     {
       field: 'otherPrice',

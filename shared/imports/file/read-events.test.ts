@@ -247,3 +247,13 @@ it.each(['11-1am', '11-midnight'])('lets %s begin in the evening', time => {
     { start: '2027-03-05T22:00:00.000Z' },
   ])
 })
+
+it('gives each night of a run its end, also after midnight', () => {
+  const { entries } = read('Event,Dates,Time\nClub,7-9 June 2027,22:00-02:00\n', { run: 'each' })
+  expect(entries).toMatchObject(
+    [7, 8, 9].map(day => ({
+      start: `2027-06-0${day}T20:00:00.000Z`,
+      end: new Date(Date.UTC(2027, 5, day + 1)).toISOString(),
+    })),
+  )
+})

@@ -141,9 +141,11 @@ function datesIn(row: Row<'events'>, name: string, reading: Reading): Times[] {
   if (days > runAtMostDays) throw new Rejection('run', name)
   const later = (at: string | undefined, n: number) =>
     at && row.instant(new Date(Date.parse(`${local(at)}Z`) + n * dayMs).toISOString().slice(0, 16))
-  return Array.from({ length: days }, (_, n) => ({
+  const [firstDay = '', lastDay = ''] = [times.start, times.end].map(at => local(at ?? '').slice(0, 10))
+  const end = endOf(row, times.start, row.all('end').find(timeIn), reading)
+  return Array.from({ length: (Date.parse(lastDay) - Date.parse(firstDay)) / dayMs + 1 }, (_, n) => ({
     start: later(times.start, n) ?? '',
-    end: undefined,
+    end: later(end, n),
     doors: later(times.doors, n),
   }))
 }
@@ -173,30 +175,36 @@ function endIn(row: Row<'events'>): string | undefined {
   return day && time && !hasTime(day) ? `${day.replace(/[ T]00:00\S*$/, '')} ${time}` : (day ?? time)
 }
 
-function timesIn(row: Row<'events'>, { house }: Reading) {
+/** The instant of a cell beside a start. A time alone is on the start's day. */
+function beside(row: Row<'events'>, start: string, cell: string | undefined, { house }: Reading) {
+  const startDay = localAt(Date.parse(start), house.timeZone).slice(0, 10)
+  return cell && timeIn(cell)
+    ? row.instant(startDay, timeIn(cell))
+    : row.instant(cell && row.notBefore(cell, startDay), '23:59')
+}
+
+function endOf(row: Row<'events'>, start: string, cell: string | undefined, reading: Reading) {
+  const said = beside(row, start, cell, reading)
+  // After a start at 7.30pm, `10.00` is in the same evening.
+  const inEvening = /^([1-9]|1[01])[:.]\d\d$/.test(cell ?? '') && beside(row, start, `${cell}pm`, reading)
+  const end = said && said < start && inEvening && inEvening > start ? inEvening : said
+  const isOvernight = end && end < start && timeIn(cell ?? '')
+  return isOvernight ? new Date(Date.parse(end) + dayMs).toISOString() : end === start ? undefined : end
+}
+
+function timesIn(row: Row<'events'>, reading: Reading) {
+  const { house } = reading
   const [day, written] = [row.clock('start'), row.clock('time')]
   if (!day) throw new Rejection('date')
   const time = written && timeIn(written)
   if (written && !time && !hasTime(day)) throw new Rejection('no-time', written)
   const start = row.instant(row.inNextYear(day), time || undefined) ?? ''
-  const startDay = localAt(Date.parse(start), house.timeZone).slice(0, 10)
   if (time && !hasTime(day) && !localAt(Date.parse(start), house.timeZone).endsWith(time))
     throw new Rejection('skipped-time', time)
-  /** A time alone is on the start's day. */
-  const beside = (cell: string | undefined) =>
-    cell && timeIn(cell)
-      ? row.instant(startDay, timeIn(cell))
-      : row.instant(cell && row.notBefore(cell, startDay), '23:59')
-  const [saidEnd, doors] = [beside(endIn(row)), beside(row.clock('doors'))]
-  // After a start at 7.30pm, `10.00` is in the same evening.
-  const inEvening = /^([1-9]|1[01])[:.]\d\d$/.test(endIn(row) ?? '') && beside(`${endIn(row)}pm`)
-  const ends = saidEnd && saidEnd < start && inEvening && inEvening > start ? inEvening : saidEnd
-  const isOvernight = ends && ends < start && timeIn(endIn(row) ?? '')
-  const end = isOvernight
-    ? new Date(Date.parse(ends) + dayMs).toISOString()
-    : ends === start
-      ? undefined
-      : ends
+  const [end, doors] = [
+    endOf(row, start, endIn(row), reading),
+    beside(row, start, row.clock('doors'), reading),
+  ]
   if (end && end < start) throw new Rejection('time-order', endIn(row))
   if (doors && doors > start) throw new Rejection('time-order', row.text('doors'))
   return { start, end, doors }

@@ -51,7 +51,7 @@ const doubts: Record<Kind, Doubt> = {
   },
   tickets: {
     against:
-      /\b(cancel+(ed|ation)|void(ed)?|refund(ed)?|return(ed)?|exchanged|resold|(moved|transferred|swapped) to|released|deleted|chargeback|bounced|declined|(un|not (yet )?)paid|pay (on|at|later)|to pay|on hold|storniert|storno|erstattet)\b|^reserved( only)?$|^test( order| booking| mode)?$/,
+      /\b(cancel+(ed|ation)|void(ed|s)?|refund(ed|s)?|return(ed|s)?|cancellations|exchanged|resold|(moved|transferred|swapped) to|released|deleted|chargeback|bounced|declined|(un|not (yet )?)paid|pay (on|at|later)|to pay|on hold|storniert|storno|erstattet)\b|^reserved( only)?$|^test( order| booking| mode)?$/,
     inFavour: /^(is)?(valid|active|live|gultig)$/,
     question: 'status',
     field: 'status',

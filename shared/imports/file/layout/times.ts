@@ -33,6 +33,7 @@ export function withPlainTimes(table: Matched): Matched {
   const plainAt = ({ cells }: Line, n: number) =>
     (cells[n] ?? '')
       .replace(/^(eves?|evenings?|nightly|starts?):? (?=\d)| (nightly|daily|sharp|prompt|start)\b/gi, '')
+      .replace(/[;,] (?:plus )?mat(?:inee)?s? ((?:on )?\D+?):? (?=\d)/i, ' & $1 mat ')
       .replace(/,? \(?(?:ends|finish(?:es)?) (\S+?)\)?$/i, '-$1')
       .replace(/^(9|1[01])[:.]\d\d$/, /^eve/i.test(table.headings[n] ?? '') ? '$&pm' : '$&')
   const rows = table.rows.map(row => {

@@ -107,6 +107,8 @@ export function refineTickets(table: Columns, match: Match): void {
       match[n] = 'quantity'
     else if (isOfStates(field, samples)) match[n] = 'status'
     else if (!field && !match.includes('paidBy') && isOfWays(headings[n] ?? '', samples)) match[n] = 'paidBy'
+    else if (!field && /^refunds?$/.test(headings[n] ?? '') && samples.every(isSum) && samples.some(isMoney))
+      match[n] = 'refunded'
     else if (!field && isOfExtras(table.headings[n] ?? '', samples)) match[n] = 'fee'
     else if (field === 'order' && match.indexOf(field) < n) match[n] = ''
     else if (isSecond) match[n] = ''

@@ -73,7 +73,7 @@ export function stateIn(cell: string): State | undefined {
 }
 
 /** Other states, such as `Confirmed`, say only that a booking stands. */
-const saysPaid = /paid|bezahlt|complete|collected|abgeholt|check|used|scanned/
+const saysPaid = /paid|bezahlt|collected|abgeholt|check|used|scanned/
 /** Any other way to pay is shown to the manager. */
 const plainWay =
   /^(cash|(credit|debit|gift|bank)?(card|voucher)|visa(debit)?|mastercard|maestro|amex|che(ck|que)|chq|bacs|(bank)?transfer|paypal|stripe|sumup|online|web|comp(limentary)?|free|bar|ec(karte)?|karte|uberweisung|uberwiesen)$/
@@ -85,7 +85,7 @@ export const isPlainWay = (cell: string): boolean =>
     .split(/, | ?[+&/] ?| and | und /)
     .every(way => plainWay.test(joined(way)) || /^(credit|debit)$/i.test(way))
 const wayInDoubt =
-  /\?|invoice|rechnung|account|door|abendkasse|follow|night|collect|cobo|later|debt|await|promis|outstand|arriv|offen|\b(due|owe[sd]|owing|iou|none|nil|not?|hold|tb[ac])\b/i
+  /\?|invoice|rechnung|account|door|abendkasse|follow|night|collect|cobo|later|debt|await|promis|expect|pending|in (the )?post|outstand|arriv|offen|\b(will|to pay|pays|paying|zahlt|due|owe[sd]|owing|iou|none|nil|not?|hold|tb[ac])\b/i
 /** Such a payment has failed or gone back, whatever the other columns say. */
 const wayUndone = /bounc|chargeback|revers|disput|stopped|declin|failed|refund|cancel|void|storn|erstatt/i
 const notedEnd =
@@ -138,11 +138,18 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
     .all('seat')
     .find(cell => /wait|reserve list|stand ?by|cancel|return|warte/i.test(cell) && !/\d/.test(cell))
   const isByInDoubt = wayInDoubt.test(by) || wayUndone.test(by)
-  const isEnded = states.some(cell => stateIn(cell) === 'cancelled') || row.cancellation().isCertain
+  const isCalledPaid =
+    flag !== 'no' &&
+    states.every(cell => (stateIn(cell) ?? 'paid') === 'paid') &&
+    !row.cancellation().isCertain
   return [
     flag === 'no' ? 'unpaid' : paid && flag !== 'yes' && (stateIn(paid) ?? meaning(paid)),
     isOpen && by && (stateIn(by) ?? ((isByInDoubt || !isPlainWay(by)) && meaning(by, isByInDoubt))),
-    !isOpen && !isEnded && wayUndone.test(by) && meaning(by),
+    // Where other columns say that it is paid, a way such as `Unpaid` contradicts them, but `Pay on collection` does not.
+    !isOpen &&
+      isCalledPaid &&
+      (wayUndone.test(by) || (stateIn(by) === 'unpaid' && !/pay/i.test(by))) &&
+      meaning(by),
     noted && meaning(noted),
     waiting && meaning(waiting),
   ].flatMap(own => own || [])
@@ -189,7 +196,7 @@ export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => nu
       !row.text('paidSum') &&
       outstanding === undefined &&
       (total ?? price ?? row.party()[0]?.price) !== undefined &&
-      !row.all('status').some(cell => saysPaid.test(joined(cell)))
+      !row.all('status').some(cell => saysPaid.test(joined(cell)) || /^complete/i.test(cell))
   if (isUnticked && (total ?? price) !== 0) return reading.ask('unticked', example)
   const hasNoWay =
     row.has('paidBy') &&

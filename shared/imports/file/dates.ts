@@ -2,21 +2,24 @@ import { instantAt, isTimeZone } from '../../base/local-time'
 
 export type DateOrder = 'day-first' | 'month-first'
 
+/** A word that only begins like a month or a weekday, such as `Marley` or `Freight`, is none. */
 const months = [
-  'jan|jän',
-  'feb',
-  'mar|mär|mrz',
-  'apr',
+  'jan(uary?)?|jän(ner)?',
+  'feb(r|ruary?)?',
+  'mar(ch|z)?|märz?|maerz|mrz',
+  'apr(il)?',
   'may|mai',
-  'jun',
-  'jul',
-  'aug',
-  'sep',
-  'oct|okt',
-  'nov',
-  'dec|dez',
-].map(names => new RegExp(`^(${names})`))
-const weekday = /^(mo|tu|we|th|fr|sa|su|di|mi|do|so)\p{L}*\.?,?\s+/u
+  'jun[ei]?',
+  'jul[yi]?',
+  'aug(ust)?',
+  'sep(t|tember)?',
+  'o[ck]t(ober)?',
+  'nov(ember)?',
+  'de[cz](ember)?',
+].map(names => new RegExp(`^(${names})(?!\\p{L})`, 'u'))
+const weekdayWord =
+  '(?:mo(?:n(?:day|tag)?)?|tu(?:es?|esday)?|we(?:ds?|dnesday)?|th(?:u|urs?|ursday)?|fr(?:i|iday|eitag)?|sa(?:t|turday|mstag)?|sun?(?:day)?|di(?:enstag)?|mi(?:ttwoch)?|do(?:nnerstag)?|so(?:nntag|nnabend)?)'
+const weekday = new RegExp(`^(?=(..))${weekdayWord}\\.?,?\\s+`)
 const two = (n: number | string) => String(n).padStart(2, '0')
 
 /** `19:30` for `19:30:00`, `7.30pm`, `7 PM` and `19.30 Uhr`. */
@@ -60,6 +63,8 @@ export function dayIn(cell: string, order: DateOrder): string | undefined {
     /^(?:(\d\d?)(?:st|nd|rd|th|\.)?[ -]?)?(\p{L}{3,9})\.?[ -]?(?:(\d\d?)(?:st|nd|rd|th)?,? )?,? ?(\d{2}|\d{4})$/u.exec(
       day,
     ) ?? []
+  // In `9 Feb 16 2027`, one of the two numbers is no part of the date.
+  if (before && after) return undefined
   return checked(year, months.findIndex(month => month.test(name)) + 1, before ?? after ?? '')
 }
 
@@ -90,8 +95,9 @@ export function weekdaysIn(text: string): number[] {
     : Array.from({ length: ((last - first + 7) % 7) + 1 }, (_, n) => (first + n) % 7)
 }
 
-export const isWeekday = (cell: string): boolean =>
-  /^(mo|tu|we|th|fr|sa|su|di|mi|do|so)(\p{L}{0,3}|\p{L}*(day|tag|woch))\.?$/iu.test(cell)
+const weekdayAlone = new RegExp(`^${weekdayWord}s?\\.?$`, 'i')
+
+export const isWeekday = (cell: string): boolean => weekdayAlone.test(cell)
 
 export const isMonth = (cell: string): boolean =>
   /^\p{L}+\.?( \d{4})?$/u.test(cell) && months.some(month => month.test(cell.toLowerCase()))

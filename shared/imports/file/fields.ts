@@ -93,7 +93,7 @@ export const headingsOf = {
   },
   tickets: {
     order:
-      /^(order(id|code|no|nr|number|ref(erence)?)?|(booking|reservation|transaction|agent|agency|confirmation)(id|no|number|ref(erence)?)|booking|ref(erence)?(no)?|(bestell|auftrags|buchungs)(nummer|nr)|auftrag)$/,
+      /^(order(id|code|no|nr|number|ref(erence)?)?|(booking|reservation|trans(action)?|agent|agency|confirmation)(id|no|number|ref(erence)?)|booking|ref(erence)?(no)?|(bestell|auftrags|buchungs)(nummer|nr)|auftrag)$/,
     barcode:
       /^((ticket)?(bar|qr|strich)codes?(no|number)?|qr|ean|(ticket)?secret|publicid|ticketcode|ticketgeheimnis)$/,
     event:
@@ -229,7 +229,7 @@ export const dateParts = /^(day|weekday|(wochen)?tag|month|monat)$/
 export const showings =
   /^((morning|matinee|afternoon|evening)s?(time)?|(show|house|time|performance)\d|(\d\w\w|first|second)(house|show))$/
 /** These are the barcode, if no column has a better claim. */
-export const ticketNumberHeadings = /^((ticket|karten)(id|no|nr|number|nummer)|code|id)$/
+export const ticketNumberHeadings = /^((ticket|karten)(ids?|nos?|nr|numbers?|nummern?)|code|id)$/
 export const seatHeadings = /^(rows?|seats?(number)?|reihe|platz|sitz)$/
 
 /** A column with such a heading may say that its row holds only in part. */

@@ -1,6 +1,6 @@
 import { joined } from '../../base/folded'
 import { sum } from '../../orders/worth'
-import { flagIn, minorIn } from './cells'
+import { flagIn, minorIn, withoutMinus } from './cells'
 import { isDate } from './dates'
 import { type Reading, shortened } from './reading'
 import { Rejection } from './rejection'
@@ -22,10 +22,22 @@ function spentOf(row: Row<'gift-cards'>, currency: string): number | undefined {
   const sums = row
     .headed('spent')
     .flatMap(({ heading, cell }) =>
-      isUsedOn(heading, cell) || cell === '1' ? [] : (minorIn(cell, currency) ?? []),
+      isUsedOn(heading, cell) || cell === '1' ? [] : (minorIn(withoutMinus(cell), currency) ?? []),
     )
   return sums.length > 0 ? sum(sums) : undefined
 }
+
+/** A cell under a heading of uses that is no day, no sum, no yes and no no. */
+const unclearUse = (row: Row<'gift-cards'>, currency: string) =>
+  row
+    .headed('spent')
+    .find(
+      ({ heading, cell }) =>
+        !isUsedOn(heading, cell) &&
+        !flagIn(cell) &&
+        ![usedUp, unused].some(own => own.test(joined(cell))) &&
+        minorIn(withoutMinus(cell), currency) === undefined,
+    )?.cell
 
 /** What is left on a gift card. Without a balance, it is the value less what was spent. */
 export function balanceOf(row: Row<'gift-cards'>, currency: string, reading: Reading): number {
@@ -54,6 +66,13 @@ export function balanceOf(row: Row<'gift-cards'>, currency: string, reading: Rea
     if (answer === 'none') throw new Rejection('no-balance')
     return answer === 'empty' ? 0 : minor
   }
+  function asked(words: string): number {
+    const { answer } = reading.askAbout('how-used', row.text('code') ?? '', { about: shortened(words) })
+    if (answer === 'none') throw new Rejection('left', words)
+    return answer === 'empty' ? 0 : (minor ?? 0)
+  }
+  const unclear = row.all('spent').length > 1 && unclearUse(row, currency)
+  if (unclear) return asked(unclear)
   const spentMinor = spentOf(row, currency)
   if (spentMinor && spentMinor > minor) reading.ask('over-spent', `${row.text('code')} ${row.text('value')}`)
   if (spentMinor) return Math.max(0, minor - spentMinor)
@@ -64,8 +83,5 @@ export function balanceOf(row: Row<'gift-cards'>, currency: string, reading: Rea
     !isKept && spent !== '1' && (flagIn(spent) === 'yes' || hasDayOfUse || usedUp.test(joined(spent)))
   if (isUsedUp && !notedRest.test(note)) return 0
   const words = isUsedUp ? note : isKept ? notedUse.test(note) && !unused.test(joined(note)) && note : spent
-  if (!words) return minor
-  const { answer } = reading.askAbout('how-used', row.text('code') ?? '', { about: shortened(words) })
-  if (answer === 'none') throw new Rejection('left', words)
-  return answer === 'empty' ? 0 : minor
+  return words ? asked(words) : minor
 }

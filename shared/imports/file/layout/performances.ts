@@ -45,8 +45,8 @@ export function withTitles(table: Matched, titles: readonly Line[], { house }: R
   return withColumn({ ...table, rows }, 'event', (_, n) => said[n] ?? '')
 }
 
-/** `Gala (30 Apr 2027, 8pm)` or `30/04/2027 20:00 Gala` as a name and a date. */
-function apart(text: string): { name: string; date: string } {
+/** `Gala (30 Apr 2027, 8pm)` or `30/04/2027 20:00 Gala` as a name and a date. One of the house's `shows` is kept whole, such as `Black Friday`. */
+function apart(text: string, shows: readonly { name: string }[] = []): { name: string; date: string } {
   const words = text.split(' ')
   const bare = (part: string[]) => part.join(' ').replace(/^[\s([,:|–-]+|[\s)\],:|–-]+$/g, '')
   const cuts = [...words.keys()].slice(1)
@@ -57,7 +57,9 @@ function apart(text: string): { name: string; date: string } {
       cuts.toReversed().map(n => ({ name: words.toSpliced(n, length), date: words.slice(n, n + length) })),
     ),
   ]
-  const found = parts.find(({ date }) => isDate(bare(date)))
+  const dated = parts.filter(({ date }) => isDate(bare(date)))
+  const isShow = (name: string) => shows.some(own => folded(own.name) === name)
+  const found = dated.find(({ name }) => isShow(folded(bare(name)))) ?? dated[0]
   return found ? { name: bare(found.name), date: bare(found.date) } : { name: text, date: '' }
 }
 
@@ -93,11 +95,11 @@ export function withDayOfSale(table: Matched, { house }: Reading): Matched {
 }
 
 /** Without a column for the date, that may stand beside the performance's name. */
-export function withDatesApart(table: Matched): Matched {
+export function withDatesApart(table: Matched, { house }: Reading): Matched {
   const [at] = columnsOf(table, 'event')
   if (at === undefined || columnsOf(table, 'start').length > 0) return table
   const texts = new Set(table.rows.map(({ cells }) => cells[at] ?? ''))
-  const parts = new Map([...texts].map(text => [text, apart(text)]))
+  const parts = new Map([...texts].map(text => [text, apart(text, house.performances)]))
   const partsAt = (n: number) => parts.get(table.rows[n]?.cells[at] ?? '')
   if (![...parts.values()].some(({ date }) => date)) return table
   const rows = table.rows.map((row, n) => withCells(row, [[at, partsAt(n)?.name ?? '']]))

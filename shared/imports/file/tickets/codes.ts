@@ -16,9 +16,10 @@ export const codesIn = (cell: string): string[] =>
 
 const longCode = 6
 
-/** `HB0011-HB0013` as its three codes. */
+/** `HB0011-HB0013` or `790011-13` as its three codes. */
 function rangeIn(cell: string, tickets: number): string[] {
-  const [, start = '', from = '', to = ''] = /^(\D*)(\d+) ?(?:[-–]|to) ?\1(\d+)$/.exec(cell) ?? []
+  const [, start = '', from = '', last = ''] = /^(\D*)(\d+) ?(?:[-–]|to) ?\1(\d+)$/.exec(cell) ?? []
+  const to = from.slice(0, Math.max(0, from.length - last.length)) + last
   if (!from || from.length !== to.length || BigInt(to) - BigInt(from) + 1n !== BigInt(tickets)) return []
   return Array.from(
     { length: tickets },

@@ -123,6 +123,8 @@ const sold = z.strictObject({
   isExchanged: z.literal(true).optional(),
   /** Or else, how many more the row's party has on other places. */
   alsoExchanged: z.number().optional(),
+  /** The prices of the party's tickets that the house has refunded or exchanged. */
+  gone: z.array(z.number()).optional(),
   currency,
   priceName: z.string().min(1).max(80).optional(),
   /** The name of the package that it is a season ticket of. */

@@ -64,13 +64,17 @@ interface Tally {
   minor: number
 }
 
+const tallyOf = (prices: readonly number[]): Tally => ({ tickets: prices.length, minor: sum(prices) })
+
+type Column = 'old' | 'new' | 'changedHere'
+
 /** One performance's tickets in the file, and those of them that the house has. */
 export interface ProofRow {
   performance: string
   currency: string
   old: Tally
   new: Tally
-  /** Of those that the house lacks, the ones whose orders it has changed, as by an exchange or a refund. */
+  /** Of those that the house lacks, the ones that it has exchanged or refunded. */
   changedHere: Tally
 }
 
@@ -82,51 +86,43 @@ export function proofOf(
   isHad: (fate: Fate) => boolean,
 ): ProofRow[] {
   const rows = new Map<string, ProofRow>()
-  function add({ performance, currency, tickets, minor }: NonNullable<Rejection['sale']>, fate: Fate) {
+  function add(
+    { performance, currency }: Pick<ProofRow, 'performance' | 'currency'>,
+    column: Column,
+    more: Tally,
+  ) {
     const key = `${performance.slice(-16)} ${performance} ${currency}`
     const row = rows.get(key) ?? {
       performance,
       currency,
-      old: { tickets: 0, minor: 0 },
-      new: { tickets: 0, minor: 0 },
-      changedHere: { tickets: 0, minor: 0 },
+      old: tallyOf([]),
+      new: tallyOf([]),
+      changedHere: tallyOf([]),
     }
     rows.set(key, row)
-    for (const tally of [row.old, ...(isHad(fate) ? [row.new] : fate === 'kept' ? [row.changedHere] : [])]) {
-      tally.tickets += tickets
-      tally.minor += minor
-    }
+    row[column].tickets += more.tickets
+    row[column].minor += more.minor
   }
   for (const [n, entry] of found.kind === 'tickets' ? found.entries.entries() : []) {
     const performance = dated(performanceOf(entry, house), house.timeZone)
-    const sale = {
-      performance,
-      currency: entry.currency,
-      tickets: entry.tickets.length,
-      minor: worthOf(entry),
-    }
+    const of = { performance, currency: entry.currency }
+    const sale = tallyOf(entry.tickets.map(own => own.priceMinor))
+    const fate = fates[n] ?? 'refused'
     if (entry.state === 'cancelled') continue
-    const had =
-      fates[n] === 'kept' || fates[n] === 'came-in' ? here.find(own => own.n === n)?.entry : undefined
-    if (had && 'tickets' in had && had.performance !== entry.performance) {
-      add(sale, 'kept')
-      continue
+    add(of, 'old', sale)
+    const known = fate === 'kept' || fate === 'came-in' ? here.find(own => own.n === n)?.entry : undefined
+    const had = known && 'tickets' in known ? known : undefined
+    const isElsewhere = had !== undefined && had.performance !== entry.performance
+    if (isHad(fate) && !isElsewhere) add(of, 'new', sale)
+    else if (had) {
+      // Of a party that was changed here, the house may still have a part.
+      const isLeft = !isElsewhere && had.state !== 'cancelled' && !had.isExchanged
+      const left = isLeft ? had.tickets.slice(0, sale.tickets) : []
+      add(of, 'new', tallyOf(left.map(own => own.priceMinor)))
+      add(of, 'changedHere', tallyOf(had.gone?.slice(0, sale.tickets - left.length) ?? []))
     }
-    // Of a party that was changed here, the house may still have a part.
-    const isLeft =
-      fates[n] === 'kept' && had && 'tickets' in had && had.state !== 'cancelled' && !had.isExchanged
-    const left = isLeft ? had.tickets : []
-    const part =
-      left.length <= sale.tickets
-        ? { tickets: left.length, minor: sum(left.map(own => own.priceMinor)) }
-        : { tickets: 0, minor: 0 }
-    if (part.tickets > 0) add({ ...sale, ...part }, 'same')
-    add(
-      { ...sale, tickets: sale.tickets - part.tickets, minor: sale.minor - part.minor },
-      fates[n] ?? 'refused',
-    )
   }
-  for (const { sale } of rejected) if (sale) add(sale, 'refused')
+  for (const { sale } of rejected) if (sale) add(sale, 'old', sale)
   return [...rows].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, row]) => row)
 }
 
@@ -134,7 +130,7 @@ export function proofOf(
 export function withTotals(rows: readonly ProofRow[], name: string): ProofRow[] {
   const totals = [...new Set(rows.map(own => own.currency))].flatMap(currency => {
     const those = rows.filter(own => own.currency === currency)
-    const of = (column: 'old' | 'new' | 'changedHere'): Tally => ({
+    const of = (column: Column): Tally => ({
       tickets: sum(those.map(own => own[column].tickets)),
       minor: sum(those.map(own => own[column].minor)),
     })

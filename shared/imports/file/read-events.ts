@@ -74,6 +74,7 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
       const key = [folded(name), times.start, folded(location ?? '')].join()
       if (seen.has(key)) return void reading.ask('twice', shown)
       const currency = row.currency(row.text('price') ?? row.text('partPrice'))
+      if (currency !== reading.house.currency && !isPast) reading.ask('sold-in', `${shown}: ${currency}`)
       const capacity = row.count('capacity') || undefined
       const layout = layoutFor(reading, location, shown, capacity !== undefined)
       if (layout && capacity && !isPast) reading.ask('plan-counts', `${shown}: ${capacity}`)

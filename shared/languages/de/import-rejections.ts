@@ -21,7 +21,7 @@ export const rejected: Catalogue['importsText']['rejected'] = {
   'no-balance': () =>
     'Das Guthaben ist leer. Tragen Sie ein, was auf der Karte übrig ist, auch wenn das 0 ist.',
   left: value =>
-    `„${value}“ sagt nicht, was auf der Karte übrig ist. Geben Sie der Datei eine Spalte „Guthaben“.`,
+    `„${value}“ wird nicht als eingelöster Betrag gelesen. Tragen Sie das Restguthaben in eine Spalte „Guthaben“ ein.`,
   'only-for': value =>
     `Er ist durch „${value}“ eingeschränkt, was ein Import nicht übernehmen kann. Legen Sie ihn von Hand an.`,
   sum: value =>

@@ -179,6 +179,13 @@ export const ticketQuestions = {
     ask: n => `Als gescannt markiert, für eine Vorstellung in mehr als einem Tag: ${rows(n)}.`,
     answers: { valid: 'Die Markierung wird nicht übernommen, und sie kommen hinein' },
   },
+  'over-paid': {
+    ask: n => `Mehr bezahlt als der Preis: ${rows(n)}.`,
+    answers: {
+      noted:
+        'Die Notiz des Auftrags nennt den Betrag. Der Rest wird hier nicht gebucht: Klären Sie ihn mit der Buchhaltung',
+    },
+  },
   'no-price': {
     ask: n => `Ohne Preis: ${rows(n)}.`,
     answers: {

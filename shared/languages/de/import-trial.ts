@@ -81,6 +81,11 @@ export const questions: Questions = {
       `In einer anderen Währung als der des Hauses: ${counted(n, 'Geschenkkarte', 'Geschenkkarten')}.`,
     answers: { kept: 'Sie bezahlen nur, was in dieser Währung verkauft wird' },
   },
+  'sold-in': {
+    ask: n =>
+      `Mit einem Preis in einer anderen Währung als der des Hauses: ${counted(n, 'Vorstellung', 'Vorstellungen')}.`,
+    answers: { kept: 'Sie werden in dieser Währung verkauft' },
+  },
   'over-spent': {
     ask: n => `Geschenkkarten, von denen mehr als ihr Wert eingelöst ist: ${count(n)}.`,
     answers: { empty: 'Sie kommen ohne Guthaben' },

@@ -19,7 +19,8 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
     `“${value}” counts from the day of issue, which the row lacks, or whose column is not chosen as “Issued on”.`,
   'several-codes': value => `“${value}” is no single code. Give each code a row, and each remark a column.`,
   'no-balance': () => 'Its balance is empty. Type what is left on the card, also if that is 0.',
-  left: value => `“${value}” does not say what is left on the card. Type that into a column “Balance”.`,
+  left: value =>
+    `“${value}” is not read as what was used. Type what is left on the card into a column “Balance”.`,
   'only-for': value => `It is limited by “${value}”, which an import cannot keep. Make it under Vouchers.`,
   sum: value =>
     value ? `“${value}” cannot be read as a sum in this currency, such as 12.50.` : 'It has no sum.',

@@ -173,6 +173,12 @@ export const ticketQuestions = {
     ask: n => `Marked as scanned, for a performance more than a day from now: ${rows(n)}.`,
     answers: { valid: 'The mark is not taken, and they get in' },
   },
+  'over-paid': {
+    ask: n => `Paid more than the price: ${rows(n)}.`,
+    answers: {
+      noted: 'The order’s note has the sum. The rest is in no books here: settle it with your accountant',
+    },
+  },
   'no-price': {
     ask: n => `Without a price: ${rows(n)}.`,
     answers: {

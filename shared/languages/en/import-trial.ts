@@ -71,6 +71,10 @@ export const questions: Questions = {
     ask: n => `In another currency than the house’s: ${counted(n, 'gift card')}.`,
     answers: { kept: 'They pay only for what is sold in that currency' },
   },
+  'sold-in': {
+    ask: n => `With a price in another currency than the house’s: ${counted(n, 'performance')}.`,
+    answers: { kept: 'They are sold in that currency' },
+  },
   'over-spent': {
     ask: n => `Used for more than their value: ${counted(n, 'gift card')}.`,
     answers: { empty: 'They come in empty' },

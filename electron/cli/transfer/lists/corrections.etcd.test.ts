@@ -275,7 +275,7 @@ it('counts a ticket that stays on another date here as a difference of the fileâ
     to: { method: 'cash' },
   })
   expect((await house.imported('b.csv', rows('next-1'))).proof).toMatchObject([
-    { old: { tickets: 2 }, new: { tickets: 0 } },
+    { old: { tickets: 2 }, new: { tickets: 0 }, changedHere: { tickets: 1, minor: 20_00 } },
   ])
 })
 
@@ -322,4 +322,13 @@ it('gives a further price to its section only, or as a sum off each, and exports
     .filter((line, n) => n === 0 || line.includes('Aladdin'))
   expect(exported[0]).toContain('Further price: Band B Child')
   expect((await house.imported('b.csv', exported, '--trial')).said).toContain('Here already: 1')
+})
+
+it('moves the doors with a start that a later file changes', async () => {
+  const imported = (time: string) =>
+    house.imported('a.csv', ['Show,Date,Time', `Skiffle,2099-05-03,${time}`], '--answers', 'other-time=moved')
+  await imported('Doors 7pm / show 7.45pm')
+  await imported('8pm')
+  const [{ start = '', doors = '' } = {}] = await brought(keyspace.event)
+  expect(Date.parse(`${start}`) - Date.parse(`${doors}`)).toBe(45 * 60_000)
 })

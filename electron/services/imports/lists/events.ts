@@ -152,10 +152,12 @@ export async function eventShelf({
         description = had.description,
         type = had.type,
       } = entry
+      const moved = (at: string | undefined) =>
+        at && new Date(Date.parse(at) + Date.parse(start) - Date.parse(had.start)).toISOString()
       const times =
         Date.parse(start) === Date.parse(had.start)
           ? { ...(end && { end }), ...(doors && { doors }) }
-          : { start, end, doors }
+          : { start, end: end ?? moved(had.end), doors: doors ?? moved(had.doors) }
       const withdrawn = had.status === 'on-sale' ? { status: 'draft' as const } : {}
       const isDraft = entry.isOnSale && had.status === 'draft'
       const here = entryOf(replica.state, had)

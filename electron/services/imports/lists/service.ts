@@ -113,8 +113,9 @@ export function createImports(parts: Parts): Imports {
         if (fate !== 'same' || fates[n] === undefined) fates[n] = fate
         if (taken.prices) priced.push({ n, prices: taken.prices })
         if (taken.refused) refused.push({ ...taken.refused, n })
-        if ((isTrial || fate === 'kept' || fate === 'came-in') && taken.here && here.length < listedAtMost)
-          here.push({ n, entry: taken.here, after: taken.after })
+        // The proof needs all that the house has left as they are.
+        const isShown = fate === 'kept' || fate === 'came-in' || (isTrial && here.length < listedAtMost)
+        if (isShown && taken.here) here.push({ n, entry: taken.here, after: taken.after })
         const { counts } = traitsOf(fate)
         if (counts === 'made' || counts === 'changed') rows[counts]++
         if (!write || isTrial) continue

@@ -10,7 +10,7 @@ import { columnsOf, type Matched, withCells, withColumn } from './columns'
 import { rowsByOrder } from './order-sums'
 
 const deposit =
-  /^(?:no? ?[-–,] ?)?(?:(?:deposit|anzahlung):? (.+?)|(.+) (?:dep(?:osit|\.)?|anzahlung|so far|only|on account|of \S+))(?: paid)?$/i
+  /^(?:no? ?[-–,] ?)?(?:(?:deposit|anzahlung):? (.+?)|(.+) (?:dep(?:osit|\.)?|anzahlung|so far|only|on account|of (?:[€£$]\S+|\d+[.,]\d\d)))(?: paid)?$/i
 
 /** A payment's cell may say how, as in `£60 cash`. */
 export function withWaysApart(table: Matched): Matched {

@@ -23,6 +23,7 @@ import {
   hasSumOfSeveral,
   isOnlyExtras,
   notedDeposits,
+  overpaidIn,
   paidOf,
   partyPricesOf,
   sumFinder,
@@ -222,6 +223,11 @@ export const ticketReader: Reader<'tickets', Sold> = {
         (paidMinor || row.minor('paidSum', sale.currency))
       )
         throw new Rejection('only-deposit')
+      const overpaid = state === 'paid' && overpaidIn(row, sale)
+      if (overpaid) {
+        reading.ask('over-paid', `${nameIn(row)}: ${overpaid} > ${worth}`)
+        addNote(order, overpaid, false)
+      }
       if (paidMinor !== undefined) order.paidMinor = (order.paidMinor ?? 0) + paidMinor
       const season = row.text('season')?.slice(0, 70)
       const entry: Sold = {
@@ -297,8 +303,8 @@ export const ticketReader: Reader<'tickets', Sold> = {
         })
       } catch (error) {
         if (!(error instanceof Rejection)) throw error
-        sale.minor ||=
-          minorIn(row.text('total') ?? row.text('paidSum') ?? row.text('price') ?? '', sale.currency) ?? 0
+        const [ofRow, ofEach] = [row.text('total') ?? row.text('paidSum'), row.text('price')]
+        sale.minor ||= (minorIn(ofRow ?? ofEach ?? '', sale.currency) ?? 0) * (ofRow ? 1 : sale.tickets)
         // The old system has taken that money off its total.
         if (error.reason === 'which-tickets' || error.reason === 'order-discount')
           throw Object.assign(error, {

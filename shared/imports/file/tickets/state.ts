@@ -87,7 +87,8 @@ export const isPlainWay = (cell: string): boolean =>
 const wayInDoubt =
   /\?|invoice|rechnung|account|door|abendkasse|follow|night|collect|cobo|later|debt|await|promis|expect|pending|in (the )?post|outstand|arriv|offen|\b(will|to pay|pays|paying|zahlt|due|owe[sd]|owing|iou|none|nil|not?|hold|tb[ac])\b/i
 /** Such a payment has failed or gone back, whatever the other columns say. */
-const wayUndone = /bounc|chargeback|revers|disput|stopped|declin|failed|refund|cancel|void|storn|erstatt/i
+const wayUndone =
+  /bounc|chargeback|revers|disput|stopped|declin|failed|expired|invalid|refund|cancel|void|storn|erstatt/i
 const notedEnd =
   /\b(cancel+(ed|ation)?|refunded|void|returned|money back|transferred|rebooked|moved to|bounced|no longer (needed|coming)|can'?not come|can['’]?t come|storniert|abgesagt|zurückgegeben)\b/i
 const notedDebt =
@@ -101,11 +102,17 @@ const statePrice = /^(reservation|unpaid|refund(ed)?|cancel+ed|void|hold)$/i
 
 const exampleOf = (row: Row<'tickets'>) => row.text('order') ?? row.text('name') ?? row.text('lastName') ?? ''
 
-/** A day that is still to come says when a payment is due. */
+/** A day that is still to come says when a payment is due, and `3/4` may be a share. */
 function hasPassed(cell: string, { house }: Reading): boolean {
+  const [, part, whole] = /^([1-9])\/([2-9]|10)$/.exec(cell) ?? []
+  if (Number(part) <= Number(whole)) return false
   const days = (['day-first', 'month-first'] as const).flatMap(order => dayIn(cell, order) ?? [])
   return days.length > 0 ? days.some(day => Date.parse(day) <= house.nowMs + 86_400_000) : isDate(cell)
 }
+
+/** A card that was declined leaves its booking unpaid, or ends it. */
+const paymentIn = (cell: string) =>
+  /declin|fail|expired|invalid|abgelaufen/i.test(cell) ? undefined : stateIn(cell)
 
 /** What the columns beside a row's state say of it: `Paid`, the way to pay, and a note. */
 function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
@@ -143,8 +150,8 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
     states.every(cell => (stateIn(cell) ?? 'paid') === 'paid') &&
     !row.cancellation().isCertain
   return [
-    flag === 'no' ? 'unpaid' : paid && flag !== 'yes' && (stateIn(paid) ?? meaning(paid)),
-    isOpen && by && (stateIn(by) ?? ((isByInDoubt || !isPlainWay(by)) && meaning(by, isByInDoubt))),
+    flag === 'no' ? 'unpaid' : paid && flag !== 'yes' && (paymentIn(paid) ?? meaning(paid)),
+    isOpen && by && (paymentIn(by) ?? ((isByInDoubt || !isPlainWay(by)) && meaning(by, isByInDoubt))),
     // Where other columns say that it is paid, a way such as `Unpaid` contradicts them, but `Pay on collection` does not.
     !isOpen &&
       isCalledPaid &&
@@ -171,7 +178,7 @@ export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => nu
   const [price, total, paid, outstanding] = (['price', 'total', 'paidSum', 'outstanding'] as const).map(
     field => minorIn(row.text(field) ?? '', row.currency(row.text(field))),
   )
-  const example = exampleOf(row)
+  const example = [exampleOf(row), row.text('paidSum')].filter(Boolean).join(': ')
   const isDeposit = /^(deposit|anzahlung)/i.test(row.headed('paidSum')[0]?.heading ?? '')
   const isSettled =
     (flagIn(row.text('isPaid') ?? '') === 'yes' ||

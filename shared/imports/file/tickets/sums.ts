@@ -241,3 +241,16 @@ export const hasOwnPrice = (row: TicketRow, currency: string): boolean =>
 /** Whether the row has only its share of its order's sum. */
 export const hasOrderSum = (row: TicketRow, { questions }: Reading): boolean =>
   questions.get('sum-of')?.answer === 'order' && !row.has('price') && row.text('order') !== undefined
+
+/** What was paid, with its heading, if that is more than the row's tickets and fees. */
+export function overpaidIn(
+  row: TicketRow,
+  { minor, currency }: { minor: number; currency: string },
+): string | undefined {
+  const [{ heading = '', cell = '' } = {}] = row.headed('paidSum')
+  const [paid = 0, ...others] = [cell, ...row.all('fee'), ...row.all('refunded')].map(
+    own => minorIn(own, currency) ?? 0,
+  )
+  const isOver = hasOwnPrice(row, currency) && paid > minor + sum(others) * (row.tickets() || 1)
+  return isOver ? [heading || row.headed('isPaid')[0]?.heading, cell].filter(Boolean).join(': ') : undefined
+}

@@ -15,7 +15,8 @@ export function asEntry(
   const [first = all[0], ...more] = left.length > 0 ? left : all
   const { order, old } = first
   const isGone = old.isCancelled || wasRefunded(first)
-  const exchanged = all.filter(own => !own.old.isCancelled && !isStillThere(own) && !wasRefunded(own)).length
+  const gone = all.filter(own => !own.old.isCancelled && !isStillThere(own))
+  const exchanged = gone.filter(own => !wasRefunded(own)).length
   const those = [first, ...more.filter(own => own.old.eventId === old.eventId)]
   return {
     order: {
@@ -30,6 +31,7 @@ export function asEntry(
     state: isGone ? 'cancelled' : wasPaid || those.every(own => own.old.isSplitOff) ? 'paid' : 'unpaid',
     ...(!isGone && !isStillThere(first) && { isExchanged: true }),
     ...(left.length > 0 && exchanged > 0 && { alsoExchanged: exchanged }),
+    gone: gone.map(own => own.old.priceMinor),
     currency: order.currency,
     // A party's barcode has passed to the first ticket that is left.
     tickets: those.map(({ old: own }, n) =>

@@ -160,7 +160,8 @@ export const cancellingText: Catalogue['cancellingText'] = {
       'Diese Produktion hat keinen anderen Termin im Verkauf. Eine Geschenkkarte gilt für jede Veranstaltung.',
     noPlaces:
       'Kein anderer Termin hat solche Plätze. Geben Sie eine Geschenkkarte aus, und wählen Sie Plätze an der Kasse.',
-    rebooked: number => `Diese Tickets ersetzen die von ${number}. Es ist nichts zu zahlen.`,
+    rebooked: (number, restMinor, currency) =>
+      `Diese Tickets ersetzen die von ${number}. Es ist nichts zu zahlen.${restMinor > 0 ? ` ${formatMoney(restMinor, currency)} bleiben auf einer neuen Geschenkkarte: Händigen Sie sie aus. Ihr PDF ist bei ${number}.` : ''}`,
     hadOtherDate: number => `Der andere Termin des Gastes gilt nicht mehr. Zum Geld siehe ${number}.`,
     hasOtherDate: number => `Der Gast hat einen anderen Termin: ${number}`,
   },

@@ -368,10 +368,10 @@ export const importsText: Catalogue['importsText'] = {
     takeBack: 'Zurücknehmen',
     wouldGo: (counts, areTickets) => `Zurückgenommen würden: ${undone(counts, areTickets)}`,
     ask: (file, wouldGo, staying) =>
-      `Zurücknehmen, was „${file}“ gebracht hat, auch wenn eine spätere Datei es nur wiederholt? ${wouldGo}${staying && ` In Gebrauch oder seither geändert, und darum bleiben, wie sie sind: ${staying}.`}`,
+      `Zurücknehmen, was „${file}“ gebracht hat, auch wenn eine spätere Datei es nur wiederholt? ${wouldGo}${staying && ` Es bleibt, was in Gebrauch ist, geändert wurde oder dessen frühere Plätze vergeben sind: ${staying}.`}`,
     answers: { yes: 'Zurücknehmen', no: 'Behalten' },
     takenBack: (counts, areTickets) => `Zurückgenommen: ${undone(counts, areTickets)}`,
-    stay: 'Diese bleiben, wie sie sind, weil sie in Gebrauch sind, wie eine Vorstellung mit Karten, oder seither geändert wurden:',
+    stay: 'Diese bleiben, wie sie sind, weil sie in Gebrauch sind, wie eine Vorstellung mit Karten, seither geändert wurden oder ihre früheren Plätze vergeben sind:',
   },
   out: {
     title: 'Exportieren',

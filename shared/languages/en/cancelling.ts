@@ -161,7 +161,8 @@ export const cancellingText = {
     samePrice: 'The guest pays nothing more. If the date is cheaper, the rest goes on a gift card.',
     noDate: 'This production has no other date on sale. A gift card pays for any event.',
     noPlaces: 'No other date has such places. Give a gift card, and choose places at the counter.',
-    rebooked: (number: string) => `These tickets replace those of ${number}. Nothing is to pay.`,
+    rebooked: (number: string, restMinor: number, currency: string) =>
+      `These tickets replace those of ${number}. Nothing is to pay.${restMinor > 0 ? ` ${formatMoney(restMinor, currency)} is left on a new gift card: hand it over. Its PDF is on ${number}.` : ''}`,
     hadOtherDate: (number: string) =>
       `The guest’s other date is no longer valid. For its money, see ${number}.`,
     hasOtherDate: (number: string) => `The guest has another date: ${number}`,

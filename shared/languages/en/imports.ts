@@ -369,10 +369,10 @@ export const importsText = {
     takeBack: 'Take back',
     wouldGo: (counts: Undone, areTickets: boolean) => `Would be taken back: ${undone(counts, areTickets)}`,
     ask: (file: string, wouldGo: string, staying: string) =>
-      `Take back what “${file}” brought, also what a later file only repeats? ${wouldGo}${staying && ` In use or changed since, and staying as they are now: ${staying}.`}`,
+      `Take back what “${file}” brought, also what a later file only repeats? ${wouldGo}${staying && ` Staying as they are now, because they are in use, were changed, or their earlier seats are taken: ${staying}.`}`,
     answers: { yes: 'Take it back', no: 'Keep it' },
     takenBack: (counts: Undone, areTickets: boolean) => `Taken back: ${undone(counts, areTickets)}`,
-    stay: 'These stay as they are now, because they are in use, as a performance with tickets is, or were changed since:',
+    stay: 'These stay as they are now, because they are in use, as a performance with tickets is, were changed since, or their earlier seats are taken:',
   },
   out: {
     title: 'Export',

@@ -104,21 +104,21 @@ it('counts a guest whom the old system has scanned like any other, also after a 
 
 it('knows a barcode that it has let in anyway, once its list has come', async () => {
   expect(await scan('nonsense')).toBe('unreadable')
-  await house.foyer.staff.door.scan({
-    scanId: newId(),
-    way: 'in',
-    readings: ['770001'],
-    despite: 'unreadable',
-  })
+  for (const scanId of [newId(), newId()])
+    await house.foyer.staff.door.scan({ scanId, way: 'in', readings: ['770001'], despite: 'unreadable' })
+  const handedIn = async () =>
+    (await allUnder(house.foyer.keys, keyspace.entry.prefix())).flatMap(
+      kv => keyspace.entry.read(kv).passages,
+    )
+  await expect.poll(handedIn, { timeout: 10_000 }).toHaveLength(2)
+  await imported('a.csv', 'K1,770001,play,1,1-3,20,Ida Varga,paid', 'K2,770002,play,1,4,20,Ole Brandt,paid')
   await expect
-    .poll(() => allUnder(house.foyer.keys, keyspace.entry.prefix()), { timeout: 10_000 })
-    .toHaveLength(1)
-  await imported('a.csv', 'K1,770001,play,1,1-2,20,Ida Varga,paid', 'K2,770002,play,1,3,20,Ole Brandt,paid')
-  expect(await verdictOn('770001')).toMatchObject({
-    result: 'already-in',
-    number: 'X00-000001',
-    companions: ['stalls.1'],
-  })
+    .poll(() => verdictOn('770001'), { timeout: 10_000 })
+    .toMatchObject({
+      result: 'already-in',
+      number: 'X00-000001',
+      companions: ['stalls.2'],
+    })
   expect(await scan('770002')).toBe('admitted')
   async function evening() {
     for await (const own of await house.foyer.staff.entries.of({ eventId: 'play' })) return own
@@ -126,8 +126,8 @@ it('knows a barcode that it has let in anyway, once its list has come', async ()
   }
   await expect
     .poll(evening, { timeout: 10_000 })
-    .toMatchObject({ tally: { sold: 3, came: 2 }, heads: 2, exceptions: [] })
-  expect((await imported('b.csv', 'K1,770001,play,1,1-2,20,Ida Varga,refunded')).said).toContain(
+    .toMatchObject({ tally: { sold: 4, came: 3 }, heads: 3, exceptions: [] })
+  expect((await imported('b.csv', 'K1,770001,play,1,1-3,20,Ida Varga,refunded')).said).toContain(
     'the guest has come in',
   )
 })

@@ -109,7 +109,7 @@ export async function giftShelf({
           had.balanceMinor === (isCancelled ? 0 : said.balanceMinor) &&
           had.currency === currency &&
           had.until === until
-        if (isSame) return { fate: hasFallen ? 'used-in-both' : 'same' }
+        if (isSame && !(hasFallen && isCancelled)) return { fate: hasFallen ? 'used-in-both' : 'same' }
         return { fate: had.brought ? 'kept' : 'other-card', here }
       }
       const value = changed(had, { ...fields, state }, importId)

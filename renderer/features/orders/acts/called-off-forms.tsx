@@ -1,6 +1,7 @@
 import { useState } from 'react'
 import { useLocation } from 'wouter'
 import { calledOffMinor, unplaced } from '#shared/cancelling/called-off'
+import { amountOf } from '#shared/drawers/figures'
 import { isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { useTimeZone } from '../../../stores/terminal'
 import { placesBySection } from '../../../till/rules/row-seats'
@@ -87,7 +88,13 @@ export function OtherDateForm({ view: { order, losses }, onLeave }: ActFormProps
   const rebooking = useAction(async () => {
     if (!chosen) return
     const made = await terminal.cancelling.rebook({ ...loss, toEventId: chosen.value, code: drawGiftCode() })
-    const step = { orderId: made.orderId, operationId: '', did: text.rebooked(order.number) }
+    const due = order.refunds.filter(own => own.operationId === lostIn && own.status === 'due')
+    const restMinor = Math.max(0, amountOf(due) - made.totalMinor)
+    const step = {
+      orderId: made.orderId,
+      operationId: '',
+      did: text.rebooked(order.number, restMinor, order.currency),
+    }
     steps.store.setState({ is: 'done', step, order: made, checked: false }, true)
     navigate(orderPath(made.orderId))
   })

@@ -74,13 +74,15 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
       title={`${ordersText.acts.refund}: ${inWords(chosen.length, goods)}`}
       kind="primary"
       confirm={
-        amountMinor === 0 && !isWrong
-          ? ordersText.confirm.noMoney
-          : back.isUnchosen
-            ? ordersText.confirm.chooseWay
-            : way && parts.length < 2
-              ? ordersText.confirm.refund(amountMinor, currency, way)
-              : ordersText.confirm.asPaid(amountMinor, currency)
+        isWrong
+          ? ordersText.confirm.wrongSum
+          : amountMinor === 0
+            ? ordersText.confirm.noMoney
+            : back.isUnchosen
+              ? ordersText.confirm.chooseWay
+              : way && parts.length < 2
+                ? ordersText.confirm.refund(amountMinor, currency, way)
+                : ordersText.confirm.asPaid(amountMinor, currency)
       }
       disabled={isWrong || back.isCodeMissing || (back.isUnchosen && amountMinor > 0)}
       busy={busy}

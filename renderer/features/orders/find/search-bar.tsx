@@ -61,6 +61,8 @@ export function SearchBar({ onDown, autoFocus = false }: { onDown?: () => void; 
         onKeyDown={event => {
           if (event.key === 'Enter' && !event.nativeEvent.isComposing) keysWaitFor(open().then(() => true))
           else if (event.key === 'ArrowDown') onDown?.()
+          // The key that leads here begins no search.
+          else if (event.key === '/' && text === '') search('')
           else if (event.key === 'Escape' && text !== '') search('')
           else return
           event.preventDefault()

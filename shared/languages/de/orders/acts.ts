@@ -221,6 +221,7 @@ export const actsText = {
     release: n => `${tickets(n)} freigeben`,
     'cancel-invoice': 'Rechnung stornieren',
     settle: 'So war es',
+    wrongSum: 'Betrag prüfen',
     chooseWay: 'Zahlart wählen',
   },
   did: {

@@ -224,6 +224,7 @@ export const actsText = {
     release: (n: number) => `Release ${tickets(n)}`,
     'cancel-invoice': 'Cancel the invoice',
     settle: 'That is what happened',
+    wrongSum: 'Check the amount',
     chooseWay: 'Choose how',
   },
   did: {

@@ -22,8 +22,8 @@ export function asEntry(
     order: {
       key: order.orderId,
       number: order.elsewhere.number,
-      at: order.at,
-      notes: order.note,
+      at: order.held?.value.startedAt ?? order.at,
+      notes: (order.held?.value ?? order).note,
       paidMinor: order.depositMinor,
       ...(name && { buyer: { name } }),
     },

@@ -24,6 +24,7 @@ export const fateTraits = {
   replaces: { counts: 'changed', needsLook: true },
   final: { counts: 'marked', isHere: true },
   same: { counts: 'unchanged', isHere: true },
+  'paid-here': { counts: 'unchanged', isHere: true },
   kept: { counts: 'unchanged', needsLook: true, staysOut: true },
   'other-card': { counts: 'unchanged', needsLook: true, staysOut: true },
   'used-in-both': { counts: 'unchanged', needsLook: true },

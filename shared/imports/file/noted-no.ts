@@ -54,7 +54,9 @@ export function refusedInNotes(notes: readonly string[], name: string, reading: 
     const mayBeOther = somebodyElse.test(text) || isStranger || title !== undefined
     if (isDeath && mayBeOther) {
       // In `Died in May, her son has the seats`, the relative comes after the death.
-      const isAfter = text.search(hasDied) < text.search(somebodyElse) && !/\bthe late\b/.test(text)
+      const isAfter =
+        text.search(hasDied) < text.search(somebodyElse) &&
+        !/\bthe late\b|\brip (her |his )?(husband|wife|partner)/.test(text)
       const usual = !isStranger && (isAfter || !somebodyElse.test(text)) ? 'no' : 'note'
       const { answer } = reading.askAbout('noted-of-other', name, {
         about: shortened(note),

@@ -34,6 +34,13 @@ export const ticketQuestions = {
       each: 'Weitere Tickets: Einlass über den Namen oder nach einem Nachdruck',
     },
   },
+  'party-code': {
+    ask: n => `Mit anderem Platz, aber dem Strichcode einer früheren Zeile ihres Auftrags: ${rows(n)}.`,
+    answers: {
+      none: 'Ein Fehler: nicht übernehmen',
+      party: 'Die Gruppe hat einen Strichcode für alle ihre Plätze',
+    },
+  },
   'price-of': {
     ask: n => `Mit mehreren Tickets und einem Preis: ${rows(n)}. Wofür gilt der Preis?`,
     answers: { each: 'Für jedes Ticket', row: 'Für alle Tickets der Zeile' },

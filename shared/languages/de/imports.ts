@@ -215,6 +215,7 @@ export const importsText: Catalogue['importsText'] = {
     replaces: 'Geändert: Ihre Aufträge verlieren Tickets, die in dieser Datei fehlen',
     final: 'Schon hier; diese Zeile markiert die Liste als endgültig, wenn alle ihre Plätze hereinkommen',
     same: 'Schon vorhanden',
+    'paid-here': 'In der Datei unbezahlt, aber inzwischen hier bezahlt',
     kept: 'Hier anders, und so belassen',
     'other-card':
       'Das Haus hat selbst eine Karte mit diesem Code ausgegeben; sie bleibt, wie sie ist. Ist die der Datei eine andere, geben Sie für ihr Guthaben eine neue aus',
@@ -233,7 +234,7 @@ export const importsText: Catalogue['importsText'] = {
       'Neu, aber nicht im Kontingent der Vorverkaufsstelle, oder erst nach dessen Rücknahme gemeldet: Sie belegen Plätze des Hauses',
     noted: 'Storniert oder vorbei: Sie werden nur vermerkt, damit Kasse und Einlass das sagen können',
     void: 'Storniert oder vorbei: Sie zählen nicht',
-    refused: 'Hier ohne Platz',
+    refused: 'Vom Haus abgelehnt, wie oben genannt',
   },
   lost: line => `    Nicht mehr gültig: ${line}`,
   outweighed: purposes => `    Die Antwort der Datei gilt nicht, weil sie nicht jünger ist: ${purposes}`,

@@ -37,6 +37,10 @@ export const ticketQuestions = {
       each: 'Further tickets: they get in by name, or after a reprint',
     },
   },
+  'party-code': {
+    ask: n => `With another seat, but the barcode of an earlier row of their order: ${rows(n)}.`,
+    answers: { none: 'A mistake: they cannot come in', party: 'The party has one barcode for all its seats' },
+  },
   'price-of': {
     ask: n => `With several tickets and one price: ${rows(n)}. What is the price for?`,
     answers: { each: 'For each ticket', row: 'For all tickets of the row' },

@@ -222,6 +222,7 @@ export const importsText = {
     replaces: 'Changed: their orders lose tickets that this file lacks',
     final: 'Here already; this row marks the list as final, if all its seats come in',
     same: 'Here already',
+    'paid-here': 'Not paid in the file, but paid here since',
     kept: 'Different here, and left as they are',
     'other-card':
       'The house has issued a card with that code itself, and it stays as it is. If the file’s is another one, issue a new card for its balance',
@@ -239,7 +240,7 @@ export const importsText = {
       'New, but not in the agency’s quota, or reported only after that was taken back: they take places of the house',
     noted: 'Cancelled or over: they are kept only so that the counter and the door can say so',
     void: 'Cancelled or over: they count for nothing',
-    refused: 'Without room here',
+    refused: 'Refused by the house, as said above',
   } satisfies Record<Fate, string>,
   lost: (line: string) => `    No longer valid: ${line}`,
   outweighed: (purposes: string) =>

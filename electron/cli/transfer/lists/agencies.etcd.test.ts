@@ -48,6 +48,7 @@ it('hands an agency its quota, reads its lists, shows what it owes, and warns un
     .map((line, n) => (n === 1 || n === 2 ? line.replace(',', `A${n},TL${n}`) : line))
   expect(await house.imported('l.csv', list)).toMatchObject({
     status: 1,
+    wouldWrite: 0,
     questions: expect.arrayContaining([expect.objectContaining({ id: 'seller', answer: null })]),
   })
   expect(await house.imported('l.csv', list, '--agency', agency)).toMatchObject({ written: 2, ok: true })

@@ -145,3 +145,10 @@ it('names the performance of a ticket that is years old', async () => {
     performance: { name: 'Hamlet', start: expect.stringContaining('2020-03-05') },
   })
 })
+
+it('takes the rows of an order that have one barcode for a party, if told so', async () => {
+  const rows = ['Order,Barcode,Event,Row,Seat,Price', 'K1,770001,play,1,1,20', 'K1,770001,play,1,2,10']
+  expect(await house.imported('a.csv', rows)).toMatchObject({ written: 0, rejected: 1 })
+  expect(await house.imported('a.csv', rows, '--answers', 'party-code=party')).toMatchObject({ written: 2 })
+  expect(await verdictOn('770001')).toMatchObject({ result: 'admitted', companions: ['stalls.1'] })
+})

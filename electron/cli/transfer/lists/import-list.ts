@@ -121,15 +121,19 @@ async function bring(
   }
   const isOpen = questions.some(own => own.isOpen)
   const by = commandActor()
+  // Until the seller is known, the house would judge the rows by a guess.
+  const isSellerOpen = questions.some(own => own.id === 'seller' && own.isOpen)
   const send = async (isTrial: boolean) =>
-    imports
-      ? bringInParts(found, {
-          bring: part => imports.bring(by, part),
-          fileName,
-          isTrial,
-          goesOn: () => !signal.aborted,
-        })
-      : { ...noVerdicts(), importId: undefined, fates: found.entries.map(() => 'new' as const) }
+    isSellerOpen
+      ? { ...noVerdicts(), importId: undefined }
+      : imports
+        ? bringInParts(found, {
+            bring: part => imports.bring(by, part),
+            fileName,
+            isTrial,
+            goesOn: () => !signal.aborted,
+          })
+        : { ...noVerdicts(), importId: undefined, fates: found.entries.map(() => 'new' as const) }
   // Only the house knows whether a seat is taken.
   const tried = kind === 'tickets' && !flags.allowsRejected ? await send(true) : undefined
   const ok = !isOpen && (flags.allowsRejected || rejected.length + (tried?.refused.length ?? 0) === 0)
@@ -138,7 +142,7 @@ async function bring(
   const { fates } = verdicts
   const isWhole = flags.allowsRejected || verdicts.refused.length === 0
   const isWritten = !isTrial && writesAny(fates)
-  const isStopped = fates.length < found.entries.length
+  const isStopped = !isSellerOpen && fates.length < found.entries.length
   const notes = [
     !imports && 'There is no house in this data folder, so the trial saw only the file.',
     !(ok && isWhole) && !isOpen && 'Mend these rows, or add --allow-rejected to bring the rest in.',

@@ -38,7 +38,10 @@ export function reportOf({ understood, house, verdicts, importId, isTrial, ok, n
   const { fates } = verdicts
   const rejected = rejectedOf(understood, verdicts, house)
   const totalMinor = totalOf(understood, verdicts)
-  const proof = found.kind === 'tickets' ? proofOf(understood, verdicts, house, comesIn) : undefined
+  const proof =
+    found.kind === 'tickets' && (fates.length > 0 || found.entries.length === 0)
+      ? proofOf(understood, verdicts, house, comesIn)
+      : undefined
   const questions = understood.questions.map(own => ({
     id: own.key,
     text: text.questions[own.id].ask(own.count, own.about),

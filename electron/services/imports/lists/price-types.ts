@@ -10,6 +10,12 @@ const usual = {
   concession: /\b(conc(ession)?s?|reduced|oaps?|pensioners?|unwaged|rentner|erm(assigt\w*)?)\b/,
 }
 
+/** A programme gives these a price type of their own. */
+const ofConcession = /\b(senior(s|en)?|over ?6\ds?|student(s|en)?)\b/i
+
+const afterHead = /(?<=\p{L}) ?(\+|&| (with|incl?\w*\.?|plus|and|of|mit|und) ).*/iu
+const ofFree = /\b(comps?|complimentary|carers?|companions?|freikarten?|ehrenkarten?|begleitung)\b/gi
+
 const negated = / (non|no|not( an?)?|without|nicht|kein\w*|ohne) \w+/g
 
 /** The house's price type that a file's name for a price has in it, also in the plural or in short. `Student concession` is a student's. */
@@ -37,7 +43,13 @@ const compType = (state: ReplicaState) => listedPriceType(state, 'comp complimen
 /** Doors and exchanges go by the price type. Without one of that name, it is the usual one, or a comp if it cost nothing. */
 export function priceTypeOf(state: ReplicaState, said: string, isFree = false) {
   const usual = termsOf(state, {})
-  const named = listedPriceType(state, said)
+  const whole = listedPriceType(state, said)
+  // `Adult with child` is an adult's, and a ticket that cost money is no carer's.
+  const head = said.replace(afterHead, '').replace(ofFree, isFree ? '$&' : '')
+  const named =
+    folded(whole?.name ?? '') === folded(said) && (isFree || said.search(ofFree) < 0)
+      ? whole
+      : (listedPriceType(state, head) ?? listedPriceType(state, head.replace(ofConcession, 'concession')))
   const isGiven = isFree && (named?.priceType ?? usual.priceType) === usual.priceType
   const { priceType = usual.priceType, name = usual.priceName } = (isGiven ? compType(state) : named) ?? {}
   return { priceType, priceName: name }

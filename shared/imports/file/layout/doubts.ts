@@ -14,6 +14,8 @@ import { columnsOf, type Matched, withColumn } from './columns'
 interface Doubt {
   /** Words against a row: in a cell, or in the heading of a cell with a mark. */
   against: RegExp
+  /** Further words that are against rows only in their title. */
+  titles: RegExp
   /** Headings under which a no is against a row. */
   inFavour: RegExp
   question: QuestionId
@@ -25,6 +27,7 @@ interface Doubt {
 const ofCodes: Doubt = {
   against:
     /\b(cancel+ed|void(ed)?|refund(ed)?|expired|blocked|frozen|suspended|stopped|(do not|don t) (accept|honou?r|use)|lost|stolen|replaced|re ?issued|exchanged|swapped|(un|never |not (yet )?)paid|bounced|closed|deleted|written off|storniert|gesperrt|abgelaufen)\b|^(redeem(ed)?|redemption|spen[dt]|used?( up)?|debit|eingelost|einlosung)$/,
+  titles: /\b(missing|out of date|ended|finished|withdrawn|not issued|unsold)\b/,
   inFavour:
     /^(is)?(still)?(valid|active|live|usable|activated|paid(for)?|paymentreceived|bezahlt|datesold|soldon)$/,
   question: 'code-status',
@@ -36,6 +39,8 @@ const doubts: Record<Kind, Doubt> = {
   customers: {
     against:
       /\b(deceased|died|dead|the late|^late mrs?|exors|executors?|estate of|gone away|suppress(ed)?|bounced|cleaned|spam|undeliverable|unconfirmed|^pending$|unsubscribed|opt(ed)? out|do not|dnc|excluded?|erased|erasure|deleted|verstorben|gesperrt|abgemeldet)\b/,
+    titles:
+      /\b(removed?|moved( away)?|lapsed|former|no longer \w+|leavers|inactive|no (contact|marketing|e ?mails?|post))\b/,
     inFavour: /^(contactable|(okto|can|may)contact|contactok)$/,
     question: 'customer-status',
     field: 'isOptedOut',
@@ -44,6 +49,8 @@ const doubts: Record<Kind, Doubt> = {
   events: {
     against:
       /\b(cancel+ed|postponed|moved|rescheduled|rearranged|tbc|private|hire|(do not|don t) sell|not (yet )?(on|for) sale|(booking|sales?) (opens?|starts?)|on sale (from|in|on)|not (yet )?bookable|off sale|on hold|hidden|no (performance|show)|(schools?|members|friends) only|invit\w+ only|embargo(ed)?|provisional|pencil+(ed)?|draft|rehearsal|(?<=day |sat |sun )mat(inee)? \d|abgesagt|entfallt|fallt aus|verschoben|geschlossene?)\b/,
+    titles:
+      /\b(not (yet )?(announced|confirmed)|(to be|un) ?(announced|confirmed)|tba|possible|ideas|hires)\b/,
     inFavour: /^(is)?(onsale|forsale|published|public|active|live|confirmed|bookable|imverkauf)$/,
     question: 'event-status',
     field: 'status',
@@ -52,6 +59,8 @@ const doubts: Record<Kind, Doubt> = {
   tickets: {
     against:
       /\b(cancel+(ed|ation)|void(ed|s)?|refund(ed|s)?|return(ed|s)?|cancellations|exchanged|resold|(moved|transferred|swapped) to|released|deleted|chargeback|bounced|declined|(un|not (yet )?)paid|pay (on|at|later)|to pay|on hold|storniert|storno|erstattet)\b|^reserved( only)?$|^test( order| booking| mode)?$/,
+    titles:
+      /\b(reserv(ed|ations?|es?|ierungen)|wait(ing)? ?list|warteliste|provisional|enquiries|owing|outstanding|awaiting payment|pay (on|at) (the )?(door|night))\b/,
     inFavour: /^(is)?(valid|active|live|gultig)$/,
     question: 'status',
     field: 'status',
@@ -67,8 +76,19 @@ const endsConsent = /^(consent|gdpr|optin|permission)(expir\w+|ends?|validuntil|
 const remarkAtMost = 80
 /** Stands for a block's title, and for a struck row of a kind that knows no cancelled ones. */
 const leftOut = 'left out'
-/** A title such as `Used vouchers` speaks against all rows below it. */
-const ofList = / (gift )?(vouchers|cards|customers|contacts|bookings|orders|tickets|shows|dates|list)$/
+/** What may stand beside such words in a title. */
+const ofTitle =
+  /\b(gift|vouchers|cards|customers|contacts|members|people|bookings|orders|tickets|shows|dates|list|still|yet|or|and|to|be|asked|all|only|the|below|do not|contact|use|sell)\b/g
+
+/** Whether a row's one cell, such as `Used vouchers` or `Still to pay`, speaks against all rows below it. A name or a code does not. */
+function isTitleAgainst(cell: string, { against, titles }: Doubt): boolean {
+  const words = folded(cell)
+  const left = (text: string) =>
+    [titles, against].reduce((rest, own) => rest.replace(new RegExp(own, 'g'), ''), text)
+  return [words, words.replace(ofTitle, '').trim()].some(
+    text => left(text) !== text && left(text).replace(ofTitle, '').trim() === '',
+  )
+}
 
 /** `Cancelled` alone is about its performance. In `Matinee cancelled` or `Cancelled if wet` it may be about something else. */
 function ofCancelling(remark: string) {
@@ -135,9 +155,12 @@ export function withDoubtsSettled(kind: Kind, table: Matched, reading: Reading):
     const { cells } = row
     const [title = '', ...more] = cells.filter(Boolean)
     if (more.length === 0 && table.match.length > 1) {
-      const words = folded(title).replace(ofList, '')
-      if (against.exec(words)?.[0] === words) {
+      if (isTitleAgainst(title, doubts[kind])) {
         blockTitle = title
+        return leftOut
+      }
+      if (kind === 'tickets' && /^paid( in full| bookings| tickets)?:?$/i.test(title)) {
+        blockTitle = undefined
         return leftOut
       }
       // Among customers it may be a name or the next title, so the rows from here on have a question of their own.

@@ -60,6 +60,10 @@ const signsOfSale = [
 ] as const
 const isSale = (row: TicketRow) => signsOfSale.some(field => row.text(field))
 
+function joinParty(tickets: Sold['tickets'], partyCode: string | undefined): void {
+  for (const ticket of tickets) Object.assign(ticket, { code: undefined, isCodeShared: undefined, partyCode })
+}
+
 /** A row that cannot be read is rejected later. */
 function codesOfRow(row: TicketRow): string[] {
   const [cell = ''] = row.all('barcode')
@@ -90,6 +94,8 @@ export const ticketReader: Reader<'tickets', Sold> = {
     const orderOf = orderFinder(reading)
     const notedDeposit = notedDeposits(reading)
     const seen = new Set<string>()
+    /** The tickets of the first row with a barcode, in each order and performance. */
+    const firstWith = new Map<string, Sold['tickets']>()
 
     function read(
       row: TicketRow,
@@ -138,7 +144,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
       const priceName =
         [...new Set(row.all('priceName').filter(cell => partyIn(cell).length < 2))]
           .join(', ')
-          .replace(/^\d+ ?[x×] /, '')
+          .replace(new RegExp(`^\\d+ ?[x×] |^${sale.tickets} (?=adult|child|conc|senior|student)`, 'i'), '')
           .slice(0, 80) || undefined
       const shown = [performance, ...seats.map(seatText)].join(', ')
       const isOver = Date.parse(meant.start) + doorOpenMs <= reading.house.nowMs
@@ -203,16 +209,21 @@ export const ticketReader: Reader<'tickets', Sold> = {
       }))
       const same = JSON.stringify([order.key, performance, state, tickets])
       const coded = JSON.stringify([order.key, performance, codes[0]])
-      const hasCodeAgain = codes.length === 1 && !isOnPlan && !isVoid && seen.has(coded)
+      const hasCodeAgain = codes.length === 1 && !isOnPlan && !isVoid && firstWith.has(coded)
       if (hasCodeAgain || ((codes[0] || isOnPlan) && seen.has(same))) {
         const named = [order.number, codes[0], shown].filter(Boolean).join(', ')
         if (isOnPlan || isVoid) return void reading.ask('twice', named)
         if (reading.ask('same-code', named) === 'once') return undefined
-        for (const ticket of tickets)
-          Object.assign(ticket, { code: undefined, isCodeShared: undefined, partyCode: codes[0] })
+        joinParty(tickets, codes[0])
       }
+      const [first] = firstWith.get(coded) ?? []
+      if (first && isOnPlan && codes.length === 1 && !isVoid && (order.number ?? order.buyer))
+        if (reading.ask('party-code', `${order.number ?? nameIn(row)}: ${codes[0]}`) === 'party') {
+          first.isCodeShared = true
+          joinParty(tickets, codes[0])
+        }
       seen.add(same)
-      if (!isVoid) seen.add(coded)
+      if (!isVoid && !first) firstWith.set(coded, tickets)
       const paidMinor =
         state === 'paid'
           ? undefined

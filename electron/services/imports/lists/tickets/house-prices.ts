@@ -2,8 +2,7 @@ import type { Entry } from '#shared/imports/entries'
 import { ticketsMinor } from '#shared/orders/order'
 import { sum } from '#shared/orders/worth'
 import { type ReplicaState, typesSelling } from '../../../../replica'
-import { termsOf } from '../../house/terms'
-import { listedPriceType } from '../price-types'
+import { priceTypeOf } from '../price-types'
 import type { Match } from './matching'
 
 type Sold = Entry<'tickets'>
@@ -12,15 +11,15 @@ type Prices = (number | undefined)[]
 /** What the house asks for each ticket of a row. */
 function housePrices(
   state: ReplicaState,
-  { performance: eventId, tickets, priceName: ofRow = '' }: Sold,
+  { performance: eventId, tickets, priceName: ofRow = '', isUnpriced }: Sold,
 ): Prices {
   if (typeof eventId !== 'string') return tickets.map(() => undefined)
   // A ticket without an area gets a seat of the first section that has one free.
   const [firstSection = ''] = [...(state.houses.get(eventId)?.areas ?? [])].flatMap(([areaId, { area }]) =>
     area?.value.kind === 'seated' ? areaId : [],
   )
-  return tickets.map(({ areaId = firstSection, slot = 0, priceName = ofRow }) => {
-    const { priceType } = listedPriceType(state, priceName) ?? termsOf(state, {})
+  return tickets.map(({ areaId = firstSection, slot = 0, priceName = ofRow, priceMinor }) => {
+    const { priceType } = priceTypeOf(state, priceName, priceMinor === 0 && !isUnpriced)
     return typesSelling(state, { eventId, areaId, slot })
       .flatMap(({ prices }) => prices)
       .find(own => own.priceType === priceType)?.priceMinor

@@ -43,6 +43,8 @@ interface Rows {
   hasValid: boolean
   /** One of them did not come in, so the file does not have the order whole. */
   isLacking: boolean
+  /** Its buyer, its note, its day or its deposit has changed, and so have all of them. */
+  isAmended?: boolean | undefined
   /** The username of the last one's buyer. */
   buyer?: string | undefined
   /** The tickets that they have moved, as they were. */
@@ -166,13 +168,15 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     const isAmended =
       first && [await passOn(first, entry, turn), amend(first, entry, clock.now())].includes(true)
     if (first && isAmended) drafts.touch(first)
+    rows.isAmended ||= isAmended
     const hasMoreDeposit =
       first?.held &&
       !first.isOpen &&
       first.number !== entry.order.number &&
       (entry.order.paidMinor ?? 0) > (first.depositMinor ?? 0)
     if (hasMoreDeposit && !differs.includes(true)) return { fate: 'unpaid-here' }
-    if (!differs.includes(true)) return { fate: isAmended ? 'changed' : isThere ? 'same' : 'kept' }
+    const same = !isPaid && first?.held?.value.status === 'sold' && !first.isOpen ? 'paid-here' : 'same'
+    if (!differs.includes(true)) return { fate: isAmended ? 'changed' : isThere ? same : 'kept' }
     if (isThere && !isOther.includes(true) && matches.some(own => !own?.order.isOpen))
       // The house's own export has the number that the order has here, and what was paid here.
       return {
@@ -304,7 +308,8 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       if (['refused', 'kept', 'unpaid-here'].includes(fate) || (fate === 'came-in' && isValid))
         rows.isLacking = true
       else rows.hasValid ||= isValid
-      if (fate !== 'refused' && (await setDeposit(entry, rows.buyer)) && fate === 'same') fate = 'changed'
+      if (fate !== 'refused' && (await setDeposit(entry, rows.buyer))) rows.isAmended = true
+      if (rows.isAmended && fate === 'same') fate = 'changed'
       const isWhole = entry.order.isWhole && !turn.goesOn && rows.hasValid && !rows.isLacking
       if (isWhole && (await cancelRest(entry, turn))) fate = 'replaces'
       if (!turn.goesOn) rows = noRows()
@@ -316,7 +321,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
         await turn.writeFirst(list)
         // A final list is news, even if its tickets are not.
         isFinalUntold ||= list.fate === 'changed'
-        if (isFinalUntold && ['same', 'void', 'noted'].includes(fate)) fate = 'final'
+        if (isFinalUntold && ['same', 'paid-here', 'void', 'noted'].includes(fate)) fate = 'final'
         if (fate === 'final' || writtenOf([fate]) > 0) isFinalUntold = false
       }
       const due = turn.goesOn ? [] : drafts.finish()

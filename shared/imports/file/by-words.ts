@@ -21,7 +21,7 @@ interface Sign<K extends Kind> {
   fits(cell: string): unknown
 }
 
-const isMoney = (cell: string) => isSum(cell) || (!/\d/.test(cell) && minorIn(cell, 'EUR') === 0)
+const isPrice = (cell: string) => isSum(cell) || (!/\d/.test(cell) && minorIn(cell, 'EUR') === 0)
 const isName = (cell: string) => /^\p{L}[\p{L}'’.,&/() -]+$/u.test(cell) && !flagIn(cell)
 const isCode = (cell: string) => /^\S*\d\S*$/.test(cell) && !isDay(cell) && !/[.,]\d\d$/.test(cell)
 /** Under `Card` or `Cheque`, four digits or more are its number. */
@@ -100,20 +100,20 @@ const signs: { [K in Kind]: Sign<K>[] } = {
       unless: [],
       has: /^(price )?(\w+ )?(stalls|circle|balcony|gallery|box(es)?|standing|premium|parkett|rang|loge|balkon|(band|zone|kategorie|pk) ?\w{1,2})( adults?| full| standard)?( price)?$/,
       fits: cell =>
-        isMoney(cell) || /^(closed|shut|not (used|open|on sale)|none|tb[ac]|geschlossen)$/i.test(cell),
+        isPrice(cell) || /^(closed|shut|not (used|open|on sale)|none|tb[ac]|geschlossen)$/i.test(cell),
     },
     {
       field: 'otherPrice',
       unless: [],
       has: /\b(conc\w*|child\w*|schools?|students?|seniors?|friends?|members?|unwaged)\b/,
       hasNot: /\b(no|number|seats|sold|discount|off|family|group|age)\b/,
-      fits: isMoney,
+      fits: isPrice,
     },
     {
       field: 'price',
       has: /^how much$|\b(price|admission)\b/,
       hasNot: /\b(family|group|code|band|net|cost|min\w*|max\w*|lowest|top|matinee|evening)\b/,
-      fits: isMoney,
+      fits: isPrice,
     },
   ],
   tickets: [
@@ -191,15 +191,15 @@ const signs: { [K in Kind]: Sign<K>[] } = {
     {
       field: 'price',
       has: /^(ticket )?(price|cost) (inc|incl|including|inkl|with) (vat|tax)$/,
-      fits: isMoney,
+      fits: isPrice,
     },
-    { field: 'price', has: /\b(price|cost|charged)\b|^each$/, hasNot: besidePrice, fits: isMoney },
+    { field: 'price', has: /\b(price|cost|charged)\b|^each$/, hasNot: besidePrice, fits: isPrice },
     {
       field: 'total',
       unless: ['price', 'total', 'paidSum'],
       has: /\b(total|amount|sum|value|paid)\b/,
       hasNot: besidePrice,
-      fits: isMoney,
+      fits: isPrice,
     },
     {
       field: 'name',
@@ -221,9 +221,9 @@ const signs: { [K in Kind]: Sign<K>[] } = {
       field: 'balance',
       has: /\b(balance|left|remaining|to spend|unspent|unused|outstanding)\b|^credit$/,
       hasNot: /\b(initial|original|start\w*|opening|before|uses|days|months)\b/,
-      fits: isMoney,
+      fits: isPrice,
     },
-    { field: 'value', has: /\b(worth|load(ed)?)\b/, fits: isMoney },
+    { field: 'value', has: /\b(worth|load(ed)?)\b/, fits: isPrice },
     {
       field: 'until',
       has: /\b(expir\w*|until|till|use by|valid(ity)?)\b/,

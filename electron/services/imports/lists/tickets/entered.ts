@@ -1,4 +1,3 @@
-import { businessDays, dayText } from '#shared/base/business-day'
 import { newId } from '#shared/base/ids'
 import { placeId } from '#shared/door/listed-order'
 import { tillElsewhere } from '#shared/orders/elsewhere'
@@ -7,16 +6,11 @@ import { isSamePlace } from '#shared/orders/order-rules'
 import type { Connection } from '../../../../cluster/model'
 import { absent, put } from '../../../../cluster/txn'
 import { keyspace } from '../../../../keyspace'
-import { type ReplicaState, venueOf } from '../../../../replica'
+import type { ReplicaState } from '../../../../replica'
+import { dayAt } from '../../../../terminal/house-day'
 
 /** How `enteredTickets` names a ticket. */
 export const ticketAt = (place: Place): string => `${place.eventId} ${placeId(place)}`
-
-/** The day under which doors record a performance with this start. */
-export function dayOf(state: ReplicaState, start: string): string {
-  const { timeZone = 'UTC', businessDayStartsAt } = venueOf(state) ?? {}
-  return dayText(businessDays(timeZone, businessDayStartsAt)(Date.parse(start)).day)
-}
 
 /** By order, the performance and the place of each ticket that has come in. */
 export async function enteredTickets(connection: Connection): Promise<Map<string, string[]>> {
@@ -38,7 +32,12 @@ export function oldScans(state: ReplicaState, order: Order, entered: readonly st
     .filter(line => order.elsewhere?.tickets.some(old => old.wasScanned && isSamePlace(old, line)))
     .filter(line => !entered.includes(ticketAt(line)))
     .map(line =>
-      keyspace.entry.key(line.eventId, dayOf(state, line.eventStart), order.orderId, placeId(line)),
+      keyspace.entry.key(
+        line.eventId,
+        dayAt(state, Date.parse(line.eventStart)),
+        order.orderId,
+        placeId(line),
+      ),
     )
   const passage = () => ({
     scanId: newId(),

@@ -7,10 +7,10 @@ import { allUnder } from '../../../../cluster/all-under'
 import type { Compare, KeyValue, Op } from '../../../../cluster/model'
 import { absent, put, unchanged } from '../../../../cluster/txn'
 import { keyspace } from '../../../../keyspace'
+import { dayAt } from '../../../../terminal/house-day'
 import { strayCodeId } from '../../../orders'
 import { once } from '../once'
 import type { Parts } from '../shelf'
-import { dayOf } from './entered'
 
 const { entry } = keyspace
 const dayMs = 86_400_000
@@ -35,7 +35,7 @@ export function earlyEntries({ connection, replica, clock }: Parts) {
       own => own.event?.value ?? [],
     )) {
       if (Math.abs(Date.parse(start) - clock.now()) > 2 * dayMs) continue
-      const day = dayOf(replica.state, start)
+      const day = dayAt(replica.state, Date.parse(start))
       for (const kv of await allUnder(connection, entry.prefix(eventId, day, noOrder)))
         found.set(`${day} ${entry.parts(kv.key)?.[3]}`, kv)
     }
@@ -50,7 +50,7 @@ export function earlyEntries({ connection, replica, clock }: Parts) {
     for (const old of order.status === 'sold' && all.size > 0 ? tickets : []) {
       const start = replica.state.houses.get(old.eventId)?.event?.value.start
       if (!old.code || old.isCancelled || !start) continue
-      const day = dayOf(replica.state, start)
+      const day = dayAt(replica.state, Date.parse(start))
       const name = oldCodesIn(old.code)
         .map(code => `${day} ${strayCodeId(code)}`)
         .find(own => all.has(own))

@@ -13,6 +13,8 @@ export const brought = z.looseObject({
   production: z.string().optional(),
   /** For a performance: the import that gave it its first prices, when it was a draft. */
   pricedIn: id.optional(),
+  /** For a performance: those of its price types that imports have added to the house's list. */
+  priceTypes: z.array(z.string()).optional(),
   /** The fields that the import changed, as they were; `null` for those that were absent. Absent if it made the record. */
   before: z.record(z.string(), z.unknown()).optional(),
 })

@@ -6,6 +6,7 @@ import { instant } from '../events/event'
 import { type Entry, entriesShape, kinds } from './entries'
 import { type Fate, fateTraits } from './fates'
 import { houseTerms } from './house-terms'
+import { staying } from './staying'
 import { shopContract, shopRecord } from './ticketcd'
 
 /** So many entries go in one call. */
@@ -149,7 +150,7 @@ export const importsContract = {
   /** Removes what an import made, and undoes what it changed. `stay` names what was used or changed since. A trial only counts. */
   takeBack: writes('manager')
     .input(z.strictObject({ importId: id, isTrial: z.boolean().optional() }))
-    .output(undone.extend({ stay: z.array(z.string()) }))
+    .output(undone.extend({ stay: z.array(staying) }))
     .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
   /** All that the house has of a kind. */
   all: writes('manager')

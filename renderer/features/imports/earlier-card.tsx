@@ -1,5 +1,6 @@
 import { useState } from 'react'
 import type { ImportRecord } from '#shared/imports/contract'
+import { byReason, type Staying } from '#shared/imports/staying'
 import type { ShopRecord } from '#shared/imports/ticketcd'
 import { useTimeZone } from '../../stores/terminal'
 import { terminal } from '../../transport'
@@ -26,7 +27,7 @@ interface EarlierCardProps {
 /** The imports so far, the newest first, each with the button that takes it back. */
 export function EarlierCard({ imports, shops, onChanged }: EarlierCardProps) {
   const timeZone = useTimeZone()
-  const [taken, setTaken] = useState<{ said: string; stay: string[]; isWhole: boolean }>()
+  const [taken, setTaken] = useState<{ said: string; stay: Staying[]; isWhole: boolean }>()
   const areTickets = (importId: string) =>
     imports.some(own => own.importId === importId && own.kind === 'tickets')
   const takeBack = useAction(async (importId: string) => {
@@ -51,12 +52,13 @@ export function EarlierCard({ imports, shops, onChanged }: EarlierCardProps) {
       imports.some(own => own.importId === importId) &&
       (await terminal.imports.takeBack({ importId, isTrial: true }))
     const { stay = [] } = tried || {}
-    const staying = [
-      ...stay.slice(0, namesAsked),
-      ...(stay.length > namesAsked ? [text.moreStay(stay.length - namesAsked, areTickets(importId))] : []),
-    ]
+    const staying = byReason(stay).map(({ why, names }) => {
+      const more =
+        names.length > namesAsked ? [text.moreStay(names.length - namesAsked, areTickets(importId))] : []
+      return `${text.stay[why]}: ${[...names.slice(0, namesAsked), ...more].join('; ')}.`
+    })
     const wouldGo = tried ? text.wouldGo(tried, areTickets(importId)) : ''
-    unlessDoubtful(text.ask(fileName, wouldGo, staying.join('; ')), () => takeBack.run(importId))
+    unlessDoubtful(text.ask(fileName, wouldGo, staying.join(' ')), () => takeBack.run(importId))
   })
   const all = [
     ...imports.map(own => ({
@@ -82,9 +84,13 @@ export function EarlierCard({ imports, shops, onChanged }: EarlierCardProps) {
         <FailureCallout state={takeBack.state} />
         {taken && (
           <Callout tone={taken.isWhole ? 'ok' : 'warn'} title={taken.said}>
-            {taken.stay.length > 0 && (
-              <Lines lines={[text.stay, ...taken.stay.slice(0, namesShown)]} of={taken.stay.length + 1} />
-            )}
+            {byReason(taken.stay).map(({ why, names }) => (
+              <Lines
+                key={why}
+                lines={[`${text.stay[why]}:`, ...names.slice(0, namesShown)]}
+                of={names.length + 1}
+              />
+            ))}
           </Callout>
         )}
         {all.length === 0 && <p className="text-ink-soft">{text.none}</p>}

@@ -369,10 +369,21 @@ export const importsText: Catalogue['importsText'] = {
     takeBack: 'Zurücknehmen',
     wouldGo: (counts, areTickets) => `Zurückgenommen würden: ${undone(counts, areTickets)}`,
     ask: (file, wouldGo, staying) =>
-      `Zurücknehmen, was „${file}“ gebracht hat, auch wenn eine spätere Datei es nur wiederholt? ${wouldGo}${staying && ` Es bleibt, was in Gebrauch ist, geändert wurde oder dessen frühere Plätze vergeben sind: ${staying}.`}`,
+      `Zurücknehmen, was „${file}“ gebracht hat, auch wenn eine spätere Datei es nur wiederholt? ${wouldGo} ${staying}`.trim(),
     answers: { yes: 'Zurücknehmen', no: 'Behalten' },
     takenBack: (counts, areTickets) => `Zurückgenommen: ${undone(counts, areTickets)}`,
-    stay: 'Diese bleiben, wie sie sind, weil sie in Gebrauch sind, wie eine Vorstellung mit Karten, seither geändert wurden oder ihre früheren Plätze vergeben sind:',
+    stay: {
+      'later-import': 'Bleibt, bis Sie den späteren Import zurücknehmen, der es geändert hat',
+      'changed-here': 'Bleibt, weil hier benutzt oder geändert',
+      'has-orders': 'Bleibt, weil es dazu Aufträge, Favoriten oder einen Platz auf einer Warteliste gibt',
+      'address-taken': 'Bleibt, weil jemand anderes die frühere E-Mail-Adresse hat',
+      'has-paid': 'Bleibt, weil damit ein Auftrag bezahlt wurde',
+      'has-tickets': 'Bleibt, weil es dafür Karten gibt',
+      'priced-here': 'Bleibt, weil die Preise hier geändert wurden',
+      'came-in': 'Bleibt, weil die Gäste eingelassen wurden',
+      'places-gone': 'Bleibt, weil die früheren Plätze vergeben sind oder die Vorstellung geändert wurde',
+      renewed: 'Bleibt, weil es in ein anderes Abo verlängert wurde',
+    },
   },
   out: {
     title: 'Exportieren',

@@ -3,6 +3,7 @@ import type { Undone } from '../../imports/contract'
 import type { Kind } from '../../imports/entries'
 import type { Fate } from '../../imports/fates'
 import type { Field } from '../../imports/file/fields'
+import type { WhyStays } from '../../imports/staying'
 import type { ShopQuestion } from '../../imports/ticketcd'
 import { bytes, count, counted, formatMoney } from './format'
 import { rejected } from './import-rejections'
@@ -370,10 +371,21 @@ export const importsText = {
     takeBack: 'Take back',
     wouldGo: (counts: Undone, areTickets: boolean) => `Would be taken back: ${undone(counts, areTickets)}`,
     ask: (file: string, wouldGo: string, staying: string) =>
-      `Take back what “${file}” brought, also what a later file only repeats? ${wouldGo}${staying && ` Staying as they are now, because they are in use, were changed, or their earlier seats are taken: ${staying}.`}`,
+      `Take back what “${file}” brought, also what a later file only repeats? ${wouldGo} ${staying}`.trim(),
     answers: { yes: 'Take it back', no: 'Keep it' },
     takenBack: (counts: Undone, areTickets: boolean) => `Taken back: ${undone(counts, areTickets)}`,
-    stay: 'These stay as they are now, because they are in use, as a performance with tickets is, were changed since, or their earlier seats are taken:',
+    stay: {
+      'later-import': 'Staying until you take back the later import that changed them',
+      'changed-here': 'Staying, because they were used or changed here',
+      'has-orders': 'Staying, because they have orders, favourites or a place on a waiting list',
+      'address-taken': 'Staying, because somebody else has their earlier e-mail address',
+      'has-paid': 'Staying, because they have paid for an order',
+      'has-tickets': 'Staying, because they have tickets',
+      'priced-here': 'Staying, because their prices were changed here',
+      'came-in': 'Staying, because the guests have come in',
+      'places-gone': 'Staying, because their earlier places are taken or their performance has changed',
+      renewed: 'Staying, because they were renewed into another package',
+    } satisfies Record<WhyStays, string>,
   },
   out: {
     title: 'Export',

@@ -136,7 +136,10 @@ it('lets no part of an address and no old order replace a customer’s details, 
     email: 'bob@example.org',
     address: '1 High St\nLudlow',
   })
-  expect(await house.takenBack('a.csv')).toMatchObject({ undone: 0, stay: ['Bob Neill'] })
+  expect(await house.takenBack('a.csv')).toMatchObject({
+    undone: 0,
+    stay: [{ name: 'Bob Neill', why: 'later-import' }],
+  })
   for (const name of ['b.csv', 't.csv']) await house.takenBack(name)
   expect([(await house.takenBack('a.csv')).undone, await bob()]).toEqual([1, undefined])
 })

@@ -45,7 +45,10 @@ it('asks about a ticket that the old system has scanned, also if only a later fi
   for (const code of ['770001', '770002'])
     expect(await verdictOn(code)).toMatchObject({ result: 'ask', doubt: 'old-door' })
   expect((await house.foyer.staff.entries.noShows({ eventId: 'play' })).parties).toEqual([])
-  expect(await house.takenBack('b.csv')).toMatchObject({ undone: 0, stay: [expect.stringContaining('K2')] })
+  expect(await house.takenBack('b.csv')).toMatchObject({
+    undone: 0,
+    stay: [{ name: expect.stringContaining('K2'), why: 'came-in' }],
+  })
   expect((await imported('c.csv', ...rows('refunded'))).said).toContain('the guest has come in')
   await house.foyer.staff.door.scan({ scanId: newId(), way: 'in', readings: ['770001'], despite: 'ask' })
   expect(await scan('770001')).toBe('already-in')
@@ -90,7 +93,10 @@ it('counts a guest whom the old system has scanned like any other, also after a 
   }
   expect(await attendance()).toEqual([2, 1, null, 0.5, 1, 0])
   expect(await house.takenBack('a.csv')).toMatchObject({
-    stay: [expect.stringContaining('K1'), 'Ida Varga'],
+    stay: [
+      { name: expect.stringContaining('K1'), why: 'came-in' },
+      { name: 'Ida Varga', why: 'has-orders' },
+    ],
   })
   const places = [{ eventId: 'play', areaId: 'stalls', slot: 0 }]
   await house.foyer.staff.orders.refund({

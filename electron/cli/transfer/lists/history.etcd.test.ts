@@ -144,3 +144,20 @@ it('leaves an order to its guest, if another list has its number with another na
   ] as const)
     expect((await orderWith(name)).elsewhere?.tickets).toMatchObject([{ code }])
 })
+
+it('takes a price type back with the last performance that has it, and leaves those of the house', async () => {
+  const listed = async () => (await house.foyer.staff.events.lists({})).priceTypes.map(own => own.name)
+  const before = await listed()
+  const programme = (name: string, day: string) =>
+    house.imported(`${name}.csv`, [
+      'Event,Start,Capacity,Price,Child,Student',
+      `${name},${day} 20:00,9,16,4,7`,
+    ])
+  await programme('gig', '2099-01-01')
+  await programme('recital', '2099-01-02')
+  await house.takenBack('gig.csv')
+  await expect.poll(listed).toContain('Student')
+  await house.takenBack('recital.csv')
+  await expect.poll(listed).not.toContain('Student')
+  expect(await listed()).toEqual(expect.arrayContaining(before))
+})

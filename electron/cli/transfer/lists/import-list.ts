@@ -11,6 +11,7 @@ import { nameWithSheet, openTable, type Table } from '#shared/imports/file/table
 import { understand } from '#shared/imports/file/understand'
 import { noHouse } from '#shared/imports/house-terms'
 import { bringInParts, noVerdicts } from '#shared/imports/in-parts'
+import { byReason } from '#shared/imports/staying'
 import { importsText as text } from '#shared/languages/en/imports'
 import type { Imports } from '../../../services/imports/lists/service'
 import { CommandFailure, type Invocation } from '../../command'
@@ -179,7 +180,7 @@ async function takeBack(
   const { lines, result } = plainReport(
     [
       text.earlier[isTrial ? 'wouldGo' : 'takenBack'](undone, kind === 'tickets'),
-      ...(stay.length > 0 ? [text.earlier.stay, ...stay] : []),
+      ...byReason(stay).flatMap(({ why, names }) => [`${text.earlier.stay[why]}:`, ...names]),
     ],
     true,
   )

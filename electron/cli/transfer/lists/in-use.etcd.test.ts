@@ -187,7 +187,7 @@ it('names a gift card that both systems have spent alike, and keeps it after its
     'spent in both systems',
   )
   await staff.orders.void(stepOn(order))
-  expect(await house.takenBack('a.csv')).toMatchObject({ stay: ['G100'] })
+  expect(await house.takenBack('a.csv')).toMatchObject({ stay: [{ name: 'G100', why: 'has-paid' }] })
 })
 
 it('warns of a deposit that has grown in the old system since the rest was paid here', async () => {

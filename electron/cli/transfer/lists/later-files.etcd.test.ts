@@ -190,7 +190,7 @@ it('only counts in the trial of taking back', async () => {
   await house.imported('a.csv', file('K1,1001,gala,1,1,20,Ida Varga', 'K2,1002,gala,1,2,20,Ole Brandt'))
   await house.imported('b.csv', file('K2,1002,gala,1,3,20,Ole Brandt'))
   const tried = await house.run('import', join(house.folder, 'a.csv'), '--take-back', '--trial')
-  expect(tried).toMatchObject({ undone: 1, stay: ['X00-000002, K2, gala'] })
+  expect(tried).toMatchObject({ undone: 1, stay: [{ name: 'X00-000002, K2, gala', why: 'later-import' }] })
   expect(await seatsOf('Varga')).toEqual([1])
 })
 

@@ -85,7 +85,10 @@ it('finds the house’s customers, changes what a later file changes, and takes 
 
   const buyer = first[1]?.username
   await staff.selling.commit({ ...(await holdSingle(staff, 'play', 0)), buyer, payments: cash(30_00) })
-  expect(await takenBack('a.csv')).toMatchObject({ undone: 4, stay: ['Cleo Gill'] })
+  expect(await takenBack('a.csv')).toMatchObject({
+    undone: 4,
+    stay: [{ name: 'Cleo Gill', why: 'has-orders' }],
+  })
   expect((await customers()).filter(own => own.username !== buyer)).toEqual(before)
 })
 
@@ -148,7 +151,10 @@ it('owes imported gift cards in the books, takes them as printed until their end
   expect(await refusalOf(payWith('OLD', 1))).toMatchObject({ reason: 'ended' })
 
   await takenBack('h.csv')
-  expect(await takenBack('g.csv')).toMatchObject({ undone: 2, stay: ['0004711'] })
+  expect(await takenBack('g.csv')).toMatchObject({
+    undone: 2,
+    stay: [{ name: '0004711', why: 'changed-here' }],
+  })
   expect((await staff.codes.giftsOwed({})).owedMinor).toEqual({ EUR: 60_00 })
   expect((await checkFigures(foyer.keys, quietLog)).differences).toEqual([])
 
@@ -223,7 +229,7 @@ it('makes productions of a programme, sells it, and moves a date only while it h
   await takenBack('q.csv')
   expect(await takenBack('p.csv')).toMatchObject({
     undone: 3,
-    stay: [expect.stringContaining('Gala, 2099-03-01')],
+    stay: [{ name: expect.stringContaining('Gala, 2099-03-01'), why: 'has-tickets' }],
   })
   expect(await events()).toHaveLength(1)
 })

@@ -60,7 +60,10 @@ it('gives no ticket back for a performance that was cancelled since', async () =
   await imported('a.csv', 'K1,2025-12-01,770001,gala,1,1,1,20,Ida Varga')
   await imported('b.csv', 'K1,2025-12-02,770001,gala,1,1,-1,20,Ida Varga')
   await house.foyer.staff.events.cancel({ eventId: 'gala' })
-  expect(await house.takenBack('b.csv')).toMatchObject({ undone: 0, stay: ['X00-000001, K1'] })
+  expect(await house.takenBack('b.csv')).toMatchObject({
+    undone: 0,
+    stay: [{ name: 'X00-000001, K1', why: 'places-gone' }],
+  })
 })
 
 it.each([

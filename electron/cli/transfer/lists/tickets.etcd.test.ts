@@ -75,7 +75,12 @@ it('brings sold tickets whose old barcodes open their orders and get in, and kee
 
   expect(await takenBack('a.csv')).toMatchObject({
     undone: 1,
-    stay: expect.arrayContaining([expect.stringContaining('K1'), 'Ida Varga']),
+    stay: [
+      { name: 'X00-000002, K1, play', why: 'came-in' },
+      { name: 'X00-000003, K3, play', why: 'changed-here' },
+      { name: 'Ida Varga', why: 'has-orders' },
+      { name: 'Noor Haddad', why: 'has-orders' },
+    ],
   })
   await holdSingle(staff, 'gala', 6)
   await agreesWithBookKeeper()

@@ -119,7 +119,7 @@ export async function giftShelf({
       if (value) return saved(held, value)()
       const { issuedMinor, currency } = held.value
       // An order may have paid with it and got the money back.
-      if (held.modRevision !== held.createRevision && (await inOrders()).has(codeOf(held))) return undefined
+      if (held.modRevision !== held.createRevision && (await inOrders()).has(codeOf(held))) return 'has-paid'
       return { held, ops: [remove(held.key)], entries: owed(held, -issuedMinor, currency) }
     },
     entries: () =>

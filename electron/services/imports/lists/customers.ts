@@ -298,8 +298,8 @@ export async function customerShelf(
     async restore(held, value) {
       const { username, email } = held.value
       if (value)
-        return value.email !== email && ownerOf(value.email) ? undefined : saved(held, value, email)()
-      if ((await used()).has(username)) return undefined
+        return value.email !== email && ownerOf(value.email) ? 'address-taken' : saved(held, value, email)()
+      if ((await used()).has(username)) return 'has-orders'
       const sent = (await told()).has(username) ? await personalKeys(connection, [username]) : []
       return {
         held,

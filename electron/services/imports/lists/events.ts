@@ -14,6 +14,7 @@ import { type ReplicaState, settingOf, venueOf } from '../../../replica'
 import { found } from '../../../terminal/edit-record'
 import { partsOfNew, partsOfPrices, partsRemoved, requireOnlyBlocks } from '../../events'
 import { noneUnder } from '../house/batches'
+import { openAddedPriceTypes } from './added-price-types'
 import { hasOtherPrice, otherPrices, partPrices, placesOf, singlePrice } from './event-prices'
 import {
   changed,
@@ -45,6 +46,7 @@ export async function eventShelf({
 }: Occasion): Promise<Shelf<Performance, StoredEvent>> {
   const { connection, replica, clock } = parts
   const records = await readAll(connection, keyspace.event)
+  const addedPriceTypes = openAddedPriceTypes(parts, records)
   const index = new Map<string, Held<StoredEvent>[]>()
   function list(held: Held<StoredEvent>) {
     const { brought, eventId } = held.value
@@ -78,7 +80,7 @@ export async function eventShelf({
     return guard === true ? [] : guard && [guard]
   }
 
-  function eventOf(entry: Performance): StoredEvent {
+  function eventOf(entry: Performance, priceTypes: string[] | undefined): StoredEvent {
     const { state } = replica
     const venue = found(venueOf(state), 'venue', 'house')
     const {
@@ -116,7 +118,7 @@ export async function eventShelf({
       productionId: run ? productionOf(run.value) : newId(),
       status: isOnSale ? 'on-sale' : Date.parse(start) <= clock.now() ? 'archived' : 'draft',
     } as const
-    return made<StoredEvent>(event, { importId, oldId, production })
+    return made<StoredEvent>(event, { importId, oldId, production, priceTypes })
   }
 
   const saved = (held: Held<StoredEvent>): Write => ({
@@ -133,11 +135,12 @@ export async function eventShelf({
       const held = find(entry)
       if (!held) {
         if (entry.isCancelled) return { fate: 'void' }
-        const value = eventOf(entry)
+        const places = placesOf(replica.state, entry)
+        const value = eventOf(entry, addedPriceTypes.among(places.ticketTypes))
         const own = newHeld(keyspace.event.key(value.eventId), value)
         list(own)
         async function write(): Promise<Write> {
-          const { compare, also } = await partsOfNew(parts, by, value, placesOf(replica.state, entry))
+          const { compare, also } = await partsOfNew(parts, by, value, places)
           return { held: own, ops: [...saved(own).ops, ...also], guards: compare, isLarge: true }
         }
         return { fate: 'new', held: own, write }
@@ -195,7 +198,16 @@ export async function eventShelf({
       const guards = value && isFromFiles(had) && (await guardsFor(had, value))
       if (!guards) return { fate: 'kept', held, here }
       held.value =
-        getsPrices && value.brought ? { ...value, brought: { ...value.brought, pricedIn: importId } } : value
+        getsPrices && value.brought
+          ? {
+              ...value,
+              brought: {
+                ...value.brought,
+                pricedIn: importId,
+                priceTypes: addedPriceTypes.among(places.ticketTypes),
+              },
+            }
+          : value
       const write = async (): Promise<Write> => {
         const own = { ...saved(held), guards }
         if (!getsPrices) return own
@@ -221,11 +233,13 @@ export async function eventShelf({
       const guards = value
         ? await guardsFor(held.value, value)
         : await unsold(held.value).then(own => own && [own])
-      const { pricedIn, importId: last } = held.value.brought ?? {}
+      const { pricedIn, priceTypes, importId: last } = held.value.brought ?? {}
       const types = [...(replica.state.houses.get(held.value.eventId)?.ticketTypes.values() ?? [])]
       const losesTyped =
         (!value || pricedIn === last) && types.some(own => own.modRevision > held.modRevision)
-      if (!guards || losesTyped) return undefined
+      if (!guards) return 'has-tickets'
+      if (losesTyped) return 'priced-here'
+      if (!value || pricedIn === last) addedPriceTypes.giveUp(held.value.eventId, priceTypes)
       const prices = pricedIn === last ? [removePrefix(keyspace.ticketType.prefix(held.value.eventId))] : []
       if (value) return { held, ops: [...saved(Object.assign(held, { value })).ops, ...prices], guards }
       return {
@@ -235,6 +249,8 @@ export async function eventShelf({
         isLarge: true,
       }
     },
+
+    consequences: addedPriceTypes.removed,
 
     entries: () =>
       records

@@ -4,7 +4,6 @@ import { type ImportRecord, listedAtMost } from '#shared/imports/contract'
 import type { Entries, Entry, Kind } from '#shared/imports/entries'
 import { traitsOf } from '#shared/imports/fates'
 import { goesOnAfter, noVerdicts } from '#shared/imports/in-parts'
-import { sum } from '#shared/orders/worth'
 import { allUnder } from '../../../cluster/all-under'
 import { keyspace, levels } from '../../../keyspace'
 import type { Actor } from '../../../terminal/book'
@@ -19,17 +18,8 @@ import { customerShelf } from './customers'
 import { eventShelf } from './events'
 import { houseTermsOf } from './house-terms'
 import { takenAs } from './price-types'
-import type { Records, Taken } from './shelf'
-import {
-  type Held,
-  isFromFiles,
-  isUntouched,
-  type Occasion,
-  type Parts,
-  type Shelf,
-  unchangedFrom,
-  wasChangedAfter,
-} from './shelf'
+import type { Occasion, Parts, Shelf, Taken } from './shelf'
+import { createTakeBack } from './take-back'
 import { ticketShelf } from './tickets'
 import { Outdated, openWriter, type Writer } from './writer'
 
@@ -149,76 +139,22 @@ export function createImports(parts: Parts): Imports {
     },
     bring,
 
-    async takeBack(by, { importId, isTrial }) {
-      const record = (await stored()).find(own => own.importId === importId)
-      const kind = found(record?.kind === 'other' ? undefined : record?.kind, 'import', importId)
-      const occasion = { parts, by, importId }
-      const gone = new Set<string | undefined>(
-        (await stored()).flatMap(own =>
-          own.kind === kind && own.state === 'taken-back' && own.importId !== importId ? own.importId : [],
-        ),
+    async takeBack(by, { importId, isTrial = false }) {
+      const all = await stored()
+      const record = found(
+        all.find(own => own.importId === importId),
+        'import',
+        importId,
       )
-      let brought: number | undefined
+      const kind = found(record.kind === 'other' ? undefined : record.kind, 'import', importId)
+      const earlier = all.flatMap(own =>
+        own.kind === kind && own.state === 'taken-back' && own.importId !== importId ? own.importId : [],
+      )
+      const occasion = { parts, by, importId }
+      const takeBack = createTakeBack({ importId, isTrial, earlier })
       return patiently(importId, async () => {
-        const writer = await openWriter(occasion, { ...found(record, 'import', importId) }, 'rows-taken-back')
-        const shelf = await openShelf(kind, occasion)
-        const stay: string[] = []
-        let hasLater = false
-        const rowsIn = (kept: Records, those: readonly Held[]) =>
-          those.reduce((all, held) => all + (kept.rowsOf?.(held) ?? 1), 0)
-        /** @returns the records that stay */
-        async function undo(kept: Records) {
-          const later = kept.records.filter(({ value }) => wasChangedAfter(value, importId))
-          hasLater ||= later.length > 0
-          let left = kept.records.filter(({ value }) => value.brought?.importId === importId)
-          // A record may wait for a seat or an address that another one gives up.
-          for (let tried: typeof left = []; tried.length !== left.length; ) {
-            tried = left
-            left = []
-            for (const held of tried) {
-              const write = isUntouched(held.value) && (await kept.restore(held, unchangedFrom(held.value)))
-              if (!write) left.push(held)
-              else if (!isTrial) await writer.add(write)
-            }
-          }
-          for (const write of isTrial ? [] : (kept.consequences?.() ?? [])) await writer.add(write)
-          stay.push(...[...later, ...left].map(held => kept.nameOf(held)))
-          return left
-        }
-        const own = shelf.records.filter(({ value }) => value.brought?.importId === importId)
-        brought ??= rowsIn(shelf, own)
-        const changedLater = rowsIn(
-          shelf,
-          shelf.records.filter(({ value }) => wasChangedAfter(value, importId)),
-        )
-        const changes = new Map(
-          own.flatMap(held => (held.value.brought?.before ? [[held, rowsIn(shelf, [held])]] : [])),
-        )
-        const noted = own.filter(held => rowsIn(shelf, [held]) === 0 && !held.value.brought?.before)
-        const left = await undo(shelf)
-        for (const held of left) changes.delete(held)
-        const staying = rowsIn(shelf, left)
-        const counts = {
-          undone: brought - staying,
-          restored: sum([...changes.values()]),
-          forgotten: noted.filter(held => !left.includes(held)).length,
-        }
-        if (isTrial) return { ...counts, stay: stay.filter(Boolean) }
-        for (const open of shelf.others ?? []) {
-          await writer.flush()
-          const kept = await open()
-          await undo(kept)
-          // What an earlier import had to leave for this one's orders goes with them.
-          for (const held of kept.records.filter(
-            ({ value }) => gone.has(value.brought?.importId) && isFromFiles(value),
-          )) {
-            const write = !held.value.brought?.before && (await kept.restore(held, undefined))
-            if (write) await writer.add(write)
-          }
-        }
-        // The rest can be taken back after the later import.
-        await writer.flush({ ...(!hasLater && { state: 'taken-back' }), stayed: staying + changedLater })
-        return { ...counts, stay: stay.filter(Boolean) }
+        const writer = await openWriter(occasion, { ...record }, 'rows-taken-back')
+        return takeBack(await openShelf(kind, occasion), writer)
       })
     },
 

@@ -3,6 +3,7 @@ import type { Brought } from '#shared/imports/brought'
 import type { RefusedEntry } from '#shared/imports/contract'
 import type { Entry as ListEntry } from '#shared/imports/entries'
 import type { Fate } from '#shared/imports/fates'
+import type { WhyStays } from '#shared/imports/staying'
 import type { Compare, Connection, KeyValue, Op } from '../../../cluster/model'
 import type { Decoded } from '../../../keyspace'
 import type { Actor, Entry } from '../../../terminal/book'
@@ -62,10 +63,10 @@ export interface Turn {
 /** What taking an import back needs of one kind of record. */
 export interface Records<Value extends Stored = Stored> {
   records: readonly Held<Value>[]
-  /** Gives the record these values again, or removes it without any. @returns undefined if the house has used it */
-  restore(held: Held<Value>, value: Value | undefined): Promise<Write | undefined>
+  /** Gives the record these values again, or removes it without any. @returns or else why it stays */
+  restore(held: Held<Value>, value: Value | undefined): Promise<Write | WhyStays>
   /** What else must be written, once all records are restored. */
-  consequences?(): Write[]
+  consequences?(): Write[] | Promise<Write[]>
   nameOf(held: Held<Value>): string
   /** How many rows an import's change of the record stands for, if not one. */
   rowsOf?(held: Held<Value>): number
@@ -135,7 +136,7 @@ export const isFromFiles = (value: Stored): boolean => value.brought?.isMade ===
 
 export const made = <Value extends Stored>(
   value: Value,
-  from: Pick<Brought, 'importId' | 'oldId' | 'production'>,
+  from: Pick<Brought, 'importId' | 'oldId' | 'production' | 'priceTypes'>,
 ): Value => ({
   ...value,
   brought: { ...from, isMade: true, mark: markOf(value) },

@@ -51,8 +51,9 @@ export async function openPackages({ parts: { connection, replica }, importId }:
       const { packageId, eventIds } = held.value
       const isFollowed = records.some(own => own.value.follows === packageId)
       if (value) return saved(kind, held, value)()
-      for (const eventId of eventIds) if (await hasSubscribers(eventId, packageId)) return undefined
-      return isFollowed ? undefined : { held, ops: [remove(held.key)] }
+      for (const eventId of eventIds)
+        if (await hasSubscribers(eventId, packageId)) return 'has-tickets' as const
+      return isFollowed ? ('renewed' as const) : { held, ops: [remove(held.key)] }
     },
     take(
       name: string,

@@ -348,10 +348,10 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       ),
 
     async restore(held: HeldOrder, value) {
-      if (!keepsEntries(held.value, value, (await entered()).get(held.value.orderId) ?? [])) return undefined
+      if (!keepsEntries(held.value, value, (await entered()).get(held.value.orderId) ?? [])) return 'came-in'
       for (const { eventId } of held.value.elsewhere?.tickets ?? []) await places.load(eventId)
       const seated = value && withPlacesAgain(places, replica.state, held.value, value)
-      if (value && !seated) return undefined
+      if (value && !seated) return 'places-gone'
       const { agency } = held.value.elsewhere ?? {}
       if (agency)
         for (const { eventId } of held.value.elsewhere?.tickets ?? []) (await lists()).loses(eventId, agency)

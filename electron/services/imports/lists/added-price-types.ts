@@ -1,0 +1,44 @@
+import type { NewTicketType } from '#shared/events/new-event'
+import { put } from '../../../cluster/txn'
+import { entriesOf, knownEvents, listSetting, withEntries } from '../../events'
+import type { Held, Parts, Write } from './shelf'
+
+const setting = listSetting('priceTypes')
+
+const idsOf = (types: readonly Pick<NewTicketType, 'prices'>[]) =>
+  types.flatMap(({ prices }) => prices.map(own => own.priceType))
+
+/** A programme may add price types to the house's list. They go with the last imported performance that has them. */
+export function openAddedPriceTypes({ connection, replica, clock }: Parts, events: readonly Held[]) {
+  const added = new Set(events.flatMap(({ value }) => value.brought?.priceTypes ?? []))
+  const ofHouse = entriesOf(replica.state, 'priceTypes', clock.now())
+    .map(own => own.priceType)
+    .filter(own => !added.has(own ?? ''))
+  /** By the performances that lose their prices. */
+  const givenUp = new Map<string, readonly string[]>()
+
+  return {
+    among(types: readonly NewTicketType[]): string[] | undefined {
+      const own = [...new Set(idsOf(types))].filter(priceType => !ofHouse.includes(priceType))
+      return own.length > 0 ? own : undefined
+    },
+    giveUp: (eventId: string, priceTypes: readonly string[] = []): void =>
+      void givenUp.set(eventId, priceTypes),
+    async removed(): Promise<Write[]> {
+      const used = knownEvents(replica.state).flatMap(own =>
+        givenUp.has(own.event.eventId) ? [] : idsOf(own.types),
+      )
+      const unused = [...givenUp.values()].flat().filter(own => !used.includes(own))
+      const kv = unused.length > 0 && (await connection.get(setting.key()))
+      if (!kv) return []
+      const stored = setting.edit(kv)
+      const left = stored.types?.filter(own => !unused.includes(own.priceType ?? '')) ?? []
+      return [
+        {
+          held: { ...kv, value: {} },
+          ops: [put(kv.key, setting.encode(withEntries('priceTypes', stored, left)))],
+        },
+      ]
+    },
+  }
+}

@@ -1,0 +1,94 @@
+import type { Undone } from '#shared/imports/contract'
+import type { Entry } from '#shared/imports/entries'
+import type { Staying, WhyStays } from '#shared/imports/staying'
+import { sum } from '#shared/orders/worth'
+import {
+  type Held,
+  isFromFiles,
+  isUntouched,
+  type Records,
+  type Shelf,
+  unchangedFrom,
+  wasChangedAfter,
+} from './shelf'
+import type { Writer } from './writer'
+
+interface Asked {
+  importId: string
+  isTrial: boolean
+  /** The imports of the same kind that were taken back before. */
+  earlier: readonly string[]
+}
+
+/** Removes what an import made, and undoes what it changed. After a transaction that failed, call the result again. */
+export function createTakeBack({ importId, isTrial, earlier }: Asked) {
+  const isOwn = ({ value }: Held) => value.brought?.importId === importId
+  const isChangedLater = ({ value }: Held) => wasChangedAfter(value, importId)
+  /** What an earlier import had to leave for this one's orders goes with them. */
+  const isLeftOver = ({ value }: Held) =>
+    earlier.includes(value.brought?.importId ?? '') && isFromFiles(value) && !value.brought?.before
+  /** The import's rows at the first try. */
+  let brought: number | undefined
+
+  /** @returns the records that stay */
+  async function undo(kept: Records, writer: Writer): Promise<Map<Held, WhyStays>> {
+    const left = new Map<Held, WhyStays>(
+      kept.records.filter(isChangedLater).map(held => [held, 'later-import']),
+    )
+    // A record may wait for a seat or an address that another one gives up.
+    for (let waiting = kept.records.filter(isOwn), tried = 0; waiting.length !== tried; ) {
+      tried = waiting.length
+      for (const held of waiting) {
+        const write = isUntouched(held.value)
+          ? await kept.restore(held, unchangedFrom(held.value))
+          : 'changed-here'
+        if (typeof write === 'string') left.set(held, write)
+        else {
+          left.delete(held)
+          if (!isTrial) await writer.add(write)
+        }
+      }
+      waiting = waiting.filter(held => left.has(held))
+    }
+    for (const write of isTrial ? [] : ((await kept.consequences?.()) ?? [])) await writer.add(write)
+    return left
+  }
+
+  const named = (kept: Records, left: Map<Held, WhyStays>): Staying[] =>
+    [...left].map(([held, why]) => ({ name: kept.nameOf(held), why })).filter(own => own.name)
+
+  return async (shelf: Shelf<Entry>, writer: Writer): Promise<Undone & { stay: Staying[] }> => {
+    const rowsOf = (held: Held) => shelf.rowsOf?.(held) ?? 1
+    const own = shelf.records
+      .filter(isOwn)
+      .map(held => ({ held, rows: rowsOf(held), isChange: Boolean(held.value.brought?.before) }))
+    brought ??= sum(own.map(({ rows }) => rows))
+    const left = await undo(shelf, writer)
+    const gone = own.filter(({ held }) => !left.has(held))
+    const counts = {
+      undone: brought - sum(own.map(({ held, rows }) => (left.has(held) ? rows : 0))),
+      restored: sum(gone.map(({ rows, isChange }) => (isChange ? rows : 0))),
+      forgotten: gone.filter(({ rows, isChange }) => rows === 0 && !isChange).length,
+    }
+    const stay = named(shelf, left)
+    if (isTrial) return { ...counts, stay }
+    let hasLater = [...left.values()].includes('later-import')
+    for (const open of shelf.others ?? []) {
+      await writer.flush()
+      const kept = await open()
+      const theirs = await undo(kept, writer)
+      stay.push(...named(kept, theirs))
+      hasLater ||= [...theirs.values()].includes('later-import')
+      for (const held of kept.records.filter(isLeftOver)) {
+        const write = await kept.restore(held, undefined)
+        if (typeof write !== 'string') await writer.add(write)
+      }
+    }
+    // The rest can be taken back after the later import.
+    await writer.flush({
+      ...(!hasLater && { state: 'taken-back' }),
+      stayed: sum([...left.keys()].map(rowsOf)),
+    })
+    return { ...counts, stay }
+  }
+}

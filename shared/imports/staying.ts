@@ -1,0 +1,25 @@
+import { z } from 'zod'
+
+/** Why a record stays when its import is taken back. `importsText.earlier.stay` explains each. */
+const reasons = [
+  'later-import',
+  'changed-here',
+  'has-orders',
+  'address-taken',
+  'has-paid',
+  'has-tickets',
+  'priced-here',
+  'came-in',
+  'places-gone',
+  'renewed',
+] as const
+export type WhyStays = (typeof reasons)[number]
+
+export const staying = z.object({ name: z.string(), why: z.enum(reasons) })
+export type Staying = z.infer<typeof staying>
+
+/** The names for each reason that occurs. */
+export const byReason = (all: readonly Staying[]): { why: WhyStays; names: string[] }[] =>
+  reasons
+    .map(why => ({ why, names: all.flatMap(own => (own.why === why ? own.name : [])) }))
+    .filter(({ names }) => names.length > 0)

@@ -1,6 +1,7 @@
 import { folded } from '#shared/base/folded'
 import { slugOf } from '#shared/events/event-details'
 import type { Entries } from '#shared/imports/entries'
+import { freeWords, namesFreePrice } from '#shared/imports/free-prices'
 import type { ReplicaState } from '../../../replica'
 import { entriesOf } from '../../events'
 import { termsOf } from '../house/terms'
@@ -14,7 +15,6 @@ const usual = {
 const ofConcession = /\b(senior(s|en)?|over ?6\ds?|student(s|en)?)\b/i
 
 const afterHead = /(?<=\p{L}) ?(\+|&| (with|incl?\w*\.?|plus|and|of|mit|und) ).*/iu
-const ofFree = /\b(comps?|complimentary|carers?|companions?|freikarten?|ehrenkarten?|begleitung)\b/gi
 
 const negated = / (non|no|not( an?)?|without|nicht|kein\w*|ohne) \w+/g
 
@@ -45,9 +45,9 @@ export function priceTypeOf(state: ReplicaState, said: string, isFree = false) {
   const usual = termsOf(state, {})
   const whole = listedPriceType(state, said)
   // `Adult with child` is an adult's, and a ticket that cost money is no carer's.
-  const head = said.replace(afterHead, '').replace(ofFree, isFree ? '$&' : '')
+  const head = said.replace(afterHead, '').replace(freeWords, isFree ? '$&' : '')
   const named =
-    folded(whole?.name ?? '') === folded(said) && (isFree || said.search(ofFree) < 0)
+    folded(whole?.name ?? '') === folded(said) && (isFree || !namesFreePrice(said))
       ? whole
       : (listedPriceType(state, head) ?? listedPriceType(state, head.replace(ofConcession, 'concession')))
   const isGiven = isFree && (named?.priceType ?? usual.priceType) === usual.priceType

@@ -1,5 +1,6 @@
 import { amountText } from '../../../base/money'
 import { sum } from '../../../orders/worth'
+import { namesFreePrice } from '../../free-prices'
 import { minorIn, withoutMinus } from '../cells'
 import { ownSystem } from '../fields'
 import { type Reading, shortened } from '../reading'
@@ -185,11 +186,7 @@ export function paidOf(
 
 /** A party's tickets share its sum evenly, except the free ones. `names` are the prices of its first tickets. */
 export function evenWeights(tickets: number, names: readonly string[]): number[] {
-  const weights = Array.from({ length: tickets }, (_, n) =>
-    Number(
-      !/\b(comps?|complimentary|free|carers?|companions?|freikarten?|begleitung)\b/i.test(names[n] ?? ''),
-    ),
-  )
+  const weights = Array.from({ length: tickets }, (_, n) => Number(!namesFreePrice(names[n] ?? '')))
   return weights.includes(1) ? weights : weights.map(() => 1)
 }
 

@@ -1,0 +1,49 @@
+import type { Entry } from '../../entries'
+import type { Reading } from '../reading'
+import type { Row } from '../row'
+import { nameIn } from './notices'
+
+type Sold = Entry<'tickets'>
+
+interface Said {
+  row: Row<'tickets'>
+  performance: string
+  codes: readonly string[]
+  isOnPlan: boolean
+  /** How a question names the row's places. */
+  shown: string
+}
+
+function joinParty(tickets: Sold['tickets'], partyCode: string | undefined): void {
+  for (const ticket of tickets) Object.assign(ticket, { code: undefined, isCodeShared: undefined, partyCode })
+}
+
+/** Says whether a row only repeats an earlier one. Further tickets with an earlier row's barcode join that row's party. */
+export function repeatFinder(reading: Reading) {
+  const seen = new Set<string>()
+  /** The tickets of the first row with a barcode, in each order and performance. */
+  const firstWith = new Map<string, Sold['tickets']>()
+  return (
+    { order, state, tickets }: Pick<Sold, 'order' | 'state' | 'tickets'>,
+    { row, performance, codes, isOnPlan, shown }: Said,
+  ): boolean => {
+    const isVoid = state === 'cancelled'
+    const same = JSON.stringify([order.key, performance, state, tickets])
+    const coded = JSON.stringify([order.key, performance, codes[0]])
+    const hasCodeAgain = codes.length === 1 && !isOnPlan && !isVoid && firstWith.has(coded)
+    if (hasCodeAgain || ((codes[0] || isOnPlan) && seen.has(same))) {
+      const named = [order.number, codes[0], shown].filter(Boolean).join(', ')
+      if (reading.ask(isOnPlan || isVoid ? 'twice' : 'same-code', named) === 'once') return true
+      joinParty(tickets, codes[0])
+    }
+    const [first] = firstWith.get(coded) ?? []
+    if (first && isOnPlan && codes.length === 1 && !isVoid && (order.number ?? order.buyer))
+      if (reading.ask('party-code', `${order.number ?? nameIn(row)}: ${codes[0]}`) === 'party') {
+        first.isCodeShared = true
+        joinParty(tickets, codes[0])
+      }
+    seen.add(same)
+    if (!isVoid && !first) firstWith.set(coded, tickets)
+    return false
+  }
+}

@@ -1,0 +1,247 @@
+import { amountText } from '../../../base/money'
+import { sharesOf } from '../../../seasons/shares'
+import { type Entry, ticketsInRow } from '../../entries'
+import { partyIn } from '../cells'
+import { printedCodes, remarksAmong, severalAmong } from '../printed-codes'
+import type { AnswerTo } from '../questions'
+import type { Reading } from '../reading'
+import { Rejection } from '../rejection'
+import type { Row } from '../row'
+import { agencyOf } from './agency'
+import { codesFor, codesIn } from './codes'
+import { forSeveral, nameIn, noteWhatComes } from './notices'
+import { addNote, type orderFinder, otherDayOf } from './orders'
+import { dated, type performanceFinder } from './performances'
+import { areaFor, plan, standingNamed, withQuotaFirst } from './places'
+import { repeatFinder } from './repeats'
+import { seatsOnPlan, seatsSaid, seatText } from './seats'
+import { isComp, scannedCount, wasScanned } from './state'
+import {
+  evenWeights,
+  hasOrderSum,
+  hasOwnPrice,
+  hasSumOfSeveral,
+  isOnlyExtras,
+  notedDeposits,
+  overpaidIn,
+  paidOf,
+  partyPricesOf,
+  type sumFinder,
+} from './sums'
+
+type Sold = Entry<'tickets'>
+type TicketRow = Row<'tickets'>
+
+/** Such a row may repeat the seat of its ticket. */
+const feeRow =
+  /^((booking|transaction|service|handling|card|restoration|theatre|venue|facility) )?(fees?|levy)$|^\p{L}*gebühr$/iu
+
+/** Such as `Ann Lee +2`. */
+const withOthers =
+  /\p{L}[ (]*(\+| [x×]| \() ?\d\d?\)?$| (&|and|\+) (guests?|friends?|partner|wife|husband|family)$/u
+
+/** So long after the start, a door may still let guests in. */
+const doorOpenMs = 12 * 3_600_000
+
+const signsOfSale = [
+  'order',
+  'barcode',
+  'name',
+  'lastName',
+  'company',
+  'email',
+  'price',
+  'total',
+  'paidSum',
+  'status',
+  'priceName',
+] as const
+const isSale = (row: TicketRow) => signsOfSale.some(field => row.text(field))
+
+/** A row that cannot be read is rejected later. */
+function codesOfRow(row: TicketRow): string[] {
+  const [cell = ''] = row.all('barcode')
+  try {
+    return /[\s/&+–-]/.test(cell) ? codesFor(cell, row.tickets() ?? seatsSaid(row).length) : codesIn(cell)
+  } catch (error) {
+    if (error instanceof Rejection) return []
+    throw error
+  }
+}
+
+interface Finders {
+  sumOf: ReturnType<typeof sumFinder>
+  performanceOf: ReturnType<typeof performanceFinder>
+  orderOf: ReturnType<typeof orderFinder>
+}
+
+/** Reads the tickets of a row whose state is known. It notes in `sale` what the proof needs if the row is rejected. */
+export function saleReader(
+  reading: Reading,
+  rows: readonly TicketRow[],
+  { sumOf, performanceOf, orderOf }: Finders,
+) {
+  /** The names of the prices that rows with a seat have. */
+  const seatedPrices = new Set(
+    rows.filter(row => /\d/.test(row.text('seat') ?? '')).map(row => row.text('priceName')),
+  )
+  // A list of all seats has the free ones too.
+  const hasSales = rows.some(isSale)
+  const allCodes = rows.flatMap(codesOfRow)
+  const [asPrinted, isRemark] = [printedCodes(reading, allCodes), remarksAmong(allCodes)]
+  const isSeveral = severalAmong(allCodes)
+  const notedDeposit = notedDeposits(reading)
+  const isRepeated = repeatFinder(reading)
+
+  return function read(
+    row: TicketRow,
+    said: Sold['state'],
+    sale: NonNullable<Rejection['sale']>,
+  ): Sold | undefined {
+    const meant = performanceOf(row)
+    if (!meant) return undefined
+    const performance = dated(meant, reading.house.timeZone)
+    sale.performance = performance
+    const seats = feeRow.test(row.text('priceName') ?? '') ? [] : seatsSaid(row)
+    const [written = ''] = row.all('barcode')
+    const isNoted = codesIn(written).some(isRemark) && reading.ask('odd-code', written) === 'note'
+    const codes = codesFor(isNoted ? '' : written, row.tickets() ?? seats.length).map(asPrinted)
+    if (!row.tickets() && !seats[0] && withOthers.test(nameIn(row)))
+      throw new Rejection('how-many', nameIn(row))
+    if (!row.tickets() && !seats[0] && codes.length === 1 && isSeveral(written.replaceAll(',', '')))
+      throw new Rejection('how-many', written)
+    if (!row.tickets() && !seats[0] && codes.length < 2 && hasSumOfSeveral(row))
+      throw new Rejection('how-many', row.text('total'))
+    if (isOnlyExtras(row)) return void reading.ask('no-tickets', nameIn(row))
+    if (!row.tickets()) sale.tickets = Math.max(seats.length, codes.length, 1)
+    Object.assign(sale, sumOf(row, { tickets: sale.tickets, isPaid: said === 'paid', usual: meant.currency }))
+    if (
+      sale.minor > 0 &&
+      said === 'paid' &&
+      isComp(row) &&
+      reading.ask('priced-comp', nameIn(row)) === 'free'
+    )
+      sale.minor = 0
+    // A family's ticket is one for each of its seats, and they share its price.
+    if (
+      seats.length > sale.tickets &&
+      forSeveral.test([...row.all('priceName'), ...row.party().map(own => own.priceName)].join(' '))
+    )
+      sale.tickets = seats.length
+    const hasOneCode = codes.length === 1 && sale.tickets > 1
+    if (hasOneCode) reading.ask('one-code', codes[0] ?? '')
+    if (seats.length > 0 && seats.length !== sale.tickets)
+      throw new Rejection('seat-count', row.all('seat').at(-1))
+    if ((codes.length > 1 && codes.length !== sale.tickets) || sale.tickets > ticketsInRow)
+      throw new Rejection('counts', String(sale.tickets))
+    const priceName =
+      [...new Set(row.all('priceName').filter(cell => partyIn(cell).length < 2))]
+        .join(', ')
+        .replace(new RegExp(`^\\d+ ?[x×] |^${sale.tickets} (?=adult|child|conc|senior|student)`, 'i'), '')
+        .slice(0, 80) || undefined
+    const shown = [performance, ...seats.map(seatText)].join(', ')
+    const isOver = Date.parse(meant.start) + doorOpenMs <= reading.house.nowMs
+    const worth = amountText(sale.minor, sale.currency)
+    const state =
+      said === 'unpaid' && isOver
+        ? afterwards(reading, `${nameIn(row)} ${worth}, ${performance}`, Boolean(paidOf(row, sale, false)))
+        : said
+    const isVoid = state === 'cancelled'
+    const isUncollected = isVoid && said === 'unpaid'
+    if (isUncollected && meant.is === undefined) return undefined
+    if (isVoid && meant.is === undefined) return void reading.ask('cancelled', shown)
+    const agency = agencyOf(reading, meant)
+    const order = orderOf.row(row, performance, codes, state === 'unpaid')
+    if (hasOrderSum(row, reading)) order.hasOneSum = true
+    if (isNoted) addNote(order, written, state === 'unpaid')
+    const isBare =
+      (agency && row.has('barcode') && !codes[0] && !order.buyer && !order.number) ||
+      (seats.length > 0 && hasSales && !isSale(row))
+    if (isBare && reading.askAbout('unsold', shown, { isInDoubt: !agency }).answer !== 'sold')
+      return undefined
+
+    const is = meant.is ?? plan(reading, meant, seats[0], sale.currency)
+    const isOnPlan = seats.length > 0 && meant.areas.some(({ sectionId }) => sectionId)
+    if (seats.length > 0 && !isOnPlan && meant.areas.length > 0) reading.ask('no-plan', shown)
+    const party = row
+      .party()
+      .filter(own => own.priceName && !/^(tickets?|seats?|karten?)$/i.test(own.priceName))
+    const names = party.flatMap(own => Array<string>(Math.min(own.count, sale.tickets)).fill(own.priceName))
+    const inAreas =
+      isOnPlan || row.text('area') ? [] : names.map(name => standingNamed(meant.areas, name)?.areaId)
+    const anywhere =
+      isOnPlan || inAreas.filter(Boolean).length === sale.tickets
+        ? {}
+        : areaFor(
+            reading,
+            agency ? withQuotaFirst(meant, agency.name) : meant,
+            row.text('area') ?? (seats[0] ? undefined : row.text('seat')),
+            priceName,
+            seatedPrices.size > 0 && !seatedPrices.has(row.text('priceName')),
+          )
+    if (!anywhere) {
+      const article = [sale.tickets > 1 && `${sale.tickets} ×`, priceName, sale.minor > 0 && worth]
+        .filter(Boolean)
+        .join(' ')
+      if (!isVoid) addNote(order, article, state === 'unpaid')
+      return undefined
+    }
+    const found = isOnPlan ? seatsOnPlan(reading, meant.areas, seats) : []
+    const listed = partyPricesOf(row, sale.currency)
+    const weights =
+      listed?.length === sale.tickets && listed.some(Boolean) ? listed : evenWeights(sale.tickets, names)
+    const isTonight = !isOver && Date.parse(meant.start) < reading.house.nowMs + 2 * doorOpenMs
+    const isScanned = !isVoid && isTonight && wasScanned(row)
+    const tickets = sharesOf(sale.minor, weights).map((priceMinor, n) => ({
+      ...(found[n] ?? (inAreas[n] ? { areaId: inAreas[n] } : anywhere)),
+      code: codes[n],
+      ...(hasOneCode && (n === 0 ? { isCodeShared: true } : { partyCode: codes[0] })),
+      ...(isScanned && n < scannedCount(row) && { wasScanned: true }),
+      priceName: names[n],
+      priceMinor,
+    }))
+    if (isRepeated({ order, state, tickets }, { row, performance, codes, isOnPlan, shown })) return undefined
+    const paidMinor =
+      state === 'paid'
+        ? undefined
+        : (paidOf(row, sale, isVoid) ?? (isVoid ? undefined : notedDeposit(row, order.key, sale.currency)))
+    if (
+      state === 'unpaid' &&
+      !hasOwnPrice(row, sale.currency) &&
+      (paidMinor || row.minor('paidSum', sale.currency))
+    )
+      throw new Rejection('only-deposit')
+    const overpaid = state === 'paid' && overpaidIn(row, sale)
+    if (overpaid) {
+      reading.ask('over-paid', `${nameIn(row)}: ${overpaid} > ${worth}`)
+      addNote(order, overpaid, false)
+    }
+    if (paidMinor !== undefined) order.paidMinor = (order.paidMinor ?? 0) + paidMinor
+    const season = row.text('season')?.slice(0, 70)
+    const entry: Sold = {
+      order,
+      agency,
+      performance: is,
+      state,
+      at: state === 'paid' && !season ? otherDayOf(row, order, reading) : undefined,
+      currency: sale.currency,
+      priceName,
+      season,
+      ...(!listed && sale.tickets > 1 && !row.text('price') && { isSumShared: true as const }),
+      ...(!hasOwnPrice(row, sale.currency) && !row.text('paidSum') && { isUnpriced: true as const }),
+      tickets,
+    }
+    if (said === 'cancelled') reading.ask('cancelled', shown)
+    if (isVoid) return entry
+    noteWhatComes(reading, { row, entry, meant, shown, hasSeats: seats.length > 0 })
+    if (typeof is !== 'string' && !is.plan) is.capacity = (is.capacity ?? 0) + sale.tickets
+    return entry
+  }
+}
+
+/** What has become of a booking that is unpaid after its performance. */
+function afterwards(reading: Reading, example: string, hasDeposit: boolean): Sold['state'] {
+  return ({ 'leave-out': 'cancelled', owed: 'unpaid', paid: 'paid' } as const)[
+    reading.askAbout('unpaid-past', example, { isInDoubt: hasDeposit }).answer as AnswerTo<'unpaid-past'>
+  ]
+}

@@ -95,6 +95,7 @@ export function linesOf(found: Entries, house: HouseTerms, words: Words, money: 
       return found.entries.map(({ code, discount: off, ...own }) =>
         line(
           code,
+          own.name !== code && own.name,
           off.kind === 'percentage' && `−${off.basisPoints / 100} %`,
           off.kind === 'amount' && `−${money(off.amountMinor, currency)}`,
           off.kind === 'set-price' && `${words.fields.setPrice} ${money(off.priceMinor, currency)}`,

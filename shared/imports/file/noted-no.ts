@@ -3,8 +3,11 @@ import { type Purpose, purposes } from '../../customers/profile'
 import { type Reading, shortened } from './reading'
 
 const hasDied = /\b(deceased|dec d|decd|died|dead|passed away|r ?i ?p|the late|^late$|verstorben|gestorben)\b/
+/** A note with only these words beside the death leaves no doubt. */
+const besideDeath =
+  /\b(sadly|has|is|now|s?he|in|on|last|year|customer|patron|recently|ist|leider|am|im|(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)\w*|\d+\w*)\b/g
 const somebodyElse =
-  /\b(husband|wife|partner|spouse|mother|father|mum|dad|son|daughter|sister|brother|friend|widow(er|ed)?|(ehe)?(mann|frau)|mutter|vater)\b/
+  /\b(husband|wife|partner|spouse|mother|father|mum|dad|son|daughter|sister|brother|friend|(guide )?dog|cat|widow(er|ed)?|(ehe)?(mann|frau)|mutter|vater)\b/
 /** Such as `Tom died` or `Mr Nance passed away`. */
 const namedDead =
   /(?:\b(Mrs?|Ms|Miss|Dr|Herr|Frau)\.? )?\b(?!S?[Hh]e |Customer|Patron|Member|Sadly|Has|Now|Recently|Reported|Believed|Is |Kund|Leider)(\p{Lu}\p{Ll}+) (?:has |sadly |ist )?(?:died|passed away|deceased|verstorben|gestorben)/u
@@ -44,20 +47,29 @@ const refusals: [RegExp, readonly Purpose[]][] = [
   ],
 ]
 
-/** The purposes that a customer's notes say no to. The manager is asked, and about another person's death one by one. */
+/** The purposes that a customer's notes say no to. The manager is asked, and one by one where a death may be another person's. */
 export function refusedInNotes(notes: readonly string[], name: string, reading: Reading): Purpose[] {
   return notes.flatMap(note => {
     const text = folded(note.replace('†', ' deceased ')).replace(noRefusal, '')
     const isDeath = hasDied.test(text)
     const [, title, named = ''] = (isDeath && namedDead.exec(note)) || []
     const isStranger = named !== '' && !` ${folded(name)} `.includes(` ${folded(named)} `)
-    const mayBeOther = somebodyElse.test(text) || isStranger || title !== undefined
+    const saysMore = text
+      .replace(new RegExp(hasDied, 'g'), '')
+      .replace(besideDeath, '')
+      .split(' ')
+      .some(word => word && !folded(name).split(' ').includes(word))
+    // Such as `Dead keen on musicals` or `Takes the late bus`.
+    const isPhrase = !hasDied.test(
+      text.replace(/(?<!\b(is|now|believed|reported) )\bdead\b|\bthe late (?!mrs?\b|miss |ms |dr |$)/g, ''),
+    )
+    const mayBeOther = saysMore || title !== undefined
     if (isDeath && mayBeOther) {
       // In `Died in May, her son has the seats`, the relative comes after the death.
       const isAfter =
         text.search(hasDied) < text.search(somebodyElse) &&
         !/\bthe late\b|\brip (her |his )?(husband|wife|partner)/.test(text)
-      const usual = !isStranger && (isAfter || !somebodyElse.test(text)) ? 'no' : 'note'
+      const usual = !isStranger && !isPhrase && (isAfter || !somebodyElse.test(text)) ? 'no' : 'note'
       const { answer } = reading.askAbout('noted-of-other', name, {
         about: shortened(note),
         usual,

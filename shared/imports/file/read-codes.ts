@@ -1,9 +1,9 @@
 import { folded, joined } from '../../base/folded'
-import { localAt } from '../../base/local-time'
 import { shortestScan } from '../../codes/shortest-scan'
 import type { Entry } from '../entries'
 import { isQueried, minorIn } from './cells'
-import { endOfPeriod, isDate, isPeriod, lastDayOf } from './dates'
+import { endOf, noEnd } from './code-end'
+import { isDate } from './dates'
 import { balanceOf, partlyUsed, usedUp } from './gift-balance'
 import { printedCodes, remarksAmong, severalAmong } from './printed-codes'
 import type { Reading } from './reading'
@@ -101,26 +101,6 @@ function withCodes<R extends CodeRow, Rest extends Standing>(
     seen.set(joined(code), entry)
     return earlier ? undefined : entry
   }
-}
-
-const noEnd = /^(never|none|no(expiry|end|limit)(date)?|unlimited|nie|keine?|unbefristet|unbegrenzt)$/
-
-/** The last minute of the day, of a month such as `12/27`, or of a year. A second column may have extended it. */
-function endOf(row: CodeRow, { house }: Reading): string | undefined {
-  const cells = row.all('until').map(cell => cell.replace(/^(?:end (?:of )?|ende )?(20\d\d)$/i, '$1-12-31'))
-  if (cells.some(cell => noEnd.test(joined(cell)))) return undefined
-  // `01/12` is a day without its year, and no month of 2012.
-  const unclear = cells.find(cell => /^\d\d?\/(0\d|1[0-2])$/.test(cell))
-  if (unclear) throw new Rejection('date', unclear)
-  function afterIssue(cell: string) {
-    const issued = row.instant(row.as<'gift-cards'>().text('issuedAt'), '12:00')
-    if (!issued) throw new Rejection('no-issue', cell)
-    return endOfPeriod(cell, localAt(Date.parse(issued), house.timeZone).slice(0, 10))
-  }
-  return cells
-    .map(cell => row.instant((isPeriod(cell) ? afterIssue(cell) : lastDayOf(cell)) ?? cell, '23:59'))
-    .sort()
-    .at(-1)
 }
 
 export const giftCardReader: Reader<'gift-cards', Entry<'gift-cards'>> = {

@@ -125,7 +125,7 @@ export class Row<K extends Kind> {
     const [counted, named] = [partyIn(row.text('quantity')), partyIn(row.text('priceName'))]
     if (counted.length > 0) return counted
     const [quantity, cell = ''] = [Number(row.text('quantity')), row.text('priceName')]
-    const each = cell.split(/ ?\+ ?/)
+    const each = cell.split(quantity > 2 ? / ?[+/,] ?/ : / ?\+ ?/)
     // `Adult + Carer` is one ticket of each, and `2 Adult` two, if the row has so many.
     if (quantity > 1 && each.length === quantity && !/\d/.test(cell))
       return each.map(priceName => ({ priceName, count: 1 }))

@@ -65,6 +65,16 @@ export const ticketQuestions = {
     ask: n => `Mit Preis und Rabatt: ${rows(n)}. Was hat der Gast bezahlt?`,
     answers: { less: 'Den Preis abzüglich Rabatt', included: 'Den Preis: Der Rabatt ist schon abgezogen' },
   },
+  'discount-of': {
+    ask: n => `Mit mehreren Karten und einem Rabatt: ${rows(n)}. Wofür gilt er?`,
+    answers: { each: 'Für jede Karte', row: 'Für alle Karten der Zeile zusammen' },
+  },
+  'odd-price': {
+    ask: n => `Mit einer Karte zu mehr als dem Zehnfachen des höchsten Preises der Vorstellung: ${rows(n)}.`,
+    answers: {
+      kept: 'Sie kosten so viel, und eine Erstattung zahlt es zurück. Fehlt ein Komma, berichtigen Sie die Datei',
+    },
+  },
   'fee-in-sum': {
     ask: n => `Mit einer Summe und einer Gebühr, Spende oder Ware: ${rows(n)}. Was kosten die Tickets?`,
     answers: { included: 'Die Summe ohne diese', apart: 'Die ganze Summe' },

@@ -43,6 +43,13 @@ export const questions: Questions = {
     ask: n => `Ohne Jahr: ${counted(n, 'Termin', 'Termine')}.`,
     answers: { next: 'Gemeint ist der nächste solche Tag' },
   },
+  'day-or-year': {
+    ask: n => `Mit einem Monat und einer Zahl als Ende: ${counted(n, 'Code', 'Codes')}. Was ist die Zahl?`,
+    answers: {
+      day: 'Der Tag: Feb 28 ist der erste 28. Februar nach der Ausstellung, sonst der nächste',
+      year: 'Das Jahr: Feb 28 ist Ende Februar 2028',
+    },
+  },
   'just-past': {
     ask: n => `Ohne Jahr, und gerade erst vorbei: ${counted(n, 'Datum', 'Daten')}.`,
     answers: { past: 'Sie sind vorbei', next: 'Sie sind in fast einem Jahr' },
@@ -144,7 +151,9 @@ export const questions: Questions = {
   'consent-notes': {
     ask: n =>
       `Mit einem Ja und einer Notiz: ${rows(n)}. Die Kasse kennt nur die üblichen Worte für ein Nein; lesen Sie diese.`,
-    answers: { kept: 'Ja und Notiz bleiben. Um eines zu ändern, tragen Sie ein Nein in die Datei ein' },
+    answers: {
+      kept: 'Diese Notizen ändern keine Antwort. Falls eine das soll, tragen Sie ein Nein in die Datei ein',
+    },
   },
   'noted-no': {
     ask: n => `Mit einer Notiz, die vielleicht den Kontakt verbietet: ${counted(n, 'Kunde', 'Kunden')}.`,
@@ -154,8 +163,8 @@ export const questions: Questions = {
     },
   },
   'noted-of-other': {
-    ask: (_, about) => `Meint die Notiz „${about}“ den Kunden selbst?`,
-    answers: { note: 'Nein, jemand anderen', no: 'Ja: nicht mehr ansprechen' },
+    ask: (_, about) => `Sagt die Notiz „${about}“, dass der Kunde verstorben ist?`,
+    answers: { note: 'Nein, es ist nur eine Notiz', no: 'Ja: nicht mehr ansprechen' },
   },
   'short-cards': {
     ask: n =>

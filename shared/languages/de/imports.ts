@@ -259,7 +259,7 @@ export const importsText: Catalogue['importsText'] = {
       'Sie stehen als abgelaufen oder storniert unter Geschenkkarten. Als importierte Zeilen zählen sie nicht.',
     'gift-cards kept':
       'Sie wurden hier benutzt oder geändert und bleiben, wie sie sind, auch wenn die Datei sie sperrt. Prüfen Sie, ob eine in beiden Systemen eingelöst wurde. Stornieren können Sie eine unter Geschenkkarten.',
-    'customers changed': `Eine leere Zelle löscht nichts. ${laterConsent}`,
+    'customers changed': `Eine leere Zelle löscht nichts, aber eine neue Straße ersetzt die ganze Anschrift. Ein anderer Ort oder eine andere PLZ ohne Straße kommt in die Notizen. ${laterConsent}`,
     'customers kept': `Was das Haus eingegeben hat, bleibt. ${laterConsent}`,
     'events kept':
       'Eine spätere Datei ändert keinen Preis und keinen Saalplan, und nach dem ersten Verkauf weder Name noch Zeit. Ändern Sie diese unter Veranstaltungen.',

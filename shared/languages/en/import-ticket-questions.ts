@@ -64,6 +64,16 @@ export const ticketQuestions = {
     ask: n => `With a price and a discount: ${rows(n)}. What has the guest paid?`,
     answers: { less: 'The price less the discount', included: 'The price: the discount is off it already' },
   },
+  'discount-of': {
+    ask: n => `With several tickets and one discount: ${rows(n)}. What is it off?`,
+    answers: { each: 'Off each ticket', row: 'Off all tickets of the row together' },
+  },
+  'odd-price': {
+    ask: n => `With a ticket at more than ten times the performance’s highest price: ${rows(n)}.`,
+    answers: {
+      kept: 'They cost that, and a refund gives it back. If a decimal point is missing, mend the file',
+    },
+  },
   'fee-in-sum': {
     ask: n => `With a sum, and a fee, a donation or an article: ${rows(n)}. What do the tickets cost?`,
     answers: { included: 'The sum less these', apart: 'The whole sum' },

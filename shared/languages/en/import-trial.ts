@@ -34,6 +34,13 @@ export const questions: Questions = {
     ask: n => `Without a year: ${counted(n, 'date')}.`,
     answers: { next: 'Each is the next such day' },
   },
+  'day-or-year': {
+    ask: n => `With a month and one number as their end: ${counted(n, 'code')}. What is the number?`,
+    answers: {
+      day: 'The day: Feb 28 is the first 28 February after its issue, or else the next',
+      year: 'The year: Feb 28 is the end of February 2028',
+    },
+  },
   'just-past': {
     ask: n => `Without a year, and only just past: ${counted(n, 'date')}.`,
     answers: { past: 'They are over', next: 'They are almost a year from now' },
@@ -122,15 +129,15 @@ export const questions: Questions = {
   'consent-notes': {
     ask: n =>
       `With a yes and a note: ${rows(n)}. The till knows only the usual words for a no, so read these.`,
-    answers: { kept: 'They keep the yes and the note. To change one, type a no into the file' },
+    answers: { kept: 'These notes change no answer. If one should, type a no into the file' },
   },
   'noted-no': {
     ask: n => `With a note that may forbid contact: ${counted(n, 'customer')}.`,
     answers: { no: 'It is a no: to what it rules out, or else to everything', note: 'It is only a note' },
   },
   'noted-of-other': {
-    ask: (_, about) => `Is the note “${about}” about the customer?`,
-    answers: { note: 'No, about somebody else', no: 'Yes: do not contact them' },
+    ask: (_, about) => `Does the note “${about}” say that the customer has died?`,
+    answers: { note: 'No, it is only a note', no: 'Yes: do not contact them' },
   },
   'short-cards': {
     ask: n => `With a code of fewer than four digits: ${counted(n, 'gift card')}.`,

@@ -268,7 +268,7 @@ export const importsText = {
       'They are listed under Gift cards as ended or cancelled. No count of imported rows has them.',
     'gift-cards kept':
       'They were used or changed here, and stay as they are, even if the file blocks them. Check that none was spent in both systems. You can cancel one under Gift cards.',
-    'customers changed': `An empty cell deletes nothing. ${laterConsent}`,
+    'customers changed': `An empty cell deletes nothing, but a new street replaces the whole address. Another town or postcode without a street goes into the notes. ${laterConsent}`,
     'customers kept': `What the house has typed stays. ${laterConsent}`,
     'events kept':
       'A later file changes no price or plan, nor the name or time of what has sold tickets. Change these under Events.',

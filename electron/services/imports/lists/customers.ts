@@ -246,8 +246,12 @@ export async function customerShelf(
       isFromFiles(had) &&
       held === found &&
       (oldId === undefined || [had.brought?.oldId ?? oldId, had.username].includes(oldId))
-    const hasMore = isAddressPart || addressMark(had.address).includes(addressMark(said.address))
-    if (had.address && hasMore && said.address !== had.address) said.address = undefined
+    const isKnownAddress = addressMark(had.address).includes(addressMark(said.address))
+    const otherTown =
+      had.address && isAddressPart && !isKnownAddress && !fillsOnly && said.address?.replaceAll('\n', ', ')
+    if (otherTown) said.notes = withLines(said.notes, otherTown)
+    if (had.address && (isAddressPart || isKnownAddress) && said.address !== had.address)
+      said.address = undefined
     const other = ownerOf(said.email)
     // Whoever shares an address has it in the notes.
     const isShared =
@@ -281,7 +285,8 @@ export async function customerShelf(
     }
     const differs =
       details.some(field => field !== 'notes' && said[field] && said[field] !== had[field]) ||
-      Boolean(said.email && (isFree || isShared))
+      Boolean(said.email && (isFree || isShared)) ||
+      Boolean(otherTown && !had.notes?.includes(otherTown))
     const isOutweighed = purposes.some(
       own => entry.consents?.[own] && entry.consents[own].isGiven !== had.consents?.[own]?.isGiven,
     )

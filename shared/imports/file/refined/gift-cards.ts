@@ -1,5 +1,5 @@
 import { type Columns, isDay, isSum, type Match, mostAre, periodIn, plain, samplesOf } from '../column-looks'
-import { dayIn, isPeriod, lastDayOf } from '../dates'
+import { dayIn, isPeriod, lastDayOf, withYear } from '../dates'
 import { headingsOf } from '../fields'
 
 export function refineGiftCards(table: Columns, match: Match): void {
@@ -33,9 +33,12 @@ export function refineGiftCards(table: Columns, match: Match): void {
     match[match.indexOf('code')] = ''
     match[barcodeAt] = 'code'
   }
-  // The day of issue is read only where a card's end counts from it.
+  // The day of issue is read only where a card's end counts from it, or has no year.
   const hasPeriods = match.includes('until')
-    ? match.some((field, n) => field === 'until' && samplesOf(table, n).some(isPeriod))
+    ? match.some(
+        (field, n) =>
+          field === 'until' && samplesOf(table, n).some(cell => isPeriod(cell) || withYear(cell, 2028)),
+      )
     : periodIn(table.titles ?? [])
   for (const [n, field] of match.entries())
     if (field === 'issuedAt' && !(hasPeriods && samplesOf(table, n).some(isDay))) match[n] = ''

@@ -1,3 +1,4 @@
+import { amountText } from '../../../base/money'
 import { shortestScan } from '../../../codes/shortest-scan'
 import type { Entry } from '../../entries'
 import { ownSystem } from '../fields'
@@ -39,6 +40,9 @@ export function noteWhatComes(reading: Reading, { row, entry, meant, shown, hasS
     reading.ask('scanned', `${name}: ${tickets.filter(own => own.wasScanned).length}`)
   if (codes.some(code => code.length < shortestScan)) reading.ask('short-codes', codes.join(', '))
   if (entry.isUnpriced) reading.ask('no-price', shown)
+  const highest = Math.max(0, ...(meant.prices ?? []))
+  const odd = tickets.find(own => highest > 0 && own.priceMinor > 10 * highest)
+  if (odd) reading.ask('odd-price', `${name}: ${amountText(odd.priceMinor, currency)}`)
   if (isSoldAhead(row, reading)) reading.ask('sold-ahead', `${name}: ${row.text('soldAt')}`)
 
   if (Date.parse(meant.start) <= reading.house.nowMs) return

@@ -15,6 +15,7 @@ export interface Meant {
   areas: readonly HouseArea[]
   currency?: string
   status?: string | undefined
+  prices?: readonly number[] | undefined
   agencies: readonly string[]
 }
 

@@ -28,6 +28,7 @@ import {
   partyPricesOf,
   type sumFinder,
 } from './sums'
+import { wholeRowsIn } from './whole-rows'
 
 type Sold = Entry<'tickets'>
 type TicketRow = Row<'tickets'>
@@ -102,7 +103,9 @@ export function saleReader(
     if (!meant) return undefined
     const performance = dated(meant, reading.house.timeZone)
     sale.performance = performance
-    const seats = feeRow.test(row.text('priceName') ?? '') ? [] : seatsSaid(row)
+    const seats = feeRow.test(row.text('priceName') ?? '')
+      ? []
+      : (wholeRowsIn(row, meant.areas, reading.house) ?? seatsSaid(row))
     const [written = ''] = row.all('barcode')
     const isNoted = codesIn(written).some(isRemark) && reading.ask('odd-code', written) === 'note'
     const codes = codesFor(isNoted ? '' : written, row.tickets() ?? seats.length).map(asPrinted)

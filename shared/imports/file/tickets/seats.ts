@@ -43,7 +43,7 @@ function groupsIn(cell: string): string[] {
     .replace(/(?<=^|[ ,])([A-Z]{1,2})(?:-|: )(?=\d)/gi, '$1')
     .replace(/\b((?:seats?|platz) [\d ,&-]*\d),? ((?:row|reihe) \w+)$/i, '$2, $1')
     .replace(/(?<=\d) (?:to|thru|bis) (?=[a-z]{0,2} ?\d)/gi, '-')
-    .replace(/(?<=\b([a-z]{1,2})\d+) (?=\1\d)/gi, ', ')
+    .replace(/(?<=\b([a-z]{1,2})\d+) (?=\1\d)|(?<=\b[a-z]{1,2}\d+[-–][a-z]{0,2}\d+) (?=[a-z]{1,2}\d)/gi, ', ')
     .replace(
       /\b([a-z]{1,2}) ?(\d+) ?[-–] ?\1 ?(\d+)/gi,
       (_, row, ...ends) => `${row}${Math.min(ends[0], ends[1])}-${Math.max(ends[0], ends[1])}`,
@@ -96,10 +96,7 @@ export function seatsSaid(row: Row<'tickets'>): SeatSaid[] {
     inSection ?? row.text('row'),
     row.all('seat').at(-1),
   ].map(text => text?.replace(/^(\d+)\.0$/, '$1'))
-  if (
-    cell &&
-    /^((whole )?(rows?|reihe) \p{L}{1,2}|all|whole row|\d+ ?(seats?|tickets?|plätze))$/iu.test(cell)
-  )
+  if (cell && /^(all|whole row|\d+ ?(seats?|tickets?|plätze))$/iu.test(cell))
     throw new Rejection('no-seat', cell)
   if (!cell || !/\d/.test(cell)) return []
   // In `C7 +1`, the guest brings somebody.

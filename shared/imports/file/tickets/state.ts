@@ -213,7 +213,7 @@ export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => nu
     !row.has('paidSum') &&
     !row.has('outstanding')
   if (hasNoWay && (total ?? price)) return reading.ask('no-way', example)
-  if (outstanding && (paid === 0 || (paid ?? total ?? price) === undefined)) return 'unpaid'
+  if (outstanding && (paid === 0 || (paid === undefined && outstanding >= worthOf()))) return 'unpaid'
   if (paid === 0 && (total ?? price) === undefined && said.length === 0 && !isComp(row))
     return reading.askAbout('unticked', example, { about: '0', usual: 'paid', isInDoubt: false })
       .answer as State

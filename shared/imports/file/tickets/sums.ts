@@ -18,18 +18,32 @@ const currencyOf = (row: TicketRow, usual?: string) =>
 const saysEach = (row: TicketRow) =>
   /^$|each|unit|per (ticket|seat|person)|einzel/i.test(row.headed('price')[0]?.heading ?? '-')
 
-const discounts = new WeakMap<TicketRow, boolean>()
+const discounts = new WeakMap<TicketRow, number>()
 
-/** What a row's price must be lowered by. Only the manager knows whether it is the price before the discount. */
-function discountOf(row: TicketRow, fromMinor: number, currency: string, reading: Reading): number {
+/**
+ * What a row's price must be lowered by. Only the manager knows whether it is the price before the discount.
+ * @param prices how many times the row's price is in `fromMinor`
+ */
+function discountOf(
+  row: TicketRow,
+  fromMinor: number,
+  prices: number,
+  currency: string,
+  reading: Reading,
+): number {
   const [, percent] = /^(\d{1,3}(?:\.\d+)?) ?%$/.exec(row.text('discount') ?? '') ?? []
   const minor = percent
     ? Math.round((fromMinor * Number(percent)) / 100)
     : (row.reversed(['discount']) ?? row).minor('discount', currency)
   if (!minor) return 0
   const example = `${row.text('price') ?? row.text('total')} − ${row.text('discount')}`
-  if (!discounts.has(row)) discounts.set(row, reading.ask('discounted', example) === 'less')
-  return discounts.get(row) ? minor : 0
+  function times(): number {
+    if (reading.ask('discounted', example) !== 'less') return 0
+    const mayBeOffEach = prices > 1 && !percent && Number(minor) * prices <= fromMinor
+    return mayBeOffEach && reading.ask('discount-of', `${prices} × ${example}`) === 'each' ? prices : 1
+  }
+  if (!discounts.has(row)) discounts.set(row, times())
+  return minor * (discounts.get(row) ?? 0)
 }
 
 /** What may be off a row's prices: nothing, its discount, or that for each ticket. */
@@ -150,7 +164,10 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
       price === undefined || goesBySum
         ? (total ?? 0) - extraMinor
         : price * (tickets > 1 && price > 0 && !isForEach(row, tickets) ? 1 : tickets)
-    const offMinor = goesBySum && price !== undefined ? 0 : discountOf(row, paid, currency, reading)
+    const offMinor =
+      goesBySum && price !== undefined
+        ? 0
+        : discountOf(row, paid, price ? paid / price : 1, currency, reading)
     if (
       price &&
       given !== undefined &&

@@ -43,7 +43,7 @@ it('asks for a row that is unknown or in two sections, and notices a seat that b
   expect(withSeat('Z 2', { 'row:z': 'Stalls/f' }).seats).toEqual(['Stalls F 2'])
   expect(withSeat('Z 99', { 'row:z': 'Stalls/f' }).reasons).toEqual(['2 no-seat'])
   expect(withSeat('A2 or F3').reasons).toEqual(['2 no-seat'])
-  expect(withSeat('Row F').reasons).toEqual(['2 no-seat'])
+  expect(withSeat('Row F').reasons).toEqual(['2 how-many'])
   expect(withSeat('03-Dec').reasons).toEqual(['2 seat-date'])
 })
 

@@ -1,0 +1,44 @@
+import { joined } from '../../../base/folded'
+import type { HouseArea, HouseTerms } from '../../house-terms'
+import { Rejection } from '../rejection'
+import type { Row } from '../row'
+import { labelKey, type SeatSaid } from './seats'
+
+const namedRows =
+  /^(?:(.*?),? )??(?:(?:whole|all of|ganze) )?(?:rows?|reihen?) (\p{L}{1,2}(?:(?: ?[-–,&+] ?| and | und | to )\p{L}{1,2})*)$/iu
+
+/**
+ * The seats of a cell such as `Stalls Rows G-H`. Undefined for any other cell.
+ * @throws Rejection unless the row has a ticket for each of them
+ */
+export function wholeRowsIn(
+  row: Row<'tickets'>,
+  areas: readonly HouseArea[],
+  house: HouseTerms,
+): SeatSaid[] | undefined {
+  const cell = row.all('seat').at(-1) ?? ''
+  const [, section = row.text('area'), labels] = namedRows.exec(cell) ?? []
+  if (!labels || /\b(seats?|platz) \d/i.test(cell)) return undefined
+  const inEach = areas
+    .filter(({ name }) => !section || joined(name) === joined(section))
+    .map(({ name, sectionId = '' }) => {
+      const rows = house.sections[sectionId] ?? []
+      const ranges = labels
+        .split(/ ?[,&+] ?| and | und /)
+        .map(range =>
+          range
+            .split(/ ?[-–] ?| to /)
+            .map(end => rows.findIndex(own => labelKey(own.label) === labelKey(end))),
+        )
+      return ranges.flat().includes(-1)
+        ? []
+        : ranges
+            .flatMap(ends => rows.slice(Math.min(...ends), Math.max(...ends) + 1))
+            .flatMap(own => own.seats.map(seat => ({ area: name, row: own.label, seat: seat.label })))
+    })
+  const [seats, other] = inEach.filter(own => own.length > 0)
+  if (!seats || other) throw new Rejection('no-seat', cell)
+  if (!row.tickets()) throw new Rejection('how-many', cell)
+  if (row.tickets() !== seats.length) throw new Rejection('unclear-seats', cell)
+  return seats
+}

@@ -114,6 +114,8 @@ const sold = z.strictObject({
   agency: z.strictObject({ name: nameId, isFinal: z.boolean() }).optional(),
   /** One of the house's, or one that the import makes. */
   performance: z.union([id, event]),
+  /** Its start before it was postponed, unless the row names the new one. */
+  soldFor: instant.optional(),
   state: z.enum(['paid', 'unpaid', 'cancelled']),
   /** The row takes tickets back, as one with a minus does. It has the same text in every file, and no other row has that. */
   reversal: z.string().max(200).optional(),

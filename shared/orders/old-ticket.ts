@@ -15,6 +15,8 @@ const oldTicket = place.extend({
   wasScanned: z.boolean().optional(),
   /** The barcodes that a later file has replaced. */
   formerCodes: z.array(z.string()).optional(),
+  /** The start that its paper shows, if its list came only after a postponement. */
+  soldFor: instant.optional(),
   priceName: z.string().optional(),
   priceMinor: amountMinor,
   /** The package whose season ticket it belongs to. */

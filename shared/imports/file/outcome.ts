@@ -126,17 +126,17 @@ export function proofOf(
   return [...rows].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, row]) => row)
 }
 
-/** The rows, and below them the sum of each currency that has several. */
+/** The rows, and below them the sum of each currency. */
 export function withTotals(rows: readonly ProofRow[], name: string): ProofRow[] {
-  const totals = [...new Set(rows.map(own => own.currency))].flatMap(currency => {
+  const currencies = rows.length > 1 ? [...new Set(rows.map(own => own.currency))] : []
+  const totals = currencies.map(currency => {
     const those = rows.filter(own => own.currency === currency)
     const of = (column: Column): Tally => ({
       tickets: sum(those.map(own => own[column].tickets)),
       minor: sum(those.map(own => own[column].minor)),
     })
-    return those.length > 1
-      ? { performance: name, currency, old: of('old'), new: of('new'), changedHere: of('changedHere') }
-      : []
+    const performance = currencies.length > 1 ? `${name} (${currency})` : name
+    return { performance, currency, old: of('old'), new: of('new'), changedHere: of('changedHere') }
   })
   return [...rows, ...totals]
 }

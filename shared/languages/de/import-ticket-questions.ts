@@ -75,6 +75,13 @@ export const ticketQuestions = {
       kept: 'Sie kosten so viel, und eine Erstattung zahlt es zurück. Fehlt ein Komma, berichtigen Sie die Datei',
     },
   },
+  postponed: {
+    ask: n => `Für eine verschobene Vorstellung, ohne den neuen Termin: ${rows(n)}.`,
+    answers: {
+      moved:
+        'Sie gelten für den neuen Termin. Benachrichtigen Sie neue Gäste: Sie stehen auf der Telefonliste der Vorstellung',
+    },
+  },
   'fee-in-sum': {
     ask: n => `Mit einer Summe und einer Gebühr, Spende oder Ware: ${rows(n)}. Was kosten die Tickets?`,
     answers: { included: 'Die Summe ohne diese', apart: 'Die ganze Summe' },

@@ -231,7 +231,7 @@ export const importsText: Catalogue['importsText'] = {
     'came-in':
       'In der Datei storniert oder umgesetzt, aber der Gast ist schon eingelassen: Sie bleiben verkauft, auf ihren Plätzen',
     'beyond-quota':
-      'Neu, aber nicht im Kontingent der Vorverkaufsstelle, oder erst nach dessen Rücknahme gemeldet: Sie belegen Plätze des Hauses',
+      'Neu, aber nicht im Kontingent der Vorverkaufsstelle, oder erst nach dessen Rücknahme gemeldet: Die gezeigten Karten belegen Plätze des Hauses',
     noted: 'Storniert oder vorbei: Sie werden nur vermerkt, damit Kasse und Einlass das sagen können',
     void: 'Storniert oder vorbei: Sie zählen nicht',
     refused: 'Vom Haus abgelehnt, wie oben genannt',

@@ -74,6 +74,12 @@ export const ticketQuestions = {
       kept: 'They cost that, and a refund gives it back. If a decimal point is missing, mend the file',
     },
   },
+  postponed: {
+    ask: n => `For a postponed performance, without its new date: ${rows(n)}.`,
+    answers: {
+      moved: 'They hold for the new date. Tell new guests: they are on the performance’s telephone list',
+    },
+  },
   'fee-in-sum': {
     ask: n => `With a sum, and a fee, a donation or an article: ${rows(n)}. What do the tickets cost?`,
     answers: { included: 'The sum less these', apart: 'The whole sum' },

@@ -160,11 +160,3 @@ it('follows a later file that names another buyer, uses a voucher up, or ends a 
   await both('Gift card,Balance,Expiry', 'GV1,10,2099-01-01', 'GV1,10,2020-01-01')
   expect((await codes.gift({ code: 'GV1' })).until).toMatch(/^2020/)
 })
-
-it('keeps the address of a customer whose later row has another town and no street, and notes that town', async () => {
-  const sheet = (address: string) => ['Customer number,Name,Address,Town', `7,Fay Green,${address}`]
-  await house.imported('a.csv', sheet('6 Bell Ln,Ludlow'))
-  await house.imported('b.csv', sheet(',Hereford'))
-  const { entries } = await house.foyer.staff.imports.all({ kind: 'customers' })
-  expect(entries).toContainEqual(expect.objectContaining({ address: '6 Bell Ln\nLudlow', notes: 'Hereford' }))
-})

@@ -68,6 +68,10 @@ it('hands an agency its quota, reads its lists, shows what it owes, and warns un
   expect((await house.imported('o.csv', odd, '--agency', agency, '--trial')).said).toMatch(
     /has come in: they stay sold, on their seats: 1.*not in the agency’s quota.*: 1/s,
   )
+  const party = ['Order,Event,Row,Seats,Total', 'A8,play,1,"2, 5",60']
+  expect((await house.imported('p.csv', party, '--agency', agency, '--trial')).said).toMatch(
+    /places of the house: 1.\n.*A8.* 1 5 · €30/,
+  )
   await house.imported('g.csv', [cancelled[0] ?? '', 'G1,TLG,gala,1,1,30,paid'], '--agency', agency)
   await house.takenBack('g.csv')
   expect((await staff.imports.quotas({})).quotas).toHaveLength(1)

@@ -332,3 +332,11 @@ it('moves the doors with a start that a later file changes', async () => {
   const [{ start = '', doors = '' } = {}] = await brought(keyspace.event)
   expect(Date.parse(`${start}`) - Date.parse(`${doors}`)).toBe(45 * 60_000)
 })
+
+it('keeps the address of a customer whose later row has another town and no street, and notes that town', async () => {
+  const sheet = (address: string) => ['Customer number,Name,Address,Town', `7,Fay Green,${address}`]
+  await house.imported('a.csv', sheet('6 Bell Ln,Ludlow'))
+  await house.imported('b.csv', sheet(',Hereford'))
+  const { entries } = await house.foyer.staff.imports.all({ kind: 'customers' })
+  expect(entries).toContainEqual(expect.objectContaining({ address: '6 Bell Ln\nLudlow', notes: 'Hereford' }))
+})

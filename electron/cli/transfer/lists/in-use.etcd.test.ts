@@ -201,3 +201,31 @@ it('warns of a deposit that has grown in the old system since the rest was paid 
   expect((await sheet(10)).said).not.toContain('check the payment')
   expect((await sheet(20)).said).toContain('check the payment')
 })
+
+it('counts a guest whose list still has the old date among those who bought before a postponement', async () => {
+  const { staff } = house.foyer
+  await house.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,9,16'])
+  const { eventId = '', start: seenStart = '' } =
+    (await staff.imports.list({})).house.performances.find(own => own.name === 'gig') ?? {}
+  const start = new Date(Date.parse(seenStart) + 7 * 86_400_000).toISOString()
+  await staff.cancelling.postpone({ eventId, seenStart, start })
+  const sold = [
+    'Order,Event,Date,Price,Status',
+    'K1,gig,2099-01-01,16,paid',
+    'K2,gig,2099-01-08,16,paid',
+    'K3,gig,2099-01-01,16,unpaid',
+  ]
+  expect((await house.imported('t.csv', sold)).said).toContain(
+    'For a postponed performance, without its new date: 2 rows',
+  )
+  const giveUp = async (text: string) => {
+    const order = await orderWith(text)
+    const places = order.lines.map(({ areaId, slot }) => ({ eventId, areaId, slot }))
+    return staff.cancelling.giveUp({ ...stepOn(order), eventId, places })
+  }
+  await giveUp('K1')
+  expect((await orderWith('K1')).refunds).toMatchObject([{ amountMinor: 16_00, postponedEventId: eventId }])
+  await expect(giveUp('K2')).rejects.toThrow()
+  expect((await orderWith('K3')).reservedUntil).toBe(start)
+  expect(await house.imported('t.csv', sold)).toMatchObject({ written: 0 })
+})

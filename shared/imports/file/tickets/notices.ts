@@ -46,6 +46,7 @@ export function noteWhatComes(reading: Reading, { row, entry, meant, shown, hasS
   if (isSoldAhead(row, reading)) reading.ask('sold-ahead', `${name}: ${row.text('soldAt')}`)
 
   if (Date.parse(meant.start) <= reading.house.nowMs) return
+  if (entry.soldFor) reading.ask('postponed', shown)
   if (wasScanned(row) && !tickets.some(own => own.wasScanned)) reading.ask('scanned-ahead', name)
   const priceNames = [...new Set(tickets.map(own => own.priceName ?? entry.priceName))].join(', ')
   if (!hasSeats && forSeveral.test(priceNames)) reading.ask('for-several', `${name}: ${priceNames}`)

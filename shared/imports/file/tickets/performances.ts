@@ -15,6 +15,8 @@ export interface Meant {
   areas: readonly HouseArea[]
   currency?: string
   status?: string | undefined
+  /** The performance was postponed from then, and the row does not name its new start. */
+  soldFor?: string | undefined
   prices?: readonly number[] | undefined
   agencies: readonly string[]
 }
@@ -64,7 +66,6 @@ const offeredAtMost = 200
 export function performanceFinder(reading: Reading): (row: Row<'tickets'>) => Meant | undefined {
   const { performances, timeZone, nowMs } = reading.house
   const dayOf = (at: string) => localAt(Date.parse(at), timeZone).slice(0, 10)
-  const meantAs = (own: HousePerformance): Meant => ({ ...own, is: own.eventId })
   const known = new Map<string, () => Meant | undefined>()
 
   /** @returns what gives the performance. It notes each row under the question, if there is one. */
@@ -84,6 +85,13 @@ export function performanceFinder(reading: Reading): (row: Row<'tickets'>) => Me
         ? startsOf(own).some(at => minuteOf(at) === minuteOf(start ?? ''))
         : fitsWord(written, localAt(Date.parse(own.start), timeZone)),
     )
+    const namesItsStart = (own: HousePerformance) =>
+      start && (isTimed ? minuteOf(own.start) === minuteOf(start) : dayOf(own.start) === dayOf(start))
+    const meantAs = (own: HousePerformance): Meant => ({
+      ...own,
+      is: own.eventId,
+      soldFor: namesItsStart(own) ? undefined : own.postponedFrom,
+    })
     const isNamed = (own: HousePerformance) => name !== undefined && areAlike(own.name, name)
     const [sure] =
       [

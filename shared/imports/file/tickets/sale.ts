@@ -225,6 +225,7 @@ export function saleReader(
       order,
       agency,
       performance: is,
+      soldFor: meant.soldFor,
       state,
       at: state === 'paid' && !season ? otherDayOf(row, order, reading) : undefined,
       currency: sale.currency,

@@ -234,6 +234,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
         isCodeShared: (code ?? partyCode) ? isCodeShared : old?.isCodeShared,
         wasScanned: wasScanned ?? (old?.eventId === eventId ? old.wasScanned : undefined),
         priceName: priceName ?? old?.priceName,
+        soldFor: old?.eventId === eventId && !old.isCancelled ? old.soldFor : entry.soldFor,
         season: season ?? old?.season,
       }
       const displaced = displacedBy({ eventId, areaId, slot }, n)
@@ -241,8 +242,12 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       if (displaced && old) drafts.reseat(order, displaced, old)
     }
     const { name } = entry.agency ?? {}
-    const isBeyond = name && seated.some((place, n) => !matches[n] && !places.isInQuota(place, name))
-    if (matches.some(Boolean)) return { fate: isBeyond ? 'beyond-quota' : 'changed' }
+    const beyond = entry.tickets.filter(
+      (_, n) => name && !matches[n] && seated[n] && !places.isInQuota(seated[n], name),
+    )
+    const asUsual = (fate: Fate): Verdict =>
+      beyond.length > 0 ? { fate: 'beyond-quota', after: { ...entry, tickets: beyond } } : { fate }
+    if (matches.some(Boolean)) return asUsual('changed')
     const { family } = await familyOf(orders, entry, '')
     const [other] =
       entry.order.isWhole && !entry.order.hasAllDates ? onOtherDates(ofSameBuyer(family), turn) : []
@@ -261,8 +266,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     }
     if (entry.tickets.some(({ code }) => isGiftCode(code))) return { fate: 'shares-code' }
     const doubt = entry.agency ? undefined : doubtOf(entry)
-    if (doubt) return { fate: doubt }
-    return { fate: isBeyond ? 'beyond-quota' : 'new' }
+    return doubt ? { fate: doubt } : asUsual('new')
   }
 
   /** Cancels what an earlier file had of an order, and this one lacks. @returns whether there was any */
@@ -303,7 +307,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       here = prices = undefined
       if (entry.agency?.isFinal || entry.order.isWhole)
         whole = { agency: entry.agency?.name, hasAllDates: entry.order.hasAllDates }
-      let { fate, refused } = await decide(entry, turn)
+      let { fate, refused, after } = await decide(entry, turn)
       const isValid = entry.state !== 'cancelled'
       if (['refused', 'kept', 'unpaid-here'].includes(fate) || (fate === 'came-in' && isValid))
         rows.isLacking = true
@@ -326,7 +330,12 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       }
       const due = turn.goesOn ? [] : drafts.finish()
       const last = due.pop()
-      const verdict = { fate, refused, prices, here: showsHere.includes(fate) ? here : undefined }
+      const verdict = {
+        fate,
+        refused,
+        prices,
+        ...(showsHere.includes(fate) ? { here } : { here: after, after }),
+      }
       for (const write of due) await turn.writeFirst({ write })
       return last ? { ...verdict, write: last } : verdict
     },

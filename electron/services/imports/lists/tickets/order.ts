@@ -118,7 +118,7 @@ export function orderOf(
     startedAt: at,
     settledAt: status === 'sold' ? at : undefined,
     reservedUntil: status === 'reserved' ? keptUntil(lines, nowMs) : undefined,
-    lines,
+    lines: lines.map((line, n) => ({ ...line, eventStart: valid[n]?.soldFor ?? line.eventStart })),
     // So its buyer's name still finds it.
     isListedWithoutEvent: lines.length === 0 || undefined,
     discounts: [],

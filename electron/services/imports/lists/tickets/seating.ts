@@ -10,7 +10,7 @@ import { type Match, movesAway } from './matching'
 import type { Known, Orders } from './orders'
 import type { Holder, Places } from './places'
 
-export type Verdict = Pick<Taken, 'fate' | 'refused'>
+export type Verdict = Pick<Taken, 'fate' | 'refused' | 'after'>
 
 /** Finds a place for each ticket of a row that has none yet, or has moved. It keeps none of them unless it finds all. A seat that `isLeft` by another ticket of the same order is free for the row's ticket `n`. */
 export function createSeating({ connection, replica }: Parts, orders: Orders, places: Places) {

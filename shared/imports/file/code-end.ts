@@ -1,6 +1,6 @@
 import { joined } from '../../base/folded'
 import { localAt } from '../../base/local-time'
-import { endOfPeriod, isDate, isPeriod, lastDayOf, withYear } from './dates'
+import { endOfPeriod, isNamedDay, isPeriod, lastDayOf } from './dates'
 import type { Reading } from './reading'
 import { Rejection } from './rejection'
 import type { Row } from './row'
@@ -32,8 +32,7 @@ export function endOf(row: Row<'gift-cards'> | Row<'vouchers'>, reading: Reading
       return endOfPeriod(cell, issued)
     }
     const monthsEnd = lastDayOf(cell)
-    const mayBeDay = /\p{L}/u.test(cell) && withYear(cell, 2028) !== undefined && isDate(cell)
-    return mayBeDay && (!monthsEnd || reading.ask('day-or-year', cell) === 'day')
+    return isNamedDay(cell) && (!monthsEnd || reading.ask('day-or-year', cell) === 'day')
       ? withItsYear(cell)
       : monthsEnd
   }

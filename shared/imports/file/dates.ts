@@ -81,6 +81,10 @@ export function withYear(cell: string, year: number): string | undefined {
 export const isDate = (cell: string): boolean =>
   (['day-first', 'month-first'] as const).some(order => dayIn(withYear(cell, 2028) ?? cell, order))
 
+/** Such as `31 March`, or `Mar 31`, which may be a month of 2031 too. */
+export const isNamedDay = (cell: string): boolean =>
+  /\p{L}/u.test(cell) && withYear(cell, 2028) !== undefined && isDate(cell)
+
 /** Each weekday by its number from Sunday, as its first two letters in English and in German. */
 const weekdayNames = ['su so', 'mo', 'tu di', 'we mi', 'th do', 'fr', 'sa']
 

@@ -242,7 +242,10 @@ export const ticketQuestions = {
   },
   'any-seats': {
     ask: n => `Mit einem Bereich, aber ohne Platznummern: ${rows(n)}.`,
-    answers: { section: 'Sie bekommen die ersten freien Plätze dieses Bereichs, gleich in welcher Reihe' },
+    answers: {
+      section:
+        'Sie bekommen die ersten freien Plätze dieses Bereichs, gleich in welcher Reihe. Eine genannte Reihe steht in der Notiz des Auftrags',
+    },
   },
   'no-plan': {
     ask: n => `Mit Sitzplatz, für eine Vorstellung ohne Saalplan: ${rows(n)}.`,

@@ -231,7 +231,10 @@ export const ticketQuestions = {
   },
   'any-seats': {
     ask: n => `With a section, but no seat numbers: ${rows(n)}.`,
-    answers: { section: 'They get the first free seats of that section, in whichever row' },
+    answers: {
+      section:
+        'They get the first free seats of that section, in whichever row. The order notes a row that the file names',
+    },
   },
   'no-plan': {
     ask: n => `With a seat, for a performance without a seating plan: ${rows(n)}.`,

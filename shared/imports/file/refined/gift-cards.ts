@@ -1,5 +1,5 @@
 import { type Columns, isDay, isSum, type Match, mostAre, periodIn, plain, samplesOf } from '../column-looks'
-import { dayIn, isPeriod, lastDayOf, withYear } from '../dates'
+import { dayIn, isNamedDay, isPeriod, lastDayOf } from '../dates'
 import { headingsOf } from '../fields'
 
 export function refineGiftCards(table: Columns, match: Match): void {
@@ -37,7 +37,7 @@ export function refineGiftCards(table: Columns, match: Match): void {
   const hasPeriods = match.includes('until')
     ? match.some(
         (field, n) =>
-          field === 'until' && samplesOf(table, n).some(cell => isPeriod(cell) || withYear(cell, 2028)),
+          field === 'until' && samplesOf(table, n).some(cell => isPeriod(cell) || isNamedDay(cell)),
       )
     : periodIn(table.titles ?? [])
   for (const [n, field] of match.entries())

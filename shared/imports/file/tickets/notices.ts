@@ -49,7 +49,11 @@ export function noteWhatComes(reading: Reading, { row, entry, meant, shown, hasS
   if (entry.soldFor) reading.ask('postponed', shown)
   if (wasScanned(row) && !tickets.some(own => own.wasScanned)) reading.ask('scanned-ahead', name)
   const priceNames = [...new Set(tickets.map(own => own.priceName ?? entry.priceName))].join(', ')
+  const [{ priceMinor = 0 } = {}, further] = tickets
+  const isUncounted = !further && !row.tickets() && codes.length === 0
   if (!hasSeats && forSeveral.test(priceNames)) reading.ask('for-several', `${name}: ${priceNames}`)
+  else if (!hasSeats && isUncounted && highest > 0 && priceMinor > 1.2 * highest)
+    reading.ask('for-several', `${name}: ${amountText(priceMinor, currency)}`)
   if (meant.status === 'draft' || typeof entry.performance !== 'string')
     reading.ask('for-drafts', dated(meant, reading.house.timeZone))
   if (row.text('notes') && reading.origin !== ownSystem)

@@ -41,6 +41,12 @@ const feeRow =
 const withOthers =
   /\p{L}[ (]*(\+| [x×]| \() ?\d\d?\)?$| (&|and|\+) (guests?|friends?|partner|wife|husband|family)$/u
 
+/** In the place of seats, such words stand for several. */
+const ofSeveral = /\b(two|three|four|five|six|pair|couple|together|row|zwei|drei|vier|reihe)\b/i
+/** The till picks seats without regard to such a wish, so the order keeps it. */
+const saysWhere =
+  /\b(front|back|rear|aisle|middle|centre|end|near|next|wheel ?chair|row|vorne?|hinten|gang|mitte)\b| \p{L}$/iu
+
 /** So long after the start, a door may still let guests in. */
 const doorOpenMs = 12 * 3_600_000
 
@@ -111,6 +117,8 @@ export function saleReader(
     const codes = codesFor(isNoted ? '' : written, row.tickets() ?? seats.length).map(asPrinted)
     if (!row.tickets() && !seats[0] && withOthers.test(nameIn(row)))
       throw new Rejection('how-many', nameIn(row))
+    if (!row.tickets() && !seats[0] && ofSeveral.test(row.text('seat') ?? ''))
+      throw new Rejection('how-many', row.text('seat'))
     if (!row.tickets() && !seats[0] && codes.length === 1 && isSeveral(written.replaceAll(',', '')))
       throw new Rejection('how-many', written)
     if (!row.tickets() && !seats[0] && codes.length < 2 && hasSumOfSeveral(row))
@@ -189,6 +197,18 @@ export function saleReader(
       if (!isVoid) addNote(order, article, state === 'unpaid')
       return undefined
     }
+    const wished = seats[0]
+      ? ''
+      : [...row.headed('row'), ...row.headed('seat')]
+          .filter(({ cell }) => saysWhere.test(cell) || cell === row.text('row'))
+          .map(({ heading, cell }) => `${heading}: ${cell}`)
+          .join(', ')
+    if (
+      wished &&
+      !isVoid &&
+      meant.areas.some(own => own.sectionId && own.areaId === (anywhere.areaId ?? own.areaId))
+    )
+      addNote(order, wished, state === 'unpaid')
     const found = isOnPlan ? seatsOnPlan(reading, meant.areas, seats) : []
     const listed = partyPricesOf(row, sale.currency)
     const weights =

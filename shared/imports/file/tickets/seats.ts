@@ -35,10 +35,21 @@ const rangeAtMost = 100
 const betweenRows =
   /(?<=(?:^|\P{L})\p{L}{1,2} ?\d+(?: ?[-–,&+/] ?\d+)*)(?: ?[,;+&/\n] ?| and | und )(?!(?:rows?|seats?|reihe|platz|sitz)\b)(?=\p{L}[\p{L} ]*\d)/iu
 
+/** Such as `B5-9 (not 7)`. */
+const leavingOut =
+  /([a-z]{0,2})(\d+) ?[-–] ?\1?(\d+),? \(?(?:but not|not|except|excl\.?|ohne) ((?:\1?\d+(?:, ?| ?& ?| and | or )?)+)\)?$/i
+
 /** `Circle D1-2, E3 to E4` as `Circle D1-2` and `Circle E3-E4`. A remark in brackets goes. */
 function groupsIn(cell: string): string[] {
   let area = ''
   return cell
+    .replace(leavingOut, (_, row, from, to, without) => {
+      const left = Array.from(
+        { length: Math.min(to - from + 1, rangeAtMost) },
+        (_, n) => `${Number(from) + n}`,
+      )
+      return row + left.filter(own => !without.match(/\d+/g).includes(own)).join(', ')
+    })
     .replace(/(?<=\d) ?\(\D*\)/g, '')
     .replace(/(?<=^|[ ,])([A-Z]{1,2})(?:-|: )(?=\d)/gi, '$1')
     .replace(/\b((?:seats?|platz) [\d ,&-]*\d),? ((?:row|reihe) \w+)$/i, '$2, $1')

@@ -16,7 +16,8 @@ export function wholeRowsIn(
   areas: readonly HouseArea[],
   house: HouseTerms,
 ): SeatSaid[] | undefined {
-  const cell = row.all('seat').at(-1) ?? ''
+  const [inSeat = '', label] = [row.all('seat').at(-1), row.text('row')]
+  const cell = label && /^(all|whole row|alle|)$/i.test(inSeat) ? `Row ${label}` : inSeat
   const [, section = row.text('area'), labels] = namedRows.exec(cell) ?? []
   if (!labels || /\b(seats?|platz) \d/i.test(cell)) return undefined
   const inEach = areas
@@ -37,6 +38,8 @@ export function wholeRowsIn(
             .flatMap(own => own.seats.map(seat => ({ area: name, row: own.label, seat: seat.label })))
     })
   const [seats, other] = inEach.filter(own => own.length > 0)
+  // A row's label beside an empty seat may only be a wish.
+  if (!inSeat && (other || row.tickets() !== seats?.length || !seats)) return undefined
   if (!seats || other) throw new Rejection('no-seat', cell)
   if (!row.tickets()) throw new Rejection('how-many', cell)
   if (row.tickets() !== seats.length) throw new Rejection('unclear-seats', cell)

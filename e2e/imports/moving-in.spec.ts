@@ -132,3 +132,52 @@ test(
     await expect(main).toContainText('€21.00 refunded')
   },
 )
+
+test('a take-back says why each record stays, and a list that only ends a card says so on its button', async ({
+  startTill,
+}) => {
+  const { page } = await openCounter(await startTill({ demo: true, nodes: 1 }), 'manager')
+  const main = page.getByRole('main')
+  await page.getByRole('link', { name: 'Manage' }).click()
+  await page.getByRole('link', { name: 'Import and export' }).click()
+  async function bring(name: string, lines: string[], button: string, done: string) {
+    await page.locator('input[type=file]').setInputFiles(file(name, lines))
+    await page.getByRole('button', { name: button }).click()
+    await expect(main).toContainText(done)
+  }
+  const customers = [
+    'Number,Name,Email',
+    '1,Ida Varga,ida@example.org',
+    '2,Ole Brandt,ole@example.org',
+    '3,Noor Haddad,noor@example.org',
+  ]
+  await bring('people.csv', customers, 'Import 3 rows', 'Imported: 3 rows.')
+  await bring(
+    'phones.csv',
+    ['Name,Email,Phone', 'Ole Brandt,ole@example.org,01632 960123'],
+    'Import 1 row',
+    'Imported: 1 row.',
+  )
+  const past = [
+    'Order,Event,Date,Price,Name,Email',
+    'K1,Tide Tables,2020-01-20 19:30,21,Ida Varga,ida@example.org',
+  ]
+  await bring('sold.csv', past, 'Import 1 row', 'The house has every valid ticket of the file.')
+  await bring(
+    'cards.csv',
+    ['Gift card,Balance,Status', 'GC-1000,25,blocked'],
+    'Keep 1 row as no longer valid',
+    'Kept as no longer valid: 1 row.',
+  )
+
+  await main
+    .getByRole('listitem')
+    .filter({ hasText: 'people.csv' })
+    .getByRole('button', { name: 'Take back' })
+    .click()
+  await expect(main).toContainText('the later import that changed them: Ole Brandt.')
+  await page.keyboard.press('Alt+y')
+  await expect(main).toContainText(
+    /Taken back: 1 row.*changed them:\s*Ole Brandt.*waiting list:\s*Ida Varga/s,
+  )
+})

@@ -85,11 +85,10 @@ export function EarlierCard({ imports, shops, onChanged }: EarlierCardProps) {
         {taken && (
           <Callout tone={taken.isWhole ? 'ok' : 'warn'} title={taken.said}>
             {byReason(taken.stay).map(({ why, names }) => (
-              <Lines
-                key={why}
-                lines={[`${text.stay[why]}:`, ...names.slice(0, namesShown)]}
-                of={names.length + 1}
-              />
+              <div key={why} className="mt-2">
+                <p className="text-label">{text.stay[why]}:</p>
+                <Lines lines={names.slice(0, namesShown)} of={names.length} />
+              </div>
             ))}
           </Callout>
         )}

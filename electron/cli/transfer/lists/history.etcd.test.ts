@@ -161,3 +161,20 @@ it('takes a price type back with the last performance that has it, and leaves th
   await expect.poll(listed).not.toContain('Student')
   expect(await listed()).toEqual(expect.arrayContaining(before))
 })
+
+it('names a price that lacks its decimal point, and a sum without a count that is more than one ticket’s', async () => {
+  await house.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,9,16'])
+  const { said } = await house.imported(
+    't.csv',
+    ['Order,Event,Total', 'K1,gig,1600', 'K2,gig,48', 'K3,gig,16'],
+    '--trial',
+  )
+  expect(said).toMatch(/ten times the performance’s highest price: 1 row. K1: 1600/)
+  expect(said).toMatch(/for several people, and no seats: 2 rows.*K2: 48/)
+})
+
+it('takes a senior whom the house does not know for a concession', async () => {
+  await house.imported('p.csv', ['Event,Start,Capacity,Price,Concession', 'gig,2099-01-01 20:00,9,16,12'])
+  await house.imported('t.csv', ['Order,Event,Type,Price', 'K1,gig,Senior,12'])
+  expect((await orderWith('K1')).lines).toMatchObject([{ priceType: 'concession' }])
+})

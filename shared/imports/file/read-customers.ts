@@ -19,6 +19,9 @@ const languages = { en: /^(en|eng|english|englisch)\b/, de: /^(de|ger|german|deu
 
 const nothing = /^(none|no( e-?mail| phone)?|unknown|keine?|\?+|(no-?e?-?mail|none|keine)@\S+)$/i
 
+/** Such as `Ava Ames <ava@example.org>`, as a mail program writes it. */
+const withAddress = /^"?([^@<>"]*?\p{L}[^@<>"]*?)"? ?[<(]([^\s<>()]+@[^\s<>()]+)[>)];?$/u
+
 export const customerReader: Reader<'customers', Customer> = {
   dates: ['leftAt', ...purposes.map(purpose => `${purpose}At` as const)],
   begin(reading) {
@@ -75,8 +78,11 @@ function joinInto(first: Customer, { consents, email: _, ...more }: Customer): v
 
 /** @param isBuyer the row is an order's, and so are its notes and its state */
 export function customerIn(row: CustomerRow, reading: Reading, isBuyer = false): Customer {
-  const contacts = row
-    .all('email')
+  const contacts = [
+    ...row.all('email'),
+    ...row.all('name').flatMap(cell => withAddress.exec(cell)?.[2] ?? []),
+  ]
+    .flatMap(cell => withAddress.exec(cell)?.[2] ?? cell)
     .flatMap(cell => cell.split(/ ::: | \/ |[;,\n] ?(?=\S+@)|(?<=@\S+)[;,\n] ?/))
   const isNumber = (text: string) => /^[\d\s()+/-]{7,}$/.test(text)
   const addresses = contacts.map(text => text.trim()).filter(text => !isNumber(text) && !nothing.test(text))
@@ -147,7 +153,8 @@ const withZero = (number: string, reading: Reading) =>
 
 export function nameIn(row: CustomerRow): string | undefined {
   const parts = (['firstName', 'middleName', 'lastName'] as const).flatMap(field => row.text(field) ?? [])
-  return row.text('name') ?? (parts.join(' ') || row.text('company'))
+  const name = row.text('name') ?? (parts.join(' ') || row.text('company'))
+  return withAddress.exec(name ?? row.text('email') ?? '')?.[1] ?? name
 }
 
 function addressIn(row: CustomerRow, { country }: Reading): string | undefined {

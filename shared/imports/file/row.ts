@@ -155,9 +155,8 @@ export class Row<K extends Kind> {
   inYearOf(cell: string, days: readonly string[]): string {
     const year = new Date(this.reading.house.nowMs).getUTCFullYear()
     const dated = [year, year + 1, year - 1].flatMap(own => withYear(cell, own) ?? [])
-    return (
-      dated.find(own => days.includes(dayIn(own, this.order) ?? '') && fitsWeekday(own, this.order)) ?? cell
-    )
+    const known = dated.filter(own => days.includes(dayIn(own, this.order) ?? ''))
+    return known.find(own => fitsWeekday(own, this.order)) ?? known[0] ?? cell
   }
 
   /** A day without a year is the next such day, unless its weekday shows that it may be over, or it is only just past. */

@@ -50,6 +50,26 @@ export const questions: Questions = {
       year: 'Das Jahr: Feb 28 ist Ende Februar 2028',
     },
   },
+  'day-or-sum': {
+    ask: n =>
+      `Mit einer Einlösung, die ein Tag oder ein Betrag sein kann: ${counted(n, 'Geschenkkarte', 'Geschenkkarten')}. Was ist sie?`,
+    answers: { day: 'Der Tag, an dem die Karte aufgebraucht wurde', sum: 'Der eingelöste Betrag' },
+  },
+  'days-off': {
+    ask: n => `Mit einer Notiz, die Wochentage ausnimmt: ${rows(n)}.`,
+    answers: { without: 'Es sind Serien ohne diese Tage' },
+  },
+  'event-notes': {
+    ask: n => `Mit einer Notiz: ${rows(n)}. Prüfen Sie Tage, Zeiten und Preise.`,
+    answers: { ignore: 'Die Notizen kommen nicht mit. Tragen Sie Wichtiges in seine Spalte ein' },
+  },
+  paired: {
+    ask: n => `Mit so vielen Uhrzeiten wie Tagen: ${rows(n)}. Wie gehören sie zusammen?`,
+    answers: {
+      pairs: 'Der erste Tag hat die erste Uhrzeit, und so weiter',
+      each: 'Jeder Tag hat alle Uhrzeiten',
+    },
+  },
   'just-past': {
     ask: n => `Ohne Jahr, und gerade erst vorbei: ${counted(n, 'Datum', 'Daten')}.`,
     answers: { past: 'Sie sind vorbei', next: 'Sie sind in fast einem Jahr' },

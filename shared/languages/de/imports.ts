@@ -217,6 +217,10 @@ export const importsText: Catalogue['importsText'] = {
     same: 'Schon vorhanden',
     'paid-here': 'In der Datei unbezahlt, aber inzwischen hier bezahlt',
     kept: 'Hier anders, und so belassen',
+    'still-on':
+      'In der Datei abgesagt oder nicht im Verkauf, hier aber weiter im Verkauf, weil sie Gäste haben oder hier geändert wurden. Sagen Sie sie selbst ab, oder verschieben Sie sie',
+    revived:
+      'Wieder gültig, obwohl eine frühere Datei sie gesperrt oder beendet hatte. Sind sie weiter verloren, berichtigen Sie die Datei',
     'other-card':
       'Das Haus hat selbst eine Karte mit diesem Code ausgegeben; sie bleibt, wie sie ist. Ist die der Datei eine andere, geben Sie für ihr Guthaben eine neue aus',
     'used-in-both':
@@ -367,7 +371,8 @@ export const importsText: Catalogue['importsText'] = {
         : `und ${count(n)} weitere`,
     states: { begun: 'Angehalten', done: 'Fertig', 'taken-back': 'Zurückgenommen', other: 'Unbekannt' },
     takeBack: 'Zurücknehmen',
-    wouldGo: (counts, areTickets) => `Zurückgenommen würden: ${undone(counts, areTickets)}`,
+    wouldGo: (counts, areTickets) =>
+      `Zurückgenommen würden: ${undone(counts, areTickets)}${areTickets ? ' Auch die Kunden und Vorstellungen, die dabei angelegt wurden, sofern sie nicht in Gebrauch sind.' : ''}`,
     ask: (file, wouldGo, staying) =>
       `Zurücknehmen, was „${file}“ gebracht hat, auch wenn eine spätere Datei es nur wiederholt? ${wouldGo} ${staying}`.trim(),
     answers: { yes: 'Zurücknehmen', no: 'Behalten' },

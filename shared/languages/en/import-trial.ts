@@ -41,6 +41,22 @@ export const questions: Questions = {
       year: 'The year: Feb 28 is the end of February 2028',
     },
   },
+  'day-or-sum': {
+    ask: n => `With a use that may be a day or a sum: ${counted(n, 'gift card')}. What is it?`,
+    answers: { day: 'The day on which the card was used up', sum: 'The sum that was spent' },
+  },
+  'days-off': {
+    ask: n => `With a note that leaves out weekdays: ${rows(n)}.`,
+    answers: { without: 'They are runs without those days' },
+  },
+  'event-notes': {
+    ask: n => `With a note: ${rows(n)}. Check their days, times and prices.`,
+    answers: { ignore: 'The notes do not come in. Put what matters into its column' },
+  },
+  paired: {
+    ask: n => `With as many times as days: ${rows(n)}. How do they go together?`,
+    answers: { pairs: 'The first day has the first time, and so on', each: 'Each day has all the times' },
+  },
   'just-past': {
     ask: n => `Without a year, and only just past: ${counted(n, 'date')}.`,
     answers: { past: 'They are over', next: 'They are almost a year from now' },

@@ -225,6 +225,10 @@ export const importsText = {
     same: 'Here already',
     'paid-here': 'Not paid in the file, but paid here since',
     kept: 'Different here, and left as they are',
+    'still-on':
+      'Cancelled or not on sale in the file, but still on sale here, because they have guests or were changed here. Cancel or postpone them yourself',
+    revived:
+      'Valid again, although an earlier file had blocked or ended them. If they are still lost, mend the file',
     'other-card':
       'The house has issued a card with that code itself, and it stays as it is. If the file’s is another one, issue a new card for its balance',
     'used-in-both':
@@ -369,7 +373,8 @@ export const importsText = {
       areOrders ? `and ${counted(n, 'more order')}, with their buyers` : `and ${count(n)} more`,
     states: { begun: 'Stopped', done: 'Done', 'taken-back': 'Taken back', other: 'Unknown' },
     takeBack: 'Take back',
-    wouldGo: (counts: Undone, areTickets: boolean) => `Would be taken back: ${undone(counts, areTickets)}`,
+    wouldGo: (counts: Undone, areTickets: boolean) =>
+      `Would be taken back: ${undone(counts, areTickets)}${areTickets ? ' The customers and performances that it made go too, unless they are in use.' : ''}`,
     ask: (file: string, wouldGo: string, staying: string) =>
       `Take back what “${file}” brought, also what a later file only repeats? ${wouldGo} ${staying}`.trim(),
     answers: { yes: 'Take it back', no: 'Keep it' },

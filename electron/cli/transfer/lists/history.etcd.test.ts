@@ -178,3 +178,16 @@ it('takes a senior whom the house does not know for a concession', async () => {
   await house.imported('t.csv', ['Order,Event,Type,Price', 'K1,gig,Senior,12'])
   expect((await orderWith('K1')).lines).toMatchObject([{ priceType: 'concession' }])
 })
+
+it('says that a performance with guests stays on sale, and that a blocked card is valid again', async () => {
+  const programme = (state: string) => [
+    'Event,Start,Capacity,Price,Status',
+    `gig,2099-01-01 20:00,9,16,${state}`,
+  ]
+  await house.imported('p.csv', programme('On sale'))
+  await house.imported('t.csv', ['Order,Event,Price', 'K1,gig,16'])
+  expect((await house.imported('q.csv', programme('Cancelled'))).said).toContain('but still on sale here')
+  const cards = (state: string) => ['Gift card,Balance,Status', `G100,40,${state}`]
+  for (const state of ['active', 'lost']) await house.imported(`${state}.csv`, cards(state))
+  expect((await house.imported('again.csv', cards(''), '--trial')).said).toContain('Valid again')
+})

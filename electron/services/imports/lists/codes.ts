@@ -113,7 +113,8 @@ export async function giftShelf({
         return { fate: had.brought ? 'kept' : 'other-card', here }
       }
       const value = changed(had, { ...fields, state }, importId)
-      return value ? { fate: 'changed', here, write: saved(held, value) } : { fate: 'same' }
+      const fate = had.state === 'cancelled' && balanceMinor > 0 ? 'revived' : 'changed'
+      return value ? { fate, here, write: saved(held, value) } : { fate: 'same' }
     },
     async restore(held, value) {
       if (value) return saved(held, value)()

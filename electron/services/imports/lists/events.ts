@@ -196,7 +196,12 @@ export async function eventShelf({
       if (!value && !costsOtherwise && !hasOtherPlaces(entry, here, had.plan) && !isDraft)
         return { fate: 'same', held }
       const guards = value && isFromFiles(had) && (await guardsFor(had, value))
-      if (!guards) return { fate: 'kept', held, here }
+      if (!guards)
+        return {
+          fate: had.status === 'on-sale' && value?.status === 'draft' ? 'still-on' : 'kept',
+          held,
+          here,
+        }
       held.value =
         getsPrices && value.brought
           ? {

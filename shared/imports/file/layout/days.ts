@@ -1,5 +1,7 @@
-import { dayIn, isDate, withYear } from '../dates'
-import { columnsOf, type Matched } from './columns'
+import type { Line } from '../../../files/sheet'
+import { dayIn, isDate, timeIn, withYear } from '../dates'
+import type { Reading } from '../reading'
+import { columnsOf, type Matched, withCells } from './columns'
 import { spread } from './times'
 
 /** The first day of `29 Dec - 3 Jan 2027` has its year from the last. */
@@ -43,8 +45,29 @@ function daysIn(cell: string): { start: string; end?: string }[] {
   return isRead ? listed.map(([start = '', end]) => ({ start, ...(end && { end }) })) : [{ start: cell }]
 }
 
+/** `26/27 June` at `7.30pm/3pm` may be two performances, or four. */
+function pairsIn(row: Line, dayAt: number, timeAt: number, reading: Reading): [number, string][][] {
+  const [day = '', time = ''] = [row.cells[dayAt], row.cells[timeAt]]
+  const [days, times] = [day ? daysIn(day) : [], time.split(/ ?[/,&;] ?| and /)]
+  const starts = times.map(own => timeIn(own) ?? '')
+  const mayBePaired =
+    days.length > 1 &&
+    days.length === times.length &&
+    days.every(own => !own.end) &&
+    (time.includes('/') || starts.some((own, n) => own && own <= (starts[n - 1] ?? '')))
+  return mayBePaired && reading.ask('paired', `${day}, ${time}`) === 'pairs'
+    ? days.map(({ start }, n) => [
+        [dayAt, start],
+        [timeAt, times[n] ?? ''],
+      ])
+    : [[]]
+}
+
 /** A row that lists several days is a row for each. */
-export function withOneDayEach(table: Matched): Matched {
-  const [at = -1] = columnsOf(table, 'start')
-  return spread(table, row => (row.cells[at] ? daysIn(row.cells[at]) : []), [at])
+export function withOneDayEach(table: Matched, reading: Reading): Matched {
+  const [[at = -1], [timeAt = -1]] = [columnsOf(table, 'start'), columnsOf(table, 'time')]
+  const rows = table.rows.flatMap(row =>
+    pairsIn(row, at, timeAt, reading).map(cells => withCells(row, cells)),
+  )
+  return spread({ ...table, rows }, row => (row.cells[at] ? daysIn(row.cells[at]) : []), [at])
 }

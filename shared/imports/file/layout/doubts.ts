@@ -48,7 +48,7 @@ const doubts: Record<Kind, Doubt> = {
   },
   events: {
     against:
-      /\b(cancel+ed|postponed|moved|rescheduled|rearranged|tbc|private|hire|(do not|don t) sell|not (yet )?(on|for) sale|(booking|sales?) (opens?|starts?)|on sale (from|in|on)|not (yet )?bookable|off sale|on hold|hidden|no (performance|show)|(schools?|members|friends) only|invit\w+ only|embargo(ed)?|provisional|pencil+(ed)?|draft|rehearsal|(?<=day |sat |sun )mat(inee)? \d|abgesagt|entfallt|fallt aus|verschoben|geschlossene?)\b/,
+      /\b(cancel+ed|postponed|moved|rescheduled|rearranged|tbc|private|hire|(do not|don t) sell|not (yet )?(on|for) sale|(booking|sales?) (opens?|starts?)|on sale (from|in|on)|not (yet )?bookable|off sale|on hold|hidden|no (performance|show)s?|closed|dark(?= \w+day| (mon|tue|wed|thu|fri|sat|sun)\b|$)|except|^not (on )?\w+( s)? (day|eve)|^not \d+\w*|(schools?|members|friends) only|invit\w+ only|embargo(ed)?|provisional|pencil+(ed)?|draft|rehearsal|(?<=day |sat |sun )mat(inee)? \d|abgesagt|entfallt|fallt aus|verschoben|geschlossene?)\b/,
     titles:
       /\b(not (yet )?(announced|confirmed)|(to be|un) ?(announced|confirmed)|tba|possible|ideas|hires)\b/,
     inFavour: /^(is)?(onsale|forsale|published|public|active|live|confirmed|bookable|imverkauf)$/,
@@ -102,7 +102,7 @@ function ofCancelling(remark: string) {
 const isMark = (cell: string) => !/^no/.test(flagIn(cell) ?? '') && /[\p{L}1-9✓✔]/u.test(cell)
 
 /** Gives what a cell under this heading says against its row, if anything. */
-function objectionsUnder(heading: string, kind: Kind, { house }: Reading) {
+export function objectionsUnder(heading: string, kind: Kind, { house }: Reading) {
   const { against, inFavour } = doubts[kind]
   const today = new Date(house.nowMs).toISOString().slice(0, 10)
   const isAhead = (cell: string) => (dayIn(cell, 'day-first') ?? dayIn(cell, 'month-first') ?? '') > today

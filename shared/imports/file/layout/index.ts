@@ -28,6 +28,7 @@ import {
   withTitles,
 } from './performances'
 import { withPricesTogether } from './prices'
+import { withNotesListed } from './programme-notes'
 import {
   filledDown,
   ofDay,
@@ -60,6 +61,7 @@ export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[],
     withCurrency,
     withDateTogether,
     own => withNotesNamed(kind, own),
+    own => (kind === 'events' ? withNotesListed(own, reading) : own),
     own => withDoubtsSettled(kind, own, reading),
   ])
   if (kind === 'events')

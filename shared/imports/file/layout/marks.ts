@@ -1,6 +1,7 @@
 import type { Line } from '../../../files/sheet'
 import { isSum } from '../column-looks'
 import { isDate } from '../dates'
+import type { Reading } from '../reading'
 import { columnsOf, type Matched, withCells } from './columns'
 
 const ofYesOrNo = /^(is[A-Z]\w+|no[A-Z]\w+|newsletter|post|telephone|presenters|spent|uses)$/
@@ -44,18 +45,28 @@ export function withOnesCounted(table: Matched): Matched {
   return columns.length > 0 ? { ...table, rows: table.rows.map(counted) } : table
 }
 
-/** Among days of use such as `05.12.26`, `28.11` is a day too. If the column also has sums, it is in doubt. */
-export function withDaysOfUse(table: Matched): Matched {
-  const mayBeDay = (cell = '') => /^\d\d?\.\d\d$/.test(cell) && isDate(`${cell}.`)
-  const marks = columnsOf(table, 'spent').flatMap(n => {
-    const cells = table.rows.flatMap(row => row.cells[n] || [])
-    if (!cells.some(cell => /^\d\d?\.\d\d?\./.test(cell) && isDate(cell))) return []
-    return { n, mark: cells.some(cell => isSum(cell) && !mayBeDay(cell) && !isDate(cell)) ? '?' : '.' }
+/** Under `Redeemed`, `28.11` may be a day or a sum. Only among other sums and no dates is it surely one too. */
+export function withDaysOfUse(table: Matched, reading: Reading): Matched {
+  const mayBeDay = (cell = '') => /^\d\d?\.\d\d?$/.test(cell) && isDate(`${cell}.`)
+  const doubts = columnsOf(table, 'spent').flatMap(n => {
+    const others = table.rows.flatMap(({ cells }) => (mayBeDay(cells[n]) ? [] : cells[n] || []))
+    const [hasDays, hasSums] = [
+      others.some(isDate),
+      others.some(cell => isSum(cell) && !isDate(cell) && /[1-9]/.test(cell)),
+    ]
+    const isSettled = /amount|value|betrag|[€£$]|date|datum|\b(on|am)$/i.test(table.headings[n] ?? '')
+    return isSettled || (hasSums && !hasDays) ? [] : { n, isMixed: hasSums }
   })
-  const marked = (row: Line) =>
+  const settled = (row: Line) =>
     withCells(
       row,
-      marks.flatMap(({ n, mark }) => (mayBeDay(row.cells[n]) ? [[n, row.cells[n] + mark] as const] : [])),
+      doubts.flatMap(({ n, isMixed }) => {
+        const cell = row.cells[n] ?? ''
+        const isDay =
+          mayBeDay(cell) &&
+          reading.askAbout('day-or-sum', cell, { about: isMixed ? cell : undefined }).answer === 'day'
+        return isDay ? [[n, `${cell}.`] as const] : []
+      }),
     )
-  return marks.length > 0 ? { ...table, rows: table.rows.map(marked) } : table
+  return doubts.length > 0 ? { ...table, rows: table.rows.map(settled) } : table
 }

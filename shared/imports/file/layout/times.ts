@@ -74,7 +74,7 @@ export function withDoorsApart(table: Matched): Matched {
 }
 
 const weekday = '(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*'
-const weekdays = `${weekday}(?:(?:,| ?[&/–-]| and| or| to) ?${weekday})*`
+export const weekdays = `${weekday}(?:(?:,| ?[&/–-]| and| or| to) ?${weekday})*`
 const except = new RegExp(
   `,? \\(?(?:not|no(?: show| performance)?s?|except|excl\\.?)(?: on)? (${weekdays})\\)?$`,
   'i',

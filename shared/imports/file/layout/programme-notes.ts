@@ -1,0 +1,44 @@
+import type { Line } from '../../../files/sheet'
+import { plain } from '../column-looks'
+import { isDate } from '../dates'
+import { headingsOf } from '../fields'
+import type { Reading } from '../reading'
+import { columnsOf, type Matched, withCells } from './columns'
+import { objectionsUnder } from './doubts'
+import { weekdays } from './times'
+
+const daysOff = new RegExp(
+  `^(?:not|no (?:show|performance)s?|except|dark|closed)(?: on)? (${weekdays})\\.?$`,
+  'i',
+)
+
+/** A performance keeps no note. So the trial lists them, and one such as `Dark Wed` goes to the days of its run. */
+export function withNotesListed(table: Matched, reading: Reading): Matched {
+  const [[dayAt = -1], [nameAt = -1]] = [columnsOf(table, 'start'), columnsOf(table, 'name', 'production')]
+  const notes = table.match.flatMap((field, n) => {
+    const heading = plain(table.headings[n] ?? '')
+    return !field &&
+      (headingsOf.customers.notes.test(heading) || /^(info|other|nb|hinweise?|)$/.test(heading))
+      ? n
+      : []
+  })
+  function listed(row: Line, n: number): Line {
+    const [note, day = ''] = [row.cells[n], row.cells[dayAt]]
+    if (!note) return row
+    const isRun =
+      day !== '' &&
+      !day.includes('(') &&
+      (!isDate(day) || columnsOf(table, 'end').some(at => isDate(row.cells[at] ?? '')))
+    const [, days] = (isRun && daysOff.exec(note)) || []
+    // A note that speaks against its row gets a question of its own.
+    if (!days && objectionsUnder('', 'events', reading)(note)) return row
+    reading.ask(days ? 'days-off' : 'event-notes', `${row.cells[nameAt]}: ${note}`)
+    return days
+      ? withCells(row, [
+          [dayAt, `${day} (not ${days})`],
+          [n, ''],
+        ])
+      : row
+  }
+  return { ...table, rows: table.rows.map(row => notes.reduce(listed, row)) }
+}

@@ -20,6 +20,8 @@ export const fateTraits = {
   'shares-code': { counts: 'made', needsLook: true },
   'like-code': { counts: 'made', needsLook: true },
   'beyond-quota': { counts: 'made', needsLook: true },
+  'takes-hold': { counts: 'made', needsLook: true },
+  'changed-beyond': { counts: 'changed', needsLook: true },
   changed: { counts: 'changed' },
   revived: { counts: 'changed', needsLook: true },
   replaces: { counts: 'changed', needsLook: true },

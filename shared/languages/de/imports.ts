@@ -234,6 +234,10 @@ export const importsText: Catalogue['importsText'] = {
       'In der Datei storniert, aber mit Anzahlung: Geben Sie jede an der Kasse frei, dann ist die Anzahlung zurückzuzahlen. Hat das alte System sie erstattet oder umgebucht, tragen Sie 0 als bezahlten Betrag ein',
     'came-in':
       'In der Datei storniert oder umgesetzt, aber der Gast ist schon eingelassen: Sie bleiben verkauft, auf ihren Plätzen',
+    'takes-hold':
+      'Neu: Die gezeigten Karten belegen Plätze, die das Haus gesperrt hat, und diese Sperren enden',
+    'changed-beyond':
+      'Geändert: Die gezeigten Karten belegen Plätze, die das Haus gesperrt hat oder die nicht im Kontingent der Vorverkaufsstelle sind',
     'beyond-quota':
       'Neu, aber nicht im Kontingent der Vorverkaufsstelle, oder erst nach dessen Rücknahme gemeldet: Die gezeigten Karten belegen Plätze des Hauses',
     noted: 'Storniert oder vorbei: Sie werden nur vermerkt, damit Kasse und Einlass das sagen können',

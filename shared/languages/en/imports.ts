@@ -241,6 +241,9 @@ export const importsText = {
     'has-deposit':
       'Cancelled in the file, but they have a deposit: release each at the counter, and the deposit is due back. If the old system has paid it back or moved it, put 0 under the sum paid',
     'came-in': 'Cancelled or moved in the file, but the guest has come in: they stay sold, on their seats',
+    'takes-hold': 'New: the tickets shown take seats that the house holds, and those holds end',
+    'changed-beyond':
+      'Changed: the tickets shown take seats that the house holds, or that are not in the agency’s quota',
     'beyond-quota':
       'New, but not in the agency’s quota, or reported only after that was taken back: the tickets shown take places of the house',
     noted: 'Cancelled or over: they are kept only so that the counter and the door can say so',

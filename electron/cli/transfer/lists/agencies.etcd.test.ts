@@ -72,6 +72,10 @@ it('hands an agency its quota, reads its lists, shows what it owes, and warns un
   expect((await house.imported('p.csv', party, '--agency', agency, '--trial')).said).toMatch(
     /places of the house: 1.\n.*A8.* 1 5 · €30/,
   )
+  const back = [cancelled[0] ?? '', 'A2,TL2,play,2,2,30,paid']
+  expect((await house.imported('b.csv', back, '--agency', agency, '--trial')).said).toMatch(
+    /^Changed: .* not in the agency’s quota: 1/m,
+  )
   await house.imported('g.csv', [cancelled[0] ?? '', 'G1,TLG,gala,1,1,30,paid'], '--agency', agency)
   await house.takenBack('g.csv')
   expect((await staff.imports.quotas({})).quotas).toHaveLength(1)
@@ -358,4 +362,16 @@ it('takes a name in other capitals for the same agency', async () => {
     reason: '',
   })
   expect((await imports.quotas({})).quotas.map(own => own.agency)).toEqual([agency, agency])
+})
+
+it('names the hold whose seat a sold ticket takes', async () => {
+  const ranges = [{ areaId: 'stalls', first: 1, last: 1 }]
+  const hold = { kind: 'press', holder: 'The Courier', reason: '' } as const
+  await house.foyer.staff.blocks.block({ operationId: newId(), eventId: 'play', ranges, ...hold })
+  const { said } = await house.imported(
+    'a.csv',
+    ['Order,Event,Row,Seats,Total', 'K1,play,1,"1, 2",40'],
+    '--trial',
+  )
+  expect(said).toMatch(/those holds end: 1\.\n.*Stalls 1 2 · €20.00 · The Courier/)
 })

@@ -30,10 +30,15 @@ it('keeps in the history what a later file has cancelled', () => {
   ])
 })
 
-it('marks a ticket of a party that has not come in', () => {
-  const party = { ...sold, elsewhere: { tickets: [{ ...place, code: '73', isCodeShared: true }] } }
+it('marks a ticket of a party that has not come in, but none that the house has printed', () => {
+  const [, second = line] = sold.lines
+  const first = { ...place, code: '73', isCodeShared: true }
+  const party = { ...sold, elsewhere: { tickets: [first, { ...place, slot: second.slot, partyCode: '73' }] } }
   const used = [{ placeLabel: '', at: cancelledAt, place }]
   expect([[], used].map(own => scannedKey({ order: party, used: own }, '73'))).toEqual(
     sold.lines.map(ticketKey),
   )
+  const reprinted = { ...party, lines: [line, { ...second, issue: 2 }] }
+  const exchanged = { ...party, lines: [line, { ...second, slot: 99 }] }
+  for (const order of [reprinted, exchanged]) expect(scannedKey({ order, used }, '73')).toBe(ticketKey(line))
 })

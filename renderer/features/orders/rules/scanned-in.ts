@@ -1,6 +1,6 @@
 import { scannedTicket } from '#shared/codes/ticket-code'
 import { scannedPaper } from '#shared/moves/moved-tickets'
-import { oldPapersOf, ticketsWithCode } from '#shared/orders/elsewhere'
+import { isOfParty, oldPapersOf, ticketsWithCode } from '#shared/orders/elsewhere'
 import type { OrderView } from '#shared/orders/find-orders'
 import type { Order } from '#shared/orders/order'
 import { isSamePlace, keptLines } from '#shared/orders/order-rules'
@@ -32,9 +32,16 @@ export function scannedKey(
   const ticket = scannedIn(order, text)
   const paper = ticket && scannedPaper(order, ticket)
   if (!paper || paper.is === 'given-up') return undefined
-  const party = isPartyCode(order, text)
-    ? keptLines(order).filter(own => own.eventId === paper.line.eventId)
-    : []
+  const { tickets = [] } = order.elsewhere ?? {}
+  const sharing = ticketsWithCode(tickets, text ?? '').flatMap(first =>
+    tickets.filter(own => !own.isCancelled && isOfParty(own, first)),
+  )
+  const party = keptLines(order).filter(
+    line =>
+      line.eventId === paper.line.eventId &&
+      (line.issue ?? 1) === 1 &&
+      sharing.some(own => isSamePlace(own, line)),
+  )
   const unused = [paper.line, ...party].find(
     line => !used.some(({ place }) => place && isSamePlace(place, line)),
   )

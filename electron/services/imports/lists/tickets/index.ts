@@ -20,6 +20,7 @@ import { withPrices } from './house-prices'
 import { codesAfter, isImported, isStillCounted, isStillThere, type Match, saysOtherwise } from './matching'
 import { createMeant } from './meant'
 import { movesOf } from './moves'
+import { takenFromHouse } from './of-the-house'
 import { familyOf, type HeldOrder, type Known, nameOf, openOrders, orderWrite, rowsOf } from './orders'
 import { openPlaces } from './places'
 import { withPlacesAgain } from './regained'
@@ -241,13 +242,8 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       replace(order, isParted ? undefined : old, { eventId, areaId, slot, priceMinor, ...said })
       if (displaced && old) drafts.reseat(order, displaced, old)
     }
-    const { name } = entry.agency ?? {}
-    const beyond = entry.tickets.filter(
-      (_, n) => name && !matches[n] && seated[n] && !places.isInQuota(seated[n], name),
-    )
-    const asUsual = (fate: Fate): Verdict =>
-      beyond.length > 0 ? { fate: 'beyond-quota', after: { ...entry, tickets: beyond } } : { fate }
-    if (matches.some(Boolean)) return asUsual('changed')
+    const ofHouse = takenFromHouse(places, entry, matches, seated)
+    if (matches.some(Boolean)) return ofHouse ?? { fate: 'changed' }
     const { family } = await familyOf(orders, entry, '')
     const [other] =
       entry.order.isWhole && !entry.order.hasAllDates ? onOtherDates(ofSameBuyer(family), turn) : []
@@ -266,7 +262,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     }
     if (entry.tickets.some(({ code }) => isGiftCode(code))) return { fate: 'shares-code' }
     const doubt = entry.agency ? undefined : doubtOf(entry)
-    return doubt ? { fate: doubt } : asUsual('new')
+    return ofHouse ?? { fate: doubt ?? 'new' }
   }
 
   /** Cancels what an earlier file had of an order, and this one lacks. @returns whether there was any */

@@ -138,6 +138,13 @@ export function openPlaces({ connection, replica }: Parts) {
     /** Whether the place is the agency's, or was until one of its tickets took it. */
     isInQuota: (place: Place, agency: string) =>
       [stored, blocksBehind].some(texts => agencyAt(place, read(texts.get(claimKey(place)))) === agency),
+    /** What the house's own hold on a place says, if it has one. */
+    holdOn(place: Place): string | undefined {
+      const own = read(stored.get(claimKey(place)))
+      return own?.state === 'block' && !agencyAt(place, own)
+        ? [own.holder, own.reason].filter(Boolean).join(': ')
+        : undefined
+    },
     pick,
     moved,
     /** Gives a place to an order, or frees it. */

@@ -54,6 +54,11 @@ export function balanceOf(row: Row<'gift-cards'>, currency: string, reading: Rea
     const restMinor = Math.max(0, value - (spentOf(row, currency) ?? (isUsedUp ? value : 0)))
     // A balance below the card's value has a use off it already.
     const isInDoubt = balance >= value && restMinor < value && (isUsedUp || row.text('value') !== undefined)
+    if (balance < value && balance > 0 && spentOf(row, currency) && balance !== restMinor)
+      reading.ask(
+        'odd-balance',
+        `${row.text('code')}: ${row.text('value')} − ${row.all('spent').join(' − ')} ≠ ${row.text('balance')}`,
+      )
     return isInDoubt && reading.ask('used-balance', `${row.text('code')} ${row.text('balance')}`) === 'rest'
       ? restMinor
       : balance

@@ -63,7 +63,7 @@ function waysIn(cell = ''): string[] | undefined {
 }
 
 const howAsked =
-  /^( |by|at|on|in|via|the|(tele)?phone|e ?mail|person|counter|box office|online|web(site)?|form|card|verbal(ly)?|signed|asked|confirmed|\d)*$/
+  /^( |by|at|on|in|via|the|(tele)?phone|e ?mail|person|counter|box office|online|web(site)?|form|card|verbal(ly)?|signed|please|thanks|bitte|gerne?|asked|confirmed|\d)*$/
 
 /** A remark may follow the answer. After a yes, it may only say how or when that was given. */
 function answerIn(cell: string): ReturnType<typeof flagIn> {

@@ -70,6 +70,11 @@ export const questions: Questions = {
       each: 'Jeder Tag hat alle Uhrzeiten',
     },
   },
+  'odd-balance': {
+    ask: n =>
+      `Mit einem Guthaben, das nicht ihr Wert abzüglich der Einlösungen ist: ${counted(n, 'Geschenkkarte', 'Geschenkkarten')}.`,
+    answers: { balance: 'Sie kommen mit diesem Guthaben' },
+  },
   'just-past': {
     ask: n => `Ohne Jahr, und gerade erst vorbei: ${counted(n, 'Datum', 'Daten')}.`,
     answers: { past: 'Sie sind vorbei', next: 'Sie sind in fast einem Jahr' },

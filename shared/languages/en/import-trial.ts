@@ -57,6 +57,10 @@ export const questions: Questions = {
     ask: n => `With as many times as days: ${rows(n)}. How do they go together?`,
     answers: { pairs: 'The first day has the first time, and so on', each: 'Each day has all the times' },
   },
+  'odd-balance': {
+    ask: n => `With a balance that is not their value less what was used: ${counted(n, 'gift card')}.`,
+    answers: { balance: 'They come in with that balance' },
+  },
   'just-past': {
     ask: n => `Without a year, and only just past: ${counted(n, 'date')}.`,
     answers: { past: 'They are over', next: 'They are almost a year from now' },

@@ -30,6 +30,7 @@ function completed(day: string, later: string): string {
 /** `5, 6 & 7 March` and `5/6 March` as their days, and `Fri 5 - Sat 6 March` as its first and its last. */
 function daysIn(cell: string): { start: string; end?: string }[] {
   const listed = cell
+    .replace(/^(\p{L}{2,9})\.? ?[-–] ?(\p{L}{2,9})\.?,? (\d\d?\p{L}{0,2}) ?[-–] ?(?=\d)/u, '$1 $3 - $2 ')
     .replace(monthFirst, '$2 $1$3')
     .replace(/^\d\d?(\/\d\d?)+(?= \p{L}{3})/u, days => days.replaceAll('/', ', '))
     .split(betweenDays)

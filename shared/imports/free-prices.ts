@@ -1,5 +1,5 @@
 /** Words in the name of a price that costs nothing. */
 export const freeWords =
-  /\b(comps?|complimentary|free|carers?|companions?|freikarten?|ehrenkarten?|begleitung)\b/gi
+  /\b(comps?|complimentary|free|carers?|companions?|pas?|(personal )?assistants?|helpers?|babes? in arms|freikarten?|ehrenkarten?|begleitung)\b/gi
 
 export const namesFreePrice = (name: string): boolean => name.search(freeWords) >= 0

@@ -67,7 +67,7 @@ export function linesOf(found: Entries, house: HouseTerms, words: Words, money: 
           own.order.buyer?.name,
           dated(performanceOf(own, house), timeZone),
           own.tickets.length > 1 && words.tickets(own.tickets.length),
-          [...new Set(own.tickets.flatMap(({ priceName = own.priceName }) => priceName ?? []))].join(', '),
+          priceNamesOf(own, money),
           firstOf([...new Set(own.tickets.map((_, n) => placeText(own, n, house)))]),
           money(ticketsMinor(own.tickets), own.currency),
           shortened(own.tickets.flatMap(({ code }) => code ?? []).join(', ')),
@@ -105,6 +105,19 @@ export function linesOf(found: Entries, house: HouseTerms, words: Words, money: 
         ),
       )
   }
+}
+
+/** Where several prices share one sum, each has its share. */
+function priceNamesOf(
+  { tickets, priceName: ofRow, isSumShared, currency }: Entry<'tickets'>,
+  money: Money,
+): string {
+  const shares = new Map(
+    tickets.flatMap(({ priceName = ofRow, priceMinor }) => (priceName ? [[priceName, priceMinor]] : [])),
+  )
+  return [...shares]
+    .map(([name, minor]) => (isSumShared && shares.size > 1 ? `${name} ${money(minor, currency)}` : name))
+    .join(', ')
 }
 
 interface Trial {

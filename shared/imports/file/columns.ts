@@ -95,7 +95,9 @@ export function matchOf(table: Columns, kind: Kind): Match {
     // `Address` may be the e-mail's, and `Start` only a time.
     const misled = field === 'email' ? 'address' : field === 'time' ? 'start' : undefined
     const isMisled = (own: string, n: number) =>
-      own === misled && share(n, field === 'time' ? beginsWithTime : fits) > 0.6
+      own === misled &&
+      !/date|datum/i.test(table.headings[n] ?? '') &&
+      share(n, field === 'time' ? beginsWithTime : fits) > 0.6
     const isUnnamed = (own: string, n: number) =>
       own === '' &&
       !match.includes(field) &&

@@ -82,6 +82,7 @@ export const headingsOf = {
     type: /^((event)?type|genre|category|art|sparte|kategorie)$/,
     presenter: /^(presenter|promoter|company|organi[sz]er|veranstalter)$/,
     description: /^(description|beschreibung)$/,
+    notes: ofCustomers.notes,
     capacity: /^(capacity|places|seats|kapazitat|platze)$/,
     price:
       /^((ticket|adult|full|standard)?prices?|adults?|full|standard|cost|adv(ance)?|nonmembers?|erwachsene|vvk|vorverkauf|preis|normalpreis|eintritt)$/,

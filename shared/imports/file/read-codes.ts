@@ -1,7 +1,7 @@
 import { folded, joined } from '../../base/folded'
 import { shortestScan } from '../../codes/shortest-scan'
 import type { Entry } from '../entries'
-import { isQueried, minorIn } from './cells'
+import { isQueried, minorIn, withoutMinus } from './cells'
 import { endOf, noEnd } from './code-end'
 import { isDate } from './dates'
 import { balanceOf, partlyUsed, usedUp } from './gift-balance'
@@ -106,8 +106,13 @@ function withCodes<R extends CodeRow, Rest extends Standing>(
 export const giftCardReader: Reader<'gift-cards', Entry<'gift-cards'>> = {
   dates: ['until', 'issuedAt'],
   sums: ['balance', 'value'],
-  begin: (reading, _, rows) =>
-    withCodes(reading, rows, (row: Row<'gift-cards'>, code) => {
+  begin(reading, column, rows) {
+    const isMinus = (cell: string) => withoutMinus(cell) !== cell
+    const hasPlus = column('spent').some(cell => !isMinus(cell) && minorIn(cell, reading.house.currency))
+    return withCodes(reading, rows, (row: Row<'gift-cards'>, code) => {
+      // Where uses have no sign, one with a minus may have gone back onto its card.
+      const credit = hasPlus && !row.text('balance') && row.all('spent').find(isMinus)
+      if (credit) throw new Rejection('left', credit)
       if (/^\d+$/.test(code) && code.length < shortestScan) reading.ask('short-cards', code)
       const currency = row.currency(row.text('balance') ?? row.text('value'))
       if (currency !== reading.house.currency) reading.ask('other-currency', `${code} ${currency}`)
@@ -115,7 +120,8 @@ export const giftCardReader: Reader<'gift-cards', Entry<'gift-cards'>> = {
       const isTest = row.flag('isTest')
       if (isTest) reading.ask('unusable', code)
       return { balanceMinor, currency, until, ...(isTest && { isCancelled: true as const }) }
-    }),
+    })
+  },
 }
 
 export const voucherReader: Reader<'vouchers', Entry<'vouchers'>> = {

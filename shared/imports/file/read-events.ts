@@ -40,6 +40,8 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
     return row => {
       const name = nameIn(row)?.replace(soldOut, '')
       if (!name) throw new Rejection('no-name')
+      if (name !== nameIn(row) || /^(soldout|ausverkauft)$/.test(joined(row.text('status') ?? '')))
+        reading.ask('sold-out', name)
       const dates = onWeekdays(row, datesIn(row, name, reading), reading)
       // A number that several dates share is their production's.
       const isShared = dates.length > 1 || timesOf.get(row.text('oldId'))?.size !== 1

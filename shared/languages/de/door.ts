@@ -27,7 +27,7 @@ export const doorText: Catalogue['doorText'] = {
     postponed: 'Das Ticket gilt an diesem neuen Termin. Wer nicht kommen kann, fragt an der Kasse.',
     out: 'Mit dem Ticket kommt der Gast wieder herein.',
     refunded: 'Es wurde zurückgegeben oder umgebucht. Schicken Sie den Gast zur Kasse.',
-    replaced: 'Es wurde nachgedruckt oder umgetauscht. Nur das neue Ticket gilt.',
+    replaced: 'Es wurde nachgedruckt, umgetauscht oder hat einen neuen Barcode. Nur das neue Ticket gilt.',
     unpaid: 'Schicken Sie den Gast zum Bezahlen an die Kasse.',
     cancelled: 'Diese Vorstellung findet nicht statt.',
     'other-day': 'Dieser Pass gilt heute nicht.',

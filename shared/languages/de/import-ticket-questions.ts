@@ -82,6 +82,13 @@ export const ticketQuestions = {
         'Sie gelten für den neuen Termin. Benachrichtigen Sie neue Gäste: Sie stehen auf der Telefonliste der Vorstellung',
     },
   },
+  'no-deposit': {
+    ask: n => `Zum Teil bezahlt, aber ohne den Betrag: ${rows(n)}.`,
+    answers: {
+      whole:
+        'Ihr ganzer Preis ist noch zu zahlen. Damit das Gezahlte zählt, ergänzen Sie eine Spalte „Anzahlung“',
+    },
+  },
   'fee-in-sum': {
     ask: n => `Mit einer Summe und einer Gebühr, Spende oder Ware: ${rows(n)}. Was kosten die Tickets?`,
     answers: { included: 'Die Summe ohne diese', apart: 'Die ganze Summe' },
@@ -173,7 +180,11 @@ export const ticketQuestions = {
   },
   'noted-deposit': {
     ask: (_, about) => `Eine Reservierung hat die Notiz „${about}“. Was ist ihre Anzahlung?`,
-    answers: { deposit: 'Der erste Betrag der Notiz', note: 'Nichts: Der ganze Preis ist noch offen' },
+    answers: {
+      rest: 'Der Preis abzüglich des ersten Betrags der Notiz: Der ist noch zu zahlen',
+      deposit: 'Der erste Betrag der Notiz',
+      note: 'Nichts: Der ganze Preis ist noch offen',
+    },
   },
   'later-file': {
     ask: () =>

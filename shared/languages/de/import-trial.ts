@@ -75,6 +75,10 @@ export const questions: Questions = {
       `Mit einem Guthaben, das nicht ihr Wert abzüglich der Einlösungen ist: ${counted(n, 'Geschenkkarte', 'Geschenkkarten')}.`,
     answers: { balance: 'Sie kommen mit diesem Guthaben' },
   },
+  'sold-out': {
+    ask: n => `Als ausverkauft bezeichnet: ${rows(n)}.`,
+    answers: { free: 'Ihre Plätze sind hier frei, bis Sie ihre verkauften Karten importieren' },
+  },
   'just-past': {
     ask: n => `Ohne Jahr, und gerade erst vorbei: ${counted(n, 'Datum', 'Daten')}.`,
     answers: { past: 'Sie sind vorbei', next: 'Sie sind in fast einem Jahr' },
@@ -337,8 +341,8 @@ export const questions: Questions = {
     },
   },
   'early-time': {
-    ask: () => 'Sind diese Zeiten abends oder früh am Morgen?',
-    answers: { pm: 'Nachmittags oder abends: 7.30 ist 19:30', am: 'Morgens: 7.30 ist 07:30' },
+    ask: () => 'Liegen diese Zeiten vor oder nach Mittag?',
+    answers: { pm: 'Nachmittags oder abends', am: 'Morgens oder vormittags' },
   },
   'other-time': {
     ask: n => `Das Haus hat ${shows(n)} am selben Tag, zu einer Zeit, die der Datei fehlt.`,

@@ -26,7 +26,7 @@ export const doorText = {
     postponed: 'The ticket is valid on this new date. Whoever cannot come asks at the box office.',
     out: 'The ticket lets the guest in again.',
     refunded: 'It was given back, or changed for another date. Send the guest to the box office.',
-    replaced: 'It was printed again or exchanged. Only the new ticket is valid.',
+    replaced: 'It was printed again, exchanged, or given a new barcode. Only the new ticket is valid.',
     unpaid: 'Send the guest to the box office to pay.',
     cancelled: 'This performance does not take place.',
     'other-day': 'This pass is not valid today.',

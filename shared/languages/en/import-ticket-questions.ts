@@ -80,6 +80,12 @@ export const ticketQuestions = {
       moved: 'They hold for the new date. Tell new guests: they are on the performance’s telephone list',
     },
   },
+  'no-deposit': {
+    ask: n => `Paid in part, but without the sum: ${rows(n)}.`,
+    answers: {
+      whole: 'Their whole price is still to pay. To count what was paid, add a column “Paid so far”',
+    },
+  },
   'fee-in-sum': {
     ask: n => `With a sum, and a fee, a donation or an article: ${rows(n)}. What do the tickets cost?`,
     answers: { included: 'The sum less these', apart: 'The whole sum' },
@@ -164,7 +170,11 @@ export const ticketQuestions = {
   },
   'noted-deposit': {
     ask: (_, about) => `A reservation has the note “${about}”. What is its deposit?`,
-    answers: { deposit: 'The note’s first sum', note: 'Nothing: the whole price is still to pay' },
+    answers: {
+      deposit: 'The note’s first sum',
+      rest: 'The price less the note’s first sum: that is still to pay',
+      note: 'Nothing: the whole price is still to pay',
+    },
   },
   'later-file': {
     ask: () => 'An earlier file has brought tickets. What if one of its orders has other tickets now?',

@@ -61,6 +61,10 @@ export const questions: Questions = {
     ask: n => `With a balance that is not their value less what was used: ${counted(n, 'gift card')}.`,
     answers: { balance: 'They come in with that balance' },
   },
+  'sold-out': {
+    ask: n => `Called sold out: ${rows(n)}.`,
+    answers: { free: 'Their places are free here until you import their sold tickets' },
+  },
   'just-past': {
     ask: n => `Without a year, and only just past: ${counted(n, 'date')}.`,
     answers: { past: 'They are over', next: 'They are almost a year from now' },
@@ -288,8 +292,8 @@ export const questions: Questions = {
     answers: { besides: 'A further performance on those days', instead: 'The only time on those days' },
   },
   'early-time': {
-    ask: () => 'Are these times in the evening, or early in the morning?',
-    answers: { pm: 'Afternoon or evening: 7.30 is 19:30', am: 'Morning: 7.30 is 07:30' },
+    ask: () => 'Are these times before noon, or after?',
+    answers: { pm: 'Afternoon or evening (pm)', am: 'Morning (am)' },
   },
   'other-time': {
     ask: n => `The house has ${counted(n, 'performance')} on the same day, at a time that the file lacks.`,

@@ -158,3 +158,15 @@ it('takes the rows of an order that have one barcode for a party, if told so', a
   expect(await house.imported('a.csv', rows, '--answers', 'party-code=party')).toMatchObject({ written: 2 })
   expect(await verdictOn('770001')).toMatchObject({ result: 'admitted', companions: ['stalls.1'] })
 })
+
+it('shows a whole party whose first guest is in, if a later file has only the others', async () => {
+  const party = (seats: string, total: number) => [
+    'Order,Barcode,Event,Row,Seats,Total',
+    `K1,6001,play,1,${seats},${total}`,
+  ]
+  await house.imported('a.csv', party('1-3', 60))
+  await expect.poll(() => scan('6001')).toBe('admitted')
+  const { said } = await house.imported('b.csv', party('2-3', 40), '--trial')
+  expect(said).toMatch(/Here now: .*Stalls 1 1, Stalls 1 2, Stalls 1 3 · €60/)
+  expect(said).not.toContain('but not in this one')
+})

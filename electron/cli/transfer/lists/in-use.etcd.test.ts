@@ -229,3 +229,12 @@ it('counts a guest whose list still has the old date among those who bought befo
   expect((await orderWith('K3')).reservedUntil).toBe(start)
   expect(await house.imported('t.csv', sold)).toMatchObject({ written: 0 })
 })
+
+it('does not send the manager to a later import that cannot free a used card', async () => {
+  const { staff } = house.foyer
+  for (const balance of [40, 30])
+    await house.imported(`${balance}.csv`, ['Gift card,Balance', `G100,${balance}`])
+  const payments = [{ method: 'gift', code: 'G100', amountMinor: 30_00 } as const]
+  await staff.selling.commit({ ...(await holdSingle(staff, 'play', 0)), payments })
+  expect(await house.takenBack('40.csv')).toMatchObject({ stay: [{ name: 'G100', why: 'changed-here' }] })
+})

@@ -55,6 +55,7 @@ function pairsIn(row: Line, dayAt: number, timeAt: number, reading: Reading): [n
     days.length > 1 &&
     days.length === times.length &&
     days.every(own => !own.end) &&
+    times.every(own => /^(\d|noon)/i.test(own)) &&
     (time.includes('/') || starts.some((own, n) => own && own <= (starts[n - 1] ?? '')))
   return mayBePaired && reading.ask('paired', `${day}, ${time}`) === 'pairs'
     ? days.map(({ start }, n) => [

@@ -133,8 +133,9 @@ export function objectionsUnder(heading: string, kind: Kind, { house }: Reading)
 /** Asks what each such remark means, and gives the rows their answers as a further column. */
 export function withDoubtsSettled(kind: Kind, table: Matched, reading: Reading): Matched {
   const { against, inFavour, question, field, cells: cellOf } = doubts[kind]
-  // A code keeps no note, and a performance's type only sorts it.
-  const isRead = (own: string) => own && own !== 'type' && !(own === 'notes' && question === 'code-status')
+  // A code and a performance keep no note, and a performance's type only sorts it.
+  const isRead = (own: string) =>
+    own && own !== 'type' && !(own === 'notes' && (question === 'code-status' || kind === 'events'))
   const unread = table.match.flatMap((own, n) => {
     if (isRead(own)) return []
     const heading = table.headings[n] ?? ''

@@ -1,7 +1,5 @@
 import type { Line } from '../../../files/sheet'
-import { plain } from '../column-looks'
 import { isDate } from '../dates'
-import { headingsOf } from '../fields'
 import type { Reading } from '../reading'
 import { columnsOf, type Matched, withCells } from './columns'
 import { objectionsUnder } from './doubts'
@@ -15,13 +13,7 @@ const daysOff = new RegExp(
 /** A performance keeps no note. So the trial lists them, and one such as `Dark Wed` goes to the days of its run. */
 export function withNotesListed(table: Matched, reading: Reading): Matched {
   const [[dayAt = -1], [nameAt = -1]] = [columnsOf(table, 'start'), columnsOf(table, 'name', 'production')]
-  const notes = table.match.flatMap((field, n) => {
-    const heading = plain(table.headings[n] ?? '')
-    return !field &&
-      (headingsOf.customers.notes.test(heading) || /^(info|other|nb|hinweise?|)$/.test(heading))
-      ? n
-      : []
-  })
+  const notes = columnsOf(table, 'notes')
   function listed(row: Line, n: number): Line {
     const [note, day = ''] = [row.cells[n], row.cells[dayAt]]
     if (!note) return row

@@ -94,7 +94,7 @@ const dayLast = new RegExp(`([&+]|and|plus) (${clock}) \\(?(?:on )?(${weekdays})
 
 const unsaid = new RegExp(`^(${clock})(?:[,;] | \\()(${weekdays}):? (${clocks})(?: only)?\\)?$`, 'i')
 
-const ofDays = new RegExp(`(${weekdays}):? (${clocks})(?:[,;] |$)`, 'giy')
+const ofDays = new RegExp(`(${weekdays}):? (${clocks})(?:[,;] | ?/ ?|$)`, 'giy')
 
 /** `Tue-Fri 7.30pm, Sat 2pm & 7pm` as the times of each group of days. None unless that is all of the cell. */
 function byDays(cell: string): { days: string; times: string }[] {

@@ -6,7 +6,7 @@ import type { Reading } from '../reading'
 import type { Row } from '../row'
 import { isSoldAhead } from './orders'
 import { dated, type Meant } from './performances'
-import { isPartRefunded, wasScanned } from './state'
+import { isCalledPartPaid, isPartRefunded, wasScanned } from './state'
 
 type TicketRow = Row<'tickets'>
 
@@ -34,6 +34,8 @@ export function noteWhatComes(reading: Reading, { row, entry, meant, shown, hasS
   const codes = tickets.flatMap(own => own.code ?? [])
   const isUnnumbered = order.isWhole === false && !order.number && codes.length === 0 && !hasSeats
   if (isUnnumbered && reading.isAnsweredWith('later-file', 'adds')) reading.ask('unnumbered', name)
+  if (state === 'unpaid' && order.paidMinor === undefined && isCalledPartPaid(row))
+    reading.ask('no-deposit', name)
   if (isPartRefunded(row) && !row.text('refunded')) reading.ask('part-refunded', name)
   if (row.minor('refunded', currency)) reading.ask('refunded-sum', `${name}: ${row.text('refunded')}`)
   if (tickets.some(own => own.wasScanned))

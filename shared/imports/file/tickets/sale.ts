@@ -9,6 +9,7 @@ import { Rejection } from '../rejection'
 import type { Row } from '../row'
 import { agencyOf } from './agency'
 import { codesFor, codesIn } from './codes'
+import { notedDeposits } from './noted-deposits'
 import { forSeveral, nameIn, noteWhatComes } from './notices'
 import { addNote, type orderFinder, otherDayOf } from './orders'
 import { dated, type performanceFinder } from './performances'
@@ -22,7 +23,6 @@ import {
   hasOwnPrice,
   hasSumOfSeveral,
   isOnlyExtras,
-  notedDeposits,
   overpaidIn,
   paidOf,
   partyPricesOf,
@@ -227,7 +227,7 @@ export function saleReader(
     const paidMinor =
       state === 'paid'
         ? undefined
-        : (paidOf(row, sale, isVoid) ?? (isVoid ? undefined : notedDeposit(row, order.key, sale.currency)))
+        : (paidOf(row, sale, isVoid) ?? (isVoid ? undefined : notedDeposit(row, order.key, sale)))
     if (
       state === 'unpaid' &&
       !hasOwnPrice(row, sale.currency) &&

@@ -3,8 +3,9 @@ import type { Entry } from '../../entries'
 import { flagIn, isQueried, minorIn } from '../cells'
 import { dayIn, isDate } from '../dates'
 import { ownSystem } from '../fields'
-import type { Reading } from '../reading'
+import { type Reading, shortened } from '../reading'
 import type { Row } from '../row'
+import { notesDebt } from './noted-deposits'
 
 type State = Entry<'tickets'>['state']
 
@@ -39,6 +40,11 @@ export const wasScanned = (row: Row<'tickets'>): boolean =>
 /** How many of a scanned row's tickets have come in, if it says so, as in `2 of 4`. A lone `1` may be a yes. */
 export const scannedCount = (row: Row<'tickets'>): number =>
   Number(/^(?!1$)(\d\d?)(?: of \d+| ticket)?$/.exec(row.text('isScanned') ?? '')?.[1] ?? Infinity)
+
+export const isCalledPartPaid = (row: Row<'tickets'>): boolean =>
+  [...row.all('status'), ...row.all('isPaid'), ...row.all('paidBy')].some(cell =>
+    /^(part|dep|half|angezahlt|teil)/.test(joined(cell)),
+  )
 
 export const isPartRefunded = (row: Row<'tickets'>): boolean =>
   row.all('status').some(cell => partRefunded.test(joined(cell)))
@@ -158,6 +164,12 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
       (wayUndone.test(by) || (stateIn(by) === 'unpaid' && !/pay/i.test(by))) &&
       meaning(by),
     noted && meaning(noted),
+    !isOpen &&
+      isCalledPaid &&
+      !noted &&
+      notesDebt(note) &&
+      reading.origin !== ownSystem &&
+      meaning(shortened(note)),
     waiting && meaning(waiting),
   ].flatMap(own => own || [])
 }

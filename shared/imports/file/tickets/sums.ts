@@ -1,9 +1,7 @@
-import { amountText } from '../../../base/money'
 import { sum } from '../../../orders/worth'
 import { namesFreePrice } from '../../free-prices'
 import { minorIn, withoutMinus } from '../cells'
-import { ownSystem } from '../fields'
-import { type Reading, shortened } from '../reading'
+import type { Reading } from '../reading'
 import { Rejection } from '../rejection'
 import type { Row } from '../row'
 import { areAlike } from './performances'
@@ -205,31 +203,6 @@ export function paidOf(
 export function evenWeights(tickets: number, names: readonly string[]): number[] {
   const weights = Array.from({ length: tickets }, (_, n) => Number(!namesFreePrice(names[n] ?? '')))
   return weights.includes(1) ? weights : weights.map(() => 1)
-}
-
-const notedSum =
-  /[€£$] ?\d+(?:[.,]\d\d)?|\d+[.,]\d\d(?![./\d])|\d+(?= ?(?:€|euros?\b|deposit))|(?<=deposit:? (?:of )?)\d+(?![./\d])/i
-
-/** Gives the deposit that an unpaid row's note speaks of, if the manager agrees. An order's rows may repeat their note. */
-export function notedDeposits(reading: Reading) {
-  const seen = new Set<string>()
-  return (row: TicketRow, orderKey: string, currency: string): number | undefined => {
-    const note =
-      [...row.all('status'), ...row.all('isPaid'), ...row.all('notes')].find(cell => notedSum.test(cell)) ??
-      ''
-    const isOfPayment =
-      (/\b(deposit|paid|received|taken|anzahlung|angezahlt)\b/i.test(note) || note === row.text('isPaid')) &&
-      reading.origin !== ownSystem
-    const minor = isOfPayment ? minorIn(notedSum.exec(note)?.[0] ?? '', currency) : undefined
-    if (!minor || seen.has(`${orderKey} ${note}`)) return undefined
-    seen.add(`${orderKey} ${note}`)
-    const all = [...note.matchAll(new RegExp(notedSum, 'gi'))].map(([own]) => minorIn(own, currency) ?? 0)
-    const { answer } = reading.askAbout('noted-deposit', '', {
-      about: shortened(note),
-      named: () => (all.length > 1 ? [['all', all.map(own => amountText(own, currency)).join(' + ')]] : []),
-    })
-    return { deposit: minor, all: sum(all) }[answer]
-  }
 }
 
 /** Without an order's number, a sum of so many prices is not that of one ticket. */

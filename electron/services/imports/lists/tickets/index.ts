@@ -199,7 +199,16 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     const { displacedBy, isLeft, moving } = movesOf(entry, eventId, matches, matched)
     // Where only some rows of an order are paid, those go to an order of their own.
     const parted = known.filter(own => own.order.isPaid !== isPaid && hasRowsInOtherState(entry, turn))
-    if (await drafts.hasComeIn([...moving, ...parted])) return { fate: 'came-in' }
+    if (await drafts.hasComeIn([...moving, ...parted])) {
+      // The row may have meant other tickets of its party, so the trial shows them all.
+      const party = unmatched(meant).filter(
+        ({ old }) => old.partyCode && known.some(own => own.old.code === old.partyCode),
+      )
+      for (const { old } of party) matched.add(old)
+      const [one, ...more] = [...known, ...party].sort((a, b) => a.old.slot - b.old.slot)
+      if (one && party.length > 0) here = await entryOf(one, ...more)
+      return { fate: 'came-in' }
+    }
     const seated = await seat(entry, eventId, matches, meant, isLeft)
     if (!Array.isArray(seated)) {
       if (seated.refused) for (const order of meant) withRefused.add(order)

@@ -193,6 +193,7 @@ export const countsRows: readonly QuestionId[] = [
   'status',
   'area',
   'sold-no-year',
+  'sold-out',
   'noted-no',
   'customer-status',
 ]

@@ -1,5 +1,5 @@
 import type { Entry } from '#shared/imports/entries'
-import { type Fate, writtenOf } from '#shared/imports/fates'
+import type { Fate } from '#shared/imports/fates'
 import type { OldTicket } from '#shared/orders/old-ticket'
 import { type Order, ticketsMinor } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
@@ -16,8 +16,9 @@ import { openBuyers } from './buyers'
 import { createDrafts } from './drafts'
 import { enteredTickets, keepsEntries } from './entered'
 import { allTickets } from './export'
+import { listNoter } from './final-list'
 import { withPrices } from './house-prices'
-import { codesAfter, isImported, isStillCounted, isStillThere, type Match, saysOtherwise } from './matching'
+import { codesAfter, isImported, isStillCounted, type Match, saysOtherwise } from './matching'
 import { createMeant } from './meant'
 import { movesOf } from './moves'
 import { takenFromHouse } from './of-the-house'
@@ -27,6 +28,7 @@ import { withPlacesAgain } from './regained'
 import { createRowMatcher } from './row-matcher'
 import { createSeating, type Verdict } from './seating'
 import { createTwinFinder } from './twins'
+import { fateWithoutChange } from './unchanged'
 import { zerosOf } from './zeros'
 
 type Sold = Entry<'tickets'>
@@ -66,6 +68,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   const events = once(() => eventShelf(occasion))
   const packages = once(() => openPackages(occasion))
   const lists = once(() => openLists(occasion))
+  const noteInList = listNoter(lists)
   const entered = once(() => enteredTickets(connection))
   const seat = createSeating(parts, orders, places)
   const { timeZone } = termsOf(replica.state, {})
@@ -82,8 +85,6 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   /** The orders that this file has made paid or unpaid. That changes all their rows. */
   const repaid = new WeakSet<Known>()
   let rows = noRows()
-  /** A list has become final, and no row counts as written yet. */
-  let isFinalUntold = false
   /** What the house had of the last row. */
   let here: Sold | undefined
   /** The prices that the house has given its tickets, if they come to another sum. */
@@ -162,37 +163,19 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     const differs = matches.map(
       (own, n) =>
         isOther[n] ||
-        (own && isImported(own.order) && (own.order.isPaid !== isPaid || repaid.has(own.order))),
+        Boolean(own && isImported(own.order) && (own.order.isPaid !== isPaid || repaid.has(own.order))),
     )
-    const isThere = matches.every(own => own && isStillThere(own))
     const { order: first } = matches[0] ?? {}
     const isAmended =
-      first && [await passOn(first, entry, turn), amend(first, entry, clock.now())].includes(true)
+      first !== undefined &&
+      [await passOn(first, entry, turn), amend(first, entry, clock.now())].includes(true)
     if (first && isAmended) drafts.touch(first)
     rows.isAmended ||= isAmended
-    const hasMoreDeposit =
-      first?.held &&
-      !first.isOpen &&
-      first.number !== entry.order.number &&
-      (entry.order.paidMinor ?? 0) > (first.depositMinor ?? 0)
-    if (hasMoreDeposit && !differs.includes(true)) return { fate: 'unpaid-here' }
-    const same = !isPaid && first?.held?.value.status === 'sold' && !first.isOpen ? 'paid-here' : 'same'
-    if (!differs.includes(true)) return { fate: isAmended ? 'changed' : isThere ? same : 'kept' }
-    if (isThere && !isOther.includes(true) && matches.some(own => !own?.order.isOpen))
-      // The house's own export has the number that the order has here, and what was paid here.
-      return {
-        fate: matches.every(
-          own => own?.order.number === entry.order.number && own?.order.held?.value.status === 'sold',
-        )
-          ? 'same'
-          : 'unpaid-here',
-      }
-    if (matches.some((own, n) => differs[n] && own?.order.isOpen === false)) return { fate: 'kept' }
+    const settled = fateWithoutChange(entry, { matches, isOther, differs, isAmended })
+    if (settled) return { fate: settled }
     // The file may have moved a ticket that the house has changed since. A further one would double it.
-    const isChangedHere = (own: Known) =>
-      !own.isOpen &&
-      own.elsewhere.tickets.some(old => !matched.has(old) && !old.isCancelled && old.eventId === eventId)
-    if (entry.order.isWhole && meant.some(isChangedHere)) return { fate: 'kept' }
+    const isChangedHere = ({ order, old }: Match) => !order.isOpen && old.eventId === eventId
+    if (entry.order.isWhole && unmatched(meant).some(isChangedHere)) return { fate: 'kept' }
     for (const own of matches) if (own) await places.load(own.old.eventId)
     if (event.status === 'cancelled') return refusal('called-off')
     if (event.currency !== entry.currency) return refusal('currency')
@@ -322,17 +305,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       const isWhole = entry.order.isWhole && !turn.goesOn && rows.hasValid && !rows.isLacking
       if (isWhole && (await cancelRest(entry, turn))) fate = 'replaces'
       if (!turn.goesOn) rows = noRows()
-      if (entry.agency && typeof entry.performance === 'string') {
-        const list = (await lists()).take(entry.performance, entry.agency, {
-          row: JSON.stringify(entry),
-          isRefused: fate === 'refused',
-        })
-        await turn.writeFirst(list)
-        // A final list is news, even if its tickets are not.
-        isFinalUntold ||= list.fate === 'changed'
-        if (isFinalUntold && ['same', 'paid-here', 'void', 'noted'].includes(fate)) fate = 'final'
-        if (fate === 'final' || writtenOf([fate]) > 0) isFinalUntold = false
-      }
+      fate = await noteInList(entry, fate, turn)
       const due = turn.goesOn ? [] : drafts.finish()
       const last = due.pop()
       const verdict = {

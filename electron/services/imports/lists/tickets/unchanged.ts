@@ -1,0 +1,40 @@
+import type { Entry } from '#shared/imports/entries'
+import type { Fate } from '#shared/imports/fates'
+import { isStillThere, type Match } from './matching'
+
+/** Each list has an item for each ticket of a row. */
+interface Compared {
+  matches: readonly (Match | undefined)[]
+  /** The file has another place, price or barcode than the house. */
+  isOther: readonly boolean[]
+  /** That, or only one of them has it as paid. */
+  differs: readonly boolean[]
+  /** The row has changed its order's buyer, note or day. */
+  isAmended: boolean
+}
+
+/** The fate of a valid row that changes no ticket, because the house has it already, or has changed its order since. */
+export function fateWithoutChange(
+  { order, state }: Entry<'tickets'>,
+  { matches, isOther, differs, isAmended }: Compared,
+): Fate | undefined {
+  const { order: first } = matches[0] ?? {}
+  const isThere = matches.every(own => own && isStillThere(own))
+  if (!differs.includes(true)) {
+    const changedHere = first?.isOpen === false ? first.held?.value : undefined
+    const hasMoreDeposit =
+      first?.number !== order.number && (order.paidMinor ?? 0) > (first?.depositMinor ?? 0)
+    if (changedHere && hasMoreDeposit) return 'unpaid-here'
+    if (isAmended) return 'changed'
+    if (!isThere) return 'kept'
+    return state !== 'paid' && changedHere?.status === 'sold' ? 'paid-here' : 'same'
+  }
+  if (isThere && !isOther.includes(true) && matches.some(own => !own?.order.isOpen)) {
+    // The house's own export has the number that the order has here, and what was paid here.
+    const isOwnExport = matches.every(
+      own => own?.order.number === order.number && own?.order.held?.value.status === 'sold',
+    )
+    return isOwnExport ? 'same' : 'unpaid-here'
+  }
+  return matches.some((own, n) => differs[n] && own?.order.isOpen === false) ? 'kept' : undefined
+}

@@ -175,9 +175,7 @@ test('a take-back says why each record stays, and a list that only ends a card s
     .filter({ hasText: 'people.csv' })
     .getByRole('button', { name: 'Take back' })
     .click()
-  await expect(main).toContainText('the later import that changed them: Ole Brandt.')
+  await expect(main).toContainText('a later import’s change to them stays: Ole Brandt.')
   await page.keyboard.press('Alt+y')
-  await expect(main).toContainText(
-    /Taken back: 1 row.*changed them:\s*Ole Brandt.*waiting list:\s*Ida Varga/s,
-  )
+  await expect(main).toContainText(/Taken back: 1 row.*them stays:\s*Ole Brandt.*waiting list:\s*Ida Varga/s)
 })

@@ -119,7 +119,10 @@ function VoucherTable(props: {
             hasEnded({ until }, Date.now()) ? (
               <Tag>{codesText.gifts.ended}</Tag>
             ) : (
-              [from && text.fromDay(shortDay(from, zone)), until && text.untilDay(shortDay(until, zone))]
+              [
+                from && text.fromDay(shortDay(from, zone, true)),
+                until && text.untilDay(shortDay(until, zone, true)),
+              ]
                 .filter(Boolean)
                 .join(' ') || text.always
             ),

@@ -52,6 +52,8 @@ const rangeAtMost = 20
 /** Such as `G110-G112`, `G110, G115` or `G110 (lost)`. Other codes have a hyphen between two numbers too, but not between two so near. */
 function isMoreThanCode(cell: string): boolean {
   if (/\d ?[,;&] ?\w{0,4}\d{3}|\(.*\)/.test(cell)) return true
+  const [, , first, last] = /^(\p{L}+ ?)(\d\d?) ?(?:[-–]|to) ?\1(\d+)$/iu.exec(cell) ?? []
+  if (Number(last) > Number(first)) return true
   const [, letters, from = '', end = ''] = /^(\D*)(\d{3,}) ?(?:[-–/]|to) ?(?:\1)?(\d{2,})$/i.exec(cell) ?? []
   // `GV026/27` names only the last digits again.
   const to = letters && cell.includes('/') ? from.slice(0, -end.length) + end : end

@@ -382,7 +382,7 @@ export const importsText: Catalogue['importsText'] = {
     answers: { yes: 'Zurücknehmen', no: 'Behalten' },
     takenBack: (counts, areTickets) => `Zurückgenommen: ${undone(counts, areTickets)}`,
     stay: {
-      'later-import': 'Bleibt, bis Sie den späteren Import zurücknehmen, der es geändert hat',
+      'later-import': 'Bleibt, solange die Änderung eines späteren Imports daran bleibt',
       'changed-here': 'Bleibt, weil hier benutzt oder geändert',
       'has-orders': 'Bleibt, weil es dazu Aufträge, Favoriten oder einen Platz auf einer Warteliste gibt',
       'address-taken': 'Bleibt, weil jemand anderes die frühere E-Mail-Adresse hat',

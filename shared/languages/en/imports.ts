@@ -383,7 +383,7 @@ export const importsText = {
     answers: { yes: 'Take it back', no: 'Keep it' },
     takenBack: (counts: Undone, areTickets: boolean) => `Taken back: ${undone(counts, areTickets)}`,
     stay: {
-      'later-import': 'Staying until you take back the later import that changed them',
+      'later-import': 'Staying for as long as a later import’s change to them stays',
       'changed-here': 'Staying, because they were used or changed here',
       'has-orders': 'Staying, because they have orders, favourites or a place on a waiting list',
       'address-taken': 'Staying, because somebody else has their earlier e-mail address',

@@ -105,7 +105,7 @@ it('shares a row’s sum by the house’s prices if they add up to it, and finds
     'K1,5500-1234-0001,gig,2 Adult + 1 Child,41',
     'K2,,gig,1 Adult + 1 Child,20',
   ]
-  await house.imported('t.csv', sold)
+  expect((await house.imported('t.csv', sold)).said).toContain('Adult €16.00, Child €9.00')
   const pricesOf = async (text: string) => (await orderWith(text)).lines.map(own => own.priceMinor)
   expect([await pricesOf('550012340001'), await pricesOf('K2')]).toEqual([
     [16_00, 16_00, 9_00],

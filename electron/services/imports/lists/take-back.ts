@@ -24,9 +24,6 @@ interface Asked {
 export function createTakeBack({ importId, isTrial, earlier }: Asked) {
   const isOwn = ({ value }: Held) => value.brought?.importId === importId
   const isChangedLater = ({ value }: Held) => wasChangedAfter(value, importId)
-  /** Taking back the later import would not help. */
-  const isSettled = ({ value }: Held) =>
-    !isUntouched(value) || earlier.includes(value.brought?.importId ?? '')
   /** What an earlier import had to leave for this one's orders goes with them. */
   const isLeftOver = ({ value }: Held) =>
     earlier.includes(value.brought?.importId ?? '') && isFromFiles(value) && !value.brought?.before
@@ -38,7 +35,7 @@ export function createTakeBack({ importId, isTrial, earlier }: Asked) {
     const left = new Map<Held, WhyStays>(
       kept.records
         .filter(isChangedLater)
-        .map(held => [held, isSettled(held) ? 'changed-here' : 'later-import']),
+        .map(held => [held, isUntouched(held.value) ? 'later-import' : 'changed-here']),
     )
     // A record may wait for a seat or an address that another one gives up.
     for (let waiting = kept.records.filter(isOwn), tried = 0; waiting.length !== tried; ) {

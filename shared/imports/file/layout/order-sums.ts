@@ -5,15 +5,22 @@ import { currencyIn, minorIn } from '../cells'
 import { plain } from '../column-looks'
 import { orderSumHeadings } from '../fields'
 import type { Reading } from '../reading'
+import { isNobody } from '../tickets/orders'
 import { evenWeights } from '../tickets/sums'
 import { columnsOf, type Matched, withCells } from './columns'
+import { performance } from './repeated'
 
-/** A row without a number is an order of its own. */
+/** The rows of each order, by its number. A list without numbers has an order for each buyer and performance, if it names seats or barcodes. */
 export function rowsByOrder(table: Matched): Map<string | number, Line[]> {
   const [numberAt = -1] = columnsOf(table, 'order')
+  const isByBuyer = numberAt < 0 && columnsOf(table, 'seat', 'barcode').length > 0
+  const buyer = isByBuyer ? columnsOf(table, 'name', 'firstName', 'lastName', 'email') : []
+  const occasion = columnsOf(table, ...performance, 'soldAt')
   const byNumber = new Map<string | number, Line[]>()
   for (const row of table.rows) {
-    const key = row.cells[numberAt] || row.number
+    const textOf = (columns: number[]) => columns.flatMap(n => row.cells[n] || []).join(' ')
+    const isNamed = textOf(buyer) && !isNobody(textOf(buyer))
+    const key = row.cells[numberAt] || (isNamed ? `${textOf(buyer)}, ${textOf(occasion)}` : row.number)
     if (!byNumber.get(key)?.push(row)) byNumber.set(key, [row])
   }
   return byNumber
@@ -21,13 +28,9 @@ export function rowsByOrder(table: Matched): Map<string | number, Line[]> {
 
 /** A list without prices may have an order's sum in each of its rows, or in only one. Its tickets then share that sum. */
 export function withOrderSumsShared(table: Matched, reading: Reading): Matched {
-  const [[numberAt], [countAt = -1], [currencyAt = -1]] = [
-    columnsOf(table, 'order'),
-    columnsOf(table, 'quantity'),
-    columnsOf(table, 'currency'),
-  ]
+  const [[countAt = -1], [currencyAt = -1]] = [columnsOf(table, 'quantity'), columnsOf(table, 'currency')]
   const [sumAt] = [...columnsOf(table, 'total'), ...columnsOf(table, 'paidSum')]
-  if (numberAt === undefined || sumAt === undefined) return table
+  if (sumAt === undefined) return table
   const byNumber = rowsByOrder(table)
   const sumsIn = (rows: readonly Line[], at: number) => [
     ...new Set(rows.flatMap(({ cells }) => cells[at] || [])),
@@ -53,8 +56,8 @@ export function withOrderSumsShared(table: Matched, reading: Reading): Matched {
   if (!isLikely && fewerPrices < 0) return table
   const question = { usual: isLikely ? 'order' : 'row', isInDoubt: !isLikely && fewerPrices > 0 }
   const shared = new Map<Line, Line>()
-  for (const rows of several) {
-    const example = `${rows[0]?.cells[numberAt]}: ${sumsIn(rows, sumAt)}`
+  for (const [number, rows] of [...byNumber].filter(([, own]) => own.length > 1)) {
+    const example = `${String(number).split(', ')[0]}: ${sumsIn(rows, sumAt)}`
     if (reading.askAbout('sum-of', example, question).answer === 'row') continue
     const weights = evenWeights(
       rows.length,

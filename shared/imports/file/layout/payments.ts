@@ -114,7 +114,7 @@ export function withPaymentsShared(table: Matched, reading: Reading): Matched {
     const answers = odd.map(({ number, rows }) =>
       reading.askAbout(
         'sum-of',
-        `${number}: ${table.headings[at]} ${rows.find(row => row.cells[at])?.cells[at]}`,
+        `${String(number).split(', ')[0]}: ${table.headings[at]} ${rows.find(row => row.cells[at])?.cells[at]}`,
         question,
       ),
     )

@@ -15,6 +15,8 @@ type Sold = Entry<'tickets'>
 const nobody =
   /^((walk(up|in)|door|cash|counter|boxoffice|agency|web)(sales?|customer)?(door)?|anonymous|unknown|guest|noname|tb[ac]|abendkasse|laufkunde|anonym)$/
 
+export const isNobody = (name: string): boolean => nobody.test(joined(name))
+
 /** Such a word stands where a sale has no number. */
 const noNumber = /^(0+|none|tb[ac]|box|phone|comp)$/
 
@@ -75,7 +77,7 @@ export function orderFinder(reading: Reading) {
     if (number && isSpoiled(number)) throw new Rejection('spoiled', number)
     const at = row.soldAt()
     const isNamed = (['name', 'lastName', 'firstName', 'company', 'email'] as const).some(
-      field => row.text(field) && !nobody.test(joined(row.text(field) ?? '')),
+      field => row.text(field) && !isNobody(row.text(field) ?? ''),
     )
     let named: Sold['order']['buyer']
     function buyerIn() {

@@ -4,6 +4,7 @@ import { minorIn, withoutMinus } from '../cells'
 import type { Reading } from '../reading'
 import { Rejection } from '../rejection'
 import type { Row } from '../row'
+import { nameIn } from './notices'
 import { areAlike } from './performances'
 import { seatsSaid } from './seats'
 
@@ -120,7 +121,7 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
     )
     const wasPaidOnTop = total && paid === total + sum(others.map(own => own ?? 0))
     if (wasPaidOnTop || /ticket|sub/i.test(heading)) return false
-    const example = hasOrderSum(row, reading) ? row.text('order') : [cell, ...row.all('fee')].join(' − ')
+    const example = hasOrderSum(row, reading) ? nameIn(row) : [cell, ...row.all('fee')].join(' − ')
     if (!fees.has(row)) fees.set(row, reading.ask('fee-in-sum', example ?? ''))
     return fees.get(row) === 'included'
   }
@@ -227,7 +228,9 @@ export const hasOwnPrice = (row: TicketRow, currency: string): boolean =>
 
 /** Whether the row has only its share of its order's sum. */
 export const hasOrderSum = (row: TicketRow, { questions }: Reading): boolean =>
-  questions.get('sum-of')?.answer === 'order' && !row.has('price') && row.text('order') !== undefined
+  questions.get('sum-of')?.answer === 'order' &&
+  !row.has('price') &&
+  (!row.has('order') || row.text('order') !== undefined)
 
 /** What was paid, with its heading, if that is more than the row's tickets and fees. */
 export function overpaidIn(

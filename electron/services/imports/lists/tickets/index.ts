@@ -1,7 +1,7 @@
 import type { Entry } from '#shared/imports/entries'
 import type { Fate } from '#shared/imports/fates'
 import type { OldTicket } from '#shared/orders/old-ticket'
-import { type Order, ticketsMinor } from '#shared/orders/order'
+import type { Order } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
 import { caughtUp } from '../../../../terminal/caught-up'
 import { termsOf } from '../../house/terms'
@@ -87,7 +87,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   let rows = noRows()
   /** What the house had of the last row. */
   let here: Sold | undefined
-  /** The prices that the house has given its tickets, if they come to another sum. */
+  /** The prices that the house has given its tickets, if they are others. */
   let prices: number[] | undefined
   /** The seller of whom this file should have all tickets: it is an agency's final list, or a later file of the earlier system. */
   let whole: { agency: string | undefined; hasAllDates: boolean | undefined } | undefined
@@ -138,7 +138,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       for (const old of meantByRefused.get(JSON.stringify(given)) ?? []) matched.delete(old)
     const matches = await matchRow(given, eventId, meant, turn)
     const entry = withPrices(replica.state, given, matches, turn.part as Sold[])
-    if (ticketsMinor(entry.tickets) !== ticketsMinor(given.tickets))
+    if (entry.tickets.some((own, n) => own.priceMinor !== given.tickets[n]?.priceMinor))
       prices = entry.tickets.map(own => own.priceMinor)
     const known = matches.filter(own => own !== undefined)
     rows.buyer = known[0]?.order.buyer

@@ -170,6 +170,7 @@ export const doorText: Catalogue['doorText'] = {
     refundedSince: 'Eingelassen und danach erstattet',
     twice: 'Doppelt eingelassen',
     unknown: 'Unbekanntes Ticket',
+    givenUp: 'Erstattet oder storniert',
     before: whenAndWhere => `zuvor: ${whenAndWhere}`,
     overruled: 'trotzdem eingelassen',
   },

@@ -169,6 +169,7 @@ export const doorText = {
     refundedSince: 'Came in, and was refunded afterwards',
     twice: 'In twice',
     unknown: 'Unknown ticket',
+    givenUp: 'Refunded or cancelled',
     before: (whenAndWhere: string) => `before: ${whenAndWhere}`,
     overruled: 'let in anyway',
   },

@@ -170,3 +170,30 @@ it('shows a whole party whose first guest is in, if a later file has only the ot
   expect(said).toMatch(/Here now: .*Stalls 1 1, Stalls 1 2, Stalls 1 3 · €60/)
   expect(said).not.toContain('but not in this one')
 })
+
+it('settles the entries of a cancelled and an unpaid ticket that a later list has as paid, also on another seat', async () => {
+  await imported(
+    'a.csv',
+    'K1,770001,play,1,1,20,Ida Varga,cancelled',
+    'K2,770002,play,1,2,20,Ole Brandt,unpaid',
+  )
+  await expect.poll(() => scan('770001'), { timeout: 10_000 }).toBe('refunded')
+  for (const [code, despite] of [
+    ['770001', 'refunded'],
+    ['770002', 'unpaid'],
+  ] as const)
+    await house.foyer.staff.door.scan({ scanId: newId(), way: 'in', readings: [code], despite })
+  await expect
+    .poll(() => allUnder(house.foyer.keys, keyspace.entry.prefix()), { timeout: 10_000 })
+    .toHaveLength(2)
+  await imported('b.csv', 'K1,770001,play,1,3,20,Ida Varga,paid', 'K2,770002,play,1,2,20,Ole Brandt,paid')
+  expect(await orderWith('K1')).toMatchObject({ status: 'sold', lines: [{ slot: 2 }] })
+  async function evening() {
+    for await (const own of await house.foyer.staff.entries.of({ eventId: 'play' })) return own
+    return undefined
+  }
+  await expect
+    .poll(evening, { timeout: 10_000 })
+    .toMatchObject({ tally: { sold: 2, came: 2 }, heads: 2, exceptions: [] })
+  await expect.poll(() => scan('770001'), { timeout: 10_000 }).toBe('already-in')
+})

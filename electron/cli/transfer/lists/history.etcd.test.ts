@@ -191,3 +191,19 @@ it('says that a performance with guests stays on sale, and that a blocked card i
   for (const state of ['active', 'lost']) await house.imported(`${state}.csv`, cards(state))
   expect((await house.imported('again.csv', cards(''), '--trial')).said).toContain('Valid again')
 })
+
+it('adds a party with another barcode to its order, if the file only adds', async () => {
+  await house.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,9,16'])
+  const party = (rest: string) => ['Order,Event,Barcode,Tickets,Total', `K1,gig,${rest}`]
+  await house.imported('a.csv', party('6001000,3,48'))
+  for (const name of ['b.csv', 'c.csv'])
+    await house.imported(name, party('6002000,2,32'), '--answers', 'later-file=adds')
+  const { tickets = [] } = (await orderWith('K1')).elsewhere ?? {}
+  expect(tickets.map(own => own.code ?? own.partyCode)).toEqual([
+    '6001000',
+    '6001000',
+    '6001000',
+    '6002000',
+    '6002000',
+  ])
+})

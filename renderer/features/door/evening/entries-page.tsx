@@ -50,6 +50,7 @@ export function EntriesSummary({ event }: { event: EventSummary }) {
 const reasons: Partial<Record<string, string>> = {
   ...text.results,
   'already-in': words.twice,
+  refunded: words.givenUp,
   'refunded-since': words.refundedSince,
   unreadable: words.unknown,
 }

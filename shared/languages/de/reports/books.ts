@@ -145,7 +145,7 @@ export const booksText: Catalogue['booksText'] = {
   },
   values: {
     'in-twice': 'Doppelt eingelassen',
-    'ticket-refunded': 'Ticket erstattet',
+    'ticket-refunded': 'Ticket erstattet oder storniert',
     'ticket-replaced': 'Ticket ersetzt',
     'ticket-unpaid': 'Ticket unbezahlt',
     'refunded-since': 'Danach erstattet',

@@ -147,7 +147,7 @@ export const booksText = {
   /** By the id that a report's row has for other programs. */
   values: {
     'in-twice': 'In twice',
-    'ticket-refunded': 'Ticket refunded',
+    'ticket-refunded': 'Ticket refunded or cancelled',
     'ticket-replaced': 'Ticket replaced',
     'ticket-unpaid': 'Ticket unpaid',
     'refunded-since': 'Refunded afterwards',

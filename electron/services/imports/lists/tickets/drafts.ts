@@ -177,7 +177,7 @@ export function createDrafts(
       ? [...scanned(before), ...((await entered()).get(value.orderId) ?? [])]
       : scanned(value)
     const scans = oldScans(replica.state, value, cameIn, began)
-    const early = await moveEarlyEntries(value, scans.keys)
+    const early = await moveEarlyEntries(value, before, scans.keys)
     return {
       ...rest,
       ops: [...ops, ...scans.ops, ...early.ops],

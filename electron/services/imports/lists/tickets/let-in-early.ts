@@ -1,10 +1,19 @@
 import { newId } from '#shared/base/ids'
-import { insideSince, noOrder, type Passage, passagesThatCount, withPassages } from '#shared/door/entry'
+import {
+  arrivalIn,
+  insideSince,
+  noOrder,
+  type Passage,
+  passagesThatCount,
+  withPassages,
+} from '#shared/door/entry'
 import { placeId } from '#shared/door/listed-order'
 import { isOfParty, oldCodesIn, tillElsewhere } from '#shared/orders/elsewhere'
+import type { OldTicket } from '#shared/orders/old-ticket'
 import type { Order } from '#shared/orders/order'
+import { isSamePlace } from '#shared/orders/order-rules'
 import { allUnder } from '../../../../cluster/all-under'
-import type { Compare, KeyValue, Op } from '../../../../cluster/model'
+import type { Compare, KeyValue } from '../../../../cluster/model'
 import { absent, put, unchanged } from '../../../../cluster/txn'
 import { keyspace } from '../../../../keyspace'
 import { dayAt } from '../../../../terminal/house-day'
@@ -26,15 +35,16 @@ function sharedOut(passages: readonly Passage[], keys: readonly string[]): Map<s
   return shared
 }
 
-/** A door may have let a barcode in anyway before its list came. The returned function moves that entry to the order's ticket. */
+/** A door may have let a barcode in anyway before a list brought it as paid. The returned function moves that entry to the order's ticket. */
 export function earlyEntries({ connection, replica, clock }: Parts) {
+  const isNear = (start: string) => Math.abs(Date.parse(start) - clock.now()) <= 2 * dayMs
   /** By day and code. A door for all performances records them under any one. */
   const strays = once(async () => {
     const found = new Map<string, KeyValue>()
     for (const { eventId, start } of [...replica.state.houses.values()].flatMap(
       own => own.event?.value ?? [],
     )) {
-      if (Math.abs(Date.parse(start) - clock.now()) > 2 * dayMs) continue
+      if (!isNear(start)) continue
       const day = dayAt(replica.state, Date.parse(start))
       for (const kv of await allUnder(connection, entry.prefix(eventId, day, noOrder)))
         found.set(`${day} ${entry.parts(kv.key)?.[3]}`, kv)
@@ -42,27 +52,45 @@ export function earlyEntries({ connection, replica, clock }: Parts) {
     return found
   })
 
-  /** @param written the keys of entries that the same transaction writes */
-  return async function moveTo(order: Order, written: readonly string[]) {
-    const [ops, guards]: [Op[], Compare[]] = [[], []]
+  /** The entry of a ticket that was let in while it was cancelled or unpaid. */
+  async function overruled(before: Order | undefined, old: OldTicket, day: string) {
+    const had = before?.elsewhere?.tickets.find(
+      own => own.eventId === old.eventId && (old.code ? own.code === old.code : isSamePlace(own, old)),
+    )
+    if (!before || !had || (before.status === 'sold' && !had.isCancelled)) return undefined
+    const kv = await connection.get(entry.key(had.eventId, day, before.orderId, placeId(had)))
+    const first = kv && arrivalIn(passagesThatCount(entry.read(kv).passages))
+    return first?.despite === (had.isCancelled ? 'refunded' : 'unpaid') ? kv : undefined
+  }
+
+  async function strayOf({ code }: OldTicket, day: string) {
     const all = await strays()
+    const name =
+      (code ? oldCodesIn(code) : []).map(own => `${day} ${strayCodeId(own)}`).find(own => all.has(own)) ?? ''
+    const kv = all.get(name)
+    all.delete(name)
+    return kv
+  }
+
+  /** @param written the keys of entries that the same transaction writes */
+  return async function moveTo(order: Order, before: Order | undefined, written: readonly string[]) {
+    const guards: Compare[] = []
+    /** The new passages of each entry that changes. */
+    const changed = new Map<string, Passage[]>()
     const { tickets = [] } = order.elsewhere ?? {}
-    for (const old of order.status === 'sold' && all.size > 0 ? tickets : []) {
+    for (const old of order.status === 'sold' ? tickets : []) {
       const start = replica.state.houses.get(old.eventId)?.event?.value.start
-      if (!old.code || old.isCancelled || !start) continue
+      if (old.isCancelled || !start || !isNear(start)) continue
       const day = dayAt(replica.state, Date.parse(start))
-      const name = oldCodesIn(old.code)
-        .map(code => `${day} ${strayCodeId(code)}`)
-        .find(own => all.has(own))
-      const kv = all.get(name ?? '')
-      if (!name || !kv) continue
+      const kv = (await strayOf(old, day)) ?? (await overruled(before, old, day))
+      if (!kv || written.includes(kv.key) || changed.has(kv.key)) continue
       const party = [old, ...tickets.filter(own => !own.isCancelled && isOfParty(own, old))]
       const keys: string[] = []
       for (const key of party.map(own => entry.key(old.eventId, day, order.orderId, placeId(own))))
-        if (!written.includes(key) && !(await connection.get(key))) keys.push(key)
-      all.delete(name)
-      const stray = entry.edit(kv)
-      const passages = passagesThatCount(stray.passages)
+        if (key === kv.key || (!written.includes(key) && !changed.has(key) && !(await connection.get(key))))
+          keys.push(key)
+      const stored = entry.edit(kv).passages
+      const passages = passagesThatCount(stored)
       if (passages.length === 0 || keys.length === 0) continue
       const takenBack = passages.map(({ scanId, way, at }) => ({
         scanId: newId(),
@@ -72,13 +100,13 @@ export function earlyEntries({ connection, replica, clock }: Parts) {
         how: 'import',
         takesBack: scanId,
       }))
-      ops.push(put(kv.key, entry.encode({ ...stray, passages: withPassages(stray.passages, takenBack) })))
+      changed.set(kv.key, withPassages(stored, takenBack))
       guards.push(unchanged(kv.key, kv.modRevision))
       for (const [key, own] of sharedOut(passages, keys)) {
-        ops.push(put(key, entry.encode({ passages: own })))
-        guards.push(absent(key))
+        if (key !== kv.key) guards.push(absent(key))
+        changed.set(key, withPassages(changed.get(key) ?? [], own))
       }
     }
-    return { ops, guards }
+    return { ops: [...changed].map(([key, passages]) => put(key, entry.encode({ passages }))), guards }
   }
 }

@@ -19,7 +19,7 @@ export interface Match {
  * are counted.
  * @param isWhole the file has the whole order, so a barcode may have moved from another performance
  * @param isMatched an earlier row meant it
- * @param isListed a row of the file has this barcode
+ * @param isListed this barcode still holds: a row of the file has it, or the file only adds
  */
 export function matchOf(
   orders: readonly Known[],

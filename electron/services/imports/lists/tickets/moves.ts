@@ -31,10 +31,11 @@ export function movesOf(
         (own, at) =>
           own && !own.old.isCancelled && isSamePlace(own.old, place) && movesAway(tickets[at], own.old),
       ),
-    /** The tickets that would get another place. */
+    /** The valid tickets that would get another place. */
     moving: matches.flatMap((own, n): Match[] => {
       const { areaId = '', slot = -1 } = tickets[n] ?? {}
-      if (!own || (own.old.eventId === eventId && !movesAway(tickets[n], own.old))) return []
+      if (!own || own.old.isCancelled || (own.old.eventId === eventId && !movesAway(tickets[n], own.old)))
+        return []
       return [own.old, displacedBy({ eventId, areaId, slot }, n) ?? []].flat().map(old => ({ ...own, old }))
     }),
   }

@@ -60,7 +60,7 @@ export function createRowMatcher({ matched, withZeros, isBuyerOf }: Beside) {
   ): Promise<(Match | undefined)[]> {
     const isCancelled = entry.state === 'cancelled'
     const isWhole = Boolean(entry.order.isWhole)
-    const isListed = (code: string) => codesOf(turn.part).has(code)
+    const isListed = (code: string) => entry.order.onlyAdds === true || codesOf(turn.part).has(code)
     const named = entry.tickets.map(ticket =>
       taken(
         matchOf(meant, eventId, ticket, {

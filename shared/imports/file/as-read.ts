@@ -7,6 +7,7 @@ import { listedAtMost, type Verdicts } from '../contract'
 import { type Entries, type Entry, priceHeading } from '../entries'
 import type { Fate } from '../fates'
 import type { HouseTerms } from '../house-terms'
+import { hasOtherPrice } from '../other-price'
 import { type ProofRow, withTotals } from './outcome'
 import type { Question } from './questions'
 import { shortened } from './reading'
@@ -54,10 +55,7 @@ export function linesOf(found: Entries, house: HouseTerms, words: Words, money: 
           own.isCancelled && words.questions.status.answers.cancelled,
           !own.isOnSale && !own.isCancelled && words.draft,
           own.location,
-          own.priceMinor !== undefined && money(own.priceMinor, own.currency),
-          ...[...(own.partPrices ?? []), ...(own.otherPrices ?? [])].map(
-            price => `${priceHeading(price)} ${money(price.priceMinor, own.currency)}`,
-          ),
+          ...pricesOf(own, money),
         ),
       )
     case 'tickets':
@@ -107,6 +105,16 @@ export function linesOf(found: Entries, house: HouseTerms, words: Words, money: 
   }
 }
 
+const pricesOf = (
+  { priceMinor, partPrices = [], otherPrices = [], currency }: Entry<'events'>,
+  money: Money,
+): string[] => [
+  ...(priceMinor === undefined ? [] : [money(priceMinor, currency)]),
+  ...[...partPrices, ...otherPrices].map(
+    price => `${priceHeading(price)} ${money(price.priceMinor, currency)}`,
+  ),
+]
+
 /** Where several prices share one sum, each has its share. */
 function priceNamesOf(
   { tickets, priceName: ofRow, isSumShared, currency }: Entry<'tickets'>,
@@ -140,6 +148,10 @@ export function linesWith(fate: Fate, { found, verdicts, house, words, money }: 
       const { entry: before = entry, after = entry } = here.get(n) ?? {}
       const [line, had] = [lineOf(after), lineOf(before)]
       const kept = outweighed(entry, after).map(purpose => words.purposes[purpose])
+      const untaken =
+        'production' in entry && 'production' in after && hasOtherPrice(entry, after)
+          ? pricesOf(entry, money)
+          : []
       const unshown = differingFields(fate === 'kept' ? entry : after, before).map(
         field => words.fields[field],
       )
@@ -149,11 +161,7 @@ export function linesWith(fate: Fate, { found, verdicts, house, words, money }: 
         (had === line || found.kind === 'events') &&
           unshown.length > 0 &&
           words.differsIn(unshown.join(', ')),
-        'priceMinor' in entry &&
-          'priceMinor' in after &&
-          entry.priceMinor !== undefined &&
-          entry.priceMinor !== after.priceMinor &&
-          words.priceStays(money(entry.priceMinor, entry.currency)),
+        untaken.length > 0 && words.priceStays(untaken.join(', ')),
         kept.length > 0 && words.outweighed(kept.join(', ')),
       ]
         .filter(Boolean)

@@ -257,3 +257,9 @@ it('gives each night of a run its end, also after midnight', () => {
     })),
   )
 })
+
+it('reads doors that open some minutes before, and an end that is only an hour', () => {
+  expect(
+    read('Show,Date,Time,Doors,Finish\nFolk,2 July 2027,7.30pm,30 mins before,10\n').entries,
+  ).toMatchObject([{ doors: '2027-07-02T17:00:00.000Z', end: '2027-07-02T20:00:00.000Z' }])
+})

@@ -181,12 +181,22 @@ function endIn(row: Row<'events'>): string | undefined {
 /** The instant of a cell beside a start. A time alone is on the start's day. */
 function beside(row: Row<'events'>, start: string, cell: string | undefined, { house }: Reading) {
   const startDay = localAt(Date.parse(start), house.timeZone).slice(0, 10)
+  const [, minutes, hours] =
+    /^(?:(\d+) ?min\w*|(1|an|one) h(?:ou)?r) (?:before|earlier|vorher)\b/i.exec(cell ?? '') ?? []
+  if (minutes ?? hours) return new Date(Date.parse(start) - Number(minutes ?? 60) * 60_000).toISOString()
+  if (cell && !timeIn(cell) && !/\d\D+\d|\d \p{L}{3}|\p{L}{3} \d/u.test(cell))
+    throw new Rejection('other-time', cell)
   return cell && timeIn(cell)
     ? row.instant(startDay, timeIn(cell))
     : row.instant(cell && row.notBefore(cell, startDay), '23:59')
 }
 
-function endOf(row: Row<'events'>, start: string, cell: string | undefined, reading: Reading) {
+function endOf(row: Row<'events'>, start: string, written: string | undefined, reading: Reading) {
+  const cell =
+    written
+      ?.replace(/^\d\d?$/, '$&:00')
+      .replace(/^midnight$/i, '00:00')
+      .replace(/^(late|tb[ac]|open|offen)$/i, '') || undefined
   const said = beside(row, start, cell, reading)
   // After a start at 7.30pm, `10.00` is in the same evening.
   const inEvening = /^([1-9]|1[01])[:.]\d\d$/.test(cell ?? '') && beside(row, start, `${cell}pm`, reading)

@@ -20,6 +20,7 @@ export type RejectionReason =
   | 'sum'
   | 'minus'
   | 'no-discount'
+  | 'other-time'
   | 'skipped-time'
   | 'percent'
   | 'number'

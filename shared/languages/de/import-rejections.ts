@@ -32,6 +32,8 @@ export const rejected: Catalogue['importsText']['rejected'] = {
   percent: value => `„${value}“ ist kein Rabatt: Der liegt über 0 % und bei höchstens 100 %.`,
   'no-discount': value =>
     `„${value}“ ist kein Prozentsatz, Betrag oder Festpreis. Importieren Sie Geschenkkarten und Guthaben als eigene Liste.`,
+  'other-time': value =>
+    `„${value}“ ist keine Uhrzeit für Einlass oder Ende. Schreiben Sie 19:00, oder lassen Sie die Zelle leer.`,
   'skipped-time': value => `${value} gibt es in dieser Nacht nicht, weil die Uhr vorgestellt wird.`,
   number: value => `„${value}“ ist keine ganze Zahl.`,
   'yes-no': value => `„${value}“ ist weder ja noch nein.`,

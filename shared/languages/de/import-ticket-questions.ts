@@ -89,6 +89,12 @@ export const ticketQuestions = {
         'Ihr ganzer Preis ist noch zu zahlen. Damit das Gezahlte zählt, ergänzen Sie eine Spalte „Anzahlung“',
     },
   },
+  'only-balance': {
+    ask: n => `Mit einem offenen Betrag, aber ohne Preis: ${rows(n)}.`,
+    answers: {
+      price: 'Dieser Betrag gilt als ihr Preis. Wurde ein Teil bezahlt, ergänzen Sie eine Spalte „Summe“',
+    },
+  },
   'fee-in-sum': {
     ask: n => `Mit einer Summe und einer Gebühr, Spende oder Ware: ${rows(n)}. Was kosten die Tickets?`,
     answers: { included: 'Die Summe ohne diese', apart: 'Die ganze Summe' },

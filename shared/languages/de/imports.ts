@@ -246,7 +246,7 @@ export const importsText: Catalogue['importsText'] = {
   },
   lost: line => `    Nicht mehr gültig: ${line}`,
   outweighed: purposes => `    Die Antwort der Datei gilt nicht, weil sie nicht jünger ist: ${purposes}`,
-  priceStays: sum => `    Der Preis der Datei, ${sum}, wird nicht übernommen`,
+  priceStays: sum => `    Nicht aus der Datei übernommen: ${sum}`,
   differsIn: fields => `    Hier anders: ${fields}`,
   ends: 'endet jetzt',
   here: line => `    Jetzt hier: ${line}`,

@@ -28,6 +28,8 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
   percent: value => `“${value}” is no discount: that is above 0 % and at most 100 %.`,
   'no-discount': value =>
     `“${value}” is no percentage, amount or set price. Import gift cards and credit as a list of their own.`,
+  'other-time': value =>
+    `“${value}” cannot be read as the time of the doors or of the end. Write it as 7pm, or leave it empty.`,
   'skipped-time': value => `There is no ${value} on that night, because the clocks go forward.`,
   number: value => `“${value}” is no whole number.`,
   'yes-no': value => `“${value}” is neither yes nor no.`,

@@ -86,6 +86,10 @@ export const ticketQuestions = {
       whole: 'Their whole price is still to pay. To count what was paid, add a column “Paid so far”',
     },
   },
+  'only-balance': {
+    ask: n => `With a sum to pay, but no price: ${rows(n)}.`,
+    answers: { price: 'That sum counts as their price. If a part was paid, add a column “Total”' },
+  },
   'fee-in-sum': {
     ask: n => `With a sum, and a fee, a donation or an article: ${rows(n)}. What do the tickets cost?`,
     answers: { included: 'The sum less these', apart: 'The whole sum' },

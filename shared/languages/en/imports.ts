@@ -253,7 +253,7 @@ export const importsText = {
   lost: (line: string) => `    No longer valid: ${line}`,
   outweighed: (purposes: string) =>
     `    The file’s answer is not taken, because it is not later: ${purposes}`,
-  priceStays: (sum: string) => `    The file’s price, ${sum}, is not taken`,
+  priceStays: (sum: string) => `    Not taken from the file: ${sum}`,
   differsIn: (fields: string) => `    Different here: ${fields}`,
   ends: 'ends now',
   here: (line: string) => `    Here now: ${line}`,

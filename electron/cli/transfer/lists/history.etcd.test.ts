@@ -207,3 +207,20 @@ it('adds a party with another barcode to its order, if the file only adds', asyn
     '6002000',
   ])
 })
+
+it('names the prices that it does not take of a performance whose time has changed', async () => {
+  const programme = (rest: string) => ['ID,Event,Capacity,Start,Price,Child', `7,gig,9,2099-01-01 ${rest}`]
+  await house.imported('p.csv', programme('20:00,16,5'))
+  expect((await house.imported('q.csv', programme('20:30,16,6'), '--trial')).said).toMatch(
+    /Not taken from the file: .*Child €6.00/,
+  )
+})
+
+it('counts all tickets of an order whose payment a take-back undoes, and prices a reservation of which nothing is paid', async () => {
+  await house.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,9,16'])
+  const sold = (rest: string) => ['Order,Event,Tickets,Amount paid,Status', `K1,gig,${rest}`]
+  await house.imported('a.csv', sold('3,0,reserved'))
+  expect((await orderWith('K1')).totalMinor).toBe(48_00)
+  await house.imported('b.csv', sold('2,32,paid'))
+  expect(await house.takenBack('b.csv')).toMatchObject({ undone: 3, restored: 3 })
+})

@@ -45,19 +45,6 @@ export function partPrices(state: ReplicaState, event: Event): Performance['part
   return new Set(all?.map(own => own.priceMinor)).size > 1 ? all : undefined
 }
 
-/** Whether a file names a price that the house's performance does not have. */
-export function hasOtherPrice(said: Performance, here: Performance): boolean {
-  const priceFor = ({ partPrices: parts, priceMinor }: Performance, name: string) =>
-    parts?.find(own => own.name === name)?.priceMinor ?? priceMinor
-  const isHere = ({ priceMinor, part }: NonNullable<Performance['otherPrices']>[number]) =>
-    here.otherPrices?.some(own => own.priceMinor === priceMinor && (own.part ?? part) === part)
-  if (said.otherPrices?.some(own => !isHere(own))) return true
-  if (!said.partPrices) return said.priceMinor !== undefined && said.priceMinor !== here.priceMinor
-  return [...said.partPrices, ...(here.partPrices ?? [])].some(
-    ({ name }) => priceFor(said, name) !== priceFor(here, name),
-  )
-}
-
 /** The zones of a plan that have seats, each with the names of the sections that those are in. */
 export function zonesOf(state: ReplicaState, plan: Pick<PlanVersion, 'sections' | 'zones'>) {
   const { venueId } = termsOf(state, {})

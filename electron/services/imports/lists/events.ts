@@ -7,6 +7,7 @@ import type { Event } from '#shared/events/event'
 import { slugOf } from '#shared/events/event-details'
 import { productionOf } from '#shared/events/production-of'
 import type { Entry } from '#shared/imports/entries'
+import { hasOtherPrice } from '#shared/imports/other-price'
 import { catalogues } from '#shared/languages/all'
 import { put, remove, removePrefix } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
@@ -15,7 +16,7 @@ import { found } from '../../../terminal/edit-record'
 import { partsOfNew, partsOfPrices, partsRemoved, requireOnlyBlocks } from '../../events'
 import { noneUnder } from '../house/batches'
 import { openAddedPriceTypes } from './added-price-types'
-import { hasOtherPrice, otherPrices, partPrices, placesOf, singlePrice } from './event-prices'
+import { otherPrices, partPrices, placesOf, singlePrice } from './event-prices'
 import {
   changed,
   type Held,

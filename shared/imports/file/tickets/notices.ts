@@ -45,6 +45,13 @@ export function noteWhatComes(reading: Reading, { row, entry, meant, shown, hasS
   const highest = Math.max(0, ...(meant.prices ?? []))
   const odd = tickets.find(own => highest > 0 && own.priceMinor > 10 * highest)
   if (odd) reading.ask('odd-price', `${name}: ${amountText(odd.priceMinor, currency)}`)
+  if (
+    state === 'unpaid' &&
+    row.text('outstanding') &&
+    !entry.isUnpriced &&
+    !(['price', 'total', 'paidSum', 'people'] as const).some(row.has)
+  )
+    reading.ask('only-balance', `${name}: ${row.text('outstanding')}`)
   if (isSoldAhead(row, reading)) reading.ask('sold-ahead', `${name}: ${row.text('soldAt')}`)
 
   if (Date.parse(meant.start) <= reading.house.nowMs) return

@@ -23,6 +23,7 @@ import {
   hasOwnPrice,
   hasSumOfSeveral,
   isOnlyExtras,
+  lacksPrice,
   overpaidIn,
   paidOf,
   partyPricesOf,
@@ -252,7 +253,7 @@ export function saleReader(
       priceName,
       season,
       ...(!listed && sale.tickets > 1 && !row.text('price') && { isSumShared: true as const }),
-      ...(!hasOwnPrice(row, sale.currency) && !row.text('paidSum') && { isUnpriced: true as const }),
+      ...(lacksPrice(row, sale, state === 'unpaid') && { isUnpriced: true as const }),
       tickets,
     }
     if (said === 'cancelled') reading.ask('cancelled', shown)

@@ -54,7 +54,10 @@ function groupsIn(cell: string): string[] {
     .replace(/(?<=^|[ ,])([A-Z]{1,2})(?:-|: )(?=\d)/gi, '$1')
     .replace(/\b((?:seats?|platz) [\d ,&-]*\d),? ((?:row|reihe) \w+)$/i, '$2, $1')
     .replace(/(?<=\d) (?:to|thru|bis) (?=[a-z]{0,2} ?\d)/gi, '-')
-    .replace(/(?<=\b([a-z]{1,2})\d+) (?=\1\d)|(?<=\b[a-z]{1,2}\d+[-–][a-z]{0,2}\d+) (?=[a-z]{1,2}\d)/gi, ', ')
+    .replace(
+      /(?<=\b([a-z]{1,2})\d+) (?=\1\d)|(?<=\b[a-z]{1,2}\d+(?:[-–,&/][a-z]{0,2}\d+)+) (?=[a-z]{1,2}\d)/gi,
+      ', ',
+    )
     .replace(
       /\b([a-z]{1,2}) ?(\d+) ?[-–] ?\1 ?(\d+)/gi,
       (_, row, ...ends) => `${row}${Math.min(ends[0], ends[1])}-${Math.max(ends[0], ends[1])}`,

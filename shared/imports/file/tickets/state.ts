@@ -1,5 +1,6 @@
 import { joined } from '../../../base/folded'
 import type { Entry } from '../../entries'
+import { namesFreePrice } from '../../free-prices'
 import { flagIn, isQueried, minorIn } from '../cells'
 import { dayIn, isDate } from '../dates'
 import { ownSystem } from '../fields'
@@ -226,9 +227,20 @@ export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => nu
     !row.has('outstanding')
   if (hasNoWay && (total ?? price)) return reading.ask('no-way', example)
   if (outstanding && (paid === 0 || (paid === undefined && outstanding >= worthOf()))) return 'unpaid'
-  if (paid === 0 && (total ?? price) === undefined && said.length === 0 && !isComp(row))
-    return reading.askAbout('unticked', example, { about: '0', usual: 'paid', isInDoubt: false })
-      .answer as State
+  const isFree = isComp(row) || namesFreePrice(row.text('priceName') ?? '')
+  const hasNothingPaid = paid === 0 || (row.has('paidSum') && paid === undefined && outstanding === undefined)
+  if (
+    hasNothingPaid &&
+    (total ?? price) === undefined &&
+    !isFree &&
+    !row.all('status').some(cell => saysPaid.test(joined(cell)))
+  ) {
+    const isInDoubt =
+      paid === undefined ||
+      /adult|full|standard|child|conc|erwachs/i.test(row.text('priceName') ?? '') ||
+      row.has('people')
+    return reading.askAbout('unticked', example, { about: '0', usual: 'paid', isInDoubt }).answer as State
+  }
   // With nothing left to pay, the rest of a deposit has been paid since.
   const isPaidUp = outstanding === 0 && isDeposit
   return (outstanding || (isShort && !isPaidUp)) && reading.ask('part-paid', example) === 'unpaid'

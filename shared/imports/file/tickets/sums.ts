@@ -226,6 +226,16 @@ export const hasOwnPrice = (row: TicketRow, currency: string): boolean =>
   (['price', 'total', 'outstanding'] as const).some(field => row.text(field)) ||
   partyPricesOf(row, currency) !== undefined
 
+/** Nothing to pay is no price, and nor is nothing paid of a reservation. A comp needs none. */
+export const lacksPrice = (
+  row: TicketRow,
+  { minor, currency }: { minor: number; currency: string },
+  isUnpaid: boolean,
+): boolean =>
+  minor === 0 &&
+  !(row.text('price') ?? row.text('total') ?? partyPricesOf(row, currency)) &&
+  (isUnpaid ? !namesFreePrice(row.text('priceName') ?? '') || row.party().length > 1 : !row.text('paidSum'))
+
 /** Whether the row has only its share of its order's sum. */
 export const hasOrderSum = (row: TicketRow, { questions }: Reading): boolean =>
   questions.get('sum-of')?.answer === 'order' &&

@@ -147,5 +147,7 @@ export function rowsOf({ value: { elsewhere, brought } }: HeldOrder): number {
   const { tickets = [] } = elsewhere ?? {}
   const differing = before.length > 0 ? tickets.filter(own => !before.includes(JSON.stringify(own))) : []
   // Another buyer or a payment changes all of them.
-  return differing.length || tickets.filter(own => !own.isCancelled).length
+  const changesAll =
+    differing.length === 0 || ['status', 'buyer'].some(field => field in (brought?.before ?? {}))
+  return tickets.filter(own => differing.includes(own) || (changesAll && !own.isCancelled)).length
 }

@@ -88,7 +88,9 @@ test(
       const field = page.getByLabel('Gift card code')
       await expect(field).toBeFocused()
       await scan(page, '4006381333931', german)
-      await expect(page.getByRole('alert')).toContainText('barcode of a product')
+      await expect(page.getByRole('alert')).toContainText(
+        'No gift card or voucher here has the code 4006381333931',
+      )
       await expect(field).toHaveValue('')
       await scan(page, 'LAZY2468', german)
       await expect(counter.tender).toContainText('€11.00')

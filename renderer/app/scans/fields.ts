@@ -12,6 +12,10 @@ const wanted: Record<string, readonly Recognised['is'][] | undefined> = {
   test: ['test', 'code', 'text', 'other', 'product'],
 }
 
+/** Whether the focused field waits for a gift card or a voucher, and the house has none with this code. */
+export const isUnknownCard = ({ is }: Recognised): boolean =>
+  focusedField()?.dataset.takesScans === 'known-code' && (is === 'code' || is === 'product')
+
 /** Whether fast keys without Enter or Tab were a scan: the field asks for one, or they look like a barcode. */
 export const isScanIn = (field: Field, scan: Scan): boolean =>
   field.dataset.takesScans !== undefined || !['code', 'text', 'other'].includes(guess(scan).is)

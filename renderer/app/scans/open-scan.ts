@@ -7,7 +7,7 @@ import { foundOrderPath } from '../../ui/paths'
 import type { Scan } from '../../ui/scanner/bursts'
 import { appText, formatMoney, refusalText } from '../../ui/text'
 import { failureSentence } from '../../ui/text/failures'
-import { fill } from './fields'
+import { fill, isUnknownCard } from './fields'
 import { guess, type Recognised, recognise } from './recognise'
 
 /** Where a scanned code leads, or the sentence for one that leads nowhere. */
@@ -24,7 +24,10 @@ export async function openScan(scan: Scan): Promise<Opened | 'filled'> {
     const { ticket } = recognised
     const isFilled =
       (await fill(recognised)) || (ticket && (await fill(ticket))) || (await usedInSale(recognised))
-    return isFilled ? 'filled' : await open(ticket ?? recognised)
+    if (isFilled) return 'filled'
+    return isUnknownCard(recognised)
+      ? { says: appText.scans.noCard(told(recognised.code)) }
+      : await open(ticket ?? recognised)
   } catch (failure) {
     return { says: appText.scans.failed(told(guess(scan).code), failureSentence(failure).what) }
   }

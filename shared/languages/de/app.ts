@@ -34,6 +34,7 @@ export const appText: Catalogue['appText'] = {
       `Mehrere Aufträge haben ${code} als Nummer oder Strichcode. Drücken Sie Strg+K und tippen Sie sie ein, um einen zu wählen.`,
     opensNothing: code =>
       `Der Code ${code} ist hier unbekannt. Scannen Sie ein Ticket, einen Beleg oder eine Geschenkkarte dieses Hauses, oder suchen Sie den Auftrag mit Strg+K.`,
+    noCard: code => `Keine Geschenkkarte und kein Gutschein hier hat den Code ${code}.`,
     part: 'Der Code ist hier unbekannt, oder nur ein Teil kam an. Scannen Sie ihn noch einmal.',
     several: 'Mehrere Codes kamen auf einmal an. Decken Sie die anderen ab, und scannen Sie einen.',
     product: code =>

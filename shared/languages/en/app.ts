@@ -33,6 +33,7 @@ export const appText = {
       `Several orders have ${code} as their number or barcode. Press Ctrl+K and type it, to choose one.`,
     opensNothing: (code: string) =>
       `The code ${code} is not known here. Scan a ticket, a receipt or a gift card from this venue, or find the order with Ctrl+K.`,
+    noCard: (code: string) => `No gift card or voucher here has the code ${code}.`,
     part: 'The code is not known here, or only a part of it arrived. Scan it again.',
     several: 'Several codes arrived at once. Cover the others, and scan one.',
     product: (code: string) =>

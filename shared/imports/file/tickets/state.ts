@@ -228,7 +228,9 @@ export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => nu
   if (hasNoWay && (total ?? price)) return reading.ask('no-way', example)
   if (outstanding && (paid === 0 || (paid === undefined && outstanding >= worthOf()))) return 'unpaid'
   const isFree = isComp(row) || namesFreePrice(row.text('priceName') ?? '')
-  const hasNothingPaid = paid === 0 || (row.has('paidSum') && paid === undefined && outstanding === undefined)
+  const hasNothingPaid =
+    paid === 0 ||
+    (row.has('paidSum') && paid === undefined && outstanding === undefined && exampleOf(row) !== '')
   if (
     hasNothingPaid &&
     (total ?? price) === undefined &&

@@ -25,6 +25,7 @@ export const answersTo = {
   postponed: ['moved'],
   'no-deposit': ['whole'],
   'only-balance': ['price'],
+  'higher-total': ['price'],
   'fee-in-sum': ['included', 'apart'],
   'as-above': ['above', 'alone'],
   'no-year': ['next'],

@@ -95,6 +95,10 @@ export const ticketQuestions = {
       price: 'Dieser Betrag gilt als ihr Preis. Wurde ein Teil bezahlt, ergänzen Sie eine Spalte „Summe“',
     },
   },
+  'higher-total': {
+    ask: n => `Mit einer Summe über dem Preis ihrer einen Karte: ${rows(n)}.`,
+    answers: { price: 'Sie kosten den Preis. Der Rest steht hier in keinem Buch' },
+  },
   'fee-in-sum': {
     ask: n => `Mit einer Summe und einer Gebühr, Spende oder Ware: ${rows(n)}. Was kosten die Tickets?`,
     answers: { included: 'Die Summe ohne diese', apart: 'Die ganze Summe' },

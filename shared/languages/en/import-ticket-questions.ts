@@ -90,6 +90,10 @@ export const ticketQuestions = {
     ask: n => `With a sum to pay, but no price: ${rows(n)}.`,
     answers: { price: 'That sum counts as their price. If a part was paid, add a column “Total”' },
   },
+  'higher-total': {
+    ask: n => `With a sum above the price of their one ticket: ${rows(n)}.`,
+    answers: { price: 'They cost the price. The rest is in no books here' },
+  },
   'fee-in-sum': {
     ask: n => `With a sum, and a fee, a donation or an article: ${rows(n)}. What do the tickets cost?`,
     answers: { included: 'The sum less these', apart: 'The whole sum' },

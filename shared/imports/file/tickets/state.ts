@@ -1,6 +1,6 @@
 import { joined } from '../../../base/folded'
 import type { Entry } from '../../entries'
-import { namesFreePrice } from '../../free-prices'
+import { namesFreePrice, namesPaidPrice } from '../../free-prices'
 import { flagIn, isQueried, minorIn } from '../cells'
 import { dayIn, isDate } from '../dates'
 import { ownSystem } from '../fields'
@@ -200,6 +200,14 @@ export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => nu
     isDeposit &&
     !outstanding
   if (isSettled && !said.includes('unpaid')) return 'paid'
+  if (
+    isDeposit &&
+    paid &&
+    (total ?? price ?? outstanding) === undefined &&
+    !row.has('people') &&
+    said.length === 0
+  )
+    return 'unpaid'
   const isShort =
     paid !== undefined &&
     !row.text('refunded') &&
@@ -237,10 +245,7 @@ export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => nu
     !isFree &&
     !row.all('status').some(cell => saysPaid.test(joined(cell)))
   ) {
-    const isInDoubt =
-      paid === undefined ||
-      /adult|full|standard|child|conc|erwachs/i.test(row.text('priceName') ?? '') ||
-      row.has('people')
+    const isInDoubt = paid === undefined || namesPaidPrice(row.text('priceName') ?? '') || row.has('people')
     return reading.askAbout('unticked', example, { about: '0', usual: 'paid', isInDoubt }).answer as State
   }
   // With nothing left to pay, the rest of a deposit has been paid since.

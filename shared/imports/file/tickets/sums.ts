@@ -1,12 +1,12 @@
 import { sum } from '../../../orders/worth'
-import { namesFreePrice } from '../../free-prices'
+import { namesFreePrice, namesPaidPrice } from '../../free-prices'
 import { minorIn, withoutMinus } from '../cells'
 import type { Reading } from '../reading'
 import { Rejection } from '../rejection'
 import type { Row } from '../row'
 import { nameIn } from './notices'
 import { areAlike } from './performances'
-import { seatsSaid } from './seats'
+import { seatCount, seatsSaid } from './seats'
 
 type TicketRow = Row<'tickets'>
 
@@ -111,6 +111,23 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
     }
     return answers.get(row) === 'each'
   }
+  let isShownEach: boolean | undefined
+  /** Another row has paid its price once for each ticket. */
+  const showsEach = () =>
+    (isShownEach ??= rows.some(row => {
+      const [price, paid] = (['price', 'paidSum'] as const).map(field =>
+        minorIn(row.text(field) ?? '', reading.house.currency),
+      )
+      return Boolean(
+        price && paid && paid > price && paid === price * (Number(row.text('quantity')) || seatCount(row)),
+      )
+    }))
+  const rowsOfOrder = new Map<string | undefined, number>()
+  for (const row of rows)
+    rowsOfOrder.set(
+      row.text('order') ?? nameIn(row),
+      (rowsOfOrder.get(row.text('order') ?? nameIn(row)) ?? 0) + 1,
+    )
   const told = new WeakSet<TicketRow>()
   const fees = new WeakMap<TicketRow, string>()
   /** Whether a sum without a price beside it has the row's fees and donations in it. */
@@ -157,7 +174,11 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
     // Beside one ticket's price, a higher sum may be the whole order's.
     const isRowsSum = tickets !== 1 || (given ?? Infinity) - extraMinor < (price ?? 0)
     // What was paid of several tickets may be only a part of their prices.
-    const isPart = given === undefined && overMinor < 0 && !outstanding && (total !== price || saysEach(row))
+    const isPart =
+      given === undefined &&
+      overMinor < 0 &&
+      !outstanding &&
+      (total !== price || saysEach(row) || showsEach())
     const goesBySum = total !== undefined && isRowsSum && !isPart
     const paid =
       price === undefined || goesBySum
@@ -179,6 +200,18 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
     ) {
       told.add(row)
       reading.ask('other-total', `${tickets} × ${row.text('price')} ≠ ${row.text('total')}`)
+    }
+    const isAlone = rowsOfOrder.get(row.text('order') ?? nameIn(row)) === 1
+    if (
+      isAlone &&
+      tickets === 1 &&
+      price !== undefined &&
+      given !== undefined &&
+      given > price + feeMinor &&
+      !told.has(row)
+    ) {
+      told.add(row)
+      reading.ask('higher-total', `${nameIn(row)}: ${row.text('total')} > ${row.text('price')}`)
     }
     const atMost = isPaid && reading.isAnsweredWith('part-paid', 'reduced') ? paidSoFar : undefined
     return { minor: Math.max(0, Math.min(paid - offMinor, atMost ?? Infinity) - refunded), currency }
@@ -227,14 +260,18 @@ export const hasOwnPrice = (row: TicketRow, currency: string): boolean =>
   partyPricesOf(row, currency) !== undefined
 
 /** Nothing to pay is no price, and nor is nothing paid of a reservation. A comp needs none. */
-export const lacksPrice = (
+export function lacksPrice(
   row: TicketRow,
   { minor, currency }: { minor: number; currency: string },
   isUnpaid: boolean,
-): boolean =>
-  minor === 0 &&
-  !(row.text('price') ?? row.text('total') ?? partyPricesOf(row, currency)) &&
-  (isUnpaid ? !namesFreePrice(row.text('priceName') ?? '') || row.party().length > 1 : !row.text('paidSum'))
+): boolean {
+  if (minor > 0 || row.text('price') || partyPricesOf(row, currency)) return false
+  if (!isUnpaid) return !row.text('total') && !row.text('paidSum')
+  const name = row.text('priceName') ?? ''
+  // A reservation's sum may be 0 because nothing is paid yet.
+  if (row.text('total')) return namesPaidPrice(name) && !row.text('discount')
+  return !namesFreePrice(name) || row.party().length > 1
+}
 
 /** Whether the row has only its share of its order's sum. */
 export const hasOrderSum = (row: TicketRow, { questions }: Reading): boolean =>

@@ -1,6 +1,8 @@
 import { amountText } from '../../../base/money'
 import { shortestScan } from '../../../codes/shortest-scan'
+import { sum } from '../../../orders/worth'
 import type { Entry } from '../../entries'
+import { minorIn } from '../cells'
 import { ownSystem } from '../fields'
 import type { Reading } from '../reading'
 import type { Row } from '../row'
@@ -69,4 +71,18 @@ export function noteWhatComes(reading: Reading, { row, entry, meant, shown, hasS
     reading.ask('order-notes', `${name}: ${row.text('notes')}`)
   if (state === 'unpaid') reading.ask('unpaid', shown)
   else if (!order.at && !agency) reading.ask('undated', '')
+}
+
+/** Names a row of one ticket whose sum is above its price and its fees, unless that may be the sum of further rows of its order. */
+export function higherTotals(reading: Reading, rows: readonly TicketRow[]) {
+  const orderOf = (row: TicketRow) => row.text('order') ?? nameIn(row)
+  const counts = new Map<string, number>()
+  for (const row of rows) counts.set(orderOf(row), (counts.get(orderOf(row)) ?? 0) + 1)
+  return (row: TicketRow, { tickets, currency }: Entry<'tickets'>): void => {
+    const [total = 0, ...parts] = [row.text('total'), row.text('price'), ...row.all('fee')].map(
+      cell => minorIn(cell ?? '', currency) ?? 0,
+    )
+    if (tickets.length === 1 && row.text('price') && counts.get(orderOf(row)) === 1 && total > sum(parts))
+      reading.ask('higher-total', `${nameIn(row)}: ${row.text('total')} > ${row.text('price')}`)
+  }
 }

@@ -10,7 +10,7 @@ import type { Row } from '../row'
 import { agencyOf } from './agency'
 import { codesFor, codesIn } from './codes'
 import { notedDeposits } from './noted-deposits'
-import { forSeveral, nameIn, noteWhatComes } from './notices'
+import { forSeveral, higherTotals, nameIn, noteWhatComes } from './notices'
 import { addNote, type orderFinder, otherDayOf } from './orders'
 import { dated, type performanceFinder } from './performances'
 import { areaFor, plan, standingNamed, withQuotaFirst } from './places'
@@ -99,6 +99,7 @@ export function saleReader(
   const [asPrinted, isRemark] = [printedCodes(reading, allCodes), remarksAmong(allCodes)]
   const isSeveral = severalAmong(allCodes)
   const notedDeposit = notedDeposits(reading)
+  const noteHigherTotal = higherTotals(reading, rows)
   const isRepeated = repeatFinder(reading)
 
   return function read(
@@ -258,6 +259,7 @@ export function saleReader(
     }
     if (said === 'cancelled') reading.ask('cancelled', shown)
     if (isVoid) return entry
+    noteHigherTotal(row, entry)
     noteWhatComes(reading, { row, entry, meant, shown, hasSeats: seats.length > 0 })
     if (typeof is !== 'string' && !is.plan) is.capacity = (is.capacity ?? 0) + sale.tickets
     return entry

@@ -122,12 +122,6 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
         price && paid && paid > price && paid === price * (Number(row.text('quantity')) || seatCount(row)),
       )
     }))
-  const rowsOfOrder = new Map<string | undefined, number>()
-  for (const row of rows)
-    rowsOfOrder.set(
-      row.text('order') ?? nameIn(row),
-      (rowsOfOrder.get(row.text('order') ?? nameIn(row)) ?? 0) + 1,
-    )
   const told = new WeakSet<TicketRow>()
   const fees = new WeakMap<TicketRow, string>()
   /** Whether a sum without a price beside it has the row's fees and donations in it. */
@@ -200,18 +194,6 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
     ) {
       told.add(row)
       reading.ask('other-total', `${tickets} × ${row.text('price')} ≠ ${row.text('total')}`)
-    }
-    const isAlone = rowsOfOrder.get(row.text('order') ?? nameIn(row)) === 1
-    if (
-      isAlone &&
-      tickets === 1 &&
-      price !== undefined &&
-      given !== undefined &&
-      given > price + feeMinor &&
-      !told.has(row)
-    ) {
-      told.add(row)
-      reading.ask('higher-total', `${nameIn(row)}: ${row.text('total')} > ${row.text('price')}`)
     }
     const atMost = isPaid && reading.isAnsweredWith('part-paid', 'reduced') ? paidSoFar : undefined
     return { minor: Math.max(0, Math.min(paid - offMinor, atMost ?? Infinity) - refunded), currency }

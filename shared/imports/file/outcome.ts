@@ -33,7 +33,7 @@ export function rejectedOf(
     if (!entry) return []
     const place = [dated(performanceOf(entry, house), house.timeZone), placeText(entry, ticket, house)]
     const value = reason === 'code-taken' ? entry.tickets[ticket]?.code : place.filter(Boolean).join(', ')
-    const own = [entry.order.buyer?.name, entry.order.number].filter(Boolean).join(', ')
+    const own = [entry.order.buyer?.name, entry.agency?.name, entry.order.number].filter(Boolean).join(', ')
     return Object.assign(new Rejection(reason, value), { line: lines[n], buyers: [own, other] })
   })
   return [...rejected, ...byHouse].sort((a, b) => a.line - b.line)

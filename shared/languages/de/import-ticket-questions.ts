@@ -99,6 +99,14 @@ export const ticketQuestions = {
     ask: n => `Mit einer Summe über dem Preis ihrer einen Karte: ${rows(n)}.`,
     answers: { price: 'Sie kosten den Preis. Der Rest steht hier in keinem Buch' },
   },
+  'one-or-all': {
+    ask: (n, about) => `Mit mehreren Karten und 1 unter „${about}“: ${rows(n)}. Was bedeutet das?`,
+    answers: { one: 'Eine der Karten', all: 'Ja, für alle' },
+  },
+  'refund-count': {
+    ask: n => `Mit einer kleinen ganzen Zahl als Erstattung: ${rows(n)}. Was ist sie?`,
+    answers: { count: 'Eine Anzahl Karten', sum: 'Ein Betrag' },
+  },
   'fee-in-sum': {
     ask: n => `Mit einer Summe und einer Gebühr, Spende oder Ware: ${rows(n)}. Was kosten die Tickets?`,
     answers: { included: 'Die Summe ohne diese', apart: 'Die ganze Summe' },

@@ -94,6 +94,14 @@ export const ticketQuestions = {
     ask: n => `With a sum above the price of their one ticket: ${rows(n)}.`,
     answers: { price: 'They cost the price. The rest is in no books here' },
   },
+  'one-or-all': {
+    ask: (n, about) => `With several tickets, and 1 under “${about}”: ${rows(n)}. What does it mean?`,
+    answers: { one: 'One of the tickets', all: 'Yes, for all of them' },
+  },
+  'refund-count': {
+    ask: n => `With a small whole number as their refund: ${rows(n)}. What is it?`,
+    answers: { count: 'A number of tickets', sum: 'A sum of money' },
+  },
   'fee-in-sum': {
     ask: n => `With a sum, and a fee, a donation or an article: ${rows(n)}. What do the tickets cost?`,
     answers: { included: 'The sum less these', apart: 'The whole sum' },

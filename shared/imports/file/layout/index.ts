@@ -4,13 +4,14 @@ import { periodIn } from '../column-looks'
 import type { Reading } from '../reading'
 import { withAnswerDatesApart } from './answers'
 import { columnsOf, type Matched, withColumn } from './columns'
+import { withOnesCounted, withRefundsCounted } from './counts'
 import { withoutDayNumbers } from './day-numbers'
 import { withOneDayEach } from './days'
 import { withDoubtsSettled } from './doubts'
 import { withCurrency, withNewValues, withNotesNamed, withoutCents } from './headings'
 import { withInstalmentsJoined } from './instalments'
 import { withItemsApart } from './items'
-import { withCrosses, withDaysOfUse, withOnesCounted, withTicksWorded } from './marks'
+import { withCrosses, withDaysOfUse, withTicksWorded } from './marks'
 import { withOrderSumsShared, withoutOrderCounts } from './order-sums'
 import { withDateTogether, withPartsTogether } from './parts'
 import {
@@ -97,6 +98,7 @@ export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[],
     withOrdersContinued,
     withoutOrderCounts,
     withOnesCounted,
+    withRefundsCounted,
     withWaysApart,
     withDepositsApart,
     withRefundsApart,

@@ -32,19 +32,6 @@ export function withTicksWorded(table: Matched): Matched {
   return { ...table, rows }
 }
 
-/** Where other rows count their cancelled or scanned tickets, a `1` is no yes. */
-export function withOnesCounted(table: Matched): Matched {
-  const columns = columnsOf(table, 'isCancelled', 'isScanned').filter(n =>
-    table.rows.some(({ cells }) => /^([2-9]|\d+ of \d+)$/.test(cells[n] ?? '')),
-  )
-  const counted = (row: Line) =>
-    withCells(
-      row,
-      columns.filter(n => row.cells[n] === '1').map(n => [n, '1 ticket'] as const),
-    )
-  return columns.length > 0 ? { ...table, rows: table.rows.map(counted) } : table
-}
-
 /** Under `Redeemed`, `28.11` may be a day or a sum. Only among other sums and no dates is it surely one too. */
 export function withDaysOfUse(table: Matched, reading: Reading): Matched {
   const mayBeDay = (cell = '') => /^\d\d?\.\d\d?$/.test(cell) && isDate(`${cell}.`)

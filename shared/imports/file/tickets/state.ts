@@ -215,7 +215,9 @@ export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => nu
   const isCovered = paid && !isShort && !outstanding && (total ?? price) && reading.origin !== ownSystem
   if (said.includes('unpaid') && isCovered) return reading.ask('paid-in-full', example)
   if (said.includes('unpaid'))
-    return paid && isShort && reading.askAbout('part-paid', example, { isInDoubt: false }).answer === 'paid'
+    return paid &&
+      (isShort || outstanding) &&
+      reading.askAbout('part-paid', example, { isInDoubt: false }).answer === 'paid'
       ? 'paid'
       : 'unpaid'
   const isUnticked = row.has('isPaid')

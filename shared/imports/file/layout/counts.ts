@@ -1,0 +1,53 @@
+import type { Line } from '../../../files/sheet'
+import { sum } from '../../../orders/worth'
+import { partyIn } from '../cells'
+import type { Reading } from '../reading'
+import { columnsOf, type Matched, withCells, withColumn } from './columns'
+
+/* A small number beside a party may count its tickets. */
+
+/** How many tickets a row seems to have. Several seats count as two. */
+function ticketsIn(table: Matched, { cells }: Line): number {
+  const counts = columnsOf(table, 'quantity', 'people').map(
+    n => Number(cells[n]) || sum(partyIn(cells[n]).map(own => own.count)),
+  )
+  return sum(counts) || (columnsOf(table, 'seat').some(n => /\d\D+\d/.test(cells[n] ?? '')) ? 2 : 1)
+}
+
+/** Under `Cancelled` or `Scanned`, a `1` is no yes where other rows have more. Otherwise the manager says what it is for a party. */
+export function withOnesCounted(table: Matched, reading: Reading): Matched {
+  const columns = columnsOf(table, 'isCancelled', 'isScanned').map(n => ({
+    n,
+    areCounts: table.rows.some(({ cells }) => /^([2-9]|\d+ of \d+)$/.test(cells[n] ?? '')),
+  }))
+  const isOne = (row: Line, n: number) =>
+    ticketsIn(table, row) > 1 &&
+    reading.askAbout('one-or-all', row.cells.filter(Boolean).slice(0, 3).join(' '), {
+      about: table.headings[n],
+    }).answer === 'one'
+  const counted = (row: Line) =>
+    withCells(
+      row,
+      columns
+        .filter(({ n, areCounts }) => row.cells[n] === '1' && (areCounts || isOne(row, n)))
+        .map(({ n }) => [n, '1 ticket'] as const),
+    )
+  return columns.length > 0 ? { ...table, rows: table.rows.map(counted) } : table
+}
+
+/** Under `Refunded`, whole numbers that are never more than their rows' tickets may count those. */
+export function withRefundsCounted(table: Matched, reading: Reading): Matched {
+  const [at = -1] = columnsOf(table, 'refunded')
+  const refunded = table.rows.filter(({ cells }) => /[1-9]/.test(cells[at] ?? ''))
+  const mayBeCount = (row: Line) =>
+    /^\d+$/.test(row.cells[at] ?? '') && Number(row.cells[at]) <= ticketsIn(table, row)
+  if (/amount|value|[€£$]/i.test(table.headings[at] ?? '') || !refunded.every(mayBeCount)) return table
+  if (!refunded.map(({ cells }) => reading.ask('refund-count', cells[at] ?? '')).includes('count'))
+    return table
+  const marks = table.rows.map(row => {
+    const count = Number(row.cells[at])
+    return count === ticketsIn(table, row) ? 'yes' : count ? `${count} of ${ticketsIn(table, row)}` : ''
+  })
+  const rows = table.rows.map(row => withCells(row, [[at, '']]))
+  return withColumn({ ...table, rows }, 'isCancelled', (_, n) => marks[n] ?? '', table.headings[at])
+}

@@ -33,7 +33,7 @@ const isAnswer = (cell: string) => /^(yes|no)$/.test(flagIn(cell) ?? '')
 
 const number = '(ref|reference|number|no|nr|id|code|serial)'
 const besidePrice =
-  /\b(vat|tax|commission|net|fees?|levy|donation|discount|refund\w*|due|deposit|balance|order|booking|code|band|no|number|id|adult|child|conc\w*)\b/
+  /\b(vat|tax|commission|net|fees?|levy|donation|discount|refund\w*|due|deposit|balance|order|booking|season|package|subscription|code|band|no|number|id|adult|child|conc\w*)\b/
 const agrees = '(ok|happy|consents?|permission|opt(ed)? in|agreed?|allow(ed)?|wants?|marketing|receives?)'
 const refuses =
   /\b(no|not|don t|dont|out|stop|withdr\w+|revoked|expir\w+|ends?|until|bounced?|sms|text|third|3rd|partners?)\b/

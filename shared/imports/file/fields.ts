@@ -218,7 +218,8 @@ export const systems = {
 export const ticketHeadings =
   /^(barcodes?|strichcode|(ticket)?secret|ticket(id|code|no|number|type|class|spurchased)|order(id|code|no|number)?|reservationid|publicid|registrationid\w*|bestellnummer)$/
 /** These are the sum of a whole order. */
-export const orderSumHeadings = /^(order|booking|auftrags)(total|value|amount|summe)$/
+export const orderSumHeadings =
+  /^(order|booking|auftrags)(total|value|amount|summe)$|^(season(ticket)?|package|subscription|abo)(price|cost|preis)$/
 /** These are the sum of a row, if no column has a better claim. */
 export const sumHeadings = /^(gross(amount|sales)?|value|brutto)$/
 /** What was paid is the sum of all such columns. They are compared with the spaces between their words. */

@@ -104,7 +104,7 @@ export function consentsIn(row: CustomerRow, reading: Reading, name: string): Cu
   const isInDoubt =
     !usualState.test(status) &&
     ![headingsOf.customers.isOptedOut, headingsOf.customers.noEmail].some(own => own.test(status)) &&
-    purposes.some(purpose => flagIn(row.text(purpose) ?? '') === 'yes')
+    purposes.some(purpose => answerIn(row.text(purpose) ?? '') === 'yes' || waysIn(row.text(purpose)))
   const isNoByState =
     isInDoubt && reading.askAbout('customer-status', name, { about: row.text('status') }).answer === 'no'
   /** A date or a source whose heading names no way is that of all answers in its row. */

@@ -3,7 +3,8 @@ import type { Line } from '../../../files/sheet'
 import { sum } from '../../../orders/worth'
 import { sharesOf } from '../../../seasons/shares'
 import { currencyIn, minorIn } from '../cells'
-import { isSum } from '../column-looks'
+import { isSum, plain } from '../column-looks'
+import { orderSumHeadings } from '../fields'
 import type { Reading } from '../reading'
 import { isPlainWay } from '../tickets/state'
 import { columnsOf, type Matched, withCells, withColumn } from './columns'
@@ -93,6 +94,7 @@ export function withPaymentsShared(table: Matched, reading: Reading): Matched {
   const orders = [...rowsByOrder(table)].filter(([, rows]) => rows.length > 1 && rows.some(worthOf))
   const shared = new Map<Line, Line>()
   const mayBeOrders = (at: number) => !/share|each|per ticket/i.test(table.headings[at] ?? '')
+  const hasOrderSum = table.headings.some(heading => orderSumHeadings.test(plain(heading)))
   const states = columnsOf(table, 'status')
   const isPartRefunded = ({ cells }: Line) => states.some(n => /^part\w* ?refund/i.test(cells[n] ?? ''))
   for (const at of columnsOf(table, 'paidSum', 'outstanding', 'refunded').filter(mayBeOrders)) {
@@ -101,27 +103,31 @@ export function withPaymentsShared(table: Matched, reading: Reading): Matched {
       const [minor = 0, other] = new Set(rows.flatMap(row => minorAt(row, at) ?? []))
       return { number, rows, minor, isOne: other === undefined }
     })
+    // One ticket's price is a usual deposit or refund too.
+    const isOneTicket = ({ cells }: Line) =>
+      cells[at] &&
+      (isRefund
+        ? !states.some(n => /refund|cancel|void|storn|erstatt/i.test(cells[n] ?? ''))
+        : /deposit|anzahlung|order/i.test(table.headings[at] ?? '') ||
+          (hasOrderSum && table.match[at] === 'outstanding'))
     const odd = sums.filter(
       ({ rows, minor }) =>
         minor > 0 &&
-        (isRefund
-          ? rows.every(row => isPartRefunded(row) && row.cells[at])
-          : rows.some(row => minorAt(row, at) !== worthOf(row))),
+        (rows.every(isOneTicket) ||
+          (isRefund
+            ? rows.every(row => isPartRefunded(row) && row.cells[at])
+            : rows.some(row => minorAt(row, at) !== worthOf(row)))),
     )
     if (!sums.every(own => own.isOne)) continue
-    const isLikely = isRefund || odd.some(({ rows, minor }) => minor >= sum(rows.map(worthOf)))
-    const question = { usual: isLikely ? 'order' : 'row', isInDoubt: !isLikely }
-    const answers = odd.map(({ number, rows }) =>
-      reading.askAbout(
-        'sum-of',
-        `${String(number).split(', ')[0]}: ${table.headings[at]} ${rows.find(row => row.cells[at])?.cells[at]}`,
-        question,
-      ),
+    const isLikely = odd.some(({ rows, minor }) =>
+      isRefund ? rows.some(isPartRefunded) : minor >= sum(rows.map(worthOf)),
     )
-    if (answers[0]?.answer !== 'order') continue
-    for (const { rows, minor } of isRefund
-      ? odd
-      : sums.filter(({ rows }) => rows.some(row => row.cells[at]))) {
+    const question = { usual: isLikely ? 'order' : 'row', isInDoubt: !isLikely }
+    const concerned =
+      isRefund || odd.length === 0 ? odd : sums.filter(({ rows }) => rows.some(row => minorAt(row, at)))
+    for (const { number, rows, minor } of concerned) {
+      const example = `${String(number).split(', ')[0]}: ${table.headings[at]} ${rows.find(row => row.cells[at])?.cells[at]}`
+      if (reading.askAbout('sum-of', example, question).answer !== 'order') continue
       const shares = sharesOf(minor, rows.map(worthOf))
       for (const [n, row] of rows.entries())
         shared.set(

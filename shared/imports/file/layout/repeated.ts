@@ -46,6 +46,9 @@ export const ofProduction: Repeated = {
 
 export const ofDay: Repeated = { needs: ['time'], when: ['start'], fields: ['start'], isInDoubt: true }
 
+/** The manager has said of these rows that they are as the row above. */
+const filled = new WeakSet<Line>()
+
 export function filledDown(
   table: Matched,
   reading: Reading,
@@ -68,16 +71,20 @@ export function filledDown(
     if (above === row || !above || (example.length < 2 && !isSeatAlone)) return row
     if (isInDoubt && !hasCell(row, columnsOf(table, ...needs))) return row
     const about = isSeatAlone ? 'seat' : isInDoubt && when.join()
+    const isAnswered = !about && filled.has(row)
     if (
+      !isAnswered &&
       reading.askAbout('as-above', example.join(' '), about ? { about, isInDoubt: true } : {}).answer ===
-      'alone'
+        'alone'
     )
       return row
     const lacking = repeated.filter(n => !hasCell(row, columnsOf(table, table.match[n] as Field)))
-    return withCells(
+    const whole = withCells(
       row,
       lacking.map(n => [n, cells[n] ?? ''] as const),
     )
+    if (!about) filled.add(whole)
+    return whole
   })
   return { ...table, rows }
 }

@@ -97,6 +97,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
           !['no-performance', 'which-date'].includes(error.reason)
         )
           sale.performance = nameOf(row)
+        sale.performance ||= row.text('name') ?? row.text('order') ?? '–'
         orderOf.lacksRow(row)
         const seatsTyped = (['area', 'row', 'seat'] as const)
           .flatMap(field => row.all(field).at(-1) ?? [])

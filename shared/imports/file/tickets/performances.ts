@@ -150,7 +150,11 @@ export function performanceFinder(reading: Reading): (row: Row<'tickets'>) => Me
             : undefined,
     }
     return () => {
-      const { answer } = reading.askAbout('performance', '', question)
+      const { answer } = reading.askAbout(
+        'performance',
+        said ? '' : (row.whole().split('\n').find(Boolean) ?? ''),
+        question,
+      )
       const chosen = offered.find(own => own.eventId === answer)
       return orReject(chosen ? meantAs(chosen) : answer === 'make' ? make() : undefined)
     }

@@ -36,6 +36,7 @@ export const fateTraits = {
   'came-in': { counts: 'unchanged', needsLook: true, isHere: true },
   'has-deposit': { counts: 'unchanged', needsLook: true },
   'refunded-twice': { counts: 'unchanged', needsLook: true },
+  'owes-rest': { counts: 'unchanged', needsLook: true },
   'still-due': { counts: 'unchanged', needsLook: true },
   noted: { counts: 'noted' },
   void: { counts: 'unchanged' },

@@ -152,15 +152,22 @@ export function linesWith(fate: Fate, { found, verdicts, house, words, money }: 
         'production' in entry && 'production' in after && hasOtherPrice(entry, after)
           ? pricesOf(entry, money)
           : []
-      const unshown = differingFields(fate === 'kept' ? entry : after, before).map(
-        field => words.fields[field],
+      const said = fate === 'kept' ? entry : after
+      const timeOf = (own: Entry, field: string) => {
+        const at = 'production' in own && (field === 'doors' || field === 'end') && own[field]
+        return at ? localAt(Date.parse(at), house.timeZone).slice(11) : undefined
+      }
+      const unshown = differingFields(said, before).map(field =>
+        timeOf(said, field)
+          ? `${words.fields[field]} ${timeOf(before, field) ?? '–'} → ${timeOf(said, field)}`
+          : words.fields[field],
       )
       return [
         line,
         had !== line && (fate === 'replaces' ? words.lost : words.here)(had),
         (had === line || found.kind === 'events') &&
           unshown.length > 0 &&
-          words.differsIn(unshown.join(', ')),
+          (fate === 'changed' ? words.changesIn : words.differsIn)(unshown.join(', ')),
         untaken.length > 0 && words.priceStays(untaken.join(', ')),
         kept.length > 0 && words.outweighed(kept.join(', ')),
       ]

@@ -48,7 +48,8 @@ export const doorText: Catalogue['doorText'] = {
   several: (word, n) => `${word}: ${count(n)}`,
   withdrawn: {
     word: 'Ticket storniert',
-    advice: 'Laut einer importierten Liste ist es storniert. Schicken Sie den Gast zur Kasse.',
+    advice:
+      'Eine importierte Liste hat es storniert oder führt es nicht mehr. Schicken Sie den Gast zur Kasse.',
   },
   released: {
     word: 'Nicht mehr reserviert',

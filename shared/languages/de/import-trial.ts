@@ -41,7 +41,9 @@ export const questions: Questions = {
   },
   'no-year': {
     ask: n => `Ohne Jahr: ${counted(n, 'Termin', 'Termine')}.`,
-    answers: { next: 'Gemeint ist der nächste solche Tag' },
+    answers: {
+      next: 'Gemeint ist der nächste solche Tag, bei einer Geschenkkarte der nächste nach ihrer Ausstellung',
+    },
   },
   'day-or-year': {
     ask: n => `Mit einem Monat und einer Zahl als Ende: ${counted(n, 'Code', 'Codes')}. Was ist die Zahl?`,

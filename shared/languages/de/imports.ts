@@ -228,6 +228,8 @@ export const importsText: Catalogue['importsText'] = {
     'unpaid-here': 'In der Datei bezahlt, aber ihre Reservierung wurde hier geändert: Prüfen Sie die Zahlung',
     'refunded-twice':
       'In der Datei storniert, und auch hier erstattet: Prüfen Sie, ob der Gast das Geld doppelt bekam. Hat eine Vorverkaufsstelle sie verkauft, schuldet sie diese weiter',
+    'owes-rest':
+      'In der Datei storniert, aber hier hat die Vorverkaufsstelle nur einen Teil des Preises erstattet und schuldet den Rest',
     'still-due':
       'In der Datei storniert, und ihr Geld steht hier noch aus. Hat eine Vorverkaufsstelle es gezahlt, drücken Sie „Sie hat erstattet…“. War es das alte System, buchen Sie es am Auftrag als Überweisung mit diesem Vermerk, und sagen Sie es der Buchhaltung',
     'has-deposit':
@@ -247,6 +249,7 @@ export const importsText: Catalogue['importsText'] = {
   lost: line => `    Nicht mehr gültig: ${line}`,
   outweighed: purposes => `    Die Antwort der Datei gilt nicht, weil sie nicht jünger ist: ${purposes}`,
   priceStays: sum => `    Nicht aus der Datei übernommen: ${sum}`,
+  changesIn: fields => `    Geändert: ${fields}`,
   differsIn: fields => `    Hier anders: ${fields}`,
   ends: 'endet jetzt',
   here: line => `    Jetzt hier: ${line}`,

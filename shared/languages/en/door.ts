@@ -48,7 +48,7 @@ export const doorText = {
   several: (word: string, n: number) => `${word}: ${count(n)}`,
   withdrawn: {
     word: 'Ticket cancelled',
-    advice: 'An imported list has it as cancelled. Send the guest to the box office.',
+    advice: 'An imported list has cancelled it, or no longer has it. Send the guest to the box office.',
   },
   released: {
     word: 'No longer reserved',

@@ -32,7 +32,7 @@ export const questions: Questions = {
   },
   'no-year': {
     ask: n => `Without a year: ${counted(n, 'date')}.`,
-    answers: { next: 'Each is the next such day' },
+    answers: { next: 'Each is the next such day, or for a card the next after its issue' },
   },
   'day-or-year': {
     ask: n => `With a month and one number as their end: ${counted(n, 'code')}. What is the number?`,

@@ -236,6 +236,8 @@ export const importsText = {
     'unpaid-here': 'Paid in the file, but their reservation was changed here: check the payment',
     'refunded-twice':
       'Cancelled in the file, and refunded here too: check that the guest was not paid twice. If an agency sold them, it still owes them',
+    'owes-rest':
+      'Cancelled in the file, but here the agency has refunded only a part of their price, and still owes the rest',
     'still-due':
       'Cancelled in the file, and their money is still due back here. If an agency has paid it, press “It has refunded…”. If the old system has, pay it back on the order as a transfer with that reference, and tell your accountant',
     'has-deposit':
@@ -254,6 +256,7 @@ export const importsText = {
   outweighed: (purposes: string) =>
     `    The file’s answer is not taken, because it is not later: ${purposes}`,
   priceStays: (sum: string) => `    Not taken from the file: ${sum}`,
+  changesIn: (fields: string) => `    Changed: ${fields}`,
   differsIn: (fields: string) => `    Different here: ${fields}`,
   ends: 'ends now',
   here: (line: string) => `    Here now: ${line}`,

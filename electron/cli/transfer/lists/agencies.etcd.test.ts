@@ -375,3 +375,23 @@ it('names the hold whose seat a sold ticket takes', async () => {
   )
   expect(said).toMatch(/those holds end: 1\.\n.*Stalls 1 2 · €20.00 · The Courier/)
 })
+
+it('says that an agency still owes the rest of a cancelled ticket that it has refunded in part', async () => {
+  const list = (state: string) =>
+    house.imported(
+      `${state}.csv`,
+      ['Order,Barcode,Event,Row,Seat,Price,Status', `A1,TL1,play,1,1,30,${state}`],
+      '--agency',
+      agency,
+    )
+  await holdQuota('play')
+  await list('paid')
+  const places = [{ eventId: 'play', areaId: 'stalls', slot: 0 }]
+  await house.foyer.staff.orders.refund({
+    ...stepOn(await orderWith('A1')),
+    places,
+    amountMinor: 20_00,
+    to: { method: 'agency' },
+  })
+  expect((await list('cancelled')).said).toContain('still owes the rest')
+})

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { stepOn } from '../../../testing/goods-house'
 import { openSmallHouse, smallHouse } from '../../../testing/house'
 import type { Importing } from '../../../testing/importing'
 import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
@@ -223,4 +224,30 @@ it('counts all tickets of an order whose payment a take-back undoes, and prices 
   expect((await orderWith('K1')).totalMinor).toBe(48_00)
   await house.imported('b.csv', sold('2,32,paid'))
   expect(await house.takenBack('b.csv')).toMatchObject({ undone: 3, restored: 3 })
+})
+
+it('does not double an order that was changed here, if a later file has it on another date with another barcode', async () => {
+  const sold = (rest: string) => [
+    'Order,Name,Seats,Total,Event,Barcode',
+    `K1,Mo Mann,Row 1 Seats 1-3,60,${rest}`,
+  ]
+  await house.imported('a.csv', sold('gala,770001'))
+  const order = await orderWith('K1')
+  const places = [{ eventId: 'gala', areaId: 'stalls', slot: 2 }]
+  await house.foyer.staff.orders.refund({
+    ...stepOn(order),
+    places,
+    amountMinor: 20_00,
+    to: { method: 'transfer' },
+  })
+  const later = await house.imported('b.csv', sold('next-1,770003'))
+  expect(later).toMatchObject({ written: 0, said: expect.stringContaining('Different here') })
+})
+
+it('shows the old and the new time of the doors', async () => {
+  const programme = (doors: string) => ['Event,Capacity,Start,Doors', `gig,9,2099-01-01 20:00,${doors}`]
+  await house.imported('p.csv', programme('19:00'))
+  expect((await house.imported('q.csv', programme('19:30'), '--trial')).said).toContain(
+    'Changed: Doors 19:00 → 19:30',
+  )
 })

@@ -6,6 +6,7 @@ import { Callout } from '../../../ui/banner'
 import { showDocument } from '../../../ui/documents'
 import { ordersText } from '../../../ui/text/later'
 import { placesOf } from '../rules/refund'
+import { leavesPartyCode } from '../rules/scanned-in'
 import type { ActFormProps } from './act-form-props'
 import { Form } from './form'
 import { leaveWhenDone, steps } from './steps'
@@ -21,7 +22,8 @@ export function ReprintForm({ view: { order }, chosen: ticked, busy, onLeave }: 
   const hasPrinter = printer !== 'none'
   const isReady = printer === 'ready' || printer === 'unknown'
   const places = placesOf(chosen)
-  const next = hasPrinter ? ordersText.printing : ordersText.asPdf
+  const isOfParty = leavesPartyCode(order, chosen)
+  const next = isOfParty ? ordersText.partyCodeStays : hasPrinter ? ordersText.printing : ordersText.asPdf
   const confirm = () =>
     void steps
       .run({ orderId, act: 'reprint', did: ordersText.did.reprint(chosen.length), next }, async ids => {
@@ -58,7 +60,7 @@ export function ReprintForm({ view: { order }, chosen: ticked, busy, onLeave }: 
         </Callout>
       )}
       {chosen.some(line => line.season?.card) && <p className="text-label">{ordersText.wholeCard}</p>}
-      <p className="text-ink-soft">{ordersText.reprintWhy}</p>
+      <p className="text-ink-soft">{isOfParty ? ordersText.partyCodeStays : ordersText.reprintWhy}</p>
     </Form>
   )
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { scannedPaper } from '#shared/moves/moved-tickets'
 import { anOrder } from '../testing/order'
-import { scannedIn, scannedKey } from './scanned-in'
+import { leavesPartyCode, scannedIn, scannedKey } from './scanned-in'
 import { ticketKey } from './ticket-key'
 import { timelineOf } from './timeline'
 
@@ -41,4 +41,14 @@ it('marks a ticket of a party that has not come in, but none that the house has 
   const reprinted = { ...party, lines: [line, { ...second, issue: 2 }] }
   const exchanged = { ...party, lines: [line, { ...second, slot: 99 }] }
   for (const order of [reprinted, exchanged]) expect(scannedKey({ order, used }, '73')).toBe(ticketKey(line))
+})
+
+it('knows that a party’s barcode still admits the others after a reprint of one ticket', () => {
+  const [, second = line] = sold.lines
+  const tickets = [
+    { ...place, code: '73', isCodeShared: true },
+    { ...place, slot: second.slot, partyCode: '73' },
+  ]
+  const party = { ...sold, elsewhere: { tickets } }
+  expect([[line], [line, second]].map(chosen => leavesPartyCode(party, chosen))).toEqual([true, false])
 })

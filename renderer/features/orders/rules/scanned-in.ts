@@ -2,7 +2,7 @@ import { scannedTicket } from '#shared/codes/ticket-code'
 import { scannedPaper } from '#shared/moves/moved-tickets'
 import { isOfParty, oldPapersOf, ticketsWithCode } from '#shared/orders/elsewhere'
 import type { OrderView } from '#shared/orders/find-orders'
-import type { Order } from '#shared/orders/order'
+import type { Order, TicketLine } from '#shared/orders/order'
 import { isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { ticketKey } from './ticket-key'
 
@@ -46,4 +46,19 @@ export function scannedKey(
     line => !used.some(({ place }) => place && isSamePlace(place, line)),
   )
   return ticketKey(unused ?? paper.line)
+}
+
+/** Whether a party's one barcode stands for one of these tickets, and still admits others once they are printed again. */
+export function leavesPartyCode(order: Order, chosen: readonly TicketLine[]): boolean {
+  const { tickets = [] } = order.elsewhere ?? {}
+  const onOldPaper = keptLines(order).filter(({ issue = 1 }) => issue === 1)
+  return tickets
+    .filter(first => first.isCodeShared)
+    .some(first => {
+      const party = onOldPaper.filter(line =>
+        tickets.some(own => (own === first || isOfParty(own, first)) && isSamePlace(own, line)),
+      )
+      const reprinted = party.filter(line => chosen.some(own => isSamePlace(own, line)))
+      return reprinted.length > 0 && reprinted.length < party.length
+    })
 }

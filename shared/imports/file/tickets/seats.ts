@@ -134,6 +134,9 @@ export function seatsSaid(row: Row<'tickets'>): SeatSaid[] {
       .filter(word => word.toLowerCase().replace(fillers, ''))
     const seat = words.pop() ?? ''
     const said = words.pop() ?? ''
+    // `x4` and `any 4` count the seats of a row.
+    if (label && /^(x|any|tb[ac]|not|of|for)$/i.test(said) && labelKey(said) !== labelKey(label))
+      throw new Rejection('unclear-seats', cell)
     // `E10-2` is no seat 2 in a row 10.
     if (area && words.some(word => word.length < 3 && !folded(area).split(' ').includes(folded(word))))
       throw new Rejection('no-seat', cell)

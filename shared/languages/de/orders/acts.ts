@@ -195,6 +195,8 @@ export const actsText = {
   words: { device: 'Aus Anzeige oder Beleg des Terminals', supervisor: 'Ich habe nachgesehen' },
   reprintWhy:
     'Am Einlass gelten dann nur die neuen Tickets. Sie sind als Nachdruck markiert, und das wird protokolliert.',
+  partyCodeStays:
+    'Der alte Barcode der Gruppe gilt weiter für die übrigen Gäste. Ist das Papier verloren, drucken Sie alle ihre Tickets nach.',
   printing: 'Die neuen Tickets werden gedruckt. Die alten gelten nicht mehr.',
   asPdf: 'Die neuen Tickets öffnen sich als PDF. Die alten gelten nicht mehr.',
   overdrawn:

@@ -198,6 +198,8 @@ export const actsText = {
   words: { device: 'From the card terminal’s display or slip', supervisor: 'I looked it up' },
   reprintWhy:
     'The door then accepts only the new tickets. They are marked as a reprint, and this is recorded.',
+  partyCodeStays:
+    'The party’s old barcode still admits its other guests. If that paper is lost, print all its tickets again.',
   printing: 'The new tickets are printing. The old ones are no longer valid.',
   asPdf: 'The new tickets open as PDF. The old ones are no longer valid.',
   overdrawn:

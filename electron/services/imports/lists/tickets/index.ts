@@ -73,7 +73,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   const seat = createSeating(parts, orders, places)
   const { timeZone } = termsOf(replica.state, {})
   const withZeros = zerosOf(orders.records)
-  const { matched, unmatched, ofSameBuyer, onOtherDates, isAhead } = createMeant(parts)
+  const { matched, unmatched, ofSameBuyer, onOtherDates, isAhead, isLeftByFile } = createMeant(parts)
   const matchRow = createRowMatcher({ matched, withZeros, isBuyerOf })
   const twinOf = createTwinFinder(parts, orders, matched)
   const drafts = createDrafts(occasion, { orders, places, matched, buyerOf, entered })
@@ -174,7 +174,9 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     const settled = fateWithoutChange(entry, { matches, isOther, differs, isAmended })
     if (settled) return { fate: settled }
     // The file may have moved a ticket that the house has changed since. A further one would double it.
-    const isChangedHere = ({ order, old }: Match) => !order.isOpen && old.eventId === eventId
+    const isChangedHere = (own: Match) =>
+      !own.order.isOpen &&
+      (own.old.eventId === eventId || (known.length === 0 && isLeftByFile(own, entry, turn)))
     if (entry.order.isWhole && unmatched(meant).some(isChangedHere)) return { fate: 'kept' }
     for (const own of matches) if (own) await places.load(own.old.eventId)
     if (event.status === 'cancelled') return refusal('called-off')

@@ -170,7 +170,20 @@ export function fateOfGone(all: readonly Match[]): Fate {
   if (matches.some(wasPaidBackHere)) return 'refunded-twice'
   const isDue = (match: Match) =>
     wasRefunded(match) && match.order.held?.value.refunds.some(own => own.status === 'due')
-  return matches.some(isDue) ? 'still-due' : 'void'
+  if (matches.some(isDue)) return 'still-due'
+  const isRefundedInPart = ({ order: { held }, old }: Match) =>
+    held?.value.refunds.some(
+      ({ method, lines, amountMinor }) =>
+        method === 'agency' &&
+        lines.some(line => isSamePlace(line, old)) &&
+        amountMinor <
+          ticketsMinor(
+            held.value.elsewhere?.tickets.filter(
+              own => !own.isCancelled && lines.some(line => isSamePlace(line, own)),
+            ) ?? [],
+          ),
+    )
+  return matches.some(isRefundedInPart) ? 'owes-rest' : 'void'
 }
 
 /** Gives the barcode of a party's cancelled ticket to one that is left. */

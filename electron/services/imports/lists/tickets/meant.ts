@@ -1,6 +1,7 @@
+import type { Entry } from '#shared/imports/entries'
 import type { OldTicket } from '#shared/orders/old-ticket'
 import type { Parts, Turn } from '../shelf'
-import type { Match } from './matching'
+import { isImported, isStillThere, type Match } from './matching'
 import type { Known } from './orders'
 
 /** Which of the house's tickets a file has meant so far, and which it lacks. */
@@ -28,5 +29,14 @@ export function createMeant({ replica, clock }: Parts) {
       ({ old: { eventId } }) => !eventIds.includes(eventId) && isAhead(eventId),
     )
 
-  return { matched, unmatched, ofSameBuyer, onOtherDates, isAhead }
+  /** Whether a ticket is still valid for a coming performance, for which the file's order has no row any more. */
+  const isLeftByFile = (match: Match, { order }: Entry<'tickets'>, { part }: Turn) =>
+    isImported(match.order) &&
+    isStillThere(match) &&
+    isAhead(match.old.eventId) &&
+    !(part as Entry<'tickets'>[]).some(
+      own => own.order.key === order.key && own.performance === match.old.eventId,
+    )
+
+  return { isLeftByFile, matched, unmatched, ofSameBuyer, onOtherDates, isAhead }
 }

@@ -242,6 +242,8 @@ it('does not double an order that was changed here, if a later file has it on an
   })
   const later = await house.imported('b.csv', sold('next-1,770003'))
   expect(later).toMatchObject({ written: 0, said: expect.stringContaining('Different here') })
+  const other = await house.imported('c.csv', ['Order,Event,Row,Seat', 'K2,gala,2,1'], '--trial')
+  expect(other.said.match(/770001/g), 'only one of its tickets has the barcode').toHaveLength(1)
 })
 
 it('shows the old and the new time of the doors', async () => {

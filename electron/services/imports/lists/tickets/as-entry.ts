@@ -1,4 +1,6 @@
 import type { Entry } from '#shared/imports/entries'
+import { oldPapersOf } from '#shared/orders/elsewhere'
+import { isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { isStillThere, type Match, wasRefunded } from './matching'
 
 /**
@@ -18,6 +20,10 @@ export function asEntry(
   const gone = all.filter(own => !own.old.isCancelled && !isStillThere(own))
   const exchanged = gone.filter(own => !wasRefunded(own)).length
   const those = [first, ...more.filter(own => own.old.eventId === old.eventId)]
+  const changed = order.isOpen || isGone ? undefined : order.held?.value
+  const papers = changed
+    ? oldPapersOf(changed, keptLines(changed)).filter(own => own.issue === 1 && !own.isCancelled)
+    : []
   return {
     order: {
       key: order.orderId,
@@ -33,9 +39,10 @@ export function asEntry(
     ...(left.length > 0 && exchanged > 0 && { alsoExchanged: exchanged }),
     gone: gone.map(own => own.old.priceMinor),
     currency: order.currency,
-    // A party's barcode has passed to the first ticket that is left.
-    tickets: those.map(({ old: own }, n) =>
-      n === 0 && !own.code && !isGone && !order.isOpen ? { ...own, code: own.partyCode } : own,
-    ),
+    // A party's barcode may have passed to another of its tickets.
+    tickets: those.map(({ old: own }) => ({
+      ...own,
+      code: own.code ?? papers.find(paper => isSamePlace(paper, own))?.code,
+    })),
   }
 }

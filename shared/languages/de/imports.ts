@@ -1,6 +1,7 @@
 import type { Undone } from '../../imports/contract'
 import type { Catalogue } from '..'
 import { bytes, count, counted, formatMoney } from './format'
+import { fates } from './import-fates'
 import { rejected } from './import-rejections'
 import { rows } from './import-ticket-questions'
 import { questions } from './import-trial'
@@ -196,56 +197,7 @@ export const importsText: Catalogue['importsText'] = {
   },
   trial: 'Probe',
   read: n => `${rows(n)} gelesen`,
-  fates: {
-    new: 'Neu',
-    namesake: 'Neu, neben jemandem gleichen Namens',
-    changed: 'Geändert oder ergänzt',
-    joins:
-      'Neu, in einem Auftrag, der seine Tickets für eine Vorstellung behält, die dieser Datei fehlt. Wurde umgebucht, ändern Sie die Antwort unten',
-    'may-have-moved':
-      'Neu, obwohl ihr Käufer ebenso viele Tickets für einen anderen Termin des Stücks hat, die in dieser Datei fehlen. Dann zählen beide, samt Anzahlung. Wurden sie umgebucht, antworten Sie, dass die Datei für alle kommenden Vorstellungen gilt',
-    'same-number':
-      'Neu, obwohl jemand mit anderem Namen diese Nummer hat. Ist es dieselbe Person, führen Sie beide danach zusammen',
-    'same-address':
-      'Neu, aber jemand anderes hat die E-Mail-Adresse; sie kommt darum in die Notizen. Ist es dieselbe Person, führen Sie beide danach zusammen',
-    'shares-code':
-      'Neu, aber eine Geschenkkarte hat denselben Code wie ein Ticket oder Gutschein. Ein Scan meint die Karte; ein Ticket meint er nur außerhalb eines Verkaufs',
-    'like-code':
-      'Neu, obwohl eine frühere Datei denselben Code mit mehr oder weniger führenden Nullen hatte. Ist es dieselbe Karte, berichtigen Sie die Datei, oder nehmen Sie den früheren Import zurück',
-    replaces: 'Geändert: Ihre Aufträge verlieren Tickets, die in dieser Datei fehlen',
-    final: 'Schon hier; diese Zeile markiert die Liste als endgültig, wenn alle ihre Plätze hereinkommen',
-    same: 'Schon vorhanden',
-    'paid-here': 'In der Datei unbezahlt, aber inzwischen hier bezahlt',
-    kept: 'Hier anders, und so belassen',
-    'still-on':
-      'In der Datei abgesagt oder nicht im Verkauf, hier aber weiter im Verkauf, weil sie Gäste haben oder hier geändert wurden. Sagen Sie sie selbst ab, oder verschieben Sie sie',
-    revived:
-      'Wieder gültig, obwohl eine frühere Datei sie gesperrt oder beendet hatte. Sind sie weiter verloren, berichtigen Sie die Datei',
-    'other-card':
-      'Das Haus hat selbst eine Karte mit diesem Code ausgegeben; sie bleibt, wie sie ist. Ist die der Datei eine andere, geben Sie für ihr Guthaben eine neue aus',
-    'used-in-both':
-      'Hier benutzt, und die Datei hat dasselbe geringere Guthaben. Stammt die Datei nicht aus diesem Haus, prüfen Sie, ob sie in beiden Systemen eingelöst wurden',
-    'unpaid-here': 'In der Datei bezahlt, aber ihre Reservierung wurde hier geändert: Prüfen Sie die Zahlung',
-    'refunded-twice':
-      'In der Datei storniert, und auch hier erstattet: Prüfen Sie, ob der Gast das Geld doppelt bekam. Hat eine Vorverkaufsstelle sie verkauft, schuldet sie diese weiter',
-    'owes-rest':
-      'In der Datei storniert, aber hier hat die Vorverkaufsstelle nur einen Teil des Preises erstattet und schuldet den Rest',
-    'still-due':
-      'In der Datei storniert, und ihr Geld steht hier noch aus. Hat eine Vorverkaufsstelle es gezahlt, drücken Sie „Sie hat erstattet…“. War es das alte System, buchen Sie es am Auftrag als Überweisung mit diesem Vermerk, und sagen Sie es der Buchhaltung',
-    'has-deposit':
-      'In der Datei storniert, aber mit Anzahlung: Geben Sie jede an der Kasse frei, dann ist die Anzahlung zurückzuzahlen. Hat das alte System sie erstattet oder umgebucht, tragen Sie 0 als bezahlten Betrag ein',
-    'came-in':
-      'In der Datei storniert oder umgesetzt, aber der Gast ist schon eingelassen: Sie bleiben verkauft, auf ihren Plätzen',
-    'takes-hold':
-      'Neu: Die gezeigten Karten belegen Plätze, die das Haus gesperrt hat, und diese Sperren enden',
-    'changed-beyond':
-      'Geändert: Die gezeigten Karten belegen Plätze, die das Haus gesperrt hat oder die nicht im Kontingent der Vorverkaufsstelle sind',
-    'beyond-quota':
-      'Neu, aber nicht im Kontingent der Vorverkaufsstelle, oder erst nach dessen Rücknahme gemeldet: Die gezeigten Karten belegen Plätze des Hauses',
-    noted: 'Storniert oder vorbei: Sie werden nur vermerkt, damit Kasse und Einlass das sagen können',
-    void: 'Storniert oder vorbei: Sie zählen nicht',
-    refused: 'Vom Haus abgelehnt, wie oben genannt',
-  },
+  fates,
   lost: line => `    Nicht mehr gültig: ${line}`,
   outweighed: purposes => `    Die Antwort der Datei gilt nicht, weil sie nicht jünger ist: ${purposes}`,
   priceStays: sum => `    Nicht aus der Datei übernommen: ${sum}`,

@@ -2,6 +2,7 @@ import { scan } from '../drivers/scanner'
 import { expect, test } from '../fixtures'
 import { journey } from '../hosts'
 import { openCounter } from '../pages/counter-page'
+import { ExchangePage } from '../pages/exchange-page'
 import { OrdersPage } from '../pages/orders-page'
 
 const file = (name: string, lines: string[]) => ({
@@ -178,4 +179,41 @@ test('a take-back says why each record stays, and a list that only ends a card s
   await expect(main).toContainText('a later import’s change to them stays: Ole Brandt.')
   await page.keyboard.press('Alt+y')
   await expect(main).toContainText(/Taken back: 1 row.*them stays:\s*Ole Brandt.*waiting list:\s*Ida Varga/s)
+})
+
+test('the difference to a cheaper ticket goes back the way that the cashier chooses, also onto an old gift card', async ({
+  startTill,
+}) => {
+  const till = await startTill({ demo: true, nodes: 1 })
+  const counter = await openCounter(till, 'manager')
+  const { page } = counter
+  const main = page.getByRole('main')
+  await page.getByRole('link', { name: 'Manage' }).click()
+  await page.getByRole('link', { name: 'Import and export' }).click()
+  const lists = [
+    ['Show,Date,Time,Hall,Price', 'Tide Tables,2099-01-20,7.30pm,Market Hall,21'],
+    ['Gift card code,Balance', 'GC-1000,25.00'],
+    ['Barcode,Event,Date,Area,Seat,Price', '009631008,Tide Tables,2099-01-20 19:30,Stalls centre,F1,30.00'],
+  ]
+  for (const [n, lines] of lists.entries()) {
+    await page.locator('input[type=file]').setInputFiles(file(`list-${n}.csv`, lines))
+    await page.getByRole('button', { name: /^Import 1 / }).click()
+    await expect(main.getByRole('listitem').filter({ hasText: `list-${n}.csv` })).toContainText('Take back')
+  }
+  await page.getByRole('link', { name: 'Counter' }).click()
+  await scan(page, '009631008')
+  await new OrdersPage(page).act(/Exchange/).click()
+  const exchange = new ExchangePage(counter)
+  await expect(exchange.strip).toBeVisible()
+  await page.keyboard.press('Alt+b')
+  await counter.expectTotal('€9.00')
+  await page.keyboard.press('Enter')
+  await expect(main).toContainText('Choose how the difference goes back.')
+  await page.keyboard.press('Alt+g')
+  await scan(page, 'GC-9999')
+  await page.keyboard.press('Enter')
+  await expect(main).toContainText('The gift card “GC-9999” does not exist.')
+  await counter.tender.getByRole('textbox').fill('GC-1000')
+  await page.keyboard.press('Enter')
+  await expect(exchange.done(1)).toContainText('€9.00 goes back on the gift card')
 })

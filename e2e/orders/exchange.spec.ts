@@ -163,6 +163,26 @@ test(
   },
 )
 
+test('the difference goes onto a gift card with a supervisor’s yes', inSoak, async ({ counter, till }) => {
+  await setPin(till, '4711')
+  const keys = await giveGiftCard(till, 'GIFTBACK')
+  keys.close()
+  const { number } = await sell(counter, front, 1)
+  const { exchange } = await beginExchange(counter, number)
+  await take(counter, back)
+  await counter.expectTotal('€8.00')
+  await counter.page.keyboard.press('Alt+g')
+  await counter.tender.getByRole('textbox').fill('GIFTBACK')
+  await counter.page.keyboard.press('Enter')
+  await expect(counter.basket.getByRole('form', { name: 'A supervisor must approve this' })).toBeVisible()
+  await counter.page.keyboard.type('4711')
+  await counter.page.keyboard.press('Enter')
+  await expect(exchange.done(1)).toContainText('€8.00 goes back on the gift card')
+  expect((await storedOrder(till, number)).refunds).toMatchObject([
+    { method: 'gift', reference: 'GIFTBACK', amountMinor: 8_00 },
+  ])
+})
+
 test('left midway, nothing is changed and its seats are free', inSoak, async ({ counter, till }) => {
   const { number } = await sell(counter, back, 1)
   const other = await openCounter(till, 'manager')

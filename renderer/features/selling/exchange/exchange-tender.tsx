@@ -1,24 +1,20 @@
-import { ArrowLeftRight, Banknote, CreditCard, Gift, Landmark } from 'lucide-react'
+import { CreditCard } from 'lucide-react'
 import { useTerminal } from '../../../stores/terminal'
-import { useSelling } from '../../../stores/use-selling'
 import type { Exchange, Settlement } from '../../../till/exchange/exchange-store'
-import { exchanging, useExchange, useNotice, useTill } from '../../../till/page-till'
+import { exchanging, useExchange } from '../../../till/page-till'
 import type { DeviceWord } from '../../../till/payment/card-device'
 import type { Bill } from '../../../till/rules/bill'
 import { Button } from '../../../ui/button'
-import { commonText, exchangeText, formatMoney, tenderText } from '../../../ui/text'
+import { exchangeText, formatMoney, tenderText } from '../../../ui/text'
 import { useOwnKeys } from '../../../ui/use-own-keys'
-import { keyOf } from '../keys/keys'
 import { payParts } from '../tender/acts'
 import { CardFrame } from '../tender/card-frame'
 import { DeclinedFrame, Instead } from '../tender/declined'
 import { DeviceAnswers } from '../tender/device-answers'
 import { cashOf, dueMinor, withCashInstead } from '../tender/split'
 import { showPanel, useTender } from '../tender/tender-store'
-import { exchangeAndGiveBack, leaveExchange, settleExchange } from '.'
-import { wayBackOf } from './words'
-
-const icons = { cash: Banknote, card: CreditCard, gift: Gift, transfer: Landmark }
+import { leaveExchange } from '.'
+import { GivesBack } from './gives-back'
 
 /** The tender's extra states in an exchange: nothing is due, money goes back, or a card is at the device or declined. */
 export function ExchangeTender({ bill }: { bill: Bill }) {
@@ -77,62 +73,6 @@ export function ExchangeSums({ bill, currency }: { bill: Bill; currency: string 
         </>
       )}
     </dl>
-  )
-}
-
-function GivesBack({ exchange, bill }: { exchange: Exchange; bill: Bill }) {
-  const isFree = useTill(state => state.sale.step === 'open')
-  const isHolding = useTill(state => state.underWay > 0)
-  // A notice's offer has priority for Enter.
-  const hasRemedy = useNotice(({ notice }) => notice?.remedy !== undefined)
-  const canSell = useSelling().is === 'possible'
-  const { totalMinor, ticketCount, currency = '' } = bill
-  const usual = wayBackOf(bill)
-  const others = (['cash', 'card'] as const).filter(way => way !== usual.method)
-  const isOff = !canSell || !isFree || ticketCount === 0
-  const isSending = exchange.stands.is === 'sending'
-  const gives = totalMinor < 0
-  const Icon = gives && usual.method ? icons[usual.method] : ArrowLeftRight
-  return (
-    <>
-      <Button
-        kind="primary"
-        size="tender"
-        aria-keyshortcuts="Enter"
-        className="w-full"
-        icon={<Icon size={18} aria-hidden />}
-        keys={hasRemedy ? undefined : exchangeText.keys.enter}
-        busy={isSending || isHolding}
-        disabled={isOff}
-        onClick={exchangeAndGiveBack}
-      >
-        <span className="grow text-left">
-          {isSending
-            ? exchangeText.sending
-            : gives
-              ? `${exchangeText.giveBack}, ${usual.method ? commonText.inSentence(exchangeText.inWay[usual.method]) : exchangeText.asPaid}`
-              : exchange.isReserved
-                ? exchangeText.reservation.confirm
-                : exchangeText.exchange}
-        </span>
-        {gives && <span className="tabular-nums">{formatMoney(usual.minor, currency)}</span>}
-      </Button>
-      {gives && (
-        <fieldset aria-label={exchangeText.waysBack} className="grid auto-cols-fr grid-flow-col gap-1.5">
-          {others.map(way => (
-            <Button
-              key={way}
-              size="touch"
-              disabled={isOff}
-              keys={way === 'card' ? keyOf(way) : undefined}
-              onClick={() => settleExchange({ to: { method: way } })}
-            >
-              {exchangeText.inWay[way]}
-            </Button>
-          ))}
-        </fieldset>
-      )}
-    </>
   )
 }
 

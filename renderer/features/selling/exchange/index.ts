@@ -1,4 +1,5 @@
 import { navigate } from 'wouter/use-hash-location'
+import { wasPaidElsewhere } from '#shared/orders/elsewhere'
 import { inCash } from '../../../stores/terminal'
 import { type Exchange, exchangeInForce, type Settlement } from '../../../till/exchange/exchange-store'
 import { currentBill, exchanging, notify, useExchange, useTill } from '../../../till/page-till'
@@ -53,8 +54,25 @@ export function exchangeByCard(): void {
   else settleExchange({ to: { method: 'card' } })
 }
 
-/** Makes an exchange with nothing due. The difference goes back the way it came. */
-export const exchangeAndGiveBack = (): void => settleExchange({})
+/** Whether money goes back, and nobody here knows how it came. */
+export function mustChooseWayBack(): boolean {
+  const { order } = exchangeNow() ?? {}
+  return order !== undefined && wasPaidElsewhere(order) && currentBill().totalMinor < 0
+}
+
+/** Makes an exchange with nothing due. The difference goes back the way it came, if that is known. */
+export function exchangeAndGiveBack(): void {
+  if (!mustChooseWayBack()) {
+    settleExchange({})
+    return
+  }
+  const settle = () => settleExchange({ to: { method: 'cash' } })
+  notify({
+    tone: 'warn',
+    ...exchangeText.whichWay,
+    remedy: { does: 'settle-exchange', settle, label: exchangeText.backInCash },
+  })
+}
 
 /** Leaves the exchange for the order's page, unless the counter shows cash to give back. */
 export function leaveExchange(): void {

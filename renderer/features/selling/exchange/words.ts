@@ -2,7 +2,7 @@ import { waysBack } from '#shared/orders/way-back'
 import { inCash } from '../../../stores/terminal'
 import type { Bill } from '../../../till/rules/bill'
 import { exchangeText } from '../../../ui/text'
-import { exchangeNow } from '.'
+import { exchangeNow, mustChooseWayBack } from '.'
 
 /** The label of an exchange's total. */
 export function sumName({ totalMinor, ticketCount, exchange }: Bill): string {
@@ -11,10 +11,10 @@ export function sumName({ totalMinor, ticketCount, exchange }: Bill): string {
   return totalMinor > 0 ? exchangeText.due : totalMinor < 0 ? exchangeText.goesBack : exchangeText.nothingDue
 }
 
-/** The one way by which the difference goes back, and its sum. No method: the order was paid in several ways. */
+/** The one way by which the difference goes back, and its sum. No method: the order was paid in several ways, or elsewhere. */
 export function wayBackOf({ totalMinor, currency = '' }: Bill) {
   const [first, second] = waysBack(exchangeNow()?.order ?? { payments: [], refunds: [] }, -totalMinor)
-  const method = second ? undefined : first?.to.method
+  const method = second || mustChooseWayBack() ? undefined : first?.to.method
   return { method, minor: method === 'cash' ? inCash(-totalMinor, currency) : -totalMinor }
 }
 
@@ -22,6 +22,7 @@ export function wayBackOf({ totalMinor, currency = '' }: Bill) {
 export function whatExchangeDoes(bill: Bill): string {
   if (bill.exchange?.reservedMinor !== undefined) return exchangeText.reservation.does
   if (bill.totalMinor === 0) return exchangeText.exchangeNow
+  if (mustChooseWayBack()) return exchangeText.asksWay
   const { method, minor } = wayBackOf(bill)
   return exchangeText.gives(minor, bill.currency ?? '', method)
 }

@@ -63,6 +63,7 @@ function WhatEnterDoes({ house }: { house: HouseFacts }): ReactNode {
   const sale = useTill(state => state.sale)
   const bill = useBill()
   const isAsking = useAskedYes(state => state.asked !== undefined)
+  const isForm = useIsEnterTaken()
   const { keys } = counterText
   if (sale.step === 'checking') return counterText.locked.checking
   if (sale.step === 'exchanging' || (bill.exchange && isAsking)) return null
@@ -79,7 +80,7 @@ function WhatEnterDoes({ house }: { house: HouseFacts }): ReactNode {
   if (line) return <WhatLineBecomes line={line} />
   if (bill.unmet) return <WhatIsMissing unmet={bill.unmet} />
   if (bill.exchange && bill.ticketCount > 0 && bill.totalMinor <= 0)
-    return <KeyDoes name={keys.enter} what={whatExchangeDoes(bill)} hasSum />
+    return !isForm && <KeyDoes name={keys.enter} what={whatExchangeDoes(bill)} hasSum />
   if (bill.itemCount > 0) return <WhatEnterSells bill={bill} typed={typed} />
   return typed === '' ? <FirstStep house={house} /> : <HowMany typed={typed} />
 }

@@ -34,6 +34,14 @@ export const exchangeText: Catalogue['exchangeText'] = {
   gives: (minor, currency, method) =>
     `tauscht um und erstattet ${formatMoney(minor, currency)} ${method ? inMethod[method] : 'wie bezahlt'}`,
   forCash: (minor, currency) => `tauscht um, bar passend ${formatMoney(minor, currency)}`,
+  asksWay: 'fragt, wie das Geld zurückgeht',
+  chooseWay: 'Weg wählen',
+  whichWay: {
+    what: 'Diese Karten wurden nicht hier bezahlt.',
+    next: 'Wählen Sie, wie die Differenz zurückgeht.',
+  },
+  backInCash: 'Bar erstatten',
+  ontoGiftCard: 'Auf eine Geschenkkarte erstatten',
   waysBack: 'Wohin das Geld zurückgeht',
   inWay: methodWords,
   fewer: (given, taken) => ({

@@ -17,7 +17,7 @@ export const codeSentences: Sentences<typeof codeRefusals> = {
     reason
       ? {
           what: `The gift card “${code}” ${whyUnusable[reason]}.`,
-          next: 'No money was moved. Check the code, or choose another way to pay.',
+          next: 'No money was moved. Check the code, or choose another method.',
         }
       : {
           what:

@@ -51,6 +51,14 @@ export const exchangeText = {
   gives: (minor: number, currency: string, method?: PaymentMethod) =>
     `exchanges and gives ${money(minor, currency)} back ${method ? way[method] : 'as it was paid'}`,
   forCash: (minor: number, currency: string) => `exchanges for exact cash, ${money(minor, currency)}`,
+  asksWay: 'asks how the money goes back',
+  chooseWay: 'choose how',
+  whichWay: {
+    what: 'These tickets were not paid for here.',
+    next: 'Choose how the difference goes back.',
+  },
+  backInCash: 'Give back in cash',
+  ontoGiftCard: 'Give back onto a gift card',
   waysBack: 'Where the money goes back',
   inWay: methodWords,
 

@@ -1,0 +1,114 @@
+import { ArrowLeftRight, Banknote, CreditCard, Gift, Landmark } from 'lucide-react'
+import { type FormEvent, useEffect, useState } from 'react'
+import { useSelling } from '../../../stores/use-selling'
+import type { Exchange } from '../../../till/exchange/exchange-store'
+import { notify, useNotice, useTill } from '../../../till/page-till'
+import type { Bill } from '../../../till/rules/bill'
+import { Button } from '../../../ui/button'
+import { TextField } from '../../../ui/field'
+import { commonText, exchangeText, formatMoney, tenderText } from '../../../ui/text'
+import { keyOf } from '../keys/keys'
+import { openPanel } from '../tender/acts'
+import { TenderPanel } from '../tender/panel'
+import { useTender } from '../tender/tender-store'
+import { exchangeAndGiveBack, mustChooseWayBack, settleExchange } from '.'
+import { wayBackOf } from './words'
+
+const icons = { cash: Banknote, card: CreditCard, gift: Gift, transfer: Landmark }
+
+/** The tender of an exchange for which the customer pays nothing, or gets money back. */
+export function GivesBack({ exchange, bill }: { exchange: Exchange; bill: Bill }) {
+  const isFree = useTill(state => state.sale.step === 'open')
+  const isHolding = useTill(state => state.underWay > 0)
+  // A notice's offer has priority for Enter.
+  const hasRemedy = useNotice(({ notice }) => notice?.remedy !== undefined)
+  const asksForCode = useTender(({ panel }) => panel === 'gift')
+  const canSell = useSelling().is === 'possible'
+  const { totalMinor, ticketCount, currency = '' } = bill
+  const usual = wayBackOf(bill)
+  const others = (['cash', 'card', 'gift'] as const).filter(way => way === 'gift' || way !== usual.method)
+  const isOff = !canSell || !isFree || ticketCount === 0
+  const isSending = exchange.stands.is === 'sending'
+  const gives = totalMinor < 0
+  if (gives && asksForCode) return <OntoGiftCard isOff={isOff} isSending={isSending} />
+  const Icon = gives && usual.method ? icons[usual.method] : ArrowLeftRight
+  const unnamed = mustChooseWayBack() ? exchangeText.chooseWay : exchangeText.asPaid
+  const how = usual.method ? commonText.inSentence(exchangeText.inWay[usual.method]) : unnamed
+  const even = exchange.isReserved ? exchangeText.reservation.confirm : exchangeText.exchange
+  return (
+    <>
+      <Button
+        kind="primary"
+        size="tender"
+        aria-keyshortcuts="Enter"
+        className="w-full"
+        icon={<Icon size={18} aria-hidden />}
+        keys={hasRemedy ? undefined : exchangeText.keys.enter}
+        busy={isSending || isHolding}
+        disabled={isOff}
+        onClick={exchangeAndGiveBack}
+      >
+        <span className="grow text-left">
+          {isSending ? exchangeText.sending : gives ? `${exchangeText.giveBack}, ${how}` : even}
+        </span>
+        {gives && <span className="tabular-nums">{formatMoney(usual.minor, currency)}</span>}
+      </Button>
+      {gives && (
+        <fieldset aria-label={exchangeText.waysBack} className="flex gap-1.5">
+          {others.map(way => (
+            <Button
+              key={way}
+              size="touch-tight"
+              className="grow"
+              disabled={isOff}
+              keys={way === 'cash' ? undefined : keyOf(way)}
+              onClick={() => (way === 'gift' ? openPanel(way) : settleExchange({ to: { method: way } }))}
+            >
+              {exchangeText.inWay[way]}
+            </Button>
+          ))}
+        </fieldset>
+      )}
+    </>
+  )
+}
+
+/** Asks for the gift card that gets the difference. */
+function OntoGiftCard({ isOff, isSending }: { isOff: boolean; isSending: boolean }) {
+  const [typed, setTyped] = useState('')
+  const code = typed.trim()
+  // The question of which way has its answer.
+  useEffect(() => notify(undefined), [])
+  const giveBack = (event: FormEvent) => {
+    event.preventDefault()
+    // This form has Enter, so it answers the question about too few tickets.
+    const isAnswer = useNotice.getState().notice?.remedy?.does === 'settle-exchange'
+    if (code !== '' && !isOff) settleExchange({ to: { method: 'gift', code } }, isAnswer)
+  }
+  return (
+    <TenderPanel title={exchangeText.ontoGiftCard} isShown={!isOff}>
+      <form onSubmit={giveBack} className="grid grid-cols-[minmax(0,1fr)_auto] items-end gap-1.5">
+        <TextField
+          label={tenderText.split.giftCode}
+          size="touch"
+          autoFocus
+          autoComplete="off"
+          data-takes-scans="any-code"
+          maxLength={80}
+          value={typed}
+          onValue={setTyped}
+        />
+        <Button
+          type="submit"
+          kind="primary"
+          size="touch"
+          keys={exchangeText.keys.enter}
+          busy={isSending}
+          disabled={isOff || code === ''}
+        >
+          {exchangeText.giveBack}
+        </Button>
+      </form>
+    </TenderPanel>
+  )
+}

@@ -39,6 +39,7 @@ const refusedEntry = z.object({
     'seat-held',
     'in-basket',
     'code-taken',
+    'which-tickets',
     'full',
     'no-places',
     'called-off',

@@ -119,6 +119,8 @@ const sold = z.strictObject({
   state: z.enum(['paid', 'unpaid', 'cancelled']),
   /** The row takes tickets back, as one with a minus does. It has the same text in every file, and no other row has that. */
   reversal: z.string().max(200).optional(),
+  /** Such a row does not say how many tickets. */
+  isUncounted: z.literal(true).optional(),
   /** When these tickets were sold, if that was on another day than the rest of their order. */
   at: instant.optional(),
   /** Only the house says so, of tickets whose guests have other places now. */
@@ -141,6 +143,8 @@ const sold = z.strictObject({
         /** Without an area, any free seat will do. Without a slot, any place of the area. */
         areaId: id.optional(),
         slot: z.number().int().min(0).max(999_999).optional(),
+        /** Without a slot: those of the row that the guest wants, if one is free. */
+        among: z.array(z.number()).max(1_000).optional(),
         code: z.string().min(1).max(400).optional(),
         /** Its barcode is the only one of its party. */
         isCodeShared: z.boolean().optional(),

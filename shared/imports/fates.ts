@@ -25,6 +25,7 @@ export const fateTraits = {
   changed: { counts: 'changed' },
   revived: { counts: 'changed', needsLook: true },
   replaces: { counts: 'changed', needsLook: true },
+  'other-refund': { counts: 'changed', needsLook: true },
   final: { counts: 'marked', isHere: true },
   same: { counts: 'unchanged', isHere: true },
   'paid-here': { counts: 'unchanged', isHere: true },

@@ -3,7 +3,7 @@ import { localAt } from '../../base/local-time'
 import type { Entry } from '../entries'
 import type { HouseLayout } from '../house-terms'
 import { askAboutChanges } from './changed-dates'
-import { hasTime, timeIn, weekdaysIn } from './dates'
+import { hasTime, isDate, timeIn, weekdaysIn } from './dates'
 import { pricesIn } from './read-prices'
 import type { Reading } from './reading'
 import { Rejection } from './rejection'
@@ -24,6 +24,7 @@ const onHold =
 /** Such as in `Hamlet (SOLD OUT)`. */
 const soldOut = / ?[^\w\s]+ ?(sold out|ausverkauft)\W*$/i
 const runAtMostDays = 100
+const doorsAheadMs = 3 * 3_600_000
 
 /** The answer that stands for a layout. */
 const layoutKey = ({ plan }: HouseLayout): string => `${plan.hallId}/${plan.layoutId}`
@@ -184,8 +185,7 @@ function beside(row: Row<'events'>, start: string, cell: string | undefined, { h
   const [, minutes, hours] =
     /^(?:(\d+) ?min\w*|(1|an|one) h(?:ou)?r) (?:before|earlier|vorher)\b/i.exec(cell ?? '') ?? []
   if (minutes ?? hours) return new Date(Date.parse(start) - Number(minutes ?? 60) * 60_000).toISOString()
-  if (cell && !timeIn(cell) && !/\d\D+\d|\d \p{L}{3}|\p{L}{3} \d/u.test(cell))
-    throw new Rejection('other-time', cell)
+  if (cell && !timeIn(cell) && !isDate(row.notBefore(cell, startDay))) throw new Rejection('other-time', cell)
   return cell && timeIn(cell)
     ? row.instant(startDay, timeIn(cell))
     : row.instant(cell && row.notBefore(cell, startDay), '23:59')
@@ -205,6 +205,17 @@ function endOf(row: Row<'events'>, start: string, written: string | undefined, r
   return isOvernight ? new Date(Date.parse(end) + dayMs).toISOString() : end === start ? undefined : end
 }
 
+/** Of several times, as for a matinee and an evening, the last one before the start. */
+function doorsOf(row: Row<'events'>, start: string, reading: Reading) {
+  const cell = row.clock('doors')
+  const times = cell?.split(/ ?[&+;,/] ?| and | und /) ?? []
+  if (times.length < 2 || !times.every(timeIn)) return beside(row, start, cell, reading)
+  const all = times.flatMap(time => beside(row, start, time, reading) ?? []).sort()
+  const doors = all.findLast(own => own <= start)
+  if (!doors || Date.parse(start) - Date.parse(doors) > doorsAheadMs) throw new Rejection('other-time', cell)
+  return doors
+}
+
 function timesIn(row: Row<'events'>, reading: Reading) {
   const { house } = reading
   const [day, written] = [row.clock('start'), row.clock('time')]
@@ -214,10 +225,7 @@ function timesIn(row: Row<'events'>, reading: Reading) {
   const start = row.instant(row.inNextYear(day), time || undefined) ?? ''
   if (time && !hasTime(day) && !localAt(Date.parse(start), house.timeZone).endsWith(time))
     throw new Rejection('skipped-time', time)
-  const [end, doors] = [
-    endOf(row, start, endIn(row), reading),
-    beside(row, start, row.clock('doors'), reading),
-  ]
+  const [end, doors] = [endOf(row, start, endIn(row), reading), doorsOf(row, start, reading)]
   if (end && end < start) throw new Rejection('time-order', endIn(row))
   if (doors && doors > start) throw new Rejection('time-order', row.text('doors'))
   return { start, end, doors }

@@ -33,7 +33,6 @@ export type RejectionReason =
   | 'which-date'
   | 'no-seat'
   | 'unclear-seats'
-  | 'which-tickets'
   | 'how-many'
   | 'counts'
   | 'seat-count'

@@ -17,6 +17,8 @@ export const fates: Record<Fate, string> = {
   'like-code':
     'Neu, obwohl eine frühere Datei denselben Code mit mehr oder weniger führenden Nullen hatte. Ist es dieselbe Karte, berichtigen Sie die Datei, oder nehmen Sie den früheren Import zurück',
   replaces: 'Geändert: Ihre Aufträge verlieren Tickets, die in dieser Datei fehlen',
+  'other-refund':
+    'Storniert, mit einem anderen Betrag, als sie gekostet haben. Die übrigen Tickets dieses Verkaufs tragen die Differenz. Bleibt keines übrig, wird sie hier nicht gebucht',
   final: 'Schon hier; diese Zeile markiert die Liste als endgültig, wenn alle ihre Plätze hereinkommen',
   same: 'Schon vorhanden',
   'paid-here': 'In der Datei unbezahlt, aber inzwischen hier bezahlt',

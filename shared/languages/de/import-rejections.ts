@@ -6,7 +6,10 @@ export const rejected: Catalogue['importsText']['rejected'] = {
   'no-name': () => 'Sie hat keinen Namen.',
   'no-code': () => 'Sie hat keinen Code.',
   'no-time': value => `„${value}“ hat keine lesbare Uhrzeit. Schreiben Sie 19:30, oder 15:00 und 19:30.`,
-  date: value => (value ? `„${value}“ ist kein vollständiges Datum.` : 'Sie hat kein Datum.'),
+  date: value =>
+    value
+      ? `„${value}“ ist kein vollständiges Datum. Schreiben Sie es als 6. März 2027.`
+      : 'Sie hat kein Datum.',
   run: name =>
     `„${name}“ ist eine Serie von über 100 Tagen. Geben Sie jeder Vorstellung eine Zeile, oder legen Sie die Serie unter Veranstaltungen an.`,
   'no-year': value =>
@@ -49,7 +52,7 @@ export const rejected: Catalogue['importsText']['rejected'] = {
   'no-seat': value => `Der Plan hat keinen Platz „${value}“, oder mehrere.`,
   'unclear-seats': value => `„${value}“ sagt nicht, welche Plätze es sind. Nennen Sie jeden, etwa C7, C8.`,
   'which-tickets': () =>
-    'Sie nimmt weniger zurück, als ihre Tickets kosten, oder sagt nicht, welche es sind. Ziehen Sie ihren Betrag vom Preis des Auftrags ab, oder nennen Sie deren Plätze oder Anzahl.',
+    'Sie nimmt einen anderen Betrag zurück, als ihre Tickets kosten, oder sagt nicht, welche es sind. Ziehen Sie ihren Betrag vom Preis des Auftrags ab, oder nennen Sie deren Plätze oder Anzahl.',
   'how-many': value => `„${value}“ können mehrere Gäste sein. Geben Sie der Zeile ihre Zahl der Tickets.`,
   'seat-count': value =>
     `„${value}“ nennt nicht so viele Plätze, wie die Zeile Tickets hat. Nennen Sie jeden, etwa C7, C8.`,

@@ -232,6 +232,13 @@ export const ticketQuestions = {
     ask: n => `Als gescannt markiert, für eine Vorstellung in mehr als einem Tag: ${rows(n)}.`,
     answers: { valid: 'Die Markierung wird nicht übernommen, und sie kommen hinein' },
   },
+  'other-refund': {
+    ask: n => `Erstattet einen anderen Betrag, als die Tickets gekostet haben: ${rows(n)}.`,
+    answers: {
+      shared:
+        'Die übrigen Tickets dieses Verkaufs tragen die Differenz. Bleibt keines übrig, wird sie hier nicht gebucht',
+    },
+  },
   'over-paid': {
     ask: n => `Mehr bezahlt als der Preis: ${rows(n)}.`,
     answers: {
@@ -273,7 +280,7 @@ export const ticketQuestions = {
     ask: n => `Mit einem Bereich, aber ohne Platznummern: ${rows(n)}.`,
     answers: {
       section:
-        'Sie bekommen die ersten freien Plätze dieses Bereichs, gleich in welcher Reihe. Eine genannte Reihe steht in der Notiz des Auftrags',
+        'Sie bekommen die ersten freien Plätze des gezeigten Bereichs, in der genannten Reihe, wenn dort Platz ist. Ein Wunsch steht in der Notiz des Auftrags',
     },
   },
   'no-plan': {

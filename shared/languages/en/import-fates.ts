@@ -18,6 +18,8 @@ export const fates: Record<Fate, string> = {
   'like-code':
     'New, although an earlier file had the same code with more or fewer zeros in front. If they are one card, mend the file, or take the earlier import back',
   replaces: 'Changed: their orders lose tickets that this file lacks',
+  'other-refund':
+    'Cancelled, for another sum than they cost. The other tickets of that sale bear the difference. If it has none left, the difference is in no books here',
   final: 'Here already; this row marks the list as final, if all its seats come in',
   same: 'Here already',
   'paid-here': 'Not paid in the file, but paid here since',

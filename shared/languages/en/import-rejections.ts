@@ -8,7 +8,7 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
   'no-code': () => 'It has no code.',
   'no-time': value =>
     `“${value}” has no time that can be read. Write it as 7.30pm, as 2pm & 7.30pm, or as Tue-Fri 7.30pm, Sat 2pm.`,
-  date: value => (value ? `“${value}” is no whole date.` : 'It has no date.'),
+  date: value => (value ? `“${value}” is no whole date. Write it as 6 March 2027.` : 'It has no date.'),
   run: name =>
     `“${name}” is a run of more than 100 days. Give each performance a row, or make the run under Events.`,
   'no-year': value => `The house has no such performance on “${value}”. If it is a past one, add the year.`,
@@ -45,7 +45,7 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
   'no-seat': value => `The plan has no seat “${value}”, or more than one.`,
   'unclear-seats': value => `“${value}” does not say which seats they are. Name each, such as C7, C8.`,
   'which-tickets': () =>
-    'It takes back less than its tickets cost, or does not say which they are. Take its sum off the order’s price, or name their seats or their number.',
+    'It takes back another sum than its tickets cost, or does not say which they are. Take its sum off the order’s price, or name their seats or their number.',
   'how-many': value => `“${value}” may be several guests. Give the row its number of tickets.`,
   'seat-count': value =>
     `“${value}” does not name as many seats as the row has tickets. Name each, such as C7, C8.`,

@@ -219,6 +219,13 @@ export const ticketQuestions = {
     ask: n => `Marked as scanned, for a performance more than a day from now: ${rows(n)}.`,
     answers: { valid: 'The mark is not taken, and they get in' },
   },
+  'other-refund': {
+    ask: n => `Gives back another sum than its tickets cost: ${rows(n)}.`,
+    answers: {
+      shared:
+        'The other tickets of that sale bear the difference. If it has none left, the difference is in no books here',
+    },
+  },
   'over-paid': {
     ask: n => `Paid more than the price: ${rows(n)}.`,
     answers: {
@@ -259,7 +266,7 @@ export const ticketQuestions = {
     ask: n => `With a section, but no seat numbers: ${rows(n)}.`,
     answers: {
       section:
-        'They get the first free seats of that section, in whichever row. The order notes a row that the file names',
+        'They get the first free seats of the section shown, in the row that they name if that has room. The order notes any wish',
     },
   },
   'no-plan': {

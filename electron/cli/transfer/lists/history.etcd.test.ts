@@ -2,6 +2,8 @@ import { expect, it } from 'vitest'
 import { stepOn } from '../../../testing/goods-house'
 import { openSmallHouse, smallHouse } from '../../../testing/house'
 import type { Importing } from '../../../testing/importing'
+import { holdSingle } from '../../../testing/season-house'
+import { cash } from '../../../testing/terminal'
 import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
 import { answerOf } from '../../testing'
 
@@ -252,4 +254,25 @@ it('shows the old and the new time of the doors', async () => {
   expect((await house.imported('q.csv', programme('19:30'), '--trial')).said).toContain(
     'Changed: Doors 19:00 → 19:30',
   )
+})
+
+it('counts the tickets that stay as their own import brought them', async () => {
+  const sold = (seats: string) => ['Order,Event,Row,Seats', `K1,gala,1,${seats}`]
+  for (const seats of ['1-3', '1-4']) await house.imported(`${seats}.csv`, sold(seats))
+  await house.takenBack('1-3.csv')
+  const { imports } = await house.foyer.staff.imports.list({})
+  expect(imports.find(own => own.fileName === '1-3.csv')).toMatchObject({ stayed: 3 })
+})
+
+it('knows a used voucher by the uses that it has left', async () => {
+  const list = (uses: number) => ['Promo code,Discount,Max uses', `FIVER,5%,${uses}`]
+  await house.imported('a.csv', list(20))
+  const { staff } = house.foyer
+  await staff.selling.commit({
+    ...(await holdSingle(staff, 'play', 0)),
+    vouchers: ['FIVER'],
+    payments: cash(28_50),
+  })
+  expect((await house.imported('b.csv', list(19), '--trial')).said).toContain('Here already')
+  expect((await house.imported('b.csv', list(5), '--trial')).said).toContain('Different here')
 })

@@ -202,3 +202,45 @@ it('counts what is left of a party in the totals, and calls no ticket refunded t
   await refund(0)
   expect((await imported('b.csv', ...rows)).said).not.toContain('paid twice')
 })
+
+const withSums = (name: string, ...rows: string[]) =>
+  house.imported(name, ['Order,Barcode,Event,Qty,Total,Name', ...rows], '--allow-rejected')
+const pricesOf = async (text: string) => (await orderWith(text)).lines.map(own => own.priceMinor)
+
+it('gives a later row with a minus the sense that it has beside its sale', async () => {
+  await house.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,40,16'])
+  const refunds = ['0,-6', ',-6', ',-32', '-1,-10']
+  const sale = (n: number) => `K${n},77000${n},gig,3,48,Guest ${n}`
+  const refund = (n: number) => `K${n},77000${n},gig,${refunds[n % 4]},Guest ${n}`
+  const [apart, together] = [
+    [0, 1, 2, 3],
+    [4, 5, 6, 7],
+  ]
+  const first = await withSums('a.csv', ...[...apart, ...together].map(sale), ...together.map(refund))
+  const later = await withSums('b.csv', ...apart.map(refund))
+  expect([first, later]).toMatchObject([{ rejected: 2 }, { rejected: 2 }])
+  const whole = [16_00, 16_00, 16_00]
+  for (const orders of [apart, together])
+    expect(await Promise.all(orders.map(n => pricesOf(`77000${n}`)))).toEqual([
+      whole,
+      whole,
+      [16_00],
+      [19_00, 19_00],
+    ])
+  expect(await withSums('c.csv', refund(2), refund(3))).toMatchObject({ written: 0 })
+  await withSums('d.csv', 'K3,770003,gig,-1,-19,Guest 3')
+  expect(await pricesOf('770003')).toEqual([19_00])
+  await agreesWithBookKeeper()
+})
+
+it('seats a party in the row that it names, beside the seats that other rows name', async () => {
+  await imported(
+    'a.csv',
+    'K1,2025-12-01,770001,play,2,,2,20,Ida Varga',
+    'K2,2025-12-01,770002,play,2,1,1,20,Ole Brandt',
+  )
+  expect((await orderWith('770001')).lines.map(own => own.placeLabel)).toEqual([
+    'Row 2, seat 2',
+    'Row 2, seat 3',
+  ])
+})

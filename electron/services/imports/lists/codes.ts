@@ -170,7 +170,9 @@ export async function voucherShelf({
         return { fate: 'new', write: saved(own, value) }
       }
       const value = changed(held.value, fields, importId)
-      if (!value) return { fate: 'same' }
+      // The house's own export has the uses that are left.
+      const withUsed = { ...fields, maxUses: maxUses && maxUses + held.value.uses }
+      if (!value || !changed(held.value, withUsed, importId)) return { fate: 'same' }
       const here = entryOf(held)
       return isFromFiles(held.value)
         ? { fate: 'changed', here, write: saved(held, value) }

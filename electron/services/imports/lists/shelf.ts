@@ -199,6 +199,12 @@ export function unchangedFrom<Value extends Stored>(value: Value): Value | undef
   )
 }
 
+/** A record as that import left it, before later ones changed it. */
+export function asLeftBy<Value extends Stored>(value: Value, importId: string): Value {
+  const earlier = wasChangedAfter(value, importId) && unchangedFrom(value)
+  return earlier ? asLeftBy(earlier, importId) : value
+}
+
 /** Whether that import has written a record, and a later one has changed it. */
 export function wasChangedAfter(value: Stored, importId: string): boolean {
   const earlier = value.brought?.before?.brought as Brought | null | undefined

@@ -3,6 +3,7 @@ import type { Entry } from '#shared/imports/entries'
 import type { Staying, WhyStays } from '#shared/imports/staying'
 import { sum } from '#shared/orders/worth'
 import {
+  asLeftBy,
   type Held,
   isFromFiles,
   isUntouched,
@@ -60,7 +61,7 @@ export function createTakeBack({ importId, isTrial, earlier }: Asked) {
     [...left].map(([held, why]) => ({ name: kept.nameOf(held), why })).filter(own => own.name)
 
   return async (shelf: Shelf<Entry>, writer: Writer): Promise<Undone & { stay: Staying[] }> => {
-    const rowsOf = (held: Held) => shelf.rowsOf?.(held) ?? 1
+    const rowsOf = (held: Held) => shelf.rowsOf?.({ ...held, value: asLeftBy(held.value, importId) }) ?? 1
     const own = shelf.records
       .filter(isOwn)
       .map(held => ({ held, rows: rowsOf(held), isChange: Boolean(held.value.brought?.before) }))

@@ -1,5 +1,5 @@
 import type { Line } from '../../../files/sheet'
-import { timeIn } from '../dates'
+import { dayIn, timeIn } from '../dates'
 import type { Reading } from '../reading'
 import { columnsOf, type Matched, withCells, withColumn } from './columns'
 
@@ -103,13 +103,21 @@ function byDays(cell: string): { days: string; times: string }[] {
   return isWhole ? groups.map(([, days = '', times = '']) => ({ days, times })) : []
 }
 
+/** `in June 2027` as `1-30 June 2027`. */
+function asRun(cell: string): string {
+  const [, month, year = ''] =
+    /^(?:(?:in|of|during|through(?:out)?) )?(\p{L}{3,9})( \d{4})?$/iu.exec(cell) ?? []
+  const last = month && [31, 30, 29, 28].find(day => dayIn(`${day} ${month}${year || ' 2001'}`, 'day-first'))
+  return last ? `1-${last} ${month}${year}` : cell
+}
+
 /** A run such as `2-6 March (not Thu)` at `7.30pm & Sat mat 2.30pm` is a row for each time, with its weekdays. */
 export function withWeekdaysApart(table: Matched, reading: Reading): Matched {
   const [[dayAt = -1], [timeAt = -1]] = [columnsOf(table, 'start'), columnsOf(table, 'time')]
   const rows = table.rows.flatMap(given => {
     const cell = given.cells[dayAt] ?? ''
     const [remark = '', ...named] = except.exec(cell) ?? only.exec(cell) ?? []
-    const row = remark ? withCells(given, [[dayAt, cell.replace(remark, '')]]) : given
+    const row = remark ? withCells(given, [[dayAt, asRun(cell.replace(remark, ''))]]) : given
     const times = row.cells[timeAt]?.replace(dayLast, '$1 $3 $2') ?? ''
     const isInstead =
       unsaid.test(times) && reading.askAbout('other-times', cell, { about: times }).answer === 'instead'

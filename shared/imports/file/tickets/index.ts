@@ -3,6 +3,7 @@ import { minorIn } from '../cells'
 import { Rejection } from '../rejection'
 import type { Reader, Row } from '../row'
 import { settleFinal } from './agency'
+import { nameIn } from './notices'
 import { finishedOrder, orderFinder } from './orders'
 import { dated, performanceFinder, performanceSaid } from './performances'
 import { openReversals } from './reversals'
@@ -39,7 +40,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
       }
     }
 
-    const reversals = openReversals(!reading.house.hasOldTickets)
+    const reversals = openReversals(reading)
     return given => {
       const reversal = given.reversed(['quantity', 'people', 'price', 'total', 'paidSum'])
       const row = reversal ?? given
@@ -53,7 +54,11 @@ export const ticketReader: Reader<'tickets', Sold> = {
       try {
         if (reversal && !row.text('seat') && discounts.test(row.text('priceName') ?? ''))
           throw new Rejection('order-discount', row.text('priceName'))
-        if (reversal && isPartRefunded(row) && !given.reversed(['quantity', 'people']))
+        if (
+          reversal &&
+          (isPartRefunded(row) || row.tickets() === 0) &&
+          !given.reversed(['quantity', 'people'])
+        )
           throw new Rejection('which-tickets')
         try {
           state = reversal
@@ -74,11 +79,8 @@ export const ticketReader: Reader<'tickets', Sold> = {
         const entry = read(row, isRefunded || sale.tickets === 0 ? 'cancelled' : state, sale)
         if (entry && entry.state !== 'cancelled') reversals.sell(entry)
         if (!entry || !(reversal || isReturn(row))) return entry
-        return reversals.takeBack({
-          entry,
-          at: row.soldAt(),
-          isCounted: row.tickets() !== undefined,
-        })
+        if (row.tickets() === undefined) entry.isUncounted = true
+        return reversals.takeBack({ entry, at: row.soldAt(), name: nameIn(row) })
       } catch (error) {
         if (!(error instanceof Rejection)) throw error
         const [ofRow, ofEach] = [row.text('total') ?? row.text('paidSum'), row.text('price')]
@@ -109,7 +111,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
     }
   },
 
-  /** An order's rows stand together. Orders with a cancelled row come first, because a later one may have its seat. */
+  /** An order's rows stand together. Orders with a cancelled row come first, because a later one may have its seat. Those that take any free seat come last. */
   finish(rows, reading, rejected) {
     settleFinal(
       rows.map(own => own.entry),
@@ -121,8 +123,17 @@ export const ticketReader: Reader<'tickets', Sold> = {
     for (const row of rows)
       if (!orders.get(row.entry.order.key)?.push(row)) orders.set(row.entry.order.key, [row])
     const isCancelled = ({ entry }: (typeof rows)[number]) => entry.state === 'cancelled'
+    const seated = new Set(
+      reading.house.performances.flatMap(({ areas }) =>
+        areas.flatMap(own => (own.sectionId ? own.areaId : [])),
+      ),
+    )
+    const takesAny = ({ entry }: (typeof rows)[number]) =>
+      entry.tickets.some(({ areaId, slot }) => slot === undefined && (!areaId || seated.has(areaId)))
+    const turnOf = (own: typeof rows) => (own.some(isCancelled) ? 0 : own.some(takesAny) ? 2 : 1)
+    const turnInOrder = (row: (typeof rows)[number]) => (isCancelled(row) ? 2 : Number(takesAny(row)))
     return [...orders.values()]
-      .sort((one, other) => Number(other.some(isCancelled)) - Number(one.some(isCancelled)))
-      .flatMap(own => own.sort((one, other) => Number(isCancelled(one)) - Number(isCancelled(other))))
+      .sort((one, other) => turnOf(one) - turnOf(other))
+      .flatMap(own => own.sort((one, other) => turnInOrder(one) - turnInOrder(other)))
   },
 }

@@ -61,6 +61,20 @@ export function standingNamed(areas: readonly HouseArea[], ...texts: string[]): 
   return named
 }
 
+const rulesOut = /\b(not?|but|except|avoid|never|can ?t|cannot|unable|nicht|kein\w*|ohne|ausser)\b.*/
+
+/** What a wish says before any word such as `not`. */
+const wanted = (text: string) => folded(text).replace(rulesOut, '')
+
+/** The section that a text asks for. Where it only rules sections out, the first of the others. */
+function sectionWished(areas: readonly HouseArea[], text: string): HouseArea | undefined {
+  const sections = areas.filter(({ sectionId }) => sectionId)
+  const namedIn = (words: string) => sections.filter(({ name }) => ` ${words} `.includes(` ${folded(name)} `))
+  const [section] = namedIn(wanted(text)).sort((a, b) => b.name.length - a.name.length)
+  const unwanted = namedIn(folded(text))
+  return section ?? (unwanted[0] && sections.find(own => !unwanted.includes(own)))
+}
+
 const isArticleAt = (areas: readonly HouseArea[], text: string): boolean =>
   articles.test(folded(text)) && !withTicket.test(text) && !standingNamed(areas, text)
 
@@ -78,15 +92,10 @@ export function areaFor(
 ): { areaId?: string | undefined } | undefined {
   const standing = areas.filter(({ sectionId }) => !sectionId)
   const isArticle = [priceName, area ?? ''].some(text => isArticleAt(areas, text))
-  const named = isArticle ? undefined : standingNamed(areas, area ?? '', priceName)
+  const named = isArticle ? undefined : standingNamed(areas, wanted(area ?? ''), priceName)
   const sure = named ?? (areas.length === 1 && !isArticle ? standing[0] : undefined)
   if (sure || areas.length === 0) return { areaId: sure?.areaId }
-  const [section] = areas
-    .filter(
-      ({ sectionId, name }) =>
-        sectionId && !isArticle && ` ${folded(area ?? priceName)} `.includes(` ${folded(name)} `),
-    )
-    .sort((a, b) => b.name.length - a.name.length)
+  const section = isArticle ? undefined : sectionWished(areas, area ?? priceName)
   if (section) {
     reading.ask('any-seats', `${performance}, ${section.name}`)
     return { areaId: section.areaId }

@@ -1,6 +1,7 @@
 import { ticketsMinor } from '../../../orders/order'
-import { sharesOf } from '../../../seasons/shares'
 import type { Entry } from '../../entries'
+import { countedBySum, namesTickets, pricesLeft, refundsOtherSum, refundsPrice } from '../../refund-rows'
+import type { Reading } from '../reading'
 import { Rejection } from '../rejection'
 
 type Sold = Entry<'tickets'>
@@ -25,16 +26,10 @@ function meantOf(sale: Sold, returned: readonly Ticket[]): Ticket[] | undefined 
   return found.length === returned.length ? found : undefined
 }
 
-/** What is left of a sale costs its sum less the refund, and keeps its party's barcode. @returns the tickets that go */
-function takeFrom(sale: Sold, gone: Ticket[], refundMinor: number): Ticket[] {
+/** What is left of a sale keeps its party's barcode. @returns the tickets that go */
+function takeFrom(sale: Sold, gone: Ticket[], refund: Sold): Ticket[] {
   const left = sale.tickets.filter(own => !gone.includes(own))
-  const isOtherSum = refundMinor > 0 && refundMinor !== ticketsMinor(gone)
-  const shares = isOtherSum
-    ? sharesOf(
-        Math.max(0, ticketsMinor(sale.tickets) - refundMinor),
-        left.map(() => 1),
-      )
-    : []
+  const shares = pricesLeft(refund, gone, left)
   const { code, isCodeShared } = gone.find(own => own.isCodeShared) ?? {}
   sale.tickets = left.map((own, n) => ({
     ...own,
@@ -49,32 +44,29 @@ interface Return {
   entry: Sold
   /** When, as far as the row says. */
   at: string | undefined
-  /** It says how many tickets. */
-  isCounted: boolean
+  /** How the trial names it. */
+  name: string
 }
 
 /** Takes a return's tickets from the last of these sales that has them. @returns whether one has */
-function settle({ entry, isCounted }: Return, sales: readonly Sold[]): boolean {
-  const refundMinor = ticketsMinor(entry.tickets)
+function settle({ entry, name }: Return, sales: readonly Sold[], reading: Reading): boolean {
   const found = sales.flatMap(sale => {
-    const gone = meantOf(sale, entry.tickets)
+    const gone = meantOf(sale, countedBySum(entry, sale.tickets))
     if (!gone) return []
-    const isSameSum = [0, ticketsMinor(gone)].includes(refundMinor)
-    // A small sum without a number of tickets may only lower a price.
-    const isOfTickets = isCounted || (isNamed(entry) && refundMinor > ticketsMinor(gone) / 2)
-    return isSameSum || (sale.order.key === entry.order.key && isOfTickets) ? { sale, gone, isSameSum } : []
+    const isSameSum = refundsPrice(entry, gone)
+    const isOfTickets = sale.order.key === entry.order.key && refundsOtherSum(entry, gone)
+    return isSameSum || isOfTickets ? { sale, gone, isSameSum } : []
   })
-  const { sale, gone = [] } = found.findLast(own => own.isSameSum) ?? found.at(-1) ?? {}
+  const { sale, gone = [], isSameSum } = found.findLast(own => own.isSameSum) ?? found.at(-1) ?? {}
   if (!sale) return false
+  if (!isSameSum) reading.ask('other-refund', name)
   if (gone.length < sale.tickets.length)
-    Object.assign(entry, { order: sale.order, tickets: takeFrom(sale, gone, refundMinor) })
+    Object.assign(entry, { order: sale.order, tickets: takeFrom(sale, gone, entry), isUncounted: undefined })
   else sale.state = 'cancelled'
   return true
 }
 
 const takesBack = /refund|return|cancel|storno|rückgabe|erstatt/i
-
-const isNamed = ({ tickets }: Sold) => tickets.some(({ code, slot }) => (code ?? slot) !== undefined)
 
 /** A row's order, and then its buyer or its ticket, because a refund may have a number of its own. */
 function keysOf({ performance, order, tickets: [first] }: Sold): string[] {
@@ -85,11 +77,8 @@ function keysOf({ performance, order, tickets: [first] }: Sold): string[] {
   )
 }
 
-/**
- * In a list of transactions, a return or a row with a minus takes back tickets of another row, or of an earlier file.
- * @param isFirstFile no earlier file has brought tickets
- */
-export function openReversals(isFirstFile: boolean) {
+/** In a list of transactions, a return or a row with a minus takes back tickets of another row, or of an earlier file. */
+export function openReversals(reading: Reading) {
   const sales = new Map<string, Sold[]>()
   /** The returns that have found no sale above them. The newest row may stand first. */
   const waiting = new Map<string, Return[]>()
@@ -101,8 +90,8 @@ export function openReversals(isFirstFile: boolean) {
       const soldAt = sale.at ?? sale.order.at
       const isSettled = (own: Return) =>
         sale.state !== 'cancelled' &&
-        (isFirstFile || (soldAt && own.at && soldAt < own.at)) &&
-        settle(own, [sale])
+        (!reading.house.hasOldTickets || (soldAt && own.at && soldAt < own.at)) &&
+        settle(own, [sale], reading)
       if (waiting.has(key)) waiting.set(key, waiting.get(key)?.filter(own => !isSettled(own)) ?? [])
     },
     /**
@@ -115,7 +104,7 @@ export function openReversals(isFirstFile: boolean) {
       const [own = [], others = []] = keys.map(key =>
         sales.get(key)?.filter(({ state }) => state !== 'cancelled'),
       )
-      const said = `${at} ${entry.tickets.length}`
+      const said = `${at} ${entry.tickets.length} ${ticketsMinor(entry.tickets)}`
       const nth = (counts.get(`${keys[0]} ${said}`) ?? 0) + 1
       counts.set(`${keys[0]} ${said}`, nth)
       entry.reversal = `${said} ${nth}`
@@ -124,14 +113,15 @@ export function openReversals(isFirstFile: boolean) {
       const { priceName } = entry
       if (
         priceName &&
-        !isNamed(entry) &&
+        !namesTickets(entry) &&
         !takesBack.test(priceName) &&
         own.length > 0 &&
         own.every(sale => sale.priceName && sale.priceName.toLowerCase() !== priceName.toLowerCase())
       )
         throw new Rejection('order-discount', priceName)
-      if (settle(given, all)) return all.some(({ state }) => state === 'cancelled') ? undefined : entry
-      if (isNamed(entry) ? all.some(sale => meantOf(sale, entry.tickets)) : own.length > 0)
+      if (settle(given, all, reading))
+        return all.some(({ state }) => state === 'cancelled') ? undefined : entry
+      if (namesTickets(entry) ? all.some(sale => meantOf(sale, entry.tickets)) : own.length > 0)
         throw new Rejection('which-tickets')
       waiting.set(keys[0] ?? '', [...(waiting.get(keys[0] ?? '') ?? []), given])
       return entry

@@ -30,6 +30,7 @@ import {
   type sumFinder,
 } from './sums'
 import { wholeRowsIn } from './whole-rows'
+import { rowWished, wishIn } from './wishes'
 
 type Sold = Entry<'tickets'>
 type TicketRow = Row<'tickets'>
@@ -44,9 +45,6 @@ const withOthers =
 
 /** In the place of seats, such words stand for several. */
 const ofSeveral = /\b(two|three|four|five|six|pair|couple|together|row|zwei|drei|vier|reihe)\b/i
-/** The till picks seats without regard to such a wish, so the order keeps it. */
-const saysWhere =
-  /\b(front|back|rear|aisle|middle|centre|end|near|next|wheel ?chair|row|vorne?|hinten|gang|mitte)\b| \p{L}$/iu
 
 /** So long after the start, a door may still let guests in. */
 const doorOpenMs = 12 * 3_600_000
@@ -199,18 +197,12 @@ export function saleReader(
       if (!isVoid) addNote(order, article, state === 'unpaid')
       return undefined
     }
-    const wished = seats[0]
-      ? ''
-      : [...row.headed('row'), ...row.headed('seat')]
-          .filter(({ cell }) => saysWhere.test(cell) || cell === row.text('row'))
-          .map(({ heading, cell }) => `${heading}: ${cell}`)
-          .join(', ')
-    if (
-      wished &&
-      !isVoid &&
-      meant.areas.some(own => own.sectionId && own.areaId === (anywhere.areaId ?? own.areaId))
+    const sections = meant.areas.filter(
+      own => own.sectionId && own.areaId === (anywhere.areaId ?? own.areaId),
     )
-      addNote(order, wished, state === 'unpaid')
+    const hasWish = !seats[0] && !isVoid && sections.length > 0
+    if (hasWish && wishIn(row, meant.areas)) addNote(order, wishIn(row, meant.areas), state === 'unpaid')
+    const inRow = hasWish ? rowWished(row, sections, reading.house) : undefined
     const found = isOnPlan ? seatsOnPlan(reading, meant.areas, seats) : []
     const listed = partyPricesOf(row, sale.currency)
     const weights =
@@ -218,7 +210,7 @@ export function saleReader(
     const isTonight = !isOver && Date.parse(meant.start) < reading.house.nowMs + 2 * doorOpenMs
     const isScanned = !isVoid && isTonight && wasScanned(row)
     const tickets = sharesOf(sale.minor, weights).map((priceMinor, n) => ({
-      ...(found[n] ?? (inAreas[n] ? { areaId: inAreas[n] } : anywhere)),
+      ...(found[n] ?? (inAreas[n] ? { areaId: inAreas[n] } : (inRow ?? anywhere))),
       code: codes[n],
       ...(hasOneCode && (n === 0 ? { isCodeShared: true } : { partyCode: codes[0] })),
       ...(isScanned && n < scannedCount(row) && { wasScanned: true }),

@@ -105,7 +105,7 @@ const notedDebt =
 const keptSeats =
   /^(house( seats?)?|(house|tech|company|production) holds?|holds?|held|blocked|killed|kills?|(sound|lighting|lx|mixing|tech) desk|free|available|empty|unsold|spare|vacant|broken|frei|gesperrt|dienstplatz)$|\b(allocation|not for sale|keep (free|clear|empty)|broken seat|do not sell)\b/i
 
-const statePrice = /^(reservation|unpaid|refund(ed)?|cancel+ed|void|hold)$/i
+const statePrice = /^(reserv(ation|ed)|pending|unpaid|refund(ed)?|cancel+ed|void|hold)$/i
 
 const exampleOf = (row: Row<'tickets'>) => row.text('order') ?? row.text('name') ?? row.text('lastName') ?? ''
 

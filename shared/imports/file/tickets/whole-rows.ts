@@ -9,7 +9,7 @@ const namedRows =
 
 /**
  * The seats of a cell such as `Stalls Rows G-H`. Undefined for any other cell.
- * @throws Rejection unless the row has a ticket for each of them
+ * @throws Rejection unless the row has a ticket for each of them, or only wishes for one row
  */
 export function wholeRowsIn(
   row: Row<'tickets'>,
@@ -42,6 +42,13 @@ export function wholeRowsIn(
   if (!inSeat && (other || row.tickets() !== seats?.length || !seats)) return undefined
   if (!seats || other) throw new Rejection('no-seat', cell)
   if (!row.tickets()) throw new Rejection('how-many', cell)
+  // Fewer tickets than one row has seats only wish for that row.
+  if (
+    Number(row.tickets()) < seats.length &&
+    /^\p{L}{1,2}$/u.test(labels) &&
+    !/whole|all of|ganze/i.test(inSeat)
+  )
+    return undefined
   if (row.tickets() !== seats.length) throw new Rejection('unclear-seats', cell)
   return seats
 }

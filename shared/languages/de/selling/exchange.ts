@@ -37,7 +37,7 @@ export const exchangeText: Catalogue['exchangeText'] = {
   asksWay: 'fragt, wie das Geld zurückgeht',
   chooseWay: 'Weg wählen',
   whichWay: {
-    what: 'Diese Karten wurden nicht hier bezahlt.',
+    what: 'Diese Tickets wurden nicht hier bezahlt.',
     next: 'Wählen Sie, wie die Differenz zurückgeht.',
   },
   backInCash: 'Bar erstatten',

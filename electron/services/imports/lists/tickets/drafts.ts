@@ -191,11 +191,11 @@ export function createDrafts(
     hasComeIn,
     cancel,
     setDeposit,
-    /** Moves a ticket that no row has meant so far. */
-    reseat(order: Known, ticket: OldTicket, { areaId, slot }: OldTicket): void {
-      const moved = { ...ticket, areaId, slot }
-      replace(order, ticket, moved)
-      matched.delete(moved)
+    /** Changes a ticket beside those that a row means. A later row may still mean it. */
+    amendTicket(order: Known, ticket: OldTicket, fields: Partial<OldTicket>): void {
+      const next = { ...ticket, ...fields }
+      replace(order, ticket, next)
+      if (!matched.has(ticket)) matched.delete(next)
     },
     /** Takes a ticket out of its order, for another that gets it. */
     remove({ order, old }: Match): void {

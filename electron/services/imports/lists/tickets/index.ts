@@ -13,6 +13,7 @@ import { amend, isOfItsDay } from './amending'
 import { asEntry } from './as-entry'
 import { openLists, openPackages } from './beside'
 import { openBuyers } from './buyers'
+import { createCancelling, withRefundCounted } from './cancelling'
 import { createDrafts } from './drafts'
 import { enteredTickets, keepsEntries } from './entered'
 import { allTickets } from './export'
@@ -33,8 +34,15 @@ import { zerosOf } from './zeros'
 
 type Sold = Entry<'tickets'>
 
-const dayMs = 86_400_000
-const showsHere: readonly Fate[] = ['changed', 'joins', 'may-have-moved', 'replaces', 'kept', 'came-in']
+const showsHere: readonly Fate[] = [
+  'changed',
+  'joins',
+  'may-have-moved',
+  'replaces',
+  'other-refund',
+  'kept',
+  'came-in',
+]
 
 const hasRowsInOtherState = ({ order, state }: Sold, { part }: Turn) =>
   (part as Sold[]).some(
@@ -78,6 +86,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
   const twinOf = createTwinFinder(parts, orders, matched)
   const drafts = createDrafts(occasion, { orders, places, matched, buyerOf, entered })
   const { orderFor, replace, cancel, setDeposit } = drafts
+  const cancelRow = createCancelling(drafts, orders, () => clock.now())
   /** What each refused row has meant, by the row's text. */
   const meantByRefused = new Map<string, OldTicket[]>()
   /** The file has these orders, even if their tickets are not found in it. */
@@ -133,28 +142,17 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     const { eventId } = event
     await places.load(eventId)
     const meant = await ordersMeant(given, eventId)
-    const isCancelled = given.state === 'cancelled'
     if (meantByRefused.size > 0)
       for (const old of meantByRefused.get(JSON.stringify(given)) ?? []) matched.delete(old)
-    const matches = await matchRow(given, eventId, meant, turn)
-    const entry = withPrices(replica.state, given, matches, turn.part as Sold[])
-    if (entry.tickets.some((own, n) => own.priceMinor !== given.tickets[n]?.priceMinor))
+    const counted = withRefundCounted(given, eventId, meant)
+    const matches = await matchRow(counted, eventId, meant, turn)
+    const entry = withPrices(replica.state, counted, matches, turn.part as Sold[])
+    if (entry.tickets.some((own, n) => own.priceMinor !== counted.tickets[n]?.priceMinor))
       prices = entry.tickets.map(own => own.priceMinor)
     const known = matches.filter(own => own !== undefined)
     rows.buyer = known[0]?.order.buyer
     here = known[0] && isImported(known[0].order) ? await entryOf(known[0], ...known.slice(1)) : undefined
-    if (isCancelled) {
-      // A door must know a cancelled barcode, so that it can turn it away.
-      let isNoted = false
-      for (const [n, { code = '', areaId = '-', slot = 0, priceMinor }] of entry.tickets.entries())
-        if (code && !matches[n] && !orders.withCode(code) && Date.parse(event.start) > clock.now() - dayMs) {
-          const ticket = { eventId, areaId, slot, code, priceMinor, isCancelled }
-          replace(await orderFor(entry, event, turn), undefined, ticket)
-          isNoted = true
-        }
-      const verdict = await cancel(matches, entry)
-      return isNoted && verdict.fate === 'void' ? { fate: 'noted' } : verdict
-    }
+    if (entry.state === 'cancelled') return cancelRow(entry, event, matches, turn)
 
     const isPaid = entry.state === 'paid'
     const isOther = entry.tickets.map((ticket, n) =>
@@ -234,7 +232,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       }
       const displaced = displacedBy({ eventId, areaId, slot }, n)
       replace(order, isParted ? undefined : old, { eventId, areaId, slot, priceMinor, ...said })
-      if (displaced && old) drafts.reseat(order, displaced, old)
+      if (displaced && old) drafts.amendTicket(order, displaced, { areaId: old.areaId, slot: old.slot })
     }
     const ofHouse = takenFromHouse(places, entry, matches, seated)
     if (matches.some(Boolean)) return ofHouse ?? { fate: 'changed' }

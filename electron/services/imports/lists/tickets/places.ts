@@ -58,8 +58,13 @@ export function openPlaces({ connection, replica }: Parts) {
     return undefined
   }
 
-  /** A place of the agency's quota, or else a free one. Without an area, an ordinary seat. */
-  function pick(eventId: string, wanted: string | undefined, agency: string | undefined): Place | undefined {
+  /** A place of the agency's quota, or else a free one. Without an area, an ordinary seat. @param among its only slots */
+  function pick(
+    eventId: string,
+    wanted: string | undefined,
+    agency: string | undefined,
+    among?: readonly number[],
+  ): Place | undefined {
     const house = houseOf(eventId)
     const next = (name: string, end: number, fits: (slot: number) => boolean) => {
       let slot = reached.get(name) ?? 0
@@ -77,16 +82,21 @@ export function openPlaces({ connection, replica }: Parts) {
     )
     for (const from of new Set([agency, undefined]))
       for (const [areaId, kept] of areas) {
-        const slot = next(`${eventId} ${areaId} ${from}`, kept.area?.value.capacity ?? 0, at => {
-          const [place, found] = [
-            { eventId, areaId, slot: at },
-            placeAt(replica.state, house, { areaId, slot: at }),
-          ]
-          if (!found || holderOf(place, agency)) return false
-          if (from) return agencyAt(place) === from
-          const isFree = planned.has(claimKey(place)) || shownState(kept, at) === slotState.free
-          return isFree && !claimAt(place) && (found.kind ?? 'seat') === 'seat'
-        })
+        const slot = next(
+          `${eventId} ${areaId} ${from} ${among?.[0]}`,
+          kept.area?.value.capacity ?? 0,
+          at => {
+            if (among && !among.includes(at)) return false
+            const [place, found] = [
+              { eventId, areaId, slot: at },
+              placeAt(replica.state, house, { areaId, slot: at }),
+            ]
+            if (!found || holderOf(place, agency)) return false
+            if (from) return agencyAt(place) === from
+            const isFree = planned.has(claimKey(place)) || shownState(kept, at) === slotState.free
+            return isFree && !claimAt(place) && (found.kind ?? 'seat') === 'seat'
+          },
+        )
         if (slot !== undefined) return { eventId, areaId, slot }
       }
     return undefined

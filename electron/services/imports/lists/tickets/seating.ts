@@ -38,7 +38,7 @@ export function createSeating({ connection, replica }: Parts, orders: Orders, pl
     const found: Place[] = []
     const fresh: Place[] = []
     let verdict: Verdict | undefined
-    for (const [n, { areaId, slot, code = '' }] of entry.tickets.entries()) {
+    for (const [n, { areaId, slot, among, code = '' }] of entry.tickets.entries()) {
       const refused = async (
         reason: NonNullable<Taken['refused']>['reason'],
         holder: Holder = { name: '' },
@@ -52,7 +52,11 @@ export function createSeating({ connection, replica }: Parts, orders: Orders, pl
         old && !old.isCancelled && old.eventId === eventId && !movesAway(entry.tickets[n], old)
           ? old
           : undefined
-      const place = stays ?? named ?? places.pick(eventId, areaId, agency)
+      const place =
+        stays ??
+        named ??
+        (among && places.pick(eventId, areaId, agency, among)) ??
+        places.pick(eventId, areaId, agency)
       const isOwn = stays !== undefined || (named !== undefined && isLeft(named, n))
       const holder = place && !isOwn ? places.holderOf(place, agency) : undefined
       const owner = orders.withCode(code)

@@ -1,0 +1,60 @@
+import type { Entry } from '#shared/imports/entries'
+import { countedBySum, pricesLeft, refundsOtherSum, refundsPrice } from '#shared/imports/refund-rows'
+import type { Turn } from '../shelf'
+import type { createDrafts } from './drafts'
+import type { Match } from './matching'
+import type { Known, Orders } from './orders'
+import type { Verdict } from './seating'
+
+type Sold = Entry<'tickets'>
+type Matches = readonly (Match | undefined)[]
+
+const dayMs = 86_400_000
+
+/** A row with a minus, with as many tickets as its sum pays for in these orders. Those that it has cancelled before count too. */
+export function withRefundCounted(entry: Sold, eventId: string, meant: readonly Known[]): Sold {
+  if (!entry.isUncounted) return entry
+  const sold = meant
+    .flatMap(order => order.elsewhere.tickets)
+    .filter(
+      own => own.eventId === eventId && (!own.isCancelled || own.cancelled?.reversal === entry.reversal),
+    )
+  return { ...entry, tickets: countedBySum(entry, sold) }
+}
+
+/** Decides a cancelled row. */
+export function createCancelling(drafts: ReturnType<typeof createDrafts>, orders: Orders, now: () => number) {
+  /** Cancels the tickets of a row with a minus, as the reader does where their sale is in the same file. */
+  async function refund(entry: Sold, matches: Matches): Promise<Verdict> {
+    const valid = matches.flatMap(own => (own && !own.old.isCancelled ? own : []))
+    const [gone, { order, old: first } = {}] = [valid.map(({ old }) => old), valid[0]]
+    if (!order?.isOpen || valid.length < matches.length || refundsPrice(entry, gone))
+      return drafts.cancel(matches, entry)
+    if (!refundsOtherSum(entry, gone))
+      return { fate: 'refused', refused: { reason: 'which-tickets', ticket: 0, other: '' } }
+    const verdict = await drafts.cancel(matches, entry)
+    if (verdict.fate !== 'changed') return verdict
+    const left = order.elsewhere.tickets.filter(own => !own.isCancelled && own.eventId === first?.eventId)
+    for (const [n, priceMinor] of pricesLeft(entry, gone, left).entries())
+      if (left[n]) drafts.amendTicket(order, left[n], { priceMinor })
+    return { fate: 'other-refund' }
+  }
+
+  return async function cancelRow(
+    entry: Sold,
+    event: { eventId: string; start: string },
+    matches: Matches,
+    turn: Turn,
+  ): Promise<Verdict> {
+    // A door must know a cancelled barcode, so that it can turn it away.
+    let isNoted = false
+    for (const [n, { code = '', areaId = '-', slot = 0, priceMinor }] of entry.tickets.entries())
+      if (code && !matches[n] && !orders.withCode(code) && Date.parse(event.start) > now() - dayMs) {
+        const ticket = { eventId: event.eventId, areaId, slot, code, priceMinor, isCancelled: true }
+        drafts.replace(await drafts.orderFor(entry, event, turn), undefined, ticket)
+        isNoted = true
+      }
+    const verdict = await (entry.reversal ? refund(entry, matches) : drafts.cancel(matches, entry))
+    return isNoted && verdict.fate === 'void' ? { fate: 'noted' } : verdict
+  }
+}

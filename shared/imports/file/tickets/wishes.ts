@@ -1,0 +1,31 @@
+import { joined } from '../../../base/folded'
+import type { HouseArea, HouseTerms } from '../../house-terms'
+import type { Row } from '../row'
+import { labelKey } from './seats'
+
+/* A row without seat numbers may still say where its guests want to sit. */
+
+const saysNothing =
+  /^(|any(where|seats?)?|tb[ac]|ga|generaladmission|unreserved|unallocated|na|none|freieplatzwahl)$/
+
+/** What the row says beyond the name of an area. The order keeps it, because the till may not heed it. */
+export const wishIn = (row: Row<'tickets'>, areas: readonly HouseArea[]): string =>
+  [...row.headed('row'), ...row.headed('seat')]
+    .filter(
+      ({ cell }) => !saysNothing.test(joined(cell)) && areas.every(own => joined(own.name) !== joined(cell)),
+    )
+    .map(({ heading, cell }) => `${heading}: ${cell}`)
+    .join(', ')
+
+/** The seats of the row that it names, if only one of these areas has such a row. */
+export function rowWished(row: Row<'tickets'>, areas: readonly HouseArea[], { sections }: HouseTerms) {
+  const label =
+    row.text('row') ??
+    /^(?!.*\b(?:not?|but)\b).*\b(?:row|reihe) (\p{L}{1,2})$/iu.exec(row.text('seat') ?? '')?.[1]
+  const [found, other] = areas.flatMap(({ areaId, sectionId = '' }) =>
+    (sections[sectionId] ?? [])
+      .filter(own => label && labelKey(own.label) === labelKey(label))
+      .map(({ seats }) => ({ areaId, among: seats.map(own => own.slot) })),
+  )
+  return other ? undefined : found
+}

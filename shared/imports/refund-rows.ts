@@ -1,0 +1,44 @@
+import { ticketsMinor } from '../orders/order'
+import { sharesOf } from '../seasons/shares'
+import type { Entry } from './entries'
+
+/* What a row with a minus means for the tickets of its sale. The reader applies this within a file, and the house across files. */
+
+type Sold = Entry<'tickets'>
+type Priced = { priceMinor: number }
+
+/** A row that names neither a seat nor a number takes back as many of the last tickets as its sum pays for. */
+export function countedBySum({ tickets, isUncounted }: Sold, sold: readonly Priced[]): Sold['tickets'] {
+  const [ticket, further] = tickets
+  if (!ticket || further || !isUncounted || ticket.slot !== undefined) return tickets
+  const from = sold.findLastIndex((_, n) => ticketsMinor(sold.slice(n)) === ticket.priceMinor)
+  const [first, ...more] = from < 0 || ticket.priceMinor === 0 ? [] : sold.slice(from)
+  if (!first || more.length === 0) return tickets
+  const { code, ...rest } = ticket
+  return [
+    { ...ticket, priceMinor: first.priceMinor, ...(code && { isCodeShared: true }) },
+    ...more.map(({ priceMinor }) => ({ ...rest, priceMinor, ...(code && { partyCode: code }) })),
+  ]
+}
+
+export const namesTickets = ({ tickets }: Sold): boolean =>
+  tickets.some(({ code, slot }) => (code ?? slot) !== undefined)
+
+/** A row without a sum gives back their price. */
+export const refundsPrice = ({ tickets }: Sold, gone: readonly Priced[]): boolean =>
+  [0, ticketsMinor(gone)].includes(ticketsMinor(tickets))
+
+/** Whether a row with another sum still means these tickets. Without a number of tickets, a small sum may only lower a price. */
+export function refundsOtherSum(entry: Sold, gone: readonly Priced[]): boolean {
+  const share = ticketsMinor(entry.tickets) / ticketsMinor(gone)
+  return !entry.isUncounted || (namesTickets(entry) && share > 0.5 && share < 1.5)
+}
+
+/** What is left of a sale costs its sum less the refund. */
+export const pricesLeft = (entry: Sold, gone: readonly Priced[], left: readonly Priced[]): number[] =>
+  refundsPrice(entry, gone) || left.length === 0
+    ? left.map(own => own.priceMinor)
+    : sharesOf(
+        Math.max(0, ticketsMinor([...gone, ...left]) - ticketsMinor(entry.tickets)),
+        left.map(() => 1),
+      )

@@ -26,6 +26,7 @@ export const fateTraits = {
   revived: { counts: 'changed', needsLook: true },
   replaces: { counts: 'changed', needsLook: true },
   'other-refund': { counts: 'changed', needsLook: true },
+  'came-in-part': { counts: 'changed', needsLook: true },
   final: { counts: 'marked', isHere: true },
   same: { counts: 'unchanged', isHere: true },
   'paid-here': { counts: 'unchanged', isHere: true },

@@ -103,7 +103,8 @@ function paidFor(order: Order, lines: readonly Place[]): Pick<Order, 'payments' 
   const old = order.elsewhere?.tickets.filter(own => !own.isCancelled) ?? []
   const isAmong = (those: readonly Place[]) => (place: Place) => those.some(own => isSamePlace(own, place))
   const exchangedOf = (those: readonly Place[]) => those.filter(line => !isAmong(old)(line)).length
-  if (exchangedOf(lines) === 0 || !order.payments.some(own => own.method === 'before')) return order
+  const cameBefore = order.elsewhere && order.payments.some(own => own.method === 'before')
+  if (exchangedOf(lines) === 0 || !cameBefore) return order
   const givenMinor = ticketsMinor(old.filter(own => !isAmong(order.lines)(own)))
   const shareMinor =
     ticketsMinor(old.filter(isAmong(lines))) +

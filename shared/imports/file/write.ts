@@ -56,7 +56,7 @@ const columnsOf: { [K in Kind]: Column<K>[] } = {
   ],
   tickets: [
     ['Order', own => own.order.number],
-    ['Barcode', own => own.tickets[0]?.code],
+    ['Barcode', own => own.tickets[0]?.code ?? own.tickets[0]?.partyCode],
     ['Event', (own, house) => performanceOf(own, house).name],
     ['Start', (own, house) => local(performanceOf(own, house).start, house)],
     ...['Section', 'Row', 'Seat'].map(
@@ -74,6 +74,7 @@ const columnsOf: { [K in Kind]: Column<K>[] } = {
     ['Telephone', own => own.order.buyer?.phone],
     ['Notes', own => own.order.notes],
     ['Deposit share', ({ order, currency }) => order.paidMinor && amountText(order.paidMinor, currency)],
+    ['Scanned', own => (own.tickets[0]?.wasScanned ? 'yes' : '')],
   ],
   'gift-cards': [
     ['Gift card code', own => own.code],
@@ -116,7 +117,15 @@ const priceColumns = (
   ])
 
 /** An agency fills in the barcode and the buyer of what it sells. */
-export const notInQuota = ['Status', 'Sold at', 'Subscription', 'Customer ID', 'Notes', 'Deposit share']
+export const notInQuota = [
+  'Status',
+  'Sold at',
+  'Subscription',
+  'Customer ID',
+  'Notes',
+  'Deposit share',
+  'Scanned',
+]
 
 /** Entries as a CSV file that an import reads. An entry of tickets has one ticket here. */
 export function csvOf(found: Entries, house: HouseTerms, without: readonly string[] = []): string {

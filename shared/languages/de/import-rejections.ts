@@ -26,7 +26,7 @@ export const rejected: Catalogue['importsText']['rejected'] = {
   left: value =>
     `„${value}“ wird nicht als eingelöster Betrag gelesen. Tragen Sie das Restguthaben in eine Spalte „Guthaben“ ein.`,
   'only-for': value =>
-    `Er ist durch „${value}“ eingeschränkt, was ein Import nicht übernehmen kann. Legen Sie ihn von Hand an.`,
+    `Er ist durch „${value}“ eingeschränkt, was ein Import nicht übernehmen kann. Von Hand können Sie einen für bestimmte Veranstaltungen anlegen; sonst begrenzen ihn nur Zeitraum und Anzahl.`,
   sum: value =>
     value
       ? `„${value}“ ist nicht als Betrag in dieser Währung zu lesen, wie etwa 12,50.`

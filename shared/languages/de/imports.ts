@@ -7,7 +7,7 @@ import { rows } from './import-ticket-questions'
 import { questions } from './import-trial'
 
 const laterConsent =
-  'Eine Einwilligung ändert sich nur, wenn die Antwort der Datei jünger ist. Ein Nein ohne Datum zählt ab seinem Import.'
+  'Eine Einwilligung ändert sich nur, wenn die Antwort der Datei jünger ist. Ein Nein ohne Datum oder mit dem des Ja zählt ab seinem Import.'
 const entries = (n: number, arePerformances: boolean) =>
   arePerformances ? counted(n, 'Vorstellung', 'Vorstellungen') : rows(n)
 const amount = (n: number, areTickets: boolean) => (areTickets ? counted(n, 'Ticket', 'Tickets') : rows(n))

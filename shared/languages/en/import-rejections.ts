@@ -21,7 +21,8 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
   'no-balance': () => 'Its balance is empty. Type what is left on the card, also if that is 0.',
   left: value =>
     `“${value}” is not read as what was used. Type what is left on the card into a column “Balance”.`,
-  'only-for': value => `It is limited by “${value}”, which an import cannot keep. Make it under Vouchers.`,
+  'only-for': value =>
+    `It is limited by “${value}”, which an import cannot keep. Under Vouchers you can make one for certain events; a voucher has no other limits than its dates and uses.`,
   sum: value =>
     value ? `“${value}” cannot be read as a sum in this currency, such as 12.50.` : 'It has no sum.',
   minus: value => `“${value}” is below zero, which this sum cannot be.`,

@@ -12,7 +12,7 @@ import { rows } from './import-ticket-questions'
 import { questions } from './import-trial'
 
 const laterConsent =
-  'A consent changes only if the file’s answer is later. A no without a date counts from its import.'
+  'A consent changes only if the file’s answer is later. A no without a date, or with that of the yes, counts from its import.'
 /** One row of a programme may be several performances. */
 const entries = (n: number, arePerformances: boolean) =>
   arePerformances ? counted(n, 'performance') : rows(n)

@@ -76,6 +76,10 @@ it('gives another date to a ticket whose price type no performance has, and does
   })
   expect(made).toMatchObject({ totalMinor: 12_00, lines: [{ eventId: 'next-1' }] })
   expect(await refusalOf(staff.orders.void(stepOn(made)))).toMatchObject({ code: 'ORDER_IS' })
+  await staff.events.cancel({ eventId: 'next-1' })
+  await expect
+    .poll(async () => (await staff.orders.get({ orderId: made.orderId })).refunds, { timeout: 20_000 })
+    .toMatchObject([{ amountMinor: 12_00, cameBefore: true }])
 })
 
 it('still has to print an order that is left for collection', async () => {

@@ -244,3 +244,29 @@ it('seats a party in the row that it names, beside the seats that other rows nam
     'Row 2, seat 3',
   ])
 })
+
+it('cancels the unused tickets of a party of which one has come in', async () => {
+  const list = (state: string) => ['Order,Barcode,Event,Row,Seats,Status', `K1,770001,play,1,1-3,${state}`]
+  await house.imported('a.csv', list('paid'))
+  expect(await scan('770001')).toBe('admitted')
+  expect((await house.imported('b.csv', list('cancelled'))).said).toContain('a part of the party has come in')
+  expect(await seatsOf('770001')).toEqual([1])
+})
+
+it('exports a party’s barcode and who has come in, for this house and for another', async () => {
+  await imported('a.csv', 'K1,2025-12-01,770001,play,1,1-3,3,20,Ida Varga')
+  expect(await scan('770001')).toBe('admitted')
+  const path = join(house.folder, 'out.csv')
+  await house.run('export', 'tickets', path)
+  expect(await house.run('import', path)).toMatchObject({ written: 0, unchanged: 3 })
+  const [headings = '', ...rows] = (await readFile(path, 'utf8')).trim().split(/\r?\n/)
+  const another = rows.map(row =>
+    row.replace('X00-000001', 'Y1').replace('770001', '770002').replace(',1,', ',2,'),
+  )
+  expect(await house.imported('b.csv', [headings, ...another])).toMatchObject({ written: 3, rejected: 0 })
+  expect((await orderWith('770002')).elsewhere?.tickets).toMatchObject([
+    { code: '770002', isCodeShared: true, wasScanned: true },
+    { partyCode: '770002' },
+    { partyCode: '770002' },
+  ])
+})

@@ -42,7 +42,7 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
   const amountMinor = (ticketsMinor ?? 0) + forGoodsMinor
   const hasGoods = chosenGoods.length > 0
   const back = useWayBack(waysBack({ ...order, payments }, amountMinor), currency, {
-    mustChoose: wasPaidElsewhere(order),
+    mustChoose: wasPaidElsewhere({ payments }),
     isWithAgency: withAgencyMinor(order) > 0,
     isDonation: chosen.length === 0 && goods.some(({ kind }) => kind === 'donation'),
   })

@@ -110,7 +110,9 @@ export function objectionsUnder(heading: string, kind: Kind, { house }: Reading)
   // The house sends no text messages.
   if (kind === 'customers' && /\b(sms|texts?)\b/.test(folded(heading))) return () => undefined
   const isOpening = kind === 'events' && opensSale.test(plain(heading))
-  const isPreference = kind === 'customers' && /^(contactpref|preferredcontact)/.test(plain(heading))
+  const isPreference =
+    kind === 'customers' &&
+    /^(contactpref|preferred(contact|method)|prefers$|contact(by|via|method)$)/.test(plain(heading))
   const isEnd = kind === 'customers' && endsConsent.test(plain(heading))
   return (cell: string): string | undefined => {
     if (isEnd) return isDate(cell) && !isAhead(cell) ? heading : undefined

@@ -1,4 +1,5 @@
 import type { Entry } from '../../entries'
+import { ownSystem } from '../fields'
 import type { Reading } from '../reading'
 import type { Row } from '../row'
 import { nameIn } from './notices'
@@ -30,13 +31,19 @@ export function repeatFinder(reading: Reading) {
     const isVoid = state === 'cancelled'
     const same = JSON.stringify([order.key, performance, state, tickets])
     const coded = JSON.stringify([order.key, performance, codes[0]])
+    const [first] = firstWith.get(coded) ?? []
+    // The house's export has a party's barcode in each of its rows.
+    if (first && codes.length === 1 && reading.origin === ownSystem && row.text('order')) {
+      first.isCodeShared = true
+      joinParty(tickets, codes[0])
+      return false
+    }
     const hasCodeAgain = codes.length === 1 && !isOnPlan && !isVoid && firstWith.has(coded)
     if (hasCodeAgain || ((codes[0] || isOnPlan) && seen.has(same))) {
       const named = [order.number, codes[0], shown].filter(Boolean).join(', ')
       if (reading.ask(isOnPlan || isVoid ? 'twice' : 'same-code', named) === 'once') return true
       joinParty(tickets, codes[0])
     }
-    const [first] = firstWith.get(coded) ?? []
     if (first && isOnPlan && codes.length === 1 && !isVoid && (order.number ?? order.buyer))
       if (reading.ask('party-code', `${order.number ?? nameIn(row)}: ${codes[0]}`) === 'party') {
         first.isCodeShared = true

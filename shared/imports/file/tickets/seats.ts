@@ -29,6 +29,10 @@ export const labelKey = (label: string): string =>
 const ofSeat =
   /^( |wheel ?chair|w ?c|access(ible)?|carer|companion|aisle|end|of|row|restricted|view|r ?v|seats?|space|front|back|left|right|centre|adults?|child(ren)?|conc(ession)?s?|comps?|rollstuhl|begleitung|gang)*$/
 
+/** `next to E11` is a wish, and names somebody else's seat. */
+const onlyNear =
+  /^\D*\b(next to|besides?|behind|in front of|near(by)?|close to|opposite|adjacent|not|except|any\w* but|away from|neben|hinter|nicht)\b/i
+
 const rangeAtMost = 100
 
 /** What stands between the seats of two rows: after `A1` or `A 1-3`, and before a word that does not go on with that seat. */
@@ -112,7 +116,7 @@ export function seatsSaid(row: Row<'tickets'>): SeatSaid[] {
   ].map(text => text?.replace(/^(\d+)\.0$/, '$1'))
   if (cell && /^(all|whole row|\d+ ?(seats?|tickets?|plätze))$/iu.test(cell))
     throw new Rejection('no-seat', cell)
-  if (!cell || !/\d/.test(cell)) return []
+  if (!cell || !/\d/.test(cell) || onlyNear.test(cell)) return []
   // In `C7 +1`, the guest brings somebody.
   const [, seat, more] = /(\d+) ?\+ ?(\d+)\b/.exec(cell) ?? []
   const [, remark] = /\d ?\((\D*)\)/.exec(cell) ?? []

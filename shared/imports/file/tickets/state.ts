@@ -138,7 +138,7 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
     name.replace(/(?<=^|\p{L} )(Due|Offen)$/u, ''),
   )
   // Beside a state, a note speaks against it only with its first words.
-  const remarks = hasState ? note.split(' ', 2) : [note, ...names]
+  const remarks = [...(hasState ? note.split(' ', 2) : [note]), ...names]
   const [noted] =
     notedEnd.exec(reading.origin === ownSystem ? '' : remarks.join(' ')) ??
     notedDebt.exec(

@@ -21,7 +21,9 @@ export const wishIn = (row: Row<'tickets'>, areas: readonly HouseArea[]): string
 export function rowWished(row: Row<'tickets'>, areas: readonly HouseArea[], { sections }: HouseTerms) {
   const label =
     row.text('row') ??
-    /^(?!.*\b(?:not?|but)\b).*\b(?:row|reihe) (\p{L}{1,2})$/iu.exec(row.text('seat') ?? '')?.[1]
+    /^(?!.*\b(?:not?|but|behind|front of|near)\b).*\b(?:row|reihe) (\p{L}{1,2})$/iu.exec(
+      row.text('seat') ?? '',
+    )?.[1]
   const [found, other] = areas.flatMap(({ areaId, sectionId = '' }) =>
     (sections[sectionId] ?? [])
       .filter(own => label && labelKey(own.label) === labelKey(label))

@@ -115,9 +115,12 @@ export function createDrafts(
     isLeftOut = false,
   ): Promise<Verdict> {
     const known = matches.filter(own => own !== undefined)
-    const valid = known.filter(own => !own.old.isCancelled && !wasRefunded(own))
-    if (valid.some(({ order }) => !order.isOpen)) return { fate: 'kept' }
-    if (await hasComeIn(valid)) return { fate: 'came-in' }
+    const had = known.filter(own => !own.old.isCancelled && !wasRefunded(own))
+    if (had.some(({ order }) => !order.isOpen)) return { fate: 'kept' }
+    const areIn = await Promise.all(had.map(own => hasComeIn([own])))
+    const valid = had.filter((_, n) => !areIn[n])
+    const isPart = valid.length < had.length
+    if (isPart && (isLeftOut || valid.length === 0)) return { fate: 'came-in' }
     if (entry.order.paidMinor !== 0 && losesDeposit(valid)) return { fate: 'has-deposit' }
     for (const { order, old } of valid) {
       const { placeLabel } = order.held?.value.lines.find(line => isSamePlace(line, old)) ?? {}
@@ -134,7 +137,7 @@ export function createDrafts(
       })
     }
     for (const { order } of valid) passCodesOn(order.elsewhere.tickets, matched)
-    return { fate: valid.length > 0 ? 'changed' : fateOfGone(known) }
+    return { fate: valid.length === 0 ? fateOfGone(known) : isPart ? 'came-in-part' : 'changed' }
   }
 
   /** Gives a reservation the deposit that the file says. Without a number, it is that of `buyer`. @returns whether it had another */

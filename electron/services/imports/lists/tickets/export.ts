@@ -8,12 +8,14 @@ import { sharesOf } from '#shared/seasons/shares'
 import { keyspace } from '../../../../keyspace'
 import { allOrders } from '../../../orders'
 import { type Parts, readAll } from '../shelf'
+import { enteredTickets, ticketAt } from './entered'
 
 /** Every ticket that is sold or reserved. Only an old barcode can be written: the house's own are signed when they are printed. */
 export async function allTickets({ connection }: Parts): Promise<Entry<'tickets'>[]> {
   const users = new Map(
     (await readAll(connection, keyspace.user)).map(({ value }) => [value.username, value]),
   )
+  const entered = await enteredTickets(connection)
   const entries: Entry<'tickets'>[] = []
   for await (const { order } of allOrders(connection)) {
     if (stateOf(order).keepsPlacesAs === 'none') continue
@@ -30,14 +32,24 @@ export async function allTickets({ connection }: Parts): Promise<Entry<'tickets'
         }
       : undefined
     const prices = paidPricesMinor(order)
-    const lines = keptLines(order)
+    const kept = keptLines(order)
+    const papers = oldPapersOf(order, kept).filter(own => own.issue === 1 && !own.isCancelled)
+    const oldOf = (line: TicketLine) =>
+      elsewhere?.tickets.find(own => !own.isCancelled && isSamePlace(own, line))
+    const codeOf = (line: TicketLine) =>
+      (line.issue ?? 1) === 1 ? papers.find(own => isSamePlace(own, line))?.code : undefined
+    const partyCodeOf = (line: TicketLine) =>
+      (line.issue ?? 1) === 1 && !codeOf(line)
+        ? kept.map(codeOf).find(code => code && code === oldOf(line)?.partyCode)
+        : undefined
+    // An import gives a party's barcode to its first row.
+    const lines = kept.toSorted((a, b) => Number(Boolean(partyCodeOf(a))) - Number(Boolean(partyCodeOf(b))))
     const priceOf = (line: TicketLine) => prices[order.lines.indexOf(line)] ?? 0
     const depositMinor = hasValidTickets(order) ? 0 : depositedMinor(order)
     const deposits = depositMinor > 0 ? sharesOf(depositMinor, lines.map(priceOf)) : []
-    const papers = oldPapersOf(order, lines).filter(own => own.issue === 1 && !own.isCancelled)
     for (const [n, line] of lines.entries()) {
-      const { eventId, areaId, slot, issue = 1 } = line
-      const old = elsewhere?.tickets.find(own => !own.isCancelled && isSamePlace(own, line))
+      const { eventId, areaId, slot } = line
+      const old = oldOf(line)
       entries.push({
         order: {
           key: number,
@@ -57,7 +69,9 @@ export async function allTickets({ connection }: Parts): Promise<Entry<'tickets'
           {
             areaId,
             slot,
-            code: issue === 1 ? papers.find(own => isSamePlace(own, line))?.code : undefined,
+            code: codeOf(line),
+            partyCode: partyCodeOf(line),
+            wasScanned: entered.get(order.orderId)?.includes(ticketAt(line)) || undefined,
             priceMinor: priceOf(line),
           },
         ],

@@ -40,6 +40,7 @@ const showsHere: readonly Fate[] = [
   'may-have-moved',
   'replaces',
   'other-refund',
+  'came-in-part',
   'kept',
   'came-in',
 ]
@@ -155,8 +156,11 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     if (entry.state === 'cancelled') return cancelRow(entry, event, matches, turn)
 
     const isPaid = entry.state === 'paid'
-    const isOther = entry.tickets.map((ticket, n) =>
-      saysOtherwise({ ...ticket, priceName: ticket.priceName ?? entry.priceName }, eventId, matches[n]),
+    const isOther = await Promise.all(
+      entry.tickets.map(async ({ wasScanned, priceName = entry.priceName, ...ticket }, n) => {
+        const isNewScan = wasScanned && !(matches[n] && (await drafts.hasComeIn([matches[n]])))
+        return saysOtherwise({ ...ticket, priceName, wasScanned: isNewScan }, eventId, matches[n])
+      }),
     )
     const differs = matches.map(
       (own, n) =>

@@ -22,6 +22,8 @@ const customer = z.strictObject({
   email: mailAddress.optional(),
   /** The address has no street, so it replaces none. */
   isAddressPart: z.literal(true).optional(),
+  /** Its noes are about this person, and not about the address that another may share. */
+  hasDied: z.literal(true).optional(),
   /** An answer without `at` has no date in the file. */
   consents: z.partialRecord(z.enum(purposes), consent.partial({ at: true })).optional(),
   /** How many rows before it have the same name and postal address, and neither e-mail nor telephone. */

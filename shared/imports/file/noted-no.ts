@@ -2,7 +2,8 @@ import { folded } from '../../base/folded'
 import { type Purpose, purposes } from '../../customers/profile'
 import { type Reading, shortened } from './reading'
 
-const hasDied = /\b(deceased|dec d|decd|died|dead|passed away|r ?i ?p|the late|^late$|verstorben|gestorben)\b/
+export const hasDied =
+  /\b(deceased|dec d|decd|died|dead|passed away|r ?i ?p|the late|^late$|verstorben|gestorben)\b/
 /** A note with only these words beside the death leaves no doubt. */
 const besideDeath =
   /\b(sadly|has|is|now|s?he|in|on|last|year|customer|patron|recently|ist|leider|am|im|(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)\w*|\d+\w*)\b/g

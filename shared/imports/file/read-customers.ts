@@ -7,6 +7,7 @@ import { personKey } from '../../customers/surname'
 import { addressMark } from '../address-mark'
 import type { Entry } from '../entries'
 import { flagIn, isSpoiled } from './cells'
+import { hasDied } from './noted-no'
 import { consentsIn, sourceAtMost } from './read-consents'
 import type { Reading } from './reading'
 import { Rejection } from './rejection'
@@ -115,6 +116,8 @@ export function customerIn(row: CustomerRow, reading: Reading, isBuyer = false):
   if (odd.length > 0) reading.ask('odd-details', `${name}: ${odd.join(', ')}`)
   const address = addressIn(row, reading)
   const company = row.text('company')
+  const marked = row.isMarked('isOptedOut') ? row.headed('isOptedOut').map(own => own.heading) : []
+  const remarks = [name, ...row.all('notes'), ...row.all('status'), ...marked]
   return {
     oldId: row.text('oldId'),
     name,
@@ -138,6 +141,7 @@ export function customerIn(row: CustomerRow, reading: Reading, isBuyer = false):
         ...odd,
       ].join('\n') || undefined,
     consents: consentsIn(row, reading, name),
+    ...(!isBuyer && hasDied.test(folded(remarks.join(' '))) && { hasDied: true as const }),
   }
 }
 

@@ -29,10 +29,15 @@ const doorsAheadMs = 3 * 3_600_000
 /** The answer that stands for a layout. */
 const layoutKey = ({ plan }: HouseLayout): string => `${plan.hallId}/${plan.layoutId}`
 
+const dateKey = (name: string, { start }: { start: string }) => `${Date.parse(start)} ${folded(name)}`
+
 export const eventReader: Reader<'events', Entry<'events'>> = {
   dates: ['start', 'end', 'doors'],
   begin(reading, _, rows) {
     const seen = new Set<string>()
+    const onSale = new Set(
+      reading.house.performances.flatMap(own => (own.status === 'on-sale' ? dateKey(own.name, own) : [])),
+    )
     const timesOf = new Map<string | undefined, Set<string>>()
     for (const row of rows) {
       const times = timesOf.get(row.text('oldId')) ?? new Set()
@@ -106,7 +111,8 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
         ...(plan ? { plan } : { capacity }),
         ...prices,
         ...(isWithheld && !isPast && { isWithheld: true as const }),
-        isOnSale: canSell && (isPast || reading.ask('on-sale', shown) === 'yes'),
+        isOnSale:
+          canSell && (isPast || onSale.has(dateKey(name, times)) || reading.ask('on-sale', shown) === 'yes'),
       }
     }
   },

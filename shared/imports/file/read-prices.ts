@@ -133,8 +133,9 @@ function pricesOfAll(
     )
   )
     return row.has('partPrice') && !row.text('otherPrice') ? { further: [] } : {}
-  // Beside columns for further prices, a second sum may be that of another zone.
-  const isPair = row.all('otherPrice').length === 0 && (minorOf(reduced) ?? Infinity) < (minorOf(full) ?? 0)
+  // Beside a column for concessions, a second sum may be that of another zone.
+  const hasConcession = row.headed('otherPrice').some(own => /conc|reduced|erm/i.test(own.heading))
+  const isPair = !hasConcession && (minorOf(reduced) ?? Infinity) < (minorOf(full) ?? 0)
   const cell = row.text('price') ?? ''
   if (!isPair && minorOf(cell) === undefined && severalPrices.test(cell)) {
     reading.ask('price-words', cell)

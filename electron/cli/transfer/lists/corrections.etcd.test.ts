@@ -340,3 +340,33 @@ it('keeps the address of a customer whose later row has another town and no stre
   const { entries } = await house.foyer.staff.imports.all({ kind: 'customers' })
   expect(entries).toContainEqual(expect.objectContaining({ address: '6 Bell Ln\nLudlow', notes: 'Hereford' }))
 })
+
+it('keeps apart two people of one surname who share an e-mail address', async () => {
+  const people = (name: string, ...rows: string[]) =>
+    house.imported(name, ['Name,Email,Newsletter,Notes', ...rows])
+  await people(
+    'a.csv',
+    'Ada Voss,voss@example.org,yes,',
+    'Jean Voss,voss@example.org,,',
+    'Cara Dunn,dunn@example.org,yes,',
+  )
+  await people('b.csv', 'Max Voss,voss@example.org,,Deceased', 'Sam Dunn,dunn@example.org,,Do not contact')
+  const sold = ['Mrs J Voss', 'Mr B Voss', 'Mrs Voss'].map(
+    (name, n) => `K${n},gala,1,${n + 1},${name},voss@example.org`,
+  )
+  await house.imported('c.csv', ['Order,Event,Row,Seat,Name,Email', ...sold])
+  const users = await brought(keyspace.user)
+  const named = (name: string) => users.find(own => own.name === name)
+  expect(named('Ada Voss')).toMatchObject({ consents: { newsletter: { isGiven: true } } })
+  expect([named('Ada Voss')?.notes, named('Cara Dunn')?.notes]).toEqual([undefined, undefined])
+  expect(named('Max Voss')?.notes).toContain('Deceased')
+  expect(named('Cara Dunn')?.consents).toEqual({ newsletter: expect.objectContaining({ isGiven: false }) })
+  const buyers = await Promise.all(['K0', 'K1', 'K2'].map(async number => (await orderWith(number)).buyer))
+  expect(buyers).toEqual(['Jean Voss', 'Mr B Voss', 'Ada Voss'].map(name => named(name)?.username))
+})
+
+it('asks whether to put on sale only what is not on sale', async () => {
+  const row = 'Hamlet,2099-05-03 19:30,Barn,80,12,6'
+  expect((await programme('a.csv', row)).said).toContain('Put them on sale?')
+  expect((await programme('b.csv', row)).said).not.toContain('Put them on sale?')
+})

@@ -6,8 +6,9 @@ import type { Entry } from '#shared/imports/entries'
 import { absent, put, remove } from '../../../cluster/txn'
 import { type Aggregate, keyspace, type User } from '../../../keyspace'
 import { instantOf } from '../../../terminal/clock'
-import { areAlike, outweighs, personalKeys, personalKinds, phoneEnd, removal, wordsOf } from '../../customers'
+import { outweighs, personalKeys, personalKinds, phoneEnd, removal } from '../../customers'
 import { noneUnder } from '../house/batches'
+import { fullWordsIn, hasOtherFirstName, isAlike, isNameless, sharesWord, unremarkedKey } from './like-names'
 import { once } from './once'
 import {
   changed,
@@ -30,26 +31,6 @@ const { user, email: owner, purchase } = keyspace
 const messages: readonly Aggregate[] = [keyspace.inbox, keyspace.mail]
 const details = ['phone', 'language', 'address', 'accessNeeds', 'notes'] as const
 const addressKey = (email: string | undefined) => email && owner.key(email.toLowerCase())
-
-/** A row that has only an address is named by it. */
-const isNameless = ({ name, email }: Pick<User, 'name' | 'email'>) =>
-  name.toLowerCase() === email?.toLowerCase()
-const isAlike = (one: Customer, other: User) =>
-  isNameless(one) ||
-  isNameless(other) ||
-  personKey(one.name) === personKey(other.name) ||
-  areAlike(wordsOf(one.name), wordsOf(other.name))
-
-/** `Able, Bob (Dr)` is `Bob Able`, but `Bob Able (Jr)` is not. */
-const unremarkedKey = (name: string) =>
-  personKey(name.replace(/ ?\((?![js][nue]*r?\.?\)|junior|senior)[^)]*\)/i, ''))
-
-const titles = new Set(['mrs', 'miss', 'and', 'the', 'herr', 'frau', 'und'])
-const sharesWord = (one: Customer, other: User) =>
-  wordsOf(one.name).some(word => word.length > 2 && !titles.has(word) && wordsOf(other.name).includes(word))
-
-const fullWordsIn = (name: string) =>
-  wordsOf(name).filter(word => word.length > 2 && !titles.has(word)).length
 
 const withLines = (text = '', more: string) =>
   [...new Set([text, more].flatMap(own => own.split('\n')))].filter(Boolean).join('\n').slice(0, 2_000)
@@ -118,9 +99,13 @@ export async function customerShelf(
     const noted = customers([ownerOf(entry.notes?.split('\n')[0]) ?? []].flat())
     // A list of tickets may call its buyer `Mrs Crane`.
     const isOnlySurname = fillsOnly && fullWordsIn(name) === 1
+    const fitsSurname = ({ value }: Person) =>
+      isOnlySurname && sharesWord(entry, value) && !hasOtherFirstName(entry, value)
     // Somebody with details of their own is another person, but a no must reach the address.
     const isAboutAddress =
-      consents?.newsletter && !(consents.newsletter.isGiven && (phone ?? oldId ?? entry.address))
+      !entry.hasDied &&
+      consents?.newsletter &&
+      !(consents.newsletter.isGiven && (phone ?? oldId ?? entry.address))
     const found =
       // The house's own export has the username as the number.
       [byName.get(oldId ?? '')].find(held => held && isAlike(entry, held.value)) ??
@@ -132,9 +117,8 @@ export async function customerShelf(
         held => personKey(held.value.name) === personKey(name) && !hasOtherId(held),
       ) ??
       // An answer about the newsletter is about the address, whatever the name.
-      atAddress.find(
-        ({ value }) => isAlike(entry, value) || isAboutAddress || (isOnlySurname && sharesWord(entry, value)),
-      ) ??
+      atAddress.find(held => isAlike(entry, held.value) || isAboutAddress || fitsSurname(held)) ??
+      sharing.find(fitsSurname) ??
       customers(under('+', phoneEnd(phone))).find(
         held => unremarkedKey(held.value.name) === unremarkedKey(name) && !isOther(held),
       ) ??
@@ -209,7 +193,7 @@ export async function customerShelf(
   const told = once(() => usersWith(messages))
 
   function take(entry: Customer, found: Person | undefined): Taken<User> {
-    const { oldId, isAddressPart, namesakes: _, consents: __, ...said } = entry
+    const { oldId, isAddressPart, namesakes: _, consents: __, hasDied: ___, ...said } = entry
     const isFree = ownerOf(said.email) === undefined
     if (!found) {
       const person = personKey(said.name)
@@ -258,7 +242,12 @@ export async function customerShelf(
       other && keptOf(other) !== held && !had.notes?.toLowerCase().includes(`${said.email}`.toLowerCase())
     if (isShared && !fillsOnly) said.notes = withLines(said.email, said.notes ?? '')
     const isStranger =
-      !isAlike(entry, had) && !sharesWord(entry, had) && !(oldId && oldId === had.brought?.oldId)
+      !isAlike(entry, had) &&
+      (!sharesWord(entry, had) || hasOtherFirstName(entry, had)) &&
+      !(oldId && oldId === had.brought?.oldId)
+    // Another person at the address answers only for its e-mails.
+    const { newsletter } = entry.consents ?? {}
+    const answering: Customer = isStranger ? { ...entry, consents: newsletter && { newsletter } } : entry
     const given = details.filter(field => said[field] && !isStranger && (replaces || !had[field]))
     // Without a number, `J Smith` does not replace `John Smith`, nor does another person at the address.
     const isCorrected =
@@ -271,7 +260,7 @@ export async function customerShelf(
       ...Object.fromEntries(given.map(field => [field, said[field]])),
       ...(takesName && { name: said.name }),
       ...(said.email && isFree && !had.unconfirmed && (replaces || !had.email) && { email: said.email }),
-      consents: consentsOf(entry, had),
+      consents: consentsOf(answering, had),
     }
     // Several columns share the notes, so a line that a file lacks may be an empty cell.
     if (fields.notes) fields.notes = withLines(had.notes, fields.notes)
@@ -288,7 +277,7 @@ export async function customerShelf(
       Boolean(said.email && (isFree || isShared)) ||
       Boolean(otherTown && !had.notes?.includes(otherTown))
     const isOutweighed = purposes.some(
-      own => entry.consents?.[own] && entry.consents[own].isGiven !== had.consents?.[own]?.isGiven,
+      own => answering.consents?.[own] && answering.consents[own].isGiven !== had.consents?.[own]?.isGiven,
     )
     return differs || isOutweighed ? { fate: 'kept', held, here: entryOf(had) } : { fate: 'same', held }
   }

@@ -31,7 +31,7 @@ const ofSeat =
 
 /** `next to E11` is a wish, and names somebody else's seat. */
 const onlyNear =
-  /^\D*\b(next to|besides?|behind|in front of|near(by)?|close to|opposite|adjacent|not|except|any\w* but|away from|neben|hinter|nicht)\b/i
+  /^\D*\b(next to|besides?|behind|in front of|near(by)?|close to|opposite|adjacent|not|except|any\w* but|away from|neben|hinter|nicht|was|moved from|instead of)\b|^with\b/i
 
 const rangeAtMost = 100
 
@@ -220,6 +220,8 @@ function seatOnPlan(reading: Reading, all: readonly HouseArea[], said: SeatSaid)
     const question = {
       about: said.area,
       named: () => seated.map((own): [string, string] => [own.areaId, own.name]),
+      // Such words are rather a remark than a name.
+      isInDoubt: /^\p{Ll}/u.test(said.area),
     }
     const { answer } = reading.askAbout('area', seatText(said), question)
     areas = seated.filter(({ areaId }) => areaId === answer)

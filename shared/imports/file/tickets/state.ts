@@ -97,7 +97,7 @@ const wayInDoubt =
 const wayUndone =
   /bounc|chargeback|revers|disput|stopped|declin|failed|expired|invalid|refund|cancel|void|storn|erstatt/i
 const notedEnd =
-  /\b(cancel+(ed|ation)?|refunded|void|returned|money back|transferred|rebooked|moved to|bounced|no longer (needed|coming)|can'?not come|can['’]?t come|storniert|abgesagt|zurückgegeben)\b/i
+  /\b(cancel+(ed|ation)?|refunded|void|returned|money back|transferred|rebooked|(moved|swapped|resold) to|exchanged|duplicate|test booking|bounced|no longer (needed|coming)|can'?not come|can['’]?t come|storniert|abgesagt|zurückgegeben)\b/i
 const notedDebt =
   /\b(unpaid|not (yet )?paid|to pay|will pay|pay(s|ing)? (on|at|later|\w+day)|zahlt|owe[sd]|owing|due(?! to)|outstanding|deposit|balance|part[ -]paid|awaiting|invoiced?|to follow|bounced|provisional|reserved(?! seat)|on hold|wait(ing )?list|unbezahlt|nicht bez(ahlt)?|anzahlung|offen|rechnung)\b/i
 
@@ -151,6 +151,7 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
   const waiting = row
     .all('seat')
     .find(cell => /wait|reserve list|stand ?by|cancel|return|warte/i.test(cell) && !/\d/.test(cell))
+  const debt = [note, ...names].find(notesDebt)
   const isByInDoubt = wayInDoubt.test(by) || wayUndone.test(by)
   const isCalledPaid =
     flag !== 'no' &&
@@ -165,12 +166,7 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
       (wayUndone.test(by) || (stateIn(by) === 'unpaid' && !/pay/i.test(by))) &&
       meaning(by),
     noted && meaning(noted),
-    !isOpen &&
-      isCalledPaid &&
-      !noted &&
-      notesDebt(note) &&
-      reading.origin !== ownSystem &&
-      meaning(shortened(note)),
+    !isOpen && isCalledPaid && !noted && debt && reading.origin !== ownSystem && meaning(shortened(debt)),
     waiting && meaning(waiting),
   ].flatMap(own => own || [])
 }

@@ -1,0 +1,45 @@
+import { personKey } from '#shared/customers/surname'
+import type { Entry } from '#shared/imports/entries'
+import type { User } from '../../../keyspace'
+import { areAlike, wordsOf } from '../../customers'
+
+/* How far the name in a row fits a customer's. */
+
+type Customer = Entry<'customers'>
+
+/** A row that has only an address is named by it. */
+export const isNameless = ({ name, email }: Pick<User, 'name' | 'email'>) =>
+  name.toLowerCase() === email?.toLowerCase()
+export const isAlike = (one: Customer, other: User) =>
+  isNameless(one) ||
+  isNameless(other) ||
+  personKey(one.name) === personKey(other.name) ||
+  areAlike(wordsOf(one.name), wordsOf(other.name))
+
+/** `Able, Bob (Dr)` is `Bob Able`, but `Bob Able (Jr)` is not. */
+export const unremarkedKey = (name: string) =>
+  personKey(name.replace(/ ?\((?![js][nue]*r?\.?\)|junior|senior)[^)]*\)/i, ''))
+
+const titles = new Set(['mr', 'mrs', 'ms', 'miss', 'dr', 'and', 'the', 'herr', 'frau', 'und'])
+export const sharesWord = (one: Customer, other: User) =>
+  wordsOf(one.name).some(word => word.length > 2 && !titles.has(word) && wordsOf(other.name).includes(word))
+
+export const fullWordsIn = (name: string) =>
+  wordsOf(name).filter(word => word.length > 2 && !titles.has(word)).length
+
+/** Whether both have a first name or an initial beside the words that they share, and those begin differently. */
+export function hasOtherFirstName(one: Customer, other: User): boolean {
+  const [own = [], theirs = []] = [one, other].map(({ name }) =>
+    wordsOf(name).filter(word => !titles.has(word)),
+  )
+  const initialsOf = (words: string[], shared: string[]) =>
+    words.flatMap(word => (shared.includes(word) ? [] : word.charAt(0)))
+  const [mine, others] = [initialsOf(own, theirs), initialsOf(theirs, own)]
+  return (
+    !isNameless(one) &&
+    !isNameless(other) &&
+    mine.length > 0 &&
+    others.length > 0 &&
+    !mine.some(letter => others.includes(letter))
+  )
+}

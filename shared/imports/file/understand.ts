@@ -58,7 +58,7 @@ export function understand(
   const reader = readers[kind] as Reader<Kind, Entry>
   const sums = totalsIn(table, match, reader.sums ?? [], house.currency)
   const listed = { ...table, match, rows: table.rows.filter(row => !sums.has(row)) }
-  const plain = asPlainRows(kind, listed, table.titles, reading)
+  const plain = asPlainRows(kind, listed, table, reading)
   const { rows } = plain
   const columns = new Map<string, number[]>()
   for (const [n, field] of plain.match.entries())

@@ -20,7 +20,7 @@ export const fates: Record<Fate, string> = {
   'other-refund':
     'Storniert, mit einem anderen Betrag, als sie gekostet haben. Die übrigen Tickets dieses Verkaufs tragen die Differenz. Bleibt keines übrig, wird sie hier nicht gebucht',
   'came-in-part':
-    'In der Datei storniert, aber ein Teil der Gruppe ist eingelassen: Diese Tickets bleiben verkauft, die übrigen werden storniert',
+    'In der Datei storniert oder nicht enthalten, aber ein Teil der Gruppe ist eingelassen: Diese Tickets bleiben verkauft, die übrigen werden storniert',
   final: 'Schon hier; diese Zeile markiert die Liste als endgültig, wenn alle ihre Plätze hereinkommen',
   same: 'Schon vorhanden',
   'paid-here': 'In der Datei unbezahlt, aber inzwischen hier bezahlt',

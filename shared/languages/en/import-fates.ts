@@ -21,7 +21,7 @@ export const fates: Record<Fate, string> = {
   'other-refund':
     'Cancelled, for another sum than they cost. The other tickets of that sale bear the difference. If it has none left, the difference is in no books here',
   'came-in-part':
-    'Cancelled in the file, but a part of the party has come in: those tickets stay sold, and the others are cancelled',
+    'Cancelled or missing in the file, but a part of the party has come in: those tickets stay sold, and the others are cancelled',
   final: 'Here already; this row marks the list as final, if all its seats come in',
   same: 'Here already',
   'paid-here': 'Not paid in the file, but paid here since',

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
 import { allUnder } from '../../../cluster/all-under'
 import { keyspace } from '../../../keyspace'
 import { stepOn } from '../../../testing/goods-house'
@@ -268,5 +269,37 @@ it('exports a party’s barcode and who has come in, for this house and for anot
     { code: '770002', isCodeShared: true, wasScanned: true },
     { partyCode: '770002' },
     { partyCode: '770002' },
+  ])
+})
+
+it('keeps only those who have come in, where a later file has fewer of a party', async () => {
+  const list = (count: number, scanned: string) => [
+    'Order,Barcode,Event,Qty,Total,Scanned',
+    `K1,770001,play,${count},${count * 20},${scanned}`,
+  ]
+  await house.imported('a.csv', list(5, '2 of 5'))
+  expect((await house.imported('b.csv', list(1, ''))).said).toContain('a part of the party has come in')
+  expect((await orderWith('770001')).lines).toHaveLength(2)
+})
+
+it('does not count a scan that an usher has taken back as a guest who has come in', async () => {
+  const { door } = house.foyer.staff
+  await imported(
+    'a.csv',
+    'K1,2025-12-01,770001,play,1,1,1,20,Ida Varga',
+    'K2,2025-12-01,770002,play,1,2,1,20,Ole Brandt',
+  )
+  await scan('770002')
+  const scanId = newId()
+  await door.scan({ scanId, way: 'in', readings: ['770001'] })
+  await door.takeBack({ scanId })
+  await expect
+    .poll(async () =>
+      (await allUnder(house.foyer.keys, keyspace.entry.prefix())).some(kv => kv.value.includes('takesBack')),
+    )
+    .toBe(true)
+  expect((await house.takenBack('a.csv')).stay).toMatchObject([
+    { name: expect.stringContaining('K2') },
+    { name: 'Ole Brandt' },
   ])
 })

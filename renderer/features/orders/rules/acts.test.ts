@@ -23,6 +23,13 @@ describe('what can be done with an order', () => {
     expect(whyNot(reservedWith(40_01), 'part')).toEqual({ why: 'only-whole' })
   })
 
+  it('is not to void another date whose money came through the earlier system', () => {
+    const order = anOrder()
+    const firstPayments = order.payments.map(own => ({ ...own, method: 'before' as const }))
+    expect(names(order)).toContain('void')
+    expect(actsOf({ order, limits, firstPayments, nowMs: soldAt }).map(own => own.name)).not.toContain('void')
+  })
+
   it('is to void a blank whose money is due after a cancellation, but no other such order', () => {
     const { orderId, lines } = anOrder()
     const refunds = [aRefund({ operationId: `off.${orderId}`, status: 'due', lines })]

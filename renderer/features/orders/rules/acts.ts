@@ -94,8 +94,11 @@ export function actsOf({
   limits,
   losses,
   postponed,
+  firstPayments = order.payments,
   nowMs,
-}: Pick<OrderView, 'order' | 'limits' | 'losses' | 'postponed'> & { nowMs: number }): Act[] {
+}: Pick<OrderView, 'order' | 'limits' | 'losses' | 'postponed' | 'firstPayments'> & {
+  nowMs: number
+}): Act[] {
   const note = order.status === 'other' || order.erasedAt ? [] : (['note'] as const)
   const isOwed = dueCalledOff(order).length > 0
   const calledOff = [
@@ -104,13 +107,13 @@ export function actsOf({
     isOwed && dueFromAgency(order).length === 0 && ('gift-card' as const),
     postponed?.some(({ lines }) => lines.length > 0) === true && ('give-up' as const),
   ].filter(name => name !== false)
-  return [...calledOff, ...namesFor(order), ...note].map(name => {
+  return [...calledOff, ...namesFor(order, firstPayments), ...note].map(name => {
     const whyNot = whyNow(name, order, limits, nowMs)
     return { name, key: isOwed && name === 'paid-back' ? otherWayKey : keys[name], ...(whyNot && { whyNot }) }
   })
 }
 
-function namesFor(order: Order): ActName[] {
+function namesFor(order: Order, firstPayments: Order['payments']): ActName[] {
   const settle = openCard(order) ? (['settle'] as const) : []
   const due = dueBackMinor(order) > 0 ? (['paid-back'] as const) : []
   const tendered = tenderedOf(order).length > 0 ? (['tendered'] as const) : []
@@ -133,7 +136,7 @@ function namesFor(order: Order): ActName[] {
         ...settle,
         ...due,
         ...(isKept ? (['exchange', 'refund', 'reprint'] as const) : []),
-        ...(isKept && !wasPaidElsewhere(order) ? (['void'] as const) : []),
+        ...(isKept && !wasPaidElsewhere({ payments: firstPayments }) ? (['void'] as const) : []),
         ...(!isKept && keptGoods(order).length > 0 ? (['refund', 'void'] as const) : []),
         ...(isBlankDueBack(order) ? (['void'] as const) : []),
         ...tendered,

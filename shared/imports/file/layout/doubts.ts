@@ -60,7 +60,7 @@ const doubts: Record<Kind, Doubt> = {
     against:
       /\b(cancel+(ed|ation)|void(ed|s)?|refund(ed|s)?|return(ed|s)?|cancellations|exchanged|resold|(moved|transferred|swapped) to|released|deleted|chargeback|bounced|declined|(un|not (yet )?)paid|pay (on|at|later)|to pay|on hold|storniert|storno|erstattet)\b|^reserved( only)?$|^test( order| booking| mode)?$/,
     titles:
-      /\b(reserv(ed|ations?|es?|ierungen)|wait(ing)? ?list|warteliste|provisional|enquiries|owing|outstanding|awaiting payment|pay (on|at) (the )?(door|night))\b/,
+      /\b(reserv(ed|ations?|es?|ierungen)|wait(ing)? ?list|warteliste|provisional|unsold|enquiries|owing|outstanding|awaiting payment|pay (on|at) (the )?(door|night))\b/,
     inFavour: /^(is)?(valid|active|live|gultig)$/,
     question: 'status',
     field: 'status',
@@ -78,7 +78,7 @@ const remarkAtMost = 80
 const leftOut = 'left out'
 /** What may stand beside such words in a title. */
 const ofTitle =
-  /\b(gift|vouchers|cards|customers|contacts|members|people|bookings|orders|tickets|shows|dates|list|still|yet|or|and|to|be|asked|all|only|the|below|do not|contact|use|sell)\b/g
+  /\b(gift|vouchers|cards|customers|contacts|members|people|bookings|orders|tickets|seats|shows|dates|list|still|yet|or|and|to|be|asked|all|only|the|below|do not|contact|use|sell)\b/g
 
 /** Whether a row's one cell, such as `Used vouchers` or `Still to pay`, speaks against all rows below it. A name or a code does not. */
 function isTitleAgainst(cell: string, { against, titles }: Doubt): boolean {
@@ -88,6 +88,19 @@ function isTitleAgainst(cell: string, { against, titles }: Doubt): boolean {
   return [words, words.replace(ofTitle, '').trim()].some(
     text => left(text) !== text && left(text).replace(ofTitle, '').trim() === '',
   )
+}
+
+/** A title without the names of the house's performances, which may have any words. */
+const besideShows = (title: string, { house }: Reading): string =>
+  house.performances.reduce((rest, { name }) => rest.replace(folded(name), ''), folded(title))
+
+/** Whether a text that is known to be a title has a word against its rows, as `Returned to the box office` has. */
+function speaksAgainst(title: string, doubt: Doubt, reading: Reading): boolean {
+  const words = besideShows(title, reading).replace(
+    /\b(excl\w*|without|net of|less|ohne|no (?=refund|return|exchang))\b.*/,
+    '',
+  )
+  return isTitleAgainst(title, doubt) || doubt.against.test(words) || doubt.titles.test(words)
 }
 
 /** `Cancelled` alone is about its performance. In `Matinee cancelled` or `Cancelled if wet` it may be about something else. */
@@ -132,8 +145,13 @@ export function objectionsUnder(heading: string, kind: Kind, { house }: Reading)
   }
 }
 
-/** Asks what each such remark means, and gives the rows their answers as a further column. */
-export function withDoubtsSettled(kind: Kind, table: Matched, reading: Reading): Matched {
+/** Asks what each such remark means, and gives the rows their answers as a further column. @param titles those of the whole list */
+export function withDoubtsSettled(
+  kind: Kind,
+  table: Matched,
+  titles: readonly string[],
+  reading: Reading,
+): Matched {
   const { against, inFavour, question, field, cells: cellOf } = doubts[kind]
   // A code and a performance keep no note, and a performance's type only sorts it.
   const isRead = (own: string) =>
@@ -153,12 +171,26 @@ export function withDoubtsSettled(kind: Kind, table: Matched, reading: Reading):
   const [states, marks] = [columnsOf(table, 'status'), columnsOf(table, 'isCancelled', 'isOptedOut')]
   const isEnded = ({ cells }: Line) =>
     states.some(n => against.test(folded(cells[n] ?? ''))) || marks.some(n => isMark(cells[n] ?? ''))
-  let blockTitle: string | undefined
+  // Where each row has a state, a title such as `Sales and refunds` only says what the list has.
+  const topTitle = titles.find(title =>
+    states.length + marks.length > 0
+      ? isTitleAgainst(title, doubts[kind])
+      : speaksAgainst(title, doubts[kind], reading),
+  )
+  const namesShow = (title: string) => besideShows(title, reading) !== folded(title)
+  const isBlockTitle = (title: string) =>
+    isTitleAgainst(title, doubts[kind]) ||
+    (kind !== 'customers' &&
+      kind !== 'events' &&
+      /^\D+ \D+$/.test(title) &&
+      !namesShow(title) &&
+      speaksAgainst(title, doubts[kind], reading))
+  let blockTitle = topTitle && shortened(topTitle)
   function settled(row: Line): string {
     const { cells } = row
     const [title = '', ...more] = cells.filter(Boolean)
     if (more.length === 0 && table.match.length > 1) {
-      if (isTitleAgainst(title, doubts[kind])) {
+      if (isBlockTitle(title)) {
         blockTitle = title
         return leftOut
       }
@@ -166,6 +198,7 @@ export function withDoubtsSettled(kind: Kind, table: Matched, reading: Reading):
         blockTitle = undefined
         return leftOut
       }
+      if (topTitle && blockTitle === shortened(topTitle) && namesShow(title)) return ''
       // Among customers it may be a name or the next title, so the rows from here on have a question of their own.
       blockTitle = kind === 'customers' && blockTitle ? `${blockTitle.split(' … ')[0]} … ${title}` : undefined
     }

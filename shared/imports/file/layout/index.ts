@@ -1,7 +1,7 @@
-import type { Line } from '../../../files/sheet'
 import type { Kind } from '../../entries'
 import { periodIn } from '../column-looks'
 import type { Reading } from '../reading'
+import type { Table } from '../table'
 import { withAnswerDatesApart } from './answers'
 import { columnsOf, type Matched, withColumn } from './columns'
 import { withOnesCounted, withRefundsCounted } from './counts'
@@ -49,7 +49,12 @@ import {
 } from './times'
 
 /** People lay a sheet out for the eye. The readers need rows that each say everything by themselves. */
-export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[], reading: Reading): Matched {
+export function asPlainRows(
+  kind: Kind,
+  given: Matched,
+  { titles, sheet }: Pick<Table, 'titles' | 'sheet'>,
+  reading: Reading,
+): Matched {
   const through = (first: Matched, steps: ((table: Matched, reading: Reading) => Matched)[]) =>
     steps.reduce((table, step) => step(table, reading), first)
   const table = through(given, [
@@ -63,7 +68,7 @@ export function asPlainRows(kind: Kind, given: Matched, titles: readonly Line[],
     withDateTogether,
     own => withNotesNamed(kind, own),
     own => (kind === 'events' ? withNotesListed(own, reading) : own),
-    own => withDoubtsSettled(kind, own, reading),
+    own => withDoubtsSettled(kind, own, [...titles.flatMap(({ cells }) => cells), sheet], reading),
   ])
   if (kind === 'events')
     return through(table, [

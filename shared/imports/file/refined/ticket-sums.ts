@@ -39,20 +39,21 @@ export function matchDiscount(table: Columns, match: Match): void {
 
 const paidPrice = /^(?=.*\b(paid|sold|actual|final|charged|sale)\b)(?=.*\b(price|charged)\b)/
 
-/** Beside a ticket's face value, a lower price that the guest has paid is the one that counts. */
+/** Beside a ticket's face value, a lower price that the guest has paid is the one that counts. A higher one has fees in it. */
 export function preferPricePaid(table: Columns, match: Match): void {
-  const at = match.indexOf('price')
+  const isPaid = (n: number) => paidPrice.test(wordsIn(table.headings[n] ?? ''))
+  const at = match.findIndex((field, n) => field === 'price' && !isPaid(n))
+  const isBeside = (n: number) => table.rows.every(({ cells }) => cells[at] || !cells[n])
   const isLower = (n: number) => {
     const pairs = table.rows.map(({ cells }) => [n, at].map(own => minorIn(cells[own] ?? '', 'EUR') ?? NaN))
     return (
       pairs.some(([paid = 0, face = 0]) => paid < face) && !pairs.some(([paid = 0, face = 0]) => paid > face)
     )
   }
-  const paidAt = table.headings.findIndex(
-    (heading, n) =>
-      n !== at && /^(price)?$/.test(match[n] ?? '') && paidPrice.test(wordsIn(heading)) && isLower(n),
-  )
-  if (at < 0 || paidAt < 0 || paidPrice.test(wordsIn(table.headings[at] ?? ''))) return
+  const paidAt = match.findIndex((field, n) => /^(price)?$/.test(field) && isPaid(n) && isLower(n))
+  for (const [n, field] of match.entries())
+    if (at >= 0 && field === 'price' && isPaid(n) && isBeside(n)) match[n] = ''
+  if (at < 0 || paidAt < 0) return
   ;[match[at], match[paidAt]] = ['', 'price']
   for (const [n, field] of match.entries()) if (field === 'discount') match[n] = ''
 }

@@ -5,9 +5,10 @@ import { isSamePlace } from '#shared/orders/order-rules'
 import { instantOf } from '../../../../terminal/clock'
 import { orderKey } from '../../../orders'
 import { termsOf } from '../../house/terms'
+import { once } from '../once'
 import { changed, made, newHeld, type Occasion, type Turn } from '../shelf'
 import { isOfItsDay, soldAt } from './amending'
-import { type enteredTickets, oldScans, ticketAt } from './entered'
+import { enteredTickets, oldScans, ticketAt } from './entered'
 import { withChangeNoted } from './history'
 import { earlyEntries } from './let-in-early'
 import { fateOfGone, losesDeposit, type Match, passCodesOn, wasRefunded } from './matching'
@@ -47,6 +48,7 @@ export function createDrafts(
 ) {
   const { replica, clock } = parts
   const moveEarlyEntries = earlyEntries(parts)
+  const withScans = once(() => enteredTickets(parts.connection, { isAnyScan: true }))
   const drafts = new Set<Known>()
   const began = instantOf(clock)
   const { timeZone } = termsOf(replica.state, {})
@@ -120,7 +122,7 @@ export function createDrafts(
     const areIn = await Promise.all(had.map(own => hasComeIn([own])))
     const valid = had.filter((_, n) => !areIn[n])
     const isPart = valid.length < had.length
-    if (isPart && (isLeftOut || valid.length === 0)) return { fate: 'came-in' }
+    if (isPart && valid.length === 0) return { fate: 'came-in' }
     if (entry.order.paidMinor !== 0 && losesDeposit(valid)) return { fate: 'has-deposit' }
     for (const { order, old } of valid) {
       const { placeLabel } = order.held?.value.lines.find(line => isSamePlace(line, old)) ?? {}
@@ -177,7 +179,7 @@ export function createDrafts(
       elsewhere?.tickets.filter(old => old.wasScanned).map(ticketAt) ?? []
     const isNews = scanned(value).some(ticket => !scanned(before).includes(ticket))
     const cameIn = isNews
-      ? [...scanned(before), ...((await entered()).get(value.orderId) ?? [])]
+      ? [...scanned(before), ...((await withScans()).get(value.orderId) ?? [])]
       : scanned(value)
     const scans = oldScans(replica.state, value, cameIn, began)
     const early = await moveEarlyEntries(value, before, scans.keys)

@@ -1,4 +1,5 @@
 import { newId } from '#shared/base/ids'
+import { passagesThatCount } from '#shared/door/entry'
 import { placeId } from '#shared/door/listed-order'
 import { tillElsewhere } from '#shared/orders/elsewhere'
 import type { Order, Place } from '#shared/orders/order'
@@ -12,12 +13,21 @@ import { dayAt } from '../../../../terminal/house-day'
 /** How `enteredTickets` names a ticket. */
 export const ticketAt = (place: Place): string => `${place.eventId} ${placeId(place)}`
 
-/** By order, the performance and the place of each ticket that has come in. */
-export async function enteredTickets(connection: Connection): Promise<Map<string, string[]>> {
+/** By order, the performance and the place of each ticket that has come in. @param isAnyScan also of those whose scan an usher has taken back */
+export async function enteredTickets(
+  connection: Connection,
+  { isAnyScan = false } = {},
+): Promise<Map<string, string[]>> {
   const tickets = new Map<string, string[]>()
-  for await (const { kvs } of connection.pages(keyspace.entry.prefix(), { keysOnly: true }))
-    for (const { key } of kvs) {
-      const [eventId, , orderId = '', ticketId] = keyspace.entry.parts(key) ?? []
+  for await (const { kvs } of connection.pages(keyspace.entry.prefix()))
+    for (const kv of kvs) {
+      if (
+        !isAnyScan &&
+        kv.value.includes('takesBack') &&
+        passagesThatCount(keyspace.entry.read(kv).passages).length === 0
+      )
+        continue
+      const [eventId, , orderId = '', ticketId] = keyspace.entry.parts(kv.key) ?? []
       tickets.set(orderId, [...(tickets.get(orderId) ?? []), `${eventId} ${ticketId}`])
     }
   return tickets

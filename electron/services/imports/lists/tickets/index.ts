@@ -261,8 +261,8 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     return ofHouse ?? { fate: doubt ?? 'new' }
   }
 
-  /** Cancels what an earlier file had of an order, and this one lacks. @returns whether there was any */
-  async function cancelRest(entry: Sold, turn: Turn): Promise<boolean> {
+  /** Cancels what an earlier file had of an order, and this one lacks. @returns the row's fate, if there was any */
+  async function cancelRest(entry: Sold, turn: Turn): Promise<Fate | undefined> {
     const family = ofSameBuyer((await familyOf(orders, entry, '')).family).filter(
       own => entry.order.number || own.buyer === rows.buyer,
     )
@@ -277,9 +277,10 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     )
     const [first, ...more] = [...moved, ...rest]
     const lost = first && (await entryOf(first, ...more))
-    if ((await cancel(rest, entry, true)).fate !== 'changed') return false
+    const { fate } = await cancel(rest, entry, true)
+    if (fate !== 'changed' && fate !== 'came-in-part') return undefined
     here = lost
-    return true
+    return fate === 'changed' ? 'replaces' : fate
   }
 
   return {
@@ -307,7 +308,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       if (fate !== 'refused' && (await setDeposit(entry, rows.buyer))) rows.isAmended = true
       if (rows.isAmended && fate === 'same') fate = 'changed'
       const isWhole = entry.order.isWhole && !turn.goesOn && rows.hasValid && !rows.isLacking
-      if (isWhole && (await cancelRest(entry, turn))) fate = 'replaces'
+      if (isWhole) fate = (await cancelRest(entry, turn)) ?? fate
       if (!turn.goesOn) rows = noRows()
       fate = await noteInList(entry, fate, turn)
       const due = turn.goesOn ? [] : drafts.finish()

@@ -95,6 +95,8 @@ const quota = z.looseObject({
   refundedHere: z.number().optional(),
   /** What it has yet to refund to guests, because the performance was called off. */
   dueMinor: z.number().optional(),
+  /** Beside that: the numbers of its orders that were exchanged to or from this performance, which it may not know. */
+  exchanged: z.array(z.string()).optional(),
   isFinal: z.boolean(),
   isCancelled: z.boolean().optional(),
   /** The quota is sold out, and a place goes back to it if a list cancels its ticket. */

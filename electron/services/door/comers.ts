@@ -183,11 +183,12 @@ function byNumber(
       .replace(/(?<=\d{6})-[A-Z2-7]{8}$/, ''),
   )
   const orders = [...list.orders.values()]
-  // One old order may have become several.
-  const [old] = orders
-    .filter(({ oldNumber }) => oldNumber && numbers.includes(oldNumber.toUpperCase()))
+  // One old order may have become several. Two sellers may also have given two guests one number.
+  const numbered = orders.filter(({ oldNumber }) => oldNumber && numbers.includes(oldNumber.toUpperCase()))
+  const [old] = numbered
     .flatMap(order => order.tickets.map(ticket => ({ ...ticket, order })))
     .sort(byTurn(list, served))
+  if (new Set(numbered.map(own => own.name)).size > 1) return { flaw: 'receipt' }
   const order = orders.find(({ number }) => numbers.includes(number)) ?? old?.order
   if (!order) return { flaw: 'unreadable', unknown: readings, codeId: strayCodeId(readings[0] ?? '') }
   return { orderId: order.orderId, flaw: order.isPaid || !isFresh ? 'receipt' : 'unpaid' }

@@ -1,5 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { DoorNotice, DoorState, Verdict } from '#shared/door/contract'
+import { ticketsWithCode } from '#shared/orders/elsewhere'
 import { mayCall } from '#shared/users/roles'
 import type { SessionUser } from '#shared/users/session-contract'
 import { found } from '../../terminal/edit-record'
@@ -93,10 +94,17 @@ export function doorRoutes(parts: DoorParts): OutpostRoutes<'door'> {
       looks.wake()
       return { isOvertaken: !isTakenBack }
     },
-    find: async ({ text }) => ({
-      ...findParties(parts, list.hosting(requireOpen().choice.eventId), text),
-      ...(isOldCode(list, text) && { isOldCode: true }),
-    }),
+    async find({ text }) {
+      const performances = list.hosting(requireOpen().choice.eventId)
+      const named = findParties(parts, performances, text)
+      if (!isOldCode(list, text)) return named
+      // One guest's barcode may be another's number or seat. Then the usher chooses.
+      const isOwner = ({ orderId }: { orderId: string }) =>
+        ticketsWithCode(list.orders.get(orderId)?.oldPapers ?? [], text).length > 0
+      return named.parties.every(isOwner)
+        ? { ...named, isOldCode: true }
+        : findParties(parts, performances, text, true)
+    },
     async open(choice, user) {
       requireStaff(user)
       const { eventId } = choice

@@ -13,6 +13,7 @@ import {
 } from '#shared/door/entry'
 import { goneTickets, type ListedOrder, type ListedTicket, standIn } from '#shared/door/listed-order'
 import { seeksSeat } from '#shared/halls/typed-seat'
+import { ticketsWithCode } from '#shared/orders/elsewhere'
 import { isTypedNumber } from '#shared/orders/numbers'
 import { keyspace } from '../../keyspace'
 import { type Knowledge, strayId } from './judge'
@@ -88,10 +89,17 @@ export function doorsOf(list: DoorList, performance: Performance): string[] {
   return [...doors].sort((one, other) => one.localeCompare(other, 'en', { numeric: true }))
 }
 
-export function findParties({ list, own }: Knowledge, performances: readonly Performance[], text: string) {
+/** @param isAlsoCode the text is an old barcode too, and finds its order */
+export function findParties(
+  { list, own }: Knowledge,
+  performances: readonly Performance[],
+  text: string,
+  isAlsoCode = false,
+) {
   const typed = joined(text)
   const seeks = seeker(text)
-  const isNamed = ({ name, number, oldNumber = '' }: ListedOrder) =>
+  const isNamed = ({ name, number, oldNumber = '', oldPapers = [] }: ListedOrder) =>
+    (isAlsoCode && ticketsWithCode(oldPapers, text).length > 0) ||
     [number, oldNumber].some(own => own && joined(own) === typed) ||
     // An old number is found without its letters, too.
     (typed.length >= fewestLetters && oldNumber.replace(/^\D+/, '') === typed) ||

@@ -29,6 +29,13 @@ const dueAt = (order: Order, event: Event | undefined): Refund[] =>
     own => event && lossesAt(order, event).some(({ refunds }) => refunds.includes(own)),
   )
 
+/** Whether an exchange has brought tickets of an order to this performance, or taken them to another. */
+const hasChangedDate = ({ exchanges = [] }: Order, eventId: string): boolean =>
+  exchanges.some(({ from, to }) => {
+    const [left, came] = [from, to].map(places => places.filter(own => own.eventId === eventId).length)
+    return left !== came
+  })
+
 /** The keys of the claims that go back to an agency's quota when their tickets are cancelled. */
 function lentBy(state: ReplicaState, eventId: string, agency: string): string[] {
   const event = state.houses.get(eventId)?.event?.value ?? {}
@@ -92,6 +99,11 @@ export function createQuotas(
           const dueMinor = amountOf(
             due.flatMap(order => (order.elsewhere?.agency === agency ? dueAt(order, event) : [])),
           )
+          const exchanged = orders
+            .filter(
+              order => dueMinor > 0 && order.elsewhere?.agency === agency && hasChangedDate(order, eventId),
+            )
+            .map(order => order.elsewhere?.number ?? order.number)
           return {
             agency,
             eventId,
@@ -104,6 +116,7 @@ export function createQuotas(
             owesMinor,
             isFinal,
             ...(dueMinor > 0 && { dueMinor }),
+            ...(exchanged.length > 0 && { exchanged }),
             ...(refundedHere > 0 && { refundedHere }),
           }
         }),

@@ -29,8 +29,9 @@ export function AgenciesCard({ house, version }: { house: HouseTerms; version: s
     )
     .sort((a, b) => Number(a.isFinal) - Number(b.isFinal) || a.start.localeCompare(b.start))
   const of = ({ agency, eventId }: Quota) => ({ operationId: newId(), agency, eventId })
-  const askRefunded = ({ agency, dueMinor = 0, currency }: (typeof rows)[number]) =>
-    text.refunded.ask(agency, formatMoney(dueMinor, currency))
+  const askRefunded = ({ agency, dueMinor = 0, currency, exchanged }: (typeof rows)[number]) =>
+    text.refunded.ask(agency, formatMoney(dueMinor, currency)) +
+    (exchanged ? text.refunded.exchanged(exchanged.join(', ')) : '')
   const handOut = async (agency: string) =>
     saveFile(
       csvOf(await terminal.imports.handOutQuota({ agency }), house, notInQuota),

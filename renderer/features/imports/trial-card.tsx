@@ -2,7 +2,7 @@ import { listedAtMost, type Verdicts } from '#shared/imports/contract'
 import type { Entries, Entry } from '#shared/imports/entries'
 import { comesIn, countOf, type Fate, traitsOf } from '#shared/imports/fates'
 import { answerText, linesOf, linesWith, rejectionText, takenAsText } from '#shared/imports/file/as-read'
-import { proofOf, totalOf } from '#shared/imports/file/outcome'
+import { proofOf, totalOf, unlistedOf } from '#shared/imports/file/outcome'
 import type { Question } from '#shared/imports/file/questions'
 import { isPressing } from '#shared/imports/file/questions'
 import type { Rejection } from '#shared/imports/file/rejection'
@@ -31,7 +31,8 @@ interface TrialCardProps {
 /** What would come, what is unclear, and what cannot come. */
 export function TrialCard({ understood, house, verdicts, rejected, onAnswer }: TrialCardProps) {
   const { found, read, questions } = understood
-  const { fates = [], unlisted = [] } = verdicts ?? {}
+  const { fates = [] } = verdicts ?? {}
+  const unlisted = verdicts ? unlistedOf(understood, verdicts) : []
   const lines = (entries: readonly Entry[]) =>
     linesOf({ ...found, entries } as Entries, house, text, formatMoney)
   const priceTypes = verdicts && takenAsText(verdicts, text)

@@ -39,6 +39,17 @@ export function rejectedOf(
   return [...rejected, ...byHouse].sort((a, b) => a.line - b.line)
 }
 
+/** The house's tickets that the file lacks. It may have those of an order whose row cannot be read. */
+export function unlistedOf(
+  { rejected }: Understood,
+  { unlisted }: Pick<Verdicts, 'unlisted'>,
+): Verdicts['unlisted'] {
+  const owners = new Set(rejected.flatMap(({ sale }) => sale?.owner ?? []))
+  return unlisted.filter(
+    own => !('order' in own && owners.has(own.order.number ?? own.order.buyer?.name ?? '')),
+  )
+}
+
 const worthOf = ({ tickets, state }: Entry<'tickets'>) =>
   state === 'cancelled' ? 0 : sum(tickets.map(own => own.priceMinor))
 

@@ -44,8 +44,8 @@ export type RejectionReason =
 /** A row that cannot come in. A reader throws it. */
 export class Rejection {
   line = 0
-  /** For a row of tickets, as far as it could be read. */
-  sale?: { performance: string; tickets: number; minor: number; currency: string }
+  /** For a row of tickets, as far as it could be read. `owner` is its order's number, or else its buyer. */
+  sale?: { performance: string; tickets: number; minor: number; currency: string; owner?: string | undefined }
   /** Its buyer, and whoever else has its place or barcode. */
   buyers?: [own: string, other: string]
   constructor(

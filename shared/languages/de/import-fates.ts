@@ -32,7 +32,7 @@ export const fates: Record<Fate, string> = {
   'other-card':
     'Das Haus hat selbst eine Karte mit diesem Code ausgegeben; sie bleibt, wie sie ist. Ist die der Datei eine andere, geben Sie für ihr Guthaben eine neue aus',
   'used-in-both':
-    'Hier benutzt, und die Datei hat dasselbe geringere Guthaben. Stammt die Datei nicht aus diesem Haus, prüfen Sie, ob sie in beiden Systemen eingelöst wurden',
+    'Hier benutzt, und laut Datei ist genauso wenig übrig. Stammt die Datei nicht aus diesem Haus, prüfen Sie, ob sie in beiden Systemen eingelöst wurden',
   'unpaid-here': 'In der Datei bezahlt, aber ihre Reservierung wurde hier geändert: Prüfen Sie die Zahlung',
   'refunded-twice':
     'In der Datei storniert, und auch hier erstattet: Prüfen Sie, ob der Gast das Geld doppelt bekam. Hat eine Vorverkaufsstelle sie verkauft, schuldet sie diese weiter',

@@ -126,7 +126,7 @@ export const ticketQuestions = {
     ask: n => `Für eine Vorstellung, die ein Entwurf ist: ${rows(n)}.`,
     answers: {
       drafts:
-        'Geben Sie ihr unter Veranstaltungen Plätze und Preise, und geben Sie den Verkauf frei: Bis dahin fehlt sie unter Heute und am Einlass',
+        'Geben Sie unter Veranstaltungen den Verkauf frei, mit Plätzen und Preisen, falls die fehlen: Bis dahin fehlt sie unter Heute und am Einlass',
     },
   },
   scanned: {

@@ -6,6 +6,8 @@ import { rejected } from './import-rejections'
 import { rows } from './import-ticket-questions'
 import { questions } from './import-trial'
 
+const newBuyer =
+  'Mit einem anderen Namen geht ein Auftrag an diesen Käufer, der dann vielleicht neu angelegt wird: Sind es dieselben, führen Sie sie zusammen. Eine andere E-Mail-Adresse kommt in seine Notizen.'
 const laterConsent =
   'Eine Einwilligung ändert sich nur, wenn die Antwort der Datei jünger ist. Ein Nein ohne Datum oder mit dem des Ja zählt ab seinem Import.'
 const entries = (n: number, arePerformances: boolean) =>
@@ -215,6 +217,8 @@ export const importsText: Catalogue['importsText'] = {
   besides: {
     'tickets kept':
       'Das Haus hat bei ihren Aufträgen erstattet, umgetauscht oder geändert. Hat die Datei recht, ändern Sie sie an der Kasse.',
+    'tickets changed': newBuyer,
+    'tickets replaces': newBuyer,
     'tickets noted': 'Jede bleibt als storniertes Ticket. Ihr Kunde wird gefunden oder angelegt.',
     'tickets namesake':
       'Ihre Käufer werden neu angelegt, weil nur der Name passt. Sind es dieselben, führen Sie sie danach zusammen.',
@@ -278,7 +282,7 @@ export const importsText: Catalogue['importsText'] = {
     changedHere: (n, sum) =>
       `Von der Differenz hier umgetauscht, erstattet oder geändert: ${count(n)} · ${sum}`,
     agrees: 'Das Haus hat jedes gültige Ticket der Datei.',
-    differs: 'Dem Haus fehlen Tickets der Datei, oder es hat sie seither geändert.',
+    differs: 'Zeilen der Datei wurden nicht übernommen, oder das Haus hat ihre Tickets seither geändert.',
     save: 'Als CSV speichern',
     fileName: 'Abgleich',
   },
@@ -312,6 +316,8 @@ export const importsText: Catalogue['importsText'] = {
       open: 'Sie hat erstattet…',
       ask: (agency, sum) =>
         `Hat ${agency} den Gästen dieser Vorstellung ${sum} erstattet? Dann schuldet sie so viel weniger.`,
+      exchanged: numbers =>
+        ` Das Haus hat Tickets von ${numbers} auf einen anderen Termin oder hierher getauscht, was sie vielleicht nicht weiß. Sagen Sie es ihr zuerst: Der Betrag folgt den Terminen hier.`,
       answers: { yes: 'Als erstattet buchen', no: 'Noch nicht' },
     },
     takeBack: 'Kontingent zurücknehmen',

@@ -33,7 +33,7 @@ export const fates: Record<Fate, string> = {
   'other-card':
     'The house has issued a card with that code itself, and it stays as it is. If the file’s is another one, issue a new card for its balance',
   'used-in-both':
-    'Used here, and the file has the same lower balance. Unless the file is this house’s export, check that they were not spent in both systems',
+    'Used here, and the file has just as little left. Unless the file is this house’s export, check that they were not spent in both systems',
   'unpaid-here': 'Paid in the file, but their reservation was changed here: check the payment',
   'refunded-twice':
     'Cancelled in the file, and refunded here too: check that the guest was not paid twice. If an agency sold them, it still owes them',

@@ -121,7 +121,7 @@ export const ticketQuestions = {
     ask: n => `For a performance that is a draft: ${rows(n)}.`,
     answers: {
       drafts:
-        'Give it places and prices, and put it on sale under Events: until then, Tonight and the doors do not list it',
+        'Put it on sale under Events, with places and prices if it lacks those: until then, Tonight and the doors do not list it',
     },
   },
   scanned: {

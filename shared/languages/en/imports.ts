@@ -11,6 +11,8 @@ import { rejected } from './import-rejections'
 import { rows } from './import-ticket-questions'
 import { questions } from './import-trial'
 
+const newBuyer =
+  'Under another name, an order passes to that buyer, who may be made anew: if they are one, merge them. Another e-mail address goes into the buyer’s notes.'
 const laterConsent =
   'A consent changes only if the file’s answer is later. A no without a date, or with that of the yes, counts from its import.'
 /** One row of a programme may be several performances. */
@@ -225,6 +227,8 @@ export const importsText = {
   besides: {
     'tickets kept':
       'The house has refunded, exchanged or changed their orders. If the file is right, change these at the counter.',
+    'tickets changed': newBuyer,
+    'tickets replaces': newBuyer,
     'tickets noted': 'Each is kept as a cancelled ticket. Its buyer is found or made.',
     'tickets namesake':
       'Their buyers are made anew, because only the name fits. If they are the same, merge them afterwards.',
@@ -282,7 +286,7 @@ export const importsText = {
     changedHere: (n: number, sum: string) =>
       `Of the difference, exchanged, refunded or changed here: ${count(n)} · ${sum}`,
     agrees: 'The house has every valid ticket of the file.',
-    differs: 'The house lacks tickets of the file, or has changed them since.',
+    differs: 'Rows of the file have stayed out, or the house has changed their tickets since.',
     save: 'Save as CSV',
     fileName: 'proof',
   },
@@ -317,6 +321,8 @@ export const importsText = {
       open: 'It has refunded…',
       ask: (agency: string, sum: string) =>
         `Has ${agency} refunded ${sum} to the guests of this performance? It then owes that much less.`,
+      exchanged: (numbers: string) =>
+        ` The house has moved tickets of ${numbers} to or from another date, and the agency may not know. Tell it first: the sum goes by the dates here.`,
       answers: { yes: 'Book as refunded', no: 'Not yet' },
     },
     takeBack: 'Take the quota back',

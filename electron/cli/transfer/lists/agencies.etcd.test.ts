@@ -282,6 +282,12 @@ it('lets an agency refund only its own price of one exchanged ticket, and offers
   expect((await staff.imports.quotas({})).quotas).toMatchObject([
     { held: 0, isCancelled: true, owesMinor: 18_00 },
   ])
+  await staff.events.cancel({ eventId: 'play' })
+  await expect
+    .poll(async () => (await staff.imports.quotas({})).quotas.find(own => own.eventId === 'play'), {
+      timeout: 20_000,
+    })
+    .toMatchObject({ dueMinor: 18_00, exchanged: ['A1'] })
 })
 
 it('awaits a final list that has an unreadable row, and counts one whose first order was changed here', async () => {

@@ -197,3 +197,19 @@ it('settles the entries of a cancelled and an unpaid ticket that a later list ha
     .toMatchObject({ tally: { sold: 2, came: 2 }, heads: 2, exceptions: [] })
   await expect.poll(() => scan('770001'), { timeout: 10_000 }).toBe('already-in')
 })
+
+it('lets the usher choose where one guest’s number is another’s barcode, or another’s number', async () => {
+  const { door } = house.foyer.staff
+  const list = (...rows: string[]) => ['Order,Barcode,Event,Row,Seat,Name', ...rows]
+  await house.imported('a.csv', list('8001,4455,play,1,1,Ida Varga', '4455,9900,play,1,2,Ole Brandt'))
+  await house.imported('b.csv', list('8001,9901,play,1,3,Noor Haddad'))
+  await verdictOn('9901')
+  await expect.poll(() => door.find({ text: '9900' }), { timeout: 10_000 }).toMatchObject({ isOldCode: true })
+  const found = await door.find({ text: '4455' })
+  expect([found.isOldCode, found.parties.map(own => own.name)]).toEqual([
+    undefined,
+    ['Ole Brandt', 'Ida Varga'],
+  ])
+  const verdict = await verdictOn('8001')
+  expect([verdict?.result, verdict?.name]).toEqual(['receipt', undefined])
+})

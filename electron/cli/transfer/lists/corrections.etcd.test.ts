@@ -370,3 +370,36 @@ it('asks whether to put on sale only what is not on sale', async () => {
   expect((await programme('a.csv', row)).said).toContain('Put them on sale?')
   expect((await programme('b.csv', row)).said).not.toContain('Put them on sale?')
 })
+
+it('cancels the seat that a booking has lost, also where its name was corrected', async () => {
+  const sheet = (name: string, seats: string, ...flags: string[]) =>
+    house.imported(
+      `${name}.csv`,
+      ['Name,Phone,Event,Row,Seats', `${name},01584 876543,gala,1,${seats}`],
+      ...flags,
+    )
+  await sheet('Jade', '1-2')
+  expect((await sheet('Jade Hill', '1', '--trial')).said).toContain('No longer valid: Jade · gala')
+  await sheet('Jade Hill', '1')
+  expect((await orderWith('Hill')).lines).toHaveLength(1)
+})
+
+it('shows both tickets of an order that swap their seats as changed, and keeps a new e-mail address', async () => {
+  const sheet = (email: string, ...seats: number[]) => [
+    'Order,Barcode,Event,Row,Seat,Name,Email',
+    ...seats.map((seat, n) => `K1,77000${n},gala,1,${seat},Ida Varga,${email}`),
+  ]
+  await house.imported('a.csv', sheet('ida@example.org', 1, 2))
+  const { said } = await house.imported('b.csv', sheet('ida@example.org', 2, 1), '--trial')
+  expect(said).toMatch(/Changed or completed: 2.*Here now:[^\n]* 1 1.*Here now:[^\n]* 1 2/s)
+  await house.imported('c.csv', sheet('varga@example.org', 1, 2))
+  expect(await brought(keyspace.user)).toMatchObject([
+    { email: 'ida@example.org', notes: 'varga@example.org' },
+  ])
+})
+
+it('does not call a ticket missing whose row cannot be read', async () => {
+  const sheet = (price: string) => ['Order,Event,Row,Seat,Price', 'K1,gala,1,1,20', `K2,gala,1,2,${price}`]
+  await house.imported('a.csv', sheet('20'))
+  expect((await house.imported('b.csv', sheet('#VALUE!'), '--trial')).said).not.toContain('not in this one')
+})

@@ -273,6 +273,6 @@ it('knows a used voucher by the uses that it has left', async () => {
     vouchers: ['FIVER'],
     payments: cash(28_50),
   })
-  expect((await house.imported('b.csv', list(19), '--trial')).said).toContain('Here already')
+  expect((await house.imported('b.csv', list(19), '--trial')).said).toContain('just as little left')
   expect((await house.imported('b.csv', list(5), '--trial')).said).toContain('Different here')
 })

@@ -8,7 +8,7 @@ import {
   rejectionText,
   takenAsText,
 } from '#shared/imports/file/as-read'
-import { proofOf, rejectedOf, totalOf } from '#shared/imports/file/outcome'
+import { proofOf, rejectedOf, totalOf, unlistedOf } from '#shared/imports/file/outcome'
 import type { Understood } from '#shared/imports/file/understand'
 import type { HouseTerms } from '#shared/imports/house-terms'
 import { formatMoney } from '#shared/languages/en/format'
@@ -59,7 +59,12 @@ export function reportOf({ understood, house, verdicts, importId, isTrial, ok, n
   const counts = Object.entries(text.fates).map(
     ([fate, name]) => [name, countOf(fates, fate as Fate)] as const,
   )
-  const unlisted = linesOf({ ...found, entries: verdicts.unlisted } as typeof found, house, text, formatMoney)
+  const unlisted = linesOf(
+    { ...found, entries: unlistedOf(understood, verdicts) } as typeof found,
+    house,
+    text,
+    formatMoney,
+  )
   const lines = [
     `${text.kinds[found.kind]}: ${text.read(read)}.`,
     ...linesOf(

@@ -170,9 +170,10 @@ export async function voucherShelf({
         return { fate: 'new', write: saved(own, value) }
       }
       const value = changed(held.value, fields, importId)
-      // The house's own export has the uses that are left.
+      if (!value) return { fate: 'same' }
       const withUsed = { ...fields, maxUses: maxUses && maxUses + held.value.uses }
-      if (!value || !changed(held.value, withUsed, importId)) return { fate: 'same' }
+      if (!changed(held.value, withUsed, importId))
+        return { fate: held.value.brought ? 'used-in-both' : 'same' }
       const here = entryOf(held)
       return isFromFiles(held.value)
         ? { fate: 'changed', here, write: saved(held, value) }

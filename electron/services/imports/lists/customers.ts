@@ -262,6 +262,13 @@ export async function customerShelf(
       ...(said.email && isFree && !had.unconfirmed && (replaces || !had.email) && { email: said.email }),
       consents: consentsOf(answering, had),
     }
+    const isFurtherAddress =
+      fillsOnly &&
+      !isStranger &&
+      isFree &&
+      had.email &&
+      !had.notes?.toLowerCase().includes(`${said.email}`.toLowerCase())
+    if (said.email && isFurtherAddress) fields.notes = withLines(fields.notes, said.email)
     // Several columns share the notes, so a line that a file lacks may be an empty cell.
     if (fields.notes) fields.notes = withLines(had.notes, fields.notes)
     // A later file finds the customer by this number. The house's own export has the username in its place.

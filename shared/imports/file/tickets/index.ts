@@ -50,6 +50,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
         tickets: 1,
         minor: 0,
         currency: reading.house.currency,
+        owner: row.text('order') ?? row.text('name'),
       }
       try {
         if (reversal && !row.text('seat') && discounts.test(row.text('priceName') ?? ''))

@@ -44,12 +44,9 @@ export const isSoldAhead = (row: Row<'tickets'>, { house }: Reading): boolean =>
   Date.parse(row.soldAt() ?? '') >= house.nowMs + halfDayMs
 
 /** When a row was sold, if that was on another day than its order's first row. */
-export function otherDayOf(
-  row: Row<'tickets'>,
-  order: Sold['order'],
-  { house }: Reading,
-): string | undefined {
-  const at = row.soldAt()
+export function otherDayOf(row: Row<'tickets'>, order: Sold['order'], reading: Reading): string | undefined {
+  const { house } = reading
+  const at = isSoldAhead(row, reading) ? undefined : row.soldAt()
   const dayOf = (instant: string) => localAt(Date.parse(instant), house.timeZone).slice(0, 10)
   return at && at !== order.at && (!order.at || dayOf(at) !== dayOf(order.at)) ? at : undefined
 }
@@ -103,7 +100,12 @@ export function orderFinder(reading: Reading) {
       ? [...(phones.get(lastingKey) ?? [])].indexOf(phone)
       : (phones.get(lastingKey)?.size ?? 1) - 1
     if (nth > 0) key = `${lastingKey}|${nth}`
-    const order = orders.get(key) ?? { key, ...(nth > 0 && { lastingKey }), number, at }
+    const order = orders.get(key) ?? {
+      key,
+      ...(nth > 0 && { lastingKey }),
+      number,
+      at: isSoldAhead(row, reading) ? undefined : at,
+    }
     order.buyer ??= buyerIn()
     // The counter finds an order by its note, so that has the names of its other guests.
     const guest = isNamed && nameIn(row.as<'customers'>())

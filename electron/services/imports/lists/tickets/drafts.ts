@@ -50,6 +50,7 @@ export function createDrafts(
   const moveEarlyEntries = earlyEntries(parts)
   const withScans = once(() => enteredTickets(parts.connection, { isAnyScan: true }))
   const drafts = new Set<Known>()
+  const unamended = new WeakMap<OldTicket, OldTicket>()
   const began = instantOf(clock)
   const { timeZone } = termsOf(replica.state, {})
 
@@ -201,7 +202,10 @@ export function createDrafts(
       const next = { ...ticket, ...fields }
       replace(order, ticket, next)
       if (!matched.has(ticket)) matched.delete(next)
+      unamended.set(next, unamended.get(ticket) ?? ticket)
     },
+    /** A ticket as it was before such changes. */
+    asBefore: (ticket: OldTicket): OldTicket => unamended.get(ticket) ?? ticket,
     /** Takes a ticket out of its order, for another that gets it. */
     remove({ order, old }: Match): void {
       order.elsewhere.tickets.splice(order.elsewhere.tickets.indexOf(old), 1)

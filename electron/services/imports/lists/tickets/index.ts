@@ -59,10 +59,12 @@ interface Rows {
   isAmended?: boolean | undefined
   /** The username of the last one's buyer. */
   buyer?: string | undefined
+  /** The orders whose tickets they have meant. */
+  orders: Set<Known>
   /** The tickets that they have moved, as they were. */
   moved: Match[]
 }
-const noRows = (): Rows => ({ hasValid: false, isLacking: false, moved: [] })
+const noRows = (): Rows => ({ hasValid: false, isLacking: false, orders: new Set(), moved: [] })
 
 /** Tickets that were sold elsewhere. The rows of an order change a draft of it, and the last of them writes it. */
 export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order & Stored>> {
@@ -152,7 +154,9 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       prices = entry.tickets.map(own => own.priceMinor)
     const known = matches.filter(own => own !== undefined)
     rows.buyer = known[0]?.order.buyer
-    here = known[0] && isImported(known[0].order) ? await entryOf(known[0], ...known.slice(1)) : undefined
+    for (const { order } of known) rows.orders.add(order)
+    const [had, ...alsoHad] = known.map(({ order, old }) => ({ order, old: drafts.asBefore(old) }))
+    here = had && isImported(had.order) ? await entryOf(had, ...alsoHad) : undefined
     if (entry.state === 'cancelled') return cancelRow(entry, event, matches, turn)
 
     const isPaid = entry.state === 'paid'
@@ -174,7 +178,8 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     if (first && isAmended) drafts.touch(first)
     rows.isAmended ||= isAmended
     const settled = fateWithoutChange(entry, { matches, isOther, differs, isAmended })
-    if (settled) return { fate: settled }
+    const wasAmended = known.some(({ old }) => drafts.asBefore(old) !== old)
+    if (settled) return { fate: settled === 'same' && wasAmended ? 'changed' : settled }
     // The file may have moved a ticket that the house has changed since. A further one would double it.
     const isChangedHere = (own: Match) =>
       !own.order.isOpen &&
@@ -263,9 +268,11 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
 
   /** Cancels what an earlier file had of an order, and this one lacks. @returns the row's fate, if there was any */
   async function cancelRest(entry: Sold, turn: Turn): Promise<Fate | undefined> {
-    const family = ofSameBuyer((await familyOf(orders, entry, '')).family).filter(
+    const named = ofSameBuyer((await familyOf(orders, entry, '')).family).filter(
       own => entry.order.number || own.buyer === rows.buyer,
     )
+    // Without a number, an order whose buyer has a corrected name is known only by its seats.
+    const family = entry.order.number ? named : [...new Set([...named, ...rows.orders])]
     const rest = [
       ...unmatched(family).filter(({ order, old }) => order.isOpen && turn.eventIds.includes(old.eventId)),
       ...(entry.order.hasAllDates ? onOtherDates(family, turn) : []),
@@ -279,7 +286,8 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     const lost = first && (await entryOf(first, ...more))
     const { fate } = await cancel(rest, entry, true)
     if (fate !== 'changed' && fate !== 'came-in-part') return undefined
-    here = lost
+    // The order may have passed to another buyer by now.
+    here = lost && { ...lost, order: here?.order ?? lost.order }
     return fate === 'changed' ? 'replaces' : fate
   }
 

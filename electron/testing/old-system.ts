@@ -163,7 +163,9 @@ export function openOldSystem(seed: number, { needsNumbers = false } = {}) {
       tickets: orders.flatMap(order => validOf(order).flatMap(own => ticketsOf(order, own))).sort(),
       codes: orders
         .flatMap(validOf)
-        .flatMap(own => own.codes)
+        .flatMap(own =>
+          own.isParty ? own.codes.flatMap(code => Array<string>(own.count).fill(code)) : own.codes,
+        )
         .sort(),
     }),
   }

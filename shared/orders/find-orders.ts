@@ -77,6 +77,8 @@ const seatNotSold = z.looseObject({
   eventStart: z.string(),
   placeLabel: z.string(),
   state: z.enum(['free', 'held', 'blocked']),
+  /** It is in this agency's quota. */
+  agency: z.string().optional(),
 })
 export type SeatNotSold = z.infer<typeof seatNotSold>
 

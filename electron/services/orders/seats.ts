@@ -2,6 +2,7 @@ import { answersTo } from '#shared/base/folded'
 import { noRow } from '#shared/halls/place-label'
 import type { SeatNotSold } from '#shared/orders/find-orders'
 import type { Place } from '#shared/orders/order'
+import { agencyOf } from '#shared/selling/block'
 import { slotState } from '#shared/selling/occupancy'
 import { type ReplicaState, sectionOf, shownState } from '../../replica'
 
@@ -44,10 +45,17 @@ export function seatsNamed(
             eventStart: start,
             placeLabel: `${area.value.name}, row ${row.label}, seat ${seat.label}`,
             state: notSold[standing],
+            agency: agencyHolding(state, { eventId, areaId, slot: seat.slot }),
           })
       }
     }
   return found
+}
+
+function agencyHolding({ houses }: ReplicaState, { eventId, areaId, slot }: Place): string | undefined {
+  const house = houses.get(eventId)
+  const block = house?.areas.get(areaId)?.claims.blocks.get(slot)
+  return block && agencyOf(block, house?.event?.value ?? {})
 }
 
 const notSold = {

@@ -1,5 +1,5 @@
 import ICAL from 'ical.js'
-import { isTimeZone } from '../../base/local-time'
+import { isTimeZone, localAt } from '../../base/local-time'
 import { newSheet, type Sheet } from '../../files/sheet'
 import { UnreadableFile } from '../../files/unreadable'
 
@@ -17,6 +17,14 @@ export function calendarSheet(text: string): Sheet {
     const uidOf = (part: ICAL.Component) => part.getFirstPropertyValue('uid')
     const exceptions = parts.filter(part => part.hasProperty('recurrence-id'))
     const firsts = parts.filter(part => !exceptions.includes(part))
+    for (const first of firsts) {
+      for (const part of parts)
+        if (part === first || (exceptions.includes(part) && uidOf(part) === uidOf(first)))
+          toClockOf(first, part)
+      // The library takes the start for a date only beside a rule.
+      if (first.hasProperty('rdate') && !first.hasProperty('rrule'))
+        first.addPropertyWithValue('rrule', ICAL.Recur.fromString('FREQ=DAILY;COUNT=1'))
+    }
     const events = parts.flatMap(part => {
       const isAlone = !exceptions.includes(part) || !firsts.some(first => uidOf(first) === uidOf(part))
       const own = exceptions.filter(other => !exceptions.includes(part) && uidOf(other) === uidOf(part))
@@ -29,13 +37,34 @@ export function calendarSheet(text: string): Sheet {
   return sheet
 }
 
+/** A calendar may name a zone without describing it. The library then compares times by their digits, so those in UTC get that zone's. */
+function toClockOf(first: ICAL.Component, part: ICAL.Component): void {
+  const start = first.getFirstProperty('dtstart')
+  const zone = String(start?.getParameter('tzid') ?? '')
+  if (!start || !isTimeZone(zone) || (start.getFirstValue() as ICAL.Time).zone.tzid !== 'floating') return
+  const onClock = <Value>(time: Value) =>
+    time instanceof ICAL.Time && time.zone === ICAL.Timezone.utcTimezone
+      ? ICAL.Time.fromDateTimeString(`${localAt(time.toJSDate().getTime(), zone)}:00`)
+      : time
+  for (const property of ['exdate', 'rdate'].flatMap(name => part.getAllProperties(name)))
+    property.setValues(property.getValues().map(onClock))
+  const moved = part.getFirstProperty('recurrence-id')
+  moved?.setValue(onClock(moved.getFirstValue() as ICAL.Time))
+  for (const property of part.getAllProperties('rrule')) {
+    const rule = property.getFirstValue() as ICAL.Recur
+    rule.until = onClock(rule.until)
+  }
+}
+
 function rowsOf(event: ICAL.Event): string[][] {
   if (!event.isRecurring()) return [rowOf(event.uid, event, event.startDate, event.endDate)]
   const rows: string[][] = []
   const dates = event.iterator()
   for (let date = dates.next(); date && rows.length < repeatsAtMost; date = dates.next()) {
     const { item, startDate, endDate } = event.getOccurrenceDetails(date)
-    rows.push(rowOf(`${event.uid} ${date}`, item, startDate, endDate))
+    // The start may stand among the further dates too.
+    const id = `${event.uid} ${date}`
+    if (rows.at(-1)?.[0] !== id) rows.push(rowOf(id, item, startDate, endDate))
   }
   return rows
 }

@@ -3,7 +3,7 @@ import { type Purpose, purposes } from '../../customers/profile'
 import { type Reading, shortened } from './reading'
 
 export const hasDied =
-  /\b(deceased|dec d|decd|died|dead|passed away|r ?i ?p|the late|^late$|verstorben|gestorben)\b/
+  /\b(deceased|dec d|decd|died|dead|passed away|r ?i ?p|the late|^late$|ex(ecut)?ors of|estate of|verstorben|gestorben)\b/
 /** A note with only these words beside the death leaves no doubt. */
 const besideDeath =
   /\b(sadly|has|is|now|s?he|in|on|last|year|customer|patron|recently|ist|leider|am|im|(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)\w*|\d+\w*)\b/g

@@ -166,6 +166,9 @@ export const voucherReader: Reader<'vouchers', Entry<'vouchers'>> = {
 
 const namesLimit =
   /\b(only|over|above|min(imum)?|or more|at least|up to|max(imum)?|capped|spend|when you|if you|excl\w*|except|not (valid|for|on|with)|valid (for|on)|(mon|tue|wed|thu|fri|sat)[-–]\w+|first (\d|order|booking)|groups?|(under|over) \d+s?|matinees?|(mon|tues|wednes|thurs|fri|satur|sun|week)days?|nur|ab|mindest\w+)\b|\d\+/i
+/** A percentage or a set price here holds for all tickets of an order. */
+const forSomeTickets =
+  /\b(kids?|child(ren)?|(an?|one|two|three|four|\d+|pair of|free|second|2nd|third|extra) (free )?(tickets?|seats?|karten?)|buy \w+ get|bogof|\d ?for ?\d|early ?bird|panto\w*|freikarten?)\b/i
 const forEachTicket =
   /\b(per|each|every|any|all|a|pro|je(de)?) (tickets?|seats?|person|adult|child|karten?)\b|\b(tickets?|seats?) (for|at) |\beach$|\d (tickets|seats)\b|\bfor a (quid|pound|fiver|tenner)/i
 
@@ -174,7 +177,7 @@ function saysMoreThan({ kind }: Entry<'vouchers'>['discount'], name: string, { h
   const words = ` ${folded(name)} `
   return (
     namesLimit.test(name) ||
-    (kind === 'amount' && forEachTicket.test(name)) ||
+    (kind === 'amount' ? forEachTicket : forSomeTickets).test(name) ||
     house.performances.some(own =>
       words.includes(` ${folded(own.name).replace(/^(the|an?|der|die|das) /, '')} `),
     )

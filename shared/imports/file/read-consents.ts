@@ -24,7 +24,9 @@ const refusal =
 
 function remarksIn(name: string): string[] {
   const [remark = ''] =
-    /\(.*\)|^(the )?late (?=mrs?\b|miss |ms |dr )|^the late | (RIP|R\.I\.P\.?)$|†/i.exec(name) ?? []
+    /\(.*\)|^(the )?late (?=mrs?\b|miss |ms |dr )|^the late |^(the )?(ex(ecut)?ors|estate) of | (RIP|R\.I\.P\.?)$|†/i.exec(
+      name,
+    ) ?? []
   return [remark, ...(refusal.exec(name.replace(remark, ''))?.slice(0, 1) ?? [])].filter(Boolean)
 }
 

@@ -7,7 +7,7 @@ import { rows } from './import-ticket-questions'
 import { questions } from './import-trial'
 
 const newBuyer =
-  'Mit einem anderen Namen geht ein Auftrag an diesen Käufer, der dann vielleicht neu angelegt wird: Sind es dieselben, führen Sie sie zusammen. Eine andere E-Mail-Adresse kommt in seine Notizen.'
+  'Hat eine Zeile einen anderen Namen, geht ihr Auftrag an diesen Käufer, der dann vielleicht neu angelegt wird: Sind es dieselben, führen Sie sie zusammen. Eine andere E-Mail-Adresse kommt in seine Notizen.'
 const laterConsent =
   'Eine Einwilligung ändert sich nur, wenn die Antwort der Datei jünger ist. Ein Nein ohne Datum oder mit dem des Ja zählt ab seinem Import.'
 const entries = (n: number, arePerformances: boolean) =>

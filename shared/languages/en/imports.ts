@@ -12,7 +12,7 @@ import { rows } from './import-ticket-questions'
 import { questions } from './import-trial'
 
 const newBuyer =
-  'Under another name, an order passes to that buyer, who may be made anew: if they are one, merge them. Another e-mail address goes into the buyer’s notes.'
+  'If a row has another name, its order passes to that buyer, who may be made anew: if they are one, merge them. Another e-mail address goes into the buyer’s notes.'
 const laterConsent =
   'A consent changes only if the file’s answer is later. A no without a date, or with that of the yes, counts from its import.'
 /** One row of a programme may be several performances. */

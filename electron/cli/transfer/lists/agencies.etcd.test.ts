@@ -401,3 +401,18 @@ it('says that an agency still owes the rest of a cancelled ticket that it has re
   })
   expect((await list('cancelled')).said).toContain('still owes the rest')
 })
+
+it('takes back a list that has moved a booking to another date, and names the agency of a held seat', async () => {
+  for (const eventId of ['play', 'gala']) await holdQuota(eventId)
+  for (const date of ['play', 'gala'])
+    await house.imported(
+      `${date}.csv`,
+      ['Order,Barcode,Event,Row,Seat', `A1,TL1001,${date},1,1`],
+      '--agency',
+      agency,
+    )
+  expect(await house.takenBack('gala.csv')).toMatchObject({ stay: [] })
+  expect((await orderWith('A1')).lines).toMatchObject([{ eventId: 'play' }])
+  const { notSold } = await house.foyer.staff.orders.find({ of: { by: 'text', text: 'row 1 seat 2 gala' } })
+  expect(notSold).toMatchObject([{ state: 'blocked', agency }])
+})

@@ -276,3 +276,10 @@ it('knows a used voucher by the uses that it has left', async () => {
   expect((await house.imported('b.csv', list(19), '--trial')).said).toContain('just as little left')
   expect((await house.imported('b.csv', list(5), '--trial')).said).toContain('Different here')
 })
+
+it('says that a new voucher has the code of a gift card', async () => {
+  await house.imported('a.csv', ['Gift card,Balance', 'GV-0001,20'])
+  expect((await house.imported('b.csv', ['Promo code,Discount', 'GV-0001,5%'], '--trial')).said).toContain(
+    'shares its code',
+  )
+})

@@ -134,6 +134,7 @@ export async function voucherShelf({
 }: Occasion): Promise<Shelf<Entry<'vouchers'>, StoredVoucher>> {
   const records = await readAll(parts.connection, voucher)
   const { codeOf, known } = byCode(records, voucher)
+  const isGiftCode = await codesInUse(parts.connection, 'gift')
   function entryOf(held: Held<StoredVoucher>) {
     const { name, discount, maxUses, uses, from, until } = held.value
     return {
@@ -167,7 +168,7 @@ export async function voucherShelf({
         const value = made<StoredVoucher>({ v: 1, uses: 0, ...fields }, { importId })
         const own = newHeld(voucher.key(code), value)
         known.set(joined(code), own)
-        return { fate: 'new', write: saved(own, value) }
+        return { fate: isGiftCode(code) ? 'shares-code' : 'new', write: saved(own, value) }
       }
       const value = changed(held.value, fields, importId)
       if (!value) return { fate: 'same' }

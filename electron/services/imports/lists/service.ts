@@ -152,7 +152,7 @@ export function createImports(parts: Parts): Imports {
       )
       const occasion = { parts, by, importId }
       const takeBack = createTakeBack({ importId, isTrial, earlier })
-      return patiently(importId, async () => {
+      return patiently(record.fileName, async () => {
         const writer = await openWriter(occasion, { ...record }, 'rows-taken-back')
         return takeBack(await openShelf(kind, occasion), writer)
       })

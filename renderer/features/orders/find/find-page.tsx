@@ -80,11 +80,13 @@ function NotSold() {
   if (notSold.length === 0) return null
   return (
     <ul className="grid shrink-0 gap-0.5 border-line border-b bg-sunken px-4 py-2 text-ink-soft">
-      {notSold.map(({ eventId, eventName, eventStart, placeLabel, state }) => (
+      {notSold.map(({ eventId, eventName, eventStart, placeLabel, state, agency }) => (
         <li key={`${eventId} ${placeLabel}`}>
           <span className="font-[550]">{named(eventName)}</span>
           {`, ${dayAndTime(eventStart, Date.now(), timeZone)}: `}
-          {ordersText.notSold[state](named(placeLabel))}
+          {agency
+            ? ordersText.notSold.inQuota(named(placeLabel), agency)
+            : ordersText.notSold[state](named(placeLabel))}
         </li>
       ))}
     </ul>

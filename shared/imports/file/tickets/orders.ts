@@ -116,7 +116,7 @@ export function orderFinder(reading: Reading) {
       ...row
         .headed('refunded')
         .flatMap(({ heading, cell }) => (/[1-9]/.test(cell) ? `${heading}: ${cell}` : [])),
-      ...row.all('paidBy').filter(cell => !stateIn(cell)),
+      ...row.all('paidBy').filter(cell => !stateIn(cell) || (!isUnpaid && stateIn(cell) === 'unpaid')),
       ...row.all('notes'),
     ])
       addNote(order, note, isUnpaid)

@@ -163,7 +163,7 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
     // Where other columns say that it is paid, a way such as `Unpaid` contradicts them, but `Pay on collection` does not.
     !isOpen &&
       isCalledPaid &&
-      (wayUndone.test(by) || (stateIn(by) === 'unpaid' && !/pay/i.test(by))) &&
+      (wayUndone.test(by) || (stateIn(by) === 'unpaid' && !/collect/i.test(by) && !wasScanned(row))) &&
       meaning(by),
     noted && meaning(noted),
     !isOpen && isCalledPaid && !noted && debt && reading.origin !== ownSystem && meaning(shortened(debt)),

@@ -43,6 +43,8 @@ export const ordersText: Catalogue['ordersText'] = {
     free: place => `${place} ist frei.`,
     held: place => `${place} liegt gerade in einem Warenkorb und ist nicht verkauft.`,
     blocked: place => `${place} ist vom Haus gesperrt und nicht verkauft.`,
+    inQuota: (place, agency) =>
+      `${place} gehört zum Kontingent von ${agency}. Noch hat keine Liste einen Verkauf gemeldet.`,
   },
   keys: { slash: '/', enter: 'Enter', escape: 'Esc' },
   invoiced: 'Auf Rechnung',

@@ -47,6 +47,8 @@ export const ordersText = {
     free: (place: string) => `${place} is free: nobody has it.`,
     held: (place: string) => `${place} is in a basket right now, not sold.`,
     blocked: (place: string) => `${place} is held by the house, not sold.`,
+    inQuota: (place: string, agency: string) =>
+      `${place} is in the quota of ${agency}. No list has reported it as sold yet.`,
   },
   keys: { slash: '/', enter: 'Enter', escape: 'Esc' },
 

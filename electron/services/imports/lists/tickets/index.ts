@@ -349,7 +349,8 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
 
     async restore(held: HeldOrder, value) {
       if (!keepsEntries(held.value, value, (await entered()).get(held.value.orderId) ?? [])) return 'came-in'
-      for (const { eventId } of held.value.elsewhere?.tickets ?? []) await places.load(eventId)
+      for (const { eventId } of [...(held.value.elsewhere?.tickets ?? []), ...(value?.lines ?? [])])
+        await places.load(eventId)
       const seated = value && withPlacesAgain(places, replica.state, held.value, value)
       if (value && !seated) return 'places-gone'
       const { agency } = held.value.elsewhere ?? {}

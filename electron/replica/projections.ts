@@ -47,16 +47,14 @@ export function apply(state: ReplicaState, change: Change, touched: Touched): vo
   if (kind) touched.kinds.add(kind.name)
   if (kind === keyspace.conflict || kind === keyspace.era) touched.lostSales = true
   if (kind === keyspace.user) touched.users.add(parts[0] ?? '')
+  if (kind === keyspace.order) touched.orders.add(change.key)
   if (kind === keyspace.mail) touched.mail.add(parts[0] ?? '')
   if (change.type === 'delete') {
     if (kind === keyspace.order) state.reservations.delete(change.key)
     projection?.remove(state, parts, change.key, touched)
     return
   }
-  if (kind === keyspace.order) {
-    noteOrder(state, change.kv)
-    touched.orders.add(change.key)
-  }
+  if (kind === keyspace.order) noteOrder(state, change.kv)
   if (kind === keyspace.audit) noteBasketEnd(state, change.kv.value)
   if (kind ? !projection && kind.isWhole(change.kv.value) : isOfLaterKind(change.kv.value)) return
   const decoded = kind?.decode(change.kv.value) ?? {

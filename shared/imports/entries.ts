@@ -145,6 +145,8 @@ const sold = z.strictObject({
         /** Without an area, any free seat will do. Without a slot, any place of the area. */
         areaId: id.optional(),
         slot: z.number().int().min(0).max(999_999).optional(),
+        /** Without a slot: the kind of place that the guest needs, if one is free. */
+        needs: z.enum(['wheelchair', 'companion']).optional(),
         /** Without a slot: those of the row that the guest wants, if one is free. */
         among: z.array(z.number()).max(1_000).optional(),
         code: z.string().min(1).max(400).optional(),

@@ -168,7 +168,7 @@ const namesLimit =
   /\b(only|over|above|min(imum)?|or more|at least|up to|max(imum)?|capped|spend|when you|if you|excl\w*|except|not (valid|for|on|with)|valid (for|on)|(mon|tue|wed|thu|fri|sat)[-–]\w+|first (\d|order|booking)|groups?|(under|over) \d+s?|matinees?|(mon|tues|wednes|thurs|fri|satur|sun|week)days?|nur|ab|mindest\w+)\b|\d\+/i
 /** A percentage or a set price here holds for all tickets of an order. */
 const forSomeTickets =
-  /\b(kids?|child(ren)?|(an?|one|two|three|four|\d+|pair of|free|second|2nd|third|extra) (free )?(tickets?|seats?|karten?)|buy \w+ get|bogof|\d ?for ?\d|early ?bird|panto\w*|freikarten?)\b/i
+  /\b(kids?|child(ren)?|(an?|one|two|three|four|\d+|pair of|free|second|2nd|third|extra) (free )?(tickets?|seats?|karten?)|free|carers?|companions?|seats?|buy \w+ get|bogof|\d ?for ?\d|early ?bird|panto\w*|freikarten?)\b/i
 const forEachTicket =
   /\b(per|each|every|any|all|a|pro|je(de)?) (tickets?|seats?|person|adult|child|karten?)\b|\b(tickets?|seats?) (for|at) |\beach$|\d (tickets|seats)\b|\bfor a (quid|pound|fiver|tenner)/i
 
@@ -240,7 +240,7 @@ function discountIn(row: Row<'vouchers'>, reading: Reading): Entry<'vouchers'>['
     (isPlain && reading.ask('plain-discount', cell) === 'percent')
   ) {
     const percent = /^(\d{1,3}(?:[.,]\d\d?)?) ?%?(?: off)?$/i.exec(cell)?.[1]
-    if (!percent) throw new Rejection('sum', cell)
+    if (!percent) throw new Rejection('percent', cell)
     const said = Number(percent.replace(',', '.'))
     const isShare =
       said > 0 &&

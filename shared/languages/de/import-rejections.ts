@@ -32,7 +32,8 @@ export const rejected: Catalogue['importsText']['rejected'] = {
       ? `„${value}“ ist nicht als Betrag in dieser Währung zu lesen, wie etwa 12,50.`
       : 'Sie hat keinen Betrag.',
   minus: value => `„${value}“ liegt unter null; das kann dieser Betrag nicht.`,
-  percent: value => `„${value}“ ist kein Rabatt: Der liegt über 0 % und bei höchstens 100 %.`,
+  percent: value =>
+    `„${value}“ ist nicht der Prozentsatz, den Zeile oder Spalte ankündigen: Der liegt über 0 % und bei höchstens 100 %.`,
   'no-discount': value =>
     `„${value}“ ist kein Prozentsatz, Betrag oder Festpreis. Importieren Sie Geschenkkarten und Guthaben als eigene Liste.`,
   'other-time': value =>
@@ -55,7 +56,7 @@ export const rejected: Catalogue['importsText']['rejected'] = {
     'Sie nimmt einen anderen Betrag zurück, als ihre Tickets kosten, oder sagt nicht, welche es sind. Ziehen Sie ihren Betrag vom Preis des Auftrags ab, oder nennen Sie deren Plätze oder Anzahl.',
   'how-many': value => `„${value}“ können mehrere Gäste sein. Geben Sie der Zeile ihre Zahl der Tickets.`,
   'seat-count': value =>
-    `„${value}“ nennt nicht so viele Plätze, wie die Zeile Tickets hat. Nennen Sie jeden, etwa C7, C8.`,
+    `„${value}“ lässt sich nicht als ein Platz je Ticket der Zeile lesen. Nennen Sie jeden, mit Kommas und nach seinem Bereich, etwa Parkett C7, C8, Rang A1.`,
   'only-deposit': () =>
     'Sie nennt die Anzahlung einer Reservierung, aber nicht, was die Tickets kosten. Fügen Sie eine Spalte „Summe“ hinzu.',
   unbalanced: value => `Gezahltes und Offenes, ${value}, ist weniger, als die Tickets kosten.`,

@@ -209,7 +209,7 @@ export const importsText: Catalogue['importsText'] = {
   here: line => `    Jetzt hier: ${line}`,
   unlisted: n => `Aus einer früheren Datei, aber nicht in dieser: ${counted(n, 'Ticket', 'Tickets')}`,
   unlistedNext:
-    'Sie bleiben, wie sie hier sind, und eine Vorverkaufsstelle schuldet ihre. Wurden sie storniert oder umgebucht, nehmen Sie sie mit dem Status „storniert“ in die Datei auf.',
+    'Sie bleiben, wie sie hier sind, und eine Vorverkaufsstelle schuldet ihre. Wurden sie storniert oder umgebucht, nehmen Sie sie mit dem Status „storniert“ in die Datei auf. Ist der Gast eingelassen oder wurde der Auftrag hier geändert, erstatten Sie sie stattdessen an der Kasse.',
   deposit: sum => `Anzahlung des Auftrags ${sum}`,
   exchanged: 'nicht mehr: gegen andere Plätze getauscht, die ihr Auftrag zeigt',
   alsoExchanged: n => `und ${count(n)} gegen andere Plätze getauscht, die ihr Auftrag zeigt`,

@@ -26,7 +26,8 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
   sum: value =>
     value ? `“${value}” cannot be read as a sum in this currency, such as 12.50.` : 'It has no sum.',
   minus: value => `“${value}” is below zero, which this sum cannot be.`,
-  percent: value => `“${value}” is no discount: that is above 0 % and at most 100 %.`,
+  percent: value =>
+    `“${value}” is not the percentage that its row or its column says: that is above 0 % and at most 100 %.`,
   'no-discount': value =>
     `“${value}” is no percentage, amount or set price. Import gift cards and credit as a list of their own.`,
   'other-time': value =>
@@ -49,7 +50,7 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
     'It takes back another sum than its tickets cost, or does not say which they are. Take its sum off the order’s price, or name their seats or their number.',
   'how-many': value => `“${value}” may be several guests. Give the row its number of tickets.`,
   'seat-count': value =>
-    `“${value}” does not name as many seats as the row has tickets. Name each, such as C7, C8.`,
+    `“${value}” is not read as one seat for each of the row’s tickets. Name each, with commas and after its section, such as Stalls C7, C8, Circle A1.`,
   'only-deposit': () =>
     'It says what was paid of a reservation, but not what its tickets cost. Add a column “Total”.',
   unbalanced: value => `What is paid and what is still to pay, ${value}, is less than its tickets cost.`,

@@ -218,7 +218,7 @@ export const importsText = {
   here: (line: string) => `    Here now: ${line}`,
   unlisted: (n: number) => `Brought by an earlier file, but not in this one: ${counted(n, 'ticket')}`,
   unlistedNext:
-    'They stay as they are here, and an agency still owes its own. If they were cancelled or moved to another day, add them to the file with the state “cancelled”.',
+    'They stay as they are here, and an agency still owes its own. If they were cancelled or moved to another day, add them to the file with the state “cancelled”. If the guest has come in, or the order was changed here, refund them at the counter instead.',
   deposit: (sum: string) => `deposit of the order ${sum}`,
   exchanged: 'no longer: exchanged for other places, which its order shows',
   alsoExchanged: (n: number) => `and ${count(n)} exchanged for other places, which its order shows`,

@@ -213,3 +213,13 @@ it('lets the usher choose where one guest’s number is another’s barcode, or 
   const verdict = await verdictOn('8001')
   expect([verdict?.result, verdict?.name]).toEqual(['receipt', undefined])
 })
+
+it('forgets the guests of an import that is taken back', async () => {
+  const { door } = house.foyer.staff
+  await imported('a.csv', 'K1,770001,play,1,1,20,Ida Varga,paid')
+  await verdictOn('nonsense')
+  const listed = async () => (await door.find({ text: 'Varga' })).parties
+  await expect.poll(listed, { timeout: 10_000 }).toHaveLength(1)
+  await house.takenBack('a.csv')
+  await expect.poll(listed, { timeout: 10_000 }).toEqual([])
+})

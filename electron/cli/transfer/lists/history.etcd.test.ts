@@ -1,10 +1,14 @@
 import { expect, it } from 'vitest'
+import type { PlanSeat } from '#shared/halls/plan'
+import { gridPlan } from '#shared/testing/grid-plan'
 import { stepOn } from '../../../testing/goods-house'
+import { publishPlan } from '../../../testing/halls'
 import { openSmallHouse, smallHouse } from '../../../testing/house'
 import type { Importing } from '../../../testing/importing'
 import { holdSingle } from '../../../testing/season-house'
-import { cash } from '../../../testing/terminal'
+import { cash, startTerminal } from '../../../testing/terminal'
 import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
+import { workerCluster } from '../../../testing/worker-cluster'
 import { answerOf } from '../../testing'
 
 let house: Importing
@@ -282,4 +286,23 @@ it('says that a new voucher has the code of a gift card', async () => {
   expect((await house.imported('b.csv', ['Promo code,Discount', 'GV-0001,5%'], '--trial')).said).toContain(
     'shares its code',
   )
+})
+
+it('gives a guest in a wheelchair such a place, and the carer the seat beside it', async () => {
+  const marks: Record<string, Partial<PlanSeat>> = {
+    's1-2-1': { kind: 'wheelchair' },
+    's1-2-2': { kind: 'companion', companionOf: 's1-2-1' },
+  }
+  await using till = await startTerminal(await workerCluster(), {
+    id: 'T02',
+    namespace: house.foyer.keys.namespace,
+  })
+  await publishPlan(till.halls, gridPlan({ rows: 2, seats: 4, change: seat => ({ ...marks[seat.seatId] }) }))
+  const { house: terms } = await house.foyer.staff.imports.list({})
+  await house.imported('p.csv', [
+    'Event,Start,Location,Price',
+    `gig,2099-01-01 20:00,${terms.layouts[0]?.hall},16`,
+  ])
+  await house.imported('a.csv', ['Order,Event,Type,Qty,Total', 'K1,gig,Wheelchair + carer,2,16'])
+  expect((await orderWith('K1')).lines.map(own => own.seatKind)).toEqual(['wheelchair', 'companion'])
 })

@@ -29,6 +29,19 @@ export function refineDiscounted(table: Columns, match: Match): void {
   else [match[sumAt], match[netAt]] = ['', 'total']
 }
 
+/** Beside a commission, a sum may be what the agency pays on. It is not, if a row with a commission has its whole price there. */
+export function isNetOfCommission({ headings, rows }: Columns, match: Match, sumAt: number): boolean {
+  const [priceAt, commissionAt] = [
+    match.indexOf('price'),
+    headings.findIndex(own => /commission|provision/.test(plain(own))),
+  ]
+  if (priceAt < 0 || commissionAt < 0 || /^gross/.test(plain(headings[sumAt] ?? ''))) return false
+  return !rows.some(({ cells }) => {
+    const [price = 0, sum = 0] = [priceAt, sumAt].map(n => minorIn(cells[n] ?? '', 'EUR') ?? 0)
+    return /[1-9]/.test(cells[commissionAt] ?? '') && sum > 0 && sum % price === 0
+  })
+}
+
 /** A discount is read only beside a price that may be the one before it. */
 export function matchDiscount(table: Columns, match: Match): void {
   if (!/^(?!.*paid)./.test(plain(table.headings[match.indexOf('price')] ?? ''))) return

@@ -16,9 +16,8 @@ import {
 import { hasTime, isDate, timeIn } from '../dates'
 import { orderSumHeadings, sumHeadings, ticketNumberHeadings } from '../fields'
 import { isPlainWay, stateIn } from '../tickets/state'
-
 import { headCountIn } from './head-count'
-import { preferTotal, refineDiscounted, refineDue } from './ticket-sums'
+import { isNetOfCommission, preferTotal, refineDiscounted, refineDue } from './ticket-sums'
 
 /** Unlike `free`, which is a sum. */
 const isWord = (cell: string) => !/\d/.test(cell) && minorIn(cell, 'EUR') === undefined
@@ -70,14 +69,7 @@ export function refineTickets(table: Columns, match: Match): void {
       /\b(ex|excl?\w*|net|before)\b/i.test(table.headings[n] ?? '')
     )
       match[n] = ''
-    // Beside a commission, a sum may be what the agency pays on.
-    else if (
-      field === 'total' &&
-      match.includes('price') &&
-      headings.some(own => /commission|provision/.test(own)) &&
-      !/^gross/.test(headings[n] ?? '')
-    )
-      match[n] = ''
+    else if (field === 'total' && isNetOfCommission(table, match, n)) match[n] = ''
     else if (field === 'discount') match[n] = ''
     else if (field === 'people' && (!areCounts(samples) || /^\D*[€£$]\D*$/.test(table.headings[n] ?? '')))
       match[n] = ''

@@ -9,7 +9,7 @@ import { dated, performanceFinder, performanceSaid } from './performances'
 import { openReversals } from './reversals'
 import { saleReader } from './sale'
 import { seatCount, seatsSaid } from './seats'
-import { isPartRefunded, isReturn, stateOf } from './state'
+import { isComp, isPartRefunded, isReturn, stateOf } from './state'
 import { sumFinder } from './sums'
 
 type Sold = Entry<'tickets'>
@@ -75,6 +75,8 @@ export const ticketReader: Reader<'tickets', Sold> = {
           sale.tickets = row.tickets() ?? (seatCount(row) || 1)
           Object.assign(sale, sumOf(row, { tickets: sale.tickets, isPaid: state === 'paid' }))
         }
+        // Nothing is left to pay for a comp.
+        if (state === 'unpaid' && sale.minor === 0 && isComp(row)) state = 'paid'
         const isRefunded =
           sale.minor === 0 && Boolean(row.minor('refunded', sale.currency)) && !isPartRefunded(row)
         const entry = read(row, isRefunded || sale.tickets === 0 ? 'cancelled' : state, sale)

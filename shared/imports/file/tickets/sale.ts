@@ -30,7 +30,7 @@ import {
   type sumFinder,
 } from './sums'
 import { wholeRowsIn } from './whole-rows'
-import { rowWished, wishIn } from './wishes'
+import { needsOf, rowWished, wishIn } from './wishes'
 
 type Sold = Entry<'tickets'>
 type TicketRow = Row<'tickets'>
@@ -211,6 +211,7 @@ export function saleReader(
     const isScanned = !isVoid && isTonight && wasScanned(row)
     const tickets = sharesOf(sale.minor, weights).map((priceMinor, n) => ({
       ...(found[n] ?? (inAreas[n] ? { areaId: inAreas[n] } : (inRow ?? anywhere))),
+      ...(hasWish && needsOf(row, n) && { needs: needsOf(row, n) }),
       code: codes[n],
       ...(hasOneCode && (n === 0 ? { isCodeShared: true } : { partyCode: codes[0] })),
       ...(isScanned && n < scannedCount(row) && { wasScanned: true }),

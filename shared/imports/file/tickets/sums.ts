@@ -185,7 +185,7 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
     if (
       price &&
       given !== undefined &&
-      tickets > 1 &&
+      (tickets > 1 || (goesBySum && given < price)) &&
       overMinor !== 0 &&
       given !== price &&
       !isFeeOnTop &&

@@ -31,3 +31,12 @@ export function rowWished(row: Row<'tickets'>, areas: readonly HouseArea[], { se
   )
   return other ? undefined : found
 }
+
+/** In a row that speaks of a wheelchair, the first ticket needs such a place, and the second the seat beside it. */
+export const needsOf = (row: Row<'tickets'>, n: number) =>
+  /wheel ?chair|rollstuhl/i.test([...row.all('seat'), ...row.all('priceName'), ...row.all('area')].join())
+    ? (['wheelchair', 'companion'] as const)[
+        n +
+          Number(/^\W*(carer|companion|begleit)|chair (carer|companion)$/i.test(row.text('priceName') ?? ''))
+      ]
+    : undefined

@@ -1,3 +1,4 @@
+import type { Entry } from '#shared/imports/entries'
 import type { Order, Place } from '#shared/orders/order'
 import { agencyOf } from '#shared/selling/block'
 import { slotState } from '#shared/selling/occupancy'
@@ -58,12 +59,12 @@ export function openPlaces({ connection, replica }: Parts) {
     return undefined
   }
 
-  /** A place of the agency's quota, or else a free one. Without an area, an ordinary seat. @param among its only slots */
+  /** A place of the agency's quota, or else a free one. Without an area, an ordinary seat. `among` has its only slots, and `needs` its kind. */
   function pick(
     eventId: string,
     wanted: string | undefined,
     agency: string | undefined,
-    among?: readonly number[],
+    { among, needs }: Pick<Entry<'tickets'>['tickets'][number], 'among' | 'needs'> = {},
   ): Place | undefined {
     const house = houseOf(eventId)
     const next = (name: string, end: number, fits: (slot: number) => boolean) => {
@@ -83,7 +84,7 @@ export function openPlaces({ connection, replica }: Parts) {
     for (const from of new Set([agency, undefined]))
       for (const [areaId, kept] of areas) {
         const slot = next(
-          `${eventId} ${areaId} ${from} ${among?.[0]}`,
+          `${eventId} ${areaId} ${from} ${among?.[0]} ${needs}`,
           kept.area?.value.capacity ?? 0,
           at => {
             if (among && !among.includes(at)) return false
@@ -94,7 +95,7 @@ export function openPlaces({ connection, replica }: Parts) {
             if (!found || holderOf(place, agency)) return false
             if (from) return agencyAt(place) === from
             const isFree = planned.has(claimKey(place)) || shownState(kept, at) === slotState.free
-            return isFree && !claimAt(place) && (found.kind ?? 'seat') === 'seat'
+            return isFree && !claimAt(place) && (found.kind ?? 'seat') === (needs ?? 'seat')
           },
         )
         if (slot !== undefined) return { eventId, areaId, slot }

@@ -38,7 +38,7 @@ export function createSeating({ connection, replica }: Parts, orders: Orders, pl
     const found: Place[] = []
     const fresh: Place[] = []
     let verdict: Verdict | undefined
-    for (const [n, { areaId, slot, among, code = '' }] of entry.tickets.entries()) {
+    for (const [n, { areaId, slot, among, needs, code = '' }] of entry.tickets.entries()) {
       const refused = async (
         reason: NonNullable<Taken['refused']>['reason'],
         holder: Holder = { name: '' },
@@ -55,7 +55,7 @@ export function createSeating({ connection, replica }: Parts, orders: Orders, pl
       const place =
         stays ??
         named ??
-        (among && places.pick(eventId, areaId, agency, among)) ??
+        ((among ?? needs) && places.pick(eventId, areaId, agency, { among, needs })) ??
         places.pick(eventId, areaId, agency)
       const isOwn = stays !== undefined || (named !== undefined && isLeft(named, n))
       const holder = place && !isOwn ? places.holderOf(place, agency) : undefined

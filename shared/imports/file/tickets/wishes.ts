@@ -33,10 +33,11 @@ export function rowWished(row: Row<'tickets'>, areas: readonly HouseArea[], { se
 }
 
 /** In a row that speaks of a wheelchair, the first ticket needs such a place, and the second the seat beside it. */
-export const needsOf = (row: Row<'tickets'>, n: number) =>
-  /wheel ?chair|rollstuhl/i.test([...row.all('seat'), ...row.all('priceName'), ...row.all('area')].join())
-    ? (['wheelchair', 'companion'] as const)[
-        n +
-          Number(/^\W*(carer|companion|begleit)|chair (carer|companion)$/i.test(row.text('priceName') ?? ''))
-      ]
-    : undefined
+export function needsOf(row: Row<'tickets'>, n: number) {
+  const said = [...row.all('seat'), ...row.all('priceName'), ...row.all('area')].join()
+  if (!/wheel ?chair|rollstuhl/i.test(said)) return undefined
+  const isOnlyCarer = /^\W*(carer|companion|begleit)|chair (carer|companion)$/i.test(
+    row.text('priceName') ?? '',
+  )
+  return (['wheelchair', 'companion'] as const)[isOnlyCarer ? n + 1 : n]
+}

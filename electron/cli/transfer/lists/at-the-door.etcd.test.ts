@@ -216,9 +216,10 @@ it('lets the usher choose where one guest’s number is another’s barcode, or 
 
 it('forgets the guests of an import that is taken back', async () => {
   const { door } = house.foyer.staff
-  await imported('a.csv', 'K1,770001,play,1,1,20,Ida Varga,paid')
+  // A door that opens reads its whole list anew, so that comes first.
   await verdictOn('nonsense')
-  const listed = async () => (await door.find({ text: 'Varga' })).parties
+  await imported('a.csv', 'K100,770001,play,1,1,20,,paid')
+  const listed = async () => (await door.find({ text: 'K100' })).parties
   await expect.poll(listed, { timeout: 10_000 }).toHaveLength(1)
   await house.takenBack('a.csv')
   await expect.poll(listed, { timeout: 10_000 }).toEqual([])

@@ -1,7 +1,9 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { allUnder } from '../cluster/all-under'
 import type { Connection } from '../cluster/model'
+import type { keyspace } from '../keyspace'
 import { startFoyer } from './foyer'
 import { workerCluster } from './worker-cluster'
 
@@ -40,3 +42,9 @@ export async function startImporting(
   }
 }
 export type Importing = Awaited<ReturnType<typeof startImporting>>
+
+/** The performances or customers that imports have made or changed. */
+export const broughtOf = async <Kind extends typeof keyspace.event | typeof keyspace.user>(
+  { foyer }: Importing,
+  kind: Kind,
+) => (await allUnder(foyer.keys, kind.prefix())).map(kv => kind.read(kv)).filter(own => own.brought)

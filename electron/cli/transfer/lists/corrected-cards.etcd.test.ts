@@ -1,0 +1,56 @@
+import { expect, it } from 'vitest'
+import { allUnder } from '../../../cluster/all-under'
+import { put } from '../../../cluster/txn'
+import { keyspace } from '../../../keyspace'
+import type { Importing } from '../../../testing/importing'
+import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
+import { answerOf } from '../../testing'
+
+/* A manager corrects her list of gift cards, and imports it again. */
+
+let house: Importing
+ticketImportsForEachTest(answerOf, own => {
+  house = own
+})
+
+it('warns of a gift card whose zeros were put back, and ends one that was only a test', async () => {
+  await house.imported('a.csv', ['Gift card,Balance', '4711,20'])
+  expect((await house.imported('b.csv', ['Gift card,Balance', '0004711,20'], '--trial')).said).toContain(
+    'more or fewer zeros',
+  )
+  await house.imported('c.csv', ['Gift card,Balance,Test card', '4711,20,yes'])
+  expect(await house.foyer.staff.codes.gift({ code: '4711' })).toMatchObject({ balanceMinor: 0 })
+})
+
+it('says what taking back removes, and what it only sets back', async () => {
+  await house.imported('a.csv', ['Code,Balance', 'GC1001,20'])
+  await house.imported('b.csv', ['Code,Balance', 'GC1001,15', 'GC1002,30', 'GC1003,30'])
+  expect((await house.takenBack('b.csv')).said).toContain('Removed: 2. Set back to before the import: 1.')
+})
+
+it('says that it has kept cards which are all blocked', async () => {
+  const { written, said } = await house.imported('a.csv', ['Code,Balance,Status', 'GC1001,20,blocked'])
+  expect([written, said]).toEqual([0, expect.stringMatching(/the door can say so: 1.\nDone/)])
+})
+
+it('writes off a card that a later file has ended', async () => {
+  await house.imported('a.csv', ['Code,Balance,Expires', 'GC1001,20,2099-12-31'])
+  await house.imported('b.csv', ['Code,Balance,Expires', 'GC1001,20,2020-12-31'])
+  const cards = await allUnder(house.foyer.keys, keyspace.gift.prefix())
+  expect(cards.map(kv => keyspace.gift.read(kv)).filter(own => own.brought)).toMatchObject([
+    { balanceMinor: 0 },
+  ])
+})
+
+it('says that the house has issued a card of that code itself', async () => {
+  const own = keyspace.gift.encode({ balanceMinor: 50_00, issuedMinor: 50_00, currency: 'EUR' })
+  await house.foyer.keys.txn({ compare: [], success: [put(keyspace.gift.key('RAFFLE50'), own)] })
+  expect((await house.imported('a.csv', ['Code,Balance', 'RAFFLE50,10'])).said).toContain(
+    'has issued a card with that code itself',
+  )
+})
+
+it('says that taking back forgets a blocked card', async () => {
+  await house.imported('a.csv', ['Code,Balance,Status', 'GC1001,20,blocked', 'GC1002,20,active'])
+  expect((await house.takenBack('a.csv')).said).toContain('1 row. Also 1 blocked or ended card')
+})

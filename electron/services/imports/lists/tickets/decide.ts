@@ -1,0 +1,175 @@
+import type { Entry } from '#shared/imports/entries'
+import type { Fate } from '#shared/imports/fates'
+import type { Turn } from '../shelf'
+import { amend, isOfItsDay } from './amending'
+import { withRefundCounted } from './cancelling'
+import type { Desk } from './desk'
+import { draftTickets } from './draft-tickets'
+import { withPrices } from './house-prices'
+import { isImported, type Match, saysOtherwise } from './matching'
+import { movesOf } from './moves'
+import { takenFromHouse } from './of-the-house'
+import { familyOf, type Known } from './orders'
+import type { Rows } from './rows'
+import type { Verdict } from './seating'
+import { fateWithoutChange } from './unchanged'
+
+type Sold = Entry<'tickets'>
+
+/** What the trial shows beside a row. */
+interface Shown {
+  /** What the house had of it. */
+  here?: Sold | undefined
+  /** The prices that the house has given its tickets, if they are others. */
+  prices?: number[]
+}
+
+const hasRowsInOtherState = ({ order, state }: Sold, { part }: Turn) =>
+  (part as Sold[]).some(
+    own => own.order.key === order.key && own.state !== state && own.state !== 'cancelled',
+  )
+
+/** Finds out what a row comes to, and changes its order's draft accordingly. */
+export async function decide(desk: Desk, rows: Rows, given: Sold, turn: Turn): Promise<Verdict & Shown> {
+  const shown: Shown = {}
+  const verdict = await verdictOn(desk, rows, given, turn, shown)
+  return { ...verdict, ...shown }
+}
+
+async function verdictOn(desk: Desk, rows: Rows, given: Sold, turn: Turn, shown: Shown): Promise<Verdict> {
+  const { replica, clock, places, buyers, drafts, matched, unmatched, repaid, meantByRefused, entryOf } = desk
+  const refusal = (reason: 'called-off' | 'currency' | 'no-places'): Verdict => ({
+    fate: 'refused',
+    refused: { reason, ticket: 0, other: '' },
+  })
+  const event = await performanceOf(desk, given, turn)
+  if (!event) return refusal('no-places')
+  const { eventId } = event
+  await places.load(eventId)
+  const meant = await ordersMeant(desk, given, eventId)
+  if (meantByRefused.size > 0)
+    for (const old of meantByRefused.get(JSON.stringify(given)) ?? []) matched.delete(old)
+  const counted = withRefundCounted(given, eventId, meant)
+  const matches = await desk.matchRow(counted, eventId, meant, turn)
+  const entry = withPrices(replica.state, counted, matches, turn.part as Sold[])
+  if (entry.tickets.some((own, n) => own.priceMinor !== counted.tickets[n]?.priceMinor))
+    shown.prices = entry.tickets.map(own => own.priceMinor)
+  const known = matches.filter(own => own !== undefined)
+  rows.buyer = known[0]?.order.buyer
+  for (const { order } of known) rows.orders.add(order)
+  const [had, ...alsoHad] = known.map(({ order, old }) => ({ order, old: drafts.asBefore(old) }))
+  shown.here = had && isImported(had.order) ? await entryOf(had, ...alsoHad) : undefined
+  if (entry.state === 'cancelled') return desk.cancelRow(entry, event, matches, turn)
+
+  const isPaid = entry.state === 'paid'
+  const isOther = await Promise.all(
+    entry.tickets.map(async ({ wasScanned, priceName = entry.priceName, ...ticket }, n) => {
+      const isNewScan = wasScanned && !(matches[n] && (await drafts.hasComeIn([matches[n]])))
+      return saysOtherwise({ ...ticket, priceName, wasScanned: isNewScan }, eventId, matches[n])
+    }),
+  )
+  const differs = matches.map(
+    (own, n) =>
+      isOther[n] ||
+      Boolean(own && isImported(own.order) && (own.order.isPaid !== isPaid || repaid.has(own.order))),
+  )
+  const { order: first } = matches[0] ?? {}
+  const isAmended =
+    first !== undefined &&
+    [await buyers.passOn(first, entry, turn), amend(first, entry, clock.now())].includes(true)
+  if (first && isAmended) drafts.touch(first)
+  rows.isAmended ||= isAmended
+  const settled = fateWithoutChange(entry, { matches, isOther, differs, isAmended })
+  const wasAmended = known.some(({ old }) => drafts.asBefore(old) !== old)
+  if (settled) return { fate: settled === 'same' && wasAmended ? 'changed' : settled }
+  // The file may have moved a ticket that the house has changed since. A further one would double it.
+  const isChangedHere = (own: Match) =>
+    !own.order.isOpen &&
+    (own.old.eventId === eventId || (known.length === 0 && desk.isLeftByFile(own, entry, turn)))
+  if (entry.order.isWhole && unmatched(meant).some(isChangedHere)) return { fate: 'kept' }
+  for (const own of matches) if (own) await places.load(own.old.eventId)
+  if (event.status === 'cancelled') return refusal('called-off')
+  if (event.currency !== entry.currency) return refusal('currency')
+  const { displacedBy, isLeft, moving } = movesOf(entry, eventId, matches, matched)
+  // Where only some rows of an order are paid, those go to an order of their own.
+  const parted = known.filter(own => own.order.isPaid !== isPaid && hasRowsInOtherState(entry, turn))
+  if (await drafts.hasComeIn([...moving, ...parted])) {
+    // The row may have meant other tickets of its party, so the trial shows them all.
+    const party = unmatched(meant).filter(
+      ({ old }) => old.partyCode && known.some(own => own.old.code === old.partyCode),
+    )
+    for (const { old } of party) matched.add(old)
+    const [one, ...more] = [...known, ...party].sort((a, b) => a.old.slot - b.old.slot)
+    if (one && party.length > 0) shown.here = await entryOf(one, ...more)
+    return { fate: 'came-in' }
+  }
+  const seated = await desk.seat(entry, eventId, matches, meant, isLeft)
+  if (!Array.isArray(seated)) {
+    if (seated.refused) for (const order of meant) desk.withRefused.add(order)
+    if (seated.refused)
+      meantByRefused.set(
+        JSON.stringify(given),
+        known.map(({ old }) => old),
+      )
+    return seated
+  }
+
+  await draftTickets(desk, rows, { entry, event, matches, differs, parted, seated, displacedBy }, turn)
+  const ofHouse = takenFromHouse(places, entry, matches, seated)
+  if (matches.some(Boolean)) return ofHouse ?? { fate: 'changed' }
+  const doubted = await doubtOfNew(desk, rows, entry, eventId, turn)
+  if (doubted?.here) shown.here = doubted.here
+  return doubted
+    ? { fate: doubted.fate }
+    : (ofHouse ?? { fate: (entry.agency ? undefined : buyers.doubtOf(entry)) ?? 'new' })
+}
+
+async function performanceOf({ replica, events }: Desk, { performance }: Sold, turn: Turn) {
+  if (typeof performance === 'string') return replica.state.houses.get(performance)?.event?.value
+  const taken = await (await events()).take(performance, turn)
+  await turn.writeFirst(taken)
+  return taken.held?.value
+}
+
+/** The orders that a row speaks of: by its number, its buyer or its barcodes, or else by its seats. */
+async function ordersMeant(
+  { orders, places, buyers, clock, timeZone }: Desk,
+  entry: Sold,
+  eventId: string,
+): Promise<Known[]> {
+  const named = await buyers.withoutStrangers((await familyOf(orders, entry, eventId)).meant, entry)
+  const seated = entry.tickets.flatMap(({ areaId, slot }) => {
+    const holder = areaId && slot !== undefined && places.holderOf({ eventId, areaId, slot }, undefined)
+    return (holder && 'orderId' in holder && orders.byId.get(holder.orderId)) || []
+  })
+  // In a file that only adds, places that were sold on another day are further ones.
+  if (entry.order.onlyAdds && entry.state === 'paid' && entry.tickets.every(own => own.slot === undefined))
+    return named.filter(
+      own => !own.isPaid || own.elsewhere.isUndated || isOfItsDay(own, entry, clock.now(), timeZone),
+    )
+  return [...new Set([...named, ...(await buyers.correctedAmong(seated, entry))])]
+}
+
+/** Whether a row that is new to the house has to do with a booking or a code that the house has. */
+async function doubtOfNew(
+  desk: Desk,
+  rows: Rows,
+  entry: Sold,
+  eventId: string,
+  turn: Turn,
+): Promise<{ fate: Fate; here?: Sold } | undefined> {
+  const { orders, places, drafts, onOtherDates, ofSameBuyer, entryOf } = desk
+  const { family } = await familyOf(orders, entry, '')
+  const [other] =
+    entry.order.isWhole && !entry.order.hasAllDates ? onOtherDates(ofSameBuyer(family), turn) : []
+  if (other) return { fate: 'joins', here: await entryOf(other) }
+  const [twin, ...itsParty] = desk.twinOf(entry, eventId, rows.buyer, turn)
+  if (!twin)
+    return entry.tickets.some(({ code }) => desk.isGiftCode(code)) ? { fate: 'shares-code' } : undefined
+  const here = await entryOf(twin, ...itsParty)
+  if (!entry.order.hasAllDates) return { fate: 'may-have-moved', here }
+  await places.load(twin.old.eventId)
+  // Its deposit is in the new row.
+  await drafts.cancel([twin, ...itsParty], { ...entry, order: { ...entry.order, paidMinor: 0 } }, true)
+  return { fate: 'replaces', here }
+}

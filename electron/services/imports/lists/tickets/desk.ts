@@ -1,0 +1,75 @@
+import type { OldTicket } from '#shared/orders/old-ticket'
+import { caughtUp } from '../../../../terminal/caught-up'
+import { termsOf } from '../../house/terms'
+import { codesInUse } from '../codes-in-use'
+import { eventShelf } from '../events'
+import { once } from '../once'
+import type { Occasion } from '../shelf'
+import { asEntry } from './as-entry'
+import { openLists, openPackages } from './beside'
+import { openBuyers } from './buyers'
+import { createCancelling } from './cancelling'
+import { createDrafts } from './drafts'
+import { enteredTickets } from './entered'
+import type { Match } from './matching'
+import { createMeant } from './meant'
+import { type Known, openOrders } from './orders'
+import { openPlaces } from './places'
+import { createRowMatcher } from './row-matcher'
+import { createSeating } from './seating'
+import { createTwinFinder } from './twins'
+import { zerosOf } from './zeros'
+
+/** What the steps of one import of tickets share: the house's records, the drafts, and what earlier rows have meant. */
+export type Desk = Awaited<ReturnType<typeof openDesk>>
+
+export async function openDesk(occasion: Occasion) {
+  const { parts } = occasion
+  const { connection, replica, clock } = parts
+  await caughtUp(parts)
+  const orders = await openOrders(parts)
+  const places = openPlaces(parts)
+  const isGiftCode = await codesInUse(connection, 'gift')
+  const buyers = openBuyers(occasion)
+  const entered = once(() => enteredTickets(connection))
+  const meant = createMeant(parts)
+  const { matched } = meant
+  const withZeros = zerosOf(orders.records)
+  const drafts = createDrafts(occasion, { orders, places, matched, buyerOf: buyers.buyerOf, entered })
+  /** The orders that this file has made paid or unpaid. That changes all their rows. */
+  const repaid = new WeakSet<Known>()
+  return {
+    ...meant,
+    replica,
+    clock,
+    timeZone: termsOf(replica.state, {}).timeZone,
+    orders,
+    places,
+    buyers,
+    drafts,
+    entered,
+    isGiftCode,
+    withZeros,
+    events: once(() => eventShelf(occasion)),
+    packages: once(() => openPackages(occasion)),
+    lists: once(() => openLists(occasion)),
+    seat: createSeating(parts, orders, places),
+    matchRow: createRowMatcher({ matched, withZeros, isBuyerOf: buyers.isBuyerOf }),
+    twinOf: createTwinFinder(parts, orders, matched),
+    cancelRow: createCancelling(drafts, orders, () => clock.now()),
+    repaid,
+    /** What each refused row has meant, by the row's text. */
+    meantByRefused: new Map<string, OldTicket[]>(),
+    /** The file has these orders, even if their tickets are not found in it. */
+    withRefused: new WeakSet<Known>(),
+    /** These tickets of the house, as a row that the trial can show. */
+    entryOf: async (first: Match, ...more: Match[]) =>
+      asEntry(
+        [first, ...more],
+        first.order.isOpen
+          ? first.order.isPaid !== repaid.has(first.order)
+          : first.order.held?.value.status !== 'reserved',
+        await buyers.buyerNameOf(first.order),
+      ),
+  }
+}

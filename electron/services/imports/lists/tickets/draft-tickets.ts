@@ -1,0 +1,63 @@
+import type { Event } from '#shared/events/event'
+import type { Entry } from '#shared/imports/entries'
+import { isSamePlace } from '#shared/orders/order-rules'
+import type { Turn } from '../shelf'
+import type { Desk } from './desk'
+import { codesAfter, type Match } from './matching'
+import type { movesOf } from './moves'
+import type { Rows } from './rows'
+import type { Verdict } from './seating'
+
+/** A row whose tickets all have places. Each list has one item for each ticket, except `parted`. */
+interface Seated {
+  entry: Entry<'tickets'>
+  event: Event
+  matches: (Match | undefined)[]
+  differs: boolean[]
+  seated: Exclude<Awaited<ReturnType<Desk['seat']>>, Verdict>
+  /** The tickets that go to an order of their own, because only they are paid, or unpaid. */
+  parted: Match[]
+  displacedBy: ReturnType<typeof movesOf>['displacedBy']
+}
+
+/** Puts a row's new and changed tickets into the drafts of their orders. */
+export async function draftTickets(
+  { drafts, packages, repaid }: Desk,
+  rows: Rows,
+  { entry, event, matches, differs, seated, parted, displacedBy }: Seated,
+  turn: Turn,
+): Promise<void> {
+  const { eventId } = event
+  const isPaid = entry.state === 'paid'
+  const pack = entry.season ? (await packages()).take(entry.season, event) : undefined
+  if (pack) await turn.writeFirst(pack)
+  const season = pack && { packageId: pack.held.value.packageId, name: pack.held.value.name }
+  for (const [
+    n,
+    { code, isCodeShared, partyCode, wasScanned, priceMinor, priceName = entry.priceName },
+  ] of entry.tickets.entries()) {
+    const { areaId = '', slot = 0 } = seated[n] ?? {}
+    if (!differs[n]) continue
+    const match = matches[n]
+    const isParted = match && parted.includes(match)
+    if (isParted) drafts.remove(match)
+    const order = match && !isParted ? match.order : await drafts.orderFor(entry, event, turn)
+    const old = match?.old
+    rows.buyer = order.buyer
+    if (old && !old.isCancelled && !isSamePlace(old, { eventId, areaId, slot }))
+      rows.moved.push({ order, old })
+    if (order.isPaid !== isPaid) repaid.add(order)
+    order.isPaid = isPaid
+    const said = {
+      ...codesAfter(old, { code, partyCode }),
+      isCodeShared: (code ?? partyCode) ? isCodeShared : old?.isCodeShared,
+      wasScanned: wasScanned ?? (old?.eventId === eventId ? old.wasScanned : undefined),
+      priceName: priceName ?? old?.priceName,
+      soldFor: old?.eventId === eventId && !old.isCancelled ? old.soldFor : entry.soldFor,
+      season: season ?? old?.season,
+    }
+    const displaced = displacedBy({ eventId, areaId, slot }, n)
+    drafts.replace(order, isParted ? undefined : old, { eventId, areaId, slot, priceMinor, ...said })
+    if (displaced && old) drafts.amendTicket(order, displaced, { areaId: old.areaId, slot: old.slot })
+  }
+}

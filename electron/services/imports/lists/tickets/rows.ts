@@ -1,0 +1,54 @@
+import type { Entry } from '#shared/imports/entries'
+import type { Fate } from '#shared/imports/fates'
+import { isSamePlace } from '#shared/orders/order-rules'
+import type { Turn } from '../shelf'
+import type { Desk } from './desk'
+import type { Match } from './matching'
+import { familyOf, type Known } from './orders'
+
+type Sold = Entry<'tickets'>
+
+/** What the rows of one order of the file have come to so far. */
+export interface Rows {
+  hasValid: boolean
+  /** One of them did not come in, so the file does not have the order whole. */
+  isLacking: boolean
+  /** Its buyer, its note, its day or its deposit has changed, and so have all of them. */
+  isAmended?: boolean | undefined
+  /** The username of the last one's buyer. */
+  buyer?: string | undefined
+  /** The orders whose tickets they have meant. */
+  orders: Set<Known>
+  /** The tickets that they have moved, as they were. */
+  moved: Match[]
+}
+export const noRows = (): Rows => ({ hasValid: false, isLacking: false, orders: new Set(), moved: [] })
+
+/** Cancels what an earlier file had of an order, and this one lacks. @returns the last row's fate and the lost tickets, if there were any */
+export async function cancelRest(
+  desk: Desk,
+  rows: Rows,
+  entry: Sold,
+  turn: Turn,
+): Promise<{ fate: Fate; lost: Sold | undefined } | undefined> {
+  const { orders, places, drafts, ofSameBuyer, unmatched, onOtherDates, entryOf } = desk
+  const named = ofSameBuyer((await familyOf(orders, entry, '')).family).filter(
+    own => entry.order.number || own.buyer === rows.buyer,
+  )
+  // Without a number, an order whose buyer has a corrected name is known only by its seats.
+  const family = entry.order.number ? named : [...new Set([...named, ...rows.orders])]
+  const rest = [
+    ...unmatched(family).filter(({ order, old }) => order.isOpen && turn.eventIds.includes(old.eventId)),
+    ...(entry.order.hasAllDates ? onOtherDates(family, turn) : []),
+  ]
+  for (const { old } of rest) await places.load(old.eventId)
+  // A moved ticket's seat may be among them already, with the ticket that it has displaced.
+  const moved = rows.moved.filter(
+    ({ old }) => old.eventId === rest[0]?.old.eventId && !rest.some(own => isSamePlace(own.old, old)),
+  )
+  const [first, ...more] = [...moved, ...rest]
+  const lost = first && (await entryOf(first, ...more))
+  const { fate } = await drafts.cancel(rest, entry, true)
+  if (fate !== 'changed' && fate !== 'came-in-part') return undefined
+  return { fate: fate === 'changed' ? 'replaces' : fate, lost }
+}

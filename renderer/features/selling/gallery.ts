@@ -15,10 +15,27 @@ const taken = {
 } as const
 
 const ofOrder = { orderId: 'order', number: 'T01-000042' }
+const returned = { eventId: 'salt-road-1', areaId: 'stalls-centre', slot: 0 }
 const afterExchange = (end: object) => ({
   ...standing,
   remembers: { 'ticketcd.exchange': JSON.stringify(end) },
 })
+
+/** An exchange of the recorded order's first ticket, which has cost more than the basket. */
+const givesBack: Omit<State, 'shows'> = {
+  ...seated,
+  remembers: {
+    'ticketcd.exchange': JSON.stringify({
+      exchange: { ...ofOrder, operationId: 'step', places: [returned], stands: { is: 'choosing' } },
+    }),
+  },
+  change: ({ answers }) => {
+    const { order } = answers['orders.view'].value
+    const lines = order.lines.slice(0, 1).map(line => ({ ...line, ...returned, priceMinor: 150_00 }))
+    const payments = order.payments.map(own => ({ ...own, amountMinor: 150_00 }))
+    Object.assign(order, ofOrder, { lines, payments, totalMinor: 150_00 })
+  },
+}
 
 export const states: Record<string, State> = {
   'counter/full': { ...seated, shows: ({ counterText }) => counterText.seats(3) },
@@ -42,6 +59,12 @@ export const states: Record<string, State> = {
     shows: ({ basketText }) => basketText.goods.donation,
   },
   'counter/split': { ...seated, keys: ['F10'], shows: ({ tenderText }) => tenderText.split.title },
+  'counter/gives-back': { ...givesBack, shows: ({ exchangeText }) => exchangeText.inWay.gift },
+  'counter/gives-back-onto-gift-card': {
+    ...givesBack,
+    keys: ['Alt+g'],
+    shows: ({ exchangeText }) => exchangeText.ontoGiftCard,
+  },
   'counter/exchanged': {
     ...afterExchange({
       done: {

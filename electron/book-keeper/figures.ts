@@ -152,11 +152,12 @@ function bookMoney(order: Order, { add }: Books): void {
 }
 
 /** Computes taken, given back and due back from the order's money alone. The reports derive them from the tickets. */
-function bookTaken(order: Order, { add, book, when }: Books): void {
+function bookTaken(order: Order, books: Books): void {
+  const { add, book, when } = books
   const { exchanges = [], settledAt = order.startedAt } = order
   const take = (gross: number, booked: Booked) => {
     book(order, booked, { gross, refunds: 0, due: 0 })
-    add('by-hour', `${when(booked).weekday} ${when(booked).hour}`, { gross }, booked)
+    bookBusyHour(gross, booked, books)
   }
   const sold = bookedAs(order, settledAt)
   take(order.totalMinor - total(exchanges.map(own => own.differenceMinor)), sold)
@@ -170,13 +171,18 @@ function bookTaken(order: Order, { add, book, when }: Books): void {
   }
 }
 
-function bookGivenBack(order: Order, { add, book: bookAmounts, when }: Books): void {
+function bookBusyHour(gross: number, booked: Booked, { add, when }: Books): void {
+  const { weekday, hour } = when(booked)
+  if (booked.till !== tillElsewhere) add('by-hour', `${weekday} ${hour}`, { gross }, booked)
+}
+
+function bookGivenBack(order: Order, books: Books): void {
   const book: Books['book'] = (of, booked, amounts) => {
-    bookAmounts(of, booked, amounts)
+    books.book(of, booked, amounts)
     const { gross } = amounts
     if (!gross) return
-    add('by-hour', `${when(booked).weekday} ${when(booked).hour}`, { gross }, booked)
-    add('corrections', 'Exchanges', { amount: gross }, booked)
+    bookBusyHour(gross, booked, books)
+    books.add('corrections', 'Exchanges', { amount: gross }, booked)
   }
   for (const refund of order.refunds) {
     const { status, amountMinor, at, dueSince, operationId } = refund

@@ -45,7 +45,11 @@ export const salesReports = {
     ...taken,
   },
   'abandoned-by-production': { ...ofProduction, ...givenUp },
-  'by-time': { hour: { heading: 'hour', kind: 'hour' }, ...taken },
+  'by-time': {
+    hour: { heading: 'hour', kind: 'hour' },
+    ...taken,
+    sold: { ...sum('sold', 'count'), means: 'ticketsOfSales' },
+  },
   /** The figures that organisers get. */
   'with-comps': {
     eventId: id('eventId'),

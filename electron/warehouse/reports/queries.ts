@@ -15,6 +15,8 @@ import { yieldQueries } from './yield-queries'
 const revenueStates = orderState.options.filter(status => orderStates[status].isRevenue)
 const isRevenue = `status IN (${revenueStates.map(status => `'${status}'`).join(', ')})`
 
+const isSoldHere = `terminal_id <> '${tillElsewhere}'`
+
 /** The SQL condition on tickets and payments for each part of a filter. */
 const conditions = {
   // A performance that was removed is a production of its own.
@@ -28,7 +30,8 @@ const conditions = {
   ...runConditions,
   seller: 'seller = $seller',
   terminalId: 'terminal_id = $terminalId',
-  weekday: 'weekday = $weekday',
+  // This asks for the orders of a busy hour.
+  weekday: `weekday = $weekday AND ${isSoldHere}`,
   hour: 'hour = $hour',
   method: "(method = $method OR ($method = 'rounding' AND rounding_minor <> 0))",
 } satisfies Partial<Record<keyof ReportFilter, string>>
@@ -234,7 +237,9 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
     FROM given JOIN orders USING (order_id) ${buyerToday}
     WHERE amount <> 0 ORDER BY given.day, number`,
   'by-day': `SELECT day, ${summed} FROM chosen GROUP BY day ORDER BY day`,
-  'by-time': `SELECT hour, ${summed} FROM chosen GROUP BY hour ORDER BY hour`,
+  'by-time': `
+    SELECT hour, ${summed}, coalesce(sum(quantity) FILTER (movement <> 'refund'), 0)
+    FROM chosen GROUP BY hour ORDER BY hour`,
   'by-order': `
     SELECT day, order_id, number, coalesce(tickets, 0), coalesce(gross, 0), coalesce(refunds, 0), coalesce(due, 0),
       coalesce(net, 0), coalesce(fees, 0), coalesce(tax, 0), coalesce(beside, 0)
@@ -244,9 +249,9 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
     ORDER BY day, number`,
   'by-hour': `
     SELECT weekday, hour, sum(quantity), sum(paid_minor)
-    FROM chosen WHERE movement <> 'refund' GROUP BY weekday, hour ORDER BY weekday, hour`,
+    FROM chosen WHERE movement <> 'refund' AND ${isSoldHere} GROUP BY weekday, hour ORDER BY weekday, hour`,
   load: `
-    , sold_here AS NOT MATERIALIZED (FROM chosen_orders WHERE terminal_id <> '${tillElsewhere}')
+    , sold_here AS NOT MATERIALIZED (FROM chosen_orders WHERE ${isSoldHere})
     SELECT hour, sales, tickets, most, seconds
     FROM (
         SELECT hour, count(*) AS sales, sum(ticket_count) AS tickets, median(seconds)::INTEGER AS seconds

@@ -33,7 +33,8 @@ export function Figures({ now, earlier, upTo, lastDays, told }: FiguresProps) {
   const money = (minor: number) => moneyText(minor, told.currency)
   const allSold = soldOf(now).tickets
   const returned = allSold - tickets
-  const later = (lastDay: ReportPage | undefined) => upTo && soldFrom(lastDay?.reports ?? [], upTo.hour, told)
+  const later = (lastDay: ReportPage | undefined) =>
+    upTo && lastDay && soldFrom(rowsOf(lastDay, 'by-time'), upTo.hour, told)
   const sold = soldOf(now, later(lastDays.now))
   const before = earlier && soldOf(earlier, later(lastDays.earlier))
   return (
@@ -85,7 +86,7 @@ function soldOf(page: ReportPage, without: Sold = { tickets: 0, grossMinor: 0, n
   return {
     grossMinor: figuresOf(page).gross - without.grossMinor,
     netMinor: figuresOf(page).net - without.netMinor,
-    tickets: sumOf(rowsOf(page, 'by-hour'), columnOf('by-hour', 'tickets')) - without.tickets,
+    tickets: sumOf(rowsOf(page, 'by-time'), columnOf('by-time', 'sold')) - without.tickets,
   }
 }
 

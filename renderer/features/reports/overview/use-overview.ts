@@ -4,7 +4,7 @@ import { terminal } from '../../../transport'
 import { reportsText } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
 import { type Asked, filterOf } from '../rules/asked'
-import { comparisonOf, hourlyReports } from '../rules/compare'
+import { comparisonOf } from '../rules/compare'
 import { type Days, daysOf, lengthOf, monthOf, type Period } from '../rules/days'
 import { narrowedTo } from '../rules/narrowed'
 import { nameOfComparison, nameOfPeriod } from '../rules/period-text'
@@ -31,9 +31,9 @@ export function useOverview(asked: Asked) {
   const before = useMemo(() => comparisonOf(period, daysOf(period, moment.day), moment), [period, moment])
   const table = shownIn('by-event', asked)
   const report = stepsReportOf(axisOf(period, moment.day, filter.from))
-  const compared: ReportName[] = ['overview', 'by-event-type', report, 'by-hour']
+  const compared: ReportName[] = [...new Set(['overview', 'by-event-type', report, 'by-time'] as const)]
   const lastDayOf = ({ until }: Days) => ({
-    names: [...hourlyReports],
+    names: ['by-time' as const],
     filter: { ...filter, from: until, until },
   })
   const reading = useReports([

@@ -5,26 +5,16 @@ import { daysOf } from './days'
 const house = { businessDayStartsAt: '04:00' }
 
 it('compares only the hours that are over of a day that is not', () => {
-  const friday = 5
-  const rows = [
-    [friday, 17, 10, 10_000],
-    [friday, 18, 4, 4_000],
-    // After midnight it is still Friday's business day, and later than 18:00.
-    [friday, 1, 3, 3_000],
-  ]
-  // A refund of 25.00 at 19:00.
   const byTime = [
-    [17, 10, 10_000, 0, 0, 10_000],
-    [18, 4, 4_000, 0, 0, 4_000],
-    [19, -2, 0, -2_500, 0, -2_500],
-    [1, 3, 3_000, 0, 0, 3_000],
+    [17, 10, 10_000, 0, 0, 10_000, 10],
+    [18, 4, 4_000, 0, 0, 4_000, 4],
+    // A refund of 25.00.
+    [19, -2, 0, -2_500, 0, -2_500, 0],
+    // After midnight it is still the same business day, and later than 18:00.
+    [1, 3, 3_000, 0, 0, 3_000, 3],
   ]
-  const reports = [
-    { name: 'by-hour' as const, rows },
-    { name: 'by-time' as const, rows: byTime },
-  ]
-  expect(soldFrom(reports, 18, house)).toEqual({ tickets: 7, grossMinor: 7_000, netMinor: 4_500 })
-  expect(soldFrom(reports, 2, house)).toEqual({ tickets: 0, grossMinor: 0, netMinor: 0 })
+  expect(soldFrom(byTime, 18, house)).toEqual({ tickets: 7, grossMinor: 7_000, netMinor: 4_500 })
+  expect(soldFrom(byTime, 2, house)).toEqual({ tickets: 0, grossMinor: 0, netMinor: 0 })
 })
 
 it('compares a month that goes on up to the same hour, unless the month before had no such day', () => {

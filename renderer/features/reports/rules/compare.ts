@@ -52,27 +52,17 @@ export interface Sold {
   netMinor: number
 }
 
-/** The reports from which `soldFrom` reads. */
-export const hourlyReports = ['by-hour', 'by-time'] as const
-
 /**
  * What a period's last day sold from this hour on. An unfinished day is compared with the same hours of an earlier day:
  * against the whole day, every morning would look like a disaster.
  */
 export function soldFrom(
-  reports: ReportPage['reports'],
+  byTime: ReportPage['reports'][number]['rows'],
   hour: number,
   house: Pick<HouseDays, 'businessDayStartsAt'>,
 ): Sold {
-  function later(name: (typeof hourlyReports)[number], key: string) {
-    const { at } = columnOf(name, 'hour')
-    const rows = reports.find(own => own.name === name)?.rows ?? []
-    const since = rows.filter(row => placeInDay(Number(row[at]), house) >= placeInDay(hour, house))
-    return sumOf(since, columnOf(name, key))
-  }
-  return {
-    tickets: later('by-hour', 'tickets'),
-    grossMinor: later('by-hour', 'gross'),
-    netMinor: later('by-time', 'net'),
-  }
+  const { at } = columnOf('by-time', 'hour')
+  const since = byTime.filter(row => placeInDay(Number(row[at]), house) >= placeInDay(hour, house))
+  const later = (key: string) => sumOf(since, columnOf('by-time', key))
+  return { tickets: later('sold'), grossMinor: later('gross'), netMinor: later('net') }
 }

@@ -113,7 +113,8 @@ export const reportTitles: Catalogue['booksText']['reports'] = {
   'by-hour': {
     sheet: 'Nach Stunde',
     question: 'Wann ist an der Kasse viel los?',
-    about: 'Verkaufte und umgetauschte Tickets je Stunde in der Zeit des Hauses, ohne Erstattungen.',
+    about:
+      'Verkaufte und umgetauschte Tickets je Stunde in der Zeit des Hauses, ohne Erstattungen und importierte Verkäufe.',
   },
   load: {
     sheet: 'Andrang',

@@ -109,7 +109,8 @@ export const reportTitles = {
   'by-hour': {
     sheet: 'By hour',
     question: 'When is the counter busy?',
-    about: 'Tickets sold and exchanged, by the hour in the venue’s time zone; refunds are not counted.',
+    about:
+      'Tickets sold and exchanged, by the hour in the venue’s time zone; refunds and imported sales are not counted.',
   },
   load: {
     sheet: 'Load',

@@ -24,6 +24,7 @@ export const fateTraits = {
   'changed-beyond': { counts: 'changed', needsLook: true },
   changed: { counts: 'changed' },
   revived: { counts: 'changed', needsLook: true },
+  'unpaid-again': { counts: 'changed', needsLook: true },
   replaces: { counts: 'changed', needsLook: true },
   'other-refund': { counts: 'changed', needsLook: true },
   'came-in-part': { counts: 'changed', needsLook: true },

@@ -121,7 +121,7 @@ export const headingsOf = {
     paidSum:
       /^((total|amount|sum|already|deposit)(paid|collected|received|taken)|paid(amount|sofar|todate|already)|received|deposit(share)?|(bereits|an)?gezahlt|anzahlung)$/,
     outstanding:
-      /^((amount|balance|total)?(outstanding|due|owed|owing|unpaid)|outstanding(amount|balance)|balance(left|remaining|topay)?|(left|still)?topay|offen(erbetrag)?|restbetrag)$/,
+      /^((amount|balance|total)?(outstanding|due|(still)?owe[sd]|owing|unpaid)|outstanding(amount|balance)|balance(left|remaining|topay)?|(left|still)?topay|offen(erbetrag)?|restbetrag)$/,
     discount: /^((member(ship)?|promo|group|friends?|earlybird|staff|loyalty)?discount(amount)?|rabatt)$/,
     fee: /^((booking|transaction|service|handling|card|delivery)?(fees?|charges?)|(restoration|theatre|venue)?levy|postage|donation|spende|(vorverkaufs|vvk)?gebuhr(en)?)$/,
     refunded: /^(refunded|refund(ed)?(amount|value)|amountrefunded|erstattet)$/,

@@ -16,6 +16,8 @@ export const fates: Record<Fate, string> = {
     'Neu, aber eine Geschenkkarte hat denselben Code wie ein Ticket oder Gutschein. Ein Scan meint die Karte; ein Ticket meint er nur außerhalb eines Verkaufs',
   'like-code':
     'Neu, obwohl eine frühere Datei denselben Code mit mehr oder weniger führenden Nullen hatte. Ist es dieselbe Karte, berichtigen Sie die Datei, oder nehmen Sie den früheren Import zurück',
+  'unpaid-again':
+    'In einer früheren Datei bezahlt, in dieser nicht: Sie werden zu Reservierungen, und der Einlass weist sie ab, bis sie bezahlt sind. Prüfen Sie, ob diese Datei die neuere ist',
   replaces: 'Geändert: Ihre Aufträge verlieren Tickets, die in dieser Datei fehlen',
   'other-refund':
     'Storniert, mit einem anderen Betrag, als sie gekostet haben. Die übrigen Tickets dieses Verkaufs tragen die Differenz. Bleibt keines übrig, wird sie hier nicht gebucht',
@@ -43,7 +45,7 @@ export const fates: Record<Fate, string> = {
   'has-deposit':
     'In der Datei storniert, aber mit Anzahlung: Geben Sie jede an der Kasse frei, dann ist die Anzahlung zurückzuzahlen. Hat das alte System sie erstattet oder umgebucht, tragen Sie 0 als bezahlten Betrag ein',
   'came-in':
-    'In der Datei storniert oder umgesetzt, aber der Gast ist schon eingelassen: Sie bleiben verkauft, auf ihren Plätzen',
+    'In der Datei storniert, umgesetzt oder unbezahlt, aber der Gast ist schon eingelassen: Sie bleiben verkauft, auf ihren Plätzen',
   'takes-hold':
     'Neu: Die gezeigten Karten belegen Plätze, die das Haus gesperrt hat, und diese Sperren enden',
   'changed-beyond':

@@ -17,6 +17,8 @@ export const fates: Record<Fate, string> = {
     'New, but a gift card shares its code with a ticket or a voucher. A scan means the gift card; only outside a sale does it mean a ticket',
   'like-code':
     'New, although an earlier file had the same code with more or fewer zeros in front. If they are one card, mend the file, or take the earlier import back',
+  'unpaid-again':
+    'Paid in an earlier file, but not in this one: they become reservations, and the door refuses them until they are paid. Check that this file is the newer one',
   replaces: 'Changed: their orders lose tickets that this file lacks',
   'other-refund':
     'Cancelled, for another sum than they cost. The other tickets of that sale bear the difference. If it has none left, the difference is in no books here',
@@ -43,7 +45,8 @@ export const fates: Record<Fate, string> = {
     'Cancelled in the file, and their money is still due back here. If an agency has paid it, press “It has refunded…”. If the old system has, pay it back on the order as a transfer with that reference, and tell your accountant',
   'has-deposit':
     'Cancelled in the file, but they have a deposit: release each at the counter, and the deposit is due back. If the old system has paid it back or moved it, put 0 under the sum paid',
-  'came-in': 'Cancelled or moved in the file, but the guest has come in: they stay sold, on their seats',
+  'came-in':
+    'Cancelled, moved or unpaid in the file, but the guest has come in: they stay sold, on their seats',
   'takes-hold': 'New: the tickets shown take seats that the house holds, and those holds end',
   'changed-beyond':
     'Changed: the tickets shown take seats that the house holds, or that are not in the agency’s quota',

@@ -224,3 +224,15 @@ it('forgets the guests of an import that is taken back', async () => {
   await house.takenBack('a.csv')
   await expect.poll(listed, { timeout: 10_000 }).toEqual([])
 })
+
+it('warns of an older file that makes an order unpaid again, and leaves one whose guest is in', async () => {
+  const rows = (state: string) =>
+    ['K1', 'K1', 'K2'].map((order, n) => `${order},77000${n},play,1,${n + 1},20,Guest ${order},${state}`)
+  await imported('a.csv', ...rows('unpaid'))
+  await imported('b.csv', ...rows('paid'))
+  await scan('770001')
+  const { said } = await imported('a.csv', ...rows('unpaid'))
+  expect(said).toMatch(/the guest has come in[^\n]*: 2/)
+  expect(said).toMatch(/this file is the newer one: 1/)
+  expect([(await orderWith('K1')).status, (await orderWith('K2')).status]).toEqual(['sold', 'reserved'])
+})

@@ -43,10 +43,19 @@ const betweenRows =
 const leavingOut =
   /([a-z]{0,2})(\d+) ?[-–] ?\1?(\d+),? \(?(?:but not|not|except|excl\.?|ohne) ((?:\1?\d+(?:, ?| ?& ?| and | or )?)+)\)?$/i
 
+const usualSection =
+  '(?:(?:front|rear|dress|upper|grand) )?(?:stalls|circle|balcony|gallery|parkett|rang|balkon)'
+/** `C5-6 Stalls`. */
+const sectionLast = new RegExp(`^([a-z]{1,2} ?\\d+(?: ?[-–,&] ?[a-z]{0,2}\\d+)*),? (${usualSection})$`, 'i')
+/** The space in `Stalls G1 Circle A1`. */
+const beforeSection = new RegExp(`(?<=\\d) (?=${usualSection} [a-z]{1,2} ?\\d)`, 'gi')
+
 /** `Circle D1-2, E3 to E4` as `Circle D1-2` and `Circle E3-E4`. A remark in brackets goes. */
 function groupsIn(cell: string): string[] {
   let area = ''
   return cell
+    .replace(sectionLast, '$2 $1')
+    .replace(beforeSection, ', ')
     .replace(leavingOut, (_, row, from, to, without) => {
       const left = Array.from(
         { length: Math.min(to - from + 1, rangeAtMost) },

@@ -93,7 +93,11 @@ async function verdictOn(desk: Desk, rows: Rows, given: Sold, turn: Turn, shown:
   const { displacedBy, isLeft, moving } = movesOf(entry, eventId, matches, matched)
   // Where only some rows of an order are paid, those go to an order of their own.
   const parted = known.filter(own => own.order.isPaid !== isPaid && hasRowsInOtherState(entry, turn))
-  if (await drafts.hasComeIn([...moving, ...parted])) {
+  const unpaid = isPaid ? [] : known.filter(({ order }) => order.isPaid !== repaid.has(order))
+  const withTheirOrders = unpaid
+    .filter(own => !parted.includes(own))
+    .flatMap(({ order }) => order.elsewhere.tickets.map(old => ({ order, old })))
+  if (await drafts.hasComeIn([...moving, ...parted, ...withTheirOrders])) {
     // The row may have meant other tickets of its party, so the trial shows them all.
     const party = unmatched(meant).filter(
       ({ old }) => old.partyCode && known.some(own => own.old.code === old.partyCode),
@@ -116,7 +120,8 @@ async function verdictOn(desk: Desk, rows: Rows, given: Sold, turn: Turn, shown:
 
   await draftTickets(desk, rows, { entry, event, matches, differs, parted, seated, displacedBy }, turn)
   const ofHouse = takenFromHouse(places, entry, matches, seated)
-  if (matches.some(Boolean)) return ofHouse ?? { fate: 'changed' }
+  if (matches.some(Boolean))
+    return ofHouse ?? { fate: unpaid.some(({ old }) => !old.isCancelled) ? 'unpaid-again' : 'changed' }
   const doubted = await doubtOfNew(desk, rows, entry, eventId, turn)
   if (doubted?.here) shown.here = doubted.here
   return doubted

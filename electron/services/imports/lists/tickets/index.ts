@@ -19,6 +19,7 @@ const showsHere: readonly Fate[] = [
   'joins',
   'may-have-moved',
   'replaces',
+  'unpaid-again',
   'other-refund',
   'came-in-part',
   'kept',

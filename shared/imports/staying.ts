@@ -3,6 +3,7 @@ import { z } from 'zod'
 /** Why a record stays when its import is taken back. `importsText.earlier.stay` explains each. */
 const reasons = [
   'later-import',
+  'awaits-order',
   'changed-here',
   'has-orders',
   'address-taken',

@@ -21,7 +21,9 @@ export function readReports(
   return store.read(async reader => {
     const [loaded] = (await reader.runAndReadAll('SELECT revision FROM loaded')).getRows()
     const found = await reader.runAndReadAll(
-      `SELECT currency FROM (SELECT currency, total_minor FROM orders UNION ALL SELECT currency, 0 FROM issued_gifts)
+      `SELECT currency FROM (
+         SELECT currency, total_minor FROM orders
+         UNION ALL SELECT currency, 0 FROM issued_gifts GROUP BY currency, day HAVING sum(amount_minor) <> 0)
        GROUP BY currency ORDER BY sum(total_minor) DESC, count(*) DESC, currency`,
     )
     const stamp = { revision: Number(loaded?.[0] ?? 0), at }

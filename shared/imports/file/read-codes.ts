@@ -173,7 +173,10 @@ const forEachTicket =
   /\b(per|each|every|any|all|a|pro|je(de)?) (tickets?|seats?|person|adult|child|karten?)\b|\b(tickets?|seats?) (for|at) |\beach$|\d (tickets|seats)\b|\bfor a (quid|pound|fiver|tenner)/i
 
 /** Whether a voucher's name or note limits it, as a production's name does, or makes its sum one for each ticket. */
-function saysMoreThan({ kind }: Entry<'vouchers'>['discount'], name: string, { house }: Reading): boolean {
+function saysMoreThan(discount: Entry<'vouchers'>['discount'], name: string, { house }: Reading): boolean {
+  const { kind } = discount
+  if (kind === 'percentage' && discount.basisPoints === 10_000 && /^free( entry| admission)?$/i.test(name))
+    return false
   const words = ` ${folded(name)} `
   return (
     namesLimit.test(name) ||
@@ -239,8 +242,15 @@ function discountIn(row: Row<'vouchers'>, reading: Reading): Entry<'vouchers'>['
     /percent|prozent/.test(mode) ||
     (isPlain && reading.ask('plain-discount', cell) === 'percent')
   ) {
-    const percent = /^(\d{1,3}(?:[.,]\d\d?)?) ?%?(?: off)?$/i.exec(cell)?.[1]
-    if (!percent) throw new Rejection('percent', cell)
+    const percent =
+      /^(\d{1,3}(?:[.,]\d\d?)?) ?%?(?: off| discount| rabatt)?(?: (?:on )?(?:all |any |each )?(?:tickets?|everything))?$/i.exec(
+        cell,
+      )?.[1]
+    const [, limit] = /^[\d.,]+ ?%(?: off)?[ ,(]+(.*[^)])\)?$/i.exec(cell) ?? []
+    if (!percent)
+      throw limit && namesLimit.test(limit)
+        ? new Rejection('only-for', limit)
+        : new Rejection('percent', cell)
     const said = Number(percent.replace(',', '.'))
     const isShare =
       said > 0 &&

@@ -33,7 +33,7 @@ export const rejected: Catalogue['importsText']['rejected'] = {
       : 'Sie hat keinen Betrag.',
   minus: value => `„${value}“ liegt unter null; das kann dieser Betrag nicht.`,
   percent: value =>
-    `„${value}“ ist nicht der Prozentsatz, den Zeile oder Spalte ankündigen: Der liegt über 0 % und bei höchstens 100 %.`,
+    `„${value}“ lässt sich nicht als Prozentsatz lesen. Schreiben Sie nur eine Zahl über 0 und bis 100, etwa 15 %.`,
   'no-discount': value =>
     `„${value}“ ist kein Prozentsatz, Betrag oder Festpreis. Importieren Sie Geschenkkarten und Guthaben als eigene Liste.`,
   'other-time': value =>

@@ -344,6 +344,8 @@ export const importsText: Catalogue['importsText'] = {
     takenBack: (counts, areTickets) => `Zurückgenommen: ${undone(counts, areTickets)}`,
     stay: {
       'later-import': 'Bleibt, solange die Änderung eines späteren Imports daran bleibt',
+      'awaits-order':
+        'Bleibt, weil ein Auftrag dorthin zurückkehrt, wenn ein späterer Import zurückgenommen wird',
       'changed-here': 'Bleibt, weil hier benutzt oder geändert',
       'has-orders': 'Bleibt, weil es dazu Aufträge, Favoriten oder einen Platz auf einer Warteliste gibt',
       'address-taken': 'Bleibt, weil jemand anderes die frühere E-Mail-Adresse hat',

@@ -27,7 +27,7 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
     value ? `“${value}” cannot be read as a sum in this currency, such as 12.50.` : 'It has no sum.',
   minus: value => `“${value}” is below zero, which this sum cannot be.`,
   percent: value =>
-    `“${value}” is not the percentage that its row or its column says: that is above 0 % and at most 100 %.`,
+    `“${value}” cannot be read as a percentage. Write only a number above 0 and up to 100, such as 15%.`,
   'no-discount': value =>
     `“${value}” is no percentage, amount or set price. Import gift cards and credit as a list of their own.`,
   'other-time': value =>

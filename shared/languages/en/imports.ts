@@ -347,6 +347,7 @@ export const importsText = {
     takenBack: (counts: Undone, areTickets: boolean) => `Taken back: ${undone(counts, areTickets)}`,
     stay: {
       'later-import': 'Staying for as long as a later import’s change to them stays',
+      'awaits-order': 'Staying, because an order returns to them if a later import is taken back',
       'changed-here': 'Staying, because they were used or changed here',
       'has-orders': 'Staying, because they have orders, favourites or a place on a waiting list',
       'address-taken': 'Staying, because somebody else has their earlier e-mail address',

@@ -3,7 +3,9 @@ import { allUnder } from '../../../cluster/all-under'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import type { Importing } from '../../../testing/importing'
+import { quietLog } from '../../../testing/log'
 import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
+import { readNow } from '../../../warehouse/read-now'
 import { answerOf } from '../../testing'
 
 /* A manager corrects her list of gift cards, and imports it again. */
@@ -53,4 +55,14 @@ it('says that the house has issued a card of that code itself', async () => {
 it('says that taking back forgets a blocked card', async () => {
   await house.imported('a.csv', ['Code,Balance,Status', 'GC1001,20,blocked', 'GC1002,20,active'])
   expect((await house.takenBack('a.csv')).said).toContain('1 row. Also 1 blocked or ended card')
+})
+
+it('offers no reports in the currency of a card that was taken back', async () => {
+  const filter = { from: '2020-01-01', until: '2099-01-01' }
+  const offered = async () =>
+    (await readNow(house.foyer.keys, { names: ['overview'], filter }, quietLog)).currencies
+  await house.imported('a.csv', ['Card number,Balance', 'GB-0001,£20'])
+  expect(await offered()).toEqual(['GBP'])
+  await house.takenBack('a.csv')
+  expect(await offered()).toEqual([])
 })

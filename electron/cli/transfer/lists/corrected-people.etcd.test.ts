@@ -101,3 +101,21 @@ it('keeps apart two people of one surname who share an e-mail address', async ()
   const buyers = await Promise.all(['K0', 'K1', 'K2'].map(async number => (await orderWith(number)).buyer))
   expect(buyers).toEqual(['Jean Voss', 'Mr B Voss', 'Ada Voss'].map(name => named(name)?.username))
 })
+
+it('keeps a buyer for as long as an order may return to her', async () => {
+  for (const name of ['Nora Kemp', 'Otto Lind'])
+    await house.imported(`${name}.csv`, [
+      'Order,Barcode,Name,Event,Row,Seat,Price',
+      `K1,770001,${name},play,1,1,20`,
+    ])
+  expect((await house.takenBack('Nora Kemp.csv')).stay).toContainEqual({
+    name: 'Nora Kemp',
+    why: 'awaits-order',
+  })
+  await house.takenBack('Otto Lind.csv')
+  expect(await broughtOf(house, keyspace.user)).toMatchObject([
+    { name: 'Nora Kemp', username: (await orderWith('K1')).buyer },
+  ])
+  await house.takenBack('Nora Kemp.csv')
+  expect(await broughtOf(house, keyspace.user)).toEqual([])
+})

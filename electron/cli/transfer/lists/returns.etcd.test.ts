@@ -303,3 +303,21 @@ it('does not count a scan that an usher has taken back as a guest who has come i
     { name: 'Ole Brandt' },
   ])
 })
+
+it('takes a party without seats for those tickets that the house has not refunded', async () => {
+  const sheet = (name: string, figures: string) =>
+    house.imported(name, ['Order,Barcode,Event,Tickets,Total', `K1,770001,play,${figures}`])
+  await sheet('a.csv', '3,60')
+  const order = await orderWith('K1')
+  const places = order.lines.slice(0, 1).map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
+  await house.foyer.staff.orders.refund({
+    ...stepOn(order),
+    places,
+    amountMinor: 20_00,
+    to: { method: 'cash' },
+  })
+  const { said, proof } = await sheet('b.csv', '2,40')
+  expect(said).toContain('Here already: 1')
+  expect(said).not.toContain('not in this one')
+  expect(proof).toMatchObject([{ old: { tickets: 2 }, new: { tickets: 2 } }])
+})

@@ -84,6 +84,8 @@ export interface Shelf<Entry, Value extends Stored = Stored> extends Records<Val
   lastOrder?(): number
   /** The records as an export has them. */
   entries(): Entry[] | Promise<Entry[]>
+  /** The keys of the other records that this one names. */
+  needs?(value: Value): string[]
   /** Opens the other kinds of record that its imports write, in the order in which they are taken back. */
   others?: (() => Promise<Records>)[]
 }

@@ -31,8 +31,15 @@ export function createTakeBack({ importId, isTrial, earlier }: Asked) {
   /** The import's rows at the first try. */
   let brought: number | undefined
 
-  /** @returns the records that stay */
-  async function undo(kept: Records, writer: Writer): Promise<Map<Held, WhyStays>> {
+  /**
+   * @param needed the keys of records that must not be removed
+   * @returns the records that stay
+   */
+  async function undo(
+    kept: Records,
+    writer: Writer,
+    needed = new Set<string>(),
+  ): Promise<Map<Held, WhyStays>> {
     const left = new Map<Held, WhyStays>(
       kept.records
         .filter(isChangedLater)
@@ -42,9 +49,12 @@ export function createTakeBack({ importId, isTrial, earlier }: Asked) {
     for (let waiting = kept.records.filter(isOwn), tried = 0; waiting.length !== tried; ) {
       tried = waiting.length
       for (const held of waiting) {
-        const write = isUntouched(held.value)
-          ? await kept.restore(held, unchangedFrom(held.value))
-          : 'changed-here'
+        const before = unchangedFrom(held.value)
+        const write = !isUntouched(held.value)
+          ? 'changed-here'
+          : !before && needed.has(held.key)
+            ? 'awaits-order'
+            : await kept.restore(held, before)
         if (typeof write === 'string') left.set(held, write)
         else {
           left.delete(held)
@@ -76,10 +86,15 @@ export function createTakeBack({ importId, isTrial, earlier }: Asked) {
     const stay = named(shelf, left)
     if (isTrial) return { ...counts, stay }
     let hasLater = [...left.values()].includes('later-import')
+    const needed = [...left].flatMap(([{ value }, why]) => {
+      const now = shelf.needs?.(value) ?? []
+      const then = why === 'later-import' ? (shelf.needs?.(asLeftBy(value, importId)) ?? []) : []
+      return then.filter(key => !now.includes(key))
+    })
     for (const open of shelf.others ?? []) {
       await writer.flush()
       const kept = await open()
-      const theirs = await undo(kept, writer)
+      const theirs = await undo(kept, writer, new Set(needed))
       stay.push(...named(kept, theirs))
       hasLater ||= [...theirs.values()].includes('later-import')
       for (const held of kept.records.filter(isLeftOver)) {

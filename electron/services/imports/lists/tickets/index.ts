@@ -1,6 +1,7 @@
 import type { Entry } from '#shared/imports/entries'
 import type { Fate } from '#shared/imports/fates'
 import type { Order } from '#shared/orders/order'
+import { keyspace } from '../../../../keyspace'
 import type { Occasion, Records, Shelf, Stored } from '../shelf'
 import { decide } from './decide'
 import { openDesk } from './desk'
@@ -46,6 +47,10 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     hasRefused: () => desk.meantByRefused.size > 0,
     lastOrder: orders.lastOrder,
     entries: () => allTickets(parts),
+    needs: ({ buyer, lines }) => [
+      ...(buyer ? [keyspace.user.key(buyer)] : []),
+      ...lines.map(line => keyspace.event.key(line.eventId)),
+    ],
     others: [lists, desk.packages, desk.buyers.customers, desk.events] as (() => Promise<Records>)[],
 
     async take(said, turn) {

@@ -45,17 +45,22 @@ export function matchOf(
   )
   const isUsed = ({ cancelled }: OldTicket) =>
     reversal && cancelled?.reversal && cancelled.reversal !== reversal
-  // A cancelled row means a ticket that is cancelled already, if a row did that; then one at its price; then one without a barcode.
-  const rankOf = ({ old }: Match) =>
+  // A cancelled row means a ticket that is cancelled already, if a row did that; then one at its price; then one that the
+  // house has refunded; then one without a barcode. A valid row means a refunded one last.
+  const rankOf = ({ order, old }: Match) =>
     (isWhole && !reversal && old.cancelled?.wasLeftOut
-      ? 8
-      : 4 * Number(Boolean(old.isCancelled) !== isCancelled)) +
-    (isCancelled ? 2 * Number(old.priceMinor !== priceMinor) + Number(old.code !== undefined) : 0)
+      ? 16
+      : 8 * Number(Boolean(old.isCancelled) !== isCancelled)) +
+    4 * Number((isCancelled || !order.isOpen) && old.priceMinor !== priceMinor) +
+    2 * Number(wasRefunded({ order, old }) !== isCancelled) +
+    Number(isCancelled && old.code !== undefined)
   const all = left
     .filter(({ old }) => old.eventId === eventId && !isUsed(old))
     .sort((a, b) => rankOf(a) - rankOf(b))
   /** A party's one barcode does not say which of its tickets is cancelled. */
   const isOwnCode = (old: OldTicket) => code && old.code === code && !(isCancelled && old.isCodeShared)
+  const hasPassedItOn = (own: Match) =>
+    own.old.isCodeShared && (slot === undefined ? wasRefunded(own) : !isStillThere(own))
   const hasOtherCode = (old: OldTicket) => Boolean(code && old.code && old.code !== code)
   /** A ticket without a seat has got a new barcode if the file no longer has its own. */
   const hasLostCode = (old: OldTicket) =>
@@ -78,9 +83,7 @@ export function matchOf(
     !isCancelled && !old.isCancelled && partyCode && old.partyCode === partyCode
   return (
     all.find(({ old }) => old.isSplitOff && slot !== undefined && isThere(old)) ??
-    all.find(
-      own => isOwnCode(own.old) && !(own.old.isCodeShared && slot !== undefined && !isStillThere(own)),
-    ) ??
+    all.find(own => isOwnCode(own.old) && !hasPassedItOn(own)) ??
     left.find(hasMoved) ??
     all.find(({ old }) => mayHaveMoved && code && slot === undefined && hasLostCode(old)) ??
     all.find(({ old }) => isThere(old) && isOfItsParty(old)) ??

@@ -13,6 +13,7 @@ import { houseClockMs } from '../../terminal/house-clock'
 import type { Uses } from '../../terminal/uses'
 import type { Warehouse } from '../../warehouse'
 import { houseDays } from '../../warehouse/house-days'
+import { giftsOwed } from '../../warehouse/reports/book-queries'
 import { copyIsCurrent, copyReached } from './copy-reached'
 
 type Options = Uses<'connection' | 'replica' | 'book' | 'clock'> & { warehouse: Warehouse }
@@ -22,7 +23,7 @@ const allMonths = { key: kind.prefix(), rangeEnd: prefixEnd(kind.prefix()) }
 const frozen = ['bookings', 'journal'] as const
 
 /** Money also moves in currencies in which nothing was sold. */
-const bookedCurrencies = ['orders', 'movements', 'counts', 'payouts', 'issued_gifts', 'closed_lines']
+const bookedCurrencies = ['orders', 'movements', 'counts', 'payouts', giftsOwed, 'closed_lines']
   .map(table => `SELECT currency FROM ${table}`)
   .join(' UNION ')
 

@@ -101,3 +101,7 @@ export const bookQueries = {
       UNION ALL SELECT currency, day, found_minor, true FROM counts WHERE account = 'safe')
     WHERE currency = $currency`,
 }
+
+/** The currency of each day on which managers have changed what gift cards are worth. An import that was taken back at once has not. */
+export const giftsOwed =
+  '(SELECT currency FROM issued_gifts GROUP BY currency, day HAVING sum(amount_minor) <> 0)'

@@ -5,6 +5,7 @@ import { type ReportName, reports } from '#shared/reports/reports'
 import type { ReportValue } from '#shared/reports/value'
 import type { Store } from '../store'
 import { sharedRows } from './audience-queries'
+import { giftsOwed } from './book-queries'
 import { chosen, queries } from './queries'
 
 /**
@@ -21,9 +22,7 @@ export function readReports(
   return store.read(async reader => {
     const [loaded] = (await reader.runAndReadAll('SELECT revision FROM loaded')).getRows()
     const found = await reader.runAndReadAll(
-      `SELECT currency FROM (
-         SELECT currency, total_minor FROM orders
-         UNION ALL SELECT currency, 0 FROM issued_gifts GROUP BY currency, day HAVING sum(amount_minor) <> 0)
+      `SELECT currency FROM (SELECT currency, total_minor FROM orders UNION ALL SELECT currency, 0 FROM ${giftsOwed})
        GROUP BY currency ORDER BY sum(total_minor) DESC, count(*) DESC, currency`,
     )
     const stamp = { revision: Number(loaded?.[0] ?? 0), at }

@@ -82,11 +82,20 @@ export function checkSums(
     counted,
     derived,
   }: { sums: ReadonlySet<Line>; counted: ReadonlySet<number>; derived: readonly number[] },
-  columns: readonly number[],
+  columns: { money: readonly number[]; counts: readonly number[] },
 ): void {
   const { currency } = reading.house
-  for (const column of sums.size > 0 ? columns : []) {
-    const minorOf = (line: Line) => minorAt(line, column, currency)
+  // Where a row says its number in words, such as `2 + 1`, the column has no sum to compare.
+  const counts = columns.counts.filter(n => lines.every(({ cells }) => /^-?\d*$/.test(cells[n] ?? '')))
+  for (const column of sums.size > 0 ? [...columns.money, ...counts] : []) {
+    const isCount = counts.includes(column)
+    const textOf = (total: number) => (isCount ? String(total) : amountText(total, currency))
+    const minorOf = (line: Line) =>
+      isCount
+        ? line.cells[column]
+          ? Number(line.cells[column])
+          : undefined
+        : minorAt(line, column, currency)
     const totalsOf = (rows: readonly Line[]) =>
       [rows, rows.filter(row => counted.has(row.number))].map(those =>
         sum(those.map(row => (/\p{L}{5}/u.test(row.cells[column] ?? '') ? 0 : (minorOf(row) ?? 0)))),
@@ -97,10 +106,7 @@ export function checkSums(
       const minor = sums.has(line) && !isSummary(line) ? minorOf(line) : undefined
       const totals = minor === undefined ? [] : [...(since.length > 0 ? totalsOf(since) : []), ...all]
       if (minor !== undefined && !totals.includes(minor) && !derived.includes(minor))
-        reading.ask(
-          'sums',
-          `${line.cells.filter(Boolean).join(' ')} ≠ ${amountText(totals[0] ?? 0, currency)}`,
-        )
+        reading.ask('sums', `${line.cells.filter(Boolean).join(' ')} ≠ ${textOf(totals[0] ?? 0)}`)
       if (sums.has(line)) since = []
       else since.push(line)
     }

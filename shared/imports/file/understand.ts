@@ -106,7 +106,10 @@ export function understand(
     reading,
     table.rows,
     { sums, counted, derived },
-    columnsOf({ ...table, match }, ...(reader.sums ?? [])),
+    {
+      money: columnsOf({ ...table, match }, ...(reader.sums ?? [])),
+      counts: columnsOf({ ...table, match }, 'quantity'),
+    },
   )
   // Without a balance, what is left on a card rests on all its columns. A further balance may be the right one.
   for (const { heading, tells, hasSums } of unreadColumns(plain, plain.match))

@@ -1,8 +1,10 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
+import { floorId } from '#shared/imports/entries'
 import { csvOf, notInQuota } from '#shared/imports/file/write'
+import { keyspace } from '../../../keyspace'
 import { stepOn } from '../../../testing/goods-house'
-import type { Importing } from '../../../testing/importing'
+import { broughtOf, type Importing } from '../../../testing/importing'
 import { agency, holdQuota } from '../../../testing/quota'
 import { holdSingle } from '../../../testing/season-house'
 import { cash } from '../../../testing/terminal'
@@ -183,4 +185,32 @@ it('takes back a list that has moved a booking to another date, and names the ag
   expect((await orderWith('A1')).lines).toMatchObject([{ eventId: 'play' }])
   const { notSold } = await house.foyer.staff.orders.find({ of: { by: 'text', text: 'row 1 seat 2 gala' } })
   expect(notSold).toMatchObject([{ state: 'blocked', agency }])
+})
+
+it('gives the house its standing places back before the quota, also when a list is taken back', async () => {
+  const { blocks, imports } = house.foyer.staff
+  await house.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,9,10'])
+  const [{ eventId = '' } = {}] = await broughtOf(house, keyspace.event)
+  const ranges = [{ areaId: floorId, first: 0, last: 3 }]
+  await blocks.block({
+    operationId: newId(),
+    eventId: `${eventId}`,
+    ranges,
+    kind: 'quota',
+    holder: agency,
+    reason: '',
+  })
+  const list = async (name: string, ...rows: string[]) => {
+    await house.imported(name, ['Order,Event,Section,Tickets,Total,Status', ...rows], '--agency', agency)
+    return (await imports.quotas({})).quotas
+  }
+  expect(await list('a.csv', 'A1,gig,Floor,3,30,paid', 'A2,gig,Floor,3,30,paid')).toMatchObject([
+    { held: 0, sold: 6 },
+  ])
+  expect(await list('b.csv', 'A1,gig,Floor,3,30,cancelled', 'A2,gig,Floor,3,30,paid')).toMatchObject([
+    { held: 1, sold: 3 },
+  ])
+  await list('c.csv', 'A3,gig,Floor,2,20,paid')
+  for (const name of ['b.csv', 'c.csv']) await house.takenBack(name)
+  expect((await imports.quotas({})).quotas).toMatchObject([{ held: 0, sold: 6 }])
 })

@@ -100,8 +100,9 @@ export async function openWriter(
       const keys = ops.flatMap(op => ('key' in op ? op.key : []))
       const size = ops.length + (write.entries?.length ?? 0)
       const isFull = compares + guards.size + own.length >= guardsAtMost || opsWaiting + size > opsAtMost
-      // A transaction writes each key once.
-      if (isLarge || isFull || keys.some(one => written.has(one))) await handOver()
+      // A transaction writes each key once, and compares before it writes.
+      if (isLarge || isFull || [...keys, ...own.map(guard => guard.key)].some(one => written.has(one)))
+        await handOver()
       for (const one of keys) written.add(one)
       waiting.push(write)
       opsWaiting += size

@@ -103,7 +103,7 @@ const notedDebt =
 
 /** A seat list may have the house's own holds among its buyers. */
 const keptSeats =
-  /^(house( seats?)?|(house|tech|company|production) holds?|holds?|held|blocked|killed|kills?|(sound|lighting|lx|mixing|tech) desk|free|available|empty|unsold|spare|vacant|broken|frei|gesperrt|dienstplatz)$|\b(allocation|not for sale|keep (free|clear|empty)|broken seat|do not sell)\b/i
+  /^(house( seats?)?|(house|tech|company|production) holds?|holds?|held|blocked|killed|kills?|(sound|lighting|lx|mixing|tech) desk|free|available|empty|unsold|not (yet )?sold|no sale|returns?|released|unallocated|unused|left ?over|remaining|r[üu]cklauf|nicht verkauft|spare|vacant|broken|frei|gesperrt|dienstplatz)$|\b(allocation|not for sale|keep (free|clear|empty)|broken seat|do not sell)\b/i
 
 const statePrice = /^(reserv(ation|ed)|pending|unpaid|refund(ed)?|cancel+ed|void|hold)$/i
 

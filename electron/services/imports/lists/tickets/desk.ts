@@ -28,7 +28,7 @@ export async function openDesk(occasion: Occasion) {
   const { connection, replica, clock } = parts
   await caughtUp(parts)
   const orders = await openOrders(parts)
-  const places = openPlaces(parts)
+  const places = openPlaces(parts, orderId => orders.byId.get(orderId)?.elsewhere.agency)
   const isGiftCode = await codesInUse(connection, 'gift')
   const buyers = openBuyers(occasion)
   const entered = once(() => enteredTickets(connection))

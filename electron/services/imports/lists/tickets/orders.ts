@@ -138,7 +138,7 @@ export async function familyOf(
 
 /** How taking back names an order that stays. */
 export const nameOf = ({ value: { number, elsewhere, lines } }: HeldOrder): string =>
-  [number, elsewhere?.number, lines[0]?.eventName].filter(Boolean).join(', ')
+  [number, elsewhere?.number, ...new Set(lines.map(line => line.eventName))].filter(Boolean).join(', ')
 
 /** How many of an order's tickets its last import has brought or changed. */
 export function rowsOf({ value: { elsewhere, brought } }: HeldOrder): number {

@@ -17,7 +17,10 @@ export type Holder = { orderId: string } | { name: string; reason?: 'seat-held' 
 export type Places = ReturnType<typeof openPlaces>
 
 /** Who has the places of the performances that an import touches, as it will be once the import's orders are written. */
-export function openPlaces({ connection, replica }: Parts) {
+export function openPlaces(
+  { connection, replica }: Parts,
+  sellerOf: (orderId: string) => string | undefined,
+) {
   const loaded = new Set<string>()
   /** The texts of the claims in the cluster, and the blocks that sold places go back to. */
   const [stored, blocksBehind] = [new Map<string, string>(), new Map<string, string>()]
@@ -103,18 +106,42 @@ export function openPlaces({ connection, replica }: Parts) {
     return undefined
   }
 
+  /** A standing place of the same area that the agency whose quota has this one has sold beyond it. */
+  function soldBeyond(place: Place, isLeaving: (key: string) => boolean): Place | undefined {
+    const area = houseOf(place.eventId)?.areas.get(place.areaId)?.area?.value
+    const agency = agencyAt(place, read(blocksBehind.get(claimKey(place))))
+    if (!agency || !area || area.kind === 'seated') return undefined
+    for (let slot = 0; slot < area.capacity; slot++) {
+      const key = claimKey({ ...place, slot })
+      const own = blocksBehind.has(key) || isLeaving(key) ? undefined : read(stored.get(key))
+      if (own?.state === 'sale' && sellerOf(own.orderId) === agency) return { ...place, slot }
+    }
+    return undefined
+  }
+
   /** Writes the claims that differ between two states of an order. A block that it takes comes back when it lets go. */
   function moved(before: Order | undefined, after: Order | undefined): { ops: Op[]; guards: Compare[] } {
     const [had, has] = [before, after].map(order => (order ? claimsOf(order) : new Map<string, string>()))
     const [ops, guards]: [Op[], Compare[]] = [[], []]
+    /** Notes that a place, whose claim is `value` now, goes back to that block. */
+    function lend(place: Place, value: string, text: string) {
+      const [key, block] = [claimKey(place), read(text)]
+      guards.push({ key, target: 'value', is: '=', value })
+      if (block?.state === 'block') ops.push(put(lentKey(place), lent.encode(block)))
+      blocksBehind.set(key, text)
+    }
     for (const line of before?.lines ?? []) {
       const key = claimKey(line)
       if (has?.has(key)) continue
       const block = blocksBehind.get(key)
-      ops.push(...(block ? [put(key, block), remove(lentKey(line))] : [remove(key)]))
+      // The house gets its standing places back first: the agency's other ticket is now one of its quota.
+      const heir = soldBeyond(line, own => Boolean(had?.has(own) && !has?.has(own)))
+      const kept = heir ? undefined : block
+      ops.push(kept ? put(key, kept) : remove(key), ...(block ? [remove(lentKey(line))] : []))
       blocksBehind.delete(key)
-      if (block) stored.set(key, block)
+      if (kept) stored.set(key, kept)
       else stored.delete(key)
+      if (heir && block) lend(heir, stored.get(claimKey(heir)) ?? '', block)
     }
     for (const line of after?.lines ?? []) {
       const key = claimKey(line)
@@ -122,12 +149,8 @@ export function openPlaces({ connection, replica }: Parts) {
       if (text !== had?.get(key)) ops.push(put(key, text))
       stored.set(key, text)
       if (had?.has(key)) continue
-      const block = read(was)
-      if (was && block?.state === 'block') {
-        guards.push({ key, target: 'value', is: '=', value: was })
-        ops.push(put(lentKey(line), lent.encode(block)))
-        blocksBehind.set(key, was)
-      } else guards.push(absent(key))
+      if (was && read(was)?.state === 'block') lend(line, was, was)
+      else guards.push(absent(key))
       for (const rival of rivals(line).map(claimKey)) {
         const value = stored.get(rival)
         guards.push(value ? { key: rival, target: 'value', is: '=', value } : absent(rival))

@@ -12,6 +12,7 @@ const reasons = [
   'priced-here',
   'came-in',
   'places-gone',
+  'buyer-gone',
   'renewed',
 ] as const
 export type WhyStays = (typeof reasons)[number]

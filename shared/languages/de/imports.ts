@@ -354,6 +354,7 @@ export const importsText: Catalogue['importsText'] = {
       'priced-here': 'Bleibt, weil die Preise hier geändert wurden',
       'came-in': 'Bleibt, weil die Gäste eingelassen wurden',
       'places-gone': 'Bleibt, weil die früheren Plätze vergeben sind oder die Vorstellung geändert wurde',
+      'buyer-gone': 'Bleibt, weil der frühere Käufer seither entfernt, gelöscht oder zusammengeführt wurde',
       renewed: 'Bleibt, weil es in ein anderes Abo verlängert wurde',
     },
   },

@@ -356,6 +356,7 @@ export const importsText = {
       'priced-here': 'Staying, because their prices were changed here',
       'came-in': 'Staying, because the guests have come in',
       'places-gone': 'Staying, because their earlier places are taken or their performance has changed',
+      'buyer-gone': 'Staying, because their earlier buyer was removed, erased or merged since',
       renewed: 'Staying, because they were renewed into another package',
     } satisfies Record<WhyStays, string>,
   },

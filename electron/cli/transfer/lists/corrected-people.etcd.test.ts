@@ -119,3 +119,17 @@ it('keeps a buyer for as long as an order may return to her', async () => {
   await house.takenBack('Nora Kemp.csv')
   expect(await broughtOf(house, keyspace.user)).toEqual([])
 })
+
+it('returns no order to a buyer whose list was taken back', async () => {
+  await house.imported('people.csv', ['Name,Email', 'Nora Kemp,kemp@example.org'])
+  for (const name of ['Nora Kemp,kemp@example.org', 'Otto Lind,lind@example.org'])
+    await house.imported(`${name[0]}.csv`, [
+      'Order,Barcode,Name,Email,Event,Row,Seat',
+      `K1,770001,${name},play,1,1`,
+    ])
+  await house.takenBack('people.csv')
+  expect((await house.takenBack('O.csv')).stay).toContainEqual(expect.objectContaining({ why: 'buyer-gone' }))
+  expect(await broughtOf(house, keyspace.user)).toMatchObject([
+    { name: 'Otto Lind', username: (await orderWith('K1')).buyer },
+  ])
+})

@@ -91,6 +91,10 @@ export function openBuyers(occasion: Occasion) {
       const had = (await people()).get(username)
       return Boolean(had && isSamePerson(had, buyer))
     },
+    async isCustomer(username: string): Promise<boolean> {
+      const had = (await people()).get(username)
+      return had?.state === 'active' && !had.mergedInto
+    },
     buyerNameOf: async (order: Known) =>
       order.buyerName ?? (order.buyer && (await people()).get(order.buyer)?.name),
     /**

@@ -105,6 +105,8 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
     async restore(held: HeldOrder, value) {
       if (!keepsEntries(held.value, value, (await desk.entered()).get(held.value.orderId) ?? []))
         return 'came-in'
+      const earlierBuyer = value?.buyer !== held.value.buyer && value?.buyer
+      if (earlierBuyer && !(await desk.buyers.isCustomer(earlierBuyer))) return 'buyer-gone'
       for (const { eventId } of [...(held.value.elsewhere?.tickets ?? []), ...(value?.lines ?? [])])
         await places.load(eventId)
       const seated = value && withPlacesAgain(places, parts.replica.state, held.value, value)

@@ -161,7 +161,8 @@ function datesIn(row: Row<'events'>, name: string, reading: Reading): Times[] {
 }
 
 /** Those of a run's dates that are on the row's weekdays, such as `Fri, Sat` or `not Thu`. */
-function onWeekdays(row: Row<'events'>, dates: Times[], { house }: Reading): Times[] {
+function onWeekdays(row: Row<'events'>, dates: Times[], reading: Reading): Times[] {
+  const { house } = reading
   const cell = row.text('weekdays')
   if (!cell) return dates
   const dayOf = ({ start }: Times) => new Date(`${localAt(Date.parse(start), house.timeZone)}Z`).getUTCDay()
@@ -170,12 +171,12 @@ function onWeekdays(row: Row<'events'>, dates: Times[], { house }: Reading): Tim
     return { isOn: !not, days: named.split(/,? ?(?:[,&/]|\b(?:and|or)\b) ?/).flatMap(weekdaysIn) }
   })
   const those = dates.filter(times => rules.every(({ isOn, days }) => days.includes(dayOf(times)) === isOn))
+  if (those.length > 0 && rules.every(({ days }) => !days.includes(-1))) return those
+  const rejection = new Rejection('weekday', `${row.text('start')} ${cell}`)
   // One of several listed days need not have each time. Only the file's own column must fit.
-  if (
-    (those.length === 0 && (dates.length > 1 || row.headed('weekdays')[0]?.heading)) ||
-    rules.some(({ days }) => days.includes(-1))
-  )
-    throw new Rejection('weekday', `${row.text('start')} ${cell}`)
+  if (dates.length > 1 || row.headed('weekdays')[0]?.heading || rules.some(({ days }) => days.includes(-1)))
+    throw rejection
+  reading.ifAllFail.set(reading.line, rejection)
   return those
 }
 

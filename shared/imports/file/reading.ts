@@ -11,6 +11,7 @@ import {
   type Question,
   type QuestionId,
 } from './questions'
+import type { Rejection } from './rejection'
 
 const examplesAtMost = (id: QuestionId) =>
   /-(columns|notes)$|^refunded-sum$|^noted-no$|^named-limit$/.test(id) ? 40 : 5
@@ -37,6 +38,8 @@ export class Reading {
   hasHalfDays = false
   /** The line that is being read. */
   line = 0
+  /** A line may have become several rows. These reasons reject it only if none of them comes in. */
+  readonly ifAllFail = new Map<number, Rejection>()
   private readonly lastLines = new Map<string, number>()
   private readonly askedOfLines: { line: number; question: Question; shown: string }[] = []
 

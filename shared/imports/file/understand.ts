@@ -90,6 +90,10 @@ export function understand(
           }),
         )
     }
+  const answered = new Set([...taken, ...rejected].map(own => own.line))
+  for (const [line, rejection] of reading.ifAllFail)
+    if (!answered.has(line)) rejected.push(Object.assign(rejection, { line }))
+  rejected.sort((a, b) => a.line - b.line)
   // One line may have become several rows. It comes in whole, or not at all.
   const rejectedLines = new Set(rejected.map(own => own.line))
   taken = taken.filter(own => !rejectedLines.has(own.line))

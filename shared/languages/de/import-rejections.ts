@@ -26,7 +26,7 @@ export const rejected: Catalogue['importsText']['rejected'] = {
   left: value =>
     `„${value}“ wird nicht als eingelöster Betrag gelesen. Tragen Sie das Restguthaben in eine Spalte „Guthaben“ ein.`,
   'only-for': value =>
-    `Er ist durch „${value}“ eingeschränkt, was ein Import nicht übernehmen kann. Von Hand können Sie einen für bestimmte Veranstaltungen anlegen; sonst begrenzen ihn nur Zeitraum und Anzahl.`,
+    `„${value}“ gilt als Einschränkung, die ein Import nicht übernehmen kann. Von Hand können Sie einen für bestimmte Veranstaltungen anlegen; sonst begrenzen ihn nur Zeitraum und Anzahl.`,
   sum: value =>
     value
       ? `„${value}“ ist nicht als Betrag in dieser Währung zu lesen, wie etwa 12,50.`
@@ -59,7 +59,7 @@ export const rejected: Catalogue['importsText']['rejected'] = {
     `„${value}“ lässt sich nicht als ein Platz je Ticket der Zeile lesen. Nennen Sie jeden, mit Kommas und nach seinem Bereich, etwa Parkett C7, C8, Rang A1.`,
   'only-deposit': () =>
     'Sie nennt die Anzahlung einer Reservierung, aber nicht, was die Tickets kosten. Fügen Sie eine Spalte „Summe“ hinzu.',
-  unbalanced: value => `Gezahltes und Offenes, ${value}, ist weniger, als die Tickets kosten.`,
+  unbalanced: value => `Gezahltes und Offenes, ${value}, ergibt zusammen nicht, was die Tickets kosten.`,
   counts: value =>
     `Ihre Strichcodes passen nicht zu ${value} Tickets. Jedes braucht eigene, und eine Zeile fasst bis zu 2.000.`,
   'order-discount': value =>

@@ -23,6 +23,10 @@ export const ticketQuestions = {
       paid: 'Ganz bezahlt',
     },
   },
+  'mark-or-sum': {
+    ask: n => `Als bezahlt markiert mit offenem Betrag, oder als unbezahlt ohne einen: ${rows(n)}. Was gilt?`,
+    answers: { mark: 'Die Markierung', sum: 'Der offene Betrag' },
+  },
   'paid-in-full': {
     ask: n => `Reserviert oder unbezahlt, aber mit dem ganzen Preis als gezahltem Betrag: ${rows(n)}.`,
     answers: { paid: 'Sie sind bezahlt', unpaid: 'Es wurde nichts gezahlt: Sie sind Reservierungen' },
@@ -188,7 +192,8 @@ export const ticketQuestions = {
     },
   },
   status: {
-    ask: (n, about) => `Was bedeutet „${about}“, in ${rows(n)}?`,
+    ask: (n, about) =>
+      `Was bedeutet „${about}“, in ${rows(n)}? Was nur angezahlt ist, ist eine Reservierung.`,
     answers: {
       paid: 'Bezahlt',
       unpaid: 'Reserviert, nicht bezahlt',

@@ -248,7 +248,10 @@ export const questions: Questions = {
   },
   unusable: {
     ask: n => `Aufgebraucht, oder nur ein Test: ${count(n)}.`,
-    answers: { 'leave-out': 'Weggelassen. Was eine frühere Datei gebracht hat, endet auch hier' },
+    answers: {
+      'leave-out':
+        'Weggelassen. Was eine frühere Datei gebracht hat, endet auch hier, außer es wurde hier benutzt oder geändert',
+    },
   },
   'plain-discount': {
     ask: () => 'Diese Rabatte sind bloße Zahlen. Was bedeuten sie?',

@@ -22,7 +22,7 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
   left: value =>
     `“${value}” is not read as what was used. Type what is left on the card into a column “Balance”.`,
   'only-for': value =>
-    `It is limited by “${value}”, which an import cannot keep. Under Vouchers you can make one for certain events; a voucher has no other limits than its dates and uses.`,
+    `“${value}” is taken for a limit, which an import cannot keep. Under Vouchers you can make one for certain events; a voucher has no other limits than its dates and uses.`,
   sum: value =>
     value ? `“${value}” cannot be read as a sum in this currency, such as 12.50.` : 'It has no sum.',
   minus: value => `“${value}” is below zero, which this sum cannot be.`,
@@ -53,7 +53,8 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
     `“${value}” is not read as one seat for each of the row’s tickets. Name each, with commas and after its section, such as Stalls C7, C8, Circle A1.`,
   'only-deposit': () =>
     'It says what was paid of a reservation, but not what its tickets cost. Add a column “Total”.',
-  unbalanced: value => `What is paid and what is still to pay, ${value}, is less than its tickets cost.`,
+  unbalanced: value =>
+    `What is paid and what is still to pay, ${value}, does not add up to what its tickets cost.`,
   counts: value =>
     `Its barcodes do not fit its number of tickets, ${value}. Each ticket needs its own, and a row takes up to 2,000.`,
   'order-discount': value =>

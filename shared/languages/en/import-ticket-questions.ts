@@ -26,6 +26,11 @@ export const ticketQuestions = {
       paid: 'Paid in full',
     },
   },
+  'mark-or-sum': {
+    ask: n =>
+      `Marked as paid with a sum still to pay, or as unpaid with nothing to pay: ${rows(n)}. What counts?`,
+    answers: { mark: 'The mark', sum: 'The sum still to pay' },
+  },
   'paid-in-full': {
     ask: n => `Reserved or not paid, but with their whole price as the sum paid: ${rows(n)}.`,
     answers: { paid: 'They are paid', unpaid: 'Nothing was paid: they are reservations' },
@@ -176,7 +181,7 @@ export const ticketQuestions = {
     },
   },
   status: {
-    ask: (n, about) => `What does “${about}” mean, in ${rows(n)}?`,
+    ask: (n, about) => `What does “${about}” mean, in ${rows(n)}? What is paid in part is a reservation.`,
     answers: {
       paid: 'Paid',
       unpaid: 'Reserved, not paid',

@@ -206,7 +206,10 @@ export const questions: Questions = {
   },
   unusable: {
     ask: n => `Used up, or only a test: ${count(n)}.`,
-    answers: { 'leave-out': 'Left out. One that an earlier file brought ends here too' },
+    answers: {
+      'leave-out':
+        'Left out. One that an earlier file brought ends here too, unless it was used or changed here',
+    },
   },
   'plain-discount': {
     ask: () => 'These discounts are plain numbers. What do they mean?',

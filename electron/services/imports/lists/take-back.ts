@@ -105,7 +105,7 @@ export function createTakeBack({ importId, isTrial, earlier }: Asked) {
     // The rest can be taken back after the later import.
     await writer.flush({
       ...(!hasLater && { state: 'taken-back' }),
-      stayed: sum([...left.keys()].map(rowsOf)),
+      stayed: sum([...left.keys()].map(held => rowsOf(held) || 1)),
     })
     return { ...counts, stay }
   }

@@ -15,7 +15,8 @@ function spanIn(text: string): { start: string; end?: string } {
   const start = [from + half, `${from}am`].map(timeIn).find(own => half && own && own < end)
   // `11-1am` begins in the evening.
   const evening = /^a/i.test(half) ? timeIn(`${from}pm`) : undefined
-  return { start: start ?? evening ?? from, end }
+  // With its `am`, nobody asks whether such a start is in the evening.
+  return { start: start?.replace(/^(0[1-9]|1[01]):\d\d$/, '$&am') ?? evening ?? from, end }
 }
 
 /** `Matinee` in the place of a name is a further performance of the show above. */
@@ -99,7 +100,7 @@ const ofDays = new RegExp(`(${weekdays}):? (${clocks})(?:[,;] | ?/ ?|$)`, 'giy')
 /** `Tue-Fri 7.30pm, Sat 2pm & 7pm` as the times of each group of days. None unless that is all of the cell. */
 function byDays(cell: string): { days: string; times: string }[] {
   const groups = [...cell.matchAll(ofDays)]
-  const isWhole = groups.length > 1 && groups.map(([text]) => text).join('') === cell
+  const isWhole = groups.map(([text]) => text).join('') === cell
   return isWhole ? groups.map(([, days = '', times = '']) => ({ days, times })) : []
 }
 

@@ -92,7 +92,7 @@ export const isPlainWay = (cell: string): boolean =>
     .split(/, | ?[+&/] ?| and | und /)
     .every(way => plainWay.test(joined(way)) || /^(credit|debit)$/i.test(way))
 const wayInDoubt =
-  /\?|invoice|rechnung|account|door|abendkasse|follow|night|collect|cobo|later|debt|await|promis|expect|pending|in (the )?post|outstand|arriv|offen|\b(will|to pay|pays|paying|zahlt|due|owe[sd]|owing|iou|none|nil|not?|hold|tb[ac])\b/i
+  /[?%€£$\d]|\b(part|dep|half|instal|bal|some|teil|an(ge)?zahl)|invoice|rechnung|account|door|abendkasse|follow|night|collect|cobo|later|debt|await|promis|expect|pending|in (the )?post|outstand|arriv|offen|\b(will|to pay|pays|paying|zahlt|due|owe[sd]|owing|iou|none|nil|not?|hold|tb[ac])\b/i
 /** Such a payment has failed or gone back, whatever the other columns say. */
 const wayUndone =
   /bounc|chargeback|revers|disput|stopped|declin|failed|expired|invalid|refund|cancel|void|storn|erstatt/i
@@ -196,6 +196,17 @@ export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => nu
     isDeposit &&
     !outstanding
   if (isSettled && !said.includes('unpaid')) return 'paid'
+  const mark =
+    isDeposit || paid !== undefined || outstanding === undefined
+      ? undefined
+      : flagIn(row.text('isPaid') ?? '')
+  if (mark === (outstanding ? 'yes' : 'no') && (total ?? price) !== 0) {
+    const counts = reading.ask(
+      'mark-or-sum',
+      `${exampleOf(row)}: ${row.text('isPaid')}, ${row.text('outstanding')}`,
+    )
+    if (counts === (outstanding ? 'mark' : 'sum')) return 'paid'
+  }
   if (
     isDeposit &&
     paid &&

@@ -274,12 +274,20 @@ it.each([
   ).toEqual(prices)
 })
 
-it('leaves to pay what the file says, and rejects sums that fall short of the price', () => {
+it('rejects sums that do not add up to the price', () => {
   const { entries, reasons } = read(
-    ['Order,Event,Seats,Total,Paid,Owing', 'K1,Gala,F1-2,40,40,10', 'K2,Gala,F3-4,40,20,10'],
+    [
+      'Order,Event,Seats,Total,Paid,Owing',
+      'K1,Gala,F1-2,40,40,10',
+      'K2,Gala,F3-4,40,20,10',
+      'K3,Gala,F5-6,40,30,10',
+    ],
     { 'part-paid': 'unpaid' },
   )
-  expect([entries.map(own => own.order.paidMinor), reasons]).toEqual([[30_00], ['3 unbalanced']])
+  expect([entries.map(own => own.order.paidMinor), reasons]).toEqual([
+    [30_00],
+    ['2 unbalanced', '3 unbalanced'],
+  ])
 })
 
 it('asks whether a sum in a reservation’s note was paid, and counts it once', () => {

@@ -208,7 +208,12 @@ export function paidOf(
 ): number | undefined {
   const [paid, rest] = [row.minor('paidSum', currency), row.minor('outstanding', currency)]
   if (isCancelled) return paid === 0 || row.minor('refunded', currency) ? 0 : undefined
-  if (paid && rest && paid + rest < minor)
+  const beside = sum(row.all('fee').map(cell => minorIn(cell, currency) ?? 0))
+  if (
+    paid &&
+    rest &&
+    (paid + rest < minor || paid + rest > Math.max(minor, row.minor('total', currency) ?? 0) + beside)
+  )
     throw new Rejection('unbalanced', `${row.text('paidSum')} + ${row.text('outstanding')}`)
   // A fee may be paid or owed beside the tickets.
   const part = paid !== undefined && paid < minor ? paid : rest && minor - rest

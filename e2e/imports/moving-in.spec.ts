@@ -126,6 +126,7 @@ test(
     await orders.act(/Refund/).click()
     await expect(orders.confirm).toBeDisabled()
     await orders.acts.getByText('Gift card', { exact: true }).click()
+    await expect(orders.acts.getByRole('textbox', { name: /code/i })).toBeFocused()
     await scan(page, '4006381333931')
     await expect(orders.acts.getByRole('textbox', { name: /code/i })).toHaveValue('4006381333931')
     await orders.acts.getByText('Transfer', { exact: true }).click()

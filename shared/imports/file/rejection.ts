@@ -9,6 +9,7 @@ export type RejectionReason =
   | 'date'
   | 'no-year'
   | 'weekday'
+  | 'part-cancelled'
   | 'future'
   | 'run'
   | 'time-order'

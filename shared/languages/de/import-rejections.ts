@@ -59,6 +59,8 @@ export const rejected: Catalogue['importsText']['rejected'] = {
     `„${value}“ lässt sich nicht als ein Platz je Ticket der Zeile lesen. Nennen Sie jeden, mit Kommas und nach seinem Bereich, etwa Parkett C7, C8, Rang A1.`,
   'only-deposit': () =>
     'Sie nennt die Anzahlung einer Reservierung, aber nicht, was die Tickets kosten. Fügen Sie eine Spalte „Summe“ hinzu.',
+  'part-cancelled': value =>
+    `Nur ein Teil ihrer Tickets ist storniert: „${value}“. Lassen Sie in der Zeile nur die übrigen Tickets mit ihrer Summe, oder geben Sie den stornierten eine eigene Zeile.`,
   unbalanced: value => `Gezahltes und Offenes, ${value}, ergibt zusammen nicht, was die Tickets kosten.`,
   counts: value =>
     `Ihre Strichcodes passen nicht zu ${value} Tickets. Jedes braucht eigene, und eine Zeile fasst bis zu 2.000.`,

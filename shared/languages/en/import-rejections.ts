@@ -53,6 +53,8 @@ export const rejected: Record<RejectionReason, (value: string, buyer: string, ot
     `“${value}” is not read as one seat for each of the row’s tickets. Name each, with commas and after its section, such as Stalls C7, C8, Circle A1.`,
   'only-deposit': () =>
     'It says what was paid of a reservation, but not what its tickets cost. Add a column “Total”.',
+  'part-cancelled': value =>
+    `Only some of its tickets are cancelled: “${value}”. Give the row only the tickets that are left, with their sum, or make a further row of the cancelled ones.`,
   unbalanced: value =>
     `What is paid and what is still to pay, ${value}, does not add up to what its tickets cost.`,
   counts: value =>

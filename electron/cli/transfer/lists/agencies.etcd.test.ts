@@ -214,3 +214,28 @@ it('gives the house its standing places back before the quota, also when a list 
   for (const name of ['b.csv', 'c.csv']) await house.takenBack(name)
   expect((await imports.quotas({})).quotas).toMatchObject([{ held: 0, sold: 6 }])
 })
+
+it('follows a list that only counts its tickets by price, and names a nameless seat that a list drops', async () => {
+  await holdQuota(house, 'play')
+  const list = (name: string, ...rows: string[]) =>
+    house.imported(name, rows, '--as', 'tickets', '--agency', agency)
+  const counted = (adults: number) =>
+    list(
+      `${adults}.csv`,
+      'Event,Price type,Quantity,Price each',
+      `play,Adult,${adults},30`,
+      'play,Student,1,12',
+    )
+  const owed = async () => (await house.foyer.staff.imports.quotas({})).quotas
+  await counted(2)
+  await counted(1)
+  expect(await owed()).toMatchObject([{ held: 2, sold: 2, owesMinor: 42_00 }])
+  expect((await counted(3)).said).toContain('Here already: 1')
+  expect(await owed()).toMatchObject([{ sold: 4, owesMinor: 102_00 }])
+
+  await list('a.csv', 'Event,Row,Seat,Price', 'gala,1,1,18', 'gala,1,2,18')
+  const later = ['Event,Row,Seat,Price', 'gala,1,2,18']
+  expect((await house.imported('b.csv', later, '--agency', agency, '--trial')).said).toContain(
+    'not in this one: 1 ticket',
+  )
+})

@@ -321,3 +321,16 @@ it('takes a party without seats for those tickets that the house has not refunde
   expect(said).not.toContain('not in this one')
   expect(proof).toMatchObject([{ old: { tickets: 2 }, new: { tickets: 2 } }])
 })
+
+it('finds nothing new in its own export of a standing party whose first ticket was printed again', async () => {
+  await house.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,5,20'])
+  await house.imported('a.csv', ['Order,Barcode,Event,Section,Tickets,Total', 'K1,770001,gig,Floor,3,60'])
+  const order = await orderWith('K1')
+  const places = order.lines.slice(0, 1).map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
+  await house.foyer.staff.paper.reprint({ ...stepOn(order), places })
+  const path = join(house.folder, 'own.csv')
+  await house.run('export', 'tickets', path)
+  const { said } = await house.imported('b.csv', (await readFile(path, 'utf8')).trim().split('\r\n'))
+  expect(said).toContain('Here already: 3')
+  expect(said).not.toContain('not in this one')
+})

@@ -32,6 +32,8 @@ export function useWayBack(
   const [other, setOther] = useState<{ way: Way; reference: string } | undefined>(
     wantsOtherWay && !isUnchosen ? { way: 'cash', reference: '' } : undefined,
   )
+  /** Arrow keys may only pass a way, so they leave the focus among the ways. */
+  const [isPicked, setPicked] = useState(false)
   const takesDonations = useTerminal(({ welcome }) => welcome?.goods?.takesDonations)
   const ways: readonly Way[] = [
     ...usualWays,
@@ -44,6 +46,7 @@ export function useWayBack(
   const isDriven = way === 'card' && drivesCards()
   function chooseWay(value: Way | 'as-paid') {
     setUnchosen(false)
+    setPicked(!document.activeElement?.matches('[type=radio]:focus-visible'))
     setOther(value === 'as-paid' || value === only?.to.method ? undefined : { way: value, reference: '' })
   }
   useOwnKeys({ [keyOf('card')]: () => way === 'card' || chooseWay('card') })
@@ -86,6 +89,8 @@ export function useWayBack(
   )
   const referenceField = (way === 'card' || way === 'gift' || way === 'transfer') && (
     <TextField
+      key={way}
+      autoFocus={way === 'gift' && isPicked}
       label={way === 'gift' ? ordersText.giftCode : ordersText.optionally(ordersText.reference)}
       hint={way === 'gift' ? ordersText.codeMissing : isDriven && ordersText.referenceByHand}
       data-takes-scans="any-code"

@@ -120,7 +120,7 @@ export function orderFinder(reading: Reading) {
       ...row.all('notes'),
     ])
       addNote(order, note, isUnpaid)
-    if (reading.house.hasOldTickets && (number || order.buyer) && order.isWhole === undefined) {
+    if (reading.house.hasOldTickets && order.isWhole === undefined) {
       const answer = reading.ask('later-file', '')
       order.isWhole = answer !== 'adds' && !isLacking(order)
       order.onlyAdds = answer === 'adds'

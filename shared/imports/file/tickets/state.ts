@@ -5,6 +5,7 @@ import { flagIn, isQueried, minorIn } from '../cells'
 import { dayIn, isDate } from '../dates'
 import { ownSystem } from '../fields'
 import { type Reading, shortened } from '../reading'
+import { Rejection } from '../rejection'
 import type { Row } from '../row'
 import { notesDebt } from './noted-deposits'
 
@@ -175,6 +176,11 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
 export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => number): State {
   const meaning = (about: string) => reading.askAbout('status', exampleOf(row), { about }).answer
   const { isCertain, unclear } = row.cancellation()
+  const ofSome = unclear.find(words => {
+    const [, count, all = row.tickets()] = /: (\d+)(?: of (\d+)| ticket)?$/.exec(words) ?? []
+    return Number(count) < Number(all)
+  })
+  if (ofSome && !isCertain) throw new Rejection('part-cancelled', ofSome)
   // The sums say how much, and the trial asks about them.
   const isPartPaid = (cell: string) =>
     partPaid.test(joined(cell)) && (row.text('paidSum') ?? row.text('outstanding'))

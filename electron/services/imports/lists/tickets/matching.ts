@@ -20,6 +20,8 @@ export interface Match {
  * @param isWhole the file has the whole order, so a barcode may have moved from another performance
  * @param isMatched an earlier row meant it
  * @param isListed this barcode still holds: a row of the file has it, or the file only adds
+ * @param isForOtherRow the ticket has another price's name, and another row of the order has that
+ * @param number the order's in the file. The house's own export has the one that it has here
  */
 export function matchOf(
   orders: readonly Known[],
@@ -31,7 +33,11 @@ export function matchOf(
     isWhole,
     isMatched,
     isListed,
+    isForOtherRow,
+    number,
   }: {
+    number: string | undefined
+    isForOtherRow(old: OldTicket): boolean
     isListed(code: string): boolean
     isCancelled: boolean
     reversal: string | undefined
@@ -54,13 +60,20 @@ export function matchOf(
     4 * Number((isCancelled || !order.isOpen) && old.priceMinor !== priceMinor) +
     2 * Number(wasRefunded({ order, old }) !== isCancelled) +
     Number(isCancelled && old.code !== undefined)
+  const isCounted = slot === undefined && !partyCode
+  // The house's export has the tickets that were paid apart under their new order.
+  const isElsewhere = ({ order, old }: Match) => order.number === number && old.isSplitOff
   const all = left
-    .filter(({ old }) => old.eventId === eventId && !isUsed(old))
+    .filter(own => own.old.eventId === eventId && !isUsed(own.old) && !isElsewhere(own))
+    .filter(({ old }) => !(isCounted && isForOtherRow(old)))
     .sort((a, b) => rankOf(a) - rankOf(b))
   /** A party's one barcode does not say which of its tickets is cancelled. */
   const isOwnCode = (old: OldTicket) => code && old.code === code && !(isCancelled && old.isCodeShared)
+  /** The house's export has no barcode for a ticket that was printed again. */
+  const isExportedBare = (own: Match) => own.order.number === number && isReprinted(own)
   const hasPassedItOn = (own: Match) =>
-    own.old.isCodeShared && (slot === undefined ? wasRefunded(own) : !isStillThere(own))
+    own.old.isCodeShared &&
+    (isExportedBare(own) || (slot === undefined ? wasRefunded(own) : !isStillThere(own)))
   const hasOtherCode = (old: OldTicket) => Boolean(code && old.code && old.code !== code)
   /** A ticket without a seat has got a new barcode if the file no longer has its own. */
   const hasLostCode = (old: OldTicket) =>
@@ -85,8 +98,9 @@ export function matchOf(
     all.find(({ old }) => old.isSplitOff && slot !== undefined && isThere(old)) ??
     all.find(own => isOwnCode(own.old) && !hasPassedItOn(own)) ??
     left.find(hasMoved) ??
+    all.find(own => isCounted && isThere(own.old) && isExportedBare(own)) ??
     all.find(({ old }) => mayHaveMoved && code && slot === undefined && hasLostCode(old)) ??
-    all.find(({ old }) => isThere(old) && isOfItsParty(old)) ??
+    all.find(own => isThere(own.old) && isOfItsParty(own.old) && !isExportedBare(own)) ??
     all.find(({ old }) => isThere(old) && !isOfOtherParty(old)) ??
     all.find(({ old }) => code && old.code === code)
   )
@@ -135,6 +149,9 @@ export const isStillThere = ({ order: { held, isOpen }, old }: Match): boolean =
   !held ||
   old.isSplitOff === true ||
   (stateOf(held.value).keepsPlacesAs !== 'none' && keptLines(held.value).some(line => isSamePlace(line, old)))
+
+const isReprinted = ({ order, old }: Match) =>
+  order.held?.value.lines.some(line => isSamePlace(line, old) && (line.issue ?? 1) > 1)
 
 /** A ticket that was exchanged here has gone only once its order has none left. */
 export function wasRefunded(match: Match): boolean {
@@ -231,8 +248,9 @@ export function saysOtherwise(ticket: Ticket, eventId: string, match: Match | un
   const hasOtherPrice =
     isImported(order) && (priceMinor !== old.priceMinor || isOtherName(priceName, old.priceName))
   // The house's own export has a party's barcode on the ticket that it has passed to.
-  const isPassedOn =
-    !order.isOpen && order.elsewhere.tickets.some(own => own.isCodeShared && own.code === code)
+  const isPassedOn = order.elsewhere.tickets.some(
+    own => own.isCodeShared && own.code === code && (!order.isOpen || isReprinted({ order, old: own })),
+  )
   const hasOtherCode = code
     ? code !== old.code && !old.isSplitOff && !isPassedOn
     : partyCode && partyCode !== (old.partyCode ?? old.code) && !old.isSplitOff

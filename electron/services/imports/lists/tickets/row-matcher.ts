@@ -61,6 +61,13 @@ export function createRowMatcher({ matched, withZeros, isBuyerOf }: Beside) {
     const isCancelled = entry.state === 'cancelled'
     const isWhole = Boolean(entry.order.isWhole)
     const isListed = (code: string) => entry.order.onlyAdds === true || codesOf(turn.part).has(code)
+    const isNamedByOrder = (name: string) =>
+      (turn.part as Sold[]).some(
+        own =>
+          own.order.key === entry.order.key &&
+          own.performance === entry.performance &&
+          own.tickets.some(({ priceName = own.priceName }) => priceName === name),
+      )
     const named = entry.tickets.map(ticket =>
       taken(
         matchOf(meant, eventId, ticket, {
@@ -69,6 +76,11 @@ export function createRowMatcher({ matched, withZeros, isBuyerOf }: Beside) {
           isWhole,
           isMatched,
           isListed,
+          isForOtherRow: ({ priceName }) =>
+            Boolean(
+              priceName && priceName !== (ticket.priceName ?? entry.priceName) && isNamedByOrder(priceName),
+            ),
+          number: entry.order.number,
         }),
       ),
     )

@@ -45,6 +45,7 @@ async function verdictOn(desk: Desk, rows: Rows, given: Sold, turn: Turn, shown:
   const event = await performanceOf(desk, given, turn)
   if (!event) return refusal('no-places')
   const { eventId } = event
+  if (await desk.ownExport.isRowOf(given, eventId)) return { fate: 'same' }
   await places.load(eventId)
   const meant = await ordersMeant(desk, given, eventId)
   if (meantByRefused.size > 0)

@@ -14,6 +14,7 @@ import { enteredTickets } from './entered'
 import type { Match } from './matching'
 import { createMeant } from './meant'
 import { type Known, openOrders } from './orders'
+import { createOwnExport } from './own-export'
 import { openPlaces } from './places'
 import { createRowMatcher } from './row-matcher'
 import { createSeating } from './seating'
@@ -55,6 +56,7 @@ export async function openDesk(occasion: Occasion) {
     lists: once(() => openLists(occasion)),
     seat: createSeating(parts, orders, places),
     matchRow: createRowMatcher({ matched, withZeros, isBuyerOf: buyers.isBuyerOf }),
+    ownExport: createOwnExport(orders),
     twinOf: createTwinFinder(parts, orders, matched),
     cancelRow: createCancelling(drafts, orders, () => clock.now()),
     repaid,

@@ -94,6 +94,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
               whole &&
               isImported(order) &&
               !desk.withRefused.has(order) &&
+              !desk.ownExport.has(order) &&
               !old.isSplitOff &&
               order.elsewhere.agency === whole.agency &&
               (eventIds.includes(old.eventId) || (whole.hasAllDates && desk.isAhead(old.eventId))) &&

@@ -57,14 +57,12 @@ export function matchOf(
     (isWhole && !reversal && old.cancelled?.wasLeftOut
       ? 16
       : 8 * Number(Boolean(old.isCancelled) !== isCancelled)) +
-    4 * Number((isCancelled || !order.isOpen) && old.priceMinor !== priceMinor) +
+    4 * Number(old.priceMinor !== priceMinor) +
     2 * Number(wasRefunded({ order, old }) !== isCancelled) +
     Number(isCancelled && old.code !== undefined)
   const isCounted = slot === undefined && !partyCode
-  // The house's export has the tickets that were paid apart under their new order.
-  const isElsewhere = ({ order, old }: Match) => order.number === number && old.isSplitOff
   const all = left
-    .filter(own => own.old.eventId === eventId && !isUsed(own.old) && !isElsewhere(own))
+    .filter(({ old }) => old.eventId === eventId && !isUsed(old))
     .filter(({ old }) => !(isCounted && isForOtherRow(old)))
     .sort((a, b) => rankOf(a) - rankOf(b))
   /** A party's one barcode does not say which of its tickets is cancelled. */
@@ -98,7 +96,9 @@ export function matchOf(
     all.find(({ old }) => old.isSplitOff && slot !== undefined && isThere(old)) ??
     all.find(own => isOwnCode(own.old) && !hasPassedItOn(own)) ??
     left.find(hasMoved) ??
-    all.find(own => isCounted && isThere(own.old) && isExportedBare(own)) ??
+    all.find(
+      own => isCounted && isThere(own.old) && isExportedBare(own) && own.old.priceMinor === priceMinor,
+    ) ??
     all.find(({ old }) => mayHaveMoved && code && slot === undefined && hasLostCode(old)) ??
     all.find(own => isThere(own.old) && isOfItsParty(own.old) && !isExportedBare(own)) ??
     all.find(({ old }) => isThere(old) && !isOfOtherParty(old)) ??

@@ -17,6 +17,8 @@ export type HeldOrder = Held<Order & Stored>
 export interface Known extends Said {
   /** Absent until it is first written, and for an order that the house has sold itself. */
   held?: HeldOrder
+  /** The order, if the house has sold it itself. */
+  ofHouse?: Order
   /** Its tickets and its money are as files made them, so a file may change it. */
   isOpen: boolean
   buyerName?: string | undefined
@@ -81,6 +83,7 @@ export async function openOrders(parts: Parts) {
             ...saidOf(order),
             elsewhere: { tickets: keptLines(order).map(({ season: _, ...line }) => line) },
             isOpen: false,
+            ofHouse: order,
           })
       }
       return byNumber.get(number)

@@ -16,7 +16,7 @@ export function createTwinFinder({ replica, clock }: Parts, orders: Orders, matc
 
   /** @returns as many tickets of that buyer, for another coming date of the show, which the file does not have for them */
   return function twinOf(entry: Sold, eventId: string, buyer: string | undefined, { part }: Turn): Match[] {
-    if (entry.order.number || !entry.order.isWhole || !buyer) return []
+    if (entry.order.number || !entry.order.isWhole) return []
     const isListed = (old: OldTicket) =>
       (part as Sold[]).some(
         own => own.performance === old.eventId && own.order.buyer?.name === entry.order.buyer?.name,

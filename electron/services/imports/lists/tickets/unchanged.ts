@@ -29,12 +29,6 @@ export function fateWithoutChange(
     if (!isThere) return 'kept'
     return state !== 'paid' && changedHere?.status === 'sold' ? 'paid-here' : 'same'
   }
-  if (isThere && !isOther.includes(true) && matches.some(own => !own?.order.isOpen)) {
-    // The house's own export has the number that the order has here, and what was paid here.
-    const isOwnExport = matches.every(
-      own => own?.order.number === order.number && own?.order.held?.value.status === 'sold',
-    )
-    return isOwnExport ? 'same' : 'unpaid-here'
-  }
+  if (isThere && !isOther.includes(true) && matches.some(own => !own?.order.isOpen)) return 'unpaid-here'
   return matches.some((own, n) => differs[n] && own?.order.isOpen === false) ? 'kept' : undefined
 }

@@ -1,0 +1,43 @@
+import type { Entry } from '#shared/imports/entries'
+import type { TicketLine } from '#shared/orders/order'
+import { keptLines, paidPricesMinor } from '#shared/orders/order-rules'
+import { hasValidTickets, stateOf } from '#shared/orders/order-states'
+import type { Known, Orders } from './orders'
+
+/** Recognises the rows of the house's own export, for orders that the house has sold or changed itself. No file changes those. */
+export function createOwnExport(orders: Orders) {
+  const met = new WeakSet<TicketLine>()
+  const exported = new WeakSet<Known>()
+  return {
+    /** Whether the row's number is that of such an order, and that has these tickets now. No later row gets them. */
+    async isRowOf(
+      { order: { number }, state, tickets }: Entry<'tickets'>,
+      eventId: string,
+    ): Promise<boolean> {
+      const known = number ? await orders.numbered(number, eventId) : undefined
+      const order = known?.held?.value ?? known?.ofHouse
+      if (!known || !order || known.isOpen || stateOf(order).keepsPlacesAs === 'none') return false
+      if (state !== (hasValidTickets(order) ? 'paid' : 'unpaid')) return false
+      const prices = paidPricesMinor(order)
+      const lines = new Set<TicketLine>()
+      for (const { areaId, slot, priceMinor } of tickets) {
+        const line = keptLines(order).find(
+          own =>
+            !met.has(own) &&
+            !lines.has(own) &&
+            own.eventId === eventId &&
+            own.areaId === areaId &&
+            own.slot === (slot ?? own.slot) &&
+            prices[order.lines.indexOf(own)] === priceMinor,
+        )
+        if (!line) return false
+        lines.add(line)
+      }
+      for (const line of lines) met.add(line)
+      exported.add(known)
+      return true
+    },
+    /** The file has this order as it is now, so it lacks none of the tickets that the order came with. */
+    has: (order: Known): boolean => exported.has(order),
+  }
+}

@@ -22,7 +22,7 @@ const remembered = z.array(
 
 /** These answers say nothing about the next file. */
 const ofOneFile =
-  /^(sums|each-payment|just-past|early-time:\d+|new-performances|performance|same-code|noted-no|used-balance|range|run|struck|cut-digits|paid-in-full|named-limit|other-(day|time|name))$/
+  /^(final.*|sums|each-payment|just-past|early-time:\d+|new-performances|performance|same-code|noted-no|used-balance|range|run|struck|cut-digits|paid-in-full|named-limit|other-(day|time|name))$/
 
 function earlier(): z.infer<typeof remembered> {
   try {
@@ -69,8 +69,11 @@ export function useChoices(table: Table, { performances }: HouseTerms) {
     answer: (key: string, answer: string) => setAnswers({ ...answers, [key]: answer }),
     /** @param comesAgain rows stay out, so the next file may be the same one, mended */
     remember(comesAgain: boolean) {
-      const lasts = (key: string) => (key.startsWith('final') ? comesAgain : !ofOneFile.test(key))
-      const lasting = Object.fromEntries(Object.entries(answers).filter(([key]) => lasts(key)))
+      const lasting = {
+        ...Object.fromEntries(Object.entries(answers).filter(([key]) => !ofOneFile.test(key))),
+        // Only the manager knows whether it is, so the question is open.
+        ...(comesAgain && answers.final === 'yes' && { final: '?' }),
+      }
       const others = earlier().filter(own => own.headings !== headings)
       const match = columns?.match.map((field, n) =>
         table.rows.some(({ cells }) => cells[n]) ? field : null,

@@ -59,6 +59,7 @@ export const reportPages = planned({
   },
   'by-hour': {
     chart: { as: 'heat', by: ['hour'], value: 'tickets' },
+    none: reportsText.none.busyHours,
     leadsTo: { report: 'orders', by: { weekday: 'weekday', hour: 'hour' } },
   },
   'by-event': {

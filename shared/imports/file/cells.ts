@@ -74,3 +74,9 @@ export const minorIn = (cell: string, currency: string): number | undefined =>
 export const isCancellation = (cell: string): boolean =>
   !isQueried(cell) &&
   (flagIn(cell) === 'yes' || isDate(cell) || ended.test(joined(cell.replace(/[\d./-]{5,}/, ''))))
+
+/** A discount in words, such as `Free` or `half price`, as its percentage. Any other stays as it is. */
+export const inFigures = (cell: string): string =>
+  cell
+    .replace(/^(free|foc|comp(limentary)?|gratis|frei(karte)?)$/i, '100%')
+    .replace(/^half[ -]price$/i, '50%')

@@ -1,7 +1,7 @@
 import { folded, joined } from '../../base/folded'
 import { shortestScan } from '../../codes/shortest-scan'
 import type { Entry } from '../entries'
-import { isQueried, minorIn, withoutMinus } from './cells'
+import { inFigures, isQueried, minorIn, withoutMinus } from './cells'
 import { endOf, noEnd } from './code-end'
 import { isDate } from './dates'
 import { balanceOf, partlyUsed, usedUp } from './gift-balance'
@@ -221,9 +221,6 @@ function usesOf(row: Row<'vouchers'>, most: number): number {
     return row.count('uses') ?? 0
   return row.isMarked('uses') ? most : 0
 }
-
-const inFigures = (cell: string) =>
-  cell.replace(/^(free|comp(limentary)?|gratis|frei(karte)?)$/i, '100%').replace(/^half[ -]price$/i, '50%')
 
 function discountIn(row: Row<'vouchers'>, reading: Reading): Entry<'vouchers'>['discount'] {
   const { currency } = reading.house

@@ -1,3 +1,4 @@
+import { speaksOfPart } from '../../imports/part-paid'
 import type { Catalogue } from '..'
 import { counted } from './format'
 
@@ -193,7 +194,7 @@ export const ticketQuestions = {
   },
   status: {
     ask: (n, about) =>
-      `Was bedeutet „${about}“, in ${rows(n)}? Was nur angezahlt ist, ist eine Reservierung.`,
+      `Was bedeutet „${about}“, in ${rows(n)}?${speaksOfPart(about) ? ' Was nur angezahlt ist, ist eine Reservierung.' : ''}`,
     answers: {
       paid: 'Bezahlt',
       unpaid: 'Reserviert, nicht bezahlt',

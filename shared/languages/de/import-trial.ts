@@ -309,7 +309,10 @@ export const questions: Questions = {
   },
   drafts: {
     ask: n => `Entwürfe, oder ohne Preis oder Plätze: ${shows(n)}.`,
-    answers: { draft: 'Sie sind Entwürfe; ergänzen Sie sie unter Veranstaltungen' },
+    answers: {
+      draft:
+        'Sie sind Entwürfe, außer sie bleiben wie oben gesagt im Verkauf; ergänzen Sie sie unter Veranstaltungen',
+    },
   },
   'code-status': {
     ask: (n, about) => `Was bedeutet „${about}“, in ${rows(n)}?`,

@@ -1,4 +1,5 @@
 import type { AnswerTo, QuestionId } from '../../imports/file/questions'
+import { speaksOfPart } from '../../imports/part-paid'
 import { counted } from './format'
 
 /** `ask` takes the number of rows that the question concerns, and the value that it is about. */
@@ -181,7 +182,8 @@ export const ticketQuestions = {
     },
   },
   status: {
-    ask: (n, about) => `What does “${about}” mean, in ${rows(n)}? What is paid in part is a reservation.`,
+    ask: (n, about) =>
+      `What does “${about}” mean, in ${rows(n)}?${speaksOfPart(about) ? ' What is paid in part is a reservation.' : ''}`,
     answers: {
       paid: 'Paid',
       unpaid: 'Reserved, not paid',

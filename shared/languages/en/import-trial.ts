@@ -261,7 +261,7 @@ export const questions: Questions = {
   },
   drafts: {
     ask: n => `Drafts, or without a price or places: ${counted(n, 'performance')}.`,
-    answers: { draft: 'They are drafts; finish them under Events' },
+    answers: { draft: 'They are drafts, unless they stay on sale as said above; finish them under Events' },
   },
   'code-status': {
     ask: (n, about) => `What does “${about}” mean, in ${rows(n)}?`,

@@ -133,3 +133,13 @@ it('returns no order to a buyer whose list was taken back', async () => {
     { name: 'Otto Lind', username: (await orderWith('K1')).buyer },
   ])
 })
+
+it('passes an order to another name at the same e-mail address, once', async () => {
+  const sheet = (name: string) =>
+    house.imported(`${name}.csv`, ['Order,Name,Email,Event,Row,Seat', `K1,${name},home@example.org,play,1,1`])
+  await sheet('David Dunn')
+  expect(await sheet('D Dunn')).toMatchObject({ written: 0 })
+  expect(await sheet('Zoe Marsh')).toMatchObject({ written: 1 })
+  expect(await sheet('Zoe Marsh')).toMatchObject({ written: 0 })
+  expect((await orderWith('Marsh')).elsewhere?.number).toBe('K1')
+})

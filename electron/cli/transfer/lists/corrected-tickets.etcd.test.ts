@@ -196,3 +196,16 @@ it('does not call a ticket missing whose row cannot be read', async () => {
   await house.imported('a.csv', sheet('20'))
   expect((await house.imported('b.csv', sheet('#VALUE!'), '--trial')).said).not.toContain('not in this one')
 })
+
+it('shows all of a party that came in cancelled, and makes it valid again', async () => {
+  const sheet = (state: string, ...flags: string[]) =>
+    house.imported(
+      `${state}.csv`,
+      ['Order,Barcode,Event,Row,Seats,Total,Status', `K1,770001,play,1,1-2,36,${state}`],
+      ...flags,
+    )
+  await sheet('cancelled')
+  expect((await sheet('paid', '--trial')).said).toMatch(/Here now: .* 2 tickets .*€36.00/)
+  await sheet('paid')
+  expect((await orderWith('770001')).elsewhere?.tickets).toHaveLength(2)
+})

@@ -77,7 +77,7 @@ function ChartCard({ name, title, page, before, legend, asked, told }: ChartCard
           <Chart data={data} height={chartHeight} />
         ) : (
           <p className="grid place-content-center text-ink-faint" style={{ height: chartHeight }}>
-            {reportsText.empty.title}
+            {(name === 'by-hour' ? reportsText.none.busyHours : reportsText.empty).title}
           </p>
         )}
       </div>

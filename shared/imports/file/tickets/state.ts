@@ -1,6 +1,7 @@
 import { joined } from '../../../base/folded'
 import type { Entry } from '../../entries'
 import { namesFreePrice, namesPaidPrice } from '../../free-prices'
+import { speaksOfPart } from '../../part-paid'
 import { flagIn, isQueried, minorIn } from '../cells'
 import { dayIn, isDate } from '../dates'
 import { ownSystem } from '../fields'
@@ -93,7 +94,7 @@ export const isPlainWay = (cell: string): boolean =>
     .split(/, | ?[+&/] ?| and | und /)
     .every(way => plainWay.test(joined(way)) || /^(credit|debit)$/i.test(way))
 const wayInDoubt =
-  /[?%€£$\d]|\b(part|dep|half|instal|bal|some|teil|an(ge)?zahl)|invoice|rechnung|account|door|abendkasse|follow|night|collect|cobo|later|debt|await|promis|expect|pending|in (the )?post|outstand|arriv|offen|\b(will|to pay|pays|paying|zahlt|due|owe[sd]|owing|iou|none|nil|not?|hold|tb[ac])\b/i
+  /\?|invoice|rechnung|account|door|abendkasse|follow|night|collect|cobo|later|debt|await|promis|expect|pending|in (the )?post|outstand|arriv|offen|\b(will|to pay|pays|paying|zahlt|due|owe[sd]|owing|iou|none|nil|not?|hold|tb[ac])\b/i
 /** Such a payment has failed or gone back, whatever the other columns say. */
 const wayUndone =
   /bounc|chargeback|revers|disput|stopped|declin|failed|expired|invalid|refund|cancel|void|storn|erstatt/i
@@ -153,7 +154,7 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
     .all('seat')
     .find(cell => /wait|reserve list|stand ?by|cancel|return|warte/i.test(cell) && !/\d/.test(cell))
   const debt = [note, ...names].find(notesDebt)
-  const isByInDoubt = wayInDoubt.test(by) || wayUndone.test(by)
+  const isByInDoubt = wayInDoubt.test(by) || speaksOfPart(by) || wayUndone.test(by)
   const isCalledPaid =
     flag !== 'no' &&
     states.every(cell => (stateIn(cell) ?? 'paid') === 'paid') &&

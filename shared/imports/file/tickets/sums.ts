@@ -1,6 +1,6 @@
 import { sum } from '../../../orders/worth'
 import { namesFreePrice, namesPaidPrice } from '../../free-prices'
-import { minorIn, withoutMinus } from '../cells'
+import { inFigures, minorIn, withoutMinus } from '../cells'
 import type { Reading } from '../reading'
 import { Rejection } from '../rejection'
 import type { Row } from '../row'
@@ -17,6 +17,9 @@ const currencyOf = (row: TicketRow, usual?: string) =>
 const saysEach = (row: TicketRow) =>
   /^$|each|unit|per (ticket|seat|person)|einzel/i.test(row.headed('price')[0]?.heading ?? '-')
 
+/** A row's discount, with a word such as `Free` as its percentage. */
+const discountIn = (row: TicketRow) => inFigures(row.text('discount') ?? '').replace(/(?<=%) off$/i, '')
+
 const discounts = new WeakMap<TicketRow, number>()
 
 /**
@@ -30,7 +33,7 @@ function discountOf(
   currency: string,
   reading: Reading,
 ): number {
-  const [, percent] = /^(\d{1,3}(?:\.\d+)?) ?%$/.exec(row.text('discount') ?? '') ?? []
+  const [, percent] = /^(\d{1,3}(?:\.\d+)?) ?%$/.exec(discountIn(row)) ?? []
   const minor = percent
     ? Math.round((fromMinor * Number(percent)) / 100)
     : (row.reversed(['discount']) ?? row).minor('discount', currency)
@@ -47,7 +50,7 @@ function discountOf(
 
 /** What may be off a row's prices: nothing, its discount, or that for each ticket. */
 function discountsSaid(row: TicketRow, priceMinor: number, tickets: number, currency: string): number[] {
-  const cell = withoutMinus(row.text('discount') ?? '')
+  const cell = withoutMinus(discountIn(row))
   const share = cell.endsWith('%') ? Math.round((priceMinor * Number.parseFloat(cell)) / 100) : undefined
   const minor = share ?? minorIn(cell, currency) ?? 0
   return [0, minor, minor * tickets]
@@ -124,7 +127,7 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
     }))
   const told = new WeakSet<TicketRow>()
   const fees = new WeakMap<TicketRow, string>()
-  /** Whether a sum without a price beside it has the row's fees and donations in it. */
+  /** Whether a sum has the row's fees and donations in it. */
   function hasFee(row: TicketRow): boolean {
     const [{ heading = '', cell = '' } = {}] = [...row.headed('total'), ...row.headed('paidSum')]
     const [total, paid, ...others] = [row.text('total'), row.text('paidSum'), ...row.all('fee')].map(own =>
@@ -160,11 +163,16 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
     const offs = price ? discountsSaid(row, price, tickets, currency) : []
     const onTopMinor = [feeMinor, feeMinor * tickets].find(own => own > 0 && offs.includes(own - overMinor))
     const isFeeOnTop = onTopMinor !== undefined
-    const extraMinor = isFeeOnTop
-      ? onTopMinor
-      : price === undefined && total && (given ?? !listed) && feeMinor > 0 && hasFee(row)
-        ? feeMinor
-        : 0
+    // Beside a discount that the row does not give as a sum, its price cannot show whether the fee is in its total.
+    const mayHaveFee =
+      price === undefined
+        ? total && (given ?? !listed)
+        : given !== undefined &&
+          given >= feeMinor &&
+          given !== price &&
+          overMinor < feeMinor &&
+          ![0, ...offs].includes(-overMinor)
+    const extraMinor = isFeeOnTop ? onTopMinor : mayHaveFee && feeMinor > 0 && hasFee(row) ? feeMinor : 0
     // Beside one ticket's price, a higher sum may be the whole order's.
     const isRowsSum = tickets !== 1 || (given ?? Infinity) - extraMinor < (price ?? 0)
     // What was paid of several tickets may be only a part of their prices.

@@ -65,6 +65,10 @@ export const reportsText: Catalogue['reportsText'] = {
     statement: 'Abrechnung Auszahlung',
   },
   none: {
+    busyHours: {
+      title: 'Das Haus hat in diesem Zeitraum selbst nichts verkauft',
+      body: 'Importierte Verkäufe zählen hier nicht. Wählen Sie einen anderen Zeitraum oder einen weiteren Filter.',
+    },
     attendance: {
       title: 'Es wurde kein Ticket gescannt',
       body: 'Öffnen Sie den Einlass bei einer heutigen Vorstellung.',

@@ -68,6 +68,10 @@ export const reportsText = {
     statement: 'settlement payout',
   } as Record<string, string>,
   none: {
+    busyHours: {
+      title: 'The house sold nothing itself in this period',
+      body: 'Imported sales do not count here. Try another period, or a wider filter.',
+    },
     attendance: {
       title: 'No ticket has been scanned',
       body: 'Open the door under Tonight.',

@@ -5,8 +5,9 @@ import type { OldTicket } from '#shared/orders/old-ticket'
 import type { User } from '../../../../keyspace'
 import { areAlike, phoneEnd, wordsOf } from '../../../customers'
 import { customerShelf } from '../customers'
+import { isAlike } from '../like-names'
 import { once } from '../once'
-import { isFromFiles, type Occasion, type Turn } from '../shelf'
+import { isFromFiles, type Occasion, type Turn, unchangedFrom } from '../shelf'
 import type { Known } from './orders'
 
 type Sold = Entry<'tickets'>
@@ -16,6 +17,12 @@ const isSamePerson = (had: User, { name, oldId, email }: Entry<'customers'>) =>
   personKey(had.name) === personKey(name) ||
   (oldId && oldId === had.brought?.oldId) ||
   (email && email.toLowerCase() === had.email?.toLowerCase())
+
+/** Whether a customer has a like name, or had one before a later list. */
+function hadName(had: User, said: Entry<'customers'>): boolean {
+  const earlier = unchangedFrom(had)
+  return isAlike(said, had) || (earlier !== undefined && hadName(earlier, said))
+}
 
 /** The customers that the rows of a list of tickets name. They are read only if a row names one. */
 export function openBuyers(occasion: Occasion) {
@@ -105,7 +112,8 @@ export function openBuyers(occasion: Occasion) {
       const { buyer } = entry.order
       if (!buyer || !order.isOpen) return false
       const had = order.buyer ? (await people()).get(order.buyer) : undefined
-      if (had && isSamePerson(had, buyer)) {
+      // Another name at the same e-mail address may be another buyer.
+      if (had && isSamePerson(had, hadName(had, buyer) ? buyer : { ...buyer, email: undefined })) {
         const taken = (await customers()).takeAs(had.username, buyer)
         await turn.writeFirst(taken)
         return taken.fate === 'changed'

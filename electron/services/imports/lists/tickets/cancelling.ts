@@ -47,14 +47,24 @@ export function createCancelling(drafts: ReturnType<typeof createDrafts>, orders
     turn: Turn,
   ): Promise<Verdict> {
     // A door must know a cancelled barcode, so that it can turn it away.
-    let isNoted = false
-    for (const [n, { code = '', areaId = '-', slot = 0, priceMinor }] of entry.tickets.entries())
-      if (code && !matches[n] && !orders.withCode(code) && Date.parse(event.start) > now() - dayMs) {
-        const ticket = { eventId: event.eventId, areaId, slot, code, priceMinor, isCancelled: true }
-        drafts.replace(await drafts.orderFor(entry, event, turn), undefined, ticket)
-        isNoted = true
+    const isAhead = Date.parse(event.start) > now() - dayMs
+    const unknown = entry.tickets.filter(
+      ({ code, partyCode = code }, n) => isAhead && partyCode && !matches[n] && !orders.withCode(partyCode),
+    )
+    for (const { code, partyCode, isCodeShared, areaId = '-', slot = 0, priceMinor } of unknown) {
+      const ticket = {
+        eventId: event.eventId,
+        areaId,
+        slot,
+        code,
+        partyCode,
+        isCodeShared,
+        priceMinor,
+        isCancelled: true,
       }
+      drafts.replace(await drafts.orderFor(entry, event, turn), undefined, ticket)
+    }
     const verdict = await (entry.reversal ? refund(entry, matches) : drafts.cancel(matches, entry))
-    return isNoted && verdict.fate === 'void' ? { fate: 'noted' } : verdict
+    return unknown.length > 0 && verdict.fate === 'void' ? { fate: 'noted' } : verdict
   }
 }

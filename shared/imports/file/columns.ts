@@ -174,6 +174,13 @@ export function kindOf(table: Columns): Kind | 'plan' | undefined {
     return 'events'
   if (best?.kind === 'events' && sharesPerformances(table, sold)) return 'tickets'
   if (best?.kind === 'events' && missingFields('tickets', sold).length > 0) return 'events'
+  // An agency's summary counts what it has sold.
+  if (
+    best?.kind === 'events' &&
+    has('quantity') &&
+    (has('priceName') || count(/^(allocat(ed|ion)|returned)$/) > 0)
+  )
+    return 'tickets'
   const isSold =
     sold.includes('seat') &&
     (['event', 'start', 'email', 'lastName'] as const).some(own => sold.includes(own))

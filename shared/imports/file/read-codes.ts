@@ -199,7 +199,11 @@ function usesLeftOf(row: Row<'vouchers'>, code: string, reading: Reading): numbe
 
 /** How often a voucher may be used in all. */
 function limitOf(row: Row<'vouchers'>, code: string, reading: Reading): number | undefined {
-  if (row.isMarked('isSingleUse')) return 1
+  if (
+    row.isMarked('isSingleUse') ||
+    /^(single(use)?|once|one(use|off|time)|einmal(ig)?)$/.test(joined(row.text('maxUses') ?? ''))
+  )
+    return 1
   // A sum may be a gift card's, which must not be spent again and again.
   if (!row.has('maxUses') && !row.has('usesLeft') && !row.has('isSingleUse'))
     return reading.askAbout('no-limit', code, {

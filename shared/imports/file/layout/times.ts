@@ -36,6 +36,7 @@ export function withPlainTimes(table: Matched): Matched {
       .replace(/^(eves?|evenings?|nightly|starts?):? (?=\d)| (nightly|daily|sharp|prompt|start)\b/gi, '')
       .replace(/[;,] (?:plus )?mat(?:inee)?s? ((?:on )?\D+?):? (?=\d)/i, ' & $1 mat ')
       .replace(/,? \(?(?:ends|finish(?:es)?) (\S+?)\)?$/i, '-$1')
+      .replace(/(?<=\d\d[:.]?\d\d) ?(hrs|hours)\b/gi, '')
       .replace(/^(9|1[01])[:.]\d\d$/, /^eve/i.test(table.headings[n] ?? '') ? '$&pm' : '$&')
   const rows = table.rows.map(row => {
     const times = columns.map(n => plainAt(row, n))
@@ -77,7 +78,7 @@ export function withDoorsApart(table: Matched): Matched {
 const weekday = '(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*'
 export const weekdays = `${weekday}(?:(?:,| ?[&/–-]| and| or| to) ?${weekday})*`
 const except = new RegExp(
-  `,? \\(?(?:not|no(?: show| performance)?s?|except|excl\\.?)(?: on)? (${weekdays})\\)?$`,
+  `,? \\(?(?:not|no(?: show| performance)?s?|except|excl\\.?)(?: on)? (${weekdays})(?: (?:show|performance)s?)?\\)?$`,
   'i',
 )
 const plurals = `${weekday}ays(?:(?:,| ?&| and) ${weekday}ays)*`

@@ -1,6 +1,8 @@
-import { minorIn } from '../cells'
+import { inFigures, minorIn } from '../cells'
 import { type Columns, isSum, type Match, mostAre, plain, samplesOf, wordsIn } from '../column-looks'
 import { headingsOf, paymentParts, sumHeadings } from '../fields'
+
+const isDiscount = (cell: string) => isSum(inFigures(cell).replace(/%?( off)?$/i, ''))
 
 /** Without another sum, `Due` before the column of payments is the price, and not what is left of it. */
 export function refineDue(table: Columns, match: Match): void {
@@ -20,7 +22,7 @@ export function refineDiscounted(table: Columns, match: Match): void {
   if (
     discountAt < 0 ||
     !sumHeadings.test(headings[sumAt] ?? '') ||
-    !mostAre(samplesOf(table, discountAt), isSum)
+    !mostAre(samplesOf(table, discountAt), isDiscount)
   )
     return
   const netAt = headings.findIndex(heading => /^net(to|amount|total|value|sales)?$/.test(heading))
@@ -46,7 +48,7 @@ export function isNetOfCommission({ headings, rows }: Columns, match: Match, sum
 export function matchDiscount(table: Columns, match: Match): void {
   if (!/^(?!.*paid)./.test(plain(table.headings[match.indexOf('price')] ?? ''))) return
   for (const [n, heading] of table.headings.entries())
-    if (headingsOf.tickets.discount.test(plain(heading)) && mostAre(samplesOf(table, n), isSum))
+    if (headingsOf.tickets.discount.test(plain(heading)) && mostAre(samplesOf(table, n), isDiscount))
       match[n] = 'discount'
 }
 

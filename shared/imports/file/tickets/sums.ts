@@ -18,7 +18,7 @@ const saysEach = (row: TicketRow) =>
   /^$|each|unit|per (ticket|seat|person)|einzel/i.test(row.headed('price')[0]?.heading ?? '-')
 
 /** A row's discount, with a word such as `Free` as its percentage. */
-const discountIn = (row: TicketRow) => inFigures(row.text('discount') ?? '').replace(/(?<=%) off$/i, '')
+const discountIn = (row: TicketRow) => inFigures(row.text('discount') ?? '').replace(/ off$/i, '')
 
 const discounts = new WeakMap<TicketRow, number>()
 
@@ -36,7 +36,7 @@ function discountOf(
   const [, percent] = /^(\d{1,3}(?:\.\d+)?) ?%$/.exec(discountIn(row)) ?? []
   const minor = percent
     ? Math.round((fromMinor * Number(percent)) / 100)
-    : (row.reversed(['discount']) ?? row).minor('discount', currency)
+    : (minorIn(withoutMinus(discountIn(row)), currency) ?? row.minor('discount', currency))
   if (!minor) return 0
   const example = `${row.text('price') ?? row.text('total')} − ${row.text('discount')}`
   function times(): number {

@@ -213,11 +213,13 @@ async function countOf(connection: Connection): Promise<number> {
   return count
 }
 
-/** The audit trail, if the house has gift cards: it says when a manager issued one. */
+/** The audit trail, if the house has gift cards, or has imported some and taken them back: it says when a manager issued one. */
 async function withGifts(connection: Connection, revision: number): Promise<string[]> {
-  const gifts = keyspace.gift.prefix()
-  const { count } = await connection.range(gifts, prefixEnd(gifts), { countOnly: true, revision })
-  return count > 0 ? [keyspace.audit.prefix()] : []
+  for (const prefix of [keyspace.gift.prefix(), keyspace.listImport.prefix('gift-cards')]) {
+    const { count } = await connection.range(prefix, prefixEnd(prefix), { countOnly: true, revision })
+    if (count > 0) return [keyspace.audit.prefix()]
+  }
+  return []
 }
 
 /** The rows that replace the stored rows of these keys. */

@@ -5,7 +5,7 @@ import { keyspace } from '../../../keyspace'
 import type { Importing } from '../../../testing/importing'
 import { quietLog } from '../../../testing/log'
 import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
-import { readNow } from '../../../warehouse/read-now'
+import { readNow, withCopyNow } from '../../../warehouse/read-now'
 import { answerOf } from '../../testing'
 
 /* A manager corrects her list of gift cards, and imports it again. */
@@ -65,4 +65,8 @@ it('offers no reports in the currency of a card that was taken back', async () =
   expect(await offered()).toEqual(['GBP'])
   await house.takenBack('a.csv')
   expect(await offered()).toEqual([])
+  const booked = await withCopyNow(house.foyer.keys, quietLog, ({ store }) =>
+    store.read(reader => reader.runAndReadAll('SELECT amount_minor::INTEGER FROM issued_gifts ORDER BY 1')),
+  )
+  expect(booked.getRows(), 'a copy that is made anew has both steps').toEqual([[-20_00], [20_00]])
 })

@@ -45,10 +45,12 @@ export const withoutMinus = (cell: string): string =>
 
 /** The tickets of a cell such as `2 x Adult, 1 x Under 16`, by their prices. None for any other text. */
 export function partyIn(cell = ''): { priceName: string; count: number }[] {
-  const parts = cell
+  const listed = cell.replace(/(?<=[\p{L}\d)]) \/ /gu, ', ').replace(/ \((free)\)/gi, ' $1')
+  // In a list of several, the number may follow its price: `Adult x2`, `Adult (2)` or `Adult: 2`.
+  const parts = listed
     .replace(
-      /(?<=^|[,;+&] ?)(\p{L}{2}[\p{L} ]*?) ?[x×] ?(\d+)(?=$| ?[,;+&])/gu,
-      cell.includes(',') ? '$2 x $1' : '$&',
+      /(?<=^|[,;+&] ?)(\p{L}{2}[\p{L} ]*?)(?: ?[x×:] ?| \((?=\d+\)))(\d+)\)?(?=$| ?[,;+&])/gu,
+      /[,;+&]/.test(listed) ? '$2 x $1' : '$&',
     )
     .split(/ ?[,;+&] ?| and |(?<=\p{L}{2})(?<!under|over|unter|über|\bab|\bbis|aged?) (?=\d)/iu)
   const named = parts.map(

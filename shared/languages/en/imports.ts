@@ -24,7 +24,7 @@ const undone = ({ undone: n, restored, forgotten }: Undone, areTickets: boolean)
     `${amount(n, areTickets)}.`,
     restored > 0 && `Removed: ${count(n - restored)}. Set back to before the import: ${count(restored)}.`,
     forgotten > 0 &&
-      `Also ${counted(forgotten, areTickets ? 'cancelled order' : 'blocked or ended card')}, whose codes are then unknown here.`,
+      `Also ${counted(forgotten, areTickets ? 'cancelled order' : 'blocked or ended card')}, which the counter and the door then do not know.`,
   ]
     .filter(Boolean)
     .join(' ')

@@ -120,10 +120,19 @@ it('shares an order’s sum by the house’s prices, with a carer aside', async 
 })
 
 it('takes a price’s name for the house’s type that it does not negate, and says so', async () => {
-  const names = ['Non-child', 'Adult (no concession)', 'Child concession', 'Adult', 'Adult with child']
+  const names = [
+    'Non-child',
+    'Adult (no concession)',
+    'Child concession',
+    'Adult',
+    'Adult with child',
+    'Adult accompanying child',
+  ]
   const rows = names.map((name, n) => `K${n},play,1,${n + 1},20,${name}`)
   const { said } = await house.imported('a.csv', ['Order,Event,Row,Seat,Price,Ticket type', ...rows])
-  expect(said).toContain(': Non-child → Adult, Child concession → Child, Adult with child → Adult. ')
+  expect(said).toContain(
+    ': Non-child → Adult, Child concession → Child, Adult with child → Adult, Adult accompanying child → Adult. ',
+  )
   expect((await orderWith('K1')).lines).toMatchObject([{ priceType: 'adult' }])
   await programme('b.csv', 'Hamlet,2099-05-03 19:30,Barn,80,12,')
   const lacking = ['Order,Event,Price,Ticket type', 'K8,Hamlet,6,Child', 'K9,Hamlet,0,Carer']

@@ -14,7 +14,7 @@ const usual = {
 /** A programme gives these a price type of their own. */
 const ofConcession = /\b(senior(s|en)?|over ?6\ds?|student(s|en)?)\b/i
 
-const afterHead = /(?<=\p{L}) ?(\+|&| (with|incl?\w*\.?|plus|and|of|mit|und) ).*/iu
+const afterHead = /(?<=\p{L}) ?(\+|&| (with|accompan\w+|escorting|incl?\w*\.?|plus|and|of|mit|und) ).*/iu
 
 const negated = / (non|no|not( an?)?|without|nicht|kein\w*|ohne) \w+/g
 

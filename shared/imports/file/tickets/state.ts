@@ -222,8 +222,10 @@ export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => nu
     said.length === 0
   )
     return 'unpaid'
+  // The trial asks what a comp's price means.
   const isShort =
     paid !== undefined &&
+    !(paid === 0 && isComp(row)) &&
     !row.text('refunded') &&
     paid < (total ?? (price || row.has('people') ? worthOf() : 0))
   const isCovered = paid && !isShort && !outstanding && (total ?? price) && reading.origin !== ownSystem

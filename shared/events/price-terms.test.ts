@@ -70,6 +70,14 @@ it('keeps a guest’s ticket free at another seat, but not a dearer one, a furth
   expect(pricesFor(1, { priceMinor: 15_00 }, 'stalls', 'june')).toEqual([15_00])
 })
 
+it('leaves a ticket that came free from another system free at any place of its performance', () => {
+  const given = tickets(1, { priceMinor: 0 }).map(line => ({ ...line, oldPrice: 'Guest' }))
+  const pricesFor = (...taken: Parameters<typeof tickets>) =>
+    withSharesOf(given, tickets(...taken)).map(({ priceMinor }) => priceMinor)
+  expect(pricesFor(2, { priceMinor: 21_00 }, 'gallery')).toEqual([0, 21_00])
+  expect(pricesFor(1, { priceMinor: 21_00 }, 'stalls', 'june')).toEqual([21_00])
+})
+
 it('gives each subscriber of a couple the new ticket at their own price', () => {
   const ticket = (priceType: string, priceMinor: number) => ({
     eventId: 'may',

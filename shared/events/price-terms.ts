@@ -127,9 +127,9 @@ export function withSharesOf<Line extends Ticket>(
   })
 }
 
-/** An imported ticket has no list price, so only its own ticket type is known to be no dearer. */
-const isOldCompFor = ({ eventId, ticketType, priceMinor, oldPrice }: Ticket, line: Ticket): boolean =>
-  oldPrice !== undefined && priceMinor === 0 && eventId === line.eventId && ticketType === line.ticketType
+/** An imported ticket has no list price, so no place of its performance is known to be dearer. */
+const isOldCompFor = ({ eventId, priceMinor, oldPrice }: Ticket, line: Ticket): boolean =>
+  oldPrice !== undefined && priceMinor === 0 && eventId === line.eventId
 
 const isGiftFor = ({ eventId, priceMinor, party, repriced }: Ticket, line: Ticket): boolean =>
   eventId === line.eventId &&

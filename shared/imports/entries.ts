@@ -129,6 +129,8 @@ const sold = z.strictObject({
   isExchanged: z.literal(true).optional(),
   /** Or else, how many more the row's party has on other places. */
   alsoExchanged: z.number().optional(),
+  /** How many of a reservation's tickets were collected apart, as an order of their own. */
+  splitOff: z.number().optional(),
   /** The prices of the party's tickets that the house has refunded or exchanged. */
   gone: z.array(z.number()).optional(),
   currency,

@@ -73,6 +73,7 @@ export function linesOf(found: Entries, house: HouseTerms, words: Words, money: 
             `${words.fields.soldAt} ${at(own.at ?? own.order.at ?? '').slice(0, 10)}`,
           own.order.notes && shortened(own.order.notes),
           own.isExchanged && words.exchanged,
+          own.splitOff !== undefined && words.splitOff(own.splitOff),
           own.alsoExchanged !== undefined && words.alsoExchanged(own.alsoExchanged),
           own.state !== 'paid' && words.questions.status.answers[own.state],
           own.state !== 'paid' && own.order.paidMinor

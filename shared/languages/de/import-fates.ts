@@ -25,7 +25,7 @@ export const fates: Record<Fate, string> = {
     'In der Datei storniert oder nicht enthalten, aber ein Teil der Gruppe ist eingelassen: Diese Tickets bleiben verkauft, die übrigen werden storniert',
   final: 'Schon hier; diese Zeile markiert die Liste als endgültig, wenn alle ihre Plätze hereinkommen',
   same: 'Schon vorhanden',
-  'paid-here': 'In der Datei unbezahlt, aber inzwischen hier bezahlt',
+  'paid-here': 'In der Datei unbezahlt, aber inzwischen hier ganz oder zum Teil bezahlt',
   kept: 'Hier anders, und so belassen',
   'still-on':
     'In der Datei abgesagt oder nicht im Verkauf, hier aber weiter im Verkauf, weil sie Gäste haben oder hier geändert wurden. Sagen Sie sie selbst ab, oder verschieben Sie sie',

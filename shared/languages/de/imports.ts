@@ -212,6 +212,7 @@ export const importsText: Catalogue['importsText'] = {
     'Sie bleiben, wie sie hier sind, und eine Vorverkaufsstelle schuldet ihre. Wurden sie storniert oder umgebucht, nehmen Sie sie mit dem Status „storniert“ in die Datei auf. Ist der Gast eingelassen oder wurde der Auftrag hier geändert, erstatten Sie sie stattdessen an der Kasse.',
   deposit: sum => `Anzahlung des Auftrags ${sum}`,
   exchanged: 'nicht mehr: gegen andere Plätze getauscht, die ihr Auftrag zeigt',
+  splitOff: n => `${count(n)} davon getrennt abgeholt, in einem anderen Auftrag`,
   alsoExchanged: n => `und ${count(n)} gegen andere Plätze getauscht, die ihr Auftrag zeigt`,
   draft: 'Entwurf',
   besides: {

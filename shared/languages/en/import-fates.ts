@@ -26,7 +26,7 @@ export const fates: Record<Fate, string> = {
     'Cancelled or missing in the file, but a part of the party has come in: those tickets stay sold, and the others are cancelled',
   final: 'Here already; this row marks the list as final, if all its seats come in',
   same: 'Here already',
-  'paid-here': 'Not paid in the file, but paid here since',
+  'paid-here': 'Not paid in the file, but paid here since, in whole or in part',
   kept: 'Different here, and left as they are',
   'still-on':
     'Cancelled or not on sale in the file, but still on sale here, because they have guests or were changed here. Cancel or postpone them yourself',

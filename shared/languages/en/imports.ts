@@ -221,6 +221,7 @@ export const importsText = {
     'They stay as they are here, and an agency still owes its own. If they were cancelled or moved to another day, add them to the file with the state “cancelled”. If the guest has come in, or the order was changed here, refund them at the counter instead.',
   deposit: (sum: string) => `deposit of the order ${sum}`,
   exchanged: 'no longer: exchanged for other places, which its order shows',
+  splitOff: (n: number) => `${count(n)} of them collected apart, in another order`,
   alsoExchanged: (n: number) => `and ${count(n)} exchanged for other places, which its order shows`,
   draft: 'draft',
   /** What stands below the rows of a kind and a fate. */

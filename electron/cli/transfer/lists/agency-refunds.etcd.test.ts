@@ -228,3 +228,20 @@ it('says that an agency still owes the rest of a cancelled ticket that it has re
   })
   expect((await list('cancelled')).said).toContain('still owes the rest')
 })
+
+it('forgets a list that was taken back, although a guest of its agency has moved to that date', async () => {
+  const { staff } = house.foyer
+  await holdQuota(house, 'gala')
+  for (const [n, date] of ['gala', 'play'].entries())
+    await house.imported(
+      `${date}.csv`,
+      ['Order,Event,Row,Seat,Price', `A${n},${date},1,1,30`],
+      '--agency',
+      agency,
+    )
+  const { basketId } = await holdSingle(staff, 'play', 5)
+  const from = [{ eventId: 'gala', areaId: 'stalls', slot: 0 }]
+  await staff.orders.exchange({ ...stepOn(await orderWith('A0')), from, basketId, payments: [] })
+  await house.takenBack('play.csv')
+  expect((await staff.imports.quotas({})).quotas).toMatchObject([{ eventId: 'gala' }])
+})

@@ -95,6 +95,16 @@ it('leaves a party’s barcode with those who have yet to pay', async () => {
   await staff.orders.splitReservation({ orderId, places: [firstSeat], newOrderId: newId() })
   expect((await orderWith('770001')).lines).toHaveLength(2)
   expect(await scan('770001')).toBe('unpaid')
+  const listed = async (state: string) =>
+    (
+      await house.imported(
+        'a.csv',
+        ['Order,Barcode,Event,Row,Seat,Price,Status', `K1,770001,play,1,1-3,20,${state}`],
+        '--trial',
+      )
+    ).said
+  expect(await listed('reserved')).toContain('paid here since, in whole or in part: 1')
+  expect(await listed('cancelled')).toContain('1 of them collected apart')
   const later = await imported('b.csv', 'K1,770001,play,1,1-3,20,Ida Varga,paid')
   expect(later).toMatchObject({ said: expect.stringContaining('check the payment'), written: 0 })
 })

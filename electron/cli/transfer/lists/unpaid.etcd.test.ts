@@ -92,7 +92,9 @@ it('counts a reservation that is paid here in the line of the house’s price of
   const { staff } = house.foyer
   await house.imported('a.csv', ['Order,Event,Row,Seat,Price,Status', 'K1,gala,1,1,30,unpaid'])
   await staff.orders.collect({ ...stepOn(await orderWith('K1')), payments: cash(30_00) })
-  expect((await house.run('import', join(house.folder, 'a.csv'))).said).toContain('but paid here since: 1')
+  expect((await house.run('import', join(house.folder, 'a.csv'))).said).toContain(
+    'but paid here since, in whole or in part: 1',
+  )
   await staff.selling.commit({ ...(await holdSingle(staff, 'gala', 2)), payments: cash(30_00) })
   const { rows } = await house.run(
     'report',

@@ -20,6 +20,7 @@ export function asEntry(
   const gone = all.filter(own => !own.old.isCancelled && !isStillThere(own))
   const exchanged = gone.filter(own => !wasRefunded(own)).length
   const those = [first, ...more.filter(own => own.old.eventId === old.eventId)]
+  const splitOff = those.filter(own => own.old.isSplitOff).length
   const changed = order.isOpen || isGone ? undefined : order.held?.value
   const papers = changed
     ? oldPapersOf(changed, keptLines(changed)).filter(own => own.issue === 1 && !own.isCancelled)
@@ -34,9 +35,10 @@ export function asEntry(
       ...(name && { buyer: { name } }),
     },
     performance: old.eventId,
-    state: isGone ? 'cancelled' : wasPaid || those.every(own => own.old.isSplitOff) ? 'paid' : 'unpaid',
+    state: isGone ? 'cancelled' : wasPaid || splitOff === those.length ? 'paid' : 'unpaid',
     ...(!isGone && !isStillThere(first) && { isExchanged: true }),
     ...(left.length > 0 && exchanged > 0 && { alsoExchanged: exchanged }),
+    ...(splitOff > 0 && { splitOff }),
     gone: gone.map(own => own.old.priceMinor),
     currency: order.currency,
     // A party's barcode may have passed to another of its tickets.

@@ -131,8 +131,9 @@ export async function openLists({ parts: { connection }, importId }: Occasion) {
       const { eventId, agency } = held.value
       orders ??= readImported({ connection })
       const hasTickets = (await orders).some(
-        ({ value: { elsewhere, lines } }) =>
-          elsewhere?.agency === agency && lines.some(line => line.eventId === eventId),
+        ({ value: { elsewhere } }) =>
+          elsewhere?.agency === agency &&
+          elsewhere.tickets.some(own => own.eventId === eventId && !own.isCancelled),
       )
       // While the agency has tickets, its final list is awaited.
       const kept = value ?? (hasTickets && { ...held.value, isFinal: false, brought: undefined })

@@ -27,7 +27,8 @@ export function fateWithoutChange(
     if (changedHere && hasMoreDeposit) return 'unpaid-here'
     if (isAmended) return 'changed'
     if (!isThere) return 'kept'
-    return state !== 'paid' && changedHere?.status === 'sold' ? 'paid-here' : 'same'
+    const isCollected = changedHere?.status === 'sold' || matches.some(own => own?.old.isSplitOff)
+    return state !== 'paid' && isCollected ? 'paid-here' : 'same'
   }
   if (isThere && !isOther.includes(true) && matches.some(own => !own?.order.isOpen)) return 'unpaid-here'
   return matches.some((own, n) => differs[n] && own?.order.isOpen === false) ? 'kept' : undefined

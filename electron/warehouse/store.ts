@@ -186,10 +186,12 @@ async function append(writer: DuckDBConnection, table: AnyTable, rows: Replaceme
     for (const [at, [name, { kind, isOptional }]] of columns.entries()) {
       const nothing = isOptional ? null : unsaid[kind]
       const write = written[kind] as (value: unknown) => DuckDBValue
-      chunk.setColumnValues(
-        at,
-        some.map(row => (row[name] === undefined ? nothing : write(row[name]))),
-      )
+      const vector = chunk.getColumnVector(at)
+      for (let n = 0; n < some.length; n++) {
+        const value = some[n]?.[name]
+        vector.setItem(n, value === undefined ? nothing : write(value))
+      }
+      vector.flush()
     }
     appender.appendDataChunk(chunk)
   }

@@ -1,4 +1,4 @@
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
@@ -21,6 +21,7 @@ import {
   startLocalCluster,
 } from './index'
 import { readLogEnd } from './log-end'
+import { entriesPerSnapshot } from './node-arguments'
 
 let binary: EtcdBinary
 let dataDir: string
@@ -113,6 +114,32 @@ describe('a cluster whose nodes lost data', { timeout: 60_000 }, () => {
     expect(cluster.leftOut).toEqual([])
     nodeOf(cluster, 'node-1').signal('SIGSTOP')
     expect(await using(cluster, sales)).toBe(30)
+  })
+
+  it('brings a node up to date that was off for longer than the log goes back, and counts it as whole', async () => {
+    const first = await start()
+    await sell(first, 0, 20)
+    await expect.poll(() => nodeOf(first, 'node-3').pid).toBeDefined()
+    nodeOf(first, 'node-3').signal('SIGSTOP')
+    const [tills, each] = [20, entriesPerSnapshot / 8]
+    await Promise.all(
+      Array.from({ length: tills }, (_, n) => sell(first, 20 + n * each, 20 + (n + 1) * each)),
+    )
+    await cutPower(first)
+    const isSnapshot = (name: string) => name.endsWith('.snap')
+    const snapshotsOf = (name: string) => readdirSync(join(dataOf(name), 'member', 'snap')).filter(isSnapshot)
+    expect([snapshotsOf('node-1').length > 0, snapshotsOf('node-3')]).toEqual([true, []])
+
+    // After their start, the others have only the log since their last snapshots.
+    const second = await start()
+    expect(second.leftOut).toEqual([])
+    await eventually(() => expect(readLogEnd(dataOf('node-3'))?.last.index).toBeGreaterThan(tills * each))
+    await cutPower(second)
+
+    rmSync(dataOf('node-1'), { recursive: true })
+    const third = await start()
+    expect(third.leftOut).toEqual(['node-1'])
+    expect(await using(third, sales)).toBe(20 + tills * each)
   })
 
   it('keeps every sale when a node gets an older copy of its data back', async () => {

@@ -24,13 +24,14 @@ describe('the command line of a node', () => {
     for (const address of addresses ?? []) expect(address).toMatch(/^http:\/\/127\.0\.0\.1:\d+$/)
   })
 
-  it('names its peers, the token, hourly compaction and the quota', () => {
+  it('names its peers, the token, its snapshots, hourly compaction and the quota', () => {
     expect(flags('3.5.30')).toEqual(
       expect.arrayContaining([
         '--name=node-2',
         '--data-dir=/data/etcd/node-2/data',
         '--initial-cluster=node-1=http://127.0.0.1:21011,node-2=http://127.0.0.1:21012',
         '--initial-cluster-token=drawn-once',
+        '--snapshot-count=1000',
         '--auto-compaction-mode=periodic',
         '--auto-compaction-retention=1h',
         '--quota-backend-bytes=4294967296',

@@ -15,6 +15,12 @@ const quotaBytes = 4 * 1024 ** 3
 const heartbeatMs = 100
 const localElectionMs = 500
 
+/**
+ * A node keeps the log since its last snapshot in memory, and reads it again at each start. etcd's default of 100,000 entries
+ * is a house's sales of years. A snapshot is cheap, because it only marks how far the database is.
+ */
+export const entriesPerSnapshot = 1_000
+
 export const clientUrl = (node: ClusterNode): string => `http://${loopback}:${node.clientPort}`
 export const peerUrl = (node: ClusterNode): string => `http://${loopback}:${node.peerPort}`
 
@@ -61,6 +67,7 @@ function settings(folder: string, version: string, unknown: readonly string[], e
   return [
     ['heartbeat-interval', String(heartbeatMs)],
     ['election-timeout', String(electionMs)],
+    ['snapshot-count', String(entriesPerSnapshot)],
     ['auto-compaction-mode', 'periodic'],
     ['auto-compaction-retention', '1h'],
     ['quota-backend-bytes', String(quotaBytes)],

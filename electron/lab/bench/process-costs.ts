@@ -1,4 +1,4 @@
-import { readFile } from 'node:fs/promises'
+import { readdir, readFile } from 'node:fs/promises'
 
 /** Linux counts a process's time in hundredths of a second (proc(5), USER_HZ). */
 const ticksPerSecond = 100
@@ -21,4 +21,17 @@ export async function writtenBytes(pids: readonly number[]): Promise<number> {
   for (const pid of pids)
     bytes += Number(/^write_bytes: (\d+)/m.exec(await readFile(`/proc/${pid}/io`, 'utf8'))?.[1])
   return bytes
+}
+
+/** The memory of a process that no file stands behind. */
+export async function ownBytes(pid: number): Promise<number> {
+  return 1_024 * Number(/^RssAnon:\s+(\d+)/m.exec(await readFile(`/proc/${pid}/status`, 'utf8'))?.[1])
+}
+
+/** The processes that have this text in their command line. */
+export async function pidsWith(text: string): Promise<number[]> {
+  const pids = (await readdir('/proc')).map(Number).filter(Boolean)
+  // A process may end meanwhile.
+  const lines = await Promise.all(pids.map(pid => readFile(`/proc/${pid}/cmdline`, 'utf8').catch(() => '')))
+  return pids.filter((_, n) => lines[n]?.includes(text))
 }

@@ -1,0 +1,39 @@
+import { mkdtemp, rm } from 'node:fs/promises'
+import { loadavg, tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { Invocation } from '../../../cli/command'
+import { ensureBuilt } from '../../../testing/built'
+import { countOf } from '../flags'
+import { fillHouse, type House } from './houses'
+import { type Measured, yearsInWords, yearsResult } from './report'
+import { startAndSell } from './start'
+
+const sizes = [50_000, 142_000, 500_000]
+
+/** `cli bench years`: the starts of a new house and of houses with a past, in turns. It needs Linux. */
+export async function benchYears({ flags, values, io }: Invocation): Promise<number> {
+  const most = countOf(values, 'sold', Math.max(...sizes))
+  const rounds = countOf(values, 'pairs', 5)
+  const folder = await mkdtemp(join(tmpdir(), 'box-office-years-'))
+  try {
+    await ensureBuilt()
+    const all: (Measured & { house: House })[] = []
+    for (const orders of [0, ...sizes.filter(size => size < most), most]) {
+      io.err(`Filling a house with ${orders} orders`)
+      const house = await fillHouse(join(folder, `${orders}-orders`), orders)
+      await startAndSell(house, true)
+      all.push({ house, orders, starts: [] })
+    }
+    for (let round = 1; round <= rounds; round++)
+      for (const { house, starts } of all) {
+        starts.push(await startAndSell(house))
+        io.err(`${round}/${rounds}: ${house.orders} orders`)
+      }
+    const result = { houses: yearsResult(all), load: Number(loadavg()[0]?.toFixed(1)) }
+    if (flags.json) io.out(JSON.stringify({ name: 'years', ...result }))
+    else for (const line of [...yearsInWords(result.houses), `The load was ${result.load}.`]) io.out(line)
+    return 0
+  } finally {
+    await rm(folder, { recursive: true, force: true, maxRetries: 5 })
+  }
+}

@@ -45,6 +45,8 @@ export const withoutMinus = (cell: string): string =>
 
 /** The tickets of a cell such as `2 x Adult, 1 x Under 16`, by their prices. None for any other text. */
 export function partyIn(cell = ''): { priceName: string; count: number }[] {
+  // In `Child (7), Child (9)`, the numbers are ages.
+  if (/(\b\p{L}+ \()\d+\).*\1\d/iu.test(cell)) return []
   const listed = cell.replace(/(?<=[\p{L}\d)]) \/ /gu, ', ').replace(/ \((free)\)/gi, ' $1')
   // In a list of several, the number may follow its price: `Adult x2`, `Adult (2)` or `Adult: 2`.
   const parts = listed

@@ -40,7 +40,8 @@ const cannotFreezeProcesses = process.platform === 'win32'
 describe('a campaign', () => {
   it.skipIf(cannotFreezeProcesses)('keeps every promise under faults', { timeout: 2 * shortMs }, async () => {
     let result = await toldRun(seed)
-    expect(result.violations).toEqual([])
+    // The message keeps the report also when a second try passes.
+    expect(result.violations, reportLines(result).join('\n')).toEqual([])
     // On a busy machine too little may happen. Such a run proves nothing and is repeated.
     if (result.void) result = await toldRun(seed + 1_000_000)
     expect(result).toMatchObject({ violations: [], voidBecause: [], ok: true })
@@ -50,7 +51,6 @@ describe('a campaign', () => {
     timeout: 2 * shortMs,
   }, async () => {
     const result = await runCampaign({ ...restoreRun, seed, orders: 90, nodes: 3, terminals: 3 })
-    // The message keeps the report also when a second try passes.
     expect(result, reportLines(result).join('\n')).toMatchObject({
       violations: [],
       voidBecause: [],

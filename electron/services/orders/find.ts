@@ -48,7 +48,7 @@ interface Candidate {
  * purchases are stored under their buyer, a number is in the trail of the terminal that gave it (see `recordThatGave`),
  * and the last orders are at the ends of the trails.
  */
-export function createOrderSearch(options: FindOptions): (asked: FindOrders) => Promise<FoundOrders> {
+export function createOrderSearch(options: FindOptions) {
   const { replica, clock, buyers } = options
   const keptNames = createKeptNames(options)
   const whoLost = createCancelledSeats(options)
@@ -78,14 +78,19 @@ export function createOrderSearch(options: FindOptions): (asked: FindOrders) => 
     if (scanned)
       return { candidates: [{ orderKey: keyspace.order.key(scanned.orderId), matched: 'code' }], notSold: [] }
     const notSold: SeatsFound['notSold'] = []
+    const readings = readingsOf(text)
+    const [first] = readings
+    const numbered = first?.by === 'number' ? byNumberOrNote(first) : Promise.resolve([])
+    // A number that the named till has given is nobody's name and no seat.
+    const isNumber = first?.by === 'number' && first.terminal && (await numbered).length > 0
     const found = await Promise.all([
       byOldCode(options, readCollectCode(text)?.number ?? text),
-      ...readingsOf(text).map(async (reading): Promise<Candidate[]> => {
+      ...(isNumber ? [first] : readings).map(async (reading): Promise<Candidate[]> => {
         switch (reading.by) {
           case 'id':
             return [{ orderKey: keyspace.order.key(reading.orderId), matched: 'code' }]
           case 'number':
-            return byNumberOrNote(reading)
+            return numbered
           case 'seat': {
             const seats = seatsNamed(replica.state, reading, clock.now())
             notSold.push(...seats.notSold.slice(0, 3))
@@ -115,7 +120,7 @@ export function createOrderSearch(options: FindOptions): (asked: FindOrders) => 
     return { candidates: found.flat(), notSold }
   }
 
-  return async ({ of, after }) => {
+  async function find({ of, after }: FindOrders): Promise<FoundOrders> {
     switch (of.by) {
       case 'recent':
         return recent(options, of.at, after)
@@ -133,6 +138,12 @@ export function createOrderSearch(options: FindOptions): (asked: FindOrders) => 
         }
       }
     }
+  }
+
+  return {
+    find,
+    /** A failure is left to the search that needs the names. */
+    loadNames: () => void Promise.allSettled([buyers.find('', 0), keptNames.noted(() => false)]),
   }
 }
 

@@ -8,6 +8,8 @@ import { createOrderViews } from './view'
 /** Finds and shows orders. The selling service changes them. */
 export interface Orders {
   find(asked: FindOrders): Promise<FoundOrders>
+  /** Begins to read the names that `find` looks through, so that the first search for one need not wait. */
+  loadNames(): void
   /** One order, live. @throws Refusal `NOT_FOUND` */
   follow(orderId: string, signal: AbortSignal | undefined): AsyncIterable<FeedItem<OrderView, OrderView>>
   /** Everybody who has a place of the event, or those of these orders, from A to Z. */
@@ -23,7 +25,7 @@ export function createOrders(terminal: Omit<TerminalParts, 'book'>): Orders {
   const buyers = { ...nobody }
   const options = { ...terminal, buyers }
   return {
-    find: createOrderSearch(options),
+    ...createOrderSearch(options),
     follow: createOrderViews(options).follow,
     partiesAt: (eventId, orderIds) => readParties(options, eventId, orderIds),
     askForBuyers: ({ find, named, usernamesOf }) => void Object.assign(buyers, { find, named, usernamesOf }),

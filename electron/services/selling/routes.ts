@@ -77,7 +77,12 @@ export function sellingRoutes(parts: Parts): Routes<'selling' | 'baskets' | 'blo
       changeReservation: onceSwitchedOn(settings, selling.changeReservation),
       splitReservation: onceSwitchedOn(settings, selling.splitReservation),
       setNote: onceSwitchedOn(settings, selling.setNote),
-      find: orders.find,
+      async find(asked) {
+        const found = await orders.find(asked)
+        // The page shows the last orders while the cashier has yet to type.
+        if (asked.of.by === 'recent') orders.loadNames()
+        return found
+      },
       async *view({ orderId }, signal) {
         yield* orders.follow(orderId, signal)
       },

@@ -31,7 +31,11 @@ export function yearsResult(all: readonly Measured[]) {
       tillMb: usual(own => own.tillMb),
       tillMbRatio: ratio(own => own.tillMb),
       nodeMb: usual(own => own.nodeMb),
-      ...(orders > 0 && { byNumberMs: usual(own => own.byNumberMs), byNameMs: usual(own => own.byNameMs) }),
+      ...(orders > 0 && {
+        byNumberMs: usual(own => own.byNumberMs),
+        byNameMs: usual(own => own.byNameMs),
+        byScanMs: usual(own => own.byScanMs),
+      }),
     }
   })
 }
@@ -43,7 +47,9 @@ export const yearsInWords = (houses: ReturnType<typeof yearsResult>): string[] =
       `${own.tillMs} of them after etcd answered (${own.tillRatio} times).`,
       `The till holds ${own.tillMb} MB (${own.tillMbRatio} times), and a node ${own.nodeMb} MB.`,
       ...(own.orders > 0
-        ? [`The first order opens in ${own.byNumberMs} ms by number, and in ${own.byNameMs} ms by name.`]
+        ? [
+            `The first order opens in ${own.byNumberMs} ms by number, ${own.byNameMs} by name, and ${own.byScanMs} by scan.`,
+          ]
         : []),
     ].join(' '),
   )

@@ -2,9 +2,11 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { setTimeout as pause } from 'node:timers/promises'
 import { newId } from '#shared/base/ids'
+import { packTicket, signatureBytes, textOf } from '#shared/codes/ticket-code'
 import type { TerminalClient } from '#shared/contract/index'
 import { saleStateOf } from '#shared/events/sale-state'
 import { numberText } from '#shared/orders/numbers'
+import type { Order } from '#shared/orders/order'
 import { readOrDrawCluster } from '../../../cluster/local/cluster-file'
 import { clientUrl } from '../../../cluster/local/node-arguments'
 import { waitForQuorum } from '../../../cluster/local/quorum'
@@ -26,6 +28,7 @@ export interface Start {
   /** Finding and reading the first order of the past, which a new house lacks. */
   byNumberMs?: number
   byNameMs?: number
+  byScanMs?: number
 }
 
 const patienceMs = 600_000
@@ -55,16 +58,28 @@ async function sellOne(terminal: TerminalClient): Promise<void> {
   })
 }
 
-async function openFirstOrder({ orders }: TerminalClient): Promise<Pick<Start, 'byNumberMs' | 'byNameMs'>> {
+/** A person needs a decision and a short name for the first search: 1.2 s and seven keys. */
+const typingMs = 1_200 + 7 * 250
+
+async function openFirstOrder({ orders }: TerminalClient) {
   async function open(text: string) {
     const startedAt = performance.now()
     const [row] = (await orders.find({ of: { by: 'text', text } })).rows
     if (!row) throw new Error(`No order is found by ${text}`)
-    await orders.get({ orderId: row.orderId })
-    return { ms: performance.now() - startedAt, name: row.buyer?.name ?? '' }
+    const order = await orders.get({ orderId: row.orderId })
+    return { ms: performance.now() - startedAt, name: row.buyer?.name ?? '', order }
   }
-  const { ms, name } = await open(numberText(`P${pastSeed}-1`, 'order', 1))
-  return { byNumberMs: ms, byNameMs: (await open(name)).ms }
+  await orders.find({ of: { by: 'recent', at: 'all' } })
+  await pause(typingMs)
+  const { ms, name, order } = await open(numberText(`P${pastSeed}-1`, 'order', 1))
+  return { byNumberMs: ms, byNameMs: (await open(name)).ms, byScanMs: (await open(codeOf(order))).ms }
+}
+
+/** The search does not check a code's signature. */
+function codeOf({ lines: [line], orderId, terminalId, startedAt }: Order): string {
+  if (!line) throw new Error('The first order has no ticket')
+  const packed = packTicket({ ...line, orderId, terminalId, issue: 1, issuedAt: startedAt })
+  return textOf(Buffer.concat([packed, Buffer.alloc(signatureBytes)]))
 }
 
 /**

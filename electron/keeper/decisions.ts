@@ -80,6 +80,12 @@ export function decisions({ identity, memory, sight }: Parts, links: Links, node
       else links.all.get(id)?.send({ is: 'drill' })
     },
 
+    /** The node starts with a quota that fits its data. Where it is the only voter, selling waits for it. */
+    async restartNode(id: string): Promise<void> {
+      if (id === identity.id) await node.restart()
+      else links.all.get(id)?.send({ is: 'restart' })
+    },
+
     sellHere(): void {
       node.vouch()
       links.tellAll({ is: 'sell-here' })

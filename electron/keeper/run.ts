@@ -46,7 +46,7 @@ export async function runKeeper(options: Folders & { version: string; log: Log; 
 
   const links = keepLinks(parts, {
     change: spread,
-    order: order => (order === 'drill' ? void node.drill() : node.vouch()),
+    order: order => void { drill: node.drill, restart: node.restart, 'sell-here': node.vouch }[order](),
   })
   const finding = findOthers(parts, links)
   const forward = forwarding(parts, links)

@@ -26,17 +26,24 @@ export interface TestCluster extends AsyncDisposable {
  * @param options.prepare may fill the folder before the nodes start
  */
 export async function startCluster(
-  options: { nodes?: 1 | 3 | 5; under?: string; prepare?(dataDir: string): void } = {},
+  options: {
+    nodes?: 1 | 3 | 5
+    under?: string
+    prepare?(dataDir: string): void
+    leastQuotaBytes?: number
+  } = {},
 ): Promise<TestCluster> {
-  const { nodes = 1, under = tmpdir(), prepare } = options
+  const { nodes = 1, under = tmpdir(), prepare, leastQuotaBytes } = options
   const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), log: quietLog })
   const dataDir = await mkdtemp(join(under, 'box-office-test-'))
   prepare?.(dataDir)
   const removeFolder = () => rm(dataDir, { recursive: true, force: true })
-  const cluster = await startLocalCluster({ dataDir, nodes, binary, log: quietLog }).catch(async failure => {
-    await removeFolder()
-    throw failure
-  })
+  const cluster = await startLocalCluster({ dataDir, nodes, binary, log: quietLog, leastQuotaBytes }).catch(
+    async failure => {
+      await removeFolder()
+      throw failure
+    },
+  )
   const connections = new Set<Connection>()
   const freshNamespace = () => `test-${randomUUID()}/`
   const closeConnections = () => {

@@ -112,6 +112,7 @@ const taskState = z.looseObject({
       is: z.enum([
         'compacting',
         'defragmenting',
+        'enlarging',
         'disarming',
         'leading',
         'down',

@@ -25,7 +25,7 @@ describe('the command line of a node', () => {
   })
 
   it('names its peers, the token, its snapshots, hourly compaction and the quota', () => {
-    expect(flags('3.5.30')).toEqual(
+    expect(flags('3.5.30', 'founder')).toEqual(
       expect.arrayContaining([
         '--name=node-2',
         '--data-dir=/data/etcd/node-2/data',

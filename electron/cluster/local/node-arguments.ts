@@ -1,11 +1,10 @@
 import { join } from 'node:path'
 import type { ClusterFile, ClusterNode } from './cluster-shape'
+import { quotaFor } from './database-size'
 import { logLimits, nodeLogPath } from './node-log'
 import { isAtLeast } from './obtain/versions'
 import { loopback } from './ports'
 import type { StartsAs } from './who-starts'
-
-const quotaBytes = 4 * 1024 ** 3
 
 /**
  * The election timeout is half of etcd's default, which is made for networks: here a message takes 0.1 ms, and a
@@ -27,14 +26,12 @@ export const peerUrl = (node: ClusterNode): string => `http://${loopback}:${node
 /** Where a node keeps its data, in its own folder. */
 export const nodeDataPath = (folder: string): string => join(folder, 'data')
 
-/** The database in a node's `data-dir`. */
-export const databasePath = (dataPath: string): string => join(dataPath, 'member', 'snap', 'db')
-
 type Flag = [name: string, value: string]
 
 /**
  * The command line of one node.
  * @param options.unknown the settings and feature gates to leave out, because this etcd does not know them
+ * @param options.leastQuotaBytes for a test that fills a node
  */
 export function nodeArguments(
   cluster: ClusterFile,
@@ -45,8 +42,17 @@ export function nodeArguments(
     as,
     unknown = [],
     electionMs = localElectionMs,
-  }: { folder: string; version: string; as: StartsAs; unknown?: readonly string[]; electionMs?: number },
+    leastQuotaBytes,
+  }: {
+    folder: string
+    version: string
+    as: StartsAs
+    unknown?: readonly string[]
+    electionMs?: number
+    leastQuotaBytes?: number | undefined
+  },
 ): string[] {
+  const quotaBytes = quotaFor(nodeDataPath(folder), as, leastQuotaBytes)
   return [
     ['name', node.name],
     ['data-dir', nodeDataPath(folder)],
@@ -58,12 +64,19 @@ export function nodeArguments(
     ['initial-cluster-token', cluster.token],
     // Only founders may create a cluster. Otherwise nodes that lost their data could form a new, empty one.
     ['initial-cluster-state', as === 'founder' ? 'new' : 'existing'],
-    ...settings(folder, version, unknown, electionMs).filter(([name]) => !unknown.includes(name)),
+    ...settings(folder, version, unknown, { electionMs, quotaBytes }).filter(
+      ([name]) => !unknown.includes(name),
+    ),
   ].map(([flag, value]) => `--${flag}=${value}`)
 }
 
 /** The flags without which a node still finds its data and its peers. */
-function settings(folder: string, version: string, unknown: readonly string[], electionMs: number): Flag[] {
+function settings(
+  folder: string,
+  version: string,
+  unknown: readonly string[],
+  { electionMs, quotaBytes }: { electionMs: number; quotaBytes: number },
+): Flag[] {
   return [
     ['heartbeat-interval', String(heartbeatMs)],
     ['election-timeout', String(electionMs)],

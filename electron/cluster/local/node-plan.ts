@@ -24,7 +24,15 @@ export async function planNode(
     as,
     unknown = [],
     isAwaited = false,
-  }: { folder: string; binary: EtcdBinary; as: StartsAs; unknown?: readonly string[]; isAwaited?: boolean },
+    leastQuotaBytes,
+  }: {
+    folder: string
+    binary: EtcdBinary
+    as: StartsAs
+    unknown?: readonly string[]
+    isAwaited?: boolean
+    leastQuotaBytes?: number | undefined
+  },
 ): Promise<NodePlan> {
   const home = join(folder, node.name)
   try {
@@ -36,7 +44,13 @@ export async function planNode(
   return {
     name: node.name,
     command: binary.path,
-    arguments: nodeArguments(cluster, node, { folder: home, version: binary.version, as, unknown }),
+    arguments: nodeArguments(cluster, node, {
+      folder: home,
+      version: binary.version,
+      as,
+      unknown,
+      leastQuotaBytes,
+    }),
     dataPath: nodeDataPath(home),
     ...(as === 'member' && { note: { memberId: node.memberId, reached: node.reached } }),
     // A node without data asks its peers, and waits one second for each that listens but does not answer yet. Starting

@@ -7,6 +7,7 @@ import type { Log } from '../../logging/log'
 import { startReplaced } from '../backup/replace-cluster'
 import { portsOf, readOrDrawCluster, withOneMore } from './cluster-file'
 import type { ClusterFile, ClusterNode } from './cluster-shape'
+import { databaseBytes, indexingMs } from './database-size'
 import { dataFolderFailure } from './failure'
 import { refuseOlderEtcd, unknownSettings } from './fit-etcd'
 import { findNodes } from './found-nodes'
@@ -23,6 +24,8 @@ import { supervise } from './supervision'
 import type { NodeEvent } from './supervisor-protocol'
 import { type Starting, whoStarts } from './who-starts'
 
+const tillLoadsMs = 3_000
+
 export interface LocalClusterOptions {
   dataDir: string
   /** For a new cluster; one that exists keeps its size. */
@@ -33,6 +36,8 @@ export interface LocalClusterOptions {
   log: Log
   /** This data folder has had a house, so a node without data has lost its data. */
   usedBefore?: boolean
+  /** For a test that fills the cluster. */
+  leastQuotaBytes?: number | undefined
   /** Called whenever a node starts or ends. */
   onNode?(event: NodeEvent): void
 }
@@ -87,7 +92,7 @@ export function startLocalCluster(options: LocalClusterOptions): Promise<LocalCl
 }
 
 async function startNodes(options: LocalClusterOptions, undone: Message | undefined): Promise<LocalCluster> {
-  const { dataDir, log } = options
+  const { dataDir, log, leastQuotaBytes } = options
   const binary = await etcdFor(options)
   const folder = join(dataDir, 'etcd')
   const begun = performance.now()
@@ -120,7 +125,9 @@ async function startNodes(options: LocalClusterOptions, undone: Message | undefi
     const isAwaited = starting.some(({ as }) => as !== 'member')
     const plansOf = (nodes: readonly Starting[]) =>
       Promise.all(
-        nodes.map(({ node, as }) => planNode(drawn, node, { folder, binary, as, unknown, isAwaited })),
+        nodes.map(({ node, as }) =>
+          planNode(drawn, node, { folder, binary, as, unknown, isAwaited, leastQuotaBytes }),
+        ),
       )
     const spare = await plansOf(starting.filter(({ isSpare }) => isSpare))
     const startSpare = () => {
@@ -128,11 +135,14 @@ async function startNodes(options: LocalClusterOptions, undone: Message | undefi
     }
     const first = await plansOf(starting.filter(({ isSpare }) => !isSpare))
     supervision.begin({ owner, recordPath, nodes: first })
+    const slowerMs = indexingMs(Math.max(0, ...first.map(({ dataPath }) => databaseBytes(dataPath))))
     await watch.untilQuorum(
       starting.map(({ node }) => clientUrl(node)),
       startSpare,
+      slowerMs,
     )
-    startSpare()
+    // A node that indexes years of sales takes the processor from the till, which has yet to load.
+    const later = slowerMs > 4 * tillLoadsMs ? setTimeout(startSpare, tillLoadsMs) : void startSpare()
     log.info(
       { 'event.action': 'cluster-started', 'event.duration_ms': Math.round(performance.now() - begun) },
       'the embedded cluster answers',
@@ -164,7 +174,9 @@ async function startNodes(options: LocalClusterOptions, undone: Message | undefi
         const now = await inspectEtcd(binary.path).catch(() => binary)
         await refuseOlderEtcd(now, dataDir)
         const unknown = await unknownSettings(now, cluster.now, log)
-        supervision.start(await planNode(cluster.now, node, { folder, binary: now, as, unknown }))
+        supervision.start(
+          await planNode(cluster.now, node, { folder, binary: now, as, unknown, leastQuotaBytes }),
+        )
       },
       async addNode() {
         const before = cluster.now.nodes
@@ -183,6 +195,7 @@ async function startNodes(options: LocalClusterOptions, undone: Message | undefi
         await (leftOut.delete(name) ? putAside(home) : removeFolder(home))
       },
       async stop() {
+        clearTimeout(later)
         await supervision.end()
         await cluster.close()
       },

@@ -19,9 +19,10 @@ export interface StartWatch {
   observe(event: NodeEvent): void
   /**
    * @param onDelay called when the nodes that were started do not agree on a leader soon
+   * @param indexingMs how much longer than empty ones the nodes may take
    * @throws LocalClusterFailure `not-started` or `etcd-unfit`, with what the nodes said.
    */
-  untilQuorum(endpoints: readonly string[], onDelay: () => void): Promise<void>
+  untilQuorum(endpoints: readonly string[], onDelay: () => void, indexingMs: number): Promise<void>
 }
 
 /** @param folder where each node has its own folder. */
@@ -32,8 +33,8 @@ export function startWatch(folder: string): StartWatch {
   let size = Number.POSITIVE_INFINITY
   let delayed = () => {}
 
-  const explain = async (): Promise<Message> => {
-    if (lastDeath?.type !== 'exited') return coded.cluster.tooFewAnswered(patienceMs / 1000)
+  const explain = async (waitedMs: number): Promise<Message> => {
+    if (lastDeath?.type !== 'exited') return coded.cluster.tooFewAnswered(Math.round(waitedMs / 1000))
     const { name, problem, signal, exitCode } = lastDeath
     const ending = problem ?? (signal ? `ended by ${signal}` : `ended with status ${exitCode}`)
     const complaint = await lastComplaint(join(folder, name))
@@ -50,14 +51,17 @@ export function startWatch(folder: string): StartWatch {
       if (dying > size / 2) hopeless.abort()
       else if (dying > 0) delayed()
     },
-    untilQuorum: async (endpoints, onDelay) => {
+    untilQuorum: async (endpoints, onDelay, indexingMs) => {
       size = endpoints.length
       delayed = onDelay
-      const timer = setTimeout(onDelay, aloneMs)
+      const timer = setTimeout(onDelay, aloneMs + indexingMs)
       try {
-        await waitForQuorum(endpoints, AbortSignal.any([hopeless.signal, AbortSignal.timeout(patienceMs)]))
+        await waitForQuorum(
+          endpoints,
+          AbortSignal.any([hopeless.signal, AbortSignal.timeout(patienceMs + indexingMs)]),
+        )
       } catch (error) {
-        const why = await explain()
+        const why = await explain(patienceMs + indexingMs)
         const reason = olderThanData.test(englishOf(why)) ? 'etcd-unfit' : 'not-started'
         throw new LocalClusterFailure(reason, coded.cluster.doesNotStart(why), { cause: error })
       } finally {

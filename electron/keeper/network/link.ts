@@ -13,7 +13,7 @@ export const silenceMs = 3_000
 const message = z.discriminatedUnion('is', [
   z.object({ is: z.literal('word'), word }),
   way.extend({ is: z.literal('call-back'), ticket: z.string() }),
-  z.object({ is: z.enum(['sell-here', 'drill']) }),
+  z.object({ is: z.enum(['sell-here', 'drill', 'restart']) }),
 ])
 export type Message = z.infer<typeof message>
 

@@ -20,7 +20,10 @@ const cloneForMs = 10_000
 export type Links = ReturnType<typeof keepLinks>
 
 /** One link to each other computer of the roll. What they say goes into this computer's memory. */
-export function keepLinks(parts: Parts, on: { change(): void; order(order: 'sell-here' | 'drill'): void }) {
+export function keepLinks(
+  parts: Parts,
+  on: { change(): void; order(order: 'sell-here' | 'drill' | 'restart'): void },
+) {
   const { identity, memory, log } = parts
   const links = new Map<string, Link>()
   const runId = randomUUID()

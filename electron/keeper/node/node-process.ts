@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { connect } from '../../cluster/connection'
 import type { EtcdBinary } from '../../cluster/local'
 import type { ClusterNode } from '../../cluster/local/cluster-shape'
+import { databaseBytes, hasOutgrown, quotaFor } from '../../cluster/local/database-size'
 import { unknownSettings } from '../../cluster/local/fit-etcd'
 import { endLeftovers } from '../../cluster/local/leftovers'
 import { clientUrl, nodeArguments, nodeDataPath } from '../../cluster/local/node-arguments'
@@ -58,6 +59,7 @@ export async function startNode(
     dataPath: nodeDataPath(home),
     stderrPath: nodeStderrPath(home),
   }
+  const quotaBytes = quotaFor(plan.dataPath, 'member')
   let hasExited = false
   const supervision = supervise(log, ({ type }) => {
     if (type === 'started') return
@@ -75,6 +77,8 @@ export async function startNode(
     /** To this node alone. */
     connection,
     hasExited: () => hasExited,
+    /** Whether its next start gives it a larger quota. */
+    hasOutgrown: () => hasOutgrown(quotaBytes, databaseBytes(plan.dataPath)),
     kill,
     /** A leader first hands the leadership on. */
     async end(): Promise<void> {

@@ -86,6 +86,8 @@ export function tendNode(
     if (process.hasExited()) failed(tended, await lastComplaint(tended.home))
     if (hasSlept || process.hasExited() || !isWhole(sight(), member, indexOf(tended)))
       return void (await stop())
+    // No till sees the quota of a copy, which would stop the house too. No sale waits for its restart.
+    if (!member.votes && process.hasOutgrown()) return void (await stop())
 
     noteReached(member.memberId, progress.onDisk)
     memory.set({ lastRun: { at: Date.now(), isClean: false } })
@@ -166,6 +168,8 @@ export function tendNode(
     vouch(): void {
       isVouchedFor = report?.state === 'asking'
     },
+    /** The next look starts it again. */
+    restart: () => queue.execute(stop),
     drill: () =>
       queue.execute(async () => {
         node?.running?.process.kill()

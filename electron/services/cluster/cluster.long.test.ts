@@ -7,6 +7,7 @@ import { Etcd3 } from 'etcd3'
 import { describe, expect, it, vi } from 'vitest'
 import type { ClusterTask } from '#shared/cluster/contract'
 import { watchHealth } from '../../cluster/health'
+import { readMeasurements } from '../../cluster/health/measurements'
 import { obtainEtcd } from '../../cluster/local'
 import { nodeLogPath } from '../../cluster/local/node-log'
 import { put } from '../../cluster/txn'
@@ -19,6 +20,7 @@ import { startCluster, type TestCluster } from '../../testing/cluster'
 import { keptInMemory } from '../../testing/kept'
 import { quietLog } from '../../testing/log'
 import { eventually, promisedMs } from '../../testing/patience'
+import { longestPause } from './longest-pause'
 import { createClusterPanel } from './service'
 
 const by = { username: 'ines' }
@@ -224,6 +226,43 @@ describe('tasks with the cluster', () => {
       other.kill('SIGKILL')
       await rm(folder, { recursive: true, force: true, maxRetries: 10 })
     }
+  })
+
+  it('doubles the quota of a cluster that is full of data, and writes go on while its nodes restart', {
+    timeout: 120_000,
+  }, async () => {
+    const leastQuotaBytes = 8 * 1024 ** 2
+    await using cluster = await startCluster({ nodes: 3, leastQuotaBytes })
+    using open = openPanel(cluster)
+    await untilKnown(open, 3)
+    let kept = 0
+    const keep = async () => {
+      await open.connection.txn({ compare: [], success: [put(`kept:${kept}`, 'x'.repeat(200_000))] })
+      kept++
+    }
+    const fill = async () => {
+      for (;;) await keep()
+    }
+    const quotas = () =>
+      Promise.all(
+        cluster.endpoints.map(
+          async at => readMeasurements(await open.connection.care.metrics(at)).quotaBytes,
+        ),
+      )
+    await expect(fill()).rejects.toMatchObject({ reason: 'no-space' })
+
+    expect(await open.run({ task: 'make-room' })).toMatchObject({ phase: 'done' })
+    const larger = Math.min(...(await quotas()))
+    expect(larger).toBeGreaterThanOrEqual(2 * leastQuotaBytes)
+
+    while (kept * 200_000 < 0.6 * larger) await keep()
+    const over = new AbortController()
+    const pause = longestPause(open.connection, over.signal)
+    const outcome = await open.run({ task: 'make-room' }).finally(() => over.abort())
+    expect(outcome).toMatchObject({ phase: 'done' })
+    expect(Math.min(...(await quotas()))).toBe(2 * larger)
+    expect(await pause).toBeLessThan(promisedMs(3_000))
+    expect((await open.connection.range('kept:', 'kept;', { countOnly: true })).count).toBe(kept)
   })
 
   it('gives a full cluster room again, and lets it write that had damaged data once that is replaced', {

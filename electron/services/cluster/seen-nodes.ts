@@ -3,6 +3,7 @@ import { quorumOf } from '#shared/cluster/quorum'
 import { Refusal } from '#shared/contract/refusals'
 import { coded, MessageError } from '#shared/languages/coded'
 import type { HealthWatch, Node } from '../../cluster/health'
+import { indexingMs } from '../../cluster/local/database-size'
 
 const answersWithinMs = 30_000
 
@@ -31,9 +32,10 @@ export function expectOthers(health: HealthWatch, name: string, counted: 'still'
   if (answering < needed) throw new Refusal('QUORUM_AT_RISK', { answering, needed })
 }
 
-/** @throws when the node is still silent after half a minute */
+/** @throws when the node is still silent after half a minute, and the time that its database needs */
 export async function untilAnswers(health: HealthWatch, name: string): Promise<void> {
-  const giveUpAt = performance.now() + answersWithinMs
+  const sizes = health.nodes.map(({ status }) => (status?.answers && status.dbSizeBytes) || 0)
+  const giveUpAt = performance.now() + answersWithinMs + indexingMs(Math.max(0, ...sizes))
   while (!health.nodes.some(node => node.name === name && answers(node))) {
     if (performance.now() > giveUpAt) throw new MessageError(coded.cluster.silent(name))
     await pause(250)

@@ -4,7 +4,6 @@ import type { Node } from '../../cluster/health'
 import { mayFail } from '../../cluster/health/may-fail'
 import { type Told, toldState } from '../../replica'
 import { instantOf } from '../../terminal/clock'
-import type { Home } from '../../terminal/home'
 import { addsToComputers, ComputerChanges } from './computer-events'
 import { Diary, type DiaryOptions, type Happened } from './diary'
 import { Changes, type Picture } from './events'
@@ -27,7 +26,6 @@ export interface ClusterPanelOptions
   extends Omit<TaskOptions, 'onChange'>,
     Pick<SpaceOptions, 'fillings'>,
     Pick<DiaryOptions, 'diary'> {
-  home: TaskOptions['home'] & Pick<Home, 'keeper'>
   /** How long this terminal's guarded writes took, in milliseconds. */
   confirmations: {
     readonly last: { at: number; ms: number } | undefined

@@ -5,6 +5,7 @@ import { coded, MessageError } from '#shared/languages/coded'
 import type { HealthWatch } from '../../cluster/health'
 import { mayFail } from '../../cluster/health/may-fail'
 import { ClusterFailure, type Connection } from '../../cluster/model'
+import { enlargeQuota } from './larger-quota'
 import { answers, leads, nodeNamed, untilAnswers } from './seen-nodes'
 import type { TaskOf, Work, WorkOptions } from './work'
 
@@ -21,7 +22,8 @@ export const isUpkeep = (task: ClusterTask): task is Upkeep => names.some(name =
  * What any cluster needs now and then, whoever runs its nodes.
  * @throws Refusal `NODE_SILENT`, `NOT_FOUND`
  */
-export function upkeep(task: Upkeep, { connection, health }: WorkOptions): Work {
+export function upkeep(task: Upkeep, options: WorkOptions): Work {
+  const { connection, health } = options
   const { care } = connection
 
   const compact: Work = async step => {
@@ -63,7 +65,7 @@ export function upkeep(task: Upkeep, { connection, health }: WorkOptions): Work 
     case 'make-room':
       expectAll(health)
       return async (step, calledOff) => {
-        for (const work of [compact, defragment, disarm]) await work(step, calledOff)
+        for (const work of [compact, defragment, enlargeQuota(options), disarm]) await work(step, calledOff)
         return {}
       }
     case 'compact':

@@ -1,13 +1,13 @@
 import type { ClusterTask, TaskState, TaskStep } from '#shared/cluster/contract'
-import type { RunBy } from '#shared/cluster/run-by'
 import type { HealthWatch } from '../../cluster/health'
 import type { LocalCluster } from '../../cluster/local'
 import type { Connection } from '../../cluster/model'
+import type { Home } from '../../terminal/home'
 
 export interface WorkOptions {
   connection: Connection
   health: HealthWatch
-  home: { readonly runBy: RunBy; readonly nodes?: LocalCluster | undefined }
+  home: Pick<Home, 'runBy' | 'keeper'> & { readonly nodes?: LocalCluster | undefined }
   /** How long a node is down in a drill. */
   drillMs?: number
 }

@@ -107,6 +107,27 @@ it('tells the room that etcd counts: its file, however little of it is in use', 
 describe('what is to be done', () => {
   const nothing = { sales: [], tills: [], conflicts: [], locks: [] }
 
+  it('names the day on which the storage is full half a year ahead, once some days were seen', () => {
+    const filling = (days: number, seenDays: number, more = {}) => {
+      const space = {
+        usedBytes: 3e9,
+        quotaBytes: 4e9,
+        growthPerDayBytes: 1e9 / days,
+        seenMs: seenDays * 86_400_000,
+      }
+      return health({ space: { ...space, ...more } })
+    }
+    expect(toDo(filling(160, 7), 'selling', nothing)).toMatchObject([
+      { says: 'At this pace the house’s storage is full in 160 days', page: 'maintenance' },
+    ])
+    expect(howLongSpace(filling(160, 7))).toMatchObject({ value: '160 days', tone: 'warn' })
+    expect(toDo(filling(160, 7, { endsWithDisk: true }), 'selling', nothing)[0]?.next).toMatch(
+      /disk is the limit/,
+    )
+    expect(toDo(filling(200, 7), 'selling', nothing)).toEqual([])
+    expect(toDo(filling(160, 0.1), 'selling', nothing)).toEqual([])
+  })
+
   it('is nothing while all is well', () => {
     expect(toDo(health(), 'selling', nothing)).toEqual([])
   })

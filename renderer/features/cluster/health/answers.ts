@@ -6,6 +6,7 @@ import type { Tone } from '../../../ui/chip'
 import { dayAndTime, timeOfDay } from '../../../ui/dates'
 import { duration } from '../../../ui/text'
 import { healthText } from '../../../ui/text/later'
+import { spaceLeft } from './space-left'
 
 /** A question that an admin has before an evening, with a short answer and its evidence. */
 export interface Answer {
@@ -18,8 +19,6 @@ export interface Answer {
 const dayMs = 86_400_000
 /** A forecast beyond this is too uncertain to give as a figure. */
 const forYearsDays = 3 * 365
-/** With space left for fewer days, an admin should act this week. */
-const fewDays = 14
 const littleShare = 0.2
 /** Backups are hourly while a till's own cluster runs, and at least daily otherwise. */
 const oldBackupMs = 26 * 3_600_000
@@ -131,19 +130,19 @@ export function howLongSpace(
       tone: 'warn',
     }
   const left = quotaBytes - usedBytes
-  if (growthPerDayBytes === undefined)
+  const lasts = spaceLeft(space)
+  if (!lasts || growthPerDayBytes === undefined)
     return {
       question,
       value: text.free(left / quotaBytes),
       evidence: `${used} ${text.tooEarly}`,
       tone: left / quotaBytes < littleShare ? 'warn' : 'ok',
     }
-  const days = growthPerDayBytes > 0 ? Math.floor(left / growthPerDayBytes) : forYearsDays
   return {
     question,
-    value: days >= forYearsDays ? text.steady : text.days(Math.max(0, days)),
+    value: lasts.days >= forYearsDays ? text.steady : text.days(lasts.days),
     evidence: `${used} ${text.growth(growthPerDayBytes)}`,
-    tone: days < fewDays ? 'warn' : 'ok',
+    tone: lasts.isShort ? 'warn' : 'ok',
   }
 }
 

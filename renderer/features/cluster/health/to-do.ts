@@ -8,12 +8,14 @@ import { computersText, findingSentence, findingText, healthText, leftOpenText }
 import { tillName } from '../../../ui/text/lost-sales'
 import { canBeDone } from '../maintenance/tasks'
 import { foundAt, remedies } from './findings'
+import { spaceLeft } from './space-left'
 
 /** Something an admin should see to. */
 export interface ToDo {
   is:
     | Finding['is']
     | 'disk'
+    | 'space-ends'
     | 'not-saving'
     | 'missing'
     | 'conflicts'
@@ -49,6 +51,7 @@ export function toDo(
     ...atNodes(health, phase),
     ...atSaving(health, phase),
     ...atSales(missing),
+    ...atSpace(health),
     ...atBackups(health),
     ...atStick(health),
   ]
@@ -73,6 +76,22 @@ function atNodes(health: ClusterHealth, phase: TerminalStatus['phase'] | undefin
     isUrgent: urgent.includes(is),
     ...whatHelps(is, first, health),
   }))
+}
+
+/** The nodes' own findings come only when the space is nearly gone. */
+function atSpace({ space, nodes, runBy }: ClusterHealth): ToDo[] {
+  const lasts = spaceLeft(space)
+  const isFound = foundAt(nodes).some(({ is }) => is === 'full' || is === 'little-space')
+  if (!lasts?.isSteady || !lasts.isShort || isFound) return []
+  const { says, makeRoom, freeDisk, raiseQuota } = healthText.spaceEnds
+  const item = { is: 'space-ends', says: says(lasts.days), isUrgent: false } as const
+  if (space.endsWithDisk) return [{ ...item, next: freeDisk }]
+  if (runBy === 'others') return [{ ...item, next: raiseQuota }]
+  return [
+    runBy === 'inviting-till'
+      ? { ...item, next: healthText.atInviter }
+      : { ...item, next: makeRoom, page: 'maintenance' },
+  ]
 }
 
 /** Nodes whose disks hang still answer: only a write shows it. */

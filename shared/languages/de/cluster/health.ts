@@ -109,6 +109,14 @@ export const healthText: Catalogue['healthText'] = {
   toDo: 'Jetzt zu tun',
   startNext: 'Sobald er wieder läuft, kopiert er das Verpasste von den anderen. Kein Verkauf geht verloren.',
   startAgain: node => `${node} wieder starten`,
+  spaceEnds: {
+    says: days =>
+      `Bei diesem Tempo ist der Speicher des Hauses in ${counted(Math.max(1, days), 'Tag', 'Tagen')} voll`,
+    makeRoom:
+      'Schaffen Sie zu einer ruhigen Zeit Platz. Ist mehr als die Hälfte belegt, verdoppelt das die Grenze.',
+    freeDisk: 'Das Laufwerk ist die Grenze: Löschen oder verschieben Sie Dateien auf diesem Computer.',
+    raiseQuota: 'Bitten Sie den Betreiber Ihres etcd um eine größere Quota.',
+  },
   disk: {
     says: free =>
       free < 1e6

@@ -32,6 +32,7 @@ export const maintenanceText: Catalogue['maintenanceText'] = {
   steps: {
     compacting: () => 'Alte Änderungen werden gelöscht…',
     defragmenting: node => `${node} gibt Speicher frei…`,
+    enlarging: node => `${node} startet mit mehr Speicher neu…`,
     disarming: () => 'Der Alarm wird aufgehoben…',
     leading: node => `${node} übernimmt die Leitung…`,
     down: node => `${node} ist aus. Der Verkauf läuft über die anderen…`,
@@ -75,7 +76,7 @@ export const maintenanceText: Catalogue['maintenanceText'] = {
     },
     'make-room': {
       name: 'Platz schaffen',
-      says: 'Löscht alte Änderungen und gibt ihren Speicher frei. Jeder Knoten ist der Reihe nach einige Sekunden beschäftigt; bei nur einem Knoten stockt der Verkauf.',
+      says: 'Löscht alte Änderungen und gibt ihren Speicher frei. Ist dann noch mehr als die Hälfte belegt, wird die Grenze verdoppelt. Jeder Knoten ist der Reihe nach eine Weile beschäftigt; bei nur einem Knoten stockt der Verkauf.',
       begin: 'Jetzt Platz schaffen',
       done: 'Es ist wieder Platz',
     },

@@ -106,6 +106,13 @@ export const healthText = {
   toDo: 'To do now',
   startNext: 'When it is back, it copies what it missed from the others. No sale is lost.',
   startAgain: (node: string) => `Start ${node} again`,
+  spaceEnds: {
+    says: (days: number) =>
+      `At this pace the house’s storage is full in ${counted(Math.max(1, days), 'day')}`,
+    makeRoom: 'Make room at a quiet time. Once more than half is in use, that doubles the limit.',
+    freeDisk: 'The disk is the limit: delete or move files on this computer.',
+    raiseQuota: 'Ask whoever runs your etcd for a larger quota.',
+  },
   disk: {
     says: (free: number) =>
       free < 1e6 ? 'This computer’s disk is full' : `Only ${bytes(free)} are free on this computer’s disk`,

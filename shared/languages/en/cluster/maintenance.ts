@@ -40,6 +40,7 @@ export const maintenanceText = {
   steps: {
     compacting: () => 'Deleting old changes…',
     defragmenting: node => `${node} is freeing disk space…`,
+    enlarging: node => `${node} is starting again with more space…`,
     disarming: () => 'Clearing the alarm…',
     leading: node => `${node} is taking the lead…`,
     down: node => `${node} is down. Selling continues on the others…`,
@@ -84,7 +85,7 @@ export const maintenanceText = {
     },
     'make-room': {
       name: 'Make room',
-      says: 'Deletes old changes and frees their space. Each node in turn is busy for some seconds; with a single node, selling pauses.',
+      says: 'Deletes old changes and frees their space. If more than half is still in use, it doubles the limit. Each node in turn is busy for a while; with a single node, selling pauses.',
       begin: 'Make room now',
       done: 'There is space again',
     },

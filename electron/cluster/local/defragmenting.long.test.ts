@@ -1,0 +1,52 @@
+import { existsSync, mkdtempSync, readdirSync, rmSync, watch } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { expect, it, onTestFinished } from 'vitest'
+import { defaultCacheDir } from '../../data-folder'
+import { quietLog as log } from '../../testing/log'
+import { connect } from '../connection'
+import { put } from '../txn'
+import { obtainEtcd, startLocalCluster } from '.'
+import { databasePath } from './database-size'
+import { nodeDataPath } from './node-arguments'
+
+it('has every key after a power cut during a defragmentation, and clears the half-made file away', {
+  timeout: 120_000,
+}, async () => {
+  const dataDir = mkdtempSync(join(tmpdir(), 'box-office-defragmenting-'))
+  onTestFinished(() => rmSync(dataDir, { recursive: true, force: true }))
+  const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), log })
+  async function start() {
+    const cluster = await startLocalCluster({ dataDir, nodes: 1, binary, log })
+    const connection = connect({ endpoints: cluster.endpoints, namespace: '', seed: 'T01', log })
+    const end = () => {
+      connection.close()
+      return cluster.stop()
+    }
+    return { cluster, connection, [Symbol.asyncDispose]: end }
+  }
+  const folder = dirname(databasePath(nodeDataPath(join(dataDir, 'etcd', 'node-1'))))
+  const halfMade = () => readdirSync(folder).filter(name => name.startsWith('db.tmp'))
+  const [keys, value] = [60, 'x'.repeat(1_000_000)]
+
+  {
+    await using first = await start()
+    const { cluster, connection } = first
+    for (let n = 0; n < keys; n++) await connection.txn({ compare: [], success: [put(`kept:${n}`, value)] })
+    const watcher = watch(folder, (_, name) => {
+      if (!name?.startsWith('db.tmp') || !existsSync(join(folder, name))) return
+      watcher.close()
+      cluster.nodes[0]?.signal('SIGSTOP')
+      cluster.stopNode('node-1')
+    })
+    await expect(connection.care.defragment(cluster.endpoints[0] ?? '')).rejects.toThrow()
+  }
+  expect(halfMade()).toHaveLength(1)
+
+  await using second = await start()
+  let whole = 0
+  for await (const { kvs } of second.connection.pages('kept:', { pageSize: 10 }))
+    whole += kvs.filter(kv => kv.value === value).length
+  expect(whole).toBe(keys)
+  expect(halfMade()).toEqual([])
+})

@@ -1,0 +1,17 @@
+import type { ClusterHealth } from '#shared/cluster/contract'
+
+/** With space left for fewer days, an admin should act this week. */
+const fewDays = 14
+/** After some days of watching, the pace is more than one rush, and the warning comes half a year ahead. */
+const steady = { seenMs: 3 * 86_400_000, days: 180 }
+
+/** For how many days the space lasts at the pace that was seen; undefined if that is not known. */
+export function spaceLeft({ usedBytes, quotaBytes, growthPerDayBytes, seenMs }: ClusterHealth['space']) {
+  if (usedBytes === undefined || quotaBytes === undefined || growthPerDayBytes === undefined) return undefined
+  const days =
+    growthPerDayBytes > 0
+      ? Math.max(0, Math.floor((quotaBytes - usedBytes) / growthPerDayBytes))
+      : Number.POSITIVE_INFINITY
+  const isSteady = seenMs >= steady.seenMs
+  return { days, isSteady, isShort: days < (isSteady ? steady.days : fewDays) }
+}

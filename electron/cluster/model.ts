@@ -126,6 +126,8 @@ export interface RangeOptions {
   limit?: number | undefined
   keysOnly?: boolean
   countOnly?: boolean
+  /** Only the keys that were last written after this revision. etcd still reads the others, and `count` has them. */
+  writtenAfter?: number | undefined
 }
 
 /** A bounded wait for an answer; the connection has its own defaults. */
@@ -217,7 +219,7 @@ export interface Connection {
   /** Every key that starts with `prefix`, page by page, all at one revision. */
   pages(
     prefix: string,
-    options?: { revision?: number; pageSize?: number; keysOnly?: boolean },
+    options?: Pick<RangeOptions, 'revision' | 'keysOnly' | 'writtenAfter'> & { pageSize?: number },
   ): AsyncIterable<RangeResult>
   /**
    * Makes a quorum write a no-op to its disks. Retried, within bounds.

@@ -171,6 +171,19 @@ export const config = {
     comesBack: 'newest',
     since: '0.10.0',
   }),
+  /** What a till need not read when it starts. It repeats no fact: without it, a till reads everything. */
+  shelf: setting(
+    'shelf',
+    z.looseObject({
+      /** The events that were over before this are shelved. */
+      before: instant,
+      /** But not these, because something in them is reserved or waits for a till. */
+      except: z.array(id),
+      /** At this revision, no user but those named was of use to a replica. */
+      users: z.looseObject({ revision: z.number().int().min(0), usernames: z.array(z.string()) }),
+    }),
+    { secrets: [], training: 'none', comesBack: 'never', since: '0.11.0' },
+  ),
   /** How long an offer from a waiting list lasts. */
   waiting: setting('waiting', z.looseObject({ offerMinutes }), {
     secrets: [],

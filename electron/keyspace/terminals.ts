@@ -163,6 +163,8 @@ export const shown = aggregate(
     terminalId: id,
     /** By event and area: how many places are held, reserved, sold and blocked. Areas without any are left out. */
     taken: z.record(z.string(), z.record(z.string(), z.tuple([count, count, count, count]))),
+    /** `taken` may lack shelved events that began up to this time. */
+    unloadedUntil: instant.optional(),
   }),
   {
     kept: false,

@@ -1,12 +1,20 @@
 import type { StoredShown } from '../keyspace'
 import type { ReplicaState } from './state'
 
-/** How many slots of each area are taken, and how, as this terminal shows it: its answer to a proof. */
+/** The start of the latest event that is unloaded. */
+export function unloadedUntil({ houses }: ReplicaState): string | undefined {
+  let latestMs = Number.NEGATIVE_INFINITY
+  for (const { unloaded, event } of houses.values())
+    if (unloaded && event) latestMs = Math.max(latestMs, Date.parse(event.value.start))
+  return Number.isFinite(latestMs) ? new Date(latestMs).toISOString() : undefined
+}
+
+/** How many slots of each area are taken, and how, as this terminal shows it: its answer to a proof. It lacks unloaded events. */
 export function takenIn(state: ReplicaState): StoredShown['taken'] {
   const taken: StoredShown['taken'] = {}
   const returning = [...state.returning.values()]
   for (const [eventId, house] of state.houses)
-    for (const [areaId, { claims }] of house.areas) {
+    for (const [areaId, { claims }] of house.unloaded ? [] : house.areas) {
       const { held, reserved, sold } = claims.counts
       // A proof counts claims, and a place on its way back to its block has none.
       const blocked =

@@ -5,13 +5,16 @@ import { type Mirror, type MirrorState, mirror, type Picture } from '../cluster/
 import type { Log } from '../logging/log'
 import { keepBasketEnds } from './basket-ends'
 import { Feed } from './feed'
-import { apply, keptKinds } from './projections'
+import { readFirst, readNext } from './first-reading'
+import { beginLoading, houseOf } from './kept-houses'
+import { createOpening } from './opening'
+import { apply } from './projections'
 import { createEventSearch, type EventQuery } from './search'
 import { emptyState, nothingTouched, type ReplicaState, type Touched } from './state'
-import { houseChange, houseView, summarise } from './views'
+import { houseChange, houseView, listedEvent, summarise } from './views'
 
 export { withEventsNow } from './as-now'
-export { takenIn } from './counts'
+export { takenIn, unloadedUntil } from './counts'
 export { placeIn } from './event-place'
 export { Feed, type FeedItem, type Resume } from './feed'
 export {
@@ -31,11 +34,12 @@ export { hasFreePlace, placesLeftOf, priceFromMinor } from './on-offer'
 export { freeSlots, stateOf } from './packed-claims'
 export { type NeededFree, type PlaceFound, placeAt, rivalsOf, typesSelling } from './places'
 export { planOf, sectionOf, stagesOf } from './seating'
+export { loadedEvents, type Shelf, shelvedBy } from './shelf'
 export { rivalSlots, shownState, shownText } from './shown-slots'
 export type { AreaState, BasketEndDetail, HouseState, ReplicaState, Touched, Versioned } from './state'
 export { keptOf } from './state'
 export { type Told, toldState } from './told-state'
-export { eventRow, listedEvent, summarise, venueOf } from './views'
+export { capacityOf, eventRow, listedEvent, summarise, venueOf } from './views'
 
 /** How long a house nobody looks at is kept up to date, so that a page coming back resumes. */
 const quietHouseMs = 60_000
@@ -50,7 +54,14 @@ export interface Replica {
   readonly ready: Promise<void>
   readonly events: Feed<{ events: EventSummary[] }, { changed: EventSummary[]; removed: string[] }>
   readonly unreadable: Feed<{ values: UnreadableValue[] }, { values: UnreadableValue[] }>
-  /** The live house of an event, or undefined when there is no such event. */
+  /**
+   * Loads those of these events that are shelved. Call it before reading the places of an event that may be long over.
+   * @throws ClusterFailure
+   */
+  open(eventIds: Iterable<string>): Promise<void>
+  /** Whether an event is being loaded, so that the state may lack its reservations. */
+  isOpening(): boolean
+  /** The live house of an event that is loaded, or undefined when there is no such event. */
   house(eventId: string): Feed<House, HouseChange> | undefined
   /** `why`: the matching words of each event, if the list does not show them. */
   search(query: EventQuery): { eventIds: string[]; why: Record<string, string> }
@@ -101,6 +112,7 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
         // A new picture replaces all slots, so there is no need to list them.
         touched.slots.clear()
       },
+      others: async () => readNext(next, opening.isInUse, now()),
       done(snapshot) {
         next.revision = snapshot.revision
         showPicture(next, snapshot.clusterId, touched)
@@ -115,7 +127,7 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
     state = next
     epoch = clusterId
     search.clear()
-    for (const [eventId, house] of state.houses) search.update(eventId, house)
+    for (const [eventId, house] of state.houses) if (!house.unloaded) search.update(eventId, house)
     events.startOver()
     unreadable.startOver()
     for (const [eventId, feed] of houses) restartHouse(eventId, feed)
@@ -125,8 +137,9 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
 
   const takeChanges = (revision: number, changes: readonly Change[]) => {
     const touched = nothingTouched()
-    for (const change of changes) apply(state, change, touched)
+    for (const change of changes) if (!opening.holdsBack(change)) apply(state, change, touched)
     state.revision = revision
+    opening.follow(touched)
     publishRows(touched, revision)
     for (const [eventId, feed] of houses) {
       if (touched.rebuilt.has(eventId)) restartHouse(eventId, feed)
@@ -138,6 +151,25 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
     if (touched.unreadable) unreadable.publish(revision, problems())
     for (const listener of listeners) listener(touched, revision)
   }
+
+  const takeOpened = (eventId: string, changes: Iterable<Change>) => {
+    const { revision } = state
+    const touched = nothingTouched()
+    beginLoading(houseOf(state, eventId))
+    for (const change of changes) apply(state, change, touched)
+    state.revision = revision
+    touched.slots.clear()
+    // The list of events changes only if the event has come back into it.
+    if (listedEvent(state.houses.get(eventId), now())) {
+      search.update(eventId, state.houses.get(eventId))
+      events.startOver()
+    }
+    if (touched.unreadable) unreadable.startOver()
+    houses.get(eventId)?.startOver()
+    for (const listener of listeners) listener(touched, revision)
+  }
+
+  const opening = createOpening({ connection, state: () => state, now, onRead: takeOpened })
 
   const publishRows = (touched: Touched, revision: number) => {
     if (touched.events.size === 0) return
@@ -169,7 +201,7 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
   const mirrored: Mirror = mirror({
     connection,
     prefix: '',
-    snapshotPrefixes: keptKinds,
+    snapshotPrefixes: readFirst,
     log,
     onSnapshot: beginPicture,
     onChanges: takeChanges,
@@ -191,6 +223,8 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
     ready,
     events,
     unreadable,
+    open: opening.open,
+    isOpening: opening.isBusy,
     house(eventId) {
       askedAt.set(eventId, now())
       const known = houses.get(eventId)
@@ -232,6 +266,9 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
         }, reachedWithinMs)
       })
     },
-    close: () => mirrored.close(),
+    close() {
+      opening.close()
+      mirrored.close()
+    },
   }
 }

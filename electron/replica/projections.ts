@@ -2,7 +2,6 @@ import type { Drawer } from '#shared/drawers/shift'
 import { type ClaimState, slotState } from '#shared/selling/occupancy'
 import type { Change, KeyValue } from '../cluster/model'
 import {
-  allKinds,
   type Claim,
   isOfLaterKind,
   keyspace,
@@ -34,9 +33,6 @@ interface Projection {
   put(state: ReplicaState, parts: string[], value: unknown, kv: KeyValue, touched: Touched): void
   remove(state: ReplicaState, parts: string[], key: string, touched: Touched): void
 }
-
-/** The prefixes of the kinds that the replica keeps; the snapshot reads only these. */
-export const keptKinds = [...new Set(allKinds.filter(({ traits }) => traits.kept).map(kind => kind.prefix()))]
 
 /** Takes one change into `state` and notes in `touched` what it touched. */
 export function apply(state: ReplicaState, change: Change, touched: Touched): void {
@@ -170,7 +166,7 @@ const projections: Partial<Record<string, Projection>> = {
       const kept = areaOf(state, eventId, areaId)
       kept.area = value === undefined ? undefined : versioned(value as never, kv)
       kept.section = kept.area && sectionOf(state, kept.area.value)
-      growTo(kept.claims, kept.area?.value.capacity ?? 0)
+      if (!houseOf(state, eventId).unloaded) growTo(kept.claims, kept.area?.value.capacity ?? 0)
       touchRebuilt(touched, eventId)
     },
     remove(state, [eventId = '', areaId = ''], _key, touched) {

@@ -18,7 +18,7 @@ const shown = new Set(['name', 'type'])
 
 /**
  * Finds events by the beginnings of words. The index lives here and not in the cluster, so an edited event is simply
- * indexed again.
+ * indexed again. It has no event that was shelved when the till started.
  */
 export function createEventSearch() {
   const index = new MiniSearch<{ id: string } & Record<string, string>>({
@@ -68,7 +68,8 @@ export function createEventSearch() {
       const starts = (eventId: string) => state.houses.get(eventId)?.event?.value.start ?? ''
       const byStart = (ids: string[]) => ids.sort((a, b) => (starts(a) + a < starts(b) + b ? -1 : 1))
       const byWords = (text: string) => {
-        if (!text.trim()) return byStart([...state.houses.keys()])
+        if (!text.trim())
+          return byStart([...state.houses].flatMap(([id, { unloaded }]) => (unloaded ? [] : id)))
         // The index scores the dates of a run differently once some were edited.
         const runs = new Map<string | undefined, string[]>()
         for (const { id } of search(text)) {

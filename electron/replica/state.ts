@@ -26,7 +26,8 @@ export interface Versioned<T> {
 
 export interface AreaState {
   area: Versioned<Area> | undefined
-  claims: PackedClaims
+  /** @throws Error for an event that is `unloaded`: its places must not pass for free ones */
+  readonly claims: PackedClaims
   /** The section that a seated area sells. */
   section?: Section | undefined
 }
@@ -36,6 +37,8 @@ export interface HouseState {
   event: Versioned<Event> | undefined
   areas: Map<string, AreaState>
   ticketTypes: Map<string, Versioned<TicketType>>
+  /** The event is shelved, and the replica has not read its claims. `Replica.open` reads them. */
+  unloaded?: boolean
 }
 
 /** A block that frees itself at `releaseAt` (instant). */

@@ -13,7 +13,7 @@ import type { HouseState, ReplicaState, Touched } from './state'
 /** The event, or undefined when it is not to be listed at `nowMs` (draft, archived, long over, unreadable). */
 export function listedEvent(house: HouseState | undefined, nowMs: number): Event | undefined {
   const event = house?.event?.value
-  if (!event || event.status === 'draft' || event.status === 'archived') return undefined
+  if (!event || house.unloaded || event.status === 'draft' || event.status === 'archived') return undefined
   return isListed(event, nowMs) ? event : undefined
 }
 
@@ -22,7 +22,7 @@ export function summarise(house: HouseState | undefined, nowMs: number): EventSu
   return listedEvent(house, nowMs) && eventRow(house)
 }
 
-/** The row of any event, listed or not; undefined if the event is unreadable. */
+/** The row of any event that is loaded, listed or not; undefined if the event is unreadable. */
 export function eventRow(house: HouseState | undefined): EventSummary | undefined {
   const event = house?.event?.value
   if (!house || !event) return undefined
@@ -55,6 +55,10 @@ export function eventRow(house: HouseState | undefined): EventSummary | undefine
     blocked,
   }
 }
+
+/** How many places an event has. It need not be loaded. */
+export const capacityOf = (house: HouseState | undefined): number =>
+  [...(house?.areas.values() ?? [])].reduce((sum, { area }) => sum + (area ? placeCount(area.value) : 0), 0)
 
 function occupancy(house: HouseState) {
   const total = { capacity: 0, sold: 0, reserved: 0, held: 0, blocked: 0, unsellable: 0 }

@@ -48,6 +48,7 @@ export function withCapabilities<Own extends Partial<Record<Domain, unknown>>>(
         const methods = ((training?.routes ?? routes()) as ByName<Methods>)[domain]
         // A training has only the capabilities of a counter.
         if (!methods) throw new Refusal('FORBIDDEN', { needs: 'manager' })
+        if (call.input?.eventId) await (training ?? running(options)).replica.open([call.input.eventId])
         const given = argumentsOf(call, procedure['~orpc'].meta, (training ?? running(options)).approvals)
         const pass = async () =>
           (await methods[name]?.(...given, call.signal, () => signedIn(call.context))) ?? {}

@@ -136,6 +136,8 @@ export interface Facts {
   taken: Map<string, [number, number, number, number]>
   /** What terminals show at the same revision, where they were asked. */
   shown: readonly StoredShown[]
+  /** In epoch milliseconds, by event. */
+  eventStarts: Map<string, number>
   baskets: Map<string, Basket>
   orders: Map<string, Order>
   /** The keys of orders that were given up. */
@@ -244,6 +246,7 @@ export function noFacts(): Facts {
     claims: new Map(),
     taken: new Map(),
     shown: [],
+    eventStarts: new Map(),
     baskets: new Map(),
     orders: new Map(),
     tombstones: new Set(),

@@ -5,6 +5,7 @@ import { type NamedNote, noteOf } from './notes'
 export const houseNotes: NamedNote[] = [
   noteOf(keyspace.event, ({ key, value }, { facts }) => {
     facts.events.set(value.eventId, value.currency)
+    facts.eventStarts.set(value.eventId, Date.parse(value.start))
     if (value.plan) facts.eventPlans.set(key, planKey(value.plan))
     if (value.move?.done === false) facts.moving.add(value.eventId)
   }),

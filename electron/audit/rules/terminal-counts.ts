@@ -9,11 +9,16 @@ const nothing = [0, 0, 0, 0] as const
 /** Checked only when the terminals were asked. */
 export const terminalCounts: Rule<Facts> = {
   name: 'terminal-counts',
-  *findings({ taken, shown }) {
-    for (const { terminalId, taken: areas } of shown) {
+  *findings({ taken, shown, eventStarts }) {
+    for (const { terminalId, taken: areas, unloadedUntil = '' } of shown) {
       const own = byArea(areas)
       for (const key of new Set([...own.keys(), ...taken.keys()])) {
         const [shows, has] = [own.get(key) ?? nothing, taken.get(key) ?? nothing]
+        const [eventId = ''] = keyspace.area.parts(key) ?? []
+        const isUnloaded =
+          !areas[eventId] && (eventStarts.get(eventId) ?? Number.NaN) <= Date.parse(unloadedUntil)
+        // A till need not load an event that is long over, unless a place is held or reserved.
+        if (isUnloaded && has[0] + has[1] === 0) continue
         const differing = kinds.flatMap((kind, at) =>
           shows[at] === has[at]
             ? []

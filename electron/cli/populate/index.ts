@@ -4,7 +4,10 @@ import { KeyTaken, sendUntilAnswered, writeAll } from '../../cluster/bulk'
 import type { Connection } from '../../cluster/model'
 import { remove } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
+import { createReplica } from '../../replica'
+import { shelve, shelvedAfterMs } from '../../services/cluster/shelving'
 import { hashPassword } from '../../services/users/passwords'
+import type { Uses } from '../../terminal/uses'
 import { withCluster } from '../cluster-access'
 import { type Command, CommandFailure, type Invocation } from '../command'
 import { whyNot } from '../file-argument'
@@ -55,14 +58,14 @@ With --json the last line is {"keys","seconds","keysPerSecond"}.`,
       ...settingsFromFlags(invocation.values),
     }
     completeSettings(said, dayOf(Date.now()))
-    return withCluster({ ...invocation, makesFolder: true }, connection =>
-      populate(connection, said, invocation),
+    return withCluster({ ...invocation, makesFolder: true }, (connection, log) =>
+      populate({ connection, log }, said, invocation),
     )
   },
 }
 
 async function populate(
-  connection: Connection,
+  { connection, log }: Uses<'connection' | 'log'>,
   said: Record<string, unknown>,
   { io, flags, signal }: Invocation,
 ): Promise<number> {
@@ -89,6 +92,8 @@ async function populate(
   const keysPerSecond = Math.round(written / seconds)
   if (outcome === 'complete')
     await sendUntilAnswered(connection, { compare: [], success: [remove(marker.key())] })
+  if (outcome === 'complete' && Date.parse(settings.from) < Date.now() - shelvedAfterMs * 2)
+    await shelveThePast({ connection, log })
   if (population.turnedAway > 0)
     io.err(`${population.turnedAway} purchases were skipped because everything was sold out.`)
   if (outcome === 'stopped') io.err(`Stopped after ${keys} keys. Run the same command again to continue.`)
@@ -97,6 +102,17 @@ async function populate(
   if (flags.json)
     io.out(JSON.stringify({ keys: written, seconds: Math.round(seconds * 1_000) / 1_000, keysPerSecond }))
   return outcome === 'complete' ? 0 : interrupted
+}
+
+/** The tills of a house with such a past would have done this long ago. */
+async function shelveThePast({ connection, log }: Uses<'connection' | 'log'>): Promise<void> {
+  const replica = createReplica({ connection, log, now: Date.now })
+  try {
+    await replica.ready
+    await shelve({ connection, replica }, Date.now())
+  } finally {
+    replica.close()
+  }
 }
 
 function mixedUp(error: KeyTaken): CommandFailure {

@@ -95,7 +95,7 @@ export function connect(options: ConnectOptions): Connection {
       return range({ key: wire.from(from), range_end: wire.key(to), ...rangeOptions(rest) }, deadlineMs)
     },
 
-    async *pages(prefix, { revision, pageSize = limits.pageSize, keysOnly = false } = {}) {
+    async *pages(prefix, { revision, pageSize = limits.pageSize, ...only } = {}) {
       const next = pageWindows(prefix, pageSize)
       let at = revision
       for (let window: Window | undefined = { from: prefix }; window; ) {
@@ -104,7 +104,7 @@ export function connect(options: ConnectOptions): Connection {
           {
             key: wire.from(from),
             range_end: to === undefined ? wire.prefixEnd(prefix) : wire.key(to),
-            ...rangeOptions({ revision: at, limit: pageSize, keysOnly }),
+            ...rangeOptions({ revision: at, limit: pageSize, ...only }),
           },
           deadlines.bulk,
         )
@@ -172,11 +172,12 @@ export function connect(options: ConnectOptions): Connection {
   }
 }
 
-function rangeOptions({ revision, limit, keysOnly, countOnly }: RangeOptions): IRangeRequest {
+function rangeOptions({ revision, limit, keysOnly, countOnly, writtenAfter }: RangeOptions): IRangeRequest {
   return {
     ...(revision !== undefined && { revision }),
     ...(limit !== undefined && { limit }),
     ...(keysOnly && { keys_only: true }),
     ...(countOnly && { count_only: true }),
+    ...(writtenAfter !== undefined && { min_mod_revision: writtenAfter + 1 }),
   }
 }

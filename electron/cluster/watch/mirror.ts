@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Log } from '../../logging/log'
 import { type Change, ClusterFailure, type Connection, type KeyValue } from '../model'
-import { type Snapshot, takeSnapshot } from './snapshot'
+import { type Part, type Snapshot, takeSnapshot } from './snapshot'
 import { type Ended, watchOnce } from './watch-once'
 
 export interface MirrorOptions {
@@ -27,8 +27,8 @@ export interface MirrorOptions {
 export interface Picture {
   /** Receives some of the keys, in no particular order. Reading continues when the call has settled. */
   take(kvs: readonly KeyValue[]): void | Promise<void>
-  /** Called after the snapshot's prefixes are read. Returns further prefixes to read at the same revision. */
-  others?(snapshot: Snapshot): Promise<readonly string[]>
+  /** Called after the snapshot's prefixes are read. Returns further parts to read at the same revision. */
+  others?(snapshot: Snapshot): Promise<readonly Part[]>
   /** The picture is complete, and replaces everything delivered before it. */
   done(snapshot: Snapshot): void
 }

@@ -6,21 +6,30 @@ export interface Snapshot {
   clusterId: string
 }
 
+/** All keys under a prefix, those of them that were written after a revision, or single keys. */
+export type Part = string | { prefix: string; writtenAfter: number } | { keys: readonly string[] }
+
 /**
  * Reads all keys under the prefixes, in pages and in parallel, at the revision of the first page, which the others wait
  * for. Each page goes to `take`, in no particular order, and is not kept. Each prefix reads one page ahead of `take`.
- * @param others called after `prefixes` are read; returns further prefixes to read
+ * @param others called after `prefixes` are read; returns further parts to read
  * @throws ClusterFailure `compacted` when a page's revision was compacted before it was read; begin again.
  */
 export async function takeSnapshot(
   connection: Connection,
   prefixes: readonly string[],
   take: (kvs: readonly KeyValue[]) => void | Promise<void>,
-  others: (snapshot: Snapshot) => Promise<readonly string[]> = async () => [],
+  others: (snapshot: Snapshot) => Promise<readonly Part[]> = async () => [],
 ): Promise<Snapshot> {
   let snapshot: Snapshot | undefined
-  const readAll = async (prefix: string) => {
-    for await (const page of aheadOf(connection.pages(prefix, snapshot && { revision: snapshot.revision }))) {
+  const readAll = async (part: Part) => {
+    if (typeof part !== 'string' && 'keys' in part) {
+      const at = { revision: snapshot?.revision }
+      const kvs = await Promise.all(part.keys.map(key => connection.get(key, at)))
+      return take(kvs.filter(kv => kv !== undefined))
+    }
+    const { prefix, ...only } = typeof part === 'string' ? { prefix: part } : part
+    for await (const page of aheadOf(connection.pages(prefix, { ...only, revision: snapshot?.revision }))) {
       snapshot ??= { revision: page.revision, clusterId: page.clusterId }
       if (page.clusterId !== snapshot.clusterId)
         throw new ClusterFailure('unavailable', 'The cluster changed during the snapshot')

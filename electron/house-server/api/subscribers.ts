@@ -61,13 +61,14 @@ export function serveSubscribers(api: Api, replica: Replica) {
   }
 
   return {
-    upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
+    async upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): Promise<void> {
       const arrival = arrivalOf(request)
       let status = 101
       try {
         const { key } = admit(api, request, arrival)
         if (key.task === 'other') throw apiError('KEY_NOT_FOR_THIS', { tasks: apiTasks })
         const eventId = eventOf(arrival.url)
+        await replica.open([eventId])
         // It refuses an unknown event while there is still an HTTP answer to give.
         api.channels.of(eventId)
         const after = arrival.url.searchParams.get('after') ?? undefined

@@ -37,6 +37,8 @@ export function createApiRouter(services: Services, api: Api, log: Log): AnyRout
   /** The loop over the contract cannot be typed name by name. */
   const answerTo = async ({ servedBy }: ApiOperation, input: unknown, key: ApiKey, attempt?: Attempt) => {
     try {
+      const { eventId } = (input ?? {}) as { eventId?: string }
+      if (eventId) await services.replica.open([eventId])
       return await methods[servedBy](input as never, { key, ...(attempt as Attempt) })
     } catch (error) {
       throw api.heldEvents.explained(error, key, input ?? {})

@@ -2,7 +2,7 @@ import { type BulkheadPolicy, bulkhead } from 'cockatiel'
 import { type ApiKey, actorOf, isLimited, unpaidShare } from '#shared/api/api-keys'
 import { apiError } from '#shared/api/http/errors'
 import type { Place } from '#shared/orders/order'
-import { eventRow } from '../../replica'
+import { capacityOf } from '../../replica'
 import type { Uses } from '../../terminal/uses'
 import type { Unattended } from '../selling'
 import type { HoldWish } from './holds'
@@ -40,11 +40,11 @@ export function createShares(options: Uses<'connection' | 'replica'>): WithinSha
         .reduce((sum, ticket) => sum + ('count' in ticket ? ticket.count : 1), 0)
       const changed = all.filter(({ orderId }) => orderId === holdId)
       const more = wanted - placesAt(eventId, changed)
-      const capacity = eventRow(replica.state.houses.get(eventId))?.capacity
-      if (more <= 0 || capacity === undefined) return []
+      const house = replica.state.houses.get(eventId)
+      if (more <= 0 || !house?.event) return []
       const limit = Math.max(
         unpaidShare.placesAtLeast,
-        Math.floor((capacity * (key.sharePercent ?? 0)) / 100),
+        Math.floor((capacityOf(house) * (key.sharePercent ?? 0)) / 100),
       )
       const unpaid = placesAt(eventId, all)
       return unpaid + more > limit ? { eventId, limit, unpaid } : []

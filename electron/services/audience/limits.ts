@@ -1,7 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
 import { pricesForGuests } from '#shared/events/outsider-prices'
 import type { Wanted } from '#shared/selling/contract'
-import { audienceRulesOf, eventRow } from '../../replica'
+import { audienceRulesOf, capacityOf } from '../../replica'
 import { found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
 import { requireListed } from './programme'
@@ -42,7 +42,7 @@ export function createLimits(
       other !== visit && other.origin.at === 'network' ? (other.state.basket?.wanted ?? []) : [],
     )
     for (const { eventId } of wanted) {
-      const { capacity = 0 } = eventRow(replica.state.houses.get(eventId)) ?? {}
+      const capacity = capacityOf(replica.state.houses.get(eventId))
       const limit = Math.max(placesAtMost, Math.floor((capacity * sharePercent) / 100))
       if (countOf([...others, ...wanted], eventId) + reservations.placesAt(eventId) > limit)
         throw new Refusal('TOO_MANY_PLACES', { of: 'event', limit })

@@ -11,6 +11,7 @@ import { queryKeyspace } from './query-keyspace'
 import { type Checked, checkReadiness } from './readiness/all-checks'
 import { lookAtComputer } from './readiness/computer'
 import { createClusterPanel } from './service'
+import { keepShelf } from './shelving'
 
 export { longestPause } from './longest-pause'
 
@@ -46,9 +47,12 @@ export const clusterCapability = capability({
       proof: running.add(createProof({ access: () => connection.access, kept: kept.proof, log })),
     }
   },
-  duties({ cluster: { clearLeftovers }, computer, clock, log }) {
+  duties({ cluster: { clearLeftovers }, computer, connection, replica, clock, log }) {
     const { nodes } = computer.home
-    return nodes ? [keepWhole({ clearLeftovers, isNeeded: () => nodes.leftOut.length > 0, clock, log })] : []
+    return [
+      keepShelf({ connection, replica, clock, log }),
+      ...(nodes ? [keepWhole({ clearLeftovers, isNeeded: () => nodes.leftOut.length > 0, clock, log })] : []),
+    ]
   },
   routes(terminal): Routes<'cluster' | 'proof' | 'readiness' | 'keyspace'> {
     const { cluster, proof, replica, connection, computer, ownDir } = terminal

@@ -1,23 +1,28 @@
-import { isListed } from '#shared/events/event'
+import { type Event, isListed } from '#shared/events/event'
 import type { ManagedEvent } from '#shared/events/make-events'
 import { productionOf } from '#shared/events/production-of'
-import { eventRow, type ReplicaState } from '../../replica'
+import { eventRow, type Replica } from '../../replica'
 
 /** One page of drafts (the next first) or of past events (the latest first). A page ends with a whole production. */
-export function listEvents(
-  state: ReplicaState,
+export async function listEvents(
+  replica: Pick<Replica, 'state' | 'open'>,
   { which, offset, limit }: { which: 'drafts' | 'over'; offset: number; limit: number },
   nowMs: number,
-): { events: ManagedEvent[]; more: boolean } {
-  const isOver = (row: ManagedEvent) => row.status === 'archived' || !isListed(row, nowMs)
-  const found = [...state.houses.values()]
-    .flatMap(house => eventRow(house) ?? [])
-    .filter(row => (row.status === 'draft' ? which === 'drafts' : which === 'over' && isOver(row)))
+): Promise<{ events: ManagedEvent[]; more: boolean }> {
+  const isOver = (event: Event) => event.status === 'archived' || !isListed(event, nowMs)
+  const found = [...replica.state.houses.values()]
+    .flatMap(house => house.event?.value ?? [])
+    .filter(event => (event.status === 'draft' ? which === 'drafts' : which === 'over' && isOver(event)))
     .sort((a, b) => (a.start < b.start ? -1 : a.start > b.start ? 1 : a.name.localeCompare(b.name)))
   if (which === 'over') found.reverse()
-  const productions = new Map<string, ManagedEvent[]>(found.map(row => [productionOf(row), []]))
-  for (const row of found) productions.get(productionOf(row))?.push(row)
-  const events: ManagedEvent[] = []
-  for (const dates of productions.values()) if (events.length < offset + limit) events.push(...dates)
-  return { events: events.slice(offset), more: found.length > events.length }
+  const productions = new Map<string, string[]>(found.map(event => [productionOf(event), []]))
+  for (const event of found) productions.get(productionOf(event))?.push(event.eventId)
+  const reached: string[] = []
+  for (const dates of productions.values()) if (reached.length < offset + limit) reached.push(...dates)
+  const page = reached.slice(offset)
+  await replica.open(page)
+  return {
+    events: page.flatMap(eventId => eventRow(replica.state.houses.get(eventId)) ?? []),
+    more: found.length > reached.length,
+  }
 }

@@ -131,11 +131,11 @@ describe('making an event', () => {
     await till.caughtUp()
     await expect(sell(till)).rejects.toMatchObject({ code: 'NOT_ON_SALE' })
     const all = { offset: 0, limit: 10 }
-    expect(listEvents(till.replica.state, { which: 'drafts', ...all }, Date.now()).events).toMatchObject([
+    expect((await listEvents(till.replica, { which: 'drafts', ...all }, Date.now())).events).toMatchObject([
       { eventId: 'club-night', capacity: 300 },
     ])
     const later = Date.now() + 30 * 86_400_000
-    expect(listEvents(till.replica.state, { which: 'over', offset: 0, limit: 1 }, later)).toMatchObject({
+    expect(await listEvents(till.replica, { which: 'over', offset: 0, limit: 1 }, later)).toMatchObject({
       events: [{ eventId: recital }],
       more: false,
     })

@@ -112,8 +112,8 @@ describe('a production', () => {
     expect(read('loose')).toMatchObject({ dates: [{ eventId: 'loose' }], namesakes: [] })
     expect(() => read('revival')).toThrow()
     const past = (offset: number) =>
-      listEvents(till.replica.state, { which: 'over', offset, limit: 3 }, Date.parse(inDays(400)))
-    expect([past(0), past(5)].map(({ events, more }) => [events.length, more])).toEqual([
+      listEvents(till.replica, { which: 'over', offset, limit: 3 }, Date.parse(inDays(400)))
+    expect([await past(0), await past(5)].map(({ events, more }) => [events.length, more])).toEqual([
       [4, true],
       // The last of eight events.
       [3, false],

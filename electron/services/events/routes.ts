@@ -1,3 +1,4 @@
+import { productionOf } from '#shared/events/production-of'
 import { caughtUp } from '../../terminal/caught-up'
 import { found } from '../../terminal/edit-record'
 import type { Routes } from '../../terminal/routes'
@@ -25,10 +26,17 @@ export const eventRoutes = ({
     house: ({ eventId, resume }, signal) =>
       found(replica.house(eventId), 'event', eventId).follow(resume, signal),
     search: replica.search,
-    list: input => listEvents(replica.state, input, clock.now()),
+    list: input => listEvents(replica, input, clock.now()),
     choices: () => eventChoices(replica.state, clock.now()),
-    production: async ({ productionId }) =>
-      readProduction(await caughtUp({ connection, replica }), productionId, clock.now()),
+    async production({ productionId }) {
+      const { houses } = await caughtUp({ connection, replica })
+      await replica.open(
+        [...houses].flatMap(([eventId, { event }]) =>
+          event && productionOf(event.value) === productionId ? eventId : [],
+        ),
+      )
+      return readProduction(replica.state, productionId, clock.now())
+    },
     lists: () => houseLists(replica.state, clock.now()),
   },
 })

@@ -3,11 +3,11 @@ import type { HallList, HallRow } from '#shared/halls/contract'
 import type { Hall } from '#shared/halls/halls'
 import { seatCountOf } from '#shared/halls/plan'
 import type { Section } from '#shared/halls/venue'
-import { type ReplicaState, venueOf } from '../../replica'
+import { loadedEvents, type ReplicaState, venueOf } from '../../replica'
 
 /** All halls by name, as this terminal knows them. */
 export function hallList(state: ReplicaState, nowMs: number): HallList {
-  const coming = eventsOf(state).filter(event => event.status !== 'cancelled' && isListed(event, nowMs))
+  const coming = loadedEvents(state).filter(event => event.status !== 'cancelled' && isListed(event, nowMs))
   const halls = [...state.halls.values()].map(({ value }) => hallRow(state, value, coming))
   return {
     halls: halls.sort((a, b) => a.name.localeCompare(b.name)),

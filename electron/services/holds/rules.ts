@@ -7,7 +7,7 @@ import { ruleOf, usualHoldRules } from '#shared/holds/rules'
 import { coded } from '#shared/languages/coded'
 import { rangesOf } from '#shared/selling/block'
 import { keyspace } from '../../keyspace'
-import { holdRulesOf } from '../../replica'
+import { holdRulesOf, loadedEvents } from '../../replica'
 import { type Duty, duty } from '../../terminal/duty'
 import { editRecord, found } from '../../terminal/edit-record'
 import { houseClockMs } from '../../terminal/house-clock'
@@ -63,7 +63,7 @@ export function releaseByRules(options: TerminalParts & { selling: Selling }): D
   const { replica, clock, selling } = options
   async function work() {
     if (!Object.values(holdRulesOf(replica.state)).some(rule => rule.goesByItself)) return
-    for (const eventId of [...replica.state.houses.keys()]) {
+    for (const { eventId } of loadedEvents(replica.state)) {
       const { state } = replica
       const event = state.houses.get(eventId)?.event?.value
       const nowMs = houseClockMs(state.presences, clock.now())

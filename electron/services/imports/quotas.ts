@@ -11,7 +11,7 @@ import type { Order, Refund } from '#shared/orders/order'
 import { agencyOf, blockedAtOnce, rangesOf } from '#shared/selling/block'
 import { remove } from '../../cluster/txn'
 import { keyspace, levels } from '../../keyspace'
-import { type ReplicaState, typesSelling } from '../../replica'
+import { keptOf, type ReplicaState, typesSelling } from '../../replica'
 import type { Actor } from '../../terminal/book'
 import { caughtUp } from '../../terminal/caught-up'
 import { editRecord, found } from '../../terminal/edit-record'
@@ -73,8 +73,11 @@ export function createQuotas(
 
   return {
     async quotas() {
-      const state = await caughtUp(parts)
+      const lists = keptOf(await caughtUp(parts), keyspace.agencyList)
       const orders = (await readImported(parts)).map(({ value }) => value)
+      const sold = orders.flatMap(({ elsewhere, lines }) => (elsewhere?.agency ? lines : []))
+      await replica.open(new Set([...lists.values(), ...sold].map(({ eventId }) => eventId)))
+      const { state } = replica
       const sales = new Map<string, StatementRow[]>()
       for (const order of orders)
         for (const row of statementOf(order)) {

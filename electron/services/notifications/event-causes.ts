@@ -9,9 +9,9 @@ interface EventCause extends TimedCause {
 }
 
 /** What the guests and subscribers of an event are to hear, now or later, if the event stays as it is. */
-export function eventCauses({ event: kept, ticketTypes }: HouseState, nowMs: number): EventCause[] {
+export function eventCauses({ event: kept, ticketTypes, unloaded }: HouseState, nowMs: number): EventCause[] {
   const event = kept?.value
-  if (!event || !(event.cancellation || isListed(event, nowMs))) return []
+  if (!event || !(event.cancellation || (!unloaded && isListed(event, nowMs)))) return []
   const { eventId, name, start, status, cancellation, rescheduled, move } = event
   const about = { eventId, name, start }
   const startMs = Date.parse(start)

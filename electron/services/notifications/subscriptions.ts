@@ -33,7 +33,8 @@ export interface Subscriptions {
 
 /** The places that a limit is compared with. Those in baskets count as left, because they often come back. */
 export function placesLeft(state: ReplicaState, eventId: string): number {
-  const { left = 0, held = 0 } = eventRow(state.houses.get(eventId)) ?? {}
+  const house = state.houses.get(eventId)
+  const { left = 0, held = 0 } = (!house?.unloaded && eventRow(house)) || {}
   return left + held
 }
 

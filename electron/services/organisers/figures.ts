@@ -34,6 +34,7 @@ export async function withSales(
     }))
     byCurrency.set(currency, (await warehouse.read(questions)).map(salesByEvent))
   }
+  await replica.open(events.map(({ eventId }) => eventId))
   return events.map(({ eventId, name, start, status, currency }) => {
     const { capacity = 0, left = 0 } =
       (status !== 'cancelled' && eventRow(replica.state.houses.get(eventId))) || {}

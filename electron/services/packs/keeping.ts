@@ -1,6 +1,6 @@
 import { type Event, salesEndMs } from '#shared/events/event'
 import { keyspace } from '../../keyspace'
-import { listedEvent } from '../../replica'
+import { listedEvent, loadedEvents } from '../../replica'
 import { type Duty, duty } from '../../terminal/duty'
 import { houseClockMs } from '../../terminal/house-clock'
 import { readDivision } from './division'
@@ -58,7 +58,7 @@ export function keepPacks(
         return event?.status === 'cancelled' ? undefined : event
       }
       for (const eventId of saved) if (!comingEvent(eventId)) await files.remove(eventId)
-      for (const eventId of [...replica.state.houses.keys()]) {
+      for (const { eventId } of loadedEvents(replica.state)) {
         if (signal.aborted) return
         const event = comingEvent(eventId)
         if (!event) continue

@@ -1,3 +1,4 @@
+import { loadedEvents } from '../../replica'
 import { type Duty, duty } from '../../terminal/duty'
 import { restFactor } from './keeping'
 import type { Parts } from './parts'
@@ -10,7 +11,8 @@ export function strikeSoldSeats(parts: Parts, rewrite: (eventId: string) => Prom
   const changed = new Set<string>()
   let pauseMs = pause.leastMs
   const stop = replica.onChange(({ anew, slots }) => {
-    for (const eventId of (anew ? replica.state.houses : slots).keys()) changed.add(eventId)
+    for (const eventId of anew ? loadedEvents(replica.state).map(own => own.eventId) : slots.keys())
+      changed.add(eventId)
     if (changed.size > 0) striking.soon(pauseMs)
   })
   const striking = duty(parts, {

@@ -49,6 +49,7 @@ export async function planned(parts: Uses<'connection' | 'replica'>, loss: Loss)
   if (isThere)
     return { before, after: before, records, behind: [], compare, success: kept.map(key => remove(key)) }
   const mayMove = reaches(replica.state, levels.changes)
+  await replica.open(after.lines.map(({ eventId }) => eventId))
   const states = {
     before,
     after: mayMove

@@ -2,7 +2,7 @@ import type { Connection } from '../../../cluster/model'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import type { Log } from '../../../logging/log'
-import { type Replica, takenIn } from '../../../replica'
+import { type Replica, takenIn, unloadedUntil } from '../../../replica'
 
 /**
  * Answers every proof with what this terminal shows at the revision of the question. A late answer fails, because the
@@ -19,7 +19,12 @@ export function answerProofs(options: {
   return replica.onChange(({ proofs }) => {
     for (const [proofId, leaseId] of proofs) {
       // Capture the state now: it may change before the answer is sent.
-      const answer = keyspace.shown.encode({ proofId, terminalId, taken: takenIn(replica.state) })
+      const answer = keyspace.shown.encode({
+        proofId,
+        terminalId,
+        taken: takenIn(replica.state),
+        unloadedUntil: unloadedUntil(replica.state),
+      })
       const success = [put(keyspace.shown.key(proofId, terminalId), answer, { leaseId })]
       connection.txn({ compare: [], success }).catch((error: unknown) => {
         log.warn(

@@ -6,8 +6,10 @@ import { keptOf, type ReplicaState } from '../../../replica'
 /** A quota's holder as the house has spelled it before, so that capitals and spaces do not make one agency two. */
 export function holderSpelled(state: ReplicaState, { kind, holder }: Pick<BlockWhy, 'kind' | 'holder'>) {
   if (kind !== 'quota' || !holder) return holder
-  const held = [...state.houses.values()].flatMap(({ areas }) =>
-    [...areas.values()].flatMap(({ claims }) => [...claims.blocks.values()].filter(why => why.kind === kind)),
+  const held = [...state.houses.values()].flatMap(({ areas, unloaded }) =>
+    [...(unloaded ? [] : areas.values())].flatMap(({ claims }) =>
+      [...claims.blocks.values()].filter(why => why.kind === kind),
+    ),
   )
   const listed = [...keptOf(state, keyspace.agencyList).values()].map(own => own.agency)
   const names = new Set([...listed, ...held.flatMap(why => why.holder ?? [])])

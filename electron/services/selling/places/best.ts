@@ -99,7 +99,7 @@ interface AreaPart extends SeatedPart {
   area: Area
 }
 
-/** An event's seated areas, each with a test for the seats that can be given. */
+/** An event's seated areas, each with a test for the seats that can be given. Only that test needs the event loaded. */
 export function seatedParts(
   state: ReplicaState,
   house: HouseState,
@@ -107,8 +107,8 @@ export function seatedParts(
   { taken, own = [] }: { taken: readonly Place[]; own?: readonly Place[] },
 ): AreaPart[] {
   const stages = house.event ? stagesOf(state, house.event.value) : []
-  return [...house.areas].flatMap(([areaId, { area: versioned, claims, section }]) => {
-    const area = versioned?.value
+  return [...house.areas].flatMap(([areaId, kept]) => {
+    const [area, section] = [kept.area?.value, kept.section]
     if (area?.kind !== 'seated' || (want.areaId !== undefined && want.areaId !== areaId)) return []
     if (!section) return []
     const slotsOf = (places: readonly Place[]) =>
@@ -117,7 +117,7 @@ export function seatedParts(
     const mine = slotsOf(own)
     const isUnclaimed = (slot: number) =>
       slot < area.capacity &&
-      (stateOf(claims, slot) === slotState.free || mine.has(slot)) &&
+      (stateOf(kept.claims, slot) === slotState.free || mine.has(slot)) &&
       !others.has(slot)
     const stage = stages.find(({ stageId }) => stageId === section.stageId)
     return [{ area, areaId, section, stage, isFree: freeOfRivals(section, isUnclaimed) }]

@@ -189,6 +189,7 @@ export function openPlaces(
     async load(eventId: string): Promise<void> {
       if (loaded.has(eventId)) return
       loaded.add(eventId)
+      await replica.open([eventId])
       for (const { key, value } of await allUnder(connection, claim.prefix(eventId))) stored.set(key, value)
       for (const kv of await allUnder(connection, lent.prefix(eventId))) {
         const { since: _ofItsKind, ...block } = lent.read(kv)

@@ -1,0 +1,108 @@
+import { isDeepStrictEqual } from 'node:util'
+import { put, remove, unchanged } from '../../cluster/txn'
+import { keyspace, levels, prefixEnd } from '../../keyspace'
+import { type HouseState, type ReplicaState, type Shelf, settingOf, shelvedBy } from '../../replica'
+import { type Duty, duty } from '../../terminal/duty'
+import { slowestClockMs } from '../../terminal/house-clock'
+import { reaches } from '../../terminal/house-level'
+import type { Uses } from '../../terminal/uses'
+
+const dayMs = 86_400_000
+/** An event is shelved so long after its end. The search for a seat looks back half as far. */
+export const shelvedAfterMs = 60 * dayMs
+/** So many users may be written before the shelf names the staff anew. */
+export const usersUnshelved = 500
+
+const { config, claim, user } = keyspace
+
+/** The loaded events in which something waits for a till: a hold, a reservation, or a block that ends or comes back. */
+function eventsAtWork({ houses, timedBlocks, returning }: ReplicaState): Set<string> {
+  const hasOpenPlaces = ({ unloaded, areas }: HouseState) =>
+    !unloaded && [...areas.values()].some(({ claims: { counts } }) => counts.held + counts.reserved > 0)
+  return new Set([
+    ...[...houses].flatMap(([eventId, house]) => (hasOpenPlaces(house) ? eventId : [])),
+    ...[...timedBlocks.keys(), ...returning.keys()].map(key => claim.parts(key)?.[0] ?? ''),
+  ])
+}
+
+/** The shelf that fits what a till has now. */
+function shelfFor(state: ReplicaState, nowMs: number) {
+  const before = new Date(nowMs - shelvedAfterMs).toISOString()
+  const unreadable = [...state.unreadable.keys()].flatMap(key => user.parts(key) ?? [])
+  const usernames = [
+    ...state.staff.keys(),
+    ...state.organisers.keys(),
+    ...state.unfinishedMerges,
+    ...unreadable,
+  ]
+  const shelf = {
+    before,
+    except: [],
+    users: { revision: state.revision, usernames: [...new Set(usernames)].sort() },
+  }
+  const isOld = shelvedBy(shelf, nowMs)
+  const except = [...eventsAtWork(state)].filter(eventId => isOld(state.houses.get(eventId)?.event?.value))
+  return { ...shelf, except: except.sort() }
+}
+
+function shelvedEvents({ houses }: ReplicaState, shelf: Shelf | undefined, nowMs: number): string[] {
+  const isShelved = shelvedBy(shelf, nowMs)
+  return [...houses].flatMap(([eventId, { event }]) => (isShelved(event?.value) ? eventId : []))
+}
+
+/**
+ * Brings `config:shelf` up to date, if that changes what a start reads. Any till may, and one succeeds. A till of 0.10.0
+ * would not keep the shelf right, so a house with one has none.
+ * @returns false if it must be tried again, because the replica was behind
+ */
+export async function shelve(
+  { connection, replica }: Uses<'connection' | 'replica'>,
+  clockMs: number,
+): Promise<boolean> {
+  const key = config.shelf.key()
+  const kv = await connection.get(key)
+  const stored = kv && config.shelf.decode(kv.value)
+  if (stored?.ok && stored.readOnly) return true
+  const shelf = stored?.ok ? stored.value : undefined
+  const users = await connection.range(user.prefix(), prefixEnd(user.prefix()), {
+    writtenAfter: shelf?.users.revision ?? 0,
+    limit: usersUnshelved,
+    keysOnly: true,
+  })
+  const { state } = replica
+  if (state.revision < (kv?.modRevision ?? 0) || replica.isOpening()) return false
+  const write = async (op: ReturnType<typeof put>) =>
+    (await connection.txn({ compare: [unchanged(key, kv?.modRevision ?? 0)], success: [op] })).succeeded
+  if (!reaches(state, levels.changes)) return !kv || write(remove(key))
+
+  const nowMs = slowestClockMs(state.presences, clockMs)
+  const next = shelfFor(state, nowMs)
+  const isSame = isDeepStrictEqual(shelvedEvents(state, shelf, nowMs), shelvedEvents(state, next, nowMs))
+  return (isSame && !users.more) || write(put(key, config.shelf.encode(next)))
+}
+
+/** Looks soon after the start, then each hour, and at once if something in a shelved event has come to wait for a till. */
+export function keepShelf(options: Uses<'connection' | 'replica' | 'clock' | 'log'>): Duty {
+  const { replica, clock } = options
+  const keeping = duty(options, {
+    name: 'shelving',
+    does: 'shelve the events that are long over',
+    everyMs: { least: 20_000, most: 40_000 },
+    againMs: 5_000,
+    work: async () => ((await shelve(options, clock.now())) ? 3_600_000 : 200),
+    onClose: replica.onChange(({ events, kinds }) => {
+      const { state } = replica
+      const shelf = settingOf(state, 'shelf')
+      if (!shelf) return
+      if (kinds.has(keyspace.terminal.name) && !reaches(state, levels.changes)) return keeping.soon()
+      const isShelved = shelvedBy(shelf, clock.now())
+      // Another till may have moved the shelf past an event that has a new reservation.
+      const concerned = kinds.has(config.shelf.name) ? eventsAtWork(state) : events
+      const shelved = [...concerned].filter(eventId => isShelved(state.houses.get(eventId)?.event?.value))
+      if (shelved.length === 0) return
+      const atWork = eventsAtWork(state)
+      if (shelved.some(eventId => atWork.has(eventId))) keeping.soon()
+    }),
+  })
+  return keeping
+}

@@ -3,6 +3,7 @@ import { open, truncate } from 'node:fs/promises'
 import { createInterface } from 'node:readline'
 import { coded, MessageError } from '#shared/languages/coded'
 import type { Log } from '../logging/log'
+import { linesBackwards } from './lines-backwards'
 import { rewriteLines } from './rewrite-lines'
 
 /** A file of JSON lines. */
@@ -76,14 +77,15 @@ export async function openJournalFile<Line>(path: string): Promise<JournalFile<L
 }
 
 /**
- * Reads a journal's lines from the start; a missing file has none. Skips lines that are not JSON, including a last line
+ * Reads a journal's lines; a missing file has none. Skips lines that are not JSON, including a last line
  * that is still being written.
+ * @param start the first byte of the line to begin with
  * @throws Error at a line with a `v` above 1, which a later release uses to mark lines that must not be skipped
  */
-export async function* linesOf<Line>(path: string, log?: Log): AsyncGenerator<Line> {
+export async function* linesOf<Line>(path: string, log?: Log, start = 0): AsyncGenerator<Line> {
   if (!existsSync(path)) return
   let number = 0
-  for await (const text of textsOf(path)) {
+  for await (const text of textsOf(path, start)) {
     number++
     if (text === '') continue
     let line: Line
@@ -91,7 +93,12 @@ export async function* linesOf<Line>(path: string, log?: Log): AsyncGenerator<Li
       line = JSON.parse(text)
     } catch {
       log?.error(
-        { 'event.action': 'journal-unreadable-line', 'file.path': path, 'file.line': number },
+        {
+          'event.action': 'journal-unreadable-line',
+          'file.path': path,
+          'file.line': number,
+          ...(start > 0 && { 'file.offset': start }),
+        },
         'a line of a journal cannot be read and is left out',
       )
       continue
@@ -102,8 +109,8 @@ export async function* linesOf<Line>(path: string, log?: Log): AsyncGenerator<Li
 }
 
 /** Closes the file also for a reader that stops early. */
-async function* textsOf(path: string): AsyncGenerator<string> {
-  const input = createReadStream(path)
+async function* textsOf(path: string, start: number): AsyncGenerator<string> {
+  const input = createReadStream(path, { start })
   try {
     yield* createInterface({ input, crlfDelay: Number.POSITIVE_INFINITY })
   } finally {
@@ -113,15 +120,9 @@ async function* textsOf(path: string): AsyncGenerator<string> {
 
 /** Cuts off the line that a crash tore, so that the next one begins on a line of its own. */
 export async function cutTornLine(path: string, log: Log): Promise<void> {
-  if (!existsSync(path)) return
-  let bytes = 0
-  let whole = 0
-  for await (const part of createReadStream(path) as AsyncIterable<Buffer>) {
-    const end = part.lastIndexOf('\n')
-    if (end >= 0) whole = bytes + end + 1
-    bytes += part.length
-  }
-  if (whole === bytes) return
+  let torn: { bytes: Buffer; start: number } | undefined
+  for await (torn of linesBackwards(path)) break
+  if (!torn?.bytes.length) return
   log.warn({ 'event.action': 'journal-torn-line', 'file.path': path }, 'cut a torn line off a journal')
-  await truncate(path, whole)
+  await truncate(path, torn.start)
 }

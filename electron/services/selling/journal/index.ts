@@ -12,6 +12,7 @@ import {
   rememberedSales,
   type Untold,
 } from './journal-memory'
+import { startOfRecentPart } from './recent-part'
 
 /** The journal's file in the terminal's data folder. */
 export const journalName = 'journal.ndjson'
@@ -63,7 +64,7 @@ export interface Journal {
 export async function openJournal(path: string, log: Log): Promise<Journal> {
   const memory = createJournalMemory()
   await cutTornLine(path, log)
-  for await (const line of linesOf<Line>(path, log)) memory.take(line)
+  for await (const line of linesOf<Line>(path, log, await startOfRecentPart(path))) memory.take(line)
   // The terminal may have died between recording its last sale and showing it.
   const latest = memory.latest === undefined ? undefined : memory.sold.get(memory.latest)
   if (latest && !openCard(latest))
@@ -106,6 +107,8 @@ export async function openJournal(path: string, log: Log): Promise<Journal> {
       append({ t: 'none-ahead' })
     },
     async begin(sale) {
+      const summary = memory.dueSummary()
+      if (summary) append(summary)
       const isOnDisk = memory.ahead.has(sale.orderId) && flushes.get(sale.orderId)
       append({ t: 'begin', ...sale })
       if (!(await isOnDisk)) await file.sync()

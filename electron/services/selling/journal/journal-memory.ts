@@ -14,6 +14,19 @@ export type Line =
   | { t: 'step-done'; operationId: string; order: Order; mark?: TrailMark | undefined; untold?: boolean }
   | { t: 'step-not-done'; operationId: string; untold?: boolean }
   | { t: 'told'; ids: readonly string[] }
+  | Summary
+
+/** What all lines before it add up to, except for the last sales. It has no order, and so no customer's name. */
+interface Summary {
+  t: 'summary'
+  ahead: string[]
+  open: [string, Begun][]
+  openSteps: [string, BegunStep][]
+  untold: [string, Untold][]
+  cutShort: string[]
+  lastNumbers: [string, number][]
+  mark: TrailMark | undefined
+}
 
 /** How a failed sale ended: with a tombstone, or refused with every message answered. */
 export type NotSold = 'tombstone' | 'refused'
@@ -52,6 +65,7 @@ export function createJournalMemory() {
   let lastMark: TrailMark | undefined
   /** The sale that was made last, until the next customer is served. */
   let latest: string | undefined
+  let salesSinceSummary = 0
 
   const end = <B extends Begun>(begun: Map<string, B>, id: string, line: Line & { untold?: boolean }) => {
     const ended = begun.get(id)
@@ -78,6 +92,20 @@ export function createJournalMemory() {
     get latest() {
       return latest
     },
+    /** The line to write next, once as many sales as are remembered have followed the last summary. */
+    dueSummary(): Summary | undefined {
+      if (salesSinceSummary < rememberedSales) return undefined
+      return {
+        t: 'summary',
+        ahead: [...ahead],
+        open: [...open],
+        openSteps: [...openSteps],
+        untold: [...untold],
+        cutShort: [...cutShort],
+        lastNumbers: [...lastNumbers],
+        mark: lastMark,
+      }
+    },
     take(line: Line) {
       if ('mark' in line) lastMark = line.mark ?? lastMark
       if (line.t === 'sold' || line.t === 'step-done')
@@ -86,6 +114,15 @@ export function createJournalMemory() {
           lastNumbers.set(start, Math.max(lastNumbers.get(start) ?? 0, Number(digits)))
         }
       switch (line.t) {
+        case 'summary':
+          for (const id of line.ahead) ahead.add(id)
+          for (const id of line.cutShort) cutShort.add(id)
+          for (const entry of line.open) open.set(...entry)
+          for (const entry of line.openSteps) openSteps.set(...entry)
+          for (const entry of line.untold) untold.set(...entry)
+          for (const entry of line.lastNumbers) lastNumbers.set(...entry)
+          salesSinceSummary = 0
+          break
         case 'ahead':
           keepNewest(ahead.add(line.orderId), mostAhead)
           latest = undefined
@@ -104,6 +141,7 @@ export function createJournalMemory() {
           end(open, line.orderId, line)
           keepNewest(sold.set(line.orderId, line.order), rememberedSales)
           latest = line.orderId
+          salesSinceSummary++
           break
         case 'not-sold':
           end(open, line.orderId, line)

@@ -1,10 +1,11 @@
-import { appendFile, mkdtemp, readFile, rm } from 'node:fs/promises'
+import { appendFile, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { Order } from '#shared/orders/order'
 import { quietLog } from '../../../testing/log'
-import { openJournal } from './index'
+import { doneIn, openJournal } from './index'
+import { rememberedSales } from './journal-memory'
 
 let folder: string
 let path: string
@@ -55,6 +56,55 @@ it('remembers a sale as the last step on it left it', async () => {
   await journal.endedStep('s2', { ...order('b'), status: 'void' })
   expect([...journal.sold].map(([id, { status }]) => [id, status])).toEqual([['a', 'void']])
   await journal.close()
+})
+
+describe('a journal of many sales', () => {
+  const numbered = (n: number) => ({ ...order(`sale-${n}`), number: `T01-${String(n).padStart(6, '0')}` })
+  const sales = 2 * rememberedSales + 10
+
+  async function written(): Promise<string[]> {
+    const journal = await openJournal(path, quietLog)
+    await journal.begin({ orderId: 'left-open', at: '' })
+    await journal.beginStep({ operationId: 'step-left-open', orderId: 'a', at: '' })
+    await journal.ended('a', { ...order('a'), number: 'T07-000042' })
+    for (let from = 1; from <= sales; from += 10) {
+      await journal.begin({ orderId: `sale-${from}`, at: '' })
+      for (let n = from; n < from + 10; n++) await journal.ended(`sale-${n}`, numbered(n))
+    }
+    await journal.close()
+    return (await readFile(path, 'utf8')).split('\n')
+  }
+
+  async function expectWhole(): Promise<void> {
+    const journal = await openJournal(path, quietLog)
+    await journal.close()
+    expect([...journal.open.keys(), ...journal.openSteps.keys()]).toEqual(['left-open', 'step-left-open'])
+    expect(['T01', 'T07'].map(till => journal.lastNumbersOf(till).lastOrder)).toEqual([sales, 42])
+    expect(journal.sold.size).toBe(rememberedSales)
+    expect([...journal.sold.keys()][0]).toBe(`sale-${sales - rememberedSales + 1}`)
+  }
+
+  it('is opened without its old lines, and still knows what they left open', async () => {
+    const lines = await written()
+    await writeFile(path, ['{"v":2,"t":"would stop a start that read it"}', ...lines].join('\n'))
+    await expectWhole()
+  })
+
+  it('is read from further back where a summary is torn', async () => {
+    const lines = await written()
+    await writeFile(
+      path,
+      lines.map(line => (line.includes('"summary"') ? line.slice(0, 30) : line)).join('\n'),
+    )
+    await expectWhole()
+  })
+
+  it('keeps every sale, for the comparison after a restore', async () => {
+    await written()
+    let done = 0
+    for await (const _ of doneIn(path)) done++
+    expect(done).toBe(sales + 1)
+  })
 })
 
 it('cuts off a line that a crash tore, and goes on after it', async () => {

@@ -1,0 +1,27 @@
+import { linesBackwards } from '../../../files/lines-backwards'
+import { type Line, rememberedSales } from './journal-memory'
+
+function isOf(bytes: Buffer, t: Line['t']): boolean {
+  const start = `{"t":"${t}",`
+  return bytes.toString('latin1', 0, start.length) === start
+}
+
+/** A full disk may have left half a summary. */
+function isWhole(bytes: Buffer): boolean {
+  try {
+    JSON.parse(bytes.toString())
+    return true
+  } catch {
+    return false
+  }
+}
+
+/** The byte from which a start reads the journal: that of the last summary which all remembered sales follow, or else 0. */
+export async function startOfRecentPart(path: string): Promise<number> {
+  let sales = 0
+  for await (const { bytes, start } of linesBackwards(path)) {
+    if (isOf(bytes, 'sold')) sales++
+    else if (sales >= rememberedSales && isOf(bytes, 'summary') && isWhole(bytes)) return start
+  }
+  return 0
+}

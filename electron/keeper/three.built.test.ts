@@ -1,7 +1,6 @@
 import { cp } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
-import { readAccess } from '../data-folder'
 import { pidsWith } from '../lab/bench/process-costs'
 import { ensureBuilt } from '../testing/built'
 import type { Computer } from '../testing/computers/computer'
@@ -9,9 +8,7 @@ import { mayMakeNetworks } from '../testing/computers/network'
 import { keysAt, lackedAt, openHouseAt, Site, untilCopy, untilThree } from '../testing/computers/site'
 import { until } from '../testing/computers/until'
 import { makeDisk } from '../testing/hanging-disk'
-import { quietLog } from '../testing/log'
 import { soaking } from '../testing/seed'
-import { followKeeper } from '.'
 
 // Each test goes on with the house that the one before has left, because building one takes long.
 describe.skipIf(!mayMakeNetworks())(
@@ -59,10 +56,8 @@ describe.skipIf(!mayMakeNetworks())(
     })
 
     it('restart the node of another computer, as a larger quota needs, and go on selling', async () => {
-      const { keeper = '' } = (await readAccess(office.dataDir)) ?? {}
-      const following = await followKeeper({ dataDir: office.dataDir, keeper, log: quietLog })
       const before = await pidsWith(`--data-dir=${bar.dataDir}`)
-      await following.ask('restartNode', await bar.id()).finally(following.close)
+      await office.restartNodeOf(bar)
       await office.sell()
       await until('its node runs anew', async () =>
         (await pidsWith(`--data-dir=${bar.dataDir}`)).some(pid => !before.includes(pid)),

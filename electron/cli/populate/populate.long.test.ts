@@ -19,10 +19,11 @@ async function target() {
   return { connection, where }
 }
 
+/** Without the shelf, which says when it was made. */
 async function everything(connection: Connection): Promise<KeyValue[]> {
   const all: KeyValue[] = []
   for await (const { kvs } of connection.pages('')) all.push(...kvs)
-  return all
+  return all.filter(({ key }) => key !== keyspace.config.shelf.key())
 }
 
 const texts = (kvs: readonly KeyValue[]) => kvs.map(({ key, value }) => `${key} ${value}`)
@@ -36,6 +37,7 @@ describe('populate', () => {
     const lists = 5
     expect(last.keys).toBe((await everything(connection)).length - lists)
     expect(last.keysPerSecond).toBeGreaterThan(0)
+    expect(await connection.get(keyspace.config.shelf.key())).toBeDefined()
 
     const audit = await answerOf(['audit', ...where, '--json'])
     expect(JSON.parse(audit.out.at(-1) ?? '')).toMatchObject({ ok: true, orders: 1_500, violations: [] })

@@ -145,6 +145,14 @@ export class Computer {
 
   sell = (seat?: number): Promise<string> => until(`${this.name} sells`, this.beginSale(seat))
 
+  /** As *Make room* does, for which a test would need gigabytes. */
+  async restartNodeOf(other: Computer): Promise<void> {
+    const script = join(import.meta.dirname, 'restart-node.ts')
+    const child = this.#run('--import', 'tsx', script, this.dataDir, await other.id())
+    const [said, [code]] = await Promise.all([text(child.stderr), once(child, 'exit')])
+    if (code !== 0) throw new Error(said)
+  }
+
   async inKeepersFolder(name: string): Promise<string> {
     return join(this.dataDir, (await readAccess(this.dataDir))?.keeper ?? '', name)
   }

@@ -37,6 +37,14 @@ export const states: Record<string, State> = {
     ...withStatus({ phase: 'recovering' }),
     shows: ({ appText }) => appText.recovering.title,
   },
+  'health/space-ends': {
+    path: '/cluster/health',
+    change: ({ answers }) => {
+      const sizes = { usedBytes: 3.1e9, fileBytes: 3.2e9, quotaBytes: 4 * 1024 ** 3 }
+      answers['cluster.health'].space = { ...sizes, growthPerDayBytes: 8e6, seenMs: 7 * 86_400_000 }
+    },
+    shows: ({ healthText }) => healthText.spaceEnds.makeRoom,
+  },
   'health/users': {
     path: '/cluster/health',
     change: ({ answers }) => {

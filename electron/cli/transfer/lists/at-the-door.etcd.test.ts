@@ -118,13 +118,15 @@ it('knows a barcode that it has let in anyway, once its list has come', async ()
     )
   await expect.poll(handedIn, { timeout: 10_000 }).toHaveLength(2)
   await imported('a.csv', 'K1,770001,play,1,1-3,20,Ida Varga,paid', 'K2,770002,play,1,4,20,Ole Brandt,paid')
-  await expect
-    .poll(() => verdictOn('770001'), { timeout: 10_000 })
-    .toMatchObject({
-      result: 'already-in',
-      number: 'X00-000001',
-      companions: ['stalls.2'],
-    })
+  // The door hears of orders and of entries by two watches, and a scan between them would let the guest in again.
+  const inside = async () =>
+    (await house.foyer.staff.door.find({ text: 'varga' })).parties[0]?.tickets.filter(({ used }) => used)
+  await expect.poll(inside, { timeout: 10_000 }).toHaveLength(2)
+  expect(await verdictOn('770001')).toMatchObject({
+    result: 'already-in',
+    number: 'X00-000001',
+    companions: ['stalls.2'],
+  })
   expect(await scan('770002')).toBe('admitted')
   async function evening() {
     for await (const own of await house.foyer.staff.entries.of({ eventId: 'play' })) return own

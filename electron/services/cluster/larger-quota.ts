@@ -1,10 +1,10 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { coded, MessageError } from '#shared/languages/coded'
 import type { Node } from '../../cluster/health'
-import { mayFail } from '../../cluster/health/may-fail'
 import { readMeasurements } from '../../cluster/health/measurements'
 import { hasOutgrown, indexingMs } from '../../cluster/local/database-size'
-import { answers, leads, untilAnswers } from './seen-nodes'
+import { nodesInTurn } from './in-turn'
+import { untilAnswers } from './seen-nodes'
 import type { Work, WorkOptions } from './work'
 
 const restartsWithinMs = 60_000
@@ -13,7 +13,8 @@ const restartsWithinMs = 60_000
  * Restarts, one at a time, the nodes whose data takes more than half their quota: a node starts with a quota that fits its
  * data. Nodes that others run are left alone.
  */
-export function enlargeQuota({ connection, health, home }: WorkOptions): Work {
+export function enlargeQuota(options: WorkOptions): Work {
+  const { connection, health, home } = options
   const { care } = connection
 
   function restarterOf({ name }: Node): (() => Promise<void>) | undefined {
@@ -42,9 +43,7 @@ export function enlargeQuota({ connection, health, home }: WorkOptions): Work {
   }
 
   return async step => {
-    const inTurn = health.nodes.filter(answers).sort((a, b) => Number(leads(a)) - Number(leads(b)))
-    const isSpare =
-      mayFail(health.nodes.filter(({ votes }) => votes).map(node => ({ answers: answers(node) }))).nodes > 0
+    const { inTurn, relieve } = nodesInTurn(options)
     for (const node of inTurn) {
       const { name, endpoint } = node
       const restart = restarterOf(node)
@@ -52,9 +51,7 @@ export function enlargeQuota({ connection, health, home }: WorkOptions): Work {
       const status = (await connection.members()).find(member => member.endpoint === endpoint)
       const quotaBytes = await quotaAt(endpoint)
       if (!status?.answers || !hasOutgrown(quotaBytes, status.dbSizeBytes ?? 0)) continue
-      for (const other of inTurn) await untilAnswers(health, other.name)
-      const heir = inTurn.find(other => other !== node && other.votes)?.memberId
-      if (status.leader && heir && isSpare) await care.moveLeader(heir)
+      await relieve(node, status.leader)
       step({ is: 'enlarging', node: name })
       await restart()
       await untilLarger(name, endpoint, quotaBytes)

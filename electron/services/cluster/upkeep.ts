@@ -3,10 +3,10 @@ import type { ClusterTask } from '#shared/cluster/contract'
 import { Refusal } from '#shared/contract/refusals'
 import { coded, MessageError } from '#shared/languages/coded'
 import type { HealthWatch } from '../../cluster/health'
-import { mayFail } from '../../cluster/health/may-fail'
 import { ClusterFailure, type Connection } from '../../cluster/model'
+import { nodesInTurn } from './in-turn'
 import { enlargeQuota } from './larger-quota'
-import { answers, leads, nodeNamed, untilAnswers } from './seen-nodes'
+import { nodeNamed } from './seen-nodes'
 import type { TaskOf, Work, WorkOptions } from './work'
 
 /** A node that is still deleting reports a smaller size within this time. */
@@ -36,17 +36,11 @@ export function upkeep(task: Upkeep, options: WorkOptions): Work {
     await untilDeleted(connection)
     return {}
   }
-  /** One node at a time, since a node does not answer meanwhile. The leader goes last, after handing over. */
   const defragment: Work = async step => {
-    const voters = health.nodes.filter(({ votes }) => votes)
-    const isSpare = mayFail(voters.map(node => ({ answers: answers(node) }))).nodes > 0
-    const inTurn = health.nodes.filter(answers).sort((a, b) => Number(leads(a)) - Number(leads(b)))
+    const { inTurn, relieve } = nodesInTurn(options)
     for (const node of inTurn) {
       if (node.endpoint === undefined) continue
-      // The previous node may still be busy, or another node may have died.
-      for (const { name } of inTurn) await untilAnswers(health, name)
-      const heir = inTurn.find(other => other !== node && other.votes)?.memberId
-      if (leads(node) && heir && isSpare) await care.moveLeader(heir)
+      await relieve(node)
       step({ is: 'defragmenting', node: node.name })
       await care.defragment(node.endpoint)
     }

@@ -1,0 +1,21 @@
+import type { Node } from '../../cluster/health'
+import { mayFail } from '../../cluster/health/may-fail'
+import { answers, leads, untilAnswers } from './seen-nodes'
+import type { WorkOptions } from './work'
+
+/** For work during which a node does not answer: the nodes one at a time, and the leader last. */
+export function nodesInTurn({ connection, health }: WorkOptions) {
+  const voters = health.nodes.filter(({ votes }) => votes)
+  const isSpare = mayFail(voters.map(node => ({ answers: answers(node) }))).nodes > 0
+  const inTurn = health.nodes.filter(answers).sort((a, b) => Number(leads(a)) - Number(leads(b)))
+
+  /** Resolves when the others can do without the node. A leader hands over first. */
+  async function relieve(node: Node, isLeader = leads(node)): Promise<void> {
+    // The previous node may still be busy, or another node may have died.
+    for (const { name } of inTurn) await untilAnswers(health, name)
+    const heir = inTurn.find(other => other !== node && other.votes)?.memberId
+    if (isLeader && heir && isSpare) await connection.care.moveLeader(heir)
+  }
+
+  return { inTurn, relieve }
+}

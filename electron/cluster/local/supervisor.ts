@@ -42,6 +42,8 @@ interface RunningNode {
 
 let ending = false
 const running = new Map<string, RunningNode>()
+/** By node: the newest plan. An order may bring one while the node is still ending, or waits for its restart. */
+const plans = new Map<string, NodePlan>()
 /** The restart timer of each dead node. */
 const restarts = new Map<string, NodeJS.Timeout>()
 /** Those that were told to stop. */
@@ -97,7 +99,7 @@ function start(plan: SupervisorPlan, node: NodePlan, backoffMs: number): void {
     tell({ ...exited, restartInMs })
     const again = () => {
       restarts.delete(node.name)
-      start(plan, node, Math.min(restartInMs * 2, lastBackoffMs))
+      start(plan, plans.get(node.name) ?? node, Math.min(restartInMs * 2, lastBackoffMs))
     }
     restarts.set(node.name, setTimeout(again, restartInMs))
   }
@@ -120,6 +122,7 @@ function start(plan: SupervisorPlan, node: NodePlan, backoffMs: number): void {
 
 /** Handles the `start` order. A node that is already running is left alone. */
 function startAgain(plan: SupervisorPlan, node: NodePlan): void {
+  plans.set(node.name, node)
   stopped.delete(node.name)
   notes.delete(node.name)
   if (!running.has(node.name) && !restarts.has(node.name)) start(plan, node, firstBackoffMs)

@@ -260,7 +260,8 @@ describe('tasks with the cluster', () => {
     const pause = longestPause(open.connection, over.signal)
     const outcome = await open.run({ task: 'make-room' }).finally(() => over.abort())
     expect(outcome).toMatchObject({ phase: 'done' })
-    expect(Math.min(...(await quotas()))).toBe(2 * larger)
+    // etcd lengthens its file in steps of 16 MiB, so a quota this small may double twice.
+    expect(Math.min(...(await quotas()))).toBeGreaterThanOrEqual(2 * larger)
     expect(await pause).toBeLessThan(promisedMs(3_000))
     expect((await open.connection.range('kept:', 'kept;', { countOnly: true })).count).toBe(kept)
   })

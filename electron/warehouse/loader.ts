@@ -230,8 +230,11 @@ function replacementsOf(
 ): Replacement[] {
   const byTable = new Map<AnyTable, { gone: string[]; rows: Record<string, unknown>[]; ended: string[] }>()
   const of = (table: AnyTable) => {
-    const own = byTable.get(table) ?? { gone: [], rows: [], ended: [] }
-    byTable.set(table, own)
+    let own = byTable.get(table)
+    if (!own) {
+      own = { gone: [], rows: [], ended: [] }
+      byTable.set(table, own)
+    }
     return own
   }
   for (const [key, { value, isGone, isFirst }] of latest) {

@@ -2,7 +2,8 @@ import type { Order } from '#shared/orders/order'
 import type { ReportPage, ReportQuestion } from '#shared/reports/contract'
 import type { Connection } from '../cluster/model'
 import type { Log } from '../logging/log'
-import { factsOf, rowsByTable } from './facts/order-facts'
+import type { Row } from './append'
+import { factsOf, orderTables, rowsByTable } from './facts/order-facts'
 import { type HouseDays, houseDays } from './house-days'
 import { startLoader } from './loader'
 import { readReports } from './reports/read'
@@ -52,6 +53,12 @@ export function keepOnly(
   kept: readonly Order[],
 ): Promise<void> {
   const gone = all.map(order => order.orderId)
-  const facts = kept.map(order => factsOf(order, momentOf))
-  return store.write(rowsByTable(facts).map(([table, rows]) => ({ table, gone, rows })))
+  const rows = kept.flatMap(order => rowsByTable(factsOf(order, momentOf)))
+  return store.write(
+    Object.values(orderTables).map(table => ({
+      table,
+      gone,
+      rows: rows.flatMap<Row>(([own, some]) => (own === table ? some : [])),
+    })),
+  )
 }

@@ -1,20 +1,12 @@
 import {
-  BIGINT,
-  BOOLEAN,
-  DATE,
   type DuckDBConnection,
-  DuckDBDataChunk,
-  DuckDBDateValue,
   DuckDBTimestampValue,
-  type DuckDBType,
-  type DuckDBValue,
-  INTEGER,
   LIST,
   listValue,
   TIMESTAMP,
   VARCHAR,
 } from '@duckdb/node-api'
-import type { ColumnKind } from './schema/column'
+import { append, type Row, typeOf } from './append'
 import { type AnyTable, sales, schemaVersion, tables } from './schema/tables'
 import { openStoreFile, type StoreFile } from './store-file'
 
@@ -29,7 +21,7 @@ export interface Replacement {
   table: AnyTable
   /** The keys whose rows are deleted. Keys that cannot have rows yet may be omitted. */
   gone: readonly string[]
-  rows: readonly Readonly<Record<string, unknown>>[]
+  rows: readonly Row[]
   /** For a table with `endsIn`: the keys whose rows are kept and marked as ended, including rows just written. */
   ended?: readonly string[]
 }
@@ -47,33 +39,11 @@ export interface Store extends Pick<StoreFile, 'askForPurge' | 'purge'> {
   close(): void
 }
 
-const typeOf: Record<ColumnKind, DuckDBType> = {
-  text: VARCHAR,
-  count: INTEGER,
-  minor: BIGINT,
-  flag: BOOLEAN,
-  day: DATE,
-  instant: TIMESTAMP,
-}
-const written: Record<ColumnKind, (value: never) => DuckDBValue> = {
-  text: (value: string) => value,
-  count: (value: number) => value,
-  minor: (value: number) => BigInt(value),
-  flag: (value: boolean) => value,
-  day: (value: number) => new DuckDBDateValue(value),
-  instant: (value: number) => new DuckDBTimestampValue(BigInt(value) * 1_000n),
-}
-/** Defaults for fields that an earlier build did not write: one order must not break all reports. */
-const unsaid: Record<ColumnKind, DuckDBValue> = {
-  text: '',
-  count: 0,
-  minor: 0n,
-  flag: false,
-  day: new DuckDBDateValue(0),
-  instant: new DuckDBTimestampValue(0n),
-}
-/** How many rows are appended at once: DuckDB's own chunk size. */
-const chunkRows = 2_048
+/**
+ * How long DuckDB's log may grow during a rebuild. Each checkpoint compresses the newest rows of every table again, and with
+ * the usual 16 MB that takes half of the time.
+ */
+const rebuildLog = '256MB'
 
 /**
  * Opens the warehouse in `file`, or in memory for `:memory:`.
@@ -107,6 +77,7 @@ export async function openStore(file: string, houseTime: string): Promise<Store>
 
     clear: () =>
       transaction(async () => {
+        await opened.writer.run(`SET checkpoint_threshold = '${rebuildLog}'`)
         await opened.writer.run('DELETE FROM loaded')
         for (const table of tables) {
           const isKept = table.endsIn && (await widened(opened.writer, table))
@@ -128,11 +99,12 @@ export async function openStore(file: string, houseTime: string): Promise<Store>
           if (ended.length > 0)
             await opened.writer.run(
               `UPDATE ${table.name} SET ${table.endsIn} = $2 WHERE ${table.endsIn} IS NULL AND ${table.key} IN (SELECT unnest($1))`,
-              [listValue(ended), written.instant(Date.now() as never)],
+              [listValue(ended), new DuckDBTimestampValue(BigInt(Date.now()) * 1_000n)],
               [LIST(VARCHAR), TIMESTAMP],
             )
         }
         if (!position) return
+        await opened.writer.run('RESET checkpoint_threshold')
         await opened.writer.run('DELETE FROM loaded')
         await opened.writer.run('INSERT INTO loaded VALUES ($1, $2, $3)', [
           ...[shape, position.clusterId],
@@ -154,7 +126,7 @@ export async function openStore(file: string, houseTime: string): Promise<Store>
 
 function creating({ name, columns }: AnyTable): string {
   const parts = Object.entries(columns).map(
-    ([column, { kind, isOptional }]) => `${column} ${typeOf[kind]}${isOptional ? '' : ' NOT NULL'}`,
+    ([column, { kind, isOptional }]) => `${column} ${typeOf(kind)}${isOptional ? '' : ' NOT NULL'}`,
   )
   return `CREATE OR REPLACE TABLE ${name} (${parts.join(', ')})`
 }
@@ -165,35 +137,12 @@ async function widened(writer: DuckDBConnection, { name, columns }: AnyTable): P
     'SELECT column_name, data_type FROM duckdb_columns() WHERE table_name = $1 ORDER BY column_index',
     [name],
   )
-  const wanted = Object.entries(columns).map(([column, { kind }]) => [column, String(typeOf[kind])])
+  const wanted = Object.entries(columns).map(([column, { kind }]) => [column, String(typeOf(kind))])
   const has = found.getRows()
   const lacks = Object.entries(columns).slice(has.length)
   if (JSON.stringify(has) !== JSON.stringify(wanted.slice(0, has.length))) return false
   if (lacks.some(([, { isOptional }]) => !isOptional)) return false
   for (const [column, { kind }] of lacks)
-    await writer.run(`ALTER TABLE ${name} ADD COLUMN ${column} ${typeOf[kind]}`)
+    await writer.run(`ALTER TABLE ${name} ADD COLUMN ${column} ${typeOf(kind)}`)
   return true
-}
-
-async function append(writer: DuckDBConnection, table: AnyTable, rows: Replacement['rows']) {
-  if (rows.length === 0) return
-  const columns = Object.entries(table.columns)
-  const types = columns.map(([, { kind }]) => typeOf[kind])
-  const appender = await writer.createAppender(table.name)
-  for (let from = 0; from < rows.length; from += chunkRows) {
-    const some = rows.slice(from, from + chunkRows)
-    const chunk = DuckDBDataChunk.create(types, some.length)
-    for (const [at, [name, { kind, isOptional }]] of columns.entries()) {
-      const nothing = isOptional ? null : unsaid[kind]
-      const write = written[kind] as (value: unknown) => DuckDBValue
-      const vector = chunk.getColumnVector(at)
-      for (let n = 0; n < some.length; n++) {
-        const value = some[n]?.[name]
-        vector.setItem(n, value === undefined ? nothing : write(value))
-      }
-      vector.flush()
-    }
-    appender.appendDataChunk(chunk)
-  }
-  appender.closeSync()
 }

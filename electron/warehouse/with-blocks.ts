@@ -2,6 +2,8 @@ import type { Connection } from '../cluster/model'
 import { keyspace, prefixEnd } from '../keyspace'
 import type { Store } from './store'
 
+const countsAtOnce = 8
+
 /** How many places of each event have a claim, as its orders say. */
 const claimedByOrders = `
   SELECT event_id, coalesce(sold, 0) + coalesce(kept, 0) FROM events
@@ -15,11 +17,16 @@ const claimedByOrders = `
  */
 export async function withBlocks(store: Store, connection: Connection, revision: number): Promise<string[]> {
   const found = await store.read(reader => reader.runAndReadAll(claimedByOrders))
+  const events = found.getRows()
   const prefixes: string[] = []
-  for (const [eventId, claimed] of found.getRows()) {
-    const prefix = keyspace.claim.prefix(String(eventId))
-    const { count } = await connection.range(prefix, prefixEnd(prefix), { countOnly: true, revision })
-    if (count !== Number(claimed)) prefixes.push(prefix)
+  const countNext = async (): Promise<void> => {
+    for (let event = events.pop(); event; event = events.pop()) {
+      const [eventId, claimed] = event
+      const prefix = keyspace.claim.prefix(String(eventId))
+      const { count } = await connection.range(prefix, prefixEnd(prefix), { countOnly: true, revision })
+      if (count !== Number(claimed)) prefixes.push(prefix)
+    }
   }
+  await Promise.all(Array.from({ length: countsAtOnce }, countNext))
   return prefixes
 }

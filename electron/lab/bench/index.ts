@@ -34,6 +34,10 @@ const benches: Record<string, { summary: string; load(): Promise<Command['run']>
     summary: 'from the start to the first sale, in a new house and in houses with up to --sold past orders',
     load: async () => (await import('./years')).benchYears,
   },
+  beside: {
+    summary: 'a sale during a backup, a proof, an audit and a new copy for reports, with --sold past orders',
+    load: async () => (await import('./years/beside')).benchBeside,
+  },
   cancel: {
     summary: 'how long it takes to cancel a night with 800 orders',
     load: async () => (await import('./cancel')).benchCancel,
@@ -58,9 +62,9 @@ ${Object.entries(benches)
   .join('\n')}
 
   --clients N        how many at once, where that can be chosen
-  --pairs N          how many pairs, at least 12 for a figure to be quoted (12); for years: how many rounds (5)
+  --pairs N          how many pairs, at least 12 for a figure to be quoted (12); for years and beside: how many rounds (5, 3)
   --nodes N          how many nodes, where that can be chosen: 1, 3 or 5 (3)
-  --sold N           for slope and years: how many orders the fullest cluster has (500000); for report: how many there are (100000)
+  --sold N           for slope and years: how many orders the fullest cluster has (500000); for report and beside: how many there are (100000, 142000)
   --tickets N        for report: over how many tickets each is read (5000000); for door: how many are sold (10000)`,
   options: {
     clients: { type: 'string' },

@@ -47,11 +47,10 @@ type Name = keyof typeof orderTables
 /** An order's rows in the warehouse. */
 export type OrderFacts = { [Own in Name]: RowOf<(typeof orderTables)[Own]['columns']>[] }
 
-/** Each of those tables with its rows of these orders. */
-export const rowsByTable = (facts: readonly OrderFacts[]) =>
-  (Object.keys(orderTables) as Name[]).map(
-    name => [orderTables[name], facts.flatMap<Record<string, unknown>>(own => own[name])] as const,
-  )
+const names = Object.keys(orderTables) as Name[]
+
+/** Each of those tables with its rows of an order. */
+export const rowsByTable = (facts: OrderFacts) => names.map(name => [orderTables[name], facts[name]] as const)
 
 /**
  * Everything the warehouse keeps of an order as it stands. Made anew whenever the order changes. A rebuild makes

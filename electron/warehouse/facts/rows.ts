@@ -60,7 +60,7 @@ const all: readonly Telling[] = [
     },
     rows(value, momentOf) {
       const order = value as StoredOrder
-      return order.status === 'abandoned' ? [] : rowsByTable([factsOf(order, momentOf)])
+      return order.status === 'abandoned' ? [] : rowsByTable(factsOf(order, momentOf))
     },
   },
   {

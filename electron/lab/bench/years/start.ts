@@ -1,20 +1,14 @@
-import { spawn } from 'node:child_process'
-import { once } from 'node:events'
 import { setTimeout as pause } from 'node:timers/promises'
-import { newId } from '#shared/base/ids'
 import { packTicket, signatureBytes, textOf } from '#shared/codes/ticket-code'
 import type { TerminalClient } from '#shared/contract/index'
-import { saleStateOf } from '#shared/events/sale-state'
 import { numberText } from '#shared/orders/numbers'
 import type { Order } from '#shared/orders/order'
 import { readOrDrawCluster } from '../../../cluster/local/cluster-file'
 import { clientUrl } from '../../../cluster/local/node-arguments'
 import { waitForQuorum } from '../../../cluster/local/quorum'
-import { readRunning } from '../../../data-folder/run-record'
-import { inBuild } from '../../../testing/built'
-import { openWindow } from '../../../testing/window'
 import { ownBytes, pidsWith } from '../process-costs'
 import { type House, pastSeed } from './houses'
+import { firstOf, openCounter, withTill } from './running-till'
 
 /** One start of a house. Times are milliseconds, and memory is `RssAnon` in MB just after the sale. */
 export interface Start {
@@ -32,31 +26,6 @@ export interface Start {
 }
 
 const patienceMs = 600_000
-
-async function firstOf<Item>(
-  feed: Promise<AsyncIterable<Item>>,
-  fits: (item: Item) => unknown = () => true,
-): Promise<Item> {
-  for await (const item of await feed) if (fits(item)) return item
-  throw new Error('The feed has ended')
-}
-
-async function sellOne(terminal: TerminalClient): Promise<void> {
-  const list = await firstOf(terminal.events.feed({}))
-  const events = list.kind === 'snapshot' ? list.value.events : []
-  const { eventId = '' } =
-    events.find(own => saleStateOf(own, Date.now()) === 'on-sale' && own.left > 0) ?? {}
-  if (!eventId) throw new Error(`None of ${events.length} events is on sale`)
-  const house = await firstOf(terminal.events.house({ eventId }))
-  const [type] = house.kind === 'snapshot' ? house.value.ticketTypes : []
-  const { priceType = '', priceMinor = 0 } = type?.prices[0] ?? {}
-  await terminal.selling.sellAtOnce({
-    orderId: newId(),
-    wanted: [{ eventId, ticketType: type?.type ?? '', priceType, pick: 'any', count: 1 }],
-    expectedMinor: priceMinor,
-    payments: [{ method: 'cash', amountMinor: priceMinor, tenderedMinor: priceMinor }],
-  })
-}
 
 /** A person needs a decision and a short name for the first search: 1.2 s and seven keys. */
 const typingMs = 1_200 + 7 * 250
@@ -86,42 +55,25 @@ function codeOf({ lines: [line], orderId, terminalId, startedAt }: Order): strin
  * Starts the built till of a house with its three nodes, sells a ticket, and ends it.
  * @param waitsForReports it ends only once the reports' copy is made, so that later starts need not make it
  */
-export async function startAndSell(
-  { dataDir, admin, orders }: House,
-  waitsForReports = false,
-): Promise<Start> {
+export async function startAndSell(house: House, waitsForReports = false): Promise<Start> {
+  const { dataDir, orders } = house
   const endpoints = (await readOrDrawCluster(dataDir, 3)).nodes.map(clientUrl)
   const startedAt = performance.now()
-  const line = [inBuild('main', 'command.js'), '--headless', '--port', '0', '--data-dir', dataDir]
-  const till = spawn(process.execPath, line, { stdio: 'ignore' })
-  const ended = once(till, 'close')
-  try {
-    const answered = waitForQuorum(endpoints, AbortSignal.timeout(patienceMs)).then(() => performance.now())
-    answered.catch(() => {})
-    let address: string | undefined
-    for (; !address; address = (await readRunning(dataDir))?.address) {
-      if (till.exitCode !== null) throw new Error(`The till of ${dataDir} has ended with ${till.exitCode}`)
-      await pause(20)
-    }
-    const { terminal, close } = await openWindow(address)
-    await firstOf(terminal.system.status({}), ({ value }) => value.phase === 'selling')
-    await terminal.session.signIn(admin)
-    await sellOne(terminal)
+  const answered = waitForQuorum(endpoints, AbortSignal.timeout(patienceMs)).then(() => performance.now())
+  answered.catch(() => {})
+  return withTill(house, async (terminal, tillPid) => {
+    const sell = await openCounter(terminal)
+    await sell()
     const [soldAt, answeredAt] = [performance.now(), await answered]
     const mb = async (pid = 0) => Math.round((await ownBytes(pid)) / 1e6)
     const start = {
       etcdMs: answeredAt - startedAt,
       tillMs: soldAt - answeredAt,
       nodeMb: Math.max(...(await Promise.all((await pidsWith(`--data-dir=${dataDir}`)).map(mb)))),
-      tillMb: await mb(till.pid),
+      tillMb: await mb(tillPid),
       ...(orders > 0 && (await openFirstOrder(terminal))),
     }
     if (waitsForReports) await firstOf(terminal.reports.state({}), ({ phase }) => phase === 'live')
-    await close()
     return start
-  } finally {
-    till.kill()
-    await ended
-    while ((await pidsWith(`--data-dir=${dataDir}`)).length > 0) await pause(50)
-  }
+  })
 }

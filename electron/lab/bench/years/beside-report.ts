@@ -1,0 +1,43 @@
+import { percentile } from '../latencies'
+
+/** One run of a work: how long it took, and how long each sale took, beside it and without it. */
+export interface Round {
+  name: string
+  workMs: number
+  besideMs: number[]
+  aloneMs: number[]
+}
+
+const rounded = (value: number, digits: number) => Number(value.toFixed(digits))
+
+/** For each work, the sales of all its rounds together. */
+export function besideResult(rounds: readonly Round[]) {
+  return [...new Set(rounds.map(({ name }) => name))].map(name => {
+    const own = rounds.filter(round => round.name === name)
+    const at = (share: number) => {
+      const [besideMs, aloneMs] = (['besideMs', 'aloneMs'] as const).map(side =>
+        percentile(
+          own.flatMap(round => round[side]),
+          share,
+        ),
+      ) as [number, number]
+      return {
+        besideMs: rounded(besideMs, 1),
+        aloneMs: rounded(aloneMs, 1),
+        ratio: rounded(besideMs / aloneMs, 2),
+      }
+    }
+    const workMs = percentile(
+      own.map(round => round.workMs),
+      0.5,
+    )
+    return { name, seconds: Math.round(workMs / 1_000), median: at(0.5), p95: at(0.95), longest: at(1) }
+  })
+}
+
+export const besideInWords = (works: ReturnType<typeof besideResult>): string[] =>
+  works.map(
+    ({ name, seconds, median, p95, longest }) =>
+      `The ${name} takes ${seconds} s. Meanwhile a sale takes ${median.besideMs} ms instead of ${median.aloneMs} ` +
+      `(${median.ratio} times); p95 ${p95.besideMs} instead of ${p95.aloneMs}; the longest ${longest.besideMs}.`,
+  )

@@ -1,0 +1,103 @@
+import { execFile } from 'node:child_process'
+import { mkdtemp, rm } from 'node:fs/promises'
+import { loadavg, tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { setTimeout as pause } from 'node:timers/promises'
+import { promisify } from 'node:util'
+import type { TerminalClient } from '#shared/contract/index'
+import type { Invocation } from '../../../cli/command'
+import { ensureBuilt, inBuild } from '../../../testing/built'
+import { countOf } from '../flags'
+import { besideInWords, besideResult, type Round } from './beside-report'
+import { fillHouse, type House } from './houses'
+import { firstOf, openCounter, withTill } from './running-till'
+
+/** A rush at several counters. */
+const betweenSalesMs = 250
+/** How long the till sells alone, before and after each work. */
+const aloneMs = 10_000
+
+type Work = (terminal: TerminalClient, house: House) => Promise<unknown>
+
+/** Each resolves when it is done. */
+const works: Record<string, Work> = {
+  async backup({ backups }) {
+    await backups.backUp({})
+    const { problem } = await firstOf(backups.state({}), ({ task }) => !task)
+    if (problem) throw new Error(`The backup failed: ${problem.reason}`)
+  },
+  async proof({ proof }) {
+    await proof.begin({})
+    const { failed } = await firstOf(proof.state({}), ({ running }) => !running)
+    if (failed) throw new Error(`The proof failed: ${failed}`)
+  },
+  audit: (_, { dataDir }) =>
+    promisify(execFile)(process.execPath, [inBuild('main', 'command.js'), 'audit', '--data-dir', dataDir]),
+  async 'reports’ copy'({ reports }) {
+    const begun = firstOf(reports.state({}), ({ phase }) => phase !== 'live')
+    await reports.rebuild({})
+    await begun
+    await firstOf(reports.state({}), ({ phase }) => phase === 'live')
+  },
+}
+
+/** Sells until `work` is done. @returns how long each sale took */
+async function sellDuring(terminal: TerminalClient, work: () => Promise<unknown>): Promise<number[]> {
+  let sell = await openCounter(terminal)
+  let isOver = false
+  const done = work().finally(() => {
+    isOver = true
+  })
+  done.catch(() => {})
+  const salesMs: number[] = []
+  while (!isOver) {
+    const startedAt = performance.now()
+    await sell()
+    salesMs.push(performance.now() - startedAt)
+    if (salesMs.length % 100 === 0) sell = await openCounter(terminal)
+    await pause(betweenSalesMs)
+  }
+  await done
+  return salesMs
+}
+
+export function measureBeside(house: House, rounds: number, say: (line: string) => void): Promise<Round[]> {
+  return withTill(house, async terminal => {
+    const alone = () => sellDuring(terminal, () => pause(aloneMs))
+    await firstOf(terminal.reports.state({}), ({ phase }) => phase === 'live')
+    // The third node starts late, a backup may be due, and new code is slow.
+    for (let n = 0; n < 3; n++) await alone()
+    await firstOf(terminal.backups.state({}), ({ task }) => !task)
+    const measured: Round[] = []
+    let before = await alone()
+    for (let round = 1; round <= rounds; round++)
+      for (const [name, work] of Object.entries(works)) {
+        const startedAt = performance.now()
+        const besideMs = await sellDuring(terminal, () => work(terminal, house))
+        const workMs = performance.now() - startedAt
+        const after = await alone()
+        measured.push({ name, workMs, besideMs, aloneMs: [...before, ...after] })
+        before = after
+        say(`${round}/${rounds}: ${besideInWords(besideResult(measured.slice(-1)))}`)
+      }
+    return measured
+  })
+}
+
+/** `cli bench beside`: a sale while long work runs in a house with a past, beside a sale just before and after. It needs Linux. */
+export async function benchBeside({ flags, values, io }: Invocation): Promise<number> {
+  const orders = countOf(values, 'sold', 142_000)
+  const folder = await mkdtemp(join(tmpdir(), 'box-office-beside-'))
+  try {
+    await ensureBuilt()
+    io.err(`Filling a house with ${orders} orders`)
+    const house = await fillHouse(join(folder, 'house'), orders)
+    const works = besideResult(await measureBeside(house, countOf(values, 'pairs', 3), io.err))
+    const load = Number(loadavg()[0]?.toFixed(1))
+    if (flags.json) io.out(JSON.stringify({ name: 'beside', orders, works, load }))
+    else for (const line of [...besideInWords(works), `The load was ${load}.`]) io.out(line)
+    return 0
+  } finally {
+    await rm(folder, { recursive: true, force: true, maxRetries: 5 })
+  }
+}

@@ -1,6 +1,7 @@
 import type { LeftOpen } from '#shared/backups/left-open'
 import type { Connection } from '../cluster/model'
 import type { StoredShown } from '../keyspace'
+import type { GiveWay } from './giving-way'
 import { findLeasesOver } from './leases-over'
 import { readingInto } from './reading'
 import { type Facts, noFacts } from './reading/facts'
@@ -44,6 +45,7 @@ export async function auditKeyspace(
     /** What terminals show at that revision. */
     shown?: readonly StoredShown[]
     onProgress?(keys: number): void
+    giveWay?: GiveWay | undefined
   } = {},
 ): Promise<AuditResult> {
   const startedAt = performance.now()
@@ -57,9 +59,13 @@ export async function auditKeyspace(
     for (const kv of page.kvs) for (const violation of read(kv)) violations.push(violation)
     keys += page.kvs.length
     options.onProgress?.(keys)
+    await options.giveWay?.()
   }
   facts.leasesOver = await findLeasesOver(connection, facts)
-  for (const violation of violationsOf(keyspaceRules, facts)) violations.push(violation)
+  for (const rule of keyspaceRules) {
+    for (const violation of violationsOf([rule], facts)) violations.push(violation)
+    await options.giveWay?.()
+  }
   const seconds = (performance.now() - startedAt) / 1_000
   const kept: Record<string, number> = {}
   for (const { currency, keptMinor } of facts.orders.values())

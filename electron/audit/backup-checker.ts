@@ -4,19 +4,26 @@
  */
 import { MessageError, messageIn } from '#shared/languages/coded'
 import { BackupFailure } from '../cluster/backup/failure'
+import { connect } from '../cluster/connection'
 import { log, workFor } from '../own-process/within'
-import { type BackupToCheck, checkBackup } from './check-backup'
-import type { CheckAnswer } from './checker-process'
+import { checkBackup } from './check-backup'
+import type { CheckAnswer, CheckQuestion } from './checker-process'
+import { givingWay } from './giving-way'
 
 // No cleanup is needed: the temporary node ends with this process.
-const tell = workFor<BackupToCheck, CheckAnswer>(
+const tell = workFor<CheckQuestion, CheckAnswer>(
   async backup => tell(await answer(backup)),
   async () => {},
 )
 
-async function answer(backup: BackupToCheck): Promise<CheckAnswer> {
+async function answer({ beside, ...backup }: CheckQuestion): Promise<CheckAnswer> {
+  const selling = beside && connect({ ...beside, seed: `check-${process.pid}`, log })
   try {
-    const { revision, keys, orders, violations, house } = await checkBackup(backup, log)
+    const { revision, keys, orders, violations, house } = await checkBackup(
+      backup,
+      log,
+      selling && givingWay(selling),
+    )
     return { found: { revision, keys, orders, violations: violations.length, house } }
   } catch (error) {
     if (error instanceof BackupFailure)

@@ -6,6 +6,7 @@ import type { Connection } from '../cluster/model'
 import { keyspace } from '../keyspace'
 import type { Log } from '../logging/log'
 import { type AuditResult, auditKeyspace } from './audit-keyspace'
+import type { GiveWay } from './giving-way'
 import { type HouseInBackup, readHouseInBackup } from './house-marks'
 
 /** What is needed to try a backup out. */
@@ -21,17 +22,20 @@ export interface BackupToCheck {
 
 type Checked = AuditResult & { house: HouseInBackup }
 
-const check = async (copy: Connection): Promise<Checked> => ({
-  ...(await auditKeyspace(copy)),
-  leftOpen: undefined,
-  house: await readHouseInBackup(copy),
-})
-
 /**
  * Restores a backup into a temporary cluster and audits it. The result's `revision` is the backup's revision.
  * @throws BackupFailure, LocalClusterFailure
  */
-export async function checkBackup({ path, isNew, ...how }: BackupToCheck, log: Log): Promise<Checked> {
+export async function checkBackup(
+  { path, isNew, ...how }: BackupToCheck,
+  log: Log,
+  giveWay?: GiveWay,
+): Promise<Checked> {
+  const check = async (copy: Connection): Promise<Checked> => ({
+    ...(await auditKeyspace(copy, { giveWay })),
+    leftOpen: undefined,
+    house: await readHouseInBackup(copy),
+  })
   const options = { ...how, log }
   const first = await withRestored<Checked | number>(path, options, async copy =>
     isNew && (await copy.get(keyspace.config.erased.key())) ? saveWithoutPast(copy, path) : check(copy),

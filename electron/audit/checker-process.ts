@@ -1,6 +1,7 @@
 import type { BackupProblem } from '#shared/backups/backups'
 import type { Message } from '#shared/base/message'
 import { BackupFailure } from '../cluster/backup/failure'
+import type { Connection } from '../cluster/model'
 import type { Log } from '../logging/log'
 import { askProcess } from '../own-process/ask-process'
 import type { BackupToCheck } from './check-backup'
@@ -15,6 +16,11 @@ export interface CheckedBackup {
   house: HouseInBackup
 }
 
+export interface CheckQuestion extends BackupToCheck {
+  /** The house to whose sales the check gives way. */
+  beside?: Connection['access'] | undefined
+}
+
 /** What the process answers. */
 export type CheckAnswer = { found: CheckedBackup } | { problem: { reason: BackupProblem; message: Message } }
 
@@ -24,7 +30,7 @@ export type CheckAnswer = { found: CheckedBackup } | { problem: { reason: Backup
  * @throws BackupFailure
  */
 export const checkBackupAside = (
-  backup: BackupToCheck,
+  backup: CheckQuestion,
   log: Log,
   signal: AbortSignal,
 ): Promise<CheckedBackup> =>

@@ -4,6 +4,7 @@ import type { Connection } from '../cluster/model'
 import type { Log } from '../logging/log'
 import { askTerminals, compared } from './ask-terminals'
 import { auditKeyspace } from './audit-keyspace'
+import { givingWay } from './giving-way'
 import { topics } from './topics'
 
 /** At most this many violations per topic are reported; `found` counts them all. */
@@ -25,6 +26,7 @@ export async function prove(
   const { count: total } = await connection.range('', '~', { revision: everywhere.revision, countOnly: true })
   const audited = await auditKeyspace(connection, {
     ...everywhere,
+    giveWay: givingWay(connection),
     onProgress: done => onProgress(done, total),
   })
   const { revision, seconds, kept, violations, leftOpen, ...counts } = audited

@@ -1,6 +1,7 @@
 import { stat } from 'node:fs/promises'
 import { englishOf } from '#shared/languages/coded'
 import { checkBackup } from '../audit/check-backup'
+import { givingWay } from '../audit/giving-way'
 import { saveSnapshot } from '../cluster/backup/snapshot-file'
 import { obtainEtcd } from '../cluster/local'
 import { defaultCacheDir } from '../data-folder'
@@ -33,7 +34,11 @@ With --json the last line is {"ok","revision","keys","bytes"}.`,
         onProgress: step => io.err(englishOf(step)),
       })
       const { namespace, credentials } = connection.access
-      const checked = await checkBackup({ path, binary, namespace, credentials, isNew: true }, log)
+      const checked = await checkBackup(
+        { path, binary, namespace, credentials, isNew: true },
+        log,
+        givingWay(connection),
+      )
       // The check writes the file again if the house has erased somebody, so only now is its size known.
       const { size: bytes } = await stat(path)
       io.err(`Wrote ${(bytes / 1e6).toFixed(1)} MB to ${path}.`)

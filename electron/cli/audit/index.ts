@@ -1,5 +1,6 @@
 import { askTerminals, compared } from '../../audit/ask-terminals'
 import { auditKeyspace } from '../../audit/audit-keyspace'
+import { givingWay } from '../../audit/giving-way'
 import { withCluster } from '../cluster-access'
 import { type Command, CommandFailure } from '../command'
 import { reportLines, terminalLines } from './report'
@@ -34,7 +35,12 @@ With --terminals it also has "terminals":{"same":["T01"],"differ":[],"silent":[]
       )
     const { result, terminals } = await withCluster(invocation, async (connection, log) => {
       const everywhere = values.terminals ? await askTerminals(connection, log) : undefined
-      const result = await auditKeyspace(connection, { revision: asked, ...everywhere, onProgress })
+      const result = await auditKeyspace(connection, {
+        revision: asked,
+        ...everywhere,
+        onProgress,
+        giveWay: givingWay(connection),
+      })
       return { result, terminals: everywhere && compared(everywhere, result.violations) }
     })
     const { revision, orders, claims, kept, violations } = result

@@ -4,6 +4,7 @@ import type { Backup, BackupTask } from '#shared/backups/contract'
 import type { BackupFile } from '#shared/backups/restoring'
 import { coded, messageIn } from '#shared/languages/coded'
 import { type CheckedBackup, checkBackupAside } from '../../audit/checker-process'
+import { usualWay } from '../../audit/giving-way'
 import { isAnotherHouse } from '../../audit/house-marks'
 import { BackupFailure } from '../../cluster/backup/failure'
 import { prepareReplacement } from '../../cluster/backup/replace-cluster'
@@ -63,7 +64,7 @@ type Found = NonNullable<Backup['found']>
  */
 export function createActs(options: ActsOptions) {
   const { connection, replica, book, terminalId, clock, log, binary, dataDir, home } = options
-  const { patienceMs = 15_000, checkWithinMs = 20 * 60_000 } = options
+  const { patienceMs = 15_000, checkWithinMs = 20 * 60_000 + usualWay.restsAtMostMs } = options
 
   async function save({ folder, signal, onStep }: Way): Promise<Backup & Taker> {
     onStep('saving')
@@ -82,7 +83,9 @@ export function createActs(options: ActsOptions) {
 
   async function tryOut(path: string, signal: AbortSignal, isNew = false): Promise<CheckedBackup> {
     const { namespace, credentials } = connection.access
-    const toCheck = { path, binary: await binary(path), namespace, credentials, isNew }
+    // Somebody waits for the check of an older backup, to restore it.
+    const beside = isNew ? connection.access : undefined
+    const toCheck = { path, binary: await binary(path), namespace, credentials, isNew, beside }
     // A hanging disk blocks the reader, and later backups would queue behind this one.
     const late = AbortSignal.timeout(checkWithinMs)
     return checkBackupAside(toCheck, log, AbortSignal.any([signal, late])).catch((error: unknown) => {

@@ -13,9 +13,9 @@ import { fillHouse, type House } from './houses'
 import { firstOf, openCounter, withTill } from './running-till'
 
 /** A rush at several counters. */
-const betweenSalesMs = 250
+const betweenSalesMs = 400
 /** How long the till sells alone, before and after each work. */
-const aloneMs = 10_000
+const aloneMs = 15_000
 
 type Work = (terminal: TerminalClient, house: House) => Promise<unknown>
 
@@ -43,6 +43,7 @@ const works: Record<string, Work> = {
 
 /** Sells until `work` is done. @returns how long each sale took */
 async function sellDuring(terminal: TerminalClient, work: () => Promise<unknown>): Promise<number[]> {
+  let nth = 0
   let sell = await openCounter(terminal)
   let isOver = false
   const done = work().finally(() => {
@@ -52,9 +53,12 @@ async function sellDuring(terminal: TerminalClient, work: () => Promise<unknown>
   const salesMs: number[] = []
   while (!isOver) {
     const startedAt = performance.now()
-    await sell()
-    salesMs.push(performance.now() - startedAt)
-    if (salesMs.length % 100 === 0) sell = await openCounter(terminal)
+    const isSold = await sell().then(
+      () => true,
+      (error: unknown) => ((error as { code?: string }).code === 'SOLD_OUT' ? false : Promise.reject(error)),
+    )
+    if (isSold) salesMs.push(performance.now() - startedAt)
+    else sell = await openCounter(terminal, ++nth)
     await pause(betweenSalesMs)
   }
   await done
@@ -66,7 +70,7 @@ export function measureBeside(house: House, rounds: number, say: (line: string) 
     const alone = () => sellDuring(terminal, () => pause(aloneMs))
     await firstOf(terminal.reports.state({}), ({ phase }) => phase === 'live')
     // The third node starts late, a backup may be due, and new code is slow.
-    for (let n = 0; n < 3; n++) await alone()
+    for (let n = 0; n < 2; n++) await alone()
     await firstOf(terminal.backups.state({}), ({ task }) => !task)
     const measured: Round[] = []
     let before = await alone()

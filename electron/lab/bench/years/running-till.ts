@@ -43,12 +43,12 @@ export async function withTill<T>(
   }
 }
 
-/** Opens the event with the most free places. @returns a function that sells one ticket of it */
-export async function openCounter(terminal: TerminalClient) {
+/** Opens the `nth` event that is on sale. @returns a function that sells one ticket of it */
+export async function openCounter(terminal: TerminalClient, nth = 0) {
   const list = await firstOf(terminal.events.feed({}))
   const events = list.kind === 'snapshot' ? list.value.events : []
-  const onSale = events.filter(own => saleStateOf(own, Date.now()) === 'on-sale')
-  const [{ eventId = '' } = {}] = onSale.sort((a, b) => b.left - a.left)
+  const onSale = events.filter(own => saleStateOf(own, Date.now()) === 'on-sale' && own.left > 0)
+  const { eventId = '' } = onSale[nth % onSale.length] ?? {}
   if (!eventId) throw new Error(`None of ${events.length} events is on sale`)
   const house = await firstOf(terminal.events.house({ eventId }))
   const [type] = house.kind === 'snapshot' ? house.value.ticketTypes : []

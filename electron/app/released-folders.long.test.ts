@@ -14,6 +14,7 @@ import { systemClock } from '../terminal/clock'
 import { launchApp } from '../testing/launched-app'
 import { quietLog as log } from '../testing/log'
 import { admin, sellSeats } from '../testing/printing-till'
+import { expectSeason } from '../testing/released/expect-season'
 import { expectServed } from '../testing/released/expect-served'
 import type { Expected } from '../testing/released/make-folder'
 import { released, unpacked } from '../testing/released/unpacked'
@@ -23,7 +24,7 @@ it.each(readdirSync(released).filter(name => name.endsWith('.tgz')))(
   'opens the data folder %s whole, backs it up first, and sells on',
   async name => {
     const dataDir = await unpacked(name)
-    const { atMs, values, orders, kept, served }: Expected = JSON.parse(
+    const { atMs, values, orders, kept, served, season }: Expected = JSON.parse(
       await readFile(join(dataDir, 'expected.json'), 'utf8'),
     )
     // The clock goes on from when the folder was made, so that its event is never over.
@@ -46,6 +47,7 @@ it.each(readdirSync(released).filter(name => name.endsWith('.tgz')))(
     await expect.poll(async () => (await page.reports.query({ sql })).rows).toEqual([[kept.EUR]])
     const { lastOrder } = JSON.parse(values['ledger:T01'] ?? '')
     expect((await sellSeats(page, 19)).order.number).toBe(`T01-${String(lastOrder + 1).padStart(6, '0')}`)
+    if (season) await expectSeason(page, season)
     if (served) await expectServed(app, page, served)
 
     const path = join(dataDir, 'updates', 'before-99.0.0.db')

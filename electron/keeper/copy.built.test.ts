@@ -1,6 +1,9 @@
-import { existsSync, readdirSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
+import { entriesPerSnapshot } from '../cluster/local/node-arguments'
+import { nodeLogPath } from '../cluster/local/node-log'
 import { ensureBuilt } from '../testing/built'
 import { admin } from '../testing/computers/computer'
 import { mayMakeNetworks } from '../testing/computers/network'
@@ -73,6 +76,34 @@ describe.skipIf(!mayMakeNetworks())(
       await foyer.sell(3)
       expect(readdirSync(office.dataDir)).toContainEqual(expect.stringMatching(/^etcd-until-/))
       expect(await office.command('audit')).toMatchObject({ ok: true, orders: 6 })
+    })
+
+    it('brings a copy up to date that was off for a year, so that it can take over', async () => {
+      using site = new Site()
+      const office = await openHouseAt(site.add('office'))
+      const foyer = await site.join('foyer', office)
+      await untilCopy(foyer)
+      await foyer.shutDown()
+      await foyer.stayOffFor(365 * 24)
+      for (let n = 0; n < entriesPerSnapshot; n++) await office.sell()
+      await office.asAdmin(page => page.cluster.begin({ task: 'compact' }))
+      // After a start, the main computer has only the log since its last snapshot.
+      await office.shutDown()
+      await office.switchOn()
+      await office.sell()
+
+      await foyer.switchOn()
+      await untilCopy(foyer)
+      await foyer.sell()
+      const nodes = await foyer.inKeepersFolder('etcd')
+      const logs = () => readdirSync(nodes).map(name => readFileSync(nodeLogPath(join(nodes, name)), 'utf8'))
+      await expect.poll(() => logs().join().includes('"applied snapshot"'), patiently).toBe(true)
+      office.cutPower()
+      await foyer.sees('that it may take over', ({ heir }) => heir?.isThis)
+      await until('it has taken over', () => foyer.command('take-over'))
+      await foyer.sell()
+      expect(await lackedAt(foyer, office)).toEqual([])
+      expect(await foyer.command('audit')).toMatchObject({ ok: true })
     })
 
     it('names the seat that was sold twice when the main computer had only lost its cable', async () => {

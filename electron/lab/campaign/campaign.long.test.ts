@@ -23,7 +23,7 @@ const short = {
 const shortMs = 240_000
 
 /** The release before this one in docs/reference/formats.md. */
-const releaseBefore = '2663a07'
+const releaseBefore = '8eae4a00'
 
 async function toldRun(seed: number): Promise<CampaignResult> {
   const beside = hasCommit(releaseBefore) ? releaseBefore : undefined

@@ -205,6 +205,9 @@ it('starts without reading the customers, and still knows all staff', async () =
   const read = new Promise<Set<string>>(resolve => replica.onChange(({ users }) => resolve(users)))
   expect([...(await read.finally(replica.close))].sort()).toEqual(['ana', 'eva', 'guest-7', 'rui'])
   expect([...replica.state.staff.keys()].sort()).toEqual(['ana', 'eva', 'guest-7'])
+
+  await shelveAt(till)
+  expect((await connection.get(keyspace.config.shelf.key()))?.value).not.toContain('rui')
 })
 
 describe('a whole till whose event is shelved', () => {

@@ -78,7 +78,9 @@ export async function shelve(
   const nowMs = slowestClockMs(state.presences, clockMs)
   const next = shelfFor(state, nowMs)
   const isSame = isDeepStrictEqual(shelvedEvents(state, shelf, nowMs), shelvedEvents(state, next, nowMs))
-  return (isSame && !users.more) || write(put(key, config.shelf.encode(next)))
+  // The name of somebody who was erased must not stay here.
+  const hasLeft = shelf?.users.usernames.some(name => !next.users.usernames.includes(name))
+  return (isSame && !users.more && !hasLeft) || write(put(key, config.shelf.encode(next)))
 }
 
 /** Looks soon after the start, then each hour, and at once if something in a shelved event has come to wait for a till. */

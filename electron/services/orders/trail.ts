@@ -1,6 +1,7 @@
 import { type ActionName, isAction } from '#shared/contract/actions'
 import type { NumberKind } from '#shared/orders/numbers'
-import type { Connection } from '../../cluster/model'
+import type { Connection, KeyValue } from '../../cluster/model'
+import { readKeys } from '../../cluster/read-keys'
 import { type AuditRecord, keyspace } from '../../keyspace'
 import { auditPart } from '../../keyspace/audit-chain'
 
@@ -30,12 +31,15 @@ export async function recordAt(
   terminalId: string,
   n: number,
 ): Promise<AuditRecord | undefined> {
-  const kv = await connection.get(keyspace.audit.key(terminalId, auditPart(n)))
+  return recordIn(await connection.get(keyspace.audit.key(terminalId, auditPart(n))))
+}
+
+function recordIn(kv: KeyValue | undefined): AuditRecord | undefined {
   const decoded = kv && keyspace.audit.decode(kv.value)
   return decoded?.ok ? decoded.value : undefined
 }
 
-/** Records read in parallel. This takes far fewer rounds than bisection, for little more of etcd's time. */
+/** Records read in one request. This takes far fewer rounds than bisection, for little more of etcd's time. */
 const lookedAtOnce = 15
 
 /**
@@ -55,11 +59,11 @@ export async function recordThatGave(
   let to = last
   let found: AuditRecord | undefined
   while (from <= to) {
-    const looked = await Promise.all(
-      spread(from, to, lookedAtOnce).map(at => recordAt(connection, terminalId, at)),
-    )
+    const keys = spread(from, to, lookedAtOnce).map(at => keyspace.audit.key(terminalId, auditPart(at)))
+    const looked = await readKeys(connection, keys)
     const [before, behind] = [from, to]
-    for (const record of looked) {
+    for (const kv of looked.values()) {
+      const record = recordIn(kv)
       // A record that is unreadable or has no numbers hides only the numbers that it gave.
       if (!record?.numbers) continue
       if ((record.numbers[kind] ?? 0) < n) from = record.n + 1

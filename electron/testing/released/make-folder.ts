@@ -1,4 +1,5 @@
 /** Sells in a new data folder with this release, and packs the folder for released-folders.long.test.ts. */
+
 import { execFileSync } from 'node:child_process'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -20,6 +21,7 @@ import { openSmallHouse, smallHouse } from '../house'
 import { quietLog as log } from '../log'
 import { admin, sellSeats } from '../printing-till'
 import { cash, newSale, seats } from '../terminal'
+import { type Season, sellSeason } from './sell-season'
 import { type Served, serveAudience } from './serve-audience'
 
 /** What the release itself read in its folder. */
@@ -30,6 +32,8 @@ export interface Expected {
   kept: Record<string, number>
   /** From release 0.10.0 on. */
   served?: Served
+  /** From release 0.11.0 on. */
+  season?: Season
 }
 
 async function sellInEveryWay(page: TerminalClient): Promise<void> {
@@ -157,11 +161,12 @@ await page.session.setUp({ ...admin, operationId: newId() })
 await sellInEveryWay(page)
 await sellInOwnHall(page)
 await sellInShifts(page)
+const season = await sellSeason(app, page, keys)
 const served = await serveAudience(app, page)
 for await (const { phase } of await page.reports.state()) if (phase === 'live') break
 
 const { orders, kept } = await auditKeyspace(keys)
-const expected: Expected = { atMs: Date.now(), values: {}, orders, kept, served }
+const expected: Expected = { atMs: Date.now(), values: {}, orders, kept, served, season }
 for await (const { kvs } of keys.pages(''))
   for (const { key, value, leaseId } of kvs) if (leaseId === undefined) expected.values[key] = value
 keys.close()

@@ -4,10 +4,10 @@ import { interleavedPairs, type Pair } from '../measure'
 import { type SaleResult, saleResult } from './report'
 import { type Figures, startTerminals, type TerminalsOptions } from './terminals'
 
-/** How long each side of a pair is loaded. */
-const loadMs = 1_000
-/** Unmeasured rounds before the first pair: freshly loaded code takes three times as long. */
-const warmUps = 8
+/** How long each side of a pair is loaded. Sales that are under way at the end do not count, so each client needs time for many. */
+const loadMsOf = (clients: number) => Math.max(1_000, 125 * clients)
+/** Unmeasured load before the first pair: freshly loaded code takes three times as long. */
+const warmUpMs = 8_000
 
 /** What can be measured of a sale. */
 const rows = {
@@ -34,6 +34,8 @@ export async function measureRow(
       `${titles[row]} ${index + 1}/${pairs}: ` +
         `${Math.round(ours.ordersPerSecond)} beside ${Math.round(raw.ordersPerSecond)} orders a second`,
     )
+  const loadMs = loadMsOf(clients)
+  const warmUps = Math.ceil(warmUpMs / loadMs)
   return saleResult(
     await measureSale(cluster, { ...rows[row], count: clients, pairs, loadMs, warmUps, onPair }),
   )

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { put } from '../cluster/txn'
 import { startCluster, type TestCluster } from '../testing/cluster'
 import { openSmallHouse } from '../testing/house'
 import { quietLog as log } from '../testing/log'
@@ -33,6 +34,22 @@ it.each(['follower', 'leader'])(
     }
   },
 )
+
+it('begins again when the cluster is compacted under it', async () => {
+  const house = cluster.connection()
+  await openSmallHouse(house)
+  let compactedAt = 0
+  const pages: typeof house.pages = async function* (prefix, options) {
+    if (prefix === '' && compactedAt === 0) {
+      compactedAt = (await cluster.connection().txn({ compare: [], success: [put('later', '')] })).revision
+      await house.compact(compactedAt)
+    }
+    yield* house.pages(prefix, options)
+  }
+  const { found, revision } = await prove({ ...house, pages }, log, () => {})
+  expect(found).toEqual({})
+  expect(revision).toBeGreaterThanOrEqual(compactedAt)
+})
 
 it('reads on where a node hangs for all of a long deadline', async () => {
   const connection = cluster.connection()

@@ -4,6 +4,7 @@ import type { Connection } from '../cluster/model'
 import type { Log } from '../logging/log'
 import { askTerminals, compared } from './ask-terminals'
 import { auditKeyspace } from './audit-keyspace'
+import { fromTheNewest } from './from-the-newest'
 import { givingWay } from './giving-way'
 import { topics } from './topics'
 
@@ -15,7 +16,9 @@ const toldPerTopic = 20
  * @param onProgress called with the number of keys read, and the total
  * @throws ClusterFailure when the cluster does not answer
  */
-export async function prove(
+export const prove: typeof proveOnce = (...asked) => fromTheNewest(() => proveOnce(...asked))
+
+async function proveOnce(
   connection: Connection,
   log: Log,
   onProgress: (done: number, total: number) => void,

@@ -2,7 +2,9 @@ import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { systemClock } from '../terminal/clock'
 import { startApp } from '../testing/app'
+import { smallHouse } from '../testing/house'
 import { houseForEachTest } from '../testing/house-for-each-test'
+import { sellSeats } from '../testing/printing-till'
 
 const house = houseForEachTest()
 
@@ -16,4 +18,26 @@ it('lists what is over by the clock of the till', async () => {
   expect(await over()).toBe(0)
   passedMs = 30 * 86_400_000
   expect(await over()).toBe(1)
+
+  const [{ name = '' } = {}] = (await page.events.list({ which: 'over' })).events
+  const foundBy = async (text: string) => (await page.events.list({ which: 'over', text })).events.length
+  expect([await foundBy(name.toUpperCase()), await foundBy('Moby-Dick')]).toEqual([1, 0])
+})
+
+it('keeps a cancelled event for its guests, and finds their seats long after it', async () => {
+  let passedMs = 0
+  const clock = { ...systemClock, now: () => Date.now() + passedMs }
+  await using terminal = await startApp(house.cluster, { namespace: house.namespace, clock })
+  const page = terminal.page()
+  const admin = { username: 'ines', password: 'lighthouse-7' }
+  await page.session.setUp({ ...admin, operationId: newId(), name: 'Ines' })
+  const { eventId } = smallHouse
+  const { orderId } = (await sellSeats(page, 0)).order
+  await page.events.cancel({ eventId })
+  await expect.poll(() => house.claims()).toEqual([])
+  await expect(page.events.remove({ eventId })).rejects.toMatchObject({ code: 'EVENT_STAYS' })
+
+  passedMs = 400 * 86_400_000
+  await page.session.signIn(admin)
+  expect((await page.orders.find({ of: { by: 'text', text: 'A 1' } })).rows).toMatchObject([{ orderId }])
 })

@@ -1,9 +1,12 @@
 import { describe, expect, it } from 'vitest'
+import { onTheDay } from '../testing/on-the-day'
 import { clockTime, dayAndTime, dayKey, dayName, daysBetween, longDay, shortDay, timeOfDay } from './dates'
 
 const berlin = 'Europe/Berlin'
 const evening = '2026-11-20T18:30:00.000Z'
 const now = Date.parse('2026-11-20T16:54:07.000Z')
+
+onTheDay('2026-11-20')
 
 describe('dates and times of the venue', () => {
   it('are told in its zone, not in the computer’s', () => {
@@ -17,6 +20,12 @@ describe('dates and times of the venue', () => {
   it('have their year when they are far ahead', () => {
     expect(dayAndTime('2098-12-31T23:30:00Z', now, berlin)).toBe('Thu 1 Jan 2099 00:30')
     expect(longDay('2099-01-01', berlin)).toBe('Thursday 1 January 2099')
+  })
+
+  it('have their year when they are long past', () => {
+    expect(dayAndTime('2021-11-20T18:30:00Z', now, berlin)).toBe('Sat 20 Nov 2021 19:30')
+    expect(shortDay('2026-09-01T18:30:00Z', berlin)).toBe('Tue 1 Sept 2026')
+    expect(shortDay('2026-10-01T18:30:00Z', berlin)).toBe('Thu 1 Oct')
   })
 
   it('call midnight 00:00', () => {

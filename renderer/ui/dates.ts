@@ -17,23 +17,25 @@ export function clockTime(instant: string | number, timeZone: string): string {
   return date(instant, timeZone, { hour: '2-digit', minute: '2-digit', second: '2-digit' })
 }
 
-/** A day so far ahead could be taken for the same day of an earlier year. */
-export const isFarAhead = (instant: string | number): boolean =>
-  new Date(instant).getTime() - Date.now() > 300 * 86_400_000
+/** A day without its year lies within the 365 days that began 65 days ago. Any other could be taken for one of those. */
+export function needsYear(instant: string | number): boolean {
+  const daysAhead = (new Date(instant).getTime() - Date.now()) / 86_400_000
+  return daysAhead < -65 || daysAhead > 300
+}
 
 const yearAfter = (instant: string | number, timeZone: string, isShown: boolean) =>
   isShown ? ` ${date(instant, timeZone, { year: 'numeric' })}` : ''
 
-/** `Fri 20 Nov`, and far ahead `Fri 20 Nov 2099`. */
-export function shortDay(instant: string | number, timeZone: string, withYear = isFarAhead(instant)): string {
+/** `Fri 20 Nov`, and long ago or far ahead `Fri 20 Nov 2099`. */
+export function shortDay(instant: string | number, timeZone: string, withYear = needsYear(instant)): string {
   const day = date(instant, timeZone, { weekday: 'short', day: 'numeric', month: 'short' })
   return day + yearAfter(instant, timeZone, withYear)
 }
 
-/** `Friday 20 November`, and far ahead with its year. */
+/** `Friday 20 November`, and long ago or far ahead with its year. */
 export function longDay(instant: string | number, timeZone: string): string {
   const day = date(instant, timeZone, { weekday: 'long', day: 'numeric', month: 'long' })
-  return day + yearAfter(instant, timeZone, isFarAhead(instant))
+  return day + yearAfter(instant, timeZone, needsYear(instant))
 }
 
 /** `Fri` */

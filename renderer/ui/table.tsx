@@ -1,6 +1,8 @@
 import { memo, type ReactNode } from 'react'
 import { classes } from './classes'
 
+const spareLook = 'max-xl:hidden'
+
 export interface Column<Row> {
   /** Unique in the table. */
   id: string
@@ -10,6 +12,8 @@ export interface Column<Row> {
   /** Use `end` for numbers. */
   align?: 'start' | 'end'
   className?: string
+  /** A small window leaves this column out. */
+  isSpare?: boolean
 }
 
 export interface TableProps<Row> {
@@ -31,10 +35,11 @@ export function Table<Row>({ caption, columns, rows, rowKey, empty }: TableProps
         <caption className="sr-only">{caption}</caption>
         <thead>
           <tr>
-            {columns.map(({ id, title, align }) => {
+            {columns.map(({ id, title, align, isSpare }) => {
               const look = classes(
                 'sticky top-0 h-8 whitespace-nowrap border-line border-b bg-sunken px-4 text-meta font-[550] text-ink-soft print:static print:whitespace-normal print:px-2',
                 align === 'end' ? 'text-right' : 'text-left',
+                isSpare && spareLook,
               )
               // Screen readers would announce an empty `th`.
               if (!title) return <td key={id} className={look} />
@@ -69,6 +74,7 @@ function PlainRow<Row>({ row, columns }: { row: Row; columns: readonly Column<Ro
           className={classes(
             'h-8 border-line border-b px-4 py-1 print:px-2',
             column.align === 'end' && 'figures text-right',
+            column.isSpare && spareLook,
             column.className,
           )}
         >

@@ -155,6 +155,7 @@ export const clusterEvent = z.looseObject({
     'till-closed',
     /** The till stopped without being closed properly. */
     'till-cut-off',
+    'restored',
     // Where the house's computers are the cluster. `node` is then a computer's name.
     'computer-joined',
     'now-main',
@@ -169,7 +170,7 @@ export const clusterEvent = z.looseObject({
   node: z.string().optional(),
   /** The till that ran the nodes, if closing it stopped selling. */
   closedTill: z.string().optional(),
-  /** The name of the person who took over. */
+  /** The name of the person who took over, or restored a backup. */
   by: z.string().optional(),
   /** If the event ends a condition, how long that lasted. For a start, how long the till was off. */
   lastedMs: z.number().optional(),

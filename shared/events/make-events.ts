@@ -101,6 +101,8 @@ export const makeEventsContract = {
     .input(
       z.strictObject({
         which: z.enum(['drafts', 'over']),
+        /** Only those that `eventAnswersTo` this. */
+        text: z.string().max(200).optional(),
         offset: z.number().int().min(0).max(1_000_000).default(0),
         limit: z.number().int().min(1).max(100).default(50),
       }),
@@ -125,7 +127,7 @@ export const makeEventsContract = {
   remove: writes('manager')
     .input(z.strictObject({ eventId: id }))
     .output(z.looseObject({}))
-    .errors({ ...cannotMake, ...refusing('STILL_CLAIMED') }),
+    .errors({ ...cannotMake, ...refusing('STILL_CLAIMED', 'EVENT_STAYS') }),
 
   addArea: writes('manager')
     .input(z.strictObject({ eventId: id, area: newArea }))

@@ -1,6 +1,9 @@
 import { askTerminals, compared } from '../../audit/ask-terminals'
 import { auditKeyspace } from '../../audit/audit-keyspace'
+import { fromTheNewest } from '../../audit/from-the-newest'
 import { givingWay } from '../../audit/giving-way'
+import type { Connection } from '../../cluster/model'
+import type { Log } from '../../logging/log'
 import { withCluster } from '../cluster-access'
 import { type Command, CommandFailure } from '../command'
 import { reportLines, terminalLines } from './report'
@@ -33,7 +36,7 @@ With --terminals it also has "terminals":{"same":["T01"],"differ":[],"silent":[]
         'Terminals only show the latest state: --terminals cannot be used with --revision.',
         2,
       )
-    const { result, terminals } = await withCluster(invocation, async (connection, log) => {
+    const audit = async (connection: Connection, log: Log) => {
       const everywhere = values.terminals ? await askTerminals(connection, log) : undefined
       const result = await auditKeyspace(connection, {
         revision: asked,
@@ -42,7 +45,10 @@ With --terminals it also has "terminals":{"same":["T01"],"differ":[],"silent":[]
         giveWay: givingWay(connection),
       })
       return { result, terminals: everywhere && compared(everywhere, result.violations) }
-    })
+    }
+    const { result, terminals } = await withCluster(invocation, (...at) =>
+      asked === undefined ? fromTheNewest(() => audit(...at)) : audit(...at),
+    )
     const { revision, orders, claims, kept, violations } = result
     const ok = violations.length === 0
     const told = violations.map(({ rule, keys, detail }) => ({ rule, keys, detail }))

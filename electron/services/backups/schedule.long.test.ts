@@ -117,6 +117,20 @@ it('takes one each hour once a folder is named, and says what is wrong until it 
   await until(({ task }) => task?.kind === 'backup')
 }, 60_000)
 
+it('does not wait an hour after a backup whose check a power cut has ended', async () => {
+  const till = await house.start()
+  const folder = join(home, 'disk')
+  await start(undefined, till)
+  await backups.keepIn(folder)
+  await backups.backUp('chief')
+  expect(backups.state().nextAt).toBe('2026-11-20T19:00:00.000Z')
+  const [{ name = '' } = {}] = backups.state().backups
+  for (const note of readdirSync(folder).filter(own => own !== name && own.startsWith(name)))
+    rmSync(join(folder, note))
+  await backups.keepIn(folder)
+  expect(backups.state().nextAt).toBe('2026-11-20T18:15:00.000Z')
+}, 60_000)
+
 it('tells a cluster that was restored by hand of the last good backup, which it has forgotten', async () => {
   const till = await house.start()
   await start(undefined, till)

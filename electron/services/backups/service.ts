@@ -99,7 +99,9 @@ export function createBackups(
     if (!backsUpUnasked() && wanted === undefined) return undefined
     // Ignore backups that a wrong clock dated in the future: they would delay the next backup until then.
     const isPast = ({ takenAt }: Backup) => Date.parse(takenAt) <= clock.now()
-    const lastOwn = backups.find(one => one.terminalId === terminalId && !isForeign(one) && isPast(one))
+    // One whose check was cut off delays nothing. One whose check failed does, or such backups would push out the good ones.
+    const counts = (one: Backup) => isPast(one) && (one.found || problem)
+    const lastOwn = backups.find(one => one.terminalId === terminalId && !isForeign(one) && counts(one))
     const last = lastOwn && Date.parse(lastOwn.takenAt)
     const restored = settingOf(replica.state, 'restored')
     let due = dueAt(startedAt, last, dayOf)

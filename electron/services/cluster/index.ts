@@ -33,12 +33,13 @@ export const clusterCapability = capability({
         const { nodesAt } = status.current
         return nodesAt?.isClosed ? nodesAt.terminalId : undefined
       },
-      takeOver() {
+      lastRestore() {
         const restored = settingOf(replica.state, 'restored')
-        if (!restored?.isTakeOver) return undefined
+        if (!restored) return undefined
         const { at, by, terminalId } = restored
         const computer = home.keeper?.state().house.computers.find(({ till }) => till === terminalId)
-        return { at, node: computer?.name ?? terminalId, by: replica.state.staff.get(by)?.name ?? by }
+        const is = restored.isTakeOver ? 'took-over' : 'restored'
+        return { is, at, node: computer?.name ?? terminalId, by: replica.state.staff.get(by)?.name ?? by }
       },
       backups: backups.state,
     })

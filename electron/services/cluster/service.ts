@@ -35,8 +35,8 @@ export interface ClusterPanelOptions
   openBaskets(): number
   /** The terminal that ran the nodes, if it was closed. */
   closedTill(): string | undefined
-  /** The house's last take-over: when, at which computer, and by whom. */
-  takeOver?(): (Pick<Happened, 'node' | 'by'> & { at: string }) | undefined
+  /** The house's last restore or take-over: when, at which computer, and by whom. */
+  lastRestore?(): (Pick<Happened, 'is' | 'node' | 'by'> & { at: string }) | undefined
   backups(): {
     lastVerified?: ClusterHealth['lastBackup']
     stick?: { last?: { at: string } | undefined } | undefined
@@ -64,7 +64,7 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
   const spaceOf = watchSpace({ ...options, dataDir: options.home.nodes && options.dataDir })
   const diary = new Diary(options)
   let task: TaskState | undefined
-  let takenOverAt: string | undefined
+  let restoredAt: string | undefined
 
   const eventsUpTo = (picture: Picture): Happened[] => {
     const now = clock.monotonic()
@@ -75,9 +75,9 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
   }
 
   const noteEvents = (picture: Picture) => {
-    const takeOver = options.takeOver?.()
-    if (takeOver && takeOver.at !== takenOverAt) diary.noteOnce({ is: 'took-over', ...takeOver })
-    takenOverAt = takeOver?.at
+    const restore = options.lastRestore?.()
+    if (restore && restore.at !== restoredAt) diary.noteOnce(restore)
+    restoredAt = restore?.at
     for (const event of eventsUpTo(picture)) {
       diary.note(event)
       log[warnings.includes(event.is) ? 'warn' : 'info'](

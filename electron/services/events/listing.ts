@@ -1,3 +1,4 @@
+import { eventAnswersTo } from '#shared/events/answers-to'
 import { type Event, isListed } from '#shared/events/event'
 import type { ManagedEvent } from '#shared/events/make-events'
 import { productionOf } from '#shared/events/production-of'
@@ -6,13 +7,19 @@ import { eventRow, type Replica } from '../../replica'
 /** One page of drafts (the next first) or of past events (the latest first). A page ends with a whole production. */
 export async function listEvents(
   replica: Pick<Replica, 'state' | 'open'>,
-  { which, offset, limit }: { which: 'drafts' | 'over'; offset: number; limit: number },
+  {
+    which,
+    text = '',
+    offset,
+    limit,
+  }: { which: 'drafts' | 'over'; text?: string | undefined; offset: number; limit: number },
   nowMs: number,
 ): Promise<{ events: ManagedEvent[]; more: boolean }> {
   const isOver = (event: Event) => event.status === 'archived' || !isListed(event, nowMs)
   const found = [...replica.state.houses.values()]
     .flatMap(house => house.event?.value ?? [])
     .filter(event => (event.status === 'draft' ? which === 'drafts' : which === 'over' && isOver(event)))
+    .filter(event => eventAnswersTo(text, event))
     .sort((a, b) => (a.start < b.start ? -1 : a.start > b.start ? 1 : a.name.localeCompare(b.name)))
   if (which === 'over') found.reverse()
   const productions = new Map<string, string[]>(found.map(event => [productionOf(event), []]))

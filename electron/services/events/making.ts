@@ -148,12 +148,13 @@ export function withRescheduling({ start: from, status, rescheduled }: Event, ne
 /**
  * Removes an event that has no claims but blocks. A concurrent hold fails, because its ticket type is gone. Does nothing if the event
  * is already removed.
- * @throws Refusal `STILL_CLAIMED`, `EDITED_MEANWHILE`
+ * @throws Refusal `STILL_CLAIMED`, `EVENT_STAYS`, `EDITED_MEANWHILE`
  */
 export async function removeEvent(options: MakingOptions, by: Actor, eventId: string): Promise<void> {
   await editRecord(options, eventEdit(by, eventId), async event => {
     if (!event) return { value: undefined }
     const { name } = event
+    if (event.cancellation || event.postponement) throw new Refusal('EVENT_STAYS', { name })
     return {
       value: undefined,
       compare: [await requireOnlyBlocks(options.connection, event)],

@@ -8,7 +8,7 @@ import { type ReplicaState, sectionOf, shownState } from '../../replica'
 
 /** How many events are looked through for a seat: those that are on, the nearest first. */
 const eventsAtMost = 40
-/** Customers ask about recent events, but not about last season's. */
+/** Customers ask about recent events, but not about last season's, unless those were cancelled. */
 const lookBackMs = 30 * 86_400_000
 
 /** The seats with this name in the matching events: those that belong to an order, and the state of the others. */
@@ -34,9 +34,12 @@ export function seatsNamed(
         if (!isSame(row.label === noRow ? area.value.name : row.label, asked.row)) continue
         const seat = row.seats.find(({ label }) => isSame(label, asked.seat))
         if (!seat) continue
+        if (cancellation) {
+          found.cancelled.push({ eventId, areaId, slot: seat.slot })
+          continue
+        }
         const standing = shownState(kept, seat.slot)
-        if (cancellation) found.cancelled.push({ eventId, areaId, slot: seat.slot })
-        else if (standing === slotState.sold || standing === slotState.reserved)
+        if (standing === slotState.sold || standing === slotState.reserved)
           found.sold.push({ eventId, areaId, slot: seat.slot })
         else
           found.notSold.push({
@@ -77,7 +80,7 @@ function eventsFor(state: ReplicaState, words: readonly string[], nowMs: number)
     return ahead >= 0 ? ahead : lookBackMs * 100 - ahead
   }
   return events
-    .filter(({ start }) => Date.parse(start) > nowMs - lookBackMs)
+    .filter(({ start, cancellation }) => cancellation || Date.parse(start) > nowMs - lookBackMs)
     .filter(({ name }) => answersTo(words.join(' '), name))
     .sort((one, other) => distance(one) - distance(other))
     .slice(0, eventsAtMost)

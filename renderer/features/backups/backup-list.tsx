@@ -36,10 +36,17 @@ export function BackupList({ backups, ownerId, task, onRestore }: BackupListProp
             title: text.by,
             cell: backup => text.till(backup.terminalId, isOfAnotherHouse(backup, ownerId)),
           },
-          { id: 'size', title: text.size, align: 'end', cell: ({ bytes }) => backupsText.size(bytes) },
+          {
+            id: 'size',
+            title: text.size,
+            align: 'end',
+            isSpare: true,
+            cell: ({ bytes }) => backupsText.size(bytes),
+          },
           {
             id: 'orders',
             title: text.orders,
+            isSpare: true,
             align: 'end',
             cell: ({ found }) => (found ? count(found.orders) : '–'),
           },

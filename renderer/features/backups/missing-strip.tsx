@@ -6,7 +6,7 @@ import type { Conflict } from '#shared/backups/recovery'
 import { mayCall } from '#shared/users/roles'
 import { useMissing } from '../../stores/missing'
 import { useUser } from '../../stores/session'
-import { timeZoneNow, useTimeZone } from '../../stores/terminal'
+import { timeZoneNow, useTerminal, useTimeZone } from '../../stores/terminal'
 import { Button } from '../../ui/button'
 import { classes } from '../../ui/classes'
 import { dayAndTime } from '../../ui/dates'
@@ -24,7 +24,9 @@ export function MissingStrip() {
   const items = [...sales.map(saleItem), ...conflicts.map(conflictItem)]
   const isOnlySales = conflicts.length === 0 && sales.every(({ action }) => !action)
   const mayDecide = mayCall('admin', useUser()?.role)
-  const isAwaited = tills.length > 0
+  // While the house recovers, nobody sells, and the tills are still reporting.
+  const isRecovering = useTerminal(({ status }) => status?.phase === 'recovering')
+  const isAwaited = tills.length > 0 && !isRecovering
   if (items.length === 0 && !isAwaited && !toReenter) return null
   return (
     <section

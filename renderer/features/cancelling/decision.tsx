@@ -9,7 +9,7 @@ import { useTimeZone } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { DateTimeField } from '../../ui/date-time-field'
-import { fullMoment } from '../../ui/dates'
+import { daysBetween, fullMoment } from '../../ui/dates'
 import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
 import { KeyedButton } from '../../ui/keyed-button'
@@ -75,13 +75,18 @@ function Cancel({ concerned, onDone, onLeave }: ActProps) {
     terminal.events.cancel({ eventId, reason }).then(() => onDone()),
   )
   const tickets = sum(concerned.parties.map(own => own.keptTickets))
-  const hasBegun = doorsMs(concerned.event) <= Date.now()
+  const timeZone = useTimeZone()
+  const { start } = concerned.event
+  const warning =
+    daysBetween(start, Date.now(), timeZone) > 0
+      ? cancel.isPast(fullMoment(start, timeZone))
+      : doorsMs(concerned.event) <= Date.now() && cancel.hasBegun
   const ask = cancel.ask(tickets, formatMoney(sumsOf(concerned).openMinor, currency))
   return (
     <>
       <Question
         ask={ask}
-        warnings={hasBegun ? [cancel.hasBegun] : []}
+        warnings={warning ? [warning] : []}
         answers={cancel.answers}
         busy={busy}
         onYes={() => void run()}

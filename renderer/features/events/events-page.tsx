@@ -1,7 +1,6 @@
 import { Plus, Search } from 'lucide-react'
 import { useState } from 'react'
 import { useLocation } from 'wouter'
-import { answersTo } from '#shared/base/folded'
 import { useEvents } from '../../stores/events'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
@@ -22,9 +21,8 @@ export function EventsPage() {
   const [wanted, setWanted] = useState('')
   const [, navigate] = useLocation()
   const coming = useEvents(state => state.ids.length)
-  const { events, state, more, showMore } = useEventList(which)
   const sought = wanted.trim()
-  const rows = events?.filter(({ name, location, type }) => answersTo(sought, `${name} ${location} ${type}`))
+  const { events: rows, state, more, showMore } = useEventList(which, sought)
   return (
     <Page
       title={text.title}

@@ -9,10 +9,16 @@ import { productionText as text } from '../../ui/text/later'
 import { layoutPath } from '../halls/paths'
 import { groupedBy } from './production/grouped'
 
-/** The page and the report of each coming production of this name, and the plans of each such hall. */
+/** The page and the report of each coming production of this name, or else of the past ones, and the plans of each such hall. */
 export async function findInProgramme(typed: string): Promise<Found[]> {
   const { schedule, plans } = await terminal.events.choices()
-  const named = schedule.filter(({ name }) => answersTo(typed, name))
+  const coming = schedule.filter(({ name }) => answersTo(typed, name))
+  // A past event has to be loaded, so the past is asked only if nothing comes.
+  const { events: past = [] } =
+    coming.length > 0
+      ? {}
+      : await terminal.events.list({ which: 'over', text: typed, offset: 0, limit: mostOfAKind })
+  const named = [...coming, ...past.filter(({ name }) => answersTo(typed, name))]
   const productions = [...groupedBy(named, productionOf)].flatMap(([id, [next]]) => {
     if (!next) return []
     const run = { title: next.name, aside: dayAndYear(next.start, timeZoneNow()) }

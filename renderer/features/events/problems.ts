@@ -25,6 +25,8 @@ export interface Standing {
 
 const text = eventsText.problems
 const dayMs = 86_400_000
+/** A day typed without its year is a coming one, and would put the old tickets of such an event on a new night. */
+const longOverMs = 30 * dayMs
 const { shape: area } = newStandingArea
 const { shape: type } = newTicketType
 
@@ -49,6 +51,8 @@ export function draftProblems(
   const [from, until] = [at(details.salesFrom), at(details.salesUntil)]
   if (start === undefined) say('start', text.start)
   else if (start <= nowMs && details.start !== standing.start) say('start', text.past)
+  else if (start > nowMs && standing.hasBuyers && (at(standing.start ?? '') ?? nowMs) < nowMs - longOverMs)
+    say('start', text.longOver)
   if (start !== undefined && (at(details.end) ?? Infinity) <= start) say('end', text.end)
   const days = daysOf(details, timeZone)
   if (tickets.some(({ validOn }) => validOn?.some(day => !days.includes(day)))) say('end', text.passDays)

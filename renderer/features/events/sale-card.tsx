@@ -36,6 +36,7 @@ export function SaleCard({ house }: { house: PlannedHouse }) {
   const setCancellable = useAction(
     async (isAllowed: boolean) => void (await terminal.audienceDesk.setCancelling({ eventId, isAllowed })),
   )
+  const isCalledOff = Boolean(event.cancellation || event.postponement)
   const isOpen = status === 'on-sale'
   return (
     <Card title={text.title} aside={<SaleTag sale={event} now={now} />}>
@@ -53,9 +54,7 @@ export function SaleCard({ house }: { house: PlannedHouse }) {
           </dl>
         </div>
         <div className="grid gap-2">
-          {(event.cancellation || event.postponement) && (
-            <Button onClick={() => navigate(cancellingPath(eventId))}>{text.calledOff}</Button>
-          )}
+          {isCalledOff && <Button onClick={() => navigate(cancellingPath(eventId))}>{text.calledOff}</Button>}
           {status !== 'cancelled' && status !== 'archived' && (
             <>
               <Button
@@ -86,7 +85,7 @@ export function SaleCard({ house }: { house: PlannedHouse }) {
           >
             {productionText.addDates}
           </Button>
-          {!hasBuyers(totals) && (
+          {!hasBuyers(totals) && !isCalledOff && (
             <Button
               kind="danger"
               icon={<Trash2 size={16} aria-hidden />}

@@ -1,4 +1,5 @@
 import { useEffect, useMemo } from 'react'
+import { eventAnswersTo } from '#shared/events/answers-to'
 import type { ManagedEvent } from '#shared/events/make-events'
 import { useEvents } from '../../stores/events'
 import { terminal } from '../../transport'
@@ -8,25 +9,28 @@ export type Which = 'coming' | 'drafts' | 'over'
 
 const partOf = 50
 
-async function readPart(which: 'drafts' | 'over', before: readonly ManagedEvent[]) {
-  const { events, more } = await terminal.events.list({ which, offset: before.length, limit: partOf })
-  return { which, events: [...before, ...events], more }
+async function readPart(which: 'drafts' | 'over', text: string, before: readonly ManagedEvent[]) {
+  const { events, more } = await terminal.events.list({ which, text, offset: before.length, limit: partOf })
+  return { which, text, events: [...before, ...events], more }
 }
 
-/** The events of one kind. Upcoming events are live; the others are read on request. */
-export function useEventList(which: Which) {
+/** The events of one kind that a search for `text` finds. Upcoming events are live; the others are read on request. */
+export function useEventList(which: Which, text: string) {
   const { ids, byId, known } = useEvents()
   const { state, answer, run } = useLatest(readPart)
   useEffect(() => {
-    if (which !== 'coming') void run(which, [])
-  }, [which, run])
-  const coming = useMemo(() => ids.flatMap(id => byId.get(id) ?? []), [ids, byId])
+    if (which !== 'coming') void run(which, text, [])
+  }, [which, text, run])
+  const coming = useMemo(
+    () => ids.flatMap(id => byId.get(id) ?? []).filter(event => eventAnswersTo(text, event)),
+    [ids, byId, text],
+  )
   const found = answer?.which === which ? answer : undefined
   return {
     events: which === 'coming' ? (known ? coming : undefined) : found?.events,
-    more: which !== 'coming' && found?.more === true,
+    more: which !== 'coming' && found?.more === true && found.text === text,
     showMore: () => {
-      if (found && which !== 'coming') void run(which, found.events)
+      if (found && which !== 'coming') void run(which, text, found.events)
     },
     state,
   }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { Refusal } from '#shared/contract/refusals'
+import { onTheDay } from '../../testing/on-the-day'
 import { heldSeat } from '../../testing/tickets'
 import { Disconnected } from '../../transport/failures'
 import { holdEndedNotice, noticeOf } from './notices'
@@ -13,6 +14,8 @@ const taken = {
   terminalId: 'T02',
 }
 const lines = [heldSeat(9), heldSeat(10)]
+
+onTheDay('2026-11-20')
 
 describe('noticeOf', () => {
   it('names the seat and who has it, and offers to hold the others', () => {

@@ -1,5 +1,8 @@
 import { expect, it } from 'vitest'
+import { onTheDay } from '../../testing/on-the-day'
 import { lostPlaces } from './lost-sales'
+
+onTheDay('2026-11-20')
 
 it('keeps the lost places of two dates apart', () => {
   const sale = { places: Array<string>(3).fill('Lear, Floor'), tickets: 3 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { Refusal, type RefusalCode, type RefusalData, refusals } from '#shared/contract/refusals'
+import { onTheDay } from '../../testing/on-the-day'
 import { Disconnected, TerminalFault } from '../../transport/failures'
 import { failureSentence, refusalSentence, setRefusalTimeZone } from './failures'
 
@@ -80,6 +81,7 @@ const samples: { [C in RefusalCode]: RefusalData<C> } = {
   NOT_BLOCKED: { places: [{ eventId: 'e1', areaId: 'stalls', slot: 9 }] },
   CAPACITY_CLAIMED: { areaName: 'Floor', claimed: 120 },
   STILL_CLAIMED: { name: 'Floor', claimed: 12 },
+  EVENT_STAYS: { name: 'Hamlet' },
   STILL_SOLD_BY: { name: 'Floor', ticketNames: ['Standing'] },
   PRICE_NOT_MET: { name: 'Family', rule: 'party', needs: 4, has: 3 },
   HALL_TAKEN: { name: 'Marta Quinn' },
@@ -125,6 +127,8 @@ const samples: { [C in RefusalCode]: RefusalData<C> } = {
   UPDATE_NEEDED: { key: 'config:fees' },
   UNREADABLE: { key: 'event:e1' },
 }
+
+onTheDay('2026-11-20')
 
 describe('the sentence for a refusal', () => {
   it.each(Object.keys(refusals) as RefusalCode[])('says what happened and what to do about %s', code => {

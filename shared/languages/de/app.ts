@@ -112,7 +112,7 @@ export const appText: Catalogue['appText'] = {
   disconnected: {
     title: 'Keine Verbindung zur Kasse',
     body: since => `Seit ${since}. Die Verbindung wird neu aufgebaut; die Anzeige kann veraltet sein.`,
-    hint: 'Falls das Programm beendet wurde, starten Sie es wieder. Startet es nicht, liegen die Notfallmappen in seinem Datenordner unter „packs“.',
+    hint: 'Falls das Programm beendet wurde, starten Sie es wieder. Startet es nicht, suchen Sie Notfallmappen in seinem Datenordner unter „packs“.',
   },
   noQuorum: {
     title: (answering, all) =>

@@ -44,6 +44,7 @@ export const cancellingText: Catalogue['cancellingText'] = {
     open: 'Vorstellung absagen…',
     ask: (n, sum) =>
       `Endgültig absagen? ${tickets(n)} ${isOne(n) ? 'verfällt' : 'verfallen'}, und ${sum} gehen zurück: auf Geschenkkarten sofort, der Rest, wenn Sie ihn auszahlen.`,
+    isPast: when => `Beginn war ${when}. Auch wer da war, bekommt sein Geld zurück.`,
     hasBegun: 'Der Einlass hat begonnen. Auch wer schon im Haus ist, bekommt sein Geld zurück.',
     answers: { yes: 'Vorstellung absagen', no: 'Behalten' },
   },

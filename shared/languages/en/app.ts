@@ -120,7 +120,7 @@ export const appText = {
   disconnected: {
     title: 'Not connected to the till',
     body: (since: string) => `Since ${since}. Reconnecting; what you see may be out of date.`,
-    hint: 'If the application was closed, start it again. If it does not start, the emergency packs are in its data folder, under “packs”.',
+    hint: 'If the application was closed, start it again. If it does not start, look for emergency packs in its data folder, under “packs”.',
   },
   noQuorum: {
     title: (answering: number, all: number) =>

@@ -43,6 +43,7 @@ export const cancellingText = {
     open: 'Cancel the performance…',
     ask: (n: number, sum: string) =>
       `Cancel it for good? ${tickets(n)} ${isOne(n) ? 'ends' : 'end'}, and ${sum} goes back: to gift cards at once, the rest when you pay it.`,
+    isPast: (when: string) => `It began on ${when}. Guests who came get their money back too.`,
     hasBegun: 'Its doors have opened. Guests who are inside get their money back too.',
     answers: { yes: 'Cancel the performance', no: 'Keep it' },
   },

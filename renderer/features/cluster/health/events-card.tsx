@@ -28,6 +28,7 @@ const toneOf: Record<ClusterEvent['is'], keyof typeof looks> = {
   'till-started': 'ok',
   'till-closed': 'ok',
   'till-cut-off': 'warn',
+  restored: 'warn',
   'computer-joined': 'ok',
   'now-main': 'ok',
   'now-voter': 'ok',

@@ -1,6 +1,6 @@
 import { daysAfter, weekdayOf } from '#shared/events/date-pattern'
 import { classes } from '../../../ui/classes'
-import { isFarAhead, shortDay } from '../../../ui/dates'
+import { needsYear, shortDay } from '../../../ui/dates'
 import { format } from '../../../ui/text'
 import { moveAmongButtons } from './arrow-keys'
 import { groupedBy } from './grouped'
@@ -95,7 +95,7 @@ function DateButton({ date, isFirst, onClick }: { date: GridDate; isFirst: boole
         {format.date(day, 'UTC', {
           day: 'numeric',
           month: 'short',
-          ...(isFarAhead(day) && { year: 'numeric' }),
+          ...(needsYear(day) && { year: 'numeric' }),
         })}
       </span>
       <span className="font-[550]">{time}</span>

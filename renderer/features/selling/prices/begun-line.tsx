@@ -14,6 +14,7 @@ export function BegunLine({ house: { event, ticketTypes }, now }: { house: House
   const timeZone = useTimeZone()
   const next = nextPerformance(now)
   const { begun } = counterText
+  const minutes = Math.floor((now - Date.parse(event.start)) / 60_000)
   const isSelling = ticketTypes.some(type => !whyNotOnSale(event, type, now, timeZone))
   return (
     <div
@@ -23,10 +24,9 @@ export function BegunLine({ house: { event, ticketTypes }, now }: { house: House
       <Clock size={16} aria-hidden className="shrink-0 text-warn" />
       <p className="min-w-0 grow truncate">
         <strong className="font-semibold text-warn">
-          {begun.since(
-            timeOfDay(event.start, timeZone),
-            Math.floor((now - Date.parse(event.start)) / 60_000),
-          )}
+          {minutes < 24 * 60
+            ? begun.since(timeOfDay(event.start, timeZone), minutes)
+            : begun.on(dayAndTime(event.start, now, timeZone))}
         </strong>{' '}
         {isSelling ? begun.allTheSame : `${counterText.whyNot.ended}.`}
       </p>

@@ -204,7 +204,7 @@ export const healthText: Catalogue['healthText'] = {
   happened: {
     'quorum-lost': ({ closedTill }) =>
       `Verkauf gestoppt: ${closedTill ? `${closedTill} wurde beendet` : 'Die Knoten bestätigen nicht'}`,
-    'quorum-back': ({ lastedMs }) => `Der Verkauf geht${lasted(lastedMs)} weiter`,
+    'quorum-back': ({ lastedMs }) => `Die Knoten bestätigen${lasted(lastedMs)} wieder`,
     leader: ({ node = '' }) => `${node} ist jetzt Leitknoten`,
     'node-silent': ({ node = '' }) => `${node} antwortet nicht`,
     'node-back': ({ node = '', lastedMs }) => `${node} antwortet${lasted(lastedMs)} wieder`,
@@ -223,6 +223,7 @@ export const healthText: Catalogue['healthText'] = {
     'took-over': ({ node = '', by = '' }) => `${by} hat an ${node} übernommen`,
     'till-started': ({ lastedMs }) => `Diese Kasse wurde${lasted(lastedMs)} gestartet`,
     'till-closed': () => 'Diese Kasse wurde beendet',
+    restored: ({ by = '' }) => `${by} hat eine Sicherung wiederhergestellt`,
     'till-cut-off': () => 'In der Minute danach fiel diese Kasse aus: Stromausfall oder Absturz',
   },
 }

@@ -3,7 +3,7 @@ import { counted, duration } from '../format'
 
 export const maintenanceText: Catalogue['maintenanceText'] = {
   title: 'Wartung',
-  intro: 'Alles, was Sie hier tun, steht im Protokoll.',
+  intro: 'Jede Aufgabe steht im Protokoll, sobald sie beendet ist.',
   closed: 'Diese Kasse darf nur verkaufen',
   closedWhy:
     'Einen Cluster mit Benutzern darf nur root warten. Bitten Sie den Betreiber, das mit etcdctl zu tun.',

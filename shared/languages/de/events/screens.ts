@@ -144,6 +144,7 @@ export const eventsText: Catalogue['eventsText'] = {
     tooLong: (atMost, length) => `${count(length)} Zeichen sind zu viel: höchstens ${count(atMost)}.`,
     start: 'Geben Sie den Beginn an.',
     past: 'Diese Zeit ist vorbei.',
+    longOver: 'Diese Vorstellung ist lange vorbei. Kopieren Sie sie, oder verlegen Sie sie samt Tickets.',
     sameName: 'Dieser Name ist schon vergeben.',
     passDays: 'Ein Ticket gilt an einem Tag ohne Veranstaltung. Ändern Sie seine Tage unter „Gültig am“.',
     end: 'Das Ende muss nach dem Beginn liegen.',

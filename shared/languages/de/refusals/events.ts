@@ -21,6 +21,11 @@ export const eventSentences: Sentences<typeof eventRefusals> = {
     ),
   STILL_CLAIMED: ({ name, claimed }) =>
     says(claimedIn(name, claimed), `${unchanged} Schließen Sie stattdessen den Verkauf.`),
+  EVENT_STAYS: ({ name }) =>
+    says(
+      `${name} wurde abgesagt oder verlegt.`,
+      'Die Veranstaltung bleibt, weil die Bücher und die Liste ihrer Gäste sie brauchen.',
+    ),
   STILL_SOLD_BY: ({ name, ticketNames }) =>
     says(
       `${listOf(ticketNames)} ${isOne(ticketNames.length) ? 'gilt' : 'gelten'} für Plätze in ${name}.`,

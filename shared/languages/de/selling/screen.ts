@@ -184,6 +184,7 @@ export const counterText: Catalogue['counterText'] = {
   begun: {
     since: (time, minutes) =>
       minutes < 90 ? `Begann um ${time}, vor ${minutes} Min.` : `Begann um ${time}.`,
+    on: when => `Beginn war ${when}.`,
     allTheSame: 'Die Preistasten verkaufen weiter.',
     next: (name, when) => (name ? `${name}, ${when}` : `Nächste: ${when}`),
   },

@@ -211,7 +211,7 @@ export const healthText = {
   happened: {
     'quorum-lost': ({ closedTill }) =>
       `Selling stopped: ${closedTill ? `${closedTill} was closed` : 'the nodes do not confirm'}`,
-    'quorum-back': ({ lastedMs }) => `Selling continues${lasted(lastedMs)}`,
+    'quorum-back': ({ lastedMs }) => `The nodes confirm again${lasted(lastedMs)}`,
     leader: ({ node = '' }) => `${node} is now the leader`,
     'node-silent': ({ node = '' }) => `${node} does not answer`,
     'node-back': ({ node = '', lastedMs }) => `${node} answers again${lasted(lastedMs)}`,
@@ -230,6 +230,7 @@ export const healthText = {
     'took-over': ({ node = '', by = '' }) => `${by} took over at ${node}`,
     'till-started': ({ lastedMs }) => `This till started${lasted(lastedMs)}`,
     'till-closed': () => 'This till was closed',
+    restored: ({ by = '' }) => `${by} restored a backup`,
     'till-cut-off': () =>
       'Within the next minute, this till stopped without being closed: a power cut or a crash',
   } satisfies Record<ClusterEvent['is'], (event: ClusterEvent) => string>,

@@ -11,7 +11,7 @@ export interface TaskWords {
 
 export const maintenanceText = {
   title: 'Maintenance',
-  intro: 'Everything done here is recorded in the audit trail.',
+  intro: 'Each task is recorded in the audit trail when it ends.',
   closed: 'This till may only sell',
   closedWhy:
     'In a cluster with users, only root can do maintenance. Ask whoever runs the cluster to do it with etcdctl.',

@@ -146,6 +146,7 @@ export const eventsText = {
       `${count(length)} characters are too many: use at most ${count(atMost)}.`,
     start: 'Say when it starts.',
     past: 'This time has passed.',
+    longOver: 'This performance is long over. Copy it, or postpone it with its tickets.',
     sameName: 'This name is already used.',
     passDays: 'A ticket is valid on a day on which the event is not on. Change its days under “Valid on”.',
     end: 'The end must be after the start.',

@@ -198,6 +198,7 @@ export const counterText = {
   begun: {
     since: (time: string, minutes: number) =>
       minutes < 90 ? `Began at ${time}, ${minutes} min ago.` : `Began at ${time}.`,
+    on: (when: string) => `Began on ${when}.`,
     allTheSame: 'The price keys still sell it.',
     next: (name: string | undefined, when: string) => (name ? `${name}, ${when}` : `Next: ${when}`),
   },

@@ -57,6 +57,6 @@ async function removeUnlessClaimed(eventId: string): Promise<void> {
   try {
     await terminal.events.remove({ eventId })
   } catch (error) {
-    if (!isRefusal(error, 'STILL_CLAIMED')) throw error
+    if (!isRefusal(error, 'STILL_CLAIMED') && !isRefusal(error, 'EVENT_STAYS')) throw error
   }
 }

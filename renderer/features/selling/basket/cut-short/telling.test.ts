@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Deal } from '#shared/selling/deal'
+import { onTheDay } from '../../../../testing/on-the-day'
 import { tellingOf } from './telling'
 
 const sale: Deal = {
@@ -14,6 +15,8 @@ const ofSale = (deal?: Deal) => tellingOf({ id: 'order', orderId: 'order', isDon
 const ofStep = (isDone: boolean, deal: Partial<Deal>) =>
   tellingOf({ id: 'step', orderId: 'order', isDone, deal: { ...sale, number: 'T02-000123', ...deal } }, 'UTC')
 const again = 'The order is as it was: do it again there.'
+
+onTheDay('2026-11-20')
 
 describe('of a sale that was not made', () => {
   it('all the cash that was handed over goes back', () => {

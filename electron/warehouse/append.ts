@@ -1,6 +1,6 @@
 /**
  * Hands rows to DuckDB as whole columns, in the memory layout of its C API ("Vectors" in DuckDB's documentation). Its client's
- * own vectors make an object, or a native call, for each value, which takes four times as long.
+ * own vectors make an object, or a native call, for each value, which takes twice as long.
  */
 import {
   BIGINT,

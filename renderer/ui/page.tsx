@@ -18,7 +18,7 @@ export function Page({ title, intro, before, actions, children }: PageProps) {
       <header className="flex min-h-8 shrink-0 items-center gap-2.5">
         {before}
         <h1 className="min-w-0 truncate text-title">{title}</h1>
-        <p className="min-w-0 grow truncate pt-1 text-ink-faint text-meta">{intro}</p>
+        <p className="min-w-0 grow basis-0 truncate pt-1 text-ink-faint text-meta">{intro}</p>
         {actions}
       </header>
       {children}

@@ -223,7 +223,7 @@ export const healthText: Catalogue['healthText'] = {
     'took-over': ({ node = '', by = '' }) => `${by} hat an ${node} übernommen`,
     'till-started': ({ lastedMs }) => `Diese Kasse wurde${lasted(lastedMs)} gestartet`,
     'till-closed': () => 'Diese Kasse wurde beendet',
-    restored: ({ by = '' }) => `${by} hat eine Sicherung wiederhergestellt`,
+    restored: ({ by = '' }) => `${by} hat eine Sicherung eingespielt`,
     'till-cut-off': () => 'In der Minute danach fiel diese Kasse aus: Stromausfall oder Absturz',
   },
 }

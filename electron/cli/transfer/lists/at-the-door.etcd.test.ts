@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
+import type { DoorResult } from '#shared/door/entry'
 import { allUnder } from '../../../cluster/all-under'
 import { keyspace } from '../../../keyspace'
 import { stepOn } from '../../../testing/goods-house'
@@ -16,6 +17,15 @@ const { orderWith, scan, verdictOn } = ticketImportsForEachTest(answerOf, own =>
 
 const imported = (name: string, ...rows: string[]) =>
   house.imported(name, ['Order,Barcode,Event,Row,Seat,Price,Name,Status', ...rows])
+
+/** Lets a guest in anyway. Until the door's list has the ticket, the verdict may be another one, and nobody gets in. */
+async function overrule(code: string, despite: DoorResult): Promise<void> {
+  const result = async () => {
+    const wish = { scanId: newId(), way: 'in', despite } as const
+    return (await house.foyer.staff.door.scan({ ...wish, readings: [code] })).verdicts[0]?.result
+  }
+  await expect.poll(result).toBe('admitted')
+}
 
 it('counts the others of a party that has one barcode, until they are in', async () => {
   await imported('a.csv', 'K1,770001,play,1,1-3,20,Ida Varga,paid', 'K2,770002,play,1,4,20,Ole Brandt,paid')
@@ -50,7 +60,7 @@ it('asks about a ticket that the old system has scanned, also if only a later fi
     stay: [{ name: expect.stringContaining('K2'), why: 'came-in' }],
   })
   expect((await imported('c.csv', ...rows('refunded'))).said).toContain('the guest has come in')
-  await house.foyer.staff.door.scan({ scanId: newId(), way: 'in', readings: ['770001'], despite: 'ask' })
+  await overrule('770001', 'ask')
   expect(await scan('770001')).toBe('already-in')
 })
 
@@ -184,7 +194,7 @@ it('settles the entries of a cancelled and an unpaid ticket that a later list ha
     ['770001', 'refunded'],
     ['770002', 'unpaid'],
   ] as const)
-    await house.foyer.staff.door.scan({ scanId: newId(), way: 'in', readings: [code], despite })
+    await overrule(code, despite)
   await expect
     .poll(() => allUnder(house.foyer.keys, keyspace.entry.prefix()), { timeout: 10_000 })
     .toHaveLength(2)

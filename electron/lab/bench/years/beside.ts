@@ -7,10 +7,11 @@ import { promisify } from 'node:util'
 import type { TerminalClient } from '#shared/contract/index'
 import type { Invocation } from '../../../cli/command'
 import { ensureBuilt, inBuild } from '../../../testing/built'
+import { told } from '../../../testing/told'
 import { countOf } from '../flags'
 import { besideInWords, besideResult, type Round } from './beside-report'
 import { fillHouse, type House } from './houses'
-import { firstOf, openCounter, withTill } from './running-till'
+import { openCounter, withTill } from './running-till'
 
 /** A rush at several counters. */
 const betweenSalesMs = 400
@@ -23,21 +24,21 @@ type Work = (terminal: TerminalClient, house: House) => Promise<unknown>
 const works: Record<string, Work> = {
   async backup({ backups }) {
     await backups.backUp({})
-    const { problem } = await firstOf(backups.state({}), ({ task }) => !task)
+    const { problem } = await told(backups.state({}), ({ task }) => !task)
     if (problem) throw new Error(`The backup failed: ${problem.reason}`)
   },
   async proof({ proof }) {
     await proof.begin({})
-    const { failed } = await firstOf(proof.state({}), ({ running }) => !running)
+    const { failed } = await told(proof.state({}), ({ running }) => !running)
     if (failed) throw new Error(`The proof failed: ${failed}`)
   },
   audit: (_, { dataDir }) =>
     promisify(execFile)(process.execPath, [inBuild('main', 'command.js'), 'audit', '--data-dir', dataDir]),
   async 'reports’ copy'({ reports }) {
-    const begun = firstOf(reports.state({}), ({ phase }) => phase !== 'live')
+    const begun = told(reports.state({}), ({ phase }) => phase !== 'live')
     await reports.rebuild({})
     await begun
-    await firstOf(reports.state({}), ({ phase }) => phase === 'live')
+    await told(reports.state({}), ({ phase }) => phase === 'live')
   },
 }
 
@@ -68,10 +69,10 @@ async function sellDuring(terminal: TerminalClient, work: () => Promise<unknown>
 export function measureBeside(house: House, rounds: number, say: (line: string) => void): Promise<Round[]> {
   return withTill(house, async terminal => {
     const alone = () => sellDuring(terminal, () => pause(aloneMs))
-    await firstOf(terminal.reports.state({}), ({ phase }) => phase === 'live')
+    await told(terminal.reports.state({}), ({ phase }) => phase === 'live')
     // The third node starts late, a backup may be due, and new code is slow.
     for (let n = 0; n < 2; n++) await alone()
-    await firstOf(terminal.backups.state({}), ({ task }) => !task)
+    await told(terminal.backups.state({}), ({ task }) => !task)
     const measured: Round[] = []
     let before = await alone()
     for (let round = 1; round <= rounds; round++)

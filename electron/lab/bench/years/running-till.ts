@@ -6,17 +6,10 @@ import type { TerminalClient } from '#shared/contract/index'
 import { saleStateOf } from '#shared/events/sale-state'
 import { readRunning } from '../../../data-folder/run-record'
 import { inBuild } from '../../../testing/built'
+import { told } from '../../../testing/told'
 import { openWindow } from '../../../testing/window'
 import { pidsWith } from '../process-costs'
 import type { House } from './houses'
-
-export async function firstOf<Item>(
-  feed: Promise<AsyncIterable<Item>>,
-  fits: (item: Item) => unknown = () => true,
-): Promise<Item> {
-  for await (const item of await feed) if (fits(item)) return item
-  throw new Error('The feed has ended')
-}
 
 /** Starts the built till of a house with its three nodes, runs `work` as its admin, and ends them all. */
 export async function withTill<T>(
@@ -33,7 +26,7 @@ export async function withTill<T>(
       await pause(20)
     }
     const { terminal, close } = await openWindow(address)
-    await firstOf(terminal.system.status({}), ({ value }) => value.phase === 'selling')
+    await told(terminal.system.status({}), ({ value }) => value.phase === 'selling')
     await terminal.session.signIn(admin)
     return await work(terminal, till.pid).finally(close)
   } finally {
@@ -45,12 +38,12 @@ export async function withTill<T>(
 
 /** Opens the `nth` event that is on sale. @returns a function that sells one ticket of it */
 export async function openCounter(terminal: TerminalClient, nth = 0) {
-  const list = await firstOf(terminal.events.feed({}))
+  const list = await told(terminal.events.feed({}))
   const events = list.kind === 'snapshot' ? list.value.events : []
   const onSale = events.filter(own => saleStateOf(own, Date.now()) === 'on-sale' && own.left > 0)
   const { eventId = '' } = onSale[nth % onSale.length] ?? {}
   if (!eventId) throw new Error(`None of ${events.length} events is on sale`)
-  const house = await firstOf(terminal.events.house({ eventId }))
+  const house = await told(terminal.events.house({ eventId }))
   const [type] = house.kind === 'snapshot' ? house.value.ticketTypes : []
   const { priceType = '', priceMinor = 0 } = type?.prices[0] ?? {}
   return () =>

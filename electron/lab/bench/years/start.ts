@@ -6,9 +6,10 @@ import type { Order } from '#shared/orders/order'
 import { readOrDrawCluster } from '../../../cluster/local/cluster-file'
 import { clientUrl } from '../../../cluster/local/node-arguments'
 import { waitForQuorum } from '../../../cluster/local/quorum'
+import { told } from '../../../testing/told'
 import { ownBytes, pidsWith } from '../process-costs'
 import { type House, pastSeed } from './houses'
-import { firstOf, openCounter, withTill } from './running-till'
+import { openCounter, withTill } from './running-till'
 
 /** One start of a house. Times are milliseconds, and memory is `RssAnon` in MB just after the sale. */
 export interface Start {
@@ -73,7 +74,7 @@ export async function startAndSell(house: House, waitsForReports = false): Promi
       tillMb: await mb(tillPid),
       ...(orders > 0 && (await openFirstOrder(terminal))),
     }
-    if (waitsForReports) await firstOf(terminal.reports.state({}), ({ phase }) => phase === 'live')
+    if (waitsForReports) await told(terminal.reports.state({}), ({ phase }) => phase === 'live')
     return start
   })
 }

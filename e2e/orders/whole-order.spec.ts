@@ -79,3 +79,16 @@ test('F9 refunds to the card, and a key that a form does not take says so and ho
   await press('F9')
   await expect(confirm).toContainText('Give back €16.00 on the card')
 })
+
+test('a key right behind a digit is for the ticket that the digit has chosen', async ({ till }) => {
+  const counter = await openCounter(till, 'manager')
+  const { page } = counter
+  const { acts } = new OrdersPage(page)
+  await counter.openEvent(event)
+  await countKeys(page).press('F1', 'F1', 'Enter')
+  await counter.lastSale.getByRole('link').click()
+  await expect(acts).toContainText('Refund')
+  await Promise.all([page.keyboard.press('1'), page.keyboard.down('Alt'), page.keyboard.press('r')])
+  await page.keyboard.up('Alt')
+  await expect(acts).toContainText('Refund: 1 ticket')
+})

@@ -1,4 +1,5 @@
 import { useLayoutEffect, useRef } from 'react'
+import { flushSync } from 'react-dom'
 import { hearKeys, pressAgain, withdraw } from '../heard-keys'
 import { createBursts, longestStallMs, type Scan, stalledStart, type Verdict } from './bursts'
 import { type Field, focusedField, remember, setValue } from './field'
@@ -39,7 +40,8 @@ function listen(isScanIn: IsScanIn, onScan: OnScan, atOnce: boolean): () => void
     const { keys, field, restore } = waiting
     waiting = undefined
     if (verdict === 'typed') {
-      if (!field) for (const key of keys) pressAgain(key, 'scanner')
+      // The next key may be on its way already, and must find the screen as these keys leave it.
+      if (!field) for (const key of keys) flushSync(() => pressAgain(key, 'scanner'))
     } else if (
       !field ||
       (verdict.isEnded && field.dataset.keepsFastKeys === undefined) ||

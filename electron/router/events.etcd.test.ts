@@ -5,19 +5,24 @@ import { startApp } from '../testing/app'
 import { smallHouse } from '../testing/house'
 import { houseForEachTest } from '../testing/house-for-each-test'
 import { sellSeats } from '../testing/printing-till'
+import { told } from '../testing/told'
 
 const house = houseForEachTest()
 
-it('lists what is over by the clock of the till', async () => {
+it('lists what is over by the clock of the till, and says so with its orders', async () => {
   let passedMs = 0
   const clock = { ...systemClock, now: () => Date.now() + passedMs }
   await using terminal = await startApp(house.cluster, { namespace: house.namespace, clock })
   const page = terminal.page()
   await page.session.setUp({ operationId: newId(), name: 'Ines', username: 'ines', password: 'lighthouse-7' })
   const over = async () => (await page.events.list({ which: 'over', offset: 0, limit: 10 })).events.length
+  const { orderId } = (await sellSeats(page, 0)).order
+  const orderView = () => told(page.orders.view({ orderId }))
   expect(await over()).toBe(0)
+  expect(await orderView()).not.toMatchObject({ value: { over: expect.anything() } })
   passedMs = 30 * 86_400_000
   expect(await over()).toBe(1)
+  expect(await orderView()).toMatchObject({ value: { over: [{ eventId: smallHouse.eventId }] } })
 
   const [{ name = '' } = {}] = (await page.events.list({ which: 'over' })).events
   const foundBy = async (text: string) => (await page.events.list({ which: 'over', text })).events.length

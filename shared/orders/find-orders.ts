@@ -142,6 +142,8 @@ export const orderView = z.looseObject({
     .optional(),
   /** The tickets for an old date that the guest may give up, by their positions among the order's lines. A clash has 0, a reservation none. */
   postponed: z.array(performance.extend({ lines: z.array(z.number()) })).optional(),
+  /** The performances of its tickets that are over. */
+  over: z.array(performance).optional(),
   /** How long after the sale this house lets it be voided, and a payment be corrected. */
   limits: z.looseObject({ voidWithinMs: z.number(), correctWithinMs: z.number() }),
 })

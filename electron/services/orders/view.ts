@@ -1,5 +1,7 @@
+import { isListed } from '#shared/events/event'
 import type { OrderView } from '#shared/orders/find-orders'
 import type { Order } from '#shared/orders/order'
+import { keptLines } from '#shared/orders/order-rules'
 import type { KeyValue } from '../../cluster/model'
 import { mirror } from '../../cluster/watch'
 import { keyspace } from '../../keyspace'
@@ -48,6 +50,7 @@ export function createOrderViews({ connection, replica, clock, buyers, log }: Vi
       used: await usedTickets({ connection, replica, clock }, order),
       firstPayments: (await asFirstPaid(connection, order)).payments,
       priceLists: priceListsOf(replica.state, order),
+      over: overIn(replica.state, order, clock.now()),
       limits: { ...changeLimits(replica) },
     }
   }
@@ -135,4 +138,10 @@ function priceListsOf({ houses }: ReplicaState, { lines }: Order): OrderView['pr
   return [...types].flatMap(type =>
     type ? [{ eventId: type.eventId, ticketType: type.type, prices: type.prices }] : [],
   )
+}
+
+function overIn({ houses }: ReplicaState, order: Order, nowMs: number): OrderView['over'] {
+  const events = new Set(keptLines(order).flatMap(line => houses.get(line.eventId)?.event?.value ?? []))
+  const over = [...events].filter(event => !event.cancellation && !isListed(event, nowMs))
+  return over.length > 0 ? over.map(({ eventId, name, start }) => ({ eventId, name, start })) : undefined
 }

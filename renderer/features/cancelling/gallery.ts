@@ -8,7 +8,7 @@ const at = '2026-03-12T10:00:00.000Z'
 const cancellation = { operationId: 'off', terminalId: 'T01', by: 'manager', at, done: true }
 
 const guests =
-  (isCancelled: boolean) =>
+  (isCancelled: boolean, times = {}) =>
   ({ answers, seated }: Recording) => {
     const parties = names.map(
       (name, n): ConcernedParty => ({
@@ -33,7 +33,11 @@ const guests =
         ],
       }),
     )
-    const event = { ...seated.value.event, ...(isCancelled && { status: 'cancelled', cancellation }) }
+    const event = {
+      ...seated.value.event,
+      ...times,
+      ...(isCancelled && { status: 'cancelled', cancellation }),
+    }
     const waiting = [
       {
         partyId: 'wish-1',
@@ -96,6 +100,12 @@ export const states: Record<string, State> = {
     change: guests(false),
     keys: ['Alt+x'],
     shows: ({ cancellingText }) => cancellingText.cancel.answers.no,
+  },
+  'cancelling/long-past': {
+    path: '/tonight/:seated/cancel',
+    change: guests(false, { start: '2023-03-03T19:30:00.000Z' }),
+    keys: ['Alt+x'],
+    shows: ({ cancellingText }) => cancellingText.cancel.isPast('|').split('|')[1] ?? '',
   },
   'cancelling/bank': {
     path: '/manage/events/cancel/:seated',

@@ -45,6 +45,17 @@ export const states: Record<string, State> = {
     change: imported,
     shows: ({ ordersText }) => ordersText.detail.byFile.buyer,
   },
+  'order/over': {
+    path: '/orders/:order',
+    change({ answers }) {
+      const view = answers['orders.view'].value
+      for (const line of view.order.lines) line.eventStart = '2023-03-03T19:30:00.000Z'
+      view.over = view.order.lines
+        .slice(0, 1)
+        .map(({ eventId, eventName: name, eventStart: start }) => ({ eventId, name, start }))
+    },
+    shows: ({ ordersText }) => ordersText.isOver(''),
+  },
   'order/failing': {
     path: '/orders/:order',
     answers: { 'orders.view': new Refusal('NOT_FOUND', { what: 'order', id: '' }) },

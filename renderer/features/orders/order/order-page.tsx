@@ -28,6 +28,7 @@ import { CalledOffCallouts } from './called-off-callouts'
 import { ChangedElsewhere } from './changed-elsewhere'
 import { GoodsCard } from './goods-card'
 import { MoneyCard } from './money-card'
+import { OverCallout } from './over-callout'
 import { PaperCallout } from './paper-callout'
 import { TicketsCard } from './tickets-card'
 import { Timeline } from './timeline'
@@ -89,6 +90,7 @@ function Shown({ view, code }: { view: OrderView; code: string | undefined }) {
         <CalledOffCallouts view={view} />
         <GivenUp orderId={order.orderId} />
         {!isLocked && <MayLackSteps order={order} />}
+        <OverCallout over={view.over} />
         <UsedCallout used={view.used} order={order} />
         <MailCallout mail={mail} />
         {!isLocked &&

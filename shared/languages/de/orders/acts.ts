@@ -107,6 +107,8 @@ export const actsText = {
   allOf: n => `Alle ${tickets(n)}`,
   until: 'Reserviert bis',
   untilQuick: { hour: 'Eine Stunde länger', tonight: 'Bis eine Stunde vor Beginn', day: 'Einen Tag länger' },
+  isOver: performance => `${performance} ist vorbei.`,
+  areOver: performances => `${performances} Vorstellungen dieses Auftrags sind vorbei.`,
   soldByAgency: agency =>
     `${agency} hat das Geld für diesen Auftrag eingenommen. Wenn ${agency} selbst erstattet, wählen Sie „Vorverkaufsstelle“: Hier fließt dann kein Geld, und sie schuldet dem Haus weniger.`,
   insteadOf: seat => `statt ${seat}`,

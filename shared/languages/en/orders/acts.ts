@@ -107,6 +107,8 @@ export const actsText = {
   allOf: (n: number) => `All ${tickets(n)}`,
   until: 'Kept until',
   untilQuick: { hour: 'One more hour', tonight: 'Until an hour before the start', day: 'One more day' },
+  isOver: (performance: string) => `${performance} is over.`,
+  areOver: (performances: number) => `${performances} of this order’s performances are over.`,
   soldByAgency: (agency: string) =>
     `${agency} took the money for this order. If ${agency} refunds the guest, choose “Agency”: no money leaves here, and it owes the house less.`,
   insteadOf: (seat: string) => `instead of ${seat}`,

@@ -131,6 +131,10 @@ const taskState = z.looseObject({
     .optional(),
   /** For a drill: the longest time without a confirmed write. */
   pauseMs: z.number().optional(),
+  /** After making room: by how much the largest node's file shrank, what it still holds, and the smallest quota. */
+  room: z
+    .looseObject({ freedBytes: z.number(), usedBytes: z.number(), quotaBytes: z.number().optional() })
+    .optional(),
   /** Why, if the task failed. */
   problem: message.optional(),
 })

@@ -259,7 +259,7 @@ describe('tasks with the cluster', () => {
     const over = new AbortController()
     const pause = longestPause(open.connection, over.signal)
     const outcome = await open.run({ task: 'make-room' }).finally(() => over.abort())
-    expect(outcome).toMatchObject({ phase: 'done' })
+    expect(outcome).toMatchObject({ phase: 'done', room: { quotaBytes: Math.min(...(await quotas())) } })
     // etcd lengthens its file in steps of 16 MiB, so a quota this small may double twice.
     expect(Math.min(...(await quotas()))).toBeGreaterThanOrEqual(2 * larger)
     expect(await pause).toBeLessThan(promisedMs(3_000))
@@ -284,7 +284,10 @@ describe('tasks with the cluster', () => {
       for (const size of sizes()) expect(size).toBeGreaterThan(15e6)
     })
 
-    expect(await open.run({ task: 'make-room' })).toMatchObject({ phase: 'done' })
+    const { phase, room } = (await open.run({ task: 'make-room' })) ?? {}
+    expect(phase).toBe('done')
+    expect(room?.freedBytes).toBeGreaterThan(10e6)
+    expect(room?.usedBytes).toBeLessThan(5e6)
     await write()
     await eventually(() => {
       for (const size of sizes()) expect(size).toBeLessThan(5e6)

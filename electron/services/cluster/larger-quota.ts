@@ -3,11 +3,15 @@ import { coded, MessageError } from '#shared/languages/coded'
 import type { Node } from '../../cluster/health'
 import { readMeasurements } from '../../cluster/health/measurements'
 import { hasOutgrown, indexingMs } from '../../cluster/local/database-size'
+import type { Connection } from '../../cluster/model'
 import { nodesInTurn } from './in-turn'
 import { untilAnswers } from './seen-nodes'
 import type { Work, WorkOptions } from './work'
 
 const restartsWithinMs = 60_000
+
+export const quotaAt = async ({ care }: Connection, endpoint: string): Promise<number> =>
+  readMeasurements(await care.metrics(endpoint)).quotaBytes
 
 /**
  * Restarts, one at a time, the nodes whose data takes more than half their quota: a node starts with a quota that fits its
@@ -15,7 +19,6 @@ const restartsWithinMs = 60_000
  */
 export function enlargeQuota(options: WorkOptions): Work {
   const { connection, health, home } = options
-  const { care } = connection
 
   function restarterOf({ name }: Node): (() => Promise<void>) | undefined {
     const { nodes, keeper } = home
@@ -28,12 +31,10 @@ export function enlargeQuota(options: WorkOptions): Work {
     return keeper && computer && (() => keeper.ask('restartNode', computer.id))
   }
 
-  const quotaAt = async (endpoint: string) => readMeasurements(await care.metrics(endpoint)).quotaBytes
-
   async function untilLarger(name: string, endpoint: string, quotaBytes: number): Promise<void> {
     const giveUpAt = performance.now() + restartsWithinMs + indexingMs(quotaBytes)
     const isBack = async () =>
-      (await quotaAt(endpoint).catch(() => 0)) > quotaBytes &&
+      (await quotaAt(connection, endpoint).catch(() => 0)) > quotaBytes &&
       (await connection.members()).some(member => member.endpoint === endpoint && member.answers)
     while (!(await isBack())) {
       if (performance.now() > giveUpAt) throw new MessageError(coded.cluster.silent(name))
@@ -49,7 +50,7 @@ export function enlargeQuota(options: WorkOptions): Work {
       const restart = restarterOf(node)
       if (!restart || endpoint === undefined) continue
       const status = (await connection.members()).find(member => member.endpoint === endpoint)
-      const quotaBytes = await quotaAt(endpoint)
+      const quotaBytes = await quotaAt(connection, endpoint)
       if (!status?.answers || !hasOutgrown(quotaBytes, status.dbSizeBytes ?? 0)) continue
       await relieve(node, status.leader)
       step({ is: 'enlarging', node: name })

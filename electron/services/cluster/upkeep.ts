@@ -5,7 +5,7 @@ import { coded, MessageError } from '#shared/languages/coded'
 import type { HealthWatch } from '../../cluster/health'
 import { ClusterFailure, type Connection } from '../../cluster/model'
 import { nodesInTurn } from './in-turn'
-import { enlargeQuota } from './larger-quota'
+import { enlargeQuota, quotaAt } from './larger-quota'
 import { nodeNamed } from './seen-nodes'
 import type { TaskOf, Work, WorkOptions } from './work'
 
@@ -59,8 +59,10 @@ export function upkeep(task: Upkeep, options: WorkOptions): Work {
     case 'make-room':
       expectAll(health)
       return async (step, calledOff) => {
+        const before = await spaceNow(connection)
         for (const work of [compact, defragment, enlargeQuota(options), disarm]) await work(step, calledOff)
-        return {}
+        const { fileBytes, ...after } = await spaceNow(connection)
+        return { room: { ...after, freedBytes: Math.max(0, before.fileBytes - fileBytes) } }
       }
     case 'compact':
       return compact
@@ -77,6 +79,20 @@ export function upkeep(task: Upkeep, options: WorkOptions): Work {
         return {}
       }
     }
+  }
+}
+
+/** Asks the nodes themselves, because what the health page has may be some seconds old. */
+async function spaceNow(connection: Connection) {
+  const members = (await connection.members()).filter(member => member.answers)
+  const quotas = await Promise.all(
+    members.map(({ endpoint }) => quotaAt(connection, endpoint).catch(() => 0)),
+  )
+  const known = quotas.filter(bytes => bytes > 0)
+  return {
+    fileBytes: Math.max(0, ...members.map(({ dbSizeBytes = 0 }) => dbSizeBytes)),
+    usedBytes: Math.max(0, ...members.map(({ dbInUseBytes = 0 }) => dbInUseBytes)),
+    ...(known.length > 0 && { quotaBytes: Math.min(...known) }),
   }
 }
 

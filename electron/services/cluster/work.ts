@@ -19,6 +19,6 @@ export interface WorkOptions {
 export type Work = (
   step: (step: TaskStep) => void,
   calledOff: AbortSignal,
-) => Promise<Pick<TaskState, 'pauseMs'>>
+) => Promise<Pick<TaskState, 'pauseMs' | 'room'>>
 
 export type TaskOf<Name extends ClusterTask['task']> = Extract<ClusterTask, { task: Name }>

@@ -80,6 +80,15 @@ export const states: Record<string, State> = {
     path: '/cluster/maintenance',
     shows: ({ maintenanceText }) => maintenanceText.tasks.drill.says,
   },
+  'maintenance/room-made': {
+    path: '/cluster/maintenance',
+    change({ answers }) {
+      const health = answers['cluster.health']
+      const room = { freedBytes: 4.1e8, usedBytes: 2.4e9, quotaBytes: 8 * 1024 ** 3 }
+      health.task = { task: { task: 'make-room' }, since: health.at, phase: 'done', room }
+    },
+    shows: ({ maintenanceText }) => maintenanceText.tasks['make-room'].done,
+  },
   'keyspace/empty': { path: '/admin/keyspace', shows: ({ adminText }) => adminText.keyspace.notRun },
   'unreadable/empty': { path: '/admin/unreadable', shows: ({ adminText }) => adminText.unreadable.none },
 }

@@ -6,8 +6,9 @@ import { maintenanceText } from '../../../ui/text/later'
 const longPauseMs = 5_000
 
 /** A task's current step, or its outcome. */
-export function taskSentence({ phase, step, pauseMs, problem }: TaskState): string {
+export function taskSentence({ phase, step, pauseMs, room, problem }: TaskState): string {
   if (phase === 'running') return step ? maintenanceText.steps[step.is](step.node ?? '', step.version) : ''
   if (phase === 'failed') return worded(problem ?? '')
+  if (room) return maintenanceText.room(room.freedBytes, room.usedBytes, room.quotaBytes)
   return pauseMs === undefined ? '' : maintenanceText.pause(pauseMs, pauseMs < longPauseMs)
 }

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../..'
-import { counted, duration } from '../format'
+import { bytes, counted, duration } from '../format'
 
 export const maintenanceText: Catalogue['maintenanceText'] = {
   title: 'Wartung',
@@ -20,6 +20,8 @@ export const maintenanceText: Catalogue['maintenanceText'] = {
   callOff: 'Abbrechen',
   running: name => `${name}: läuft`,
   failed: name => `${name}: gescheitert`,
+  room: (freed, used, quota) =>
+    `${freed > 0 ? `${bytes(freed)} wurden frei.` : 'Es gab nichts freizugeben.'} Die Daten des Hauses belegen ${bytes(used)}${quota ? ` von ${bytes(quota)}` : ''}.`,
   pause: (ms, wentOn) =>
     `Die längste Pause dauerte ${duration(ms)}. ${wentOn ? 'Der Verkauf ging weiter, und der Knoten ist zurück.' : 'Das hat den Verkauf gestoppt: Ein weiterer Knoten fiel aus, oder der Computer ist zu langsam. Der Knoten ist zurück.'}`,
   peerUrl: 'Adresse für die anderen Knoten',
@@ -78,7 +80,7 @@ export const maintenanceText: Catalogue['maintenanceText'] = {
       name: 'Platz schaffen',
       says: 'Löscht alte Änderungen und gibt ihren Speicher frei. Ist dann noch mehr als die Hälfte belegt, wird die Grenze verdoppelt. Jeder Knoten ist der Reihe nach eine Weile beschäftigt; bei nur einem Knoten stockt der Verkauf.',
       begin: 'Jetzt Platz schaffen',
-      done: 'Es ist wieder Platz',
+      done: '„Platz schaffen“ ist fertig',
     },
     compact: {
       name: 'Verdichten',

@@ -1,5 +1,5 @@
 import type { ClusterTask, TaskStep } from '../../../cluster/contract'
-import { counted, duration } from '../format'
+import { bytes, counted, duration } from '../format'
 
 /** What each task is called, what it does to selling, and how it ended. */
 export interface TaskWords {
@@ -28,6 +28,8 @@ export const maintenanceText = {
   callOff: 'Cancel',
   running: (name: string) => `${name}: in progress`,
   failed: (name: string) => `${name}: failed`,
+  room: (freed: number, used: number, quota: number | undefined) =>
+    `${freed > 0 ? `It freed ${bytes(freed)}.` : 'There was nothing to free.'} The house’s data takes ${bytes(used)}${quota ? ` of ${bytes(quota)}` : ''}.`,
   pause: (ms: number, wentOn: boolean) =>
     `The longest time without a confirmed write was ${duration(ms)}. ${
       wentOn
@@ -87,7 +89,7 @@ export const maintenanceText = {
       name: 'Make room',
       says: 'Deletes old changes and frees their space. If more than half is still in use, it doubles the limit. Each node in turn is busy for a while; with a single node, selling pauses.',
       begin: 'Make room now',
-      done: 'There is space again',
+      done: 'Making room is finished',
     },
     compact: {
       name: 'Compact',

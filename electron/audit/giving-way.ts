@@ -10,7 +10,7 @@ export const usualWay = {
   afterMs: 10_000,
   /** The house counts as selling for so long after a till's last record. */
   sellsForMs: 60_000,
-  restsPerWork: 2,
+  restsPerWork: 3,
   /** All rests together. etcd keeps the revision that is being read for an hour. */
   restsAtMostMs: 10 * 60_000,
 }

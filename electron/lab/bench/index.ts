@@ -35,7 +35,8 @@ const benches: Record<string, { summary: string; load(): Promise<Command['run']>
     load: async () => (await import('./years')).benchYears,
   },
   beside: {
-    summary: 'a sale during a backup, a proof, an audit and a new copy for reports, with --sold past orders',
+    summary:
+      'a sale during a backup, a proof, an audit, a new copy for reports and upkeep, with --sold past orders',
     load: async () => (await import('./years/beside')).benchBeside,
   },
   cancel: {

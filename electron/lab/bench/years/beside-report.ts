@@ -6,6 +6,8 @@ export interface Round {
   workMs: number
   besideMs: number[]
   aloneMs: number[]
+  /** The largest node's file afterwards, and what it holds. */
+  after: { fileMb: number; usedMb: number }
 }
 
 const rounded = (value: number, digits: number) => Number(value.toFixed(digits))
@@ -31,13 +33,22 @@ export function besideResult(rounds: readonly Round[]) {
       own.map(round => round.workMs),
       0.5,
     )
-    return { name, seconds: Math.round(workMs / 1_000), median: at(0.5), p95: at(0.95), longest: at(1) }
+    const { fileMb = 0, usedMb = 0 } = own.at(-1)?.after ?? {}
+    return {
+      name,
+      seconds: Math.round(workMs / 1_000),
+      median: at(0.5),
+      p95: at(0.95),
+      longest: at(1),
+      after: { fileMb: rounded(fileMb, 1), usedMb: rounded(usedMb, 1) },
+    }
   })
 }
 
 export const besideInWords = (works: ReturnType<typeof besideResult>): string[] =>
   works.map(
-    ({ name, seconds, median, p95, longest }) =>
+    ({ name, seconds, median, p95, longest, after }) =>
       `The ${name} takes ${seconds} s. Meanwhile a sale takes ${median.besideMs} ms instead of ${median.aloneMs} ` +
-      `(${median.ratio} times); p95 ${p95.besideMs} instead of ${p95.aloneMs}; the longest ${longest.besideMs}.`,
+      `(${median.ratio} times); p95 ${p95.besideMs} instead of ${p95.aloneMs}; the longest ${longest.besideMs}. ` +
+      `Then a node holds ${after.usedMb} MB in a file of ${after.fileMb}.`,
   )

@@ -18,9 +18,20 @@ const betweenSalesMs = 400
 /** How long the till sells alone, before and after each work. */
 const aloneMs = 15_000
 
+/** Resolves when it is done. */
 type Work = (terminal: TerminalClient, house: House) => Promise<unknown>
 
-/** Each resolves when it is done. */
+const upkeep =
+  (task: 'compact' | 'defragment'): Work =>
+  async ({ cluster }) => {
+    await cluster.begin({ task })
+    const ended = await told(
+      cluster.health({}),
+      now => now.task?.task.task === task && now.task.phase !== 'running',
+    )
+    if (ended.task?.phase !== 'done') throw new Error(`The task ${task} failed`)
+  }
+
 const works: Record<string, Work> = {
   async backup({ backups }) {
     await backups.backUp({})
@@ -40,6 +51,15 @@ const works: Record<string, Work> = {
     await begun
     await told(reports.state({}), ({ phase }) => phase === 'live')
   },
+  compaction: upkeep('compact'),
+  defragmentation: upkeep('defragment'),
+}
+
+/** The size of the largest node's file, and of what it holds, in MB. The health feed asks the nodes every second. */
+async function sizesMb({ cluster }: TerminalClient): Promise<Round['after']> {
+  const freshAt = Date.now() + 2_000
+  const { space } = await told(cluster.health({}), ({ at }) => Date.parse(at) > freshAt)
+  return { fileMb: (space.fileBytes ?? 0) / 1e6, usedMb: (space.usedBytes ?? 0) / 1e6 }
 }
 
 /** Sells until `work` is done. @returns how long each sale took */
@@ -81,7 +101,13 @@ export function measureBeside(house: House, rounds: number, say: (line: string) 
         const besideMs = await sellDuring(terminal, () => work(terminal, house))
         const workMs = performance.now() - startedAt
         const after = await alone()
-        measured.push({ name, workMs, besideMs, aloneMs: [...before, ...after] })
+        measured.push({
+          name,
+          workMs,
+          besideMs,
+          aloneMs: [...before, ...after],
+          after: await sizesMb(terminal),
+        })
         before = after
         say(`${round}/${rounds}: ${besideInWords(besideResult(measured.slice(-1)))}`)
       }

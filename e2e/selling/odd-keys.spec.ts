@@ -2,7 +2,7 @@ import { tillsNow } from '../drivers/clock'
 import { editEvent } from '../drivers/edit-event'
 import { expect, test } from '../fixtures'
 import { inSoak } from '../hosts'
-import type { CounterPage } from '../pages/counter-page'
+import { type CounterPage, openCounter } from '../pages/counter-page'
 
 const event = 'Night Freight' // an adult is €16, a child €8
 
@@ -269,3 +269,15 @@ test(
     await edited.back()
   },
 )
+
+test('the counter keeps its performance while a manager looks at another', async ({ till }) => {
+  const counter = await openCounter(till, 'manager')
+  const { page } = counter
+  await counter.openEvent('The Salt Road')
+  const address = page.url()
+  await page.getByRole('link', { name: 'Manage', exact: true }).click()
+  await page.getByRole('link', { name: 'Night Freight' }).first().click()
+  await expect(page.getByRole('heading', { level: 1, name: 'Night Freight' })).toBeVisible()
+  await page.getByRole('link', { name: 'Counter', exact: true }).click()
+  await expect(page).toHaveURL(address)
+})

@@ -46,6 +46,12 @@ export const states: Record<string, State> = {
     change: ({ answers }) => answers['events.feed'].value.events.splice(0),
     shows: ({ counterText }) => counterText.nothingOnSale,
   },
+  'counter/long-over': {
+    ...standing,
+    change: ({ standing }) =>
+      Object.assign(standing.value.event, { start: '2023-03-03T19:30:00.000Z', end: undefined }),
+    shows: ({ counterText }) => counterText.begun.on('|').split('|')[0] ?? '',
+  },
   'counter/tender': { ...standing, keys: hundredForTwo, shows: ({ counterText }) => counterText.received },
   'counter/change': {
     ...standing,

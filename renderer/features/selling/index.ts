@@ -10,6 +10,7 @@ import { loadedLater } from '../../ui/loaded-later'
 import { toggleOverlay } from '../../ui/overlay'
 import { appText, basketText, paletteText } from '../../ui/text'
 import { CounterScreen } from './counter-screen'
+import { forgetEventInFront } from './events/use-event-in-front'
 import { keyOf } from './keys/keys'
 
 export const feature: Feature = {
@@ -72,5 +73,6 @@ export const feature: Feature = {
     { needs: 'cashier', follow: followAside },
     // The counter chooses the house that is followed. It ends with the session.
     { needs: 'cashier', follow: () => () => showHouse(undefined) },
+    { needs: 'cashier', follow: () => forgetEventInFront },
   ],
 }

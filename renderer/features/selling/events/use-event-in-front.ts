@@ -1,6 +1,5 @@
 import { useEffect, useEffectEvent } from 'react'
 import { useEvents } from '../../../stores/events'
-import { useHouse } from '../../../stores/house'
 import { exchangeInForce } from '../../../till/exchange/exchange-store'
 import { useExchange } from '../../../till/page-till'
 import { eventInFront } from './event-in-front'
@@ -14,6 +13,7 @@ export function useEventInFront(eventId: string | undefined, onOpen: (eventId: s
   // biome-ignore lint/correctness/useExhaustiveDependencies: once an address, not again when the list changes
   useEffect(() => {
     const isExchanging = useExchange.getState().exchange !== undefined
+    shownLast = eventId ?? shownLast
     if (eventId !== undefined && !isExchanging) beforeExchange = undefined
     if (eventId !== undefined || !known) return
     const inFront = (isExchanging ? undefined : ifKnown(beforeExchange)) ?? before() ?? next()
@@ -39,9 +39,13 @@ useExchange.subscribe((now, was) => {
   if (now.exchange && !was.exchange) beforeExchange ??= before()
 })
 
-function before(): string | undefined {
-  const state = useHouse.getState()
-  return state.status === 'none' ? undefined : ifKnown(state.eventId)
+/** Other screens show houses too, so the house on the screen may not be the counter's. */
+let shownLast: string | undefined
+const before = () => ifKnown(shownLast)
+
+/** The next cashier begins with the next event on sale. */
+export function forgetEventInFront(): void {
+  shownLast = undefined
 }
 
 const ifKnown = (eventId: string | undefined) =>

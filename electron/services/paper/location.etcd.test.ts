@@ -1,6 +1,11 @@
 import { expect, it } from 'vitest'
 import type { ListEntry } from '#shared/events/house-lists'
+import { put } from '../../cluster/txn'
+import { keyspace } from '../../keyspace'
+import { smallHouse } from '../../testing/house'
 import { sellSeats, startPrintingTill } from '../../testing/printing-till'
+import { told } from '../../testing/told'
+import { workerCluster } from '../../testing/worker-cluster'
 
 it('prints the place under date and time, and the house’s street only for a place in the house', async () => {
   await using till = await startPrintingTill()
@@ -19,4 +24,35 @@ it('prints the place under date and time, and the house’s street only for a pl
   const away = await printed(1)
   expect(away).toMatch(/\d\d:\d\d\|Chapel\|Rua Nova 1, Porto\|/)
   expect(away).not.toContain('Mill Quay')
+})
+
+it('heads a receipt with the house, also for an event of another venue', async () => {
+  await using till = await startPrintingTill({ printsTickets: false })
+  const { page, printer } = till
+  const { orderId } = (await sellSeats(page, 0)).order
+  const keys = (await workerCluster()).connection(till.namespace)
+  const eventKey = keyspace.event.key(smallHouse.eventId)
+  const kv = await keys.get(eventKey)
+  if (!kv) throw new Error('The small house has no event')
+  const venue = {
+    venueId: 'other',
+    name: 'The Annex',
+    city: 'Porto',
+    capacity: 80,
+    timeZone: 'Europe/Lisbon',
+  }
+  await keys.txn({
+    compare: [],
+    success: [
+      put(keyspace.venue.key('other'), keyspace.venue.encode(venue)),
+      put(eventKey, keyspace.event.encode({ ...keyspace.event.edit(kv), venueId: 'other', name: 'Away' })),
+    ],
+  })
+  await told(page.events.house({ eventId: smallHouse.eventId }), item =>
+    JSON.stringify(item).includes('Away'),
+  )
+  await page.paper.printReceipt({ orderId })
+  await printer.printed(1)
+  expect(printer.sheets[0]?.lines.join()).toContain('The House')
+  expect(printer.sheets[0]?.lines.join()).not.toContain('The Annex')
 })

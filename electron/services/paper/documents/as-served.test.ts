@@ -16,3 +16,11 @@ it('names the person who took the money on a receipt', () => {
   expect(asServed(state, paidIn('collected')).sellerName).toBe('Nora Keane')
   expect(asServed(state, paidIn('sale')).sellerName).toBe('Aoife Sexton')
 })
+
+it('keeps the seller when somebody else takes more money later, but not after a deposit', () => {
+  const [sale, later] = [paidIn('sale'), paidIn('collected')]
+  const then = (first: Order['payments']) =>
+    asServed(state, { ...sale, payments: [...first, ...later.payments] })
+  expect(then(sale.payments).sellerName).toBe('Aoife Sexton')
+  expect(then(sale.payments.map(own => ({ ...own, isDeposit: true }))).sellerName).toBe('Nora Keane')
+})

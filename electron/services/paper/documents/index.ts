@@ -67,9 +67,9 @@ export function documentsOf(options: {
   handOut(order: Order, refund: OfRefund | undefined): Promise<void>
 }): Documents {
   const { connection, replica, book, signing, signer, isCopy, handOut } = options
+  /** The house issues an order's papers. Only a ticket is headed by its event's venue. */
   const houseOf = (order: Order): PaperHouse => {
-    const event = replica.state.houses.get(order.lines[0]?.eventId ?? '')?.event?.value
-    const house = paperHouse(replica.state, event?.venueId)
+    const house = paperHouse(replica.state)
     const isReservation = order.status === 'reserved' && !order.invoice
     return isReservation ? { ...house, locations: locationsOf(replica.state, order.lines) } : house
   }

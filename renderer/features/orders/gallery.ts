@@ -18,6 +18,15 @@ function imported({ answers }: Recording) {
   Object.assign(order, { terminalId: 'X00', sellerName: 'Sold before', elsewhere: { tickets: [], changes } })
 }
 
+/** The same order, years after its performance. */
+function longOver({ answers }: Recording) {
+  const view = answers['orders.view'].value
+  for (const line of view.order.lines) line.eventStart = '2023-03-03T19:30:00.000Z'
+  view.over = view.order.lines
+    .slice(0, 1)
+    .map(({ eventId, eventName: name, eventStart: start }) => ({ eventId, name, start }))
+}
+
 const reservation = { path: '/orders/:order', change: unpaid } as const
 
 export const states: Record<string, State> = {
@@ -47,14 +56,31 @@ export const states: Record<string, State> = {
   },
   'order/over': {
     path: '/orders/:order',
-    change({ answers }) {
-      const view = answers['orders.view'].value
-      for (const line of view.order.lines) line.eventStart = '2023-03-03T19:30:00.000Z'
-      view.over = view.order.lines
-        .slice(0, 1)
-        .map(({ eventId, eventName: name, eventStart: start }) => ({ eventId, name, start }))
-    },
+    change: longOver,
     shows: ({ ordersText }) => ordersText.isOver(''),
+  },
+  'order/over-swap': {
+    path: '/orders/:order',
+    change: longOver,
+    keys: ['1', 'Alt+s'],
+    shows: ({ ordersText }) => ordersText.isOver('') + ordersText.confirm.swap,
+  },
+  'order/correct-later-payment': {
+    path: '/orders/:order',
+    change({ answers }) {
+      const { payments } = answers['orders.view'].value.order
+      const later = payments.map(own => ({
+        ...own,
+        paymentId: 'exchange.0',
+        amountMinor: 4_00,
+        tenderedMinor: 4_00,
+      }))
+      for (const own of payments) own.at = '2023-03-01T10:00:00.000Z'
+      payments.push(...later)
+    },
+    keys: ['Alt+w'],
+    shows: ({ ordersText: { correctTo, methods }, commonText: { inSentence } }) =>
+      correctTo(4_00, 'EUR', inSentence(methods.cash), inSentence(methods.card)),
   },
   'order/failing': {
     path: '/orders/:order',

@@ -5,7 +5,7 @@ import { terminal } from '../../../transport'
 import { commonText, formatMoney } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
-import { correctable } from '../rules/acts'
+import { correctable, inTime } from '../rules/acts'
 import type { ActFormProps } from './act-form-props'
 import { Choices, Form } from './form'
 import { leaveWhenDone, steps } from './steps'
@@ -15,11 +15,11 @@ const minuteMs = 60_000
 /** Corrects cash that was booked as card, or the other way round. */
 export function CorrectForm({ view: { order, limits }, busy, onLeave }: ActFormProps) {
   const { orderId, currency } = order
-  const payments = correctable(order)
+  const nowMs = useNow(minuteMs)
+  const payments = inTime(correctable(order), limits, nowMs)
   const [paymentId, setPaymentId] = useState(payments[0]?.paymentId)
   const payment = payments.find(each => each.paymentId === paymentId) ?? payments[0]
   const to = payment?.method === 'cash' ? 'card' : 'cash'
-  const nowMs = useNow(minuteMs)
   const isPast = payment !== undefined && nowMs - Date.parse(payment.at) > limits.voidWithinMs
   const isLate = to === 'card' ? isPast : payment !== undefined && isDueToCard(order, payment)
   const supervisor = useSupervisor('payment-corrected', { isLate })

@@ -11,6 +11,7 @@ import { named } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { ordersText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
+import { OverCallout } from '../order/over-callout'
 import { placesOf } from '../rules/refund'
 import { ticketKey } from '../rules/ticket-key'
 import type { ActFormProps } from './act-form-props'
@@ -18,7 +19,7 @@ import { Choices, Form } from './form'
 import { leaveWhenDone, steps } from './steps'
 
 /** Two customers change seats: a ticket of this order, and one of the same kind that another order has. */
-export function SwapForm({ view: { order }, chosen, busy, onLeave }: ActFormProps) {
+export function SwapForm({ view: { order, over }, chosen, busy, onLeave }: ActFormProps) {
   const { orderId } = order
   const supervisor = useSupervisor('swap')
   const [mineKey, setMineKey] = useState<string>()
@@ -26,6 +27,7 @@ export function SwapForm({ view: { order }, chosen, busy, onLeave }: ActFormProp
   const [searched, setSearched] = useState('')
   const [theirsKey, setTheirsKey] = useState<string>()
   const mine = chosen.find(line => ticketKey(line) === mineKey) ?? chosen[0]
+  const mineOver = over?.filter(({ eventId }) => eventId === mine?.eventId) ?? []
   const fitting = other && mine ? fittingTo(mine, other) : []
   const theirs =
     fitting.find(line => ticketKey(line) === theirsKey) ??
@@ -56,7 +58,7 @@ export function SwapForm({ view: { order }, chosen, busy, onLeave }: ActFormProp
     <Form
       title={ordersText.acts.swap}
       confirm={ordersText.confirm.swap}
-      disabled={!mine || !theirs}
+      disabled={!mine || !theirs || mineOver.length > 0}
       {...{ busy, supervisor, onLeave }}
       onConfirm={confirm}
     >
@@ -76,14 +78,17 @@ export function SwapForm({ view: { order }, chosen, busy, onLeave }: ActFormProp
           </p>
         )
       )}
-      <FindOther
-        mineId={orderId}
-        eventId={mine?.eventId}
-        onFound={(found, text) => {
-          setOther(found)
-          setSearched(text)
-        }}
-      />
+      <OverCallout over={mineOver} />
+      {mineOver.length === 0 && (
+        <FindOther
+          mineId={orderId}
+          eventId={mine?.eventId}
+          onFound={(found, text) => {
+            setOther(found)
+            setSearched(text)
+          }}
+        />
+      )}
       {other && mine && fitting.length === 0 && (
         <Callout tone="warn" title={ordersText.swapNotTheSame(other.number, named(mine.ticketName))} />
       )}

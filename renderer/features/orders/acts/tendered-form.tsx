@@ -6,18 +6,20 @@ import { TextField } from '../../../ui/field'
 import { Money } from '../../../ui/money'
 import { amountText, formatMoney } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
-import { tenderedOf } from '../rules/acts'
+import { useNow } from '../../../ui/use-now'
+import { inTime, tenderedOf } from '../rules/acts'
 import type { ActFormProps } from './act-form-props'
 import { Choices, Form, Sum } from './form'
 import { leaveWhenDone, steps } from './steps'
 
+const minuteMs = 60_000
 const whats = ['found-change', 'mistyped', 'other-note', 'other'] as const
 type What = (typeof whats)[number]
 
 /** Corrects a mistyped amount of cash handed over, and shows the right change in large figures. */
-export function TenderedForm({ view: { order }, busy, onLeave }: ActFormProps) {
+export function TenderedForm({ view: { order, limits }, busy, onLeave }: ActFormProps) {
   const { orderId, currency } = order
-  const payments = tenderedOf(order)
+  const payments = inTime(tenderedOf(order), limits, useNow(minuteMs))
   const [paymentId, setPaymentId] = useState(payments.at(-1)?.paymentId)
   const [typed, setTyped] = useState('')
   const [what, setWhat] = useState<What>()

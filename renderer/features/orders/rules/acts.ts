@@ -177,9 +177,8 @@ function whyNow(name: ActName, order: Order, limits: OrderView['limits'], nowMs:
   if (name === 'void' && order.exchanges) return { why: 'exchanged' }
   if (name === 'void' && order.refunds.length > 0 && !isBlankDueBack(order)) return { why: 'not-plain' }
   if (name === 'correct' || name === 'tendered') {
-    const inTime = ({ at }: Payment) => nowMs - Date.parse(at) <= limits.correctWithinMs
     const meant = name === 'correct' ? correctable(order) : tenderedOf(order)
-    if (!meant.some(inTime)) return { why: 'too-late', limitMs: limits.correctWithinMs }
+    if (inTime(meant, limits, nowMs).length === 0) return { why: 'too-late', limitMs: limits.correctWithinMs }
   }
   return undefined
 }
@@ -205,3 +204,10 @@ export function correctable({ payments }: Order): Payment[] {
 export function tenderedOf(order: Order): Payment[] {
   return correctable(order).filter(({ method }) => method === 'cash')
 }
+
+/** Those of these payments that are recent enough to be corrected. */
+export const inTime = (
+  payments: readonly Payment[],
+  { correctWithinMs }: Pick<OrderView['limits'], 'correctWithinMs'>,
+  nowMs: number,
+): Payment[] => payments.filter(({ at }) => nowMs - Date.parse(at) <= correctWithinMs)

@@ -50,7 +50,8 @@ function Programme({ now, timeZone, rowsShown }: { now: number; timeZone: string
         : []
     })
     .sort((one, other) => Date.parse(one.start) - Date.parse(other.start))
-  const shown = (today.length > 0 ? today : events).slice(0, rowsShown)
+  const coming = events.filter(({ start }) => Date.parse(start) > now)
+  const shown = (today.length > 0 ? today : coming).slice(0, rowsShown)
   const more = today.length - shown.length
   return (
     <div className="mt-4 low:mt-2 grow">

@@ -120,7 +120,8 @@ export const booksText: Catalogue['booksText'] = {
     adjustments: 'Freikarten und Preisänderungen an der Kasse, und bei Rückgaben einbehaltenes Geld.',
     ticketsOfSales: 'Verkaufte Tickets, auch die später zurückgegebenen.',
     ticketsOfRow: 'Wie viele Tickets das betrifft.',
-    firstDate: 'Der früheste der Termine, die diese Zeile summiert.',
+    firstDate:
+      'Der früheste der Termine, die diese Zeile summiert, als Geschäftstag: Eine Vorstellung kurz nach Mitternacht zählt zum Vortag.',
     datesInRow: 'Wie viele Termine diese Zeile summiert.',
     received: 'Was in Kassenladen und auf die Bank kam, abzüglich des Erstatteten.',
     paidWithoutMoney:

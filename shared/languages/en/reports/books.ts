@@ -121,7 +121,8 @@ export const booksText = {
     adjustments: 'Comps and prices changed at the counter, and money kept from returned tickets.',
     ticketsOfSales: 'Tickets sold, also those that came back later.',
     ticketsOfRow: 'How many tickets this happened to.',
-    firstDate: 'The earliest of the dates that this row adds up.',
+    firstDate:
+      'The earliest of the dates that this row adds up, as a business day: a show just after midnight counts to the day before.',
     datesInRow: 'How many dates this row adds up.',
     received: 'What reached the drawers and the bank, less what was given back.',
     paidWithoutMoney:

@@ -42,6 +42,9 @@ test('an admin backs up, restores, and what was sold since comes back by itself'
   await expect(page.getByText(/^\d+ changes came back, nothing to decide$/)).toBeVisible({ timeout: 90_000 })
   await page.getByRole('button', { name: 'Close', exact: true }).click()
   await expect(page.getByText(/^Restored today/)).toBeVisible()
+  await page.getByRole('link', { name: 'Health', exact: true }).click()
+  await expect(page.getByText(/restored a backup$/)).toBeVisible()
+  await expect(page.getByText(/^The recovery ended after/).first()).toBeVisible()
 
   await page.getByRole('link', { name: 'Orders' }).click()
   await expect(page.getByText(number).first()).toBeVisible()

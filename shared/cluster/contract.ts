@@ -160,6 +160,8 @@ export const clusterEvent = z.looseObject({
     /** The till stopped without being closed properly. */
     'till-cut-off',
     'restored',
+    'recovery-began',
+    'recovery-ended',
     // Where the house's computers are the cluster. `node` is then a computer's name.
     'computer-joined',
     'now-main',

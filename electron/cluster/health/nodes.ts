@@ -48,8 +48,12 @@ export class NodeBook {
     }
   }
 
-  /** There was an election since the metrics were read, and only the metrics show this user who leads. */
+  /** A node answers that the list of members lacks, or there was an election and only the metrics show this user who leads. */
   get isOutdated(): boolean {
+    const listed = this.#members.map(({ memberId }) => memberId)
+    const isNew = (status: MemberStatus) =>
+      status.answers && status.memberId && !listed.includes(status.memberId)
+    if (listed.length > 0 && this.#statuses.some(isNew)) return true
     return this.#isToldLittle && this.#term > this.#measuredTerm
   }
 
@@ -138,8 +142,10 @@ export class NodeBook {
 
   #memberAt(endpoint: string): Member | undefined {
     const id = this.#ids.get(endpoint)
-    return this.#members.find(
-      member => member.memberId === id || (id === undefined && member.clientUrls.includes(endpoint)),
+    // After a restore, the nodes have new ids before the list of members is read again.
+    return (
+      this.#members.find(member => member.memberId === id) ??
+      this.#members.find(member => member.clientUrls.includes(endpoint))
     )
   }
 }

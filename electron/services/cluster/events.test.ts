@@ -83,3 +83,22 @@ it('lets a node join and leave once, whether its name or its endpoint is known f
   expect(told([node(endpoint, { endpoint })], [asked], [])).toEqual(['joined', 'left'])
   expect(told([silent, listed], [asked], [])).toEqual(['joined', 'node-back', 'left'])
 })
+
+it('says that a silent node is back, also if it was not asked in between', () => {
+  const changes = new Changes()
+  const endpoint = 'http://a:1'
+  changes.since(picture([node('a', { endpoint })]), 0)
+  changes.since(picture([node('a', { endpoint, answers: false })]), 1_000)
+  expect(changes.since(picture([node('a', { answers: false })]), 2_000)).toEqual([])
+  expect(changes.since(picture([node('a', { endpoint })]), 5_000)).toEqual([
+    { is: 'node-back', node: 'a', lastedMs: 4_000 },
+  ])
+})
+
+it('says how long selling waited for a recovery', () => {
+  const changes = new Changes()
+  const usual = picture([node('a')])
+  changes.since(usual, 0)
+  expect(changes.since({ ...usual, isRecovering: true }, 1_000)).toEqual([{ is: 'recovery-began' }])
+  expect(changes.since(usual, 91_000)).toEqual([{ is: 'recovery-ended', lastedMs: 90_000 }])
+})

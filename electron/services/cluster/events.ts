@@ -8,6 +8,8 @@ export interface Picture {
   nodes: readonly ClusterNode[]
   /** The terminal that ran the nodes, if it was closed. */
   closedTill?: string | undefined
+  /** Selling waits for the changes that the cluster has forgotten. */
+  isRecovering?: boolean | undefined
 }
 
 /** A node may answer before its name is known, or be listed as a member before the till has its endpoint. */
@@ -41,12 +43,14 @@ export class Changes {
     }
     return [
       ...this.#quorum(before, picture, now),
+      ...this.#recovery(before, picture, now),
       ...(leader && led && leader !== led ? [{ is: 'leader', node: leader } as const] : []),
       ...picture.nodes.flatMap(node => {
         const own = before.nodes.find(other => isSame(other, node))
         if (!own) return [{ is: 'joined', node: node.name } as const]
         // Without an endpoint it was not asked, which is no silence.
-        return own.endpoint === node.endpoint ? this.#node(own, node, now) : []
+        const isBack = node.answers && this.#since.has(node.name)
+        return own.endpoint === node.endpoint || isBack ? this.#node(own, node, now) : []
       }),
       ...before.nodes
         .filter(node => !picture.nodes.some(other => isSame(other, node)))
@@ -60,6 +64,17 @@ export class Changes {
     return is
       ? [this.#begun('quorum', now, { is: 'quorum-lost', closedTill: after.closedTill })]
       : [this.#over('quorum', now, { is: 'quorum-back' })]
+  }
+
+  #recovery(
+    { isRecovering: was = false }: Picture,
+    { isRecovering: is = false }: Picture,
+    now: number,
+  ): Happened[] {
+    if (was === is) return []
+    return is
+      ? [this.#begun('recovery', now, { is: 'recovery-began' })]
+      : [this.#over('recovery', now, { is: 'recovery-ended' })]
   }
 
   #node(before: Picture['nodes'][number], { name: node, ...after }: Picture['nodes'][number], now: number) {

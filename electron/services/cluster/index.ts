@@ -4,7 +4,7 @@ import { capability, type Terminal } from '../../terminal/capability'
 import type { Computer } from '../../terminal/computer'
 import type { Routes } from '../../terminal/routes'
 import { statesOf } from '../../terminal/states'
-import type { Backups } from '../backups'
+import type { Backups, Recovery } from '../backups'
 import { keepWhole } from './keep-whole'
 import { createProof } from './proof'
 import { queryKeyspace } from './query-keyspace'
@@ -16,7 +16,7 @@ import { keepShelf } from './shelving'
 export { longestPause } from './longest-pause'
 
 export const clusterCapability = capability({
-  start(terminal: Terminal & Checked & { computer: Computer; backups: Backups }) {
+  start(terminal: Terminal & Checked & { computer: Computer; backups: Backups; recovery: Recovery }) {
     const { connection, replica, ownDir, running, backups, log } = terminal
     const { dataDir, home, health, status } = terminal.computer
     const kept = keptIn(ownDir)
@@ -33,6 +33,7 @@ export const clusterCapability = capability({
         const { nodesAt } = status.current
         return nodesAt?.isClosed ? nodesAt.terminalId : undefined
       },
+      recovering: terminal.recovery.isUnderWay,
       lastRestore() {
         const restored = settingOf(replica.state, 'restored')
         if (!restored) return undefined

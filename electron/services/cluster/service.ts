@@ -4,6 +4,7 @@ import type { Node } from '../../cluster/health'
 import { mayFail } from '../../cluster/health/may-fail'
 import { type Told, toldState } from '../../replica'
 import { instantOf } from '../../terminal/clock'
+import { statesOf } from '../../terminal/states'
 import { addsToComputers, ComputerChanges } from './computer-events'
 import { Diary, type DiaryOptions, type Happened } from './diary'
 import { Changes, type Picture } from './events'
@@ -35,6 +36,8 @@ export interface ClusterPanelOptions
   openBaskets(): number
   /** The terminal that ran the nodes, if it was closed. */
   closedTill(): string | undefined
+  /** Whether selling waits for the changes that the cluster has forgotten. */
+  recovering?: Told<boolean>
   /** The house's last restore or take-over: when, at which computer, and by whom. */
   lastRestore?(): (Pick<Happened, 'is' | 'node' | 'by'> & { at: string }) | undefined
   backups(): {
@@ -96,7 +99,8 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
     // Before the nodes were asked for the first time there is nothing to compare with.
     const at = instantOf(clock)
     if (nodes.length > 0) {
-      noteEvents({ quorum: health.quorum, nodes, closedTill: options.closedTill() })
+      const isRecovering = options.recovering?.state()
+      noteEvents({ quorum: health.quorum, nodes, closedTill: options.closedTill(), isRecovering })
       history.note(nodes, at, clock.monotonic())
     }
     const { last, lately } = confirmations
@@ -128,6 +132,11 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
     },
   })
   const stopListening = health.onChange(() => set(look()))
+  const closed = new AbortController()
+  async function follow(recovering: Told<boolean>) {
+    for await (const _ of statesOf(recovering, closed.signal)) set(look())
+  }
+  if (options.recovering) void follow(options.recovering)
 
   return {
     ...told,
@@ -138,6 +147,7 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
     lookClosely: health.lookClosely,
     async close() {
       stopListening()
+      closed.abort()
       await diary.close()
     },
   }

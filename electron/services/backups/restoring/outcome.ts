@@ -32,7 +32,8 @@ export function outcomeOf(
     is: 'done',
     cameBack: (era?.outcome?.changes ?? 0) + recovered.length,
     toDecide: new Set(sales.map(({ orderId }) => orderId)).size + conflicts.length,
-    awaited: tills.map(({ name }) => name),
+    // The terminals that this till hosts report a moment after it.
+    awaited: tills.filter(till => till.terminalId !== terminalId).map(({ name }) => name),
     uncertainMail: outbox?.clusterId === epoch ? outbox?.uncertain : undefined,
   }
 }

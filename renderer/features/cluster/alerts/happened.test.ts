@@ -32,6 +32,9 @@ it('tells that selling stopped, and that it goes on', () => {
     { tone: 'danger' },
     { says: 'c does not answer.' },
   ])
+  expect(happened(status('selling', ['b']), status('selling', ['b', 'c']))).toMatchObject([
+    { says: 'c does not answer.' },
+  ])
   expect(happened(status('no-quorum'), status('selling'))).toMatchObject([{ tone: 'ok' }])
 })
 

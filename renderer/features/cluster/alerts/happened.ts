@@ -28,10 +28,12 @@ export function happened(
   const alerts: Alert[] = []
   if (!was && is) alerts.push({ about: 'selling', tone: 'danger', says: text.stopped })
   if (was && !is) alerts.push({ about: 'selling', tone: 'ok', says: text.goesOn })
+  // The nodes fall silent a moment before the till says that selling has stopped.
+  const sells = !is && 2 * after.nodes.filter(node => node.answers).length > after.nodes.length
   for (const { name, endpoint, answers } of isShared ? [] : after.nodes) {
     const own = before.nodes.find(node => node.endpoint === endpoint)
     const about = endpoint
-    if (own?.answers && !answers) alerts.push({ about, tone: 'warn', says: text.silent(name, !is) })
+    if (own?.answers && !answers) alerts.push({ about, tone: 'warn', says: text.silent(name, sells) })
     if (own && !own.answers && answers) alerts.push({ about, tone: 'ok', says: text.back(name) })
   }
   const known = warningsOf(before).map(({ about }) => about)

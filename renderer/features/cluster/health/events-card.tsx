@@ -29,6 +29,8 @@ const toneOf: Record<ClusterEvent['is'], keyof typeof looks> = {
   'till-closed': 'ok',
   'till-cut-off': 'warn',
   restored: 'warn',
+  'recovery-began': 'danger',
+  'recovery-ended': 'ok',
   'computer-joined': 'ok',
   'now-main': 'ok',
   'now-voter': 'ok',

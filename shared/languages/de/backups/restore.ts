@@ -46,7 +46,7 @@ export const restoreText: Catalogue['restoreText'] = {
         'Das Einspielen macht keinen Verkauf rückgängig: Auch ein falscher kommt aus den Journalen zurück. Erstatten Sie ihn stattdessen.',
     },
     stands:
-      'Etwa eine Minute lang kann keine Kasse verkaufen. Offene Warenkörbe werden geleert: Schließen Sie diese Verkäufe vorher ab.',
+      'Solange kann keine Kasse verkaufen: eine Minute lang, bei Tausenden von Änderungen mehrere. Offene Warenkörbe werden geleert: Schließen Sie diese Verkäufe vorher ab.',
     oneComputer:
       'Hat bisher ein anderer Computer das Haus betrieben, lassen Sie ihn aus. Sonst verkaufen beide dieselben Plätze.',
     wayBack: 'Nichts wird gelöscht. Scheitert das Einspielen, kommt der jetzige Stand von selbst zurück.',

@@ -224,6 +224,8 @@ export const healthText: Catalogue['healthText'] = {
     'till-started': ({ lastedMs }) => `Diese Kasse wurde${lasted(lastedMs)} gestartet`,
     'till-closed': () => 'Diese Kasse wurde beendet',
     restored: ({ by = '' }) => `${by} hat eine Sicherung eingespielt`,
+    'recovery-began': () => 'Der Verkauf wartet: Die letzten Änderungen kommen zurück',
+    'recovery-ended': ({ lastedMs }) => `Das Zurückholen endete${lasted(lastedMs)}`,
     'till-cut-off': () => 'In der Minute danach fiel diese Kasse aus: Stromausfall oder Absturz',
   },
 }

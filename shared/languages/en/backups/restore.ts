@@ -47,7 +47,8 @@ export const restoreText = {
       sales:
         'A restore does not undo what staff sold: a wrong sale comes back from the journals, too. Refund it instead.',
     },
-    stands: 'No till can sell for about a minute. Open baskets are emptied, so finish those sales first.',
+    stands:
+      'No till can sell meanwhile: for a minute, or for several if thousands of changes come back. Open baskets are emptied, so finish those sales first.',
     oneComputer:
       'If another computer ran the house before, keep it switched off, or both will sell the same places.',
     wayBack: 'Nothing is deleted. If the restore fails, the present data comes back by itself.',

@@ -231,6 +231,8 @@ export const healthText = {
     'till-started': ({ lastedMs }) => `This till started${lasted(lastedMs)}`,
     'till-closed': () => 'This till was closed',
     restored: ({ by = '' }) => `${by} restored a backup`,
+    'recovery-began': () => 'Selling waits: the latest changes are coming back',
+    'recovery-ended': ({ lastedMs }) => `The recovery ended${lasted(lastedMs)}`,
     'till-cut-off': () =>
       'Within the next minute, this till stopped without being closed: a power cut or a crash',
   } satisfies Record<ClusterEvent['is'], (event: ClusterEvent) => string>,

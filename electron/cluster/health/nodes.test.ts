@@ -1,0 +1,35 @@
+import { expect, it } from 'vitest'
+import { NodeBook } from './nodes'
+
+const names = ['a', 'b', 'c']
+const endpointOf = (name: string) => `http://127.0.0.1/${name}`
+
+it('counts each node once when a restore has given them new ids', async () => {
+  let era = 'old'
+  const idOf = (name: string) => `${era}-${name}`
+  const connection = {
+    members: async () =>
+      names.map(name => ({
+        endpoint: endpointOf(name),
+        answers: true,
+        memberId: idOf(name),
+        version: '3.5.30',
+      })),
+    care: {
+      members: async () =>
+        names.map(name => ({ name, memberId: idOf(name), peerUrls: [], clientUrls: [endpointOf(name)] })),
+      metrics: async () => '',
+    },
+  }
+  const book = new NodeBook(connection as never, { nameOf: endpoint => endpoint })
+  await book.askStatus()
+  await book.askMore()
+  expect(book.isOutdated).toBe(false)
+
+  era = 'new'
+  await book.askStatus()
+  expect(book.all.map(({ name }) => name)).toEqual(names)
+  expect(book.isOutdated).toBe(true)
+  await book.askMore()
+  expect(book.all.map(({ memberId }) => memberId)).toEqual(names.map(idOf))
+})

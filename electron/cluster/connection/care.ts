@@ -55,7 +55,9 @@ export function careOf(hosts: Hosts, onMembers: (members: readonly Member[]) => 
       readWebSide(endpoint, '/metrics', hostAt(endpoint).credentials, limits.deadlineMs.metrics),
     async defragment(endpoint) {
       await at(hostAt(endpoint), host =>
-        host.calls.maintenance.defragment({ deadline: Date.now() + defragment }),
+        host.spareDuring(() =>
+          host.longCall(({ maintenance }) => maintenance.defragment({ deadline: Date.now() + defragment })),
+        ),
       )
     },
     async alarms() {

@@ -28,6 +28,7 @@ export class Host {
   #options: HostOptions
   #state: 'usable' | 'doubted' | 'broken' | 'closed' = 'usable'
   #timer: NodeJS.Timeout | undefined
+  #isBusy = false
 
   constructor(options: HostOptions) {
     this.#options = options
@@ -44,6 +45,30 @@ export class Host {
     return new StreamClient(clientOptions(this.endpoint, this.credentials))
   }
 
+  /** Sends a call that may take minutes over a client of its own, which no other call's missed deadline resets. */
+  async longCall<T>(send: (client: Pick<StreamClient, 'kv' | 'maintenance'>) => Promise<T>): Promise<T> {
+    const client = this.clientForStream()
+    const close = () => client.close()
+    this.closing.addEventListener('abort', close)
+    try {
+      return await send(client)
+    } finally {
+      this.closing.removeEventListener('abort', close)
+      close()
+    }
+  }
+
+  /** Sends this member no calls during work that makes it silent. */
+  async spareDuring<T>(work: () => Promise<T>): Promise<T> {
+    this.#isBusy = true
+    try {
+      return await work()
+    } finally {
+      this.#isBusy = false
+      this.#options.onUsable()
+    }
+  }
+
   get credentials(): Credentials | undefined {
     return this.#options.credentials
   }
@@ -56,12 +81,12 @@ export class Host {
   }
 
   get usable(): boolean {
-    return this.#state === 'usable'
+    return this.#state === 'usable' && !this.#isBusy
   }
 
-  /** It was silent when it was last asked. */
+  /** It was silent when it was last asked, or is known to be silent now. */
   get isDown(): boolean {
-    return this.#state === 'broken'
+    return this.#state === 'broken' || this.#isBusy
   }
 
   /** Opens the breaker; it closes when a probe is answered. */

@@ -160,7 +160,10 @@ export function connect(options: ConnectOptions): Connection {
 
     async compact(revision) {
       const request = { revision, physical: true }
-      await hosts.write((host, call) => host.calls.kv.compact(request, call), deadlines.compact)
+      await hosts.write(
+        (host, call) => host.longCall(({ kv }) => kv.compact(request, call)),
+        deadlines.compact,
+      )
     },
 
     care,

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { defaultCacheDir } from '../../data-folder'
+import { startCluster } from '../../testing/cluster'
 import { quietLog as log } from '../../testing/log'
 import { connect } from '../connection'
 import { put } from '../txn'
@@ -49,4 +50,26 @@ it('has every key after a power cut during a defragmentation, and clears the hal
     whole += kvs.filter(kv => kv.value === value).length
   expect(whole).toBe(keys)
   expect(halfMade()).toEqual([])
+})
+
+it('waits for a defragmentation while other calls to that node time out, and sends it no write meanwhile', async () => {
+  await using cluster = await startCluster()
+  const connection = cluster.connection()
+  const write = () => connection.txn({ compare: [], success: [put('sale', '')] })
+  await write()
+  for (const node of cluster.nodes) node.signal('SIGSTOP')
+  const defragmented = connection.care.defragment(cluster.endpoints[0] ?? '')
+  defragmented.catch(() => {})
+  try {
+    const [members, refused] = await Promise.all([
+      connection.members({ deadlineMs: 300 }),
+      write().catch((error: unknown) => error),
+    ])
+    expect(members).toMatchObject([{ answers: false }])
+    expect(refused).toMatchObject({ kind: 'unavailable' })
+  } finally {
+    for (const node of cluster.nodes) node.signal('SIGCONT')
+  }
+  await defragmented
+  expect(await write()).toMatchObject({ succeeded: true })
 })

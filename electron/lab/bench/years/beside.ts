@@ -29,7 +29,8 @@ const upkeep =
       cluster.health({}),
       now => now.task?.task.task === task && now.task.phase !== 'running',
     )
-    if (ended.task?.phase !== 'done') throw new Error(`The task ${task} failed`)
+    if (ended.task?.phase !== 'done')
+      throw new Error(`The task ${task} failed: ${JSON.stringify(ended.task?.problem)}`)
   }
 
 const works: Record<string, Work> = {

@@ -13,6 +13,8 @@ export const buyerName = z.looseObject({
   phone: z.string().optional(),
   language: z.string().optional(),
   accessNeeds: z.string().optional(),
+  /** A member of the staff, who has no customer's page. */
+  isStaff: z.boolean().optional(),
   /** Only in what a search finds. Whoever knows the password sees what is sold to this customer. */
   hasPassword: z.boolean().optional(),
   /** Only in what a search finds: an address that was registered, and still waits for its code. */
@@ -104,6 +106,8 @@ export const foundOrders = z.looseObject({
   notSold: z.array(seatNotSold),
   /** Matching orders that a restore has lost, and that wait for a decision or were given up. */
   missing: z.array(orderRow.pick({ orderId: true, number: true, matched: true })).optional(),
+  /** So many people or purchases match that some were left out. */
+  isIncomplete: z.boolean().optional(),
   next: z.string().optional(),
 })
 export type FoundOrders = z.infer<typeof foundOrders>

@@ -50,7 +50,8 @@ export function createCustomers(options: CustomersOptions): Customers {
     const kv = await connection.get(keyspace.user.key(username))
     const decoded = kv && keyspace.user.decode(kv.value)
     if (!kv || !decoded?.ok || decoded.value.erasedAt) return undefined
-    const { mergedInto } = decoded.value
+    const { mergedInto, role } = decoded.value
+    if (role !== 'customer') return { ...buyerOf(decoded.value), isStaff: true }
     const person = mergedInto === undefined ? undefined : await personOf(connection, mergedInto)
     return buyerOf(await reachable(connection, person ?? { kv, user: decoded.value }))
   }

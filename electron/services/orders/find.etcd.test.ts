@@ -143,6 +143,28 @@ describe('an order is found', () => {
     expect(await numbersFor('mariah')).toEqual([])
   })
 
+  it('by a surname that a dozen customers have, and the search says when there are too many', async () => {
+    const add = (n: number) =>
+      customers.create(manager, { username: `c-${n}`, name: `Guest${100 + n} Goyette` })
+    for (let n = 0; n < 12; n++) await add(n)
+    const { number } = await sellSeats(north, [0], 'c-11')
+    const ask = () => orders.find({ of: { by: 'text', text: 'goyette' } })
+    await expect.poll(() => numbersFor('goyette')).toEqual([number])
+    expect(await ask()).not.toHaveProperty('isIncomplete')
+    for (let n = 12; n < 41; n++) await add(n)
+    await expect.poll(ask).toMatchObject({ rows: [{ number }], isIncomplete: true })
+  })
+
+  it('by the name or the address of a member of the staff who bought it', async () => {
+    const layla = { username: 'lk', name: 'Layla Koelpin', email: 'boss@example.com' }
+    const value = keyspace.user.encode({ ...layla, role: 'admin', state: 'active' })
+    await house.keys.txn({ compare: [], success: [put(keyspace.user.key('lk'), value)] })
+    const { number } = await sellSeats(north, [0], 'lk')
+    await north.caughtUp()
+    for (const typed of ['Layla Koelpin', 'boss@example.com'])
+      expect(await find(typed)).toMatchObject([{ number, buyer: { ...layla, isStaff: true } }])
+  })
+
   it('by the name it is kept under, of somebody who is no customer', async () => {
     const sale = newSale()
     await south.selling.hold(south.seller, { ...sale, wanted: seats(7) })

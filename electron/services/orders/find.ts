@@ -1,5 +1,5 @@
 import { readCollectCode } from '#shared/audience/collect-code'
-import { answersTo } from '#shared/base/folded'
+import { answersTo, searchText, seeker } from '#shared/base/folded'
 import { scannedTicket } from '#shared/codes/ticket-code'
 import type { FindOrders, FoundOrders, OrderRow } from '#shared/orders/find-orders'
 import { type NumberKind, numberText } from '#shared/orders/numbers'
@@ -32,7 +32,7 @@ interface FindOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'cl
 const pageSize = 20
 const missingAtMost = 3
 /** How many matching buyers are searched, and how many purchases of each. */
-const buyersAtMost = 10
+const buyersAtMost = 40
 const purchasesAtMost = 500
 /** Reservations and invoices that are looked through for a name, however long ago they were made. */
 const keptAtMost = 200
@@ -41,6 +41,12 @@ const keptAtMost = 200
 interface Candidate {
   orderKey: string
   matched: OrderRow['matched']
+}
+
+interface Found {
+  candidates: Candidate[]
+  /** A limit has left out orders that may match. */
+  isIncomplete?: boolean
 }
 
 /**
@@ -71,13 +77,23 @@ export function createOrderSearch(options: FindOptions) {
     return noted.map(orderKey => ({ orderKey, matched: 'number' }))
   }
 
-  const byText = async (
-    text: string,
-  ): Promise<{ candidates: Candidate[]; notSold: SeatsFound['notSold'] }> => {
+  const byName = async (text: string): Promise<Found> => {
+    const [customers, kept] = await Promise.all([buyers.find(text, buyersAtMost + 1), byNameKept(text)])
+    const people = [...customers.slice(0, buyersAtMost), ...staffNamed(options, text)]
+    const usernames = people.map(({ username }) => username)
+    const bought = await byBuyer(options, usernames, purchasesAtMost)
+    return {
+      candidates: [...kept, ...lostWithName(options, text, people), ...bought.candidates],
+      isIncomplete: bought.isIncomplete || customers.length > buyersAtMost,
+    }
+  }
+
+  const byText = async (text: string): Promise<Found & Pick<SeatsFound, 'notSold'>> => {
     const scanned = scannedTicket(text)
     if (scanned)
       return { candidates: [{ orderKey: keyspace.order.key(scanned.orderId), matched: 'code' }], notSold: [] }
     const notSold: SeatsFound['notSold'] = []
+    let isIncomplete = false
     const readings = readingsOf(text)
     const [first] = readings
     const numbered = first?.by === 'number' ? byNumberOrNote(first) : Promise.resolve([])
@@ -100,41 +116,34 @@ export function createOrderSearch(options: FindOptions) {
             return [...(await byPlaces(options, seats.sold)), ...lost]
           }
           case 'buyer': {
-            const [people, kept] = await Promise.all([
-              buyers.find(reading.text, buyersAtMost),
-              byNameKept(reading.text),
-            ])
-            return [
-              ...kept,
-              ...lostWithName(options, reading.text, people),
-              ...(await byBuyer(
-                options,
-                people.map(({ username }) => username),
-                purchasesAtMost,
-              )),
-            ]
+            const named = await byName(reading.text)
+            isIncomplete ||= named.isIncomplete === true
+            return named.candidates
           }
         }
       }),
     ])
-    return { candidates: found.flat(), notSold }
+    return { candidates: found.flat(), notSold, isIncomplete }
   }
 
   async function find({ of, after }: FindOrders): Promise<FoundOrders> {
     switch (of.by) {
       case 'recent':
         return recent(options, of.at, after)
-      case 'buyer':
-        return { ...(await pageOf(options, await byBuyer(options, [of.username]), after)), notSold: [] }
+      case 'buyer': {
+        const { candidates } = await byBuyer(options, [of.username])
+        return { ...(await pageOf(options, candidates, after)), notSold: [] }
+      }
       case 'event':
         return { ...(await pageOf(options, await byEvent(options, of.eventId), after)), notSold: [] }
       case 'text': {
-        const { candidates, notSold } = await byText(of.text)
+        const { candidates, notSold, isIncomplete } = await byText(of.text)
         const missing = missingAmong(options, candidates)
         return {
           ...(await pageOf(options, candidates, after)),
           notSold,
           ...(missing.length > 0 && { missing }),
+          ...(isIncomplete && { isIncomplete }),
         }
       }
     }
@@ -211,22 +220,31 @@ async function byBuyer(
   { connection, buyers }: FindOptions,
   people: readonly string[],
   limit?: number,
-): Promise<Candidate[]> {
+): Promise<Found> {
   const usernames = (await Promise.all(people.map(buyers.usernamesOf))).flat()
-  const purchases = await Promise.all(
-    usernames.map(async username => {
+  const ranges = await Promise.all(
+    usernames.map(username => {
       const from = keyspace.purchase.prefix(username)
-      const { kvs } = await connection.range(from, prefixEnd(from), { limit })
-      return kvs.flatMap(kv => {
-        const decoded = keyspace.purchase.decode(kv.value)
-        return decoded.ok ? [decoded.value] : []
-      })
+      return connection.range(from, prefixEnd(from), { limit })
     }),
   )
-  return purchases
-    .flat()
+  const candidates = ranges
+    .flatMap(({ kvs }) => kvs)
+    .flatMap(kv => {
+      const decoded = keyspace.purchase.decode(kv.value)
+      return decoded.ok ? [decoded.value] : []
+    })
     .sort((one, other) => (one.at < other.at ? 1 : -1))
-    .map(({ orderId }) => ({ orderKey: keyspace.order.key(orderId), matched: 'buyer' }))
+    .map(({ orderId }): Candidate => ({ orderKey: keyspace.order.key(orderId), matched: 'buyer' }))
+  return { candidates, isIncomplete: ranges.some(({ more }) => more) }
+}
+
+/** Members of the staff buy tickets too, but are not among the customers. */
+function staffNamed({ replica }: FindOptions, text: string): BuyerNames {
+  const fits = seeker(text)
+  return [...replica.state.staff.values()]
+    .filter(({ name, email = '' }) => fits(searchText(name, { handles: [email] })))
+    .slice(0, buyersAtMost)
 }
 
 async function byOldCode({ connection }: FindOptions, text: string): Promise<Candidate[]> {

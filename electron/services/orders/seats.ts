@@ -6,7 +6,7 @@ import { agencyOf } from '#shared/selling/block'
 import { slotState } from '#shared/selling/occupancy'
 import { type ReplicaState, sectionOf, shownState } from '../../replica'
 
-/** How many events are looked through for a seat: those that are on, the nearest first. */
+/** How many seated events are looked through for a seat: those that are on, the nearest first. */
 const eventsAtMost = 40
 /** Customers ask about recent events, but not about last season's, unless those were cancelled. */
 const lookBackMs = 30 * 86_400_000
@@ -81,6 +81,7 @@ function eventsFor(state: ReplicaState, words: readonly string[], nowMs: number)
   }
   return events
     .filter(({ start, cancellation }) => cancellation || Date.parse(start) > nowMs - lookBackMs)
+    .filter(({ areas }) => [...areas.values()].some(({ area }) => area?.value.kind === 'seated'))
     .filter(({ name }) => answersTo(words.join(' '), name))
     .sort((one, other) => distance(one) - distance(other))
     .slice(0, eventsAtMost)

@@ -36,6 +36,13 @@ export const states: Record<string, State> = {
     answers: { 'orders.find': { rows: [], notSold: [] } },
     shows: ({ ordersText }) => ordersText.nothingYet,
   },
+  'orders/too-many': {
+    path: '/orders',
+    change({ answers }) {
+      answers['orders.find'].isIncomplete = true
+    },
+    shows: ({ ordersText }) => ordersText.incomplete,
+  },
   'orders/no-quorum': {
     path: '/orders',
     change: loseQuorum,

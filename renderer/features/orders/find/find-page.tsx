@@ -16,7 +16,7 @@ import { useLostHint } from './use-lost-hint'
 
 /** The order search and its results; without a search text, the latest orders. */
 export function FindPage() {
-  const { rows, missing = [], next, shownFor, busy, failure, recent, text } = useFinding()
+  const { rows, missing = [], isIncomplete, next, shownFor, busy, failure, recent, text } = useFinding()
   const list = useRef<ListHandle>(null)
 
   useEffect(() => {
@@ -40,10 +40,15 @@ export function FindPage() {
         </fieldset>
         <p role="status" className="ml-auto flex items-center gap-2 text-ink-faint text-meta">
           {busy && <Spinner size={14} />}
-          {shownFor !== undefined && !busy && ordersText.found(rows.length, next !== undefined)}
+          {shownFor !== undefined &&
+            !busy &&
+            ordersText.found(rows.length, next !== undefined || isIncomplete === true)}
         </p>
       </header>
       {failure !== undefined && <Failure failure={failure} />}
+      {isIncomplete && (
+        <p className="shrink-0 border-line border-b bg-warn-soft px-4 py-2">{ordersText.incomplete}</p>
+      )}
       <NotSold />
       {missing.map(({ orderId }) => (
         <MissingOrder key={orderId} orderId={orderId} />

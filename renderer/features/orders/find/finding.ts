@@ -15,6 +15,7 @@ export interface Finding {
   rows: readonly OrderRow[]
   notSold: readonly SeatNotSold[]
   missing: FoundOrders['missing']
+  isIncomplete: FoundOrders['isIncomplete']
   next: string | undefined
   /** The search that `rows` belongs to; undefined before the first answer. */
   shownFor: string | undefined
@@ -29,6 +30,7 @@ export const useFinding = create<Finding>(() => ({
   rows: [],
   notSold: [],
   missing: [],
+  isIncomplete: false,
   next: undefined,
   shownFor: undefined,
   busy: false,
@@ -63,9 +65,18 @@ async function ask(waitMs: number): Promise<void> {
   if (signal.aborted) return
   const state = useFinding.getState()
   try {
-    const { rows, notSold, missing, next, recent } = await found(state)
+    const { rows, notSold, missing, isIncomplete, next, recent } = await found(state)
     if (!signal.aborted)
-      useFinding.setState({ rows, notSold, missing, next, recent, shownFor: state.text, busy: false })
+      useFinding.setState({
+        rows,
+        notSold,
+        missing,
+        isIncomplete,
+        next,
+        recent,
+        shownFor: state.text,
+        busy: false,
+      })
   } catch (failure) {
     if (!signal.aborted) useFinding.setState({ failure, busy: false })
   }
@@ -90,6 +101,7 @@ export function forgetSearch(): void {
     rows: [],
     notSold: [],
     missing: [],
+    isIncomplete: false,
     next: undefined,
     shownFor: undefined,
     busy: false,

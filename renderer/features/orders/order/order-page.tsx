@@ -158,12 +158,12 @@ function OrderHead({ view: { order, buyer } }: { view: OrderView }) {
         </div>
         <p className="mt-0.5 select-text text-ink-soft">
           <span dir="auto" className="font-[550] text-ink">
-            {buyer ? (
+            {buyer && !buyer.isStaff ? (
               <Link href={personPath(buyer.username)} className="text-accent hover:underline">
                 {buyer.name}
               </Link>
             ) : (
-              (nameOn(order) ?? (order.erasedAt ? customersText.erased : ordersText.noBuyer))
+              (buyer?.name ?? nameOn(order) ?? (order.erasedAt ? customersText.erased : ordersText.noBuyer))
             )}
           </span>
           {order.guestOf !== undefined && ` · ${laterText.pickUpsText.guestOf(order.guestOf)}`}

@@ -38,6 +38,7 @@ export const ordersText = {
   due: (minor: number, currency: string) => `${formatMoney(minor, currency)} due back`,
   more: 'Show more',
   nothing: (text: string) => `Nothing found for “${text.length > 60 ? `${text.slice(0, 60)}…` : text}”`,
+  incomplete: 'Too many match, so some orders are left out. Type more of the name, or open the customer.',
   nothingHint: 'Check the number, or try the name of the customer or the seat: Row F 9.',
   nothingScanned: 'No order has this code. It may be another venue’s ticket, or not a ticket at all.',
   nothingYet: 'Nothing has been sold here yet',

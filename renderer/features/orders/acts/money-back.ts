@@ -1,5 +1,6 @@
 import { dueWay } from '#shared/orders/elsewhere'
 import type { Order, Refund } from '#shared/orders/order'
+import { payingStep } from '#shared/orders/ticket-flows'
 import { sum } from '#shared/orders/worth'
 import { movedMinor } from '#shared/selling/cash'
 import { drivesCards } from '../../../stores/card-terminal'
@@ -16,6 +17,18 @@ export function moneyBackOf(order: Order, operationId: string): string[] {
     ...parts.filter(own => !cash.includes(own)).map(own => sentenceOf(own, order)),
   ]
 }
+
+/** Whether cash leaves the drawer in this step: for its own refund, or for one that was due. */
+export const paysCash = (
+  { refunds, steps }: Pick<Order, 'refunds' | 'steps'>,
+  operationId: string,
+): boolean =>
+  refunds.some(
+    ({ method, status, at, dueSince, ...refund }) =>
+      method === 'cash' &&
+      status !== 'due' &&
+      ((dueSince && payingStep(steps, at)) ?? refund.operationId) === operationId,
+  )
 
 function sentenceOf(refund: Refund, order: Order): string {
   const [{ method, status, amountMinor, reference }, { currency }] = [refund, order]

@@ -8,7 +8,7 @@ import { Spinner } from '../../../ui/spinner'
 import { formatMoney } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { ordersText } from '../../../ui/text/later'
-import { moneyBackOf } from './money-back'
+import { moneyBackOf, paysCash } from './money-back'
 import { Overdrawn } from './overdrawn'
 import type { StepState } from './step-store'
 import { steps } from './steps'
@@ -45,7 +45,7 @@ export function StepCard({ state, order }: { state: StepState; order: Order }) {
           {dueBackMinor(order) > 0 && moneyBackOf(order, state.step.operationId).length === 0 && (
             <p className="text-ink text-title">{`${ordersText.dueBack}: ${formatMoney(dueBackMinor(order), order.currency)}`}</p>
           )}
-          {order.refunds.some(({ method, status }) => method === 'cash' && status !== 'due') && <Overdrawn />}
+          {paysCash(order, state.step.operationId) && <Overdrawn />}
           {state.step.changeMinor && (
             <p>
               {ordersText.changeNow}

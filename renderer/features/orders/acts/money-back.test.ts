@@ -1,0 +1,18 @@
+import { expect, it } from 'vitest'
+import type { Order } from '#shared/orders/order'
+import { paysCash } from './money-back'
+
+it('knows in which step cash leaves the drawer, and that later steps pay nothing again', () => {
+  const [early, late] = ['2026-11-01T12:00:00Z', '2026-11-02T12:00:00Z']
+  const order = {
+    refunds: [
+      { operationId: 'refund', method: 'cash', at: early },
+      { operationId: 'to-card', method: 'card', at: early },
+      { operationId: 'still-due', method: 'cash', status: 'due', at: early },
+      { operationId: 'was-due', method: 'cash', status: 'paid', dueSince: early, at: late },
+    ],
+    steps: [{ operationId: 'pay-back', action: 'paid-back', at: late }],
+  } as Pick<Order, 'refunds' | 'steps'>
+  const steps = ['refund', 'to-card', 'still-due', 'was-due', 'pay-back', 'reprint']
+  expect(steps.filter(step => paysCash(order, step))).toEqual(['refund', 'pay-back'])
+})

@@ -1,12 +1,14 @@
 import { mkdtemp, readdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest'
+import { afterEach, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { Order } from '#shared/orders/order'
 import type { Connection } from '../cluster/model'
+import { put } from '../cluster/txn'
 import type { TestCluster } from '../testing/cluster'
 import { openSmallHouse, smallHouse } from '../testing/house'
+import { eventually } from '../testing/patience'
 import { keepReportingCopy } from '../testing/reporting-copy'
 import { cash, newSale, seats, standing, startTerminal, type TestTerminal } from '../testing/terminal'
 import { workerCluster } from '../testing/worker-cluster'
@@ -97,6 +99,20 @@ it('goes on from its last revision after a restart, and reads nothing anew', asy
   await using anew = await start()
   expect(await second.content()).toEqual(await anew.content())
   expect(second.states.map(({ phase }) => phase)).not.toContain('rebuilding')
+})
+
+it('can be read at once in a process that has just started, also if nothing was sold meanwhile', async () => {
+  const file = join(folder, 'warehouse.duckdb')
+  {
+    await using first = await start(file)
+    await first.content()
+  }
+  await keys.txn({ compare: [], success: [put('nothing-for-reports', '')] })
+  const young = vi.spyOn(performance, 'now').mockReturnValue(1_000)
+  onTestFinished(() => young.mockRestore())
+  await using second = await start(file)
+  await eventually(() => expect(second.states).toMatchObject([{ phase: 'live' }]))
+  young.mockRestore()
 })
 
 it('reads everything anew when the cluster has forgotten what came since', async () => {

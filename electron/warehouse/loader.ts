@@ -59,7 +59,7 @@ export async function startLoader(options: LoaderOptions): Promise<Loader> {
   let written = 0
   let pending = new Map<string, Latest>()
   let position: Position | undefined
-  let writtenAt = 0
+  let writtenAt = Number.NEGATIVE_INFINITY
   let timer: ReturnType<typeof setTimeout> | undefined
   let isOver = false
   /** Somebody was erased among the pending changes, or before a rebuild. */

@@ -222,7 +222,7 @@ export const reportsText: Catalogue['reportsText'] = {
     refunds: 'Erstattet',
     net: 'Erlös',
     due: sum => `${sum} noch zu erstatten`,
-    wasDue: sum => `davon ${sum} zuvor fällig`,
+    wasDue: sum => `${sum} weniger zu erstatten`,
     tickets: 'Verkaufte Tickets',
     returned: tickets => `${count(tickets)} zurück`,
     orders: 'Aufträge',

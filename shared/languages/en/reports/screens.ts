@@ -231,7 +231,7 @@ export const reportsText = {
     refunds: 'Given back',
     net: 'Net sales',
     due: (sum: string) => `${sum} more is due back`,
-    wasDue: (sum: string) => `${sum} of it was due before`,
+    wasDue: (sum: string) => `${sum} less is due back`,
     tickets: 'Tickets sold',
     returned: (tickets: number) => `${count(tickets)} came back`,
     orders: 'Orders',

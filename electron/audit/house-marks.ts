@@ -63,7 +63,10 @@ export async function readHouseInBackup(copy: Connection): Promise<HouseInBackup
   const lastRecords = await Promise.all(
     Object.entries(ledgers).map(([till, { lastAudit }]) => copy.get(audit.key(till, auditPart(lastAudit)))),
   )
-  const times = lastRecords.flatMap(kv => readable(audit, kv)?.at ?? [])
+  // A wrong clock, or `populate`, dates records in the future.
+  const times = lastRecords
+    .flatMap(kv => readable(audit, kv)?.at ?? [])
+    .filter(at => Date.parse(at) <= Date.now())
   const chosen = readable(config.venue, await copy.get(config.venue.key()))
   const venues = await allUnder(copy, venue.prefix())
   const own = venues.find(({ key }) => chosen && key === venue.key(chosen.venueId)) ?? venues[0]

@@ -176,6 +176,8 @@ function asFailure(error: unknown): CommandFailure | undefined {
   if (error instanceof Error && told.some(kind => error instanceof kind))
     return new CommandFailure(error.message)
   if (!(error instanceof ClusterFailure)) return undefined
+  if (error.reason === 'no-space')
+    return new CommandFailure('The cluster is full. An admin makes room under Cluster → Health.')
   if (error.reason === 'compacted')
     return new CommandFailure('That revision is too old: the cluster no longer keeps it.')
   if (error.message.includes('future revision'))

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { named, number, text } from '../base/action-fields'
 
 /** With the fields of the task itself. */
-const task = z.looseObject({ task: text, outcome: text, pauseMs: number.optional() })
+const task = z.looseObject({ task: text, since: text.optional(), outcome: text, pauseMs: number.optional() })
 
 export const clusterActions = {
   'cluster-make-room': task,

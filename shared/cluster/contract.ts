@@ -162,6 +162,7 @@ export const clusterEvent = z.looseObject({
     'restored',
     'recovery-began',
     'recovery-ended',
+    'making-room',
     // Where the house's computers are the cluster. `node` is then a computer's name.
     'computer-joined',
     'now-main',

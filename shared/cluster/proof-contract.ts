@@ -66,7 +66,7 @@ const proofState = z.looseObject({
   /** The last completed proof; it stays while the next one runs. */
   result: proofResult.optional(),
   /** Why the last proof did not complete. */
-  failed: z.enum(['no-answer', 'ended']).optional(),
+  failed: z.enum(['no-answer', 'full', 'ended']).optional(),
 })
 export type ProofState = z.infer<typeof proofState>
 

@@ -29,7 +29,7 @@ const finding = z.looseObject({
   about: check,
   /** `mind`: the doors may open, but somebody should look into it; `unanswered`: the check timed out. */
   is: z.enum(['ready', 'mind', 'not-ready', 'unanswered']),
-  /** Depends on the check: milliseconds of a write or since a backup, free bytes, a used fraction, or a count. */
+  /** Depends on the check: milliseconds of a write or since a backup, free bytes, a used fraction, days, or a count. */
   figure: z.number().optional(),
   /** The nodes, terminals, events or sales concerned. */
   names: z.array(z.string()).optional(),

@@ -26,6 +26,7 @@ const pace = (more: Partial<Pace> = {}): Pace => ({
   commitMs: 8,
   peerMs: 1,
   leaderChanges: 0,
+  handOvers: 0,
   proposalsPending: 0,
   proposalsFailed: 0,
   slowApplies: 0,

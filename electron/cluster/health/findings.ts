@@ -23,25 +23,30 @@ export const troubleAt = {
 /** Whether the problem is the node's certificate. A TLS alert means that the node rejected ours. */
 const isAboutCertificate = (problem: string) => /certificate/i.test(problem) && !/alert/i.test(problem)
 
+type Seen = Pick<Node, 'status' | 'pace'>
+
 /** @returns what is wrong with a node now */
-function findingsOf({ status, pace }: Pick<Node, 'status' | 'pace'>): Finding[] {
+function findingsOf({ status, pace }: Seen, all: readonly Seen[]): Finding[] {
   // This terminal cannot ask the member, which does not mean that it is unhealthy.
   if (!status) return []
   if (!status.answers) return [{ is: isAboutCertificate(status.problem) ? 'certificate' : 'silent' }]
   const { dbSizeBytes = 0, dbInUseBytes = 0, alarms = [] } = status
+  // One member's alarm stops the writes of all, and all hold the same data.
+  const isFull = all.some(own => own.status?.answers && own.status.alarms?.includes('NOSPACE'))
+  const onPurpose = all.reduce((sum, own) => sum + (own.pace?.handOvers ?? 0), 0)
   const above = (is: Finding['is'], value: number | undefined, limit: number): Finding[] =>
     value !== undefined && value > limit ? [{ is, value, limit }] : []
   const unused = dbInUseBytes / dbSizeBytes < troubleAt.inUseShare && dbInUseBytes > troubleAt.inUseFromBytes
   return [
     ...(alarms.includes('CORRUPT') ? [{ is: 'corrupt' } as const] : []),
-    ...(alarms.includes('NOSPACE') ? [{ is: 'full' } as const] : []),
+    ...(isFull ? [{ is: 'full' } as const] : []),
     ...(pace
       ? [
           ...above('little-space', dbSizeBytes / pace.quotaBytes, troubleAt.quotaShare),
           ...above('slow-disk', pace.fsyncMs, troubleAt.fsyncMs),
           ...above('slow-commit', pace.commitMs, troubleAt.commitMs),
           ...above('slow-peers', pace.peerMs, troubleAt.peerMs),
-          ...above('restless', pace.leaderChanges, troubleAt.leaderChanges - 1),
+          ...above('restless', pace.leaderChanges - onPurpose, troubleAt.leaderChanges - 1),
           ...above('failing', pace.proposalsFailed, troubleAt.proposalsFailed),
         ]
       : []),
@@ -72,9 +77,12 @@ export class LastingFindings {
   /** The current measured findings and when each began, by node and kind. */
   #begun = new Map<string, { finding: Finding; at: number }>()
 
-  /** @param now milliseconds on a clock that never jumps */
-  of(node: Pick<Node, 'name' | 'status' | 'pace'>, now: number): Finding[] {
-    const found = findingsOf(node)
+  /**
+   * @param now milliseconds on a clock that never jumps
+   * @param all the cluster's nodes, with this one
+   */
+  of(node: Seen & Pick<Node, 'name'>, now: number, all: readonly Seen[] = [node]): Finding[] {
+    const found = findingsOf(node, all)
     if (!node.status?.answers) return found
     const { dbSizeBytes } = node.status
     const lasting = measured.flatMap(is => {

@@ -11,6 +11,8 @@ export interface Measurements {
   details: Omit<MemberDetails, 'alarms'>
   quotaBytes: number
   leaderChanges: number
+  /** How often the member handed over the lead because somebody asked it to. */
+  handOvers: number
   proposalsPending: number
   proposalsFailed: number
   slowApplies: number
@@ -42,6 +44,8 @@ const figures = {
   slowApplies: 'etcd_server_slow_apply_total',
 }
 
+const handOver = /grpc_code="OK",grpc_method="MoveLeader"/
+
 const sample = /^(\w+)(?:\{(.*)\})? (\S+)/
 
 /**
@@ -56,10 +60,12 @@ export function readMeasurements(text: string): Measurements {
   )
   const wanted = new Set(Object.values(figures))
   let version = ''
+  let handOvers = 0
   for (const line of text.split('\n')) {
     const [, name = '', labels = '', value = ''] = sample.exec(line) ?? []
     if (wanted.has(name)) found.set(name, Number(value))
     if (name === 'etcd_server_version') version = /"(.+)"/.exec(labels)?.[1] ?? ''
+    if (name === 'grpc_server_handled_total' && handOver.test(labels)) handOvers = Number(value)
     const counts = buckets.get(name)
     if (!counts) continue
     const bound = /\ble="([^"]+)"/.exec(labels)?.[1]
@@ -82,6 +88,7 @@ export function readMeasurements(text: string): Measurements {
     },
     quotaBytes: figure('quotaBytes'),
     leaderChanges: figure('leaderChanges'),
+    handOvers,
     proposalsPending: figure('proposalsPending'),
     proposalsFailed: figure('proposalsFailed'),
     slowApplies: figure('slowApplies'),

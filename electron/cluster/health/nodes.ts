@@ -117,7 +117,7 @@ export class NodeBook {
         pace: undefined,
       }))
     return [...asked, ...(computers ? [] : others)]
-      .map(node => ({ ...node, findings: this.#findings.of(node, performance.now()) }))
+      .map((node, _, all) => ({ ...node, findings: this.#findings.of(node, performance.now(), all) }))
       .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
   }
 

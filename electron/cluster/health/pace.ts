@@ -8,6 +8,7 @@ export interface Pace {
   commitMs: number | undefined
   peerMs: number | undefined
   leaderChanges: number
+  handOvers: number
   proposalsPending: number
   proposalsFailed: number
   slowApplies: number
@@ -42,6 +43,7 @@ export class PaceKeeper {
       commitMs: slowest(of => of.commit),
       peerMs: slowest(of => of.peerRoundTrip),
       leaderChanges: measured.leaderChanges - first.leaderChanges,
+      handOvers: measured.handOvers - first.handOvers,
       proposalsPending: measured.proposalsPending,
       proposalsFailed: measured.proposalsFailed - first.proposalsFailed,
       slowApplies: measured.slowApplies - first.slowApplies,

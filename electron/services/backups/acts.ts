@@ -9,13 +9,15 @@ import { isAnotherHouse } from '../../audit/house-marks'
 import { BackupFailure } from '../../cluster/backup/failure'
 import { prepareReplacement } from '../../cluster/backup/replace-cluster'
 import type { EtcdBinary, RestartableCluster } from '../../cluster/local'
-import type { Op } from '../../cluster/model'
+import { needsMending, type Op } from '../../cluster/model'
 import { untilAnswered } from '../../cluster/until-answered'
 import { requireKeeper } from '../../keeper'
 import { keyspace } from '../../keyspace'
 import { settingOf } from '../../replica'
+import type { Entry } from '../../terminal/book'
 import { instantOf } from '../../terminal/clock'
 import type { Home } from '../../terminal/home'
+import { recordLater } from '../../terminal/record-later'
 import type { TerminalParts } from '../../terminal/uses'
 import { isBy, listBackups, nameOf, removeBackup, type Taker, writeNote } from './folder'
 import { lastVerified } from './last-verified'
@@ -128,15 +130,17 @@ export function createActs(options: ActsOptions) {
         const { size: bytes } = await whileAnswering(folder, patienceMs, () => stat(join(folder, name)))
         const kept = await whileAnswering(folder, patienceMs, () => listBackups(folder))
         const oldestAt = kept.findLast(({ ownerId }) => ownerId === backup.ownerId)?.takenAt
-        await book.administer({
-          compare: [],
-          success: telling(folder, { ...backup, bytes }, found, oldestAt),
-          entry: {
-            actor: by,
-            action: 'backup-made',
-            subject: keyspace.config.backup.key(),
-            detail: { name, folder, bytes, ...found },
-          },
+        const entry: Entry = {
+          actor: by,
+          action: 'backup-made',
+          subject: keyspace.config.backup.key(),
+          detail: { name, folder, bytes, ...found },
+        }
+        const success = telling(folder, { ...backup, bytes }, found, oldestAt)
+        await book.administer({ compare: [], success, entry }).catch((error: unknown) => {
+          // The backup of a full store is a good one.
+          if (!needsMending(error)) throw error
+          recordLater(options, entry)
         })
         return join(folder, name)
       } finally {

@@ -1,6 +1,6 @@
 import type { BackupProblem } from '#shared/backups/backups'
 import type { Message } from '#shared/base/message'
-import { MessageError, messageIn } from '#shared/languages/coded'
+import { coded, MessageError, messageIn } from '#shared/languages/coded'
 import { BackupFailure } from '../../cluster/backup/failure'
 import { ClusterFailure } from '../../cluster/model'
 
@@ -10,5 +10,7 @@ export function problemOf(error: unknown): { reason: BackupProblem; detail: Mess
   // Only root may copy a cluster that has users.
   if (error instanceof ClusterFailure && error.reason === 'permission-denied')
     return { reason: 'not-root', detail: '' }
+  if (error instanceof ClusterFailure && error.reason === 'no-space')
+    return { reason: 'failed', detail: coded.cluster.full() }
   return { reason: 'failed', detail: error instanceof MessageError ? messageIn(error) : String(error) }
 }

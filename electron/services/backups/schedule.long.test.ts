@@ -19,9 +19,11 @@ import { obtainEtcd } from '../../cluster/local'
 import { remove } from '../../cluster/txn'
 import { defaultCacheDir } from '../../data-folder'
 import { keyspace } from '../../keyspace'
+import { fillUp } from '../../testing/full-store'
 import { makeDisk, mayMount } from '../../testing/hanging-disk'
 import { houseForEachTest } from '../../testing/house-for-each-test'
 import { quietLog as log } from '../../testing/log'
+import { eventually } from '../../testing/patience'
 import { demandSignIn, root, startSecuredNode } from '../../testing/secured-node'
 import { cash, newSale, seats, startTerminal, type TestTerminal } from '../../testing/terminal'
 import type { ActsOptions } from './acts'
@@ -91,6 +93,23 @@ function pass(minutes: number): void {
   now += minutes * minute
   look()
 }
+
+it('backs up a full store, and records that once there is room', async () => {
+  await start()
+  await backups.backUp('ines')
+  await fillUp(house.cluster)
+  now += minute
+  await backups.backUp('mira').finally(() => house.keys.care.disarm())
+  const verified = { found: { violations: 0 } }
+  expect(backups.state()).toMatchObject({ problem: undefined, backups: [verified, verified] })
+  await eventually(async () => {
+    const { kvs } = await house.keys.range('audit:', 'audit;')
+    expect(kvs.map(kv => keyspace.audit.read(kv)).at(-1)).toMatchObject({
+      action: 'backup-made',
+      actor: 'mira',
+    })
+  })
+})
 
 it('takes one each hour once a folder is named, and says what is wrong until it can', async () => {
   await start()

@@ -22,10 +22,16 @@ import { quietLog } from '../../testing/log'
 import { eventually, promisedMs } from '../../testing/patience'
 import { longestPause } from './longest-pause'
 import { createClusterPanel } from './service'
+import type { WorkOptions } from './work'
 
 const by = { username: 'ines' }
 
-function openPanel(cluster: TestCluster, terminalId = 'T01', namespace?: string, drillMs = 2_000) {
+function openPanel(
+  cluster: TestCluster,
+  terminalId = 'T01',
+  namespace?: string,
+  more: Partial<WorkOptions> = {},
+) {
   const connection = cluster.connection(namespace, { seed: terminalId })
   const nameOf = (endpoint: string) =>
     cluster.nodes.find(node => node.endpoint === endpoint)?.name ?? endpoint
@@ -44,9 +50,10 @@ function openPanel(cluster: TestCluster, terminalId = 'T01', namespace?: string,
     closedTill: () => undefined,
     backups: () => ({}),
     dataDir: tmpdir(),
-    drillMs,
+    drillMs: 2_000,
     fillings: keptInMemory(),
     diary: keptInMemory(),
+    ...more,
   })
   return {
     connection,
@@ -132,7 +139,7 @@ describe('tasks with the cluster', () => {
     timeout: 90_000,
   }, async () => {
     await using cluster = await startCluster({ nodes: 3 })
-    using open = openPanel(cluster, 'T01', undefined, 60_000)
+    using open = openPanel(cluster, 'T01', undefined, { drillMs: 60_000 })
     await untilKnown(open, 3)
     await open.panel.begin(by, { task: 'drill', node: 'node-3' })
     await untilKnown(open, 2)
@@ -264,6 +271,52 @@ describe('tasks with the cluster', () => {
     expect(Math.min(...(await quotas()))).toBeGreaterThanOrEqual(2 * larger)
     expect(await pause).toBeLessThan(promisedMs(3_000))
     expect((await open.connection.range('kept:', 'kept;', { countOnly: true })).count).toBe(kept)
+  })
+
+  it('says that only a larger quota helps where others run the nodes, and shows all of them as full', {
+    timeout: 60_000,
+  }, async () => {
+    await using cluster = await startCluster({ nodes: 3, leastQuotaBytes: 8 * 1024 ** 2 })
+    using open = openPanel(cluster, 'T01', undefined, { home: { runBy: 'others' } })
+    await untilKnown(open, 3)
+    let kept = 0
+    const keep = (bytes: number) =>
+      open.connection.txn({ compare: [], success: [put(`kept:${kept++}`, 'x'.repeat(bytes))] })
+    const fill = async () => {
+      for (;;) await keep(200_000)
+    }
+    // The first defragmentations still find free pages.
+    for (;;) {
+      await expect(fill()).rejects.toMatchObject({ reason: 'no-space' })
+      if ((await open.run({ task: 'make-room' }))?.phase !== 'done') break
+      await keep(1_000)
+    }
+    expect(open.panel.state().task).toMatchObject({
+      phase: 'failed',
+      problem: { english: expect.stringContaining('Ask whoever runs your etcd for a larger quota') },
+    })
+    await eventually(() => {
+      for (const { findings } of open.panel.state().nodes) expect(findings).toContainEqual({ is: 'full' })
+    })
+    expect(open.panel.state().events.map(({ is }) => is)).toContain('making-room')
+  })
+
+  it('does not take a leader that was moved on purpose for a slow disk', { timeout: 60_000 }, async () => {
+    await using cluster = await startCluster({ nodes: 3 })
+    using open = openPanel(cluster)
+    const nodes = () => open.panel.state().nodes
+    await eventually(() => expect(nodes().map(({ leaderChanges }) => leaderChanges)).toEqual([0, 0, 0]))
+    for (let moves = 0; moves < 4; moves++) {
+      const node = nodes().find(({ role }) => role === 'follower')?.name ?? ''
+      expect(await open.run({ task: 'move-leader', node })).toMatchObject({ phase: 'done' })
+      await eventually(() =>
+        expect(nodes().filter(({ role }) => role === 'leader')).toMatchObject([{ name: node }]),
+      )
+    }
+    await eventually(() => {
+      for (const { leaderChanges } of nodes()) expect(leaderChanges).toBeGreaterThanOrEqual(4)
+    })
+    expect(nodes().flatMap(({ findings }) => findings)).toEqual([])
   })
 
   it('gives a full cluster room again, and lets it write that had damaged data once that is replaced', {

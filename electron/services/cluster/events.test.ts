@@ -102,3 +102,10 @@ it('says how long selling waited for a recovery', () => {
   expect(changes.since({ ...usual, isRecovering: true }, 1_000)).toEqual([{ is: 'recovery-began' }])
   expect(changes.since(usual, 91_000)).toEqual([{ is: 'recovery-ended', lastedMs: 90_000 }])
 })
+
+it('says only once that the leader changes often, though each node counts that', () => {
+  const changes = new Changes()
+  changes.since(picture([node('a'), node('b')]), 0)
+  const findings = [{ is: 'restless', value: 4 } as const]
+  expect(changes.since(picture([node('a', { findings }), node('b', { findings })]), 1_000)).toHaveLength(1)
+})

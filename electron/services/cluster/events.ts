@@ -84,9 +84,11 @@ export class Changes {
     // A silent node reports no findings. They are compared when it answers again.
     if (!after.answers) return happened
     const known = this.#findings.get(node) ?? []
+    // Every node counts the same changes of the leader.
+    const told = [...known, ...[...this.#findings.values()].flat().filter(({ is }) => is === 'restless')]
     this.#findings.set(node, after.findings)
     for (const finding of after.findings)
-      if (!known.some(({ is }) => is === finding.is)) happened.push({ is: 'found', node, finding })
+      if (!told.some(({ is }) => is === finding.is)) happened.push({ is: 'found', node, finding })
     // A node is mended when its last finding is gone.
     const findings = `${node} findings`
     if (known.length === 0 && after.findings.length > 0) this.#since.set(findings, now)

@@ -127,6 +127,8 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
   const tasks = createTasks({
     ...options,
     onChange(state) {
+      if (state.task.task === 'make-room' && state.phase === 'running' && !state.step)
+        diary.note({ is: 'making-room' })
       task = state
       set(look())
     },
@@ -167,7 +169,7 @@ function nodeOf(node: Node, all: readonly Node[]): ClusterNode {
   if (!status?.answers) return { ...known, answers: false, problem: status?.problem }
   const { version, raftTerm, appliedIndex, dbSizeBytes, dbInUseBytes, alarms, roundTripMs } = status
   const furthest = Math.max(...all.map(each => (each.status?.answers && each.status.raftIndex) || 0))
-  const { quotaBytes, fsyncMs, commitMs, peerMs, ...counts } = pace ?? {}
+  const { quotaBytes, fsyncMs, commitMs, peerMs, handOvers: _, ...counts } = pace ?? {}
   return {
     ...known,
     answers: true,

@@ -42,13 +42,15 @@ export function createTasks(options: TaskOptions): Tasks {
   const { clock, log, terminalId } = options
   let callOff = () => {}
 
-  const record = (by: string, { task, phase, pauseMs, problem }: TaskState) =>
+  const record = (by: string, { task, since, phase, pauseMs, problem }: TaskState) =>
     recordLater(options, {
       actor: by,
       action: `cluster-${task.task}`,
       subject: keyspace.terminal.key(terminalId),
       detail: {
         ...task,
+        // A full store takes the record only later.
+        since,
         outcome: phase,
         ...(pauseMs !== undefined && { pauseMs }),
         ...(problem && { problem: englishOf(problem) }),

@@ -12,6 +12,9 @@ import type { TaskOf, Work, WorkOptions } from './work'
 /** A node that is still deleting reports a smaller size within this time. */
 const deletesWithinMs = 500
 
+/** With less room, the next sale would raise the alarm again. */
+const leastRoomBytes = 64 * 1024
+
 const names = ['make-room', 'compact', 'defragment', 'disarm', 'move-leader'] as const
 
 type Upkeep = TaskOf<(typeof names)[number]>
@@ -60,8 +63,15 @@ export function upkeep(task: Upkeep, options: WorkOptions): Work {
       expectAll(health)
       return async (step, calledOff) => {
         const before = await spaceNow(connection)
-        for (const work of [compact, defragment, enlargeQuota(options), disarm]) await work(step, calledOff)
+        for (const work of [compact, defragment, enlargeQuota(options)]) await work(step, calledOff)
         const { fileBytes, ...after } = await spaceNow(connection)
+        if (after.quotaBytes !== undefined && after.quotaBytes - fileBytes < leastRoomBytes)
+          throw new MessageError(
+            options.home.runBy === 'inviting-till'
+              ? coded.cluster.fullAtInviter()
+              : coded.cluster.staysFull(),
+          )
+        await disarm(step, calledOff)
         return { room: { ...after, freedBytes: Math.max(0, before.fileBytes - fileBytes) } }
       }
     case 'compact':

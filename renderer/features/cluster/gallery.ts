@@ -20,6 +20,17 @@ export const states: Record<string, State> = {
     change: withoutFoyer,
     shows: ({ paperNumbersText }) => paperNumbersText.due.says,
   },
+  'health/stays-full': {
+    path: '/cluster/health',
+    change({ answers }) {
+      answers['system.status'].value.phase = 'full'
+      const health = answers['cluster.health']
+      for (const node of health.nodes) node.findings = [{ is: 'full' }]
+      const problem = coded.cluster.staysFull()
+      health.task = { task: { task: 'make-room' }, since: health.at, phase: 'failed', problem }
+    },
+    shows: ({ messages }) => messages.cluster.staysFull,
+  },
   'health/disk-full': {
     path: '/cluster/health',
     ...withStatus({ phase: 'disk-full' }),

@@ -141,7 +141,7 @@ export const appText: Catalogue['appText'] = {
   full: {
     title: 'Verkauf gestoppt: Der Speicher des Hauses ist voll',
     body: since =>
-      `Seit ${since}. Kein Verkauf ging verloren. Ein Admin drückt „Jetzt Platz schaffen“ unter Cluster → Zustand; dann geht es von selbst weiter.`,
+      `Seit ${since}. Kein Verkauf ging verloren. Ein Admin drückt „Jetzt Platz schaffen“ unter Cluster → Zustand. Sobald Platz ist, geht es von selbst weiter.`,
   },
   corrupt: {
     title: 'Verkauf gestoppt: Gespeicherte Daten sind beschädigt',

@@ -151,7 +151,7 @@ export const appText = {
   full: {
     title: 'Selling is stopped: the house’s storage is full',
     body: (since: string) =>
-      `Since ${since}. No sale was lost. An admin presses “Make room now” under Cluster → Health; selling then resumes by itself.`,
+      `Since ${since}. No sale was lost. An admin presses “Make room now” under Cluster → Health. Once there is room, selling resumes by itself.`,
   },
   corrupt: {
     title: 'Selling is stopped: stored data is damaged',

@@ -6,8 +6,10 @@ import type { ProofState } from '#shared/cluster/proof-contract'
 import type { Connection } from '../../../cluster/model'
 import { remove } from '../../../cluster/txn'
 import { keptIn } from '../../../data-folder'
+import { startCluster } from '../../../testing/cluster'
 import { copyOf, openBusiness } from '../../../testing/corruptions/business'
 import { seatKey } from '../../../testing/corruptions/corruption'
+import { fillUp } from '../../../testing/full-store'
 import { quietLog } from '../../../testing/log'
 import { workerCluster } from '../../../testing/worker-cluster'
 import { createProof, type Proof } from '.'
@@ -93,4 +95,14 @@ it('says that the cluster does not answer, and can be begun again', async () => 
   while (lost.state().running) await lost.changed(lost.state(), undefined)
   expect(lost.state()).toEqual({ failed: 'no-answer' })
   await lost.close()
+})
+
+it('says that the storage is full, where it cannot ask the tills', async () => {
+  await using cluster = await startCluster()
+  await fillUp(cluster)
+  const full = start(cluster.connection())
+  full.begin()
+  while (full.state().running) await full.changed(full.state(), undefined)
+  expect(full.state()).toEqual({ failed: 'full' })
+  await full.close()
 })

@@ -35,6 +35,15 @@ it.each([
   expect(checksOf({ space }).space()).toMatchObject({ is })
 })
 
+it('warns as Health does when the space ends within half a year', () => {
+  const space = { usedBytes: 1e9, fileBytes: 1e9, quotaBytes: 4e9, seenMs: 5 * 86_400_000 }
+  const at = (growthPerDayBytes: number) => checksOf({ space: { ...space, growthPerDayBytes } }).space()
+  expect([at(1e8), at(1e6)]).toEqual([
+    { is: 'mind', state: 'ends', figure: 30 },
+    { is: 'ready', figure: 0.25 },
+  ])
+})
+
 it('counts the nodes of the cluster, not those that this till has an address of', () => {
   const [a, b] = [node('a', { endpoint: 'http://a:2379' }), node('b', { endpoint: 'http://b:2379' })]
   expect(checksOf({ nodes: [a, b] }).nodes()).toEqual({ is: 'ready', names: [], figure: 2 })

@@ -2,6 +2,7 @@ import { oldBackupMs } from '#shared/backups/backups'
 import { isDiskPhase, stoppedPhases } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import type { ClusterHealth } from '#shared/cluster/contract'
+import { spaceLeft } from '#shared/cluster/space-left'
 import { type HouseComputer, lacksThirdVoter } from '#shared/computers/house'
 import { troubleAt } from '../../../cluster/health/findings'
 import type { Connection } from '../../../cluster/model'
@@ -61,10 +62,14 @@ export function clusterChecks(options: {
       return { ...aboutNodes(slow), figure }
     },
     space() {
-      const { fileBytes, quotaBytes, endsWithDisk } = health().space
+      const { space } = health()
+      const { fileBytes, quotaBytes, endsWithDisk } = space
       if (fileBytes === undefined || quotaBytes === undefined) return { is: 'ready', state: 'unknown' }
       const figure = fileBytes / quotaBytes
       const is = figure > usedShare.most ? 'not-ready' : figure > usedShare.much ? 'mind' : 'ready'
+      const lasts = spaceLeft(space)
+      if (is === 'ready' && lasts?.isSteady && lasts.isShort)
+        return { is: 'mind', state: 'ends', figure: lasts.days }
       return { is, figure, ...(endsWithDisk && { state: 'disk' }) }
     },
     picture() {

@@ -2,11 +2,11 @@ import { isDiskPhase } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import type { ClusterHealth } from '#shared/cluster/contract'
 import { quorumOf } from '#shared/cluster/quorum'
+import { spaceLeft } from '#shared/cluster/space-left'
 import type { Tone } from '../../../ui/chip'
 import { dayAndTime, timeOfDay } from '../../../ui/dates'
 import { duration } from '../../../ui/text'
 import { healthText } from '../../../ui/text/later'
-import { spaceLeft } from './space-left'
 
 /** A question that an admin has before an evening, with a short answer and its evidence. */
 export interface Answer {

@@ -31,6 +31,7 @@ const toneOf: Record<ClusterEvent['is'], keyof typeof looks> = {
   restored: 'warn',
   'recovery-began': 'danger',
   'recovery-ended': 'ok',
+  'making-room': 'ok',
   'computer-joined': 'ok',
   'now-main': 'ok',
   'now-voter': 'ok',

@@ -16,8 +16,8 @@ function stateOf({ answers, endpoint, findings }: ClusterNode): { tone: Tone; st
   const { states } = text
   if (endpoint === undefined) return { tone: 'neutral', state: states.unknown }
   if (!answers) return { tone: 'danger', state: states.silent }
-  if (findings.some(({ is }) => is === 'full' || is === 'corrupt'))
-    return { tone: 'danger', state: states.stopped }
+  for (const fault of ['corrupt', 'full'] as const)
+    if (findings.some(({ is }) => is === fault)) return { tone: 'danger', state: states[fault] }
   return findings.length > 0 ? { tone: 'warn', state: states.look } : { tone: 'ok', state: states.well }
 }
 

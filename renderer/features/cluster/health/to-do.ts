@@ -4,11 +4,11 @@ import { isDiskPhase } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import type { ClusterHealth, ClusterTask, Finding } from '#shared/cluster/contract'
 import { quorumOf } from '#shared/cluster/quorum'
+import { spaceLeft } from '#shared/cluster/space-left'
 import { computersText, findingSentence, findingText, healthText, leftOpenText } from '../../../ui/text/later'
 import { tillName } from '../../../ui/text/lost-sales'
 import { canBeDone } from '../maintenance/tasks'
 import { foundAt, remedies } from './findings'
-import { spaceLeft } from './space-left'
 
 /** Something an admin should see to. */
 export interface ToDo {

@@ -70,7 +70,7 @@ export const backupsText: Catalogue['backupsText'] = {
     },
     failed: {
       what: 'Die Sicherung ist gescheitert',
-      next: 'Der Verkauf ist nicht betroffen. Versuchen Sie es erneut.',
+      next: 'Das stoppt den Verkauf nicht. Versuchen Sie es erneut.',
     },
   },
   list: {

@@ -43,7 +43,7 @@ export const findingText: Catalogue['findingText'] = {
   },
   restless: {
     says: (_, value) => `Der Leitknoten wechselte ${count(value)}-mal in 15 Min.`,
-    next: 'Der Verkauf stockt jedes Mal. Suchen Sie nach einem langsamen Laufwerk oder Netzwerk.',
+    next: 'Der Verkauf stockt jedes Mal. Hat niemand Knoten angehalten, suchen Sie nach einem langsamen Laufwerk oder Netzwerk.',
   },
   failing: {
     says: (nodes, value) => `${count(value)} Änderungen scheiterten an ${nodes} in 15 Min.`,

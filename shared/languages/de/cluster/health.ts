@@ -167,7 +167,14 @@ export const healthText: Catalogue['healthText'] = {
   nodes: 'Knoten',
   advanced: 'Erweitert',
   roles: { leader: 'leitet', follower: 'folgt', learner: 'holt auf' },
-  states: { well: 'gut', silent: 'stumm', look: 'prüfen', stopped: 'gestoppt', unknown: 'nicht gefragt' },
+  states: {
+    well: 'gut',
+    silent: 'stumm',
+    look: 'prüfen',
+    full: 'voll',
+    corrupt: 'beschädigt',
+    unknown: 'nicht gefragt',
+  },
   thisComputer: 'dieser Computer',
   silentSince: at => `Keine Antwort seit ${at}.`,
   notAsked: 'Dieser Knoten gehört zum Cluster, doch diese Kasse kennt seine Adresse nicht.',
@@ -226,6 +233,7 @@ export const healthText: Catalogue['healthText'] = {
     restored: ({ by = '' }) => `${by} hat eine Sicherung eingespielt`,
     'recovery-began': () => 'Der Verkauf wartet: Die letzten Änderungen kommen zurück',
     'recovery-ended': ({ lastedMs }) => `Das Zurückholen endete${lasted(lastedMs)}`,
+    'making-room': () => 'Ein Admin begann, Platz zu schaffen: Die Knoten pausieren der Reihe nach',
     'till-cut-off': () => 'In der Minute danach fiel diese Kasse aus: Stromausfall oder Absturz',
   },
 }

@@ -3,7 +3,7 @@ import { bytes, counted, duration } from '../format'
 
 export const maintenanceText: Catalogue['maintenanceText'] = {
   title: 'Wartung',
-  intro: 'Jede Aufgabe steht im Protokoll, sobald sie beendet ist.',
+  intro: 'Jede Aufgabe steht im Protokoll, sobald sie beendet ist und der Speicher Platz hat.',
   closed: 'Diese Kasse darf nur verkaufen',
   closedWhy:
     'Einen Cluster mit Benutzern darf nur root warten. Bitten Sie den Betreiber, das mit etcdctl zu tun.',
@@ -78,7 +78,7 @@ export const maintenanceText: Catalogue['maintenanceText'] = {
     },
     'make-room': {
       name: 'Platz schaffen',
-      says: 'Löscht alte Änderungen und gibt ihren Speicher frei. Ist dann noch mehr als die Hälfte belegt, wird die Grenze verdoppelt. Jeder Knoten ist der Reihe nach eine Weile beschäftigt; bei nur einem Knoten stockt der Verkauf.',
+      says: 'Löscht alte Änderungen und gibt ihren Speicher frei. Ist dann noch mehr als die Hälfte belegt, verdoppeln die Knoten des Programms ihre Grenze; bei einem eigenen etcd erhöht sie dessen Betreiber. Jeder Knoten ist der Reihe nach eine Weile beschäftigt; bei nur einem Knoten stockt der Verkauf.',
       begin: 'Jetzt Platz schaffen',
       done: '„Platz schaffen“ ist fertig',
     },

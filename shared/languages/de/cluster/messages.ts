@@ -39,6 +39,10 @@ export const cluster: Catalogue['messages']['cluster'] = {
   notRunning: node => `${node} läuft nicht.`,
   clusterSilent: 'Der Cluster antwortet nicht.',
   full: 'Der Cluster ist voll. Schaffen Sie zuerst Platz.',
+  staysFull:
+    'Die Daten des Hauses füllen den Speicher. Bitten Sie den Betreiber Ihres etcd um eine größere Quota, und schaffen Sie dann erneut Platz.',
+  fullAtInviter:
+    'Die Daten des Hauses füllen den Speicher. Schaffen Sie an der Kasse Platz, auf der die Knoten laufen: Das verdoppelt die Grenze.',
   someNodeDamaged: 'Die Daten eines Knotens sind beschädigt. Ersetzen Sie ihn zuerst.',
   nodeDamaged: node =>
     `Die Daten von ${node} sind beschädigt. Ersetzen Sie den Knoten: Der Alarm endet mit ihm.`,

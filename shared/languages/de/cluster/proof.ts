@@ -24,6 +24,10 @@ export const proofText: Catalogue['proofText'] = {
       title: 'Der Cluster hat nicht geantwortet; nichts wurde geprüft',
       next: 'Sehen Sie unter Zustand nach, welche Knoten antworten, und versuchen Sie es erneut.',
     },
+    full: {
+      title: 'Der Speicher des Hauses ist voll; nichts wurde geprüft',
+      next: 'Schaffen Sie unter Zustand Platz, und versuchen Sie es erneut.',
+    },
     ended: {
       title: 'Die Prüfung wurde unterbrochen',
       next: 'Versuchen Sie es erneut. Passiert es wieder, fehlt diesem Computer Arbeitsspeicher: Nutzen Sie eine andere Kasse.',

@@ -116,11 +116,17 @@ export const readinessText: Catalogue['readinessText'] = {
       wrong: ({ figure = 0, state }) =>
         state === 'disk'
           ? 'Das Laufwerk dieses Computers lässt zu wenig Platz für Verkäufe'
-          : `Nur ${Math.floor((1 - figure) * 100)} % des Speichers sind frei`,
+          : state === 'ends'
+            ? healthText.spaceEnds.says(figure)
+            : figure >= 1
+              ? 'Der Speicher des Hauses ist voll'
+              : `Nur ${Math.floor((1 - figure) * 100)} % des Speichers sind frei`,
       next: ({ state }) =>
         state === 'disk'
           ? healthText.disk.next
-          : 'Ein Admin schafft Platz unter Cluster → Wartung. Ist der Speicher voll, stoppt der Verkauf.',
+          : state === 'ends'
+            ? 'Ein Admin sieht unter Cluster → Zustand, was zu tun ist.'
+            : 'Ein Admin schafft Platz unter Cluster → Wartung. Ist der Speicher voll, stoppt der Verkauf.',
       unanswered: 'Der Speicher ließ sich nicht prüfen',
     },
     picture: {
@@ -146,7 +152,7 @@ export const readinessText: Catalogue['readinessText'] = {
           : state === 'none'
             ? 'Es gibt keine geprüfte Sicherung'
             : `Die letzte geprüfte Sicherung ist ${duration(figure)} alt`,
-      next: 'Ein Admin sichert unter Cluster → Sicherungen. Sie können weiter verkaufen.',
+      next: 'Ein Admin sichert unter Cluster → Sicherungen. Das stoppt den Verkauf nicht.',
       unanswered: 'Die Sicherungen ließen sich nicht prüfen',
     },
     missing: {
@@ -204,7 +210,7 @@ export const readinessText: Catalogue['readinessText'] = {
       ready: () => 'Alle Schichten früherer Tage sind abgeschlossen',
       wrong: finding =>
         `Die Schicht eines früheren Tages ist nicht abgeschlossen: Kassenlade ${listed(finding)}`,
-      next: 'Zählen und schließen Sie sie unter Kassenlade. Sie können weiter verkaufen.',
+      next: 'Zählen und schließen Sie sie unter Kassenlade. Das stoppt den Verkauf nicht.',
       unanswered: 'Die früheren Schichten ließen sich nicht prüfen',
     },
     printer: {
@@ -241,7 +247,7 @@ export const readinessText: Catalogue['readinessText'] = {
       ready: ({ state }) => (state === 'none' ? 'Das Haus verschickt keine E-Mails' : 'E-Mails gehen hinaus'),
       wrong: ({ state }) =>
         state === 'no-till' ? 'Keine Kasse läuft, die E-Mails sendet' : 'E-Mails müssen warten',
-      next: 'Unter Verwaltung → Postausgang steht, was hilft. Sie können weiter verkaufen.',
+      next: 'Unter Verwaltung → Postausgang steht, was hilft. Das stoppt den Verkauf nicht.',
       unanswered: 'Der Postausgang ließ sich nicht prüfen',
     },
     reports: {

@@ -73,7 +73,7 @@ export const backupsText = {
       what: 'The cluster no longer starts, and nothing can be sold',
       next: 'Restart the application on this till.',
     },
-    failed: { what: 'The backup failed', next: 'Selling is not affected. Try again.' },
+    failed: { what: 'The backup failed', next: 'That does not stop selling. Try again.' },
   } satisfies Record<BackupProblem, { what: string; next: string }>,
 
   list: {

@@ -46,7 +46,7 @@ export const findingText: Record<Finding['is'], FindingText> = {
   },
   restless: {
     says: (_, value) => `The nodes chose a new leader ${count(value)} times in 15 min`,
-    next: 'Sales pause each time. Look for a slow disk or a slow network.',
+    next: 'Sales pause each time. Unless somebody stopped nodes, look for a slow disk or a slow network.',
   },
   failing: {
     says: (nodes, value) => `${count(value)} changes failed at ${nodes} in 15 min`,

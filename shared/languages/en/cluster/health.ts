@@ -168,7 +168,8 @@ export const healthText = {
     well: 'well',
     silent: 'silent',
     look: 'check it',
-    stopped: 'stopped',
+    full: 'full',
+    corrupt: 'damaged',
     unknown: 'not asked',
   },
   thisComputer: 'this computer',
@@ -233,6 +234,7 @@ export const healthText = {
     restored: ({ by = '' }) => `${by} restored a backup`,
     'recovery-began': () => 'Selling waits: the latest changes are coming back',
     'recovery-ended': ({ lastedMs }) => `The recovery ended${lasted(lastedMs)}`,
+    'making-room': () => 'An admin began to make room: the nodes pause in turn',
     'till-cut-off': () =>
       'Within the next minute, this till stopped without being closed: a power cut or a crash',
   } satisfies Record<ClusterEvent['is'], (event: ClusterEvent) => string>,

@@ -11,7 +11,7 @@ export interface TaskWords {
 
 export const maintenanceText = {
   title: 'Maintenance',
-  intro: 'Each task is recorded in the audit trail when it ends.',
+  intro: 'Each task is recorded in the audit trail when it ends, or once a full storage has room again.',
   closed: 'This till may only sell',
   closedWhy:
     'In a cluster with users, only root can do maintenance. Ask whoever runs the cluster to do it with etcdctl.',
@@ -87,7 +87,7 @@ export const maintenanceText = {
     },
     'make-room': {
       name: 'Make room',
-      says: 'Deletes old changes and frees their space. If more than half is still in use, it doubles the limit. Each node in turn is busy for a while; with a single node, selling pauses.',
+      says: 'Deletes old changes and frees their space. If more than half is still in use, the application’s own nodes double their limit; with an etcd of your own, its operator raises it. Each node in turn is busy for a while; with a single node, selling pauses.',
       begin: 'Make room now',
       done: 'Making room is finished',
     },

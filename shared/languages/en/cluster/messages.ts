@@ -40,6 +40,10 @@ export const cluster = {
   notRunning: (node: string) => `${node} is not running.`,
   clusterSilent: 'The cluster does not answer.',
   full: 'The cluster is full. Make room first.',
+  staysFull:
+    'The house’s data fills its storage. Ask whoever runs your etcd for a larger quota, then make room again.',
+  fullAtInviter:
+    'The house’s data fills its storage. Make room at the till that runs the nodes: that doubles the limit.',
   someNodeDamaged: 'The data of a node is damaged. Replace that node first.',
   nodeDamaged: (node: string) => `The data of ${node} is damaged. Replace that node: the alarm goes with it.`,
   aNode: 'a node',

@@ -93,6 +93,10 @@ export const proofText = {
       title: 'The cluster did not answer, so nothing was checked',
       next: 'See which nodes answer on the Health page, then try again.',
     },
+    full: {
+      title: 'The house’s storage is full, so nothing was checked',
+      next: 'Make room on the Health page, then try again.',
+    },
     ended: {
       title: 'The check was interrupted',
       next: 'Try again. If it happens twice, this computer is short of memory: use another till.',

@@ -118,11 +118,17 @@ const checks: Record<ReadinessCheck, CheckText> = {
     wrong: ({ figure = 0, state }) =>
       state === 'disk'
         ? 'This computer’s disk leaves too little space for sales'
-        : `Only ${Math.floor((1 - figure) * 100)} % of the house’s storage is free`,
+        : state === 'ends'
+          ? healthText.spaceEnds.says(figure)
+          : figure >= 1
+            ? 'The house’s storage is full'
+            : `Only ${Math.floor((1 - figure) * 100)} % of the house’s storage is free`,
     next: ({ state }) =>
       state === 'disk'
         ? healthText.disk.next
-        : 'An admin makes room under Cluster → Maintenance. Selling stops when it is full.',
+        : state === 'ends'
+          ? 'An admin sees what to do under Cluster → Health.'
+          : 'An admin makes room under Cluster → Maintenance. Selling stops when it is full.',
     unanswered: 'The house’s storage could not be checked',
   },
   picture: {
@@ -149,7 +155,7 @@ const checks: Record<ReadinessCheck, CheckText> = {
         : state === 'none'
           ? 'There is no verified backup'
           : `The last verified backup is ${duration(figure)} old`,
-    next: 'An admin takes one under Cluster → Backups. You can keep selling.',
+    next: 'An admin takes one under Cluster → Backups. This does not stop selling.',
     unanswered: 'The backups could not be checked',
   },
   missing: {
@@ -200,7 +206,7 @@ const checks: Record<ReadinessCheck, CheckText> = {
   unclosed: {
     ready: () => 'Every shift of earlier days is closed',
     wrong: finding => `An earlier day’s shift is not closed: drawer ${listed(finding)}`,
-    next: 'Count and close it under Drawer. You can keep selling.',
+    next: 'Count and close it under Drawer. This does not stop selling.',
     unanswered: 'The earlier shifts could not be checked',
   },
   printer: {
@@ -233,7 +239,7 @@ const checks: Record<ReadinessCheck, CheckText> = {
     ready: ({ state }) => (state === 'none' ? 'The house sends no e-mail' : 'E-mails go out'),
     wrong: ({ state }) =>
       state === 'no-till' ? 'No till that sends e-mail is running' : 'E-mails have to wait',
-    next: 'Manage → Outbox says what helps. You can keep selling.',
+    next: 'Manage → Outbox says what helps. This does not stop selling.',
     unanswered: 'The outbox could not be checked',
   },
   reports: {

@@ -1,4 +1,4 @@
-import type { ClusterHealth } from '#shared/cluster/contract'
+import type { ClusterHealth } from './contract'
 
 /** With space left for fewer days, an admin should act this week. */
 const fewDays = 14

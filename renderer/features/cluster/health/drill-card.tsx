@@ -24,7 +24,10 @@ export function DrillCard({ health }: { health: ClusterHealth }) {
   const isAlone = nodes.length === 1
   const isSpared = leader !== undefined && mayFail.nodes > 0
   // While something else has failed, the admin needs the room for what is to do.
-  if (!isSpared && !isAlone && drill?.phase !== 'running') return null
+  const savesNothing = nodes.some(({ findings }) =>
+    findings.some(({ is }) => is === 'full' || is === 'corrupt'),
+  )
+  if ((savesNothing || (!isSpared && !isAlone)) && drill?.phase !== 'running') return null
   const offer = isAlone ? text.alone : text.says(leader?.name ?? '')
   return (
     <Card>

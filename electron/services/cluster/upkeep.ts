@@ -12,8 +12,8 @@ import type { TaskOf, Work, WorkOptions } from './work'
 /** A node that is still deleting reports a smaller size within this time. */
 const deletesWithinMs = 500
 
-/** With less room, the next sale would raise the alarm again. */
-const leastRoomBytes = 64 * 1024
+/** A write copies the pages that it changes, so with less room the next ones would raise the alarm again. */
+const leastRoomBytes = 2 * 1024 ** 2
 
 const names = ['make-room', 'compact', 'defragment', 'disarm', 'move-leader'] as const
 

@@ -1,6 +1,6 @@
 import { newId } from '#shared/base/ids'
-import type { ProofResult } from '#shared/cluster/proof-contract'
-import { ClusterFailure, type Connection } from '../cluster/model'
+import type { ComparedTerminals } from '#shared/cluster/proof-contract'
+import { ClusterFailure, type Connection, needsMending } from '../cluster/model'
 import { put } from '../cluster/txn'
 import { keyspace, prefixEnd, type StoredShown } from '../keyspace'
 import type { Log } from '../logging/log'
@@ -20,9 +20,6 @@ export interface ShownEverywhere {
   /** Terminals that run and did not answer. */
   silent: string[]
 }
-
-/** The terminals whose counts match the cluster's, those whose counts differ, and those that did not answer. */
-export type ComparedTerminals = ProofResult['terminals']
 
 /** @param violations what the audit of that revision found */
 export function compared(
@@ -48,7 +45,7 @@ export async function askTerminals(connection: Connection, log: Log): Promise<Sh
       return await askOnce(connection, log)
     } catch (error) {
       // The connection never retries a write. Retrying here is safe, because each try asks a new question.
-      const mayPass = error instanceof ClusterFailure && error.kind !== 'refused'
+      const mayPass = error instanceof ClusterFailure && error.kind !== 'refused' && !needsMending(error)
       if (!mayPass || tries === triesAtMost) throw error
     }
   }

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { put } from '../cluster/txn'
 import { startCluster, type TestCluster } from '../testing/cluster'
+import { fillUp } from '../testing/full-store'
 import { openSmallHouse } from '../testing/house'
 import { quietLog as log } from '../testing/log'
 import { prove } from './prove'
@@ -34,6 +35,15 @@ it.each(['follower', 'leader'])(
     }
   },
 )
+
+it('audits a full store, without asking the tills', async () => {
+  const house = cluster.connection()
+  await openSmallHouse(house)
+  await house.txn({ compare: [], success: [put('event:torn', '{')] })
+  await fillUp(cluster)
+  const { found, terminals } = await prove(house, log, () => {}).finally(() => house.care.disarm())
+  expect({ found, terminals }).toEqual({ found: { values: 1 }, terminals: undefined })
+})
 
 it('begins again when the cluster is compacted under it', async () => {
   const house = cluster.connection()

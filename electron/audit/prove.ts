@@ -1,6 +1,6 @@
 import type { ProofResult, ProofTopic, ProofViolation } from '#shared/cluster/proof-contract'
 import { coded } from '#shared/languages/coded'
-import type { Connection } from '../cluster/model'
+import { ClusterFailure, type Connection } from '../cluster/model'
 import type { Log } from '../logging/log'
 import { askTerminals, compared } from './ask-terminals'
 import { auditKeyspace } from './audit-keyspace'
@@ -12,7 +12,8 @@ import { topics } from './topics'
 const toldPerTopic = 20
 
 /**
- * Asks every running terminal what it shows, and audits everything at that revision.
+ * Asks every running terminal what it shows, and audits everything at that revision. A full store takes no question,
+ * so then only the data is audited.
  * @param onProgress called with the number of keys read, and the total
  * @throws ClusterFailure when the cluster does not answer
  */
@@ -23,10 +24,16 @@ async function proveOnce(
   log: Log,
   onProgress: (done: number, total: number) => void,
 ): Promise<ProofResult> {
-  const everywhere = await askTerminals(connection, log)
+  const everywhere = await askTerminals(connection, log).catch((error: unknown) => {
+    if (error instanceof ClusterFailure && error.reason === 'no-space') return undefined
+    throw error
+  })
   const at = new Date().toISOString()
   // Every kind of key sorts before '~'.
-  const { count: total } = await connection.range('', '~', { revision: everywhere.revision, countOnly: true })
+  const { count: total } = await connection.range('', '~', {
+    revision: everywhere?.revision,
+    countOnly: true,
+  })
   const audited = await auditKeyspace(connection, {
     ...everywhere,
     giveWay: givingWay(connection),
@@ -41,6 +48,6 @@ async function proveOnce(
     if (found[topic] <= toldPerTopic)
       told.push({ topic, sentence: coded.rule[rule](), keys: keys.slice(0, 5), detail: message })
   }
-  const terminals = compared(everywhere, violations)
+  const terminals = everywhere && compared(everywhere, violations)
   return { revision, at, seconds, counts, kept, terminals, found, violations: told, leftOpen }
 }

@@ -5,7 +5,6 @@
 import type { ProofResult } from '#shared/cluster/proof-contract'
 import type { ClusterAccess } from '../cluster/access/model'
 import { connect } from '../cluster/connection'
-import { ClusterFailure } from '../cluster/model'
 import { log, workFor } from '../own-process/within'
 import { prove } from './prove'
 
@@ -16,7 +15,7 @@ export interface ProofPlan extends ClusterAccess {
 export type FromProver =
   | { type: 'progress'; done: number; total: number }
   | { type: 'proved'; result: ProofResult }
-  | { type: 'failed'; why: 'no-answer' | 'full' }
+  | { type: 'failed' }
 
 async function begin(plan: ProofPlan): Promise<void> {
   const connection = connect({ ...plan, seed: `proof-${process.pid}`, log })
@@ -25,8 +24,7 @@ async function begin(plan: ProofPlan): Promise<void> {
     tell({ type: 'proved', result })
   } catch (error) {
     log.warn({ 'event.action': 'proof-failed', err: error }, 'the proof failed')
-    const isFull = error instanceof ClusterFailure && error.reason === 'no-space'
-    tell({ type: 'failed', why: isFull ? 'full' : 'no-answer' })
+    tell({ type: 'failed' })
   } finally {
     connection.close()
   }

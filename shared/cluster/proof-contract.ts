@@ -29,6 +29,14 @@ const violation = z.looseObject({
 })
 export type ProofViolation = z.infer<typeof violation>
 
+/** The running terminals: those that match the cluster, those that differ, and those that did not answer. */
+const comparedTerminals = z.looseObject({
+  same: z.array(z.string()),
+  differ: z.array(z.string()),
+  silent: z.array(z.string()),
+})
+export type ComparedTerminals = z.infer<typeof comparedTerminals>
+
 export const proofResult = z.looseObject({
   /** Everything below is true at this revision of the cluster, which was reached at this instant. */
   revision: z.number().int(),
@@ -46,12 +54,8 @@ export const proofResult = z.looseObject({
   }),
   /** The payments of all orders less their refunds, by currency, in minor units. */
   kept: z.record(z.string(), z.number()),
-  /** The running terminals: those that match the cluster, those that differ, and those that did not answer. */
-  terminals: z.looseObject({
-    same: z.array(z.string()),
-    differ: z.array(z.string()),
-    silent: z.array(z.string()),
-  }),
+  /** Absent if the store was full: asking the terminals is a write. */
+  terminals: comparedTerminals.optional(),
   /** The number of violations by topic; topics without any are omitted. */
   found: z.partialRecord(topic, z.number()),
   /** The first violations of each topic. */
@@ -66,7 +70,7 @@ const proofState = z.looseObject({
   /** The last completed proof; it stays while the next one runs. */
   result: proofResult.optional(),
   /** Why the last proof did not complete. */
-  failed: z.enum(['no-answer', 'full', 'ended']).optional(),
+  failed: z.enum(['no-answer', 'ended']).optional(),
 })
 export type ProofState = z.infer<typeof proofState>
 

@@ -1,10 +1,11 @@
 import { leftOpenIn, standingOf } from '#shared/backups/left-open'
 import { formatMoney } from '#shared/base/money'
+import type { ComparedTerminals } from '#shared/cluster/proof-contract'
 import { leftOpenText } from '#shared/languages/en/backups/left-open'
-import type { ComparedTerminals } from '../../audit/ask-terminals'
 import type { AuditResult } from '../../audit/audit-keyspace'
 import type { Violation } from '../../audit/rule'
 import { sentences } from '../../audit/rules'
+import type { Invocation } from '../command'
 
 /** The most violations shown for one rule; `--json` lists them all. */
 const shownPerRule = 20
@@ -32,6 +33,24 @@ export function reportLines(result: AuditResult): string[] {
     ...[...byRule].flatMap(([rule, found]) => ['', ...rulesLines(rule, found)]),
     ...open,
   ]
+}
+
+/**
+ * Reports the audit of a backup. The JSON line says only whether all is well, so the reasons go to stderr.
+ * @returns the exit status
+ */
+export function reportBackup(
+  { flags, io }: Pick<Invocation, 'flags' | 'io'>,
+  audited: AuditResult,
+  backup: { revision: number; keys: number; bytes: number },
+): number {
+  const ok = audited.violations.length === 0
+  if (!flags.json) for (const line of reportLines(audited)) io.out(line)
+  else {
+    if (!ok) for (const line of reportLines(audited)) io.err(line)
+    io.out(JSON.stringify({ ok, ...backup }))
+  }
+  return ok ? 0 : 1
 }
 
 function leftOpenLines({ leftOpen }: AuditResult): string[] {

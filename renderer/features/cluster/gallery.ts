@@ -82,6 +82,11 @@ export const states: Record<string, State> = {
     },
     shows: ({ proofText }) => proofText.wellButGaps,
   },
+  'proof/store-full': {
+    path: '/cluster/proof',
+    change: ({ answers }) => Object.assign(answers['proof.state'].result ?? {}, { terminals: undefined }),
+    shows: ({ proofText }) => proofText.unasked,
+  },
   'proof/empty': {
     path: '/cluster/proof',
     answers: { 'proof.state': {} },

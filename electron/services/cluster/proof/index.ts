@@ -48,7 +48,7 @@ export function createProof(options: {
     } else if (message.type === 'proved') {
       await kept.write(message.result).catch(notKept)
       await end({ result: message.result })
-    } else await end({ failed: message.why })
+    } else await end({ failed: 'no-answer' })
   }
 
   return {

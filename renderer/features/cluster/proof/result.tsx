@@ -17,8 +17,9 @@ export function Result({ result, running }: { result: ProofResult; running: Proo
   // The last proof may be older than the restore.
   const leftOpen = { skippedZ: [], strayCash: [], ...result.leftOpen, ...useUndecided() }
   const { says, box, ink, Icon } = verdictOf({ ...result, leftOpen })
+  const checked = proofTopics.filter(topic => topic !== 'terminals' || result.terminals)
   // Topics with violations come first.
-  const topics = [...proofTopics].sort((a, b) => Number(b in result.found) - Number(a in result.found))
+  const topics = checked.sort((a, b) => Number(b in result.found) - Number(a in result.found))
   const at = `${shortDay(result.at, timeZone)} ${clockTime(result.at, timeZone)}`
   return (
     <>

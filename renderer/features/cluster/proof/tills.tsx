@@ -7,6 +7,12 @@ const tones = { same: 'ok', differ: 'danger', silent: 'warn' } as const
 
 /** Whether each running till showed what the cluster had. */
 export function Tills({ terminals }: Pick<ProofResult, 'terminals'>) {
+  if (!terminals)
+    return (
+      <Card title={text.tills} className="min-h-0">
+        <p className="px-4 py-2.5">{text.unaskedWhy}</p>
+      </Card>
+    )
   const tills = (['differ', 'silent', 'same'] as const).flatMap(how =>
     terminals[how].map(terminalId => ({ terminalId, how })),
   )

@@ -4,6 +4,7 @@ import { verdictOf } from './verdict'
 it('is not that everything is in order while a till did not say what it shows', () => {
   const terminals = { same: ['T01'], differ: [], silent: [] as string[] }
   expect(verdictOf({ found: {}, terminals }).says).toBe('Everything is in order')
+  expect(verdictOf({ found: {} }).says).toBe('The data is in order, but the tills were not asked')
   const silent = ['T02', 'T03']
   expect(verdictOf({ found: {}, terminals: { ...terminals, silent } }).says).toBe(
     'The data is in order, but 2 tills did not answer',

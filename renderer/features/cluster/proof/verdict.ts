@@ -19,6 +19,7 @@ export function verdictOf({
   if (wrong > 0) return { says: text.wrong(wrong), ...looks.danger }
   const standing = standingOf(leftOpen)
   if (standing === 'waiting') return { says: leftOpenText.waiting.title, ...looks.warn }
+  if (!terminals) return { says: text.unasked, ...looks.warn }
   const unheard = terminals.silent.length
   if (unheard > 0) return { says: text.unheard(unheard), ...looks.warn }
   // Nobody can close a gap, and a warning that never ends would hide the next one.

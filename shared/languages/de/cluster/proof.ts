@@ -11,6 +11,7 @@ export const proofText: Catalogue['proofText'] = {
     'Die Prüfung liest den ganzen Cluster zu einem Zeitpunkt, vergleicht Platz für Platz und Cent für Cent und fragt jede Kasse, was sie anzeigt. Sie können weiter verkaufen.',
   well: 'Alles ist in Ordnung',
   wellButGaps: 'In Ordnung, bis auf die Lücken einer Wiederherstellung',
+  unasked: 'Die Daten sind in Ordnung, doch die Kassen wurden nicht gefragt',
   unheard: tills =>
     `Die Daten sind in Ordnung, doch ${counted(tills, 'Kasse hat', 'Kassen haben')} nicht geantwortet`,
   wrong: found => `${counted(found, 'Punkt ist', 'Punkte sind')} nicht in Ordnung`,
@@ -23,10 +24,6 @@ export const proofText: Catalogue['proofText'] = {
     'no-answer': {
       title: 'Der Cluster hat nicht geantwortet; nichts wurde geprüft',
       next: 'Sehen Sie unter Zustand nach, welche Knoten antworten, und versuchen Sie es erneut.',
-    },
-    full: {
-      title: 'Der Speicher des Hauses ist voll; nichts wurde geprüft',
-      next: 'Schaffen Sie unter Zustand Platz, und versuchen Sie es erneut.',
     },
     ended: {
       title: 'Die Prüfung wurde unterbrochen',
@@ -89,10 +86,10 @@ export const proofText: Catalogue['proofText'] = {
       next: 'Sehen Sie sich den Wert an. Stammt er von einer neueren Version, aktualisieren Sie diese Kasse.',
     },
     terminals: {
-      holds: ({ terminals: { same } }) =>
-        same.length === 0
+      holds: ({ terminals }) =>
+        !terminals?.same.length
           ? 'Keine Kasse hat geantwortet'
-          : `${counted(same.length, 'Kasse zeigt', 'Kassen zeigen')} genau den Stand des Clusters`,
+          : `${counted(terminals.same.length, 'Kasse zeigt', 'Kassen zeigen')} genau den Stand des Clusters`,
       wrong: () => 'Eine Kasse zeigt andere Plätze als belegt',
       next: 'Starten Sie diese Kasse vor dem nächsten Verkauf neu: Sie lädt dann alles neu.',
     },
@@ -104,6 +101,7 @@ export const proofText: Catalogue['proofText'] = {
   tills: 'Kassen',
   tillsHint:
     'Zeigte jede dieselben Plätze als belegt? Eine Kasse, die selbstständig verkauft, wird mit der Kasse geprüft, auf deren Computer sie läuft.',
+  unaskedWhy: 'Der Speicher des Hauses ist voll. Schaffen Sie unter Zustand Platz, und prüfen Sie erneut.',
   noTills: 'Keine Kasse lief.',
   till: { same: 'ja', differ: 'nein', silent: 'keine Antwort' },
   silentNext: 'Eine Kasse ohne Antwort hängt oder hat kein Netzwerk. Das ist kein Fehler in den Daten.',

@@ -62,10 +62,10 @@ const topics: Record<ProofTopic, TopicText> = {
     next: 'Look at the value. If a newer version wrote it, update this till.',
   },
   terminals: {
-    holds: ({ terminals: { same } }) =>
-      same.length === 0
+    holds: ({ terminals }) =>
+      !terminals?.same.length
         ? 'No till answered'
-        : `${counted(same.length, 'till shows', 'tills show')} exactly what the cluster has`,
+        : `${counted(terminals.same.length, 'till shows', 'tills show')} exactly what the cluster has`,
     wrong: () => 'A till shows different places as taken',
     next: 'Restart that till before it sells anything else: it then reloads everything.',
   },
@@ -81,6 +81,7 @@ export const proofText = {
     'The check reads everything in the cluster at one moment, compares it place by place and cent by cent, and asks every till what it shows. You can keep selling.',
   well: 'Everything is in order',
   wellButGaps: 'In order, apart from the gaps of a restore',
+  unasked: 'The data is in order, but the tills were not asked',
   unheard: (tills: number) => `The data is in order, but ${counted(tills, 'till')} did not answer`,
   wrong: (found: number) => `${counted(found, 'thing is', 'things are')} not in order`,
   when: (at: string, { revision, seconds, counts }: ProofResult) =>
@@ -92,10 +93,6 @@ export const proofText = {
     'no-answer': {
       title: 'The cluster did not answer, so nothing was checked',
       next: 'See which nodes answer on the Health page, then try again.',
-    },
-    full: {
-      title: 'The house’s storage is full, so nothing was checked',
-      next: 'Make room on the Health page, then try again.',
     },
     ended: {
       title: 'The check was interrupted',
@@ -111,6 +108,7 @@ export const proofText = {
   tills: 'Tills',
   tillsHint:
     'Did each show the same places as taken? A till that sells by itself is checked with the till on whose computer it runs.',
+  unaskedWhy: 'The house’s storage is full. Make room on the Health page, then check again.',
   noTills: 'No till was running.',
   till: { same: 'yes', differ: 'no', silent: 'no answer' },
   silentNext: 'A till that does not answer has frozen or lost the network. This is not an error in the data.',

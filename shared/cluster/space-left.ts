@@ -15,3 +15,9 @@ export function spaceLeft({ usedBytes, quotaBytes, growthPerDayBytes, seenMs }: 
   const isSteady = seenMs >= steady.seenMs
   return { days, isSteady, isShort: days < (isSteady ? steady.days : fewDays) }
 }
+
+/** What an order of four tickets takes on a node, with its places and records. */
+const orderBytes = 5_700
+
+/** How many orders fit into this much space, to two digits. */
+export const ordersIn = (bytes: number): number => Number(Math.floor(bytes / orderBytes).toPrecision(2))

@@ -99,6 +99,11 @@ it.each([
   expect(howLongSpace(health({ space }))).toMatchObject({ value })
 })
 
+it('tells how many orders fit until it has seen the space fill up', () => {
+  const space = { usedBytes: 1e6, quotaBytes: 4 * 1024 ** 3, seenMs: 0 }
+  expect(howLongSpace(health({ space })).evidence).toContain('room for about 750,000 orders')
+})
+
 it('tells the room that etcd counts: its file, however little of it is in use', () => {
   const space = { usedBytes: 1e8, fileBytes: 3.8e9, quotaBytes: 4e9, seenMs: 7_200_000, growthPerDayBytes: 1 }
   expect(howLongSpace(health({ space }))).toMatchObject({ value: '5 % free', tone: 'warn' })

@@ -2,7 +2,7 @@ import { isDiskPhase } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import type { ClusterHealth } from '#shared/cluster/contract'
 import { quorumOf } from '#shared/cluster/quorum'
-import { spaceLeft } from '#shared/cluster/space-left'
+import { ordersIn, spaceLeft } from '#shared/cluster/space-left'
 import type { Tone } from '../../../ui/chip'
 import { dayAndTime, timeOfDay } from '../../../ui/dates'
 import { duration } from '../../../ui/text'
@@ -135,7 +135,7 @@ export function howLongSpace(
     return {
       question,
       value: text.free(left / quotaBytes),
-      evidence: `${used} ${text.tooEarly}`,
+      evidence: `${used} ${text.roomFor(ordersIn(left))}`,
       tone: left / quotaBytes < littleShare ? 'warn' : 'ok',
     }
   return {

@@ -88,7 +88,7 @@ export const healthText: Catalogue['healthText'] = {
     usedOf: (used, quota) => `${bytes(used)} von ${bytes(quota)} belegt.`,
     file: (file, quota, used) =>
       `Die Datenbankdatei belegt ${bytes(file)} von ${bytes(quota)}; ${bytes(used)} sind in Gebrauch. Platz schaffen verkleinert sie.`,
-    tooEarly: 'Das Wachstum ist nach einer Stunde bekannt.',
+    roomFor: orders => `Das reicht für etwa ${counted(orders, 'Auftrag', 'Aufträge')}.`,
     growth: perDay => (perDay <= 0 ? 'Es kommt nichts hinzu.' : `Täglich kommen ${bytes(perDay)} hinzu.`),
   },
   backup: {

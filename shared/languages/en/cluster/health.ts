@@ -84,7 +84,7 @@ export const healthText = {
     usedOf: (used: number, quota: number) => `${bytes(used)} of ${bytes(quota)} used.`,
     file: (file: number, quota: number, used: number) =>
       `The database file takes ${bytes(file)} of ${bytes(quota)}; ${bytes(used)} are in use. Making room shrinks it.`,
-    tooEarly: 'Growth is known after an hour.',
+    roomFor: (orders: number) => `That leaves room for about ${counted(orders, 'order')}.`,
     growth: (perDay: number) => (perDay <= 0 ? 'It is not growing.' : `It grows by ${bytes(perDay)} a day.`),
   },
   backup: {

@@ -14,6 +14,13 @@ it('reads days and times on the clock of the house', () => {
   expect(named('salt')).toBeUndefined()
 })
 
+it('reads years and whole dates', () => {
+  const isOn = (typed: string) => named(typed)?.isOn({ start })
+  const meant = ['2026', 'dec 2026', '26. Dezember 2026', '26.12.2026', '26/12/2026', '2026-12-26', '2026-12']
+  expect(meant.filter(isOn)).toEqual(meant)
+  expect(['2025', 'dec 2025', '25.12.2026', '2026-12-25', '2026-11'].filter(isOn)).toEqual([])
+})
+
 it('finds a festival by each of its days', () => {
   const isOn = (typed: string) => named(typed)?.isOn({ start, end: '2026-12-28T09:00:00Z' })
   expect(['sunday', '28 dec', '29 dec', 'sunday 28'].map(isOn)).toEqual([true, true, false, false])

@@ -101,7 +101,7 @@ export const makeEventsContract = {
     .input(
       z.strictObject({
         which: z.enum(['drafts', 'over']),
-        /** Only those that `eventAnswersTo` this. */
+        /** Only those that `eventSeeker` finds with this. */
         text: z.string().max(200).optional(),
         offset: z.number().int().min(0).max(1_000_000).default(0),
         limit: z.number().int().min(1).max(100).default(50),

@@ -1,8 +1,8 @@
-import { eventAnswersTo } from '#shared/events/answers-to'
 import { type Event, isListed } from '#shared/events/event'
+import { eventSeeker } from '#shared/events/event-seeker'
 import type { ManagedEvent } from '#shared/events/make-events'
 import { productionOf } from '#shared/events/production-of'
-import { eventRow, type Replica } from '../../replica'
+import { eventRow, type Replica, venueOf } from '../../replica'
 
 /** One page of drafts (the next first) or of past events (the latest first). A page ends with a whole production. */
 export async function listEvents(
@@ -19,7 +19,7 @@ export async function listEvents(
   const found = [...replica.state.houses.values()]
     .flatMap(house => house.event?.value ?? [])
     .filter(event => (event.status === 'draft' ? which === 'drafts' : which === 'over' && isOver(event)))
-    .filter(event => eventAnswersTo(text, event))
+    .filter(eventSeeker(text, nowMs, venueOf(replica.state)?.timeZone ?? 'UTC'))
     .sort((a, b) => (a.start < b.start ? -1 : a.start > b.start ? 1 : a.name.localeCompare(b.name)))
   if (which === 'over') found.reverse()
   const productions = new Map<string, string[]>(found.map(event => [productionOf(event), []]))

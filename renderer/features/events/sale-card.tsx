@@ -1,5 +1,6 @@
 import { Ban, CalendarPlus, Copy, Lock, LockOpen, Mail, Trash2 } from 'lucide-react'
 import { useLocation } from 'wouter'
+import { isListed } from '#shared/events/event'
 import type { PlannedHouse } from '../../stores/house'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
@@ -38,6 +39,7 @@ export function SaleCard({ house }: { house: PlannedHouse }) {
   )
   const isCalledOff = Boolean(event.cancellation || event.postponement)
   const isOpen = status === 'on-sale'
+  const isOver = status === 'archived' || (status !== 'draft' && !isListed(event, now))
   return (
     <Card title={text.title} aside={<SaleTag sale={event} now={now} />}>
       <div className="grid gap-3 p-4">
@@ -55,7 +57,7 @@ export function SaleCard({ house }: { house: PlannedHouse }) {
         </div>
         <div className="grid gap-2">
           {isCalledOff && <Button onClick={() => navigate(cancellingPath(eventId))}>{text.calledOff}</Button>}
-          {status !== 'cancelled' && status !== 'archived' && (
+          {status !== 'cancelled' && !isOver && (
             <>
               <Button
                 kind={isOpen ? 'plain' : 'primary'}
@@ -113,7 +115,7 @@ export function SaleCard({ house }: { house: PlannedHouse }) {
         <FailureCallout state={setState.state} />
         <FailureCallout state={setCancellable.state} />
         <FailureCallout state={remove.state} />
-        {(isOpen || status === 'closed') && <GuestLink eventId={eventId} />}
+        {(isOpen || status === 'closed') && !isOver && <GuestLink eventId={eventId} />}
       </div>
     </Card>
   )

@@ -1,7 +1,8 @@
 import { useEffect, useMemo } from 'react'
-import { eventAnswersTo } from '#shared/events/answers-to'
+import { eventSeeker } from '#shared/events/event-seeker'
 import type { ManagedEvent } from '#shared/events/make-events'
 import { useEvents } from '../../stores/events'
+import { useTimeZone } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { useLatest } from '../../ui/use-latest'
 
@@ -17,13 +18,14 @@ async function readPart(which: 'drafts' | 'over', text: string, before: readonly
 /** The events of one kind that a search for `text` finds. Upcoming events are live; the others are read on request. */
 export function useEventList(which: Which, text: string) {
   const { ids, byId, known } = useEvents()
+  const timeZone = useTimeZone()
   const { state, answer, run } = useLatest(readPart)
   useEffect(() => {
     if (which !== 'coming') void run(which, text, [])
   }, [which, text, run])
   const coming = useMemo(
-    () => ids.flatMap(id => byId.get(id) ?? []).filter(event => eventAnswersTo(text, event)),
-    [ids, byId, text],
+    () => ids.flatMap(id => byId.get(id) ?? []).filter(eventSeeker(text, Date.now(), timeZone)),
+    [ids, byId, text, timeZone],
   )
   const found = answer?.which === which ? answer : undefined
   return {

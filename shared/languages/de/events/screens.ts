@@ -7,12 +7,12 @@ export const eventsText: Catalogue['eventsText'] = {
   newEvent: 'Neue Veranstaltung',
   which: { coming: 'Kommende', drafts: 'Entwürfe', over: 'Vergangene' },
   whichLabel: 'Welche Veranstaltungen',
-  search: 'Veranstaltung suchen',
+  search: 'Nach Name oder Datum suchen',
   none: {
     coming: 'Keine kommenden Veranstaltungen. Legen Sie eine an, um Tickets zu verkaufen.',
     drafts: 'Es gibt keine Entwürfe.',
     over: 'Noch keine vergangenen Veranstaltungen.',
-    found: text => `Keine Veranstaltung hier heißt „${text}“.`,
+    found: text => `Keine Veranstaltung hier passt zu „${text}“.`,
   },
   more: 'Mehr zeigen',
   columns: {

@@ -1,0 +1,13 @@
+import { daysNamed } from '../base/day-words'
+import { answersTo } from '../base/folded'
+import type { Event } from './event'
+
+/** Returns the test of a manager's search: by name, place and type, and by the days that `daysNamed` reads. */
+export function eventSeeker(text: string, nowMs: number, timeZone: string) {
+  const days = daysNamed(text, nowMs, timeZone)
+  return (event: Pick<Event, 'name' | 'location' | 'type' | 'start' | 'end'>): boolean => {
+    const words = `${event.name} ${event.location} ${event.type}`
+    // "1984" may be a name as well as a year.
+    return answersTo(text, words) || (days !== undefined && answersTo(days.rest, words) && days.isOn(event))
+  }
+}

@@ -4,6 +4,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
+import { put, remove } from '../cluster/txn'
 import { claimDataFolder, keptIn } from '../data-folder'
 import { encryptInto } from '../services/backups/stick/encrypted-file'
 import { houseForEachTest } from '../testing/house-for-each-test'
@@ -97,6 +98,16 @@ it('touches nothing when the file is damaged or none, or the application is runn
     err: [expect.stringContaining('The application is running')],
   })
   await claim.folder.release()
+})
+
+it('says that it replaces a file, and which rule a backup breaks', async () => {
+  writeFileSync(file, 'an older one')
+  await house.keys.txn({ compare: [], success: [put('event:torn', '{')] })
+  const { status, said, err } = await backUp()
+  await house.keys.txn({ compare: [], success: [remove('event:torn')] })
+  expect({ status, ok: said.ok }).toEqual({ status: 1, ok: false })
+  expect(err).toContain(`Replacing ${file}.`)
+  expect(err.join('\n')).toMatch(/1 violation of 1 rule:.*event:torn/s)
 })
 
 it('restores a stick’s backup only with its key, typed with or without the dashes', async () => {

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import { englishOf } from '#shared/languages/coded'
 import { checkBackup } from '../audit/check-backup'
@@ -5,7 +6,7 @@ import { givingWay } from '../audit/giving-way'
 import { saveSnapshot } from '../cluster/backup/snapshot-file'
 import { obtainEtcd } from '../cluster/local'
 import { defaultCacheDir } from '../data-folder'
-import { reportLines } from './audit/report'
+import { reportBackup } from './audit/report'
 import { withCluster } from './cluster-access'
 import type { Command } from './command'
 import { checkTarget, fileOf } from './file-argument'
@@ -21,10 +22,11 @@ With --json the last line is {"ok","revision","keys","bytes"}.`,
   options: {},
 
   async run(invocation) {
-    const { flags, io } = invocation
+    const { io } = invocation
     const path = fileOf('backup', invocation)
     checkTarget(path)
     return withCluster(invocation, async (connection, log) => {
+      if (existsSync(path)) io.err(`Replacing ${path}.`)
       await saveSnapshot(connection, path)
       io.err('Restoring the backup to a temporary cluster, to verify it')
       const binary = await obtainEtcd({
@@ -42,11 +44,7 @@ With --json the last line is {"ok","revision","keys","bytes"}.`,
       // The check writes the file again if the house has erased somebody, so only now is its size known.
       const { size: bytes } = await stat(path)
       io.err(`Wrote ${(bytes / 1e6).toFixed(1)} MB to ${path}.`)
-      const { revision, keys, violations } = checked
-      const ok = violations.length === 0
-      if (flags.json) io.out(JSON.stringify({ ok, revision, keys, bytes }))
-      else for (const line of reportLines(checked)) io.out(line)
-      return ok ? 0 : 1
+      return reportBackup(invocation, checked, { revision: checked.revision, keys: checked.keys, bytes })
     })
   },
 }

@@ -24,7 +24,7 @@ import { belongsTo, chooseOwnDir } from '../services/backups/restoring/identity'
 import { decryptInto } from '../services/backups/stick/encrypted-file'
 import { createBook } from '../terminal/book'
 import { systemClock } from '../terminal/clock'
-import { reportLines } from './audit/report'
+import { reportBackup } from './audit/report'
 import { withCluster } from './cluster-access'
 import { type Command, CommandFailure, type Invocation } from './command'
 import { hasStarted, houseWhen, withKeeper } from './computers/with-keeper'
@@ -79,10 +79,7 @@ With --json the last line is {"ok","revision","keys","bytes"}, of the backup.`,
         await tellRestored(dataDir, createBook({ connection, terminalId, clock: systemClock }), terminalId)
       return auditKeyspace(connection)
     })
-    const ok = audited.violations.length === 0
-    if (flags.json) io.out(JSON.stringify({ ok, revision, keys, bytes }))
-    else for (const line of reportLines(audited)) io.out(line)
-    return ok ? 0 : 1
+    return reportBackup(invocation, audited, { revision, keys, bytes })
   },
 }
 

@@ -71,6 +71,8 @@ async function populate(
 ): Promise<number> {
   const startedAt = performance.now()
   const { settings, batchesDone } = await settingsOfRun(connection, said)
+  if (Date.parse(settings.to) > Date.now())
+    io.err(`--to ${settings.to} is still to come, so some orders will be dated in the future.`)
   const run = nameOf(settings)
   const population = createPopulation(settings, await sharedHash(settings))
   await extendLists(connection, settings, population.houses)

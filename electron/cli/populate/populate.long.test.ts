@@ -47,6 +47,14 @@ describe('populate', () => {
     expect(await passwordFits(user?.passwordHash, 'populate')).toBe(true)
   })
 
+  it('says that orders will be dated in the future', async () => {
+    const few = ['--events', '1', '--users', '1', '--purchases', '1', '--to', '2999-01-01']
+    expect(await answerOf(['populate', ...few, ...(await target()).where])).toMatchObject({
+      status: 0,
+      err: ['--to 2999-01-01 is still to come, so some orders will be dated in the future.'],
+    })
+  })
+
   it('killed at any moment and started again, ends with the very same keys', async () => {
     const whole = await target()
     await answerOf(['populate', ...sizes, ...whole.where])

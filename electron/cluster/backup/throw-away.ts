@@ -25,11 +25,11 @@ const folderPrefix = 'ticketcd-backup-'
 /** Ignores errors, such as on another user's folder: a leftover does no harm. */
 const remove = (path: string) => rm(path, { recursive: true, force: true }).catch(() => {})
 
-/** A folder named after this process. If the process is killed, the next `sweep` removes it. */
+/** A folder named after this process. If the process is killed, `removeLeftCopies` removes it. */
 export const temporaryFolder = () => mkdtemp(join(tmpdir(), `${folderPrefix}${process.pid}-`))
 
 /** Removes what killed processes left. */
-async function sweep(): Promise<void> {
+export async function removeLeftCopies(): Promise<void> {
   for (const name of await readdir(tmpdir())) {
     const pid = name.startsWith(folderPrefix) && Number.parseInt(name.slice(folderPrefix.length), 10)
     if (pid && !(await identify(pid))) await remove(join(tmpdir(), name))
@@ -61,7 +61,7 @@ export async function withThrowAway<T>(
   fill: (cluster: ClusterFile, folder: string) => Promise<void>,
   work: (connection: Connection) => Promise<T>,
 ): Promise<T> {
-  await sweep()
+  await removeLeftCopies()
   const dataDir = await temporaryFolder()
   try {
     await fill(await readOrDrawCluster(dataDir, 1), join(dataDir, 'etcd'))

@@ -94,6 +94,13 @@ function pass(minutes: number): void {
   look()
 }
 
+it('removes at its start the copy of the house that a killed check has left', async () => {
+  const deadPid = execFileSync(process.execPath, ['-p', 'process.pid'], { encoding: 'utf8' }).trim()
+  const left = mkdtempSync(join(tmpdir(), `ticketcd-backup-${deadPid}-`))
+  await start()
+  await expect.poll(() => existsSync(left)).toBe(false)
+})
+
 it('backs up a full store, and records that once there is room', async () => {
   await start()
   await backups.backUp('ines')

@@ -11,6 +11,7 @@ import type { Service } from '#shared/contract/service'
 import { coded } from '#shared/languages/coded'
 import { BackupFailure } from '../../cluster/backup/failure'
 import { revisionsToSkip } from '../../cluster/backup/revisions-to-skip'
+import { removeLeftCopies } from '../../cluster/backup/throw-away'
 import type { HealthWatch } from '../../cluster/health'
 import { conflictsIn, eraIn, lostSalesIn, settingOf, type Told, toldState } from '../../replica'
 import { instantOf } from '../../terminal/clock'
@@ -238,6 +239,8 @@ export function createBackups(
     })
   if (home.nodes || home.keeper) finishRestore()
   look().catch(fail)
+  // A check that a power cut ended has left a copy of the house. The next check tries again.
+  removeLeftCopies().catch(() => {})
 
   const find = (name: string): Backup => {
     const backup = backups.find(one => one.name === name)

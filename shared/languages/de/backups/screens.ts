@@ -84,7 +84,7 @@ export const backupsText: Catalogue['backupsText'] = {
     state: 'Geprüft',
     verified: 'fehlerfrei',
     violations: n => `${count(n)} Fehler`,
-    untried: 'noch nicht',
+    untried: 'ungeprüft',
     restore: 'Einspielen…',
     restoreOf: taken => `Sicherung von ${taken} einspielen`,
     empty: 'In diesem Ordner liegt noch keine Sicherung.',

@@ -88,7 +88,7 @@ export const backupsText = {
     state: 'Verified',
     verified: 'no errors',
     violations: (n: number) => counted(n, 'error'),
-    untried: 'not yet',
+    untried: 'not checked',
     restore: 'Restore…',
     restoreOf: (taken: string) => `Restore the backup of ${taken}`,
     empty: 'There is no backup in this folder yet.',

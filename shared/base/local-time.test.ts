@@ -1,6 +1,6 @@
 import { Temporal } from 'temporal-polyfill'
 import { describe, expect, it } from 'vitest'
-import { instantAt, isSkipped, localAt } from './local-time'
+import { clockOffsetMs, instantAt, isSkipped, localAt } from './local-time'
 
 describe('instantAt', () => {
   it.each([
@@ -60,4 +60,13 @@ describe('instantAt', () => {
     const instant = Date.parse('2026-11-20T19:30:00Z')
     expect(instantAt(localAt(instant, 'Asia/Kolkata'), 'Asia/Kolkata')).toBe(instant)
   })
+})
+
+it.each([
+  ['Europe/Berlin', '2026-03-29T01:00:00Z', 60, 120],
+  ['Australia/Lord_Howe', '2026-04-04T15:00:00Z', 660, 630],
+  ['Atlantic/Azores', '2026-10-25T01:00:00Z', 0, -60],
+])('knows to the second when the clocks of %s change', (timeZone, at, before, after) => {
+  const minutes = (laterMs: number) => clockOffsetMs(Date.parse(at) + laterMs, timeZone) / 60_000
+  expect([-86_400_000, -1_000, 0, 86_400_000].map(minutes)).toEqual([before, before, after, after])
 })

@@ -1,3 +1,5 @@
+import { keepNewest } from './keep-newest'
+
 /**
  * The instant (epoch milliseconds) at which a clock in `timeZone` shows `local` (`2026-11-20T19:30`). A time that the
  * clock skips becomes later by as much as is skipped; a time that it shows twice is the first one. Temporal calls this
@@ -52,11 +54,30 @@ export function isTimeZone(name: string): boolean {
 
 const dayMs = 86_400_000
 
+/** How far clocks in `timeZone` are ahead of UTC at an instant. */
+export function clockOffsetMs(instant: number, timeZone: string): number {
+  const day = Math.floor(instant / dayMs)
+  const offset = offsetOnDay(day, timeZone)
+  return offset === offsetOnDay(day + 1, timeZone) ? offset : askOffset(instant, timeZone)
+}
+
+/** Asking the runtime is slow, and clocks change on few days. */
+const offsets = new Map<string, number>()
+
+/** The offset at the beginning of a day in UTC. */
+function offsetOnDay(day: number, timeZone: string): number {
+  const key = `${day} ${timeZone}`
+  const known = offsets.get(key)
+  if (known !== undefined) return known
+  const offset = askOffset(day * dayMs, timeZone)
+  keepNewest(offsets.set(key, offset), 10_000)
+  return offset
+}
+
 /** Making a format takes far longer than using it. */
 const clocks = new Map<string, Intl.DateTimeFormat>()
 
-/** How far clocks in `timeZone` are ahead of UTC at an instant. */
-export function clockOffsetMs(instant: number, timeZone: string): number {
+function askOffset(instant: number, timeZone: string): number {
   const clock =
     clocks.get(timeZone) ??
     new Intl.DateTimeFormat('en', {

@@ -45,6 +45,7 @@ export const withoutMinus = (cell: string): string =>
 
 /** The tickets of a cell such as `2 x Adult, 1 x Under 16`, by their prices. None for any other text. */
 export function partyIn(cell = ''): { priceName: string; count: number }[] {
+  if (!/\d/.test(cell)) return []
   // In `Child (7), Child (9)`, the numbers are ages.
   if (/(\b\p{L}+ \()\d+\).*\1\d/iu.test(cell)) return []
   const listed = cell.replace(/(?<=[\p{L}\d)]) \/ /gu, ', ').replace(/ \((free)\)/gi, ' $1')

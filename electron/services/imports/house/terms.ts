@@ -1,4 +1,4 @@
-import { isSameName } from '#shared/events/house-lists'
+import { isSameName, type ListEntry } from '#shared/events/house-lists'
 import { sendUntilAnswered } from '../../../cluster/bulk'
 import type { Connection } from '../../../cluster/model'
 import { absent, put, unchanged } from '../../../cluster/txn'
@@ -23,12 +23,21 @@ export async function houseNow(connection: Connection, log: Log): Promise<Replic
   return replica.state
 }
 
+const known = new WeakMap<ReplicaState, { revision: number; priceTypes: ListEntry[] }>()
+
+/** The house's price types for one person. Finding them goes through all events, and an import asks for each ticket. */
+export function singlePriceTypes(house: ReplicaState): readonly ListEntry[] {
+  const last = known.get(house)
+  if (last?.revision === house.revision) return last.priceTypes
+  const priceTypes = entriesOf(house, 'priceTypes', Date.now()).filter(({ party }) => !party)
+  known.set(house, { revision: house.revision, priceTypes })
+  return priceTypes
+}
+
 /** The house's own clock, currency and first price type, unless the flags say otherwise. */
 export function termsOf(house: ReplicaState, given: Partial<Locale>): Terms {
   const venue = venueOf(house)
-  const usual = entriesOf(house, 'priceTypes', Date.now()).find(
-    ({ party, fromCount }) => !party && !fromCount,
-  )
+  const usual = singlePriceTypes(house).find(({ fromCount }) => !fromCount)
   return {
     venueId: venue?.venueId ?? 'house',
     timeZone: given.timeZone ?? venue?.timeZone ?? Intl.DateTimeFormat().resolvedOptions().timeZone,

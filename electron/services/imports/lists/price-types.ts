@@ -3,8 +3,7 @@ import { slugOf } from '#shared/events/event-details'
 import type { Entries } from '#shared/imports/entries'
 import { freeWords, namesFreePrice } from '#shared/imports/free-prices'
 import type { ReplicaState } from '../../../replica'
-import { entriesOf } from '../../events'
-import { termsOf } from '../house/terms'
+import { singlePriceTypes, termsOf } from '../house/terms'
 
 const usual = {
   child: /\b(child(ren)?|kids?|kind(er)?|juniors?|(under|u) ?(\d|1[0-8])s?)\b/,
@@ -20,7 +19,7 @@ const negated = / (non|no|not( an?)?|without|nicht|kein\w*|ohne) \w+/g
 
 /** The house's price type that a file's name for a price has in it, also in the plural or in short. `Student concession` is a student's. */
 export function listedPriceType(state: ReplicaState, said: string) {
-  const listed = entriesOf(state, 'priceTypes', Date.now()).filter(({ party }) => !party)
+  const listed = singlePriceTypes(state)
   const whole = ` ${folded(said)} `
   const text = whole.replace(negated, '')
   const [meant] = Object.entries(usual).find(([, words]) => words.test(text)) ?? []

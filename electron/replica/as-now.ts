@@ -1,20 +1,36 @@
 import type { Order, TicketLine } from '#shared/orders/order'
+import { keptLines } from '#shared/orders/order-rules'
 import type { ReplicaState } from './state'
 
-/** Gives the tickets of an order or basket their events' current name and start. For display, never for storing. */
-export function withEventsNow<
-  Owner extends { lines: readonly TicketLine[] } & Pick<Order, 'cancelled' | 'exchanges'>,
->({ houses }: Pick<ReplicaState, 'houses'>, owner: Owner): Owner {
-  const now = (line: TicketLine) => {
-    const event = houses.get(line.eventId)?.event?.value
-    const hasChanged = event && (event.name !== line.eventName || event.start !== line.eventStart)
-    return hasChanged ? { ...line, eventName: event.name, eventStart: event.start } : line
+type WithTickets = { lines: readonly TicketLine[] } & Partial<
+  Pick<Order, 'status' | 'refunds' | 'cancelled' | 'exchanges'>
+>
+
+/**
+ * Gives the tickets of an order or basket their events' current name and start. A ticket that was given back keeps the
+ * start that it was sold for. For display, never for storing.
+ */
+export function withEventsNow<Owner extends WithTickets>(
+  { houses }: Pick<ReplicaState, 'houses'>,
+  owner: Owner,
+): Owner {
+  const { lines, status, refunds = [], cancelled, exchanges } = owner
+  const now = (line: TicketLine, isGivenBack: boolean) => {
+    const { name = line.eventName, start = line.eventStart } = houses.get(line.eventId)?.event?.value ?? {}
+    const eventStart = isGivenBack ? line.eventStart : start
+    const hasChanged = name !== line.eventName || eventStart !== line.eventStart
+    return hasChanged ? { ...line, eventName: name, eventStart } : line
   }
-  const { lines, cancelled, exchanges } = owner
+  // A reservation that has ended was not given back: its guest is told about the performance as it stands.
+  const kept = new Set(status === 'void' ? [] : keptLines({ status: 'sold', lines: [...lines], refunds }))
   return {
     ...owner,
-    lines: lines.map(now),
-    ...(cancelled && { cancelled: cancelled.map(own => ({ ...own, lines: own.lines.map(now) })) }),
-    ...(exchanges && { exchanges: exchanges.map(own => ({ ...own, from: own.from.map(now) })) }),
+    lines: lines.map(line => now(line, !kept.has(line))),
+    ...(cancelled && {
+      cancelled: cancelled.map(own => ({ ...own, lines: own.lines.map(line => now(line, false)) })),
+    }),
+    ...(exchanges && {
+      exchanges: exchanges.map(own => ({ ...own, from: own.from.map(line => now(line, true)) })),
+    }),
   }
 }

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { seatMinor, sellSeats, startPrintingTill } from '../../testing/printing-till'
+import { seatMinor, sellSeats, startPrintingTill, until } from '../../testing/printing-till'
 
 it('gives out each receipt once as the original, on the roll or as a document, and then as a copy', async () => {
   await using till = await startPrintingTill({ printsTickets: false })
@@ -93,3 +93,26 @@ it.skipIf(spawnSync('pdftotext', ['-v']).error)(
     expect(await isCopy('refund')).toBe(false)
   },
 )
+
+it('keeps the date of a refunded ticket after a postponement, and calls the copy for a valid one updated', async () => {
+  await using till = await startPrintingTill({ printsReceipt: true, printsTickets: false })
+  const { page, printer } = till
+  const { order: kept } = await sellSeats(page, 1)
+  const { order: voided } = await sellSeats(page, 2)
+  await printer.printed(2)
+  await page.orders.void({ orderId: voided.orderId, operationId: newId() })
+  const [{ eventId = '', eventStart = '' } = {}] = kept.lines
+  const start = '2099-05-03T18:30:00.000Z'
+  await page.cancelling.postpone({ eventId, seenStart: eventStart, start })
+
+  async function copyOf({ orderId }: typeof kept): Promise<string> {
+    await until(page, desk => desk.jobs.every(({ state }) => state === 'printed'))
+    const before = printer.sheets.length
+    await page.paper.printReceipt({ orderId })
+    await printer.printed(before + 1)
+    return printer.sheets[before]?.lines.join('\n') ?? ''
+  }
+  await expect.poll(() => copyOf(kept)).toMatch(/Receipt, updated.*3 May 2099/is)
+  expect(await copyOf(voided)).not.toContain('May 2099')
+  expect(await page.orders.get({ orderId: voided.orderId })).toMatchObject({ lines: [{ eventStart }] })
+})

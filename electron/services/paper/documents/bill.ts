@@ -64,8 +64,11 @@ export interface BillPaper {
   code: string
 }
 
-/** The receipt of an order, as it stands. */
-export function receiptPaper(order: Order, house: PaperHouse): BillPaper {
+/**
+ * The receipt of an order, as it stands.
+ * @param isMoved a performance has another start than when it was sold
+ */
+export function receiptPaper(order: Order, house: PaperHouse, isMoved = false): BillPaper {
   const { text, stateWords, shortDate, timeOfDay } = wordingOf(house)
   const deposit = stateOf(order).owes
     ? order.payments.findLast(own => own.isDeposit && own.receipt)
@@ -89,7 +92,7 @@ export function receiptPaper(order: Order, house: PaperHouse): BillPaper {
     ...bill,
     items: [...bill.items, ...givenUp],
     title: hasValidTickets(order)
-      ? changedAt
+      ? changedAt || isMoved
         ? text.updatedReceipt
         : text.receipt
       : deposit

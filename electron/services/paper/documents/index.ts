@@ -81,14 +81,16 @@ export function documentsOf(options: {
   const giftOf = (order: Order, position: number) =>
     giftPaper(order, position, forGuest(order, houseOf(order)))
   const receiptOf = async (
-    order: Order,
+    stored: Order,
     refund?: OfRefund,
-    asCopy = isCopy(order, refund),
+    asCopy = isCopy(stored, refund),
   ): Promise<BillPaper> => {
+    const order = withEventsNow(replica.state, stored)
+    const isMoved = asCopy && order.lines.some((line, n) => line.eventStart !== stored.lines[n]?.eventStart)
     const [house, named] = [houseOf(order), await withName(order)]
     return {
       ...((refund && refundPaper(named, house, refund.number)) ??
-        receiptPaper(asServed(replica.state, named), house)),
+        receiptPaper(asServed(replica.state, named), house, isMoved)),
       ...(asCopy && { copy: catalogues[house.language].drawerPaperText.copy }),
       signatures: await receiptSignatures(signing, order, house),
       madeWith: book.version && wordingOf(house).text.version(book.version),
@@ -161,7 +163,7 @@ export function documentsOf(options: {
       if (gift !== undefined)
         return allGiftsOf(order).includes(gift) ? { is: 'gift', paper: giftOf(order, gift) } : undefined
       const refund = isRefund ? { number: receiptNumber } : undefined
-      if (!place) return { is: 'bill', paper: await receiptOf(withEventsNow(replica.state, order), refund) }
+      if (!place) return { is: 'bill', paper: await receiptOf(order, refund) }
       const line = keptLines(order).find(
         one => isSamePlace(one, place) && (one.issue ?? 1) === (place.issue ?? 1),
       )
@@ -186,7 +188,8 @@ export function documentsOf(options: {
       return { fileName: `tickets-${papers[0]?.orderNumber}-etc.pdf`, base64: bytes.toString('base64') }
     },
     async pdf({ orderId, what, places, receipt }) {
-      const order = withEventsNow(replica.state, await readOrder(connection, orderId))
+      const stored = await readOrder(connection, orderId)
+      const order = withEventsNow(replica.state, stored)
       if (what === 'tickets' || what === 'sheets') {
         // A released reservation has no tickets, but its deposit may have become a gift card.
         const isCreditOnly = !places && !hasValidTickets(order) && creditsOf(order).length > 0
@@ -203,7 +206,7 @@ export function documentsOf(options: {
       const paper =
         kind === 'invoice'
           ? invoicePaper(order, houseOf(order))
-          : await receiptToHandOut(order, kind === 'refund' ? { number: receipt } : undefined)
+          : await receiptToHandOut(stored, kind === 'refund' ? { number: receipt } : undefined)
       if (!paper) throw new Refusal('NOT_FOUND', { what: 'invoice', id: order.number })
       const bytes = await billPdf(paper)
       return { fileName: `${kind}-${paper.number}.pdf`, base64: bytes.toString('base64') }

@@ -102,12 +102,14 @@ export const reportPages = planned({
   orders: { isCut: true, leadsTo: { order: 'orderId' } },
   occupancy: {
     byProduction: 'occupancy-by-production',
+    none: reportsText.none.coming,
     period: 'none',
     chart: { as: 'bars', by: ['event', 'starts'], value: 'full' },
     leadsTo: { report: 'pace', by: { eventId: 'eventId' } },
   },
   stock: {
     byProduction: 'stock-by-production',
+    none: reportsText.none.coming,
     period: 'none',
     choosesTicket: true,
     chart: { as: 'bars', by: ['event', 'starts', 'area'], value: 'left', of: 'capacity' },

@@ -10,11 +10,12 @@ import { failureSentence } from '../../../ui/text/failures'
 import { ordersText } from '../../../ui/text/later'
 import { moneyBackOf, paysCash } from './money-back'
 import { Overdrawn } from './overdrawn'
-import type { StepState } from './step-store'
+import { orderAfter, type StepState } from './step-store'
 import { steps } from './steps'
 
 /** The state of the requested step: under way, done, refused, or being checked. */
-export function StepCard({ state, order }: { state: StepState; order: Order }) {
+export function StepCard({ state, order: onPage }: { state: StepState; order: Order }) {
+  const order = state.is === 'done' ? orderAfter(state, onPage) : onPage
   const asking = useAsking(state.is === 'sending' ? state.step.operationId : undefined)
   switch (state.is) {
     case 'none':

@@ -5,7 +5,7 @@ import { useDrawerQuestion } from '../../../stores/drawers'
 import { createOutcomes } from '../../../till/outcomes'
 import { Disconnected } from '../../../transport/failures'
 import { anOrder } from '../testing/order'
-import { createSteps } from './step-store'
+import { createSteps, orderAfter } from './step-store'
 
 type Settle = TerminalClient['orders']['settleStep']
 const what = { orderId: 'order-1', act: 'void', did: 'Void' }
@@ -33,6 +33,15 @@ function page(settled: Awaited<ReturnType<Settle>>[] = [], memory = new Map<stri
 
 const order = anOrder()
 const lost = () => Promise.reject(new Disconnected(true))
+
+it('tells of a step from its answer, until the page’s own order has the step', () => {
+  const step = { ...what, operationId: 'op-9' }
+  const answer = { ...order, operations: ['op-9'] }
+  const done = { is: 'done', step, order: answer, checked: false } as const
+  expect(orderAfter(done, order)).toBe(answer)
+  const later = { ...order, operations: ['op-9', 'op-10'] }
+  expect(orderAfter(done, later)).toBe(later)
+})
 
 describe('a step on an order', () => {
   it('is done when its answer comes', async () => {

@@ -24,6 +24,10 @@ export type StepState =
   | { is: 'done'; step: Step; order: Order; checked: boolean }
   | { is: 'not-done'; step: Step }
 
+/** The order with a step that is done. The page's own may still lack the step, or have later news of a card. */
+export const orderAfter = ({ step, order }: Extract<StepState, { is: 'done' }>, onPage: Order): Order =>
+  onPage.operations.includes(step.operationId) ? onPage : order
+
 export interface StepsOptions {
   /** Keeps a pending step across a page reload. */
   storage: Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>

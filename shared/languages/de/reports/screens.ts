@@ -69,6 +69,10 @@ export const reportsText: Catalogue['reportsText'] = {
       title: 'Das Haus hat in diesem Zeitraum selbst nichts verkauft',
       body: 'Importierte Verkäufe zählen hier nicht. Wählen Sie einen anderen Zeitraum oder einen weiteren Filter.',
     },
+    coming: {
+      title: 'Keine Vorstellung steht noch bevor',
+      body: 'Was schon begonnen hat, steht unter „Laufzeit“.',
+    },
     attendance: {
       title: 'Es wurde kein Ticket gescannt',
       body: 'Öffnen Sie den Einlass bei einer heutigen Vorstellung.',

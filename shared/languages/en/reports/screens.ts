@@ -72,6 +72,7 @@ export const reportsText = {
       title: 'The house sold nothing itself in this period',
       body: 'Imported sales do not count here. Try another period, or a wider filter.',
     },
+    coming: { title: 'No performance is still to come', body: 'Those that have begun are under “The run”.' },
     attendance: {
       title: 'No ticket has been scanned',
       body: 'Open the door under Tonight.',

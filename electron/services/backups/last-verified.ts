@@ -9,26 +9,28 @@ const key = setting.key()
 export const lastVerified = (backup: Parameters<typeof setting.encode>[0]): Op =>
   put(key, setting.encode(backup))
 
+/** @param own the folder's backups of this house, the newest first */
+export function lastVerifiedIn(folder: string, own: readonly Backup[]) {
+  const last = own.find(({ found }) => found?.violations === 0)
+  if (!last?.found) return undefined
+  const { takenAt, terminalId, bytes } = last
+  const { revision, keys } = last.found
+  return { takenAt, terminalId, folder, revision, bytes, keys, oldestAt: own.at(-1)?.takenAt }
+}
+
 /**
- * Announces a folder's last good backup to every till, unless the cluster knows one at least as new. A cluster restored
- * by hand does not know the backup that it came from, because a backup is recorded after its snapshot.
- * @param own the folder's backups of this house, the newest first
+ * Announces a good backup to every till, unless the cluster knows one at least as new. A cluster restored by hand does
+ * not know the backup that it came from, because a backup is recorded after its snapshot.
  * @throws ClusterFailure
  */
 export async function tellLastVerified(
   connection: Pick<Connection, 'get' | 'txn'>,
-  folder: string,
-  own: readonly Backup[],
+  backup: NonNullable<ReturnType<typeof lastVerifiedIn>>,
 ): Promise<void> {
-  const last = own.find(({ found }) => found?.violations === 0)
-  if (!last?.found) return
   const known = await connection.get(key)
-  const { takenAt, terminalId, bytes } = last
-  if (known && setting.read(known).takenAt >= takenAt) return
-  const { revision, keys } = last.found
-  const oldestAt = own.at(-1)?.takenAt
+  if (known && setting.read(known).takenAt >= backup.takenAt) return
   await connection.txn({
     compare: [known ? unchanged(key, known.modRevision) : absent(key)],
-    success: [lastVerified({ takenAt, terminalId, folder, revision, bytes, keys, oldestAt })],
+    success: [lastVerified(backup)],
   })
 }

@@ -106,7 +106,13 @@ it('backs up a full store, and records that once there is room', async () => {
   await backups.backUp('ines')
   await fillUp(house.cluster)
   now += minute
-  await backups.backUp('mira').finally(() => house.keys.care.disarm())
+  await backups.backUp('mira')
+  const { lastVerified } = backups.state()
+  await house.keys.care.disarm()
+  const takenAt = new Date(now).toISOString()
+  expect(lastVerified).toMatchObject({ takenAt })
+  await backups.schedule.look()
+  expect((await house.keys.get(keyspace.config.backup.key()))?.value).toContain(takenAt)
   const verified = { found: { violations: 0 } }
   expect(backups.state()).toMatchObject({ problem: undefined, backups: [verified, verified] })
   await eventually(async () => {
@@ -149,7 +155,9 @@ it('does not wait an hour after a backup whose check a power cut has ended', asy
   await start(undefined, till)
   await backups.keepIn(folder)
   await backups.backUp('chief')
-  expect(backups.state().nextAt).toBe('2026-11-20T19:00:00.000Z')
+  now += minute
+  await backups.backUp('chief')
+  expect(backups.state().nextAt).toBe('2026-11-20T19:01:00.000Z')
   const [{ name = '' } = {}] = backups.state().backups
   for (const note of readdirSync(folder).filter(own => own !== name && own.startsWith(name)))
     rmSync(join(folder, note))
@@ -163,11 +171,15 @@ it('tells a cluster that was restored by hand of the last good backup, which it 
   await backups.backUp('chief')
   const { lastVerified } = await until(state => state.lastVerified)
   expect(lastVerified).toMatchObject({ takenAt: '2026-11-20T18:00:00.000Z', terminalId: till.id })
-  await till.connection.txn({ compare: [], success: [remove(keyspace.config.backup.key())] })
-  await until(state => !state.lastVerified)
   await backups.close()
+  const { backup } = keyspace.config
+  await till.connection.txn({ compare: [], success: [remove(backup.key())] })
+  await till.caughtUp()
   await start(undefined, till)
-  expect((await until(state => state.lastVerified)).lastVerified).toEqual(lastVerified)
+  await eventually(async () => {
+    const told = await house.keys.get(backup.key())
+    expect(told && backup.read(told)).toMatchObject({ ...lastVerified })
+  })
 }, 60_000)
 
 it('says at its start that a restore came to nothing, and goes on saying so while backups are taken', async () => {

@@ -21,7 +21,7 @@ import { type ActsOptions, createActs, type ToRestore, type Way } from './acts'
 import { restoreCommands } from './commands'
 import { listBackups } from './folder'
 import { requireAnswer } from './folder-answers'
-import { tellLastVerified } from './last-verified'
+import { lastVerifiedIn, tellLastVerified } from './last-verified'
 import { createLostSales, type LostSales } from './lost-sales'
 import { tellMissing } from './missing'
 import { knownOwnerId } from './owner-id'
@@ -100,15 +100,27 @@ export function createBackups(
     if (!backsUpUnasked() && wanted === undefined) return undefined
     // Ignore backups that a wrong clock dated in the future: they would delay the next backup until then.
     const isPast = ({ takenAt }: Backup) => Date.parse(takenAt) <= clock.now()
-    // One whose check was cut off delays nothing. One whose check failed does, or such backups would push out the good ones.
-    const counts = (one: Backup) => isPast(one) && (one.found || problem)
-    const lastOwn = backups.find(one => one.terminalId === terminalId && !isForeign(one) && counts(one))
-    const last = lastOwn && Date.parse(lastOwn.takenAt)
+    const lastOwn = backups.find(one => one.terminalId === terminalId && !isForeign(one) && isPast(one))
+    // One whose check was cut off is taken again. One whose check failed counts, or such backups would push out the good ones.
+    const last = lastOwn && (lastOwn.found || problem || task) ? Date.parse(lastOwn.takenAt) : undefined
     const restored = settingOf(replica.state, 'restored')
     let due = dueAt(startedAt, last, dayOf)
     if (restored?.isTakeOver && restored.terminalId === terminalId)
       due = Math.min(due, dueAfterTakeOver(startedAt, last, Date.parse(restored.at)))
     return Math.max(due, problem ? Date.parse(problem.at) + againMs : 0)
+  }
+
+  /** The folder's last good backup, if the other tills do not know of it: a full store takes no announcement. */
+  const unannounced = () => {
+    const own = lastVerifiedIn(
+      folder(),
+      backups.filter(backup => !isForeign(backup)),
+    )
+    return own && own.takenAt > (settingOf(replica.state, 'backup')?.takenAt ?? '') ? own : undefined
+  }
+  const announce = async () => {
+    const own = unannounced()
+    if (own) await tellLastVerified(connection, own)
   }
 
   const describe = (): BackupsState => {
@@ -122,7 +134,7 @@ export function createBackups(
       task,
       problem,
       nextAt: next === undefined ? undefined : new Date(next).toISOString(),
-      lastVerified: settingOf(replica.state, 'backup'),
+      lastVerified: unannounced() ?? settingOf(replica.state, 'backup'),
       stick: settingOf(replica.state, 'stick'),
       restored: settingOf(replica.state, 'restored'),
       lostSales: lostSalesIn(replica.state),
@@ -150,11 +162,10 @@ export function createBackups(
     listedAt = clock.now()
     backups = await listBackups(folder())
     tell()
-    const own = backups.filter(backup => !isForeign(backup))
-    tellLastVerified(connection, folder(), own).catch((error: unknown) => {
+    announce().catch((error: unknown) => {
       log.info(
         { 'event.action': 'last-backup-not-told', err: error },
-        'could not tell the other tills of the last good backup; will try again after the next one',
+        'could not tell the other tills of the last good backup; will try again',
       )
     })
   }
@@ -226,6 +237,7 @@ export function createBackups(
       if (due !== undefined && clock.now() >= due) await backUp(terminalId)
       else if (wanted !== undefined && !task && !problem && clock.now() - listedAt >= listEveryMs)
         await look().catch(fail)
+      else if (!task) await announce()
     },
   })
   /** Runs in the background: a restored cluster may still lack a quorum, or space. */

@@ -12,6 +12,7 @@ import { journalName } from '../services/selling/journal'
 import { systemClock } from '../terminal/clock'
 import { keepPresence } from '../terminal/presence'
 import { startApp, type TestApp } from '../testing/app'
+import { fillUp } from '../testing/full-store'
 import { openSmallHouse, smallHouse } from '../testing/house'
 import { keptInMemory } from '../testing/kept'
 import { quietLog } from '../testing/log'
@@ -115,6 +116,22 @@ it('comes up on a full cluster, says so, and settles what its last life left as 
   expect(sold).toEqual([left.orderId, next.orderId])
   expect((await auditKeyspace(keys)).violations).toEqual([])
 })
+
+it('sells again by itself on a cluster that says it is full, but has room', async () => {
+  await openSmallHouse(keys)
+  await using till = await start()
+  const page = till.page()
+  await page.session.setUp({ ...admin, operationId: newId() })
+  // So a node stands after a start with a larger quota.
+  await fillUp({ endpoints: [node.endpoint] })
+  await expect.poll(() => keys.care.alarms(), { timeout: 40_000 }).toEqual([])
+  await shown(await page.system.status({}), ({ value }) => value.phase === 'selling')
+  const sale = newSale()
+  await page.selling.hold({ ...sale, wanted: seats(0) })
+  expect(await page.selling.commit({ ...sale, payments: cash(seatMinor) })).toMatchObject({
+    order: { status: 'sold' },
+  })
+}, 60_000)
 
 it('does not come up from a copy of its folder beside the original, also where neither can say that it runs', async () => {
   // This clock runs fast: a wait of twenty seconds takes one.

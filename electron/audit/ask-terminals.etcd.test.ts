@@ -46,7 +46,7 @@ it('names the terminal that shows something else than the cluster has, and the o
   await north.selling.sellAtOnce(north.seller, sale)
 
   const look = async () => {
-    const everywhere = await askTerminals(connection, log)
+    const everywhere = (await askTerminals(connection, log)) ?? expect.unreachable()
     const { violations, revision } = await auditKeyspace(connection, everywhere)
     expect(revision).toBe(everywhere.revision)
     return { violations, terminals: compared(everywhere, violations) }

@@ -37,13 +37,15 @@ export function compared(
 /**
  * Asks every running terminal which places it shows as taken. The question is a key, so all terminals see it at the
  * same revision. Question and answers are deleted before this returns.
+ * @returns undefined if the store is too full for the question
  * @throws ClusterFailure when the question cannot be written
  */
-export async function askTerminals(connection: Connection, log: Log): Promise<ShownEverywhere> {
+export async function askTerminals(connection: Connection, log: Log): Promise<ShownEverywhere | undefined> {
   for (let tries = 1; ; tries++) {
     try {
       return await askOnce(connection, log)
     } catch (error) {
+      if (error instanceof ClusterFailure && error.reason === 'no-space') return undefined
       // The connection never retries a write. Retrying here is safe, because each try asks a new question.
       const mayPass = error instanceof ClusterFailure && error.kind !== 'refused' && !needsMending(error)
       if (!mayPass || tries === triesAtMost) throw error

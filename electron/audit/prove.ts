@@ -1,6 +1,6 @@
 import type { ProofResult, ProofTopic, ProofViolation } from '#shared/cluster/proof-contract'
 import { coded } from '#shared/languages/coded'
-import { ClusterFailure, type Connection } from '../cluster/model'
+import type { Connection } from '../cluster/model'
 import type { Log } from '../logging/log'
 import { askTerminals, compared } from './ask-terminals'
 import { auditKeyspace } from './audit-keyspace'
@@ -24,10 +24,7 @@ async function proveOnce(
   log: Log,
   onProgress: (done: number, total: number) => void,
 ): Promise<ProofResult> {
-  const everywhere = await askTerminals(connection, log).catch((error: unknown) => {
-    if (error instanceof ClusterFailure && error.reason === 'no-space') return undefined
-    throw error
-  })
+  const everywhere = await askTerminals(connection, log)
   const at = new Date().toISOString()
   // Every kind of key sorts before '~'.
   const { count: total } = await connection.range('', '~', {

@@ -7,6 +7,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest'
 import { put, remove } from '../cluster/txn'
 import { claimDataFolder, keptIn } from '../data-folder'
 import { encryptInto } from '../services/backups/stick/encrypted-file'
+import { fillUp } from '../testing/full-store'
 import { houseForEachTest } from '../testing/house-for-each-test'
 import { cash, newSale, seats, type TestTerminal } from '../testing/terminal'
 import { answerOf, documentedKeys } from './testing'
@@ -108,6 +109,19 @@ it('says that it replaces a file, and which rule a backup breaks', async () => {
   expect({ status, ok: said.ok }).toEqual({ status: 1, ok: false })
   expect(err).toContain(`Replacing ${file}.`)
   expect(err.join('\n')).toMatch(/1 violation of 1 rule:.*event:torn/s)
+})
+
+it('backs a full store up and audits it, without asking the terminals', async () => {
+  await fillUp(house.cluster)
+  const backedUp = await backUp()
+  const audited = await answer('audit', '--terminals', '--endpoints', house.cluster.endpoints.join(','))
+  await house.keys.care.disarm()
+  expect(backedUp).toMatchObject({ status: 0, said: { ok: true } })
+  expect(audited).toMatchObject({
+    status: 0,
+    err: [expect.stringContaining('the terminals cannot be asked')],
+    said: { ok: true, terminals: { same: [] } },
+  })
 })
 
 it('restores a stick’s backup only with its key, typed with or without the dashes', async () => {

@@ -131,9 +131,14 @@ const taskState = z.looseObject({
     .optional(),
   /** For a drill: the longest time without a confirmed write. */
   pauseMs: z.number().optional(),
-  /** After making room: by how much the largest node's file shrank, what it still holds, and the smallest quota. */
+  /** After making room: by how much the largest node's file shrank, what it still holds, the smallest quota, and whether that rose. */
   room: z
-    .looseObject({ freedBytes: z.number(), usedBytes: z.number(), quotaBytes: z.number().optional() })
+    .looseObject({
+      freedBytes: z.number(),
+      usedBytes: z.number(),
+      quotaBytes: z.number().optional(),
+      isRaised: z.boolean().optional(),
+    })
     .optional(),
   /** Why, if the task failed. */
   problem: message.optional(),

@@ -21,3 +21,9 @@ const orderBytes = 5_700
 
 /** How many orders fit into this much space, to two digits. */
 export const ordersIn = (bytes: number): number => Number(Math.floor(bytes / orderBytes).toPrecision(2))
+
+/** The share of the limit that is free, if it is little. etcd counts its file, however little of it is in use. */
+export function littleLeft({ usedBytes = 0, fileBytes = usedBytes, quotaBytes }: ClusterHealth['space']) {
+  const share = quotaBytes === undefined ? 1 : Math.max(0, 1 - fileBytes / quotaBytes)
+  return share < 0.2 ? share : undefined
+}

@@ -8,6 +8,8 @@ import { withCluster } from '../cluster-access'
 import { type Command, CommandFailure } from '../command'
 import { reportLines, terminalLines } from './report'
 
+const nobody = { same: [], differ: [], silent: [] }
+
 /** `cli audit`: reads everything at one revision and checks every invariant. */
 export const auditCommand: Command = {
   usage: '[--revision N | --terminals]',
@@ -38,13 +40,16 @@ With --terminals it also has "terminals":{"same":["T01"],"differ":[],"silent":[]
       )
     const audit = async (connection: Connection, log: Log) => {
       const everywhere = values.terminals ? await askTerminals(connection, log) : undefined
+      const isUnasked = values.terminals && !everywhere
+      if (isUnasked)
+        io.err('The cluster is full, so the terminals cannot be asked. Only the data is checked.')
       const result = await auditKeyspace(connection, {
         revision: asked,
         ...everywhere,
         onProgress,
         giveWay: givingWay(connection),
       })
-      return { result, terminals: everywhere && compared(everywhere, result.violations) }
+      return { result, terminals: isUnasked ? nobody : everywhere && compared(everywhere, result.violations) }
     }
     const { result, terminals } = await withCluster(invocation, (...at) =>
       asked === undefined ? fromTheNewest(() => audit(...at)) : audit(...at),

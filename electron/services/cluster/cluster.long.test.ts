@@ -258,7 +258,7 @@ describe('tasks with the cluster', () => {
       )
     await expect(fill()).rejects.toMatchObject({ reason: 'no-space' })
 
-    expect(await open.run({ task: 'make-room' })).toMatchObject({ phase: 'done' })
+    expect(await open.run({ task: 'make-room' })).toMatchObject({ phase: 'done', room: { isRaised: true } })
     const larger = Math.min(...(await quotas()))
     expect(larger).toBeGreaterThanOrEqual(2 * leastQuotaBytes)
 

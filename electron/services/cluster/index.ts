@@ -10,6 +10,7 @@ import { createProof } from './proof'
 import { queryKeyspace } from './query-keyspace'
 import { type Checked, checkReadiness } from './readiness/all-checks'
 import { lookAtComputer } from './readiness/computer'
+import { resumeWithRoom } from './room'
 import { createClusterPanel } from './service'
 import { keepShelf } from './shelving'
 
@@ -53,6 +54,7 @@ export const clusterCapability = capability({
     const { nodes } = computer.home
     return [
       keepShelf({ connection, replica, clock, log }),
+      resumeWithRoom({ connection, health: computer.health, clock, log }),
       ...(nodes ? [keepWhole({ clearLeftovers, isNeeded: () => nodes.leftOut.length > 0, clock, log })] : []),
     ]
   },

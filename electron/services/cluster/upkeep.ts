@@ -5,15 +5,13 @@ import { coded, MessageError } from '#shared/languages/coded'
 import type { HealthWatch } from '../../cluster/health'
 import { ClusterFailure, type Connection } from '../../cluster/model'
 import { nodesInTurn } from './in-turn'
-import { enlargeQuota, quotaAt } from './larger-quota'
+import { enlargeQuota } from './larger-quota'
+import { hasRoom, saysFull, spaceNow } from './room'
 import { nodeNamed } from './seen-nodes'
 import type { TaskOf, Work, WorkOptions } from './work'
 
 /** A node that is still deleting reports a smaller size within this time. */
 const deletesWithinMs = 500
-
-/** A write copies the pages that it changes, so with less room the next ones would raise the alarm again. */
-const leastRoomBytes = 2 * 1024 ** 2
 
 const names = ['make-room', 'compact', 'defragment', 'disarm', 'move-leader'] as const
 
@@ -64,15 +62,18 @@ export function upkeep(task: Upkeep, options: WorkOptions): Work {
       return async (step, calledOff) => {
         const before = await spaceNow(connection)
         for (const work of [compact, defragment, enlargeQuota(options)]) await work(step, calledOff)
-        const { fileBytes, ...after } = await spaceNow(connection)
-        if (after.quotaBytes !== undefined && after.quotaBytes - fileBytes < leastRoomBytes)
+        const after = await spaceNow(connection)
+        if (hasRoom(after) === false)
           throw new MessageError(
             options.home.runBy === 'inviting-till'
               ? coded.cluster.fullAtInviter()
               : coded.cluster.staysFull(),
           )
         await disarm(step, calledOff)
-        return { room: { ...after, freedBytes: Math.max(0, before.fileBytes - fileBytes) } }
+        const { fileBytes, usedBytes, quotaBytes } = after
+        const freedBytes = Math.max(0, before.fileBytes - fileBytes)
+        const isRaised = (quotaBytes ?? 0) > (before.quotaBytes ?? Number.POSITIVE_INFINITY)
+        return { room: { freedBytes, usedBytes, quotaBytes, isRaised } }
       }
     case 'compact':
       return compact
@@ -89,20 +90,6 @@ export function upkeep(task: Upkeep, options: WorkOptions): Work {
         return {}
       }
     }
-  }
-}
-
-/** Asks the nodes themselves, because what the health page has may be some seconds old. */
-async function spaceNow(connection: Connection) {
-  const members = (await connection.members()).filter(member => member.answers)
-  const quotas = await Promise.all(
-    members.map(({ endpoint }) => quotaAt(connection, endpoint).catch(() => 0)),
-  )
-  const known = quotas.filter(bytes => bytes > 0)
-  return {
-    fileBytes: Math.max(0, ...members.map(({ dbSizeBytes = 0 }) => dbSizeBytes)),
-    usedBytes: Math.max(0, ...members.map(({ dbInUseBytes = 0 }) => dbInUseBytes)),
-    ...(known.length > 0 && { quotaBytes: Math.min(...known) }),
   }
 }
 
@@ -125,7 +112,6 @@ async function untilDeleted(connection: Pick<Connection, 'members'>): Promise<vo
  * A full cluster is exempt, because selling has already stopped.
  */
 function expectAll({ nodes }: HealthWatch): void {
-  const isFull = nodes.some(({ status }) => status?.answers && status.alarms?.includes('NOSPACE'))
   const silent = nodes.find(({ status }) => status?.answers === false)
-  if (silent && !isFull) throw new Refusal('NODE_SILENT', { node: silent.name })
+  if (silent && !saysFull(nodes)) throw new Refusal('NODE_SILENT', { node: silent.name })
 }

@@ -97,12 +97,13 @@ it('says that the cluster does not answer, and can be begun again', async () => 
   await lost.close()
 })
 
-it('says that the storage is full, where it cannot ask the tills', async () => {
+it('checks the data of a full store, where it cannot ask the tills', async () => {
   await using cluster = await startCluster()
   await fillUp(cluster)
   const full = start(cluster.connection())
   full.begin()
   while (full.state().running) await full.changed(full.state(), undefined)
-  expect(full.state()).toEqual({ failed: 'full' })
+  expect(full.state()).toMatchObject({ result: { found: {} } })
+  expect(full.state().result?.terminals).toBeUndefined()
   await full.close()
 })

@@ -112,6 +112,14 @@ it('tells the room that etcd counts: its file, however little of it is in use', 
 describe('what is to be done', () => {
   const nothing = { sales: [], tills: [], conflicts: [], locks: [] }
 
+  it('is to make room in a store that is nearly full, before its pace is known', () => {
+    const full = health({ space: { usedBytes: 3.9e9, fileBytes: 3.9e9, quotaBytes: 4e9, seenMs: 0 } })
+    expect(toDo(full, 'selling', nothing)).toMatchObject([
+      { says: 'Only 2 % of the house’s storage is free', page: 'maintenance' },
+    ])
+    expect(howLongSpace(full).evidence).toMatch(/used\. That leaves room for about 18,000 orders\.$/)
+  })
+
   it('names the day on which the storage is full half a year ahead, once some days were seen', () => {
     const filling = (days: number, seenDays: number, more = {}) => {
       const space = {

@@ -2,7 +2,7 @@ import { isDiskPhase } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import type { ClusterHealth } from '#shared/cluster/contract'
 import { quorumOf } from '#shared/cluster/quorum'
-import { ordersIn, spaceLeft } from '#shared/cluster/space-left'
+import { littleLeft, ordersIn, spaceLeft } from '#shared/cluster/space-left'
 import type { Tone } from '../../../ui/chip'
 import { dayAndTime, timeOfDay } from '../../../ui/dates'
 import { duration } from '../../../ui/text'
@@ -19,7 +19,6 @@ export interface Answer {
 const dayMs = 86_400_000
 /** A forecast beyond this is too uncertain to give as a figure. */
 const forYearsDays = 3 * 365
-const littleShare = 0.2
 /** Backups are hourly while a till's own cluster runs, and at least daily otherwise. */
 const oldBackupMs = 26 * 3_600_000
 /** A till writes every few seconds, so an older write says nothing about the present. */
@@ -120,24 +119,17 @@ export function howLongSpace(
   // Old revisions can fill a node's files, however little of them is in use.
   if (nodes.some(({ findings }) => findings.some(({ is }) => is === 'full')))
     return { question, value: text.none, evidence: used, tone: 'danger' }
-  if (1 - fileBytes / quotaBytes < littleShare)
-    return {
-      question,
-      value: text.free(1 - fileBytes / quotaBytes),
-      evidence: space.endsWithDisk
-        ? `${healthText.disk.says(diskFreeBytes)}.`
-        : text.file(fileBytes, quotaBytes, usedBytes),
-      tone: 'warn',
-    }
-  const left = quotaBytes - usedBytes
+  const left = Math.max(0, quotaBytes - usedBytes)
+  const roomFor = `${used} ${text.roomFor(ordersIn(left))}`
+  const little = littleLeft(space)
+  if (little !== undefined) {
+    const ofStore = usedBytes < 0.9 * fileBytes ? text.file(fileBytes, quotaBytes, usedBytes) : roomFor
+    const evidence = space.endsWithDisk ? `${healthText.disk.says(diskFreeBytes)}.` : ofStore
+    return { question, value: text.free(little), evidence, tone: 'warn' }
+  }
   const lasts = spaceLeft(space)
   if (!lasts || growthPerDayBytes === undefined)
-    return {
-      question,
-      value: text.free(left / quotaBytes),
-      evidence: `${used} ${text.roomFor(ordersIn(left))}`,
-      tone: left / quotaBytes < littleShare ? 'warn' : 'ok',
-    }
+    return { question, value: text.free(left / quotaBytes), evidence: roomFor, tone: 'ok' }
   return {
     question,
     value: lasts.days >= forYearsDays ? text.steady : text.days(lasts.days),

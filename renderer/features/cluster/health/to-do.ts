@@ -4,7 +4,7 @@ import { isDiskPhase } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import type { ClusterHealth, ClusterTask, Finding } from '#shared/cluster/contract'
 import { quorumOf } from '#shared/cluster/quorum'
-import { spaceLeft } from '#shared/cluster/space-left'
+import { littleLeft, spaceLeft } from '#shared/cluster/space-left'
 import { computersText, findingSentence, findingText, healthText, leftOpenText } from '../../../ui/text/later'
 import { tillName } from '../../../ui/text/lost-sales'
 import { canBeDone } from '../maintenance/tasks'
@@ -51,7 +51,7 @@ export function toDo(
     ...atNodes(health, phase),
     ...atSaving(health, phase),
     ...atSales(missing),
-    ...atSpace(health),
+    ...(phase === 'full' || isDiskPhase(phase) ? [] : atSpace(health)),
     ...atBackups(health),
     ...atStick(health),
   ]
@@ -82,9 +82,11 @@ function atNodes(health: ClusterHealth, phase: TerminalStatus['phase'] | undefin
 function atSpace({ space, nodes, runBy }: ClusterHealth): ToDo[] {
   const lasts = spaceLeft(space)
   const isFound = foundAt(nodes).some(({ is }) => is === 'full' || is === 'little-space')
-  if (!lasts?.isSteady || !lasts.isShort || isFound) return []
-  const { says, makeRoom, freeDisk, raiseQuota } = healthText.spaceEnds
-  const item = { is: 'space-ends', says: says(lasts.days), isUrgent: false } as const
+  const { says, little, makeRoom, freeDisk, raiseQuota } = healthText.spaceEnds
+  const share = littleLeft(space)
+  const warning = lasts?.isSteady && lasts.isShort ? says(lasts.days) : share !== undefined && little(share)
+  if (!warning || isFound) return []
+  const item = { is: 'space-ends', says: warning, isUrgent: false } as const
   if (space.endsWithDisk) return [{ ...item, next: freeDisk }]
   if (runBy === 'others') return [{ ...item, next: raiseQuota }]
   return [

@@ -9,6 +9,6 @@ const longPauseMs = 5_000
 export function taskSentence({ phase, step, pauseMs, room, problem }: TaskState): string {
   if (phase === 'running') return step ? maintenanceText.steps[step.is](step.node ?? '', step.version) : ''
   if (phase === 'failed') return worded(problem ?? '')
-  if (room) return maintenanceText.room(room.freedBytes, room.usedBytes, room.quotaBytes)
+  if (room) return maintenanceText.room(room.freedBytes, room.usedBytes, room.quotaBytes, room.isRaised)
   return pauseMs === undefined ? '' : maintenanceText.pause(pauseMs, pauseMs < longPauseMs)
 }

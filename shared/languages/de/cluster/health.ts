@@ -74,7 +74,7 @@ export const healthText: Catalogue['healthText'] = {
     question: 'Dauer eines Verkaufs?',
     unknown: 'Noch offen',
     evidence: slowMs => `Das langsamste Prozent der letzten 15 Min. brauchte ${duration(slowMs)}.`,
-    unknownWhy: 'In den letzten 15 Min. wurde nichts bestätigt.',
+    unknownWhy: 'Diese Kasse hat zuletzt nichts gemessen.',
   },
   space: {
     question: 'Reicht der Speicher?',
@@ -112,6 +112,7 @@ export const healthText: Catalogue['healthText'] = {
   spaceEnds: {
     says: days =>
       `Bei diesem Tempo ist der Speicher des Hauses in ${counted(Math.max(1, days), 'Tag', 'Tagen')} voll`,
+    little: share => `Nur ${Math.floor(share * 100)} % vom Speicher des Hauses sind frei`,
     makeRoom:
       'Schaffen Sie zu einer ruhigen Zeit Platz. Ist mehr als die Hälfte belegt, verdoppelt das die Grenze.',
     freeDisk: 'Das Laufwerk ist die Grenze: Löschen oder verschieben Sie Dateien auf diesem Computer.',

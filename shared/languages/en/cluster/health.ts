@@ -70,7 +70,7 @@ export const healthText = {
     question: 'How fast is a sale?',
     unknown: 'Not known yet',
     evidence: (slowMs: number) => `The slowest 1 % of the last 15 min took ${duration(slowMs)}.`,
-    unknownWhy: 'No write was confirmed in the last 15 min.',
+    unknownWhy: 'This till has not timed a write lately.',
   },
   space: {
     question: 'How long will space last?',
@@ -109,6 +109,7 @@ export const healthText = {
   spaceEnds: {
     says: (days: number) =>
       `At this pace the house’s storage is full in ${counted(Math.max(1, days), 'day')}`,
+    little: (share: number) => `Only ${Math.floor(share * 100)} % of the house’s storage is free`,
     makeRoom: 'Make room at a quiet time. Once more than half is in use, that doubles the limit.',
     freeDisk: 'The disk is the limit: delete or move files on this computer.',
     raiseQuota: 'Ask whoever runs your etcd for a larger quota.',

@@ -1,0 +1,49 @@
+import type { HealthWatch, Node } from '../../cluster/health'
+import type { Connection } from '../../cluster/model'
+import { type Duty, duty } from '../../terminal/duty'
+import type { Uses } from '../../terminal/uses'
+import { quotaAt } from './larger-quota'
+
+/** A write copies the pages that it changes, so with less room the next ones would raise the alarm again. */
+const leastRoomBytes = 2 * 1024 ** 2
+
+/** Asks the nodes themselves, because what the health page has may be some seconds old. */
+export async function spaceNow(connection: Connection) {
+  const members = (await connection.members()).filter(member => member.answers)
+  const quotas = await Promise.all(
+    members.map(({ endpoint }) => quotaAt(connection, endpoint).catch(() => 0)),
+  )
+  const known = quotas.filter(bytes => bytes > 0)
+  return {
+    fileBytes: Math.max(0, ...members.map(({ dbSizeBytes = 0 }) => dbSizeBytes)),
+    usedBytes: Math.max(0, ...members.map(({ dbInUseBytes = 0 }) => dbInUseBytes)),
+    ...(known.length > 0 && { quotaBytes: Math.min(...known) }),
+  }
+}
+
+/** Undefined where the nodes do not tell their quota. */
+export const hasRoom = ({
+  fileBytes,
+  quotaBytes,
+}: Awaited<ReturnType<typeof spaceNow>>): boolean | undefined =>
+  quotaBytes === undefined ? undefined : quotaBytes - fileBytes >= leastRoomBytes
+
+export const saysFull = (nodes: readonly Node[]): boolean =>
+  nodes.some(({ status }) => status?.answers && status.alarms?.includes('NOSPACE'))
+
+/** Lets a full cluster write again once its nodes have started with a larger quota: etcd's alarm outlasts that start. */
+export function resumeWithRoom(
+  options: Uses<'connection' | 'clock' | 'log'> & { health: Pick<HealthWatch, 'nodes' | 'mayMaintain'> },
+): Duty {
+  const { connection, health, log } = options
+  return duty(options, {
+    name: 'resume-with-room',
+    does: 'look whether the full cluster has room again',
+    everyMs: 2_000,
+    async work() {
+      if (!health.mayMaintain || !saysFull(health.nodes) || !hasRoom(await spaceNow(connection))) return
+      await connection.care.disarm()
+      log.info({ 'event.action': 'room-again' }, 'the cluster has room again, so its alarm was cleared')
+    },
+  })
+}

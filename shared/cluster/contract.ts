@@ -168,6 +168,7 @@ export const clusterEvent = z.looseObject({
     'recovery-began',
     'recovery-ended',
     'making-room',
+    'room-made',
     // Where the house's computers are the cluster. `node` is then a computer's name.
     'computer-joined',
     'now-main',

@@ -16,6 +16,8 @@ export interface HealthWatch {
   onChange(listener: () => void): () => void
   /** For an open health page: polls the nodes every second until the returned function is called. */
   lookClosely(): () => void
+  /** Measures the nodes now, after something has changed them. */
+  refresh(): Promise<void>
   close(): void
 }
 
@@ -94,6 +96,10 @@ export function watchHealth({ connection, ...naming }: Naming & { connection: Co
         if (looking) closeLooks -= 1
         looking = false
       }
+    },
+    refresh() {
+      moreAskedAt = Number.NEGATIVE_INFINITY
+      return ask()
     },
     close() {
       closed = true

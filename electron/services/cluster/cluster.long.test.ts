@@ -261,6 +261,9 @@ describe('tasks with the cluster', () => {
     expect(await open.run({ task: 'make-room' })).toMatchObject({ phase: 'done', room: { isRaised: true } })
     const larger = Math.min(...(await quotas()))
     expect(larger).toBeGreaterThanOrEqual(2 * leastQuotaBytes)
+    const { space, events } = open.panel.state()
+    expect(space.quotaBytes).toBe(larger)
+    expect(events.map(({ is }) => is)).toContain('room-made')
 
     while (kept * 200_000 < 0.6 * larger) await keep()
     const over = new AbortController()
@@ -299,6 +302,7 @@ describe('tasks with the cluster', () => {
       for (const { findings } of open.panel.state().nodes) expect(findings).toContainEqual({ is: 'full' })
     })
     expect(open.panel.state().events.map(({ is }) => is)).toContain('making-room')
+    expect(await open.run({ task: 'disarm' })).toMatchObject({ phase: 'failed' })
   })
 
   it('does not take a leader that was moved on purpose for a slow disk', { timeout: 60_000 }, async () => {

@@ -33,7 +33,9 @@ export const saysFull = (nodes: readonly Node[]): boolean =>
 
 /** Lets a full cluster write again once its nodes have started with a larger quota: etcd's alarm outlasts that start. */
 export function resumeWithRoom(
-  options: Uses<'connection' | 'clock' | 'log'> & { health: Pick<HealthWatch, 'nodes' | 'mayMaintain'> },
+  options: Uses<'connection' | 'clock' | 'log'> & {
+    health: Pick<HealthWatch, 'nodes' | 'mayMaintain' | 'refresh'>
+  },
 ): Duty {
   const { connection, health, log } = options
   return duty(options, {
@@ -43,6 +45,7 @@ export function resumeWithRoom(
     async work() {
       if (!health.mayMaintain || !saysFull(health.nodes) || !hasRoom(await spaceNow(connection))) return
       await connection.care.disarm()
+      await health.refresh()
       log.info({ 'event.action': 'room-again' }, 'the cluster has room again, so its alarm was cleared')
     },
   })

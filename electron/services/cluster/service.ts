@@ -129,6 +129,7 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
     onChange(state) {
       if (state.task.task === 'make-room' && state.phase === 'running' && !state.step)
         diary.note({ is: 'making-room' })
+      if (state.room) diary.note({ is: 'room-made' })
       task = state
       set(look())
     },

@@ -62,6 +62,7 @@ export function upkeep(task: Upkeep, options: WorkOptions): Work {
       return async (step, calledOff) => {
         const before = await spaceNow(connection)
         for (const work of [compact, defragment, enlargeQuota(options)]) await work(step, calledOff)
+        await health.refresh()
         const after = await spaceNow(connection)
         if (hasRoom(after) === false)
           throw new MessageError(
@@ -70,6 +71,7 @@ export function upkeep(task: Upkeep, options: WorkOptions): Work {
               : coded.cluster.staysFull(),
           )
         await disarm(step, calledOff)
+        await health.refresh()
         const { fileBytes, usedBytes, quotaBytes } = after
         const freedBytes = Math.max(0, before.fileBytes - fileBytes)
         const isRaised = (quotaBytes ?? 0) > (before.quotaBytes ?? Number.POSITIVE_INFINITY)
@@ -81,7 +83,10 @@ export function upkeep(task: Upkeep, options: WorkOptions): Work {
       expectAll(health)
       return defragment
     case 'disarm':
-      return disarm
+      return async (step, calledOff) => {
+        if (hasRoom(await spaceNow(connection)) === false) throw new MessageError(coded.cluster.full())
+        return disarm(step, calledOff)
+      }
     case 'move-leader': {
       const { name, memberId } = nodeNamed(health, task.node)
       return async step => {

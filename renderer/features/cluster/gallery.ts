@@ -31,6 +31,14 @@ export const states: Record<string, State> = {
     },
     shows: ({ messages }) => messages.cluster.staysFull,
   },
+  'health/room-made': {
+    path: '/cluster/health',
+    change({ answers: { 'cluster.health': health } }) {
+      const room = { freedBytes: 4.1e8, usedBytes: 2.4e9, quotaBytes: 8 * 1024 ** 3, isRaised: true }
+      health.task = { task: { task: 'make-room' }, since: health.at, phase: 'done', room }
+    },
+    shows: ({ maintenanceText }) => maintenanceText.tasks['make-room'].done,
+  },
   'health/disk-full': {
     path: '/cluster/health',
     ...withStatus({ phase: 'disk-full' }),

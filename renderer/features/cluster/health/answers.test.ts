@@ -112,6 +112,13 @@ it('tells the room that etcd counts: its file, however little of it is in use', 
 describe('what is to be done', () => {
   const nothing = { sales: [], tills: [], conflicts: [], locks: [] }
 
+  it('is nothing about a node that pauses while room is made', () => {
+    const nodes = [node('a'), node('b'), silent('c')]
+    const task = { task: { task: 'make-room' }, since: '', phase: 'running' } as const
+    expect(toDo(health({ nodes }), 'selling', nothing)).toMatchObject([{ is: 'silent' }])
+    expect(toDo(health({ nodes, task }), 'selling', nothing)).toEqual([])
+  })
+
   it('is to make room in a store that is nearly full, before its pace is known', () => {
     const full = health({ space: { usedBytes: 3.9e9, fileBytes: 3.9e9, quotaBytes: 4e9, seenMs: 0 } })
     expect(toDo(full, 'selling', nothing)).toMatchObject([

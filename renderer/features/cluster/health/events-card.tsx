@@ -32,6 +32,7 @@ const toneOf: Record<ClusterEvent['is'], keyof typeof looks> = {
   'recovery-began': 'danger',
   'recovery-ended': 'ok',
   'making-room': 'ok',
+  'room-made': 'ok',
   'computer-joined': 'ok',
   'now-main': 'ok',
   'now-voter': 'ok',

@@ -14,6 +14,7 @@ import { agoText, computersOf } from './answers'
 import { DrillCard } from './drill-card'
 import { EventsCard } from './events-card'
 import { NodeCard } from './node-card'
+import { RoomMade } from './room-made'
 import { ToDoCard } from './to-do-card'
 
 /** Shows whether the house can sell tonight, and the state of its nodes. */
@@ -55,6 +56,7 @@ function Health({ health }: { health: ClusterHealth }) {
         <section aria-label={text.nodes} tabIndex={0} className="min-h-0 overflow-auto">
           <div className="grid grid-cols-1 gap-2.5">
             {house?.isShared && computers}
+            <RoomMade task={health.task} />
             <DrillCard health={health} />
             <ToDoCard health={health} />
             {!house?.isShared && computers}

@@ -65,8 +65,10 @@ function atDisk({ diskFreeBytes }: ClusterHealth, phase: TerminalStatus['phase']
 }
 
 function atNodes(health: ClusterHealth, phase: TerminalStatus['phase'] | undefined): ToDo[] {
-  // The card of the computers knows better why one is silent.
-  const found = foundAt(health.nodes).filter(({ is }) => is !== 'silent' || health.runBy !== 'computers')
+  // The card of the computers knows better why one is silent, and making room silences each node in turn.
+  const { runBy, task } = health
+  const isExplained = runBy === 'computers' || (task?.task.task === 'make-room' && task.phase === 'running')
+  const found = foundAt(health.nodes).filter(({ is }) => is !== 'silent' || !isExplained)
   // A write finds the cluster full before the nodes report it.
   if (phase === 'full' && found[0]?.is !== 'full')
     found.unshift({ is: 'full', names: [], says: findingSentence({ is: 'full' }, []) })

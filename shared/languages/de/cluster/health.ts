@@ -235,6 +235,7 @@ export const healthText: Catalogue['healthText'] = {
     'recovery-began': () => 'Der Verkauf wartet: Die letzten Änderungen kommen zurück',
     'recovery-ended': ({ lastedMs }) => `Das Zurückholen endete${lasted(lastedMs)}`,
     'making-room': () => 'Ein Admin begann, Platz zu schaffen: Die Knoten pausieren der Reihe nach',
+    'room-made': () => 'Platz wurde geschaffen',
     'till-cut-off': () => 'In der Minute danach fiel diese Kasse aus: Stromausfall oder Absturz',
   },
 }

@@ -21,7 +21,7 @@ export const maintenanceText: Catalogue['maintenanceText'] = {
   running: name => `${name}: läuft`,
   failed: name => `${name}: gescheitert`,
   room: (freed, used, quota, isRaised) =>
-    `${isRaised ? 'Die Grenze wurde angehoben.' : freed > 0 ? `${bytes(freed)} wurden frei.` : 'Es gab nichts freizugeben.'} Die Daten des Hauses belegen ${bytes(used)}${quota ? ` von ${bytes(quota)}` : ''}.`,
+    `${isRaised ? 'Die Grenze wurde angehoben. ' : ''}${freed > 0 ? `${bytes(freed)} wurden frei.` : 'Es gab nichts freizugeben.'} Die Daten des Hauses belegen ${bytes(used)}${quota ? ` von ${bytes(quota)}` : ''}.`,
   pause: (ms, wentOn) =>
     `Die längste Pause dauerte ${duration(ms)}. ${wentOn ? 'Der Verkauf ging weiter, und der Knoten ist zurück.' : 'Das hat den Verkauf gestoppt: Ein weiterer Knoten fiel aus, oder der Computer ist zu langsam. Der Knoten ist zurück.'}`,
   peerUrl: 'Adresse für die anderen Knoten',

@@ -236,7 +236,8 @@ export const healthText = {
     'recovery-began': () => 'Selling waits: the latest changes are coming back',
     'recovery-ended': ({ lastedMs }) => `The recovery ended${lasted(lastedMs)}`,
     'making-room': () => 'An admin began to make room: the nodes pause in turn',
+    'room-made': () => 'Room was made',
     'till-cut-off': () =>
-      'Within the next minute, this till stopped without being closed: a power cut or a crash',
+      'At about this time, this till stopped without being closed: a power cut or a crash',
   } satisfies Record<ClusterEvent['is'], (event: ClusterEvent) => string>,
 }

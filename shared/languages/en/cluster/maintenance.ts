@@ -29,7 +29,7 @@ export const maintenanceText = {
   running: (name: string) => `${name}: in progress`,
   failed: (name: string) => `${name}: failed`,
   room: (freed: number, used: number, quota: number | undefined, isRaised = false) =>
-    `${isRaised ? 'It raised the limit.' : freed > 0 ? `It freed ${bytes(freed)}.` : 'There was nothing to free.'} The house’s data takes ${bytes(used)}${quota ? ` of ${bytes(quota)}` : ''}.`,
+    `${isRaised ? 'It raised the limit. ' : ''}${freed > 0 ? `It freed ${bytes(freed)}.` : 'There was nothing to free.'} The house’s data takes ${bytes(used)}${quota ? ` of ${bytes(quota)}` : ''}.`,
   pause: (ms: number, wentOn: boolean) =>
     `The longest time without a confirmed write was ${duration(ms)}. ${
       wentOn

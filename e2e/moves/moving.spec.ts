@@ -88,4 +88,13 @@ test('a manager moves a run to a plan with a pit: forty guests get new seats, an
     await scan(page, code)
     await expect(page.getByRole('alert')).toContainText('The scanned ticket was replaced')
   })
+
+  await test.step('the same code gives the same warning when it is pasted into Find or do', async () => {
+    await page.evaluate(() => location.assign('#/orders'))
+    await expect(page.getByText('The scanned ticket was replaced')).toBeHidden()
+    await page.keyboard.press('Control+k')
+    await page.getByRole('combobox', { name: /^Find an event, an order/ }).fill(code)
+    await page.getByRole('option', { name: order.number }).click()
+    await expect(page.getByRole('alert')).toContainText('The scanned ticket was replaced')
+  })
 })

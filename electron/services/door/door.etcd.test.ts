@@ -324,3 +324,11 @@ it('uses no ticket up before a postponed performance’s new day, which begins a
   expect(performances).toMatchObject([{ calledOff: 'cancelled' }])
   await bringToTonight(house.keys, eventId, { status: 'on-sale' })
 })
+
+it('says that a ticket of years ago was refunded, and calls its valid neighbour one of another performance', async () => {
+  const order = await sellSeats(till, 0, 1)
+  await refund(order, 0)
+  const door = await doorAt({ eventId: undefined }, { ...systemClock, now: () => Date.now() + 1_000 * dayMs })
+  const verdicts = [await door.scan(codeOf(order, 0)), await door.scan(codeOf(order, 1))]
+  expect(verdicts).toMatchObject([{ result: 'refunded' }, { result: 'other-performance' }])
+})

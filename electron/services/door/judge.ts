@@ -117,17 +117,17 @@ const enteredUnknown = ({ list, own }: Knowledge, served: readonly Performance[]
     .find(entry => own.passagesOf(keyOf(entry)).length > 0)
 
 /** Why somebody has no ticket for this door. Nobody is sent on to a performance that would turn them away. */
-function notForHere(list: DoorList, { orderId = noOrder, holds, flaw }: Comer): Verdict {
+function notForHere(list: DoorList, { orderId = noOrder, holds, ticket, flaw }: Comer): Verdict {
   if (!holds) return { result: flaw ?? 'unreadable' }
   const performance = list.performance(holds.eventId)
+  // A reservation can still be paid before its own night.
+  const bar = flaw === 'unpaid' ? undefined : flaw
   if (!performance)
     return {
-      result: 'other-performance',
+      result: (ticket && bar) ?? 'other-performance',
       performance: list.orders.get(orderId)?.soldFor?.find(own => own.eventId === holds.eventId),
     }
   if (performance.isCancelled) return { result: 'cancelled', performance }
-  // A reservation can still be paid before its own night.
-  const bar = flaw === 'unpaid' ? undefined : flaw
   return {
     result: bar ?? (list.awaitsNewDate(performance) ? 'postponed' : 'other-performance'),
     performance,

@@ -2,7 +2,7 @@ import { timeZoneNow } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { dayAndTime } from '../../../ui/dates'
 import { askedOnce, type Finder, mostOfAKind } from '../../../ui/finder'
-import { orderPath } from '../../../ui/paths'
+import { foundOrderPath, orderPath } from '../../../ui/paths'
 import { isCancelledByFile, refundedOf, statusWords } from '../../../ui/status-tag'
 import { formatMoney, paletteText } from '../../../ui/text'
 import { missingText, ordersText } from '../../../ui/text/later'
@@ -48,7 +48,7 @@ const orders =
             : status === 'sold' && !refunded
               ? sum
               : `${sum} · ${isCancelledByFile(row) ? ordersText.cancelledByFile : statusWords(status, refunded)}`,
-          path: orderPath(orderId),
+          path: foundOrderPath(row, text),
         }
       })
   }

@@ -10,7 +10,7 @@ import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { dayAndTime } from '../../../ui/dates'
 import { Money } from '../../../ui/money'
-import { orderPath } from '../../../ui/paths'
+import { foundOrderPath } from '../../../ui/paths'
 import { isCancelledByFile, paidBackMinor, refundedOf, StatusTag } from '../../../ui/status-tag'
 import { named } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
@@ -101,13 +101,14 @@ const cell = 'border-line border-b px-4 py-1.5 align-middle narrow:px-2.5'
 function Row({ row }: { row: OrderRow }) {
   const timeZone = useTimeZone()
   const now = useNow(minuteMs)
-  const { orderId, number, status, madeAt, sellerName, terminalId, buyer, currency } = row
+  const sought = useFinding(state => state.shownFor ?? '')
+  const { number, status, madeAt, sellerName, terminalId, buyer, currency } = row
   const [event, ...others] = row.events
   return (
     <tr className="relative h-12 transition-colors focus-within:bg-accent-soft hover:bg-hover/60">
       <td className={classes(cell, 'whitespace-nowrap')}>
         <Link
-          href={orderPath(orderId)}
+          href={foundOrderPath(row, sought)}
           data-row-link
           className="font-[550] text-ink outline-none after:absolute after:inset-0 focus-visible:after:rounded-key focus-visible:after:outline-2 focus-visible:after:outline-accent-fill focus-visible:after:-outline-offset-2"
         >

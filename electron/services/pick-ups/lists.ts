@@ -1,3 +1,5 @@
+import { isListed } from '#shared/events/event'
+import type { TicketLine } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import type { PickUpList } from '#shared/pick-ups/contract'
 import { keyspace } from '../../keyspace'
@@ -18,7 +20,9 @@ const kinds = [
 const mayChangeRows = (touched: Touched) => kinds.some(({ name }) => touched.kinds.has(name))
 
 export function createLists(parts: Parts, isPrinting: (eventId: string) => boolean) {
-  const { orders, connection } = parts
+  const { orders, connection, replica, clock } = parts
+  const isOver = ({ eventId, eventStart }: TicketLine) =>
+    !isListed(replica.state.houses.get(eventId)?.event?.value ?? { start: eventStart }, clock.now())
   const { follow, refresh } = readingAgain(parts)
   async function liesPrinted(orderId: string): Promise<boolean> {
     const envelope = keyspace.envelope.decode(
@@ -51,10 +55,13 @@ export function createLists(parts: Parts, isPrinting: (eventId: string) => boole
     },
     ofOrder({ orderId }: { orderId: string }, signal: AbortSignal | undefined) {
       async function read() {
-        const [line] = (await readOrders(connection, [orderId])).flatMap(({ order }) => keptLines(order))
+        const lines = (await readOrders(connection, [orderId])).flatMap(({ order }) => keptLines(order))
+        const [line] = lines
         if (!line) return { hasSpareEnvelope: await liesPrinted(orderId) }
         const parties = await orders.partiesAt(line.eventId, [orderId])
-        return { row: (await standingsOf(parts, parties.filter(mayBeListed)))[0]?.row }
+        const row = (await standingsOf(parts, parties.filter(mayBeListed)))[0]?.row
+        // Nobody leaves tickets for a performance that is over.
+        return { row: row?.state === 'delivered' && lines.every(isOver) ? undefined : row }
       }
       return follow(read, touched => touched.orders.has(orderKey(orderId)) || mayChangeRows(touched), signal)
     },

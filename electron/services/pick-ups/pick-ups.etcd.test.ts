@@ -1,6 +1,8 @@
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { auditKeyspace } from '../../audit/audit-keyspace'
+import { put } from '../../cluster/txn'
+import { keyspace } from '../../keyspace'
 import { makeKey, programAt, serveApi } from '../../testing/api-house'
 import { startApp } from '../../testing/app'
 import { bringToTonight, enrolSigner } from '../../testing/door'
@@ -251,4 +253,20 @@ it('sells no seat of an overdue reservation whose people were let in', async () 
   await told(list(), ({ rows }) => rows.some(row => row.came))
   await expect.poll(() => basket([1])).toBeDefined()
   await expect(basket([0])).rejects.toMatchObject({ code: 'SEAT_TAKEN' })
+})
+
+it('offers to leave a named order’s tickets only until their performance is over', async () => {
+  const sale = await basket([0])
+  const until = new Date(Date.now() + 3_600_000).toISOString()
+  await till.page.selling.reserve({ ...sale, until, customerName: 'Ada Byrne' })
+  const order = { orderId: sale.orderId }
+  await till.page.orders.collect({ ...step(order), payments: cash(seatMinor) })
+  expect(await told(till.page.pickUps.ofOrder(order))).toMatchObject({ row: { state: 'delivered' } })
+
+  const keys = (await workerCluster()).connection(till.namespace)
+  const key = keyspace.event.key(eventId)
+  const event = keyspace.event.read((await keys.get(key)) ?? expect.unreachable())
+  const past = keyspace.event.encode({ ...event, start: '2020-01-01T19:00:00.000Z' })
+  await keys.txn({ compare: [], success: [put(key, past)] })
+  await expect.poll(async () => (await told(till.page.pickUps.ofOrder(order))).row).toBeUndefined()
 })

@@ -20,6 +20,7 @@ import { basketText, counterText, formatMoney, named } from '../../../ui/text'
 import { laterText, ordersText } from '../../../ui/text/later'
 import { usePageKeys } from '../../../ui/use-page-keys'
 import { partsKept } from '../../selling/tender/tender-store'
+import { isAllOver } from '../rules/acts'
 import type { ActFormProps } from './act-form-props'
 import { DonationRow } from './donation-row'
 import { Sum } from './form'
@@ -27,12 +28,13 @@ import { steps } from './steps'
 import { TakeMoney } from './take-money'
 
 /** Takes the money for a reservation or an invoice, which sells the order. A reservation's guest may buy articles too. */
-export function CollectForm({ view: { order }, chosen, busy, onLeave }: ActFormProps) {
+export function CollectForm({ view, view: { order }, chosen, busy, onLeave }: ActFormProps) {
   const { number, currency, invoice } = order
+  const mayBeLeft = !invoice && !isAllOver(view)
   const [added, setAdded] = useAdded(order.orderId, 'articles', article.array(), [])
   const [donationMinor, setDonation] = useAdded(order.orderId, 'donation', amountMinor, 0)
   const [isForCollection, setForCollection] = useState(false)
-  usePageKeys({ 'Alt+Z': !invoice && (() => setForCollection(!isForCollection)) }, { keepsFocus: true })
+  usePageKeys({ 'Alt+Z': mayBeLeft && (() => setForCollection(!isForCollection)) }, { keepsFocus: true })
   const hasNoPrinter = usePaper(paper => paper.known && paper.printer.state === 'none')
   const dueMinor = restMinor(order) + goodsMinor(added)
   const totalMinor = dueMinor + donationMinor
@@ -67,7 +69,7 @@ export function CollectForm({ view: { order }, chosen, busy, onLeave }: ActFormP
       {!invoice && <Articles currency={currency} added={added} onAdded={setAdded} />}
       {!invoice && <Promised order={order} />}
       {!invoice && <DonationRow {...{ currency, dueMinor, donationMinor }} onDonation={setDonation} />}
-      {!invoice && (
+      {mayBeLeft && (
         <div className="-my-2 flex items-center gap-2">
           <CheckBox
             label={laterText.pickUpsText.acts.leave}

@@ -23,6 +23,17 @@ describe('what can be done with an order', () => {
     expect(whyNot(reservedWith(40_01), 'part')).toEqual({ why: 'only-whole' })
   })
 
+  it('is no swap of seats once all its performances are over', () => {
+    const order = anOrder()
+    const over = order.lines.map(({ eventId, eventName: name, eventStart: start }) => ({
+      eventId,
+      name,
+      start,
+    }))
+    const swap = actsOf({ order, limits, over, nowMs: soldAt }).find(({ name }) => name === 'swap')
+    expect([whyNot(order, 'swap'), swap?.whyNot]).toEqual([undefined, { why: 'over' }])
+  })
+
   it('is not to void another date whose money came through the earlier system', () => {
     const order = anOrder()
     const firstPayments = order.payments.map(own => ({ ...own, method: 'before' as const }))

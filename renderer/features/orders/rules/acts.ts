@@ -43,7 +43,7 @@ export type FormName = Exclude<ActName, AtCounter | AtOnce>
 /** Why this user cannot do an act now, although it applies to this kind of order. */
 export type WhyNot =
   | { why: 'too-late'; limitMs: number }
-  | { why: 'not-plain' | 'exchanged' | 'due-first' | 'only-whole' }
+  | { why: 'not-plain' | 'exchanged' | 'due-first' | 'only-whole' | 'over' }
 
 /** The keys of the other parts of an order's page. No act can have one of them. */
 export const keysBesideActs = { handOut: 'Alt+J', leave: 'Alt+Z', mail: 'Alt+M' } as const
@@ -94,9 +94,10 @@ export function actsOf({
   limits,
   losses,
   postponed,
+  over,
   firstPayments = order.payments,
   nowMs,
-}: Pick<OrderView, 'order' | 'limits' | 'losses' | 'postponed' | 'firstPayments'> & {
+}: Pick<OrderView, 'order' | 'limits' | 'losses' | 'postponed' | 'over' | 'firstPayments'> & {
   nowMs: number
 }): Act[] {
   const note = order.status === 'other' || order.erasedAt ? [] : (['note'] as const)
@@ -108,10 +109,15 @@ export function actsOf({
     postponed?.some(({ lines }) => lines.length > 0) === true && ('give-up' as const),
   ].filter(name => name !== false)
   return [...calledOff, ...namesFor(order, firstPayments), ...note].map(name => {
-    const whyNot = whyNow(name, order, limits, nowMs)
+    const whyNot: WhyNot | undefined =
+      name === 'swap' && isAllOver({ order, over }) ? { why: 'over' } : whyNow(name, order, limits, nowMs)
     return { name, key: isOwed && name === 'paid-back' ? otherWayKey : keys[name], ...(whyNot && { whyNot }) }
   })
 }
+
+/** Whether every ticket of the order is for a performance that is over. */
+export const isAllOver = ({ order, over }: Pick<OrderView, 'order' | 'over'>): boolean =>
+  over !== undefined && keptLines(order).every(line => over.some(({ eventId }) => eventId === line.eventId))
 
 function namesFor(order: Order, firstPayments: Order['payments']): ActName[] {
   const settle = openCard(order) ? (['settle'] as const) : []

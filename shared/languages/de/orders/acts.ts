@@ -80,6 +80,7 @@ export const actsText = {
     'too-late': limit => `Nur bis ${limit} nach dem Verkauf.`,
     'due-first': 'Zahlen Sie zuerst zurück, was offen ist.',
     'only-whole': 'Die Anzahlung ist höher als jeder Teil. Geben Sie alle Tickets zusammen aus.',
+    over: 'Die Vorstellung ist vorbei.',
     'not-plain': 'Ein Teil ist schon zurück. Erstatten Sie den Rest.',
     exchanged: 'Die Tickets wurden umgetauscht. Erstatten Sie sie.',
   },

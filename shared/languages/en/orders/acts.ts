@@ -81,6 +81,7 @@ export const actsText = {
     'too-late': (duration: string) => `Only within ${duration} of the sale.`,
     'due-first': 'Pay back what is due first.',
     'only-whole': 'The deposit is more than any part costs. Hand over all tickets together.',
+    over: 'The performance is over.',
     'not-plain': 'Part of it was already given back. Refund the rest.',
     exchanged: 'Its tickets were exchanged. Refund them.',
   },

@@ -46,11 +46,25 @@ export function daysNamed(typed: string, nowMs: number, timeZone: string) {
   const local = (ms: number) => localAt(ms, timeZone).split('T')
   const [today = ''] = local(nowMs)
   const words = typed.trim().split(/[\s,]+/)
-  const tests = words.flatMap(word => testFor(word) ?? [])
-  if (tests.length === 0) return undefined
+  const dayWords = words.flatMap(word => {
+    const test = testFor(word)
+    return test ? { word: joined(word), test } : []
+  })
+  if (dayWords.length === 0) return undefined
   return {
     rest: words.filter(word => !testFor(word)).join(' '),
-    isOn({ start, end = start }: { start: string; end?: string | undefined }): boolean {
+    isOn({
+      name = '',
+      start,
+      end = start,
+    }: {
+      name?: string
+      start: string
+      end?: string | undefined
+    }): boolean {
+      // In "Need You Tonight 2023", only the year names a day.
+      const inName = name.split(/[\s,]+/).map(joined)
+      const tests = dayWords.flatMap(({ word, test }) => (inName.includes(word) ? [] : test))
       const [first = '', time = ''] = local(Date.parse(start))
       const [lastNight = ''] = local(Date.parse(end) - nightMs)
       const isRunning = Date.parse(start) <= nowMs && nowMs < Date.parse(end)

@@ -146,7 +146,7 @@ export interface MemberDetails {
   /** The database's size on disk, and the part of it that holds data. */
   dbSizeBytes: number
   dbInUseBytes: number
-  /** This member's alarms, such as `NOSPACE` and `CORRUPT`. Any alarm blocks all writes until it is disarmed. */
+  /** This member's alarms, such as `CORRUPT`, and any member's `NOSPACE`. Any alarm blocks all writes until it is disarmed. */
   alarms: string[]
 }
 

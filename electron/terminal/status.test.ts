@@ -1,5 +1,6 @@
-import { expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import type { HealthWatch } from '../cluster/health'
+import { ClusterFailure } from '../cluster/model'
 import type { Replica } from '../replica'
 import { systemClock } from './clock'
 import { createStatusBoard } from './status'
@@ -20,4 +21,62 @@ it('tells every screen what is found with a node', () => {
   status.attach({ health, replica, terminalId: 'T01' })
   expect(status.current).toMatchObject({ phase: 'selling', nodes: [{ name: 'node-1', findings }] })
   status.close()
+})
+
+describe('on a full store', () => {
+  function openBoard(terminalId: string) {
+    let nowMs = 0
+    const clock = { ...systemClock, now: () => nowMs }
+    const health = { quorum: 'there', nodes: [], onChange: () => () => {} } as unknown as HealthWatch
+    const presences = new Map([
+      ['T01', { runsNodes: true }],
+      ['T02', {}],
+    ])
+    let tell = (_: unknown) => {}
+    const onChange = (listener: typeof tell) => {
+      tell = listener
+      return () => {}
+    }
+    const replica = {
+      state: { revision: 1, unreadable: new Map(), presences },
+      onChange,
+    } as unknown as Replica
+    const status = createStatusBoard(clock)
+    onTestFinished(status.close)
+    status.attach({ health, replica, terminalId })
+    const lose = (id: string) => {
+      presences.delete(id)
+      tell({ presences: new Set([id]), anew: true })
+    }
+    lose('T09')
+    function beat(failure?: ClusterFailure) {
+      nowMs += 60_000
+      status.beat(failure ? { confirmed: false, failure } : { confirmed: true, ms: 1, revision: 1 })
+    }
+    return { status, lose, beat }
+  }
+  const full = new ClusterFailure('outcome-unknown', 'space exceeded', 'no-space')
+  const late = new ClusterFailure('outcome-unknown', 'deadline exceeded')
+
+  it('keeps the time since which selling has stopped, whatever else stops it meanwhile', () => {
+    const { status, beat } = openBoard('T01')
+    for (const failure of [full, late, full]) beat(failure)
+    expect(status.current).toMatchObject({ phase: 'full', since: '1970-01-01T00:01:00.000Z' })
+    for (const failure of [undefined, full]) beat(failure)
+    expect(status.current.since).toBe('1970-01-01T00:05:00.000Z')
+  })
+
+  it.each([
+    ['T01', undefined, false],
+    ['T02', full, false],
+    ['T02', undefined, true],
+  ])(
+    '%s calls the till with the nodes closed only if that could have stayed present',
+    (id, failure, isClosed) => {
+      const { status, lose, beat } = openBoard(id)
+      beat(failure)
+      lose('T01')
+      expect(status.current.nodesAt).toEqual({ terminalId: 'T01', isClosed })
+    },
+  )
 })

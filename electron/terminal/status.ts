@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type { Message } from '#shared/base/message'
-import type { DiskPhase } from '#shared/base/stopped-phases'
+import { type DiskPhase, stoppedPhases } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import { coded } from '#shared/languages/coded'
 import type { HealthWatch, Node } from '../cluster/health'
@@ -74,9 +74,18 @@ export function createStatusBoard(clock: Clock): StatusBoard {
   /** The other running tills; undefined unless this one runs their nodes. */
   let sellingByUs = (): string[] | undefined => undefined
 
+  /** When selling stopped, if it has not resumed since. The reason may have changed meanwhile. */
+  let stoppedAt: string | undefined
+  const begin = (phase: Phase): string => {
+    const now = new Date(clock.now()).toISOString()
+    if (phase === 'selling') stoppedAt = undefined
+    if (!stoppedPhases.includes(phase)) return now
+    stoppedAt ??= now
+    return stoppedAt
+  }
+
   const set = (next: Partial<TerminalStatus>) => {
-    const since =
-      next.phase && next.phase !== status.phase ? new Date(clock.now()).toISOString() : status.since
+    const since = next.phase && next.phase !== status.phase ? begin(next.phase) : status.since
     const changed = { ...status, ...next, since }
     if (JSON.stringify(changed) === JSON.stringify(status)) return
     status = changed
@@ -154,7 +163,11 @@ export function createStatusBoard(clock: Clock): StatusBoard {
             differing = touched.anew ? [] : differencesAfter(differing, touched.presences, presences, own)
             set({
               clockDeviations: deviationsOf(differing, presences.keys(), terminalId),
-              nodesAt: nodesAtAfter(status.nodesAt, presences),
+              nodesAt: nodesAtAfter(
+                status.nodesAt,
+                presences,
+                presences.has(terminalId) && status.phase !== 'full',
+              ),
             })
           }
           if (touched.welcome) set({ welcomeRevision: revision })
@@ -229,12 +242,18 @@ function nodeOf({ name, endpoint, votes, status, findings }: Node): TerminalStat
   return [{ name, endpoint, answers: true, leader, version, findings: [...findings] }]
 }
 
-/** The terminal that runs the nodes, according to the heartbeats. If it has signed off, the last known one. */
+/**
+ * The terminal that runs the nodes, according to the heartbeats. If it has signed off, the last known one.
+ * @param takesBeats whether a running terminal can stay present; on a full store it cannot
+ */
 function nodesAtAfter(
   before: TerminalStatus['nodesAt'],
   presences: ReplicaState['presences'],
+  takesBeats: boolean,
 ): TerminalStatus['nodesAt'] {
   for (const [terminalId, { runsNodes }] of presences) if (runsNodes) return { terminalId, isClosed: false }
   // A till that goes on without its nodes has handed them to its keeper.
-  return before && !presences.has(before.terminalId) ? { ...before, isClosed: true } : undefined
+  return before && !presences.has(before.terminalId)
+    ? { ...before, isClosed: before.isClosed || takesBeats }
+    : undefined
 }

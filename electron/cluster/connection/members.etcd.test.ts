@@ -48,6 +48,11 @@ it('lets no other user do maintenance, though etcd tells every user its status f
   expect(status).toMatchObject({ version: '3.6.14', leader: true, mayMaintain: false })
 })
 
+it('says that the store is full where only another member has raised that alarm, which stops all', async () => {
+  const errors = ['memberID:7 alarm:NOSPACE', 'memberID:7 alarm:CORRUPT']
+  expect(await statusOf(hostAs(root, { ...told, errors }), patienceMs)).toMatchObject({ alarms: ['NOSPACE'] })
+})
+
 it('reads a node’s own alarms where etcd 3.7 writes two spaces between their fields', async () => {
   const errors = told.errors.map(text => text.trim().replace(' ', '  '))
   expect(errors).toContain('memberID:7  alarm:NOSPACE')

@@ -76,12 +76,14 @@ const causeOf = (message: string) =>
   /Last error: (?:Error: )?(.+?)\.? Resolution note/.exec(message)?.[1] ?? message
 
 /**
- * Each member lists all members' alarms, such as `memberID:123 alarm:NOSPACE`. An alarm without an id applies to all.
+ * Each member lists all members' alarms, such as `memberID:123 alarm:NOSPACE`. An alarm without an id applies to all,
+ * and so does a lack of space, also while the member that raised it is silent.
  * etcd 3.7 puts one space or two between the fields, depending on its build.
  */
 function ownAlarms(errors: readonly string[], memberId: string): string[] {
-  return errors.flatMap(text => {
+  const alarms = errors.flatMap(text => {
     const [, of = memberId, alarm] = /^(?:memberID:(\d+) +)?alarm:(\w+)/.exec(text) ?? []
-    return alarm && of === memberId ? alarm : []
+    return alarm && (of === memberId || alarm === 'NOSPACE') ? alarm : []
   })
+  return [...new Set(alarms)]
 }

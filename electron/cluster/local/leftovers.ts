@@ -26,7 +26,10 @@ export async function endLeftovers(recordPath: string, log: Log): Promise<void> 
     })
   }
   await rm(recordPath, { force: true })
-  log.warn({ 'event.action': 'cluster-leftovers-ended' }, 'ended the nodes an earlier run had left')
+  log.warn(
+    { 'event.action': 'cluster-leftovers-ended' },
+    'an earlier run was not closed; made sure that its nodes have ended',
+  )
 }
 
 async function readRecord(path: string, log: Log): Promise<ProcessRecord | undefined> {

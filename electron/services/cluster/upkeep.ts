@@ -1,5 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
+import type { Message } from '#shared/base/message'
 import type { ClusterTask } from '#shared/cluster/contract'
+import type { RunBy } from '#shared/cluster/run-by'
 import { Refusal } from '#shared/contract/refusals'
 import { coded, MessageError } from '#shared/languages/coded'
 import type { HealthWatch } from '../../cluster/health'
@@ -12,6 +14,14 @@ import type { TaskOf, Work, WorkOptions } from './work'
 
 /** A node that is still deleting reports a smaller size within this time. */
 const deletesWithinMs = 500
+
+/** The application's own nodes get a larger quota, unless one was silent at its turn. */
+const whyStillFull: Record<RunBy, () => Message> = {
+  'this-till': coded.cluster.notAllRaised,
+  computers: coded.cluster.notAllRaised,
+  'inviting-till': coded.cluster.fullAtInviter,
+  others: coded.cluster.staysFull,
+}
 
 const names = ['make-room', 'compact', 'defragment', 'disarm', 'move-leader'] as const
 
@@ -64,12 +74,7 @@ export function upkeep(task: Upkeep, options: WorkOptions): Work {
         for (const work of [compact, defragment, enlargeQuota(options)]) await work(step, calledOff)
         await health.refresh()
         const after = await spaceNow(connection)
-        if (hasRoom(after) === false)
-          throw new MessageError(
-            options.home.runBy === 'inviting-till'
-              ? coded.cluster.fullAtInviter()
-              : coded.cluster.staysFull(),
-          )
+        if (hasRoom(after) === false) throw new MessageError(whyStillFull[options.home.runBy]())
         await disarm(step, calledOff)
         await health.refresh()
         const { fileBytes, usedBytes, quotaBytes } = after

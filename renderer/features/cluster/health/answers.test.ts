@@ -112,6 +112,11 @@ it('tells the room that etcd counts: its file, however little of it is in use', 
 describe('what is to be done', () => {
   const nothing = { sales: [], tills: [], conflicts: [], locks: [] }
 
+  it('is one thing on a full store, which has little space too', () => {
+    const nodes = [node('a', { findings: [{ is: 'full' }, { is: 'little-space', value: 1, limit: 0.95 }] })]
+    expect(toDo(health({ nodes }), 'full', nothing).map(({ is }) => is)).toEqual(['full'])
+  })
+
   it('is nothing about a node that pauses while room is made', () => {
     const nodes = [node('a'), node('b'), silent('c')]
     const task = { task: { task: 'make-room' }, since: '', phase: 'running' } as const

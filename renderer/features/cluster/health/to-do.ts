@@ -72,12 +72,15 @@ function atNodes(health: ClusterHealth, phase: TerminalStatus['phase'] | undefin
   // A write finds the cluster full before the nodes report it.
   if (phase === 'full' && found[0]?.is !== 'full')
     found.unshift({ is: 'full', names: [], says: findingSentence({ is: 'full' }, []) })
-  return found.map(({ is, names: [first = ''], says }) => ({
-    is,
-    says,
-    isUrgent: urgent.includes(is),
-    ...whatHelps(is, first, health),
-  }))
+  const isFull = found.some(({ is }) => is === 'full')
+  return found
+    .filter(({ is }) => is !== 'little-space' || !isFull)
+    .map(({ is, names: [first = ''], says }) => ({
+      is,
+      says,
+      isUrgent: urgent.includes(is),
+      ...whatHelps(is, first, health),
+    }))
 }
 
 /** The nodes' own findings come only when the space is nearly gone. */

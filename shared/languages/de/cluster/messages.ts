@@ -41,6 +41,8 @@ export const cluster: Catalogue['messages']['cluster'] = {
   full: 'Der Cluster ist voll. Schaffen Sie zuerst Platz.',
   staysFull:
     'Die Daten des Hauses füllen den Speicher. Bitten Sie den Betreiber Ihres etcd um eine größere Quota, und schaffen Sie dann erneut Platz.',
+  notAllRaised:
+    'Ein Knoten hat nicht rechtzeitig geantwortet und hat noch die alte Grenze. Schaffen Sie erneut Platz.',
   fullAtInviter:
     'Die Daten des Hauses füllen den Speicher. Schaffen Sie an der Kasse Platz, auf der die Knoten laufen: Das verdoppelt die Grenze.',
   someNodeDamaged: 'Die Daten eines Knotens sind beschädigt. Ersetzen Sie ihn zuerst.',

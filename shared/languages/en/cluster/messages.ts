@@ -42,6 +42,7 @@ export const cluster = {
   full: 'The cluster is full. Make room first.',
   staysFull:
     'The house’s data fills its storage. Ask whoever runs your etcd for a larger quota, then make room again.',
+  notAllRaised: 'A node did not answer at its turn, and still has the old limit. Make room again.',
   fullAtInviter:
     'The house’s data fills its storage. Make room at the till that runs the nodes: that doubles the limit.',
   someNodeDamaged: 'The data of a node is damaged. Replace that node first.',

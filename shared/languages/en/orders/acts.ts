@@ -262,6 +262,6 @@ export const actsText = {
   checkingWhy: 'The answer was lost. It cannot happen twice. Do not hand anything over yet.',
   tries: (n: number) => `try ${count(n)}`,
   notDone: 'It did not go through',
-  notDoneWhy: 'This is certain: it can no longer go through. Do not hand anything over, or try again.',
+  notDoneWhy: 'This is certain: it can no longer go through. Hand nothing over. You may try again.',
   tidy: 'Dismiss',
 }

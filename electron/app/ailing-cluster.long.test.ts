@@ -117,6 +117,24 @@ it('comes up on a full cluster, says so, and settles what its last life left as 
   expect((await auditKeyspace(keys)).violations).toEqual([])
 })
 
+it('tells a cashier at once that the payment met a full store, and sells that basket once there is room', async () => {
+  await openSmallHouse(keys)
+  await using till = await start()
+  const page = till.page()
+  await page.session.setUp({ ...admin, operationId: newId() })
+  const sale = newSale()
+  await page.selling.hold({ ...sale, wanted: seats(0) })
+  await fill()
+  const pay = () => page.selling.commit({ ...sale, payments: cash(seatMinor) })
+  await expect(pay()).rejects.toMatchObject({ code: 'STORAGE_FULL' })
+
+  await shown(await page.cluster.health({}), ({ nodes }) => nodes.length > 0)
+  await page.cluster.begin({ task: 'make-room' })
+  await shown(await page.cluster.health({}), ({ task }) => task?.phase === 'done')
+  expect((await pay()).order.status).toBe('sold')
+  expect((await auditKeyspace(keys)).violations).toEqual([])
+})
+
 it('sells again by itself on a cluster that says it is full, but has room', async () => {
   await openSmallHouse(keys)
   await using till = await start()

@@ -9,8 +9,8 @@ const pauseMs = 100
 /**
  * Sends the same transaction until it is answered, for at most `forMs`. Every unanswered copy may still be carried out,
  * so `onUnanswered` is called for each. A full cluster always gives the same answer, so it gets no retry.
- * @throws ClusterFailure `outcome-unknown` when no copy was answered in time; any other kind only when no copy is left
- * without an answer.
+ * @throws ClusterFailure `outcome-unknown`, that of the first copy, when no copy was answered in time; any other kind only
+ * when no copy is left without an answer.
  */
 export async function sendUntilAnswered(
   connection: Connection,
@@ -26,7 +26,7 @@ export async function sendUntilAnswered(
       return await connection.txn(txn)
     } catch (error) {
       if (isUnanswered(error)) {
-        unanswered = error
+        unanswered ??= error
         onUnanswered(error)
       }
       if (!unanswered || !(error instanceof ClusterFailure)) throw error
@@ -35,3 +35,14 @@ export async function sendUntilAnswered(
     }
   }
 }
+
+/**
+ * Resolves to undefined if a full cluster has answered the first copy. It may have applied it all the same, but nothing is in
+ * flight, so a read shows the outcome.
+ * @param isInDoubt a copy of an earlier try may still arrive, so that a read would prove nothing
+ */
+export const unlessFull = (sent: Promise<TxnResult>, isInDoubt: boolean): Promise<TxnResult | undefined> =>
+  sent.catch((error: unknown) => {
+    if (!isInDoubt && error instanceof ClusterFailure && error.reason === 'no-space') return undefined
+    throw error
+  })

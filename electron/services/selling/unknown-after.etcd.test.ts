@@ -14,8 +14,8 @@ const { hall } = smallHouse
 let cluster: TestCluster
 let namespace: string
 let till: TestTerminal
-/** What becomes of the till's calls: carried out and never answered, or not even taken. */
-let line: 'whole' | 'answers-lost' | 'down'
+/** What becomes of the till's calls: carried out and never answered, still on their way, not even taken, or met by a full store before or after it applies them. */
+let line: 'whole' | 'answers-lost' | 'delayed' | 'down' | 'full' | 'filling'
 let aheadMs: number
 
 beforeAll(async () => {
@@ -41,8 +41,10 @@ const behindTheLine: TestCluster['connection'] = (...wanted) => {
     get: (...call) => (line === 'down' ? notTaken() : connection.get(...call)),
     async txn(...call) {
       if (line === 'down') return notTaken()
-      const result = await connection.txn(...call)
-      if (line === 'whole') return result
+      if (line === 'whole') return connection.txn(...call)
+      if (line === 'answers-lost' || line === 'filling') await connection.txn(...call)
+      if (line === 'full' || line === 'filling')
+        throw new ClusterFailure('outcome-unknown', 'full', 'no-space')
       // Move the clock past the time for resending.
       aheadMs += 60_000
       throw new ClusterFailure('outcome-unknown', 'the answer is lost')
@@ -87,6 +89,31 @@ it('says of what never left that it was not done', async () => {
   const step = { orderId: sale.orderId, operationId: newId() }
   line = 'down'
   await expect(till.selling.void(till.seller, step)).rejects.toMatchObject({ kind: 'unavailable' })
+})
+
+it('says at once whether a full store has taken a sale or a step', async () => {
+  const sale = await held(0)
+  const step = { orderId: sale.orderId, operationId: newId() }
+  line = 'full'
+  await expect(till.selling.commit(till.seller, sale)).rejects.toMatchObject({ code: 'STORAGE_FULL' })
+  line = 'filling'
+  expect((await till.selling.commit(till.seller, sale)).order.number).toBe('T01-000001')
+  line = 'full'
+  await expect(till.selling.void(till.seller, step)).rejects.toMatchObject({ code: 'STORAGE_FULL' })
+  line = 'filling'
+  await till.selling.void(till.seller, step)
+  line = 'whole'
+  expect((await till.selling.settleStep(step))?.status).toBe('void')
+  expect((await till.selling.commit(till.seller, await held(0))).order.number).toBe('T01-000002')
+})
+
+it('does not trust a read of a full store while an earlier copy may arrive', async () => {
+  const sale = await held(0)
+  line = 'delayed'
+  await expect(till.selling.commit(till.seller, sale)).rejects.toMatchObject({ kind: 'outcome-unknown' })
+  line = 'full'
+  await expect(till.selling.commit(till.seller, sale)).rejects.toMatchObject({ kind: 'outcome-unknown' })
+  line = 'whole'
 })
 
 it('starts again with a step in its journal whose order is not there, as after a restore', async () => {

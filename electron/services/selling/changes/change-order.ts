@@ -10,7 +10,7 @@ import type { TerminalParts } from '../../../terminal/uses'
 import type { Journal } from '../journal'
 import { readBack } from '../places/conflicts'
 import type { Approved } from '../seller'
-import { sendUntilAnswered } from '../send'
+import { sendUntilAnswered, unlessFull } from '../send'
 import { isDone, type Other, orderKey, type PlanStep } from './step-plan'
 import { planned, type Stored } from './step-transaction'
 
@@ -133,13 +133,15 @@ async function once(
       begun = true
       book.forget()
       const doubtfulBefore = doubtful
-      const result = await sendUntilAnswered(connection, clock, next.txn, resendForMs, failure => {
+      const sent = sendUntilAnswered(connection, clock, next.txn, resendForMs, failure => {
         doubtful = true
         log.warn(
           { 'event.action': 'step-unanswered', 'order.id': orderId, err: failure },
           'the answer to a change of an order was lost; asking what became of it',
         )
       })
+      const result = await unlessFull(sent, doubtfulBefore)
+      if (!result) return afterFullCluster(options, step)
       if (result.succeeded) {
         book.written(next.ledger, result.revision)
         await noteEnd(options, step, next.order)
@@ -176,6 +178,15 @@ async function once(
       await noteEnd(options, step, undefined)
     throw error
   }
+}
+
+/** Returns the order if the full cluster has applied the step that it complained of. */
+async function afterFullCluster(options: OrderChangerOptions, step: StepId): Promise<Order> {
+  const { order } = await stored(options, step.orderId)
+  const done = isDone(order, step.operationId) ? order : undefined
+  await noteEnd(options, step, done)
+  if (done) return done
+  throw new Refusal('STORAGE_FULL', {})
 }
 
 /** Rewrites the order unchanged, so that no copy of the step can succeed. Returns the order if the step was done. */

@@ -10,7 +10,7 @@ import type { Uses } from '../../../terminal/uses'
 import type { Journal } from '../journal'
 import type { NotSold } from '../journal/journal-memory'
 import { readBack } from '../places/conflicts'
-import { sendUntilAnswered } from '../send'
+import { sendUntilAnswered, unlessFull } from '../send'
 import { type SaleTxn, tombstoneTxn } from './order-transactions'
 
 /** One way of making an order: its transaction on the latest ledger, and what its refusal means. */
@@ -82,7 +82,14 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
     const planned = await plan(latest)
     // The transaction may move the ledger, so distrust the cached ledger until an answer confirms it.
     book.forget()
-    const result = await send(orderId, planned.txn)
+    const isInDoubt = doubtfulBefore || doubtful.has(orderId)
+    const result = await unlessFull(send(orderId, planned.txn), isInDoubt)
+    if (!result) {
+      const order = await begun(options, orderId)
+      doubtful.delete(orderId)
+      if (order) return order
+      throw new Refusal('STORAGE_FULL', {})
+    }
     const made = planned.made(result)
     if (made) {
       book.written(made.ledger, result.revision)

@@ -168,7 +168,11 @@ export const clusterEvent = z.looseObject({
     'recovery-began',
     'recovery-ended',
     'making-room',
+    /** A node is silent because room is being made on it. */
+    'node-pauses',
     'room-made',
+    /** Making room failed, or the till stopped meanwhile. */
+    'room-not-made',
     // Where the house's computers are the cluster. `node` is then a computer's name.
     'computer-joined',
     'now-main',

@@ -301,7 +301,7 @@ describe('tasks with the cluster', () => {
     await eventually(() => {
       for (const { findings } of open.panel.state().nodes) expect(findings).toContainEqual({ is: 'full' })
     })
-    expect(open.panel.state().events.map(({ is }) => is)).toContain('making-room')
+    expect(open.panel.state().events.map(({ is }) => is)).toContain('room-not-made')
     expect(await open.run({ task: 'disarm' })).toMatchObject({ phase: 'failed' })
   })
 

@@ -72,4 +72,6 @@ export class ComputerChanges {
  * a question during an election, so the nodes do not tell who came, went or fell silent.
  */
 export const addsToComputers = ({ is }: Happened, { way }: House): boolean =>
-  is === 'leader' ? way === 'three' : !['joined', 'left', 'node-silent', 'node-back'].includes(is)
+  is === 'leader'
+    ? way === 'three'
+    : !['joined', 'left', 'node-silent', 'node-pauses', 'node-back'].includes(is)

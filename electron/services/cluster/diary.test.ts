@@ -93,3 +93,13 @@ it('puts a take-over that it learns of later in its place, once over all starts'
     ])
   }
 })
+
+it('says once that a power cut has ended the making of room', async () => {
+  const { start, cutPower } = till()
+  start().note({ is: 'making-room' })
+  await cutPower()
+  await start().close()
+  const later = start()
+  await cutPower()
+  expect(later.events.filter(({ is }) => is === 'room-not-made')).toHaveLength(1)
+})

@@ -82,6 +82,10 @@ export class Diary {
     const since = [...this.#events].reverse()
     this.#events = before?.events ?? []
     if (before && !before.isClosed) this.#add({ is: 'till-cut-off', at: before.aliveAt })
+    const lastOfRoom = this.#events.find(({ is }) =>
+      ['making-room', 'room-made', 'room-not-made'].includes(is),
+    )
+    if (before && lastOfRoom?.is === 'making-room') this.#add({ is: 'room-not-made', at: this.#startedAt })
     // After a power cut, nobody knows to the second how long the till was off.
     const offMs = before?.isClosed
       ? Math.max(0, Date.parse(this.#startedAt) - Date.parse(before.aliveAt))

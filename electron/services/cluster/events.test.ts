@@ -27,6 +27,16 @@ it('says who leads now, who fell silent, and for how long', () => {
   ])
 })
 
+it('tells a planned pause from a silence', () => {
+  const changes = new Changes()
+  changes.since(picture([node('a'), node('b')]), 0)
+  const silent = picture([node('a', { answers: false }), node('b', { answers: false })])
+  expect(changes.since({ ...silent, pausing: 'a' }, 1_000)).toEqual([
+    { is: 'node-pauses', node: 'a' },
+    { is: 'node-silent', node: 'b' },
+  ])
+})
+
 it('says what was found wrong once, and when it is over', () => {
   const changes = new Changes()
   const slow = (value: number) => node('a', { findings: [{ is: 'slow-disk', value, limit: 500 }] })

@@ -10,6 +10,8 @@ export interface Picture {
   closedTill?: string | undefined
   /** Selling waits for the changes that the cluster has forgotten. */
   isRecovering?: boolean | undefined
+  /** The node that a task keeps from answering. */
+  pausing?: string | undefined
 }
 
 /** A node may answer before its name is known, or be listed as a member before the till has its endpoint. */
@@ -50,7 +52,7 @@ export class Changes {
         if (!own) return [{ is: 'joined', node: node.name } as const]
         // Without an endpoint it was not asked, which is no silence.
         const isBack = node.answers && this.#since.has(node.name)
-        return own.endpoint === node.endpoint || isBack ? this.#node(own, node, now) : []
+        return own.endpoint === node.endpoint || isBack ? this.#node(own, node, now, picture.pausing) : []
       }),
       ...before.nodes
         .filter(node => !picture.nodes.some(other => isSame(other, node)))
@@ -77,9 +79,10 @@ export class Changes {
       : [this.#over('recovery', now, { is: 'recovery-ended' })]
   }
 
-  #node(before: Picture['nodes'][number], { name: node, ...after }: Picture['nodes'][number], now: number) {
+  #node(before: ClusterNode, { name: node, ...after }: ClusterNode, now: number, pausing?: string) {
     const happened: Happened[] = []
-    if (before.answers && !after.answers) happened.push(this.#begun(node, now, { is: 'node-silent', node }))
+    const silence = node === pausing ? 'node-pauses' : 'node-silent'
+    if (before.answers && !after.answers) happened.push(this.#begun(node, now, { is: silence, node }))
     if (!before.answers && after.answers) happened.push(this.#over(node, now, { is: 'node-back', node }))
     // A silent node reports no findings. They are compared when it answers again.
     if (!after.answers) return happened

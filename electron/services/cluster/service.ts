@@ -59,6 +59,8 @@ const warnings: readonly Happened['is'][] = [
   'shut-out',
 ]
 
+const ofMakingRoom = { running: 'making-room', done: 'room-made', failed: 'room-not-made' } as const
+
 export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
   const { health, confirmations, clock, log } = options
   const changes = new Changes()
@@ -71,7 +73,7 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
 
   const eventsUpTo = (picture: Picture): Happened[] => {
     const now = clock.monotonic()
-    const ofNodes = changes.since(picture, now)
+    const ofNodes = changes.since({ ...picture, pausing: pausingIn(task) }, now)
     const house = options.home.keeper?.state().house
     if (!house) return ofNodes
     return [...computerChanges.since(house, now), ...ofNodes.filter(event => addsToComputers(event, house))]
@@ -127,9 +129,8 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
   const tasks = createTasks({
     ...options,
     onChange(state) {
-      if (state.task.task === 'make-room' && state.phase === 'running' && !state.step)
-        diary.note({ is: 'making-room' })
-      if (state.room) diary.note({ is: 'room-made' })
+      if (state.task.task === 'make-room' && (state.phase !== 'running' || !state.step))
+        diary.note({ is: ofMakingRoom[state.phase] })
       task = state
       set(look())
     },
@@ -155,6 +156,9 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
     },
   }
 }
+
+const pausingIn = ({ phase, step }: Partial<TaskState> = {}): string | undefined =>
+  phase === 'running' && (step?.is === 'defragmenting' || step?.is === 'enlarging') ? step.node : undefined
 
 function nodeOf(node: Node, all: readonly Node[]): ClusterNode {
   const { name, endpoint, computer, memberId, votes, status, since, pace, findings } = node

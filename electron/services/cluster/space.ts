@@ -19,6 +19,8 @@ export interface SpaceOptions {
 /** How much room the cluster has, and how fast it fills up. */
 export function watchSpace({ dataDir, fillings, clock, log }: SpaceOptions) {
   let kept: readonly Filling[] | undefined
+  /** A node that is silent for a moment keeps its quota, which may be the smallest. */
+  const quotas = new Map<string, number>()
   let diskFreeBytes: number | undefined
   let nextLookAt = Number.NEGATIVE_INFINITY
 
@@ -55,7 +57,8 @@ export function watchSpace({ dataDir, fillings, clock, log }: SpaceOptions) {
     const usedBytes = Math.max(0, ...nodes.map(node => node.dbInUseBytes ?? 0))
     // Zero means that no node reported a size: a database is never empty.
     if (usedBytes === 0) return { diskFreeBytes, space: { seenMs: 0 } }
-    const limits = nodes.flatMap(node => node.quotaBytes ?? [])
+    for (const { name, quotaBytes } of nodes) if (quotaBytes !== undefined) quotas.set(name, quotaBytes)
+    const limits = nodes.flatMap(({ name }) => quotas.get(name) ?? [])
     const fileBytes = Math.max(usedBytes, ...nodes.map(node => node.dbSizeBytes ?? 0))
     // All nodes share the same disk.
     const onDisk = fileBytes + (diskFreeBytes ?? Number.POSITIVE_INFINITY) / nodes.length

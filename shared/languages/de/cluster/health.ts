@@ -114,7 +114,7 @@ export const healthText: Catalogue['healthText'] = {
       `Bei diesem Tempo ist der Speicher des Hauses in ${counted(Math.max(1, days), 'Tag', 'Tagen')} voll`,
     little: share => `Nur ${Math.floor(share * 100)} % vom Speicher des Hauses sind frei`,
     makeRoom:
-      'Schaffen Sie zu einer ruhigen Zeit Platz. Ist mehr als die Hälfte belegt, verdoppelt das die Grenze.',
+      'Schaffen Sie Platz: Ist mehr als die Hälfte belegt, verdoppelt das die Grenze. Mit drei Knoten läuft der Verkauf weiter.',
     freeDisk: 'Das Laufwerk ist die Grenze: Löschen oder verschieben Sie Dateien auf diesem Computer.',
     raiseQuota: 'Bitten Sie den Betreiber Ihres etcd um eine größere Quota.',
   },
@@ -235,7 +235,9 @@ export const healthText: Catalogue['healthText'] = {
     'recovery-began': () => 'Der Verkauf wartet: Die letzten Änderungen kommen zurück',
     'recovery-ended': ({ lastedMs }) => `Das Zurückholen endete${lasted(lastedMs)}`,
     'making-room': () => 'Ein Admin begann, Platz zu schaffen: Die Knoten pausieren der Reihe nach',
+    'node-pauses': ({ node = '' }) => `${node} pausiert wie geplant`,
     'room-made': () => 'Platz wurde geschaffen',
+    'room-not-made': () => '„Platz schaffen“ kam nicht zu Ende. Kein Verkauf ging verloren',
     'till-cut-off': () => 'In der Minute danach fiel diese Kasse aus: Stromausfall oder Absturz',
   },
 }

@@ -110,7 +110,8 @@ export const healthText = {
     says: (days: number) =>
       `At this pace the house’s storage is full in ${counted(Math.max(1, days), 'day')}`,
     little: (share: number) => `Only ${Math.floor(share * 100)} % of the house’s storage is free`,
-    makeRoom: 'Make room at a quiet time. Once more than half is in use, that doubles the limit.',
+    makeRoom:
+      'Make room: once more than half is in use, that doubles the limit. With three nodes, the house sells meanwhile.',
     freeDisk: 'The disk is the limit: delete or move files on this computer.',
     raiseQuota: 'Ask whoever runs your etcd for a larger quota.',
   },
@@ -236,7 +237,9 @@ export const healthText = {
     'recovery-began': () => 'Selling waits: the latest changes are coming back',
     'recovery-ended': ({ lastedMs }) => `The recovery ended${lasted(lastedMs)}`,
     'making-room': () => 'An admin began to make room: the nodes pause in turn',
+    'node-pauses': ({ node = '' }) => `${node} pauses as planned`,
     'room-made': () => 'Room was made',
+    'room-not-made': () => 'Making room did not finish. No sale was lost',
     'till-cut-off': () =>
       'At about this time, this till stopped without being closed: a power cut or a crash',
   } satisfies Record<ClusterEvent['is'], (event: ClusterEvent) => string>,

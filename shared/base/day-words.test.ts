@@ -19,6 +19,7 @@ it('reads years and whole dates', () => {
   const meant = ['2026', 'dec 2026', '26. Dezember 2026', '26.12.2026', '26/12/2026', '2026-12-26', '2026-12']
   expect(meant.filter(isOn)).toEqual(meant)
   expect(['2025', 'dec 2025', '25.12.2026', '2026-12-25', '2026-11'].filter(isOn)).toEqual([])
+  expect(['26.12.26', '12.2026', '26.12.25', '11.2026'].map(isOn)).toEqual([true, true, false, false])
 })
 
 it('finds a festival by each of its days', () => {

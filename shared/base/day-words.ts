@@ -24,8 +24,17 @@ const dayAfter = (day: string, days: number) =>
 function testOf(typed: string, today: string): Test | undefined {
   if (/^\d{1,2}:\d\d$/.test(typed)) return (_, time) => time === typed.padStart(5, '0')
   if (/^(19|20)\d\d(-\d\d){0,2}$/.test(typed)) return day => day.startsWith(typed)
-  const [, date = '', month = '', year] = /^(\d\d?)[./](\d\d?)[./](\d{4})$/.exec(typed) ?? []
-  if (year) return day => day === `${year}-${month.padStart(2, '0')}-${date.padStart(2, '0')}`
+  const [, month = '', year] = /^(\d\d?)[./](\d{4})$/.exec(typed) ?? []
+  if (year) return day => day.startsWith(`${year}-${month.padStart(2, '0')}`)
+  const date = /^(\d\d?)[./](\d\d?)[./](\d\d|\d{4})$/.exec(typed)?.slice(1)
+  if (date)
+    return day =>
+      day.endsWith(
+        date
+          .map(part => part.padStart(2, '0'))
+          .reverse()
+          .join('-'),
+      )
   const word = joined(typed)
   if (/^\d{1,2}(st|nd|rd|th)?$/.test(word)) return day => Number(day.slice(8)) === Number.parseInt(word, 10)
   const ahead = daysAhead.get(word)
@@ -36,7 +45,7 @@ function testOf(typed: string, today: string): Test | undefined {
 }
 
 /**
- * Reads `saturday`, `26 dec`, `2026`, `26.12.2026`, `2026-12-26`, `tomorrow` and `20:00` in a search.
+ * Reads `saturday`, `26 dec`, `2026`, `26.12.2026`, `26.12.26`, `12.2026`, `2026-12-26`, `tomorrow` and `20:00` in a search.
  * @returns the other words, and whether an event is on then; undefined where no word names a day or a time
  */
 export function daysNamed(typed: string, nowMs: number, timeZone: string) {

@@ -1,3 +1,4 @@
+import { daysNamed } from '#shared/base/day-words'
 import { answersTo } from '#shared/base/folded'
 import { productionOf } from '#shared/events/production-of'
 import { timeZoneNow } from '../../stores/terminal'
@@ -18,7 +19,9 @@ export async function findInProgramme(typed: string): Promise<Found[]> {
     coming.length > 0
       ? {}
       : await terminal.events.list({ which: 'over', text: typed, offset: 0, limit: mostOfAKind })
-  const named = [...coming, ...past.filter(({ name }) => answersTo(typed, name))]
+  // The list also finds by place, by type, and by a date alone.
+  const withoutDate = daysNamed(typed, Date.now(), timeZoneNow())?.rest || typed
+  const named = [...coming, ...past.filter(({ name }) => answersTo(withoutDate, name))]
   const productions = [...groupedBy(named, productionOf)].flatMap(([id, [next]]) => {
     if (!next) return []
     const run = { title: next.name, aside: dayAndYear(next.start, timeZoneNow()) }

@@ -70,7 +70,10 @@ describe('noticeOf', () => {
 
   it('tells what is not an everyday refusal in red', () => {
     expect(noticeOf({ failure: new Disconnected(true), lines }).tone).toBe('danger')
-    expect(noticeOf({ failure: new Refusal('STORAGE_FULL', {}), lines }).tone).toBe('danger')
+    expect(noticeOf({ failure: new Refusal('STORAGE_FULL', {}), lines })).toMatchObject({
+      tone: 'danger',
+      isOfStop: true,
+    })
   })
 })
 

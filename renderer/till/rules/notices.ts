@@ -110,7 +110,8 @@ export function noticeOf({
 }: Failed): Notice {
   const tone = isRefusal(failure) && everyday.has(failure.code) ? 'warn' : 'danger'
   const notice: Notice = { tone, ...failureSentence(failure) }
-  if (isRefusal(failure, 'NO_QUORUM')) return { ...notice, isOfStop: true }
+  if (isRefusal(failure, 'NO_QUORUM') || isRefusal(failure, 'STORAGE_FULL'))
+    return { ...notice, isOfStop: true }
   if (isRefusal(failure, 'PRICE_CHANGED')) {
     const { actualMinor, currency } = failure.data
     return {

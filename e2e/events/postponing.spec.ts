@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { type AddressInfo, createServer } from 'node:net'
 import { expect, test } from '../fixtures'
 import { inSoak } from '../hosts'
-import { ManagePage } from '../pages/manage-page'
+import { inDays, ManagePage } from '../pages/manage-page'
 import { SettingsPage } from '../pages/settings-page'
 import { SignInPage } from '../pages/sign-in-page'
 
@@ -43,5 +43,25 @@ test(
     expect(lines.findLastIndex(line => line.includes('@'))).toBeLessThan(
       lines.findIndex(line => line.includes('Walk-up')),
     )
+  },
+)
+
+test(
+  'a past performance is found by its name and its year, and warns before it is postponed',
+  inSoak,
+  async ({ till }) => {
+    const page = await till.openWindow()
+    await new SignInPage(page).signInAs('manager')
+    const year = inDays(-290, '19:30').match(/\d{4}/)?.[0]
+    await page.keyboard.press('Control+k')
+    await page.getByPlaceholder('Find or do…').fill(`weighmaster ${year}`)
+    await page.getByRole('option', { name: 'All dates, prices and sales' }).click()
+    await page.getByRole('table').getByRole('link').first().click()
+    await page.getByText('Cancel or postpone…').click()
+    await page.getByRole('button', { name: 'Postpone…' }).click()
+    await page.getByLabel('New start').fill(inDays(30, '19:30'))
+    await page.keyboard.press('Enter')
+    await expect(page.getByText('If it took place, do not postpone it')).toBeVisible()
+    await page.close()
   },
 )

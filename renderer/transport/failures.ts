@@ -15,9 +15,11 @@ export class Disconnected extends Error {
   }
 }
 
-/** Reading changes nothing, so a connection that broke on the way leaves nothing in doubt. */
+/** A read that the connection broke. It changes nothing, so it leaves nothing in doubt but the screen's age. */
+export class NotRead extends Disconnected {}
+
 export const asFailedRead = (failure: unknown): unknown =>
-  failure instanceof Disconnected ? new Disconnected(false, { cause: failure }) : failure
+  failure instanceof Disconnected ? new NotRead(false, { cause: failure }) : failure
 
 /** The terminal returned an error that is not a refusal of the contract: a bug, described in the terminal's log. */
 export class TerminalFault extends Error {

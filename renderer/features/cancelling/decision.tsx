@@ -71,9 +71,11 @@ function useReason({ sendsMail }: Concerned) {
 function Cancel({ concerned, onDone, onLeave }: ActProps) {
   const { eventId, currency } = concerned.event
   const { reason, field } = useReason(concerned)
-  const { run, busy, state } = useAction(() =>
-    terminal.events.cancel({ eventId, reason }).then(() => onDone()),
-  )
+  const { run, busy, state } = useAction(async () => {
+    await terminal.events.cancel({ eventId, reason })
+    await onDone()
+    onLeave()
+  })
   const tickets = sum(concerned.parties.map(own => own.keptTickets))
   const timeZone = useTimeZone()
   const { start } = concerned.event
@@ -118,19 +120,22 @@ function Postpone({ concerned, onDone, onLeave }: ActProps) {
     setProblem(wrong)
     if (wrong) return
     const months = Math.round((Date.parse(start) - Date.parse(seenStart)) / monthMs)
-    const isFar = months >= farMonths
+    const ofDate = [
+      Date.parse(seenStart) < Date.now() ? postpone.isPast(fullMoment(seenStart, timeZone)) : undefined,
+      isEarlier(start) ? postpone.earlier.warning(fullMoment(seenStart, timeZone)) : undefined,
+      months >= farMonths ? postpone.far(months) : undefined,
+    ]
     const check = terminal.cancelling.checkDate({ eventId, start })
     // A yes that was typed ahead counts, unless there is a warning to read.
     keysWaitFor(
       check.then(
-        found => !found.overlaps && !found.otherPlan && !isEarlier(start) && !isFar,
+        found => !found.overlaps && !found.otherPlan && !ofDate.some(Boolean),
         () => false,
       ),
     )
     const { overlaps, otherPlan } = await check
     const warnings = [
-      isEarlier(start) ? postpone.earlier.warning(fullMoment(seenStart, timeZone)) : undefined,
-      isFar ? postpone.far(months) : undefined,
+      ...ofDate,
       overlaps && postpone.overlaps(overlaps.name, whenOf(overlaps, timeZone)),
       otherPlan && postpone.otherPlan(otherPlan.name),
     ]

@@ -1,6 +1,6 @@
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import { isCoded } from '#shared/languages/wording'
-import { Disconnected } from '../../transport/failures'
+import { Disconnected, NotRead } from '../../transport/failures'
 import { performanceName } from '../dates'
 import { failureText, named, refusalText, type Sentence, worded } from '.'
 
@@ -8,6 +8,7 @@ import { failureText, named, refusalText, type Sentence, worded } from '.'
 export function failureSentence(failure: unknown): Sentence {
   if (failure instanceof Refusal) return refusalSentence(failure)
   if (!(failure instanceof Disconnected)) return failureText.bug
+  if (failure instanceof NotRead) return { ...failureText.notConnected, next: failureText.notRead }
   return failure.sent ? failureText.brokeAfterSending : failureText.notConnected
 }
 

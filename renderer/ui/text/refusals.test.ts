@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { Refusal, type RefusalCode, type RefusalData, refusals } from '#shared/contract/refusals'
 import { onTheDay } from '../../testing/on-the-day'
-import { Disconnected, TerminalFault } from '../../transport/failures'
+import { asFailedRead, Disconnected, TerminalFault } from '../../transport/failures'
 import { failureSentence, refusalSentence, setRefusalTimeZone } from './failures'
 
 const taken = {
@@ -172,6 +172,7 @@ describe('the sentence for a refusal', () => {
 describe('the sentence for any failure', () => {
   it('tells a call that never left from one whose outcome is unknown', () => {
     expect(failureSentence(new Disconnected(false)).next).toContain('Nothing was sent')
+    expect(failureSentence(asFailedRead(new Disconnected(true))).next).toContain('may be out of date')
     expect(failureSentence(new Disconnected(true)).what).toContain('may have been done')
   })
 

@@ -55,6 +55,8 @@ export const cancellingText: Catalogue['cancellingText'] = {
     ask: when =>
       `Auf ${when} verschieben? Die Tickets bleiben gültig. Wer für eine andere Zeit gekauft hat, kann bis zum Einlass sein Geld zurückbekommen.`,
     past: 'Diese Zeit ist vorbei.',
+    isPast: when =>
+      `Beginn war ${when}. Falls sie stattgefunden hat, verschieben Sie sie nicht: Ihre Einnahmen gälten wieder als den Gästen geschuldet.`,
     far: months => `Das ist ${count(months)} Monate später. Prüfen Sie das Jahr.`,
     overlaps: (name, when) => `${name} braucht den Saal am ${when}.`,
     otherPlan: name =>

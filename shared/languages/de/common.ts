@@ -71,6 +71,7 @@ export const failureText: Catalogue['failureText'] = {
     what: 'Es besteht keine Verbindung zur Kasse.',
     next: 'Nichts wurde gesendet. Sie verbindet sich von selbst; wiederholen Sie es dann.',
   },
+  notRead: 'Die Anzeige kann veraltet sein. Sie verbindet sich von selbst; sehen Sie dann noch einmal nach.',
   bug: {
     what: 'In der Kasse ist ein Fehler aufgetreten.',
     next: 'Versuchen Sie es noch einmal. Passiert es wieder, rufen Sie einen Admin: Die Logdatei nennt den Grund.',

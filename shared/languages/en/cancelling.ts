@@ -54,6 +54,8 @@ export const cancellingText = {
     ask: (when: string) =>
       `Postpone to ${when}? Tickets stay valid. Whoever bought for another time may have their money back until the doors open.`,
     past: 'This time has passed.',
+    isPast: (when: string) =>
+      `It began on ${when}. If it took place, do not postpone it: its takings would count as owed to the guests again.`,
     far: (months: number) => `That is ${count(months)} months later. Check the year.`,
     overlaps: (name: string, when: string) => `${name} needs the hall on ${when}.`,
     otherPlan: (name: string) =>

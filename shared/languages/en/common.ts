@@ -82,6 +82,7 @@ export const failureText = {
     what: 'There is no connection to the till.',
     next: 'Nothing was sent. It reconnects by itself; then do it again.',
   },
+  notRead: 'What you see may be out of date. It reconnects by itself; then look again.',
   bug: {
     what: 'Something went wrong inside the till.',
     next: 'Try it once more. If it happens again, call an admin: the log of this till says what it was.',

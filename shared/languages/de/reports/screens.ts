@@ -214,7 +214,8 @@ export const reportsText: Catalogue['reportsText'] = {
     opening: 'Die Berichte werden geöffnet',
     making: 'Die Berichte werden vorbereitet',
     progress: done => `Bisher gelesene Einträge: ${count(done)}`,
-    sellingGoesOn: 'Beim ersten Mal und nach einem Update dauert das länger. Sie können weiter verkaufen.',
+    sellingGoesOn:
+      'Nach jedem Start dauert das einige Sekunden, beim ersten Mal und nach einem Update länger. Sie können weiter verkaufen.',
     failed: 'Die Berichte sind ausgefallen',
     failedBody: 'Kein Verkauf ist betroffen. Diese Kasse kann alle Verkäufe neu zusammenzählen.',
     rebuild: 'Berichte neu vorbereiten',

@@ -219,7 +219,8 @@ export const reportsText = {
     opening: 'Opening the reports',
     making: 'Preparing the reports',
     progress: (done: number) => `Records read so far: ${count(done)}`,
-    sellingGoesOn: 'The first time, and after an update, this takes longer. You can keep selling.',
+    sellingGoesOn:
+      'After each start this takes some seconds; the first time and after an update, longer. You can keep selling.',
     failed: 'The reports have stopped',
     failedBody: 'No sale is affected. This till can add up all sales again.',
     rebuild: 'Prepare the reports again',

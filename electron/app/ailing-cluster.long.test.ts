@@ -11,6 +11,7 @@ import { put, remove } from '../cluster/txn'
 import { journalName } from '../services/selling/journal'
 import { systemClock } from '../terminal/clock'
 import { keepPresence } from '../terminal/presence'
+import { makeKey, programAt, serveApi } from '../testing/api-house'
 import { startApp, type TestApp } from '../testing/app'
 import { fillUp } from '../testing/full-store'
 import { openSmallHouse, smallHouse } from '../testing/house'
@@ -133,6 +134,22 @@ it('tells a cashier at once that the payment met a full store, and sells that ba
   await shown(await page.cluster.health({}), ({ task }) => task?.phase === 'done')
   expect((await pay()).order.status).toBe('sold')
   expect((await auditKeyspace(keys)).violations).toEqual([])
+})
+
+it('tells a shop for certain that a full store has taken neither its order nor its hold', async () => {
+  await openSmallHouse(keys)
+  await using till = await start()
+  const page = till.page()
+  await page.session.setUp({ ...admin, operationId: newId() })
+  const shop = programAt(await serveApi(page), await makeKey(page, 'sell'))
+  const ticket = { eventId: smallHouse.eventId, ticketType: smallHouse.floor.ticketType, priceType: 'adult' }
+  const hold = (key = newId()) => shop('POST /holds', { tickets: [{ ...ticket, count: 1 }] }, key)
+  const { holdId, totalMinor } = (await hold('first')).body
+  await fill()
+  const payments = [{ method: 'card', amountMinor: totalMinor, reference: 'paid' }]
+  const answers = [await shop('POST /orders', { holdId, payments }), await hold()]
+  expect(answers.map(({ body }) => body.code)).toEqual(['STORAGE_FULL', 'STORAGE_FULL'])
+  expect((await hold('first')).body).toMatchObject({ holdId })
 })
 
 it('sells again by itself on a cluster that says it is full, but has room', async () => {

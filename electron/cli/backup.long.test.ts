@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { put, remove } from '../cluster/txn'
-import { claimDataFolder, keptIn } from '../data-folder'
+import { claimDataFolder, fileSecrets, keptIn, writeAccess } from '../data-folder'
 import { encryptInto } from '../services/backups/stick/encrypted-file'
 import { fillUp } from '../testing/full-store'
 import { houseForEachTest } from '../testing/house-for-each-test'
@@ -111,11 +111,15 @@ it('says that it replaces a file, and which rule a backup breaks', async () => {
   expect(err.join('\n')).toMatch(/1 violation of 1 rule:.*event:torn/s)
 })
 
-it('backs a full store up and audits it, without asking the terminals', async () => {
+it('backs a full store up, audits it without asking the terminals, and says that it cannot sell', async () => {
   await fillUp(house.cluster)
   const backedUp = await backUp()
   const audited = await answer('audit', '--terminals', '--endpoints', house.cluster.endpoints.join(','))
+  await writeAccess(folder, house.keys.access, '', fileSecrets)
+  const computers = await answer('computers', '--data-dir', folder)
   await house.keys.care.disarm()
+  expect(computers).toMatchObject({ status: 0, said: { canSell: false } })
+  expect(computers.err.at(-1)).toContain('storage is full')
   expect(backedUp).toMatchObject({ status: 0, said: { ok: true } })
   expect(audited).toMatchObject({
     status: 0,

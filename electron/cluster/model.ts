@@ -90,7 +90,7 @@ export class ClusterFailure extends MessageError {
     readonly kind: FailureKind,
     message: Message,
     /**
-     * The cause, if it is one that callers act on. A write that failed with `no-space` is `outcome-unknown`, because
+     * The cause, if it is one that callers act on. The first write that fails with `no-space` is `outcome-unknown`, because
      * etcd applies the write that exceeds its quota and still returns the error. But it was answered, so no copy is in
      * flight and a read shows its outcome.
      */
@@ -114,6 +114,9 @@ export class ClusterFailure extends MessageError {
     super(message, options)
   }
 }
+
+export const isFull = (error: unknown): error is ClusterFailure =>
+  error instanceof ClusterFailure && error.reason === 'no-space'
 
 /** Whether the cluster refuses all writes until a person repairs it: it is full, or has damaged data. */
 export function needsMending(error: unknown): error is ClusterFailure {

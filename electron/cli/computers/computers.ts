@@ -81,7 +81,10 @@ async function setVotes(keeper: Keeper, votes: 1 | 3, invocation: Invocation): P
   )
 }
 
-async function look(keeper: Keeper | undefined, invocation: Invocation): Promise<House> {
+/** A house with the alarm that keeps its nodes from saving, if there is one. */
+type Seen = House & { alarm: string | undefined }
+
+async function look(keeper: Keeper | undefined, invocation: Invocation): Promise<Seen> {
   const { dataDir } = invocation.flags
   const saved = await readAccess(dataDir)
   const tills = keeper?.state().house.stop
@@ -90,31 +93,35 @@ async function look(keeper: Keeper | undefined, invocation: Invocation): Promise
         if (!keeper && !(error instanceof ClusterFailure)) throw error
         return undefined
       })
-  return houseOf(keeper?.state().house, tills, {
+  const house = houseOf(keeper?.state().house, tills, {
     runBy: saved ? (saved.hosts ? 'inviting-till' : 'others') : 'this-till',
     canSell: tills !== undefined,
     isSilent: tills === undefined,
     inviter: saved?.hosts?.[0],
     own: await keptIn(join(dataDir, await lastTillFolder(dataDir, saved?.folder))).terminalId.read(),
   })
+  return { ...house, canSell: house.canSell && !tills?.alarm, alarm: tills?.alarm }
 }
 
-async function readTills(connection: Connection): Promise<Tills> {
+async function readTills(connection: Connection): Promise<Tills & Pick<Seen, 'alarm'>> {
   const tills: Tills = { terminals: new Map(), presences: new Map() }
   for await (const { kvs } of connection.pages(keyspace.terminal.prefix()))
     for (const till of kvs.map(kv => keyspace.terminal.read(kv))) tills.terminals.set(till.terminalId, till)
   for await (const { kvs } of connection.pages(keyspace.presence.prefix()))
     for (const sign of kvs.map(kv => keyspace.presence.read(kv))) tills.presences.set(sign.terminalId, sign)
-  return tills
+  const [raised] = await connection.care.alarms()
+  return { ...tills, alarm: raised?.alarm }
 }
 
-function linesOf({ computers, canSell, mayFail, stop }: House): string[] {
+function linesOf({ computers, canSell, mayFail, stop, alarm }: Seen): string[] {
   // The others do not talk to such a computer, so it knows nothing of them.
   if (stop?.is === 'shut-out' || stop?.is === 'clone') return [stopSentence(stop)]
   const width = Math.max(0, ...computers.map(({ name }) => name.length))
   const rows = computers.map(({ name, role, isOn, node, problem }) =>
     [name.padEnd(width), role.padEnd(5), isOn ? 'on ' : 'off', node, problem].filter(Boolean).join('  '),
   )
+  const why = alarm === 'NOSPACE' ? 'The house’s storage is full.' : 'Stored data is damaged.'
+  if (alarm) return [...rows, `Selling is stopped. ${why} See Cluster → Health.`]
   if (!canSell) return [...rows, `Selling is stopped. ${stop ? stopSentence(stop) : 'No node answers.'}`]
   return [
     ...rows,

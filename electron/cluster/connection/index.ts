@@ -8,6 +8,7 @@ import { careOf } from './care'
 import { classify } from './classify'
 import { clusterIdentity } from './cluster-identity'
 import { followMembers } from './follow-members'
+import { fullStoreGate } from './full-store'
 import { Host } from './host'
 import { Hosts } from './hosts'
 import { leasesOver } from './leases'
@@ -50,6 +51,7 @@ export function connect(options: ConnectOptions): Connection {
     const now = follow(members)
     if (now) use(now)
   })
+  const gate = fullStoreGate(care)
   const looking = setInterval(() => care.members().catch(() => {}), limits.membersEveryMs).unref()
 
   /** A linearizable read of one key: a member without a quorum cannot answer it. */
@@ -134,11 +136,14 @@ export function connect(options: ConnectOptions): Connection {
 
     async txn(txn, { deadlineMs = deadlines.write, withFormer = false } = {}) {
       const request = wire.txn(txn, withFormer)
+      const hasRoom = gate.before(txn)
+      if (hasRoom) await hasRoom
       try {
         const answer = await hosts.write((host, call) => host.calls.kv.txn(request, call), deadlineMs)
         confirmedAt = performance.now()
         return { ...wire.txnResult(answer), ...(withFormer && { written: wire.written(txn, answer) }) }
       } catch (error) {
+        gate.failed(error)
         if (error instanceof ClusterFailure && error.reason === 'malformed')
           log.error(
             { 'event.action': 'request-malformed', 'error.message': error.message, shape: shapeOf(txn) },

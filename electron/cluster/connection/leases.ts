@@ -1,6 +1,7 @@
 import type { ILeaseKeepAliveResponse } from 'etcd3'
-import { ClusterFailure, type Connection } from '../model'
+import { ClusterFailure, type Connection, isFull } from '../model'
 import type { CallOptions } from './client'
+import { asRefused } from './full-store'
 import type { Host } from './host'
 import type { Hosts } from './hosts'
 import { limits } from './limits'
@@ -13,7 +14,10 @@ export function leasesOver(hosts: Hosts): Connection['leases'] {
     async grant(ttlSeconds, options) {
       const send = (host: Host, call: CallOptions) =>
         host.calls.leaseClient.leaseGrant({ TTL: ttlSeconds }, call)
-      return (await hosts.write(send, options?.deadlineMs ?? write)).ID
+      const granted = await hosts
+        .write(send, options?.deadlineMs ?? write)
+        .catch((error: unknown) => Promise.reject(isFull(error) ? asRefused(error) : error))
+      return granted.ID
     },
     async renew(leaseId, options) {
       const send = (host: Host, call: CallOptions) =>

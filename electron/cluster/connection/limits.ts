@@ -9,8 +9,8 @@ export const limits = {
     write: 1_500,
     /** A page of a snapshot: more work for etcd than one key. */
     bulk: 5_000,
-    /** Includes the physical deletion of the compacted revisions. */
-    compact: 60_000,
+    /** Includes the physical deletion of the compacted revisions, which goes through every key. */
+    compact: 10 * 60_000,
     probe: 1_000,
     status: 1_000,
     metrics: 2_000,

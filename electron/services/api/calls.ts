@@ -3,11 +3,13 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { v5 } from 'uuid'
 import { type ApiKey, actorOf } from '#shared/api/api-keys'
 import { apiError } from '#shared/api/http/errors'
-import type { KeyValue } from '../../cluster/model'
+import { Refusal } from '#shared/contract/refusals'
+import { type ClusterFailure, isFull, type KeyValue } from '../../cluster/model'
 import { get, put, unchanged } from '../../cluster/txn'
 import { keyspace, type StoredCall } from '../../keyspace'
 import type { Book } from '../../terminal/book'
 import { instantOf } from '../../terminal/clock'
+import { unknownAfter } from '../../terminal/refusing'
 import type { Uses } from '../../terminal/uses'
 import type { DayLease } from './day-lease'
 import { isRevoked } from './keys'
@@ -60,6 +62,14 @@ export function createOnce({ connection, replica, terminalId, clock, lease, book
     replica.state.presences.has(owner) &&
     clock.now() - Date.parse(at) < givenUpAfterMs
 
+  /** A full store takes no call, but still knows those that have ended. One that has only begun may have made its order. */
+  async function endedCall(key: string, full: ClusterFailure): Promise<KeyValue> {
+    const kv = await connection.get(key)
+    if (!kv) throw new Refusal('STORAGE_FULL', {})
+    if (!kind.edit(kv).outcome) throw unknownAfter(full)
+    return kv
+  }
+
   /** Makes the call this till's, unless it has an outcome. */
   async function claim(key: string, fingerprint: string) {
     let seen: KeyValue | undefined
@@ -75,15 +85,20 @@ export function createOnce({ connection, replica, terminalId, clock, lease, book
       // The id follows from the call, so a repetition finds what the call made even where a restore lost its answer.
       const callId = stored?.callId ?? v5(`${key} ${fingerprint}`, v5.URL)
       const claimed = { callId, fingerprint, terminalId, at: instantOf(clock) }
-      const { succeeded, revision, results } = await lease.with(leaseId =>
-        connection.txn({
-          compare: [unchanged(key, seen?.modRevision ?? 0)],
-          success: [put(key, kind.encode(claimed), { leaseId })],
-          failure: [get(key)],
-        }),
-      )
-      if (succeeded) return { claimed, revision }
-      seen = results[0]?.op === 'get' ? results[0].kvs[0] : undefined
+      try {
+        const { succeeded, revision, results } = await lease.with(leaseId =>
+          connection.txn({
+            compare: [unchanged(key, seen?.modRevision ?? 0)],
+            success: [put(key, kind.encode(claimed), { leaseId })],
+            failure: [get(key)],
+          }),
+        )
+        if (succeeded) return { claimed, revision }
+        seen = results[0]?.op === 'get' ? results[0].kvs[0] : undefined
+      } catch (error) {
+        if (!isFull(error)) throw error
+        seen = await endedCall(key, error)
+      }
     }
     throw apiError('CALL_RUNNING')
   }
@@ -100,11 +115,14 @@ export function createOnce({ connection, replica, terminalId, clock, lease, book
     if (isRevoked(replica.state, call.key)) throw apiError('KEY_UNKNOWN')
     const outcome = await work({ callId: claimed.callId })
     const detail = { operation, outcome: outcome.refusal?.code ?? 'done' }
-    const written = await (await book()).administer({
-      compare: [unchanged(key, revision)],
-      success: [put(key, kind.encode({ ...claimed, outcome }), { ignoreLease: true })],
-      entry: { actor: actorOf(call.key).username, action: 'api-called', subject: key, detail },
-    })
+    const written = await (await book())
+      .administer({
+        compare: [unchanged(key, revision)],
+        success: [put(key, kind.encode({ ...claimed, outcome }), { ignoreLease: true })],
+        entry: { actor: actorOf(call.key).username, action: 'api-called', subject: key, detail },
+      })
+      // The work is done, so the program must not hear that nothing has changed.
+      .catch((error: unknown) => Promise.reject(isFull(error) ? unknownAfter(error) : error))
     if (!written.succeeded) throw apiError('CALL_RUNNING')
     await replica.reached(written.revision)
     return { outcome, isRepeated: false }

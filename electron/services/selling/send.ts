@@ -1,5 +1,12 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { ClusterFailure, type Connection, needsMending, type Txn, type TxnResult } from '../../cluster/model'
+import {
+  ClusterFailure,
+  type Connection,
+  isFull,
+  needsMending,
+  type Txn,
+  type TxnResult,
+} from '../../cluster/model'
 import type { Clock } from '../../terminal/clock'
 import { isUnanswered } from '../../terminal/refusing'
 
@@ -43,6 +50,6 @@ export async function sendUntilAnswered(
  */
 export const unlessFull = (sent: Promise<TxnResult>, isInDoubt: boolean): Promise<TxnResult | undefined> =>
   sent.catch((error: unknown) => {
-    if (!isInDoubt && error instanceof ClusterFailure && error.reason === 'no-space') return undefined
+    if (!isInDoubt && isFull(error)) return undefined
     throw error
   })

@@ -62,7 +62,8 @@ export function troubleOf(failure: unknown): Trouble {
   for (const code of ['MAIL_CODE_OVER', 'NO_MAIL_CODES', 'EMAIL_UNCONFIRMED'] as const)
     if (isRefusal(failure, code)) return refusalText[code]({})
   if (!isRefusal(failure)) return outOfOrder('fault')
-  if (['STARTING', 'NO_QUORUM', 'OUTCOME_UNKNOWN'].includes(failure.code)) return outOfOrder('noCluster')
+  if (['STARTING', 'NO_QUORUM', 'OUTCOME_UNKNOWN', 'STORAGE_FULL'].includes(failure.code))
+    return outOfOrder('noCluster')
   const plain: Partial<Record<string, Sentence>> = say.plain
   return plain[failure.code] ?? outOfOrder('fault')
 }

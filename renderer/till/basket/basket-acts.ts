@@ -146,4 +146,4 @@ async function moved<T>(
 /** Whether a retry's failure leaves the outcome of the first try unknown. */
 const saysNothing = (failure: unknown) =>
   failure instanceof Disconnected ||
-  (isRefusal(failure) && ['OUTCOME_UNKNOWN', 'STARTING', 'NO_QUORUM'].includes(failure.code))
+  (isRefusal(failure) && ['OUTCOME_UNKNOWN', 'STARTING', 'NO_QUORUM', 'STORAGE_FULL'].includes(failure.code))

@@ -74,7 +74,8 @@ export function QuotaCard({ onChanged, ...detail }: EventInDetail & { onChanged(
       setTyped('')
     } catch (failure) {
       // Until the cluster answers, the form keeps its places and its id, so that Enter retries the same sale.
-      if (!isRefusal(failure) || ['OUTCOME_UNKNOWN', 'NO_QUORUM'].includes(failure.code)) throw failure
+      if (!isRefusal(failure) || ['OUTCOME_UNKNOWN', 'NO_QUORUM', 'STORAGE_FULL'].includes(failure.code))
+        throw failure
       ids.done()
       await onChanged()
       throw failure

@@ -6,6 +6,7 @@ import { type Till, temporaryDataDir } from '../drivers/till'
 import { expect, test } from '../fixtures'
 import { inSoak, onlyIn } from '../hosts'
 import { CounterPage, openCounter } from '../pages/counter-page'
+import { OrdersPage } from '../pages/orders-page'
 import { SignInPage } from '../pages/sign-in-page'
 
 /** Kills the till during a sale (two adults, paid with €30) that has not reached the cluster. */
@@ -46,6 +47,42 @@ test(
     await expectAccessible(fresh.page)
     await other.basket.getByRole('button', { name: 'Given back' }).click()
     for (const counter of [fresh, other]) await expect(counter.basket.getByRole('alert')).toBeHidden()
+    await again.stop()
+    await folder.remove()
+  },
+)
+
+test(
+  'a refund that its till died in is told once: on the page that waited for it, and not again at the counter',
+  onlyIn('browser', 'a window of the desktop ends with its till', inSoak),
+  async ({ till, startTill }) => {
+    await using line = await brokenLine(till.endpoints)
+    const folder = await temporaryDataDir()
+    const options = { endpoints: [line.proxy.address], dataDir: folder.dataDir }
+    const first = await startTill(options)
+    const counter = await openCounter(first, 'manager')
+    const { page } = counter
+    await counter.openEvent('The Big Céilí')
+    for (const key of ['F1', 'Enter']) await page.keyboard.press(key)
+    const number = await counter.orderNumber()
+    const orders = new OrdersPage(page)
+    await orders.open()
+    await orders.openOrder(number)
+    const stalled = line.proxy.stallAt(/"refunds":\[\{/)
+    await page.keyboard.press('Alt+r')
+    await orders.confirm.click()
+    await stalled
+    await first.kill()
+    line.proxy.cut()
+    await line.proxy.resume()
+
+    const again = await startTill(options)
+    const other = await openCounter(again)
+    const notice = other.basket.getByRole('alert', { name: 'Not refunded' })
+    await expect(notice).toBeVisible()
+    await new SignInPage(page).signInAs('manager')
+    await expect(orders.acts).toContainText('It did not go through')
+    await expect(notice).toBeHidden()
     await again.stop()
     await folder.remove()
   },

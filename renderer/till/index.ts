@@ -37,7 +37,14 @@ export function createTill({ selling, baskets, orders, cardTerminal }: TerminalC
   const quotes = createQuotes()
   const prompts = createPrompts()
   const now = () => Date.now()
-  const outcomes = createOutcomes({ orders, now, wait: untilNextTry, onStep: noteCardRefund })
+  const outcomes = createOutcomes({
+    orders,
+    now,
+    wait: untilNextTry,
+    onStep: noteCardRefund,
+    // If the call fails, the notice stays until a cashier dismisses it.
+    onShown: operationId => void selling.told({ ids: [operationId] }).catch(() => {}),
+  })
   const basket = (): OpenBasket | undefined => useBaskets.getState().byId.get(till.getState().basketId ?? '')
   const pricing = (): Pricing => ({
     charges: useTerminal.getState().welcome?.charges ?? {},

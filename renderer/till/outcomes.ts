@@ -36,6 +36,8 @@ export const lacksShift = (end: StepEnd | undefined): boolean =>
 
 interface OutcomesOptions extends Pick<Waiting, 'now' | 'wait'> {
   orders: Pick<TerminalClient['orders'], 'settleStep'>
+  /** This window shows a step's outcome. So the terminal's own notice of it, which follows a restart, is one too many. */
+  onShown?(operationId: string): void
   /** Called after each step that was carried out. */
   onStep?(order: Order, operationId: string): void
 }
@@ -47,7 +49,7 @@ interface OutcomesOptions extends Pick<Waiting, 'now' | 'wait'> {
  *       └──── answer lost ──▶ asking ── answer ──────▶ ended
  *                             (again and again)
  */
-export function createOutcomes({ orders, now, wait, onStep }: OutcomesOptions) {
+export function createOutcomes({ orders, now, wait, onShown, onStep }: OutcomesOptions) {
   const calls = create<Readonly<Record<string, 'sent' | Asking>>>(() => ({}))
 
   async function follow<Answer>({ id, send, ask, onLost }: Call<Answer>): Promise<Outcome<Answer>> {
@@ -75,13 +77,19 @@ export function createOutcomes({ orders, now, wait, onStep }: OutcomesOptions) {
   const of = <Answer>(call: Call<Answer>) =>
     follow(call).finally(() => calls.setState(({ [call.id]: _ended, ...others }) => others, true))
 
-  async function ofStep({ orderId, operationId }: StepId, send?: () => Promise<Order>): Promise<StepEnd> {
+  /** @param isShownLater the outcome's screen may not be open, so the caller says with `shown` when it is */
+  async function ofStep(
+    { orderId, operationId }: StepId,
+    send?: () => Promise<Order>,
+    isShownLater = false,
+  ): Promise<StepEnd> {
     const ask = async () => {
       const said = await orders.settleStep({ orderId, operationId })
       return said.outcome === 'done' ? said.order : undefined
     }
     const end = await of({ id: operationId, send, ask })
     if ('refused' in end) return { how: 'not-done', ...end }
+    if (end.answer && end.wasLost && !isShownLater) onShown?.(operationId)
     if (end.answer) onStep?.(end.answer, operationId)
     return end.answer ? { how: 'done', order: end.answer, wasLost: end.wasLost } : { how: 'not-done' }
   }
@@ -89,6 +97,6 @@ export function createOutcomes({ orders, now, wait, onStep }: OutcomesOptions) {
   /** False after a reload, until the call's owner resumes it. */
   const isFollowed = (id: string) => id in calls.getState()
 
-  return { calls, of, ofStep, isFollowed }
+  return { calls, of, ofStep, isFollowed, shown: (operationId: string) => onShown?.(operationId) }
 }
 export type Outcomes = ReturnType<typeof createOutcomes>

@@ -118,6 +118,11 @@ export async function createSelling(options: SellingOptions): Promise<Selling> {
     ...createBlockBasket({ ...options, baskets }),
     ...createUnblockIntoBasket({ ...options, random, leases, baskets }),
   }
+  // A step that was cut short and not done has been done anew, or dropped for another.
+  listeners.push(({ order, isUnattended }) => {
+    const undone = [...journal.untold].filter(([, one]) => one.orderId === order.orderId && !one.isDone)
+    if (!isUnattended) told(undone.map(([id]) => id))
+  })
   const steps = createOrderChanges({ ...options, journal, baskets, onDone })
   const overdue = createOverdue({ ...options, releaseReservation: steps.releaseReservation })
 

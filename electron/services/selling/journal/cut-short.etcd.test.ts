@@ -134,6 +134,22 @@ it.each([
   })
 })
 
+it('stops asking for a refund that was not carried out, once it has been made anew', async () => {
+  const { orderId, lines: places } = (await (await sell(till)).commit()).order
+  const refund = ({ selling, seller }: TestTerminal) =>
+    selling.refund(seller, {
+      orderId,
+      operationId: newId(),
+      places,
+      amountMinor: 40_00,
+      to: { method: 'cash' },
+    })
+  await dieIn(() => refund(till), 'lost')
+  const again = await startAgain()
+  await refund(again)
+  expect((await told(again)).cutShort).toEqual([])
+})
+
 it('tells of a sale that release 0.1.0 had begun when that was', async () => {
   const begun = { orderId: newId(), at: '2026-12-01T19:30:00.000Z' }
   till.crash()

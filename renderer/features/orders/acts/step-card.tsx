@@ -1,7 +1,7 @@
-import type { ReactNode } from 'react'
+import { type ReactNode, useEffect } from 'react'
 import type { Order } from '#shared/orders/order'
 import { dueBackMinor } from '#shared/orders/order-rules'
-import { useAsking } from '../../../till/page-till'
+import { outcomes, useAsking } from '../../../till/page-till'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Spinner } from '../../../ui/spinner'
@@ -17,6 +17,11 @@ import { steps } from './steps'
 export function StepCard({ state, order: onPage }: { state: StepState; order: Order }) {
   const order = state.is === 'done' ? orderAfter(state, onPage) : onPage
   const asking = useAsking(state.is === 'sending' ? state.step.operationId : undefined)
+  const found =
+    state.is === 'not-done' || (state.is === 'done' && state.checked) ? state.step.operationId : undefined
+  useEffect(() => {
+    if (found) outcomes.shown(found)
+  }, [found])
   switch (state.is) {
     case 'none':
       return null

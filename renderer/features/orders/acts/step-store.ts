@@ -88,7 +88,11 @@ export function createSteps({ storage, outcomes, address }: StepsOptions) {
       storage.setItem(storageName, JSON.stringify(step))
       store.setState({ is: 'sending', step }, true)
       const sentFrom = address()
-      const certain = await outcomes.ofStep(step, () => send({ orderId, operationId: step.operationId }))
+      const certain = await outcomes.ofStep(
+        step,
+        () => send({ orderId, operationId: step.operationId }),
+        true,
+      )
       const isAnswered = certain.how === 'done' && !certain.wasLost
       ended(isAnswered && typeof next === 'function' ? { ...step, next: next() } : step, certain)
       if (lacksShift(certain) && address() === sentFrom && (await askForShift())) await steps.run(what, send)
@@ -97,7 +101,7 @@ export function createSteps({ storage, outcomes, address }: StepsOptions) {
     async resume() {
       const state = store.getState()
       if (state.is === 'sending' && !outcomes.isFollowed(state.step.operationId))
-        ended(state.step, await outcomes.ofStep(state.step))
+        ended(state.step, await outcomes.ofStep(state.step, undefined, true))
     },
     /** Dismisses the outcome once it has been read. */
     clear() {

@@ -1,6 +1,7 @@
 import { navigate } from 'wouter/use-hash-location'
 import { depositedMinor } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
+import { useBaskets } from '../../../stores/baskets'
 import { useSession } from '../../../stores/session'
 import { devicePayments, outcomes, useExchange } from '../../../till/page-till'
 import { terminal } from '../../../transport'
@@ -21,6 +22,14 @@ useSession.subscribe((now, before) => {
 
 // Nor is it for whoever shows the next ticket, even one of the same order.
 useOpenedScans.subscribe(() => steps.store.getState().is === 'done' && steps.clear())
+
+// Nor is it said again on the order's page, after the counter's notice of a restart has said it.
+useBaskets.subscribe((now, before) => {
+  const last = steps.store.getState()
+  if (last.is !== 'done' || location.hash.includes(last.step.orderId)) return
+  if ([now, before].some(({ cutShort }) => cutShort.some(({ id }) => id === last.step.operationId)))
+    steps.clear()
+})
 
 /** What a changed reservation costs, and what its deposit leaves to pay. */
 export const costsNow = (order: Order, totalMinor: number): string =>

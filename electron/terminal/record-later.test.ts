@@ -4,10 +4,11 @@ import { quietLog as log } from '../testing/log'
 import type { Book, Entry } from './book'
 import { recordLater } from './record-later'
 
-it('waits longer than its patience while the store is full', async () => {
-  const failures = [1, 2, 3].map(
-    () => new ClusterFailure('outcome-unknown', 'database space exceeded', 'no-space'),
-  )
+it('waits through a full store, and through the restart of its nodes', async () => {
+  const failures = [
+    new ClusterFailure('unavailable', 'nobody answers'),
+    new ClusterFailure('refused', 'database space exceeded', 'no-space'),
+  ]
   const written: Entry[] = []
   const administer = async ({ entry }: { entry: Entry }) => {
     const failure = failures.pop()
@@ -15,6 +16,6 @@ it('waits longer than its patience while the store is full', async () => {
     written.push(entry)
   }
   const entry = { actor: 'ines', action: 'cluster-make-room' } as Entry
-  recordLater({ book: { administer } as unknown as Book, log }, entry, { patienceMs: 1, againMs: 20 })
+  recordLater({ book: { administer } as unknown as Book, log }, entry, 20)
   await vi.waitFor(() => expect(written).toEqual([entry]), 5_000)
 })

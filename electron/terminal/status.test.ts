@@ -27,7 +27,16 @@ describe('on a full store', () => {
   function openBoard(terminalId: string) {
     let nowMs = 0
     const clock = { ...systemClock, now: () => nowMs }
-    const health = { quorum: 'there', nodes: [], onChange: () => () => {} } as unknown as HealthWatch
+    let tellHealth = () => {}
+    const onHealth = (listener: () => void) => {
+      tellHealth = listener
+      return () => {}
+    }
+    const health = { quorum: 'there', nodes: [], onChange: onHealth } as unknown as HealthWatch
+    const quorumIs = (quorum: HealthWatch['quorum']) => {
+      Object.assign(health, { quorum })
+      tellHealth()
+    }
     const presences = new Map([
       ['T01', { runsNodes: true }],
       ['T02', {}],
@@ -53,10 +62,19 @@ describe('on a full store', () => {
       nowMs += 60_000
       status.beat(failure ? { confirmed: false, failure } : { confirmed: true, ms: 1, revision: 1 })
     }
-    return { status, lose, beat }
+    return { status, lose, beat, quorumIs }
   }
   const full = new ClusterFailure('outcome-unknown', 'space exceeded', 'no-space')
   const late = new ClusterFailure('outcome-unknown', 'deadline exceeded')
+
+  it('is still full when the nodes answer again', () => {
+    const { status, beat, quorumIs } = openBoard('T01')
+    beat(full)
+    quorumIs('lost')
+    beat(late)
+    quorumIs('there')
+    expect(status.current.phase).toBe('full')
+  })
 
   it('keeps the time since which selling has stopped, whatever else stops it meanwhile', () => {
     const { status, beat } = openBoard('T01')

@@ -30,6 +30,7 @@ export interface StatusBoard {
   /** What the last trial of this terminal's own disk found. */
   disk(fault: DiskPhase | undefined): void
   recovering(isUnderWay: boolean): void
+  makingRoom(isUnderWay: boolean): void
   /**
    * What the host does now that the last window is closed. A till that runs the nodes opens another window, which asks.
    * If that window is closed without an answer, the till stays running in the background. The audience's window has no such
@@ -64,6 +65,8 @@ export function createStatusBoard(clock: Clock): StatusBoard {
   const stops: (() => void)[] = []
   /** The last beat, if it failed, and the number of failures in a row. */
   let failing: (Failing & { times: number }) | undefined
+  /** The beat that found the store full, until one is confirmed. */
+  let full: typeof failing
   let differing: readonly Ahead[] = []
   let wasLost = false
   let isShutOut = false
@@ -122,6 +125,7 @@ export function createStatusBoard(clock: Clock): StatusBoard {
     },
     beat(beat) {
       failing = beat.confirmed ? undefined : { ...beat, times: (failing?.times ?? 0) + 1 }
+      if (!failing || failing.failure.reason === 'no-space') full = failing
       confirmations.add(beat)
       look()
     },
@@ -133,6 +137,7 @@ export function createStatusBoard(clock: Clock): StatusBoard {
       isRecovering = isUnderWay
       look()
     },
+    makingRoom: isUnderWay => set({ isMakingRoom: isUnderWay || undefined }),
     afterLastWindow(isForAudience) {
       const others = sellingByUs()
       if (!others) return 'end'
@@ -201,7 +206,7 @@ export function createStatusBoard(clock: Clock): StatusBoard {
           if (health.quorum === 'lost') wasLost = true
           else if (wasLost && health.quorum === 'there') {
             wasLost = false
-            if (failing?.failure.kind !== 'refused') failing = undefined
+            if (failing?.failure.kind !== 'refused') failing = full
           }
           look()
         }),

@@ -45,8 +45,10 @@ export function Banners() {
     case 'kept-out':
       return <ShutOut since={state.status.since} />
     case 'no-quorum':
-      return !isStarting && <NoQuorum status={state.status} />
     case 'full':
+      if (state.status.isMakingRoom) return <Stopped why="making-room" since={state.status.since} />
+      if (state.is === 'full') return <Stopped why="full" since={state.status.since} />
+      return !isStarting && <NoQuorum status={state.status} />
     case 'corrupt':
     case 'refused':
     case 'disk-full':
@@ -173,13 +175,13 @@ function Stopped({
   why,
   since,
 }: {
-  why: 'full' | 'corrupt' | 'refused' | 'recovering' | DiskPhase
+  why: 'full' | 'corrupt' | 'refused' | 'recovering' | 'making-room' | DiskPhase
   since: string
 }) {
   const timeZone = useTimeZone()
   const { title, body } = appText[why]
   return (
-    <Banner tone={why === 'recovering' ? 'warn' : 'danger'} title={title}>
+    <Banner tone={why === 'recovering' || why === 'making-room' ? 'warn' : 'danger'} title={title}>
       {body(clockTime(since, timeZone))}
     </Banner>
   )

@@ -110,6 +110,7 @@ const taskState = z.looseObject({
   step: z
     .looseObject({
       is: z.enum([
+        'backing-up',
         'compacting',
         'defragmenting',
         'enlarging',

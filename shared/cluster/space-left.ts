@@ -27,3 +27,6 @@ export function littleLeft({ usedBytes = 0, fileBytes = usedBytes, quotaBytes }:
   const share = quotaBytes === undefined ? 1 : Math.max(0, 1 - fileBytes / quotaBytes)
   return share < 0.2 ? share : undefined
 }
+
+export const isMakingRoom = (task: ClusterHealth['task']): boolean =>
+  task?.task.task === 'make-room' && task.phase === 'running'

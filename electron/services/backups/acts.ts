@@ -9,7 +9,7 @@ import { isAnotherHouse } from '../../audit/house-marks'
 import { BackupFailure } from '../../cluster/backup/failure'
 import { prepareReplacement } from '../../cluster/backup/replace-cluster'
 import type { EtcdBinary, RestartableCluster } from '../../cluster/local'
-import { needsMending, type Op } from '../../cluster/model'
+import { ClusterFailure, needsMending, type Op } from '../../cluster/model'
 import { untilAnswered } from '../../cluster/until-answered'
 import { requireKeeper } from '../../keeper'
 import { keyspace } from '../../keyspace'
@@ -138,8 +138,9 @@ export function createActs(options: ActsOptions) {
         }
         const success = telling(folder, { ...backup, bytes }, found, oldestAt)
         await book.administer({ compare: [], success, entry }).catch((error: unknown) => {
-          // The backup of a full store is a good one.
-          if (!needsMending(error)) throw error
+          // The backup is a good one, also if the store is full or its nodes pause.
+          const isAway = error instanceof ClusterFailure && error.kind === 'unavailable'
+          if (!isAway && !needsMending(error)) throw error
           recordLater(options, entry)
         })
         return join(folder, name)

@@ -21,6 +21,7 @@ import { keptInMemory } from '../../testing/kept'
 import { quietLog } from '../../testing/log'
 import { eventually, promisedMs } from '../../testing/patience'
 import { longestPause } from './longest-pause'
+import { saysFull } from './room'
 import { createClusterPanel } from './service'
 import type { WorkOptions } from './work'
 
@@ -257,8 +258,12 @@ describe('tasks with the cluster', () => {
         ),
       )
     await expect(fill()).rejects.toMatchObject({ reason: 'no-space' })
+    await expect(keep()).rejects.toMatchObject({ kind: 'refused', reason: 'no-space' })
+    await eventually(() => expect(saysFull(open.health.nodes)).toBe(true))
 
+    const compact = vi.spyOn(open.connection, 'compact')
     expect(await open.run({ task: 'make-room' })).toMatchObject({ phase: 'done', room: { isRaised: true } })
+    expect(compact).not.toHaveBeenCalled()
     const larger = Math.min(...(await quotas()))
     expect(larger).toBeGreaterThanOrEqual(2 * leastQuotaBytes)
     const { space, events } = open.panel.state()
@@ -274,6 +279,32 @@ describe('tasks with the cluster', () => {
     expect(Math.min(...(await quotas()))).toBeGreaterThanOrEqual(2 * larger)
     expect(await pause).toBeLessThan(promisedMs(3_000))
     expect((await open.connection.range('kept:', 'kept;', { countOnly: true })).count).toBe(kept)
+  })
+
+  it('waits for a backup, and raises the quota of a node that its defragmentation has silenced', {
+    timeout: 60_000,
+  }, async () => {
+    await using cluster = await startCluster({ nodes: 1, leastQuotaBytes: 64 * 1024 ** 2 })
+    let task: { step: 'saving' } | undefined = { step: 'saving' }
+    using open = openPanel(cluster, 'T01', undefined, { backups: () => ({ task }) })
+    await untilKnown(open, 1)
+    for (let n = 0; n < 180; n++)
+      await open.connection.txn({ compare: [], success: [put(`kept:${n}`, 'x'.repeat(200_000))] })
+    const { care } = open.connection
+    const { defragment } = care
+    care.defragment = async endpoint => {
+      await defragment(endpoint)
+      // A large database keeps its node silent for this long by itself.
+      cluster.nodes[0]?.signal('SIGSTOP')
+      await untilKnown(open, 0)
+      cluster.nodes[0]?.signal('SIGCONT')
+    }
+
+    const outcome = open.run({ task: 'make-room' })
+    await eventually(() => expect(open.panel.state().task?.step?.is).toBe('backing-up'))
+    task = undefined
+    expect(await outcome).toMatchObject({ phase: 'done', room: { isRaised: true } })
+    expect(open.panel.state().events.map(({ is }) => is)).toContain('node-pauses')
   })
 
   it('says that only a larger quota helps where others run the nodes, and shows all of them as full', {

@@ -44,6 +44,7 @@ export const clusterCapability = capability({
         return { is, at, node: computer?.name ?? terminalId, by: replica.state.staff.get(by)?.name ?? by }
       },
       backups: backups.state,
+      onMakingRoom: status.makingRoom,
     })
     return {
       cluster: running.add(cluster),

@@ -31,16 +31,16 @@ export function enlargeQuota(options: WorkOptions): Work {
     return keeper && computer && (() => keeper.ask('restartNode', computer.id))
   }
 
-  async function untilLarger(name: string, endpoint: string, quotaBytes: number): Promise<void> {
-    const giveUpAt = performance.now() + restartsWithinMs + indexingMs(quotaBytes)
-    const isBack = async () =>
-      (await quotaAt(connection, endpoint).catch(() => 0)) > quotaBytes &&
-      (await connection.members()).some(member => member.endpoint === endpoint && member.answers)
-    while (!(await isBack())) {
+  /** The node's status and quota, once it answers with a quota above this one. */
+  async function untilAbove(name: string, endpoint: string, leastBytes: number) {
+    const giveUpAt = performance.now() + restartsWithinMs + indexingMs(leastBytes)
+    for (;;) {
+      const quotaBytes = await quotaAt(connection, endpoint).catch(() => 0)
+      const status = (await connection.members()).find(member => member.endpoint === endpoint)
+      if (status?.answers && quotaBytes > leastBytes) return { status, quotaBytes }
       if (performance.now() > giveUpAt) throw new MessageError(coded.cluster.silent(name))
       await pause(250)
     }
-    await untilAnswers(health, name)
   }
 
   return async step => {
@@ -49,13 +49,13 @@ export function enlargeQuota(options: WorkOptions): Work {
       const { name, endpoint } = node
       const restart = restarterOf(node)
       if (!restart || endpoint === undefined) continue
-      const status = (await connection.members()).find(member => member.endpoint === endpoint)
-      const quotaBytes = await quotaAt(connection, endpoint)
-      if (!status?.answers || !hasOutgrown(quotaBytes, status.dbSizeBytes ?? 0)) continue
+      const { status, quotaBytes } = await untilAbove(name, endpoint, 0)
+      if (!hasOutgrown(quotaBytes, status.dbSizeBytes ?? 0)) continue
       await relieve(node, status.leader)
       step({ is: 'enlarging', node: name })
       await restart()
-      await untilLarger(name, endpoint, quotaBytes)
+      await untilAbove(name, endpoint, quotaBytes)
+      await untilAnswers(health, name)
     }
     return {}
   }

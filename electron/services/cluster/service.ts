@@ -1,4 +1,6 @@
+import type { BackupTask } from '#shared/backups/contract'
 import type { ClusterHealth, ClusterNode, TaskState } from '#shared/cluster/contract'
+import { isMakingRoom } from '#shared/cluster/space-left'
 import type { Service } from '#shared/contract/service'
 import type { Node } from '../../cluster/health'
 import { mayFail } from '../../cluster/health/may-fail'
@@ -41,11 +43,13 @@ export interface ClusterPanelOptions
   /** The house's last restore or take-over: when, at which computer, and by whom. */
   lastRestore?(): (Pick<Happened, 'is' | 'node' | 'by'> & { at: string }) | undefined
   backups(): {
+    task?: Pick<BackupTask, 'step'> | undefined
     lastVerified?: ClusterHealth['lastBackup']
     stick?: { last?: { at: string } | undefined } | undefined
     nextAt?: string | undefined
     problem?: { reason: string } | undefined
   }
+  onMakingRoom?(isUnderWay: boolean): void
   /** Where this application's nodes store their data. */
   dataDir: string
 }
@@ -131,6 +135,7 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
     onChange(state) {
       if (state.task.task === 'make-room' && (state.phase !== 'running' || !state.step))
         diary.note({ is: ofMakingRoom[state.phase] })
+      options.onMakingRoom?.(isMakingRoom(state))
       task = state
       set(look())
     },
@@ -158,7 +163,9 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
 }
 
 const pausingIn = ({ phase, step }: Partial<TaskState> = {}): string | undefined =>
-  phase === 'running' && (step?.is === 'defragmenting' || step?.is === 'enlarging') ? step.node : undefined
+  phase === 'running' && step && ['defragmenting', 'enlarging', 'leaving'].includes(step.is)
+    ? step.node
+    : undefined
 
 function nodeOf(node: Node, all: readonly Node[]): ClusterNode {
   const { name, endpoint, computer, memberId, votes, status, since, pace, findings } = node

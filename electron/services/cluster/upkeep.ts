@@ -9,7 +9,7 @@ import { ClusterFailure, type Connection } from '../../cluster/model'
 import { nodesInTurn } from './in-turn'
 import { enlargeQuota } from './larger-quota'
 import { hasRoom, saysFull, spaceNow } from './room'
-import { nodeNamed } from './seen-nodes'
+import { nodeNamed, untilAnswers } from './seen-nodes'
 import type { TaskOf, Work, WorkOptions } from './work'
 
 /** A node that is still deleting reports a smaller size within this time. */
@@ -37,6 +37,12 @@ export function upkeep(task: Upkeep, options: WorkOptions): Work {
   const { connection, health } = options
   const { care } = connection
 
+  /** A node that is sending a backup stays silent from the start of its defragmentation until the backup is written. */
+  async function afterBackup(step: Parameters<Work>[0]): Promise<void> {
+    const isSaving = () => options.backups?.().task?.step === 'saving'
+    if (isSaving()) step({ is: 'backing-up' })
+    while (isSaving()) await pause(250)
+  }
   const compact: Work = async step => {
     step({ is: 'compacting' })
     const { revision } = await connection.range('', '\0', { countOnly: true })
@@ -52,8 +58,12 @@ export function upkeep(task: Upkeep, options: WorkOptions): Work {
     for (const node of inTurn) {
       if (node.endpoint === undefined) continue
       await relieve(node)
+      await afterBackup(step)
       step({ is: 'defragmenting', node: node.name })
       await care.defragment(node.endpoint)
+      // The next work takes only the nodes that are known to answer.
+      await health.refresh()
+      await untilAnswers(health, node.name)
     }
     return {}
   }
@@ -71,9 +81,16 @@ export function upkeep(task: Upkeep, options: WorkOptions): Work {
       expectAll(health)
       return async (step, calledOff) => {
         const before = await spaceNow(connection)
-        for (const work of [compact, defragment, enlargeQuota(options)]) await work(step, calledOff)
-        await health.refresh()
-        const after = await spaceNow(connection)
+        const spaceAfter = async (...works: Work[]) => {
+          for (const work of works) await work(step, calledOff)
+          await health.refresh()
+          return spaceNow(connection)
+        }
+        const enlarge = enlargeQuota(options)
+        // A stopped house must not wait minutes for the other works, if a restart of some seconds is enough.
+        let after =
+          saysFull(health.nodes) && hasRoom(before) === false ? await spaceAfter(enlarge) : undefined
+        if (!after || !hasRoom(after)) after = await spaceAfter(compact, defragment, enlarge)
         if (hasRoom(after) === false) throw new MessageError(whyStillFull[options.home.runBy]())
         await disarm(step, calledOff)
         await health.refresh()

@@ -1,3 +1,4 @@
+import type { BackupTask } from '#shared/backups/contract'
 import type { ClusterTask, TaskState, TaskStep } from '#shared/cluster/contract'
 import type { HealthWatch } from '../../cluster/health'
 import type { LocalCluster } from '../../cluster/local'
@@ -8,6 +9,7 @@ export interface WorkOptions {
   connection: Connection
   health: HealthWatch
   home: Pick<Home, 'runBy' | 'keeper'> & { readonly nodes?: LocalCluster | undefined }
+  backups?(): { task?: Pick<BackupTask, 'step'> | undefined }
   /** How long a node is down in a drill. */
   drillMs?: number
 }

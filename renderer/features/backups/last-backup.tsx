@@ -57,7 +57,8 @@ export function LastBackup({ now }: { now: BackupsState }) {
         <FailureCallout state={backUp.state} />
         {problem && !task && (
           <Callout tone="danger" title={backupsText.problems[problem.reason].what}>
-            {worded(problem.detail)} {backupsText.problems[problem.reason].next}
+            <span className="block">{worded(problem.detail)}</span>
+            {backupsText.problems[problem.reason].next}
           </Callout>
         )}
         {restored && !task && !problem && isStillTold(restored.at, time) && (

@@ -31,6 +31,17 @@ export const states: Record<string, State> = {
     },
     shows: ({ messages }) => messages.cluster.staysFull,
   },
+  'health/making-room': {
+    path: '/cluster/health',
+    change(recording) {
+      loseQuorum(recording)
+      const { 'system.status': status, 'cluster.health': health } = recording.answers
+      status.value.isMakingRoom = true
+      const step = { is: 'enlarging', node: 'node-1' } as const
+      health.task = { task: { task: 'make-room' }, since: health.at, phase: 'running', step }
+    },
+    shows: ({ healthText }) => healthText.canSell.makingRoom,
+  },
   'health/room-made': {
     path: '/cluster/health',
     change({ answers: { 'cluster.health': health } }) {

@@ -138,6 +138,11 @@ export const appText: Catalogue['appText'] = {
       `Seit ${since}. Verkauftes bleibt verkauft. Ein Admin lässt sie mit einem neuen Code wieder zu: am Hauptcomputer unter Cluster → Kassen.`,
     enter: 'Code eingeben',
   },
+  'making-room': {
+    title: 'Einen Moment: Ein Admin schafft Platz im Speicher',
+    body: since =>
+      `Der Verkauf wartet seit ${since} und geht von selbst weiter. Lassen Sie die Kasse laufen.`,
+  },
   full: {
     title: 'Verkauf gestoppt: Der Speicher des Hauses ist voll',
     body: since =>

@@ -148,6 +148,11 @@ export const appText = {
       `Since ${since}. What it sold stays sold. An admin can let it in again with a new code from the main computer, under Cluster → Tills.`,
     enter: 'Enter a code',
   },
+  'making-room': {
+    title: 'One moment: an admin is making room in the storage',
+    body: (since: string) =>
+      `Selling has waited since ${since}, and resumes by itself. Leave the till running.`,
+  },
   full: {
     title: 'Selling is stopped: the house’s storage is full',
     body: (since: string) =>

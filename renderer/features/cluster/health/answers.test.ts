@@ -122,6 +122,8 @@ describe('what is to be done', () => {
     const task = { task: { task: 'make-room' }, since: '', phase: 'running' } as const
     expect(toDo(health({ nodes }), 'selling', nothing)).toMatchObject([{ is: 'silent' }])
     expect(toDo(health({ nodes, task }), 'selling', nothing)).toEqual([])
+    expect(toDo(health({ task }), 'no-quorum', nothing)).toEqual([])
+    expect(canSell(health({ task }), 'no-quorum', 0).evidence).toContain('Room is being made')
   })
 
   it('is to make room in a store that is nearly full, before its pace is known', () => {

@@ -2,7 +2,7 @@ import { isDiskPhase } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import type { ClusterHealth } from '#shared/cluster/contract'
 import { quorumOf } from '#shared/cluster/quorum'
-import { littleLeft, ordersIn, spaceLeft } from '#shared/cluster/space-left'
+import { isMakingRoom, littleLeft, ordersIn, spaceLeft } from '#shared/cluster/space-left'
 import type { Tone } from '../../../ui/chip'
 import { dayAndTime, timeOfDay } from '../../../ui/dates'
 import { duration } from '../../../ui/text'
@@ -36,6 +36,8 @@ export function canSell(
   const no = (evidence: string): Answer => ({ question, value: text.no, evidence, tone: 'danger' })
   const { answering, voters, needed } = quorumOf(health.nodes)
   const { lastWrite } = health
+  if (isMakingRoom(health.task) && (phase === 'no-quorum' || phase === 'electing' || phase === 'full'))
+    return { question, value: text.soon, evidence: text.makingRoom, tone: 'warn' }
   if (phase === 'no-quorum') {
     // This till knows nothing about nodes whose address it lacks.
     if (health.nodes.some(({ endpoint }) => endpoint === undefined)) return no(text.notReached)

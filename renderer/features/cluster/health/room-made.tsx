@@ -1,11 +1,13 @@
 import type { ClusterHealth } from '#shared/cluster/contract'
+import { isMakingRoom } from '#shared/cluster/space-left'
 import { useNow } from '../../../ui/use-now'
 import { TaskCallout } from '../maintenance/task-callout'
 
 const shownForMs = 30 * 60_000
 
-/** The result of making room, because its row under "To do now" goes away with the problem. */
+/** The progress and the result of making room. A failure stands with its problem under "To do now". */
 export function RoomMade({ task }: Pick<ClusterHealth, 'task'>) {
   const now = useNow(60_000)
-  return task?.room && now - Date.parse(task.since) < shownForMs ? <TaskCallout task={task} /> : null
+  const isShown = task && (isMakingRoom(task) || (task.room && now - Date.parse(task.since) < shownForMs))
+  return isShown ? <TaskCallout task={task} /> : null
 }

@@ -4,7 +4,7 @@ import { isDiskPhase } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import type { ClusterHealth, ClusterTask, Finding } from '#shared/cluster/contract'
 import { quorumOf } from '#shared/cluster/quorum'
-import { littleLeft, spaceLeft } from '#shared/cluster/space-left'
+import { isMakingRoom, littleLeft, spaceLeft } from '#shared/cluster/space-left'
 import { computersText, findingSentence, findingText, healthText, leftOpenText } from '../../../ui/text/later'
 import { tillName } from '../../../ui/text/lost-sales'
 import { canBeDone } from '../maintenance/tasks'
@@ -46,12 +46,13 @@ export function toDo(
   phase: TerminalStatus['phase'] | undefined,
   missing: MissingSales,
 ): ToDo[] {
+  // Making room silences each node in turn, and the page shows how far it is.
+  const isInHand = isMakingRoom(health.task)
   return [
     ...atDisk(health, phase),
-    ...atNodes(health, phase),
-    ...atSaving(health, phase),
+    ...(isInHand ? [] : [...atNodes(health, phase), ...atSaving(health, phase)]),
     ...atSales(missing),
-    ...(phase === 'full' || isDiskPhase(phase) ? [] : atSpace(health)),
+    ...(isInHand || phase === 'full' || isDiskPhase(phase) ? [] : atSpace(health)),
     ...atBackups(health),
     ...atStick(health),
   ]
@@ -65,10 +66,8 @@ function atDisk({ diskFreeBytes }: ClusterHealth, phase: TerminalStatus['phase']
 }
 
 function atNodes(health: ClusterHealth, phase: TerminalStatus['phase'] | undefined): ToDo[] {
-  // The card of the computers knows better why one is silent, and making room silences each node in turn.
-  const { runBy, task } = health
-  const isExplained = runBy === 'computers' || (task?.task.task === 'make-room' && task.phase === 'running')
-  const found = foundAt(health.nodes).filter(({ is }) => is !== 'silent' || !isExplained)
+  // The card of the computers knows better why one is silent.
+  const found = foundAt(health.nodes).filter(({ is }) => is !== 'silent' || health.runBy !== 'computers')
   // A write finds the cluster full before the nodes report it.
   if (phase === 'full' && found[0]?.is !== 'full')
     found.unshift({ is: 'full', names: [], says: findingSentence({ is: 'full' }, []) })

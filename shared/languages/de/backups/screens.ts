@@ -1,7 +1,5 @@
 import type { Catalogue } from '../..'
-import { count, decimal } from '../format'
-
-const size = (value: number) => `${decimal(value / 1e6, value < 1e7 ? 1 : 0)} MB`
+import { count, bytes as size } from '../format'
 
 export const backupsText: Catalogue['backupsText'] = {
   title: 'Sicherungen',

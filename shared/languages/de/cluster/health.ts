@@ -49,6 +49,7 @@ export const healthText: Catalogue['healthText'] = {
     corrupt: `Die Daten eines Knotens sind beschädigt. ${safe}`,
     refused: `Der Cluster lässt diese Kasse nicht speichern. ${safe}`,
     recovering: 'Die Kassen holen die letzten Änderungen zurück. Es geht von selbst weiter.',
+    makingRoom: 'Es wird Platz geschaffen. Der Verkauf geht von selbst weiter.',
     electing: 'Die Knoten wählen einen Leitknoten; Verkäufe warten darauf.',
     unknown: 'Der erste Schreibtest läuft.',
   },
@@ -112,7 +113,8 @@ export const healthText: Catalogue['healthText'] = {
   spaceEnds: {
     says: days =>
       `Bei diesem Tempo ist der Speicher des Hauses in ${counted(Math.max(1, days), 'Tag', 'Tagen')} voll`,
-    little: share => `Nur ${Math.floor(share * 100)} % vom Speicher des Hauses sind frei`,
+    little: share =>
+      `${share < 0.01 ? 'Weniger als 1' : `Nur ${Math.floor(share * 100)}`} % vom Speicher des Hauses sind frei`,
     makeRoom:
       'Schaffen Sie Platz: Ist mehr als die Hälfte belegt, verdoppelt das die Grenze. Mit drei Knoten läuft der Verkauf weiter.',
     freeDisk: 'Das Laufwerk ist die Grenze: Löschen oder verschieben Sie Dateien auf diesem Computer.',

@@ -21,7 +21,7 @@ export const maintenanceText: Catalogue['maintenanceText'] = {
   running: name => `${name}: läuft`,
   failed: name => `${name}: gescheitert`,
   room: (freed, used, quota, isRaised) =>
-    `${isRaised ? 'Die Grenze wurde angehoben. ' : ''}${freed > 0 ? `${bytes(freed)} wurden frei.` : 'Es gab nichts freizugeben.'} Die Daten des Hauses belegen ${bytes(used)}${quota ? ` von ${bytes(quota)}` : ''}.`,
+    `${[isRaised && 'Die Grenze wurde angehoben.', freed > 0 && `${bytes(freed)} wurden frei.`].filter(Boolean).join(' ') || 'Es gab nichts freizugeben.'} Die Daten des Hauses belegen ${bytes(used)}${quota ? ` von ${bytes(quota)}` : ''}.`,
   pause: (ms, wentOn) =>
     `Die längste Pause dauerte ${duration(ms)}. ${wentOn ? 'Der Verkauf ging weiter, und der Knoten ist zurück.' : 'Das hat den Verkauf gestoppt: Ein weiterer Knoten fiel aus, oder der Computer ist zu langsam. Der Knoten ist zurück.'}`,
   peerUrl: 'Adresse für die anderen Knoten',
@@ -32,6 +32,7 @@ export const maintenanceText: Catalogue['maintenanceText'] = {
     '5': '5 (zwei dürfen ausfallen)',
   },
   steps: {
+    'backing-up': () => 'Die Sicherung wird erst zu Ende geschrieben…',
     compacting: () => 'Alte Änderungen werden gelöscht…',
     defragmenting: node => `${node} gibt Speicher frei…`,
     enlarging: node => `${node} startet mit mehr Speicher neu…`,
@@ -78,7 +79,7 @@ export const maintenanceText: Catalogue['maintenanceText'] = {
     },
     'make-room': {
       name: 'Platz schaffen',
-      says: 'Löscht alte Änderungen und gibt ihren Speicher frei. Ist dann noch mehr als die Hälfte belegt, verdoppeln die Knoten des Programms ihre Grenze; bei einem eigenen etcd erhöht sie dessen Betreiber. Jeder Knoten ist der Reihe nach eine Weile beschäftigt; bei nur einem Knoten stockt der Verkauf.',
+      says: 'Löscht alte Änderungen und gibt ihren Speicher frei. Ist dann noch mehr als die Hälfte belegt, verdoppeln die Knoten des Programms ihre Grenze; bei einem eigenen etcd erhöht sie dessen Betreiber. Bei vollem Speicher steigt zuerst die Grenze; oft genügt das. Jeder Knoten ist der Reihe nach eine Weile beschäftigt; bei nur einem Knoten stockt der Verkauf.',
       begin: 'Jetzt Platz schaffen',
       done: '„Platz schaffen“ ist fertig',
     },

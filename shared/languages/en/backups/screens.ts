@@ -1,8 +1,6 @@
 import type { BackupProblem } from '../../../backups/backups'
 import type { BackupTask } from '../../../backups/contract'
-import { count, counted } from '../format'
-
-const size = (bytes: number) => `${(bytes / 1e6).toFixed(bytes < 1e7 ? 1 : 0)} MB`
+import { count, counted, bytes as size } from '../format'
 
 /** What the page of the backups says. */
 export const backupsText = {

@@ -44,6 +44,7 @@ export const healthText = {
     corrupt: 'A node’s data is damaged. Everything sold so far is safe on the others.',
     refused: 'The cluster does not let this till save. Everything sold so far is safe.',
     recovering: 'The tills are bringing back the latest changes. Selling resumes by itself.',
+    makingRoom: 'Room is being made. Selling resumes by itself.',
     electing: 'The nodes are choosing a leader; sales wait for it.',
     unknown: 'The first test write is in progress.',
   },
@@ -109,7 +110,8 @@ export const healthText = {
   spaceEnds: {
     says: (days: number) =>
       `At this pace the house’s storage is full in ${counted(Math.max(1, days), 'day')}`,
-    little: (share: number) => `Only ${Math.floor(share * 100)} % of the house’s storage is free`,
+    little: (share: number) =>
+      `${share < 0.01 ? 'Less than 1' : `Only ${Math.floor(share * 100)}`} % of the house’s storage is free`,
     makeRoom:
       'Make room: once more than half is in use, that doubles the limit. With three nodes, the house sells meanwhile.',
     freeDisk: 'The disk is the limit: delete or move files on this computer.',

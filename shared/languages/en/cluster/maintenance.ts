@@ -11,7 +11,7 @@ export interface TaskWords {
 
 export const maintenanceText = {
   title: 'Maintenance',
-  intro: 'Each task is recorded in the audit trail when it ends, or once a full storage has room again.',
+  intro: 'Each task that finishes or fails is recorded in the audit trail, as soon as the storage takes it.',
   closed: 'This till may only sell',
   closedWhy:
     'In a cluster with users, only root can do maintenance. Ask whoever runs the cluster to do it with etcdctl.',
@@ -29,7 +29,7 @@ export const maintenanceText = {
   running: (name: string) => `${name}: in progress`,
   failed: (name: string) => `${name}: failed`,
   room: (freed: number, used: number, quota: number | undefined, isRaised = false) =>
-    `${isRaised ? 'It raised the limit. ' : ''}${freed > 0 ? `It freed ${bytes(freed)}.` : 'There was nothing to free.'} The house’s data takes ${bytes(used)}${quota ? ` of ${bytes(quota)}` : ''}.`,
+    `${[isRaised && 'It raised the limit.', freed > 0 && `It freed ${bytes(freed)}.`].filter(Boolean).join(' ') || 'There was nothing to free.'} The house’s data takes ${bytes(used)}${quota ? ` of ${bytes(quota)}` : ''}.`,
   pause: (ms: number, wentOn: boolean) =>
     `The longest time without a confirmed write was ${duration(ms)}. ${
       wentOn
@@ -40,6 +40,7 @@ export const maintenanceText = {
   peerUrlHint: 'Such as http://10.0.0.4:2380',
   sizes: { '1': '1 (none may fail)', '3': '3 (one may fail)', '5': '5 (two may fail)' },
   steps: {
+    'backing-up': () => 'Waiting until the backup is written…',
     compacting: () => 'Deleting old changes…',
     defragmenting: node => `${node} is freeing disk space…`,
     enlarging: node => `${node} is starting again with more space…`,
@@ -87,7 +88,7 @@ export const maintenanceText = {
     },
     'make-room': {
       name: 'Make room',
-      says: 'Deletes old changes and frees their space. If more than half is still in use, the application’s own nodes double their limit; with an etcd of your own, its operator raises it. Each node in turn is busy for a while; with a single node, selling pauses.',
+      says: 'Deletes old changes and frees their space. If more than half is still in use, the application’s own nodes double their limit; with an etcd of your own, its operator raises it. On a full storage, the limit is raised first, and that may be all. Each node in turn is busy for a while; with a single node, selling pauses.',
       begin: 'Make room now',
       done: 'Making room is finished',
     },

@@ -1,21 +1,46 @@
-import { expect, it, vi } from 'vitest'
+import { mkdtemp, readdir, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { ClusterFailure } from '../cluster/model'
 import { quietLog as log } from '../testing/log'
 import type { Book, Entry } from './book'
-import { recordLater } from './record-later'
+import { recordLater, recordWhatWaits } from './record-later'
+
+const entry = { actor: 'ines', action: 'cluster-make-room', subject: 'terminal:T01' } as Entry
+const full = new ClusterFailure('refused', 'database space exceeded', 'no-space')
+
+/** A till whose cluster fails in these ways, one after another, and then takes records. */
+async function tillWith(...failures: ClusterFailure[]) {
+  const ownDir = await mkdtemp(join(tmpdir(), 'record-later-'))
+  onTestFinished(() => rm(ownDir, { recursive: true, force: true, maxRetries: 5 }))
+  const written: Entry[] = []
+  const administer = async (step: { entry: Entry }) => {
+    const failure = failures.shift()
+    if (failure) throw failure
+    written.push(step.entry)
+  }
+  const waiting = async () =>
+    (await readdir(join(ownDir, 'waiting-records'))).filter(name => name.endsWith('.json'))
+  return { book: { administer } as unknown as Book, log, ownDir, written, waiting, failures }
+}
 
 it('waits through a full store, and through the restart of its nodes', async () => {
-  const failures = [
-    new ClusterFailure('unavailable', 'nobody answers'),
-    new ClusterFailure('refused', 'database space exceeded', 'no-space'),
-  ]
-  const written: Entry[] = []
-  const administer = async ({ entry }: { entry: Entry }) => {
-    const failure = failures.pop()
-    if (failure) throw failure
-    written.push(entry)
-  }
-  const entry = { actor: 'ines', action: 'cluster-make-room' } as Entry
-  recordLater({ book: { administer } as unknown as Book, log }, entry, 20)
-  await vi.waitFor(() => expect(written).toEqual([entry]), 5_000)
+  const till = await tillWith(full, new ClusterFailure('unavailable', 'nobody answers'))
+  recordLater(till, entry, 20)
+  await vi.waitFor(() => expect(till.written).toEqual([entry]), 5_000)
+})
+
+it('writes after a restart what was waiting before it, and then forgets it', async () => {
+  const till = await tillWith(full, new ClusterFailure('unavailable', 'the till has closed', 'closed'))
+  recordLater(till, entry, 20)
+  await vi.waitFor(
+    async () => expect([till.failures.length, (await till.waiting()).length]).toEqual([0, 1]),
+    5_000,
+  )
+  expect(till.written).toEqual([])
+
+  await recordWhatWaits(till)
+  await vi.waitFor(async () => expect(await till.waiting()).toEqual([]), 5_000)
+  expect(till.written).toEqual([entry])
 })

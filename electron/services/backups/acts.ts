@@ -17,7 +17,7 @@ import { settingOf } from '../../replica'
 import type { Entry } from '../../terminal/book'
 import { instantOf } from '../../terminal/clock'
 import type { Home } from '../../terminal/home'
-import { recordLater } from '../../terminal/record-later'
+import { type RecordsLater, recordLater } from '../../terminal/record-later'
 import type { TerminalParts } from '../../terminal/uses'
 import { isBy, listBackups, nameOf, removeBackup, type Taker, writeNote } from './folder'
 import { lastVerified } from './last-verified'
@@ -39,7 +39,7 @@ export interface ToRestore {
   restoreId?: string | undefined
 }
 
-export interface ActsOptions extends TerminalParts {
+export interface ActsOptions extends TerminalParts, RecordsLater {
   dataDir: string
   home: Omit<Home, 'nodes'> & { readonly nodes?: Pick<RestartableCluster, 'restart' | 'undone'> | undefined }
   /** An etcd that can open this backup. */

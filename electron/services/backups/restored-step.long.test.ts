@@ -49,7 +49,16 @@ it('tells the cluster that it was restored at the next start, where the applicat
   await keptIn(dataDir).terminalId.write('T01')
   const till = await startTerminal({ connection: () => keys }, { namespace, dataDir })
   const home = { runBy: 'this-till' as const, nodes: { restart: () => cluster.restart() } }
-  const acts = createActs({ ...till, dataDir, home, terminalId: till.id, clock: systemClock, log, binary })
+  const acts = createActs({
+    ...till,
+    dataDir,
+    ownDir: dataDir,
+    home,
+    terminalId: till.id,
+    clock: systemClock,
+    log,
+    binary,
+  })
   const folder = join(dataDir, 'backups')
   const way = { by: 'chief', folder, signal: new AbortController().signal, onStep: () => {} }
   const at = new Date().toISOString()

@@ -60,6 +60,7 @@ async function start(
     terminalId: till.id,
     log,
     dataDir: home,
+    ownDir: home,
     isInFoyer: false,
     startAgain() {},
     home: { nodes, runBy: nodes ? 'this-till' : 'others' },

@@ -51,6 +51,7 @@ function openPanel(
     closedTill: () => undefined,
     backups: () => ({}),
     dataDir: tmpdir(),
+    ownDir: tmpdir(),
     drillMs: 2_000,
     fillings: keptInMemory(),
     diary: keptInMemory(),

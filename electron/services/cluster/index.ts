@@ -2,6 +2,7 @@ import { keptIn } from '../../data-folder'
 import { settingOf } from '../../replica'
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Computer } from '../../terminal/computer'
+import { recordWhatWaits } from '../../terminal/record-later'
 import type { Routes } from '../../terminal/routes'
 import { statesOf } from '../../terminal/states'
 import type { Backups, Recovery } from '../backups'
@@ -21,6 +22,7 @@ export const clusterCapability = capability({
     const { connection, replica, ownDir, running, backups, log } = terminal
     const { dataDir, home, health, status } = terminal.computer
     const kept = keptIn(ownDir)
+    void recordWhatWaits(terminal)
     const cluster = createClusterPanel({
       ...terminal,
       health,

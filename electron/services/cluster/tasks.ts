@@ -3,20 +3,16 @@ import { coded, englishOf, MessageError } from '#shared/languages/coded'
 import type { SessionUser } from '#shared/users/session-contract'
 import { hasStrays, replaceLeftOut } from '../../cluster/local'
 import { keyspace } from '../../keyspace'
-import type { Log } from '../../logging/log'
-import type { Book } from '../../terminal/book'
 import { type Clock, instantOf } from '../../terminal/clock'
 import { takeTurn } from '../../terminal/cluster-turn'
-import { recordLater } from '../../terminal/record-later'
+import { type RecordsLater, recordLater } from '../../terminal/record-later'
 import { problemSentence } from './problem-sentence'
 import type { Work, WorkOptions } from './work'
 import { workOf } from './works'
 
-export interface TaskOptions extends WorkOptions {
-  book: Book
+export interface TaskOptions extends WorkOptions, RecordsLater {
   terminalId: string
   clock: Clock
-  log: Log
   onChange(state: TaskState): void
 }
 

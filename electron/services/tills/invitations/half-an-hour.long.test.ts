@@ -48,6 +48,7 @@ beforeEach(async () => {
     share: unasked,
     stepDown: unasked,
     dataDir: 'till',
+    ownDir: 'till',
     store,
     namespace,
     terminalId: 'T01',

@@ -11,6 +11,7 @@ import { type Duty, duty } from '../../../terminal/duty'
 import type { Home } from '../../../terminal/home'
 import { olderTills } from '../../../terminal/house-level'
 import type { Kept } from '../../../terminal/kept'
+import type { RecordsLater } from '../../../terminal/record-later'
 import type { Uses } from '../../../terminal/uses'
 import { anotherTill } from './another-till'
 import { answerTills } from './answer-tills'
@@ -42,6 +43,7 @@ const farewellMs = 2_000
 
 interface InvitationsOptions
   extends Uses<'terminalId' | 'replica' | 'book' | 'clock' | 'log'>,
+    RecordsLater,
     Pick<Computer, 'share' | 'stepDown'> {
   home: Omit<Home, 'nodes'> & { readonly nodes?: { endpoints: readonly string[] } | undefined }
   /** This terminal's data folder. */

@@ -1,18 +1,17 @@
 import type { Action } from '#shared/contract/actions'
 import { keyspace } from '../../../keyspace'
-import type { Log } from '../../../logging/log'
-import type { Book } from '../../../terminal/book'
-import { recordLater } from '../../../terminal/record-later'
+import { type RecordsLater, recordLater } from '../../../terminal/record-later'
 
 export type Note = ReturnType<typeof noteIn>
 
 /** Logs a change of access and audits it in the background: admitting or removing a till must not wait. */
-export function noteIn({ book, terminalId, log }: { book: Book; terminalId: string; log: Log }) {
+export function noteIn(terminal: RecordsLater & { terminalId: string }) {
+  const { terminalId, log } = terminal
   return (by: string, done: Action): void => {
     log.info(
       { 'event.action': done.action, 'user.name': by, ...done.detail },
       'changed who may use this computer’s nodes',
     )
-    recordLater({ book, log }, { actor: by, subject: keyspace.terminal.key(terminalId), ...done })
+    recordLater(terminal, { actor: by, subject: keyspace.terminal.key(terminalId), ...done })
   }
 }

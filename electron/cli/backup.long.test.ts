@@ -128,6 +128,17 @@ it('backs a full store up, audits it without asking the terminals, and says that
   })
 })
 
+it('says what becomes of an import and of an export on a full store', async () => {
+  const [list, endpoints] = [join(folder, 'customers.csv'), house.cluster.endpoints.join(',')]
+  writeFileSync(list, 'Name,E-mail\nAda Quinn,ada@example.test\n')
+  await fillUp(house.cluster)
+  const imported = await answer('import', list, '--as', 'customers', '--endpoints', endpoints)
+  const exported = await answer('export', 'customers', join(folder, 'out.csv'), '--endpoints', endpoints)
+  await house.keys.care.disarm()
+  expect(imported).toMatchObject({ status: 1, err: [expect.stringContaining('import it again')] })
+  expect(exported).toMatchObject({ status: 1, err: [expect.stringContaining('No file was written')] })
+})
+
 it('restores a stick’s backup only with its key, typed with or without the dashes', async () => {
   const { said } = await backUp()
   await encryptInto(folder, file, '12345-67890')

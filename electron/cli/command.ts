@@ -47,3 +47,5 @@ export class CommandFailure extends Error {
     super(message, options)
   }
 }
+
+export const storeIsFull = 'The cluster is full. An admin makes room under Cluster → Health.'

@@ -8,7 +8,7 @@ import { DataFolderFailure } from '../data-folder/failure'
 import { defaultDataDir } from '../data-folder/locations'
 import { FlagFailure, type Options, readOptions, type Values } from '../hosting/options'
 import { cliCommand } from '../installation'
-import { type Command, CommandFailure, type CommonFlags, type Io } from './command'
+import { type Command, CommandFailure, type CommonFlags, type Io, storeIsFull } from './command'
 
 /** A command is loaded only when it is called, so the others do not slow its start. */
 export type Commands = Record<string, { summary: string; load(): Promise<Command> }>
@@ -176,8 +176,7 @@ function asFailure(error: unknown): CommandFailure | undefined {
   if (error instanceof Error && told.some(kind => error instanceof kind))
     return new CommandFailure(error.message)
   if (!(error instanceof ClusterFailure)) return undefined
-  if (error.reason === 'no-space')
-    return new CommandFailure('The cluster is full. An admin makes room under Cluster → Health.')
+  if (error.reason === 'no-space') return new CommandFailure(storeIsFull)
   if (error.reason === 'compacted')
     return new CommandFailure('That revision is too old: the cluster no longer keeps it.')
   if (error.message.includes('future revision'))

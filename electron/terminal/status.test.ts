@@ -79,9 +79,14 @@ describe('on a full store', () => {
   it('keeps the time since which selling has stopped, whatever else stops it meanwhile', () => {
     const { status, beat } = openBoard('T01')
     for (const failure of [full, late, full]) beat(failure)
-    expect(status.current).toMatchObject({ phase: 'full', since: '1970-01-01T00:01:00.000Z' })
+    expect(status.current).toMatchObject({
+      phase: 'full',
+      since: '1970-01-01T00:01:00.000Z',
+      wasStoppedAtStart: true,
+    })
     for (const failure of [undefined, full]) beat(failure)
     expect(status.current.since).toBe('1970-01-01T00:05:00.000Z')
+    expect(status.current.wasStoppedAtStart).toBeUndefined()
   })
 
   it.each([

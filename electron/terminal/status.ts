@@ -68,6 +68,7 @@ export function createStatusBoard(clock: Clock): StatusBoard {
   /** The beat that found the store full, until one is confirmed. */
   let full: typeof failing
   let differing: readonly Ahead[] = []
+  let hasSaved = false
   let wasLost = false
   let isShutOut = false
   let diskFault: DiskPhase | undefined
@@ -126,6 +127,7 @@ export function createStatusBoard(clock: Clock): StatusBoard {
     beat(beat) {
       failing = beat.confirmed ? undefined : { ...beat, times: (failing?.times ?? 0) + 1 }
       if (!failing || failing.failure.reason === 'no-space') full = failing
+      hasSaved ||= beat.confirmed
       confirmations.add(beat)
       look()
     },
@@ -192,6 +194,7 @@ export function createStatusBoard(clock: Clock): StatusBoard {
         set({
           phase,
           starting: undefined,
+          wasStoppedAtStart: (full && !hasSaved) || undefined,
           ...(confirmMs !== undefined && { confirmMs: Math.round(confirmMs) }),
           // Do not update a fresh replica's revision every second: nothing on the screen would change.
           revision: isFresh ? status.revision : replica.state.revision,

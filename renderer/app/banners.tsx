@@ -46,15 +46,15 @@ export function Banners() {
       return <ShutOut since={state.status.since} />
     case 'no-quorum':
     case 'full':
-      if (state.status.isMakingRoom) return <Stopped why="making-room" since={state.status.since} />
-      if (state.is === 'full') return <Stopped why="full" since={state.status.since} />
+      if (state.status.isMakingRoom) return <Stopped why="making-room" status={state.status} />
+      if (state.is === 'full') return <Stopped why="full" status={state.status} />
       return !isStarting && <NoQuorum status={state.status} />
     case 'corrupt':
     case 'refused':
     case 'disk-full':
     case 'disk-failed':
     case 'recovering':
-      return <Stopped why={state.is} since={state.status.since} />
+      return <Stopped why={state.is} status={state.status} />
     case 'stale':
       return <Stale status={state.status} />
     case 'selling':
@@ -173,16 +173,17 @@ function ShutOut({ since }: { since: string }) {
 /** A stop whose reason needs no details of the nodes. */
 function Stopped({
   why,
-  since,
+  status,
 }: {
   why: 'full' | 'corrupt' | 'refused' | 'recovering' | 'making-room' | DiskPhase
-  since: string
+  status: TerminalStatus
 }) {
   const timeZone = useTimeZone()
   const { title, body } = appText[why]
+  const since = clockTime(status.since, timeZone)
   return (
     <Banner tone={why === 'recovering' || why === 'making-room' ? 'warn' : 'danger'} title={title}>
-      {body(clockTime(since, timeZone))}
+      {body(status.wasStoppedAtStart ? appText.atLeast(since) : since)}
     </Banner>
   )
 }

@@ -3,10 +3,10 @@ import type { TerminalStatus } from '#shared/base/system-contract'
 import { type ConnectionState, useConnection } from '../transport'
 import { useTerminal } from './terminal'
 
-/** Whether this till can sell now. If not: why, and since when (an instant or epoch milliseconds). */
+/** Whether this till can sell now. If not: why, and since when if that is known (an instant or epoch milliseconds). */
 export type Selling =
   | { is: 'possible' }
-  | { is: 'stopped' | 'starting' | 'not-connected'; since: string | number }
+  | { is: 'stopped' | 'starting' | 'not-connected'; since: string | number | undefined }
 
 /** Whether selling is possible, as a hook. */
 export function useSelling(): Selling {
@@ -23,7 +23,8 @@ export function sellingNow(): Selling {
 /** A stale replica does not stop selling: the transaction checks every sale. During an election, a sale waits. */
 function sellingOf(connection: ConnectionState, status: TerminalStatus | undefined): Selling {
   if (connection.status === 'connecting') return { is: 'not-connected', since: connection.since }
-  if (status && stoppedPhases.includes(status.phase)) return { is: 'stopped', since: status.since }
+  if (status && stoppedPhases.includes(status.phase))
+    return { is: 'stopped', since: status.wasStoppedAtStart ? undefined : status.since }
   return status?.phase === 'starting' ? { is: 'starting', since: status.since } : { is: 'possible' }
 }
 

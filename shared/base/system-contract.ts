@@ -99,6 +99,8 @@ export const terminalStatus = z.looseObject({
    * the nodes run independently.
    */
   nodesAt: z.looseObject({ terminalId: z.string(), isClosed: z.boolean() }).optional(),
+  /** This till has found selling stopped at its start, so the stop may be older than `since`. */
+  wasStoppedAtStart: z.boolean().optional(),
   /** This till is making room, so the nodes pause on purpose. */
   isMakingRoom: z.boolean().optional(),
   /** The last window was closed while these terminals use this one's nodes. A new window asks for confirmation. */

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path'
 import { kinds as listKinds } from '#shared/imports/entries'
-import { type Command, CommandFailure, type Invocation } from '../command'
+import { isFull } from '../../cluster/model'
+import { type Command, CommandFailure, type Invocation, storeIsFull } from '../command'
 import { fileOf } from '../file-argument'
 import type { Kind, Outcome } from './kind'
 import { exportList } from './lists/export-list'
@@ -57,7 +58,14 @@ ${helpOf(all.map(kind => kind.import))}`,
       all.some(one => flag in one.import.options) && !(flag in kind.import.options)
     const stray = Object.keys(invocation.values).find(isOfOther)
     if (stray) throw new CommandFailure(`--as ${name} has no flag --${stray}.`, 2)
-    return told(name, await kind.import.run(path, invocation), invocation)
+    const outcome = await kind.import
+      .run(path, invocation)
+      .catch(
+        ifFull(
+          'A part of the file may be in already: once there is room, import it again, and the rest follows.',
+        ),
+      )
+    return told(name, outcome, invocation)
   },
 }
 
@@ -71,8 +79,17 @@ export const exportCommand: Command = {
     const kind = kindOf(exports, name, `export takes ${Object.keys(exports).map(exportUsage).join(' | ')}.`)
     const [id = '', path, ...more] = kind.takesId ? given : ['', ...given]
     if (!path || more.length > 0) throw new CommandFailure(`export takes ${exportUsage(name)}.`, 2)
-    return told(name, await kind.run({ id, path: resolve(path) }, invocation), invocation)
+    const outcome = await kind
+      .run({ id, path: resolve(path) }, invocation)
+      .catch(
+        ifFull('No file was written, because the audit trail has to record who exports customers’ data.'),
+      )
+    return told(name, outcome, invocation)
   },
+}
+
+const ifFull = (sentence: string) => (cause: unknown) => {
+  throw isFull(cause) ? new CommandFailure(`${storeIsFull} ${sentence}`, 1, { cause }) : cause
 }
 
 function kindOf<T>(known: Record<string, T>, name: string, usage: string): T {

@@ -138,6 +138,7 @@ export const appText: Catalogue['appText'] = {
       `Seit ${since}. Verkauftes bleibt verkauft. Ein Admin lässt sie mit einem neuen Code wieder zu: am Hauptcomputer unter Cluster → Kassen.`,
     enter: 'Code eingeben',
   },
+  atLeast: time => `mindestens ${time}`,
   'making-room': {
     title: 'Einen Moment: Ein Admin schafft Platz im Speicher',
     body: since =>

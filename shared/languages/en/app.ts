@@ -148,6 +148,8 @@ export const appText = {
       `Since ${since}. What it sold stays sold. An admin can let it in again with a new code from the main computer, under Cluster → Tills.`,
     enter: 'Enter a code',
   },
+  /** Follows "since". */
+  atLeast: (time: string) => `at least ${time}`,
   'making-room': {
     title: 'One moment: an admin is making room in the storage',
     body: (since: string) =>

@@ -41,7 +41,8 @@ function spareOf(house: House): Omit<Answer, 'question'> {
       ? text.three(voters.filter(({ isOn, node }) => isOn && node !== 'stopped').length, voters.length)
       : text[house.way === 'one' ? 'one' : 'copy'](main)
   const { nothing, nothingMore, computers } = healthText.mayFail
-  if (!house.canSell) return { value: nothingMore, evidence, tone: 'danger' }
+  if (house.stop || (house.isShared && !house.canSell))
+    return { value: nothingMore, evidence, tone: 'danger' }
   if (house.mayFail > 0) return { value: computers(house.mayFail), evidence, tone: 'ok' }
   if (house.way === 'three') return { value: nothingMore, evidence, tone: 'warn' }
   return {

@@ -80,7 +80,7 @@ export function CashButton({ bill, currency, tender }: CashButtonProps) {
 
 interface Locked {
   why: keyof typeof counterText.locked
-  since?: string | number
+  since?: string | number | undefined
 }
 
 function whyLocked(bill: Bill, sale: Sale, selling: Selling): Locked | undefined {

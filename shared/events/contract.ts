@@ -52,6 +52,8 @@ const announcedEvent = z.object(
     type: true,
     location: true,
     start: true,
+    end: true,
+    salesUntil: true,
     status: true,
     left: true,
     postponedFrom: true,

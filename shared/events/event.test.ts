@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type Event, isListed, type TicketType, whyNotOnSale } from './event'
+import { type Event, isListed, statusAt, type TicketType, whyNotOnSale } from './event'
 
 const start = '2026-12-01T19:00:00Z'
 const at = (time: string) => Date.parse(`2026-12-01T${time}Z`)
@@ -65,4 +65,13 @@ it.each([
 ])('sells a pass until midnight on a day of %s hours', (_, day, midnight) => {
   const whyNot = (nowMs: number) => whyNotOnSale(event, { ...type, validOn: [day] }, nowMs, 'Europe/Berlin')
   expect([whyNot(Date.parse(midnight) - 1), whyNot(Date.parse(midnight))]).toEqual([undefined, 'ended'])
+})
+
+it('lists an event as closed once its sale has ended', () => {
+  const night = { start: '2026-12-01T03:30:00Z', status: 'on-sale' } as const
+  const at = (time: string) => statusAt(night, Date.parse(`2026-12-01T${time}:00Z`))
+  expect([at('03:35'), at('14:00')]).toEqual(['on-sale', 'closed'])
+  expect(statusAt({ ...night, end: '2026-12-02T03:30:00Z' }, Date.parse('2026-12-01T14:00:00Z'))).toBe(
+    'on-sale',
+  )
 })

@@ -174,6 +174,10 @@ type Timed = Pick<Event, 'start' | 'end' | 'salesUntil'>
 export const salesEndMs = ({ start, end, salesUntil = end }: Timed): number =>
   salesUntil ? Date.parse(salesUntil) : Date.parse(start) + salesAfterStartMs
 
+/** An event's status as a list shows it: closed once its sale has ended. */
+export const statusAt = (event: Timed & Pick<Event, 'status'>, nowMs: number): EventStatus =>
+  event.status === 'on-sale' && nowMs > salesEndMs(event) ? 'closed' : event.status
+
 /** Whether an event's sale would close before it opens. */
 export const isNeverSold = (event: Timed & Pick<Event, 'salesFrom'>): boolean =>
   event.salesFrom !== undefined && Date.parse(event.salesFrom) >= salesEndMs(event)

@@ -3,7 +3,7 @@ import { answersTo } from '#shared/base/folded'
 import { productionOf } from '#shared/events/production-of'
 import { timeZoneNow } from '../../stores/terminal'
 import { terminal } from '../../transport'
-import { dayAndYear } from '../../ui/dates'
+import { dayAndYear, timeOfDay } from '../../ui/dates'
 import { type Found, mostOfAKind } from '../../ui/finder'
 import { productionPath, productionReportPath } from '../../ui/paths'
 import { productionText as text } from '../../ui/text/later'
@@ -24,7 +24,10 @@ export async function findInProgramme(typed: string): Promise<Found[]> {
   const named = [...coming, ...past.filter(({ name }) => answersTo(withoutDate, name))]
   const productions = [...groupedBy(named, productionOf)].flatMap(([id, [next]]) => {
     if (!next) return []
-    const run = { title: next.name, aside: dayAndYear(next.start, timeZoneNow()) }
+    const run = {
+      title: next.name,
+      aside: `${dayAndYear(next.start, timeZoneNow())}, ${timeOfDay(next.start, timeZoneNow())}`,
+    }
     return [
       { ...run, detail: text.card.page, path: productionPath(id) },
       { ...run, detail: text.page.report, path: productionReportPath(id) },

@@ -116,6 +116,9 @@ function Figure({ name, value, note, children }: FigureProps) {
   )
 }
 
+/** Beyond 999%, a percentage tells nobody anything. */
+const mostShown = 9.99
+
 /**
  * The change from the earlier period: an arrow, a percentage and the earlier figure. While the period goes on, the
  * percentage is not about the large figure, so it names its hour instead.
@@ -128,13 +131,14 @@ function Change(props: {
 }) {
   const { now, before = 0, upTo } = props
   const share = changeOf(now, before)
-  if (share === undefined) return null
+  // Until the hour of the first sale is over, "−100%" would stand under a figure that is not zero.
+  if (share === undefined || (upTo && now === 0)) return null
   const Arrow = share < 0 ? ArrowDown : ArrowUp
   return (
     <>
       <span className={classes('font-[550]', share < 0 ? 'text-danger' : 'text-ok')}>
         <Arrow size={12} aria-hidden className="mr-0.5 -mt-0.5 inline" />
-        {shareText(share)}
+        {share > mostShown ? `> ${shareText(mostShown)}` : shareText(share)}
       </span>{' '}
       {upTo ? text.until(upTo.hour) : text.from(props.text(before))}
     </>

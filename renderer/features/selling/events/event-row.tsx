@@ -1,4 +1,5 @@
 import { memo } from 'react'
+import { statusAt } from '#shared/events/event'
 import { useEvent } from '../../../stores/events'
 import { useTimeZone } from '../../../stores/terminal'
 import { eventStanding, fullness } from '../../../till/rules/availability'
@@ -6,6 +7,7 @@ import { classes } from '../../../ui/classes'
 import { shortDay, timeOfDay } from '../../../ui/dates'
 import { Meter } from '../../../ui/meter'
 import { named } from '../../../ui/text'
+import { useNow } from '../../../ui/use-now'
 import { leftText } from './left-text'
 
 export interface EventRowProps {
@@ -20,9 +22,11 @@ export const optionId = (eventId: string) => `event-${eventId}`
 
 /** One event of the list: when, what, how full. Follows its own event only, so that one sale redraws one row. */
 export const EventRow = memo(function EventRow({ eventId, isChosen, isActive, onChoose }: EventRowProps) {
-  const event = useEvent(eventId)
+  const stored = useEvent(eventId)
   const timeZone = useTimeZone()
-  if (!event) return null
+  const now = useNow(60_000)
+  if (!stored) return null
+  const event = { ...stored, status: statusAt(stored, now) }
   const standing = eventStanding(event)
   const time = timeOfDay(event.start, timeZone)
   const left = leftText(event)

@@ -1,3 +1,4 @@
+import { statusAt } from '#shared/events/event'
 import { useEvents } from '../../../stores/events'
 import { timeZoneNow } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
@@ -18,6 +19,7 @@ const events =
     const listed = eventIds
       .filter(eventId => (why[eventId] === undefined) === isNamed)
       .flatMap(eventId => byId.get(eventId) ?? [])
+      .map(event => ({ ...event, status: statusAt(event, Date.now()) }))
       .sort((one, other) => Number(one.status === 'cancelled') - Number(other.status === 'cancelled'))
     const more = listed.length - mostOfAKind
     return listed.slice(0, mostOfAKind).map(({ eventId, name, start, ...places }, n) => ({

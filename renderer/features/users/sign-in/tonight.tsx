@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import type { Welcome } from '#shared/base/system-contract'
 import type { AnnouncedEvent } from '#shared/events/contract'
+import { statusAt } from '#shared/events/event'
 import { inOrder, useProgramme } from '../../../stores/events'
 import { useTerminal } from '../../../stores/terminal'
 import { Brand } from '../../../ui/brand'
@@ -39,7 +40,7 @@ type Listed = AnnouncedEvent & { movedTo?: string }
 function Programme({ now, timeZone, rowsShown }: { now: number; timeZone: string; rowsShown: number }) {
   const programme = useProgramme()
   if (!programme.known) return <div className="grow" />
-  const events = inOrder(programme)
+  const events = inOrder(programme).map(event => ({ ...event, status: statusAt(event, now) }))
   const isToday = (at: string) => dayKey(at, timeZone) === dayKey(now, timeZone)
   const today = events
     .flatMap((event): Listed[] => {

@@ -67,7 +67,7 @@ export const actsText = {
     'paid-back': 'Das Geld jetzt zurückgeben.',
     reprint: 'Alle oder einige. Die alten werden ungültig.',
     refund: 'Alle oder einige Tickets, jede Zahlart.',
-    void: 'Alles, als wäre nie verkauft worden.',
+    void: 'Alles. Der ganze Verkauf wird heute zurückgenommen.',
     exchange: 'Gegen andere Plätze oder Termine.',
     swap: 'Zwei Kunden tauschen Plätze.',
     correct: 'Bar gebucht, mit Karte bezahlt, oder umgekehrt.',

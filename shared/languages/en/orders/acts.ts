@@ -68,7 +68,7 @@ export const actsText = {
     'paid-back': 'Give the money back now.',
     reprint: 'All or some. The old tickets become invalid.',
     refund: 'All or some tickets, any payment method.',
-    void: 'All of it, as if it had never been sold.',
+    void: 'All of it. The whole sale is taken back today.',
     exchange: 'For other seats, another date or an upgrade.',
     swap: 'Two customers swap seats.',
     correct: 'Booked as cash but paid by card, or vice versa.',

@@ -1,4 +1,5 @@
-import { join } from 'node:path'
+import { mkdir, readdir, rm } from 'node:fs/promises'
+import { basename, join } from 'node:path'
 import { z } from 'zod'
 import { id, newId } from '#shared/base/ids'
 import { clusterEvent } from '#shared/cluster/contract'
@@ -97,6 +98,11 @@ export function keptIn(dataDir: string) {
     ),
     /** The highest numbers of shifts, movements, Z reports and settlements that this terminal has seen. */
     givenNumbers: orNothing(keptValue(join(dataDir, 'numbers.json'), 'numbers', lastNumbers)),
+    /** Audit records that the cluster has yet to take. */
+    waitingRecords: keptEach(
+      join(dataDir, 'waiting-records'),
+      z.looseObject({ actor: z.string(), subject: z.string(), action: z.string() }),
+    ),
     /** What the last proof found. */
     proof: keptValue(join(dataDir, 'proof.json'), 'result', proofResult),
     /** The last summary that this terminal wrote, and where. Its day is counted from 1970-01-01. */
@@ -142,6 +148,24 @@ function keptValue<Shape extends z.ZodType>(path: string, field: string, shape: 
   return {
     read: async () => (await record.read())?.[field] as z.infer<Shape> | undefined,
     write: (value: z.input<Shape>) => record.write({ [field]: value }),
+  }
+}
+
+/** A folder with one `keptValue` file for each id. */
+function keptEach<Shape extends z.ZodType>(folder: string, shape: Shape) {
+  const pathOf = (id: string) => join(folder, `${id}.json`)
+  const fileOf = (id: string) => keptValue(pathOf(id), 'value', shape)
+  return {
+    read: (id: string) => fileOf(id).read(),
+    async ids() {
+      const names = await readdir(folder).catch(() => [])
+      return names.filter(name => name.endsWith('.json')).map(name => basename(name, '.json'))
+    },
+    async write(id: string, value: z.input<Shape>) {
+      await mkdir(folder, { recursive: true })
+      await fileOf(id).write(value)
+    },
+    remove: (id: string) => rm(pathOf(id), { force: true }),
   }
 }
 

@@ -1,8 +1,9 @@
-import { mkdtemp, readdir, rm } from 'node:fs/promises'
+import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { ClusterFailure } from '../cluster/model'
+import { keptIn } from '../data-folder'
 import { quietLog as log } from '../testing/log'
 import type { Book, Entry } from './book'
 import { recordLater, recordWhatWaits } from './record-later'
@@ -20,9 +21,8 @@ async function tillWith(...failures: ClusterFailure[]) {
     if (failure) throw failure
     written.push(step.entry)
   }
-  const waiting = async () =>
-    (await readdir(join(ownDir, 'waiting-records'))).filter(name => name.endsWith('.json'))
-  return { book: { administer } as unknown as Book, log, ownDir, written, waiting, failures }
+  const { waitingRecords } = keptIn(ownDir)
+  return { book: { administer } as unknown as Book, log, waitingRecords, written, failures }
 }
 
 it('waits through a full store, and through the restart of its nodes', async () => {
@@ -35,12 +35,12 @@ it('writes after a restart what was waiting before it, and then forgets it', asy
   const till = await tillWith(full, new ClusterFailure('unavailable', 'the till has closed', 'closed'))
   recordLater(till, entry, 20)
   await vi.waitFor(
-    async () => expect([till.failures.length, (await till.waiting()).length]).toEqual([0, 1]),
+    async () => expect([till.failures.length, (await till.waitingRecords.ids()).length]).toEqual([0, 1]),
     5_000,
   )
   expect(till.written).toEqual([])
 
   await recordWhatWaits(till)
-  await vi.waitFor(async () => expect(await till.waiting()).toEqual([]), 5_000)
+  await vi.waitFor(async () => expect(await till.waitingRecords.ids()).toEqual([]), 5_000)
   expect(till.written).toEqual([entry])
 })

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import type { Welcome } from '#shared/base/system-contract'
 import { obtainEtcd } from '../../cluster/local'
-import { defaultCacheDir } from '../../data-folder'
+import { defaultCacheDir, keptIn } from '../../data-folder'
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Computer } from '../../terminal/computer'
 import type { Routes } from '../../terminal/routes'
@@ -22,6 +22,7 @@ export const backupsCapability = capability({
     const { dataDir, home, isInFoyer, health, startAgain } = terminal.computer
     const backups = createBackups({
       ...terminal,
+      waitingRecords: keptIn(terminal.ownDir).waitingRecords,
       dataDir,
       home,
       isInFoyer,

@@ -52,7 +52,7 @@ it('tells the cluster that it was restored at the next start, where the applicat
   const acts = createActs({
     ...till,
     dataDir,
-    ownDir: dataDir,
+    waitingRecords: keptIn(dataDir).waitingRecords,
     home,
     terminalId: till.id,
     clock: systemClock,

@@ -17,7 +17,7 @@ import { checkBackup } from '../../audit/check-backup'
 import { connect } from '../../cluster/connection'
 import { obtainEtcd } from '../../cluster/local'
 import { remove } from '../../cluster/txn'
-import { defaultCacheDir } from '../../data-folder'
+import { defaultCacheDir, keptIn } from '../../data-folder'
 import { keyspace } from '../../keyspace'
 import { fillUp } from '../../testing/full-store'
 import { makeDisk, mayMount } from '../../testing/hanging-disk'
@@ -60,7 +60,7 @@ async function start(
     terminalId: till.id,
     log,
     dataDir: home,
-    ownDir: home,
+    waitingRecords: keptIn(home).waitingRecords,
     isInFoyer: false,
     startAgain() {},
     home: { nodes, runBy: nodes ? 'this-till' : 'others' },

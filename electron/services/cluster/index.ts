@@ -22,7 +22,8 @@ export const clusterCapability = capability({
     const { connection, replica, ownDir, running, backups, log } = terminal
     const { dataDir, home, health, status } = terminal.computer
     const kept = keptIn(ownDir)
-    void recordWhatWaits(terminal)
+    const { waitingRecords } = kept
+    void recordWhatWaits({ ...terminal, waitingRecords })
     const cluster = createClusterPanel({
       ...terminal,
       health,
@@ -30,6 +31,7 @@ export const clusterCapability = capability({
       dataDir,
       fillings: kept.fillings,
       diary: kept.diary,
+      waitingRecords,
       confirmations: status.confirmations,
       openBaskets: () => replica.state.baskets.size,
       closedTill() {

@@ -3,6 +3,7 @@ import type { HouseComputer } from '#shared/computers/house'
 import type { Action } from '#shared/contract/actions'
 import type { Service } from '#shared/contract/service'
 import { untilAnswered } from '../../cluster/until-answered'
+import { keptIn } from '../../data-folder'
 import { refused, requireKeeper } from '../../keeper'
 import { keyspace } from '../../keyspace'
 import type { Terminal } from '../../terminal/capability'
@@ -24,8 +25,12 @@ export function createComputers(
 ): Service<'computers', 'setVotes' | 'setKeepsData' | 'replace' | 'reportStolen' | 'drill'> {
   const { connection, replica, terminalId, invitations, clock, signal } = terminal
   const keeper = () => requireKeeper(home.keeper)
+  const { waitingRecords } = keptIn(terminal.ownDir)
   const record = ({ username }: { username: string }, done: Action) =>
-    recordLater(terminal, { actor: username, subject: keyspace.terminal.key(terminalId), ...done })
+    recordLater(
+      { ...terminal, waitingRecords },
+      { actor: username, subject: keyspace.terminal.key(terminalId), ...done },
+    )
 
   function known(id: string): HouseComputer {
     const computer = keeper()

@@ -19,6 +19,7 @@ export const tillsCapability = capability({
     const kept = keptIn(dataDir)
     const invitations = createInvitations({
       ...terminal,
+      waitingRecords: keptIn(terminal.ownDir).waitingRecords,
       namespace: terminal.connection.namespace,
       home,
       share,

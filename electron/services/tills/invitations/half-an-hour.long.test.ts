@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import type { InvitationsState } from '#shared/tills/invitations-contract'
 import type { InvitedRecord } from '../../../cluster/gateway/invited-record'
+import { keptIn } from '../../../data-folder'
 import { houseForEachTest } from '../../../testing/house-for-each-test'
 import { quietLog as log } from '../../../testing/log'
 import { acceptInvitation } from '../access/accept-invitation'
@@ -48,7 +49,7 @@ beforeEach(async () => {
     share: unasked,
     stepDown: unasked,
     dataDir: 'till',
-    ownDir: 'till',
+    waitingRecords: keptIn('till').waitingRecords,
     store,
     namespace,
     terminalId: 'T01',

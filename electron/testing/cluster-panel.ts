@@ -1,0 +1,79 @@
+import { tmpdir } from 'node:os'
+import { expect, vi } from 'vitest'
+import type { ClusterTask } from '#shared/cluster/contract'
+import { watchHealth } from '../cluster/health'
+import { keptIn } from '../data-folder'
+import { keyspace } from '../keyspace'
+import { createClusterPanel } from '../services/cluster/service'
+import type { WorkOptions } from '../services/cluster/work'
+import { createBook } from '../terminal/book'
+import { systemClock } from '../terminal/clock'
+import { createConfirmations } from '../terminal/confirmations'
+import type { TestCluster } from './cluster'
+import { keptInMemory } from './kept'
+import { quietLog } from './log'
+import { eventually } from './patience'
+
+export const by = { username: 'ines' }
+
+/** A till's panel of the cluster, without the rest of the till. */
+export function openPanel(
+  cluster: TestCluster,
+  terminalId = 'T01',
+  namespace?: string,
+  more: Partial<WorkOptions> = {},
+) {
+  const connection = cluster.connection(namespace, { seed: terminalId })
+  const nameOf = (endpoint: string) =>
+    cluster.nodes.find(node => node.endpoint === endpoint)?.name ?? endpoint
+  const health = watchHealth({ connection, nameOf })
+  health.lookClosely()
+  const panel = createClusterPanel({
+    connection,
+    health,
+    home: { nodes: cluster.local, runBy: 'this-till' },
+    terminalId,
+    clock: systemClock,
+    log: quietLog,
+    book: createBook({ connection, terminalId, clock: systemClock }),
+    confirmations: createConfirmations(systemClock),
+    openBaskets: () => 0,
+    closedTill: () => undefined,
+    backups: () => ({}),
+    dataDir: tmpdir(),
+    waitingRecords: keptIn(tmpdir()).waitingRecords,
+    drillMs: 2_000,
+    fillings: keptInMemory(),
+    diary: keptInMemory(),
+    ...more,
+  })
+  return {
+    connection,
+    health,
+    panel,
+    async run(task: ClusterTask) {
+      await panel.begin(by, task)
+      await vi.waitFor(() => expect(panel.state().task?.phase).not.toBe('running'), 60_000)
+      return panel.state().task
+    },
+    [Symbol.dispose]() {
+      void panel.close()
+      health.close()
+    },
+  }
+}
+
+export const untilKnown = ({ panel }: ReturnType<typeof openPanel>, nodes: number) =>
+  eventually(() => expect(panel.state().nodes.filter(({ answers }) => answers)).toHaveLength(nodes))
+
+export const trail = {
+  /** Expects the task and its user in the audit trail. */
+  async has({ connection }: ReturnType<typeof openPanel>, action: string, detail: object) {
+    await eventually(async () => {
+      const { kvs } = await connection.range(keyspace.audit.prefix('T01'), 'audit:U')
+      expect(kvs.map(kv => keyspace.audit.read(kv))).toContainEqual(
+        expect.objectContaining({ action, actor: 'ines', detail: expect.objectContaining(detail) }),
+      )
+    })
+  },
+}

@@ -10,7 +10,9 @@ const node = (name: string, more: Partial<ClusterNode>): ClusterNode => ({
   ...more,
 })
 const checksOf = (health: Partial<ClusterHealth>, more = {}) =>
-  clusterChecks({ health: () => health, ...more } as Parameters<typeof clusterChecks>[0])
+  clusterChecks({ health: () => health, status: () => ({ phase: 'selling' }), ...more } as Parameters<
+    typeof clusterChecks
+  >[0])
 
 it('names the nodes whose disk is slow by etcd’s own alerts, for a write or for a batch', () => {
   const nodes = [
@@ -33,6 +35,14 @@ it.each([
 ])('says of a file of %s bytes, of 4e9 that it may have: %s', (fileBytes, is) => {
   const space = { usedBytes: 1e8, fileBytes, quotaBytes: 4e9, seenMs: 0 }
   expect(checksOf({ space }).space()).toMatchObject({ is })
+})
+
+it('calls a store full that refuses writes just below its limit', () => {
+  const space = { usedBytes: 3.99e9, fileBytes: 3.99e9, quotaBytes: 4e9, seenMs: 0 }
+  expect(checksOf({ space }, { status: () => ({ phase: 'full' }) }).space()).toEqual({
+    is: 'not-ready',
+    figure: 1,
+  })
 })
 
 it('warns as Health does when the space ends within half a year', () => {

@@ -65,7 +65,8 @@ export function clusterChecks(options: {
       const { space } = health()
       const { fileBytes, quotaBytes, endsWithDisk } = space
       if (fileBytes === undefined || quotaBytes === undefined) return { is: 'ready', state: 'unknown' }
-      const figure = fileBytes / quotaBytes
+      // etcd refuses the write that would exceed the quota, so a full file may be a little smaller.
+      const figure = status().phase === 'full' ? 1 : fileBytes / quotaBytes
       const is = figure > usedShare.most ? 'not-ready' : figure > usedShare.much ? 'mind' : 'ready'
       const lasts = spaceLeft(space)
       if (is === 'ready' && lasts?.isSteady && lasts.isShort)

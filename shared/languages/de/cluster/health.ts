@@ -95,7 +95,10 @@ export const healthText: Catalogue['healthText'] = {
   backup: {
     question: 'Letzte Sicherung?',
     none: 'Nie',
-    failing: { says: 'Es werden keine Sicherungen gemacht', next: 'Die Seite Sicherungen nennt den Grund.' },
+    failing: {
+      says: 'Die letzte Sicherung oder ihre Prüfung schlug fehl',
+      next: 'Die Seite Sicherungen nennt den Grund.',
+    },
     noneWhy: 'Es gibt keine geprüfte Sicherung',
     next: 'Sichern Sie jetzt. Sie können weiter verkaufen.',
     soon: 'Noch keine',

@@ -120,11 +120,11 @@ export const readinessText: Catalogue['readinessText'] = {
             ? healthText.spaceEnds.says(figure)
             : figure >= 1
               ? 'Der Speicher des Hauses ist voll'
-              : `Nur ${Math.floor((1 - figure) * 100)} % des Speichers sind frei`,
-      next: ({ state }) =>
+              : healthText.spaceEnds.little(1 - figure),
+      next: ({ figure = 0, state }) =>
         state === 'disk'
           ? healthText.disk.next
-          : state === 'ends'
+          : state === 'ends' || figure >= 1
             ? 'Ein Admin sieht unter Cluster → Zustand, was zu tun ist.'
             : 'Ein Admin schafft Platz unter Cluster → Wartung. Ist der Speicher voll, stoppt der Verkauf.',
       unanswered: 'Der Speicher ließ sich nicht prüfen',

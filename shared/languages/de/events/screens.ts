@@ -12,7 +12,8 @@ export const eventsText: Catalogue['eventsText'] = {
     coming: 'Keine kommenden Veranstaltungen. Legen Sie eine an, um Tickets zu verkaufen.',
     drafts: 'Es gibt keine Entwürfe.',
     over: 'Noch keine vergangenen Veranstaltungen.',
-    found: text => `Keine Veranstaltung hier passt zu „${text}“.`,
+    found: text =>
+      `Keine Veranstaltung hier passt zu „${text}“. Vielleicht steht sie in einem anderen Reiter.`,
   },
   more: 'Mehr zeigen',
   columns: {

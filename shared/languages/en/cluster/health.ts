@@ -91,7 +91,7 @@ export const healthText = {
   backup: {
     question: 'Last backup?',
     none: 'Never',
-    failing: { says: 'Backups are not being made', next: 'The page Backups says why.' },
+    failing: { says: 'The last backup or its check failed', next: 'The page Backups says why.' },
     noneWhy: 'There is no verified backup',
     next: 'Take one now. You can keep selling.',
     soon: 'Not yet',

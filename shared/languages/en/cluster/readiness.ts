@@ -122,11 +122,11 @@ const checks: Record<ReadinessCheck, CheckText> = {
           ? healthText.spaceEnds.says(figure)
           : figure >= 1
             ? 'The house’s storage is full'
-            : `Only ${Math.floor((1 - figure) * 100)} % of the house’s storage is free`,
-    next: ({ state }) =>
+            : healthText.spaceEnds.little(1 - figure),
+    next: ({ figure = 0, state }) =>
       state === 'disk'
         ? healthText.disk.next
-        : state === 'ends'
+        : state === 'ends' || figure >= 1
           ? 'An admin sees what to do under Cluster → Health.'
           : 'An admin makes room under Cluster → Maintenance. Selling stops when it is full.',
     unanswered: 'The house’s storage could not be checked',

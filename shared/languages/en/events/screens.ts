@@ -13,7 +13,7 @@ export const eventsText = {
     coming: 'No upcoming events. Create one to sell tickets for it.',
     drafts: 'There are no drafts.',
     over: 'No past events yet.',
-    found: (text: string) => `No event here matches “${text}”.`,
+    found: (text: string) => `No event here matches “${text}”. It may be under another tab.`,
   },
   more: 'Show more',
   columns: { start: 'Starts', name: 'Event', type: 'Type', location: 'Where', sold: 'Sold', state: 'Sale' },

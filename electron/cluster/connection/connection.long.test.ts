@@ -136,7 +136,9 @@ describe('a connection', () => {
       // Not `refused`: etcd says the same of the write that went over its quota, which it applied.
       const full = { kind: 'outcome-unknown', reason: 'no-space' }
       await expect(write(connection, 'b')).rejects.toMatchObject(full)
-      await expect(connection.leases.grant(60)).rejects.toMatchObject(full)
+      const known = { ...full, kind: 'refused' }
+      await expect(write(connection, 'b')).rejects.toMatchObject(known)
+      await expect(connection.leases.grant(60)).rejects.toMatchObject(known)
       expect(await connection.get('a')).toMatchObject({ value: 'x' })
       expect(await connection.get('b')).toBeUndefined()
     } finally {

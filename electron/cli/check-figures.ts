@@ -16,7 +16,10 @@ With --json the last line is {"ok","orders","figures","differences":[{"currency"
     const { flags, positionals, io } = invocation
     if (positionals.length > 0)
       throw new CommandFailure(`check-figures takes flags only, not "${positionals[0]}".`, 2)
-    const checked = await withCluster(invocation, checkFigures)
+    const checked = await withCluster(invocation, (connection, log) => {
+      io.err('Working every report out again. With 10,000 orders that takes some minutes.')
+      return checkFigures(connection, log)
+    })
     const ok = checked.differences.length === 0
     if (flags.json) io.out(JSON.stringify({ ok, ...checked }))
     else {

@@ -48,7 +48,10 @@ export function useCurrentBasket(): OpenBasket | undefined {
 export function useLastSale(): LastSale | undefined {
   const own = useTill(state => state.lastSale)
   const recovered = useBaskets(state => state.recovered.at(-1))
-  return useMemo(() => own ?? (recovered && lastSaleOf(recovered, true)), [own, recovered])
+  return useMemo(
+    () => own ?? (recovered && { ...lastSaleOf(recovered, true), earlierAt: recovered.order.startedAt }),
+    [own, recovered],
+  )
 }
 
 /** The progress of the queries about this sale or step, while its answer is lost. */

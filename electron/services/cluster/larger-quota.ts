@@ -38,7 +38,10 @@ export function enlargeQuota(options: WorkOptions): Work {
       const quotaBytes = await quotaAt(connection, endpoint).catch(() => 0)
       const status = (await connection.members()).find(member => member.endpoint === endpoint)
       if (status?.answers && quotaBytes > leastBytes) return { status, quotaBytes }
-      if (performance.now() > giveUpAt) throw new MessageError(coded.cluster.silent(name))
+      if (performance.now() > giveUpAt)
+        throw new MessageError(
+          coded.cluster[status?.answers && quotaBytes > 0 ? 'notRaised' : 'silent'](name),
+        )
       await pause(250)
     }
   }

@@ -141,6 +141,8 @@ export const lastSale = z.object({
   methods: z.array(paymentMethod).default([]),
   /** The answer was lost, and a later check found that the sale was made. */
   checked: z.boolean(),
+  /** When it was made, if that was before the terminal's restart. */
+  earlierAt: z.string().optional(),
   as: z.enum(['cash', 'paid', 'reserved', 'invoice']).default('cash'),
   /** A reservation's end, or an invoice's due date. */
   until: instant.optional(),

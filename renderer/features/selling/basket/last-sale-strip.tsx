@@ -5,7 +5,7 @@ import { undoing, useTill } from '../../../till/page-till'
 import { canBeUndone, type LastSale } from '../../../till/payment/sale'
 import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
-import { dayAndTime, shortDay } from '../../../ui/dates'
+import { dayAndTime, shortDay, timeOfDay } from '../../../ui/dates'
 import { Kbd } from '../../../ui/kbd'
 import { originOfLent } from '../../../ui/order-origin'
 import { orderPath } from '../../../ui/paths'
@@ -42,11 +42,14 @@ export function LastSaleStrip({ sale, hasNext }: { sale: LastSale; hasNext: bool
   )
   const methods = sale.as === 'paid' ? tenderText.paidBy(sale.methods) : ''
   const list = originOfLent(orderId)
+  // Without its time, an earlier sale reads like the answer to the last Enter.
+  const when = sale.earlierAt ? `${timeOfDay(sale.earlierAt, timeZone)} · ` : ''
+  const title = when + titleOf(sale, timeZone)
   if (hasNext)
     return (
       <BriefStrip
         label={counterText.lastSale}
-        title={titleOf(sale, timeZone)}
+        title={title}
         sum={hasChange ? formatMoney(changeMinor, currency) : ''}
         {...{ orderId, number }}
       />
@@ -63,9 +66,7 @@ export function LastSaleStrip({ sale, hasNext }: { sale: LastSale; hasNext: bool
       )}
     >
       <div className={classes('grow basis-0', isLarge ? 'min-w-1/2' : 'min-w-0')}>
-        <p className={classes('font-semibold text-meta', isUnpaid ? 'text-accent' : 'text-ok')}>
-          {titleOf(sale, timeZone)}
-        </p>
+        <p className={classes('font-semibold text-meta', isUnpaid ? 'text-accent' : 'text-ok')}>{title}</p>
         <p className="select-text text-ink-soft text-meta">
           <Link href={orderPath(orderId)} className="underline underline-offset-2 hover:text-ink">
             {number}

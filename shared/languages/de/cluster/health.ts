@@ -74,7 +74,7 @@ export const healthText: Catalogue['healthText'] = {
   confirmation: {
     question: 'Dauer eines Verkaufs?',
     unknown: 'Noch offen',
-    evidence: slowMs => `Das langsamste Prozent der letzten 15 Min. brauchte ${duration(slowMs)}.`,
+    evidence: slowMs => `Probeläufe der letzten 15 Min.; das langsamste Prozent: ${duration(slowMs)}.`,
     unknownWhy: 'Diese Kasse hat zuletzt nichts gemessen.',
   },
   space: {

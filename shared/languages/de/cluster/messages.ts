@@ -41,6 +41,8 @@ export const cluster: Catalogue['messages']['cluster'] = {
   full: 'Der Cluster ist voll. Schaffen Sie zuerst Platz.',
   staysFull:
     'Die Daten des Hauses füllen den Speicher. Bitten Sie den Betreiber Ihres etcd um eine größere Quota, und schaffen Sie dann erneut Platz.',
+  notRaised: name =>
+    `${name} antwortet, hat aber noch die alte Grenze. Starten Sie das Programm auf seinem Computer neu: Jeder Start setzt die Grenze neu.`,
   notAllRaised:
     'Ein Knoten hat nicht rechtzeitig geantwortet und hat noch die alte Grenze. Schaffen Sie erneut Platz.',
   fullAtInviter:

@@ -70,7 +70,7 @@ export const healthText = {
   confirmation: {
     question: 'How fast is a sale?',
     unknown: 'Not known yet',
-    evidence: (slowMs: number) => `The slowest 1 % of the last 15 min took ${duration(slowMs)}.`,
+    evidence: (slowMs: number) => `Test writes of the last 15 min; the slowest 1 % took ${duration(slowMs)}.`,
     unknownWhy: 'This till has not timed a write lately.',
   },
   space: {

@@ -42,6 +42,8 @@ export const cluster = {
   full: 'The cluster is full. Make room first.',
   staysFull:
     'The house’s data fills its storage. Ask whoever runs your etcd for a larger quota, then make room again.',
+  notRaised: (name: string) =>
+    `${name} answers, but its limit has not risen. Restart the application on its computer: each start sets the limit anew.`,
   notAllRaised: 'A node did not answer at its turn, and still has the old limit. Make room again.',
   fullAtInviter:
     'The house’s data fills its storage. Make room at the till that runs the nodes: that doubles the limit.',

@@ -85,7 +85,7 @@ const seatNotSold = z.looseObject({
 export type SeatNotSold = z.infer<typeof seatNotSold>
 
 /**
- * An order search: by order, receipt or invoice number (`T03-000123`, `t3-123`, or `123` for this terminal), a buyer's
+ * An order search: by order, receipt or invoice number (`T03-000123`, `t3-123`, or `123` for any terminal), a buyer's
  * name, e-mail or username, a seat (`Row F 9`, optionally followed by words of the event), a ticket's code or an
  * order's id; or the latest orders. `after` is the previous page's `next`.
  */

@@ -62,6 +62,15 @@ describe('an order is found', () => {
     expect(await numbersFor('0')).toEqual([])
   })
 
+  it('by its digits alone at any terminal, the own one first', async () => {
+    for (const till of [north, south, south]) await sellStanding(till)
+    expect(await numbersFor('2')).toEqual(['T02-000002'])
+    expect((await south.orders.find({ of: { by: 'text', text: '1' } })).rows).toMatchObject([
+      { number: 'T02-000001' },
+      { number: 'T01-000001' },
+    ])
+  })
+
   it('by a number in its note that no order has, as after a restore', async () => {
     const { orderId, number } = await sellStanding(south)
     const other = await sellStanding(south)

@@ -279,7 +279,10 @@ async function byNumber(
   const { connection, terminalId } = options
   const ends = await trailEnds(connection)
   const asked = terminalForm(terminal ?? terminalId)
-  const givers = [...ends].filter(([id]) => terminalForm(id) === asked)
+  const isAsked = ([id]: [string, number]) => terminalForm(id) === asked
+  // Digits alone may be any till's order. `R12` stays this till's receipt, or it would bury the seat of that name.
+  const others = terminal === undefined && kind === 'order' ? [...ends].filter(end => !isAsked(end)) : []
+  const givers = [...[...ends].filter(isAsked), ...others]
   const found = await Promise.all(
     givers.map(async ([id, last]): Promise<Candidate[]> => {
       const record = await recordThatGave(connection, id, kind, n, last)

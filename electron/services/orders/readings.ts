@@ -2,7 +2,7 @@ import { readCollectCode } from '#shared/audience/collect-code'
 import { inEnglish } from '#shared/languages/all'
 import type { NumberKind } from '#shared/orders/numbers'
 
-/** One way of understanding what somebody typed or scanned. `terminal` as it was typed; this one when absent. */
+/** One way of understanding what somebody typed or scanned. `terminal` is as it was typed. */
 export type Reading =
   | { by: 'id'; orderId: string }
   | { by: 'number'; kind: NumberKind; terminal: string | undefined; n: number }

@@ -2,6 +2,7 @@ import { keyspace } from '../../electron/keyspace/index'
 import { expectAccessible } from '../drivers/accessible'
 import { connectTo } from '../drivers/cluster'
 import { countKeys } from '../drivers/counted-keys'
+import { editEvent } from '../drivers/edit-event'
 import { giveGiftCard } from '../drivers/gift-card'
 import { setPin } from '../drivers/supervisor'
 import type { Till } from '../drivers/till'
@@ -384,4 +385,19 @@ test('two customers change seats, and each order says so', inSoak, async ({ coun
   await expect(manager.page.getByText(`Row Q, seat ${another.seats[0]}`, { exact: true })).toBeVisible()
   await expect(orders.timeline).toContainText(`with ${another.number}`)
   await manager.page.close()
+})
+
+test('the exchange of a ticket of years ago begins at the performance that is being sold', async ({
+  counter,
+  till,
+}) => {
+  const { number } = await sell(counter, back, 1)
+  const edit = await editEvent(till, counter.page)
+  try {
+    await counter.openEvent('Night Freight')
+    await edit.event(own => ({ ...own, start: '2021-03-03T19:30:00.000Z' }))
+    await beginExchange(counter, number, 'Night Freight')
+  } finally {
+    await edit.back()
+  }
 })

@@ -145,7 +145,8 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
     const [first] = meant
     // While the customer before is still served, the counter stays at her performance.
     const isBegun = first && exchanging.begin(view.order, given) && exchangeInForce(useExchange.getState())
-    if (isBegun) navigate(counterPath(first.eventId))
+    const isOver = view.over?.some(({ eventId }) => eventId === first?.eventId)
+    if (isBegun && !isOver) navigate(counterPath(first.eventId))
     else navigate('/counter')
   }
 

@@ -4,14 +4,7 @@ import { named } from '../../../ui/text'
 import { reportsText } from '../../../ui/text/later'
 import type { Asked } from '../rules/asked'
 import { chosenIn } from '../rules/choices'
-import {
-  type Days,
-  daysOf,
-  type NamedPeriod,
-  namedPeriods,
-  type Period,
-  pastMonthsAndQuarters,
-} from '../rules/days'
+import { type Days, daysOf, type NamedPeriod, namedPeriods, type Period, pastPeriods } from '../rules/days'
 import { daysText } from '../rules/period-text'
 import { monthsText } from '../rules/value-text'
 import { CurrencyField } from './currency-field'
@@ -112,11 +105,11 @@ export function FilterBar({
 const own = 'own'
 const keyOf = ({ from, until }: Days) => `${from}/${until}`
 
-/** A named period, a month or a quarter that is over, or two days. */
+/** A named period, a month, quarter or year that is over, or two days. */
 export function PeriodField(props: { period: Period; today: string; onPeriod(period: Period): void }) {
   const { period, today, onPeriod } = props
   const isOwn = typeof period === 'object'
-  const listed = new Map(pastMonthsAndQuarters(today).map(days => [keyOf(days), days]))
+  const listed = new Map(pastPeriods(today).map(days => [keyOf(days), days]))
   function periodOf(value: string): Period {
     // Custom dates start as the days shown, or as today if the period was "everything".
     if (value === own) return daysOf(period === 'everything' ? 'today' : period, today)

@@ -14,17 +14,20 @@ export interface Paced {
   rows: readonly ReportRow[]
 }
 
+/** Refunds that come later than this after the last night share one point, so that they do not squeeze the run. */
+const daysDrawnAfter = 30
+
 const daysAt = columnOf('run-pace', 'days').at
 const daysToGo = ({ firstNight }: Run, day: string) => lengthOf({ from: day, until: firstNight }) - 1
 const daysIn = (paced: Paced | undefined) => paced?.rows.map(row => Number(row[daysAt])) ?? []
 
-/** The share of a run that was sold so many days before its first night. */
-const shareSoldBy = (rows: Paced['rows'], days: number): number =>
-  Number(rows.findLast(row => Number(row[daysAt]) >= days)?.[columnOf('run-pace', 'full').at] ?? 0)
+/** What a run had reached so many days before its first night. */
+const totalBy = (rows: Paced['rows'], figure: PaceFigure, days: number): number =>
+  Number(rows.findLast(row => Number(row[daysAt]) >= days)?.[columnOf('run-pace', figure).at] ?? 0)
 
 /** Judges a run against another by the share sold, because a longer run is nearly always ahead in money and tickets. */
 export function standingOn(days: number, own: Paced['rows'], other: Paced['rows']): string {
-  const [now, then] = [shareSoldBy(own, days), shareSoldBy(other, days)]
+  const [now, then] = [totalBy(own, 'full', days), totalBy(other, 'full', days)]
   const [nowText, thenText] = [shareText(now), shareText(then)]
   const standing = nowText === thenText ? 'even' : now > then ? 'ahead' : 'behind'
   return `${runsText.pace.point(days)}: ${runsText.pace.standing[standing](nowText, thenText)}.`
@@ -32,14 +35,8 @@ export function standingOn(days: number, own: Paced['rows'], other: Paced['rows'
 
 /** A day without a sale repeats the total. Days that are still to come have none. */
 function totalsOn(axis: readonly number[], paced: Paced, figure: PaceFigure, today: string) {
-  const { at } = columnOf('run-pace', figure)
-  const totals = new Map(paced.rows.map(row => [row[daysAt], Number(row[at])]))
   const reached = Math.min(daysToGo(paced.run, today), ...daysIn(paced))
-  let total = 0
-  return axis.map(days => {
-    total = totals.get(days) ?? total
-    return days < reached ? null : total
-  })
+  return axis.map(days => (days < reached ? null : totalBy(paced.rows, figure, days)))
 }
 
 /**
@@ -54,11 +51,15 @@ export function pacePoints(
 ): (ChartPoint & { days: number })[] {
   const { run } = own
   const from = Math.max(0, ...daysIn(own), ...daysIn(other)) + 1
-  const to = Math.min(daysToGo(run, run.lastNight), ...daysIn(own))
+  const lastNight = daysToGo(run, run.lastNight)
+  const to = Math.min(lastNight, ...daysIn(own).filter(days => days >= lastNight - daysDrawnAfter))
   const axis = Array.from({ length: from - to + 1 }, (_, n) => from - n)
+  const latest = Math.min(...daysIn(own))
+  if (latest < to) axis.push(latest)
   const before = other && totalsOn(axis, other, figure, today)
-  return totalsOn(axis, own, figure, today).map((value, n) => {
-    const days = from - n
+  const values = totalsOn(axis, own, figure, today)
+  return axis.map((days, n) => {
+    const value = values[n] ?? null
     const period = { from: firstDay, until: plusDays(run.firstNight, -days) }
     return {
       days,

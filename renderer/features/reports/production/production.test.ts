@@ -68,6 +68,16 @@ it('follows a single date until its last refund', () => {
   expect(points.map(({ value }) => value)).toEqual([0, 12, 12, 10])
 })
 
+it('gathers refunds that came long after the last night in one last point', () => {
+  const points = pacePoints(paced(play, [0, 12], [-1, 11], [-90, 10], [-200, 9]), undefined, 'sold', today)
+  expect(points.map(({ label, value }) => [label, value])).toEqual([
+    ['1 day before', 0],
+    ['First night', 12],
+    ['1 day after', 11],
+    ['200 days after', 9],
+  ])
+})
+
 it('calls a larger run behind when it took more but is emptier', () => {
   const rows = (sold: number, full: number) => [
     Object.assign(['', '', 2, sold, sold, sold], { [columnOf('run-pace', 'full').at]: full }),

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { daysBefore, daysOf, houseMoment, pastMonthsAndQuarters } from './days'
+import { daysBefore, daysOf, houseMoment, pastPeriods } from './days'
+import { monthsText } from './value-text'
 
 // Friday, the 20th of November.
 const today = '2026-11-20'
@@ -27,7 +28,13 @@ describe('a period', () => {
     ['2026-12-31', '2026-07-01', '2026-09-30'],
     ['2027-01-01', '2026-10-01', '2026-12-31'],
   ])('offers on %s the quarter from %s until %s as the latest', (day, from, until) => {
-    expect(pastMonthsAndQuarters(day)[12]).toEqual({ from, until })
+    expect(pastPeriods(day)[12]).toEqual({ from, until })
+  })
+
+  it('offers the years before the last one, so that ten years have a name', () => {
+    const years = pastPeriods('2027-01-03').slice(16)
+    expect(years[0]).toEqual({ from: '2025-01-01', until: '2025-12-31' })
+    expect(years.map(monthsText).join(' ')).toBe('2025 2024 2023 2022 2021 2020 2019 2018')
   })
 
   it('begins a week on Monday, on a Sunday too', () => {

@@ -110,11 +110,13 @@ export function wholeMonthsIn({ from, until }: Days): number | undefined {
   return isWhole ? numberOf(until) - numberOf(from) + 1 : undefined
 }
 
-/** The last twelve months that are over, and then the last four quarters. */
-export function pastMonthsAndQuarters(today: string): Days[] {
-  const intoQuarter = (Number(today.slice(5, 7)) - 1) % 3
+/** The last twelve months that are over, the last four quarters, and eight years before the last one. */
+export function pastPeriods(today: string): Days[] {
+  const month = Number(today.slice(5, 7))
+  const intoQuarter = (month - 1) % 3
   return [
     ...Array.from({ length: 12 }, (_, n) => monthsUntil(today, 1, n + 1)),
     ...Array.from({ length: 4 }, (_, n) => monthsUntil(today, 3, intoQuarter + 1 + 3 * n)),
+    ...Array.from({ length: 8 }, (_, n) => monthsUntil(today, 12, month + 12 * (n + 1))),
   ]
 }

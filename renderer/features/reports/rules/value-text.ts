@@ -77,11 +77,13 @@ const shortMonths = new Intl.DateTimeFormat(format.locale, {
   timeZone: 'UTC',
 })
 
-/** Whole months: `November 2026`, `Jan – Mar 2026`. */
-export const monthsText = ({ from, until }: Days) =>
-  from.slice(0, 7) === until.slice(0, 7)
-    ? monthText(from)
-    : shortMonths.formatRange(Date.parse(from), Date.parse(until))
+/** Whole months: `November 2026`, `Jan – Mar 2026`, `2026`. */
+export function monthsText({ from, until }: Days): string {
+  const year = from.slice(0, 4)
+  if (from === `${year}-01-01` && until === `${year}-12-31`) return year
+  if (from.slice(0, 7) === until.slice(0, 7)) return monthText(from)
+  return shortMonths.formatRange(Date.parse(from), Date.parse(until))
+}
 
 /** A minus as wide as a figure, so that columns stay in line. */
 const withMinus = (text: string) => text.replace('-', '−')

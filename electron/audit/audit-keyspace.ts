@@ -32,20 +32,24 @@ export interface AuditResult {
   leftOpen?: LeftOpen | undefined
 }
 
+/** How a caller follows an audit, and slows it down. */
+export interface AuditPace {
+  /** Called after each page with the number of keys read so far, and of all keys. */
+  onProgress?(keys: number, total: number): void
+  giveWay?: GiveWay | undefined
+}
+
 /**
  * Reads the whole namespace at one revision (default: the newest) and checks every rule. It shares only key names and
  * value schemas with the code that wrote the data. It needs less than a kilobyte of memory per key.
- * @param onProgress called after each page with the number of keys read so far.
  * @throws ClusterFailure `compacted` when the cluster has forgotten that revision.
  */
 export async function auditKeyspace(
   connection: Connection,
-  options: {
+  options: AuditPace & {
     revision?: number | undefined
     /** What terminals show at that revision. */
     shown?: readonly StoredShown[]
-    onProgress?(keys: number): void
-    giveWay?: GiveWay | undefined
   } = {},
 ): Promise<AuditResult> {
   const startedAt = performance.now()
@@ -58,7 +62,7 @@ export async function auditKeyspace(
   for await (const page of connection.pages('', { revision })) {
     for (const kv of page.kvs) for (const violation of read(kv)) violations.push(violation)
     keys += page.kvs.length
-    options.onProgress?.(keys)
+    options.onProgress?.(keys, Math.max(keys, newest.count))
     await options.giveWay?.()
   }
   facts.leasesOver = await findLeasesOver(connection, facts)

@@ -19,11 +19,9 @@ const tell = workFor<CheckQuestion, CheckAnswer>(
 async function answer({ beside, ...backup }: CheckQuestion): Promise<CheckAnswer> {
   const selling = beside && connect({ ...beside, seed: `check-${process.pid}`, log })
   try {
-    const { revision, keys, orders, violations, house } = await checkBackup(
-      backup,
-      log,
-      selling && givingWay(selling),
-    )
+    const { revision, keys, orders, violations, house } = await checkBackup(backup, log, {
+      giveWay: selling && givingWay(selling),
+    })
     return { found: { revision, keys, orders, violations: violations.length, house } }
   } catch (error) {
     if (error instanceof BackupFailure)

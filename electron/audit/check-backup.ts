@@ -5,8 +5,7 @@ import type { EtcdBinary } from '../cluster/local'
 import type { Connection } from '../cluster/model'
 import { keyspace } from '../keyspace'
 import type { Log } from '../logging/log'
-import { type AuditResult, auditKeyspace } from './audit-keyspace'
-import type { GiveWay } from './giving-way'
+import { type AuditPace, type AuditResult, auditKeyspace } from './audit-keyspace'
 import { type HouseInBackup, readHouseInBackup } from './house-marks'
 
 /** What is needed to try a backup out. */
@@ -29,10 +28,10 @@ type Checked = AuditResult & { house: HouseInBackup }
 export async function checkBackup(
   { path, isNew, ...how }: BackupToCheck,
   log: Log,
-  giveWay?: GiveWay,
+  pace: AuditPace = {},
 ): Promise<Checked> {
   const check = async (copy: Connection): Promise<Checked> => ({
-    ...(await auditKeyspace(copy, { giveWay })),
+    ...(await auditKeyspace(copy, pace)),
     leftOpen: undefined,
     house: await readHouseInBackup(copy),
   })

@@ -26,15 +26,10 @@ async function proveOnce(
 ): Promise<ProofResult> {
   const everywhere = await askTerminals(connection, log)
   const at = new Date().toISOString()
-  // Every kind of key sorts before '~'.
-  const { count: total } = await connection.range('', '~', {
-    revision: everywhere?.revision,
-    countOnly: true,
-  })
   const audited = await auditKeyspace(connection, {
     ...everywhere,
     giveWay: givingWay(connection),
-    onProgress: done => onProgress(done, total),
+    onProgress,
   })
   const { revision, seconds, kept, violations, leftOpen, ...counts } = audited
   const found: Partial<Record<ProofTopic, number>> = {}

@@ -1,4 +1,4 @@
-import type { HouseMoment } from '#shared/base/business-day'
+import { type HouseMoment, remembering } from '#shared/base/business-day'
 import { asListed, tillElsewhere } from '#shared/orders/elsewhere'
 import type { Order } from '#shared/orders/order'
 import type { ReportName } from '#shared/reports/reports'
@@ -27,7 +27,8 @@ interface Books {
   when(dated: Dated): HouseMoment
 }
 
-export const dayName = ({ day }: HouseMoment): string => new Date(day * 86_400_000).toISOString().slice(0, 10)
+const nameOfDay = remembering(day => new Date(day * 86_400_000).toISOString().slice(0, 10))
+export const dayName = ({ day }: HouseMoment): string => nameOfDay(day)
 
 /** The tax in a sum that includes it. */
 export const includedTax = (grossMinor: number, basisPoints: number): number =>

@@ -32,19 +32,22 @@ export interface Difference extends Omit<Compared, 'report'> {
   orders: string[]
 }
 
+type OnProgress = (done: number, total: number) => void
+
 /** Summaries are checked for this many of the latest days with a sale. */
 const summaryDays = 7
 /** Limits how many differences are traced, and to how many orders each: tracing reads the reports many times. */
 export const traced = { differences: 5, orders: 3 }
 
 /** Works the reports, the drawers and the accounts out again from what is stored. Compares figure by figure. */
-export const checkFigures = (connection: Connection, log: Log) =>
-  withCopyNow(connection, log, copy => checkCopy(connection, copy))
+export const checkFigures = (connection: Connection, log: Log, onProgress?: OnProgress) =>
+  withCopyNow(connection, log, copy => checkCopy(connection, copy, onProgress))
 
 /** Like `checkFigures`, for a copy that is at hand. Tracing a difference takes orders out of it. */
 export async function checkCopy(
   connection: Connection,
   copy: Copy,
+  onProgress?: OnProgress,
 ): Promise<{ orders: number; figures: number; differences: Difference[] }> {
   const stored = await storedAt(connection, copy.revision)
   const all = stored.orders
@@ -58,7 +61,10 @@ export async function checkCopy(
     ...days.map(day => ({ currency, day })),
   ])
   let compared: Compared[] = []
-  for (const scope of scopes) compared = compared.concat(await compare(copy, stored, scope, inScope(scope)))
+  for (const [done, scope] of scopes.entries()) {
+    onProgress?.(done, scopes.length)
+    compared = compared.concat(await compare(copy, stored, scope, inScope(scope)))
+  }
 
   const differences = compared.filter(isWrong).map((own): Difference => ({ ...own, orders: [] }))
   for (const wrong of differences.slice(0, traced.differences)) {

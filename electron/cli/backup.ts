@@ -10,6 +10,7 @@ import { reportBackup } from './audit/report'
 import { withCluster } from './cluster-access'
 import type { Command } from './command'
 import { checkTarget, fileOf } from './file-argument'
+import { progressLines } from './progress'
 
 /** `cli backup FILE`: saves the whole cluster to one file and verifies that file. */
 export const backupCommand: Command = {
@@ -36,11 +37,10 @@ With --json the last line is {"ok","revision","keys","bytes"}.`,
         onProgress: step => io.err(englishOf(step)),
       })
       const { namespace, credentials } = connection.access
-      const checked = await checkBackup(
-        { path, binary, namespace, credentials, isNew: true },
-        log,
-        givingWay(connection),
-      )
+      const checked = await checkBackup({ path, binary, namespace, credentials, isNew: true }, log, {
+        giveWay: givingWay(connection),
+        onProgress: progressLines(io, 'Verifying'),
+      })
       // The check writes the file again if the house has erased somebody, so only now is its size known.
       const { size: bytes } = await stat(path)
       io.err(`Wrote ${(bytes / 1e6).toFixed(1)} MB to ${path}.`)

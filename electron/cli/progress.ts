@@ -1,4 +1,5 @@
 import { Presets, SingleBar } from 'cli-progress'
+import type { Io } from './command'
 
 export interface Progress {
   /** Shows how much of the total is `done`, and how many keys have been written. */
@@ -21,5 +22,17 @@ export function showProgress(total: number): Progress {
   return {
     update: (done, keys) => bar.update(done, { keys }),
     close: () => bar.stop(),
+  }
+}
+
+const lineEveryMs = 10_000
+
+/** Tells how far a long check is, in a line every ten seconds. A short one says nothing. */
+export function progressLines(io: Io, doing: string): (done: number, total: number) => void {
+  let toldAt = performance.now()
+  return (done, total) => {
+    if (performance.now() - toldAt < lineEveryMs) return
+    toldAt = performance.now()
+    io.err(`${doing}: ${Math.floor((100 * done) / total)} %`)
   }
 }

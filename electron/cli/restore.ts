@@ -29,6 +29,7 @@ import { withCluster } from './cluster-access'
 import { type Command, CommandFailure, type Invocation } from './command'
 import { hasStarted, houseWhen, withKeeper } from './computers/with-keeper'
 import { fileOf } from './file-argument'
+import { progressLines } from './progress'
 
 /** `cli restore FILE`: rebuilds a data folder's own cluster from a backup. */
 export const restoreCommand: Command = {
@@ -112,7 +113,9 @@ async function prepare(path: string, { flags, io }: Pick<Invocation, 'flags' | '
       onProgress: step => io.err(englishOf(step)),
     })
     io.err('Restoring it to a temporary cluster first, to verify it')
-    const checked = await checkBackup({ path, binary, namespace, credentials }, log)
+    const checked = await checkBackup({ path, binary, namespace, credentials }, log, {
+      onProgress: progressLines(io, 'Verifying'),
+    })
     const lastDir = join(dataDir, await lastTillFolder(dataDir, (await readAccess(dataDir))?.folder))
     if ((await belongsTo(checked.house, lastDir, log)) === false)
       io.err(

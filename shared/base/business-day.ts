@@ -70,7 +70,8 @@ const weekdayOf = (day: number) => modulo(day + firstWeekday - 1, 7) + 1
 /** Never negative, even for the negative day numbers before 1970. */
 const modulo = (n: number, by: number) => ((n % by) + by) % by
 
-function remembering<T>(ask: (n: number) => T): (n: number) => T {
+/** Asks once for each number, such as that of a day. */
+export function remembering<T>(ask: (n: number) => T): (n: number) => T {
   const known = new Map<number, T>()
   return n => {
     if (known.has(n)) return known.get(n) as T

@@ -6,6 +6,7 @@ import type { Connection } from '../../cluster/model'
 import type { Log } from '../../logging/log'
 import { withCluster } from '../cluster-access'
 import { type Command, CommandFailure } from '../command'
+import { progressLines } from '../progress'
 import { reportLines, terminalLines } from './report'
 
 const nobody = { same: [], differ: [], silent: [] }
@@ -30,8 +31,10 @@ With --terminals it also has "terminals":{"same":["T01"],"differ":[],"silent":[]
     if (positionals.length > 0)
       throw new CommandFailure(`audit takes flags only, not "${positionals[0]}".`, 2)
     const asked = revisionOf(values.revision)
-    const onProgress = () => {
+    const tell = progressLines(io, 'Reading the data')
+    const onProgress = (keys: number, total: number) => {
       if (signal.aborted) throw new CommandFailure('Stopped before everything was read.')
+      tell(keys, total)
     }
     if (asked !== undefined && values.terminals)
       throw new CommandFailure(

@@ -1,0 +1,15 @@
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { progressLines } from './progress'
+
+it('tells a long check’s share every ten seconds, and not before', () => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const io = { out: vi.fn(), err: vi.fn() }
+  const tell = progressLines(io, 'Reading')
+  for (let second = 1; second <= 25; second++) {
+    vi.advanceTimersByTime(1_000)
+    tell(second, 25)
+  }
+  expect(io.err.mock.calls.flat()).toEqual(['Reading: 40 %', 'Reading: 80 %'])
+  expect(io.out).not.toHaveBeenCalled()
+})

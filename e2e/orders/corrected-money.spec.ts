@@ -1,5 +1,6 @@
 import { countKeys } from '../drivers/counted-keys'
 import { setPin } from '../drivers/supervisor'
+import { temporaryDataDir } from '../drivers/till'
 import { expect, test } from '../fixtures'
 import { openCounter } from '../pages/counter-page'
 import { OrdersPage } from '../pages/orders-page'
@@ -75,4 +76,40 @@ test('an exchange says that money goes back on the card only until that is confi
   await press('Shift+F10')
   await expect(page.getByText('€8.00 was given back')).toBeVisible()
   await expect(page.getByText('goes back on the card')).toBeHidden()
+})
+
+test('the reminder of a card refund comes back after a power cut, with a warning', async ({
+  till,
+  startTill,
+}) => {
+  const folder = await temporaryDataDir()
+  const options = { endpoints: till.endpoints, dataDir: folder.dataDir }
+  const title = 'Refund €16.00 at the card terminal'
+  const first = await startTill(options)
+  const counter = await openCounter(first)
+  const { press } = countKeys(counter.page)
+  await counter.openEvent(event)
+  await press('F1', 'F9')
+  await expect(counter.tender).toContainText('into the card terminal')
+  await press('Enter')
+  const number = await counter.orderNumber()
+  await counter.lastSale.getByRole('link').click()
+  await expect(new OrdersPage(counter.page).acts).toContainText('Void')
+  await press('Alt+v', 'Enter')
+  await expect(counter.page.getByText(title, { exact: true })).toBeVisible()
+  await first.kill()
+
+  const again = await startTill(options)
+  const { page } = await openCounter(again)
+  const task = page.getByText(title, { exact: true })
+  await expect(task).toBeVisible()
+  await expect(page.getByText(`Order ${number}, from before the restart`)).toBeVisible()
+  await page.keyboard.press('Shift+F10')
+  await expect(task).toBeHidden()
+  const orders = new OrdersPage(page)
+  await orders.open()
+  await orders.openOrder(number)
+  await expect(page.getByRole('main')).toContainText('Given back, card')
+  await again.stop()
+  await folder.remove()
 })

@@ -42,6 +42,7 @@ export function answersIn(state: State): Record<string, unknown> {
           })),
       })),
     'audienceDesk.left': { orders: [] },
+    'cardTerminal.unconfirmed': { refunds: [] },
     ...answers,
     'events.programme': answers['events.feed'],
     'reports.settlements': { settlements: [], letterhead: ['Hafenweg 12, Kiel'] },

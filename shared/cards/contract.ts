@@ -4,6 +4,7 @@ import { amountMinor, currency } from '../base/money'
 import { feedOf, reads, resume, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { cardOutcome, cardStatus, cardTerminalSettings, notDone } from './card-terminal'
+import { refundByHand } from './refund-by-hand'
 
 /** Money that the books have given back, or that was charged for nothing, and that the card has not got yet. */
 const owed = z.looseObject({
@@ -61,6 +62,13 @@ export const cardTerminalContract = {
   giveBack: reads('cashier').input(task).output(cardOutcome).errors(refusing('NOT_FOUND', 'DISK_FAILED')),
   /** Notes that what was owed has reached the card without the till. */
   givenByHand: reads('cashier').input(task).output(z.looseObject({})).errors(refusing('DISK_FAILED')),
+  /**
+   * The card refunds of this till's last steps before its start that nobody has confirmed. Only the first page that asks
+   * gets them, so that no two cashiers key them in.
+   */
+  unconfirmed: reads('cashier')
+    .input(nothing)
+    .output(z.looseObject({ refunds: z.array(refundByHand) })),
   /** Tries the receipts again that were not printed. */
   printAgain: reads('cashier').input(nothing).output(z.looseObject({})),
 

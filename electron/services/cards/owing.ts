@@ -1,10 +1,7 @@
-import { isAction, orderActionNames } from '#shared/contract/actions'
-import { isRefusal } from '#shared/contract/refusals'
 import type { Order } from '#shared/orders/order'
-import { lastRecords } from '../../terminal/last-records'
 import type { Uses } from '../../terminal/uses'
-import { orderIdIn, readOrder } from '../orders'
-import { type CardJournal, isDone, keptMs } from './journal'
+import { type CardJournal, isDone } from './journal'
+import { recordsWithThisDevice, stepsIn } from './last-steps'
 import { backOfPayment, type MoneyBack, moneyBackOf } from './money-back'
 
 interface OwingOptions extends Uses<'book' | 'connection' | 'terminalId' | 'clock'> {
@@ -12,12 +9,9 @@ interface OwingOptions extends Uses<'book' | 'connection' | 'terminalId' | 'cloc
   onChange(): void
 }
 
-/** A step reaches the journal within moments. Only one whose answer was lost can have many records after it. */
-const recordsRead = 200
-
 /** Notes in the journal what cards are to get back, each amount once. It sends nothing to the terminal. */
 export function createOwing(options: OwingOptions) {
-  const { connection, journal, clock, onChange } = options
+  const { journal, onChange } = options
 
   /** @returns the ids of the tasks that the journal did not have yet */
   async function owe({ orderId, number, currency }: Order, all: MoneyBack[]): Promise<string[]> {
@@ -44,25 +38,11 @@ export function createOwing(options: OwingOptions) {
   /** What a step has booked as given back to cards. */
   const booked = (order: Order, operationId: string) => owe(order, moneyBackOf(order, operationId))
 
-  /** What the last steps before a crash owe. Steps from before the terminal was set up were given back by hand. */
+  /** What the last steps before a crash owe. */
   async function recover() {
-    const records = await lastRecords(options, recordsRead)
-    const driven = records.slice(
-      records.findLastIndex(({ action }) => isAction(action, 'card-device-set')) + 1,
-    )
-    for (const { action, at, subject, detail } of driven) {
-      const { operationId } = detail
-      const isStep = isAction(action, ...orderActionNames) && typeof operationId === 'string'
-      if (!isStep || Date.parse(at) < clock.now() - keptMs) continue
-      const order = await readOrder(connection, orderIdIn(subject)).catch(unlessRefused)
-      if (order) await Promise.all([disowned(order), booked(order, operationId)])
-    }
+    for await (const { order, operationId } of stepsIn(options, await recordsWithThisDevice(options)))
+      await Promise.all([disowned(order), booked(order, operationId)])
   }
 
   return { disowned, booked, recover }
-}
-
-/** One order that is gone or unreadable must not keep the till from starting. */
-function unlessRefused(error: unknown): undefined {
-  if (!isRefusal(error, 'NOT_FOUND') && !isRefusal(error, 'UNREADABLE')) throw error
 }

@@ -7,6 +7,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { ProcedureName, Service } from '#shared/contract/service'
 import { openCard } from '#shared/orders/order-rules'
 import { hasReceiptPrinter } from '#shared/paper/till-printers'
+import type { AuditRecord } from '../../keyspace'
 import { Feed, houseCurrency } from '../../replica'
 import type { Actor } from '../../terminal/book'
 import { hostOf } from '../../terminal/hosted'
@@ -18,6 +19,7 @@ import type { DoneStep } from '../selling'
 import { recordDays } from './closed-days'
 import { lastMovedAt, openDayMinor, reversible, withSignOf } from './day'
 import { type Entry, isOwed, openCardJournal } from './journal'
+import { recordsWithThisDevice, unconfirmedIn } from './last-steps'
 import { moneyBackIn, paysBack } from './money-back'
 import { createOwing } from './owing'
 import { createReceipts } from './receipts'
@@ -56,6 +58,8 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
   const closing = new AbortController()
   const epoch = randomUUID()
   let changes = 0
+  /** The last records before this start, until a page has been told of their card refunds. */
+  let beforeStart: AuditRecord[] = []
   const onChange = () => desk.publish(++changes, now())
 
   const till = () => replica.state.terminals.get(terminalId)
@@ -138,6 +142,7 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
     after: done => void follow(done).catch(failed),
     async recover() {
       if (settings()) await owing.recover()
+      else beforeStart = await recordsWithThisDevice(options)
       record(journal.all())
     },
     charge: ({ orderId, paymentId, once }) =>
@@ -154,6 +159,11 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
       if (!entry || !isOwed(entry) || tasks.running()?.taskId === taskId) return
       await journal.put({ ...entry, isByHand: true })
       onChange()
+    },
+    async unconfirmed() {
+      const refunds = await unconfirmedIn(options, beforeStart)
+      const isFirst = beforeStart.splice(0).length > 0
+      return { refunds: isFirst ? refunds : [] }
     },
     printAgain: receipts.again,
     async endOfDay(by, { operationId: taskId }) {

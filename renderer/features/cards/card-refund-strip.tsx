@@ -1,12 +1,7 @@
 import { useEffect } from 'react'
+import { refundByHandOf } from '#shared/cards/refund-by-hand'
 import type { OrderView } from '#shared/orders/find-orders'
-import {
-  type CardRefund,
-  dueToCardsMinor,
-  forgetCardRefund,
-  noteCardRefund,
-  useCardRefunds,
-} from '../../stores/card-refunds'
+import { type CardRefund, forgetCardRefund, remindOf, useCardRefunds } from '../../stores/card-refunds'
 import { followFeed } from '../../stores/follow-feed'
 import { notify, useNotice } from '../../till/page-till'
 import { terminal } from '../../transport'
@@ -32,14 +27,15 @@ export function CardRefundStrip() {
 
 function OneRefund({ refund }: { refund: CardRefund }) {
   useHelpTopic('counter/after-the-sale#give-money-back-to-a-card')
-  const { orderId, operationId, only, number, amountMinor, currency } = refund
+  const { orderId, operationId, only, number, amountMinor, currency, isFromBefore } = refund
+  const why = isFromBefore ? text.fromBefore : text.why
   const more = useCardRefunds(({ refunds }) => refunds.length - 1)
   useEffect(() => {
     // It may be confirmed or corrected on the order's page, at any till.
     const look = ({ order }: OrderView) => {
-      const dueMinor = dueToCardsMinor(order, only)
-      if (dueMinor === 0) forgetCardRefund(only)
-      else if (dueMinor !== amountMinor) noteCardRefund(order, only)
+      const due = refundByHandOf(order, only)
+      if (!due) forgetCardRefund(only)
+      else if (due.amountMinor !== amountMinor) remindOf({ ...due, isFromBefore })
     }
     return followFeed({
       open: (_resume, signal) => terminal.orders.view({ orderId }, { signal }),
@@ -47,7 +43,7 @@ function OneRefund({ refund }: { refund: CardRefund }) {
       onChange: look,
       onRefused: () => forgetCardRefund(only),
     })
-  }, [orderId, only, amountMinor])
+  }, [orderId, only, amountMinor, isFromBefore])
   const { state, busy, run } = useAction(async () => {
     if (performance.now() - confirmedAt < bounceMs) return
     await terminal.orders.paidBack({ orderId, operationId, only })
@@ -72,7 +68,7 @@ function OneRefund({ refund }: { refund: CardRefund }) {
         </>
       }
     >
-      {state.status === 'failed' ? failureSentence(state.failure).what : text.why(number)}
+      {state.status === 'failed' ? failureSentence(state.failure).what : why(number)}
       {more > 0 && ` ${cardTerminalText.more(more)}`}
     </Banner>
   )

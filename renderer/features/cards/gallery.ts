@@ -1,3 +1,4 @@
+import { refundByHandOf } from '#shared/cards/refund-by-hand'
 import type { Recording } from '../../gallery/recording'
 import type { State } from '../../gallery/state'
 import { unanswered } from '../../gallery/troubles'
@@ -40,6 +41,17 @@ export const states: Record<string, State> = {
     keys: ['F9'],
     answers: { ...desk({}), 'cardTerminal.charge': notDone('refused') },
     shows: ({ cardTerminalText }) => cardTerminalText.problems.refused.what,
+  },
+  'card-terminal/after-restart': {
+    ...counter,
+    change({ answers }) {
+      const { order } = answers['orders.view'].value
+      for (const payment of order.payments) Object.assign(payment, { method: 'card', status: 'refund-due' })
+      Object.assign(answers, {
+        'cardTerminal.unconfirmed': { refunds: [refundByHandOf(order, order.orderId)] },
+      })
+    },
+    shows: ({ cardTerminalText }) => cardTerminalText.byHandTask.done,
   },
   'card-terminal/owed': {
     ...counter,

@@ -2,6 +2,7 @@ import type { Feature } from '../../declared/feature'
 import { useCardRefunds } from '../../stores/card-refunds'
 import { useTerminal } from '../../stores/terminal'
 import { loadedLater } from '../../ui/loaded-later'
+import { recallRefunds } from './recall-refunds'
 
 export const feature: Feature = {
   parts: [
@@ -20,6 +21,7 @@ export const feature: Feature = {
       Component: loadedLater('CardRefundStrip', () => import('./card-refund-strip')),
     },
   ],
+  feeds: [{ needs: 'cashier', notInTraining: true, follow: recallRefunds }],
   settings: [
     {
       page: 'till',

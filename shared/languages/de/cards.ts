@@ -65,6 +65,8 @@ export const cardTerminalText: Catalogue['cardTerminalText'] = {
   byHandTask: {
     title: sum => `${sum} am Kartenterminal erstatten`,
     why: number => `Auftrag ${number}. Der Betrag bleibt offen, bis Sie ihn hier bestätigen.`,
+    fromBefore: number =>
+      `Auftrag ${number}, von vor dem Neustart. Prüfen Sie zuerst die Belege des Terminals: Vielleicht ist schon erstattet.`,
     done: 'Ist erstattet',
     later: 'Offen lassen',
   },

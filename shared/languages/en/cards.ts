@@ -64,6 +64,8 @@ export const cardTerminalText = {
   byHandTask: {
     title: (sum: string) => `Refund ${sum} at the card terminal`,
     why: (number: string) => `Order ${number}. It is due back until you confirm it here.`,
+    fromBefore: (number: string) =>
+      `Order ${number}, from before the restart. Check the terminal’s receipts first: it may be refunded already.`,
     done: 'It is refunded',
     later: 'Leave it due',
   },

@@ -91,6 +91,7 @@ test(
     const orders = new OrdersPage(counter.page)
     await expect(orders.timeline).toContainText('Exchanged')
     await expect(orders.timeline).toContainText('€8.00 more')
+    await expect(orders.timeline).toContainText(/Gave back: .*Row S, seat \d+.*Got: .*Row P, seat/)
     await expect(orders.act(/^Void/)).toContainText('Its tickets were exchanged.')
   },
 )

@@ -86,6 +86,10 @@ function refundsByStep({ refunds, exchanges = [] }: Order): [string, Refund[]][]
   return [...bySteps]
 }
 
+/** The tickets that one of the order's exchanges brought, also if a later one has replaced them. */
+export const takenIn = (order: Order, exchange: Exchange): TicketLine[] =>
+  beforeExchanges(order).taken[order.exchanges?.indexOf(exchange) ?? -1] ?? []
+
 /** The tickets an order was sold with, and those that each exchange brought. */
 function beforeExchanges({ lines, exchanges = [] }: Order): { first: TicketLine[]; taken: TicketLine[][] } {
   let first = [...lines]

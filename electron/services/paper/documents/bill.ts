@@ -85,7 +85,7 @@ export function receiptPaper(order: Order, house: PaperHouse, isMoved = false): 
   const [isImported, till] = [order.terminalId === tillElsewhere, order.settledBy ?? order.terminalId]
   const bill = common(order, house)
   const givenUp = exchanges.flatMap(own =>
-    goneItemsOf(order, own.from, text.givenInExchange(when(own.at)), house),
+    uncountedItemsOf(order, own.from, text.givenInExchange(when(own.at)), house),
   )
   const until = order.status === 'reserved' && !deposit && !order.invoice && order.reservedUntil
   return {
@@ -117,8 +117,8 @@ export function receiptPaper(order: Order, house: PaperHouse, isMoved = false): 
   }
 }
 
-/** Tickets that the order had once, and that its total no longer counts. */
-const goneItemsOf = (order: Order, lines: TicketLine[], why: string, house: PaperHouse): Item[] =>
+/** Tickets that a paper names without adding them to its total. */
+export const uncountedItemsOf = (order: Order, lines: TicketLine[], why: string, house: PaperHouse): Item[] =>
   itemsOf({ ...order, lines, refunds: [] }, house).map(item => ({
     ...item,
     detail: `${why} · ${item.detail}`,
@@ -142,7 +142,7 @@ export function invoicePaper(order: Order, house: PaperHouse): BillPaper | undef
   const bill = common(order, house)
   // Only a cancelled performance changes an invoice.
   const gone = (order.cancelled ?? []).flatMap(({ lines, at }) =>
-    goneItemsOf(order, lines, text.cancelledOn(shortDate(at)), house),
+    uncountedItemsOf(order, lines, text.cancelledOn(shortDate(at)), house),
   )
   const closing = stateOf(order).owes ? text.payBy(dueDate) : thanksFor(order, house)
   return {

@@ -4,9 +4,9 @@ import { feesByName, feesOf } from '#shared/orders/fees'
 import type { Order, Refund } from '#shared/orders/order'
 import { nameOn } from '#shared/orders/order-rules'
 import { taxOn } from '#shared/orders/taxes'
-import { flowsOf } from '#shared/orders/ticket-flows'
+import { flowsOf, takenIn } from '#shared/orders/ticket-flows'
 import { sum } from '#shared/orders/worth'
-import { type BillPaper, common } from './bill'
+import { type BillPaper, common, uncountedItemsOf } from './bill'
 import type { PaperHouse } from './house'
 import { wordingOf } from './wording'
 
@@ -40,6 +40,13 @@ export function refundPaper(order: Order, house: PaperHouse, receipt?: string): 
     house,
   )
 
+  const when = (at: string) => `${shortDate(at)}, ${timeOfDay(at)}`
+  const exchanged = (order.exchanges ?? [])
+    .filter(isOfSteps)
+    .flatMap(own => [
+      ...uncountedItemsOf(order, own.from, text.givenInExchange(when(own.at)), house),
+      ...uncountedItemsOf(order, takenIn(order, own), text.receivedInstead, house),
+    ])
   const money = (minor: number) => formatMoney(minor, order.currency)
   const listedMinor = sum([...lines, ...(returned.goods ?? [])].map(({ priceMinor }) => priceMinor))
   const backMinor = amountOf(refunds)
@@ -68,11 +75,12 @@ export function refundPaper(order: Order, house: PaperHouse, receipt?: string): 
   const amount = money(backMinor - elsewhereMinor)
   return {
     ...bill,
+    items: [...bill.items, ...exchanged],
     title: isDonated ? text.donatedReceipt : text.refundReceipt,
     number: last.receipt,
     facts: [
       { label: text.order, value: order.number },
-      { label: text.date, value: `${shortDate(last.at)}, ${timeOfDay(last.at)}` },
+      { label: text.date, value: when(last.at) },
       { label: text.till, value: last.receipt.slice(0, last.receipt.lastIndexOf('-')) },
     ],
     billTo: name ? [name] : [],

@@ -272,6 +272,24 @@ describe('a receipt', () => {
     ).toEqual([{ name: 'Still due back, card', amount: '−€48.00' }])
   })
 
+  it('of an exchange’s refund names the ticket that came back and the new one', () => {
+    const step = { operationId: 'x', at: '2026-11-22T10:05:00Z', by: 'mira' }
+    const from = [line({ eventName: 'The first choice', priceMinor: 85_70 })]
+    const to = [line({ eventName: 'The second choice', priceMinor: 52_50, slot: 99 })]
+    const exchanged = order({
+      lines: to,
+      exchanges: [{ ...step, from, to, differenceMinor: -33_20 }],
+      refunds: [{ ...step, refundId: '1', lines: [], method: 'cash', amountMinor: 33_20, receipt: 'T03-R2' }],
+    })
+    expect(refundPaper(exchanged, house)).toMatchObject({
+      items: [
+        { name: 'The first choice', detail: expect.stringMatching(/^Given in exchange/), each: '€85.70' },
+        { name: 'The second choice', detail: expect.stringMatching(/^Received instead/), each: '€52.50' },
+      ],
+      total: { amount: '€33.20' },
+    })
+  })
+
   it('wishes a good show only to somebody who has a ticket', () => {
     const closingOf = (status: 'sold' | 'void' | 'released') =>
       receiptPaper(order({ status }), { ...house, note: undefined }).closing

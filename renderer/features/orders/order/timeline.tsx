@@ -2,7 +2,9 @@ import { detailOf, orderActionNames } from '#shared/contract/actions'
 import { dueWay, tillElsewhere } from '#shared/orders/elsewhere'
 import type { OrderView } from '#shared/orders/find-orders'
 import type { FileChange } from '#shared/orders/old-ticket'
+import type { TicketLine } from '#shared/orders/order'
 import { isSomething } from '#shared/orders/order-rules'
+import { takenIn } from '#shared/orders/ticket-flows'
 import { useTimeZone } from '../../../stores/terminal'
 import { Dot, type Tone } from '../../../ui/chip'
 import { clockTime, dayAndTime, dayKey, dayName } from '../../../ui/dates'
@@ -113,6 +115,7 @@ function detailsOf(
         ? detail.tickets(tickets)
         : detail.now(tickets, changed.totalMinor, currency)),
     ...new Set(moved.slice(0, movesNamed).map(one => detail.moved(placeWords(one.from), placeWords(one.to)))),
+    ...exchangeLines(happening, order, when),
     ...(listed
       ? [...listed.places.slice(0, movesNamed).map(named), formatMoney(listed.worthMinor, currency)]
       : []),
@@ -124,7 +127,7 @@ function detailsOf(
       .filter(({ amountMinor }) => amountMinor > 0)
       .map(own =>
         own.dueSince
-          ? formatMoney(own.amountMinor, currency)
+          ? differenceMinor === undefined && formatMoney(own.amountMinor, currency)
           : own.status === 'due'
             ? ordersText.isDueBack(own.amountMinor, currency, dueWay(own))
             : detail.money(own.amountMinor, currency, own.method),
@@ -142,6 +145,17 @@ function detailsOf(
     !isCalledOff && approver && detail.approved(approver),
     reason && detail.reason(isCalledOff ? calledOff : reason),
   ].flatMap(line => line || [])
+}
+
+function exchangeLines({ id }: Happening, order: OrderView['order'], when: (instant: string) => string) {
+  const exchange = order.exchanges?.find(own => own.operationId === id)
+  if (!exchange) return []
+  const inWords = (lines: TicketLine[]) => {
+    const performances = new Set(lines.map(own => `${named(own.eventName)}, ${when(own.eventStart)}`))
+    const places = lines.length > movesNamed ? [] : new Set(lines.map(placeWords))
+    return [detail.tickets(lines.length), ...performances, ...places].join(' · ')
+  }
+  return [detail.gaveBack(inWords(exchange.from)), detail.got(inWords(takenIn(order, exchange)))]
 }
 
 function changeLines(

@@ -208,6 +208,8 @@ export const ordersText: Catalogue['ordersText'] = {
       minor === 0
         ? 'zum selben Preis'
         : `${formatMoney(Math.abs(minor), currency)} ${minor > 0 ? 'mehr' : 'weniger'}`,
+    gaveBack: what => `Abgegeben: ${what}`,
+    got: what => `Erhalten: ${what}`,
     moved: (from, to) => `${from} → ${to}`,
     with: number => `mit ${number}`,
     word: { device: 'laut Kartenterminal', supervisor: 'von einer Aufsicht bestätigt' },

@@ -55,6 +55,7 @@ export const paperText: Catalogue['paperText'] = {
   returned: 'zurückgegeben',
   onOtherReceipt: 'Mit anderem Beleg',
   stillDue: method => `Noch zu erstatten, ${method}`,
+  receivedInstead: 'Dafür erhalten',
   givenInExchange: when => `In Tausch gegeben am ${when}`,
   leftAsDonation: 'Als Spende belassen',
   donatedReceipt: 'Gespendete Erstattung',

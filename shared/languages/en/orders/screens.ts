@@ -231,6 +231,8 @@ export const ordersText = {
         : minor > 0
           ? `${formatMoney(minor, currency)} more`
           : `${formatMoney(-minor, currency)} less`,
+    gaveBack: (what: string) => `Gave back: ${what}`,
+    got: (what: string) => `Got: ${what}`,
     moved: (from: string, to: string) => `${from} → ${to}`,
     with: (number: string) => `with ${number}`,
     word: { device: 'as the card terminal showed', supervisor: 'confirmed by a supervisor' } as Record<

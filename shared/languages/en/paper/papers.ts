@@ -57,6 +57,7 @@ export const paperText = {
   returned: 'returned',
   onOtherReceipt: 'With another receipt',
   stillDue: (method: string) => `Still due back, ${method.toLowerCase()}`,
+  receivedInstead: 'Received instead',
   givenInExchange: (when: string) => `Given in exchange on ${when}`,
   leftAsDonation: 'Left as a donation',
   donatedReceipt: 'Refund, donated',

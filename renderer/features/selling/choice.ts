@@ -1,7 +1,14 @@
 import { useMemo } from 'react'
 import { type HouseFacts, type PlannedHouse, useHouse } from '../../stores/house'
 import { timeZoneNow } from '../../stores/terminal'
-import { chosenOffer, type Offer, offersOf, type PriceKey, priceKeys } from '../../till/rules/offers'
+import {
+  chosenOffer,
+  type Offer,
+  offersOf,
+  type PriceKey,
+  priceKeys,
+  usualOffer,
+} from '../../till/rules/offers'
 import { useNow } from '../../ui/use-now'
 import { useDesk } from './desk'
 
@@ -34,11 +41,11 @@ export function currentChoice(): Choice | undefined {
     : undefined
 }
 
-/** Resets the choice to the house's first offer, so that the next customer does not get the previous one's zone. */
+/** Resets the choice to the house's usual offer, so that the next customer does not get the previous one's zone. */
 export function chooseUsual(): void {
-  useDesk.setState({ ticketType: undefined })
+  const choice = currentChoice()
   // Pin the choice, so that it stays even if a ticket type closes.
-  useDesk.setState({ ticketType: currentChoice()?.chosen?.type.type })
+  useDesk.setState({ ticketType: choice && usualOffer(choice.house, choice.offers)?.type.type })
 }
 
 /** `currentChoice` as a hook. `offers` stays the same object while nothing about the tickets changes. */

@@ -2,7 +2,16 @@ import { describe, expect, it } from 'vitest'
 import type { Event, TicketType } from '#shared/events/event'
 import { planOfHouse } from '../../seat-plan/plan'
 import { hallArea, hallSection } from '../../testing/hall'
-import { chosenOffer, hasFreePlace, offerForZone, offersOf, placesOf, priceFor, priceKeys } from './offers'
+import {
+  chosenOffer,
+  hasFreePlace,
+  offerForZone,
+  offersOf,
+  placesOf,
+  priceFor,
+  priceKeys,
+  usualOffer,
+} from './offers'
 
 const event: Event = {
   eventId: 'suites',
@@ -143,4 +152,7 @@ it('knows a zone that is sold out beside one that is not', () => {
   )
   const house = { areas, plan: planOfHouse({ areas, stages: [] }) }
   expect(['a', 'b'].map(zone => hasFreePlace(house, ticket(zone, 1)))).toEqual([false, true])
+  const offers = ['a', 'b'].map(zone => ({ type: ticket(zone, 1), whyNot: undefined }))
+  expect(usualOffer(house, offers)?.type.type).toBe('b')
+  expect(usualOffer(house, offers.slice(0, 1))?.type.type).toBe('a')
 })

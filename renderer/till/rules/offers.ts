@@ -32,6 +32,16 @@ export function chosenOffer(offers: readonly Offer[], type: string | undefined):
   return offers.find(offer => offer.type.type === type) ?? offers.find(offer => !offer.whyNot) ?? offers[0]
 }
 
+/** The offer that a new customer begins with: the first on sale that has a free place. */
+export function usualOffer(
+  house: Pick<PlannedHouse, 'areas' | 'plan'>,
+  offers: readonly Offer[],
+): Offer | undefined {
+  return (
+    offers.find(({ type, whyNot }) => !whyNot && hasFreePlace(house, type)) ?? chosenOffer(offers, undefined)
+  )
+}
+
 /** The function keys a keyboard has for prices. */
 export const priceKeyCount = 8
 

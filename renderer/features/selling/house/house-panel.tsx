@@ -3,7 +3,7 @@ import { type ReactNode, useEffect } from 'react'
 import { type HouseFacts, useHouse, useHouseFacts, useSeatPlan } from '../../../stores/house'
 import { useNotice } from '../../../till/page-till'
 import { counterText, named } from '../../../ui/text'
-import { useChoice } from '../choice'
+import { chooseUsual, useChoice } from '../choice'
 import { useDesk } from '../desk'
 import { KeyLine } from '../prices/key-line'
 import { NoticeLine } from '../prices/notice-line'
@@ -54,7 +54,7 @@ function usePinnedChoice(house: HouseFacts) {
   const { chosen } = useChoice(house)
   const type = chosen?.type.type
   useEffect(() => {
-    useDesk.setState(({ ticketType }) => ({ ticketType: ticketType ?? type }))
+    if (type !== undefined && useDesk.getState().ticketType === undefined) chooseUsual()
   }, [type])
 }
 

@@ -1,5 +1,4 @@
 import { Plus, Search } from 'lucide-react'
-import { useState } from 'react'
 import { useLocation } from 'wouter'
 import { useEvents } from '../../stores/events'
 import { Button } from '../../ui/button'
@@ -10,6 +9,7 @@ import { TextField } from '../../ui/field'
 import { Page } from '../../ui/page'
 import { eventsText } from '../../ui/text/later'
 import { EventTable } from './event-table'
+import { useListed } from './listed'
 import { useEventList, type Which } from './use-event-list'
 
 const text = eventsText
@@ -17,8 +17,7 @@ const kinds: readonly Which[] = ['coming', 'drafts', 'over']
 
 /** Every event of the house. The list of upcoming events is live. */
 export function EventsPage() {
-  const [which, setWhich] = useState<Which>('coming')
-  const [wanted, setWanted] = useState('')
+  const { which, wanted } = useListed()
   const [, navigate] = useLocation()
   const coming = useEvents(state => state.ids.length)
   const sought = wanted.trim()
@@ -41,7 +40,7 @@ export function EventsPage() {
         <fieldset className="flex gap-1.5">
           <legend className="sr-only">{text.whichLabel}</legend>
           {kinds.map(kind => (
-            <Chip key={kind} pressed={which === kind} onClick={() => setWhich(kind)}>
+            <Chip key={kind} pressed={which === kind} onClick={() => useListed.setState({ which: kind })}>
               {text.which[kind]}
               {kind === 'coming' && <span className="figures opacity-80">{coming}</span>}
             </Chip>
@@ -58,7 +57,7 @@ export function EventsPage() {
             labelShown={false}
             placeholder={text.search}
             value={wanted}
-            onValue={setWanted}
+            onValue={typed => useListed.setState({ wanted: typed })}
             maxLength={120}
             className="pl-8"
           />

@@ -5,7 +5,7 @@ export const customersText: Catalogue['customersText'] = {
   title: 'Kunden',
   found: total => counted(total, 'Kunde', 'Kunden'),
   nobodyYet: 'Es gibt noch keine Kunden. Laufkundschaft braucht keinen Namen.',
-  nobodyFits: 'Zu diesem Namen, dieser Adresse oder Nummer gibt es niemanden.',
+  nobodyFits: 'Zu diesem Namen, dieser Adresse oder Nummer gibt es keinen Kunden. Personal steht hier nicht.',
   onlyFirst: shown => `Das sind die ersten ${count(shown)}. Weitere finden Sie über den Namen.`,
   more: 'Mehr zeigen',
   back: 'Zurück',

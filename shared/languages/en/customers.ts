@@ -5,7 +5,7 @@ export const customersText = {
   title: 'Customers',
   found: (total: number) => counted(total, 'customer'),
   nobodyYet: 'There are no customers yet. A walk-up needs no name.',
-  nobodyFits: 'Nobody has such a name, e-mail address or number.',
+  nobodyFits: 'No customer has such a name, e-mail address or number. Staff are not listed here.',
   onlyFirst: (shown: number) => `These are the first ${count(shown)}. Type a name to find others.`,
   more: 'Show more',
   back: 'Back',

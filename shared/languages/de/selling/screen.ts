@@ -15,7 +15,8 @@ export const counterText: Catalogue['counterText'] = {
   all: 'Alle',
   hasSeats: 'Verfügbar',
   standing: { 'sold-out': 'Ausverkauft', closed: 'Geschlossen', cancelled: 'Abgesagt' },
-  noEventFound: text => `Keine Veranstaltung passt zu „${text}“. Versuchen Sie weniger Buchstaben.`,
+  noEventFound: text =>
+    `Keine Veranstaltung passt zu „${text}“. Versuchen Sie weniger Buchstaben. Vergangene stehen hier nicht.`,
   noEventWithSeats: 'Keine Veranstaltung hat noch Plätze.',
   nothingOnSale: 'Noch ist nichts im Verkauf.',
   loading: commonText.loading,

@@ -17,7 +17,8 @@ export const counterText = {
   all: 'All',
   hasSeats: 'Has seats',
   standing: { 'sold-out': 'Sold out', closed: 'Closed', cancelled: 'Cancelled' },
-  noEventFound: (text: string) => `No event matches “${text}”. Try fewer letters.`,
+  noEventFound: (text: string) =>
+    `No event matches “${text}”. Try fewer letters. Events that are over are not listed here.`,
   noEventWithSeats: 'No event has seats left.',
   nothingOnSale: 'Nothing is on sale yet.',
 

@@ -1,0 +1,22 @@
+import { expect, test } from '../fixtures'
+import { openCounter } from '../pages/counter-page'
+
+test('the way back from a past event leads to the past events, with their search', async ({ till }) => {
+  const { page } = await openCounter(till, 'manager')
+  await page.evaluate(() => location.assign('#/manage/events'))
+  const past = page.getByRole('button', { name: 'Past', exact: true })
+  const search = page.getByRole('main').getByRole('textbox')
+  await past.click()
+  await search.fill('Market')
+  await page.getByRole('table').getByRole('link').nth(1).click()
+  await expect(past).toBeHidden()
+  await page.goBack()
+  await expect(past).toHaveAttribute('aria-pressed', 'true')
+  await expect(search).toHaveValue('Market')
+
+  for (const path of ['#/orders', '#/manage/events']) {
+    await page.evaluate(to => location.assign(to), path)
+    await expect(past).toBeVisible({ visible: path !== '#/orders' })
+  }
+  await expect(search).toHaveValue('')
+})

@@ -4,6 +4,7 @@ import { packTicket, signatureBytes, textOf } from '#shared/codes/ticket-code'
 import type { FindOrders } from '#shared/orders/find-orders'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
+import { houseDay } from '../../terminal/house-day'
 import { smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'
 import { cash, newSale, seats, standing, type TestTerminal } from '../../testing/terminal'
@@ -150,6 +151,16 @@ describe('an order is found', () => {
     }
     expect((await find('maria'))[0]).toMatchObject({ matched: 'buyer', buyer: { name: 'María Okafor' } })
     expect(await numbersFor('mariah')).toEqual([])
+  })
+
+  it('by its buyer’s name with the year of the sale or of the performance', async () => {
+    await customers.create(manager, { username: 'c-1', name: 'María Okafor' })
+    const { number, startedAt, settledAt = startedAt, lines } = await sellSeats(north, [0], 'c-1')
+    for (const at of [settledAt, lines[0]?.eventStart ?? ''])
+      await expect
+        .poll(() => numbersFor(`okafor ${houseDay(north.replica.state, Date.parse(at)).slice(0, 4)}`))
+        .toEqual([number])
+    expect(await numbersFor('okafor 2001')).toEqual([])
   })
 
   it('by a surname that a dozen customers have, and the search says when there are too many', async () => {

@@ -5,9 +5,10 @@ import type { FindOrders, FoundOrders, OrderRow } from '#shared/orders/find-orde
 import { type NumberKind, numberText } from '#shared/orders/numbers'
 import type { Order, Place } from '#shared/orders/order'
 import type { KeyValue } from '../../cluster/model'
-import { claimKey, keyspace, prefixEnd, type StoredOrder } from '../../keyspace'
+import { claimKey, keyspace, type StoredOrder } from '../../keyspace'
 import { lostSalesIn, withEventsNow } from '../../replica'
 import type { Uses } from '../../terminal/uses'
+import { boughtBy, type Narrowing } from './bought-by'
 import { createCancelledSeats } from './cancelled-seats'
 import { createKeptNames } from './kept-names'
 import { ordersWithOldCode } from './old-codes'
@@ -77,11 +78,14 @@ export function createOrderSearch(options: FindOptions) {
     return noted.map(orderKey => ({ orderKey, matched: 'number' }))
   }
 
-  const byName = async (text: string): Promise<Found> => {
-    const [customers, kept] = await Promise.all([buyers.find(text, buyersAtMost + 1), byNameKept(text)])
+  const byName = async ({ text, year }: Reading & { by: 'buyer' }): Promise<Found> => {
+    const [customers, kept] = await Promise.all([
+      buyers.find(text, buyersAtMost + 1),
+      year ? [] : byNameKept(text),
+    ])
     const people = [...customers.slice(0, buyersAtMost), ...staffNamed(options, text)]
     const usernames = people.map(({ username }) => username)
-    const bought = await byBuyer(options, usernames, purchasesAtMost)
+    const bought = await byBuyer(options, usernames, { limit: purchasesAtMost, year })
     return {
       candidates: [...kept, ...lostWithName(options, text, people), ...bought.candidates],
       isIncomplete: bought.isIncomplete || customers.length > buyersAtMost,
@@ -116,7 +120,7 @@ export function createOrderSearch(options: FindOptions) {
             return [...(await byPlaces(options, seats.sold)), ...lost]
           }
           case 'buyer': {
-            const named = await byName(reading.text)
+            const named = await byName(reading)
             isIncomplete ||= named.isIncomplete === true
             return named.candidates
           }
@@ -216,27 +220,11 @@ async function rowsOf(
   )
 }
 
-async function byBuyer(
-  { connection, buyers }: FindOptions,
-  people: readonly string[],
-  limit?: number,
-): Promise<Found> {
-  const usernames = (await Promise.all(people.map(buyers.usernamesOf))).flat()
-  const ranges = await Promise.all(
-    usernames.map(username => {
-      const from = keyspace.purchase.prefix(username)
-      return connection.range(from, prefixEnd(from), { limit })
-    }),
-  )
-  const candidates = ranges
-    .flatMap(({ kvs }) => kvs)
-    .flatMap(kv => {
-      const decoded = keyspace.purchase.decode(kv.value)
-      return decoded.ok ? [decoded.value] : []
-    })
-    .sort((one, other) => (one.at < other.at ? 1 : -1))
-    .map(({ orderId }): Candidate => ({ orderKey: keyspace.order.key(orderId), matched: 'buyer' }))
-  return { candidates, isIncomplete: ranges.some(({ more }) => more) }
+async function byBuyer(options: FindOptions, people: readonly string[], only?: Narrowing): Promise<Found> {
+  const usernames = (await Promise.all(people.map(options.buyers.usernamesOf))).flat()
+  const { orderIds, isIncomplete } = await boughtBy(options, usernames, only)
+  const candidates = orderIds.map((id): Candidate => ({ orderKey: keyspace.order.key(id), matched: 'buyer' }))
+  return { candidates, isIncomplete }
 }
 
 /** Members of the staff buy tickets too, but are not among the customers. */

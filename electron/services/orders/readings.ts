@@ -7,7 +7,7 @@ export type Reading =
   | { by: 'id'; orderId: string }
   | { by: 'number'; kind: NumberKind; terminal: string | undefined; n: number }
   | { by: 'seat'; row: string; seat: string; words: string[] }
-  | { by: 'buyer'; text: string }
+  | { by: 'buyer'; text: string; year?: string }
 
 const idForm = /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i
 /** `T03-000123`, `t3 123`, `T03-R000123`, `R123`, `#123`. */
@@ -18,6 +18,9 @@ const seatForm = /^(row\s+)?([a-z]{1,3}|\d{1,3})(\s*,?\s*seat\s+|[\s,/-]+|)(\d{1
 
 /** `Box A 2` or `Loge 1, seat 3`: a box's name stands for the row that it lacks. */
 const boxForm = /^()((?:box|loge)\s+[\p{L}\d]+)(\s*,?\s*seat\s+|[\s,/-]+)(\d{1,2})(?:[\s,]+(.*))?$/iu
+
+/** `Okafor 2021` */
+const nameAndYear = /^(.*\p{L}{2})[\s,]+(2\d{3})$/u
 
 const kinds: Record<string, NumberKind> = { '': 'order', r: 'receipt', i: 'invoice' }
 
@@ -44,6 +47,8 @@ export function readingsOf(text: string): Reading[] {
     })
   if (/\p{L}/u.test(asked) || asked.replace(/\D/g, '').length >= 4)
     readings.push({ by: 'buyer', text: asked })
+  const [, name, year] = nameAndYear.exec(asked) ?? []
+  if (name && year) readings.push({ by: 'buyer', text: name, year })
   return readings
 }
 

@@ -1,5 +1,7 @@
 import { useEffect } from 'react'
+import { Link } from 'wouter'
 import { readableAddress } from '#shared/base/readable-address'
+import { bySurname } from '#shared/customers/surname'
 import type { FoundOrders } from '#shared/orders/find-orders'
 import { useOutbox } from '../../stores/shown-states'
 import { terminal } from '../../transport'
@@ -7,6 +9,7 @@ import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { Tag } from '../../ui/chip'
 import { FailureCallout } from '../../ui/failure-callout'
+import { orderPath } from '../../ui/paths'
 import { eventsText, ordersText } from '../../ui/text/later'
 import { useLatest } from '../../ui/use-latest'
 
@@ -17,7 +20,9 @@ const readAtOnce = 200
 const canBeReached = ({ buyer, customerPhone }: FoundOrders['rows'][number]) =>
   Number(Boolean(customerPhone ?? buyer?.phone ?? buyer?.email))
 
-/** Adds the next orders, and among them puts those first whose buyers can be reached. */
+const holderOf = ({ buyer, customerName }: FoundOrders['rows'][number]) => buyer ?? { name: customerName }
+
+/** Adds the next orders from A to Z, first those whose buyers can be reached. */
 async function readOn(eventId: string, before?: FoundOrders): Promise<FoundOrders> {
   const more: FoundOrders['rows'] = []
   let found = before
@@ -25,7 +30,9 @@ async function readOn(eventId: string, before?: FoundOrders): Promise<FoundOrder
     found = await terminal.orders.find({ of: { by: 'event', eventId }, after: found?.next })
     more.push(...found.rows)
   } while (found.next && more.length < readAtOnce)
-  more.sort((one, other) => canBeReached(other) - canBeReached(one))
+  more.sort(
+    (one, other) => canBeReached(other) - canBeReached(one) || bySurname(holderOf(one), holderOf(other)),
+  )
   return { ...found, rows: [...(before?.rows ?? []), ...more] }
 }
 
@@ -47,10 +54,12 @@ export function HoldersCard({ eventId, isPostponed }: { eventId: string; isPostp
           tabIndex={0}
           className="grid max-h-80 overflow-y-auto select-text gap-2 wrap-anywhere"
         >
-          {answer?.rows.map(({ number, buyer, customerName, customerPhone, events }) => (
+          {answer?.rows.map(({ orderId, number, buyer, customerName, customerPhone, events }) => (
             <li key={number}>
               <p dir="auto" className="text-label">
-                {buyer?.name ?? customerName ?? text.nameless}
+                <Link href={orderPath(orderId)} className="rounded-key hover:text-accent hover:underline">
+                  {buyer?.name ?? customerName ?? text.nameless}
+                </Link>
               </p>
               <p className="text-ink-soft text-meta">
                 {[

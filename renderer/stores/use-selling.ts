@@ -20,6 +20,18 @@ export function sellingNow(): Selling {
   return sellingOf(useConnection.getState(), useTerminal.getState().status)
 }
 
+/** Calls `listener` each time that selling becomes possible again. */
+export function onSellingAgain(listener: () => void): void {
+  let wasPossible = sellingNow().is === 'possible'
+  const look = () => {
+    const isPossible = sellingNow().is === 'possible'
+    if (isPossible && !wasPossible) listener()
+    wasPossible = isPossible
+  }
+  useConnection.subscribe(look)
+  useTerminal.subscribe(look)
+}
+
 /** A stale replica does not stop selling: the transaction checks every sale. During an election, a sale waits. */
 function sellingOf(connection: ConnectionState, status: TerminalStatus | undefined): Selling {
   if (connection.status === 'connecting') return { is: 'not-connected', since: connection.since }

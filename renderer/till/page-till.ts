@@ -2,12 +2,15 @@ import { useMemo } from 'react'
 import type { OpenBasket } from '../stores/baskets'
 import { useBaskets } from '../stores/baskets'
 import { useTerminal } from '../stores/terminal'
+import { onSellingAgain } from '../stores/use-selling'
 import { terminal } from '../transport'
+import { tillText } from '../ui/text'
 import { createTill, inExchange } from '.'
 import { exchangeInForce } from './exchange/exchange-store'
 import type { Asking } from './outcomes'
 import { type LastSale, lastSaleOf } from './payment/sale'
 import { type Bill, billOf, type Pricing } from './rules/bill'
+import { notHeld } from './rules/notices'
 
 /**
  * The till of this window. The counter and the orders' page share it, because one cashier serves one customer on both.
@@ -17,6 +20,13 @@ export const pageTill = createTill(terminal, sessionStorage)
 export const { useTill, useExchange, useNotice, useAskedYes, currentBill, currentBasket } = pageTill
 export const { places, basketActs, quoting, repricing, payments, cardDevice, devicePayments } = pageTill
 export const { undoing, exchanging, outcomes, notify, askYes, resumeTill } = pageTill
+
+// A notice of a stop ends with the stop, whichever screen is open then.
+onSellingAgain(() => {
+  const { notice } = useNotice.getState()
+  if (!notice?.isOfStop) return
+  notify(notice.stopsEnter && currentBill().itemCount > 0 ? notHeld(tillText.sellsAgain) : undefined)
+})
 
 const noCharges: Pricing['charges'] = {}
 const noDiscounts: Pricing['discounts'] = []

@@ -1,6 +1,4 @@
 import { CircleAlert, X } from 'lucide-react'
-import { useEffect, useRef } from 'react'
-import { useSelling } from '../../../stores/use-selling'
 import { notify } from '../../../till/page-till'
 import type { Notice } from '../../../till/rules/notices'
 import { Button, IconButton } from '../../../ui/button'
@@ -20,18 +18,12 @@ const looks = {
 
 /** What went wrong and what can be done next, in the place of the key line and in its size. */
 export function NoticeLine({
-  notice: { tone, what, next, remedy: offered, others = [], isOfStop, isSoldOut, stopsEnter },
+  notice: { tone, what, next, remedy: offered, others = [], isSoldOut },
 }: {
   notice: Notice
 }) {
   const { box, words } = looks[tone]
   const isTaken = useIsEnterTaken()
-  const isStopped = useSelling().is !== 'possible'
-  const wasStopped = useRef(false)
-  useEffect(() => {
-    if (isOfStop && !stopsEnter && wasStopped.current && !isStopped) notify(undefined)
-    wasStopped.current = isStopped
-  }, [isOfStop, stopsEnter, isStopped])
   return (
     <div
       role="alert"

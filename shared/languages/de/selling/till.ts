@@ -4,6 +4,10 @@ import { count, formatMoney, isOne, seats, tickets } from '../format'
 const handBack = (cash: string | undefined) => (cash ? `Geben Sie die ${cash} in bar zurück. ` : '')
 
 export const tillText: Catalogue['tillText'] = {
+  sellsAgain: {
+    what: 'Sie können wieder verkaufen.',
+    next: 'Ihre letzte Änderung fehlt: Prüfen Sie den Warenkorb.',
+  },
   tickets,
   isPutAside: customerName => ({
     what: `Der Warenkorb ist für ${customerName} geparkt.`,

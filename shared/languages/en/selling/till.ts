@@ -4,6 +4,7 @@ const handBack = (cash: string | undefined) => (cash ? `Give the ${cash} cash ba
 
 /** The strings of a till's notices. */
 export const tillText = {
+  sellsAgain: { what: 'You can sell again.', next: 'Your last change was not made: check the basket.' },
   tickets,
   isPutAside: (customerName: string) => ({
     what: `The basket has been put aside for ${customerName}.`,

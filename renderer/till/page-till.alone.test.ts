@@ -1,0 +1,25 @@
+import { expect, it, vi } from 'vitest'
+import type { TerminalStatus } from '#shared/base/system-contract'
+import { Refusal } from '#shared/contract/refusals'
+import { useTerminal } from '../stores/terminal'
+import { noticeOf } from './rules/notices'
+
+vi.stubGlobal('sessionStorage', { getItem: () => null, setItem() {}, removeItem() {} })
+const { useConnection } = await import('../transport')
+const { notify, useNotice } = await import('./page-till')
+
+const be = (phase: TerminalStatus['phase']) => useTerminal.setState({ status: { phase } as TerminalStatus })
+
+it.each([false, true])(
+  'ends the notice of a stop with the stop, without a counter on the screen (of a hold: %s)',
+  stopsEnter => {
+    useConnection.setState({ status: 'connected' })
+    be('selling')
+    notify({ ...noticeOf({ failure: new Refusal('STORAGE_FULL', {}), lines: [] }), stopsEnter })
+    be('selling')
+    be('full')
+    expect(useNotice.getState().notice?.what).toContain('storage is full')
+    be('selling')
+    expect(useNotice.getState().notice).toBeUndefined()
+  },
+)

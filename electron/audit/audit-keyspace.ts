@@ -1,6 +1,6 @@
 import type { LeftOpen } from '#shared/backups/left-open'
 import type { Connection } from '../cluster/model'
-import type { StoredShown } from '../keyspace'
+import { keyspace, type StoredShown } from '../keyspace'
 import type { GiveWay } from './giving-way'
 import { findLeasesOver } from './leases-over'
 import { readingInto } from './reading'
@@ -28,6 +28,8 @@ export interface AuditResult {
   /** Payments less refunds of all sold orders, by currency, in minor units. The reports show the same sums. */
   kept: Record<string, number>
   violations: Violation[]
+  /** `populate` runs or was stopped, which explains violations among its orders. */
+  isHalfFilled?: boolean
   /** Absent for a backup: the cluster that it is tried in is new to every till. */
   leftOpen?: LeftOpen | undefined
 }
@@ -59,8 +61,11 @@ export async function auditKeyspace(
   const violations: Violation[] = []
   const read = readingInto(facts)
   let keys = 0
+  let isHalfFilled = false
+  const fillingKey = keyspace.config.populate.key()
   for await (const page of connection.pages('', { revision })) {
     for (const kv of page.kvs) for (const violation of read(kv)) violations.push(violation)
+    isHalfFilled ||= page.kvs.some(({ key }) => key === fillingKey)
     keys += page.kvs.length
     options.onProgress?.(keys, Math.max(keys, newest.count))
     await options.giveWay?.()
@@ -80,6 +85,7 @@ export async function auditKeyspace(
     seconds,
     kept,
     violations,
+    ...(isHalfFilled && { isHalfFilled }),
     leftOpen: leftOpenOf(facts, newest.clusterId),
     orders: facts.orders.size,
     claims: facts.claims.size,

@@ -31,7 +31,7 @@ async function proveOnce(
     giveWay: givingWay(connection),
     onProgress,
   })
-  const { revision, seconds, kept, violations, leftOpen, ...counts } = audited
+  const { revision, seconds, kept, violations, leftOpen, isHalfFilled, ...counts } = audited
   const found: Partial<Record<ProofTopic, number>> = {}
   const told: ProofViolation[] = []
   for (const { rule, keys, message } of violations) {
@@ -41,5 +41,5 @@ async function proveOnce(
       told.push({ topic, sentence: coded.rule[rule](), keys: keys.slice(0, 5), detail: message })
   }
   const terminals = everywhere && compared(everywhere, violations)
-  return { revision, at, seconds, counts, kept, terminals, found, violations: told, leftOpen }
+  return { revision, at, seconds, counts, kept, terminals, found, violations: told, leftOpen, isHalfFilled }
 }

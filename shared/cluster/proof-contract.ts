@@ -61,6 +61,8 @@ export const proofResult = z.looseObject({
   /** The first violations of each topic. */
   violations: z.array(violation),
   leftOpen: leftOpen.optional(),
+  /** The command `populate` runs or was stopped. */
+  isHalfFilled: z.boolean().optional(),
 })
 export type ProofResult = z.infer<typeof proofResult>
 

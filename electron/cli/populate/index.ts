@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { KeyTaken, sendUntilAnswered, writeAll } from '../../cluster/bulk'
-import type { Connection } from '../../cluster/model'
+import { type Connection, isFull } from '../../cluster/model'
 import { remove } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { createReplica } from '../../replica'
@@ -9,7 +9,7 @@ import { shelve, shelvedAfterMs } from '../../services/cluster/shelving'
 import { hashPassword } from '../../services/users/passwords'
 import type { Uses } from '../../terminal/uses'
 import { withCluster } from '../cluster-access'
-import { type Command, CommandFailure, type Invocation } from '../command'
+import { type Command, CommandFailure, type Invocation, storeIsFull } from '../command'
 import { whyNot } from '../file-argument'
 import { showProgress } from '../progress'
 import { extendLists } from './lists'
@@ -64,6 +64,9 @@ With --json the last line is {"keys","seconds","keysPerSecond"}.`,
   },
 }
 
+const halfWritten =
+  'Run the same command again to continue. Until then its last orders are half written, which the audit reports.'
+
 async function populate(
   { connection, log }: Uses<'connection' | 'log'>,
   said: Record<string, unknown>,
@@ -87,6 +90,7 @@ async function populate(
     onProgress: keysSoFar => progress.update(population.drawn, keysSoFar),
   })
     .catch((error: unknown) => {
+      if (isFull(error)) throw new CommandFailure(`${storeIsFull} ${halfWritten}`, 1, { cause: error })
       throw error instanceof KeyTaken ? mixedUp(error) : error
     })
     .finally(() => progress.close())
@@ -98,7 +102,7 @@ async function populate(
     await shelveThePast({ connection, log })
   if (population.turnedAway > 0)
     io.err(`${population.turnedAway} purchases were skipped because everything was sold out.`)
-  if (outcome === 'stopped') io.err(`Stopped after ${keys} keys. Run the same command again to continue.`)
+  if (outcome === 'stopped') io.err(`Stopped after ${keys} keys. ${halfWritten}`)
   else if (!flags.json)
     io.out(`Wrote ${written} keys in ${seconds.toFixed(1)} s, ${keysPerSecond} per second; ${keys} in total.`)
   if (flags.json)

@@ -97,7 +97,8 @@ describe('populate', () => {
     stop.abort()
     const { status, err } = await stopped
     expect(status).toBe(130)
-    expect(err.at(-1)).toMatch(/^Stopped after \d+ keys\. Run the same command again to continue\.$/)
+    expect(err.at(-1)).toMatch(/^Stopped after \d+ keys\. Run the same command again to continue\. Until/)
+    expect((await answerOf(['audit', ...where])).out.at(-1)).toContain('“populate” has not finished')
     expect((await answerOf(['populate', ...sizes, ...where])).status).toBe(0)
     expect(await connection.get('config:populate')).toBeUndefined()
   })

@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { type Lacked, type LackedKind, lackedKind } from '#shared/backups/restoring'
-import type { ActionName } from '#shared/contract/actions'
+import { type ActionName, detailOf } from '#shared/contract/actions'
+import { amountOf } from '#shared/drawers/figures'
 import { eventActions } from '#shared/events/actions'
 import { hallActions } from '#shared/halls/actions'
 import { orderActions } from '#shared/orders/actions'
@@ -63,14 +64,20 @@ function lacksOrder({ ledgers }: Ledgers, number: unknown): boolean {
   return Number(n) > (ledgers[till]?.lastOrder ?? 0)
 }
 
-export function laterOf(backup: Ledgers, { action, subject, detail, hash, posting }: AuditRecord): Later {
+function paidIn(record: AuditRecord): Later['paid'] {
+  const { posting } = record
+  if (posting) return { currency: posting.currency, amountMinor: amountOf(posting.money) }
+  // The sales that `populate` writes have no posting.
+  const { currency, totalMinor } = detailOf(record, 'sale') ?? {}
+  return currency && totalMinor ? { currency, amountMinor: totalMinor } : undefined
+}
+
+export function laterOf(backup: Ledgers, record: AuditRecord): Later {
+  const { action, subject, detail, hash } = record
   if (action in eventActions || action in hallActions) return { kind: 'events', thing: hash }
   if (!(action in orderActions))
     return { kind: kindOfAction[action] ?? 'other', thing: hash, basketId: detail.basketId }
-  const paid = posting && {
-    currency: posting.currency,
-    amountMinor: posting.money.reduce((sum, { amountMinor }) => sum + amountMinor, 0),
-  }
+  const paid = paidIn(record)
   return makingAnOrder.includes(action) && lacksOrder(backup, detail.number)
     ? { kind: 'orders', thing: subject, paid }
     : { kind: 'steps', thing: String(detail.operationId ?? hash), paid }

@@ -31,6 +31,7 @@ export function Result({ result, running }: { result: ProofResult; running: Proo
         <div>
           <p className={classes('text-title', ink)}>{says}</p>
           <p className="figures text-ink-soft">{text.when(at, result)}</p>
+          {result.isHalfFilled && <p>{text.halfFilled}</p>}
           <LeftOpenList open={leftOpen} />
         </div>
         {running && <Progress {...running} className="ml-auto w-72" />}

@@ -15,6 +15,8 @@ export const proofText: Catalogue['proofText'] = {
   unheard: tills =>
     `Die Daten sind in Ordnung, doch ${counted(tills, 'Kasse hat', 'Kassen haben')} nicht geantwortet`,
   wrong: found => `${counted(found, 'Punkt ist', 'Punkte sind')} nicht in Ordnung`,
+  halfFilled:
+    'Der Befehl „populate“ ist nicht fertig, seine letzten Aufträge sind halb geschrieben. Lassen Sie ihn zu Ende oder erneut laufen, und prüfen Sie dann wieder.',
   when: (at, { revision, seconds, counts }) =>
     `${at} · Revision ${count(revision)} · ${count(counts.keys)} Schlüssel in ${decimal(seconds, 1)} s`,
   asking: 'Jede Kasse wird nach ihrer Anzeige gefragt',

@@ -84,6 +84,8 @@ export const proofText = {
   unasked: 'The data is in order, but the tills were not asked',
   unheard: (tills: number) => `The data is in order, but ${counted(tills, 'till')} did not answer`,
   wrong: (found: number) => `${counted(found, 'thing is', 'things are')} not in order`,
+  halfFilled:
+    'The command “populate” has not finished, so its last orders are half written. Let it finish or run it again, then check again.',
   when: (at: string, { revision, seconds, counts }: ProofResult) =>
     `${at} · revision ${count(revision)} · ${counted(counts.keys, 'key')} in ${seconds.toFixed(1)} s`,
   asking: 'Asking every till what it shows',

@@ -112,7 +112,7 @@ describe('a snapshot', () => {
     },
   )
 
-  it('leaves nothing, and the file of before, when the way to the cluster is cut in the middle', async () => {
+  it('leaves nothing, and the file of before, when the way to the cluster is cut at every try', async () => {
     const cluster = await workerCluster()
     const connection = cluster.connection()
     for (let n = 0; n < 8; n++) await write(connection, `k${n}`, 'x'.repeat(1_000_000))
@@ -125,6 +125,18 @@ describe('a snapshot', () => {
     await proxy.close()
     expect(readFileSync(path, 'utf8')).toBe('the one of before')
     expect(readdirSync(folder)).toEqual(['one.db'])
+  })
+
+  it('begins anew when its node goes away once', async () => {
+    const cluster = await workerCluster()
+    const connection = cluster.connection()
+    for (let n = 0; n < 8; n++) await write(connection, `k${n}`, 'x'.repeat(1_000_000))
+    const path = join(folder, 'one.db')
+    await using proxy = await startFaultProxy(cluster.endpoints[0] ?? '')
+    const through = cluster.connection(connection.namespace, { endpoints: [proxy.address] })
+    let parts = 0
+    const bytes = await saveSnapshot(through, path, () => parts++ === 0 && proxy.cut())
+    expect(await checkSnapshot(path)).toBe(bytes)
   })
 
   it('says that its folder is not there', async () => {

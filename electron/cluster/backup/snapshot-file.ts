@@ -2,10 +2,11 @@ import { createHash } from 'node:crypto'
 import { createReadStream } from 'node:fs'
 import { open, rename, rm } from 'node:fs/promises'
 import { dirname } from 'node:path'
+import { ConstantBackoff, handleWhen, retry } from 'cockatiel'
 import { coded } from '#shared/languages/coded'
 import { syncFolder } from '../../files/write-whole'
 import { beginsLikeDatabase } from '../local/database-file'
-import type { Connection } from '../model'
+import { ClusterFailure, type Connection } from '../model'
 import { BackupFailure, fileFailure } from './failure'
 
 /** What etcd puts at the end of a snapshot: the SHA-256 of all that is before it. */
@@ -14,11 +15,15 @@ const sumBytes = 32
 /** Sync after this many bytes. Otherwise a slow disk would seem to hang in the final sync. */
 const unsyncedBytes = 8 * 1024 * 1024
 
+/** Enough for five nodes that restart in turn. */
+const afterCutOff = { maxAttempts: 6, backoff: new ConstantBackoff(2_000) }
+
 /** The suffix of a snapshot file until it is complete. */
 export const draftSuffix = '.part'
 
 /**
  * Writes everything the cluster has to a file: whole and checked, or not at all. A file of this name is replaced.
+ * If its node stops halfway, as when room is made, it begins anew at a node that answers.
  * @param onProgress called with the bytes written and the total
  * @returns its size in bytes
  * @throws BackupFailure `missing`, `denied`, `full`, `damaged`; ClusterFailure when the cluster stops answering
@@ -27,6 +32,27 @@ export async function saveSnapshot(
   connection: Pick<Connection, 'snapshot'>,
   path: string,
   onProgress: (doneBytes: number, totalBytes: number) => void = () => {},
+): Promise<number> {
+  let hasBegun = false
+  const write = () =>
+    writeSnapshot(connection, path, (doneBytes, totalBytes) => {
+      hasBegun = true
+      onProgress(doneBytes, totalBytes)
+    })
+  const isCutOff = handleWhen(
+    error =>
+      hasBegun &&
+      error instanceof ClusterFailure &&
+      error.kind === 'unavailable' &&
+      error.reason !== 'closed',
+  )
+  return retry(isCutOff, afterCutOff).execute(write)
+}
+
+async function writeSnapshot(
+  connection: Pick<Connection, 'snapshot'>,
+  path: string,
+  onProgress: (doneBytes: number, totalBytes: number) => void,
 ): Promise<number> {
   const draft = `${path}${draftSuffix}`
   try {

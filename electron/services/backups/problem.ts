@@ -1,6 +1,6 @@
 import type { BackupProblem } from '#shared/backups/backups'
 import type { Message } from '#shared/base/message'
-import { coded, MessageError, messageIn } from '#shared/languages/coded'
+import { MessageError, messageIn } from '#shared/languages/coded'
 import { BackupFailure } from '../../cluster/backup/failure'
 import { ClusterFailure } from '../../cluster/model'
 
@@ -11,6 +11,8 @@ export function problemOf(error: unknown): { reason: BackupProblem; detail: Mess
   if (error instanceof ClusterFailure && error.reason === 'permission-denied')
     return { reason: 'not-root', detail: '' }
   if (error instanceof ClusterFailure && error.reason === 'no-space')
-    return { reason: 'failed', detail: coded.cluster.full() }
+    return { reason: 'store-full', detail: '' }
+  if (error instanceof ClusterFailure && error.kind === 'unavailable')
+    return { reason: 'no-answer', detail: '' }
   return { reason: 'failed', detail: error instanceof MessageError ? messageIn(error) : String(error) }
 }

@@ -34,6 +34,12 @@ export const states: Record<string, State> = {
       }),
     shows: ({ backupsText }) => backupsText.problems.silent.what,
   },
+  'backups/errors': {
+    path: '/cluster/backups',
+    change: ({ answers }) =>
+      Object.assign(answers['backups.state'].backups[0]?.found ?? {}, { violations: 17 }),
+    shows: ({ backupsText }) => backupsText.last.hasErrors(17),
+  },
   'backups/forbidden': {
     path: '/cluster/backups',
     change: ({ answers }) =>

@@ -1,3 +1,5 @@
+import { Link } from 'wouter'
+import { isOfAnotherHouse } from '#shared/backups/backups'
 import type { BackupsState, BackupTask } from '#shared/backups/contract'
 import { useTimeZone } from '../../stores/terminal'
 import { terminal } from '../../transport'
@@ -8,7 +10,7 @@ import { clockTime, dayAndTime } from '../../ui/dates'
 import { FailureCallout } from '../../ui/failure-callout'
 import { Meter } from '../../ui/meter'
 import { worded } from '../../ui/text'
-import { backupsText } from '../../ui/text/later'
+import { backupsText, clusterText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 import { useNow } from '../../ui/use-now'
 import { isStillTold } from './still-told'
@@ -20,6 +22,7 @@ const minuteMs = 60_000
 /** How old the last good backup is, what is being done, and what went wrong. */
 export function LastBackup({ now }: { now: BackupsState }) {
   const { lastVerified, nextAt, task, problem, restored, isForbidden } = now
+  const errors = now.backups.find(own => !isOfAnotherHouse(own, now.ownerId))?.found?.violations ?? 0
   const time = useNow(minuteMs / 4)
   const timeZone = useTimeZone()
   const when = (instant: string) => dayAndTime(instant, time, timeZone)
@@ -59,6 +62,14 @@ export function LastBackup({ now }: { now: BackupsState }) {
           <Callout tone="danger" title={backupsText.problems[problem.reason].what}>
             <span className="block">{worded(problem.detail)}</span>
             {backupsText.problems[problem.reason].next}
+          </Callout>
+        )}
+        {errors > 0 && !task && (
+          <Callout tone="danger" title={text.hasErrors(errors)}>
+            {text.whichErrors}{' '}
+            <Link href="/cluster/proof" className="underline">
+              {clusterText.pages.proof}
+            </Link>
           </Callout>
         )}
         {restored && !task && !problem && isStillTold(restored.at, time) && (

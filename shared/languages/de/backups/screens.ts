@@ -6,6 +6,8 @@ export const backupsText: Catalogue['backupsText'] = {
   intro: 'Eine Kopie von allem: Veranstaltungen, Verkäufe, Personen und Einstellungen.',
   size,
   last: {
+    hasErrors: n => `Die Daten der neuesten Sicherung haben ${count(n)} Fehler`,
+    whichErrors: 'Sie gilt nicht als geprüft. Beheben Sie, was die Prüfung nennt, und sichern Sie erneut.',
     title: 'Letzte geprüfte Sicherung',
     never: 'Noch keine',
     neverMore: 'Sichern Sie jetzt. Zur Prüfung wird die Sicherung in einem Testcluster wiederhergestellt.',
@@ -65,6 +67,14 @@ export const backupsText: Catalogue['backupsText'] = {
     stopped: {
       what: 'Der Cluster startet nicht mehr, und kein Verkauf ist möglich',
       next: 'Starten Sie das Programm an dieser Kasse neu.',
+    },
+    'store-full': {
+      what: 'Die erste Sicherung braucht Platz im Speicher des Hauses',
+      next: 'Schaffen Sie Platz unter Cluster → Zustand. Bis dahin sichert der Befehl „backup“.',
+    },
+    'no-answer': {
+      what: 'Die Knoten haben nicht bis zum Ende geantwortet',
+      next: 'Versuchen Sie es erneut, wenn sie laut Cluster → Zustand antworten.',
     },
     failed: {
       what: 'Die Sicherung ist gescheitert',

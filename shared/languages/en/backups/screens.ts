@@ -9,6 +9,8 @@ export const backupsText = {
   size,
 
   last: {
+    hasErrors: (n: number) => `The data in the newest backup has ${counted(n, 'error')}`,
+    whichErrors: 'It does not count as verified. Put right what the proof names, then back up again.',
     title: 'Last verified backup',
     never: 'None yet',
     neverMore: 'Take one now. It is verified by restoring it to a temporary cluster.',
@@ -70,6 +72,14 @@ export const backupsText = {
     stopped: {
       what: 'The cluster no longer starts, and nothing can be sold',
       next: 'Restart the application on this till.',
+    },
+    'store-full': {
+      what: 'The first backup needs room in the house’s storage',
+      next: 'Make room under Cluster → Health. Until then, the command “backup” can take one.',
+    },
+    'no-answer': {
+      what: 'The nodes did not answer to the end',
+      next: 'Try again when Cluster → Health shows that they answer.',
     },
     failed: { what: 'The backup failed', next: 'That does not stop selling. Try again.' },
   } satisfies Record<BackupProblem, { what: string; next: string }>,

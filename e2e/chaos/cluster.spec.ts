@@ -19,7 +19,7 @@ test('row 2: an admin fails a node to see that selling goes on, and reads for ho
   await expectAccessible(page)
 
   await page.getByRole('link', { name: 'Maintenance' }).click()
-  await page.getByRole('button', { name: 'Drill: fail a node now…' }).click()
+  await page.getByRole('button', { name: 'Fail it now…' }).click()
   await page.getByRole('button', { name: 'Fail it now' }).click()
   await page.getByRole('link', { name: 'Counter' }).click()
   await page.getByRole('link', { name: /^node-\d does not answer\. You can keep selling\.$/ }).click()
@@ -112,6 +112,17 @@ test('a proof says in plain words that all is well, and names the place that is 
   await page.getByRole('link', { name: key, exact: true }).click()
   await expect(page.getByRole('heading', { level: 1, name: 'Keyspace' })).toBeVisible()
   await expect(page.getByText('"state": "sale"')).toBeVisible()
+
+  // Health keeps the finding until a check finds nothing.
+  await page.getByRole('link', { name: 'Cluster', exact: true }).click()
+  const finding = page.getByRole('listitem').filter({ hasText: 'The last check found 1 error' })
+  await expect(page.getByText('A check found 1 error in the data')).toBeVisible()
+  await finding.getByRole('link', { name: 'Proof' }).click()
+  await prove.click()
+  await expect(page.getByText('Everything is in order')).toBeVisible({ timeout: 60_000 })
+  await page.getByRole('link', { name: 'Health' }).click()
+  await expect(page.getByText('A check found 1 error in the data')).toBeVisible()
+  await expect(finding).toBeHidden()
   keys.close()
   await page.close()
 })

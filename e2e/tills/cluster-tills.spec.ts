@@ -76,7 +76,7 @@ test('an admin invites a till, which enters the code on its first screen and sel
   await other.getByRole('link', { name: 'Cluster' }).click()
   await other.getByRole('link', { name: 'Maintenance' }).click()
   await expect(other.getByText('The nodes run on the till that invited this one.')).toBeVisible()
-  await expect(other.getByRole('button', { name: 'Make room…' })).toBeVisible()
+  await expect(other.getByRole('button', { name: 'Make room now…' })).toBeVisible()
   await expect(other.getByRole('button', { name: /^(Add|Remove|Stop) a node…$/ })).toHaveCount(0)
   await expectAccessible(other)
   await other.getByRole('link', { name: 'Backups' }).click()

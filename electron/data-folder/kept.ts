@@ -89,7 +89,12 @@ export function keptIn(dataDir: string) {
     diary: orNothing(
       keptRecord(
         join(dataDir, 'diary.json'),
-        z.looseObject({ events: z.array(clusterEvent), aliveAt: z.string(), isClosed: z.boolean() }),
+        z.looseObject({
+          events: z.array(clusterEvent),
+          aliveAt: z.string(),
+          isClosed: z.boolean(),
+          quotaBytes: z.number().optional(),
+        }),
       ),
     ),
     /** Counts of drawers that wait for the cluster. If they are lost, the trays are counted again. */

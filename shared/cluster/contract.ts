@@ -174,6 +174,8 @@ export const clusterEvent = z.looseObject({
     'room-made',
     /** Making room failed, or the till stopped meanwhile. */
     'room-not-made',
+    'new-limit',
+    'errors-found',
     // Where the house's computers are the cluster. `node` is then a computer's name.
     'computer-joined',
     'now-main',
@@ -193,6 +195,8 @@ export const clusterEvent = z.looseObject({
   /** If the event ends a condition, how long that lasted. For a start, how long the till was off. */
   lastedMs: z.number().optional(),
   finding: finding.optional(),
+  /** The bytes of a new limit, or how many errors a check has found. */
+  figure: z.number().optional(),
 })
 export type ClusterEvent = z.infer<typeof clusterEvent>
 
@@ -241,6 +245,10 @@ const clusterHealth = z.looseObject({
   nextBackupAt: z.iso.datetime().optional(),
   /** This till's last backup failed, or its folder is gone. */
   backupsFail: z.boolean().optional(),
+  /** The latest check that this till knows of has found so many errors in the data. */
+  dataErrors: z
+    .looseObject({ by: z.enum(['proof', 'backup']), at: z.string(), count: z.number() })
+    .optional(),
   nodes: z.array(clusterNode),
   /** The newest first. */
   events: z.array(clusterEvent),

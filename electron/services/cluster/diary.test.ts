@@ -103,3 +103,14 @@ it('says once that a power cut has ended the making of room', async () => {
   await cutPower()
   expect(later.events.filter(({ is }) => is === 'room-not-made')).toHaveLength(1)
 })
+
+it('tells a new limit once, also one that came with a start', async () => {
+  const { start, cutPower } = till()
+  const evening = start()
+  evening.noteLimit(4e9)
+  await evening.close()
+  const morning = start()
+  for (const bytes of [8e9, 8e9, 16e9]) morning.noteLimit(bytes)
+  await cutPower()
+  expect(morning.events.flatMap(({ is, figure }) => (is === 'new-limit' ? figure : []))).toEqual([16e9, 8e9])
+})

@@ -10,6 +10,8 @@ export interface DiaryRecord {
   /** The last time this till was known to be running. */
   aliveAt: string
   isClosed: boolean
+  /** The storage's limit when it was last known. */
+  quotaBytes?: number | undefined
 }
 
 export interface DiaryOptions {
@@ -19,7 +21,10 @@ export interface DiaryOptions {
 }
 
 /** An event without its time and its position in the diary. */
-export type Happened = Pick<ClusterEvent, 'is' | 'node' | 'by' | 'closedTill' | 'lastedMs' | 'finding'>
+export type Happened = Pick<
+  ClusterEvent,
+  'is' | 'node' | 'by' | 'closedTill' | 'lastedMs' | 'finding' | 'figure'
+>
 
 const eventsKept = 200
 /** The next start can date a power cut to within this interval. */
@@ -32,6 +37,7 @@ export class Diary {
   #events: readonly ClusterEvent[] = []
   /** Writes run one at a time, so that a hanging disk blocks only one. */
   #saved: Promise<void>
+  #quotaBytes: number | undefined
   #stop = () => {}
 
   constructor(options: DiaryOptions) {
@@ -65,6 +71,15 @@ export class Diary {
     this.#save()
   }
 
+  /** Notes the storage's limit if it has changed, also since the last start. */
+  noteLimit(quotaBytes: number): void {
+    this.#saved = this.#saved.then(() => {
+      const before = this.#quotaBytes ?? quotaBytes
+      this.#quotaBytes = quotaBytes
+      if (before !== quotaBytes) this.note({ is: 'new-limit', figure: quotaBytes })
+    })
+  }
+
   async close(): Promise<void> {
     this.#stop()
     this.#add({ is: 'till-closed', at: instantOf(this.#options.clock) })
@@ -81,6 +96,7 @@ export class Diary {
   #goOn(before: DiaryRecord | undefined): void {
     const since = [...this.#events].reverse()
     this.#events = before?.events ?? []
+    this.#quotaBytes = before?.quotaBytes
     if (before && !before.isClosed) this.#add({ is: 'till-cut-off', at: before.aliveAt })
     const lastOfRoom = this.#events.find(({ is }) =>
       ['making-room', 'room-made', 'room-not-made'].includes(is),
@@ -97,7 +113,14 @@ export class Diary {
   #save(isClosed = false): void {
     const { diary, clock, log } = this.#options
     this.#saved = this.#saved
-      .then(() => diary.write({ events: this.#events, aliveAt: instantOf(clock), isClosed }))
+      .then(() =>
+        diary.write({
+          events: this.#events,
+          aliveAt: instantOf(clock),
+          isClosed,
+          quotaBytes: this.#quotaBytes,
+        }),
+      )
       .catch((error: unknown) => {
         log.warn(
           { 'event.action': 'diary-not-written', err: error },

@@ -37,6 +37,23 @@ it('tells a planned pause from a silence', () => {
   ])
 })
 
+it('tells each planned pause in one line, however short it is', () => {
+  const changes = new Changes()
+  const well = picture([node('a'), node('b')])
+  const silent = picture([node('a'), node('b', { answers: false })])
+  const looks = [
+    well,
+    { ...well, pausing: 'a' },
+    { ...well, pausing: 'b' },
+    { ...silent, pausing: 'b' },
+    well,
+  ]
+  expect(looks.flatMap((look, n) => changes.since(look, n))).toEqual([
+    { is: 'node-pauses', node: 'a' },
+    { is: 'node-pauses', node: 'b' },
+  ])
+})
+
 it('says what was found wrong once, and when it is over', () => {
   const changes = new Changes()
   const slow = (value: number) => node('a', { findings: [{ is: 'slow-disk', value, limit: 500 }] })

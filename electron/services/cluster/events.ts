@@ -30,10 +30,13 @@ export class Changes {
   #findings = new Map<string, readonly Finding[]>()
   /** When each condition began, in milliseconds on a monotonic clock. */
   #since = new Map<string, number>()
+  /** The nodes that are silent on purpose. */
+  #paused = new Set<string>()
 
   /** @param now milliseconds on the same monotonic clock */
   since(seen: Picture, now: number): Happened[] {
     const picture = { ...seen, nodes: eachOnce(seen.nodes) }
+    const { pausing } = picture
     const before = this.#before
     this.#before = picture
     const leader = picture.nodes.find(({ role }) => role === 'leader')?.name
@@ -47,12 +50,14 @@ export class Changes {
       ...this.#quorum(before, picture, now),
       ...this.#recovery(before, picture, now),
       ...(leader && led && leader !== led ? [{ is: 'leader', node: leader } as const] : []),
+      // A short pause may fall between two looks, so the task tells of it.
+      ...(pausing && pausing !== before.pausing ? [{ is: 'node-pauses', node: pausing } as const] : []),
       ...picture.nodes.flatMap(node => {
         const own = before.nodes.find(other => isSame(other, node))
         if (!own) return [{ is: 'joined', node: node.name } as const]
         // Without an endpoint it was not asked, which is no silence.
         const isBack = node.answers && this.#since.has(node.name)
-        return own.endpoint === node.endpoint || isBack ? this.#node(own, node, now, picture.pausing) : []
+        return own.endpoint === node.endpoint || isBack ? this.#node(own, node, now, pausing) : []
       }),
       ...before.nodes
         .filter(node => !picture.nodes.some(other => isSame(other, node)))
@@ -81,9 +86,12 @@ export class Changes {
 
   #node(before: ClusterNode, { name: node, ...after }: ClusterNode, now: number, pausing?: string) {
     const happened: Happened[] = []
-    const silence = node === pausing ? 'node-pauses' : 'node-silent'
-    if (before.answers && !after.answers) happened.push(this.#begun(node, now, { is: silence, node }))
-    if (!before.answers && after.answers) happened.push(this.#over(node, now, { is: 'node-back', node }))
+    if (before.answers && !after.answers) {
+      if (node === pausing) this.#paused.add(node)
+      else happened.push(this.#begun(node, now, { is: 'node-silent', node }))
+    }
+    if (!before.answers && after.answers && !this.#paused.delete(node))
+      happened.push(this.#over(node, now, { is: 'node-back', node }))
     // A silent node reports no findings. They are compared when it answers again.
     if (!after.answers) return happened
     const known = this.#findings.get(node) ?? []

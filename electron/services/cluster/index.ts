@@ -6,6 +6,7 @@ import { recordWhatWaits } from '../../terminal/record-later'
 import type { Routes } from '../../terminal/routes'
 import { statesOf } from '../../terminal/states'
 import type { Backups, Recovery } from '../backups'
+import { dataErrorsIn } from './data-errors'
 import { keepWhole } from './keep-whole'
 import { createProof } from './proof'
 import { queryKeyspace } from './query-keyspace'
@@ -24,6 +25,7 @@ export const clusterCapability = capability({
     const kept = keptIn(ownDir)
     const { waitingRecords } = kept
     void recordWhatWaits({ ...terminal, waitingRecords })
+    const proof = running.add(createProof({ access: () => connection.access, kept: kept.proof, log }))
     const cluster = createClusterPanel({
       ...terminal,
       health,
@@ -48,12 +50,10 @@ export const clusterCapability = capability({
         return { is, at, node: computer?.name ?? terminalId, by: replica.state.staff.get(by)?.name ?? by }
       },
       backups: backups.state,
+      dataErrors: () => dataErrorsIn(proof.state().result, backups.state()),
       onMakingRoom: status.makingRoom,
     })
-    return {
-      cluster: running.add(cluster),
-      proof: running.add(createProof({ access: () => connection.access, kept: kept.proof, log })),
-    }
+    return { cluster: running.add(cluster), proof }
   },
   duties({ cluster: { clearLeftovers }, computer, connection, replica, clock, log }) {
     const { nodes } = computer.home

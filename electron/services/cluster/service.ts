@@ -49,6 +49,7 @@ export interface ClusterPanelOptions
     nextAt?: string | undefined
     problem?: { reason: string } | undefined
   }
+  dataErrors?(): ClusterHealth['dataErrors']
   onMakingRoom?(isUnderWay: boolean): void
   /** Where this application's nodes store their data. */
   dataDir: string
@@ -74,6 +75,7 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
   const diary = new Diary(options)
   let task: TaskState | undefined
   let restoredAt: string | undefined
+  let errorsAt: string | undefined
 
   const eventsUpTo = (picture: Picture): Happened[] => {
     const now = clock.monotonic()
@@ -87,6 +89,13 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
     const restore = options.lastRestore?.()
     if (restore && restore.at !== restoredAt) diary.noteOnce(restore)
     restoredAt = restore?.at
+    const errors = options.dataErrors?.()
+    if (errors && errors.at !== errorsAt)
+      diary.noteOnce({ is: 'errors-found', at: errors.at, figure: errors.count })
+    errorsAt = errors?.at
+    // The smallest limit counts, and is known only while every node tells its own.
+    const quotaBytes = Math.min(...picture.nodes.map(node => node.quotaBytes ?? 0))
+    if (quotaBytes > 0) diary.noteLimit(quotaBytes)
     for (const event of eventsUpTo(picture)) {
       diary.note(event)
       log[warnings.includes(event.is) ? 'warn' : 'info'](
@@ -126,6 +135,7 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
       stickAt: stick?.last?.at,
       nextBackupAt: nextAt,
       backupsFail: problem !== undefined && problem.reason !== 'undone',
+      dataErrors: options.dataErrors?.(),
       mayMaintain: health.mayMaintain,
     }
   }

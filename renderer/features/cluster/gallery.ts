@@ -50,6 +50,18 @@ export const states: Record<string, State> = {
     },
     shows: ({ maintenanceText }) => maintenanceText.tasks['make-room'].done,
   },
+  'health/errors': {
+    path: '/cluster/health',
+    change({ answers: { 'cluster.health': health } }) {
+      const { at } = health
+      health.dataErrors = { by: 'backup', at, count: 17 }
+      health.events.unshift(
+        { id: 902, is: 'errors-found', at, figure: 17 },
+        { id: 901, is: 'new-limit', at, figure: 8 * 1024 ** 3 },
+      )
+    },
+    shows: ({ healthText }) => healthText.dataErrors.says(17),
+  },
   'health/disk-full': {
     path: '/cluster/health',
     ...withStatus({ phase: 'disk-full' }),

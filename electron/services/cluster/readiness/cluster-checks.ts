@@ -93,6 +93,8 @@ export function clusterChecks(options: {
     },
     values() {
       const { unreadable } = status()
+      const { dataErrors } = health()
+      if (dataErrors && unreadable === 0) return { is: 'mind', state: 'errors', figure: dataErrors.count }
       return { is: unreadable > 0 ? 'mind' : 'ready', figure: unreadable }
     },
   }

@@ -66,3 +66,8 @@ it('believes the computers, not one unanswered question to a node', () => {
   ])
   expect(happenedToComputers(dead, well)).toMatchObject([{ says: 'Foyer answers again.' }])
 })
+
+it('tells nothing of nodes that pause while room is made', () => {
+  const pausing = { ...status('selling', ['b']), isMakingRoom: true }
+  expect([...happened(status('selling'), pausing), ...happened(pausing, status('selling'))]).toEqual([])
+})

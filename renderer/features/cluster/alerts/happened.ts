@@ -30,7 +30,8 @@ export function happened(
   if (was && !is) alerts.push({ about: 'selling', tone: 'ok', says: text.goesOn })
   // The nodes fall silent a moment before the till says that selling has stopped.
   const sells = !is && 2 * after.nodes.filter(node => node.answers).length > after.nodes.length
-  for (const { name, endpoint, answers } of isShared ? [] : after.nodes) {
+  const isPlanned = before.isMakingRoom || after.isMakingRoom
+  for (const { name, endpoint, answers } of isShared || isPlanned ? [] : after.nodes) {
     const own = before.nodes.find(node => node.endpoint === endpoint)
     const about = endpoint
     if (own?.answers && !answers) alerts.push({ about, tone: 'warn', says: text.silent(name, sells) })

@@ -129,7 +129,10 @@ describe('what is to be done', () => {
   it('is to make room in a store that is nearly full, before its pace is known', () => {
     const full = health({ space: { usedBytes: 3.9e9, fileBytes: 3.9e9, quotaBytes: 4e9, seenMs: 0 } })
     expect(toDo(full, 'selling', nothing)).toMatchObject([
-      { says: 'Only 2 % of the house’s storage is free', page: 'maintenance' },
+      { says: 'Only 2 % of the house’s storage is free', task: { task: 'make-room' } },
+    ])
+    expect(toDo({ ...full, mayFail: { ...full.mayFail, nodes: 0 } }, 'selling', nothing)).toMatchObject([
+      { page: 'maintenance' },
     ])
     expect(howLongSpace(full).evidence).toMatch(/used\. That leaves room for about 18,000 orders\.$/)
   })
@@ -145,7 +148,7 @@ describe('what is to be done', () => {
       return health({ space: { ...space, ...more } })
     }
     expect(toDo(filling(160, 7), 'selling', nothing)).toMatchObject([
-      { says: 'At this pace the house’s storage is full in 160 days', page: 'maintenance' },
+      { says: 'At this pace the house’s storage is full in 160 days', task: { task: 'make-room' } },
     ])
     expect(howLongSpace(filling(160, 7))).toMatchObject({ value: '160 days', tone: 'warn' })
     expect(toDo(filling(160, 7, { endsWithDisk: true }), 'selling', nothing)[0]?.next).toMatch(

@@ -141,7 +141,7 @@ export function howLongSpace(
 }
 
 export function lastBackup(
-  { lastBackup, nextBackupAt, backupsFail, stickAt }: ClusterHealth,
+  { lastBackup, nextBackupAt, backupsFail, dataErrors, stickAt }: ClusterHealth,
   now: number,
   timeZone: string,
 ): Answer {
@@ -164,7 +164,8 @@ export function lastBackup(
       bytes,
       stickAt && dayAndTime(stickAt, now, timeZone),
     ),
-    tone: backupsFail || now - Date.parse(takenAt) > oldBackupMs ? 'warn' : 'ok',
+    tone:
+      backupsFail || dataErrors?.by === 'backup' || now - Date.parse(takenAt) > oldBackupMs ? 'warn' : 'ok',
   }
 }
 

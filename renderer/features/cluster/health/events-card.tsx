@@ -34,6 +34,8 @@ const toneOf: Record<ClusterEvent['is'], keyof typeof looks> = {
   'making-room': 'ok',
   'node-pauses': 'ok',
   'room-made': 'ok',
+  'new-limit': 'ok',
+  'errors-found': 'danger',
   'room-not-made': 'warn',
   'computer-joined': 'ok',
   'now-main': 'ok',

@@ -18,6 +18,7 @@ export interface ToDo {
     | 'space-ends'
     | 'not-saving'
     | 'missing'
+    | 'errors'
     | 'conflicts'
     | 'numbers'
     | 'reentry'
@@ -33,7 +34,7 @@ export interface ToDo {
   /** The task that fixes it with one press, if any. */
   task?: ClusterTask
   /** Otherwise, the page with more details. */
-  page?: 'maintenance' | 'backups'
+  page?: 'maintenance' | 'backups' | 'proof'
 }
 
 /** With less free disk space, a node may have no room for its next file. */
@@ -52,6 +53,7 @@ export function toDo(
     ...atDisk(health, phase),
     ...(isInHand ? [] : [...atNodes(health, phase), ...atSaving(health, phase)]),
     ...atSales(missing),
+    ...atData(health),
     ...(isInHand || phase === 'full' || isDiskPhase(phase) ? [] : atSpace(health)),
     ...atBackups(health),
     ...atStick(health),
@@ -83,7 +85,7 @@ function atNodes(health: ClusterHealth, phase: TerminalStatus['phase'] | undefin
 }
 
 /** The nodes' own findings come only when the space is nearly gone. */
-function atSpace({ space, nodes, runBy }: ClusterHealth): ToDo[] {
+function atSpace({ space, nodes, runBy, mayFail }: ClusterHealth): ToDo[] {
   const lasts = spaceLeft(space)
   const isFound = foundAt(nodes).some(({ is }) => is === 'full' || is === 'little-space')
   const { says, little, makeRoom, freeDisk, raiseQuota } = healthText.spaceEnds
@@ -93,11 +95,10 @@ function atSpace({ space, nodes, runBy }: ClusterHealth): ToDo[] {
   const item = { is: 'space-ends', says: warning, isUrgent: false } as const
   if (space.endsWithDisk) return [{ ...item, next: freeDisk }]
   if (runBy === 'others') return [{ ...item, next: raiseQuota }]
-  return [
-    runBy === 'inviting-till'
-      ? { ...item, next: healthText.atInviter }
-      : { ...item, next: makeRoom, page: 'maintenance' },
-  ]
+  if (runBy === 'inviting-till') return [{ ...item, next: healthText.atInviter }]
+  // Without a spare node selling pauses meanwhile, which Maintenance says first.
+  if (mayFail.nodes === 0) return [{ ...item, next: makeRoom, page: 'maintenance' }]
+  return [{ ...item, next: makeRoom, task: { task: 'make-room' } }]
 }
 
 /** Nodes whose disks hang still answer: only a write shows it. */
@@ -140,6 +141,14 @@ function atSales({ sales, conflicts, tills, toReenter }: MissingSales): ToDo[] {
       page: 'backups',
     })
   return items
+}
+
+function atData({ dataErrors }: ClusterHealth): ToDo[] {
+  if (!dataErrors) return []
+  const { says, next } = healthText.dataErrors
+  return [
+    { is: 'errors', says: says(dataErrors.count), next: next[dataErrors.by], isUrgent: true, page: 'proof' },
+  ]
 }
 
 function atBackups({ lastBackup, nextBackupAt, backupsFail, mayMaintain }: ClusterHealth): ToDo[] {

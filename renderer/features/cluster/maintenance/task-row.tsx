@@ -32,7 +32,7 @@ export function TaskRow({ name, nodes, openBaskets, isFree, isOpen, onOpen }: Ta
           <p className="text-ink-soft">{words.says}</p>
         </div>
         {!isOpen && (
-          <Button disabled={!isFree} aria-label={`${words.name}…`} onClick={() => onOpen(true)}>
+          <Button disabled={!isFree} aria-description={words.name} onClick={() => onOpen(true)}>
             {words.begin}…
           </Button>
         )}

@@ -23,7 +23,11 @@ export function Findings() {
     setFindings((await terminal.readiness.look({})).findings),
   )
   useEffect(() => void run(), [run])
-  const sorted = [...(findings ?? [])].sort((a, b) => weight[a.is] - weight[b.is])
+  // The finding on selling has said it already.
+  const isFull = findings?.some(({ about, state }) => about === 'selling' && state === 'full')
+  const sorted = (findings ?? [])
+    .filter(({ about }) => !isFull || about !== 'space')
+    .sort((a, b) => weight[a.is] - weight[b.is])
   const verdict = verdicts[sorted[0] ? weight[sorted[0].is] : 2]
   return (
     <div className="flex max-h-[min(--spacing(140),80vh)] flex-col">

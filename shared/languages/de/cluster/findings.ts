@@ -10,7 +10,7 @@ export const findingText: Catalogue['findingText'] = {
   full: {
     says: (nodes, _, isSingle) =>
       `${nodes || 'Der Cluster'} ${isSingle || !nodes ? 'hat' : 'haben'} keinen Speicherplatz mehr`,
-    next: 'Ohne Platz ist kein Verkauf möglich. Platz schaffen hebt die Grenze an oder löscht alte Änderungen, aber keinen Verkauf.',
+    next: 'Ohne Platz ist kein Verkauf möglich. Platz schaffen hebt die Grenze an oder gibt Speicher frei, und löscht keinen Verkauf.',
   },
   silent: {
     says: (nodes, _, isSingle) => `${nodes} ${isSingle ? 'antwortet' : 'antworten'} nicht`,

@@ -110,6 +110,14 @@ export const healthText: Catalogue['healthText'] = {
       next: 'Ein Brand würde alles vernichten. Schreiben Sie eine Sicherung auf einen Stick, und nehmen Sie ihn mit.',
     },
   },
+  dataErrors: {
+    says: count => `Die letzte Prüfung fand ${counted(count, 'Fehler', 'Fehler')} in den Daten des Hauses`,
+    next: {
+      proof: 'Die Prüfung nennt jeden und was zu tun ist. Prüfen Sie danach erneut.',
+      backup:
+        'Die neueste Sicherung gilt daher nicht als geprüft. Starten Sie die Prüfung: Sie nennt jeden und was zu tun ist.',
+    },
+  },
   toDo: 'Jetzt zu tun',
   startNext: 'Sobald er wieder läuft, kopiert er das Verpasste von den anderen. Kein Verkauf geht verloren.',
   startAgain: node => `${node} wieder starten`,
@@ -119,7 +127,7 @@ export const healthText: Catalogue['healthText'] = {
     little: share =>
       `${share < 0.01 ? 'Weniger als 1' : `Nur ${Math.floor(share * 100)}`} % vom Speicher des Hauses sind frei`,
     makeRoom:
-      'Schaffen Sie Platz: Ist mehr als die Hälfte belegt, verdoppelt das die Grenze. Mit drei Knoten läuft der Verkauf weiter.',
+      'Schaffen Sie Platz: Ist mehr als die Hälfte belegt, verdoppelt das die Grenze. Kein Verkauf wird gelöscht. Mit drei Knoten läuft der Verkauf weiter.',
     freeDisk: 'Das Laufwerk ist die Grenze: Löschen oder verschieben Sie Dateien auf diesem Computer.',
     raiseQuota: 'Bitten Sie den Betreiber Ihres etcd um eine größere Quota.',
   },
@@ -241,6 +249,9 @@ export const healthText: Catalogue['healthText'] = {
     'recovery-ended': ({ lastedMs }) => `Das Zurückholen endete${lasted(lastedMs)}`,
     'making-room': () => 'Ein Admin begann, Platz zu schaffen: Die Knoten pausieren der Reihe nach',
     'node-pauses': ({ node = '' }) => `${node} pausiert wie geplant`,
+    'new-limit': ({ figure = 0 }) => `Die Grenze des Speichers liegt jetzt bei ${bytes(figure)}`,
+    'errors-found': ({ figure = 0 }) =>
+      `Eine Prüfung fand ${counted(figure, 'Fehler', 'Fehler')} in den Daten`,
     'room-made': () => 'Platz wurde geschaffen',
     'room-not-made': () => '„Platz schaffen“ kam nicht zu Ende. Kein Verkauf ging verloren',
     'till-cut-off': () => 'In der Minute danach fiel diese Kasse aus: Stromausfall oder Absturz',

@@ -33,7 +33,7 @@ export const maintenanceText: Catalogue['maintenanceText'] = {
   },
   steps: {
     'backing-up': () => 'Die Sicherung wird erst zu Ende geschrieben…',
-    compacting: () => 'Alte Änderungen werden gelöscht…',
+    compacting: () => 'Überholte Datenstände werden verworfen…',
     defragmenting: node => `${node} gibt Speicher frei…`,
     enlarging: node => `${node} startet mit mehr Speicher neu…`,
     disarming: () => 'Der Alarm wird aufgehoben…',
@@ -79,15 +79,15 @@ export const maintenanceText: Catalogue['maintenanceText'] = {
     },
     'make-room': {
       name: 'Platz schaffen',
-      says: 'Löscht alte Änderungen und gibt ihren Speicher frei. Ist dann noch mehr als die Hälfte belegt, verdoppeln die Knoten des Programms ihre Grenze; bei einem eigenen etcd erhöht sie dessen Betreiber. Bei vollem Speicher steigt zuerst die Grenze; oft genügt das. Jeder Knoten ist der Reihe nach eine Weile beschäftigt; bei nur einem Knoten stockt der Verkauf.',
+      says: 'Gibt den Speicher überholter Datenstände frei. Kein Verkauf wird gelöscht; ein großes Haus braucht etwa eine Minute. Ist dann noch mehr als die Hälfte belegt, verdoppeln die Knoten des Programms ihre Grenze; bei einem eigenen etcd erhöht sie dessen Betreiber. Bei vollem Speicher steigt zuerst die Grenze; oft genügt das. Jeder Knoten ist der Reihe nach eine Weile beschäftigt; bei nur einem Knoten stockt der Verkauf.',
       begin: 'Jetzt Platz schaffen',
       done: '„Platz schaffen“ ist fertig',
     },
     compact: {
       name: 'Verdichten',
-      says: 'Löscht alte Änderungen. Der Cluster tut das stündlich von selbst.',
+      says: 'Verwirft überholte Datenstände, aber keinen Verkauf. Der Cluster tut das stündlich von selbst.',
       begin: 'Verdichten',
-      done: 'Alte Änderungen sind gelöscht',
+      done: 'Überholte Datenstände sind verworfen',
     },
     defragment: {
       name: 'Defragmentieren',

@@ -239,8 +239,12 @@ export const readinessText: Catalogue['readinessText'] = {
     },
     values: {
       ready: () => 'Alles Gespeicherte ist lesbar',
-      wrong: ({ figure = 0 }) => `${counted(figure, 'Wert ist', 'Werte sind')} unlesbar`,
-      next: 'Ein Admin findet sie unter Admin → Unlesbare Werte.',
+      wrong: ({ figure = 0, state }) =>
+        state === 'errors'
+          ? healthText.dataErrors.says(figure)
+          : `${counted(figure, 'Wert ist', 'Werte sind')} unlesbar`,
+      next: ({ state }) =>
+        `Ein Admin findet sie unter ${state === 'errors' ? 'Cluster → Prüfung' : 'Admin → Unlesbare Werte'}.`,
       unanswered: 'Die Werte ließen sich nicht prüfen',
     },
     mail: {

@@ -14,7 +14,7 @@ export const findingText: Record<Finding['is'], FindingText> = {
   full: {
     says: (nodes, _, isSingle) =>
       `${nodes || 'The cluster'} ${isSingle || !nodes ? 'has' : 'have'} no space left`,
-    next: 'Nothing can be sold until there is room. Making room raises the limit or deletes old changes, but no sale.',
+    next: 'Nothing can be sold until there is room. Making room raises the limit or frees space, and deletes no sale.',
   },
   silent: {
     says: (nodes, _, isSingle) => `${nodes} ${isSingle ? 'does' : 'do'} not answer`,

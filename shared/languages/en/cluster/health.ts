@@ -104,6 +104,15 @@ export const healthText = {
     },
   },
 
+  dataErrors: {
+    says: (count: number) => `The last check found ${counted(count, 'error')} in the house’s data`,
+    next: {
+      proof: 'The proof names each, with what to do. Then check again.',
+      backup:
+        'So the newest backup does not count as verified. Run the proof: it names each, with what to do.',
+    },
+  },
+
   toDo: 'To do now',
   startNext: 'When it is back, it copies what it missed from the others. No sale is lost.',
   startAgain: (node: string) => `Start ${node} again`,
@@ -113,7 +122,7 @@ export const healthText = {
     little: (share: number) =>
       `${share < 0.01 ? 'Less than 1' : `Only ${Math.floor(share * 100)}`} % of the house’s storage is free`,
     makeRoom:
-      'Make room: once more than half is in use, that doubles the limit. With three nodes, the house sells meanwhile.',
+      'Make room: once more than half is in use, that doubles the limit. No sale is deleted. With three nodes, the house sells meanwhile.',
     freeDisk: 'The disk is the limit: delete or move files on this computer.',
     raiseQuota: 'Ask whoever runs your etcd for a larger quota.',
   },
@@ -240,6 +249,8 @@ export const healthText = {
     'recovery-ended': ({ lastedMs }) => `The recovery ended${lasted(lastedMs)}`,
     'making-room': () => 'An admin began to make room: the nodes pause in turn',
     'node-pauses': ({ node = '' }) => `${node} pauses as planned`,
+    'new-limit': ({ figure = 0 }) => `The storage’s limit is now ${bytes(figure)}`,
+    'errors-found': ({ figure = 0 }) => `A check found ${counted(figure, 'error')} in the data`,
     'room-made': () => 'Room was made',
     'room-not-made': () => 'Making room did not finish. No sale was lost',
     'till-cut-off': () =>

@@ -41,7 +41,7 @@ export const maintenanceText = {
   sizes: { '1': '1 (none may fail)', '3': '3 (one may fail)', '5': '5 (two may fail)' },
   steps: {
     'backing-up': () => 'Waiting until the backup is written…',
-    compacting: () => 'Deleting old changes…',
+    compacting: () => 'Dropping outdated copies…',
     defragmenting: node => `${node} is freeing disk space…`,
     enlarging: node => `${node} is starting again with more space…`,
     disarming: () => 'Clearing the alarm…',
@@ -88,15 +88,15 @@ export const maintenanceText = {
     },
     'make-room': {
       name: 'Make room',
-      says: 'Deletes old changes and frees their space. If more than half is still in use, the application’s own nodes double their limit; with an etcd of your own, its operator raises it. On a full storage, the limit is raised first, and that may be all. Each node in turn is busy for a while; with a single node, selling pauses.',
+      says: 'Frees the space of outdated copies of the data. No sale is deleted, and a large house needs about a minute. If more than half is still in use, the application’s own nodes double their limit; with an etcd of your own, its operator raises it. On a full storage, the limit is raised first, and that may be all. Each node in turn is busy for a while; with a single node, selling pauses.',
       begin: 'Make room now',
       done: 'Making room is finished',
     },
     compact: {
       name: 'Compact',
-      says: 'Deletes old changes. The cluster does this every hour by itself.',
+      says: 'Drops outdated copies of the data, but no sale. The cluster does this every hour by itself.',
       begin: 'Compact',
-      done: 'Old changes are deleted',
+      done: 'Outdated copies are dropped',
     },
     defragment: {
       name: 'Defragment',

@@ -231,8 +231,10 @@ const checks: Record<ReadinessCheck, CheckText> = {
   },
   values: {
     ready: () => 'Everything that is stored can be read',
-    wrong: ({ figure = 0 }) => `${counted(figure, 'value')} cannot be read`,
-    next: 'An admin finds them under Admin → Unreadable values.',
+    wrong: ({ figure = 0, state }) =>
+      state === 'errors' ? healthText.dataErrors.says(figure) : `${counted(figure, 'value')} cannot be read`,
+    next: ({ state }) =>
+      `An admin finds them under ${state === 'errors' ? 'Cluster → Proof' : 'Admin → Unreadable values'}.`,
     unanswered: 'The values could not be checked',
   },
   mail: {

@@ -1,0 +1,32 @@
+import { isOfAnotherHouse } from '#shared/backups/backups'
+import type { BackupsState } from '#shared/backups/contract'
+import type { ClusterHealth } from '#shared/cluster/contract'
+import type { ProofResult } from '#shared/cluster/proof-contract'
+
+type Check = NonNullable<ClusterHealth['dataErrors']>
+
+/** What the latest check has found, unless another till's good backup or a restore came after it. */
+export function dataErrorsIn(
+  proof: Pick<ProofResult, 'at' | 'found'> | undefined,
+  {
+    backups,
+    ownerId,
+    lastVerified,
+    restored,
+  }: Pick<BackupsState, 'backups' | 'ownerId' | 'lastVerified' | 'restored'>,
+): Check | undefined {
+  const checks = backups
+    .filter(backup => !isOfAnotherHouse(backup, ownerId))
+    .flatMap(({ takenAt: at, found }): Check[] =>
+      found ? [{ by: 'backup', at, count: found.violations }] : [],
+    )
+  if (proof)
+    checks.push({
+      by: 'proof',
+      at: proof.at,
+      count: Object.values(proof.found).reduce((sum, own) => sum + own, 0),
+    })
+  const [latest] = checks.sort((one, other) => other.at.localeCompare(one.at))
+  if (!latest?.count) return undefined
+  return [lastVerified?.takenAt, restored?.at].some(at => at && at > latest.at) ? undefined : latest
+}

@@ -33,7 +33,7 @@ example with Ctrl+C, run it again with the same settings to continue.
   --notification-probability P            share of users to notify when an event runs low (0.2)
   --trigger-probability P                 share of these notifications already delivered (0.3)
   --seated-probability P                  share of events with numbered seats (0.1)
-  --locations A,B,…  --types A,B,…        event locations and event types
+  --locations A,B,…  --types A,B,…        event locations, each with a venue of its own (12), and event types
   --ticket-types A,B,…                    names of the ticket types (pink,blue,green,red)
   --tickets-min N  --tickets-max N        places of a ticket type without numbered seats (50 to 400)
   --price-min P  --price-max P            adult price, in the currency (8 to 90)

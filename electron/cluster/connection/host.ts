@@ -97,7 +97,7 @@ export class Host {
   }
 
   /**
-   * Called when another member was silent. This host must answer a probe before its next call, so that the call does
+   * Called when another member was silent, or this one's watch is. This host must answer a probe before its next call, so that the call does
    * not time out here too. A probe takes milliseconds.
    */
   doubt(): void {

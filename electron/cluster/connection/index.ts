@@ -155,7 +155,7 @@ export function connect(options: ConnectOptions): Connection {
 
     leases: leasesOver(hosts),
 
-    openWatch: request => openWatchStream(hosts.prefer(request.avoid), wire, request),
+    openWatch: request => openWatchStream(hosts, wire, request),
 
     onClusterChanged: identity.onChanged,
 

@@ -50,5 +50,7 @@ export const limits = {
 
   /** A watch that was not acknowledged by then is opened elsewhere. */
   watchCreatedMs: 3_000,
+  /** The member of a watch without news is probed after 3 s. A till's heartbeat comes sooner, so that is rare. */
+  quietWatch: { lookEveryMs: 500, probeAfterLooks: 6 },
   pageSize: 5_000,
 } as const

@@ -1,14 +1,16 @@
 import { ClusterFailure, type WatchRequest, type WatchStream } from '../model'
 import type { WatchMessage } from './answers'
 import { classify } from './classify'
-import type { Host } from './host'
+import type { Hosts } from './hosts'
 import { limits } from './limits'
+import { whenStalled } from './stalled-watch'
 import type { RawWatch, StreamClient } from './stream-client'
 import { wholeRevisions } from './whole-revisions'
 import type { Wire } from './wire'
 
 /** One raw watch on one member, over a client of its own. It never ends in silence: `onEnd` says why. */
-export function openWatchStream(host: Host, wire: Wire, request: WatchRequest): WatchStream {
+export function openWatchStream(hosts: Hosts, wire: Wire, request: WatchRequest): WatchStream {
+  const host = hosts.prefer(request.avoid)
   const whole = wholeRevisions()
   let client: StreamClient | undefined
   let stream: RawWatch | undefined
@@ -17,6 +19,7 @@ export function openWatchStream(host: Host, wire: Wire, request: WatchRequest): 
   const release = () => {
     open = false
     clearTimeout(creation)
+    stall.stop()
     host.closing.removeEventListener('abort', onClosing)
     stream?.cancel()
     client?.close()
@@ -39,9 +42,13 @@ export function openWatchStream(host: Host, wire: Wire, request: WatchRequest): 
     () => fail(new ClusterFailure('unavailable', 'The member did not acknowledge the watch in time')),
     limits.watchCreatedMs,
   )
+  const stall = whenStalled(host, hosts, () =>
+    end(new ClusterFailure('unavailable', 'The member keeps the watch open, but answers no read')),
+  )
 
   const receive = (message: WatchMessage) => {
     if (!open) return
+    stall.heard()
     if (message.created) clearTimeout(creation)
     if (message.canceled) return end(canceled(message))
     const { clusterId, revision, created, changes, fragment } = message

@@ -1,12 +1,16 @@
+import { once } from 'node:events'
 import { existsSync, mkdtempSync, readdirSync, rmSync, watch } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
+import type { Readable } from 'node:stream'
+import { Etcd3 } from 'etcd3'
 import { expect, it, onTestFinished } from 'vitest'
 import { defaultCacheDir } from '../../data-folder'
 import { startCluster } from '../../testing/cluster'
 import { quietLog as log } from '../../testing/log'
 import { connect } from '../connection'
 import { put } from '../txn'
+import { mirror } from '../watch'
 import { obtainEtcd, startLocalCluster } from '.'
 import { databasePath } from './database-size'
 import { nodeDataPath } from './node-arguments'
@@ -72,4 +76,44 @@ it('waits for a defragmentation while other calls to that node time out, and sen
   }
   await defragmented
   expect(await write()).toMatchObject({ succeeded: true })
+})
+
+it('goes on watching at another node while somebody else defragments its own', {
+  timeout: 120_000,
+}, async () => {
+  await using cluster = await startCluster({ nodes: 3 })
+  const connection = cluster.connection()
+  const write = (key: string, value = '') =>
+    connection.txn({ compare: [], success: [put(key, value)] }, { deadlineMs: 20_000 })
+  for (let n = 0; n < 30; n++) await write(`kept:${n}`, 'x'.repeat(1_000_000))
+  const seen: string[] = []
+  const watching = mirror({
+    connection,
+    prefix: 'sale:',
+    log,
+    onSnapshot: () => ({ take() {}, done() {} }),
+    onChanges: (_, changes) => seen.push(...changes.map(({ key }) => key)),
+    onState() {},
+  })
+  onTestFinished(watching.close)
+  await expect.poll(() => watching.state.phase).toBe('live')
+  const busy = watching.state.endpoint ?? ''
+  const others = (await connection.members()).filter(({ endpoint }) => endpoint !== busy)
+  connection.moveTo({ endpoints: [...others.map(({ endpoint }) => endpoint), busy], isInOrder: true })
+
+  // A defragmentation waits for a backup that nobody reads. The node stays connected, and applies nothing.
+  const client = new Etcd3({ hosts: busy })
+  onTestFinished(() => client.close())
+  const backup = await client.maintenance.snapshot()
+  await once(
+    (backup as unknown as Readable).on('error', () => {}),
+    'readable',
+  )
+  client.maintenance.defragment().catch(() => {})
+  const isBusy = async () => (await connection.members()).some(({ answers }) => !answers)
+  await expect.poll(isBusy, { timeout: 30_000 }).toBe(true)
+
+  await write('sale:1')
+  await expect.poll(() => seen, { timeout: 20_000 }).toEqual(['sale:1'])
+  expect([watching.state.endpoint === busy, await isBusy()]).toEqual([false, true])
 })

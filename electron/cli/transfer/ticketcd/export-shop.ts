@@ -1,10 +1,12 @@
 import { writeFile } from 'node:fs/promises'
 import { counted } from '#shared/languages/en/format'
 import { aggregatesOf } from '../../../services/imports/export/aggregates'
+import { recordExport } from '../../../services/imports/export/record'
 import { storedNow } from '../../../services/imports/export/stored'
 import { withCluster } from '../../cluster-access'
 import { CommandFailure } from '../../command'
 import { checkTarget, whyNot } from '../../file-argument'
+import { commandActor, commandBook } from '../../trail'
 import type { Kind } from '../kind'
 
 export const exportShop: Kind['export'] = {
@@ -16,7 +18,11 @@ With --json the last line is {"kind":"ticketcd","written","users","events","tick
 
   async run({ path }, invocation) {
     checkTarget(path)
-    const { aggregates, counts } = aggregatesOf(await withCluster(invocation, storedNow))
+    const stored = await withCluster(invocation, async (connection, log) => {
+      await recordExport(commandBook(connection), commandActor())
+      return storedNow(connection, log)
+    })
+    const { aggregates, counts } = aggregatesOf(stored)
     const text = `${JSON.stringify(Object.fromEntries(aggregates), null, 2)}\n`
     await writeFile(path, text, { mode: 0o600 }).catch(cause => {
       throw new CommandFailure(`${path} cannot be written: ${whyNot(cause)}.`, 1, { cause })

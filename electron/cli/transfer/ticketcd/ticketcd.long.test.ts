@@ -102,6 +102,12 @@ it('row 20: the import of TickETCD’s JSON data has its revenue, and goes out a
   expect(said + JSON.stringify(await allUnder(keys, ''))).not.toContain('secret-')
 })
 
+it('records an export in the audit trail, because it has customers’ data', async () => {
+  await exported()
+  const records = (await allUnder(keys, keyspace.audit.prefix())).map(keyspace.audit.read)
+  expect(records).toMatchObject([{ terminalId: 'CLI', action: 'customer-exported' }])
+})
+
 it('row 17: TickETCD’s four sample queries are saved: purchases, revenue, buying and search', async () => {
   await imported(small)
   const rowsOf = async (...args: string[]) => (await run(['query', ...args])).last.rows

@@ -12,6 +12,7 @@ import { instantOf } from '../../../terminal/clock'
 import { editTries, found } from '../../../terminal/edit-record'
 import { reaches } from '../../../terminal/house-level'
 import { raiseFor } from '../../../terminal/raise-level'
+import { recordExport } from '../export/record'
 import { shopImportsOf } from '../house/import'
 import { giftShelf, voucherShelf } from './codes'
 import { customerShelf } from './customers'
@@ -159,14 +160,7 @@ export function createImports(parts: Parts): Imports {
     },
 
     async all(by, { kind }) {
-      const entry = {
-        actor: by.username,
-        subject: keyspace.user.prefix(),
-        action: 'customer-exported',
-        detail: {},
-      } as const
-      if (kind === 'customers' || kind === 'tickets')
-        await book.administer({ compare: [], success: [], entry })
+      if (kind === 'customers' || kind === 'tickets') await recordExport(book, by)
       return {
         kind,
         entries: await (await openShelf(kind, { parts, by, importId: '' })).entries(),

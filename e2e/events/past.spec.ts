@@ -20,3 +20,20 @@ test('the way back from a past event leads to the past events, with their search
   }
   await expect(search).toHaveValue('')
 })
+
+test('a coming date for a performance that is long over is refused at once, and nobody is to be told', async ({
+  till,
+}) => {
+  const { page } = await openCounter(till, 'manager')
+  await page.evaluate(() => location.assign('#/manage/events'))
+  await page.getByRole('button', { name: 'Past', exact: true }).click()
+  await page.getByRole('main').getByRole('textbox').fill('Market')
+  await page.getByRole('table').getByRole('link').nth(1).click()
+  const starts = page.getByLabel('Starts', { exact: true })
+  const tellThem = page.getByRole('list', { name: 'Tickets for the old date' })
+  await expect(starts).toBeVisible()
+  await page.clock.setSystemTime(Date.now() + 60 * 86_400_000)
+  await starts.fill('2099-06-01 20:00')
+  await expect(page.getByText('This performance is long over.')).toBeVisible()
+  await expect(tellThem).toBeHidden()
+})

@@ -23,7 +23,7 @@ interface DateTimeFieldProps extends TextFieldProps {
   waitsForDay?: boolean
   /** A day that is typed without a time counts to its end. */
   isEnd?: boolean
-  /** The start of a performance: it needs a time, and an early one is pointed out. */
+  /** The start of a performance: it needs a time, and an early one that is still to come is pointed out. */
   isStart?: boolean
 }
 
@@ -50,7 +50,7 @@ export function DateTimeField({
   const question =
     instant === undefined
       ? questionAbout(value, now(), isStart)
-      : isStart && isEarly(value.slice(11)) && commonText.soEarly(value.slice(11))
+      : isStart && instant > Date.now() && isEarly(value.slice(11)) && commonText.soEarly(value.slice(11))
   return (
     <TypedDay
       {...field}

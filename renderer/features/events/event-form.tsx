@@ -9,7 +9,7 @@ import type { EventDraft } from './draft'
 import { HallField } from './hall-field'
 import { licenceFor, planIn } from './on-plan'
 import { PassDays } from './pass-days'
-import { draftProblems, type Problems, type Standing } from './problems'
+import { draftProblems, type Problems, type Standing, startProblem } from './problems'
 import { TicketFields } from './ticket-fields'
 
 export interface EventFormProps {
@@ -52,7 +52,11 @@ export function EventForm(props: EventFormProps) {
       ...dates?.problems,
     }
   }
-  const { problems, submit } = useChecked(findProblems, onSend)
+  const { problems: found, submit } = useChecked(findProblems, onSend)
+  // No other date would do either, so this is said before Save.
+  const { longOver } = eventsText.problems
+  const isLongOver = startProblem(draft.details.start, standing, Date.now(), timeZone) === longOver
+  const problems: Problems = isLongOver ? { ...found, start: longOver } : found
   const hasHalls = draft.plan !== undefined || choices.plans.some(plan => plan.isPublished)
   // A plan gives the places, so the prices come first then.
   const places = (

@@ -21,6 +21,7 @@ import { EventForm } from './event-form'
 import { HoldersCard } from './holders-card'
 import { MoveLink, NewerPlanCallout } from './move-link'
 import { planIn } from './on-plan'
+import { startProblem } from './problems'
 import { OverlapQuestion } from './production/overlap-question'
 import { ProductionCard } from './production/production-card'
 import { stillToCome } from './production/reach'
@@ -88,10 +89,17 @@ function LiveEvent({
   const [firstStart] = useState(now.details.start)
   // Without edits, the form follows the live event.
   const draft = edited?.wanted ?? now
-  const isPostponed = draft.details.start !== firstStart
+  const totals = totalsOf(house)
+  const standing = {
+    start: now.details.start,
+    areas: now.areas,
+    claimed: claimedOf(house),
+    hasBuyers: hasBuyers(totals),
+  }
+  const { start } = draft.details
+  const isPostponed = start !== firstStart && !startProblem(start, standing, Date.now(), timeZone)
   const [isAsked, setAsked] = useState(false)
   const showsHolders = isPostponed || isAsked
-  const totals = totalsOf(house)
   const withTimesMoved = usePostponing(draft)
   const isDirty = edited !== undefined && !saysTheSame(edited.seen, edited.wanted)
   const isCancelled = event.status === 'cancelled'
@@ -100,13 +108,7 @@ function LiveEvent({
 
   return (
     <EventForm
-      {...{ draft, choices }}
-      standing={{
-        start: now.details.start,
-        areas: now.areas,
-        claimed: claimedOf(house),
-        hasBuyers: hasBuyers(totals),
-      }}
+      {...{ draft, choices, standing }}
       notice={!isCancelled && <NewerPlanCallout {...{ event, choices }} />}
       aboutPlan={!isCancelled && <MoveLink {...{ event, choices }} />}
       made={new Set(house.ticketTypes.map(({ type }) => type))}

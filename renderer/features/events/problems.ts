@@ -30,6 +30,15 @@ const longOverMs = 30 * dayMs
 const { shape: area } = newStandingArea
 const { shape: type } = newTicketType
 
+/** Why a start cannot be saved. */
+export function startProblem(local: string, standing: Standing, nowMs: number, timeZone: string) {
+  const start = instantAt(local, timeZone)
+  if (start === undefined) return text.start
+  if (start <= nowMs) return local === standing.start ? undefined : text.past
+  const before = instantAt(standing.start ?? '', timeZone) ?? nowMs
+  return standing.hasBuyers && before < nowMs - longOverMs ? text.longOver : undefined
+}
+
 export function draftProblems(
   draft: EventDraft,
   {
@@ -49,10 +58,7 @@ export function draftProblems(
   const at = (local: string) => instantAt(local, timeZone)
   const start = at(details.start)
   const [from, until] = [at(details.salesFrom), at(details.salesUntil)]
-  if (start === undefined) say('start', text.start)
-  else if (start <= nowMs && details.start !== standing.start) say('start', text.past)
-  else if (start > nowMs && standing.hasBuyers && (at(standing.start ?? '') ?? nowMs) < nowMs - longOverMs)
-    say('start', text.longOver)
+  say('start', startProblem(details.start, standing, nowMs, timeZone))
   if (start !== undefined && (at(details.end) ?? Infinity) <= start) say('end', text.end)
   const days = daysOf(details, timeZone)
   if (tickets.some(({ validOn }) => validOn?.some(day => !days.includes(day)))) say('end', text.passDays)

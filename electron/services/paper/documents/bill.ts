@@ -113,7 +113,7 @@ export function receiptPaper(order: Order, house: PaperHouse, isMoved = false): 
     ],
     billTo:
       (stateOf(order).owes || hasDonation(order) || leftAsDonationMinor(order) > 0) && name ? [name] : [],
-    closing: until ? text.keptUntil(when(until)) : thanksFor(order, house),
+    closing: until ? text.keptUntil(when(until)) : thanksFor(order, house, changedAt),
   }
 }
 
@@ -125,11 +125,14 @@ export const uncountedItemsOf = (order: Order, lines: TicketLine[], why: string,
     amount: '–',
   }))
 
-/** The house's own note may wish a good show too, so an order that has ended does not get it. */
-function thanksFor(order: Order, house: PaperHouse): string {
+/** The house's own note may wish a good show too, so an order does not get it once it has ended or its show is over. */
+function thanksFor(order: Order, house: PaperHouse, changedAt?: string): string {
   const { text } = wordingOf(house)
   if (order.lines.length === 0) return house.note ?? text.plainThanks
-  return keptLines(order).length > 0 ? (house.note ?? text.thanks) : text.plainThanks
+  const isToCome = keptLines(order).some(
+    ({ eventStart }) => !changedAt || Date.parse(eventStart) > Date.parse(changedAt),
+  )
+  return isToCome ? (house.note ?? text.thanks) : text.plainThanks
 }
 
 /** The invoice of an order; undefined when it has none. */

@@ -297,6 +297,16 @@ describe('a receipt', () => {
     expect([closingOf('void'), closingOf('released')]).toEqual(['Thank you.', 'Thank you.'])
   })
 
+  it('wishes no good show after a refund that came when the show was over', () => {
+    const closingAfter = (ms: number) => {
+      const at = new Date(Date.parse(order().lines[0]?.eventStart ?? '') + ms).toISOString()
+      const refund = { operationId: '1', refundId: '1', at, by: 'ann', lines: [], amountMinor: 1_00 }
+      const refunds = [{ ...refund, method: 'cash' as const }]
+      return receiptPaper(order({ refunds }), { ...house, note: undefined }).closing
+    }
+    expect([closingAfter(-1), closingAfter(1)]).toEqual(['Thank you, and enjoy the show.', 'Thank you.'])
+  })
+
   it('of a reservation says for whom it is kept, and until when', () => {
     const reserved = {
       status: 'reserved',

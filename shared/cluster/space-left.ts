@@ -30,3 +30,9 @@ export function littleLeft({ usedBytes = 0, fileBytes = usedBytes, quotaBytes }:
 
 export const isMakingRoom = (task: ClusterHealth['task']): boolean =>
   task?.task.task === 'make-room' && task.phase === 'running'
+
+/** The node that a task has silenced on purpose. */
+export function pausingIn(task: ClusterHealth['task']): string | undefined {
+  const step = task?.phase === 'running' ? task.step : undefined
+  return step && ['defragmenting', 'enlarging', 'leaving'].includes(step.is) ? step.node : undefined
+}

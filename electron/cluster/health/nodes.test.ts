@@ -33,3 +33,19 @@ it('counts each node once when a restore has given them new ids', async () => {
   await book.askMore()
   expect(book.all.map(({ memberId }) => memberId)).toEqual(names.map(idOf))
 })
+
+it('measures a node again as soon as it is back, because its limit may be another', async () => {
+  let answers = true
+  const connection = {
+    members: async () => [{ endpoint: endpointOf('a'), answers, version: '3.5.30' }],
+    care: { members: async () => [], metrics: async () => '' },
+  }
+  const book = new NodeBook(connection as never, { nameOf: endpoint => endpoint })
+  const outdated: boolean[] = []
+  for (answers of [true, true, false, true, true]) {
+    await book.askStatus()
+    outdated.push(book.isOutdated)
+    await book.askMore()
+  }
+  expect(outdated).toEqual([true, false, false, true, false])
+})

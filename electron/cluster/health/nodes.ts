@@ -28,6 +28,8 @@ export class NodeBook {
   #alarms: Awaited<ReturnType<Asked['care']['alarms']>> | undefined
   #measured = new Map<string, Measured>()
   #measuredTerm = 0
+  /** A node has begun to answer since the last measurements. It may have started with another quota. */
+  #hasReturned = false
   #findings = new LastingFindings()
   /** The member id last seen at each endpoint, so that a dead node keeps its name. */
   #ids = new Map<string, string>()
@@ -43,17 +45,18 @@ export class NodeBook {
     this.#statuses = await this.#connection.members()
     for (const status of this.#statuses) {
       if (status.answers && status.memberId) this.#ids.set(status.endpoint, status.memberId)
-      if (this.#since.get(status.endpoint)?.answers !== status.answers)
-        this.#since.set(status.endpoint, { answers: status.answers, at: Date.now() })
+      if (this.#since.get(status.endpoint)?.answers === status.answers) continue
+      this.#since.set(status.endpoint, { answers: status.answers, at: Date.now() })
+      this.#hasReturned ||= status.answers
     }
   }
 
-  /** A node answers that the list of members lacks, or there was an election and only the metrics show this user who leads. */
+  /** A node is back or new, or there was an election and only the metrics show this user who leads. */
   get isOutdated(): boolean {
     const listed = this.#members.map(({ memberId }) => memberId)
     const isNew = (status: MemberStatus) =>
       status.answers && status.memberId && !listed.includes(status.memberId)
-    if (listed.length > 0 && this.#statuses.some(isNew)) return true
+    if (this.#hasReturned || (listed.length > 0 && this.#statuses.some(isNew))) return true
     return this.#isToldLittle && this.#term > this.#measuredTerm
   }
 
@@ -61,6 +64,7 @@ export class NodeBook {
   async askMore(): Promise<void> {
     const { care } = this.#connection
     this.#measuredTerm = this.#term
+    this.#hasReturned = false
     const members = care.members().then(
       known => {
         this.#members = known

@@ -1,6 +1,6 @@
 import type { BackupTask } from '#shared/backups/contract'
 import type { ClusterHealth, ClusterNode, TaskState } from '#shared/cluster/contract'
-import { isMakingRoom } from '#shared/cluster/space-left'
+import { isMakingRoom, pausingIn } from '#shared/cluster/space-left'
 import type { Service } from '#shared/contract/service'
 import type { Node } from '../../cluster/health'
 import { mayFail } from '../../cluster/health/may-fail'
@@ -171,11 +171,6 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
     },
   }
 }
-
-const pausingIn = ({ phase, step }: Partial<TaskState> = {}): string | undefined =>
-  phase === 'running' && step && ['defragmenting', 'enlarging', 'leaving'].includes(step.is)
-    ? step.node
-    : undefined
 
 function nodeOf(node: Node, all: readonly Node[]): ClusterNode {
   const { name, endpoint, computer, memberId, votes, status, since, pace, findings } = node

@@ -37,7 +37,7 @@ export const states: Record<string, State> = {
       loseQuorum(recording)
       const { 'system.status': status, 'cluster.health': health } = recording.answers
       status.value.isMakingRoom = true
-      const step = { is: 'enlarging', node: 'node-1' } as const
+      const step = { is: 'enlarging', node: 'node-2' } as const
       health.task = { task: { task: 'make-room' }, since: health.at, phase: 'running', step }
     },
     shows: ({ healthText }) => healthText.canSell.makingRoom,

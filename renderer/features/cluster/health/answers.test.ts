@@ -109,6 +109,12 @@ it('tells the room that etcd counts: its file, however little of it is in use', 
   expect(howLongSpace(health({ space }))).toMatchObject({ value: '5 % free', tone: 'warn' })
 })
 
+it('names the size of the file on a full store', () => {
+  const nodes = [node('a', { findings: [{ is: 'full' }] })]
+  const space = { usedBytes: 4.1e9, fileBytes: 4.3e9, quotaBytes: 4.3e9, seenMs: 0 }
+  expect(howLongSpace(health({ nodes, space })).evidence).toMatch(/^4\.3\sGB of 4\.3\sGB used\.$/)
+})
+
 describe('what is to be done', () => {
   const nothing = { sales: [], tills: [], conflicts: [], locks: [] }
 

@@ -118,15 +118,17 @@ export function howLongSpace(
     return unknown(nodes.some(({ answers }) => answers) ? healthText.notTold : text.silent)
   if (quotaBytes === undefined) return unknown(text.used(usedBytes))
   const used = text.usedOf(usedBytes, quotaBytes)
-  // Old revisions can fill a node's files, however little of them is in use.
-  if (nodes.some(({ findings }) => findings.some(({ is }) => is === 'full')))
-    return { question, value: text.none, evidence: used, tone: 'danger' }
+  // The files count against the limit. Old revisions can fill them, however little of them is in use.
+  const ofFile = usedBytes < 0.9 * fileBytes && text.file(fileBytes, quotaBytes, usedBytes)
+  if (nodes.some(({ findings }) => findings.some(({ is }) => is === 'full'))) {
+    const evidence = ofFile || text.usedOf(Math.max(usedBytes, fileBytes), quotaBytes)
+    return { question, value: text.none, evidence, tone: 'danger' }
+  }
   const left = Math.max(0, quotaBytes - usedBytes)
   const roomFor = `${used} ${text.roomFor(ordersIn(left))}`
   const little = littleLeft(space)
   if (little !== undefined) {
-    const ofStore = usedBytes < 0.9 * fileBytes ? text.file(fileBytes, quotaBytes, usedBytes) : roomFor
-    const evidence = space.endsWithDisk ? `${healthText.disk.says(diskFreeBytes)}.` : ofStore
+    const evidence = space.endsWithDisk ? `${healthText.disk.says(diskFreeBytes)}.` : ofFile || roomFor
     return { question, value: text.free(little), evidence, tone: 'warn' }
   }
   const lasts = spaceLeft(space)

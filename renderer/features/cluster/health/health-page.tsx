@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react'
 import type { ClusterHealth } from '#shared/cluster/contract'
+import { pausingIn } from '#shared/cluster/space-left'
 import { followCluster, useCluster } from '../../../stores/cluster'
 import { useComputers } from '../../../stores/computers'
 import { useTerminal } from '../../../stores/terminal'
@@ -65,6 +66,7 @@ function Health({ health }: { health: ClusterHealth }) {
                 <NodeCard
                   key={node.endpoint ?? node.name}
                   {...{ node, isAdvanced, points: history.get(node.name) ?? [] }}
+                  isPausing={node.name === pausingIn(health.task)}
                 />
               ))}
             </div>

@@ -12,9 +12,13 @@ import { RaftFigures } from './raft-figures'
 /** What etcd advises for a disk: 99 in 100 writes below it (etcd's FAQ, "slow disk"). */
 const advisedFsyncMs = 10
 
-function stateOf({ answers, endpoint, findings }: ClusterNode): { tone: Tone; state: string } {
+function stateOf(
+  { answers, endpoint, findings }: ClusterNode,
+  isPausing: boolean,
+): { tone: Tone; state: string } {
   const { states } = text
   if (endpoint === undefined) return { tone: 'neutral', state: states.unknown }
+  if (!answers && isPausing) return { tone: 'neutral', state: states.pausing }
   if (!answers) return { tone: 'danger', state: states.silent }
   for (const fault of ['corrupt', 'full'] as const)
     if (findings.some(({ is }) => is === fault)) return { tone: 'danger', state: states[fault] }
@@ -26,12 +30,14 @@ export interface NodeCardProps {
   points: readonly NodePoint[]
   /** Also show the figures for etcd experts. */
   isAdvanced: boolean
+  /** A task has silenced it on purpose. */
+  isPausing?: boolean
 }
 
 /** One node's state, speed and space. Any advice is shown above all the nodes. */
-export function NodeCard({ node, points, isAdvanced }: NodeCardProps) {
+export function NodeCard({ node, points, isAdvanced, isPausing = false }: NodeCardProps) {
   const { name, role, version, computer, endpoint } = node
-  const { tone, state } = stateOf(node)
+  const { tone, state } = stateOf(node, isPausing)
   const host = endpoint === undefined ? computer : new URL(endpoint).hostname
   const isHere = host === '127.0.0.1' || host === 'localhost'
   // Such a house reaches every node at a local port, so neither the address nor its errors tell anything.
@@ -53,7 +59,7 @@ export function NodeCard({ node, points, isAdvanced }: NodeCardProps) {
       {node.answers ? (
         <Measured node={node} points={points} />
       ) : (
-        <Silent node={node} isAdvanced={isAdvanced && !isShared} />
+        !isPausing && <Silent node={node} isAdvanced={isAdvanced && !isShared} />
       )}
       {isAdvanced && <RaftFigures node={node} />}
     </article>

@@ -184,6 +184,7 @@ export const healthText: Catalogue['healthText'] = {
   states: {
     well: 'gut',
     silent: 'stumm',
+    pausing: 'geplante Pause',
     look: 'prüfen',
     full: 'voll',
     corrupt: 'beschädigt',

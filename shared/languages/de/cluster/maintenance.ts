@@ -79,7 +79,7 @@ export const maintenanceText: Catalogue['maintenanceText'] = {
     },
     'make-room': {
       name: 'Platz schaffen',
-      says: 'Gibt den Speicher überholter Datenstände frei. Kein Verkauf wird gelöscht; ein großes Haus braucht etwa eine Minute. Ist dann noch mehr als die Hälfte belegt, verdoppeln die Knoten des Programms ihre Grenze; bei einem eigenen etcd erhöht sie dessen Betreiber. Bei vollem Speicher steigt zuerst die Grenze; oft genügt das. Jeder Knoten ist der Reihe nach eine Weile beschäftigt; bei nur einem Knoten stockt der Verkauf.',
+      says: 'Gibt den Speicher überholter Datenstände frei. Kein Verkauf wird gelöscht; ein großes Haus braucht einige Minuten. Ist dann noch mehr als die Hälfte belegt, verdoppeln die Knoten des Programms ihre Grenze; bei einem eigenen etcd erhöht sie dessen Betreiber. Bei vollem Speicher steigt zuerst die Grenze; oft genügt das. Jeder Knoten ist der Reihe nach eine Weile beschäftigt; bei nur einem Knoten stockt der Verkauf.',
       begin: 'Jetzt Platz schaffen',
       done: '„Platz schaffen“ ist fertig',
     },

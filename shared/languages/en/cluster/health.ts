@@ -180,6 +180,7 @@ export const healthText = {
   states: {
     well: 'well',
     silent: 'silent',
+    pausing: 'planned pause',
     look: 'check it',
     full: 'full',
     corrupt: 'damaged',
@@ -254,6 +255,6 @@ export const healthText = {
     'room-made': () => 'Room was made',
     'room-not-made': () => 'Making room did not finish. No sale was lost',
     'till-cut-off': () =>
-      'At about this time, this till stopped without being closed: a power cut or a crash',
+      'In the minute after this, the till stopped without being closed: a power cut or a crash',
   } satisfies Record<ClusterEvent['is'], (event: ClusterEvent) => string>,
 }

@@ -88,7 +88,7 @@ export const maintenanceText = {
     },
     'make-room': {
       name: 'Make room',
-      says: 'Frees the space of outdated copies of the data. No sale is deleted, and a large house needs about a minute. If more than half is still in use, the application’s own nodes double their limit; with an etcd of your own, its operator raises it. On a full storage, the limit is raised first, and that may be all. Each node in turn is busy for a while; with a single node, selling pauses.',
+      says: 'Frees the space of outdated copies of the data. No sale is deleted, and a large house needs some minutes. If more than half is still in use, the application’s own nodes double their limit; with an etcd of your own, its operator raises it. On a full storage, the limit is raised first, and that may be all. Each node in turn is busy for a while; with a single node, selling pauses.',
       begin: 'Make room now',
       done: 'Making room is finished',
     },

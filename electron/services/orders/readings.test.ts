@@ -8,6 +8,8 @@ describe('what a cashier types to find an order', () => {
     ['T03-000123', { kind: 'order', terminal: 'T03', n: 123 }],
     ['t3-123', { kind: 'order', terminal: 't3', n: 123 }],
     ['t3 123', { kind: 'order', terminal: 't3', n: 123 }],
+    ['P7-1 12', { kind: 'order', terminal: 'P7-1', n: 12 }],
+    ['p7 1 000012', { kind: 'order', terminal: 'p7 1', n: 12 }],
     ['123', { kind: 'order', terminal: undefined, n: 123 }],
     ['#000123', { kind: 'order', terminal: undefined, n: 123 }],
     ['T03-R000045', { kind: 'receipt', terminal: 'T03', n: 45 }],
@@ -58,6 +60,7 @@ describe('what a cashier types to find an order', () => {
 it('knows a terminal by any spelling of its id', () => {
   expect(terminalForm('t3')).toBe(terminalForm('T03'))
   expect(terminalForm('T30')).not.toBe(terminalForm('T03'))
+  expect(terminalForm('p7 1')).toBe(terminalForm('P7-1'))
   expect(terminalForm('F01')).toBe('F1')
 })
 

@@ -10,8 +10,8 @@ export type Reading =
   | { by: 'buyer'; text: string; year?: string }
 
 const idForm = /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i
-/** `T03-000123`, `t3 123`, `T03-R000123`, `R123`, `#123`. */
-const numberForm = /^#?(?:(.+?)\s*[-–]\s*|([a-z]+0*\d+)\s+)?([ri]?)0*(\d{1,9})$/i
+/** `T03-000123`, `t3 123`, `P7-1 12`, `T03-R000123`, `R123`, `#123`. */
+const numberForm = /^#?(?:(.+?)\s*[-–]\s*|([a-z]+\d+(?:[-\s]\d+)?)\s+)?([ri]?)0*(\d{1,9})$/i
 const terminalLike = /^[a-z]{1,4}\d{1,4}$/i
 /** `Row F 9`, `F9`, `row 12, seat 4`, each with words of an event after it. */
 const seatForm = /^(row\s+)?([a-z]{1,3}|\d{1,3})(\s*,?\s*seat\s+|[\s,/-]+|)(\d{1,4}[a-z]?)(?:[\s,]+(.*))?$/i
@@ -76,6 +76,7 @@ export function terminalForm(terminalId: string): string {
   return terminalId
     .trim()
     .toUpperCase()
+    .replace(/(?<=\d)\s+(?=\d)/g, '-')
     .replace(/\s+/g, '')
     .replace(/(\D)0+(?=\d)/g, '$1')
 }

@@ -1,5 +1,6 @@
 import { businessDays, type HouseMoment, usualDayStart } from '#shared/base/business-day'
 import { type ReplicaState, venueOf } from '../replica'
+import type { Clock } from './clock'
 import { houseClockMs } from './house-clock'
 
 const dayMs = 86_400_000
@@ -14,5 +15,5 @@ export function dayAt(state: ReplicaState, atMs: number): string {
 }
 
 /** Today's business day by the house's clock, so that one till with a wrong clock changes nothing. */
-export const houseDay = (state: ReplicaState, nowMs: number): string =>
-  dayAt(state, houseClockMs(state.presences, nowMs))
+export const houseToday = (state: ReplicaState, clock: Pick<Clock, 'now'>): string =>
+  dayAt(state, houseClockMs(state.presences, clock.now()))

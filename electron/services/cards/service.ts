@@ -11,7 +11,7 @@ import type { AuditRecord } from '../../keyspace'
 import { Feed, houseCurrency } from '../../replica'
 import type { Actor } from '../../terminal/book'
 import { hostOf } from '../../terminal/hosted'
-import { houseDay } from '../../terminal/house-day'
+import { dayAt, houseToday } from '../../terminal/house-day'
 import { editTill } from '../../terminal/till-record'
 import type { TerminalParts } from '../../terminal/uses'
 import { readOrder } from '../orders'
@@ -133,7 +133,8 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
   /** An end of day that is made the next morning belongs to the evening whose payments it hands in. */
   function closedBy({ username }: Actor) {
     const entries = journal.all()
-    const day = houseDay(replica.state, lastMovedAt(entries) ?? clock.now())
+    const movedAt = lastMovedAt(entries)
+    const day = movedAt === undefined ? houseToday(replica.state, clock) : dayAt(replica.state, movedAt)
     return { tillMinor: openDayMinor(entries), day, by: username }
   }
 

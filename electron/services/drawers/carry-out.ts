@@ -18,7 +18,7 @@ import { houseCurrency } from '../../replica'
 import { papersDue } from '../../terminal/absent-tills'
 import { type Actor, emptyLedger } from '../../terminal/book'
 import { instantOf } from '../../terminal/clock'
-import { houseDay } from '../../terminal/house-day'
+import { houseToday } from '../../terminal/house-day'
 import type { Uses } from '../../terminal/uses'
 import { CashBook } from './cash-book'
 import type { GivenNumbers } from './given-numbers'
@@ -89,7 +89,7 @@ async function readCashBook({ connection, replica, book, terminalId, clock }: St
     by: by.username,
     terminalId,
     at: instantOf(clock),
-    today: houseDay(replica.state, clock.now()),
+    today: houseToday(replica.state, clock),
     currency: houseCurrency(replica.state),
     version: book.version,
   }

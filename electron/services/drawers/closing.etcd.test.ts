@@ -291,4 +291,9 @@ it('lists the safe’s Z report on the day of its count, and takes change withou
   const countsOn = async (day: string) => (await manager.drawers.days({ from: day, until: day })).safeCounts
   await expect.poll(() => countsOn(house.day())).toMatchObject([{ day: house.day(), closing: { z } }])
   expect([await countsOn(first), await countsOn(house.day(1))]).toEqual([undefined, undefined])
+
+  house.passDays(1)
+  await drawersWhen(manager, ({ today }) => today === house.day())
+  expect(await countsOn(house.day(-1))).toMatchObject([{ day: house.day(-1), closing: { z } }])
+  expect(await countsOn(house.day())).toBeUndefined()
 })

@@ -1,7 +1,7 @@
 import type { Closing } from '#shared/drawers/report'
 import { safe } from '#shared/drawers/shift'
 import { drawerKey, keyspace } from '../../keyspace'
-import { houseDay } from '../../terminal/house-day'
+import { dayAt } from '../../terminal/house-day'
 import type { DrawerOptions } from './options'
 import { readRange } from './records'
 
@@ -19,7 +19,7 @@ export async function safeCountsOf(
   begunThen: readonly Closing[],
 ): Promise<{ day: string; closing: Closing }[]> {
   return [...(await lastBegunBefore(options, from)), ...begunThen.filter(isOfSafe)]
-    .map(own => ({ day: houseDay(options.replica.state, Date.parse(own.at)), closing: own }))
+    .map(own => ({ day: dayAt(options.replica.state, Date.parse(own.at)), closing: own }))
     .filter(({ day }) => day >= from && day <= until)
 }
 

@@ -11,7 +11,7 @@ import { drawerRulesOf, houseCurrency, keptOf, type Told, toldState } from '../.
 import { withChangedFields } from '../../terminal/changed-fields'
 import { instantOf } from '../../terminal/clock'
 import { editRecord } from '../../terminal/edit-record'
-import { houseDay } from '../../terminal/house-day'
+import { houseToday } from '../../terminal/house-day'
 import type { Kept } from '../../terminal/kept'
 import type { TerminalParts } from '../../terminal/uses'
 import { createClosings } from './closing'
@@ -128,7 +128,7 @@ function stateOf(
   const series = keptOf(state, keyspace.series).get(seriesKey)
   return {
     rules: drawerRulesOf(state),
-    today: houseDay(state, clock.now()),
+    today: houseToday(state, clock),
     currency: houseCurrency(state),
     drawers,
     here: drawers.find(({ shift }) => tillOf(shift) === terminalId)?.number,

@@ -1,5 +1,5 @@
 import { keyspace, prefixEnd } from '../../keyspace'
-import { houseDay } from '../../terminal/house-day'
+import { dayAt } from '../../terminal/house-day'
 import type { Uses } from '../../terminal/uses'
 
 export interface Narrowing {
@@ -22,8 +22,7 @@ export async function boughtBy(
       return connection.range(from, prefixEnd(from), { limit })
     }),
   )
-  const isInYear = (at: string | undefined) =>
-    !year || (at && houseDay(state, Date.parse(at)).startsWith(year))
+  const isInYear = (at: string | undefined) => !year || (at && dayAt(state, Date.parse(at)).startsWith(year))
   const startOf = (key: string) => state.houses.get(purchase.parts(key)?.[1] ?? '')?.event?.value.start
   const orderIds = ranges
     .flatMap(({ kvs }) => kvs)

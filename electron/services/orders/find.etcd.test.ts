@@ -4,7 +4,7 @@ import { packTicket, signatureBytes, textOf } from '#shared/codes/ticket-code'
 import type { FindOrders } from '#shared/orders/find-orders'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
-import { houseDay } from '../../terminal/house-day'
+import { dayAt } from '../../terminal/house-day'
 import { smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'
 import { cash, newSale, seats, standing, type TestTerminal } from '../../testing/terminal'
@@ -156,9 +156,14 @@ describe('an order is found', () => {
   it('by its buyer’s name with the year of the sale or of the performance', async () => {
     await customers.create(manager, { username: 'c-1', name: 'María Okafor' })
     const { number, startedAt, settledAt = startedAt, lines } = await sellSeats(north, [0], 'c-1')
+    // A running till has a heartbeat, which tells today's date and says nothing about the order's.
+    const beat = { terminalId: 'T01', folder: 'x', clock: '2001-06-01T12:00:00.000Z', beat: 1 }
+    const { presence } = keyspace
+    await house.keys.txn({ compare: [], success: [put(presence.key('T01'), presence.encode(beat))] })
+    await north.caughtUp()
     for (const at of [settledAt, lines[0]?.eventStart ?? ''])
       await expect
-        .poll(() => numbersFor(`okafor ${houseDay(north.replica.state, Date.parse(at)).slice(0, 4)}`))
+        .poll(() => numbersFor(`okafor ${dayAt(north.replica.state, Date.parse(at)).slice(0, 4)}`))
         .toEqual([number])
     expect(await numbersFor('okafor 2001')).toEqual([])
   })

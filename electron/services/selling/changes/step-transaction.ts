@@ -12,7 +12,7 @@ import { aloneKey, keyspace, type Ledger } from '../../../keyspace'
 import { houseCharges } from '../../../replica'
 import type { Entry, LedgerSnapshot } from '../../../terminal/book'
 import { instantOf } from '../../../terminal/clock'
-import { houseDay } from '../../../terminal/house-day'
+import { houseToday } from '../../../terminal/house-day'
 import type { Uses } from '../../../terminal/uses'
 import { dealOfStep } from '../journal/deals'
 import { begunIn, joinShift, type PostingOptions, pausedShiftFor, posted, shiftFor } from '../posting'
@@ -92,7 +92,7 @@ export async function planned(
   if (order.goods) others.push(...(await giftsChanged(connection, before.order, order, others)))
   if (alone) {
     const { orderId, number, currency } = order
-    const day = shift?.day ?? houseDay(options.replica.state, clock.now())
+    const day = shift?.day ?? houseToday(options.replica.state, clock)
     const money = { amountMinor: given.backMinor ?? 0, currency }
     others.push(
       awaitingApproval({

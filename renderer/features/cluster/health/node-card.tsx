@@ -59,16 +59,21 @@ export function NodeCard({ node, points, isAdvanced, isPausing = false }: NodeCa
       {node.answers ? (
         <Measured node={node} points={points} />
       ) : (
-        !isPausing && <Silent node={node} isAdvanced={isAdvanced && !isShared} />
+        <Silent {...{ node, isPausing }} isAdvanced={isAdvanced && !isShared} />
       )}
       {isAdvanced && <RaftFigures node={node} />}
     </article>
   )
 }
 
-function Silent({ node: { endpoint, since, problem }, isAdvanced }: Omit<NodeCardProps, 'points'>) {
+function Silent({
+  node: { endpoint, since, problem },
+  isAdvanced,
+  isPausing,
+}: Omit<NodeCardProps, 'points'>) {
   const timeZone = useTimeZone()
   if (endpoint === undefined) return <p className="mt-2 text-ink-soft">{text.notAsked}</p>
+  if (isPausing) return <p className="mt-2 text-ink-soft">{text.plannedPause}</p>
   return (
     <>
       {since && <p className="mt-2 text-danger">{text.silentSince(clockTime(since, timeZone))}</p>}

@@ -11,7 +11,7 @@ export interface HouseDays {
 }
 
 /** By the clock of the venue that this cluster sells for; by UTC before it has one. */
-export async function houseTodays(connection: Connection): Promise<HouseDays> {
+export async function houseDays(connection: Connection): Promise<HouseDays> {
   const chosen = await connection.get(keyspace.config.venue.key())
   const prefix = keyspace.venue.prefix()
   const { kvs } = await connection.range(prefix, prefixEnd(prefix))

@@ -179,6 +179,7 @@ test('a form that cannot be right says why at its field, and nothing is made', a
   await page.getByRole('button', { name: 'Drafts' }).click()
   await page.getByRole('link', { name: 'Past Tense' }).click()
   await page.getByRole('button', { name: 'Remove the event' }).click()
+  await page.getByRole('button', { name: 'Remove it' }).click()
   await page.getByRole('button', { name: 'Drafts' }).click()
   await expect(page.getByText('There are no drafts.')).toBeVisible()
   await end(page)

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
+import { keyspace } from '../keyspace'
 import { systemClock } from '../terminal/clock'
 import { startApp } from '../testing/app'
 import { smallHouse } from '../testing/house'
@@ -45,4 +46,27 @@ it('keeps a cancelled event for its guests, and finds their seats long after it'
   passedMs = 400 * 86_400_000
   await page.session.signIn(admin)
   expect((await page.orders.find({ of: { by: 'text', text: 'A 1' } })).rows).toMatchObject([{ orderId }])
+})
+
+it('keeps an event for the books whose tickets have all come back', { timeout: 60_000 }, async () => {
+  await using terminal = await startApp(house.cluster, { namespace: house.namespace })
+  const page = terminal.page()
+  await page.session.setUp({ operationId: newId(), name: 'Ines', username: 'ines', password: 'lighthouse-7' })
+  const { eventId, hall } = smallHouse
+  const { orderId } = (await sellSeats(page, 0)).order
+  const places = [{ eventId, areaId: hall.areaId, slot: 0 }]
+  await page.orders.refund({ orderId, operationId: newId(), places, amountMinor: 5_00, reason: 'Ill' })
+  expect(await house.claims()).toEqual([])
+  await expect(page.events.remove({ eventId })).rejects.toMatchObject({
+    code: 'EVENT_STAYS',
+    data: { hadSales: true },
+  })
+})
+
+it('removes an event on sale that has never sold a ticket', { timeout: 60_000 }, async () => {
+  await using terminal = await startApp(house.cluster, { namespace: house.namespace })
+  const page = terminal.page()
+  await page.session.setUp({ operationId: newId(), name: 'Ines', username: 'ines', password: 'lighthouse-7' })
+  await page.events.remove({ eventId: smallHouse.eventId })
+  expect(await house.keys.get(keyspace.event.key(smallHouse.eventId))).toBeUndefined()
 })

@@ -127,7 +127,7 @@ export const makeEventsContract = {
   remove: writes('manager')
     .input(z.strictObject({ eventId: id }))
     .output(z.looseObject({}))
-    .errors({ ...cannotMake, ...refusing('STILL_CLAIMED', 'EVENT_STAYS') }),
+    .errors({ ...cannotMake, ...refusing('STILL_CLAIMED', 'EVENT_STAYS', 'REPORTS_NOT_READY') }),
 
   addArea: writes('manager')
     .input(z.strictObject({ eventId: id, area: newArea }))

@@ -23,7 +23,7 @@ export const eventRefusals = {
     data: z.looseObject({ name: z.string(), start: z.string().optional(), claimed: z.number() }),
   },
   /** A cancelled or postponed event is not removed: its guests may be owed money, and the books name it. */
-  EVENT_STAYS: { status: 409, data: z.looseObject({ name: z.string() }) },
+  EVENT_STAYS: { status: 409, data: z.looseObject({ name: z.string(), hadSales: z.boolean().optional() }) },
   /** An area that a ticket type sells is not removed. */
   STILL_SOLD_BY: { status: 409, data: z.looseObject({ name: z.string(), ticketNames: z.array(z.string()) }) },
 } as const

@@ -22,8 +22,11 @@ export interface Events extends Service<'events', Exclude<ProcedureName<'events'
   readonly cancellations: Cancellations
   /** An edit that gave an event a new start waits for `listener`. So does its repetition. */
   onNewStart(listener: NewStartListener): void
+  /** `guard` may refuse an event's removal. */
+  beforeRemoval(guard: RemovalGuard): void
 }
 
+type RemovalGuard = (eventId: string) => Promise<void>
 type NewStartListener = (by: Actor, event: Event, from: string) => Promise<void>
 
 interface EventsOptions extends TerminalParts {
@@ -34,6 +37,7 @@ export function createEvents(options: EventsOptions): Events {
   const { connection, replica, terminalId, clock, book } = options
   const cancellations = createCancellations(options)
   const listeners: NewStartListener[] = []
+  const guards: RemovalGuard[] = []
 
   return {
     cancellations,
@@ -49,7 +53,11 @@ export function createEvents(options: EventsOptions): Events {
         for (const listener of listeners) await listener(by, event, step.seen.start)
       return event
     },
-    remove: (by, { eventId }) => removeEvent(options, by, eventId),
+    beforeRemoval: guard => void guards.push(guard),
+    async remove(by, { eventId }) {
+      for (const guard of guards) await guard(eventId)
+      await removeEvent(options, by, eventId)
+    },
 
     setLimit: (by, { perOrder, seenPerOrder, ...step }) =>
       editType(options, by, step, value => {

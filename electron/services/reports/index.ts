@@ -4,10 +4,12 @@ import { keptIn } from '../../data-folder'
 import { capability, type Terminal } from '../../terminal/capability'
 import { createWarehouse } from '../../warehouse'
 import { createSettlements, type Drawers } from '../drawers'
+import type { Events } from '../events'
 import { letterheadOf } from '../paper'
 import type { Settings } from '../settings'
 import type { Pins } from '../users'
 import { createAccounts } from './accounts'
+import { requireNotInBooks } from './in-the-books'
 import { createMonths } from './months'
 import { reportRoutes } from './routes'
 import { keepSummaries } from './summaries'
@@ -20,6 +22,7 @@ type Needs = {
   welcome(): Welcome
   pins: Pins
   drawers: Drawers
+  events: Events
 }
 
 /** The reporting copy works in a process of its own, so that the counter does not wait for it. */
@@ -30,6 +33,7 @@ export const reportsCapability = capability({
       createWarehouse(() => ({ file: join(ownDir, 'warehouse.duckdb'), ...connection.access }), log),
     )
     const parts = { ...terminal, warehouse, house }
+    terminal.events.beforeRemoval(eventId => requireNotInBooks(parts, eventId))
     return {
       warehouse,
       accounts: createAccounts(terminal),

@@ -6,6 +6,7 @@ import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { CheckBox } from '../../ui/check-box'
+import { Doubt, unlessDoubtful } from '../../ui/doubt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { Meter } from '../../ui/meter'
 import { cancellingPath, circularPath } from '../../ui/paths'
@@ -92,11 +93,13 @@ export function SaleCard({ house }: { house: PlannedHouse }) {
               kind="danger"
               icon={<Trash2 size={16} aria-hidden />}
               busy={remove.busy}
-              onClick={() => void remove.run()}
+              onClick={() => unlessDoubtful(text.removeDoubt, remove.run)}
             >
               {text.remove}
             </Button>
           )}
+          <Doubt only={text.removeDoubt} answers={text.removeAnswers} />
+          <FailureCallout state={remove.state} />
           {status !== 'draft' && (
             <Button icon={<Mail size={16} aria-hidden />} onClick={() => navigate(circularPath(eventId))}>
               {laterText.circularText.title}
@@ -114,7 +117,6 @@ export function SaleCard({ house }: { house: PlannedHouse }) {
         </div>
         <FailureCallout state={setState.state} />
         <FailureCallout state={setCancellable.state} />
-        <FailureCallout state={remove.state} />
         {(isOpen || status === 'closed') && !isOver && <GuestLink eventId={eventId} />}
       </div>
     </Card>

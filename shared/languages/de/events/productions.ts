@@ -157,7 +157,7 @@ export const productionText: Catalogue['productionText'] = {
     open: n => `${counted(n, 'Entwurf', 'Entwürfe')} in den Verkauf`,
     remove: 'Vorstellungen entfernen…',
     removeWhat:
-      'Das entfernt jede kommende Vorstellung, in der kein Platz verkauft, reserviert oder im Warenkorb ist.',
+      'Das entfernt jede kommende Vorstellung, für die nie ein Ticket verkauft wurde und in der kein Platz reserviert oder im Warenkorb ist.',
     confirm: 'Entfernen',
     keep: 'Behalten',
   },

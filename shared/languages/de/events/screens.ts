@@ -217,5 +217,7 @@ export const eventsText: Catalogue['eventsText'] = {
     cancel: 'Absagen oder verschieben…',
     calledOff: 'Gäste und Geld',
     remove: 'Veranstaltung entfernen',
+    removeDoubt: 'Diese Veranstaltung endgültig entfernen?',
+    removeAnswers: { yes: 'Entfernen', no: 'Behalten' },
   },
 }

@@ -21,9 +21,9 @@ export const eventSentences: Sentences<typeof eventRefusals> = {
     ),
   STILL_CLAIMED: ({ name, claimed }) =>
     says(claimedIn(name, claimed), `${unchanged} Schließen Sie stattdessen den Verkauf.`),
-  EVENT_STAYS: ({ name }) =>
+  EVENT_STAYS: ({ name, hadSales }) =>
     says(
-      `${name} wurde abgesagt oder verlegt.`,
+      hadSales ? `Für ${name} wurden schon Tickets verkauft.` : `${name} wurde abgesagt oder verlegt.`,
       'Die Veranstaltung bleibt, weil die Bücher und die Liste ihrer Gäste sie brauchen.',
     ),
   STILL_SOLD_BY: ({ name, ticketNames }) =>

@@ -164,7 +164,8 @@ export const productionText = {
     coming: (n: number) => `${performances(n)} to come`,
     open: (n: number) => `Put ${counted(n, 'draft')} on sale`,
     remove: 'Remove the performances…',
-    removeWhat: 'This removes every performance to come in which no place is sold, reserved or in a basket.',
+    removeWhat:
+      'This removes every performance to come that has never sold a ticket, and has no place reserved or in a basket.',
     confirm: 'Remove them',
     keep: 'Keep them',
   },

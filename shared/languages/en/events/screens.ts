@@ -219,5 +219,7 @@ export const eventsText = {
     cancel: 'Cancel or postpone…',
     calledOff: 'Guests and money',
     remove: 'Remove the event',
+    removeDoubt: 'Remove this event for good?',
+    removeAnswers: { yes: 'Remove it', no: 'Keep it' },
   },
 }

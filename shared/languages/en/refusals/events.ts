@@ -22,8 +22,8 @@ export const eventSentences: Sentences<typeof eventRefusals> = {
       : `${count(claimed)} places in ${name} are sold, reserved, held or in a basket.`,
     next: 'Nothing was changed. Close the sale instead.',
   }),
-  EVENT_STAYS: ({ name }) => ({
-    what: `${name} was cancelled or postponed.`,
+  EVENT_STAYS: ({ name, hadSales }) => ({
+    what: hadSales ? `Tickets for ${name} have been sold before.` : `${name} was cancelled or postponed.`,
     next: 'It stays, because the books and the list of its guests need it.',
   }),
   STILL_SOLD_BY: ({ name, ticketNames }) => ({

@@ -57,6 +57,8 @@ export async function auditKeyspace(
   const startedAt = performance.now()
   const newest = await connection.range('', '\0', { limit: 1 })
   const revision = options.revision ?? newest.revision
+  // Every kind of key sorts before '~'.
+  const all = options.onProgress && (await connection.range('', '~', { revision, countOnly: true }))
   const facts: Facts = { ...noFacts(), shown: options.shown ?? [] }
   const violations: Violation[] = []
   const read = readingInto(facts)
@@ -67,7 +69,7 @@ export async function auditKeyspace(
     for (const kv of page.kvs) for (const violation of read(kv)) violations.push(violation)
     isHalfFilled ||= page.kvs.some(({ key }) => key === fillingKey)
     keys += page.kvs.length
-    options.onProgress?.(keys, Math.max(keys, newest.count))
+    options.onProgress?.(keys, Math.max(keys, all?.count ?? 0))
     await options.giveWay?.()
   }
   facts.leasesOver = await findLeasesOver(connection, facts)

@@ -34,6 +34,8 @@ const kept = z.object({
   number: z.string(),
   /** Generated when the exchange begins. Retries reuse it, unless a check found that it was not made. */
   operationId: id,
+  /** The order's, which is needed before a reloaded page has read that. */
+  currency: currency.optional(),
   /** The tickets that come back. */
   places: z.array(place),
   /** It changes a reservation, so nothing is paid now. With no `places`, it adds tickets. */

@@ -15,6 +15,7 @@ const begun: Exchange = {
   number: 'T01-000001',
   operationId: 'step-1',
   order: undefined,
+  currency: 'EUR',
   places: [{ eventId: 'recital', areaId: 'hall', slot: 0 }],
   stands: { is: 'choosing' },
 }
@@ -148,7 +149,10 @@ describe('an exchange', () => {
     const not = counter([lost(), exchangedOrder('step-1')], [{ outcome: 'not-done' }])
     await not.settle(cash)
     expect(not.now().exchange?.stands).toEqual({ is: 'choosing' })
-    expect(not.notices.at(-1)).toMatchObject({ what: 'The exchange did not go through: this is certain.' })
+    expect(not.notices.at(-1)).toMatchObject({
+      what: 'The exchange did not go through: this is certain.',
+      next: expect.stringContaining('Give the €20.00 cash back.'),
+    })
     // No delayed copy of the first step can take effect now, so the retry has a new id.
     await not.settle(cash)
     expect(not.ids()[1]).not.toBe('step-1')

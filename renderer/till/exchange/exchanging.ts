@@ -1,7 +1,9 @@
 import { newId } from '#shared/base/ids'
+import { formatMoney } from '#shared/base/money'
 import { isRefusal } from '#shared/contract/refusals'
 import type { Order, StepId, TicketLine } from '#shared/orders/order'
 import { openCard } from '#shared/orders/order-rules'
+import { sum } from '#shared/orders/worth'
 import type { OpenBasket } from '../../stores/baskets'
 import { askForShift } from '../../stores/drawers'
 import { tillText } from '../../ui/text'
@@ -83,7 +85,7 @@ export function createExchanging(options: ExchangingOptions) {
     else backToChoosing(fresh)
     notify(
       refused === undefined
-        ? { tone: 'warn', ...tillText.exchange.notMade }
+        ? notMade(exchange, stands.settlement)
         : noticeOf({ failure: refused, lines: isRefusal(refused, 'HOLD_EXPIRED') ? lines : [] }),
     )
   }
@@ -102,11 +104,7 @@ export function createExchanging(options: ExchangingOptions) {
         isAsking = false
       })
     if (end.how === 'not-done' && !lacksShift(end))
-      notify(
-        end.refused === undefined
-          ? { tone: 'warn', ...tillText.exchange.notMade }
-          : noticeOf({ failure: end.refused, lines: [] }),
-      )
+      notify(end.refused === undefined ? notMade(exchange) : noticeOf({ failure: end.refused, lines: [] }))
     return end
   }
 
@@ -185,6 +183,7 @@ export function createExchanging(options: ExchangingOptions) {
         orderId,
         number,
         operationId: newId(),
+        currency: order.currency,
         places,
         ...(order.status === 'reserved' && { isReserved: true }),
         order,
@@ -266,4 +265,14 @@ function exchangedOf(
     ...(refunds.some(({ status }) => status === 'due') && { dueIn: operationId }),
     ...(order.status === 'reserved' && { reservedMinor: order.totalMinor }),
   }
+}
+
+/** The cashier may hold cash for it. Beside a charged card, that cash waits for the next try. */
+function notMade({ currency }: Exchange, settlement: Settlement = { payments: [] }) {
+  const { what, next } = tillText.exchange.notMade
+  const cashMinor = sum(
+    settlement.payments.map(own => (own.method === 'cash' ? (own.tenderedMinor ?? own.amountMinor) : 0)),
+  )
+  const cash = currency && cashMinor > 0 && cardMinorOf(settlement) === 0 && formatMoney(cashMinor, currency)
+  return { tone: 'warn' as const, what, next: next(cash || undefined) }
 }

@@ -97,7 +97,8 @@ export const tillText: Catalogue['tillText'] = {
   exchange: {
     notMade: {
       what: 'Der Umtausch kam sicher nicht zustande.',
-      next: 'Die alten Tickets gelten weiter. Versuchen Sie es erneut, oder brechen Sie ab.',
+      next: inHand =>
+        `${handBack(inHand)}Die alten Tickets gelten weiter. Versuchen Sie es erneut, oder brechen Sie ab.`,
     },
   },
 }

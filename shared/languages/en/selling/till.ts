@@ -100,7 +100,8 @@ export const tillText = {
   exchange: {
     notMade: {
       what: 'The exchange did not go through: this is certain.',
-      next: 'The old tickets are still valid. Try again, or leave it.',
+      next: (inHand?: string) =>
+        `${handBack(inHand)}The old tickets are still valid. Try again, or leave it.`,
     },
   },
 }

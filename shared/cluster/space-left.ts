@@ -6,11 +6,12 @@ const fewDays = 14
 const steady = { seenMs: 3 * 86_400_000, days: 180 }
 
 /** For how many days the space lasts at the pace that was seen; undefined if that is not known. */
-export function spaceLeft({ usedBytes, quotaBytes, growthPerDayBytes, seenMs }: ClusterHealth['space']) {
+export function spaceLeft(space: ClusterHealth['space']) {
+  const { usedBytes, fileBytes = 0, quotaBytes, growthPerDayBytes, seenMs } = space
   if (usedBytes === undefined || quotaBytes === undefined || growthPerDayBytes === undefined) return undefined
   const days =
     growthPerDayBytes > 0
-      ? Math.max(0, Math.floor((quotaBytes - usedBytes) / growthPerDayBytes))
+      ? Math.max(0, Math.floor((quotaBytes - Math.max(usedBytes, fileBytes)) / growthPerDayBytes))
       : Number.POSITIVE_INFINITY
   const isSteady = seenMs >= steady.seenMs
   return { days, isSteady, isShort: days < (isSteady ? steady.days : fewDays) }

@@ -109,6 +109,14 @@ it('tells the room that etcd counts: its file, however little of it is in use', 
   expect(howLongSpace(health({ space }))).toMatchObject({ value: '5 % free', tone: 'warn' })
 })
 
+it('works out the share, the size and the orders that fit from the same figure', () => {
+  const space = { usedBytes: 3.9e9, fileBytes: 4.15e9, quotaBytes: 4.3e9, seenMs: 0 }
+  expect(howLongSpace(health({ space }))).toMatchObject({
+    value: '3 % free',
+    evidence: expect.stringMatching(/^4\.2\sGB of 4\.3\sGB used.* 26,000 orders/),
+  })
+})
+
 it('names the size of the file on a full store', () => {
   const nodes = [node('a', { findings: [{ is: 'full' }] })]
   const space = { usedBytes: 4.1e9, fileBytes: 4.3e9, quotaBytes: 4.3e9, seenMs: 0 }

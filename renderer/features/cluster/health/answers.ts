@@ -117,14 +117,13 @@ export function howLongSpace(
   if (usedBytes === undefined)
     return unknown(nodes.some(({ answers }) => answers) ? healthText.notTold : text.silent)
   if (quotaBytes === undefined) return unknown(text.used(usedBytes))
-  const used = text.usedOf(usedBytes, quotaBytes)
   // The files count against the limit. Old revisions can fill them, however little of them is in use.
+  const takenBytes = Math.max(usedBytes, fileBytes)
+  const used = text.usedOf(takenBytes, quotaBytes)
   const ofFile = usedBytes < 0.9 * fileBytes && text.file(fileBytes, quotaBytes, usedBytes)
-  if (nodes.some(({ findings }) => findings.some(({ is }) => is === 'full'))) {
-    const evidence = ofFile || text.usedOf(Math.max(usedBytes, fileBytes), quotaBytes)
-    return { question, value: text.none, evidence, tone: 'danger' }
-  }
-  const left = Math.max(0, quotaBytes - usedBytes)
+  if (nodes.some(({ findings }) => findings.some(({ is }) => is === 'full')))
+    return { question, value: text.none, evidence: ofFile || used, tone: 'danger' }
+  const left = Math.max(0, quotaBytes - takenBytes)
   const roomFor = `${used} ${text.roomFor(ordersIn(left))}`
   const little = littleLeft(space)
   if (little !== undefined) {

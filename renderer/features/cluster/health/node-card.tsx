@@ -83,7 +83,7 @@ function Silent({
 }
 
 function Measured({ node, points }: Omit<NodeCardProps, 'isAdvanced'>) {
-  const { roundTripMs, fsyncMs, dbInUseBytes, dbSizeBytes = 0, quotaBytes } = node
+  const { roundTripMs, fsyncMs, dbSizeBytes, quotaBytes } = node
   return (
     <>
       <Metric name={text.roundTrip} ms={roundTripMs} values={points.map(point => point.roundTripMs)} />
@@ -94,10 +94,10 @@ function Measured({ node, points }: Omit<NodeCardProps, 'isAdvanced'>) {
       <div className="mt-2 border-line border-t pt-2">
         <p className="flex justify-between gap-2">
           <span className="text-ink-soft text-meta">{text.database}</span>
-          <span>{dbInUseBytes === undefined ? text.unknown : text.used(dbInUseBytes, quotaBytes)}</span>
+          <span>{dbSizeBytes === undefined ? text.unknown : text.used(dbSizeBytes, quotaBytes)}</span>
         </p>
         {quotaBytes !== undefined && (
-          <Meter share={dbSizeBytes / quotaBytes} tone="accent" className="mt-1.5" />
+          <Meter share={(dbSizeBytes ?? 0) / quotaBytes} tone="accent" className="mt-1.5" />
         )}
       </div>
     </>

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react'
-import type { ClusterHealth } from '#shared/cluster/contract'
+import type { ClusterHealth, ClusterNode } from '#shared/cluster/contract'
+import { pausingIn } from '#shared/cluster/space-left'
 import { followCluster, useCluster } from '../../../stores/cluster'
 import { Callout } from '../../../ui/banner'
 import { Card } from '../../../ui/card'
@@ -71,18 +72,30 @@ function Maintenance({ health }: { health: ClusterHealth }) {
         <Card title={healthText.nodes}>
           <ul className="py-1">
             {nodes.map(node => (
-              <li key={node.endpoint ?? node.name} className="flex h-8 items-center gap-2 px-4">
-                <Dot tone={node.answers ? 'ok' : 'danger'} />
-                <span className="grow truncate text-label">{node.name}</span>
-                <Tag tone={node.answers ? (node.role === 'leader' ? 'accent' : 'neutral') : 'danger'}>
-                  {node.answers && node.role ? healthText.roles[node.role] : healthText.states.silent}
-                </Tag>
-              </li>
+              <NodeRow
+                key={node.endpoint ?? node.name}
+                node={node}
+                isPausing={node.name === pausingIn(task)}
+              />
             ))}
           </ul>
         </Card>
         <EventsCard events={events} />
       </div>
     </div>
+  )
+}
+
+function NodeRow({ node: { name, answers, role }, isPausing }: { node: ClusterNode; isPausing: boolean }) {
+  const { states, roles } = healthText
+  const ofSilence = isPausing ? 'neutral' : 'danger'
+  return (
+    <li className="flex h-8 items-center gap-2 px-4">
+      <Dot tone={answers ? 'ok' : ofSilence} />
+      <span className="grow truncate text-label">{name}</span>
+      <Tag tone={answers ? (role === 'leader' ? 'accent' : 'neutral') : ofSilence}>
+        {answers ? (role ? roles[role] : states.well) : isPausing ? states.pausing : states.silent}
+      </Tag>
+    </li>
   )
 }

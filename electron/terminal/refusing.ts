@@ -1,5 +1,5 @@
 import { isRefusal, Refusal } from '#shared/contract/refusals'
-import { ClusterFailure } from '../cluster/model'
+import { ClusterFailure, isFull } from '../cluster/model'
 import { keyspace } from '../keyspace'
 
 /** Turns a failed cluster call into a refusal that a page understands. */
@@ -8,7 +8,12 @@ export function refusalOf(failure: ClusterFailure): Refusal {
   // A supervisor took the basket on this lease, or the basket expired.
   if (failure.reason === 'lease-not-found') return new Refusal('BASKET_CHANGED', {}, because)
   // Even "no space" may come after the write was applied: what is unknown stays unknown.
-  if (failure.kind === 'outcome-unknown') return new Refusal('OUTCOME_UNKNOWN', {}, because)
+  if (failure.kind === 'outcome-unknown')
+    return new Refusal(
+      'OUTCOME_UNKNOWN',
+      [failure, failure.cause].some(isFull) ? { isFull: true } : {},
+      because,
+    )
   if (failure.reason === 'no-space') return new Refusal('STORAGE_FULL', {}, because)
   if (failure.reason === 'house-newer')
     return new Refusal('UPDATE_NEEDED', { key: keyspace.config.level.key() }, because)

@@ -60,7 +60,7 @@ export const callRefusals = {
   NO_QUORUM: { status: 503, data: z.looseObject({ isRecovering: z.boolean().optional() }) },
   /** A change to it was lost in a restore, and waits for an admin's decision. */
   LOCKED_AFTER_RESTORE: { status: 503, data: z.looseObject({ kind: lockedKind }) },
-  OUTCOME_UNKNOWN: { status: 504, data: none },
+  OUTCOME_UNKNOWN: { status: 504, data: z.looseObject({ isFull: z.boolean().optional() }) },
   STORAGE_FULL: { status: 507, data: none },
   /** Etcd rejected the account or the request itself; a retry would fail too. */
   CLUSTER_REFUSED: { status: 502, data: z.looseObject({ why: z.enum(['not-allowed', 'not-accepted']) }) },

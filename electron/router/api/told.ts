@@ -20,6 +20,8 @@ export const publicData = (data: unknown): Record<string, unknown> =>
   )
 
 const again = 'Repeat the call in a few seconds, with the same Idempotency-Key.'
+const onceThereIsRoom =
+  'The storage is full. Once an admin has made room, repeat the call with the same Idempotency-Key.'
 const holdAgain = {
   what: 'The hold has ended: it ran out, was freed, lost its event to a cancellation, or is an order now.',
   next: 'Unless it is an order, make a new hold, or give back what you have charged.',
@@ -67,7 +69,7 @@ const forPrograms: { [Code in RefusalCode]?: (data: RefusalData<Code>) => Partia
   }),
   SIGN_IN_FAILED: () => ({ what: 'The e-mail address or the password is wrong.' }),
   NOT_SIGNED_IN: () => ({ what: 'This session has ended.', next: 'Sign the customer in again.' }),
-  OUTCOME_UNKNOWN: () => ({ next: again }),
+  OUTCOME_UNKNOWN: ({ isFull }) => ({ next: isFull ? onceThereIsRoom : again }),
   NO_QUORUM: () => ({ next: again }),
   LOCKED_AFTER_RESTORE: () => ({
     next: 'Do not order or charge again. Repeat the call later, with the same Idempotency-Key.',

@@ -26,6 +26,8 @@ const party = z.looseObject({
   /** An imported order's number and barcodes at its seller. */
   oldCodes: z.array(z.string()).optional(),
   name: z.string().optional(),
+  /** Its customer was erased. */
+  isErased: z.boolean().optional(),
   phone: z.string().optional(),
   email: z.string().optional(),
   /** With those that they lost or gave up. */

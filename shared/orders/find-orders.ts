@@ -53,6 +53,8 @@ export const orderRow = z.looseObject({
   /** The name on the order, if that is not a registered customer's. */
   customerName: z.string().optional(),
   customerPhone: z.string().optional(),
+  /** It had a customer, who was erased. */
+  isErased: z.boolean().optional(),
   /** How many articles and gift cards it was made with, and how many of them it still has. */
   goods: z.number().optional(),
   donatedMinor: z.number().optional(),

@@ -196,6 +196,7 @@ function rowOf(
       ),
     }),
     name,
+    ...(order.erasedAt && { isErased: true }),
     phone,
     email,
     tickets: keptTickets + lost(counted),

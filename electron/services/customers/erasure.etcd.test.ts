@@ -167,6 +167,8 @@ it('gives all orders to one erased record, also when the erasure is cut short an
   expect(erased).toHaveLength(1)
   const heir = { buyer: erased[0]?.username }
   expect((await house.all(keyspace.order.prefix())).map(keyspace.order.read)).toMatchObject([heir, heir])
+  const { rows } = await till.orders.find({ of: { by: 'text', text: first.number } })
+  expect(rows).toMatchObject([{ isErased: true }])
 })
 
 it('refuses customers who erase themselves while they have a reservation, and changes nothing', async () => {

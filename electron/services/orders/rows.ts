@@ -24,6 +24,7 @@ export function orderRow(order: Order, matched: OrderRow['matched'], buyer: Buye
     ...(buyer && { buyer }),
     customerName: nameOn(order),
     customerPhone: order.customerPhone,
+    ...(order.erasedAt && { isErased: true }),
     keptTickets: keptLines(order).length,
     events: eventsOf(order),
     ...(order.goods && {

@@ -7,7 +7,7 @@ import { shortDay } from '../../ui/dates'
 import { orderPath } from '../../ui/paths'
 import type { Column } from '../../ui/table'
 import { count, formatMoney } from '../../ui/text'
-import { laterText, ordersText } from '../../ui/text/later'
+import { customersText, laterText, ordersText } from '../../ui/text/later'
 import { dueByBank, type ListName, moneyShown } from './lists'
 import { partsOf, type Row } from './people'
 
@@ -41,9 +41,11 @@ export function columnsOf(list: ListName, currency: string, timeZone: string): C
   const columns: Record<(typeof shown)[ListName][number], Omit<Column<Row>, 'id' | 'title'>> = {
     name: {
       className: 'wrap-anywhere min-w-32',
-      cell: ({ name, seats = [] }) => (
+      cell: ({ name, isErased, seats = [] }) => (
         <>
-          <bdi className={name ? 'text-label' : 'text-ink-soft'}>{name ?? ordersText.noBuyer}</bdi>{' '}
+          <bdi className={name ? 'text-label' : 'text-ink-soft'}>
+            {name ?? (isErased ? customersText.erased : ordersText.noBuyer)}
+          </bdi>{' '}
           {list === 'all' && (
             <span className="text-ink-soft text-meta">{placesBySection(seats, seatsShown)}</span>
           )}

@@ -10,7 +10,7 @@ import { Card } from '../../ui/card'
 import { Tag } from '../../ui/chip'
 import { FailureCallout } from '../../ui/failure-callout'
 import { orderPath } from '../../ui/paths'
-import { eventsText, ordersText } from '../../ui/text/later'
+import { customersText, eventsText, ordersText } from '../../ui/text/later'
 import { useLatest } from '../../ui/use-latest'
 
 const text = eventsText.holders
@@ -54,11 +54,11 @@ export function HoldersCard({ eventId, isPostponed }: { eventId: string; isPostp
           tabIndex={0}
           className="grid max-h-80 overflow-y-auto select-text gap-2 wrap-anywhere"
         >
-          {answer?.rows.map(({ orderId, number, buyer, customerName, customerPhone, events }) => (
+          {answer?.rows.map(({ orderId, number, buyer, customerName, customerPhone, isErased, events }) => (
             <li key={number}>
               <p dir="auto" className="text-label">
                 <Link href={orderPath(orderId)} className="rounded-key hover:text-accent hover:underline">
-                  {buyer?.name ?? customerName ?? text.nameless}
+                  {buyer?.name ?? customerName ?? (isErased ? customersText.erased : text.nameless)}
                 </Link>
               </p>
               <p className="text-ink-soft text-meta">

@@ -14,7 +14,7 @@ export const cancellingText: Catalogue['cancellingText'] = {
   },
   standing: {
     managerOnly: 'Nur die Leitung kann absagen oder verschieben.',
-    going: n => `Abgesagt. Noch zurückzunehmen: ${orders(n)}.`,
+    going: n => (n === 0 ? 'Abgesagt. Wird abgeschlossen…' : `Abgesagt. Noch zurückzunehmen: ${orders(n)}.`),
     waitsForCard: 'Eine offene Kartenzahlung muss erst geklärt werden.',
     done: 'Abgesagt. Alle Tickets sind zurückgenommen.',
     next: 'Scannen Sie ein Ticket, oder suchen Sie unten den Namen.',

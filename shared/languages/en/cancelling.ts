@@ -14,7 +14,8 @@ export const cancellingText = {
   },
   standing: {
     managerOnly: 'Only a manager can cancel or postpone.',
-    going: (n: number) => `Cancelled. Still to take back: ${orders(n)}.`,
+    going: (n: number) =>
+      n === 0 ? 'Cancelled. Finishing…' : `Cancelled. Still to take back: ${orders(n)}.`,
     waitsForCard: 'An open card payment must be settled first.',
     done: 'Cancelled. All tickets are taken back.',
     next: 'Scan a guest’s ticket, or find the name below.',

@@ -13,7 +13,7 @@ import { Money } from '../../../ui/money'
 import { foundOrderPath } from '../../../ui/paths'
 import { isCancelledByFile, paidBackMinor, refundedOf, StatusTag } from '../../../ui/status-tag'
 import { named } from '../../../ui/text'
-import { ordersText } from '../../../ui/text/later'
+import { customersText, ordersText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
 import { showMore, useFinding } from './finding'
 
@@ -158,7 +158,7 @@ function Row({ row }: { row: OrderRow }) {
           </>
         ) : (
           <span dir="auto" className={row.customerName ? 'block truncate' : 'text-ink-faint'}>
-            {row.customerName ?? ordersText.noBuyer}
+            {row.customerName ?? (row.isErased ? customersText.erased : ordersText.noBuyer)}
           </span>
         )}
       </td>

@@ -238,7 +238,7 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
     WHERE amount <> 0 ORDER BY given.day, number`,
   'by-day': `SELECT day, ${summed} FROM chosen GROUP BY day ORDER BY day`,
   'by-time': `
-    SELECT hour, ${summed}, coalesce(sum(quantity) FILTER (movement <> 'refund'), 0)
+    SELECT hour, ${summed}, count(*) FILTER (quantity > 0)
     FROM chosen GROUP BY hour ORDER BY hour`,
   'by-order': `
     SELECT day, order_id, number, coalesce(tickets, 0), coalesce(gross, 0), coalesce(refunds, 0), coalesce(due, 0),
@@ -248,7 +248,7 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
       LEFT JOIN (SELECT order_id, number FROM orders) USING (order_id)
     ORDER BY day, number`,
   'by-hour': `
-    SELECT weekday, hour, sum(quantity), sum(paid_minor)
+    SELECT weekday, hour, count(*) FILTER (quantity > 0), sum(paid_minor)
     FROM chosen WHERE movement <> 'refund' AND ${isSoldHere} GROUP BY weekday, hour ORDER BY weekday, hour`,
   load: `
     , sold_here AS NOT MATERIALIZED (FROM chosen_orders WHERE ${isSoldHere})

@@ -71,6 +71,30 @@ it('tells the same sum however sales are told apart', async () => {
   ])
 })
 
+it('counts the tickets that an exchange takes back as come back, and not against those that were sold', async () => {
+  await using own = await openReportingHouse()
+  const { selling, seller } = own.till
+  const [sale, other] = [newSale(), newSale()]
+  await selling.hold(seller, { ...sale, wanted: seats(0, 1, 2) })
+  const { order } = await selling.commit(seller, { ...sale, payments: cash(3 * hall.adultMinor) })
+  await selling.hold(seller, { ...other, wanted: seats(3) })
+  await selling.exchange(seller, {
+    orderId: order.orderId,
+    operationId: newId(),
+    from: [0, 1, 2].map(slot => ({ eventId, areaId: hall.areaId, slot })),
+    basketId: other.basketId,
+    payments: [],
+    to: { method: 'cash' },
+  })
+  await own.caughtUp()
+
+  // The two steps may fall into two hours.
+  const total = async (name: ReportName, column: string) =>
+    (await own.read(name)).reduce((sum, row) => sum + Number(row[column]), 0)
+  expect([await total('by-time', 'sold'), await total('by-time', 'tickets')]).toEqual([4, 1])
+  expect(await total('by-hour', 'tickets')).toBe(4)
+})
+
 it('row 14: tells revenue by type of event, and sales by ticket type', async () => {
   await using own = await openReportingHouse()
   const { selling, seller, events } = own.till

@@ -47,6 +47,10 @@ describe('what a cashier types to find an order', () => {
     expect(readingsOf('maria@example.com')).toEqual([{ by: 'buyer', text: 'maria@example.com' }])
   })
 
+  it.each(['Okafor 2021', '2021 Okafor', '2021, Okafor'])('%s is a buyer with a year', text => {
+    expect(readingsOf(text)).toContainEqual({ by: 'buyer', text: 'Okafor', year: '2021' })
+  })
+
   it('knows an order’s id', () => {
     const id = '01938f5e-7b1c-7000-8000-000000000001'
     expect(readingsOf(id.toUpperCase())).toEqual([{ by: 'id', orderId: id }])

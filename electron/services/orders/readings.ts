@@ -19,8 +19,9 @@ const seatForm = /^(row\s+)?([a-z]{1,3}|\d{1,3})(\s*,?\s*seat\s+|[\s,/-]+|)(\d{1
 /** `Box A 2` or `Loge 1, seat 3`: a box's name stands for the row that it lacks. */
 const boxForm = /^()((?:box|loge)\s+[\p{L}\d]+)(\s*,?\s*seat\s+|[\s,/-]+)(\d{1,2})(?:[\s,]+(.*))?$/iu
 
-/** `Okafor 2021` */
-const nameAndYear = /^(.*\p{L}{2})[\s,]+(2\d{3})$/u
+/** `Okafor 2021`, `2021 Okafor` */
+const nameAndYear = /^(?<name>.*\p{L}{2})[\s,]+(?<year>2\d{3})$/u
+const yearAndName = /^(?<year>2\d{3})[\s,]+(?<name>\p{L}{2}.*)$/u
 
 const kinds: Record<string, NumberKind> = { '': 'order', r: 'receipt', i: 'invoice' }
 
@@ -47,7 +48,7 @@ export function readingsOf(text: string): Reading[] {
     })
   if (/\p{L}/u.test(asked) || asked.replace(/\D/g, '').length >= 4)
     readings.push({ by: 'buyer', text: asked })
-  const [, name, year] = nameAndYear.exec(asked) ?? []
+  const { name, year } = (nameAndYear.exec(asked) ?? yearAndName.exec(asked))?.groups ?? {}
   if (name && year) readings.push({ by: 'buyer', text: name, year })
   return readings
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { TerminalClient } from '#shared/contract/index'
 import type { House } from '#shared/events/contract'
 import { copyOf, draftOf, type EventDraft, emptyDraft, type TicketDraft } from './draft'
-import { draftProblems } from './problems'
+import { draftProblems, type Standing } from './problems'
 import { areaFrom, detailsFrom, ticketFrom } from './reading'
 import { makeEvent, stepsBetween } from './steps'
 
@@ -154,10 +154,12 @@ describe('the form of an event', () => {
     expect(Object.keys(problemsOf(edited(change)))).toEqual([field])
   })
 
-  it('refuses a new event whose sale closes days after it, and lets a saved one keep that', () => {
+  it('refuses a sale that closes days after the event, unless it is saved that way', () => {
     const late = edited(draft => Object.assign(draft.details, { salesUntil: '2026-08-20T10:00' }))
-    const asNew = draftProblems(late, { nowMs, timeZone, standing: { claimed: new Map() } })
-    expect([Object.keys(asNew), problemsOf(late)]).toEqual([['salesUntil'], {}])
+    const wrongIn = (saved: Standing) =>
+      Object.keys(draftProblems(late, { nowMs, timeZone, standing: saved }))
+    const all = [{ claimed: new Map() }, standing, { ...standing, closesLate: true }]
+    expect(all.map(wrongIn)).toEqual([['salesUntil'], ['salesUntil'], []])
   })
 
   it('keeps the start of an event that has begun', () => {

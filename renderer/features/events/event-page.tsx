@@ -21,7 +21,7 @@ import { EventForm } from './event-form'
 import { HoldersCard } from './holders-card'
 import { MoveLink, NewerPlanCallout } from './move-link'
 import { planIn } from './on-plan'
-import { startProblem } from './problems'
+import { closesLate, startProblem } from './problems'
 import { OverlapQuestion } from './production/overlap-question'
 import { ProductionCard } from './production/production-card'
 import { stillToCome } from './production/reach'
@@ -95,6 +95,7 @@ function LiveEvent({
     areas: now.areas,
     claimed: claimedOf(house),
     hasBuyers: hasBuyers(totals),
+    closesLate: closesLate(now.details, timeZone),
   }
   const { start } = draft.details
   const isPostponed = start !== firstStart && !startProblem(start, standing, Date.now(), timeZone)

@@ -21,6 +21,8 @@ export interface Standing {
   areas?: readonly AreaDraft[]
   /** A place is sold, reserved or held. */
   hasBuyers?: boolean
+  /** It may keep a late close that another program gave it. */
+  closesLate?: boolean
 }
 
 const text = eventsText.problems
@@ -37,6 +39,13 @@ export function startProblem(local: string, standing: Standing, nowMs: number, t
   if (start <= nowMs) return local === standing.start ? undefined : text.past
   const before = instantAt(standing.start ?? '', timeZone) ?? nowMs
   return standing.hasBuyers && before < nowMs - longOverMs ? text.longOver : undefined
+}
+
+/** Whether the sale closes over a day after the performance, which would keep it on the counter. */
+export function closesLate({ start, end, salesUntil }: EventDraft['details'], timeZone: string): boolean {
+  const at = (local: string) => instantAt(local, timeZone)
+  const [until, last] = [at(salesUntil), at(end) ?? at(start)]
+  return until !== undefined && last !== undefined && until > last + dayMs
 }
 
 export function draftProblems(
@@ -66,9 +75,7 @@ export function draftProblems(
   const last = at(details.end) ?? start
   if (until === undefined && from !== undefined && last !== undefined && last < from)
     say('salesFrom', text.window)
-  // An event that exists may keep a late close that another program gave it.
-  if (standing.start === undefined && until !== undefined && last !== undefined && until > last + dayMs)
-    say('salesUntil', text.closesLate)
+  if (!standing.closesLate && closesLate(details, timeZone)) say('salesUntil', text.closesLate)
   if (standing.start === undefined && until !== undefined && until <= nowMs)
     say('salesUntil', text.closedAlready)
 

@@ -1,8 +1,9 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { createRouterClient } from '@orpc/server'
 import { Etcd3 } from 'etcd3'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { auditKeyspace } from '../audit/audit-keyspace'
 import { connect } from '../cluster/connection'
@@ -20,6 +21,7 @@ import { quietLog } from '../testing/log'
 import { admin } from '../testing/printing-till'
 import { type SecuredNode, startSecuredNode } from '../testing/secured-node'
 import { cash, newSale, seats } from '../testing/terminal'
+import { createApp } from '.'
 
 const namespace = 'ailing/'
 const seatMinor = smallHouse.hall.adultMinor
@@ -116,6 +118,25 @@ it('comes up on a full cluster, says so, and settles what its last life left as 
   const sold = (await journal()).filter(({ t }) => t === 'sold').map(({ orderId }) => orderId)
   expect(sold).toEqual([left.orderId, next.orderId])
   expect((await auditKeyspace(keys)).violations).toEqual([])
+})
+
+it('says why a new till cannot join a full cluster, and joins by itself once there is room', async () => {
+  await openSmallHouse(keys)
+  await fill()
+  const app = createApp({
+    dataDir,
+    endpoints: [node.endpoint],
+    namespace,
+    log: quietLog,
+    version: '0.0.0-test',
+  })
+  onTestFinished(() => app.close())
+  const page = createRouterClient(app.router, { context: app.openPage() })
+  await shown(await page.system.status({}), ({ value }) => JSON.stringify(value).includes('storage is full'))
+
+  await keys.care.defragment(node.endpoint)
+  await app.ready
+  expect(await keys.care.alarms()).toEqual([])
 })
 
 it('tells a cashier at once that the payment met a full store, and sells that basket once there is room', async () => {

@@ -4,10 +4,12 @@ import { join } from 'node:path'
 import { newId } from '#shared/base/ids'
 import { coded } from '#shared/languages/coded'
 import type { ClusterAccess } from '../cluster/access/model'
+import { isFull } from '../cluster/model'
 import { keptIn, lastTillFolder } from '../data-folder'
 import { createReplica } from '../replica'
 import { chooseOwnDir, onAnotherHouse, openRecovery, type Recovery } from '../services/backups'
 import { answerProofs } from '../services/cluster/proof/answering'
+import { resumeIfRoom } from '../services/cluster/room'
 import type { Access } from '../services/tills/access'
 import { createBook } from '../terminal/book'
 import type { Terminal } from '../terminal/capability'
@@ -78,7 +80,13 @@ export async function joinCluster(
   const dataFolder = cluster.nodes
     ? { folder }
     : { folder, folderId: await keptIn(options.dataDir).folderId() }
-  const terminalId = await patience.untilReached(() => enrol(connection, { ...dataFolder, id }, clock))
+  const terminalId = await patience.untilReached(() =>
+    enrol(connection, { ...dataFolder, id }, clock).catch(async (error: unknown) => {
+      // No other till may be running to do this. A user who may not maintain the cluster waits for one.
+      if (isFull(error)) await resumeIfRoom(connection).catch(() => {})
+      throw error
+    }),
+  )
   const own = { connection, replica, terminalId, folder, clock, log }
   await keeper?.ask('describe', { till: terminalId })
   const presence = {

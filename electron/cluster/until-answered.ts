@@ -9,7 +9,12 @@ import { ClusterFailure, needsMending } from './model'
  */
 export async function untilAnswered<T>(
   work: () => Promise<T>,
-  options: { signal: AbortSignal; againMs?: number; evenRefused?: boolean; onWait?(): void },
+  options: {
+    signal: AbortSignal
+    againMs?: number
+    evenRefused?: boolean
+    onWait?(why: ClusterFailure): void
+  },
 ): Promise<T> {
   const { signal, againMs = 500, evenRefused = false, onWait } = options
   for (;;) {
@@ -19,7 +24,7 @@ export async function untilAnswered<T>(
       const mayPass = error instanceof ClusterFailure && error.reason !== 'closed'
       const isNo = mayPass && error.kind === 'refused' && !needsMending(error)
       if (!mayPass || (isNo && !evenRefused) || signal.aborted) throw error
-      onWait?.()
+      onWait?.(error)
       await pause(againMs, undefined, { signal })
     }
   }

@@ -1,5 +1,5 @@
 import { coded } from '#shared/languages/coded'
-import { needsMending } from '../cluster/model'
+import { isFull, needsMending } from '../cluster/model'
 import { untilAnswered } from '../cluster/until-answered'
 import type { Log } from '../logging/log'
 import type { StatusBoard } from './status'
@@ -34,7 +34,7 @@ function untilReached<T>(
   work: () => Promise<T>,
   { status, signal }: { status: StatusBoard; signal: AbortSignal },
 ): Promise<T> {
-  const onWait = () => status.starting(coded.start.waiting())
+  const onWait = (why: unknown) => status.starting(coded.start[isFull(why) ? 'full' : 'waiting']())
   return untilAnswered(() => unlessAborted(work(), signal), { signal, onWait })
 }
 

@@ -31,7 +31,13 @@ export const hasRoom = ({
 export const saysFull = (nodes: readonly Node[]): boolean =>
   nodes.some(({ status }) => status?.answers && status.alarms?.includes('NOSPACE'))
 
-/** Lets a full cluster write again once its nodes have started with a larger quota: etcd's alarm outlasts that start. */
+/** Lets a full cluster write again if it has room: etcd's alarm outlasts a start with a larger quota. @returns whether it has */
+export async function resumeIfRoom(connection: Connection): Promise<boolean> {
+  if (!hasRoom(await spaceNow(connection))) return false
+  await connection.care.disarm()
+  return true
+}
+
 export function resumeWithRoom(
   options: Uses<'connection' | 'clock' | 'log'> & {
     health: Pick<HealthWatch, 'nodes' | 'mayMaintain' | 'refresh'>
@@ -43,8 +49,7 @@ export function resumeWithRoom(
     does: 'look whether the full cluster has room again',
     everyMs: 2_000,
     async work() {
-      if (!health.mayMaintain || !saysFull(health.nodes) || !hasRoom(await spaceNow(connection))) return
-      await connection.care.disarm()
+      if (!health.mayMaintain || !saysFull(health.nodes) || !(await resumeIfRoom(connection))) return
       await health.refresh()
       log.info({ 'event.action': 'room-again' }, 'the cluster has room again, so its alarm was cleared')
     },

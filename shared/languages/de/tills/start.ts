@@ -6,6 +6,7 @@ export const start: Catalogue['messages']['start'] = {
   lookingForEtcd: 'Dieser Computer wird vorbereitet',
   startingNodes: 'Die Daten des Hauses werden geöffnet',
   reading: 'Das Angebot wird gelesen',
+  full: 'Der Speicher des Hauses ist voll. Diese neue Kasse tritt bei, sobald ein Admin an einer anderen Kasse Platz geschaffen hat',
   waiting: 'Warten auf die Daten des Hauses',
   movingIn: (house, share) => `${house} wird eingerichtet: ${share}`,
   decideOrRestore: command =>

@@ -5,6 +5,7 @@ export const start = {
   lookingForEtcd: 'Preparing this computer',
   startingNodes: 'Opening the house’s data',
   reading: 'Reading what is on sale',
+  full: 'The house’s storage is full. This new till joins once an admin has made room at another till',
   waiting: 'Waiting for the house’s data',
   movingIn: (house: string, share: string) => `Moving into ${house}: ${share}`,
   decideOrRestore: (command: string) =>

@@ -27,6 +27,16 @@ it('says who leads now, who fell silent, and for how long', () => {
   ])
 })
 
+it('tells once of a store that was full before the first look', () => {
+  const changes = new Changes()
+  const finding = { is: 'full' } as const
+  const full = picture([node('a', { findings: [finding] })])
+  expect([changes.since(full, 0), changes.since(full, 1)]).toEqual([
+    [{ is: 'found', node: 'a', finding }],
+    [],
+  ])
+})
+
 it('tells a planned pause from a silence', () => {
   const changes = new Changes()
   changes.since(picture([node('a'), node('b')]), 0)

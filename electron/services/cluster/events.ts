@@ -44,7 +44,10 @@ export class Changes {
     this.#leader = leader ?? led
     if (!before) {
       for (const { name, answers, findings } of picture.nodes) if (answers) this.#findings.set(name, findings)
-      return []
+      // A full store stops the house, so it is told even if it is older than this till's start.
+      return picture.nodes.flatMap(({ name: node, findings }) =>
+        findings.flatMap(finding => (finding.is === 'full' ? ({ is: 'found', node, finding } as const) : [])),
+      )
     }
     return [
       ...this.#quorum(before, picture, now),

@@ -71,7 +71,11 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
   const changes = new Changes()
   const computerChanges = new ComputerChanges()
   const history = new History()
-  const spaceOf = watchSpace({ ...options, dataDir: options.home.nodes && options.dataDir })
+  const spaceOf = watchSpace({
+    ...options,
+    dataDir: options.home.nodes && options.dataDir,
+    growsAtStart: options.home.runBy !== 'others',
+  })
   const diary = new Diary(options)
   let task: TaskState | undefined
   let restoredAt: string | undefined

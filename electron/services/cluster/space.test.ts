@@ -12,3 +12,20 @@ it('keeps to the smallest quota while its node is silent', () => {
   const looks = [small, silent, { ...small, quotaBytes: 200 }]
   expect(looks.map(node => spaceOf([node, large]).space.quotaBytes)).toEqual([100, 100, 200])
 })
+
+it('leaves out the quota of an own node that is down, if its next start raises it', () => {
+  const quotaAfterStop = (dbInUseBytes: number) => {
+    const spaceOf = watchSpace({
+      dataDir: undefined,
+      growsAtStart: true,
+      fillings: keptInMemory(),
+      clock,
+      log,
+    })
+    const silent = { name: 'a', answers: false, votes: true, findings: [] }
+    const small = { ...silent, answers: true, dbInUseBytes, quotaBytes: 100 }
+    spaceOf([small, { ...small, name: 'b' }])
+    return spaceOf([silent, { ...small, name: 'b', quotaBytes: 200 }]).space.quotaBytes
+  }
+  expect([quotaAfterStop(99), quotaAfterStop(40)]).toEqual([200, 100])
+})

@@ -1,4 +1,5 @@
 import type { ClusterHealth, ClusterNode } from '#shared/cluster/contract'
+import { hasOutgrown } from '../../cluster/local/database-size'
 import { freeBytes } from '../../files/free-bytes'
 import type { Log } from '../../logging/log'
 import type { Clock } from '../../terminal/clock'
@@ -10,6 +11,8 @@ const lookAtDiskEveryMs = 10_000
 export interface SpaceOptions {
   /** Where this application's nodes store their data; undefined if it does not run the nodes. */
   dataDir: string | undefined
+  /** The application starts the nodes, so one that is down and has outgrown its quota comes back with a larger one. */
+  growsAtStart?: boolean
   /** How full the cluster was before this start. */
   fillings: Kept<readonly Filling[]>
   clock: Clock
@@ -17,7 +20,7 @@ export interface SpaceOptions {
 }
 
 /** How much room the cluster has, and how fast it fills up. */
-export function watchSpace({ dataDir, fillings, clock, log }: SpaceOptions) {
+export function watchSpace({ dataDir, growsAtStart, fillings, clock, log }: SpaceOptions) {
   let kept: readonly Filling[] | undefined
   /** A node that is silent for a moment keeps its quota, which may be the smallest. */
   const quotas = new Map<string, number>()
@@ -58,8 +61,11 @@ export function watchSpace({ dataDir, fillings, clock, log }: SpaceOptions) {
     // Zero means that no node reported a size: a database is never empty.
     if (usedBytes === 0) return { diskFreeBytes, space: { seenMs: 0 } }
     for (const { name, quotaBytes } of nodes) if (quotaBytes !== undefined) quotas.set(name, quotaBytes)
-    const limits = nodes.flatMap(({ name }) => quotas.get(name) ?? [])
     const fileBytes = Math.max(usedBytes, ...nodes.map(node => node.dbSizeBytes ?? 0))
+    const limits = nodes.flatMap(({ name, answers }) => {
+      const bytes = quotas.get(name)
+      return bytes === undefined || (!answers && growsAtStart && hasOutgrown(bytes, fileBytes)) ? [] : bytes
+    })
     // All nodes share the same disk.
     const onDisk = fileBytes + (diskFreeBytes ?? Number.POSITIVE_INFINITY) / nodes.length
     const endsWithDisk = onDisk < Math.min(...limits)

@@ -101,7 +101,7 @@ it.each([
 
 it('tells how many orders fit until it has seen the space fill up', () => {
   const space = { usedBytes: 1e6, quotaBytes: 4 * 1024 ** 3, seenMs: 0 }
-  expect(howLongSpace(health({ space })).evidence).toContain('room for about 750,000 orders')
+  expect(howLongSpace(health({ space })).evidence).toContain('room for up to 750,000 orders')
 })
 
 it('tells the room that etcd counts: its file, however little of it is in use', () => {
@@ -148,7 +148,7 @@ describe('what is to be done', () => {
     expect(toDo({ ...full, mayFail: { ...full.mayFail, nodes: 0 } }, 'selling', nothing)).toMatchObject([
       { page: 'maintenance' },
     ])
-    expect(howLongSpace(full).evidence).toMatch(/used\. That leaves room for about 18,000 orders\.$/)
+    expect(howLongSpace(full).evidence).toMatch(/used\. That leaves room for up to 18,000 orders\.$/)
   })
 
   it('names the day on which the storage is full half a year ahead, once some days were seen', () => {

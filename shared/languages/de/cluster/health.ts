@@ -89,7 +89,7 @@ export const healthText: Catalogue['healthText'] = {
     usedOf: (used, quota) => `${bytes(used)} von ${bytes(quota)} belegt.`,
     file: (file, quota, used) =>
       `Die Datenbankdatei belegt ${bytes(file)} von ${bytes(quota)}; ${bytes(used)} sind in Gebrauch. Platz schaffen verkleinert sie.`,
-    roomFor: orders => `Das reicht für etwa ${counted(orders, 'Auftrag', 'Aufträge')}.`,
+    roomFor: orders => `Das reicht für bis zu ${counted(orders, 'Auftrag', 'Aufträge')}.`,
     growth: perDay => (perDay <= 0 ? 'Es kommt nichts hinzu.' : `Täglich kommen ${bytes(perDay)} hinzu.`),
   },
   backup: {

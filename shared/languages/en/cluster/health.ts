@@ -85,7 +85,7 @@ export const healthText = {
     usedOf: (used: number, quota: number) => `${bytes(used)} of ${bytes(quota)} used.`,
     file: (file: number, quota: number, used: number) =>
       `The database file takes ${bytes(file)} of ${bytes(quota)}; ${bytes(used)} are in use. Making room shrinks it.`,
-    roomFor: (orders: number) => `That leaves room for about ${counted(orders, 'order')}.`,
+    roomFor: (orders: number) => `That leaves room for up to ${counted(orders, 'order')}.`,
     growth: (perDay: number) => (perDay <= 0 ? 'It is not growing.' : `It grows by ${bytes(perDay)} a day.`),
   },
   backup: {

@@ -205,9 +205,10 @@ it('an imported admin is a customer who signs in by address, and the house still
 
 it('a second import doubles nothing, adds what is new, and names what it cannot add', async () => {
   await imported(small)
+  const own = await exported()
   const before = await allUnder(keys, '')
   expect(await imported(small)).toMatchObject({ status: 0, last: { written: 0, ok: true } })
-  expect(await imported(await exported())).toMatchObject({ status: 0, last: { written: 0, ok: true } })
+  expect(await imported(own)).toMatchObject({ status: 0, last: { written: 0, ok: true } })
   expect(await allUnder(keys, '')).toEqual(before)
 
   const { 'user:fan0': fan } = small

@@ -26,7 +26,7 @@ export type LeftOver = z.infer<typeof leftOver>
  * given up.
  */
 export const lostSale = z.looseObject({
-  /** The id of the lost order or step. */
+  /** The id of the lost order or step. For the second order of one step, a dot and that order's id follow. */
   lostId: id,
   terminalId: id,
   number: z.string().max(40),

@@ -33,8 +33,10 @@ export async function planned(parts: Uses<'connection' | 'replica'>, loss: Loss)
   if (!loss.after) throw obstacle('unknown')
   const { before } = loss
   const after = before?.number === loss.after.number ? withNotes(before, loss.after) : loss.after
+  const hasStep = (lostId: string) =>
+    after.operations.some(id => lostId === id || lostId === `${id}.${after.orderId}`)
   const records = loss.records.filter(
-    ({ lost }) => !lost.action || after.operations.includes(lost.lostId) || lost === loss.last.lost,
+    ({ lost }) => !lost.action || hasStep(lost.lostId) || lost === loss.last.lost,
   )
   const kept = await keptForAll(connection, records)
   const compare = [

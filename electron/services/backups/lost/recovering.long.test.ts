@@ -164,6 +164,31 @@ it('says beforehand why something cannot come back, and recovers it once it can,
   expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
 }, 180_000)
 
+it('lists both orders of a swap that cannot come back', async () => {
+  await using house = await startRestoringHouse()
+  let [north, south] = [await house.start('north'), await house.start('south')]
+  const [one, other] = [await sellSeat(south, 0), await sellSeat(south, 1)]
+  await north.stop()
+  const backup = await house.backUp()
+  const taken = await sellSeat(south, 2)
+  await south.page.orders.swap({
+    ...stepOn(one),
+    place: seat(0),
+    with: { orderId: other.orderId, place: seat(1) },
+  })
+  await south.stop()
+  await house.replaceBy(backup)
+  north = await house.start('north')
+  await sellSeat(north, 2)
+  south = await house.start('south')
+
+  const listed = async () => (await listAt(north)).map(({ number }) => number).sort()
+  await expect.poll(listed, untilRecovered).toEqual([one.number, other.number, taken.number])
+  for (const { terminalId, lostId } of await listAt(north))
+    await north.page.backups.settleLost({ ...step(), terminalId, lostId })
+  await nothingMissingAt(south)
+}, 180_000)
+
 it('waits for the till that gave an order its number, until that till is given up', async () => {
   await using house = await startRestoringHouse()
   let [north, south] = [await house.start('north'), await house.start('south')]

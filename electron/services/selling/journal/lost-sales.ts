@@ -112,6 +112,9 @@ export async function listLost(
   for (;;) {
     const kv = await connection.get(key)
     const there = kv && keyspace.lost.edit(kv)
+    // A swap is one step on two orders, and each order needs its own record.
+    if (there && there.orderId !== lost.orderId)
+      return listLost({ connection, replica }, { ...lost, lostId: `${lost.lostId}.${lost.orderId}` })
     const isNews = !there || (lost.order?.operations.length ?? 0) > (there.order?.operations.length ?? 0)
     if (there?.settled) {
       // The order has come back since it was missed here, but without the steps that only this journal has.

@@ -20,7 +20,7 @@ export function fatesIn({ steps }: Age): (step: Step) => Fate {
   )
   const isBack = (write: Written) =>
     written.has(textOf(write)) || erased.some(id => textOf(write).includes(id))
-  const isThere = (order: Value) => includes(world.get(`order:${order.orderId}`)?.value, order)
+  const storedAs = (order: Value) => world.get(`order:${order.orderId}`)?.value
 
   const backup = new Set(steps[0]?.changes.map(textOf))
 
@@ -29,8 +29,9 @@ export function fatesIn({ steps }: Age): (step: Step) => Fate {
     if (conflicts.includes(step.revision)) return 'open'
     const orders = valuesIn(step, 'order')
     if (orders.length > 0) {
-      if (orders.every(isThere)) return 'there'
-      return orders.every(order => isThere(order) || lost.some(one => includes(one, order))) ? 'open' : 'gone'
+      if (orders.every(order => include([storedAs(order)], order))) return 'there'
+      // A cancellation that goes on after the restore repeats its step, while the steps before it are listed.
+      return orders.every(order => include([storedAs(order), ...lost], order)) ? 'open' : 'gone'
     }
     const lasting = step.changes.filter(({ key, value, leaseId }) => value && !leaseId && !isUpkeep(key))
     const missing = lasting.filter(write => !isBack(write))
@@ -39,11 +40,12 @@ export function fatesIn({ steps }: Age): (step: Step) => Fate {
   }
 }
 
-/** Whether `later` is this order, with all of its steps. */
-const includes = (later: Value | undefined, order: Value) =>
-  later?.orderId === order.orderId &&
-  later?.status !== 'abandoned' &&
-  operationsOf(order).every(id => operationsOf(later).includes(id))
+/** Whether some of `later` are this order, and have all of its steps between them. */
+function include(later: readonly (Value | undefined)[], order: Value): boolean {
+  const same = later.filter(one => one?.orderId === order.orderId && one?.status !== 'abandoned')
+  const steps = same.flatMap(operationsOf)
+  return same.length > 0 && operationsOf(order).every(id => steps.includes(id))
+}
 
 export const hasRecord = ({ changes }: Step): boolean => changes.some(({ key }) => isKind('audit', key))
 

@@ -20,6 +20,7 @@ describe('an amount', () => {
   it('is shown with the decimals of its currency, or without them where they are zero', () => {
     expect(formatMoney(6_800, 'EUR')).toBe('€68.00')
     expect(formatMoney(6_800, 'EUR', 'short')).toBe('€68')
+    expect(formatMoney(-0, 'EUR', 'short')).toBe('€0')
     expect(formatMoney(6_850, 'EUR', 'short')).toBe('€68.50')
     expect(formatMoney(500, 'JPY')).toBe('¥500')
     expect(currencyDigits('JPY')).toBe(0)

@@ -82,6 +82,7 @@ export function formatMoney(
       currency: code,
       minimumFractionDigits: shown,
       maximumFractionDigits: shown,
+      signDisplay: 'negative',
     })
     formats.set(name, format)
   }

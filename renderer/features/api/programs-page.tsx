@@ -4,15 +4,20 @@ import { terminal } from '../../transport'
 import { Page } from '../../ui/page'
 import { programsText as text } from '../../ui/text/later'
 import { useRead } from '../../ui/use-latest'
+import { useNow } from '../../ui/use-now'
 import { KeysCard } from './keys-card'
 import { type MadeKey, NewKeyForm } from './new-key-form'
 import { ServerCard } from './server-card'
+
+/** Another till or a command may make a key, and a shop reserves all the time. */
+const readEveryMs = 3_000
 
 /** This till's server, and the house's keys for the API. */
 export function ProgramsPage() {
   const server = useHouseServer()
   const [changes, setChanges] = useState(0)
-  const { answer, state } = useRead(() => terminal.apiKeys.list(), changes)
+  const now = useNow(readEveryMs)
+  const { answer, state } = useRead(() => terminal.apiKeys.list(), `${changes} ${now}`)
   // Its secret is shown until it is revoked, the next key is made, or the page is left.
   const [made, setMade] = useState<MadeKey>()
   const readAgain = () => setChanges(before => before + 1)

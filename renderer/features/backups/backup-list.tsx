@@ -28,7 +28,7 @@ export function BackupList({ backups, ownerId, task, onRestore }: BackupListProp
         caption={text.caption}
         rows={backups}
         rowKey={({ name }) => name}
-        empty={text.empty}
+        empty={task ? text.underWay : text.empty}
         columns={[
           { id: 'taken', title: text.taken, cell: taken, className: 'figures whitespace-nowrap' },
           {

@@ -14,6 +14,8 @@ export function NothingToShow(props: {
   isOfNow: boolean
   /** The message for a report whose rows are not sales. */
   none?: { title: string; body: string } | undefined
+  /** The message is about the chosen thing itself. */
+  isOfChoice?: boolean
 }) {
   const { asked, period, isOfNow, none = isOfNow ? text.nothingNow : text } = props
   const [path, navigate] = useLocation()
@@ -24,7 +26,7 @@ export function NothingToShow(props: {
   return (
     <div role="status" className="grid grow place-content-center justify-items-center gap-1 text-center">
       <CalendarSearch size={28} strokeWidth={1.5} aria-hidden className="mb-1 text-ink-off" />
-      <p className="text-label">{isNarrowed ? text.inChoice(none.title) : none.title}</p>
+      <p className="text-label">{isNarrowed && !props.isOfChoice ? text.inChoice(none.title) : none.title}</p>
       <p className="text-ink-faint text-meta">{none.body}</p>
       {isNarrowed && (
         <Button className="mt-2" onClick={() => navigate(addressOf(path, whole))}>

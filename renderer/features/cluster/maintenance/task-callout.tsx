@@ -36,8 +36,10 @@ export function TaskCallout({ task }: { task: TaskState }) {
       </p>
     )
   const isDone = task.phase === 'done'
+  const outcome = isDone ? done : text.failed(name)
+  const node = 'node' in task.task && task.task.node
   return (
-    <Callout tone={isDone ? 'ok' : 'danger'} title={isDone ? done : text.failed(name)}>
+    <Callout tone={isDone ? 'ok' : 'danger'} title={node ? `${outcome} (${node})` : outcome}>
       {sentence}
     </Callout>
   )

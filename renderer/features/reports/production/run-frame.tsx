@@ -70,7 +70,9 @@ export function RunFrame(props: RunFrameProps) {
       </fieldset>
       <FailureCallout state={state} />
       <Answer isOld={isOld}>
-        {page && rows.length === 0 && <NothingToShow {...{ asked, none }} period="everything" isOfNow />}
+        {page && rows.length === 0 && (
+          <NothingToShow isOfChoice={!run} {...{ asked, none }} period="everything" isOfNow />
+        )}
         {rows.length > 0 && (
           <>
             {children}

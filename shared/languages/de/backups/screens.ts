@@ -96,6 +96,7 @@ export const backupsText: Catalogue['backupsText'] = {
     restore: 'Einspielen…',
     restoreOf: taken => `Sicherung von ${taken} einspielen`,
     empty: 'In diesem Ordner liegt noch keine Sicherung.',
+    underWay: 'Eine Sicherung steht hier, sobald sie gespeichert und geprüft ist.',
   },
   stick: {
     title: 'Außer Haus',

@@ -2,7 +2,7 @@ import type { Catalogue } from '../..'
 import { count, counted } from '../format'
 
 const atRevision = (found: string, revision: number, more: boolean) =>
-  `${found} bei Revision ${count(revision)}${more ? '; es gibt weitere' : ''}`
+  `${found} bei Revision ${revision}${more ? '; es gibt weitere' : ''}`
 
 export const adminText: Catalogue['adminText'] = {
   pages: {
@@ -82,12 +82,12 @@ ORDER BY bezahlt DESC`,
     copied: 'Kopiert',
     shortcuts: 'Häufige Präfixe',
     result: (rows, revision, more) => atRevision(`${count(rows)} Schlüssel`, revision, more),
-    nothing: revision => `Bei Revision ${count(revision)} passt kein Schlüssel.`,
+    nothing: revision => `Bei Revision ${revision} passt kein Schlüssel.`,
     notRun: 'Wählen Sie, was Sie lesen möchten. Das Ergebnis zeigt den Cluster bei einer Revision.',
     columns: { key: 'Schlüssel', revision: 'Revision', value: 'Wert' },
     details: 'Wert',
     history: (created, modified) =>
-      `Angelegt bei Revision ${count(created)}${created === modified ? '' : `, geändert bei ${count(modified)}`}`,
+      `Angelegt bei Revision ${created}${created === modified ? '' : `, geändert bei ${modified}`}`,
     keyMissing: 'Geben Sie einen Schlüssel ein.',
     toMissing: 'Geben Sie das Ende des Bereichs ein.',
     revisionWrong: 'Geben Sie eine ganze Zahl ab 1 ein.',

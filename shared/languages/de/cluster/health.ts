@@ -255,7 +255,7 @@ export const healthText: Catalogue['healthText'] = {
     'errors-found': ({ figure = 0 }) =>
       `Eine Prüfung fand ${counted(figure, 'Fehler', 'Fehler')} in den Daten`,
     'room-made': () => 'Platz wurde geschaffen',
-    'room-not-made': () => '„Platz schaffen“ kam nicht zu Ende. Kein Verkauf ging verloren',
+    'room-not-made': () => '„Platz schaffen“ ist nicht gelungen. Kein Verkauf ging verloren',
     'till-cut-off': () => 'In der Minute danach fiel diese Kasse aus: Stromausfall oder Absturz',
   },
 }

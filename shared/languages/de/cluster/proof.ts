@@ -18,7 +18,7 @@ export const proofText: Catalogue['proofText'] = {
   halfFilled:
     'Der Befehl „populate“ ist nicht fertig, seine letzten Aufträge sind halb geschrieben. Lassen Sie ihn zu Ende oder erneut laufen, und prüfen Sie dann wieder.',
   when: (at, { revision, seconds, counts }) =>
-    `${at} · Revision ${count(revision)} · ${count(counts.keys)} Schlüssel in ${decimal(seconds, 1)} s`,
+    `${at} · Revision ${revision} · ${count(counts.keys)} Schlüssel in ${decimal(seconds, 1)} s`,
   asking: 'Jede Kasse wird nach ihrer Anzeige gefragt',
   reading: (done, total) => `${count(done)} von ${count(total)} Schlüsseln gelesen`,
   comparing: 'Vergleich läuft',

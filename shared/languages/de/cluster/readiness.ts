@@ -95,7 +95,7 @@ export const readinessText: Catalogue['readinessText'] = {
           copy: 'Schalten Sie ihn ein. Bis dahin liegen neue Verkäufe nur auf dem Hauptcomputer.',
           two: 'Ein Admin lädt unter Cluster → Zustand einen dritten ein oder macht einen zum Hauptcomputer.',
         })[state ?? ''] ??
-        'Schalten Sie den zugehörigen Computer ein, oder lassen Sie einen Admin unter Cluster → Zustand nachsehen: Der nächste Ausfall kann den Verkauf stoppen.',
+        'Ist der zugehörige Computer aus, schalten Sie ihn ein. Sonst lassen Sie einen Admin unter Cluster → Zustand nachsehen: Der nächste Ausfall kann den Verkauf stoppen.',
       unanswered: 'Ob die Daten des Hauses erreichbar sind, ist unbekannt',
     },
     disks: {

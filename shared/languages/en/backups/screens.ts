@@ -100,6 +100,7 @@ export const backupsText = {
     restore: 'Restore…',
     restoreOf: (taken: string) => `Restore the backup of ${taken}`,
     empty: 'There is no backup in this folder yet.',
+    underWay: 'A backup is listed here once it is saved and checked.',
   },
 
   stick: {

@@ -1,5 +1,5 @@
 import type { UnreadableValue } from '../../../cluster/keyspace-contract'
-import { count, counted } from '../format'
+import { counted } from '../format'
 
 export const adminText = {
   pages: {
@@ -63,7 +63,7 @@ ORDER BY paid DESC`,
     run: 'Run',
     answer: 'Answer',
     rows: (rows: number, more: boolean, revision: number) =>
-      `${more ? 'The first ' : ''}${counted(rows, 'row')} at revision ${count(revision)}${more ? '; there are more' : ''}`,
+      `${more ? 'The first ' : ''}${counted(rows, 'row')} at revision ${revision}${more ? '; there are more' : ''}`,
     none: 'The answer has no rows.',
     schema: 'What you can ask about',
     tables: 'Tables and their columns',
@@ -88,15 +88,15 @@ ORDER BY paid DESC`,
     copied: 'Copied',
     shortcuts: 'Common prefixes',
     result: (rows: number, revision: number, more: boolean) =>
-      `${more ? 'The first ' : ''}${counted(rows, 'key')} at revision ${count(revision)}${more ? '; there are more' : ''}`,
-    nothing: (revision: number) => `No key matches at revision ${count(revision)}.`,
+      `${more ? 'The first ' : ''}${counted(rows, 'key')} at revision ${revision}${more ? '; there are more' : ''}`,
+    nothing: (revision: number) => `No key matches at revision ${revision}.`,
     notRun: 'Choose what to read. The answer shows the cluster at one revision.',
     columns: { key: 'Key', revision: 'Revision', value: 'Value' },
     details: 'Value',
     history: (created: number, modified: number) =>
       created === modified
-        ? `Created at revision ${count(created)}`
-        : `Created at revision ${count(created)}, changed at ${count(modified)}`,
+        ? `Created at revision ${created}`
+        : `Created at revision ${created}, changed at ${modified}`,
     keyMissing: 'Type a key.',
     toMissing: 'Type where the range ends.',
     revisionWrong: 'Type a whole number, 1 or higher.',

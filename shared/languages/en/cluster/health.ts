@@ -254,7 +254,7 @@ export const healthText = {
     'new-limit': ({ figure = 0 }) => `The storage’s limit is now ${bytes(figure)}`,
     'errors-found': ({ figure = 0 }) => `A check found ${counted(figure, 'error')} in the data`,
     'room-made': () => 'Room was made',
-    'room-not-made': () => 'Making room did not finish. No sale was lost',
+    'room-not-made': () => 'Making room did not succeed. No sale was lost',
     'till-cut-off': () =>
       'In the minute after this, the till stopped without being closed: a power cut or a crash',
   } satisfies Record<ClusterEvent['is'], (event: ClusterEvent) => string>,

@@ -87,7 +87,7 @@ export const proofText = {
   halfFilled:
     'The command “populate” has not finished, so its last orders are half written. Let it finish or run it again, then check again.',
   when: (at: string, { revision, seconds, counts }: ProofResult) =>
-    `${at} · revision ${count(revision)} · ${counted(counts.keys, 'key')} in ${seconds.toFixed(1)} s`,
+    `${at} · revision ${revision} · ${counted(counts.keys, 'key')} in ${seconds.toFixed(1)} s`,
   asking: 'Asking every till what it shows',
   reading: (done: number, total: number) => `Reading ${count(done)} of ${count(total)} keys`,
   comparing: 'Comparing',

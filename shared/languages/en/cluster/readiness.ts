@@ -97,7 +97,7 @@ const checks: Record<ReadinessCheck, CheckText> = {
         copy: 'Switch it on. Until then, new sales are only on the main computer.',
         two: 'An admin invites a third under Cluster → Health, or makes one of them the main computer.',
       })[state ?? ''] ??
-      'Switch its computer on, or let an admin look under Cluster → Health: the next failure may stop selling.',
+      'If its computer is off, switch it on. Otherwise let an admin look under Cluster → Health: the next failure may stop selling.',
     unanswered: 'Whether the house’s data can be reached is not known',
   },
   disks: {

@@ -1,4 +1,6 @@
+import { expectAccessible } from '../drivers/accessible'
 import { countKeys } from '../drivers/counted-keys'
+import { storedOrder } from '../drivers/stored-order'
 import { setPin } from '../drivers/supervisor'
 import { temporaryDataDir } from '../drivers/till'
 import { expect, test } from '../fixtures'
@@ -112,4 +114,35 @@ test('the reminder of a card refund comes back after a power cut, with a warning
   await expect(page.getByRole('main')).toContainText('Given back, card')
   await again.stop()
   await folder.remove()
+})
+
+test('fifty was typed and twenty received: what was tendered is re-entered, with the change in large figures', async ({
+  counter,
+  till,
+}) => {
+  const { page } = counter
+  await counter.openEvent('Night Freight')
+  await page.keyboard.press('F1')
+  await page.keyboard.type('50')
+  await page.keyboard.press('Enter')
+  const number = await counter.orderNumber()
+  const orders = new OrdersPage(page)
+  await orders.open()
+  await orders.openOrder(number)
+  await page.keyboard.press('Alt+c')
+  await expect(orders.acts).toContainText('€50.00 was typed, so the till showed €34.00 change.')
+  const received = orders.acts.getByLabel('Cash actually received')
+  await received.fill('10')
+  await expect(orders.acts).toContainText('This cash paid €16.00')
+  await expect(orders.confirm).toBeDisabled()
+  await received.fill('20')
+  await expect(orders.acts).toContainText('€4.00')
+  await expect(orders.acts).toContainText('get €30.00 of it back.')
+  await expectAccessible(page)
+  await received.press('Enter')
+  await expect(orders.acts.getByRole('status')).toContainText('Change due: €4.00.')
+  await expect(orders.timeline).toContainText('Cash received corrected')
+  await expect(orders.timeline).toContainText('€50.00 to €20.00')
+  const order = await storedOrder(till, number)
+  expect(order).toMatchObject({ totalMinor: 16_00, payments: [{ amountMinor: 16_00, tenderedMinor: 20_00 }] })
 })

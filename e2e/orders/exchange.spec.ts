@@ -1,11 +1,9 @@
-import { keyspace } from '../../electron/keyspace/index'
 import { expectAccessible } from '../drivers/accessible'
-import { connectTo } from '../drivers/cluster'
 import { countKeys } from '../drivers/counted-keys'
 import { editEvent } from '../drivers/edit-event'
 import { giveGiftCard } from '../drivers/gift-card'
+import { storedOrder } from '../drivers/stored-order'
 import { setPin } from '../drivers/supervisor'
-import type { Till } from '../drivers/till'
 import { expect, test } from '../fixtures'
 import { inSoak, journey } from '../hosts'
 import { type CounterPage, openCounter } from '../pages/counter-page'
@@ -46,17 +44,6 @@ async function take(counter: CounterPage, row: string): Promise<string> {
   await counter.clickSeat(seat)
   await expect(counter.seat(seat)).toHaveAccessibleName(/In this basket/)
   return seat
-}
-
-async function storedOrder(till: Till, number: string) {
-  const keys = connectTo(till.endpoints)
-  for await (const { kvs } of keys.pages(keyspace.order.prefix()))
-    for (const kv of kvs.filter(({ value }) => value.includes(`"${number}"`))) {
-      const order = keyspace.order.read(kv)
-      keys.close()
-      return order
-    }
-  throw new Error(`no order ${number}`)
 }
 
 test(
@@ -337,37 +324,6 @@ test(
     expect(order).toMatchObject({ status: 'sold', payments: [{ method: 'cash' }, { status: 'refunded' }] })
   },
 )
-
-test('fifty was typed and twenty received: what was tendered is re-entered, with the change in large figures', async ({
-  counter,
-  till,
-}) => {
-  const { page } = counter
-  await counter.openEvent('Night Freight')
-  await page.keyboard.press('F1')
-  await page.keyboard.type('50')
-  await page.keyboard.press('Enter')
-  const number = await counter.orderNumber()
-  const orders = new OrdersPage(page)
-  await orders.open()
-  await orders.openOrder(number)
-  await page.keyboard.press('Alt+c')
-  await expect(orders.acts).toContainText('€50.00 was typed, so the till showed €34.00 change.')
-  const received = orders.acts.getByLabel('Cash actually received')
-  await received.fill('10')
-  await expect(orders.acts).toContainText('This cash paid €16.00')
-  await expect(orders.confirm).toBeDisabled()
-  await received.fill('20')
-  await expect(orders.acts).toContainText('€4.00')
-  await expect(orders.acts).toContainText('get €30.00 of it back.')
-  await expectAccessible(page)
-  await received.press('Enter')
-  await expect(orders.acts.getByRole('status')).toContainText('Change due: €4.00.')
-  await expect(orders.timeline).toContainText('Cash received corrected')
-  await expect(orders.timeline).toContainText('€50.00 to €20.00')
-  const order = await storedOrder(till, number)
-  expect(order).toMatchObject({ totalMinor: 16_00, payments: [{ amountMinor: 16_00, tenderedMinor: 20_00 }] })
-})
 
 test('two customers change seats, and each order says so', inSoak, async ({ counter, till }) => {
   const one = await sell(counter, back, 1)

@@ -1,0 +1,14 @@
+import { keyspace } from '../../electron/keyspace/index'
+import { connectTo } from './cluster'
+import type { Till } from './till'
+
+export async function storedOrder(till: Till, number: string) {
+  const keys = connectTo(till.endpoints)
+  for await (const { kvs } of keys.pages(keyspace.order.prefix()))
+    for (const kv of kvs.filter(({ value }) => value.includes(`"${number}"`))) {
+      const order = keyspace.order.read(kv)
+      keys.close()
+      return order
+    }
+  throw new Error(`no order ${number}`)
+}

@@ -1,10 +1,10 @@
 import type { ProofResult, ProofTopic, ProofViolation } from '#shared/cluster/proof-contract'
 import { coded } from '#shared/languages/coded'
+import { fromTheNewest } from '../cluster/from-the-newest'
 import type { Connection } from '../cluster/model'
 import type { Log } from '../logging/log'
 import { askTerminals, compared } from './ask-terminals'
 import { auditKeyspace } from './audit-keyspace'
-import { fromTheNewest } from './from-the-newest'
 import { givingWay } from './giving-way'
 import { topics } from './topics'
 

@@ -1,5 +1,6 @@
 import type { Order } from '#shared/orders/order'
 import type { ReportName } from '#shared/reports/reports'
+import { fromTheNewest } from '../cluster/from-the-newest'
 import type { Connection } from '../cluster/model'
 import type { Log } from '../logging/log'
 import { type Copy, keepOnly, withCopyNow } from '../warehouse/read-now'
@@ -41,7 +42,7 @@ export const traced = { differences: 5, orders: 3 }
 
 /** Works the reports, the drawers and the accounts out again from what is stored. Compares figure by figure. */
 export const checkFigures = (connection: Connection, log: Log, onProgress?: OnProgress) =>
-  withCopyNow(connection, log, copy => checkCopy(connection, copy, onProgress))
+  fromTheNewest(() => withCopyNow(connection, log, copy => checkCopy(connection, copy, onProgress)))
 
 /** Like `checkFigures`, for a copy that is at hand. Tracing a difference takes orders out of it. */
 export async function checkCopy(

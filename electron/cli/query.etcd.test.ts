@@ -35,7 +35,9 @@ describe('query', () => {
     expect(keysOf(all.out)).toEqual(['favourite:mira:e1', 'user:mira', 'user:nobody'])
     const one = await ask({ prefix: 'user:', limit: 1 })
     expect(keysOf(one.out)).toEqual(['user:mira'])
-    expect(one.err).toEqual(['There are more than these 1: use a higher "limit".'])
+    const [, next = ''] = one.err.join().split('There are more than these 1. This query reads on: ')
+    const rest = await ask(JSON.parse(next))
+    expect([keysOf(rest.out), rest.err]).toEqual([['user:nobody'], []])
   })
 
   it('says that it found nothing, and ends with 3 only for a script that asks for it', async () => {
@@ -80,7 +82,9 @@ describe('query', () => {
     expect(await ask({ get: 'favourite:mira:e1', revision })).toEqual({
       status: 1,
       out: [],
-      err: ['That revision is too old: the cluster no longer keeps it.'],
+      err: [
+        'The cluster no longer keeps that revision. If you named none, room was made meanwhile: run the command again.',
+      ],
     })
   })
 

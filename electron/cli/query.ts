@@ -32,9 +32,20 @@ With --json the last line is {"revision","rows":[{"key","value","createRevision"
     const answer = await withCluster(invocation, connection => queryKeyspace(connection, question))
     if (flags.json) io.out(JSON.stringify(answer))
     else for (const row of answer.rows) io.out(JSON.stringify(row))
-    if (answer.more) io.err(`There are more than these ${answer.rows.length}: use a higher "limit".`)
+    if (answer.more) io.err(howToReadOn(question, answer))
     return statusOfFound(answer.rows, 'No key matches.', invocation)
   },
+}
+
+function howToReadOn(
+  question: ReturnType<typeof parseQuestion>,
+  { rows, revision }: Awaited<ReturnType<typeof queryKeyspace>>,
+): string {
+  const pastAll = (prefix: string) =>
+    prefix.replace(/.$/s, last => String.fromCharCode(last.charCodeAt(0) + 1))
+  const to = 'range' in question ? question.range[1] : 'prefix' in question && pastAll(question.prefix)
+  const next = { range: [`${rows.at(-1)?.key} `, to], limit: rows.length, revision }
+  return `There are more than these ${rows.length}. This query reads on: ${JSON.stringify(next)}`
 }
 
 function parseQuestion(positionals: readonly string[]) {

@@ -178,7 +178,9 @@ function asFailure(error: unknown): CommandFailure | undefined {
   if (!(error instanceof ClusterFailure)) return undefined
   if (error.reason === 'no-space') return new CommandFailure(storeIsFull)
   if (error.reason === 'compacted')
-    return new CommandFailure('That revision is too old: the cluster no longer keeps it.')
+    return new CommandFailure(
+      'The cluster no longer keeps that revision. If you named none, room was made meanwhile: run the command again.',
+    )
   if (error.message.includes('future revision'))
     return new CommandFailure('The cluster has not reached that revision yet.')
   return new CommandFailure(

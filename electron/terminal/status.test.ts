@@ -33,8 +33,14 @@ describe('on a full store', () => {
       return () => {}
     }
     const health = { quorum: 'there', nodes: [], onChange: onHealth } as unknown as HealthWatch
-    const quorumIs = (quorum: HealthWatch['quorum']) => {
-      Object.assign(health, { quorum })
+    const quorumIs = (quorum: HealthWatch['quorum'], answering: boolean[] = []) => {
+      const nodes = answering.map(answers => ({
+        endpoint: 'a',
+        votes: true,
+        status: { answers },
+        findings: [],
+      }))
+      Object.assign(health, { quorum, nodes })
       tellHealth()
     }
     const presences = new Map([
@@ -74,6 +80,17 @@ describe('on a full store', () => {
     beat(late)
     quorumIs('there')
     expect(status.current.phase).toBe('full')
+  })
+
+  it.each([
+    [[true, true, false], 'full'],
+    [[true, false, false], 'no-quorum'],
+  ])('with the nodes answering %j during an election, says %s', (answering, phase) => {
+    const { status, beat, quorumIs } = openBoard('T01')
+    beat(full)
+    beat(late)
+    quorumIs('lost', answering)
+    expect(status.current.phase).toBe(phase)
   })
 
   it('keeps the time since which selling has stopped, whatever else stops it meanwhile', () => {

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto'
 import type { Message } from '#shared/base/message'
 import { type DiskPhase, stoppedPhases } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
+import { majorityOf } from '#shared/cluster/quorum'
 import { coded } from '#shared/languages/coded'
 import type { HealthWatch, Node } from '../cluster/health'
 import { Feed, type Replica, type ReplicaState } from '../replica'
@@ -65,7 +66,7 @@ export function createStatusBoard(clock: Clock): StatusBoard {
   const stops: (() => void)[] = []
   /** The last beat, if it failed, and the number of failures in a row. */
   let failing: (Failing & { times: number }) | undefined
-  /** The beat that found the store full, until one is confirmed. */
+  /** The beat that found the store full, until one is confirmed or refused for another reason. */
   let full: typeof failing
   let differing: readonly Ahead[] = []
   let hasSaved = false
@@ -127,6 +128,7 @@ export function createStatusBoard(clock: Clock): StatusBoard {
     beat(beat) {
       failing = beat.confirmed ? undefined : { ...beat, times: (failing?.times ?? 0) + 1 }
       if (!failing || failing.failure.reason === 'no-space') full = failing
+      else if (failing.failure.kind === 'refused') full = undefined
       hasSaved ||= beat.confirmed
       confirmations.add(beat)
       look()
@@ -185,7 +187,11 @@ export function createStatusBoard(clock: Clock): StatusBoard {
         const stale = clock.monotonic() - ownBeatSeenAt > staleAfterMs
         const syncedAt = new Date(clock.now() - (clock.monotonic() - ownBeatSeenAt)).toISOString()
         const silent = health.nodes.filter(({ status }) => status?.answers === false).length
-        const ofCluster = isShutOut ? 'kept-out' : phaseOf(health.quorum, failing, silent, stale)
+        const nodes = health.nodes.flatMap(nodeOf)
+        // The end of an election would not let a full store sell.
+        const staysFull = full && nodes.filter(({ answers }) => answers).length >= majorityOf(nodes.length)
+        const ofNodes = staysFull ? 'full' : phaseOf(health.quorum, failing, silent, stale)
+        const ofCluster = isShutOut ? 'kept-out' : ofNodes
         const isFresh = ofCluster === 'selling' || ofCluster === 'electing'
         // A full disk also stops the nodes on it, so it comes first. A recovery needs a cluster that takes writes.
         const waits = isRecovering && (isFresh || ofCluster === 'stale')
@@ -200,7 +206,7 @@ export function createStatusBoard(clock: Clock): StatusBoard {
           revision: isFresh ? status.revision : replica.state.revision,
           syncedAt: isFresh ? undefined : (status.syncedAt ?? syncedAt),
           unreadable: replica.state.unreadable.size,
-          nodes: health.nodes.flatMap(nodeOf),
+          nodes,
         })
       }
       stops.push(

@@ -168,6 +168,8 @@ export const clusterEvent = z.looseObject({
     'restored',
     'recovery-began',
     'recovery-ended',
+    'store-full',
+    'store-has-room',
     'making-room',
     /** A node is silent because room is being made on it. */
     'node-pauses',

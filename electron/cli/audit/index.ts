@@ -1,7 +1,7 @@
 import { askTerminals, compared } from '../../audit/ask-terminals'
 import { auditKeyspace } from '../../audit/audit-keyspace'
-import { fromTheNewest } from '../../audit/from-the-newest'
 import { givingWay } from '../../audit/giving-way'
+import { fromTheNewest } from '../../cluster/from-the-newest'
 import type { Connection } from '../../cluster/model'
 import type { Log } from '../../logging/log'
 import { withCluster } from '../cluster-access'

@@ -100,3 +100,14 @@ it('asks for a newer etcd where users can read too much, and only if the cluster
   expect(found({ version: '3.6.13' })).toEqual([])
   expect(found({ version: '3.6.10', hasUsers: true })).toEqual([{ is: 'old-version' }])
 })
+
+it('excuses an ordered change of the leader while the old leader is silent, and after its restart', () => {
+  const findings = new LastingFindings()
+  const a = { name: 'a', status: status(), pace: pace({ leaderChanges: 4 }) }
+  const beside = (other: Pace | undefined, now: number) =>
+    findings.of(a, now * minutes, [a, { name: 'b', status: status(), pace: other }]).map(({ is }) => is)
+  expect(beside(pace({ handOvers: 2 }), 0)).toEqual([])
+  expect(beside(undefined, 1)).toEqual([])
+  expect(beside(pace(), 2)).toEqual([])
+  expect(beside(pace(), 20)).toEqual(['restless'])
+})

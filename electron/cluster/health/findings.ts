@@ -1,6 +1,7 @@
 import type { Finding } from '#shared/cluster/contract'
 import { keepsUsersApart, meetsFloor } from '../local/obtain/versions'
 import type { MemberStatus } from '../model'
+import { HandOvers } from './hand-overs'
 import type { Node } from './node'
 
 /**
@@ -23,17 +24,19 @@ export const troubleAt = {
 /** Whether the problem is the node's certificate. A TLS alert means that the node rejected ours. */
 const isAboutCertificate = (problem: string) => /certificate/i.test(problem) && !/alert/i.test(problem)
 
-type Seen = Pick<Node, 'status' | 'pace'>
+type Seen = Pick<Node, 'name' | 'status' | 'pace'>
 
-/** @returns what is wrong with a node now */
-function findingsOf({ status, pace }: Seen, all: readonly Seen[]): Finding[] {
+/**
+ * @param onPurpose how many of the leader's recent changes were ordered
+ * @returns what is wrong with a node now
+ */
+function findingsOf({ status, pace }: Seen, all: readonly Seen[], onPurpose: number): Finding[] {
   // This terminal cannot ask the member, which does not mean that it is unhealthy.
   if (!status) return []
   if (!status.answers) return [{ is: isAboutCertificate(status.problem) ? 'certificate' : 'silent' }]
   const { dbSizeBytes = 0, dbInUseBytes = 0, alarms = [] } = status
   // One member's alarm stops the writes of all, and all hold the same data.
   const isFull = all.some(own => own.status?.answers && own.status.alarms?.includes('NOSPACE'))
-  const onPurpose = all.reduce((sum, own) => sum + (own.pace?.handOvers ?? 0), 0)
   const above = (is: Finding['is'], value: number | undefined, limit: number): Finding[] =>
     value !== undefined && value > limit ? [{ is, value, limit }] : []
   const unused = dbInUseBytes / dbSizeBytes < troubleAt.inUseShare && dbInUseBytes > troubleAt.inUseFromBytes
@@ -76,13 +79,14 @@ const lastsMs = 10 * 60_000
 export class LastingFindings {
   /** The current measured findings and when each began, by node and kind. */
   #begun = new Map<string, { finding: Finding; at: number }>()
+  #handOvers = new HandOvers()
 
   /**
    * @param now milliseconds on a clock that never jumps
    * @param all the cluster's nodes, with this one
    */
-  of(node: Seen & Pick<Node, 'name'>, now: number, all: readonly Seen[] = [node]): Finding[] {
-    const found = findingsOf(node, all)
+  of(node: Seen, now: number, all: readonly Seen[] = [node]): Finding[] {
+    const found = findingsOf(node, all, this.#handOvers.among(all, now))
     if (!node.status?.answers) return found
     const { dbSizeBytes } = node.status
     const lasting = measured.flatMap(is => {

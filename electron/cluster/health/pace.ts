@@ -16,7 +16,7 @@ export interface Pace {
 
 /** The windows of etcd's own alerts: etcd `contrib/mixin/mixin.libsonnet`. */
 const timesOverMs = 5 * 60_000
-const countsOverMs = 15 * 60_000
+export const countsOverMs = 15 * 60_000
 
 /** Works out a member's pace from its last readings. */
 export class PaceKeeper {

@@ -31,9 +31,17 @@ it('tells once of a store that was full before the first look', () => {
   const changes = new Changes()
   const finding = { is: 'full' } as const
   const full = picture([node('a', { findings: [finding] })])
-  expect([changes.since(full, 0), changes.since(full, 1)]).toEqual([
-    [{ is: 'found', node: 'a', finding }],
-    [],
+  expect([changes.since(full, 0), changes.since(full, 1)]).toEqual([[{ is: 'store-full' }], []])
+})
+
+it('tells in two lines how long a full store stopped the house, whatever its nodes did meanwhile', () => {
+  const changes = new Changes()
+  const well = [node('a'), node('b')]
+  const full = well.map(own => ({ ...own, findings: [{ is: 'full' } as const] }))
+  const looks = [picture(well), picture(full), picture(full, 'lost'), picture(full), picture(well)]
+  expect(looks.flatMap((look, n) => changes.since(look, n * 1_000))).toEqual([
+    { is: 'store-full' },
+    { is: 'store-has-room', lastedMs: 3_000 },
   ])
 })
 
@@ -145,4 +153,5 @@ it('says only once that the leader changes often, though each node counts that',
   changes.since(picture([node('a'), node('b')]), 0)
   const findings = [{ is: 'restless', value: 4 } as const]
   expect(changes.since(picture([node('a', { findings }), node('b', { findings })]), 1_000)).toHaveLength(1)
+  expect(changes.since(picture([node('a'), node('b')]), 2_000)).toEqual([])
 })

@@ -22,6 +22,16 @@ const isSame = (one: ClusterNode, other: ClusterNode): boolean =>
 const eachOnce = (nodes: readonly ClusterNode[]) =>
   nodes.filter(node => node.endpoint || !nodes.some(other => other.endpoint && isSame(other, node)))
 
+const saysFull = ({ findings }: ClusterNode) => findings.some(({ is }) => is === 'full')
+
+/** The other findings are about the whole cluster, though every node reports them. */
+const isOwn = ({ is }: Finding) => is !== 'full' && is !== 'restless'
+
+const restlessIn = ({ nodes }: Picture): Happened[] =>
+  nodes.flatMap(({ name: node, findings }) =>
+    findings.filter(({ is }) => is === 'restless').map(finding => ({ is: 'found', node, finding })),
+  )
+
 /** Writes down what changed from one look at the cluster to the next. */
 export class Changes {
   #before: Picture | undefined
@@ -32,6 +42,7 @@ export class Changes {
   #since = new Map<string, number>()
   /** The nodes that are silent on purpose. */
   #paused = new Set<string>()
+  #isFull = false
 
   /** @param now milliseconds on the same monotonic clock */
   since(seen: Picture, now: number): Happened[] {
@@ -43,15 +54,17 @@ export class Changes {
     const led = this.#leader
     this.#leader = leader ?? led
     if (!before) {
-      for (const { name, answers, findings } of picture.nodes) if (answers) this.#findings.set(name, findings)
+      for (const { name, answers, findings } of picture.nodes)
+        if (answers) this.#findings.set(name, findings.filter(isOwn))
       // A full store stops the house, so it is told even if it is older than this till's start.
-      return picture.nodes.flatMap(({ name: node, findings }) =>
-        findings.flatMap(finding => (finding.is === 'full' ? ({ is: 'found', node, finding } as const) : [])),
-      )
+      this.#isFull = picture.nodes.some(saysFull)
+      return this.#isFull ? [{ is: 'store-full' }] : []
     }
     return [
+      ...this.#space(picture, now),
       ...this.#quorum(before, picture, now),
       ...this.#recovery(before, picture, now),
+      ...(restlessIn(before).length > 0 ? [] : restlessIn(picture).slice(0, 1)),
       ...(leader && led && leader !== led ? [{ is: 'leader', node: leader } as const] : []),
       // A short pause may fall between two looks, so the task tells of it.
       ...(pausing && pausing !== before.pausing ? [{ is: 'node-pauses', node: pausing } as const] : []),
@@ -68,9 +81,18 @@ export class Changes {
     ]
   }
 
+  #space({ nodes }: Picture, now: number): Happened[] {
+    if (!nodes.some(({ answers }) => answers) || nodes.some(saysFull) === this.#isFull) return []
+    this.#isFull = !this.#isFull
+    return this.#isFull
+      ? [this.#begun('space', now, { is: 'store-full' })]
+      : [this.#over('space', now, { is: 'store-has-room' })]
+  }
+
   #quorum(before: Picture, after: Picture, now: number): Happened[] {
     const [was, is] = [before.quorum === 'lost', after.quorum === 'lost']
-    if (was === is) return []
+    // On a full store selling has stopped already, and the nodes' return does not resume it.
+    if (was === is || (this.#isFull && !this.#since.has('quorum'))) return []
     return is
       ? [this.#begun('quorum', now, { is: 'quorum-lost', closedTill: after.closedTill })]
       : [this.#over('quorum', now, { is: 'quorum-back' })]
@@ -98,16 +120,14 @@ export class Changes {
     // A silent node reports no findings. They are compared when it answers again.
     if (!after.answers) return happened
     const known = this.#findings.get(node) ?? []
-    // Every node counts the same changes of the leader.
-    const told = [...known, ...[...this.#findings.values()].flat().filter(({ is }) => is === 'restless')]
-    this.#findings.set(node, after.findings)
-    for (const finding of after.findings)
-      if (!told.some(({ is }) => is === finding.is)) happened.push({ is: 'found', node, finding })
+    const own = after.findings.filter(isOwn)
+    this.#findings.set(node, own)
+    for (const finding of own)
+      if (!known.some(({ is }) => is === finding.is)) happened.push({ is: 'found', node, finding })
     // A node is mended when its last finding is gone.
     const findings = `${node} findings`
-    if (known.length === 0 && after.findings.length > 0) this.#since.set(findings, now)
-    if (known.length > 0 && after.findings.length === 0)
-      happened.push(this.#over(findings, now, { is: 'mended', node }))
+    if (known.length === 0 && own.length > 0) this.#since.set(findings, now)
+    if (known.length > 0 && own.length === 0) happened.push(this.#over(findings, now, { is: 'mended', node }))
     return happened
   }
 

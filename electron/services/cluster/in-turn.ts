@@ -14,7 +14,10 @@ export function nodesInTurn({ connection, health }: WorkOptions) {
     // The previous node may still be busy, or another node may have died.
     for (const { name } of inTurn) await untilAnswers(health, name)
     const heir = inTurn.find(other => other !== node && other.votes)?.memberId
-    if (isLeader && heir && isSpare) await connection.care.moveLeader(heir)
+    if (!isLeader || !heir || !isSpare) return
+    await connection.care.moveLeader(heir)
+    // Only the old leader counts the hand-over, and a restart makes it forget.
+    await health.refresh()
   }
 
   return { inTurn, relieve }

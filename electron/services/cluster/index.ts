@@ -52,6 +52,7 @@ export const clusterCapability = capability({
       backups: backups.state,
       dataErrors: () => dataErrorsIn(proof.state().result, backups.state()),
       onMakingRoom: status.makingRoom,
+      findsFull: () => status.current.phase === 'full',
     })
     return { cluster: running.add(cluster), proof }
   },

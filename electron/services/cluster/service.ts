@@ -61,6 +61,7 @@ const warnings: readonly Happened['is'][] = [
   'node-failed',
   'left',
   'found',
+  'store-full',
   'shut-out',
 ]
 
@@ -97,9 +98,6 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
     if (errors && errors.at !== errorsAt)
       diary.noteOnce({ is: 'errors-found', at: errors.at, figure: errors.count })
     errorsAt = errors?.at
-    // The smallest limit counts, and is known only while every node tells its own.
-    const quotaBytes = Math.min(...picture.nodes.map(node => node.quotaBytes ?? 0))
-    if (quotaBytes > 0) diary.noteLimit(quotaBytes)
     for (const event of eventsUpTo(picture)) {
       diary.note(event)
       log[warnings.includes(event.is) ? 'warn' : 'info'](
@@ -122,6 +120,8 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
       noteEvents({ quorum: health.quorum, nodes, closedTill: options.closedTill(), isRecovering })
       history.note(nodes, at, clock.monotonic())
     }
+    const { limitBytes, ...space } = spaceOf(nodes)
+    if (limitBytes) diary.noteLimit(limitBytes)
     const { last, lately } = confirmations
     const { lastVerified, nextAt, problem, stick } = options.backups()
     return {
@@ -129,7 +129,7 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
       nodes,
       events: [...diary.events],
       mayFail: mayFail(nodes.filter(({ votes }) => votes)),
-      ...spaceOf(nodes),
+      ...space,
       ...(last && { lastWrite: { ...last, at: new Date(last.at).toISOString() } }),
       ...(lately && { confirmation: lately }),
       openBaskets: options.openBaskets(),

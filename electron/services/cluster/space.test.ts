@@ -25,7 +25,8 @@ it('leaves out the quota of an own node that is down, if its next start raises i
     const silent = { name: 'a', answers: false, votes: true, findings: [] }
     const small = { ...silent, answers: true, dbInUseBytes, quotaBytes: 100 }
     spaceOf([small, { ...small, name: 'b' }])
-    return spaceOf([silent, { ...small, name: 'b', quotaBytes: 200 }]).space.quotaBytes
+    return spaceOf([silent, { ...small, name: 'b', quotaBytes: 200 }])
   }
-  expect([quotaAfterStop(99), quotaAfterStop(40)]).toEqual([200, 100])
+  expect(quotaAfterStop(99)).toMatchObject({ limitBytes: 200, space: { quotaBytes: 200 } })
+  expect(quotaAfterStop(40)).toMatchObject({ limitBytes: 100, space: { quotaBytes: 100 } })
 })

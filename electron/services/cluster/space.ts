@@ -19,6 +19,11 @@ export interface SpaceOptions {
   log: Log
 }
 
+interface Space extends Pick<ClusterHealth, 'space' | 'diskFreeBytes'> {
+  /** The smallest quota, once every node that answers has told its own. */
+  limitBytes?: number | undefined
+}
+
 /** How much room the cluster has, and how fast it fills up. */
 export function watchSpace({ dataDir, growsAtStart, fillings, clock, log }: SpaceOptions) {
   let kept: readonly Filling[] | undefined
@@ -55,7 +60,7 @@ export function watchSpace({ dataDir, growsAtStart, fillings, clock, log }: Spac
     })
   }
 
-  return (nodes: readonly ClusterNode[]): Pick<ClusterHealth, 'space' | 'diskFreeBytes'> => {
+  return (nodes: readonly ClusterNode[]): Space => {
     void lookAtDisk()
     const usedBytes = Math.max(0, ...nodes.map(node => node.dbInUseBytes ?? 0))
     // Zero means that no node reported a size: a database is never empty.
@@ -66,6 +71,8 @@ export function watchSpace({ dataDir, growsAtStart, fillings, clock, log }: Spac
       const bytes = quotas.get(name)
       return bytes === undefined || (!answers && growsAtStart && hasOutgrown(bytes, fileBytes)) ? [] : bytes
     })
+    const isKnown = limits.length > 0 && nodes.every(node => !node.answers || node.quotaBytes !== undefined)
+    const known = { diskFreeBytes, limitBytes: isKnown ? Math.min(...limits) : undefined }
     // All nodes share the same disk.
     const onDisk = fileBytes + (diskFreeBytes ?? Number.POSITIVE_INFINITY) / nodes.length
     const endsWithDisk = onDisk < Math.min(...limits)
@@ -76,9 +83,9 @@ export function watchSpace({ dataDir, growsAtStart, fillings, clock, log }: Spac
       ...(endsWithDisk && { endsWithDisk }),
       ...(limits.length > 0 && { quotaBytes: Math.min(...limits) }),
     }
-    if (!kept) return { diskFreeBytes, space: { ...space, seenMs: 0 } }
+    if (!kept) return { ...known, space: { ...space, seenMs: 0 } }
     const now = { at: clock.now(), usedBytes }
     keep(withFilling(kept, now))
-    return { diskFreeBytes, space: { ...space, ...growthOf(kept, now) } }
+    return { ...known, space: { ...space, ...growthOf(kept, now) } }
   }
 }

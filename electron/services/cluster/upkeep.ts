@@ -14,6 +14,8 @@ import type { TaskOf, Work, WorkOptions } from './work'
 
 /** A node that is still deleting reports a smaller size within this time. */
 const deletesWithinMs = 500
+/** A till tries its next write within this time. */
+const writesWithinMs = 5_000
 
 /** The application's own nodes get a larger quota, unless one was silent at its turn. */
 const whyStillFull: Record<RunBy, () => Message> = {
@@ -94,6 +96,9 @@ export function upkeep(task: Upkeep, options: WorkOptions): Work {
         if (hasRoom(after) === false) throw new MessageError(whyStillFull[options.home.runBy]())
         await disarm(step, calledOff)
         await health.refresh()
+        // Otherwise the page would say "finished" beside "full".
+        const giveUpAt = performance.now() + writesWithinMs
+        while (options.findsFull?.() && performance.now() < giveUpAt) await pause(50)
         const { fileBytes, usedBytes, quotaBytes } = after
         const freedBytes = Math.max(0, before.fileBytes - fileBytes)
         const isRaised = (quotaBytes ?? 0) > (before.quotaBytes ?? Number.POSITIVE_INFINITY)

@@ -10,6 +10,8 @@ export interface WorkOptions {
   health: HealthWatch
   home: Pick<Home, 'runBy' | 'keeper'> & { readonly nodes?: LocalCluster | undefined }
   backups?(): { task?: Pick<BackupTask, 'step'> | undefined }
+  /** Whether this till's last write found the store full. */
+  findsFull?(): boolean
   /** How long a node is down in a drill. */
   drillMs?: number
 }

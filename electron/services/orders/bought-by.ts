@@ -1,4 +1,5 @@
 import { keyspace, prefixEnd } from '../../keyspace'
+import { venueOf } from '../../replica'
 import { dayAt } from '../../terminal/house-day'
 import type { Uses } from '../../terminal/uses'
 
@@ -22,13 +23,21 @@ export async function boughtBy(
       return connection.range(from, prefixEnd(from), { limit })
     }),
   )
-  const isInYear = (at: string | undefined) => !year || (at && dayAt(state, Date.parse(at)).startsWith(year))
-  const startOf = (key: string) => state.houses.get(purchase.parts(key)?.[1] ?? '')?.event?.value.start
+  const years = new Intl.DateTimeFormat('en', {
+    year: 'numeric',
+    timeZone: venueOf(state)?.timeZone ?? 'UTC',
+  })
+  /** The screens date a sale by the calendar, and a performance by its business day. */
+  function isInYear(key: string, soldAt: string): boolean {
+    if (!year || years.format(Date.parse(soldAt)) === year) return true
+    const start = state.houses.get(purchase.parts(key)?.[1] ?? '')?.event?.value.start
+    return start !== undefined && dayAt(state, Date.parse(start)).startsWith(year)
+  }
   const orderIds = ranges
     .flatMap(({ kvs }) => kvs)
     .flatMap(({ key, value }) => {
       const decoded = purchase.decode(value)
-      return decoded.ok && (isInYear(decoded.value.at) || isInYear(startOf(key))) ? [decoded.value] : []
+      return decoded.ok && isInYear(key, decoded.value.at) ? [decoded.value] : []
     })
     .sort((one, other) => (one.at < other.at ? 1 : -1))
     .map(({ orderId }) => orderId)

@@ -120,14 +120,14 @@ describe('an order is found', () => {
     const to = { name: 'A School', street: 'Lane 1', postalCode: '1010', city: 'Town', country: 'AT' }
     const dueAt = new Date(Date.now() + 86_400_000).toISOString()
     const { order } = await north.selling.invoice(north.seller, { ...reserved, to, dueAt })
-    await sellStanding(south)
+    const atSouth = await sellStanding(south)
     const step = { orderId: order.orderId, operationId: newId() }
     await south.selling.collect(south.seller, { ...step, payments: cash(hall.adultMinor) })
     const sold = await sellStanding(north)
     expect(await find('T01-I000001')).toMatchObject([{ number: order.number, matched: 'invoice' }])
     expect(await find('i1')).toMatchObject([{ number: order.number }])
     expect(await find('T02-R000002')).toMatchObject([{ number: order.number, matched: 'receipt' }])
-    expect(await find('r1')).toMatchObject([{ number: sold.number }])
+    expect(await numbersFor('r1')).toEqual([sold.number, atSouth.number])
   })
 
   it('by the seat of it, also with a word of the event, and says of other seats what they are', async () => {
@@ -165,6 +165,17 @@ describe('an order is found', () => {
       await expect
         .poll(() => numbersFor(`okafor ${dayAt(north.replica.state, Date.parse(at)).slice(0, 4)}`))
         .toEqual([number])
+    expect(await numbersFor('okafor 2001')).toEqual([])
+  })
+
+  it('by the year that its sale shows, though the business day is the old year’s', async () => {
+    await customers.create(manager, { username: 'c-1', name: 'María Okafor' })
+    const { number } = await sellSeats(north, [0], 'c-1')
+    const [kv] = (await house.keys.range('purchase:', 'purchase;')).kvs
+    const moved =
+      kv && keyspace.purchase.encode({ ...keyspace.purchase.read(kv), at: '2002-01-01T00:06:00.000Z' })
+    await house.keys.txn({ compare: [], success: [put(kv?.key ?? '', moved ?? '')] })
+    await expect.poll(() => numbersFor('okafor 2002')).toEqual([number])
     expect(await numbersFor('okafor 2001')).toEqual([])
   })
 

@@ -127,7 +127,9 @@ export function createOrderSearch(options: FindOptions) {
         }
       }),
     ])
-    return { candidates: found.flat(), notSold, isIncomplete }
+    // `R12` is a receipt at every till, and those must not bury the seat of that name.
+    const isPaper = ({ matched }: Candidate) => Number(matched === 'receipt' || matched === 'invoice')
+    return { candidates: found.flat().sort((a, b) => isPaper(a) - isPaper(b)), notSold, isIncomplete }
   }
 
   async function find({ of, after }: FindOrders): Promise<FoundOrders> {
@@ -268,8 +270,7 @@ async function byNumber(
   const ends = await trailEnds(connection)
   const asked = terminalForm(terminal ?? terminalId)
   const isAsked = ([id]: [string, number]) => terminalForm(id) === asked
-  // Digits alone may be any till's order. `R12` stays this till's receipt, or it would bury the seat of that name.
-  const others = terminal === undefined && kind === 'order' ? [...ends].filter(end => !isAsked(end)) : []
+  const others = terminal === undefined ? [...ends].filter(end => !isAsked(end)) : []
   const givers = [...[...ends].filter(isAsked), ...others]
   const found = await Promise.all(
     givers.map(async ([id, last]): Promise<Candidate[]> => {

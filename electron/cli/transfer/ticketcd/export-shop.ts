@@ -1,5 +1,6 @@
 import { writeFile } from 'node:fs/promises'
 import { counted } from '#shared/languages/en/format'
+import { fromTheNewest } from '../../../cluster/from-the-newest'
 import { aggregatesOf } from '../../../services/imports/export/aggregates'
 import { recordExport } from '../../../services/imports/export/record'
 import { storedNow } from '../../../services/imports/export/stored'
@@ -20,7 +21,7 @@ With --json the last line is {"kind":"ticketcd","written","users","events","tick
     checkTarget(path)
     const stored = await withCluster(invocation, async (connection, log) => {
       await recordExport(commandBook(connection), commandActor())
-      return storedNow(connection, log)
+      return fromTheNewest(() => storedNow(connection, log))
     })
     const { aggregates, counts } = aggregatesOf(stored)
     const text = `${JSON.stringify(Object.fromEntries(aggregates), null, 2)}\n`

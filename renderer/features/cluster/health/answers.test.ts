@@ -123,6 +123,12 @@ it('names the size of the file on a full store', () => {
   expect(howLongSpace(health({ nodes, space })).evidence).toMatch(/^4\.3\sGB of 4\.3\sGB used\.$/)
 })
 
+it('shows the room of a larger limit while the alarm is still on', () => {
+  const nodes = [node('a', { findings: [{ is: 'full' }] })]
+  const space = { usedBytes: 2e9, fileBytes: 2e9, quotaBytes: 8e9, seenMs: 0 }
+  expect(howLongSpace(health({ nodes, space })).value).toBe('75 % free')
+})
+
 describe('what is to be done', () => {
   const nothing = { sales: [], tills: [], conflicts: [], locks: [] }
 

@@ -121,11 +121,12 @@ export function howLongSpace(
   const takenBytes = Math.max(usedBytes, fileBytes)
   const used = text.usedOf(takenBytes, quotaBytes)
   const ofFile = usedBytes < 0.9 * fileBytes && text.file(fileBytes, quotaBytes, usedBytes)
-  if (nodes.some(({ findings }) => findings.some(({ is }) => is === 'full')))
+  const little = littleLeft(space)
+  // The alarm outlasts a larger limit for a moment.
+  if (little !== undefined && nodes.some(({ findings }) => findings.some(({ is }) => is === 'full')))
     return { question, value: text.none, evidence: ofFile || used, tone: 'danger' }
   const left = Math.max(0, quotaBytes - takenBytes)
   const roomFor = `${used} ${text.roomFor(ordersIn(left))}`
-  const little = littleLeft(space)
   if (little !== undefined) {
     const evidence = space.endsWithDisk ? `${healthText.disk.says(diskFreeBytes)}.` : ofFile || roomFor
     return { question, value: text.free(little), evidence, tone: 'warn' }

@@ -31,6 +31,8 @@ const toneOf: Record<ClusterEvent['is'], keyof typeof looks> = {
   restored: 'warn',
   'recovery-began': 'danger',
   'recovery-ended': 'ok',
+  'store-full': 'danger',
+  'store-has-room': 'ok',
   'making-room': 'ok',
   'node-pauses': 'ok',
   'room-made': 'ok',

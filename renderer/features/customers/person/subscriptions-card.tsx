@@ -1,5 +1,6 @@
 import { BellOff } from 'lucide-react'
 import { useCallback } from 'react'
+import { salesEndMs } from '#shared/events/event'
 import { placesLimit, type Subscription } from '#shared/notifications/contract'
 import { useEvents } from '../../../stores/events'
 import { useTimeZone } from '../../../stores/terminal'
@@ -15,6 +16,7 @@ import { named } from '../../../ui/text'
 import { subscriptionsText as text } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useForm } from '../../../ui/use-form'
+import { useNow } from '../../../ui/use-now'
 import { useAnswer } from '../use-answer'
 
 /** The events that a customer wants to hear about, and a form that adds one. Give it a `key` for each customer. */
@@ -89,9 +91,12 @@ export function SubscriptionsCard({ username, hasEmail }: { username: string; ha
 function SubscribeForm({ username, onDone }: { username: string; onDone(): Promise<void> }) {
   const { ids, byId } = useEvents()
   const labelOf = useEventLabel()
+  const now = useNow(60_000)
   const options = ids.flatMap(eventId => {
     const event = byId.get(eventId)
-    return event && event.status !== 'cancelled' ? { value: eventId, label: labelOf(event) } : []
+    const isComing =
+      event && event.status !== 'cancelled' && Math.max(Date.parse(event.start), salesEndMs(event)) > now
+    return isComing ? { value: eventId, label: labelOf(event) } : []
   })
   const form = useForm({
     blank: () => ({ eventId: '', limit: '' }),

@@ -35,7 +35,8 @@ export const ordersText: Catalogue['ordersText'] = {
   nothing: text => `Nichts gefunden zu „${text.length > 60 ? `${text.slice(0, 60)}…` : text}“`,
   incomplete:
     'Zu viele Treffer: Manche Aufträge fehlen. Tippen Sie mehr vom Namen, oder öffnen Sie den Kunden.',
-  nothingHint: 'Prüfen Sie die Nummer, oder suchen Sie den Kunden oder den Platz: Reihe F 9.',
+  nothingHint:
+    'Prüfen Sie die Nummer, oder suchen Sie den Platz (Reihe F 9) oder den Kunden, auch mit Jahr (Okafor 2021).',
   nothingScanned:
     'Kein Auftrag hat diesen Code. Vielleicht ist es das Ticket eines anderen Hauses oder gar keines.',
   nothingYet: 'Hier wurde noch nichts verkauft',

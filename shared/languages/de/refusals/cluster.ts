@@ -60,7 +60,7 @@ export const clusterSentences: Sentences<typeof clusterRefusals> = {
   NODE_SILENT: ({ node }) =>
     says(
       `Der Verkauf könnte stoppen: ${node} antwortet nicht, und die anderen wären je eine Weile weg.`,
-      `${unchanged} Starten Sie zuerst ${node}. Ist er für immer weg, sehen Sie unter Cluster → Wartung nach.`,
+      `${unchanged} Versuchen Sie es wieder, wenn ${node} antwortet.`,
     ),
   NODE_EXISTS: ({ node, peerUrl }) =>
     says(

@@ -39,7 +39,8 @@ export const ordersText = {
   more: 'Show more',
   nothing: (text: string) => `Nothing found for “${text.length > 60 ? `${text.slice(0, 60)}…` : text}”`,
   incomplete: 'Too many match, so some orders are left out. Type more of the name, or open the customer.',
-  nothingHint: 'Check the number, or try the name of the customer or the seat: Row F 9.',
+  nothingHint:
+    'Check the number, or try a seat (Row F 9) or the customer’s name, also with a year (Okafor 2021).',
   nothingScanned: 'No order has this code. It may be another venue’s ticket, or not a ticket at all.',
   nothingYet: 'Nothing has been sold here yet',
   nothingYetHint:

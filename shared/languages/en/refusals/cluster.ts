@@ -77,7 +77,7 @@ export const clusterSentences: Sentences<typeof clusterRefusals> = {
         },
   NODE_SILENT: ({ node }) => ({
     what: `Selling could stop: ${node} does not answer, and the others would each be away for a while.`,
-    next: `Nothing was done. Start ${node} again first. If it is gone for good, see Cluster → Maintenance.`,
+    next: `Nothing was done. Try again when ${node} answers.`,
   }),
   NODE_EXISTS: ({ node, peerUrl }) => ({
     what: `${node} already belongs to the cluster, at ${peerUrl}.`,

@@ -1,0 +1,27 @@
+import { expect, it, vi } from 'vitest'
+import { put } from '../cluster/txn'
+import { smallHouse } from '../testing/house'
+import { houseForEachTest } from '../testing/house-for-each-test'
+import { quietLog } from '../testing/log'
+import { cash, newSale, seats } from '../testing/terminal'
+import { checkFigures } from '.'
+
+const house = houseForEachTest({ audited: false })
+
+it('begins again if room is made while it reads', async () => {
+  const { selling, seller } = await house.start('T01')
+  const sale = newSale()
+  await selling.hold(seller, { ...sale, wanted: seats(0) })
+  await selling.commit(seller, { ...sale, payments: cash(smallHouse.hall.adultMinor) })
+  const { keys } = house
+  const makeRoom = vi.fn(async () => {
+    await keys.compact((await keys.txn({ compare: [], success: [put('later', '')] })).revision)
+  })
+  const overtaken = Object.create(keys)
+  overtaken.pages = async function* (...asked: Parameters<typeof keys.pages>) {
+    if (asked[0] === 'movement:' && makeRoom.mock.calls.length === 0) await makeRoom()
+    yield* keys.pages(...asked)
+  }
+  expect(await checkFigures(overtaken, quietLog)).toMatchObject({ orders: 1, differences: [] })
+  expect(makeRoom).toHaveBeenCalledOnce()
+})

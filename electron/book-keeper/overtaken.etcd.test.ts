@@ -17,9 +17,11 @@ it('begins again if room is made while it reads', async () => {
   const makeRoom = vi.fn(async () => {
     await keys.compact((await keys.txn({ compare: [], success: [put('later', '')] })).revision)
   })
+  let readings = 0
   const overtaken = Object.create(keys)
   overtaken.pages = async function* (...asked: Parameters<typeof keys.pages>) {
-    if (asked[0] === 'movement:' && makeRoom.mock.calls.length === 0) await makeRoom()
+    // The reports' copy reads the orders first, and then the book-keeper does.
+    if (asked[0] === 'order:' && ++readings === 2) await makeRoom()
     yield* keys.pages(...asked)
   }
   expect(await checkFigures(overtaken, quietLog)).toMatchObject({ orders: 1, differences: [] })

@@ -48,4 +48,5 @@ export class CommandFailure extends Error {
   }
 }
 
-export const storeIsFull = 'The cluster is full. An admin makes room under Cluster → Health.'
+export const storeIsFull =
+  'The house’s storage is full. An admin makes room under Cluster → Health. The application’s own nodes also raise their limit when they start again.'

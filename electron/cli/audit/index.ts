@@ -45,7 +45,7 @@ With --terminals it also has "terminals":{"same":["T01"],"differ":[],"silent":[]
       const everywhere = values.terminals ? await askTerminals(connection, log) : undefined
       const isUnasked = values.terminals && !everywhere
       if (isUnasked)
-        io.err('The cluster is full, so the terminals cannot be asked. Only the data is checked.')
+        io.err('The house’s storage is full, so the terminals cannot be asked. Only the data is checked.')
       const result = await auditKeyspace(connection, {
         revision: asked,
         ...everywhere,

@@ -48,6 +48,9 @@ export class NodeBook {
       if (this.#since.get(status.endpoint)?.answers === status.answers) continue
       this.#since.set(status.endpoint, { answers: status.answers, at: Date.now() })
       this.#hasReturned ||= status.answers
+      const measured = this.#measured.get(status.endpoint)
+      // What was measured before a silence may be of a process that has ended.
+      if (measured) measured.last = undefined
     }
   }
 

@@ -114,3 +114,20 @@ it('tells a new limit once, also one that came with a start', async () => {
   await cutPower()
   expect(morning.events.flatMap(({ is, figure }) => (is === 'new-limit' ? figure : []))).toEqual([16e9, 8e9])
 })
+
+it('tells a full store’s stop once, and how long it lasted over a restart', async () => {
+  const { start, pass, cutPower } = till()
+  const evening = start()
+  evening.noteFull(false, '2026-11-20T22:00:00.000Z')
+  evening.noteFull(true, '2026-11-20T22:01:00.000Z')
+  pass(2)
+  await evening.close()
+  const later = start()
+  later.noteFull(true, '2026-11-20T22:02:30.000Z')
+  for (const at of ['2026-11-20T22:04:00.000Z', '2026-11-20T22:05:00.000Z']) later.noteFull(false, at)
+  await cutPower()
+  expect(later.events.filter(({ is }) => is.startsWith('store-'))).toMatchObject([
+    { is: 'store-has-room', lastedMs: 3 * minute },
+    { is: 'store-full', at: '2026-11-20T22:01:00.000Z' },
+  ])
+})

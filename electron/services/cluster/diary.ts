@@ -80,6 +80,21 @@ export class Diary {
     })
   }
 
+  /** Notes that the store is full, or has room again, unless the diary says so already. A stop may outlast a start. */
+  noteFull(isFull: boolean, at: string): void {
+    this.#saved = this.#saved.then(() => {
+      const last = this.#events.find(({ is }) => is === 'store-full' || is === 'store-has-room')
+      if (isFull === (last?.is === 'store-full')) return
+      const lastedMs = Math.max(0, Date.parse(at) - Date.parse(last?.at ?? at))
+      const place = Math.max(
+        0,
+        this.#events.findIndex(event => event.at <= at),
+      )
+      this.#add(isFull ? { is: 'store-full', at } : { is: 'store-has-room', at, lastedMs }, place)
+      this.#save()
+    })
+  }
+
   async close(): Promise<void> {
     this.#stop()
     this.#add({ is: 'till-closed', at: instantOf(this.#options.clock) })

@@ -27,22 +27,12 @@ it('says who leads now, who fell silent, and for how long', () => {
   ])
 })
 
-it('tells once of a store that was full before the first look', () => {
-  const changes = new Changes()
-  const finding = { is: 'full' } as const
-  const full = picture([node('a', { findings: [finding] })])
-  expect([changes.since(full, 0), changes.since(full, 1)]).toEqual([[{ is: 'store-full' }], []])
-})
-
-it('tells in two lines how long a full store stopped the house, whatever its nodes did meanwhile', () => {
+it('tells of no short stop and no healed node on a full store, where the diary has the whole stop', () => {
   const changes = new Changes()
   const well = [node('a'), node('b')]
   const full = well.map(own => ({ ...own, findings: [{ is: 'full' } as const] }))
   const looks = [picture(well), picture(full), picture(full, 'lost'), picture(full), picture(well)]
-  expect(looks.flatMap((look, n) => changes.since(look, n * 1_000))).toEqual([
-    { is: 'store-full' },
-    { is: 'store-has-room', lastedMs: 3_000 },
-  ])
+  expect(looks.flatMap((look, n) => changes.since(look, n * 1_000))).toEqual([])
 })
 
 it('tells a planned pause from a silence', () => {

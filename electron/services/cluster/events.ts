@@ -50,18 +50,16 @@ export class Changes {
     const { pausing } = picture
     const before = this.#before
     this.#before = picture
+    if (picture.nodes.some(({ answers }) => answers)) this.#isFull = picture.nodes.some(saysFull)
     const leader = picture.nodes.find(({ role }) => role === 'leader')?.name
     const led = this.#leader
     this.#leader = leader ?? led
     if (!before) {
       for (const { name, answers, findings } of picture.nodes)
         if (answers) this.#findings.set(name, findings.filter(isOwn))
-      // A full store stops the house, so it is told even if it is older than this till's start.
-      this.#isFull = picture.nodes.some(saysFull)
-      return this.#isFull ? [{ is: 'store-full' }] : []
+      return []
     }
     return [
-      ...this.#space(picture, now),
       ...this.#quorum(before, picture, now),
       ...this.#recovery(before, picture, now),
       ...(restlessIn(before).length > 0 ? [] : restlessIn(picture).slice(0, 1)),
@@ -79,14 +77,6 @@ export class Changes {
         .filter(node => !picture.nodes.some(other => isSame(other, node)))
         .map(({ name }) => ({ is: 'left', node: name }) as const),
     ]
-  }
-
-  #space({ nodes }: Picture, now: number): Happened[] {
-    if (!nodes.some(({ answers }) => answers) || nodes.some(saysFull) === this.#isFull) return []
-    this.#isFull = !this.#isFull
-    return this.#isFull
-      ? [this.#begun('space', now, { is: 'store-full' })]
-      : [this.#over('space', now, { is: 'store-has-room' })]
   }
 
   #quorum(before: Picture, after: Picture, now: number): Happened[] {

@@ -52,7 +52,7 @@ export const clusterCapability = capability({
       backups: backups.state,
       dataErrors: () => dataErrorsIn(proof.state().result, backups.state()),
       onMakingRoom: status.makingRoom,
-      findsFull: () => status.current.phase === 'full',
+      status: () => status.current,
     })
     return { cluster: running.add(cluster), proof }
   },

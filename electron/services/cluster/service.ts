@@ -61,7 +61,6 @@ const warnings: readonly Happened['is'][] = [
   'node-failed',
   'left',
   'found',
-  'store-full',
   'shut-out',
 ]
 
@@ -120,9 +119,12 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
       noteEvents({ quorum: health.quorum, nodes, closedTill: options.closedTill(), isRecovering })
       history.note(nodes, at, clock.monotonic())
     }
-    const { limitBytes, ...space } = spaceOf(nodes)
+    const { limitBytes, ...space } = spaceOf(nodes, pausingIn(task))
     if (limitBytes) diary.noteLimit(limitBytes)
     const { last, lately } = confirmations
+    const { phase, since = at } = options.status?.() ?? {}
+    // A till calls itself selling before its first write.
+    if (phase === 'full' || (phase === 'selling' && last)) diary.noteFull(phase === 'full', since)
     const { lastVerified, nextAt, problem, stick } = options.backups()
     return {
       at,

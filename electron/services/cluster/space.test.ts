@@ -30,3 +30,15 @@ it('leaves out the quota of an own node that is down, if its next start raises i
   expect(quotaAfterStop(99)).toMatchObject({ limitBytes: 200, space: { quotaBytes: 200 } })
   expect(quotaAfterStop(40)).toMatchObject({ limitBytes: 100, space: { quotaBytes: 100 } })
 })
+
+it.each([
+  ['for a larger quota', 'a', [100, 100, 100, 200]],
+  ['by hand', undefined, [100, 200, 200, 200]],
+])('never lets the limit fall back while a node restarts %s', (_, pausing, limits) => {
+  const spaceOf = watchSpace({ dataDir: undefined, growsAtStart: true, fillings: keptInMemory(), clock, log })
+  const silent = { name: 'a', answers: false, votes: true, findings: [] }
+  const back = { ...silent, answers: true, dbInUseBytes: 99 }
+  const looks = [{ ...back, quotaBytes: 100 }, silent, back, { ...back, quotaBytes: 200 }]
+  const raised = { ...back, name: 'b', quotaBytes: 200 }
+  expect(looks.map(node => spaceOf([node, raised], pausing).space.quotaBytes)).toEqual(limits)
+})

@@ -60,17 +60,18 @@ export function watchSpace({ dataDir, growsAtStart, fillings, clock, log }: Spac
     })
   }
 
-  return (nodes: readonly ClusterNode[]): Space => {
+  /** @param pausing the node that a task has silenced. It keeps its quota until it tells another. */
+  return (nodes: readonly ClusterNode[], pausing?: string): Space => {
     void lookAtDisk()
     const usedBytes = Math.max(0, ...nodes.map(node => node.dbInUseBytes ?? 0))
     // Zero means that no node reported a size: a database is never empty.
     if (usedBytes === 0) return { diskFreeBytes, space: { seenMs: 0 } }
     for (const { name, quotaBytes } of nodes) if (quotaBytes !== undefined) quotas.set(name, quotaBytes)
     const fileBytes = Math.max(usedBytes, ...nodes.map(node => node.dbSizeBytes ?? 0))
-    const limits = nodes.flatMap(({ name, answers }) => {
-      const bytes = quotas.get(name)
-      return bytes === undefined || (!answers && growsAtStart && hasOutgrown(bytes, fileBytes)) ? [] : bytes
-    })
+    for (const { name, answers } of nodes)
+      if (!answers && name !== pausing && growsAtStart && hasOutgrown(quotas.get(name) ?? 0, fileBytes))
+        quotas.delete(name)
+    const limits = nodes.flatMap(({ name }) => quotas.get(name) ?? [])
     const isKnown = limits.length > 0 && nodes.every(node => !node.answers || node.quotaBytes !== undefined)
     const known = { diskFreeBytes, limitBytes: isKnown ? Math.min(...limits) : undefined }
     // All nodes share the same disk.

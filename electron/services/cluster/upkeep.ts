@@ -98,7 +98,7 @@ export function upkeep(task: Upkeep, options: WorkOptions): Work {
         await health.refresh()
         // Otherwise the page would say "finished" beside "full".
         const giveUpAt = performance.now() + writesWithinMs
-        while (options.findsFull?.() && performance.now() < giveUpAt) await pause(50)
+        while (options.status?.().phase === 'full' && performance.now() < giveUpAt) await pause(50)
         const { fileBytes, usedBytes, quotaBytes } = after
         const freedBytes = Math.max(0, before.fileBytes - fileBytes)
         const isRaised = (quotaBytes ?? 0) > (before.quotaBytes ?? Number.POSITIVE_INFINITY)

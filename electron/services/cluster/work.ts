@@ -1,4 +1,5 @@
 import type { BackupTask } from '#shared/backups/contract'
+import type { TerminalStatus } from '#shared/base/system-contract'
 import type { ClusterTask, TaskState, TaskStep } from '#shared/cluster/contract'
 import type { HealthWatch } from '../../cluster/health'
 import type { LocalCluster } from '../../cluster/local'
@@ -10,8 +11,8 @@ export interface WorkOptions {
   health: HealthWatch
   home: Pick<Home, 'runBy' | 'keeper'> & { readonly nodes?: LocalCluster | undefined }
   backups?(): { task?: Pick<BackupTask, 'step'> | undefined }
-  /** Whether this till's last write found the store full. */
-  findsFull?(): boolean
+  /** Whether this till sells, as its screens say. */
+  status?(): Pick<TerminalStatus, 'phase' | 'since'>
   /** How long a node is down in a drill. */
   drillMs?: number
 }

@@ -23,7 +23,7 @@ const minuteMs = 60_000
 export function LastBackup({ now }: { now: BackupsState }) {
   const { lastVerified, nextAt, task, problem, restored, isForbidden } = now
   const errors = now.backups.find(own => !isOfAnotherHouse(own, now.ownerId))?.found?.violations ?? 0
-  const time = useNow(minuteMs / 4)
+  const time = useNow(1_000)
   const timeZone = useTimeZone()
   const when = (instant: string) => dayAndTime(instant, time, timeZone)
   const backUp = useAction(async () => void (await terminal.backups.backUp()))

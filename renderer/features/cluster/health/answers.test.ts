@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterHealth, ClusterNode } from '#shared/cluster/contract'
-import { canSell, howLongSpace, whatMayFail } from './answers'
+import { agoText, canSell, howLongSpace, whatMayFail } from './answers'
 import { toDo } from './to-do'
 
 const node = (name: string, more: Partial<ClusterNode> = {}): ClusterNode => ({
@@ -127,6 +127,13 @@ it('shows the room of a larger limit while the alarm is still on', () => {
   const nodes = [node('a', { findings: [{ is: 'full' }] })]
   const space = { usedBytes: 2e9, fileBytes: 2e9, quotaBytes: 8e9, seenMs: 0 }
   expect(howLongSpace(health({ nodes, space })).value).toBe('75 % free')
+})
+
+it.each([
+  [3.9, /^3\smin ago$/],
+  [179, /^2\s\S+ ago$/],
+])('rounds an age of %d minutes down, as the page Backups does', (minutes, age) => {
+  expect(agoText(new Date(now - minutes * 60_000).toISOString(), now)).toMatch(age)
 })
 
 describe('what is to be done', () => {

@@ -16,11 +16,13 @@ export interface Answer {
   tone: Tone
 }
 
-const dayMs = 86_400_000
+const minuteMs = 60_000
+const hourMs = 60 * minuteMs
+const dayMs = 24 * hourMs
 /** A forecast beyond this is too uncertain to give as a figure. */
 const forYearsDays = 3 * 365
 /** Backups are hourly while a till's own cluster runs, and at least daily otherwise. */
-const oldBackupMs = 26 * 3_600_000
+const oldBackupMs = 26 * hourMs
 /** A till writes every few seconds, so an older write says nothing about the present. */
 const oldWriteMs = 10_000
 /** A cashier notices confirmations slower than this. */
@@ -176,5 +178,7 @@ const sentenceStart = (text: string) => text.charAt(0).toUpperCase() + text.slic
 /** `now`, or `12 s ago`. */
 export function agoText(at: string, now: number): string {
   const ms = Math.min(now - Date.parse(at), 365 * dayMs)
-  return ms < 1_500 ? healthText.now : healthText.ago(ms)
+  // An age counts only whole units, as on the page Backups.
+  const unitMs = [dayMs, hourMs].find(unit => ms >= 2 * unit) ?? (ms < minuteMs ? 1 : minuteMs)
+  return ms < 1_500 ? healthText.now : healthText.ago(ms - (ms % unitMs))
 }

@@ -45,7 +45,7 @@ export const healthText: Catalogue['healthText'] = {
     notReached:
       'Kein Knoten, dessen Adresse diese Kasse kennt, bestätigt Verkäufe. Andere Kassen verkaufen vielleicht noch: Ergänzen Sie die Knoten unter Zugang.',
     'kept-out': 'Diese Kasse wurde ausgesperrt. Andere Kassen verkaufen vielleicht noch.',
-    full: `Der Cluster ist voll. ${safe}`,
+    full: `Der Speicher ist voll. ${safe}`,
     corrupt: `Die Daten eines Knotens sind beschädigt. ${safe}`,
     refused: `Der Cluster lässt diese Kasse nicht speichern. ${safe}`,
     recovering: 'Die Kassen holen die letzten Änderungen zurück. Es geht von selbst weiter.',

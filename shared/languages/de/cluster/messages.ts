@@ -38,7 +38,7 @@ export const cluster: Catalogue['messages']['cluster'] = {
   silent: name => `${name} antwortet nicht.`,
   notRunning: node => `${node} läuft nicht.`,
   clusterSilent: 'Der Cluster antwortet nicht.',
-  full: 'Der Cluster ist voll. Schaffen Sie zuerst Platz.',
+  full: 'Der Speicher ist voll. Schaffen Sie zuerst Platz.',
   staysFull:
     'Die Daten des Hauses füllen den Speicher. Bitten Sie den Betreiber Ihres etcd um eine größere Quota, und schaffen Sie dann erneut Platz.',
   notRaised: name =>

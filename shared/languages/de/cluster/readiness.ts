@@ -148,7 +148,7 @@ export const readinessText: Catalogue['readinessText'] = {
       ready: ({ figure = 0 }) => `Die letzte geprüfte Sicherung ist ${duration(figure)} alt`,
       wrong: ({ figure = 0, state }) =>
         state === 'failing'
-          ? 'Es werden keine Sicherungen gemacht'
+          ? 'Die letzte Sicherung oder ihre Prüfung ist fehlgeschlagen'
           : state === 'none'
             ? 'Es gibt keine geprüfte Sicherung'
             : `Die letzte geprüfte Sicherung ist ${duration(figure)} alt`,

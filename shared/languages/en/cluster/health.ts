@@ -40,7 +40,7 @@ export const healthText = {
     notReached:
       'No node that this till knows the address of confirms a sale. Other tills may still sell: add the other nodes under Access.',
     'kept-out': 'This till was shut out of its cluster. Other tills may still sell.',
-    full: 'The cluster is full. Everything sold so far is safe.',
+    full: 'The storage is full. Everything sold so far is safe.',
     corrupt: 'A node’s data is damaged. Everything sold so far is safe on the others.',
     refused: 'The cluster does not let this till save. Everything sold so far is safe.',
     recovering: 'The tills are bringing back the latest changes. Selling resumes by itself.',

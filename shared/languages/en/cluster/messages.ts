@@ -39,7 +39,7 @@ export const cluster = {
   silent: (name: string) => `${name} does not answer.`,
   notRunning: (node: string) => `${node} is not running.`,
   clusterSilent: 'The cluster does not answer.',
-  full: 'The cluster is full. Make room first.',
+  full: 'The storage is full. Make room first.',
   staysFull:
     'The house’s data fills its storage. Ask whoever runs your etcd for a larger quota, then make room again.',
   notRaised: (name: string) =>

@@ -151,7 +151,7 @@ const checks: Record<ReadinessCheck, CheckText> = {
     ready: ({ figure = 0 }) => `The last verified backup is ${duration(figure)} old`,
     wrong: ({ figure = 0, state }) =>
       state === 'failing'
-        ? 'Backups are not being made'
+        ? 'The last backup or its check failed'
         : state === 'none'
           ? 'There is no verified backup'
           : `The last verified backup is ${duration(figure)} old`,

@@ -41,8 +41,13 @@ const summaryDays = 7
 export const traced = { differences: 5, orders: 3 }
 
 /** Works the reports, the drawers and the accounts out again from what is stored. Compares figure by figure. */
-export const checkFigures = (connection: Connection, log: Log, onProgress?: OnProgress) =>
-  fromTheNewest(() => withCopyNow(connection, log, copy => checkCopy(connection, copy, onProgress)))
+export const checkFigures = (
+  connection: Connection,
+  log: Log,
+  onProgress?: OnProgress,
+  onAgain?: () => void,
+) =>
+  fromTheNewest(() => withCopyNow(connection, log, copy => checkCopy(connection, copy, onProgress)), onAgain)
 
 /** Like `checkFigures`, for a copy that is at hand. Tracing a difference takes orders out of it. */
 export async function checkCopy(

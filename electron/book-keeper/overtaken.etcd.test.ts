@@ -8,7 +8,7 @@ import { checkFigures } from '.'
 
 const house = houseForEachTest({ audited: false })
 
-it('begins again if room is made while it reads', async () => {
+it('begins again if room is made while it reads, and says so', async () => {
   const { selling, seller } = await house.start('T01')
   const sale = newSale()
   await selling.hold(seller, { ...sale, wanted: seats(0) })
@@ -24,6 +24,11 @@ it('begins again if room is made while it reads', async () => {
     if (asked[0] === 'order:' && ++readings === 2) await makeRoom()
     yield* keys.pages(...asked)
   }
-  expect(await checkFigures(overtaken, quietLog)).toMatchObject({ orders: 1, differences: [] })
+  const onAgain = vi.fn()
+  expect(await checkFigures(overtaken, quietLog, undefined, onAgain)).toMatchObject({
+    orders: 1,
+    differences: [],
+  })
   expect(makeRoom).toHaveBeenCalledOnce()
+  expect(onAgain).toHaveBeenCalledOnce()
 })

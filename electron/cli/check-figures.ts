@@ -1,7 +1,7 @@
 import { checkFigures, traced } from '../book-keeper'
 import { withCluster } from './cluster-access'
 import { type Command, CommandFailure } from './command'
-import { progressLines } from './progress'
+import { beginsAgain, progressLines } from './progress'
 
 /** `cli check-figures`: has the book-keeper recompute a house's reports from its orders. */
 export const checkFiguresCommand: Command = {
@@ -19,7 +19,7 @@ With --json the last line is {"ok","orders","figures","differences":[{"currency"
       throw new CommandFailure(`check-figures takes flags only, not "${positionals[0]}".`, 2)
     const checked = await withCluster(invocation, (connection, log) => {
       io.err('Working every report out again. In a large house that takes minutes.')
-      return checkFigures(connection, log, progressLines(io, 'Comparing'))
+      return checkFigures(connection, log, progressLines(io, 'Comparing'), beginsAgain(io))
     })
     const ok = checked.differences.length === 0
     if (flags.json) io.out(JSON.stringify({ ok, ...checked }))

@@ -36,3 +36,6 @@ export function progressLines(io: Io, doing: string): (done: number, total: numb
     io.err(`${doing}: ${Math.floor((100 * done) / total)} %`)
   }
 }
+
+/** Tells why a long check starts from 0 % again. */
+export const beginsAgain = (io: Io) => () => io.err('Room was made meanwhile, so the check begins again.')

@@ -100,6 +100,6 @@ describe('query', () => {
   it('says when nobody answers', async () => {
     const { status, err } = await answerOf(['query', '{"get":"a"}', '--endpoints', 'http://127.0.0.1:1'])
     expect(status).toBe(1)
-    expect(err.at(-1)).toMatch(/^The cluster did not answer: /)
+    expect(err.at(-1)).toBe('The cluster did not answer: connect ECONNREFUSED 127.0.0.1:1.')
   })
 })

@@ -6,7 +6,7 @@ import type { Connection } from '../../cluster/model'
 import type { Log } from '../../logging/log'
 import { withCluster } from '../cluster-access'
 import { type Command, CommandFailure } from '../command'
-import { progressLines } from '../progress'
+import { beginsAgain, progressLines } from '../progress'
 import { reportLines, terminalLines } from './report'
 
 const nobody = { same: [], differ: [], silent: [] }
@@ -55,7 +55,7 @@ With --terminals it also has "terminals":{"same":["T01"],"differ":[],"silent":[]
       return { result, terminals: isUnasked ? nobody : everywhere && compared(everywhere, result.violations) }
     }
     const { result, terminals } = await withCluster(invocation, (...at) =>
-      asked === undefined ? fromTheNewest(() => audit(...at)) : audit(...at),
+      asked === undefined ? fromTheNewest(() => audit(...at), beginsAgain(io)) : audit(...at),
     )
     const { revision, orders, claims, kept, violations } = result
     const ok = violations.length === 0

@@ -107,6 +107,10 @@ const rules: readonly Rule[] = [
 /** `14 UNAVAILABLE: details`, as grpc-js builds its messages; etcd3 keeps the text and drops the code. */
 const statusText = /(?:^|\s)(\d{1,2}) [A-Z_]+: ([\s\S]*)$/
 
+/** What grpc-js wraps as `No connection established. Last error: Error: … . Resolution note:`. */
+const causeOf = (message: string) =>
+  /Last error: (?:Error: )?(.+?)\.? Resolution note/.exec(message)?.[1] ?? message
+
 /**
  * Decides what a failed call means to its caller.
  * @param call a read is safe to repeat, so an unknown outcome only makes it `unavailable`.
@@ -120,7 +124,7 @@ export function classify(error: unknown, call: 'read' | 'write'): Verdict {
   const rule = rules.find(each => (each.code ?? code) === code && (each.says?.test(details) ?? true))
   const kind = kindOf(rule?.taken ?? 'perhaps', call)
   return {
-    failure: new ClusterFailure(kind, details, rule?.reason, { cause: error }),
+    failure: new ClusterFailure(kind, causeOf(details), rule?.reason, { cause: error }),
     hostIsDown: rule?.hostIsDown ?? false,
   }
 }

@@ -50,7 +50,7 @@ export async function statusOf(
     }
   } catch (error) {
     const { failure } = classify(error, 'read')
-    if (failure.kind !== 'refused') return { endpoint, answers: false, problem: causeOf(failure.message) }
+    if (failure.kind !== 'refused') return { endpoint, answers: false, problem: failure.message }
     // Even a refusal proves that the member is running.
     if (!tellsStatus) return answered()
     closedUntil.set(host, asked + askAgainMs)
@@ -70,10 +70,6 @@ export function withOneLeader(statuses: readonly MemberStatus[]): MemberStatus[]
     status.answers && status.leader && termOf(status) < newest ? { ...status, leader: false } : status,
   )
 }
-
-/** What grpc-js wraps as `No connection established. Last error: Error: … . Resolution note:`. */
-const causeOf = (message: string) =>
-  /Last error: (?:Error: )?(.+?)\.? Resolution note/.exec(message)?.[1] ?? message
 
 /**
  * Each member lists all members' alarms, such as `memberID:123 alarm:NOSPACE`. An alarm without an id applies to all,

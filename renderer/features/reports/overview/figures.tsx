@@ -56,7 +56,7 @@ export function Figures({ now, earlier, upTo, lastDays, told }: FiguresProps) {
         {due === 0 ? (
           gross > 0 && text.ofTaken(shareText(Math.abs(refunds / gross)))
         ) : (
-          <Link href={pathOf('due-back')} className="text-warn underline">
+          <Link href={pathOf('due-back')} className="whitespace-normal text-warn underline">
             {due < 0 ? text.due(money(-due)) : text.wasDue(money(due))}
           </Link>
         )}
@@ -110,7 +110,7 @@ function Figure({ name, value, note, children }: FigureProps) {
       >
         {value}
       </dd>
-      <dd className={classes('truncate text-ink-faint text-meta', !note && 'h-4')}>{children}</dd>
+      <dd className={classes('truncate text-ink-faint text-meta', !note && 'min-h-4')}>{children}</dd>
       {note && <dd className="truncate text-ink-soft text-meta">{note}</dd>}
     </div>
   )

@@ -88,6 +88,36 @@ test(
   },
 )
 
+test('a cash refund that the cashier has seen is not told again after a crash', async ({
+  till,
+  startTill,
+}) => {
+  const folder = await temporaryDataDir()
+  const options = { endpoints: till.endpoints, dataDir: folder.dataDir }
+  const first = await startTill(options)
+  const counter = await openCounter(first, 'manager')
+  const { page } = counter
+  await counter.openEvent('The Big Céilí')
+  for (const key of ['F1', 'Enter']) await page.keyboard.press(key)
+  const number = await counter.orderNumber()
+  const orders = new OrdersPage(page)
+  await orders.open()
+  await orders.openOrder(number)
+  await page.keyboard.press('Alt+r')
+  await orders.confirm.click()
+  await expect
+    .poll(() => readFile(join(folder.dataDir, 'journal.ndjson'), 'utf8'))
+    .toMatch(/"t":"step-done".*\n(.*\n)*.*"t":"told"/)
+  await first.kill()
+
+  const again = await startTill(options)
+  const next = await openCounter(again)
+  await next.openEvent('The Big Céilí')
+  await expect(next.basket.getByRole('alert', { name: 'Refunded' })).toBeHidden()
+  await again.stop()
+  await folder.remove()
+})
+
 test(
   'an open page whose till comes back with a newer build loads that, and goes on',
   onlyIn('browser', 'a window of the desktop ends with its build', inSoak),

@@ -48,7 +48,7 @@ export async function shareHouse(username: string, terminal: Terminal, options: 
   const endTurn = await takeTurn(terminal, { terminalId, username, task: 'resize', since: instantOf(clock) })
   const isSilent = (name: string) => nodes.nodes.some(node => node.name === name && node.pid === undefined)
   try {
-    await resizeCluster(nodes, connection.care, 1, () => {}, isSilent)
+    await resizeCluster(nodes, connection.care, 1, () => {}, { isSilent })
     // Without one more write, the node that is left would not know after its restart that it is alone.
     await connection.confirm()
     const till = { till: terminalId, name: replica.state.terminals.get(terminalId)?.name }

@@ -25,7 +25,7 @@ export function openPanel(
 ) {
   const connection = cluster.connection(namespace, { seed: terminalId })
   const nameOf = (endpoint: string) =>
-    cluster.nodes.find(node => node.endpoint === endpoint)?.name ?? endpoint
+    cluster.local.nodes.find(node => node.endpoint === endpoint)?.name ?? endpoint
   const health = watchHealth({ connection, nameOf })
   health.lookClosely()
   const panel = createClusterPanel({

@@ -89,7 +89,7 @@ export function createOutcomes({ orders, now, wait, onShown, onStep }: OutcomesO
     }
     const end = await of({ id: operationId, send, ask })
     if ('refused' in end) return { how: 'not-done', ...end }
-    if (end.answer && end.wasLost && !isShownLater) onShown?.(operationId)
+    if (end.answer && !(end.wasLost && isShownLater)) onShown?.(operationId)
     if (end.answer) onStep?.(end.answer, operationId)
     return end.answer ? { how: 'done', order: end.answer, wasLost: end.wasLost } : { how: 'not-done' }
   }

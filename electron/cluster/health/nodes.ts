@@ -95,20 +95,22 @@ export class NodeBook {
 
   get all(): Node[] {
     const computers = this.#naming.computers?.()
-    const asked = this.#statuses.map(status => {
-      const { endpoint } = status
-      const member = this.#memberAt(endpoint)
-      return {
-        endpoint,
-        name: computers?.[endpoint] ?? (member?.name || this.#naming.nameOf(endpoint)),
-        computer: computers?.[endpoint] ?? (member && computerOf(member)),
-        memberId: member?.memberId ?? this.#ids.get(endpoint),
-        votes: !((status.answers && status.learner) ?? member?.learner),
-        status: this.#completed(status),
-        since: this.#since.get(endpoint)?.at ?? 0,
-        pace: status.answers ? this.#measured.get(endpoint)?.last?.pace : undefined,
-      }
-    })
+    const asked = this.#statuses
+      .filter(({ endpoint }) => !this.#hasLeft(endpoint))
+      .map(status => {
+        const { endpoint } = status
+        const member = this.#memberAt(endpoint)
+        return {
+          endpoint,
+          name: computers?.[endpoint] ?? (member?.name || this.#naming.nameOf(endpoint)),
+          computer: computers?.[endpoint] ?? (member && computerOf(member)),
+          memberId: member?.memberId ?? this.#ids.get(endpoint),
+          votes: !((status.answers && status.learner) ?? member?.learner),
+          status: this.#completed(status),
+          since: this.#since.get(endpoint)?.at ?? 0,
+          pace: status.answers ? this.#measured.get(endpoint)?.last?.pace : undefined,
+        }
+      })
     const known = new Set(asked.map(({ memberId }) => memberId))
     const others = this.#members
       // A member without a name was added but has never run.
@@ -145,6 +147,13 @@ export class NodeBook {
 
   get #term(): number {
     return Math.max(0, ...this.#statuses.map(status => (status.answers && status.raftTerm) || 0))
+  }
+
+  /** A node's last status may be older than its removal. */
+  #hasLeft(endpoint: string): boolean {
+    return (
+      this.#members.length > 0 && !this.#memberAt(endpoint) && !this.#connection.endpoints.includes(endpoint)
+    )
   }
 
   #memberAt(endpoint: string): Member | undefined {

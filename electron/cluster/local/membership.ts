@@ -20,13 +20,16 @@ export async function resizeCluster(
   care: ClusterCare,
   size: number,
   onStep: OnStep,
-  isSilent: (name: string) => boolean = () => false,
+  { isSilent = () => false, onLeft }: { isSilent?(name: string): boolean; onLeft?(): Promise<void> } = {},
 ): Promise<void> {
   await removeStrays(local, care)
   while (local.nodes.length < size) await joinNode(local, care, onStep)
   const names = local.nodes.map(({ name }) => name).reverse()
   const leaving = [...names.filter(isSilent), ...names.filter(name => !isSilent(name))]
-  for (const name of leaving.slice(0, names.length - size)) await dismissNode(local, care, name, onStep)
+  for (const name of leaving.slice(0, names.length - size)) {
+    await dismissNode(local, care, name, onStep)
+    await onLeft?.()
+  }
 }
 
 /**

@@ -93,6 +93,27 @@ describe('tasks with the cluster', () => {
     expect((await open.connection.care.members()).map(({ name }) => name)).toEqual(['node-2'])
   })
 
+  it('tells of a change of size only who joined and who left, by name', { timeout: 90_000 }, async () => {
+    await using cluster = await startCluster({ nodes: 3 })
+    using open = openPanel(cluster)
+    await untilKnown(open, 3)
+    const stopLooking = open.panel.lookClosely()
+    expect(await open.run({ task: 'resize', nodes: 1 })).toMatchObject({ phase: 'done' })
+    expect(open.panel.state().nodes.map(({ name }) => name)).toEqual(['node-1'])
+    expect(await open.run({ task: 'resize', nodes: 3 })).toMatchObject({ phase: 'done' })
+    await untilKnown(open, 3)
+    stopLooking()
+    const told = open.panel
+      .state()
+      .events.filter(({ is }) => is.startsWith('node-') || is === 'joined' || is === 'left')
+    expect(told.map(({ is, node }) => `${node} ${is}`).sort()).toEqual([
+      'node-2 joined',
+      'node-2 left',
+      'node-3 joined',
+      'node-3 left',
+    ])
+  })
+
   it('defragments one node after another and the leader last, and only when all of them answer', {
     timeout: 60_000,
   }, async () => {

@@ -116,7 +116,7 @@ it('lets a node join and leave once, whether its name or its endpoint is known f
     looks.flatMap(more => changes.since(picture([node('a'), ...more]), 0)).map(({ is }) => is)
   expect(told([], [listed], [asked], [listed], [])).toEqual(['joined', 'left'])
   expect(told([node(endpoint, { endpoint })], [asked], [])).toEqual(['joined', 'left'])
-  expect(told([silent, listed], [asked], [])).toEqual(['joined', 'node-back', 'left'])
+  expect(told([silent, listed], [asked], [])).toEqual(['joined', 'left'])
 })
 
 it('says that a silent node is back, also if it was not asked in between', () => {

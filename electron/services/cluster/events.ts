@@ -12,6 +12,8 @@ export interface Picture {
   isRecovering?: boolean | undefined
   /** The node that a task keeps from answering. */
   pausing?: string | undefined
+  /** That node will not come back. */
+  isLeaving?: boolean | undefined
 }
 
 /** A node may answer before its name is known, or be listed as a member before the till has its endpoint. */
@@ -59,16 +61,18 @@ export class Changes {
         if (answers) this.#findings.set(name, findings.filter(isOwn))
       return []
     }
-    return [
+    const happened = [
       ...this.#quorum(before, picture, now),
       ...this.#recovery(before, picture, now),
       ...(restlessIn(before).length > 0 ? [] : restlessIn(picture).slice(0, 1)),
       ...(leader && led && leader !== led ? [{ is: 'leader', node: leader } as const] : []),
       // A short pause may fall between two looks, so the task tells of it.
-      ...(pausing && pausing !== before.pausing ? [{ is: 'node-pauses', node: pausing } as const] : []),
+      ...(pausing && pausing !== before.pausing && !picture.isLeaving
+        ? [{ is: 'node-pauses', node: pausing } as const]
+        : []),
       ...picture.nodes.flatMap(node => {
         const own = before.nodes.find(other => isSame(other, node))
-        if (!own) return [{ is: 'joined', node: node.name } as const]
+        if (!own) return [this.#joined(node)]
         // Without an endpoint it was not asked, which is no silence.
         const isBack = node.answers && this.#since.has(node.name)
         return own.endpoint === node.endpoint || isBack ? this.#node(own, node, now, pausing) : []
@@ -77,6 +81,9 @@ export class Changes {
         .filter(node => !picture.nodes.some(other => isSame(other, node)))
         .map(({ name }) => ({ is: 'left', node: name }) as const),
     ]
+    const silent = picture.nodes.filter(({ answers }) => !answers).map(({ name }) => name)
+    this.#paused = new Set(silent.filter(name => this.#paused.has(name)))
+    return happened
   }
 
   #quorum(before: Picture, after: Picture, now: number): Happened[] {
@@ -99,13 +106,19 @@ export class Changes {
       : [this.#over('recovery', now, { is: 'recovery-ended' })]
   }
 
+  /** A new node needs a moment for its first answer. */
+  #joined({ name, answers }: ClusterNode): Happened {
+    if (!answers) this.#paused.add(name)
+    return { is: 'joined', node: name }
+  }
+
   #node(before: ClusterNode, { name: node, ...after }: ClusterNode, now: number, pausing?: string) {
     const happened: Happened[] = []
     if (before.answers && !after.answers) {
       if (node === pausing) this.#paused.add(node)
       else happened.push(this.#begun(node, now, { is: 'node-silent', node }))
     }
-    if (!before.answers && after.answers && !this.#paused.delete(node))
+    if (!before.answers && after.answers && !this.#paused.has(node))
       happened.push(this.#over(node, now, { is: 'node-back', node }))
     // A silent node reports no findings. They are compared when it answers again.
     if (!after.answers) return happened

@@ -28,6 +28,8 @@ export function withOwnNodes(task: WithOwnNodes, options: WorkOptions): Work {
     expectOthers(health, name)
     return nodesHere()
   }
+  /** Otherwise the next look would find the node silent, and no step that explains it. */
+  const onLeft = () => health.refresh()
 
   switch (task.task) {
     case 'stop': {
@@ -73,6 +75,7 @@ export function withOwnNodes(task: WithOwnNodes, options: WorkOptions): Work {
       return async step => {
         // Remove before adding: a fourth member beside a dead one would raise the quorum.
         await dismissNode(nodes, care, task.node, step)
+        await onLeft()
         // Clear the node's alarm too, or a cluster that had damaged data still refuses writes.
         await care.disarm()
         await joinNode(nodes, care, step)
@@ -83,7 +86,7 @@ export function withOwnNodes(task: WithOwnNodes, options: WorkOptions): Work {
       const nodes = nodesHere()
       return async step => {
         const isSilent = (name: string) => !health.nodes.some(node => node.name === name && answers(node))
-        await resizeCluster(nodes, care, task.nodes, step, isSilent)
+        await resizeCluster(nodes, care, task.nodes, step, { isSilent, onLeft })
         return {}
       }
     }

@@ -109,6 +109,13 @@ describe('making room', () => {
     expect(await open.run({ task: 'disarm' })).toMatchObject({ phase: 'failed' })
   })
 
+  it('does not call a store full that has little room and still takes writes', async () => {
+    await using cluster = await startCluster({ nodes: 1, leastQuotaBytes: 2 * 1024 ** 2 })
+    using open = openPanel(cluster)
+    await untilKnown(open, 1)
+    expect(await open.run({ task: 'disarm' })).toMatchObject({ phase: 'done' })
+  })
+
   it('gives a full cluster room again, and lets it write that had damaged data once that is replaced', {
     timeout: 60_000,
   }, async () => {

@@ -83,7 +83,10 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
 
   const eventsUpTo = (picture: Picture): Happened[] => {
     const now = clock.monotonic()
-    const ofNodes = changes.since({ ...picture, pausing: pausingIn(task) }, now)
+    const ofNodes = changes.since(
+      { ...picture, pausing: pausingIn(task), isLeaving: task?.step?.is === 'leaving' },
+      now,
+    )
     const house = options.home.keeper?.state().house
     if (!house) return ofNodes
     return [...computerChanges.since(house, now), ...ofNodes.filter(event => addsToComputers(event, house))]

@@ -111,7 +111,9 @@ export function upkeep(task: Upkeep, options: WorkOptions): Work {
       return defragment
     case 'disarm':
       return async (step, calledOff) => {
-        if (hasRoom(await spaceNow(connection)) === false) throw new MessageError(coded.cluster.full())
+        const isFull = (await care.alarms()).some(({ alarm }) => alarm === 'NOSPACE')
+        if (isFull && hasRoom(await spaceNow(connection)) === false)
+          throw new MessageError(coded.cluster.full())
         return disarm(step, calledOff)
       }
     case 'move-leader': {

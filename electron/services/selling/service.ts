@@ -127,7 +127,7 @@ export async function createSelling(options: SellingOptions): Promise<Selling> {
   const overdue = createOverdue({ ...options, releaseReservation: steps.releaseReservation })
 
   const told = (ids: readonly string[]) => {
-    const untold = ids.filter(id => journal.untold.has(id))
+    const untold = ids.filter(id => journal.untold.has(id) || journal.unseen.has(id))
     if (untold.length === 0) return
     journal.told(untold)
     publish()

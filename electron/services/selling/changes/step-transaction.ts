@@ -9,7 +9,7 @@ import { givenBetween } from '#shared/users/yes'
 import type { KeyValue, Txn } from '../../../cluster/model'
 import { get, packed, put, unchanged } from '../../../cluster/txn'
 import { aloneKey, keyspace, type Ledger } from '../../../keyspace'
-import { houseCharges } from '../../../replica'
+import { houseCharges, withEventsNow } from '../../../replica'
 import type { Entry, LedgerSnapshot } from '../../../terminal/book'
 import { instantOf } from '../../../terminal/clock'
 import { houseToday } from '../../../terminal/house-day'
@@ -107,7 +107,9 @@ export async function planned(
     )
   }
   ledger = withAsked(booked.ledger, terminalId, order)
-  const deal = step.isUnattended ? undefined : dealOfStep(before.order, order, step.action)
+  const deal = step.isUnattended
+    ? undefined
+    : dealOfStep(withEventsNow(options.replica.state, before.order), order, step.action)
   const made = txnOf(options, before, latest, ledger, { ...entry, posting }, { order, others })
   return { order, deal, others, ...made }
 }

@@ -1,10 +1,13 @@
 import { appendFile, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { beforeEach, expect, it } from 'vitest'
+import { assert, beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
+import { detailsOf } from '#shared/events/event-details'
 import type { Till } from '#shared/selling/contract'
 import type { Txn } from '../../../cluster/model'
+import { keyspace } from '../../../keyspace'
 import type { TestCluster } from '../../../testing/cluster'
+import { smallHouse } from '../../../testing/house'
 import { houseForEachTest } from '../../../testing/house-for-each-test'
 import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
 
@@ -132,6 +135,48 @@ it.each([
   expect(await told(await startAgain())).toMatchObject({
     cutShort: [{ id, orderId, isDone: is === 'unanswered', deal }],
   })
+})
+
+it.each([
+  ['dies before a window has the answer', 1, () => till.crash()],
+  ['dies after that', 0, (id: string) => [till.selling.told([id]), till.crash()]],
+  ['is closed', 0, () => till[Symbol.asyncDispose]()],
+])('if it %s, tells of a completed cash refund %i times', async (_, times, end) => {
+  // A terminal removes only a folder that it has made itself.
+  till.crash()
+  till = await startAgain()
+  const { orderId, lines: places } = (await (await sell(till)).commit()).order
+  const id = newId()
+  await till.selling.refund(till.seller, {
+    orderId,
+    operationId: id,
+    places,
+    amountMinor: 40_00,
+    to: { method: 'cash' },
+  })
+  await end(id)
+
+  const notice = { id, isDone: true, deal: { back: [{ method: 'cash', amountMinor: 40_00 }] } }
+  expect((await told(await startAgain())).cutShort).toMatchObject(Array(times).fill(notice))
+})
+
+it('names the event of an interrupted refund as it is called now', async () => {
+  const { orderId, lines: places } = (await (await sell(till)).commit()).order
+  const { eventId } = smallHouse
+  const stored = await house.keys.get(keyspace.event.key(eventId))
+  assert(stored)
+  const seen = detailsOf(keyspace.event.read(stored))
+  await till.events.edit(till.seller, { eventId, seen, wanted: { ...seen, name: 'An Encore' } })
+  await till.caughtUp()
+  const refund = {
+    orderId,
+    operationId: newId(),
+    places,
+    amountMinor: 40_00,
+    to: { method: 'cash' as const },
+  }
+  await dieIn(() => till.selling.refund(till.seller, refund), 'unanswered')
+  expect((await told(await startAgain())).cutShort).toMatchObject([{ deal: { eventNames: ['An Encore'] } }])
 })
 
 it('stops asking for a refund that was not carried out, once it has been made anew', async () => {

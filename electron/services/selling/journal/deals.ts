@@ -31,6 +31,9 @@ export function dealOfStep(before: Order, after: Order, action: string): Deal | 
   return { action, number, ...ticketsOf(keptLines(before)), currency, paid, back }
 }
 
+export const movesCash = ({ paid, back }: Deal): boolean =>
+  [...paid, ...back].some(({ method }) => method === 'cash')
+
 function ticketsOf(lines: readonly TicketLine[]) {
   const events = [...new Map(lines.map(line => [line.eventId, line])).values()]
   return {

@@ -3,6 +3,7 @@ import { openCard } from '#shared/orders/order-rules'
 import { cutTornLine, linesOf, openJournalFile } from '../../../files/journal-file'
 import type { Log } from '../../../logging/log'
 import type { LastNumbers, TrailMark } from '../../../terminal/book'
+import { movesCash } from './deals'
 import {
   type Begun,
   type BegunStep,
@@ -29,6 +30,8 @@ export interface Journal {
   readonly openSteps: ReadonlyMap<string, BegunStep>
   /** Interrupted sales and steps that a later run settled, by the same ids, until a cashier has read the outcome. */
   readonly untold: ReadonlyMap<string, Untold>
+  /** Steps that moved cash, by `operationId`, until a window has the answer or the next customer is served. */
+  readonly unseen: ReadonlyMap<string, Untold>
   /** Every id that was ever in `untold`. Every window has shown its outcome, or is showing it. */
   readonly cutShort: ReadonlySet<string>
   /** The last orders that were made here, by id. */
@@ -69,6 +72,7 @@ export async function openJournal(path: string, log: Log): Promise<Journal> {
   const latest = memory.latest === undefined ? undefined : memory.sold.get(memory.latest)
   if (latest && !openCard(latest))
     memory.untold.set(latest.orderId, { orderId: latest.orderId, at: latest.startedAt, isDone: true })
+  for (const entry of memory.unseen) memory.untold.set(...entry)
   const leftOpen = new Set([...memory.open.keys(), ...memory.openSteps.keys()])
 
   const file = await openJournalFile<Line>(path)
@@ -126,10 +130,12 @@ export async function openJournal(path: string, log: Log): Promise<Journal> {
     },
     async endedStep(operationId, order, mark) {
       // A step that moves no money needs no notice.
-      const untold = memory.openSteps.get(operationId)?.deal && untoldOf(operationId, order)
+      const deal = memory.openSteps.get(operationId)?.deal
+      const untold = deal && untoldOf(operationId, order)
+      const unseen = deal && order && movesCash(deal) && !openCard(order) && { unseen: true }
       append(
         order
-          ? { t: 'step-done', operationId, order, mark, ...untold }
+          ? { t: 'step-done', operationId, order, mark, ...untold, ...unseen }
           : { t: 'step-not-done', operationId, ...untold },
       )
     },
@@ -139,9 +145,9 @@ export async function openJournal(path: string, log: Log): Promise<Journal> {
     rewriteOrders: edit =>
       file.rewrite(line => ('order' in line ? { ...line, order: edit(line.order) } : line)),
     async close() {
-      // A cashier who closes the till has seen its last sale.
-      if (memory.latest !== undefined && !memory.untold.has(memory.latest))
-        append({ t: 'told', ids: [memory.latest] })
+      // A cashier who closes the till has seen its last sale and steps.
+      const ids = [memory.latest ?? [], ...memory.unseen.keys()].flat().filter(id => !memory.untold.has(id))
+      if (ids.length > 0) append({ t: 'told', ids })
       if (memory.ahead.size > 0 && [...memory.ahead].every(id => flushes.has(id))) append({ t: 'none-ahead' })
       await file.close()
     },

@@ -3,7 +3,10 @@ import type { Order } from '#shared/orders/order'
 import type { Deal } from '#shared/selling/deal'
 import type { LastNumbers, TrailMark } from '../../../terminal/book'
 
-/** `untold` marks the end of a sale or step from an earlier run, whose windows closed before showing the outcome. */
+/**
+ * `untold` marks the end of a sale or step from an earlier run, whose windows closed before showing the outcome.
+ * `unseen` marks a step that moves cash: its window confirms with a `told` line that the answer has arrived.
+ */
 export type Line =
   | { t: 'ahead'; orderId: string }
   | { t: 'none-ahead' }
@@ -11,7 +14,14 @@ export type Line =
   | { t: 'sold'; orderId: string; order: Order; mark?: TrailMark | undefined; untold?: boolean }
   | { t: 'not-sold'; orderId: string; why: NotSold; untold?: boolean }
   | ({ t: 'step' } & BegunStep)
-  | { t: 'step-done'; operationId: string; order: Order; mark?: TrailMark | undefined; untold?: boolean }
+  | {
+      t: 'step-done'
+      operationId: string
+      order: Order
+      mark?: TrailMark | undefined
+      untold?: boolean
+      unseen?: boolean
+    }
   | { t: 'step-not-done'; operationId: string; untold?: boolean }
   | { t: 'told'; ids: readonly string[] }
   | Summary
@@ -58,6 +68,7 @@ export function createJournalMemory() {
   const open = new Map<string, Begun>()
   const openSteps = new Map<string, BegunStep>()
   const untold = new Map<string, Untold>()
+  const unseen = new Map<string, Untold>()
   const cutShort = new Set<string>()
   const sold = new Map<string, Order>()
   /** The highest number for each prefix, such as `T01-R`. */
@@ -80,6 +91,7 @@ export function createJournalMemory() {
     open,
     openSteps,
     untold,
+    unseen,
     cutShort,
     sold,
     lastNumbersOf(terminalId: string): LastNumbers {
@@ -134,6 +146,7 @@ export function createJournalMemory() {
           ahead.delete(line.orderId)
           const { t: _, ...begun } = line
           open.set(line.orderId, begun)
+          unseen.clear()
           latest = undefined
           break
         }
@@ -152,16 +165,19 @@ export function createJournalMemory() {
           latest = undefined
           break
         }
-        case 'step-done':
+        case 'step-done': {
+          const begun = line.unseen && openSteps.get(line.operationId)
+          if (begun) unseen.set(line.operationId, { ...begun, isDone: true })
           end(openSteps, line.operationId, line)
           // Keep the order current: a late retry from another window must still find the sale.
           if (sold.has(line.order.orderId)) sold.set(line.order.orderId, line.order)
           break
+        }
         case 'step-not-done':
           end(openSteps, line.operationId, line)
           break
         case 'told':
-          for (const id of line.ids) untold.delete(id)
+          for (const id of line.ids) for (const known of [untold, unseen]) known.delete(id)
           latest = undefined
       }
     },

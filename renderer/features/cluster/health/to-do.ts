@@ -88,7 +88,7 @@ function atNodes(health: ClusterHealth, phase: TerminalStatus['phase'] | undefin
 function atSpace({ space, nodes, runBy, mayFail }: ClusterHealth): ToDo[] {
   const lasts = spaceLeft(space)
   const isFound = foundAt(nodes).some(({ is }) => is === 'full' || is === 'little-space')
-  const { says, little, makeRoom, freeDisk, raiseQuota } = healthText.spaceEnds
+  const { says, little, makeRoom, makeRoomLater, freeDisk, raiseQuota } = healthText.spaceEnds
   const share = littleLeft(space)
   const warning = lasts?.isSteady && lasts.isShort ? says(lasts.days) : share !== undefined && little(share)
   if (!warning || isFound) return []
@@ -96,8 +96,7 @@ function atSpace({ space, nodes, runBy, mayFail }: ClusterHealth): ToDo[] {
   if (space.endsWithDisk) return [{ ...item, next: freeDisk }]
   if (runBy === 'others') return [{ ...item, next: raiseQuota }]
   if (runBy === 'inviting-till') return [{ ...item, next: healthText.atInviter }]
-  // Without a spare node selling pauses meanwhile, which Maintenance says first.
-  if (mayFail.nodes === 0) return [{ ...item, next: makeRoom, page: 'maintenance' }]
+  if (mayFail.nodes === 0) return [{ ...item, next: makeRoomLater, page: 'maintenance' }]
   return [{ ...item, next: makeRoom, task: { task: 'make-room' } }]
 }
 

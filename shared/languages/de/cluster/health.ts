@@ -127,7 +127,9 @@ export const healthText: Catalogue['healthText'] = {
     little: share =>
       `${share < 0.01 ? 'Weniger als 1' : `Nur ${Math.floor(share * 100)}`} % vom Speicher des Hauses sind frei`,
     makeRoom:
-      'Schaffen Sie Platz: Ist mehr als die Hälfte belegt, verdoppelt das die Grenze. Kein Verkauf wird gelöscht. Mit drei Knoten läuft der Verkauf weiter.',
+      'Schaffen Sie Platz: Ist mehr als die Hälfte belegt, verdoppelt das die Grenze. Kein Verkauf wird gelöscht. Der Verkauf läuft weiter.',
+    makeRoomLater:
+      'Schaffen Sie unter Wartung Platz, wenn es ruhig ist: Ohne Reserveknoten pausiert der Verkauf so lange. Kein Verkauf wird gelöscht.',
     freeDisk: 'Das Laufwerk ist die Grenze: Löschen oder verschieben Sie Dateien auf diesem Computer.',
     raiseQuota: 'Bitten Sie den Betreiber Ihres etcd um eine größere Quota.',
   },

@@ -9,7 +9,7 @@ export const dayPageText: Catalogue['dayPageText'] = {
   earlier: 'Der Tag davor (Alt+Bild auf)',
   later: 'Der Tag danach (Alt+Bild ab)',
   print: 'Drucken',
-  lastWithSales: 'Der letzte Tag mit Verkäufen',
+  lastWithSales: 'Der letzte Tag mit Verkäufen vor heute',
   toBookings: 'Buchungen dieses Tages',
   toDrawers: 'Zur Kassenlade',
   difference: 'Differenz',

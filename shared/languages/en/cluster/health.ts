@@ -122,7 +122,9 @@ export const healthText = {
     little: (share: number) =>
       `${share < 0.01 ? 'Less than 1' : `Only ${Math.floor(share * 100)}`} % of the house’s storage is free`,
     makeRoom:
-      'Make room: once more than half is in use, that doubles the limit. No sale is deleted. With three nodes, the house sells meanwhile.',
+      'Make room: once more than half is in use, that doubles the limit. No sale is deleted. The house sells meanwhile.',
+    makeRoomLater:
+      'Make room under Maintenance, at a quiet time: without a spare node, selling pauses meanwhile. No sale is deleted.',
     freeDisk: 'The disk is the limit: delete or move files on this computer.',
     raiseQuota: 'Ask whoever runs your etcd for a larger quota.',
   },

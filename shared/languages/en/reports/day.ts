@@ -21,7 +21,7 @@ export const dayPageText = {
   earlier: 'The day before (Alt+Page Up)',
   later: 'The day after (Alt+Page Down)',
   print: 'Print',
-  lastWithSales: 'The last day with sales',
+  lastWithSales: 'The last day with sales before today',
   toBookings: 'Booking lines of this day',
   toDrawers: 'Go to the drawer',
   difference: 'Difference',

@@ -102,7 +102,7 @@ export const healthText: Catalogue['healthText'] = {
     noneWhy: 'Es gibt keine geprüfte Sicherung',
     next: 'Sichern Sie jetzt. Sie können weiter verkaufen.',
     soon: 'Noch keine',
-    soonWhy: at => `Die erste entsteht automatisch um ${at}.`,
+    soonWhy: at => `Die nächste entsteht automatisch um ${at}.`,
     evidence: (at, size, onStick) =>
       `${at}, ${bytes(size)}, geprüft. ${onStick ? `Zuletzt außer Haus: ${onStick}.` : 'Keine liegt außer Haus.'}`,
     stickDue: {
@@ -254,7 +254,7 @@ export const healthText: Catalogue['healthText'] = {
     'recovery-ended': ({ lastedMs }) => `Das Zurückholen endete${lasted(lastedMs)}`,
     'store-full': () => 'Der Verkauf steht: Der Speicher ist voll',
     'store-has-room': ({ lastedMs }) => `Der Speicher hat${lasted(lastedMs)} wieder Platz`,
-    'making-room': () => 'Ein Admin begann, Platz zu schaffen: Die Knoten pausieren der Reihe nach',
+    'making-room': () => 'Ein Admin begann, Platz zu schaffen',
     'node-pauses': ({ node = '' }) => `${node} pausiert wie geplant`,
     'new-limit': ({ figure = 0 }) => `Die Grenze des Speichers liegt jetzt bei ${bytes(figure)}`,
     'errors-found': ({ figure = 0 }) =>

@@ -2,7 +2,7 @@ import type { Catalogue } from '../..'
 import { count, counted } from '../format'
 
 const about =
-  'Tickets und Beträge folgen dem Filter, mit Gebühren und nach Erstattungen. Besuche zählen seit Beginn.'
+  'Tickets und Beträge folgen dem Filter, mit Gebühren und nach den Erstattungen des Zeitraums. Besuche zählen seit Beginn.'
 const customers = (n: number) => counted(n, 'Kunde', 'Kunden')
 
 export const visitorsText: Catalogue['visitorsText'] = {

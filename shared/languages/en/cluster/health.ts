@@ -95,7 +95,7 @@ export const healthText = {
     noneWhy: 'There is no verified backup',
     next: 'Take one now. You can keep selling.',
     soon: 'Not yet',
-    soonWhy: (at: string) => `The first one is taken automatically at ${at}.`,
+    soonWhy: (at: string) => `The next one is taken automatically at ${at}.`,
     evidence: (at: string, size: number, onStick: string | undefined) =>
       `${at}, ${bytes(size)}, verified. ${onStick ? `Last one for outside: ${onStick}.` : 'None has left the building.'}`,
     stickDue: {
@@ -254,7 +254,7 @@ export const healthText = {
     'recovery-ended': ({ lastedMs }) => `The recovery ended${lasted(lastedMs)}`,
     'store-full': () => 'Selling stopped: the storage is full',
     'store-has-room': ({ lastedMs }) => `The storage has room again${lasted(lastedMs)}`,
-    'making-room': () => 'An admin began to make room: the nodes pause in turn',
+    'making-room': () => 'An admin began to make room',
     'node-pauses': ({ node = '' }) => `${node} pauses as planned`,
     'new-limit': ({ figure = 0 }) => `The storage’s limit is now ${bytes(figure)}`,
     'errors-found': ({ figure = 0 }) => `A check found ${counted(figure, 'error')} in the data`,

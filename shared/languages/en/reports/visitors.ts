@@ -1,7 +1,7 @@
 import { count, counted } from '../format'
 
 const about =
-  'Tickets and spend follow the filter, with fees and after refunds. Visits are those of all time.'
+  'Tickets and spend follow the filter, with fees and after the period’s refunds. Visits are those of all time.'
 const customers = (n: number) => counted(n, 'customer')
 
 /** The report page *Who comes?* `booksText` takes its reports, headings and meanings from here. */

@@ -17,6 +17,13 @@ export const isCancellingStep = ({ orderId }: Order, operationId: string) =>
 export const isCalledOff = (order: Order, { operationId, postponedEventId }: Refund) =>
   postponedEventId !== undefined || isCancellingStep(order, operationId)
 
+/** Whether the cancellation of this performance took tickets from the order. */
+export const lostToCancellation = (order: Order, eventId: string): boolean =>
+  order.cancelled?.some(own => own.eventId === eventId) ||
+  order.refunds.some(
+    own => isCancellingStep(order, own.operationId) && own.lines.some(line => line.eventId === eventId),
+  )
+
 /** The money that is still due because a performance was called off. */
 export const dueCalledOff = (order: Order): Refund[] =>
   order.refunds.filter(own => own.status === 'due' && isCalledOff(order, own))

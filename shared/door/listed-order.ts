@@ -1,4 +1,4 @@
-import { isBlankInUse } from '../cancelling/called-off'
+import { isBlankInUse, lostToCancellation } from '../cancelling/called-off'
 import type { TicketCode } from '../codes/ticket-code'
 import { movesOf, scannedPaper } from '../moves/moved-tickets'
 import { oldPapersOf } from '../orders/elsewhere'
@@ -44,7 +44,7 @@ export interface ListedOrder {
   steps: number
   tickets: ListedTicket[]
   /** Its performances as they were sold. A door names by these the ones that are long past. */
-  soldFor?: { eventId: string; name: string; start: string }[]
+  soldFor?: { eventId: string; name: string; start: string; isCancelled?: boolean }[]
   /** Its number at another system or seller. */
   oldNumber?: string | undefined
   /** The papers that another system or seller has printed for it. */
@@ -86,6 +86,7 @@ export function listedOrder(order: Order, name: string | undefined): ListedOrder
       eventId: own.eventId,
       name: own.eventName,
       start: own.eventStart,
+      ...(lostToCancellation(order, own.eventId) && { isCancelled: true }),
     })),
     ...(order.elsewhere && {
       oldNumber: order.elsewhere.number,

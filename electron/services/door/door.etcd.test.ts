@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { clockOffsetMs } from '#shared/base/local-time'
+import { cancellingStep } from '#shared/cancelling/called-off'
 import { listedOrder } from '#shared/door/listed-order'
 import { withSeatsMoved } from '#shared/moves/moved-tickets'
 import { put, removePrefix } from '../../cluster/txn'
@@ -331,4 +332,13 @@ it('says that a ticket of years ago was refunded, and calls its valid neighbour 
   const door = await doorAt({ eventId: undefined }, { ...systemClock, now: () => Date.now() + 1_000 * dayMs })
   const verdicts = [await door.scan(codeOf(order, 0)), await door.scan(codeOf(order, 1))]
   expect(verdicts).toMatchObject([{ result: 'refunded' }, { result: 'other-performance' }])
+})
+
+it('says that a performance of years ago was cancelled, and not that its ticket was refunded', async () => {
+  const order = await sellSeats(till, 0)
+  const { orderId } = order
+  const operationId = cancellingStep(step(order), orderId)
+  await till.selling.refundEvent(till.seller, { orderId, eventId, operationId })
+  const door = await doorAt({ eventId: undefined }, { ...systemClock, now: () => Date.now() + 1_000 * dayMs })
+  expect(await door.scan(codeOf(order, 0))).toMatchObject({ result: 'cancelled', performance: { eventId } })
 })

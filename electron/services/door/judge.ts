@@ -122,11 +122,13 @@ function notForHere(list: DoorList, { orderId = noOrder, holds, ticket, flaw }: 
   const performance = list.performance(holds.eventId)
   // A reservation can still be paid before its own night.
   const bar = flaw === 'unpaid' ? undefined : flaw
-  if (!performance)
+  if (!performance) {
+    const past = list.orders.get(orderId)?.soldFor?.find(own => own.eventId === holds.eventId)
     return {
-      result: (ticket && bar) ?? 'other-performance',
-      performance: list.orders.get(orderId)?.soldFor?.find(own => own.eventId === holds.eventId),
+      result: past?.isCancelled ? 'cancelled' : ((ticket && bar) ?? 'other-performance'),
+      performance: past,
     }
+  }
   if (performance.isCancelled) return { result: 'cancelled', performance }
   return {
     result: bar ?? (list.awaitsNewDate(performance) ? 'postponed' : 'other-performance'),

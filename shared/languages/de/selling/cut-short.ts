@@ -21,6 +21,7 @@ export const cutShortText: Catalogue['cutShortText'] = {
   },
   tickets,
   unknown: 'Hat der Kunde bezahlt, geben Sie das Geld zurück.',
+  unlessGiven: 'Nur falls Sie es noch nicht zurückgegeben haben.',
   again: 'Der Auftrag ist unverändert: Wiederholen Sie es dort.',
   noCard: 'Die Karte wurde nicht belastet.',
   askedCard: 'Wurde die Karte belastet, klären Sie die offene Kartenzahlung.',

@@ -20,6 +20,7 @@ export const cutShortText = {
     `${(ends[action] ?? ['Not changed', 'Changed'])[isDone ? 1 : 0]}: the till stopped`,
   tickets,
   unknown: 'If the customer paid, give the money back.',
+  unlessGiven: 'Only if you have not given it already.',
   again: 'The order is as it was: do it again there.',
   noCard: 'The card was not charged.',
   askedCard: 'If the card was charged, answer the open card payment.',

@@ -67,8 +67,10 @@ describe('of a step on an order', () => {
   })
 
   it('that was carried out, the refund and the change are handed out', () => {
-    expect(ofStep(true, refund)).toMatchObject({ giveBack: ['Give back €14.00'], notes: [] })
-    expect(ofStep(true, { action: 'exchange' })).toMatchObject({ giveBack: ['Give back €2.00'], notes: [] })
+    const notes = ['Only if you have not given it already.']
+    expect(ofStep(true, refund)).toMatchObject({ giveBack: ['Give back €14.00'], notes })
+    expect(ofStep(true, { action: 'exchange' })).toMatchObject({ giveBack: ['Give back €2.00'], notes })
+    expect(ofStep(true, { ...refund, back: [] })).toMatchObject({ giveBack: [], notes: [] })
     const toCard = [{ method: 'card' as const, amountMinor: 14_00 }]
     expect(ofStep(true, { ...refund, back: toCard })).toMatchObject({
       giveBack: ['Give back €14.00 on the card terminal'],

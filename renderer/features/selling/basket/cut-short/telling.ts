@@ -24,10 +24,13 @@ export function tellingOf(
   const events = eventNames.map((eventName, n) =>
     performanceName({ eventName, eventStart: eventStarts?.[n] }, timeZone),
   )
+  const back = isDone ? owed(deal) : handedOver(deal)
+  // The screen may have shown the answer in the moment before the till stopped.
+  const ifDone = back.length > 0 ? [text.unlessGiven] : []
   return {
     about: [number ?? text.tickets(tickets), ...events],
-    giveBack: (isDone ? owed(deal) : handedOver(deal)).map(part => giveBack(part, deal.currency)),
-    notes: isDone ? [] : [...untouched(deal), ...(id === orderId ? [] : [text.again])],
+    giveBack: back.map(part => giveBack(part, deal.currency)),
+    notes: isDone ? ifDone : [...untouched(deal), ...(id === orderId ? [] : [text.again])],
   }
 }
 

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type ConnectOptions, connect } from '../cluster/connection'
@@ -24,6 +24,7 @@ export interface TestCluster extends AsyncDisposable {
  * Starts real etcd processes in an empty folder: `await using cluster = await startCluster({ nodes: 3 })`.
  * @param options.under where that folder is made
  * @param options.prepare may fill the folder before the nodes start
+ * @param options.fixedQuotaBytes a script around etcd holds the quota there, whatever a start asks for
  */
 export async function startCluster(
   options: {
@@ -31,12 +32,19 @@ export async function startCluster(
     under?: string
     prepare?(dataDir: string): void
     leastQuotaBytes?: number
+    fixedQuotaBytes?: number
   } = {},
 ): Promise<TestCluster> {
-  const { nodes = 1, under = tmpdir(), prepare, leastQuotaBytes } = options
-  const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), log: quietLog })
+  const { nodes = 1, under = tmpdir(), prepare, leastQuotaBytes, fixedQuotaBytes } = options
+  let binary = await obtainEtcd({ cacheDir: defaultCacheDir(), log: quietLog })
   const dataDir = await mkdtemp(join(under, 'box-office-test-'))
   prepare?.(dataDir)
+  if (fixedQuotaBytes) {
+    const path = join(dataDir, 'etcd.sh')
+    const script = `#!/bin/sh\nexec '${binary.path}' "$@" --quota-backend-bytes=${fixedQuotaBytes}\n`
+    await writeFile(path, script, { mode: 0o755 })
+    binary = { ...binary, path }
+  }
   const removeFolder = () => rm(dataDir, { recursive: true, force: true })
   const cluster = await startLocalCluster({ dataDir, nodes, binary, log: quietLog, leastQuotaBytes }).catch(
     async failure => {

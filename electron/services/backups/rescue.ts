@@ -76,7 +76,7 @@ export function createRescue(options: RescueOptions): Rescue {
   const closing = new AbortController()
   let isBusy = false
 
-  const told = <T>(work: () => Promise<T>) => orRefused(log, work)
+  const told = <T>(work: () => Promise<T>) => orRefused(log, 'rescue the cluster', work)
   const expectIdle = () => {
     if (isBusy) throw new Refusal('CLUSTER_BUSY', {})
   }

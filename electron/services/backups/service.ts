@@ -230,7 +230,7 @@ export function createBackups(
 
   const schedule = duty(options, {
     name: 'backup-schedule',
-    does: 'look whether a backup is due',
+    does: 'take a backup that is due, or tell the other tills of the last one',
     everyMs: 10_000,
     async work() {
       const due = nextAt()
@@ -291,7 +291,9 @@ export function createBackups(
     recovering,
     backUp,
     toStick: ({ username: by }, { folder }) =>
-      orRefused(log, () => writeToStick(options, { by, folder }, () => freshBackup(by))),
+      orRefused(log, 'write a backup to the stick', () =>
+        writeToStick(options, { by, folder }, () => freshBackup(by)),
+      ),
     async keepIn(next) {
       wanted = next
       problem = undefined
@@ -309,16 +311,16 @@ export function createBackups(
     restorerFor(by) {
       expectOwn()
       return {
-        backups: typed => orRefused(log, () => backupsAt(typed, folder())),
+        backups: typed => orRefused(log, 'list the backups', () => backupsAt(typed, folder())),
         decrypt: ({ folder, name }, key) =>
-          orRefused(log, () => decryptInto(defaultFolder, join(folder, name), key)),
+          orRefused(log, 'decrypt a backup', () => decryptInto(defaultFolder, join(folder, name), key)),
         preview: chosen =>
-          orRefused(log, async () => {
+          orRefused(log, 'check a backup', async () => {
             const preview = await previewOf(await check(chosen), { dataDir: options.dataDir, log }, options)
             return by === undefined ? { ...preview, replaces: undefined } : preview
           }),
         async restore(chosen, restoreId) {
-          const backup = await orRefused(log, () => findBackup(chosen))
+          const backup = await orRefused(log, 'find a backup', () => findBackup(chosen))
           await beginRestore({ by, folder: chosen.folder, backup, restoreId })
         },
       }

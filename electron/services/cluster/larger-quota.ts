@@ -10,8 +10,14 @@ import type { Work, WorkOptions } from './work'
 
 const restartsWithinMs = 60_000
 
-export const quotaAt = async ({ care }: Connection, endpoint: string): Promise<number> =>
-  readMeasurements(await care.metrics(endpoint)).quotaBytes
+const measuredAt = async ({ care }: Connection, endpoint: string) =>
+  readMeasurements(await care.metrics(endpoint))
+
+export const quotaAt = async (connection: Connection, endpoint: string): Promise<number> =>
+  (await measuredAt(connection, endpoint)).quotaBytes
+
+/** A node was restarted and answers, but with its old quota. */
+export class NotRaised extends MessageError {}
 
 /**
  * Restarts, one at a time, the nodes whose data takes more than half their quota: a node starts with a quota that fits its
@@ -31,17 +37,24 @@ export function enlargeQuota(options: WorkOptions): Work {
     return keeper && computer && (() => keeper.ask('restartNode', computer.id))
   }
 
-  /** The node's status and quota, once it answers with a quota above this one. */
-  async function untilAbove(name: string, endpoint: string, leastBytes: number) {
+  /** The node's status and quota, once it answers with a larger quota than it had before. */
+  async function untilAbove(
+    name: string,
+    endpoint: string,
+    before?: { quotaBytes: number; startedAt: number },
+  ) {
+    const leastBytes = before?.quotaBytes ?? 0
     const giveUpAt = performance.now() + restartsWithinMs + indexingMs(leastBytes)
     for (;;) {
-      const quotaBytes = await quotaAt(connection, endpoint).catch(() => 0)
+      const { quotaBytes = 0, startedAt = 0 } = (await measuredAt(connection, endpoint).catch(() => {})) ?? {}
       const status = (await connection.members()).find(member => member.endpoint === endpoint)
-      if (status?.answers && quotaBytes > leastBytes) return { status, quotaBytes }
-      if (performance.now() > giveUpAt)
-        throw new MessageError(
-          coded.cluster[status?.answers && quotaBytes > 0 ? 'notRaised' : 'silent'](name),
-        )
+      if (status?.answers && quotaBytes > leastBytes) return { status, quotaBytes, startedAt }
+      const isLate = performance.now() > giveUpAt
+      if (status?.answers && quotaBytes > 0 && (isLate || startedAt !== before?.startedAt)) {
+        await untilAnswers(health, name)
+        throw new NotRaised(coded.cluster.notRaised(name))
+      }
+      if (isLate) throw new MessageError(coded.cluster.silent(name))
       await pause(250)
     }
   }
@@ -52,12 +65,12 @@ export function enlargeQuota(options: WorkOptions): Work {
       const { name, endpoint } = node
       const restart = restarterOf(node)
       if (!restart || endpoint === undefined) continue
-      const { status, quotaBytes } = await untilAbove(name, endpoint, 0)
-      if (!hasOutgrown(quotaBytes, status.dbSizeBytes ?? 0)) continue
+      const { status, ...before } = await untilAbove(name, endpoint)
+      if (!hasOutgrown(before.quotaBytes, status.dbSizeBytes ?? 0)) continue
       await relieve(node, status.leader)
       step({ is: 'enlarging', node: name })
       await restart()
-      await untilAbove(name, endpoint, quotaBytes)
+      await untilAbove(name, endpoint, before)
       await untilAnswers(health, name)
     }
     return {}

@@ -109,6 +109,33 @@ describe('making room', () => {
     expect(await open.run({ task: 'disarm' })).toMatchObject({ phase: 'failed' })
   })
 
+  it('frees space in a full store whose quota cannot rise, and says why when none is left', {
+    timeout: 60_000,
+  }, async () => {
+    await using cluster = await startCluster({ nodes: 1, fixedQuotaBytes: 8 * 1024 ** 2 })
+    using open = openPanel(cluster)
+    await untilKnown(open, 1)
+    const write = (key: string) =>
+      open.connection.txn({ compare: [], success: [put(key, 'x'.repeat(200_000))] })
+    async function fill(keyOf: (n: number) => string) {
+      const writeAll = async () => {
+        for (let n = 0; ; n++) await write(keyOf(n))
+      }
+      await expect(writeAll()).rejects.toMatchObject({ reason: 'no-space' })
+      await eventually(() => expect(saysFull(open.health.nodes)).toBe(true))
+    }
+
+    await fill(() => 'overwritten')
+    expect(await open.run({ task: 'make-room' })).toMatchObject({ phase: 'done', room: { isRaised: false } })
+    await write('overwritten')
+
+    await fill(n => `kept:${n}`)
+    expect(await open.run({ task: 'make-room' })).toMatchObject({
+      phase: 'failed',
+      problem: { english: expect.stringContaining('its limit has not risen') },
+    })
+  })
+
   it('does not call a store full that has little room and still takes writes', async () => {
     await using cluster = await startCluster({ nodes: 1, leastQuotaBytes: 2 * 1024 ** 2 })
     using open = openPanel(cluster)

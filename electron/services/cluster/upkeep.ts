@@ -7,7 +7,7 @@ import { coded, MessageError } from '#shared/languages/coded'
 import type { HealthWatch } from '../../cluster/health'
 import { ClusterFailure, type Connection } from '../../cluster/model'
 import { nodesInTurn } from './in-turn'
-import { enlargeQuota } from './larger-quota'
+import { enlargeQuota, NotRaised } from './larger-quota'
 import { hasRoom, saysFull, spaceNow } from './room'
 import { nodeNamed, untilAnswers } from './seen-nodes'
 import type { TaskOf, Work, WorkOptions } from './work'
@@ -89,11 +89,19 @@ export function upkeep(task: Upkeep, options: WorkOptions): Work {
           return spaceNow(connection)
         }
         const enlarge = enlargeQuota(options)
+        let after: typeof before | undefined
+        let notRaised: NotRaised | undefined
         // A stopped house must not wait minutes for the other works, if a restart of some seconds is enough.
-        let after =
-          saysFull(health.nodes) && hasRoom(before) === false ? await spaceAfter(enlarge) : undefined
-        if (!after || !hasRoom(after)) after = await spaceAfter(compact, defragment, enlarge)
-        if (hasRoom(after) === false) throw new MessageError(whyStillFull[options.home.runBy]())
+        if (saysFull(health.nodes) && hasRoom(before) === false)
+          try {
+            after = await spaceAfter(enlarge)
+          } catch (error) {
+            if (!(error instanceof NotRaised)) throw error
+            notRaised = error
+          }
+        if (!after || !hasRoom(after))
+          after = await spaceAfter(compact, defragment, ...(notRaised ? [] : [enlarge]))
+        if (hasRoom(after) === false) throw notRaised ?? new MessageError(whyStillFull[options.home.runBy]())
         await disarm(step, calledOff)
         await health.refresh()
         // Otherwise the page would say "finished" beside "full".

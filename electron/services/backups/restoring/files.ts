@@ -62,13 +62,16 @@ export function checkingOnce<Found>(check: (path: string) => Promise<Found>) {
   }
 }
 
-/** Turns the failures of `work` into the refusal `RESCUE_FAILED`, which a page can show. */
-export async function orRefused<T>(log: Log, work: () => Promise<T>): Promise<T> {
+/**
+ * Turns the failures of `work` into the refusal `RESCUE_FAILED`, which a page can show.
+ * @param does completes the log's sentence "could not …"
+ */
+export async function orRefused<T>(log: Log, does: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work()
   } catch (error) {
     if (error instanceof Refusal) throw error
-    log.warn({ 'event.action': 'rescue-failed', err: error }, 'a rescue of the cluster came to nothing')
+    log.warn({ 'event.action': 'backup-refused', err: error }, `could not ${does}`)
     throw new Refusal('RESCUE_FAILED', { detail: messageIn(error) }, { cause: error })
   }
 }

@@ -164,6 +164,18 @@ describe('what is to be done', () => {
     expect(howLongSpace(full).evidence).toMatch(/used\. That leaves room for up to 18,000 orders\.$/)
   })
 
+  it('is not to make room while a node is silent, because that would be refused', () => {
+    const space = { usedBytes: 3.9e9, fileBytes: 3.9e9, quotaBytes: 4e9, seenMs: 0 }
+    const found = node('a', { findings: [{ is: 'little-space', value: 0.96, limit: 0.95 }] })
+    for (const first of [node('a'), found]) {
+      const items = toDo(health({ space, nodes: [first, node('b'), silent('c')] }), 'selling', nothing)
+      expect(items.map(({ next, task, page }) => [next, task?.task ?? page])).toEqual([
+        [expect.any(String), 'start'],
+        ['Make room as soon as all nodes answer. No sale is deleted.', undefined],
+      ])
+    }
+  })
+
   it('names the day on which the storage is full half a year ahead, once some days were seen', () => {
     const filling = (days: number, seenDays: number, more = {}) => {
       const space = {

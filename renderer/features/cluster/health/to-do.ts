@@ -41,6 +41,9 @@ export interface ToDo {
 const leastFreeBytes = 1_000_000_000
 const urgent: readonly Finding['is'][] = ['full', 'silent', 'certificate', 'corrupt']
 
+/** The till then refuses to make room, unless the store is full. */
+const isOneSilent = (nodes: ClusterHealth['nodes']) => nodes.some(({ answers }) => answers === false)
+
 /** What is to be done now, the most urgent first; nothing while all is well. */
 export function toDo(
   health: ClusterHealth,
@@ -88,7 +91,8 @@ function atNodes(health: ClusterHealth, phase: TerminalStatus['phase'] | undefin
 function atSpace({ space, nodes, runBy, mayFail }: ClusterHealth): ToDo[] {
   const lasts = spaceLeft(space)
   const isFound = foundAt(nodes).some(({ is }) => is === 'full' || is === 'little-space')
-  const { says, little, makeRoom, makeRoomLater, freeDisk, raiseQuota } = healthText.spaceEnds
+  const { says, little, makeRoom, makeRoomLater, makeRoomWithAll, freeDisk, raiseQuota } =
+    healthText.spaceEnds
   const share = littleLeft(space)
   const warning = lasts?.isSteady && lasts.isShort ? says(lasts.days) : share !== undefined && little(share)
   if (!warning || isFound) return []
@@ -96,6 +100,7 @@ function atSpace({ space, nodes, runBy, mayFail }: ClusterHealth): ToDo[] {
   if (space.endsWithDisk) return [{ ...item, next: freeDisk }]
   if (runBy === 'others') return [{ ...item, next: raiseQuota }]
   if (runBy === 'inviting-till') return [{ ...item, next: healthText.atInviter }]
+  if (isOneSilent(nodes)) return [{ ...item, next: makeRoomWithAll }]
   if (mayFail.nodes === 0) return [{ ...item, next: makeRoomLater, page: 'maintenance' }]
   return [{ ...item, next: makeRoom, task: { task: 'make-room' } }]
 }
@@ -170,7 +175,7 @@ function atStick({ at, stickAt, lastBackup, mayMaintain }: ClusterHealth): ToDo[
 function whatHelps(
   is: Finding['is'],
   node: string,
-  { runBy, mayMaintain }: ClusterHealth,
+  { runBy, mayMaintain, nodes }: ClusterHealth,
 ): Pick<ToDo, 'next' | 'task' | 'page'> {
   const { next } = findingText[is]
   const { helps, isSafe } = remedies[is] ?? {}
@@ -178,6 +183,8 @@ function whatHelps(
   if (helps === 'replace' && runBy === 'computers') return { next: computersText.maintenance }
   if (!helps || (helps === 'start' && !canBeDone(helps, runBy))) return { next }
   if (!mayMaintain) return { next: `${next} ${healthText.onlyRoot}` }
+  if (helps === 'make-room' && !isSafe && isOneSilent(nodes))
+    return { next: healthText.spaceEnds.makeRoomWithAll }
   if (!isSafe) return { next, page: 'maintenance' }
   return helps === 'start'
     ? { next: healthText.startNext, task: { task: 'start', node } }

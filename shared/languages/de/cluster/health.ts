@@ -130,6 +130,7 @@ export const healthText: Catalogue['healthText'] = {
       'Schaffen Sie Platz: Ist mehr als die Hälfte belegt, verdoppelt das die Grenze. Kein Verkauf wird gelöscht. Der Verkauf läuft weiter.',
     makeRoomLater:
       'Schaffen Sie unter Wartung Platz, wenn es ruhig ist: Ohne Reserveknoten pausiert der Verkauf so lange. Kein Verkauf wird gelöscht.',
+    makeRoomWithAll: 'Schaffen Sie Platz, sobald alle Knoten antworten. Kein Verkauf wird gelöscht.',
     freeDisk: 'Das Laufwerk ist die Grenze: Löschen oder verschieben Sie Dateien auf diesem Computer.',
     raiseQuota: 'Bitten Sie den Betreiber Ihres etcd um eine größere Quota.',
   },

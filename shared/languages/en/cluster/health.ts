@@ -125,6 +125,7 @@ export const healthText = {
       'Make room: once more than half is in use, that doubles the limit. No sale is deleted. The house sells meanwhile.',
     makeRoomLater:
       'Make room under Maintenance, at a quiet time: without a spare node, selling pauses meanwhile. No sale is deleted.',
+    makeRoomWithAll: 'Make room as soon as all nodes answer. No sale is deleted.',
     freeDisk: 'The disk is the limit: delete or move files on this computer.',
     raiseQuota: 'Ask whoever runs your etcd for a larger quota.',
   },

@@ -87,6 +87,16 @@ export const states: Record<string, State> = {
     },
     shows: ({ healthText }) => healthText.spaceEnds.makeRoom,
   },
+  'health/space-ends-with-silent-node': {
+    path: '/cluster/health',
+    change: ({ answers }) => {
+      const health = answers['cluster.health']
+      health.space = { usedBytes: 3.7e9, fileBytes: 3.7e9, quotaBytes: 4 * 1024 ** 3, seenMs: 0 }
+      Object.assign(health.nodes.at(-1) ?? {}, { answers: false, findings: [{ is: 'silent' }] })
+      health.mayFail = { computers: 0, nodes: 0 }
+    },
+    shows: ({ healthText }) => healthText.spaceEnds.makeRoomWithAll,
+  },
   'health/users': {
     path: '/cluster/health',
     change: ({ answers }) => {

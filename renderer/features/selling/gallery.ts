@@ -94,6 +94,26 @@ export const states: Record<string, State> = {
     }),
     shows: ({ exchangeText }) => exchangeText.stopped,
   },
+  'counter/cut-short': {
+    ...standing,
+    change: ({ answers }) =>
+      answers['selling.baskets'].value.cutShort.push({
+        id: 'step',
+        orderId: ofOrder.orderId,
+        at: '2026-11-20T18:00:00.000Z',
+        isDone: true,
+        deal: {
+          action: 'refund',
+          number: ofOrder.number,
+          eventNames: ['Carmen'],
+          tickets: 1,
+          currency: 'EUR',
+          paid: [],
+          back: [{ method: 'cash', amountMinor: 41_70 }],
+        },
+      }),
+    shows: ({ cutShortText }) => cutShortText.unlessGiven,
+  },
   'counter/reserve': { ...seated, keys: ['Ctrl+Enter'], shows: ({ tenderText }) => tenderText.reserve.who },
   'counter/invoice': { ...seated, keys: ['Alt+i'], shows: ({ tenderText }) => tenderText.invoice.postalCode },
   'counter/odd-cash': {

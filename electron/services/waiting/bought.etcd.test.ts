@@ -3,6 +3,8 @@ import { newId } from '#shared/base/ids'
 import { smallHouse } from '../../testing/house'
 import { patient, soldOutNight, stepOn } from '../../testing/sold-out-night'
 import { cash, newSale, standing, type TestTerminal } from '../../testing/terminal'
+import { readOrder } from '../orders'
+import { wishesAt } from '../selling'
 import { noteBought } from './bought'
 
 let till: TestTerminal
@@ -27,6 +29,23 @@ it('lets somebody wait no longer who has bought enough places in another way', a
   await expect.poll(async () => (await rows()).map(({ standing }) => standing)).toEqual(['bought', 'waiting'])
   await till.selling.void(till.seller, { orderId: order.orderId, operationId: newId() })
   await expect.poll(async () => (await rows())[0]).toMatchObject({ name: 'Ada', standing: 'waiting' })
+})
+
+it('offers the place to the next in line when an offer was paid and then voided', async () => {
+  await enter('Ada')
+  await enter('Ben')
+  await refund('floor', [0])
+  await served()
+  const orderId = wishesAt(till.replica.state, smallHouse.eventId)[0]?.orderId ?? ''
+  const payments = cash(smallHouse.floor.adultMinor)
+  await till.selling.collect(till.seller, { orderId, operationId: newId(), payments })
+  expect(await served()).toEqual(['Ada bought', 'Ben waiting'])
+  await till.selling.void(till.seller, { orderId, operationId: newId() })
+  await till.caughtUp()
+  const order = await readOrder(till.connection, orderId)
+  // The till's own call runs in the background, and may have been faster.
+  await noteBought(till, { order }).catch(() => {})
+  expect(await served()).toEqual(['Ada lapsed', 'Ben to-call'])
 })
 
 it('ends the offer of a guest who buys other places, also a missed one, but not one that she has accepted', async () => {

@@ -1,7 +1,7 @@
 import { nationalNumber } from '#shared/base/national-number'
 import { personKey } from '#shared/customers/surname'
 import type { Order } from '#shared/orders/order'
-import { isCollected, keptLines, madeAt } from '#shared/orders/order-rules'
+import { beganUnpaid, keptLines, madeAt } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
 import type { StoredWish } from '../../keyspace'
 import { type DoneStep, wishesAt } from '../selling'
@@ -17,7 +17,7 @@ export async function noteBought(parts: Parts, { order }: DoneStep): Promise<voi
   const wishes = [...new Set(order.lines.map(line => line.eventId))].flatMap(eventId =>
     wishesAt(parts.replica.state, eventId),
   )
-  if (order.status === 'void' && !isCollected(order))
+  if (order.status === 'void' && !isOffer(order))
     for (const wish of wishes) if (wish.orderId === order.orderId) await moveOn(parts, order, wish, undefined)
   if (!hasValidTickets(order)) return
   const earlier = wishes.filter(({ at, orderId }) => at <= madeAt(order) && orderId !== order.orderId)
@@ -33,6 +33,9 @@ export async function noteBought(parts: Parts, { order }: DoneStep): Promise<voi
       await endOffer(parts, { username: order.seller, name: order.sellerName }, offer)
   }
 }
+
+/** The list reserves in its till's name. Whoever gives such places back has had their turn. */
+const isOffer = (order: Order) => order.seller === order.terminalId && beganUnpaid(order)
 
 /** Gives a wish another order, or none, unless it has got one meanwhile. */
 const moveOn = (parts: Parts, { seller }: Order, seen: StoredWish, orderId: string | undefined) =>

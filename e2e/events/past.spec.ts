@@ -22,9 +22,10 @@ test('the way back from a past event leads to the past events, with their search
 })
 
 test('a coming date for a performance that is long over is refused at once, and nobody is to be told', async ({
-  till,
+  startTill,
 }) => {
-  const { page } = await openCounter(till, 'manager')
+  // All windows of one Electron share the clock that this test sets.
+  const { page } = await openCounter(await startTill({ demo: true, nodes: 1 }), 'manager')
   await page.evaluate(() => location.assign('#/manage/events'))
   await page.getByRole('button', { name: 'Past', exact: true }).click()
   await page.getByRole('main').getByRole('textbox').fill('Market')

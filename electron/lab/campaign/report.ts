@@ -17,7 +17,6 @@ export function reportLines(result: CampaignResult): string[] {
     `Seed ${result.seed}: ${orders} orders by ${result.terminals} terminals on ${result.nodes} nodes in ${Math.round(result.seconds)} s,`,
     `${result.attempts} operations, ${ambiguous} of them ambiguous; ${result.revisions} revisions seen.`,
     `${faults} faults, ${result.met} of them while an operation was under way: ${counted(result.struck)}.`,
-    `Told: ${counted(result.outcomes)}.`,
     `${result.oversold} oversold, ${result.lost} lost, ${result.duplicated} duplicated.`,
     ...violations
       .slice(0, toldAtMost)
@@ -26,6 +25,8 @@ export function reportLines(result: CampaignResult): string[] {
         ...trail.map(line => `      ${line}`),
       ]),
     ...(more > 0 ? [`  and ${more} more`] : []),
+    // This long line comes late, so that a report that is cut short still shows what was broken.
+    `Told: ${counted(result.outcomes)}.`,
     ...(voidBecause.length > 0 ? [`Void: ${voidBecause.join('; ')}.`] : []),
     result.ok
       ? 'Every promise was kept.'

@@ -6,7 +6,8 @@ const linesAtMost = 60
 /** Generated ids: of baskets, orders and operations. */
 const drawnId = /[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}/g
 const attemptId = /[\w.]*\w/g
-const namedKey = /\b(?:claim|basket|order|ledger|ticket|event|drawer|movement|closing):[^\s,;()]*[^\s,;():]/g
+const namedKey =
+  /\b(?:claim|basket|order|ledger|ticket|event|drawer|movement|closing|wish):[^\s,;()]*[^\s,;():]/g
 
 /**
  * Lists the writes and attempts that involve the keys and ids in `about`, in the order observed: the starting point for

@@ -43,9 +43,7 @@ export async function makeRoom(arena: Arena): Promise<void> {
   for (const endpoint of cluster.endpoints)
     await patiently(() =>
       withAdmin(endpoint, async admin => {
-        const { dbSizeInUse } = await admin.maintenance.status()
-        if (Number(dbSizeInUse) > roomyBytes)
-          throw new Error(`${endpoint} has not dropped what was compacted`)
+        // The size in use is no guide: it may stay high until the next write, and a full store takes none.
         await admin.maintenance.defragment()
         const { dbSize } = await admin.maintenance.status()
         if (Number(dbSize) > roomyBytes) throw new Error(`${endpoint} has no room: ${dbSize} bytes`)

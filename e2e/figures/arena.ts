@@ -1,4 +1,4 @@
-import type { House, HouseArea } from '#shared/events/contract'
+import type { Inventory, InventoryArea } from '#shared/events/contract'
 import type { Section } from '#shared/halls/venue'
 
 const eventId = 'arena'
@@ -13,7 +13,7 @@ const tierDepth = rowsOfSection * rowStep + 6
 const zones = ['a', 'b', 'c', 'd']
 
 /** A house of `seatCount` numbered seats: curved sections of five hundred round a stage, three in five seats sold. */
-export function arenaHouse(seatCount: number): House {
+export function arenaHouse(seatCount: number): Inventory {
   const sections = arenaSections(Math.ceil(seatCount / seatsOfSection))
   return {
     event: {
@@ -89,7 +89,7 @@ function sectionAt(tier: number, place: number, direction: number, innerRadius: 
   }
 }
 
-function areaOf(section: Section, index: number): HouseArea {
+function areaOf(section: Section, index: number): InventoryArea {
   const states = Array.from({ length: seatsOfSection }, (_, slot) => stateOf(index, slot))
   const held = states.flatMap((state, slot) => (state === 'h' ? [[String(slot), 'T02'] as const] : []))
   return {

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import type { Browser, Page } from '@playwright/test'
 import { build } from 'vite'
-import type { House, HouseChange } from '#shared/events/contract'
+import type { Inventory, InventoryChange } from '#shared/events/contract'
 import type { Section } from '#shared/halls/venue'
 import type { MapParts } from '../../renderer/testing/map-parts'
 import { launchBrowser } from '../drivers/browser-host'
@@ -105,7 +105,7 @@ async function partsBySize(browser: Browser, ofSizes: readonly number[]) {
   const measured: (MapParts & { seats: number })[] = []
   for (const seats of ofSizes) {
     const parts = await page.evaluate(
-      house => (window as unknown as { measureParts(house: House): MapParts }).measureParts(house),
+      inventory => (window as unknown as { measureParts(inventory: Inventory): MapParts }).measureParts(inventory),
       arenaHouse(seats),
     )
     measured.push({ seats, ...parts })
@@ -115,18 +115,18 @@ async function partsBySize(browser: Browser, ofSizes: readonly number[]) {
 }
 
 async function measureSize(browser: Browser, seats: number, inFull: boolean, say: (line: string) => void) {
-  const house = arenaHouse(seats)
-  await using terminal = await startRecordedTerminal(house)
+  const inventory = arenaHouse(seats)
+  await using terminal = await startRecordedTerminal(inventory)
   const { page, sellableMs } = await openPage(browser, terminal)
-  await goToFreeRow(page, house)
+  await goToFreeRow(page, inventory)
   say(`${seats} seats: on the screen after ${sellableMs.toFixed(0)} ms`)
-  const changes = await tracedChanges(browser, page, terminal, house)
+  const changes = await tracedChanges(browser, page, terminal, inventory)
   const clicked = await tracedClicks(browser, page)
   const answers = await page.evaluate(() => (window as unknown as { answers: number[] }).answers)
   const more = inFull
     ? {
         motion: await tracedMotion(browser, page),
-        longestTaskMs: await flooded(browser, page, terminal, house),
+        longestTaskMs: await flooded(browser, page, terminal, inventory),
       }
     : {}
   await page.context().close()
@@ -188,8 +188,8 @@ async function openPage(browser: Browser, terminal: RecordedTerminal) {
 }
 
 /** Brings the row with most free seats into sight, large enough to be clicked. */
-async function goToFreeRow(page: Page, house: House): Promise<void> {
-  const rows = house.areas.flatMap(({ sectionJson = '', states }) => {
+async function goToFreeRow(page: Page, inventory: Inventory): Promise<void> {
+  const rows = inventory.areas.flatMap(({ sectionJson = '', states }) => {
     const section = JSON.parse(sectionJson) as Section
     return section.rows.map(({ label, seats }) => ({
       section: section.name,
@@ -206,10 +206,10 @@ async function goToFreeRow(page: Page, house: House): Promise<void> {
 }
 
 /** Measures the script time of single changes, alternating between visible and other seats. */
-async function tracedChanges(browser: Browser, page: Page, terminal: RecordedTerminal, house: House) {
+async function tracedChanges(browser: Browser, page: Page, terminal: RecordedTerminal, inventory: Inventory) {
   const play = async (count: number) => {
     for (let n = 0; n < count; n++) {
-      terminal.play(changeOf(house, n))
+      terminal.play(changeOf(inventory, n))
       await page.waitForTimeout(apartMs)
     }
   }
@@ -266,11 +266,11 @@ async function wheel(page: Page, by: number) {
 }
 
 /** The longest task of the page's main thread while a thousand places change in each of five seconds. */
-async function flooded(browser: Browser, page: Page, terminal: RecordedTerminal, house: House) {
+async function flooded(browser: Browser, page: Page, terminal: RecordedTerminal, inventory: Inventory) {
   const trace: Trace = await traced(browser, page, async () => {
     const from = Date.now()
     for (let n = 0; n < 5_000; ) {
-      for (const due = Date.now() - from; n < Math.min(5_000, due); n++) terminal.play(changeOf(house, n))
+      for (const due = Date.now() - from; n < Math.min(5_000, due); n++) terminal.play(changeOf(inventory, n))
       await page.waitForTimeout(5)
     }
   })
@@ -291,11 +291,11 @@ async function bytesASeat(browser: Browser): Promise<number> {
 }
 
 /** The same sequence every time, all over the house: sold, held by another till, and free again. */
-function changeOf(house: House, n: number): HouseChange {
-  const area = house.areas[(n * 37) % house.areas.length]
+function changeOf(inventory: Inventory, n: number): InventoryChange {
+  const area = inventory.areas[(n * 37) % inventory.areas.length]
   const slot = (n * 101) % (area?.area.capacity ?? 1)
   const next = [[slot, 's'] as const, [slot, 'h', 'T02'] as const, [slot, '.'] as const][n % 3]
-  return { slots: { [area?.area.areaId ?? '']: [[...(next ?? [slot, '.'])]] } } as HouseChange
+  return { slots: { [area?.area.areaId ?? '']: [[...(next ?? [slot, '.'])]] } } as InventoryChange
 }
 
 const rest = (page: Page) => page.waitForTimeout(600)

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { type AnyRouter, implement, os as plain } from '@orpc/server'
 import pino from 'pino'
 import { contract } from '#shared/contract/index'
-import type { EventSummary, House, HouseChange } from '#shared/events/contract'
+import type { EventSummary, Inventory, InventoryChange } from '#shared/events/contract'
 import type { Basket } from '#shared/selling/contract'
 import { startBrowserHost } from '../../electron/browser-host'
 import { pageFiles } from '../../electron/hosting/page-files'
@@ -13,20 +13,20 @@ export interface RecordedTerminal extends AsyncDisposable {
   /** The URL that opens the page with the house on the screen. */
   readonly address: string
   /** Sends a change to every page. */
-  play(change: HouseChange): void
+  play(change: InventoryChange): void
 }
 
 const page = join(import.meta.dirname, '..', '..', 'out', 'renderer')
 const eventId = 'arena'
 
-export async function startRecordedTerminal(house: House): Promise<RecordedTerminal> {
+export async function startRecordedTerminal(inventory: Inventory): Promise<RecordedTerminal> {
   const log = pino({ level: 'silent' })
-  const told = new Set<(change: HouseChange) => void>()
+  const told = new Set<(change: InventoryChange) => void>()
   const baskets = new Set<(baskets: Basket[]) => void>()
   let revision = 1
   let open: Basket[] = []
   const rows = new Set<(row: EventSummary) => void>()
-  const play = (change: HouseChange) => {
+  const play = (change: InventoryChange) => {
     revision++
     for (const tell of told) tell(change)
     // Like a real terminal, also updates the event's row in the list.
@@ -35,9 +35,9 @@ export async function startRecordedTerminal(house: House): Promise<RecordedTermi
   }
   const os = implement(contract)
   const user = { username: 'cashier', name: 'Cashier', role: 'cashier' as const }
-  const seats = house.areas.reduce((sum, { area }) => sum + area.capacity, 0)
+  const seats = inventory.areas.reduce((sum, { area }) => sum + area.capacity, 0)
   const summary = {
-    ...house.event,
+    ...inventory.event,
     capacity: seats,
     left: seats,
     sold: 0,
@@ -79,8 +79,8 @@ export async function startRecordedTerminal(house: House): Promise<RecordedTermi
           value: { changed: [row], removed: [] },
         }))
       }),
-      house: os.events.house.handler(async function* ({ signal }) {
-        yield snapshot(house)
+      house: os.events.inventory.handler(async function* ({ signal }) {
+        yield snapshot(inventory)
         yield* following(told, signal, value => ({ kind: 'change' as const, revision, value }))
       }),
     },
@@ -95,7 +95,7 @@ export async function startRecordedTerminal(house: House): Promise<RecordedTermi
       }),
       hold: os.selling.hold.handler(({ input }) => {
         const [before] = open
-        const lines = input.wanted.flatMap(want => (want.pick === 'slot' ? [lineOf(house, want)] : []))
+        const lines = input.wanted.flatMap(want => (want.pick === 'slot' ? [lineOf(inventory, want)] : []))
         const all = [...(before?.lines ?? []), ...lines]
         const basket: Basket = {
           basketId: input.basketId,
@@ -177,10 +177,10 @@ async function* following<T, M>(
 }
 
 function lineOf(
-  house: House,
+  inventory: Inventory,
   want: { areaId: string; slot: number; ticketType: string; priceType: string },
 ): Basket['lines'][number] {
-  const { event, ticketTypes } = house
+  const { event, ticketTypes } = inventory
   const type = ticketTypes.find(own => own.type === want.ticketType)
   const price = type?.prices.find(own => own.priceType === want.priceType)
   return {

@@ -57,7 +57,7 @@ it('names the terminal that shows something else than the cluster has, and the o
   })
 
   line.stall('requests', 'answers')
-  const hall = south.replica.state.houses.get(smallHouse.eventId)?.areas.get(smallHouse.hall.areaId)
+  const hall = south.replica.state.inventories.get(smallHouse.eventId)?.areas.get(smallHouse.hall.areaId)
   if (!hall) throw new Error('there is no hall')
   setSlot(hall.claims, 4, slotState.free)
   expect(await look()).toEqual({

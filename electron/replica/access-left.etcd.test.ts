@@ -21,7 +21,7 @@ it('says when only wheelchair places are left', async () => {
     const wanted = [{ pick: 'slot' as const, eventId, areaId, slot, ticketType, priceType: 'adult' }]
     await till.selling.hold(till.seller, { ...newSale(), wanted })
     await till.caughtUp()
-    const { left, isOnlyAccessLeft } = eventRow(till.replica.state.houses.get(eventId)) ?? {}
+    const { left, isOnlyAccessLeft } = eventRow(till.replica.state.inventories.get(eventId)) ?? {}
     seen.push([left, isOnlyAccessLeft])
   }
   expect(seen).toEqual([

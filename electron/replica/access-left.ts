@@ -3,7 +3,7 @@ import { isForAnybody } from '#shared/halls/seating-blocks'
 import type { Seat, Section } from '#shared/halls/venue'
 import { slotState } from '#shared/selling/occupancy'
 import { shownState } from './shown-slots'
-import type { HouseState } from './state'
+import type { EventInventory } from './state'
 
 const bySection = new WeakMap<Section, Seat[]>()
 
@@ -15,7 +15,7 @@ function accessSeats(section: Section): Seat[] {
 }
 
 /** Whether the `left` places of a house are all wheelchair places and companions' seats. */
-export function isOnlyAccessLeft({ areas, ticketTypes }: HouseState, left: number): boolean {
+export function isOnlyAccessLeft({ areas, ticketTypes }: EventInventory, left: number): boolean {
   let all = 0
   for (const { section } of areas.values()) all += section ? accessSeats(section).length : 0
   if (left === 0 || left > all) return false

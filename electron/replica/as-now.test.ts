@@ -12,7 +12,7 @@ const startsOf = (lines: readonly TicketLine[] = []) => lines.map(({ eventStart 
 it('moves only the tickets that were neither refunded nor exchanged to a new date', () => {
   const state = emptyState()
   const event = { value: { name: 'Gala', start: postponedTo } as Event, modRevision: 1 }
-  state.houses.set('gala', { event, areas: new Map(), ticketTypes: new Map() })
+  state.inventories.set('gala', { event, areas: new Map(), ticketTypes: new Map() })
   const order = {
     status: 'sold',
     lines: [line(0), line(1)],

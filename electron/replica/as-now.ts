@@ -11,12 +11,12 @@ type WithTickets = { lines: readonly TicketLine[] } & Partial<
  * start that it was sold for. For display, never for storing.
  */
 export function withEventsNow<Owner extends WithTickets>(
-  { houses }: Pick<ReplicaState, 'houses'>,
+  { inventories }: Pick<ReplicaState, 'inventories'>,
   owner: Owner,
 ): Owner {
   const { lines, status, refunds = [], cancelled, exchanges } = owner
   const now = (line: TicketLine, isGivenBack: boolean) => {
-    const { name = line.eventName, start = line.eventStart } = houses.get(line.eventId)?.event?.value ?? {}
+    const { name = line.eventName, start = line.eventStart } = inventories.get(line.eventId)?.event?.value ?? {}
     const eventStart = isGivenBack ? line.eventStart : start
     const hasChanged = name !== line.eventName || eventStart !== line.eventStart
     return hasChanged ? { ...line, eventName: name, eventStart } : line

@@ -2,9 +2,9 @@ import type { StoredShown } from '../keyspace'
 import type { ReplicaState } from './state'
 
 /** The start of the latest event that is unloaded. */
-export function unloadedUntil({ houses }: ReplicaState): string | undefined {
+export function unloadedUntil({ inventories }: ReplicaState): string | undefined {
   let latestMs = Number.NEGATIVE_INFINITY
-  for (const { unloaded, event } of houses.values())
+  for (const { unloaded, event } of inventories.values())
     if (unloaded && event) latestMs = Math.max(latestMs, Date.parse(event.value.start))
   return Number.isFinite(latestMs) ? new Date(latestMs).toISOString() : undefined
 }
@@ -13,8 +13,8 @@ export function unloadedUntil({ houses }: ReplicaState): string | undefined {
 export function takenIn(state: ReplicaState): StoredShown['taken'] {
   const taken: StoredShown['taken'] = {}
   const returning = [...state.returning.values()]
-  for (const [eventId, house] of state.houses)
-    for (const [areaId, { claims }] of house.unloaded ? [] : house.areas) {
+  for (const [eventId, inventory] of state.inventories)
+    for (const [areaId, { claims }] of inventory.unloaded ? [] : inventory.areas) {
       const { held, reserved, sold } = claims.counts
       // A proof counts claims, and a place on its way back to its block has none.
       const blocked =

@@ -11,7 +11,7 @@ export function placeIn(
 ): EventPlace {
   const { eventId = '', venueId = '', location } = event
   // Seats that belong to no hall's plan are the house's too.
-  const hasSeats = [...(state.houses.get(eventId)?.areas.values() ?? [])].some(({ section }) => section)
+  const hasSeats = [...(state.inventories.get(eventId)?.areas.values() ?? [])].some(({ section }) => section)
   return placeOf(event, {
     house: state.venues.get(venueId)?.value ?? venueOf(state),
     hallNames: hasSeats ? [location] : [...state.halls.values()].map(({ value }) => value.name),

@@ -23,12 +23,12 @@ export function readNext(
 ): Part[] {
   const isShelved = shelvedIn(state, nowMs)
   const loaded: string[] = []
-  for (const [eventId, house] of state.houses)
-    if (isShelved(house.event?.value) && !staysLoaded(eventId)) house.unloaded = true
+  for (const [eventId, inventory] of state.inventories)
+    if (isShelved(inventory.event?.value) && !staysLoaded(eventId)) inventory.unloaded = true
     else loaded.push(eventId)
 
   const instead = new Map<string, Part[]>(readFirst.map(prefix => [prefix, []]))
-  if (loaded.length < state.houses.size)
+  if (loaded.length < state.inventories.size)
     for (const kind of shelvedKinds)
       instead.set(
         kind.prefix(),

@@ -34,10 +34,10 @@ export const audienceRulesOf = (state: Settings): AudienceRules =>
   settingOf(state, 'audience') ?? usualAudienceRules
 
 /** The currency of new events and shifts: the one in the settings, else that of an event. */
-export function houseCurrency(state: Pick<ReplicaState, 'settings' | 'houses'>): string {
+export function houseCurrency(state: Pick<ReplicaState, 'settings' | 'inventories'>): string {
   const set = settingOf(state, 'venue')?.currency
   if (set) return set
-  for (const { event } of state.houses.values()) if (event) return event.value.currency
+  for (const { event } of state.inventories.values()) if (event) return event.value.currency
   return 'EUR'
 }
 

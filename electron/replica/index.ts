@@ -1,17 +1,17 @@
 import type { UnreadableValue } from '#shared/cluster/keyspace-contract'
-import type { EventSummary, House, HouseChange } from '#shared/events/contract'
+import type { EventSummary, Inventory, InventoryChange } from '#shared/events/contract'
 import { type Change, ClusterFailure, type Connection } from '../cluster/model'
 import { type Mirror, type MirrorState, mirror, type Picture } from '../cluster/watch'
 import type { Log } from '../logging/log'
 import { keepBasketEnds } from './basket-ends'
 import { Feed } from './feed'
 import { readFirst, readNext } from './first-reading'
-import { beginLoading, houseOf } from './kept-houses'
+import { beginLoading, inventoryOf } from './kept-houses'
 import { createOpening } from './opening'
 import { apply } from './projections'
 import { createEventSearch, type EventQuery } from './search'
 import { emptyState, nothingTouched, type ReplicaState, type Touched } from './state'
-import { houseChange, houseView, listedEvent, summarise } from './views'
+import { inventoryChange, inventoryView, listedEvent, summarise } from './views'
 
 export { withEventsNow } from './as-now'
 export { takenIn, unloadedUntil } from './counts'
@@ -36,13 +36,13 @@ export { type NeededFree, type PlaceFound, placeAt, rivalsOf, typesSelling } fro
 export { planOf, sectionOf, stagesOf } from './seating'
 export { loadedEvents, type Shelf, shelvedBy } from './shelf'
 export { rivalSlots, shownState, shownText } from './shown-slots'
-export type { AreaState, BasketEndDetail, HouseState, ReplicaState, Touched, Versioned } from './state'
+export type { AreaState, BasketEndDetail, EventInventory, ReplicaState, Touched, Versioned } from './state'
 export { keptOf } from './state'
 export { type Told, toldState } from './told-state'
 export { capacityOf, eventRow, listedEvent, summarise, venueOf } from './views'
 
 /** How long a house nobody looks at is kept up to date, so that a page coming back resumes. */
-const quietHouseMs = 60_000
+const idleInventoryMs = 60_000
 /** A watch brings a revision in milliseconds, and a lost one is open again within seconds. */
 const reachedWithinMs = 10_000
 
@@ -62,7 +62,7 @@ export interface Replica {
   /** Whether an event is being loaded, so that the state may lack its reservations. */
   isOpening(): boolean
   /** The live house of an event that is loaded, or undefined when there is no such event. */
-  house(eventId: string): Feed<House, HouseChange> | undefined
+  inventory(eventId: string): Feed<Inventory, InventoryChange> | undefined
   /** `why`: the matching words of each event, if the list does not show them. */
   search(query: EventQuery): { eventIds: string[]; why: Record<string, string> }
   /** Called after every batch of changes, and after every new picture. @returns how to stop it. */
@@ -85,7 +85,7 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
   let watching: MirrorState | undefined
   const listeners = new Set<(touched: Touched, revision: number) => void>()
   const search = createEventSearch()
-  const houses = new Map<string, Feed<House, HouseChange>>()
+  const inventories = new Map<string, Feed<Inventory, InventoryChange>>()
   const askedAt = new Map<string, number>()
   let firstPicture = () => {}
   const ready = new Promise<void>(resolve => {
@@ -93,7 +93,7 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
   })
 
   const at = <T>(value: T) => ({ epoch, revision: state.revision, value })
-  const rows = () => [...state.houses.values()].flatMap(house => summarise(house, now()) ?? [])
+  const rows = () => [...state.inventories.values()].flatMap(inventory => summarise(inventory, now()) ?? [])
   const events = new Feed<{ events: EventSummary[] }, { changed: EventSummary[]; removed: string[] }>(() =>
     at({ events: rows() }),
   )
@@ -127,10 +127,10 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
     state = next
     epoch = clusterId
     search.clear()
-    for (const [eventId, house] of state.houses) if (!house.unloaded) search.update(eventId, house)
+    for (const [eventId, inventory] of state.inventories) if (!inventory.unloaded) search.update(eventId, inventory)
     events.startOver()
     unreadable.startOver()
-    for (const [eventId, feed] of houses) restartHouse(eventId, feed)
+    for (const [eventId, feed] of inventories) restartInventory(eventId, feed)
     firstPicture()
     for (const listener of listeners) listener(touched, state.revision)
   }
@@ -141,10 +141,10 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
     state.revision = revision
     opening.follow(touched)
     publishRows(touched, revision)
-    for (const [eventId, feed] of houses) {
-      if (touched.rebuilt.has(eventId)) restartHouse(eventId, feed)
+    for (const [eventId, feed] of inventories) {
+      if (touched.rebuilt.has(eventId)) restartInventory(eventId, feed)
       else {
-        const change = houseChange(state, eventId, touched)
+        const change = inventoryChange(state, eventId, touched)
         if (change) feed.publish(revision, change)
       }
     }
@@ -155,17 +155,17 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
   const takeOpened = (eventId: string, changes: Iterable<Change>) => {
     const { revision } = state
     const touched = nothingTouched()
-    beginLoading(houseOf(state, eventId))
+    beginLoading(inventoryOf(state, eventId))
     for (const change of changes) apply(state, change, touched)
     state.revision = revision
     touched.slots.clear()
     // The list of events changes only if the event has come back into it.
-    if (listedEvent(state.houses.get(eventId), now())) {
-      search.update(eventId, state.houses.get(eventId))
+    if (listedEvent(state.inventories.get(eventId), now())) {
+      search.update(eventId, state.inventories.get(eventId))
       events.startOver()
     }
     if (touched.unreadable) unreadable.startOver()
-    houses.get(eventId)?.startOver()
+    inventories.get(eventId)?.startOver()
     for (const listener of listeners) listener(touched, revision)
   }
 
@@ -176,9 +176,9 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
     const changed: EventSummary[] = []
     const removed: string[] = []
     for (const eventId of touched.events) {
-      const house = state.houses.get(eventId)
-      if (touched.edited.has(eventId)) search.update(eventId, house)
-      const row = summarise(house, now())
+      const inventory = state.inventories.get(eventId)
+      if (touched.edited.has(eventId)) search.update(eventId, inventory)
+      const row = summarise(inventory, now())
       if (row) changed.push(row)
       else removed.push(eventId)
     }
@@ -186,14 +186,14 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
   }
 
   /** An event that is gone has no house to show; its feed goes quiet and the list says that it was removed. */
-  const restartHouse = (eventId: string, feed: Feed<House, HouseChange>) => {
-    if (houseView(state, eventId)) feed.startOver()
+  const restartInventory = (eventId: string, feed: Feed<Inventory, InventoryChange>) => {
+    if (inventoryView(state, eventId)) feed.startOver()
   }
 
-  const forgetQuietHouses = () => {
-    for (const [eventId, feed] of houses) {
-      if (feed.readerCount > 0 || now() - (askedAt.get(eventId) ?? 0) < quietHouseMs) continue
-      houses.delete(eventId)
+  const forgetIdleInventories = () => {
+    for (const [eventId, feed] of inventories) {
+      if (feed.readerCount > 0 || now() - (askedAt.get(eventId) ?? 0) < idleInventoryMs) continue
+      inventories.delete(eventId)
       askedAt.delete(eventId)
     }
   }
@@ -225,22 +225,22 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
     unreadable,
     open: opening.open,
     isOpening: opening.isBusy,
-    house(eventId) {
+    inventory(eventId) {
       askedAt.set(eventId, now())
-      const known = houses.get(eventId)
+      const known = inventories.get(eventId)
       if (known) return known
-      const first = houseView(state, eventId)
+      const first = inventoryView(state, eventId)
       if (!first) return undefined
-      forgetQuietHouses()
-      const feed = new Feed<House, HouseChange>(() => at(houseView(state, eventId) ?? first))
-      houses.set(eventId, feed)
+      forgetIdleInventories()
+      const feed = new Feed<Inventory, InventoryChange>(() => at(inventoryView(state, eventId) ?? first))
+      inventories.set(eventId, feed)
       return feed
     },
     search(query) {
       const eventIds = search.find(
         state,
         query,
-        eventId => summarise(state.houses.get(eventId), now())?.left ?? 0,
+        eventId => summarise(state.inventories.get(eventId), now())?.left ?? 0,
         now(),
       )
       return { eventIds, why: search.why(state, query.text, eventIds) }

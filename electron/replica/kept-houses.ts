@@ -1,19 +1,19 @@
 import { emptyClaims, growTo } from './packed-claims'
-import type { AreaState, HouseState, ReplicaState } from './state'
+import type { AreaState, EventInventory, ReplicaState } from './state'
 
 /* The replica keeps a house or an area from the first key that names it until the last one is gone. */
 
-export function houseOf(state: ReplicaState, eventId: string): HouseState {
-  let house = state.houses.get(eventId)
-  if (!house) {
-    house = { event: undefined, areas: new Map(), ticketTypes: new Map() }
-    state.houses.set(eventId, house)
+export function inventoryOf(state: ReplicaState, eventId: string): EventInventory {
+  let inventory = state.inventories.get(eventId)
+  if (!inventory) {
+    inventory = { event: undefined, areas: new Map(), ticketTypes: new Map() }
+    state.inventories.set(eventId, inventory)
   }
-  return house
+  return inventory
 }
 
 export function areaOf(state: ReplicaState, eventId: string, areaId: string): AreaState {
-  const { areas, unloaded } = houseOf(state, eventId)
+  const { areas, unloaded } = inventoryOf(state, eventId)
   let kept = areas.get(areaId)
   if (!kept) {
     kept = unloaded ? new UnloadedArea() : { area: undefined, claims: emptyClaims() }
@@ -30,25 +30,25 @@ class UnloadedArea implements AreaState {
 }
 
 /** Gives the areas of an unloaded house room for the claims that are about to be applied. */
-export function beginLoading(house: HouseState): void {
-  house.unloaded = false
-  for (const [areaId, { area, section }] of house.areas) {
+export function beginLoading(inventory: EventInventory): void {
+  inventory.unloaded = false
+  for (const [areaId, { area, section }] of inventory.areas) {
     const claims = emptyClaims()
     growTo(claims, area?.value.capacity ?? 0)
-    house.areas.set(areaId, { area, section, claims })
+    inventory.areas.set(areaId, { area, section, claims })
   }
 }
 
 /** Claims can outlast their area: a move to another plan removes the area first, and then moves its guests. */
 export function forgetAreaWhenEmpty(state: ReplicaState, eventId: string, areaId: string): void {
-  const [house, kept] = [houseOf(state, eventId), areaOf(state, eventId, areaId)]
-  if (kept.area || (!house.unloaded && Object.values(kept.claims.counts).some(count => count > 0))) return
-  house.areas.delete(areaId)
+  const [inventory, kept] = [inventoryOf(state, eventId), areaOf(state, eventId, areaId)]
+  if (kept.area || (!inventory.unloaded && Object.values(kept.claims.counts).some(count => count > 0))) return
+  inventory.areas.delete(areaId)
   forgetWhenEmpty(state, eventId)
 }
 
 export function forgetWhenEmpty(state: ReplicaState, eventId: string): void {
-  const house = state.houses.get(eventId)
-  if (house && !house.unloaded && !house.event && house.areas.size === 0 && house.ticketTypes.size === 0)
-    state.houses.delete(eventId)
+  const inventory = state.inventories.get(eventId)
+  if (inventory && !inventory.unloaded && !inventory.event && inventory.areas.size === 0 && inventory.ticketTypes.size === 0)
+    state.inventories.delete(eventId)
 }

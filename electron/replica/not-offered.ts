@@ -2,10 +2,10 @@ import { isSoldBy } from '#shared/events/sold-by'
 import type { Section } from '#shared/halls/venue'
 import { slotState } from '#shared/selling/occupancy'
 import { shownState } from './shown-slots'
-import type { AreaState, HouseState } from './state'
+import type { AreaState, EventInventory } from './state'
 
 /** How many free places of an area no ticket type sells. */
-export function notOffered({ ticketTypes }: HouseState, kept: AreaState): number {
+export function notOffered({ ticketTypes }: EventInventory, kept: AreaState): number {
   const area = kept.area?.value
   if (!area) return 0
   const isOffered = (zone?: string) => {

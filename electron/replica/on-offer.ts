@@ -3,28 +3,28 @@ import { lowestFullMinor } from '#shared/events/outsider-prices'
 import { canBeTaken, slotState } from '#shared/selling/occupancy'
 import { freeStanding, slotsByZone } from './not-offered'
 import { shownState } from './shown-slots'
-import type { HouseState, ReplicaState } from './state'
+import type { EventInventory, ReplicaState } from './state'
 import { venueOf } from './views'
 
-const seatsIn = ({ areas }: HouseState, zones: readonly string[]) =>
+const seatsIn = ({ areas }: EventInventory, zones: readonly string[]) =>
   [...areas.values()].flatMap(kept =>
     zones.map(zone => ({ kept, slots: (kept.section && slotsByZone(kept.section).get(zone)) ?? [] })),
   )
 
 /** A ticket type's free places. A wheelchair place that stands instead of seats counts only where no seat is free. */
-export function placesLeftOf(house: HouseState, { sells }: TicketType): number {
-  if (sells.by === 'area') return freeStanding(house.areas.get(sells.areaId))
-  const states = seatsIn(house, sells.zones).flatMap(({ kept, slots }) =>
+export function placesLeftOf(inventory: EventInventory, { sells }: TicketType): number {
+  if (sells.by === 'area') return freeStanding(inventory.areas.get(sells.areaId))
+  const states = seatsIn(inventory, sells.zones).flatMap(({ kept, slots }) =>
     slots.map(slot => shownState(kept, slot)).filter(canBeTaken),
   )
   return states.filter(state => state === slotState.free).length || states.length
 }
 
 /** It stops at the first free place, so a list of the whole programme stays cheap. */
-export const hasFreePlace = (house: HouseState, type: TicketType): boolean =>
+export const hasFreePlace = (inventory: EventInventory, type: TicketType): boolean =>
   type.sells.by === 'area'
-    ? placesLeftOf(house, type) > 0
-    : seatsIn(house, type.sells.zones).some(({ kept, slots }) =>
+    ? placesLeftOf(inventory, type) > 0
+    : seatsIn(inventory, type.sells.zones).some(({ kept, slots }) =>
         slots.some(slot => canBeTaken(shownState(kept, slot))),
       )
 
@@ -33,14 +33,14 @@ export const hasFreePlace = (house: HouseState, type: TicketType): boolean =>
  * whose sale is still to open.
  */
 export function priceFromMinor(state: ReplicaState, eventId: string, nowMs: number): number | undefined {
-  const house = state.houses.get(eventId)
-  const event = house?.event?.value
-  if (!house || !event) return undefined
+  const inventory = state.inventories.get(eventId)
+  const event = inventory?.event?.value
+  if (!inventory || !event) return undefined
   const timeZone = venueOf(state)?.timeZone
-  const types = [...house.ticketTypes.values()].map(({ value }) => value)
+  const types = [...inventory.ticketTypes.values()].map(({ value }) => value)
   const lowest = (why?: 'not-yet') =>
     lowestFullMinor(
-      types.filter(type => whyNotOnSale(event, type, nowMs, timeZone) === why && hasFreePlace(house, type)),
+      types.filter(type => whyNotOnSale(event, type, nowMs, timeZone) === why && hasFreePlace(inventory, type)),
     )
   return lowest() ?? lowest('not-yet')
 }

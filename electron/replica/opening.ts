@@ -23,7 +23,7 @@ export function createOpening({ connection, state, now, onRead }: OpeningOptions
   /** The events that are being read, with the changes that the watch has brought meanwhile. */
   const reading = new Map<string, { meanwhile: Change[]; done: Promise<void> }>()
   let isClosed = false
-  const isUnloaded = (eventId: string) => state().houses.get(eventId)?.unloaded === true
+  const isUnloaded = (eventId: string) => state().inventories.get(eventId)?.unloaded === true
 
   /** A read is at least as new as the replica. Where it is newer, the watch repeats changes, and ends at the same state. */
   async function read(eventId: string, meanwhile: readonly Change[]): Promise<void> {
@@ -69,7 +69,7 @@ export function createOpening({ connection, state, now, onRead }: OpeningOptions
   return {
     /** Whether a new picture must load the event, because somebody may be using it. */
     isInUse: (eventId: string) =>
-      opened.has(eventId) || (state().houses.has(eventId) && !isUnloaded(eventId)),
+      opened.has(eventId) || (state().inventories.has(eventId) && !isUnloaded(eventId)),
     open,
     /** Whether an event is waiting to be loaded. */
     isBusy: () => [...opened].some(isUnloaded),
@@ -84,10 +84,10 @@ export function createOpening({ connection, state, now, onRead }: OpeningOptions
     /** Loads the events that these changes have taken off the shelf. */
     follow({ kinds, edited }: Touched): void {
       if (!kinds.has('config') && edited.size === 0) return
-      const { houses } = state()
+      const { inventories } = state()
       const isShelved = shelvedIn(state(), now())
-      const eventIds = [...(kinds.has('config') ? houses.keys() : edited)]
-      openSoon(eventIds.filter(id => isUnloaded(id) && !isShelved(houses.get(id)?.event?.value)))
+      const eventIds = [...(kinds.has('config') ? inventories.keys() : edited)]
+      openSoon(eventIds.filter(id => isUnloaded(id) && !isShelved(inventories.get(id)?.event?.value)))
     },
     close() {
       isClosed = true

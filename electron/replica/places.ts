@@ -6,7 +6,7 @@ import type { Place } from '#shared/orders/order'
 import type { EndedPlace } from '#shared/selling/rivals'
 import { planOf } from './seating'
 import { rivalSlots } from './shown-slots'
-import type { HouseState, ReplicaState } from './state'
+import type { EventInventory, ReplicaState } from './state'
 
 /** An existing slot. Only a seat has a `zone` and a `kind`. */
 export interface PlaceFound extends Partial<Pick<Seat, 'zone' | 'kind' | 'door' | 'viewNote'>> {
@@ -18,14 +18,14 @@ export interface PlaceFound extends Partial<Pick<Seat, 'zone' | 'kind' | 'door' 
 /** What `slot` of `areaId` is, as this terminal knows the house; undefined when there is no such place. */
 export function placeAt(
   state: ReplicaState,
-  house: HouseState,
+  inventory: EventInventory,
   { areaId, slot }: { areaId: string; slot: number },
 ): PlaceFound | undefined {
-  const kept = house.areas.get(areaId)
+  const kept = inventory.areas.get(areaId)
   const area = kept?.area?.value
   if (!area || slot >= area.capacity) return undefined
   if (area.kind === 'general-admission') {
-    const plan = house.event && planOf(state, house.event.value)
+    const plan = inventory.event && planOf(state, inventory.event.value)
     const door = plan?.standing.find(own => own.areaId === areaId)?.door
     return { area, slot, placeLabel: area.name, door }
   }
@@ -37,10 +37,10 @@ export function placeAt(
 
 /** The ticket types that sell a place, by rank. */
 export function typesSelling(state: ReplicaState, place: Place): TicketType[] {
-  const house = state.houses.get(place.eventId)
-  const found = house && placeAt(state, house, place)
+  const inventory = state.inventories.get(place.eventId)
+  const found = inventory && placeAt(state, inventory, place)
   if (!found) return []
-  const types = [...house.ticketTypes.values()].map(({ value }) => value)
+  const types = [...inventory.ticketTypes.values()].map(({ value }) => value)
   return types.filter(type => isSoldBy(type, found)).sort((a, b) => a.rank - b.rank)
 }
 
@@ -53,14 +53,14 @@ export type NeededFree = Pick<Place, 'eventId' | 'areaId' | 'slot'> & {
 /** The rivals of a place. A transaction that claims the place must compare that they have no claim. */
 export function rivalsOf(state: ReplicaState, place: Omit<NeededFree, 'ends'>): NeededFree[] {
   const { eventId, areaId, slot, placeLabel } = place
-  const house = state.houses.get(eventId)
-  const kept = house?.areas.get(areaId)
-  if (!house || !kept) return []
+  const inventory = state.inventories.get(eventId)
+  const kept = inventory?.areas.get(areaId)
+  if (!inventory || !kept) return []
   return rivalSlots(kept, slot).map(rival => ({
     eventId,
     areaId,
     slot: rival,
-    placeLabel: placeAt(state, house, { areaId, slot: rival })?.placeLabel ?? '',
+    placeLabel: placeAt(state, inventory, { areaId, slot: rival })?.placeLabel ?? '',
     ends: { slot, placeLabel },
   }))
 }

@@ -18,7 +18,7 @@ import {
 } from '../keyspace'
 import { noteBasketEnd, noteMovedFrom } from './basket-ends'
 import { noteClaim, noteOrder } from './ends'
-import { areaOf, forgetAreaWhenEmpty, forgetWhenEmpty, houseOf } from './kept-houses'
+import { areaOf, forgetAreaWhenEmpty, forgetWhenEmpty, inventoryOf } from './kept-houses'
 import { growTo, setSlot } from './packed-claims'
 import { planOf, sectionOf } from './seating'
 import type { ReplicaState, Touched } from './state'
@@ -122,8 +122,8 @@ const projections: Partial<Record<string, Projection>> = {
     (s, _, key) => ({ map: s.sections, at: key }),
     versioned,
     (state, [venueId, sectionId], touched) => {
-      for (const [eventId, house] of state.houses)
-        for (const kept of house.areas.values()) {
+      for (const [eventId, inventory] of state.inventories)
+        for (const kept of inventory.areas.values()) {
           const area = kept.area?.value
           if (area?.kind !== 'seated' || area.venueId !== venueId || area.sectionId !== sectionId) continue
           kept.section = sectionOf(state, area)
@@ -135,28 +135,28 @@ const projections: Partial<Record<string, Projection>> = {
   [keyspace.plan.name]: record((s, _, key) => ({ map: s.plans, at: key }), versioned, touchHalls),
   [keyspace.event.name]: {
     put(state, [eventId = ''], value, kv, touched) {
-      const house = houseOf(state, eventId)
-      const planNow = () => house.event && planOf(state, house.event.value)
+      const inventory = inventoryOf(state, eventId)
+      const planNow = () => inventory.event && planOf(state, inventory.event.value)
       const before = planNow()
-      house.event = value === undefined ? undefined : versioned(value as never, kv)
+      inventory.event = value === undefined ? undefined : versioned(value as never, kv)
       if (planNow() !== before) touchRebuilt(touched, eventId)
       touchEdited(touched, eventId)
     },
     remove(state, [eventId = ''], _key, touched) {
-      houseOf(state, eventId).event = undefined
+      inventoryOf(state, eventId).event = undefined
       forgetWhenEmpty(state, eventId)
       touchEdited(touched, eventId)
     },
   },
   [keyspace.ticketType.name]: {
     put(state, [eventId = '', type = ''], value, kv, touched) {
-      const { ticketTypes } = houseOf(state, eventId)
+      const { ticketTypes } = inventoryOf(state, eventId)
       if (value === undefined) ticketTypes.delete(type)
       else ticketTypes.set(type, versioned(value as never, kv))
       touchEdited(touched, eventId)
     },
     remove(state, [eventId = '', type = ''], _key, touched) {
-      houseOf(state, eventId).ticketTypes.delete(type)
+      inventoryOf(state, eventId).ticketTypes.delete(type)
       forgetWhenEmpty(state, eventId)
       touchRebuilt(touched, eventId)
     },
@@ -166,7 +166,7 @@ const projections: Partial<Record<string, Projection>> = {
       const kept = areaOf(state, eventId, areaId)
       kept.area = value === undefined ? undefined : versioned(value as never, kv)
       kept.section = kept.area && sectionOf(state, kept.area.value)
-      if (!houseOf(state, eventId).unloaded) growTo(kept.claims, kept.area?.value.capacity ?? 0)
+      if (!inventoryOf(state, eventId).unloaded) growTo(kept.claims, kept.area?.value.capacity ?? 0)
       touchRebuilt(touched, eventId)
     },
     remove(state, [eventId = '', areaId = ''], _key, touched) {
@@ -298,7 +298,7 @@ const projections: Partial<Record<string, Projection>> = {
       touched.welcome = true
       // Every house shows the price types and the kinds of hold.
       if ([keyspace.config.priceTypes.key(), keyspace.config.holds.key()].includes(`config:${name}`))
-        for (const eventId of state.houses.keys()) touched.rebuilt.add(eventId)
+        for (const eventId of state.inventories.keys()) touched.rebuilt.add(eventId)
     },
   ),
 }

@@ -16,7 +16,7 @@ import { keptKinds } from './first-reading'
 import { createReplica } from './index'
 import { apply } from './projections'
 import { emptyState, nothingTouched, type ReplicaState } from './state'
-import { houseView, summarise } from './views'
+import { inventoryView, summarise } from './views'
 
 const { eventId, floor, hall } = smallHouse
 const now = () => Date.now()
@@ -29,9 +29,9 @@ beforeAll(async () => {
 /** Everything the screens could show of a state, in a form that compares. */
 function shown(state: ReplicaState) {
   return {
-    houses: [...state.houses.keys()]
+    houses: [...state.inventories.keys()]
       .sort()
-      .map(id => [id, houseView(state, id), summarise(state.houses.get(id), now())]),
+      .map(id => [id, inventoryView(state, id), summarise(state.inventories.get(id), now())]),
     baskets: [...state.baskets].sort(),
     staff: [...state.staff].sort(),
     settings: [...state.settings].sort(),
@@ -97,7 +97,7 @@ describe('the replica', () => {
     await openSmallHouse(connection)
     const replica = createReplica({ connection, log: quietLog, now })
     await replica.ready
-    const follow = () => replica.house(eventId)?.follow(undefined, undefined)
+    const follow = () => replica.inventory(eventId)?.follow(undefined, undefined)
     const floorOf = async (items: ReturnType<typeof follow>) => {
       const item = (await items?.next())?.value
       if (item?.kind !== 'snapshot') throw new Error('A feed begins with a snapshot')
@@ -122,7 +122,7 @@ describe('the replica', () => {
       expect(await floorOf(follow())).toBe(states)
     }
     expect(states).toBe('.ss.s'.padEnd(200, '.'))
-    expect(summarise(replica.state.houses.get(eventId), now())).toMatchObject({ sold: 3, left: 217 })
+    expect(summarise(replica.state.inventories.get(eventId), now())).toMatchObject({ sold: 3, left: 217 })
     replica.close()
   })
 
@@ -138,10 +138,10 @@ describe('the replica', () => {
     await caughtUp(connection, replica)
     expect([...replica.state.unreadable.keys()].sort()).toEqual([...broken].sort())
     expect(
-      houseView(replica.state, eventId)?.areas.find(({ area }) => area.areaId === floor.areaId)?.states[5],
+      inventoryView(replica.state, eventId)?.areas.find(({ area }) => area.areaId === floor.areaId)?.states[5],
     ).toBe('b')
     // The hall's 20 seats cannot be sold while their ticket type is unreadable.
-    expect(summarise(replica.state.houses.get(eventId), now())?.left).toBe(199)
+    expect(summarise(replica.state.inventories.get(eventId), now())?.left).toBe(199)
     await connection.txn({ compare: [], success: broken.map(remove) })
     await caughtUp(connection, replica)
     expect(replica.state.unreadable.size).toBe(0)

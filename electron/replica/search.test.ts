@@ -21,12 +21,12 @@ function searching(...events: Event[]) {
   const search = createEventSearch()
   const state: ReplicaState = emptyState()
   const put = (value: Event) => {
-    state.houses.set(value.eventId, {
+    state.inventories.set(value.eventId, {
       event: { value, modRevision: 1 },
       areas: new Map(),
       ticketTypes: new Map(),
     })
-    search.update(value.eventId, state.houses.get(value.eventId))
+    search.update(value.eventId, state.inventories.get(value.eventId))
   }
   for (const value of events) put(value)
   const find = (query: object, left = () => 1) =>

@@ -2,7 +2,7 @@ import MiniSearch from 'minisearch'
 import { daysNamed } from '#shared/base/day-words'
 import { answersTo, typedWords, wordsOnwards } from '#shared/base/folded'
 import { isListed } from '#shared/events/event'
-import type { HouseState, ReplicaState } from './state'
+import type { EventInventory, ReplicaState } from './state'
 import { venueOf } from './views'
 
 export interface EventQuery {
@@ -38,9 +38,9 @@ export function createEventSearch() {
     })
   return {
     /** Indexes the event as it is now, or forgets it when it is gone. */
-    update(eventId: string, house: HouseState | undefined): void {
+    update(eventId: string, inventory: EventInventory | undefined): void {
       if (index.has(eventId)) index.discard(eventId)
-      const event = house?.event?.value
+      const event = inventory?.event?.value
       if (!event) return
       const { name, presenter = '', type, location, description } = event
       index.add({ id: eventId, name, presenter, type, location, description })
@@ -56,7 +56,7 @@ export function createEventSearch() {
           const term = typedWords(text).find(
             spelled => !inSight.some(own => spelled.some(word => own.startsWith(word))),
           )
-          const { presenter, location, description } = state.houses.get(id)?.event?.value ?? {}
+          const { presenter, location, description } = state.inventories.get(id)?.event?.value ?? {}
           const parts = [presenter, location, ...(description?.split(/[.,;:!?–\n]+/) ?? [])]
           const words = term && parts.find(part => part && term.some(word => answersTo(word, part)))
           return words ? [[id, words.trim()]] : []
@@ -65,15 +65,15 @@ export function createEventSearch() {
     },
     /** Ids, best match first and namesakes by start; without text, by start. `left` tells how many tickets of an event are left. */
     find(state: ReplicaState, query: EventQuery, left: (eventId: string) => number, nowMs: number): string[] {
-      const starts = (eventId: string) => state.houses.get(eventId)?.event?.value.start ?? ''
+      const starts = (eventId: string) => state.inventories.get(eventId)?.event?.value.start ?? ''
       const byStart = (ids: string[]) => ids.sort((a, b) => (starts(a) + a < starts(b) + b ? -1 : 1))
       const byWords = (text: string) => {
         if (!text.trim())
-          return byStart([...state.houses].flatMap(([id, { unloaded }]) => (unloaded ? [] : id)))
+          return byStart([...state.inventories].flatMap(([id, { unloaded }]) => (unloaded ? [] : id)))
         // The index scores the dates of a run differently once some were edited.
         const runs = new Map<string | undefined, string[]>()
         for (const { id } of search(text)) {
-          const name = state.houses.get(id)?.event?.value.name
+          const name = state.inventories.get(id)?.event?.value.name
           if (!runs.has(name)) runs.set(name, [])
           runs.get(name)?.push(id)
         }
@@ -81,7 +81,7 @@ export function createEventSearch() {
       }
       const days = daysNamed(query.text, nowMs, venueOf(state)?.timeZone ?? 'UTC')
       const isOn = (eventId: string) => {
-        const event = state.houses.get(eventId)?.event?.value
+        const event = state.inventories.get(eventId)?.event?.value
         return event && isListed(event, nowMs) && days?.isOn(event)
       }
       // "Sun" may begin a name as well as a Sunday.
@@ -90,7 +90,7 @@ export function createEventSearch() {
         a !== undefined && a.toLowerCase() === b.toLowerCase()
       const found: string[] = []
       for (const eventId of candidates) {
-        const event = state.houses.get(eventId)?.event?.value
+        const event = state.inventories.get(eventId)?.event?.value
         if (!event || (query.type && !same(query.type, event.type))) continue
         if (query.location && !same(query.location, event.location)) continue
         if (query.withTicketsLeft && left(eventId) === 0) continue

@@ -27,8 +27,8 @@ export function eventOfPlace(key: string): string | undefined {
 }
 
 /** The events whose places the till has. Work that repeats looks at these, so that it does not grow with the years. */
-export function loadedEvents({ houses }: Pick<ReplicaState, 'houses'>): Event[] {
+export function loadedEvents({ inventories }: Pick<ReplicaState, 'inventories'>): Event[] {
   const events: Event[] = []
-  for (const { event, unloaded } of houses.values()) if (event && !unloaded) events.push(event.value)
+  for (const { event, unloaded } of inventories.values()) if (event && !unloaded) events.push(event.value)
   return events
 }

@@ -33,7 +33,7 @@ export interface AreaState {
 }
 
 /** One event with all that is sold for it. `event` may be missing while its areas or claims are already there. */
-export interface HouseState {
+export interface EventInventory {
   event: Versioned<Event> | undefined
   areas: Map<string, AreaState>
   ticketTypes: Map<string, Versioned<TicketType>>
@@ -56,7 +56,7 @@ export interface Reservation {
 /** Everything this terminal shows, as of `revision`. Only `apply` (projections.ts) writes it. */
 export interface ReplicaState {
   revision: number
-  houses: Map<string, HouseState>
+  inventories: Map<string, EventInventory>
   venues: Map<string, Versioned<Venue>>
   /** By key. */
   sections: Map<string, Versioned<Section>>
@@ -117,7 +117,7 @@ export const keptOf = <Value>(
 export function emptyState(): ReplicaState {
   return {
     revision: 0,
-    houses: new Map(),
+    inventories: new Map(),
     venues: new Map(),
     sections: new Map(),
     halls: new Map(),

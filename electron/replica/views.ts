@@ -1,4 +1,4 @@
-import type { EventSummary, House, HouseChange } from '#shared/events/contract'
+import type { EventSummary, Inventory, InventoryChange } from '#shared/events/contract'
 import { type Event, isListed, placeCount, withdrawnOf } from '#shared/events/event'
 import { lowestFullMinor } from '#shared/events/outsider-prices'
 import type { Venue } from '#shared/halls/venue'
@@ -8,28 +8,28 @@ import { notOffered } from './not-offered'
 import { holderOf } from './packed-claims'
 import { planOf, stagesOf } from './seating'
 import { lostToRivals, rivalSlots, shownState, shownText } from './shown-slots'
-import type { HouseState, ReplicaState, Touched } from './state'
+import type { EventInventory, ReplicaState, Touched } from './state'
 
 /** The event, or undefined when it is not to be listed at `nowMs` (draft, archived, long over, unreadable). */
-export function listedEvent(house: HouseState | undefined, nowMs: number): Event | undefined {
-  const event = house?.event?.value
-  if (!event || house.unloaded || event.status === 'draft' || event.status === 'archived') return undefined
+export function listedEvent(inventory: EventInventory | undefined, nowMs: number): Event | undefined {
+  const event = inventory?.event?.value
+  if (!event || inventory.unloaded || event.status === 'draft' || event.status === 'archived') return undefined
   return isListed(event, nowMs) ? event : undefined
 }
 
 /** The row of an event that is listed at `nowMs`. */
-export function summarise(house: HouseState | undefined, nowMs: number): EventSummary | undefined {
-  return listedEvent(house, nowMs) && eventRow(house)
+export function summarise(inventory: EventInventory | undefined, nowMs: number): EventSummary | undefined {
+  return listedEvent(inventory, nowMs) && eventRow(inventory)
 }
 
 /** The row of any event that is loaded, listed or not; undefined if the event is unreadable. */
-export function eventRow(house: HouseState | undefined): EventSummary | undefined {
-  const event = house?.event?.value
-  if (!house || !event) return undefined
+export function eventRow(inventory: EventInventory | undefined): EventSummary | undefined {
+  const event = inventory?.event?.value
+  if (!inventory || !event) return undefined
   // This runs for every sale, so the fields are written out: spreads would take a hundred times as long.
   const { eventId, name, presenter, type, location, start, end, salesUntil, status, currency } = event
-  const { capacity, sold, reserved, held, blocked, unsellable } = occupancy(house)
-  const fromMinor = lowestFullMinor(sortedTypes(house)) || undefined
+  const { capacity, sold, reserved, held, blocked, unsellable } = occupancy(inventory)
+  const fromMinor = lowestFullMinor(sortedTypes(inventory)) || undefined
   const left = Math.max(0, capacity - sold - reserved - held - blocked - unsellable)
   return {
     eventId,
@@ -48,7 +48,7 @@ export function eventRow(house: HouseState | undefined): EventSummary | undefine
     fromMinor,
     capacity,
     left,
-    isOnlyAccessLeft: isOnlyAccessLeft(house, left) || undefined,
+    isOnlyAccessLeft: isOnlyAccessLeft(inventory, left) || undefined,
     sold,
     reserved: reserved || undefined,
     held,
@@ -57,14 +57,14 @@ export function eventRow(house: HouseState | undefined): EventSummary | undefine
 }
 
 /** How many places an event has. It need not be loaded. */
-export const capacityOf = (house: HouseState | undefined): number =>
-  [...(house?.areas.values() ?? [])].reduce((sum, { area }) => sum + (area ? placeCount(area.value) : 0), 0)
+export const capacityOf = (inventory: EventInventory | undefined): number =>
+  [...(inventory?.areas.values() ?? [])].reduce((sum, { area }) => sum + (area ? placeCount(area.value) : 0), 0)
 
-function occupancy(house: HouseState) {
+function occupancy(inventory: EventInventory) {
   const total = { capacity: 0, sold: 0, reserved: 0, held: 0, blocked: 0, unsellable: 0 }
-  for (const kept of house.areas.values()) {
+  for (const kept of inventory.areas.values()) {
     const { area, claims } = kept
-    total.unsellable += lostToRivals(kept) + notOffered(house, kept)
+    total.unsellable += lostToRivals(kept) + notOffered(inventory, kept)
     total.capacity += area ? placeCount(area.value) : 0
     total.sold += claims.counts.sold
     total.reserved += claims.counts.reserved
@@ -75,13 +75,13 @@ function occupancy(house: HouseState) {
 }
 
 /** One event's house with all its seats, or undefined when there is no such event. */
-export function houseView(state: ReplicaState, eventId: string): House | undefined {
-  const house = state.houses.get(eventId)
-  const event = house?.event?.value
-  if (!house || !event) return undefined
-  const areas: House['areas'] = []
+export function inventoryView(state: ReplicaState, eventId: string): Inventory | undefined {
+  const inventory = state.inventories.get(eventId)
+  const event = inventory?.event?.value
+  if (!inventory || !event) return undefined
+  const areas: Inventory['areas'] = []
   const stageIds = new Set<string>()
-  for (const kept of house.areas.values()) {
+  for (const kept of inventory.areas.values()) {
     const { area, claims, section } = kept
     if (!area) continue
     if (section?.stageId) stageIds.add(section.stageId)
@@ -105,27 +105,27 @@ export function houseView(state: ReplicaState, eventId: string): House | undefin
     stages,
     ...drawn,
     areas,
-    ticketTypes: sortedTypes(house),
+    ticketTypes: sortedTypes(inventory),
     ...(holdRules && { holdRules }),
     ...(priceTypes && { priceTypes }),
   }
 }
 
 /** The change to send to the screens that show this house; undefined if `touched` does not affect it. */
-export function houseChange(state: ReplicaState, eventId: string, touched: Touched): HouseChange | undefined {
-  const house = state.houses.get(eventId)
+export function inventoryChange(state: ReplicaState, eventId: string, touched: Touched): InventoryChange | undefined {
+  const inventory = state.inventories.get(eventId)
   const slots = touched.slots.get(eventId)
   const edited = touched.edited.has(eventId)
-  if (!house || (!slots && !edited)) return undefined
-  const change: HouseChange = {}
+  if (!inventory || (!slots && !edited)) return undefined
+  const change: InventoryChange = {}
   if (edited) {
-    change.event = house.event?.value
-    change.ticketTypes = sortedTypes(house)
+    change.event = inventory.event?.value
+    change.ticketTypes = sortedTypes(inventory)
   }
   if (slots) {
     change.slots = {}
     for (const [areaId, numbers] of slots) {
-      const kept = house.areas.get(areaId)
+      const kept = inventory.areas.get(areaId)
       if (!kept) continue
       const withRivals = new Set([...numbers].flatMap(slot => [slot, ...rivalSlots(kept, slot)]))
       change.slots[areaId] = [...withRivals].map(slot => {
@@ -144,8 +144,8 @@ export function venueOf(state: ReplicaState): Venue | undefined {
   return (named ?? [...state.venues.values()][0])?.value
 }
 
-function sortedTypes(house: HouseState) {
-  return [...house.ticketTypes.values()]
+function sortedTypes(inventory: EventInventory) {
+  return [...inventory.ticketTypes.values()]
     .map(type => type.value)
     .sort((a, b) => a.rank - b.rank || (a.type < b.type ? -1 : 1))
 }

@@ -35,7 +35,7 @@ const unprompted: readonly string[] = [
   'welcome',
   'rejoin',
   'events',
-  'house',
+  'inventory',
   'visit',
   'inbox',
 ] satisfies Name[]

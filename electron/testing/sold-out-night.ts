@@ -60,7 +60,7 @@ export function soldOutNight(take: (till: TestTerminal) => void) {
     night.meanwhile = undefined
     till = await start('T01', { connection: (...given) => interrupted(house.cluster.connection(...given)) })
     take(till)
-    night.startMs = Date.parse(till.replica.state.houses.get(eventId)?.event?.value.start ?? '')
+    night.startMs = Date.parse(till.replica.state.inventories.get(eventId)?.event?.value.start ?? '')
     night.hallOrderId = (await sellSeats(till, ...Array(20).keys())).orderId
     night.floorOrderId = (await sellStanding(till, 30)).order.orderId
   })

@@ -68,7 +68,7 @@ export function answersIn(state: State): Record<string, unknown> {
     'codes.giftsOwed': {
       owedMinor: { [basket.currency]: answers['codes.gifts'].gifts[0]?.balanceMinor ?? 0 },
     },
-    'events.house': ({ eventId }: { eventId: string }) =>
+    'events.inventory': ({ eventId }: { eventId: string }) =>
       eventId === standing.value.event.eventId ? standing : seated,
     'orders.view': ({ orderId }: { orderId: string }) => {
       const view = answers['orders.view']

@@ -17,11 +17,11 @@ const snapshot = async <Item extends { kind: string }>(feed: Promise<AsyncIterab
 /** @param till signed in as an admin */
 export async function record(till: TerminalClient) {
   const events = await snapshot(till.events.feed({}))
-  const houseOf = (name: string) =>
+  const inventoryOf = (name: string) =>
     snapshot(
-      till.events.house({ eventId: events.value.events.find(event => event.name === name)?.eventId ?? '' }),
+      till.events.inventory({ eventId: events.value.events.find(event => event.name === name)?.eventId ?? '' }),
     )
-  const standing = await houseOf('Night Freight')
+  const standing = await inventoryOf('Night Freight')
   const offerOf = ({ value: { event, ticketTypes } }: typeof standing) => {
     const [type] = ticketTypes
       .filter(({ salesUntil }) => !salesUntil)
@@ -38,7 +38,7 @@ export async function record(till: TerminalClient) {
       payments: [{ method: 'cash', amountMinor: 2 * priceMinor, tenderedMinor: 100_00 }],
     })
   const sale = await sell()
-  const seats = [{ ...offerOf(await houseOf('The Salt Road')).wanted, pick: 'best', count: 3 } as const]
+  const seats = [{ ...offerOf(await inventoryOf('The Salt Road')).wanted, pick: 'best', count: 3 } as const]
   const sold = { basketId: newId(), orderId: newId() }
   const { totalMinor } = await till.selling.hold({ ...sold, wanted: seats })
   await till.selling.commit({
@@ -61,7 +61,7 @@ export async function record(till: TerminalClient) {
   }
   const basket = await till.selling.hold({ basketId: newId(), orderId: newId(), wanted: seats })
   const answers = { ...ofCounter, ...(await ofOffice(till)), ...(await ofCluster(till)) }
-  const seated = await houseOf('The Salt Road')
+  const seated = await inventoryOf('The Salt Road')
   const { eventId } = seated.value.event
   const reports = await reportsOf(till, eventId)
   // Last, because they sell more, and move the recorded event to another plan.

@@ -1,4 +1,4 @@
-import type { House } from '#shared/events/contract'
+import type { Inventory } from '#shared/events/contract'
 import type { Box, Point } from '#shared/halls/edits/geometry'
 import type { StandingArea } from '#shared/halls/plan'
 import { seatKind } from '#shared/halls/seat-kind'
@@ -86,18 +86,18 @@ const turnsPerRadian = 10_000
 export const seatKinds: readonly SeatKind[] = seatKind.options
 
 /** Builds the plan of a house from the terminal's feed. Its `areas` are those with numbered seats. */
-export function planOfHouse(house: Pick<House, 'areas' | 'stages' | 'fixtures' | 'standing'>): Plan {
-  const seated = house.areas.flatMap(({ area: { areaId }, sectionJson }) =>
+export function planOfInventory(inventory: Pick<Inventory, 'areas' | 'stages' | 'fixtures' | 'standing'>): Plan {
+  const seated = inventory.areas.flatMap(({ area: { areaId }, sectionJson }) =>
     sectionJson === undefined ? [] : [{ areaId, section: JSON.parse(sectionJson) as Section }],
   )
-  return planOf(seated, house.stages, house)
+  return planOf(seated, inventory.stages, inventory)
 }
 
 /** Lays out the seats of `areas`. Each row is stored from left to right, however it is numbered. */
 export function planOf(
   areas: readonly SeatedArea[],
   stages: readonly Stage[],
-  { fixtures = [], standing = [] }: Pick<House, 'fixtures' | 'standing'> = {},
+  { fixtures = [], standing = [] }: Pick<Inventory, 'fixtures' | 'standing'> = {},
 ): Plan {
   const count = areas.reduce((sum, { section }) => sum + seatCount(section), 0)
   // There are at most as many rows, labels or marks as seats.

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { House, HouseArea, HouseChange } from '#shared/events/contract'
+import type { Inventory, InventoryArea, InventoryChange } from '#shared/events/contract'
 import type { TicketType } from '#shared/events/event'
-import { changesTogether, withHouseChange } from './house-change'
+import { changesTogether, withInventoryChange } from './house-change'
 
 const ticketType = (type: string, rank: number, priceMinor: number): TicketType => ({
   eventId: 'e1',
@@ -14,13 +14,13 @@ const ticketType = (type: string, rank: number, priceMinor: number): TicketType 
   state: 'on-sale',
 })
 
-const area = (areaId: string, states: string, holders: Record<string, string> = {}): HouseArea => ({
+const area = (areaId: string, states: string, holders: Record<string, string> = {}): InventoryArea => ({
   area: { kind: 'general-admission', eventId: 'e1', areaId, name: areaId, capacity: states.length },
   states,
   holders,
 })
 
-const house: House = {
+const inventory: Inventory = {
   event: {
     eventId: 'e1',
     name: 'Winter Suites',
@@ -41,14 +41,14 @@ const house: House = {
 describe('a house after a change', () => {
   it('says why a place is blocked, and forgets it when it is free', () => {
     const why = { kind: 'press' as const, reason: 'Reviewers' }
-    const blocked = withHouseChange(house, { slots: { floor: [[1, 'b', why]] } })
+    const blocked = withInventoryChange(inventory, { slots: { floor: [[1, 'b', why]] } })
     expect(blocked.areas[0]).toMatchObject({ states: '.bh.', blocks: { 1: why } })
-    const free = withHouseChange(blocked, { slots: { floor: [[1, '.']] } })
+    const free = withInventoryChange(blocked, { slots: { floor: [[1, '.']] } })
     expect(free.areas[0]).toMatchObject({ states: '..h.', blocks: {} })
   })
 
   it('shows who took a place, and forgets the holder of one that was sold or freed', () => {
-    const after = withHouseChange(house, {
+    const after = withInventoryChange(inventory, {
       slots: {
         floor: [
           [0, 'h', 'T03'],
@@ -58,18 +58,18 @@ describe('a house after a change', () => {
     })
     expect(after.areas[0]).toMatchObject({ states: 'h.s.', holders: { 0: 'T03' } })
     expect(after.areas[0]?.holders).not.toHaveProperty('2')
-    expect(house.areas[0]?.holders).toEqual({ 2: 'T02' })
+    expect(inventory.areas[0]?.holders).toEqual({ 2: 'T02' })
   })
 
   it('leaves what did not change as the same object', () => {
-    const after = withHouseChange(house, { slots: { floor: [[0, 'h', 'T03']] } })
-    expect(after.areas[1]).toBe(house.areas[1])
-    expect(after.ticketTypes).toBe(house.ticketTypes)
-    expect(after.event).toBe(house.event)
+    const after = withInventoryChange(inventory, { slots: { floor: [[0, 'h', 'T03']] } })
+    expect(after.areas[1]).toBe(inventory.areas[1])
+    expect(after.ticketTypes).toBe(inventory.ticketTypes)
+    expect(after.event).toBe(inventory.event)
   })
 
   it('puts an edited ticket type in its place and a new one where its rank says', () => {
-    const after = withHouseChange(house, {
+    const after = withInventoryChange(inventory, {
       ticketTypes: [ticketType('blue', 2, 3_600), ticketType('pink', 1, 3_000)],
     })
     expect(after.ticketTypes.map(({ type, prices }) => [type, prices[0]?.priceMinor])).toEqual([
@@ -80,14 +80,14 @@ describe('a house after a change', () => {
   })
 
   it('takes over an edited event', () => {
-    const after = withHouseChange(house, { event: { ...house.event, status: 'cancelled' } })
+    const after = withInventoryChange(inventory, { event: { ...inventory.event, status: 'cancelled' } })
     expect(after.event.status).toBe('cancelled')
   })
 })
 
 describe('several changes of a house together', () => {
   it('make the same house as one after another', () => {
-    const changes: HouseChange[] = [
+    const changes: InventoryChange[] = [
       { slots: { floor: [[0, 'h', 'T03']], gallery: [[1, 'b']] } },
       { ticketTypes: [ticketType('pink', 1, 3_000)] },
       {
@@ -100,6 +100,6 @@ describe('several changes of a house together', () => {
         ticketTypes: [ticketType('pink', 1, 3_100)],
       },
     ]
-    expect(withHouseChange(house, changesTogether(changes))).toEqual(changes.reduce(withHouseChange, house))
+    expect(withInventoryChange(inventory, changesTogether(changes))).toEqual(changes.reduce(withInventoryChange, inventory))
   })
 })

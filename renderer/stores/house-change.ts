@@ -1,11 +1,11 @@
-import type { House, HouseArea, HouseChange } from '#shared/events/contract'
+import type { Inventory, InventoryArea, InventoryChange } from '#shared/events/contract'
 import { slotState, withSlots } from '#shared/selling/occupancy'
 
 /** Merges several changes into one, in order. */
-export function changesTogether(changes: readonly HouseChange[]): HouseChange {
+export function changesTogether(changes: readonly InventoryChange[]): InventoryChange {
   const [first, ...more] = changes
   if (first && more.length === 0) return first
-  const all: HouseChange = {}
+  const all: InventoryChange = {}
   for (const { event, ticketTypes, slots } of changes) {
     if (event) all.event = event
     if (ticketTypes) all.ticketTypes = [...(all.ticketTypes ?? []), ...ticketTypes]
@@ -20,23 +20,23 @@ export function changesTogether(changes: readonly HouseChange[]): HouseChange {
 }
 
 /** Applies a change to `house`. Unchanged areas stay the same objects. */
-export function withHouseChange<H extends House>(house: H, change: HouseChange): H {
+export function withInventoryChange<H extends Inventory>(inventory: H, change: InventoryChange): H {
   const { slots } = change
   const areas = slots
-    ? house.areas.map(area => {
+    ? inventory.areas.map(area => {
         const own = slots[area.area.areaId]
         return own ? withAreaSlots(area, own) : area
       })
-    : house.areas
+    : inventory.areas
   return {
-    ...house,
-    event: change.event ?? house.event,
+    ...inventory,
+    event: change.event ?? inventory.event,
     areas,
-    ticketTypes: change.ticketTypes ? withTypes(house.ticketTypes, change.ticketTypes) : house.ticketTypes,
+    ticketTypes: change.ticketTypes ? withTypes(inventory.ticketTypes, change.ticketTypes) : inventory.ticketTypes,
   }
 }
 
-function withTypes(types: House['ticketTypes'], changed: House['ticketTypes']): House['ticketTypes'] {
+function withTypes(types: Inventory['ticketTypes'], changed: Inventory['ticketTypes']): Inventory['ticketTypes'] {
   const edited = new Map(changed.map(type => [type.type, type]))
   const known = new Set(types.map(type => type.type))
   return [
@@ -45,9 +45,9 @@ function withTypes(types: House['ticketTypes'], changed: House['ticketTypes']): 
   ].sort((a, b) => a.rank - b.rank)
 }
 
-type SlotChanges = NonNullable<HouseChange['slots']>[string]
+type SlotChanges = NonNullable<InventoryChange['slots']>[string]
 
-function withAreaSlots(area: HouseArea, changes: SlotChanges): HouseArea {
+function withAreaSlots(area: InventoryArea, changes: SlotChanges): InventoryArea {
   if (changes.length === 0) return area
   const isHeld = changes.some(([slot, state]) => state === slotState.held || slot in area.holders)
   const holders = isHeld ? { ...area.holders } : area.holders

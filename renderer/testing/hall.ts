@@ -1,4 +1,4 @@
-import type { HouseArea } from '#shared/events/contract'
+import type { InventoryArea } from '#shared/events/contract'
 import type { Section, Stage } from '#shared/halls/venue'
 
 interface HallSection {
@@ -33,7 +33,7 @@ export function hallSection({ sectionId, rows, at: [x, y], zone = 'A' }: HallSec
 }
 
 /** `section` as an area of a house, with who has its slots (`states`: shared/selling/occupancy). */
-export function hallArea(section: Section, states?: string): HouseArea & { section: Section } {
+export function hallArea(section: Section, states?: string): InventoryArea & { section: Section } {
   const capacity = section.rows.reduce((sum, row) => sum + row.seats.length, 0)
   return {
     area: {

@@ -1,8 +1,8 @@
-import type { House } from '#shared/events/contract'
+import type { Inventory } from '#shared/events/contract'
 import { gridIndexOf } from '../seat-map/grid-index'
 import { createBoard } from '../seat-map/occupancy/board'
-import { planOfHouse } from '../seat-plan/plan'
-import { withHouseChange } from '../stores/house-change'
+import { planOfInventory } from '../seat-plan/plan'
+import { withInventoryChange } from '../stores/house-change'
 
 /** Timings, in milliseconds, of map operations too short for a trace. Each runs in isolation in the page. */
 export interface MapParts {
@@ -10,13 +10,13 @@ export interface MapParts {
   updateMs: number
 }
 
-export function measureParts(house: House): MapParts {
-  const plan = planOfHouse(house)
+export function measureParts(inventory: Inventory): MapParts {
+  const plan = planOfInventory(inventory)
   const grid = gridIndexOf(plan)
   const board = createBoard(plan)
   const zonesOnSale = new Set(plan.zones)
   const view = { ours: [], asked: [], unknown: [], zonesOnSale }
-  board.update({ ...view, areas: house.areas })
+  board.update({ ...view, areas: inventory.areas })
   const { left, right, top, bottom } = plan.bounds
   let found = 0
   const hit = (n: number) => {
@@ -24,12 +24,12 @@ export function measureParts(house: House): MapParts {
     const y = top + ((n * 0.414_214) % 1) * (bottom - top)
     if (grid.nearest(x, y, plan.pitch * 0.62) !== undefined) found++
   }
-  let now = house
+  let now = inventory
   const update = (n: number) => {
-    const area = house.areas[(n * 7) % house.areas.length]
+    const area = inventory.areas[(n * 7) % inventory.areas.length]
     if (!area) return
     const slot = (n * 13) % area.area.capacity
-    now = withHouseChange(now, { slots: { [area.area.areaId]: [[slot, n % 2 ? 's' : '.']] } })
+    now = withInventoryChange(now, { slots: { [area.area.areaId]: [[slot, n % 2 ? 's' : '.']] } })
     board.update({ ...view, areas: now.areas })
     found += board.takeChanged().length
   }

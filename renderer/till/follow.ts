@@ -8,7 +8,7 @@ import { useBaskets } from '../stores/baskets'
 import { drivesCards } from '../stores/card-terminal'
 import { useEvents } from '../stores/events'
 import { allOf, followFeed } from '../stores/follow-feed'
-import { useHouse } from '../stores/house'
+import { useInventory } from '../stores/house'
 import { feedRefused, useSession } from '../stores/session'
 import { timeZoneNow } from '../stores/terminal'
 import type { Till } from '.'
@@ -46,7 +46,7 @@ function followBasket({ useTill, places, quoting, devicePayments, currentBasket,
     useEvents.getState().byId.get(eventId)?.status === 'cancelled'
   return [
     // Hold the picks as soon as few places are left, so that the last places are promised to only one customer.
-    useHouse.subscribe(() => void places.holdLast()),
+    useInventory.subscribe(() => void places.holdLast()),
     useEvents.subscribe(() => void places.holdLast()),
     useTill.subscribe(() => dropForeignGoods(useTill, currentBasket()?.currency, notify)),
     useBaskets.subscribe((now, before) => {

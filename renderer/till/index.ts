@@ -22,7 +22,7 @@ import { createPrompts } from './prompts'
 import { type Bill, billOf, type Pricing } from './rules/bill'
 import { exchangeBill } from './rules/exchange-bill'
 import { noticeOf } from './rules/notices'
-import { shownHouse } from './shown-house'
+import { shownInventory } from './shown-house'
 import type { TillMemory } from './till-store'
 import { createTillStore } from './till-store'
 
@@ -52,7 +52,7 @@ export function createTill({ selling, baskets, orders, cardTerminal }: TerminalC
     goods: till.getState().goods,
   })
   const tell = (failure: unknown) => prompts.notify(noticeOf({ failure, lines: [] }))
-  const parts = { ...prompts, ...shownHouse, till, selling, baskets, orders, outcomes, basket, whenHeld, now }
+  const parts = { ...prompts, ...shownInventory, till, selling, baskets, orders, outcomes, basket, whenHeld, now }
 
   const basketActs = createBasketActs(parts)
   const drivenDevice = createDrivenDevice(cardTerminal, untilNextTry)

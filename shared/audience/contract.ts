@@ -10,7 +10,7 @@ import { cardProblem, cardStatus } from '../cards/card-terminal'
 import { feedOf, reads, resume, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { phoneNumber } from '../customers/phone-number'
-import { eventSummary, house, houseChange } from '../events/contract'
+import { eventSummary, inventory, inventoryChange } from '../events/contract'
 import { ticketLine } from '../orders/order'
 import { orderState } from '../orders/order-states'
 import { charges } from '../selling/charges'
@@ -221,9 +221,9 @@ export const audienceContract = {
    * One event's house as the counter's map takes it, live. Every place that is not free is `sold`, also those in the
    * guest's own basket. The ticket types have only the prices that a guest can pay, with the fee in them.
    */
-  house: looks
+  inventory: looks
     .input(z.strictObject({ eventId: id, resume }))
-    .output(feedOf(house, houseChange))
+    .output(feedOf(inventory, inventoryChange))
     .errors(refusing('NOT_FOUND')),
 
   /**

@@ -70,7 +70,7 @@ const listFeedOf = <Row extends z.ZodType>(row: Row) =>
 /**
  * One area of a house: what it is, where its seats stand, and who has its slots (`states`: shared/selling/occupancy).
  */
-const houseArea = z.looseObject({
+const inventoryArea = z.looseObject({
   area,
   /**
    * The section as JSON text (shared/halls/venue), so that the page reads 50,000 seats only once, to lay them out. As
@@ -83,9 +83,9 @@ const houseArea = z.looseObject({
   /** The reason for each blocked slot. Omitted if nothing is blocked, or no reason can be read. */
   blocks: z.record(z.string(), blockWhy).optional(),
 })
-export type HouseArea = z.infer<typeof houseArea>
+export type InventoryArea = z.infer<typeof inventoryArea>
 
-export const house = z.looseObject({
+export const inventory = z.looseObject({
   event,
   stages: z.array(stage),
   /** These three come from the event's plan, if it has one. */
@@ -97,15 +97,15 @@ export const house = z.looseObject({
   priceTypes: z.array(price.pick({ priceType: true, name: true })).optional(),
   /** Absent until a manager changes them. */
   holdRules: holdRules.optional(),
-  areas: z.array(houseArea),
+  areas: z.array(inventoryArea),
 })
-export type House = z.infer<typeof house>
+export type Inventory = z.infer<typeof inventory>
 
 /**
  * The changes of one revision: edited records in full, and `[slot, state, detail?]` by area. The detail is the terminal
  * of a hold, or the reason of a block.
  */
-export const houseChange = z.looseObject({
+export const inventoryChange = z.looseObject({
   event: event.optional(),
   ticketTypes: z.array(ticketType).optional(),
   slots: z
@@ -115,7 +115,7 @@ export const houseChange = z.looseObject({
     )
     .optional(),
 })
-export type HouseChange = z.infer<typeof houseChange>
+export type InventoryChange = z.infer<typeof inventoryChange>
 
 const find = z.strictObject({
   /** Words or beginnings of words. */
@@ -143,9 +143,9 @@ export const eventsContract = {
   /** The same events without their sales, for the screens that need no sign-in. */
   programme: reads('anyone').input(z.strictObject({ resume })).output(listFeedOf(announcedEvent)),
   /** One event's house, live. */
-  house: reads('cashier')
+  inventory: reads('cashier')
     .input(z.strictObject({ eventId: id, resume }))
-    .output(feedOf(house, houseChange))
+    .output(feedOf(inventory, inventoryChange))
     .errors(refusing('NOT_FOUND')),
   /** Ids of matching events, best first. `why` has the matching words, if the events list does not show them. */
   search: reads('cashier')

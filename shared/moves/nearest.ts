@@ -1,11 +1,11 @@
 import { distance, type Point } from '../halls/seating-blocks'
 import { groupsOf, type Party, stretchesOf } from './parties'
-import { type HouseSeat, isWheelchair, type Slot } from './seating'
+import { type EventSeat, isWheelchair, type Slot } from './seating'
 import { leastDistance, middleOf, type Stretch } from './stretches'
 
 /** New seats for a party, one for each of its seats and in their order. A guest who stays keeps their own. */
 export interface Proposal {
-  seats: readonly HouseSeat[]
+  seats: readonly EventSeat[]
   /** Everybody gets a seat of their zone and kind. */
   isEqual: boolean
   /** They sit as closely together as before. */
@@ -18,7 +18,7 @@ export interface Search {
   party: Party
   /** The stretches of the house, the nearest to the party first. */
   stretches: readonly Stretch[]
-  isFree(seat: HouseSeat): boolean
+  isFree(seat: EventSeat): boolean
   equalOnly: boolean
 }
 
@@ -28,21 +28,21 @@ const leavingCost = 2
 const isSame = (a: Slot, b: Slot) => a.slot === b.slot && a.areaId === b.areaId
 
 /** A restricted view may become a free one, and anybody may accompany a wheelchair user of their party. */
-function isEqual({ seat: old }: HouseSeat, { seat }: HouseSeat): boolean {
+function isEqual({ seat: old }: EventSeat, { seat }: EventSeat): boolean {
   const isBetter = old.kind === 'restricted-view' && seat.kind === 'seat'
   return seat.zone === old.zone && (seat.kind === old.kind || seat.kind === 'companion' || isBetter)
 }
 
-const suits = (old: HouseSeat, seat: HouseSeat, equalOnly: boolean) =>
+const suits = (old: EventSeat, seat: EventSeat, equalOnly: boolean) =>
   isWheelchair(old) === isWheelchair(seat) && (!equalOnly || isEqual(old, seat))
 
 /** A companion seat is given only together with its wheelchair place. */
-const mayJoin = ({ areaId, seat }: HouseSeat, others: readonly HouseSeat[]) =>
+const mayJoin = ({ areaId, seat }: EventSeat, others: readonly EventSeat[]) =>
   seat.kind !== 'companion' || others.some(one => one.areaId === areaId && one.slot === seat.companionOf)
 
 /** Judges new seats for a party. */
-export function proposalOf(party: Party, seats: readonly HouseSeat[]): Proposal {
-  const isKept = (seat: HouseSeat) => party.staying.includes(seat)
+export function proposalOf(party: Party, seats: readonly EventSeat[]): Proposal {
+  const isKept = (seat: EventSeat) => party.staying.includes(seat)
   const leaving = party.staying.filter(seat => !seats.includes(seat)).length
   return {
     seats,
@@ -76,13 +76,13 @@ export function nearestRow({ party, stretches, isFree, equalOnly }: Search): Pro
 }
 
 /** Gives each guest one seat of `row`; undefined if somebody finds none that suits them. */
-function sharedOut(party: Party, row: readonly HouseSeat[], equalOnly: boolean): HouseSeat[] | undefined {
+function sharedOut(party: Party, row: readonly EventSeat[], equalOnly: boolean): EventSeat[] | undefined {
   if (!row.every(seat => mayJoin(seat, row))) return undefined
   const open = row.filter(seat => !party.staying.includes(seat))
   const seats = party.seats.map(old => row.find(seat => isSame(seat, old)))
   const rounds = [
-    (old: HouseSeat, seat: HouseSeat) => seat.seat.kind === old.seat.kind && isEqual(old, seat),
-    (old: HouseSeat, seat: HouseSeat) => suits(old, seat, equalOnly),
+    (old: EventSeat, seat: EventSeat) => seat.seat.kind === old.seat.kind && isEqual(old, seat),
+    (old: EventSeat, seat: EventSeat) => suits(old, seat, equalOnly),
   ]
   for (const fits of rounds)
     for (const [n, old] of party.seats.entries()) {
@@ -98,7 +98,7 @@ export function nearestSeats(search: Search): Proposal | undefined {
   const seats = party.seats.map(old => party.staying.find(seat => isSame(seat, old)))
   const given = [...party.staying]
   const isGiven = new Set(given)
-  const isOpen = (seat: HouseSeat) =>
+  const isOpen = (seat: EventSeat) =>
     !isGiven.has(seat) && isFree(seat) && !seat.sameSpot.some(spot => given.some(one => isSame(one, spot)))
   // A stretch without an open seat is not searched again: a large group would pass it for every guest.
   const open = new Set(search.stretches)
@@ -108,7 +108,7 @@ export function nearestSeats(search: Search): Proposal | undefined {
   for (const [n, old] of wheelchairsFirst) {
     if (seats[n]) continue
     const near = middleOf(given.length > 0 ? given : party.seats)
-    const fits = (one: HouseSeat) => suits(old, one, equalOnly) && mayJoin(one, given)
+    const fits = (one: EventSeat) => suits(old, one, equalOnly) && mayJoin(one, given)
     const seat = nearestTo(near, open, isOpen, fits)
     if (!seat) return undefined
     seats[n] = seat
@@ -121,10 +121,10 @@ export function nearestSeats(search: Search): Proposal | undefined {
   )
 }
 
-type Test = (seat: HouseSeat) => boolean
+type Test = (seat: EventSeat) => boolean
 
 function nearestTo(point: Point, stretches: Set<Stretch>, isOpen: Test, fits: Test) {
-  let best: { seat: HouseSeat; away: number } | undefined
+  let best: { seat: EventSeat; away: number } | undefined
   for (const stretch of stretches) {
     if (best && leastDistance(stretch, point) >= best.away) continue
     if (!stretch.seats.some(isOpen) && stretches.delete(stretch)) continue

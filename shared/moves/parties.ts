@@ -1,5 +1,5 @@
 import { distance } from '../halls/seating-blocks'
-import { type HouseSeat, isWheelchair, slotKey } from './seating'
+import { type EventSeat, isWheelchair, slotKey } from './seating'
 
 /** Guests of one order who sit together, and of whom at least one loses their seat. */
 export interface Party {
@@ -7,9 +7,9 @@ export interface Party {
   partyId: string
   orderId: string
   /** Their seats on the old plan. */
-  seats: readonly HouseSeat[]
+  seats: readonly EventSeat[]
   /** Those of their seats that they could keep, as the new plan has them. */
-  staying: readonly HouseSeat[]
+  staying: readonly EventSeat[]
   /** Seats that the order had before. It does not get them again, so that its history stays unambiguous. */
   had: ReadonlySet<string>
 }
@@ -17,7 +17,7 @@ export interface Party {
 /** Seats up to this far apart, in pitches, are beside, behind or diagonally behind each other. */
 const togetherWithin = 1.9
 
-function sitTogether(a: HouseSeat, b: HouseSeat): boolean {
+function sitTogether(a: EventSeat, b: EventSeat): boolean {
   if (a.areaId !== b.areaId) return false
   if (a.isAtTable || b.isAtTable) return a.row === b.row
   const isPair = a.seat.companionOf === b.slot || b.seat.companionOf === a.slot
@@ -25,9 +25,9 @@ function sitTogether(a: HouseSeat, b: HouseSeat): boolean {
 }
 
 /** Splits seats into the groups that sit together, each in the order of its rows and from left to right. */
-export function groupsOf(seats: readonly HouseSeat[], areLinked = sitTogether): HouseSeat[][] {
+export function groupsOf(seats: readonly EventSeat[], areLinked = sitTogether): EventSeat[][] {
   const left = new Set(seats)
-  const groups: HouseSeat[][] = []
+  const groups: EventSeat[][] = []
   for (const first of left) {
     left.delete(first)
     const group = [first]
@@ -39,7 +39,7 @@ export function groupsOf(seats: readonly HouseSeat[], areLinked = sitTogether): 
 }
 
 /** In how many stretches of seats side by side these guests sit. */
-export const stretchesOf = (seats: readonly HouseSeat[]): number =>
+export const stretchesOf = (seats: readonly EventSeat[]): number =>
   groupsOf(seats, (a, b) => a.row === b.row && sitTogether(a, b)).length
 
 /**
@@ -48,7 +48,7 @@ export const stretchesOf = (seats: readonly HouseSeat[]): number =>
  */
 export function partiesOf(
   order: Pick<Party, 'orderId' | 'seats' | 'had'>,
-  kept: (seat: HouseSeat) => HouseSeat | undefined,
+  kept: (seat: EventSeat) => EventSeat | undefined,
 ): Party[] {
   if (order.seats.every(kept)) return []
   return groupsOf(order.seats).flatMap(seats => {

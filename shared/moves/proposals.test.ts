@@ -5,7 +5,7 @@ import { sectionFrom } from '../halls/sections'
 import { gridPlan } from '../testing/grid-plan'
 import { partiesOf } from './parties'
 import { proposalsFor } from './proposals'
-import { type HouseSeat, seatingOf } from './seating'
+import { type EventSeat, seatingOf } from './seating'
 
 /** Seats are named by row and number: `23` is row 2, seat 3. That is their slot, too. */
 type Changes = Record<number, Partial<PlanSeat> | null>
@@ -24,7 +24,7 @@ function seating(changes: Changes) {
 const each = (slots: number[], change: Changes[number]) =>
   Object.fromEntries(slots.map(slot => [slot, change]))
 const row = (n: number) => [1, 2, 3, 4, 5, 6].map(seat => 10 * n + seat)
-const slots = (seats: readonly HouseSeat[] = []) => seats.map(({ slot }) => slot)
+const slots = (seats: readonly EventSeat[] = []) => seats.map(({ slot }) => slot)
 
 function propose(house: {
   both?: Changes
@@ -39,7 +39,7 @@ function propose(house: {
     return partiesOf({ orderId: `o${n}`, seats, had: new Set() }, seat => after.at(seat))
   })
   const taken = new Set([...house.orders.flat(), ...(house.taken ?? [])])
-  const isFree = (seat: HouseSeat) => [seat, ...seat.sameSpot].every(({ slot }) => !taken.has(slot))
+  const isFree = (seat: EventSeat) => [seat, ...seat.sameSpot].every(({ slot }) => !taken.has(slot))
   const choice = (house.chosen ?? []).map(slot => ({ areaId: 's1', slot }))
   return proposalsFor(parties, { seating: after, isFree }, new Map([[parties[0]?.partyId ?? '', choice]]))
 }

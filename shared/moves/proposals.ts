@@ -1,6 +1,6 @@
 import { nearestRow, nearestSeats, type Proposal, proposalOf, type Search } from './nearest'
 import { inSeatingOrder, type Party, stretchesOf } from './parties'
-import { type HouseSeat, isWheelchair, type Seating, type Slot, slotKey } from './seating'
+import { type EventSeat, isWheelchair, type Seating, type Slot, slotKey } from './seating'
 import { leastDistance, middleOf, type Stretch, stretchesIn } from './stretches'
 
 /** How many proposals a party gets. */
@@ -9,7 +9,7 @@ const proposalsAtMost = 3
 /** The new plan, and which of its seats nobody has. */
 export interface Room {
   seating: Seating
-  isFree(seat: HouseSeat): boolean
+  isFree(seat: EventSeat): boolean
 }
 
 /** The seats that a manager has chosen, by `partyId`. */
@@ -58,11 +58,11 @@ export function confirmed(parties: readonly Party[], room: Room, choices: Choice
 /** Gives seats to one party after another, and remembers which are given. */
 function createUsher(room: Room, stretches: readonly Stretch[], nobodyLeaves: boolean) {
   const chosen = new Map<Party, Proposal>()
-  const givenTo = new Map<HouseSeat, Party>()
+  const givenTo = new Map<EventSeat, Party>()
   const sorted = new Map<Party, readonly Stretch[]>()
-  const spotOf = (seat: HouseSeat) => [seat, ...seat.sameSpot.flatMap(one => room.seating.at(one) ?? [])]
+  const spotOf = (seat: EventSeat) => [seat, ...seat.sameSpot.flatMap(one => room.seating.at(one) ?? [])]
 
-  const isFreeFor = (party: Party) => (seat: HouseSeat) =>
+  const isFreeFor = (party: Party) => (seat: EventSeat) =>
     (givenTo.get(seat) ?? party) === party && room.isFree(seat) && !party.had.has(slotKey(seat))
 
   function give(party: Party, proposal: Proposal): void {
@@ -118,7 +118,7 @@ function createUsher(room: Room, stretches: readonly Stretch[], nobodyLeaves: bo
       const proposals = [choice]
       const offered = new Set(choice.seats)
       const isFreeForIt = isFreeFor(party)
-      const isFree = (seat: HouseSeat) => !offered.has(seat) && isFreeForIt(seat)
+      const isFree = (seat: EventSeat) => !offered.has(seat) && isFreeForIt(seat)
       const search = { party, stretches: nearestFirst(party), isFree }
       while (proposals.length < proposalsAtMost) {
         // Once the manager has equal seats apart to choose, other seats together are the more useful offer.

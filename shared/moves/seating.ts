@@ -19,7 +19,7 @@ export interface SeatedArea {
 }
 
 /** A seat with everything that is known about its place. */
-export interface HouseSeat extends Slot {
+export interface EventSeat extends Slot {
   areaName: string
   row: string
   seat: Seat
@@ -33,8 +33,8 @@ export interface HouseSeat extends Slot {
 /** All seats of a performance on one plan. */
 export interface Seating {
   areas: readonly SeatedArea[]
-  at(place: Slot): HouseSeat | undefined
-  seats(): Iterable<HouseSeat>
+  at(place: Slot): EventSeat | undefined
+  seats(): Iterable<EventSeat>
 }
 
 export function seatingOf(areas: readonly SeatedArea[]): Seating {
@@ -49,12 +49,12 @@ export function seatingOf(areas: readonly SeatedArea[]): Seating {
 }
 
 /** A run of performances shares its sections, so each is indexed once. */
-const indexed = new WeakMap<Section, { areaId: string; name: string; seats: Map<number, HouseSeat> }>()
+const indexed = new WeakMap<Section, { areaId: string; name: string; seats: Map<number, EventSeat> }>()
 
-function seatsBySlot({ areaId, name, section }: SeatedArea): Map<number, HouseSeat> {
+function seatsBySlot({ areaId, name, section }: SeatedArea): Map<number, EventSeat> {
   const known = indexed.get(section)
   if (known?.areaId === areaId && known.name === name) return known.seats
-  const seats = new Map<number, HouseSeat>()
+  const seats = new Map<number, EventSeat>()
   for (const { label: row, isTable: isAtTable = false, seats: inRow } of section.rows) {
     const pitch = pitchOf(inRow)
     for (const seat of inRow)
@@ -87,10 +87,10 @@ function pitchOf(seats: readonly Seat[]): number {
   return Math.min(widestPitch, Math.max(1, usual))
 }
 
-export const isWheelchair = ({ seat }: HouseSeat): boolean => seat.kind === 'wheelchair'
+export const isWheelchair = ({ seat }: EventSeat): boolean => seat.kind === 'wheelchair'
 
 /** What a ticket says about its seat. */
-export function ticketWords({ areaName, row, seat: { label, kind, door, viewNote } }: HouseSeat) {
+export function ticketWords({ areaName, row, seat: { label, kind, door, viewNote } }: EventSeat) {
   const seatKind = kind === 'seat' ? undefined : kind
   return { areaName, placeLabel: seatLabel(row, label), seatKind, door, viewNote }
 }

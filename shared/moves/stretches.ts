@@ -1,14 +1,14 @@
 import { blocksOf, distance, type Point } from '../halls/seating-blocks'
-import type { HouseSeat, Seating } from './seating'
+import type { EventSeat, Seating } from './seating'
 
 /** Seats side by side, and a circle around them that lets a search skip them. */
 export interface Stretch {
-  seats: readonly HouseSeat[]
+  seats: readonly EventSeat[]
   middle: Point
   radius: number
 }
 
-export function middleOf(seats: readonly HouseSeat[]): Point {
+export function middleOf(seats: readonly EventSeat[]): Point {
   const middle = { x: 0, y: 0 }
   for (const { seat } of seats) {
     middle.x += seat.x / seats.length

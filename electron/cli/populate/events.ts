@@ -63,7 +63,7 @@ export function drawEvent(
     salesFrom: new Date(sales.fromMs).toISOString(),
   }
   const seated = random.next() < settings.seatedProbability
-  const sale = seated ? seatedHouse(event, house, settings, random) : openHouse(event, settings, random)
+  const sale = seated ? seatedInventory(event, house, settings, random) : standingInventory(event, settings, random)
   return { event, ...sale, popularity: 0.05 + random.next() ** 3 }
 }
 
@@ -83,7 +83,7 @@ export function* eventEntries({ event, areas, offers }: EventOnSale): Generator<
 type Sale = Pick<EventOnSale, 'areas' | 'offers'>
 
 /** Picks some ticket types and gives each its own area, whose places are sold in random order. */
-function openHouse({ eventId }: Event, settings: Settings, random: Random): Sale {
+function standingInventory({ eventId }: Event, settings: Settings, random: Random): Sale {
   const { ticketTypes, ticketsMin, ticketsMax } = settings
   const types = random.shuffled(ticketTypes).slice(0, 1 + random.below(ticketTypes.length))
   const areas = types.map((type): Area => {
@@ -110,7 +110,7 @@ function openHouse({ eventId }: Event, settings: Settings, random: Random): Sale
 }
 
 /** Uses the venue's hall, with a ticket type for each price zone. Seats sell in order, so that parties sit together. */
-function seatedHouse({ eventId }: Event, { venue, hall }: House, settings: Settings, random: Random): Sale {
+function seatedInventory({ eventId }: Event, { venue, hall }: House, settings: Settings, random: Random): Sale {
   const seats = hall.rows.flatMap(row => row.seats.map(seat => ({ row: row.label, ...seat })))
   const { sectionId: areaId, name: areaName } = hall
   const zones = [...new Set(seats.map(({ zone }) => zone))]

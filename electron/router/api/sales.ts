@@ -90,7 +90,7 @@ export const sales: Serving<typeof salesOperations> = (
     },
     async listOrders({ eventId, number, after }, { key }) {
       if (key.task === 'read-sales' && !eventId && !number) return shownPage(key, await latest(after))
-      if (eventId) found(replica.state.houses.get(eventId)?.event, 'event', eventId)
+      if (eventId) found(replica.state.inventories.get(eventId)?.event, 'event', eventId)
       const fits = (entry: Entry) =>
         maySee(key, entry.shops) &&
         (!eventId || entry.eventIds.includes(eventId)) &&

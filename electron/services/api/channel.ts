@@ -36,7 +36,7 @@ export function openChannel(replica: Replica, eventId: string): Channel {
   let whole: Availability | undefined
   const bytes = new Map<number, Buffer>()
 
-  const house = () => replica.state.houses.get(eventId)
+  const house = () => replica.state.inventories.get(eventId)
   const head = () => ({ position: `${replica.epoch}.${revision}`, left: eventRow(house())?.left ?? 0 })
   const isKnown = (from: number) => from >= knownSince && from <= replica.state.revision
 

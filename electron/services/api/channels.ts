@@ -1,7 +1,7 @@
 import type { News } from '#shared/api/http/programme'
 import type { Uses } from '../../terminal/uses'
 import { type Channel, openChannel } from './channel'
-import { publishedHouse } from './programme'
+import { publishedInventory } from './programme'
 
 /** How long an event's changes are kept after its last reader, so that a client that comes back goes on. */
 const keptForMs = 10 * 60_000
@@ -28,7 +28,7 @@ export function createChannels({ replica, clock }: Uses<'replica' | 'clock'>): C
   })
 
   const asked = (eventId: string) => {
-    publishedHouse(replica.state, eventId)
+    publishedInventory(replica.state, eventId)
     const one = open.get(eventId) ?? {
       channel: openChannel(replica, eventId),
       listeners: new Set(),

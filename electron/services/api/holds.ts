@@ -9,7 +9,7 @@ import type { StoredBasket } from '../../keyspace'
 import { houseCharges, type ReplicaState } from '../../replica'
 import type { Unattended } from '../selling'
 import { basketsOf, isRevoked } from './keys'
-import { publishedHouse } from './programme'
+import { publishedInventory } from './programme'
 
 /* A hold is a basket of an unattended terminal. It is known by its order's id, which stays when the basket moves. */
 
@@ -28,7 +28,7 @@ function shown(state: ReplicaState, basket: StoredBasket): Hold {
   const { totalMinor } = basketSums(basket, houseCharges(state))
   const tickets = lines.map(line => ({
     ...line,
-    eventStart: state.houses.get(line.eventId)?.event?.value.start ?? line.eventStart,
+    eventStart: state.inventories.get(line.eventId)?.event?.value.start ?? line.eventStart,
   }))
   return { holdId: orderId, until: openUntil, currency, totalMinor, tickets }
 }
@@ -88,7 +88,7 @@ function wantedOf(state: ReplicaState, tickets: WantedTickets): Wanted[] {
   const others: Wanted[] = []
   for (const ticket of tickets) {
     const { eventId, ticketType, priceType } = ticket
-    const type = publishedHouse(state, eventId).house.ticketTypes.get(ticketType)?.value
+    const type = publishedInventory(state, eventId).inventory.ticketTypes.get(ticketType)?.value
     if ('slot' in ticket) others.push({ pick: 'slot', ...ticket })
     else if (type?.sells.by !== 'zones') others.push({ pick: 'any', ...ticket })
     else {

@@ -49,7 +49,7 @@ export function createOrderLists(options: Uses<'connection' | 'replica'>) {
   /** A postponement changes an order's tickets without writing the order. */
   const changedAt = ({ modRevision, eventIds }: Entry) =>
     eventIds.reduce((latest, eventId) => {
-      const event = replica.state.houses.get(eventId)?.event
+      const event = replica.state.inventories.get(eventId)?.event
       return event?.value.postponement ? Math.max(latest, event.modRevision) : latest
     }, modRevision)
 

@@ -13,7 +13,7 @@ import type { Attempt } from './calls'
 import { unapproved } from './keys'
 import { shopsOf } from './own-orders'
 import { withStoredCodes } from './payments'
-import { publishedHouse } from './programme'
+import { publishedInventory } from './programme'
 import { explained, situationOf } from './situations'
 
 /** What one call can do to an order that its key may reach. */
@@ -43,7 +43,7 @@ export function stepsOn(terminal: Unattended, { key, callId }: Attempt & { key: 
     /** @throws Refusal `APPROVAL_NEEDED` unless the order has tickets for a postponed event's old date */
     giveUp({ eventId }: Asked<'giveUpTickets'>) {
       const places = keptLines(order).filter(line => line.eventId === eventId)
-      const { event } = publishedHouse(replica.state, eventId)
+      const { event } = publishedInventory(replica.state, eventId)
       const isAsBought = order.status === 'sold' && forOldDate(order, event).length === 0
       const situation =
         situationOf(replica.state, order, eventId) ?? (isAsBought ? 'not-postponed' : undefined)

@@ -10,7 +10,7 @@ import { fetchHold, hold, readHold, release } from './holds'
 import { unapproved } from './keys'
 import { orderFor } from './own-orders'
 import { withStoredCodes } from './payments'
-import { publishedHouse } from './programme'
+import { publishedInventory } from './programme'
 import type { WithinShare } from './share'
 
 /** `buyer` is asked only for an order that is not made yet: a repetition may come after its customer has left. */
@@ -69,7 +69,7 @@ function reservedUntil(
 ): string {
   const nowMs = houseClockMs(replica.state.presences, clock.now())
   const endsMs = tickets.flatMap(({ eventId }) => {
-    const { event } = publishedHouse(replica.state, eventId)
+    const { event } = publishedInventory(replica.state, eventId)
     return [Date.parse(event.start), salesEndMs(event)].find(atMs => atMs > nowMs) ?? []
   })
   return new Date(Math.min(nowMs + minutes * 60_000, ...endsMs)).toISOString()

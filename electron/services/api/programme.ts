@@ -8,7 +8,7 @@ import { needsProof, pricesForPrograms } from '#shared/events/outsider-prices'
 import { feeIn, withFeeMinor } from '#shared/selling/charges'
 import {
   eventRow,
-  type HouseState,
+  type EventInventory,
   hasFreePlace,
   houseCharges,
   listedEvent,
@@ -25,17 +25,17 @@ import type { Announced } from './feeds/structured-data'
 import { readPosition } from './order-lists'
 
 interface Published {
-  house: HouseState
+  inventory: EventInventory
   event: Event
 }
 
 /** Programs may still ask for an event that is no longer listed. @throws Refusal `NOT_FOUND`, also for a draft */
-export function publishedHouse({ houses }: ReplicaState, eventId: string): Published {
-  const house = houses.get(eventId)
-  const event = house?.event?.value
-  if (!house || !event || event.status === 'draft')
+export function publishedInventory({ inventories }: ReplicaState, eventId: string): Published {
+  const inventory = inventories.get(eventId)
+  const event = inventory?.event?.value
+  if (!inventory || !event || event.status === 'draft')
     throw new Refusal('NOT_FOUND', { what: 'event', id: eventId })
-  return { house, event }
+  return { inventory, event }
 }
 
 /**
@@ -66,31 +66,31 @@ export function createProgramme(options: Uses<'replica' | 'clock'> & { freeToAll
   const { replica, clock } = options
   const nowMs = () => houseClockMs(replica.state.presences, clock.now())
   const timeZone = () => venueOf(replica.state)?.timeZone ?? 'UTC'
-  const typesOf = (house: HouseState) =>
-    [...house.ticketTypes.values()].map(({ value }) => value).sort((a, b) => a.rank - b.rank)
+  const typesOf = (inventory: EventInventory) =>
+    [...inventory.ticketTypes.values()].map(({ value }) => value).sort((a, b) => a.rank - b.rank)
   const sells = (event: Event, type: TicketType) => !whyNotOnSale(event, type, nowMs(), timeZone())
 
   const feeOf = (event: Event) => feeIn(event, houseCharges(replica.state))
   const urlOf = ({ eventId }: Event) => publicLink(replica.state, eventPath(eventId))
 
-  const row = ({ house, event }: Published): ListedEvent => {
+  const row = ({ inventory, event }: Published): ListedEvent => {
     const priceMinor = priceFromMinor(replica.state, event.eventId, nowMs())
     return {
       ...event,
       address: placeIn(replica.state, event).address,
       url: urlOf(event),
-      isOnSale: typesOf(house).some(type => sells(event, type)),
-      left: eventRow(house)?.left ?? 0,
+      isOnSale: typesOf(inventory).some(type => sells(event, type)),
+      left: eventRow(inventory)?.left ?? 0,
       fromMinor: priceMinor && withFeeMinor({ priceMinor }, feeOf(event)),
     }
   }
 
-  const offeredType = ({ house, event }: Published, type: TicketType): Omit<OfferedType, 'left'> => ({
+  const offeredType = ({ inventory, event }: Published, type: TicketType): Omit<OfferedType, 'left'> => ({
     ...type,
     ...type.sells,
     ticketType: type.type,
     isOnSale: sells(event, type),
-    isSoldOut: !hasFreePlace(house, type),
+    isSoldOut: !hasFreePlace(inventory, type),
     perOrder: type.limits.perOrder,
     prices: pricesForPrograms(type, options.freeToAll()).map(price => ({
       ...price,
@@ -98,31 +98,31 @@ export function createProgramme(options: Uses<'replica' | 'clock'> & { freeToAll
     })),
   })
 
-  const offered = ({ house, event }: Published): OfferedEvent => ({
+  const offered = ({ inventory, event }: Published): OfferedEvent => ({
     ...event,
-    ...row({ house, event }),
+    ...row({ inventory, event }),
     timeZone: timeZone(),
     feeMinor: feeOf(event),
-    ticketTypes: typesOf(house).map(type => ({
-      ...offeredType({ house, event }, type),
-      left: placesLeftOf(house, type),
+    ticketTypes: typesOf(inventory).map(type => ({
+      ...offeredType({ inventory, event }, type),
+      left: placesLeftOf(inventory, type),
     })),
   })
 
-  const announced = ({ house, event }: Published): Announced => ({
+  const announced = ({ inventory, event }: Published): Announced => ({
     event,
     place: placeIn(replica.state, event),
     url: urlOf(event),
     feeMinor: feeOf(event),
-    ticketTypes: typesOf(house).map(type => offeredType({ house, event }, type)),
+    ticketTypes: typesOf(inventory).map(type => offeredType({ inventory, event }, type)),
   })
 
   /** The next one first. */
   const listed = (): Published[] =>
-    [...replica.state.houses.values()]
-      .flatMap(house => {
-        const event = listedEvent(house, nowMs())
-        return event ? { house, event } : []
+    [...replica.state.inventories.values()]
+      .flatMap(inventory => {
+        const event = listedEvent(inventory, nowMs())
+        return event ? { inventory, event } : []
       })
       .sort(
         (a, b) =>
@@ -133,7 +133,7 @@ export function createProgramme(options: Uses<'replica' | 'clock'> & { freeToAll
   return {
     list({ limit, after, from, until, ...query }: Asked<'listEvents'>) {
       const isInPeriod = during({ from, until }, timeZone())
-      const everything = { ...query, withTicketsLeft: false, limit: replica.state.houses.size }
+      const everything = { ...query, withTicketsLeft: false, limit: replica.state.inventories.size }
       const matching = new Set(replica.search(everything).eventIds)
       const follows = following(after)
       const all = listed().filter(
@@ -143,9 +143,9 @@ export function createProgramme(options: Uses<'replica' | 'clock'> & { freeToAll
       return { events: all.slice(0, limit).map(row), next: last && positionOf(last.event) }
     },
     all: () => listed().map(announced),
-    event: (eventId: string) => offered(publishedHouse(replica.state, eventId)),
+    event: (eventId: string) => offered(publishedInventory(replica.state, eventId)),
     plan: (eventId: string): Answer<'getPlan'> => ({
-      areas: [...publishedHouse(replica.state, eventId).house.areas.values()].flatMap(({ area, section }) =>
+      areas: [...publishedInventory(replica.state, eventId).inventory.areas.values()].flatMap(({ area, section }) =>
         area ? { ...area.value, places: placeCount(area.value), rows: section?.rows } : [],
       ),
     }),

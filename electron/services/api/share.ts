@@ -40,11 +40,11 @@ export function createShares(options: Uses<'connection' | 'replica'>): WithinSha
         .reduce((sum, ticket) => sum + ('count' in ticket ? ticket.count : 1), 0)
       const changed = all.filter(({ orderId }) => orderId === holdId)
       const more = wanted - placesAt(eventId, changed)
-      const house = replica.state.houses.get(eventId)
-      if (more <= 0 || !house?.event) return []
+      const inventory = replica.state.inventories.get(eventId)
+      if (more <= 0 || !inventory?.event) return []
       const limit = Math.max(
         unpaidShare.placesAtLeast,
-        Math.floor((capacityOf(house) * (key.sharePercent ?? 0)) / 100),
+        Math.floor((capacityOf(inventory) * (key.sharePercent ?? 0)) / 100),
       )
       const unpaid = placesAt(eventId, all)
       return unpaid + more > limit ? { eventId, limit, unpaid } : []

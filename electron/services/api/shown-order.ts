@@ -27,9 +27,9 @@ export async function shownOrder(
   const order = withEventsNow(state, stored)
   const tickets = keptLines(order)
   const all = [...order.lines, ...(order.cancelled ?? []).flatMap(({ lines }) => lines)]
-  const isCancelled = (eventId: string) => state.houses.get(eventId)?.event?.value.cancellation
+  const isCancelled = (eventId: string) => state.inventories.get(eventId)?.event?.value.cancellation
   function isPostponed(eventId: string) {
-    const event = state.houses.get(eventId)?.event?.value
+    const event = state.inventories.get(eventId)?.event?.value
     return event && forOldDate(stored, event).length > 0
   }
   const eventIds = [...new Set(all.map(({ eventId }) => eventId))]

@@ -8,8 +8,8 @@ import { keptLines } from '#shared/orders/order-rules'
 import type { ReplicaState } from '../../replica'
 import type { Uses } from '../../terminal/uses'
 
-const isCancelled = ({ houses }: ReplicaState, eventId: string) =>
-  houses.get(eventId)?.event?.value.status === 'cancelled'
+const isCancelled = ({ inventories }: ReplicaState, eventId: string) =>
+  inventories.get(eventId)?.event?.value.status === 'cancelled'
 
 /** What has become of a sold order's tickets, or of those for one event. Undefined while they are valid. */
 export function situationOf(state: ReplicaState, order: Order, eventId?: string): Situation | undefined {

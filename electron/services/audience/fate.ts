@@ -17,7 +17,7 @@ function performanceOf(
   line: TicketLine,
 ): GuestPerformance {
   const { eventId, eventName, eventStart } = line
-  const event = replica.state.houses.get(eventId)?.event?.value
+  const event = replica.state.inventories.get(eventId)?.event?.value
   if (!event) return { eventId, name: eventName, start: eventStart, state: 'over', mayGiveUp: false }
   const { name, start, doors, status, cancellation, postponement } = event
   const isCancelled = status === 'cancelled' || cancellation !== undefined

@@ -25,7 +25,7 @@ export function createLimits(
   function requireOffered(want: Wanted) {
     const { eventId, ticketType } = want
     requireListed(parts, eventId)
-    const type = replica.state.houses.get(eventId)?.ticketTypes.get(ticketType)?.value
+    const type = replica.state.inventories.get(eventId)?.ticketTypes.get(ticketType)?.value
     const offered = pricesForGuests(found(type, 'ticket type', ticketType))
     for (const asked of (want.pick === 'best' && want.priceTypes) || [want.priceType ?? ''])
       found(
@@ -42,7 +42,7 @@ export function createLimits(
       other !== visit && other.origin.at === 'network' ? (other.state.basket?.wanted ?? []) : [],
     )
     for (const { eventId } of wanted) {
-      const capacity = capacityOf(replica.state.houses.get(eventId))
+      const capacity = capacityOf(replica.state.inventories.get(eventId))
       const limit = Math.max(placesAtMost, Math.floor((capacity * sharePercent) / 100))
       if (countOf([...others, ...wanted], eventId) + reservations.placesAt(eventId) > limit)
         throw new Refusal('TOO_MANY_PLACES', { of: 'event', limit })

@@ -17,7 +17,7 @@ export const isPlainReservation = (order: Order): boolean =>
 
 const mayCancel = ({ replica }: Uses<'replica'>, order: Order): boolean =>
   isPlainReservation(order) &&
-  order.lines.every(({ eventId }) => replica.state.houses.get(eventId)?.event?.value.visitorsCancel)
+  order.lines.every(({ eventId }) => replica.state.inventories.get(eventId)?.event?.value.visitorsCancel)
 
 export function shownOrder(parts: Uses<'replica' | 'clock'>, order: Order): GuestOrder {
   return {

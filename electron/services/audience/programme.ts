@@ -12,11 +12,11 @@ import {
 } from '../../replica'
 import { found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
-import { shownChange, shownHouse, shownRow } from './shown'
+import { shownChange, shownInventory, shownRow } from './shown'
 
 /** An event that guests may know of. @throws Refusal `NOT_FOUND` for a draft, as for one that is over */
 export function requireListed({ replica, clock }: Uses<'replica' | 'clock'>, eventId: string): Event {
-  return found(listedEvent(replica.state.houses.get(eventId), clock.now()), 'event', eventId)
+  return found(listedEvent(replica.state.inventories.get(eventId), clock.now()), 'event', eventId)
 }
 
 /** What is on, live. A page that comes back gets a snapshot, because the fee may have changed meanwhile. */
@@ -45,17 +45,17 @@ export function createProgramme(parts: Uses<'replica' | 'clock'>) {
     search: (text: string) => ({
       eventIds: replica
         .search({ text, withTicketsLeft: false, limit: 500 })
-        .eventIds.filter(eventId => listedEvent(replica.state.houses.get(eventId), clock.now())),
+        .eventIds.filter(eventId => listedEvent(replica.state.inventories.get(eventId), clock.now())),
     }),
 
-    house(eventId: string, signal: AbortSignal | undefined) {
+    inventory(eventId: string, signal: AbortSignal | undefined) {
       requireListed(parts, eventId)
-      const feed = found(replica.house(eventId), 'event', eventId)
+      const feed = found(replica.inventory(eventId), 'event', eventId)
       return (async function* () {
         for await (const item of atEachFee(replica, feed, signal)) {
           const feeMinor = feeIn(requireListed(parts, eventId), charges())
           yield item.kind === 'snapshot'
-            ? { ...item, value: shownHouse(item.value, feeMinor) }
+            ? { ...item, value: shownInventory(item.value, feeMinor) }
             : { ...item, value: shownChange(item.value, feeMinor) }
         }
       })()

@@ -346,7 +346,7 @@ it('shows full prices and only whether a seat is free, and sells no comp and no 
   await staff.events.setPrice({ eventId, type: 'hall', priceType: 'child', priceMinor: 0, seenMinor: 20_00 })
   await staff.selling.hold({ basketId: newId(), orderId: newId(), wanted: seats(1) })
   const guest = foyer.guest()
-  const house = async () => (await firstOf(guest.window.house({ eventId }))).value
+  const house = async () => (await firstOf(guest.window.inventory({ eventId }))).value
   await expect.poll(house).toMatchObject({
     event: { feeMinor: 1_50 },
     ticketTypes: [

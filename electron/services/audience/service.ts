@@ -102,7 +102,7 @@ export function createAudience(parts: AudienceParts) {
     welcome: () => welcome(visit),
     events: (_: unknown, signal: Signal) => programme.events(signal),
     search: ({ text }: Input<'audience', 'search'>) => programme.search(text),
-    house: ({ eventId }: Input<'audience', 'house'>, signal: Signal) => programme.house(eventId, signal),
+    inventory: ({ eventId }: Input<'audience', 'inventory'>, signal: Signal) => programme.inventory(eventId, signal),
     visit: (_: unknown, signal: Signal) => follow(visit, signal),
     stay: () => visit.inTurn('stay', async () => opened?.baskets.extend(visit)),
     leave: () => leave(visit),

@@ -108,7 +108,7 @@ export function createServing(parts: AudienceParts, terminal: Unattended) {
   const byCard = (amountMinor: number) => [{ method: 'card' as const, amountMinor }]
 
   function isOnSale({ lines }: Order): boolean {
-    const events = lines.map(({ eventId }) => replica.state.houses.get(eventId)?.event?.value)
+    const events = lines.map(({ eventId }) => replica.state.inventories.get(eventId)?.event?.value)
     return events.every(event => event && event.status !== 'cancelled' && salesEndMs(event) > clock.now())
   }
 

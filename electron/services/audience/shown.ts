@@ -1,5 +1,5 @@
 import type { GuestBasket, GuestTicket, ListedEvent } from '#shared/audience/contract'
-import type { EventSummary, House, HouseChange } from '#shared/events/contract'
+import type { EventSummary, Inventory, InventoryChange } from '#shared/events/contract'
 import type { Event, TicketType } from '#shared/events/event'
 import { pricesForGuests } from '#shared/events/outsider-prices'
 import type { Order, TicketLine } from '#shared/orders/order'
@@ -32,11 +32,11 @@ const shownState = (state: SlotState): SlotState =>
 const notFree = new RegExp(`[^${slotState.free}${slotState.spare}${slotState.none}]`, 'g')
 const heldBack = /,"heldFor":"[^"]*"/g
 
-export const shownHouse = ({ holdRules: _forStaff, ...house }: House, feeMinor: number): House => ({
-  ...house,
-  event: shownEvent(house.event, feeMinor),
-  ticketTypes: house.ticketTypes.map(type => shownType(type, feeMinor)),
-  areas: house.areas.map(({ area, sectionJson, states }) => ({
+export const shownInventory = ({ holdRules: _forStaff, ...inventory }: Inventory, feeMinor: number): Inventory => ({
+  ...inventory,
+  event: shownEvent(inventory.event, feeMinor),
+  ticketTypes: inventory.ticketTypes.map(type => shownType(type, feeMinor)),
+  areas: inventory.areas.map(({ area, sectionJson, states }) => ({
     area,
     sectionJson: sectionJson?.replace(heldBack, ''),
     states: states.replace(notFree, slotState.sold),
@@ -44,7 +44,7 @@ export const shownHouse = ({ holdRules: _forStaff, ...house }: House, feeMinor: 
   })),
 })
 
-export const shownChange = ({ event, ticketTypes, slots }: HouseChange, feeMinor: number): HouseChange => ({
+export const shownChange = ({ event, ticketTypes, slots }: InventoryChange, feeMinor: number): InventoryChange => ({
   event: event && shownEvent(event, feeMinor),
   ticketTypes: ticketTypes?.map(type => shownType(type, feeMinor)),
   slots:

@@ -40,12 +40,12 @@ export function createWishes(parts: AudienceParts, visit: Visit) {
     requireListed(parts, eventId)
     const limit = audienceRulesOf(replica.state).reservedAtMost
     if (count > limit) throw new Refusal('TOO_MANY_PLACES', { of: 'guest', limit })
-    const house = replica.state.houses.get(eventId)
+    const inventory = replica.state.inventories.get(eventId)
     // Once the doors are open, offers go only to those whom a cashier has seen in the foyer.
-    if (!house?.event || doorsMs(house.event.value) <= clock.now())
+    if (!inventory?.event || doorsMs(inventory.event.value) <= clock.now())
       throw new Refusal('WAITING_REFUSED', { reason: 'no-ticket' })
     // Otherwise the list would reserve free places, past the window's limits.
-    if ((eventRow(house)?.left ?? 0) >= count) throw new Refusal('WAITING_REFUSED', { reason: 'changed' })
+    if ((eventRow(inventory)?.left ?? 0) >= count) throw new Refusal('WAITING_REFUSED', { reason: 'changed' })
   }
 
   return {
@@ -53,7 +53,7 @@ export function createWishes(parts: AudienceParts, visit: Visit) {
       wishes: (await openWishes()).map(({ wish: { eventId, count, turn, call }, offer }): GuestWish => {
         const ahead = wishesAt(replica.state, eventId).filter(other => !other.orderId && other.turn < turn)
         const shown = { eventId, count, position: ahead.length + 1, isOffered: offer !== undefined }
-        const event = replica.state.houses.get(eventId)?.event?.value
+        const event = replica.state.inventories.get(eventId)?.event?.value
         const until = offer?.reservedUntil
         if (!event || !until) return shown
         // After a postponement, the guest accepts again for the new start.

@@ -37,7 +37,7 @@ it('keeps the 2,000 places of a group that was lost, and brings it back with the
   const journalPath = join(till.dataDir, journalName)
   const seen = keptInMemory<string>()
   const keeping = begun(keepLostSales({ ...till, terminalId: till.id, clock, journalPath, seen, log }))
-  const taken = () => till.replica.state.houses.get(eventId)?.areas.get('floor')?.claims.counts
+  const taken = () => till.replica.state.inventories.get(eventId)?.areas.get('floor')?.claims.counts
   await expect.poll(taken, { timeout: 20_000 }).toMatchObject({ blocked: 2_000, sold: 0 })
   const lostSales = createLostSales({ ...till, terminalId: till.id, clock })
   const step = { operationId: newId(), terminalId: till.id, lostId: sale.orderId }
@@ -82,7 +82,7 @@ it.each([true, false])(
     const { bringBack } = createLostSales({ ...till, terminalId: till.id, clock })
     const recovering = begun(recoverLost({ ...till, terminalId: till.id, clock, bringBack, log }))
     const keeping = begun(keepLostSales({ ...till, terminalId: till.id, clock, journalPath, seen, log }))
-    const counts = () => till.replica.state.houses.get(eventId)?.areas.get('floor')?.claims.counts
+    const counts = () => till.replica.state.inventories.get(eventId)?.areas.get('floor')?.claims.counts
     await expect.poll(counts).toMatchObject(recovers ? { blocked: 0, sold: 1 } : { blocked: 1, sold: 0 })
     const kv = await house.keys.get(keyspace.order.key(order.orderId))
     expect(kv && keyspace.order.read(kv)).toEqual(

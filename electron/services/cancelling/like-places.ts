@@ -3,19 +3,19 @@ import { unmetPrice } from '#shared/events/price-terms'
 import type { TicketLine } from '#shared/orders/order'
 import type { Wanted } from '#shared/selling/contract'
 import { slotState } from '#shared/selling/occupancy'
-import { type HouseState, placeAt, type ReplicaState, shownState } from '../../replica'
+import { type EventInventory, placeAt, type ReplicaState, shownState } from '../../replica'
 import { choose } from '../selling'
 
 /** The ticket type that sells such a ticket at another performance. */
-export const likeType = ({ ticketTypes }: HouseState, line: TicketLine) =>
+export const likeType = ({ ticketTypes }: EventInventory, line: TicketLine) =>
   (
     [...ticketTypes.values()].find(own => own.value.name === line.ticketName) ??
     ticketTypes.get(line.ticketType)
   )?.value
 
 /** An imported ticket may have a price type that no performance has. It then gets the first one. */
-export function likePriceType(house: HouseState, line: TicketLine): string {
-  const { prices = [] } = likeType(house, line) ?? {}
+export function likePriceType(inventory: EventInventory, line: TicketLine): string {
+  const { prices = [] } = likeType(inventory, line) ?? {}
   return (
     prices.find(own => own.priceType === line.priceType) ??
     (line.oldPrice ? prices[0] : undefined) ??
@@ -29,20 +29,20 @@ export function likePriceType(house: HouseState, line: TicketLine): string {
  */
 export function likePlaces(
   state: ReplicaState,
-  house: HouseState,
+  inventory: EventInventory,
   lost: readonly TicketLine[],
   nowMs: number,
 ): { places: 'same' | 'other'; wanted: Wanted[]; lines: readonly TicketLine[] } | undefined {
-  const lines = lost.map(line => ({ ...line, priceType: likePriceType(house, line) }))
+  const lines = lost.map(line => ({ ...line, priceType: likePriceType(inventory, line) }))
   // An imported ticket, or one of an early release, does not name its seat's kind.
   const kindOf = (line: TicketLine) => {
-    const old = state.houses.get(line.eventId)
+    const old = state.inventories.get(line.eventId)
     return line.seatKind ?? (old && placeAt(state, old, line)?.kind) ?? 'seat'
   }
   const isFree = (line: TicketLine) => {
     // On another plan, the same slot is another seat.
-    const place = placeAt(state, house, line)
-    const area = house.areas.get(line.areaId)
+    const place = placeAt(state, inventory, line)
+    const area = inventory.areas.get(line.areaId)
     const isSame =
       place?.placeLabel === line.placeLabel &&
       place.area.name === line.areaName &&
@@ -62,9 +62,9 @@ export function likePlaces(
   const same: Wanted[] = []
   const other: Wanted[] = []
   let areFree = true
-  for (const type of new Set(lines.map(line => likeType(house, line)))) {
+  for (const type of new Set(lines.map(line => likeType(inventory, line)))) {
     if (!type) return undefined
-    const own = lines.filter(line => likeType(house, line) === type)
+    const own = lines.filter(line => likeType(inventory, line) === type)
     const of = { eventId: type.eventId, ticketType: type.type }
     if (type.sells.by === 'area') {
       const any = own.map(({ priceType }): Wanted => ({ pick: 'any', ...of, count: 1, priceType }))
@@ -94,10 +94,10 @@ export function likePlaces(
   const places = best.toSorted(byKind)
   const wantedOf = new Map(
     lines.toSorted(byKind).map(line => {
-      const at = places.findIndex(place => place.ticketType === likeType(house, line)?.type)
+      const at = places.findIndex(place => place.ticketType === likeType(inventory, line)?.type)
       return [
         line,
-        places.splice(at, 1).map(place => wantedFor(house, { ...place, priceType: line.priceType })),
+        places.splice(at, 1).map(place => wantedFor(inventory, { ...place, priceType: line.priceType })),
       ]
     }),
   )
@@ -109,9 +109,9 @@ export function likePlaces(
 const kindsInTurn = (kind: string): number => (kind === 'wheelchair' ? 0 : kind === 'companion' ? 1 : 2)
 
 const wantedFor = (
-  house: HouseState,
+  inventory: EventInventory,
   { eventId, ticketType, priceType, areaId, slot }: TicketLine,
 ): Wanted =>
-  house.ticketTypes.get(ticketType)?.value.sells.by === 'area'
+  inventory.ticketTypes.get(ticketType)?.value.sells.by === 'area'
     ? { pick: 'any', eventId, ticketType, priceType, count: 1 }
     : { pick: 'slot', eventId, ticketType, priceType, areaId, slot }

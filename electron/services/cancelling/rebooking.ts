@@ -7,7 +7,7 @@ import { amountOf } from '#shared/drawers/figures'
 import { salesEndMs } from '#shared/events/event'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { nameOn, refundableMinor } from '#shared/orders/order-rules'
-import type { HouseState } from '../../replica'
+import type { EventInventory } from '../../replica'
 import { found } from '../../terminal/edit-record'
 import { otherDatesOf, readOrder, readOrders } from '../orders'
 import { type Approved, giftsSpent, placeOf } from '../selling'
@@ -30,8 +30,8 @@ async function readLoss(parts: Parts, { eventId, orderId, lostIn }: Asked) {
 
 export async function otherDates(parts: Parts, asked: Asked) {
   const { event, order, loss } = await readLoss(parts, asked)
-  const dates = otherDatesOf(parts, event, order).map(({ house, event: { eventId, start } }) => {
-    const like = likePlaces(parts.replica.state, house, loss.lines, parts.clock.now())
+  const dates = otherDatesOf(parts, event, order).map(({ inventory, event: { eventId, start } }) => {
+    const like = likePlaces(parts.replica.state, inventory, loss.lines, parts.clock.now())
     const seats = (like?.lines ?? []).map(({ areaName, placeLabel, seatKind }) => ({
       areaName,
       placeLabel,
@@ -73,12 +73,12 @@ export async function rebook(
     'event',
     toEventId,
   )
-  const { wanted } = likePlaces(replica.state, to.house, loss.lines, clock.now()) ?? {}
+  const { wanted } = likePlaces(replica.state, to.inventory, loss.lines, clock.now()) ?? {}
   if (!wanted) throw new Refusal('NO_LIKE_PLACES', {})
   const sale = { basketId: newId(), orderId: newId() }
   try {
     let basket = await selling.hold(by, { ...sale, wanted })
-    for (const [priceMinor, lines] of dearerThanPaid(to.house, basket.stored.lines, order, loss))
+    for (const [priceMinor, lines] of dearerThanPaid(to.inventory, basket.stored.lines, order, loss))
       basket = await selling.reprice(by, {
         basketId: sale.basketId,
         operationId: newId(),
@@ -125,12 +125,12 @@ async function madeOrGivenUp({ connection, selling }: Parts, orderId: string): P
 }
 
 /** The new tickets that cost more than their old ones did, by what was paid. */
-function dearerThanPaid(house: HouseState, held: readonly TicketLine[], order: Order, loss: Loss) {
+function dearerThanPaid(inventory: EventInventory, held: readonly TicketLine[], order: Order, loss: Loss) {
   const left = [...loss.lines]
   const byPaid = new Map<number, TicketLine[]>()
   for (const line of held) {
     const at = left.findIndex(
-      old => likePriceType(house, old) === line.priceType && likeType(house, old)?.type === line.ticketType,
+      old => likePriceType(inventory, old) === line.priceType && likeType(inventory, old)?.type === line.ticketType,
     )
     const paidMinor = unplaced(order)[0]?.priceMinor ?? refundableMinor(order, left.splice(at, 1))
     if (line.priceMinor > paidMinor) byPaid.set(paidMinor, [...(byPaid.get(paidMinor) ?? []), line])

@@ -41,7 +41,7 @@ async function shelveAt(till: TestTerminal): Promise<void> {
 }
 
 /** The small house, in which two seats and three standing places were sold. Its event was a year ago, and is shelved. */
-async function pastHouse(more: (till: TestTerminal) => Promise<unknown> = async () => {}) {
+async function pastInventory(more: (till: TestTerminal) => Promise<unknown> = async () => {}) {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
   const connection = cluster.connection(namespace)
@@ -56,9 +56,9 @@ async function pastHouse(more: (till: TestTerminal) => Promise<unknown> = async 
   return { cluster, namespace, connection, start, orderId }
 }
 
-const houseAt = ({ replica }: Pick<TestTerminal, 'replica'>) => replica.state.houses.get(eventId)
+const inventoryAt = ({ replica }: Pick<TestTerminal, 'replica'>) => replica.state.inventories.get(eventId)
 const shownAt = (till: TestTerminal, slot: number) => {
-  const area = houseAt(till)?.areas.get(hall.areaId)
+  const area = inventoryAt(till)?.areas.get(hall.areaId)
   return area && stateOf(area.claims, slot)
 }
 
@@ -72,16 +72,16 @@ async function invoiceSeat(till: TestTerminal, slot: number): Promise<string> {
 
 describe('an event that is long over', () => {
   it('is loaded only when it is opened, and its places never pass for free before', async () => {
-    const { start } = await pastHouse()
+    const { start } = await pastInventory()
     await using till = await start()
-    expect(houseAt(till)?.event?.value.name).toBe('A Recital')
-    expect(() => eventRow(houseAt(till))).toThrow(/is shelved/)
+    expect(inventoryAt(till)?.event?.value.name).toBe('A Recital')
+    expect(() => eventRow(inventoryAt(till))).toThrow(/is shelved/)
     await till.replica.open([eventId])
-    expect(eventRow(houseAt(till))).toMatchObject({ capacity: 220, sold: 5 })
+    expect(eventRow(inventoryAt(till))).toMatchObject({ capacity: 220, sold: 5 })
   })
 
   it('takes a late refund at a till that has not loaded it, and the other tills show it', async () => {
-    const { start, orderId, connection } = await pastHouse()
+    const { start, orderId, connection } = await pastInventory()
     await using till = await start()
     await using other = await start('T03')
     const step = { orderId, operationId: newId(), places: [seat(1)], reason: 'Was ill' }
@@ -92,7 +92,7 @@ describe('an event that is long over', () => {
   })
 
   it('has the changes that came while it was being read', async () => {
-    const { connection } = await pastHouse()
+    const { connection } = await pastInventory()
     let meanwhile = async () => {}
     const slow: Connection = Object.create(connection, {
       pages: {
@@ -109,18 +109,18 @@ describe('an event that is long over', () => {
       await caughtUp(connection, replica)
     }
     await replica.open([eventId]).finally(replica.close)
-    expect(eventRow(houseAt({ replica }))).toMatchObject({ sold: 4 })
+    expect(eventRow(inventoryAt({ replica }))).toMatchObject({ sold: 4 })
   })
 
   it('is still a date of its season’s package', async () => {
-    const { start } = await pastHouse()
+    const { start } = await pastInventory()
     await using till = await start()
     expect(nightOf(till.replica.state, eventId).seats()).toHaveLength(20)
   })
 
   it('stays loaded while an invoice for it is unpaid', async () => {
     let orderId = ''
-    const { start } = await pastHouse(async till => {
+    const { start } = await pastInventory(async till => {
       orderId = await invoiceSeat(till, 5)
     })
     await using till = await start()
@@ -128,7 +128,7 @@ describe('an event that is long over', () => {
   })
 
   it('leaves the shelf at once when a reservation comes back into it', async () => {
-    const { start, connection } = await pastHouse()
+    const { start, connection } = await pastInventory()
     await using till = await start()
     const keeping = begun(keepShelf(till))
     const owner = {
@@ -147,7 +147,7 @@ describe('an event that is long over', () => {
   })
 
   it('is listed again, with its sales, when it gets a new date', async () => {
-    const { start, connection } = await pastHouse()
+    const { start, connection } = await pastInventory()
     await using till = await start()
     await moveEvent(connection, 3)
     await eventually(() => expect(till.replica.events.current.events).toMatchObject([{ eventId, sold: 5 }]))
@@ -157,11 +157,11 @@ describe('an event that is long over', () => {
   })
 
   it('is loaded again once a till of 0.10.0 has joined, whose proof would miss it', async () => {
-    const { start, connection } = await pastHouse()
+    const { start, connection } = await pastInventory()
     await using till = await start()
     await enrolOlderTill(connection)
     await shelveAt(till)
-    await eventually(() => expect(eventRow(houseAt(till))).toMatchObject({ sold: 5 }))
+    await eventually(() => expect(eventRow(inventoryAt(till))).toMatchObject({ sold: 5 }))
     expect(await connection.get(keyspace.config.shelf.key())).toBeUndefined()
   })
 })
@@ -179,13 +179,13 @@ it('shelves what is over when a house that was closed for a year starts again', 
   expect(await shelve(till, inAYear())).toBe(true)
   const [later, today] = [inAYear, Date.now].map(now => createReplica({ ...till, now }))
   await Promise.all([later, today].map(replica => replica?.ready.finally(replica.close)))
-  expect(later?.state.houses.get(eventId)?.unloaded).toBe(true)
+  expect(later?.state.inventories.get(eventId)?.unloaded).toBe(true)
   // A wrong clock at one till takes no event from the others' lists.
   expect(today?.events.current.events).toMatchObject([{ eventId, sold: 2 }])
 })
 
 it('starts without reading the customers, and still knows all staff', async () => {
-  const { connection, start } = await pastHouse()
+  const { connection, start } = await pastInventory()
   const person = (username: string, role: 'customer' | 'cashier') =>
     put(
       keyspace.user.key(username),
@@ -213,7 +213,7 @@ it('starts without reading the customers, and still knows all staff', async () =
 describe('a whole till whose event is shelved', () => {
   const admin = { username: 'ines', password: 'lighthouse-7' }
 
-  async function tillOf({ cluster, namespace }: Awaited<ReturnType<typeof pastHouse>>) {
+  async function tillOf({ cluster, namespace }: Awaited<ReturnType<typeof pastInventory>>) {
     const running = await startApp(cluster, { namespace })
     const page = running.page()
     await page.session
@@ -236,7 +236,7 @@ describe('a whole till whose event is shelved', () => {
   it('answers every question that does not name the event without an error', {
     timeout: 60_000,
   }, async () => {
-    const house = await pastHouse()
+    const house = await pastInventory()
     await using till = await tillOf(house)
     const inputs = [{}, { orderId: house.orderId }, { text: 'recital' }, { of: { by: 'text', text: 'A 1' } }]
     const failed: string[] = []
@@ -257,16 +257,16 @@ describe('a whole till whose event is shelved', () => {
   })
 
   it.each([
-    ['events.house', { eventId }, { value: { areas: [{}, { states: `ss${'.'.repeat(18)}` }] } }],
+    ['events.inventory', { eventId }, { value: { areas: [{}, { states: `ss${'.'.repeat(18)}` }] } }],
     ['events.list', { which: 'over', offset: 0, limit: 10 }, { events: [{ sold: 5, capacity: 220 }] }],
     ['events.production', { productionId: eventId }, { dates: [{ sold: 5 }] }],
   ])('shows its sales in %s', async (path, input, shown) => {
-    await using till = await tillOf(await pastHouse())
+    await using till = await tillOf(await pastInventory())
     expect(await answerOf(till.page, path, input)).toMatchObject(shown)
   })
 
   it('gives programs its places, by a call and by a socket', async () => {
-    const house = await pastHouse()
+    const house = await pastInventory()
     for (const way of ['call', 'socket']) {
       await using till = await tillOf(house)
       const [api, key] = [await serveApi(till.page), await makeKey(till.page, 'read-events', way)]
@@ -279,13 +279,13 @@ describe('a whole till whose event is shelved', () => {
   })
 
   it('passes the proof, unless a reservation is hidden on the shelf', async () => {
-    async function foundIn(house: Awaited<ReturnType<typeof pastHouse>>) {
+    async function foundIn(house: Awaited<ReturnType<typeof pastInventory>>) {
       await using _till = await tillOf(house)
       return (await prove(house.connection, log, () => {})).found
     }
-    expect(await foundIn(await pastHouse())).toEqual({})
+    expect(await foundIn(await pastInventory())).toEqual({})
 
-    const unpaid = await pastHouse(till => invoiceSeat(till, 5))
+    const unpaid = await pastInventory(till => invoiceSeat(till, 5))
     const { shelf } = keyspace.config
     const hiding = shelf.encode({ before: inDays(-60), except: [], users: { revision: 0, usernames: [] } })
     await unpaid.connection.txn({ compare: [], success: [put(shelf.key(), hiding)] })

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { put, remove, unchanged } from '../../cluster/txn'
 import { keyspace, levels, prefixEnd } from '../../keyspace'
-import { type HouseState, type ReplicaState, type Shelf, settingOf, shelvedBy } from '../../replica'
+import { type EventInventory, type ReplicaState, type Shelf, settingOf, shelvedBy } from '../../replica'
 import { type Duty, duty } from '../../terminal/duty'
 import { slowestClockMs } from '../../terminal/house-clock'
 import { reaches } from '../../terminal/house-level'
@@ -16,11 +16,11 @@ export const usersUnshelved = 500
 const { config, claim, user } = keyspace
 
 /** The loaded events in which something waits for a till: a hold, a reservation, or a block that ends or comes back. */
-function eventsAtWork({ houses, timedBlocks, returning }: ReplicaState): Set<string> {
-  const hasOpenPlaces = ({ unloaded, areas }: HouseState) =>
+function eventsAtWork({ inventories, timedBlocks, returning }: ReplicaState): Set<string> {
+  const hasOpenPlaces = ({ unloaded, areas }: EventInventory) =>
     !unloaded && [...areas.values()].some(({ claims: { counts } }) => counts.held + counts.reserved > 0)
   return new Set([
-    ...[...houses].flatMap(([eventId, house]) => (hasOpenPlaces(house) ? eventId : [])),
+    ...[...inventories].flatMap(([eventId, inventory]) => (hasOpenPlaces(inventory) ? eventId : [])),
     ...[...timedBlocks.keys(), ...returning.keys()].map(key => claim.parts(key)?.[0] ?? ''),
   ])
 }
@@ -41,13 +41,13 @@ function shelfFor(state: ReplicaState, nowMs: number) {
     users: { revision: state.revision, usernames: [...new Set(usernames)].sort() },
   }
   const isOld = shelvedBy(shelf, nowMs)
-  const except = [...eventsAtWork(state)].filter(eventId => isOld(state.houses.get(eventId)?.event?.value))
+  const except = [...eventsAtWork(state)].filter(eventId => isOld(state.inventories.get(eventId)?.event?.value))
   return { ...shelf, except: except.sort() }
 }
 
-function shelvedEvents({ houses }: ReplicaState, shelf: Shelf | undefined, nowMs: number): string[] {
+function shelvedEvents({ inventories }: ReplicaState, shelf: Shelf | undefined, nowMs: number): string[] {
   const isShelved = shelvedBy(shelf, nowMs)
-  return [...houses].flatMap(([eventId, { event }]) => (isShelved(event?.value) ? eventId : []))
+  return [...inventories].flatMap(([eventId, { event }]) => (isShelved(event?.value) ? eventId : []))
 }
 
 /**
@@ -100,7 +100,7 @@ export function keepShelf(options: Uses<'connection' | 'replica' | 'clock' | 'lo
       const isShelved = shelvedBy(shelf, clock.now())
       // Another till may have moved the shelf past an event that has a new reservation.
       const concerned = kinds.has(config.shelf.name) ? eventsAtWork(state) : events
-      const shelved = [...concerned].filter(eventId => isShelved(state.houses.get(eventId)?.event?.value))
+      const shelved = [...concerned].filter(eventId => isShelved(state.inventories.get(eventId)?.event?.value))
       if (shelved.length === 0) return
       const atWork = eventsAtWork(state)
       if (shelved.some(eventId => atWork.has(eventId))) keeping.soon()

@@ -1,7 +1,7 @@
 import { type TicketType, whyNotOnSale } from '#shared/events/event'
 import { isPaidByOne } from '#shared/events/price-terms'
 import type { Wanted } from '#shared/selling/contract'
-import { freeSlots, type HouseState, type ReplicaState, summarise, venueOf } from '../../replica'
+import { freeSlots, type EventInventory, type ReplicaState, summarise, venueOf } from '../../replica'
 
 const partySizes = [1, 2, 2, 2, 3, 4]
 /** She leaves a tenth of each house, and at least this many places, to the person at the counter. */
@@ -30,11 +30,11 @@ export function nextCustomer(
 ): Customer | undefined {
   const oneOf = <T>(some: readonly T[]) => some[Math.floor(random() * some.length)]
   const size = oneOf(partySizes) ?? 1
-  const open = [...state.houses.values()]
-    .flatMap(house => {
-      const row = summarise(house, nowMs)
+  const open = [...state.inventories.values()]
+    .flatMap(inventory => {
+      const row = summarise(inventory, nowMs)
       const count = row ? Math.min(size, row.left - Math.max(leftAtLeast, Math.ceil(row.capacity / 10))) : 0
-      const wishes = count > 0 ? wishesFor(house, count, nowMs, venueOf(state)?.timeZone) : []
+      const wishes = count > 0 ? wishesFor(inventory, count, nowMs, venueOf(state)?.timeZone) : []
       return row && wishes.length > 0 ? { ...row, wishes } : []
     })
     .sort((one, other) => one.start.localeCompare(other.start))
@@ -44,15 +44,15 @@ export function nextCustomer(
 }
 
 /** Up to `most` places of each ticket type that is on sale, at its first price that is paid and needs no party. */
-function wishesFor(house: HouseState, most: number, nowMs: number, timeZone?: string): Customer[] {
-  const event = house.event?.value
-  return [...house.ticketTypes.values()].flatMap(({ value: type }): Customer[] => {
+function wishesFor(inventory: EventInventory, most: number, nowMs: number, timeZone?: string): Customer[] {
+  const event = inventory.event?.value
+  return [...inventory.ticketTypes.values()].flatMap(({ value: type }): Customer[] => {
     const price = type.prices.find(isPaidByOne)
     if (!event || !price || whyNotOnSale(event, type, nowMs, timeZone)) return []
-    const count = Math.min(most, freeIn(house, type.sells) - leftOfType)
+    const count = Math.min(most, freeIn(inventory, type.sells) - leftOfType)
     if (count < 1) return []
     const isStanding =
-      type.sells.by === 'area' && house.areas.get(type.sells.areaId)?.area?.value.kind !== 'seated'
+      type.sells.by === 'area' && inventory.areas.get(type.sells.areaId)?.area?.value.kind !== 'seated'
     const wish = { eventId: event.eventId, ticketType: type.type, priceType: price.priceType, count }
     return [
       {
@@ -65,8 +65,8 @@ function wishesFor(house: HouseState, most: number, nowMs: number, timeZone?: st
   })
 }
 
-function freeIn(house: HouseState, sells: TicketType['sells']): number {
-  return [...house.areas].flatMap(([areaId, { area, claims, section }]) => {
+function freeIn(inventory: EventInventory, sells: TicketType['sells']): number {
+  return [...inventory.areas].flatMap(([areaId, { area, claims, section }]) => {
     const free = new Set(freeSlots(claims, area?.value.capacity ?? 0))
     if (sells.by === 'area') return areaId === sells.areaId ? [...free] : []
     const seats = section?.rows.flatMap(row => row.seats) ?? []

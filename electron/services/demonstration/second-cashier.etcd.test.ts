@@ -32,7 +32,7 @@ async function atSecondTill() {
     onTestFinished(cashier.close)
     return { ...cashier, state: (): SecondCashierState => cashier.watch(undefined, undefined).state() }
   }
-  return { till, start, row: () => eventRow(till.replica.state.houses.get(smallHouse.eventId)) }
+  return { till, start, row: () => eventRow(till.replica.state.inventories.get(smallHouse.eventId)) }
 }
 
 const closings = async () => (await house.all(keyspace.closing.prefix())).map(keyspace.closing.read)

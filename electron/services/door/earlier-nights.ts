@@ -13,7 +13,7 @@ export async function readEarlierExceptions(
   list: DoorList,
   eventId: string,
 ): Promise<DoorException[]> {
-  const event = replica.state.houses.get(eventId)?.event?.value
+  const event = replica.state.inventories.get(eventId)?.event?.value
   if (!event || !(event.postponement || event.rescheduled)) return []
   const entries = new Map<string, ListedEntry>()
   for (const kv of await allUnder(connection, keyspace.entry.prefix(eventId)))

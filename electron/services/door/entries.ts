@@ -27,7 +27,7 @@ export function entriesRoutes(
 
   function entriesOf(eventId: string, earlier: readonly DoorException[]): Entries {
     const performance = list.performance(eventId)
-    const types = [...(replica.state.houses.get(eventId)?.ticketTypes.values() ?? [])]
+    const types = [...(replica.state.inventories.get(eventId)?.ticketTypes.values() ?? [])]
     const names = new Map(
       types.flatMap(({ value }) => value.prices.map(({ priceType, name }) => [priceType, name])),
     )
@@ -54,7 +54,7 @@ export function entriesRoutes(
     },
     noShows: async ({ eventId }) => ({ parties: await readNoShows(terminal, list, eventId) }),
     async setReentry(by, { eventId, isAllowed }) {
-      const { name } = found(replica.state.houses.get(eventId)?.event, 'event', eventId).value
+      const { name } = found(replica.state.inventories.get(eventId)?.event, 'event', eventId).value
       await editRecord(terminal, { kind: reentry, key: reentry.key(eventId), by, what: name }, now =>
         (now?.isAllowed ?? false) === isAllowed
           ? { value: now }

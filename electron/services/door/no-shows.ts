@@ -16,7 +16,7 @@ export async function readNoShows(
   list: DoorList,
   eventId: string,
 ): Promise<NoShow[]> {
-  const event = replica.state.houses.get(eventId)?.event?.value
+  const event = replica.state.inventories.get(eventId)?.event?.value
   if (!event) return []
   const came = new Set<string>()
   for (const { key, value } of await allUnder(connection, entry.prefix(eventId))) {

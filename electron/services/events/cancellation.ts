@@ -75,7 +75,7 @@ export function createCancellations(options: CancellationsOptions): Cancellation
     one.terminalId === terminalId || !replica.state.presences.has(one.terminalId)
 
   async function work(signal: AbortSignal) {
-    for (const { event } of replica.state.houses.values()) {
+    for (const { event } of replica.state.inventories.values()) {
       const { cancellation } = event?.value ?? {}
       if (event && cancellation && !cancellation.done && isOurs(cancellation))
         await goOn({ ...event.value, cancellation }, signal).catch((error: unknown) => {

@@ -69,7 +69,7 @@ export async function setCapacity(
   for (let attempt = 1; attempt <= tries; attempt++) {
     const types = await readTypes(connection, eventId)
     const seenAt = replica.state.revision
-    const kept = replica.state.houses.get(eventId)?.areas.get(areaId)
+    const kept = replica.state.inventories.get(eventId)?.areas.get(areaId)
     const area = kept?.area?.value
     if (!kept?.area || area?.kind !== 'general-admission')
       throw new Refusal('NOT_FOUND', { what: 'standing area', id: areaId })

@@ -8,7 +8,7 @@ export interface KnownEvent {
 }
 
 export const knownEvents = (state: ReplicaState): KnownEvent[] =>
-  [...state.houses.values()].flatMap(({ event, ticketTypes }) =>
+  [...state.inventories.values()].flatMap(({ event, ticketTypes }) =>
     event ? [{ event: event.value, types: [...ticketTypes.values()].map(({ value }) => value) }] : [],
   )
 

@@ -16,8 +16,8 @@ export async function listEvents(
   nowMs: number,
 ): Promise<{ events: ManagedEvent[]; more: boolean }> {
   const isOver = (event: Event) => event.status === 'archived' || !isListed(event, nowMs)
-  const found = [...replica.state.houses.values()]
-    .flatMap(house => house.event?.value ?? [])
+  const found = [...replica.state.inventories.values()]
+    .flatMap(inventory => inventory.event?.value ?? [])
     .filter(event => (event.status === 'draft' ? which === 'drafts' : which === 'over' && isOver(event)))
     .filter(eventSeeker(text, nowMs, venueOf(replica.state)?.timeZone ?? 'UTC'))
     .sort((a, b) => (a.start < b.start ? -1 : a.start > b.start ? 1 : a.name.localeCompare(b.name)))
@@ -29,7 +29,7 @@ export async function listEvents(
   const page = reached.slice(offset)
   await replica.open(page)
   return {
-    events: page.flatMap(eventId => eventRow(replica.state.houses.get(eventId)) ?? []),
+    events: page.flatMap(eventId => eventRow(replica.state.inventories.get(eventId)) ?? []),
     more: found.length > reached.length,
   }
 }

@@ -101,7 +101,7 @@ describe('making an event', () => {
       }),
     )
     await till.caughtUp()
-    expect(till.replica.state.houses.get('club-night')?.areas.get('hall')?.area?.value).toMatchObject({
+    expect(till.replica.state.inventories.get('club-night')?.areas.get('hall')?.area?.value).toMatchObject({
       kind: 'seated',
       capacity: 20,
       sectionVersion: 1,
@@ -224,7 +224,7 @@ describe('editing an event', () => {
         payments: cash(24_00),
       }),
     ).toMatchObject({ order: { totalMinor: 24_00 } })
-    const types = [...(till.replica.state.houses.get(recital)?.ticketTypes.values() ?? [])]
+    const types = [...(till.replica.state.inventories.get(recital)?.ticketTypes.values() ?? [])]
     const inOrder = types.map(({ value }) => value).sort((a, b) => a.rank - b.rank)
     expect(inOrder.map(({ type }) => type)).toEqual(['standing', floor.ticketType, hall.ticketType])
   })
@@ -248,7 +248,7 @@ describe('editing an event', () => {
     await events.removeTicketType(by, { eventId: recital, type: hall.ticketType })
     await events.removeArea(by, { eventId: recital, areaId: hall.areaId })
     await till.caughtUp()
-    const shown = till.replica.state.houses.get(recital)
+    const shown = till.replica.state.inventories.get(recital)
     expect([...(shown?.areas.keys() ?? [])]).toEqual([floor.areaId])
     expect([...(shown?.ticketTypes.keys() ?? [])]).toEqual([floor.ticketType])
     const [adult] = shown?.ticketTypes.get(floor.ticketType)?.value.prices ?? []

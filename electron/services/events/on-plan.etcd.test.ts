@@ -59,7 +59,7 @@ describe('an event on a hall’s plan', () => {
     await till.events.create(by, newPerformance('standing', { plan, ticketTypes: [pit] }, inDays(2)))
     const left = async () => {
       await till.caughtUp()
-      return ['seated', 'standing'].map(id => eventRow(till.replica.state.houses.get(id))?.left)
+      return ['seated', 'standing'].map(id => eventRow(till.replica.state.inventories.get(id))?.left)
     }
     expect(await left()).toEqual([18, 80])
     await till.events.addTicketType(by, { eventId: 'standing', ticketType: frontTicket() })

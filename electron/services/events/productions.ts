@@ -103,7 +103,7 @@ async function addPerformance(
     const existing = performances.find(({ event }) => Date.parse(event.start) === startMs)
     if (existing) return existing.event
     // A performance that was cancelled, or moved to another date, still has the id.
-    const taken = [...state.houses].flatMap(([eventId, { event }]) => (event ? eventId : []))
+    const taken = [...state.inventories].flatMap(([eventId, { event }]) => (event ? eventId : []))
     const eventId = freeId(`${step.productionId.slice(0, 80)}-${stamp}`, taken)
     try {
       return await createEvent(options, by, { ...step, eventId })

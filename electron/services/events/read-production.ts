@@ -20,10 +20,10 @@ export function readProduction(state: ReplicaState, productionId: string, nowMs:
     name,
     dates: own.map(({ event }) => {
       const { eventId, start, end, doors, salesFrom, salesUntil, location, status, currency } = event
-      const house = state.houses.get(eventId)
+      const inventory = state.inventories.get(eventId)
       const unpriced =
-        house && [...house.areas.values()].reduce((sum, area) => sum + notOffered(house, area), 0)
-      const { capacity = 0, sold = 0 } = eventRow(house) ?? {}
+        inventory && [...inventory.areas.values()].reduce((sum, area) => sum + notOffered(inventory, area), 0)
+      const { capacity = 0, sold = 0 } = eventRow(inventory) ?? {}
       const times = { start, end, doors, salesFrom, salesUntil, isOpen: isOpen(event, nowMs) }
       return { eventId, location, status, currency, capacity, sold, unpriced, ...times }
     }),

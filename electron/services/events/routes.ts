@@ -23,15 +23,15 @@ export const eventRoutes = ({
     cancel: (by, step) => (step.reason ? onceSwitchedOn(settings, events.cancel) : events.cancel)(by, step),
     feed: ({ resume }, signal) => replica.events.follow(resume, signal),
     programme: ({ resume }, signal) => replica.events.follow(resume, signal),
-    house: ({ eventId, resume }, signal) =>
-      found(replica.house(eventId), 'event', eventId).follow(resume, signal),
+    inventory: ({ eventId, resume }, signal) =>
+      found(replica.inventory(eventId), 'event', eventId).follow(resume, signal),
     search: replica.search,
     list: input => listEvents(replica, input, clock.now()),
     choices: () => eventChoices(replica.state, clock.now()),
     async production({ productionId }) {
-      const { houses } = await caughtUp({ connection, replica })
+      const { inventories } = await caughtUp({ connection, replica })
       await replica.open(
-        [...houses].flatMap(([eventId, { event }]) =>
+        [...inventories].flatMap(([eventId, { event }]) =>
           event && productionOf(event.value) === productionId ? eventId : [],
         ),
       )

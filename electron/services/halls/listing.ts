@@ -16,7 +16,7 @@ export function hallList(state: ReplicaState, nowMs: number): HallList {
 }
 
 export const eventsOf = (state: ReplicaState): Event[] =>
-  [...state.houses.values()].flatMap(house => house.event?.value ?? [])
+  [...state.inventories.values()].flatMap(inventory => inventory.event?.value ?? [])
 
 function hallRow(state: ReplicaState, stored: Hall, coming: readonly Event[]): HallRow {
   const { editor: _, ...hall } = stored
@@ -37,7 +37,7 @@ function versionsOf(state: ReplicaState, hallId: string, layoutId: string, comin
   // An event from before halls had plans belongs to the layout that has taken over its sections.
   const older = coming.filter(
     ({ plan, eventId }) =>
-      !plan && published?.sections.some(one => state.houses.get(eventId)?.areas.has(one.areaId)),
+      !plan && published?.sections.some(one => state.inventories.get(eventId)?.areas.has(one.areaId)),
   )
   const versions = stored.map(({ version, state, savedAt, savedBy, textId, places }) => {
     const performances = own.filter(({ plan }) => plan?.version === version).length

@@ -88,8 +88,8 @@ export function createGuestLists(options: Options): Service<'holds', 'guests' | 
 }
 
 /** All places of a standing area are neighbours. */
-function areNeighbours({ houses }: ReplicaState, eventId: string, one: Seat, other: Seat): boolean {
-  const rows = houses.get(eventId)?.areas.get(one.areaId)?.section?.rows
+function areNeighbours({ inventories }: ReplicaState, eventId: string, one: Seat, other: Seat): boolean {
+  const rows = inventories.get(eventId)?.areas.get(one.areaId)?.section?.rows
   const at = (seats: readonly { slot: number }[], { slot }: Seat) =>
     seats.findIndex(seat => seat.slot === slot)
   const isBeside = ({ seats }: { seats: readonly { slot: number }[] }) =>
@@ -100,7 +100,7 @@ function areNeighbours({ houses }: ReplicaState, eventId: string, one: Seat, oth
 /** The places of a hold, as stretches of neighbours in a row. All of a standing area are neighbours. */
 function stretchesOf(state: ReplicaState, eventId: string, hold: BlockWhy): Place[][] {
   const held = heldPlaces(state, eventId).filter(({ why }) => isSameWhy(why, hold))
-  return [...found(state.houses.get(eventId), 'event', eventId).areas].flatMap(([areaId, { section }]) => {
+  return [...found(state.inventories.get(eventId), 'event', eventId).areas].flatMap(([areaId, { section }]) => {
     const slots = new Set(held.filter(place => place.areaId === areaId).map(({ slot }) => slot))
     const rows = section?.rows.map(({ seats }) => seats.map(({ slot }) => slot)) ?? [[...slots]]
     const stretches: Place[][] = []
@@ -138,7 +138,7 @@ async function invite(
 
 /** The usual ticket for a place, so that the books show what was given away. */
 function ticketFor({ replica: { state }, clock }: Options, place: Place) {
-  const event = found(state.houses.get(place.eventId)?.event, 'event', place.eventId).value
+  const event = found(state.inventories.get(place.eventId)?.event, 'event', place.eventId).value
   const types = typesSelling(state, place)
   const { type, prices } = found(
     types.find(own => !whyNotOnSale(event, own, clock.now())) ?? types[0],

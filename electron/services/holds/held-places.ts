@@ -5,13 +5,13 @@ import type { Place } from '#shared/orders/order'
 import type { BlockWhy } from '#shared/selling/block'
 import { slotState } from '#shared/selling/occupancy'
 import { claimKey } from '../../keyspace'
-import { type HouseState, holdRulesOf, placeAt, type ReplicaState, shownState } from '../../replica'
+import { type EventInventory, holdRulesOf, placeAt, type ReplicaState, shownState } from '../../replica'
 
 export type HeldPlace = { eventId: string; areaId: string; slot: number; why: BlockWhy }
 
 /** The places that the house holds, by area and number. Those kept for a lost sale or a move are not its own. */
-export function heldPlaces({ houses }: ReplicaState, eventId: string): HeldPlace[] {
-  return [...(houses.get(eventId)?.areas ?? [])].flatMap(([areaId, { claims }]) =>
+export function heldPlaces({ inventories }: ReplicaState, eventId: string): HeldPlace[] {
+  return [...(inventories.get(eventId)?.areas ?? [])].flatMap(([areaId, { claims }]) =>
     [...claims.blocks]
       .filter(([, why]) => why.kind !== 'withdrawn' && !saleKeptFor(why.reason))
       .sort(([a], [b]) => a - b)
@@ -26,8 +26,8 @@ export function dueAmong(
   places: readonly HeldPlace[],
   nowMs: number,
 ): HeldPlace[] {
-  const house = state.houses.get(event.eventId)
-  if (!house || event.status !== 'on-sale' || salesEndMs(event) <= nowMs) return []
+  const inventory = state.inventories.get(event.eventId)
+  if (!inventory || event.status !== 'on-sale' || salesEndMs(event) <= nowMs) return []
   const rules = holdRulesOf(state)
   let soldOut: Set<string> | undefined
   return places.filter(place => {
@@ -35,8 +35,8 @@ export function dueAmong(
     const { atMs, whenSoldOut } = endOf(rules, place.why, event.start)
     if (atMs !== undefined && atMs <= nowMs) return true
     if (whenSoldOut === 'never') return false
-    soldOut ??= soldOutParts(house)
-    return partsOf(whenSoldOut, place.areaId, placeAt(state, house, place)?.zone).some(part =>
+    soldOut ??= soldOutParts(inventory)
+    return partsOf(whenSoldOut, place.areaId, placeAt(state, inventory, place)?.zone).some(part =>
       soldOut?.has(part),
     )
   })
@@ -59,7 +59,7 @@ export function isHoldGoing(state: ReplicaState, eventId: string, nowMs: number)
 
 /** Those of `places` that go without a manager. */
 function goingAmong(state: ReplicaState, eventId: string, places: readonly HeldPlace[], atMs: number) {
-  const event = state.houses.get(eventId)?.event?.value
+  const event = state.inventories.get(eventId)?.event?.value
   if (!event) return places
   return [
     ...places.filter(({ why }) => why.releaseAt && Date.parse(why.releaseAt) <= atMs),
@@ -72,7 +72,7 @@ function goingAmong(state: ReplicaState, eventId: string, places: readonly HeldP
 /** Whether a sold place that came back at `atMs` would be held, and due for a manager to release. */
 export function wouldBeDue(state: ReplicaState, place: Place, atMs: number): boolean {
   const why = state.lent.get(claimKey(place))?.value
-  const event = state.houses.get(place.eventId)?.event?.value
+  const event = state.inventories.get(place.eventId)?.event?.value
   if (!why || !event || !wouldStayHeld(state, place, atMs)) return false
   return dueAmong(state, event, [{ ...place, why }], atMs).length > 0
 }
@@ -85,7 +85,7 @@ function partsOf(rule: HoldRule['whenSoldOut'], areaId: string, zone: string | u
 }
 
 /** The sections and prices that have sold something, and have no ordinary place that is free or only in a basket. */
-function soldOutParts({ areas }: HouseState): Set<string> {
+function soldOutParts({ areas }: EventInventory): Set<string> {
   const [selling, open] = [new Set<string>(), new Set<string>()]
   for (const [areaId, kept] of areas) {
     const [sold, left] = [new Set<string | undefined>(), new Set<string | undefined>()]

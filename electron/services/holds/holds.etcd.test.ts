@@ -117,7 +117,7 @@ describe('a held seat', () => {
     await north.selling.retype({ basketId, places: [place(0)], ticketType: 'hall', priceType: 'child' })
     await north.selling.release(basketId)
     const east = await house.start('T03')
-    expect(eventRow(east.replica.state.houses.get(eventId))).toMatchObject({ blocked: 1, left: 219 })
+    expect(eventRow(east.replica.state.inventories.get(eventId))).toMatchObject({ blocked: 1, left: 219 })
     await take(0, 'manager', east)
   })
 

@@ -22,7 +22,7 @@ export function createRules(options: TerminalParts): Service<'holds', 'list' | '
   return {
     async list({ eventId }) {
       const { state } = replica
-      const event = found(state.houses.get(eventId)?.event, 'event', eventId).value
+      const event = found(state.inventories.get(eventId)?.event, 'event', eventId).value
       const places = heldPlaces(state, eventId)
       const due = new Set(dueAmong(state, event, places, houseClockMs(state.presences, clock.now())))
       const byTerms = new Map<string, [HeldPlace, ...HeldPlace[]]>()
@@ -65,7 +65,7 @@ export function releaseByRules(options: TerminalParts & { selling: Selling }): D
     if (!Object.values(holdRulesOf(replica.state)).some(rule => rule.goesByItself)) return
     for (const { eventId } of loadedEvents(replica.state)) {
       const { state } = replica
-      const event = state.houses.get(eventId)?.event?.value
+      const event = state.inventories.get(eventId)?.event?.value
       const nowMs = houseClockMs(state.presences, clock.now())
       if (!event || !isListed(event, nowMs)) continue
       const rules = holdRulesOf(state)

@@ -19,8 +19,8 @@ type Test = (area: AreaState, slot: number) => boolean
 /** The other coming performances of an event's production in the same hall. */
 export function restOfRun({ replica, clock }: Uses<'replica' | 'clock'>, event: Event): Event[] {
   const runOf = (one: Event) => `${productionOf(one)}\n${one.plan?.hallId ?? one.location}`
-  return [...replica.state.houses.values()]
-    .flatMap(house => house.event?.value ?? [])
+  return [...replica.state.inventories.values()]
+    .flatMap(inventory => inventory.event?.value ?? [])
     .filter(other => other.eventId !== event.eventId && runOf(other) === runOf(event))
     .filter(
       ({ status, start }) =>
@@ -31,15 +31,15 @@ export function restOfRun({ replica, clock }: Uses<'replica' | 'clock'>, event: 
 
 /** The step's places in another performance that pass a test: the same seats, or as many standing places, by the order of the tests. */
 function samePlaces(state: ReplicaState, { eventId, ranges }: Step, otherId: string, tests: readonly Test[]) {
-  const [house, other] = [state.houses.get(eventId), state.houses.get(otherId)]
-  if (!house || !other) return []
+  const [inventory, other] = [state.inventories.get(eventId), state.inventories.get(otherId)]
+  if (!inventory || !other) return []
   return [...other.areas].flatMap(([areaId, area]) => {
     const named = slotsOf(ranges.filter(range => range.areaId === areaId))
     const slots = area.section
       ? named
           .filter(
             seat =>
-              placeAt(state, other, seat)?.placeLabel === (placeAt(state, house, seat)?.placeLabel ?? ''),
+              placeAt(state, other, seat)?.placeLabel === (placeAt(state, inventory, seat)?.placeLabel ?? ''),
           )
           .map(({ slot }) => slot)
       : [...Array(area.area?.value.capacity ?? 0).keys()]
@@ -66,11 +66,11 @@ function missingSeats(
   { eventId, ranges }: Step,
   reached: readonly { areaId: string; slot: number }[],
 ): string[] {
-  const house = state.houses.get(eventId)
+  const inventory = state.inventories.get(eventId)
   const keys = new Set(reached.map(({ areaId, slot }) => `${areaId} ${slot}`))
   return slotsOf(ranges)
-    .filter(({ areaId, slot }) => house?.areas.get(areaId)?.section && !keys.has(`${areaId} ${slot}`))
-    .flatMap(seat => (house && placeAt(state, house, seat)?.placeLabel) ?? [])
+    .filter(({ areaId, slot }) => inventory?.areas.get(areaId)?.section && !keys.has(`${areaId} ${slot}`))
+    .flatMap(seat => (inventory && placeAt(state, inventory, seat)?.placeLabel) ?? [])
 }
 
 /** Repeats a step in the rest of a run, one transaction a date. Sent again, it does what is left. */
@@ -86,7 +86,7 @@ export function createRuns(
       releaseAt: string | undefined,
     ) => Promise<Pick<InRun['dates'][number], 'count' | 'missing' | 'left'>>,
   ): Promise<InRun> {
-    const event = found((await caughtUp(options)).houses.get(eventId)?.event, 'event', eventId).value
+    const event = found((await caughtUp(options)).inventories.get(eventId)?.event, 'event', eventId).value
     const dates: InRun['dates'] = []
     for (const { eventId: otherId, start } of restOfRun(options, event)) {
       const ids = { operationId: hash('sha1', `${operationId} ${otherId}`), eventId: otherId }

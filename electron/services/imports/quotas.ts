@@ -38,7 +38,7 @@ const hasChangedDate = ({ exchanges = [] }: Order, eventId: string): boolean =>
 
 /** The keys of the claims that go back to an agency's quota when their tickets are cancelled. */
 function lentBy(state: ReplicaState, eventId: string, agency: string): string[] {
-  const event = state.houses.get(eventId)?.event?.value ?? {}
+  const event = state.inventories.get(eventId)?.event?.value ?? {}
   return [...state.lent].flatMap(([key, { value }]) =>
     key.startsWith(keyspace.claim.prefix(eventId)) && agencyOf(value, event) === agency ? key : [],
   )
@@ -88,17 +88,17 @@ export function createQuotas(
       /** An exchange may have brought an agency's guest to a performance of which it has no quota. */
       function agenciesOf(eventId: string) {
         const listed = agenciesAt(state, eventId)
-        const event = state.houses.get(eventId)?.event?.value
+        const event = state.inventories.get(eventId)?.event?.value
         const owing = new Set(
           due.flatMap(order => (dueAt(order, event).length > 0 && order.elsewhere?.agency) || []),
         )
         const others = [...owing].filter(name => listed.every(own => own.agency !== name))
         return [...listed, ...others.map(agency => ({ agency, held: [], isFinal: true }))]
       }
-      const quotas = [...state.houses.keys()].flatMap(eventId =>
+      const quotas = [...state.inventories.keys()].flatMap(eventId =>
         agenciesOf(eventId).map(({ agency, held, isFinal }) => {
           const { sold, owesMinor, refundedHere } = totalsOf(sales.get(`${eventId} ${agency}`) ?? [])
-          const event = state.houses.get(eventId)?.event?.value
+          const event = state.inventories.get(eventId)?.event?.value
           const dueMinor = amountOf(
             due.flatMap(order => (order.elsewhere?.agency === agency ? dueAt(order, event) : [])),
           )
@@ -135,7 +135,7 @@ export function createQuotas(
     async handOutQuota(by, { agency }) {
       const state = await caughtUp(parts)
       const entries: Entry<'tickets'>[] = []
-      const events = [...state.houses.values()].flatMap(({ event }) => event?.value ?? []).filter(isAhead)
+      const events = [...state.inventories.values()].flatMap(({ event }) => event?.value ?? []).filter(isAhead)
       for (const { eventId, currency } of events.sort((a, b) => a.start.localeCompare(b.start))) {
         const held = agenciesAt(state, eventId).find(own => own.agency === agency)?.held ?? []
         if (held.length > 0) await note(by, eventId, agency, false)
@@ -171,7 +171,7 @@ export function createQuotas(
     },
 
     async agencyRefunded(by, { operationId, agency, eventId }) {
-      const event = found((await caughtUp(parts)).houses.get(eventId)?.event, 'event', eventId).value
+      const event = found((await caughtUp(parts)).inventories.get(eventId)?.event, 'event', eventId).value
       for (const { value: order } of await readImported(parts)) {
         const { orderId, elsewhere } = order
         const lostIn = dueAt(order, event).map(own => own.operationId)

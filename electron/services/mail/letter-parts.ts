@@ -26,7 +26,7 @@ export function letterParts(
   const { state } = sources.replica
   const { mailText, guestMailText, placeText, format } = catalogues[language]
   const named = namesIn(language, settingOf(state, 'venue')?.languages?.names ?? [])
-  const eventOf = (eventId: string) => state.houses.get(eventId)?.event?.value
+  const eventOf = (eventId: string) => state.inventories.get(eventId)?.event?.value
   const moment = (instant: string, dateStyle: 'full' | 'medium' = 'full') =>
     format.date(instant, timeZone, { dateStyle, timeStyle: 'short' })
   const placeOf = (event: Event) => {

@@ -68,7 +68,7 @@ export async function afterItsTime(
   const order = hasAddress && orderIn(await connection.get(orderKey(message.about)))
   if (!order) return forgotten(message)
   const ends = keptLines(order).map(({ eventId, eventStart }) => {
-    const event = replica.state.houses.get(eventId)?.event?.value
+    const event = replica.state.inventories.get(eventId)?.event?.value
     return event?.end ?? event?.start ?? eventStart
   })
   const isRecent = (at: string) => Date.parse(at) + keptMs > clock.now()

@@ -31,7 +31,7 @@ export const orderWriter = (sources: OrderSources): Writer =>
     const eventIds = [...new Set(lines.map(({ eventId }) => eventId))]
     const [only, another] = eventIds.map(parts.title)
     const cancelled = [...new Set(order.lines.map(({ eventId }) => eventId))].filter(
-      eventId => sources.replica.state.houses.get(eventId)?.event?.value.status === 'cancelled',
+      eventId => sources.replica.state.inventories.get(eventId)?.event?.value.status === 'cancelled',
     )
     const renewed = isReserved && lines.find(({ season }) => season?.isRenewal)?.season
     const hasLostAll = order.lines.length > 0 && lines.length === 0

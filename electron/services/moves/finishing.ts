@@ -48,7 +48,7 @@ export function createFinishing(options: FinishingOptions): Finishing {
   }
 
   async function work(): Promise<void> {
-    for (const [eventId, { event }] of replica.state.houses) {
+    for (const [eventId, { event }] of replica.state.inventories) {
       const move = event?.value.move
       if (!move || move.done) continue
       if (move.terminalId === terminalId || !replica.state.presences.has(move.terminalId))

@@ -144,11 +144,11 @@ it('every till counts the guests who still sit in a section that is gone', async
     send => send(),
     async send => {
       await cashier.caughtUp()
-      counted.push(eventRow(cashier.replica.state.houses.get(eventId))?.sold)
+      counted.push(eventRow(cashier.replica.state.inventories.get(eventId))?.sold)
       return send()
     },
   )
   await move()
   expect(counted).toEqual([2])
-  expect([...(cashier.replica.state.houses.get(eventId)?.areas.keys() ?? [])]).toEqual(['s2'])
+  expect([...(cashier.replica.state.inventories.get(eventId)?.areas.keys() ?? [])]).toEqual(['s2'])
 })

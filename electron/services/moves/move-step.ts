@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { Refusal } from '#shared/contract/refusals'
 import type { EventMove } from '#shared/events/event'
 import { obstacleOf } from '#shared/moves/obstacles'
-import { type HouseSeat, type Slot, slotKey, slotOf } from '#shared/moves/seating'
+import { type EventSeat, type Slot, slotKey, slotOf } from '#shared/moves/seating'
 import type { Compare, Op } from '../../cluster/model'
 import { put, remove, unchanged } from '../../cluster/txn'
 import { claimKey, keyspace, prefixEnd } from '../../keyspace'
@@ -18,7 +18,7 @@ import { noNewClaims } from './untouched'
 /** A guest leaves the seat `from` for `to`. */
 export interface NewSeat {
   from: Slot
-  to: HouseSeat
+  to: EventSeat
 }
 
 /**
@@ -39,7 +39,7 @@ export function moveStep(
   const moves = orderMoves(options, by, { eventId, to: after, newSeats: seats }, orders)
   const relabelled = concerned.filter(one => ownerOf(one) && fateOf(one) === 'relabelled')
   const newKeys = new Set(newSeats.map(({ to }) => claimKey({ eventId, ...slotOf(to) })))
-  const house = houseWrites(by, survey).filter(op => !('key' in op && newKeys.has(op.key)))
+  const house = inventoryWrites(by, survey).filter(op => !('key' in op && newKeys.has(op.key)))
 
   const stepWith = (
     done: boolean,
@@ -98,7 +98,7 @@ function keep(by: Actor, eventId: string, { from, to }: NewSeat): Op {
  * Writes the areas and the blocks. Every ticket type is written again, so that a hold that was chosen on the old plan
  * fails; a block compares its area. A standing area that goes takes its ticket types with it.
  */
-function houseWrites(by: Actor, { before, after, target, standing, lifted, held }: Survey): Op[] {
+function inventoryWrites(by: Actor, { before, after, target, standing, lifted, held }: Survey): Op[] {
   const { eventId } = before.event
   const areaKey = (areaId: string) => keyspace.area.key(eventId, areaId)
   const isHeld = new Set(held.map(slotKey))

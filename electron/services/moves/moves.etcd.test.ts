@@ -135,7 +135,7 @@ describe('a move', () => {
     })
     await move()
     await refusedWith('SOLD_OUT', cashier.selling.hold(cashier.seller, { ...newSale(), wanted }))
-    expect([...(cashier.replica.state.houses.get(eventId)?.ticketTypes.keys() ?? [])]).toEqual([
+    expect([...(cashier.replica.state.inventories.get(eventId)?.ticketTypes.keys() ?? [])]).toEqual([
       'front',
       'yard',
     ])

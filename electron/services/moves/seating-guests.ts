@@ -3,7 +3,7 @@ import { movesOf } from '#shared/moves/moved-tickets'
 import { obstacleOf } from '#shared/moves/obstacles'
 import { type Party, partiesOf } from '#shared/moves/parties'
 import { type Choices, confirmed, proposalsFor } from '#shared/moves/proposals'
-import { type HouseSeat, isWheelchair, slotKey, slotOf, ticketWords } from '#shared/moves/seating'
+import { type EventSeat, isWheelchair, slotKey, slotOf, ticketWords } from '#shared/moves/seating'
 import type { NamedPlace, Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import type { OrderRecord } from '../orders'
@@ -76,7 +76,7 @@ function partiesIn({ before, after, fateOf }: Survey, order: Order): Party[] {
 
 const byParty = (choices: MoveChoices): Choices => new Map(choices.map(one => [one.partyId, one.seats]))
 
-function named(seat: HouseSeat): NamedPlace {
+function named(seat: EventSeat): NamedPlace {
   const { areaName, placeLabel, door } = ticketWords(seat)
   return { ...slotOf(seat), areaName, placeLabel, door }
 }

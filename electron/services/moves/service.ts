@@ -4,7 +4,7 @@ import { type Event, isListed, type PlanVersionId } from '#shared/events/event'
 import { coded } from '#shared/languages/coded'
 import { obstacleOf } from '#shared/moves/obstacles'
 import { planKey } from '../../keyspace'
-import type { HouseState } from '../../replica'
+import type { EventInventory } from '../../replica'
 import type { Actor } from '../../terminal/book'
 import type { TerminalParts } from '../../terminal/uses'
 import { drawingOf } from './drawing'
@@ -44,8 +44,8 @@ export function createMoves(options: MovesOptions): Moves {
 
     async candidates({ plan }) {
       const target = await readTarget(options, plan)
-      const coming = [...replica.state.houses.values()]
-        .flatMap(house => (house.event && couldUse(house, target) ? [house.event.value] : []))
+      const coming = [...replica.state.inventories.values()]
+        .flatMap(inventory => (inventory.event && couldUse(inventory, target) ? [inventory.event.value] : []))
         .filter(event => isListed(event, clock.now()) && !['cancelled', 'archived'].includes(event.status))
         .sort((a, b) => Date.parse(a.start) - Date.parse(b.start))
       const answer: Awaited<ReturnType<Moves['candidates']>> = { candidates: [], owing: [] }
@@ -107,7 +107,7 @@ const isOn = (event: Event, plan: PlanVersionId) =>
   event.plan !== undefined && planKey(event.plan) === planKey(plan)
 
 /** An event without a plan belongs to the hall that has one of its sections. */
-function couldUse({ event, areas }: HouseState, { plan }: Target): boolean {
+function couldUse({ event, areas }: EventInventory, { plan }: Target): boolean {
   const hallId = event?.value.plan?.hallId
   return hallId === undefined ? plan.sections.some(({ areaId }) => areas.has(areaId)) : hallId === plan.hallId
 }

@@ -2,7 +2,7 @@ import type { Area } from '#shared/events/event'
 import { areaIdOf } from '#shared/halls/venue'
 import { saySame } from '#shared/moves/moved-tickets'
 import type { Room } from '#shared/moves/proposals'
-import { type HouseSeat, isWheelchair, type Slot, slotKey, ticketWords } from '#shared/moves/seating'
+import { type EventSeat, isWheelchair, type Slot, slotKey, ticketWords } from '#shared/moves/seating'
 import { keyspace } from '../../keyspace'
 import type { ReplicaState } from '../../replica'
 import type { Actor } from '../../terminal/book'
@@ -24,7 +24,7 @@ export interface Survey {
   concerned: Claimed[]
   /** The blocks on seats that the move lifts, and the seats that it blocks. */
   lifted: Claimed[]
-  held: HouseSeat[]
+  held: EventSeat[]
   room: Room
 }
 

@@ -75,11 +75,11 @@ export function followEvents(
     async look(nowMs: number): Promise<void> {
       const { state } = replica
       const due = [
-        ...[...state.houses.values()].flatMap(house => eventCauses(house, nowMs)),
+        ...[...state.inventories.values()].flatMap(inventory => eventCauses(inventory, nowMs)),
         ...circularCauses(state, nowMs),
       ]
         .filter(cause => !told.has(cause.id) && isDue(state, cause, nowMs))
-        .map(cause => ({ cause, event: state.houses.get(cause.news.eventId)?.event }))
+        .map(cause => ({ cause, event: state.inventories.get(cause.news.eventId)?.event }))
         .sort((a, b) => Date.parse(a.cause.news.start) - Date.parse(b.cause.news.start))
       for (const { cause, event } of due) if (event) await announce(event, cause, nowMs)
     },

@@ -24,7 +24,7 @@ export type CircularOptions = Uses<'connection' | 'replica' | 'book' | 'clock'> 
 export function createCirculars(options: CircularOptions): Circulars {
   const { connection, replica, book, clock } = options
   const eventNow = async (eventId: string) =>
-    found((await caughtUp(options)).houses.get(eventId)?.event?.value, 'event', eventId)
+    found((await caughtUp(options)).inventories.get(eventId)?.event?.value, 'event', eventId)
 
   async function blankLetter({ eventId, name, start }: Event) {
     const reader = await readerOf(options, {})

@@ -1,7 +1,7 @@
 import { isListed } from '#shared/events/event'
 import type { GuestNews, NewsOf } from '#shared/notifications/news'
 import { keyspace } from '../../keyspace'
-import { type HouseState, keptOf, type ReplicaState } from '../../replica'
+import { type EventInventory, keptOf, type ReplicaState } from '../../replica'
 import { aheadMs, freshForMs, minuteMs, type TimedCause } from './cause'
 
 interface EventCause extends TimedCause {
@@ -9,7 +9,7 @@ interface EventCause extends TimedCause {
 }
 
 /** What the guests and subscribers of an event are to hear, now or later, if the event stays as it is. */
-export function eventCauses({ event: kept, ticketTypes, unloaded }: HouseState, nowMs: number): EventCause[] {
+export function eventCauses({ event: kept, ticketTypes, unloaded }: EventInventory, nowMs: number): EventCause[] {
   const event = kept?.value
   if (!event || !(event.cancellation || (!unloaded && isListed(event, nowMs)))) return []
   const { eventId, name, start, status, cancellation, rescheduled, move } = event
@@ -57,7 +57,7 @@ export function eventCauses({ event: kept, ticketTypes, unloaded }: HouseState, 
 /** What managers have written to guests. */
 export const circularCauses = (state: ReplicaState, nowMs: number): EventCause[] =>
   [...keptOf(state, keyspace.circular).values()].flatMap(({ eventId, circularId, at }) => {
-    const event = state.houses.get(eventId)?.event?.value
+    const event = state.inventories.get(eventId)?.event?.value
     if (!event) return []
     const news = { is: 'circular', eventId, name: event.name, start: event.start, circularId } as const
     return {

@@ -90,7 +90,7 @@ async function ordersAbout(
       bought.push(keyspace.purchase.parts(key)?.[2] ?? '')
   const typed = await typedMailsOf(connection, bought)
   const orderIds = new Set([...(told.orderIds ?? []), ...bought.filter(id => !typed.get(id)?.isCorrection)])
-  const event = replica.state.houses.get(told.eventId)?.event?.value
+  const event = replica.state.inventories.get(told.eventId)?.event?.value
   return (await ordersAt(connection, [...orderIds].map(orderKey))).filter(
     order => event && isGuestAt(order, event),
   )
@@ -111,8 +111,8 @@ async function hasAskedFor({ connection }: Sources, { is, eventId }: News, usern
 }
 
 /** What the manager said when she called the performance off. A start that was corrected afterwards has no reason. */
-function reasonFor({ houses }: ReplicaState, { is, eventId }: News): string[] {
-  const { cancellation, postponement, start } = houses.get(String(eventId))?.event?.value ?? {}
+function reasonFor({ inventories }: ReplicaState, { is, eventId }: News): string[] {
+  const { cancellation, postponement, start } = inventories.get(String(eventId))?.event?.value ?? {}
   const isPostponed = is === 'rescheduled' && postponement?.to === start
   const reason = is === 'cancelled' ? cancellation?.reason : isPostponed && postponement?.reason
   return reason ? [reason] : []

@@ -12,9 +12,9 @@ export const mailTimesBy =
   ({ mail, replica, clock }: Uses<'replica' | 'clock'> & { mail: Mail }): MailTimes =>
   async (event, orders) => {
     const times = new Map<string, number>()
-    const house = replica.state.houses.get(event.eventId)
+    const inventory = replica.state.inventories.get(event.eventId)
     const is = event.cancellation ? 'cancelled' : event.postponement && 'rescheduled'
-    const causeId = house && eventCauses(house, clock.now()).find(({ news }) => news.is === is)?.id
+    const causeId = inventory && eventCauses(inventory, clock.now()).find(({ news }) => news.is === is)?.id
     if (!causeId || orders.length === 0) return times
     const abouts = new Set(orders.flatMap(({ orderId, buyer }) => [orderId, buyer ?? orderId]))
     for (const { message, goesOutMs } of await mail.outlook([...abouts])) {

@@ -41,7 +41,7 @@ export function createNotifier(options: NotifierOptions): Duty {
   const tell = createTell(options, deliver)
   const troubles = followTroubles(options, deliver)
   const silentTills = followSilentTills(options)
-  const followHouse = () => {
+  const followInventory = () => {
     const subscribers = followSubscribers(options, deliver)
     return {
       subscribers,
@@ -51,12 +51,12 @@ export function createNotifier(options: NotifierOptions): Duty {
     }
   }
   /** Defined while this till is on duty. */
-  let house: ReturnType<typeof followHouse> | undefined
+  let house: ReturnType<typeof followInventory> | undefined
   let roundAtMs = atOnce
 
   async function lookAt(what: 'round' | 'limits') {
     const nowMs = houseClockMs(replica.state.presences, clock.now())
-    house = isOnDuty(replica.state, terminalId) ? (house ?? followHouse()) : undefined
+    house = isOnDuty(replica.state, terminalId) ? (house ?? followInventory()) : undefined
     const own = house
     await own?.subscribers.look(nowMs)
     if (what === 'limits') return

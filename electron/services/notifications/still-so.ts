@@ -43,13 +43,13 @@ export function asItIsNow(
       )
   }
 
-  const house = state.houses.get(told.eventId)
-  const event = house?.event?.value
-  if (!house || !event) return undefined
+  const inventory = state.inventories.get(told.eventId)
+  const event = inventory?.event?.value
+  if (!inventory || !event) return undefined
   const { eventId, name, start, cancellation } = event
   const isOnSale = event.status === 'on-sale' && salesEndMs(event) > nowMs
   const left = placesLeft(state, eventId)
-  const causes = eventCauses(house, nowMs).filter(({ lapsesMs }) => lapsesMs > nowMs)
+  const causes = eventCauses(inventory, nowMs).filter(({ lapsesMs }) => lapsesMs > nowMs)
   switch (told.is) {
     case 'cancelled':
       return onlyIf(cancellation)

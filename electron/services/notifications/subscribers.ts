@@ -77,7 +77,7 @@ export function followSubscribers({ connection, replica }: Uses<'connection' | '
   }
 
   const lookAt = async (eventId: string, nowMs: number): Promise<boolean> => {
-    const event = replica.state.houses.get(eventId)?.event?.value
+    const event = replica.state.inventories.get(eventId)?.event?.value
     if (event?.status !== 'on-sale' || salesEndMs(event) <= nowMs) return true
     const left = placesLeft(replica.state, eventId)
     const areBack = hasPlacesForAll(replica.state, eventId)

@@ -33,8 +33,8 @@ export interface Subscriptions {
 
 /** The places that a limit is compared with. Those in baskets count as left, because they often come back. */
 export function placesLeft(state: ReplicaState, eventId: string): number {
-  const house = state.houses.get(eventId)
-  const { left = 0, held = 0 } = (!house?.unloaded && eventRow(house)) || {}
+  const inventory = state.inventories.get(eventId)
+  const { left = 0, held = 0 } = (!inventory?.unloaded && eventRow(inventory)) || {}
   return left + held
 }
 
@@ -51,7 +51,7 @@ export function createSubscriptions({
   clock,
 }: Uses<'connection' | 'replica' | 'clock'>): Subscriptions {
   const listed = (eventId: string): Event | undefined => {
-    const event = replica.state.houses.get(eventId)?.event?.value
+    const event = replica.state.inventories.get(eventId)?.event?.value
     const nowMs = houseClockMs(replica.state.presences, clock.now())
     return event && event.status !== 'draft' && isListed(event, nowMs) ? event : undefined
   }

@@ -138,7 +138,7 @@ export function whatToDo(
     return { facts: [], advice: isReplaced ? text.oldTicketsReplaced : text.oldTicketsValid }
   }
 
-  const event = state.houses.get(String(told.eventId))?.event?.value
+  const event = state.inventories.get(String(told.eventId))?.event?.value
   const all = orders.flatMap((order): Told | [] => {
     if (told.is === 'refunded') return refunded(order, told)
     if (told.is === 'cancelled' && event) {

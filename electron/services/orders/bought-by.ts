@@ -30,7 +30,7 @@ export async function boughtBy(
   /** The screens date a sale by the calendar, and a performance by its business day. */
   function isInYear(key: string, soldAt: string): boolean {
     if (!year || years.format(Date.parse(soldAt)) === year) return true
-    const start = state.houses.get(purchase.parts(key)?.[1] ?? '')?.event?.value.start
+    const start = state.inventories.get(purchase.parts(key)?.[1] ?? '')?.event?.value.start
     return start !== undefined && dayAt(state, Date.parse(start)).startsWith(year)
   }
   const orderIds = ranges

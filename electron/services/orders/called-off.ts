@@ -16,7 +16,7 @@ export async function calledOffIn(
   const postponed: NonNullable<OrderView['postponed']> = []
   const tickets = [...order.lines, ...unplaced(order)]
   for (const eventId of new Set([...tickets, ...(order.cancelled ?? [])].map(own => own.eventId))) {
-    const event = replica.state.houses.get(eventId)?.event?.value
+    const event = replica.state.inventories.get(eventId)?.event?.value
     if (!event || !(event.cancellation || event.postponement || unplaced(order).length > 0)) continue
     const about = { eventId, name: event.name, start: event.start }
     const lines = mayGiveUp(order, event, clock.now())
@@ -50,8 +50,8 @@ export async function calledOffIn(
  */
 export function otherDatesOf({ replica, clock }: Uses<'replica' | 'clock'>, own: Event, order?: Order) {
   const hadNoPlace = order !== undefined && unplaced(order).length > 0
-  return [...replica.state.houses.values()]
-    .flatMap(house => (house.event ? [{ house, event: house.event.value }] : []))
+  return [...replica.state.inventories.values()]
+    .flatMap(inventory => (inventory.event ? [{ inventory, event: inventory.event.value }] : []))
     .filter(({ event }) => productionOf(event) === productionOf(own) || event.name === own.name)
     .filter(({ event }) => (hadNoPlace || event.eventId !== own.eventId) && event.currency === own.currency)
     .filter(({ event }) => event.status === 'on-sale' && salesEndMs(event) > clock.now())

@@ -36,7 +36,7 @@ export function createCancelledSeats({
 
   return async (places: readonly Place[]): Promise<string[]> => {
     if (places.length === 0) return []
-    const events = [...replica.state.houses.values()].flatMap(({ event }) =>
+    const events = [...replica.state.inventories.values()].flatMap(({ event }) =>
       event?.value.cancellation ? event.value : [],
     )
     const of = JSON.stringify([replica.epoch, events.map(({ eventId }) => eventId)])

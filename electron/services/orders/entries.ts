@@ -21,7 +21,7 @@ const performancesSearched = 30
 
 const eventsOf = ({ replica: { state } }: Reading, { lines }: Order) =>
   [...new Set(lines.map(({ eventId }) => eventId))].flatMap(
-    eventId => state.houses.get(eventId)?.event?.value ?? [],
+    eventId => state.inventories.get(eventId)?.event?.value ?? [],
   )
 
 /** What the doors have recorded of an order's tickets that came, day by day. */
@@ -63,7 +63,7 @@ export const strayCodeId = (code: string): string => hash('sha1', withoutGaps(co
 function readStrayEntries(reading: Reading): Promise<Entered[]> {
   const { state } = reading.replica
   const latestMs = reading.clock.now() + dayMs
-  const prefixes = [...state.houses.values()]
+  const prefixes = [...state.inventories.values()]
     .flatMap(({ event }) => (event && Date.parse(event.value.start) < latestMs ? event.value : []))
     .sort((one, other) => Date.parse(other.start) - Date.parse(one.start))
     .slice(0, performancesSearched)

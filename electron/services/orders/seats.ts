@@ -55,10 +55,10 @@ export function seatsNamed(
   return found
 }
 
-function agencyHolding({ houses }: ReplicaState, { eventId, areaId, slot }: Place): string | undefined {
-  const house = houses.get(eventId)
-  const block = house?.areas.get(areaId)?.claims.blocks.get(slot)
-  return block && agencyOf(block, house?.event?.value ?? {})
+function agencyHolding({ inventories }: ReplicaState, { eventId, areaId, slot }: Place): string | undefined {
+  const inventory = inventories.get(eventId)
+  const block = inventory?.areas.get(areaId)?.claims.blocks.get(slot)
+  return block && agencyOf(block, inventory?.event?.value ?? {})
 }
 
 const notSold = {
@@ -71,7 +71,7 @@ const notSold = {
 } as const
 
 function eventsFor(state: ReplicaState, words: readonly string[], nowMs: number) {
-  const events = [...state.houses.values()].flatMap(({ event, areas }) =>
+  const events = [...state.inventories.values()].flatMap(({ event, areas }) =>
     event ? [{ ...event.value, areas }] : [],
   )
   const distance = ({ start }: { start: string }) => {

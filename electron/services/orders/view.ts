@@ -133,15 +133,15 @@ function peopleIn({ seller, refunds, exchanges = [], cancelled = [], steps = [],
   return people
 }
 
-function priceListsOf({ houses }: ReplicaState, { lines }: Order): OrderView['priceLists'] {
-  const types = new Set(lines.map(line => houses.get(line.eventId)?.ticketTypes.get(line.ticketType)?.value))
+function priceListsOf({ inventories }: ReplicaState, { lines }: Order): OrderView['priceLists'] {
+  const types = new Set(lines.map(line => inventories.get(line.eventId)?.ticketTypes.get(line.ticketType)?.value))
   return [...types].flatMap(type =>
     type ? [{ eventId: type.eventId, ticketType: type.type, prices: type.prices }] : [],
   )
 }
 
-function overIn({ houses }: ReplicaState, order: Order, nowMs: number): OrderView['over'] {
-  const events = new Set(keptLines(order).flatMap(line => houses.get(line.eventId)?.event?.value ?? []))
+function overIn({ inventories }: ReplicaState, order: Order, nowMs: number): OrderView['over'] {
+  const events = new Set(keptLines(order).flatMap(line => inventories.get(line.eventId)?.event?.value ?? []))
   const over = [...events].filter(event => !event.cancellation && !isListed(event, nowMs))
   return over.length > 0 ? over.map(({ eventId, name, start }) => ({ eventId, name, start })) : undefined
 }

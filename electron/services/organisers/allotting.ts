@@ -6,7 +6,7 @@ import { isSoldBy } from '#shared/events/sold-by'
 import type { QuotaRow } from '#shared/organisers/contract'
 import { rangesOf } from '#shared/selling/block'
 import { slotState } from '#shared/selling/occupancy'
-import { type HouseState, placeAt, type ReplicaState, shownState } from '../../replica'
+import { type EventInventory, placeAt, type ReplicaState, shownState } from '../../replica'
 import { caughtUp } from '../../terminal/caught-up'
 import { found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
@@ -20,13 +20,13 @@ interface AllottingOptions extends Uses<'connection' | 'replica' | 'clock'> {
 type Slot = { areaId: string; slot: number }
 
 /** The places of a ticket type that are in the quota, and the ordinary ones that are free, by area and number. */
-function placesOf(state: ReplicaState, house: HouseState, type: TicketType): { quota: Slot[]; free: Slot[] } {
+function placesOf(state: ReplicaState, inventory: EventInventory, type: TicketType): { quota: Slot[]; free: Slot[] } {
   const [quota, free]: [Slot[], Slot[]] = [[], []]
-  for (const [areaId, kept] of house.areas)
+  for (const [areaId, kept] of inventory.areas)
     for (let slot = 0; slot < (kept.area?.value.capacity ?? 0); slot++) {
-      const place = placeAt(state, house, { areaId, slot })
+      const place = placeAt(state, inventory, { areaId, slot })
       if (!place || !isSoldBy(type, place)) continue
-      if (isPromoters(kept.claims.blocks.get(slot), house)) quota.push({ areaId, slot })
+      if (isPromoters(kept.claims.blocks.get(slot), inventory)) quota.push({ areaId, slot })
       else if ((place.kind ?? 'seat') === 'seat' && shownState(kept, slot) === slotState.free)
         free.push({ areaId, slot })
     }
@@ -46,10 +46,10 @@ export function createAllotting(options: AllottingOptions): Service<'organisers'
       for (const { eventId, name: eventName, start } of coming) {
         // A large hall takes milliseconds for each event. The counter's calls get their turn in between.
         await setImmediate()
-        const house = state.houses.get(eventId)
-        if (!house) continue
-        for (const { value: type } of house.ticketTypes.values()) {
-          const { quota, free } = placesOf(state, house, type)
+        const inventory = state.inventories.get(eventId)
+        if (!inventory) continue
+        for (const { value: type } of inventory.ticketTypes.values()) {
+          const { quota, free } = placesOf(state, inventory, type)
           const ticket = { ticketType: type.type, ticketName: type.name }
           rows.push({ eventId, eventName, start, ...ticket, places: quota.length, free: free.length })
         }
@@ -59,9 +59,9 @@ export function createAllotting(options: AllottingOptions): Service<'organisers'
 
     async setQuota(by, { operationId, eventId, ticketType, places }) {
       const state = await caughtUp(options)
-      const house = found(state.houses.get(eventId), 'event', eventId)
-      const type = found(house.ticketTypes.get(ticketType), 'ticket type', ticketType).value
-      const { quota, free } = placesOf(state, house, type)
+      const inventory = found(state.inventories.get(eventId), 'event', eventId)
+      const type = found(inventory.ticketTypes.get(ticketType), 'ticket type', ticketType).value
+      const { quota, free } = placesOf(state, inventory, type)
       const more = places - quota.length
       if (more > free.length) throw new Refusal('SOLD_OUT', { areaName: type.name, left: free.length })
       const step = { operationId, eventId }

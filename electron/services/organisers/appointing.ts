@@ -21,8 +21,8 @@ export function createAppointing(
   return {
     async list() {
       // The page reads the list right after it has changed it.
-      const { organisers, passwords, houses } = await caughtUp(options)
-      const presenters = new Set([...houses.values()].flatMap(({ event }) => event?.value.presenter || []))
+      const { organisers, passwords, inventories } = await caughtUp(options)
+      const presenters = new Set([...inventories.values()].flatMap(({ event }) => event?.value.presenter || []))
       return {
         organisers: [...organisers.values()]
           .map(({ username, name, email, presenter }) => {

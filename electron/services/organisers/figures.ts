@@ -37,7 +37,7 @@ export async function withSales(
   await replica.open(events.map(({ eventId }) => eventId))
   return events.map(({ eventId, name, start, status, currency }) => {
     const { capacity = 0, left = 0 } =
-      (status !== 'cancelled' && eventRow(replica.state.houses.get(eventId))) || {}
+      (status !== 'cancelled' && eventRow(replica.state.inventories.get(eventId))) || {}
     const [total = none, onDay = none, dayBefore = none] =
       byCurrency.get(currency)?.map(sales => sales.get(eventId)) ?? []
     return { eventId, name, start, status, currency, capacity, left, total, onDay, dayBefore }

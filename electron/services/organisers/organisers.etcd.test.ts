@@ -268,7 +268,7 @@ it.each([
   ['taking the places has no answer', 11, 'unblocked-into-basket', 'answer-lost', 4],
 ] as const)('puts places back into the quota when %s', async (_, slot, text, fault, times) => {
   await using unlucky = await startUnluckyTerminal(keys.namespace)
-  const event = found(unlucky.parts.replica.state.houses.get('other')?.event, 'event', 'other').value
+  const event = found(unlucky.parts.replica.state.inventories.get('other')?.event, 'event', 'other').value
   const wish = sale('other', slot)
   unlucky.fail(text, fault, times)
   await expect(sellFromQuota(unlucky.parts, olga, event, wish)).rejects.toHaveProperty('kind')

@@ -8,7 +8,7 @@ import type { QuotaOrder, QuotaPart } from '#shared/organisers/contract'
 import { agencyOf, type BlockWhy } from '#shared/selling/block'
 import { untilAnswered } from '../../cluster/until-answered'
 import { keyspace, prefixEnd } from '../../keyspace'
-import type { HouseState } from '../../replica'
+import type { EventInventory } from '../../replica'
 import { placeAt, type ReplicaState } from '../../replica'
 import { found } from '../../terminal/edit-record'
 import { isUnanswered } from '../../terminal/refusing'
@@ -25,17 +25,17 @@ export interface QuotaOptions extends Uses<'connection' | 'replica' | 'clock' | 
 
 const dueInMs = 14 * 86_400_000
 
-export const isPromoters = (why: BlockWhy | undefined, { event }: HouseState): boolean =>
+export const isPromoters = (why: BlockWhy | undefined, { event }: EventInventory): boolean =>
   why?.kind === 'quota' && !agencyOf(why, event?.value ?? {})
 
 /** The promoter's quota of an event, with what it can be sold as. */
 export function quotaOf(state: ReplicaState, eventId: string): QuotaPart[] {
-  const house = state.houses.get(eventId)
-  if (!house) return []
-  const types = [...house.ticketTypes.values()].map(({ value }) => value).sort((a, b) => a.rank - b.rank)
-  return [...house.areas].flatMap(([areaId, { claims }]) => {
+  const inventory = state.inventories.get(eventId)
+  if (!inventory) return []
+  const types = [...inventory.ticketTypes.values()].map(({ value }) => value).sort((a, b) => a.rank - b.rank)
+  return [...inventory.areas].flatMap(([areaId, { claims }]) => {
     const blocked = [...claims.blocks]
-      .flatMap(([slot, why]) => (isPromoters(why, house) && placeAt(state, house, { areaId, slot })) || [])
+      .flatMap(([slot, why]) => (isPromoters(why, inventory) && placeAt(state, inventory, { areaId, slot })) || [])
       .sort((one, other) => one.slot - other.slot)
     return types.flatMap(type => {
       const [own, prices] = [blocked.filter(place => isSoldBy(type, place)), pricesForOrganisers(type)]
@@ -97,7 +97,7 @@ export async function sellFromQuota(
   if ((await outcomeOf(options.connection, orderId)) === 'given-up')
     throw new Refusal('ORDER_ABANDONED', { orderId })
   requirePrice(options.replica.state, event, { ticketType, priceType, priceMinor })
-  const blocks = options.replica.state.houses.get(eventId)?.areas.get(areaId)?.claims.blocks
+  const blocks = options.replica.state.inventories.get(eventId)?.areas.get(areaId)?.claims.blocks
   const isAgencys = (why: BlockWhy | undefined) => why && agencyOf(why, event)
   const places = slots.filter(slot => isAgencys(blocks?.get(slot))).map(slot => ({ eventId, areaId, slot }))
   if (places.length > 0) throw new Refusal('NOT_BLOCKED', { places })
@@ -136,11 +136,11 @@ function later({ signal, log }: QuotaOptions, orderId: string, work: () => Promi
 
 /** @throws Refusal `NOT_FOUND` for a price that organisers cannot sell, `PRICE_CHANGED` */
 function requirePrice(
-  { houses }: ReplicaState,
+  { inventories }: ReplicaState,
   { eventId, currency }: Event,
   seen: { ticketType: string; priceType: string; priceMinor: number },
 ): void {
-  const type = found(houses.get(eventId)?.ticketTypes.get(seen.ticketType), 'ticket type', seen.ticketType)
+  const type = found(inventories.get(eventId)?.ticketTypes.get(seen.ticketType), 'ticket type', seen.ticketType)
   const price = pricesForOrganisers(type.value).find(({ priceType }) => priceType === seen.priceType)
   const { priceMinor: actualMinor } = found(price, 'price', seen.priceType)
   if (actualMinor !== seen.priceMinor)

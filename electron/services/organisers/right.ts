@@ -14,8 +14,8 @@ export async function presenterOf(connection: Connection, username: string): Pro
 }
 
 /** A presenter's events without drafts, the earliest first. */
-export const eventsOf = ({ houses }: ReplicaState, presenter: string): Event[] =>
-  [...houses.values()]
+export const eventsOf = ({ inventories }: ReplicaState, presenter: string): Event[] =>
+  [...inventories.values()]
     .flatMap(({ event }) => (event?.value.presenter === presenter ? [event.value] : []))
     .filter(({ status }) => status !== 'draft')
     .sort((one, other) => Date.parse(one.start) - Date.parse(other.start))

@@ -75,7 +75,7 @@ export function createBlanks(parts: Parts) {
 
   /** A standing blank takes any free slot. In a full area it asks for the first, and so clashes. */
   function slotOf({ eventId, choice }: Typed): number {
-    const area = performanceOf(parts, eventId).house.areas.get(choice.areaId)
+    const area = performanceOf(parts, eventId).inventory.areas.get(choice.areaId)
     if (choice.slot !== undefined) return choice.slot
     if (!area?.area || area.section)
       throw new Refusal('NOT_FOUND', { what: 'standing area', id: choice.areaId })
@@ -135,8 +135,8 @@ export function createBlanks(parts: Parts) {
       return follow(read, concerns, signal)
     },
     offers({ eventId, seat }: Input<'packs', 'offers'>) {
-      const house = replica.state.houses.get(eventId)
-      return { offers: house ? offersFor(replica.state, house, seat) : [] }
+      const inventory = replica.state.inventories.get(eventId)
+      return { offers: inventory ? offersFor(replica.state, inventory, seat) : [] }
     },
     async enter(by: Approved, typed: Typed) {
       const { eventId, orderId, blank, choice, method } = typed

@@ -27,12 +27,12 @@ export type Records = Awaited<ReturnType<typeof readRecords>>
 function gathered(parts: Parts, { eventId, division, parties, entered }: Records) {
   const used = new Set(entered.map(({ blank }) => blank))
   const clashes = entered.filter(({ state }) => state === 'clash')
-  const { event, house } = performanceOf(parts, eventId)
+  const { event, inventory } = performanceOf(parts, eventId)
   const issuer = paperHouse(parts.replica.state, event.venueId)
   const isWindow = division.windows.includes(parts.terminalId)
   const blanks = isWindow ? blanksOf(division, parts.terminalId).filter(blank => !used.has(blank)) : []
   const words = { ...wordingOf(issuer), text: catalogues[issuer.language].packsText.paper }
-  return { parts, division, parties, clashes, event, house, issuer, isWindow, blanks, words }
+  return { parts, division, parties, clashes, event, inventory, issuer, isWindow, blanks, words }
 }
 type Gathered = ReturnType<typeof gathered>
 
@@ -143,10 +143,10 @@ function runsOf(seats: readonly Seat[], say: (seat: Seat) => string | undefined)
 }
 
 const byArea = (
-  { house, words }: Gathered,
+  { inventory, words }: Gathered,
   linesOf: (areaId: string, area: AreaState) => PaperLine[],
 ): PaperSection[] =>
-  [...house.areas].map(([areaId, area]) => ({
+  [...inventory.areas].map(([areaId, area]) => ({
     title: words.named(area.area?.value.name ?? ''),
     lines: linesOf(areaId, area),
   }))
@@ -183,7 +183,7 @@ function seatsByRow(all: Gathered): PaperSection[] {
 }
 
 function freeSeats(all: Gathered): PaperSection[] {
-  const { parts, division, house, event } = all
+  const { parts, division, inventory, event } = all
   const { text, named, formatMoney } = all.words
   const { seatKind } = catalogues[all.issuer.language].counterText
   const withKind = (row: string, { kind = 'seat' }: Seat) =>
@@ -193,7 +193,7 @@ function freeSeats(all: Gathered): PaperSection[] {
   const areas = byArea(all, (areaId, area) => {
     const own = new Set(shareOf(division, area, parts.terminalId))
     function heading(place: { zone?: string }): PaperLine {
-      const offers = offersAt(parts.replica.state, house, { areaId, ...place })
+      const offers = offersAt(parts.replica.state, inventory, { areaId, ...place })
       for (const { choice, ticketName, priceName, totalMinor } of offers) {
         const line = { label: named(priceName), value: formatMoney(totalMinor, event.currency) }
         const lines = prices.get(ticketName) ?? new Map<string, PaperLine>()

@@ -1,6 +1,6 @@
 import { slotState } from '#shared/selling/occupancy'
 import { type Division, keyspace } from '../../keyspace'
-import { type AreaState, type HouseState, shownState } from '../../replica'
+import { type AreaState, type EventInventory, shownState } from '../../replica'
 import { type Parts, performanceOf, rulesOf } from './parts'
 
 const radix = 36
@@ -23,7 +23,7 @@ export function nextDivision(parts: Parts, eventId: string, before?: Division): 
     windows,
     series: [...new Set([...(before?.series ?? []), ...windows])],
     blanks: Math.max(blanks, before?.blanks ?? 0),
-    seats: dealtSeats(performanceOf(parts, eventId).house, windows.length),
+    seats: dealtSeats(performanceOf(parts, eventId).inventory, windows.length),
   }
 }
 
@@ -32,7 +32,7 @@ export function nextDivision(parts: Parts, eventId: string, before?: Division): 
  * is cut only where a window has its share. Taken seats are dealt too, since they may become free.
  * Free standing places go round.
  */
-function dealtSeats({ areas }: HouseState, windows: number): Division['seats'] {
+function dealtSeats({ areas }: EventInventory, windows: number): Division['seats'] {
   const dealt = Array<number>(windows).fill(0)
   const poorest = () => dealt.indexOf(Math.min(...dealt))
   const seats: Division['seats'] = {}

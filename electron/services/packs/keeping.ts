@@ -34,7 +34,7 @@ export function keepPacks(
     if (isCalledOff || urgent.some(kind => touched.kinds.has(kind))) keeping.soon()
   })
   function wasCalledOff(eventId: string): boolean {
-    const event = replica.state.houses.get(eventId)?.event?.value
+    const event = replica.state.inventories.get(eventId)?.event?.value
     return event?.status === 'cancelled' || event?.postponement !== undefined
   }
   const isDue = (event: Event, nowMs: number) =>
@@ -54,7 +54,7 @@ export function keepPacks(
       const nowMs = houseClockMs(replica.state.presences, clock.now())
       const saved = new Set((await files.list()).packs.map(({ eventId }) => eventId))
       const comingEvent = (eventId: string) => {
-        const event = listedEvent(replica.state.houses.get(eventId), nowMs)
+        const event = listedEvent(replica.state.inventories.get(eventId), nowMs)
         return event?.status === 'cancelled' ? undefined : event
       }
       for (const eventId of saved) if (!comingEvent(eventId)) await files.remove(eventId)

@@ -5,18 +5,18 @@ import { seeksSeat } from '#shared/halls/typed-seat'
 import type { BlankOffer } from '#shared/packs/contract'
 import { feeIn, withFeeMinor } from '#shared/selling/charges'
 import { isComp } from '#shared/users/yes'
-import { type HouseState, houseCharges, type ReplicaState } from '../../replica'
+import { type EventInventory, houseCharges, type ReplicaState } from '../../replica'
 import { freeToAll } from '../settings'
 
 /** The prices, with the fee, at which one person gets a place without a supervisor. A standing place has no zone. */
 export function offersAt(
   state: ReplicaState,
-  house: HouseState,
+  inventory: EventInventory,
   { areaId, slot, zone }: { areaId: string; slot?: number; zone?: string },
 ): BlankOffer[] {
-  const feeMinor = house.event ? feeIn(house.event.value, houseCharges(state)) : 0
-  const areaName = house.areas.get(areaId)?.area?.value.name ?? ''
-  return [...house.ticketTypes.values()]
+  const feeMinor = inventory.event ? feeIn(inventory.event.value, houseCharges(state)) : 0
+  const areaName = inventory.areas.get(areaId)?.area?.value.name ?? ''
+  return [...inventory.ticketTypes.values()]
     .map(({ value }) => value)
     .filter(({ sells }) =>
       sells.by === 'area' ? !zone && sells.areaId === areaId : zone && sells.zones.includes(zone),
@@ -43,13 +43,13 @@ function isNamed(typed: string, row: string, seat: string): boolean {
 }
 
 /** The offers for a typed seat in every section that has it or that is typed before it, or without a seat those of the standing areas that the text names. */
-export function offersFor(state: ReplicaState, house: HouseState, typed: string): BlankOffer[] {
+export function offersFor(state: ReplicaState, inventory: EventInventory, typed: string): BlankOffer[] {
   // A blank has one seat, so a range names none.
   const isSought = seeksSeat(/\d ?[-–] ?\d/.test(typed) ? '' : typed)
-  return [...house.areas].flatMap(([areaId, { area, section }]) => {
+  return [...inventory.areas].flatMap(([areaId, { area, section }]) => {
     if (!section)
       return answersTo(typed, area?.value.name ?? '') && !/\d/.test(typed)
-        ? offersAt(state, house, { areaId })
+        ? offersAt(state, inventory, { areaId })
         : []
     return section.rows
       .flatMap(row =>
@@ -59,6 +59,6 @@ export function offersFor(state: ReplicaState, house: HouseState, typed: string)
             isSought({ areaName: area?.value.name ?? '', placeLabel: seatLabel(row.label, seat.label) }),
         ),
       )
-      .flatMap(({ slot, zone }) => offersAt(state, house, { areaId, slot, zone }))
+      .flatMap(({ slot, zone }) => offersAt(state, inventory, { areaId, slot, zone }))
   })
 }

@@ -18,6 +18,6 @@ export const tillName = ({ replica }: Parts, terminalId: string): string =>
 
 /** @throws Refusal `NOT_FOUND` */
 export function performanceOf({ replica }: Parts, eventId: string) {
-  const house = found(replica.state.houses.get(eventId), 'event', eventId)
-  return { house, event: found(house.event, 'event', eventId).value }
+  const inventory = found(replica.state.inventories.get(eventId), 'event', eventId)
+  return { inventory, event: found(inventory.event, 'event', eventId).value }
 }

@@ -36,7 +36,7 @@ export function createPacks(parts: Parts) {
   const windowsOf = (eventId: string, division: Division) =>
     division.windows.map(till => {
       const blanks = blanksOf(division, till)
-      const free = [...performanceOf(parts, eventId).house.areas.values()].flatMap(area =>
+      const free = [...performanceOf(parts, eventId).inventory.areas.values()].flatMap(area =>
         shareOf(division, area, till),
       )
       return {
@@ -65,7 +65,7 @@ export function createPacks(parts: Parts) {
       const { edition } = division
       const bundle = packOf(parts, records)
       const printed = before?.edition === edition ? before.paper : undefined
-      const start = replica.state.houses.get(eventId)?.event?.value.start
+      const start = replica.state.inventories.get(eventId)?.event?.value.start
       return {
         v: 1,
         eventId,

@@ -48,7 +48,7 @@ it('heads a receipt with the house, also for an event of another venue', async (
       put(eventKey, keyspace.event.encode({ ...keyspace.event.edit(kv), venueId: 'other', name: 'Away' })),
     ],
   })
-  await told(page.events.house({ eventId: smallHouse.eventId }), item =>
+  await told(page.events.inventory({ eventId: smallHouse.eventId }), item =>
     JSON.stringify(item).includes('Away'),
   )
   await page.paper.printReceipt({ orderId })

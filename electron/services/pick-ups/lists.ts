@@ -22,7 +22,7 @@ const mayChangeRows = (touched: Touched) => kinds.some(({ name }) => touched.kin
 export function createLists(parts: Parts, isPrinting: (eventId: string) => boolean) {
   const { orders, connection, replica, clock } = parts
   const isOver = ({ eventId, eventStart }: TicketLine) =>
-    !isListed(replica.state.houses.get(eventId)?.event?.value ?? { start: eventStart }, clock.now())
+    !isListed(replica.state.inventories.get(eventId)?.event?.value ?? { start: eventStart }, clock.now())
   const { follow, refresh } = readingAgain(parts)
   async function liesPrinted(orderId: string): Promise<boolean> {
     const envelope = keyspace.envelope.decode(

@@ -115,7 +115,7 @@ function rowOf(
   const { orderId, number, note, guestOf, currency, reservedUntil } = order
   const wishes = state === 'reserved' && lines[0] ? wishesAt(replica.state, lines[0].eventId) : []
   const wish = wishes.find(own => own.orderId === orderId)
-  const event = replica.state.houses.get(wish?.eventId ?? '')?.event?.value
+  const event = replica.state.inventories.get(wish?.eventId ?? '')?.event?.value
   const told = (deed: Envelope['called']) =>
     deed && { at: deed.at, byName: replica.state.staff.get(deed.by)?.name ?? deed.by }
   return {

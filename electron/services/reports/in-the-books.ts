@@ -13,7 +13,7 @@ export async function requireNotInBooks(
   eventId: string,
 ): Promise<void> {
   const { replica, warehouse } = options
-  const event = replica.state.houses.get(eventId)?.event?.value
+  const event = replica.state.inventories.get(eventId)?.event?.value
   if (!event || event.status === 'draft' || event.cancellation || event.postponement) return
   // An open copy is at most half a second behind.
   if (warehouse.state().phase !== 'live') await copyIsCurrent(options)

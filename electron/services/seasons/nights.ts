@@ -55,10 +55,10 @@ function seatsOf({ section, areaId, area }: Night['parts'][number]): Map<string,
 
 /** @throws Refusal `NOT_FOUND` */
 export function nightOf(state: ReplicaState, eventId: string): Night {
-  const house = found(state.houses.get(eventId), 'event', eventId)
-  const event = found(house.event?.value, 'event', eventId)
-  const types = [...house.ticketTypes.values()].map(({ value }) => value).sort((a, b) => a.rank - b.rank)
-  const parts = seatedParts(state, house, { eventId }, { taken: [] })
+  const inventory = found(state.inventories.get(eventId), 'event', eventId)
+  const event = found(inventory.event?.value, 'event', eventId)
+  const types = [...inventory.ticketTypes.values()].map(({ value }) => value).sort((a, b) => a.rank - b.rank)
+  const parts = seatedParts(state, inventory, { eventId }, { taken: [] })
   const typeOf = ({ zoneId }: NightSeat) =>
     types.find(
       ({ sells, state }) => state !== 'closed' && sells.by === 'zones' && sells.zones.includes(zoneId),

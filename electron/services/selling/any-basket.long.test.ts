@@ -303,4 +303,4 @@ it.each(seeds(10))(
 
 /** Whether all orders of both events are refunded. */
 const isCancelled = ({ replica }: TestTerminal) =>
-  [evening, fair].every(id => replica.state.houses.get(id)?.event?.value.cancellation?.done)
+  [evening, fair].every(id => replica.state.inventories.get(id)?.event?.value.cancellation?.done)

@@ -38,9 +38,9 @@ export function keepingTxn(
   const places = placesOf(lost)
   const free = places.flatMap((placeKey): Op[] => {
     const [eventId = '', areaId = '', slot] = keyspace.claim.parts(placeKey) ?? []
-    const house = state.houses.get(eventId)
-    const area = house?.areas.get(areaId)?.area
-    const place = house && placeAt(state, house, { areaId, slot: Number(slot) })
+    const inventory = state.inventories.get(eventId)
+    const area = inventory?.areas.get(areaId)?.area
+    const place = inventory && placeAt(state, inventory, { areaId, slot: Number(slot) })
     if (!area || !place) return []
     areas.set(keyspace.area.key(eventId, areaId), area.modRevision)
     const rivals = rivalsOf(state, { ...place, eventId, areaId }).map(claimKey)

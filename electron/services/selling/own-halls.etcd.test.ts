@@ -6,7 +6,7 @@ import { gridPlan } from '#shared/testing/grid-plan'
 import { put } from '../../cluster/txn'
 import { claimKey } from '../../keyspace'
 import { eventRow } from '../../replica'
-import { houseView } from '../../replica/views'
+import { inventoryView } from '../../replica/views'
 import { systemClock } from '../../terminal/clock'
 import { forgetfulFromNow } from '../../testing/forgetting'
 import { houseForEachTest } from '../../testing/house-for-each-test'
@@ -46,8 +46,8 @@ const block = (first: number, last?: number) =>
 async function shown() {
   await till.caughtUp()
   const { state } = till.replica
-  const { capacity, left } = eventRow(state.houses.get(eventId)) ?? {}
-  return { states: houseView(state, eventId)?.areas[0]?.states, capacity, left }
+  const { capacity, left } = eventRow(state.inventories.get(eventId)) ?? {}
+  return { states: inventoryView(state, eventId)?.areas[0]?.states, capacity, left }
 }
 
 describe('a hall with a plan', () => {
@@ -89,7 +89,7 @@ describe('a hall with a plan', () => {
   it('shows an open counter the new plan at once, even if only its zones differ', async () => {
     const plan = gridPlan({ rows: 1, seats: 2 })
     await sellOwnHall(till, plan)
-    const feed = till.replica.house(eventId)?.follow(undefined, AbortSignal.timeout(20_000))
+    const feed = till.replica.inventory(eventId)?.follow(undefined, AbortSignal.timeout(20_000))
     await feed?.next()
     await sellOwnHall(till, { ...plan, zones: [{ zoneId: 'a', name: 'Gold' }] })
     expect((await feed?.next())?.value).toMatchObject({
@@ -117,7 +117,7 @@ describe('a wheelchair place instead of two seats', () => {
     await sellOwnHall(till, planWithSpares())
     const untouched = { states: '...w', capacity: 3, left: 3 }
     expect(await shown()).toEqual(untouched)
-    const feed = till.replica.house(eventId)?.follow(undefined, AbortSignal.timeout(20_000))
+    const feed = till.replica.inventory(eventId)?.follow(undefined, AbortSignal.timeout(20_000))
     await feed?.next()
     const { stored } = await hold(seats(spare))
     expect(await shown()).toEqual({ states: 'xx.h', capacity: 3, left: 1 })

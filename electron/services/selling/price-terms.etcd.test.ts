@@ -110,7 +110,7 @@ it('sells a group’s price only from its number of tickets, seated or standing'
 })
 
 it('lists an event from the lowest price that one person alone can pay', () => {
-  expect(eventRow(till.replica.state.houses.get(eventId))?.fromMinor).toBe(20_00)
+  expect(eventRow(till.replica.state.inventories.get(eventId))?.fromMinor).toBe(20_00)
 })
 
 it('agrees with the book-keeper on a party with a comp, a voucher, a fee, and one ticket refunded', async () => {

@@ -21,7 +21,7 @@ export async function keepingFreeToAll({ connection, replica }: Uses<'connection
   const kv = await connection.get(selling.key())
   const rules = kv && selling.edit(kv)
   const { holdTtlMs } = holdLimits(replica)
-  if (rules?.freeToAll || state.houses.size === 0) return undefined
+  if (rules?.freeToAll || state.inventories.size === 0) return undefined
   return {
     compare: [unchanged(selling.key(), kv?.modRevision ?? 0)],
     also: [put(selling.key(), selling.encode({ holdTtlMs, ...rules, freeToAll: freeToAll(state) }))],

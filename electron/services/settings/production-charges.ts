@@ -19,7 +19,7 @@ export async function setCharges(
   { productionId, seen, wanted }: Input<'settings', 'setCharges'>,
 ): Promise<void> {
   const { replica } = options
-  const events = [...replica.state.houses.values()].flatMap(({ event }) => event?.value ?? [])
+  const events = [...replica.state.inventories.values()].flatMap(({ event }) => event?.value ?? [])
   const { name } = found(
     events.find(event => productionOf(event) === productionId),
     'event',

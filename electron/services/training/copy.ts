@@ -4,7 +4,7 @@ import type { Offered } from '#shared/training/exercises'
 import { allUnder } from '../../cluster/all-under'
 import type { Entry } from '../../cluster/bulk'
 import { allKinds, type Claim, keyspace, releaseLevel, type Traits } from '../../keyspace'
-import { type AreaState, type HouseState, type ReplicaState, stateOf } from '../../replica'
+import { type AreaState, type EventInventory, type ReplicaState, stateOf } from '../../replica'
 import { instantOf } from '../../terminal/clock'
 import type { Uses } from '../../terminal/uses'
 
@@ -18,18 +18,18 @@ const dayMs = 86_400_000
 const { config, claim, terminal } = keyspace
 const copied = (how: Traits['training']) => allKinds.filter(({ traits }) => traits.training === how)
 
-function typesOnSale({ event, ticketTypes }: HouseState, nowMs: number) {
+function typesOnSale({ event, ticketTypes }: EventInventory, nowMs: number) {
   const types = [...ticketTypes.values()].map(({ value }) => value)
   return types.filter(type => event && !whyNotOnSale(event.value, type, nowMs))
 }
 
 /** The top of the counter's list of performances. Empty if nothing is on sale. */
-export function performancesToCopy({ houses }: ReplicaState, nowMs: number): Event[] {
-  const listed = [...houses.values()]
-    .flatMap(house => (house.event ? [{ house, event: house.event.value }] : []))
+export function performancesToCopy({ inventories }: ReplicaState, nowMs: number): Event[] {
+  const listed = [...inventories.values()]
+    .flatMap(inventory => (inventory.event ? [{ inventory, event: inventory.event.value }] : []))
     .filter(({ event }) => isListed(event, nowMs) && event.status !== 'draft' && event.status !== 'archived')
     .sort((a, b) => Date.parse(a.event.start) - Date.parse(b.event.start))
-  const next = listed.findIndex(({ house }) => typesOnSale(house, nowMs).length > 0)
+  const next = listed.findIndex(({ inventory }) => typesOnSale(inventory, nowMs).length > 0)
   const first = listed[next]
   if (!first) return []
   const untilMs = Math.max(nowMs, Date.parse(first.event.start)) + dayMs
@@ -93,10 +93,10 @@ function nameless(taken: Claim): string {
 
 /** What the performances in a copy have to sell. */
 export function offeredIn(state: ReplicaState, nowMs: number): Offered {
-  const houses = [...state.houses.values()].filter(house => typesOnSale(house, nowMs).length > 0)
+  const inventories = [...state.inventories.values()].filter(inventory => typesOnSale(inventory, nowMs).length > 0)
   return {
-    hasTwoPrices: houses.some(house => typesOnSale(house, nowMs).some(({ prices }) => prices.length > 1)),
-    hasWheelchairPlace: houses.some(({ areas }) => [...areas.values()].some(hasFreeWheelchairPlace)),
+    hasTwoPrices: inventories.some(inventory => typesOnSale(inventory, nowMs).some(({ prices }) => prices.length > 1)),
+    hasWheelchairPlace: inventories.some(({ areas }) => [...areas.values()].some(hasFreeWheelchairPlace)),
   }
 }
 

@@ -29,7 +29,7 @@ export async function editList(
     const types = await readTypes(connection, eventId)
     await replica.reached(Math.max(0, ...types.kvs.map(kv => kv.modRevision)))
     if (operationId && (await book.wasAdministered(operationId))) return
-    const event = found(replica.state.houses.get(eventId)?.event?.value, 'event', eventId)
+    const event = found(replica.state.inventories.get(eventId)?.event?.value, 'event', eventId)
     const { compare = [], success, ...action } = await plan(event)
     const { succeeded, revision } = await book.administer({
       operationId,

@@ -30,7 +30,7 @@ export function keepOffering(parts: Parts): Duty {
     let hasOffered = true
     while (hasOffered && !signal.aborted) hasOffered = await offerNext(parts, eventId)
     await releaseOverdue(parts, eventId)
-    const event = replica.state.houses.get(eventId)?.event?.value
+    const event = replica.state.inventories.get(eventId)?.event?.value
     if (!event || starts.get(eventId) === event.start) return
     await shortenOffers(parts, event)
     starts.set(eventId, event.start)
@@ -61,7 +61,7 @@ async function offerNext(parts: Parts, eventId: string): Promise<boolean> {
   const { connection, replica, customers, selling, clock, terminalId } = parts
   const { state } = replica
   const nowMs = houseNow(parts)
-  const event = state.houses.get(eventId)?.event?.value
+  const event = state.inventories.get(eventId)?.event?.value
   const [due] = bypassAt(state, eventId, nowMs) ? [] : dueAt(state, eventId, nowMs)
   if (!event || !due) return false
   const { wish, tickets } = due
@@ -155,12 +155,12 @@ async function noteNeeded({ connection }: Parts, { username, eventId }: StoredWi
 async function forgetEnded({ connection, replica: { state }, clock }: Parts): Promise<void> {
   const nowMs = slowestClockMs(state.presences, clock.now())
   const isOver = (eventId: string) => {
-    const event = state.houses.get(eventId)?.event?.value
-    return event ? !isListed(event, nowMs) : !state.houses.has(eventId)
+    const event = state.inventories.get(eventId)?.event?.value
+    return event ? !isListed(event, nowMs) : !state.inventories.has(eventId)
   }
   for (const [key, { eventId }] of [...keptOf(state, keyspace.wish)]) {
     if (!isOver(eventId)) continue
-    const asShown = unchanged(keyspace.event.key(eventId), state.houses.get(eventId)?.event?.modRevision ?? 0)
+    const asShown = unchanged(keyspace.event.key(eventId), state.inventories.get(eventId)?.event?.modRevision ?? 0)
     await connection.txn({ compare: [asShown], success: [remove(key)] })
   }
   for (const [key, { until }] of [...keptOf(state, keyspace.bypass)]) {

@@ -28,7 +28,7 @@ export const offerMinutesOf = (state: ReplicaState): number =>
 /** The ids of the events that have a list to serve. A cancelled event keeps its list only so that its people are told. */
 export const listedEvents = (state: ReplicaState): string[] =>
   [...new Set([...keptOf(state, keyspace.wish).values()].map(({ eventId }) => eventId))].filter(
-    eventId => state.houses.get(eventId)?.event?.value.status !== 'cancelled',
+    eventId => state.inventories.get(eventId)?.event?.value.status !== 'cancelled',
   )
 
 export const offerOf = async ({ connection }: Parts, wish: StoredWish | undefined) =>

@@ -98,7 +98,7 @@ export function createWaiting(parts: Parts): Waiting {
   const noteCall: Waiting['noteCall'] = async (by, step) => {
     const wish = await wishOf(step)
     const order = await offerOf(parts, wish)
-    const event = replica.state.houses.get(step.eventId)?.event?.value
+    const event = replica.state.inventories.get(step.eventId)?.event?.value
     if (!wish || !event || order?.status !== 'reserved') throw refused('changed')
     const { orderId, reservedUntil = '' } = order
     const nowMs = houseNow(parts)
@@ -122,7 +122,7 @@ export function createWaiting(parts: Parts): Waiting {
     { eventId, operationId }: WishStep & { operationId: string },
     offer: Order,
   ) {
-    const event = replica.state.houses.get(eventId)?.event?.value
+    const event = replica.state.inventories.get(eventId)?.event?.value
     const endMs = event && comingEndMs(event, houseNow(parts))
     if (!endMs || endMs >= Date.parse(offer.reservedUntil ?? '')) return
     const step = {

@@ -72,7 +72,7 @@ const accessibleLeftIn = (areas: Iterable<AreaState>): number =>
 /** @throws Refusal `NOT_FOUND` */
 export async function readList(parts: Parts, eventId: string): Promise<WaitingList> {
   const { state } = parts.replica
-  const event = found(state.houses.get(eventId)?.event?.value, 'event', eventId)
+  const event = found(state.inventories.get(eventId)?.event?.value, 'event', eventId)
   const standings = await standingsAt(parts, eventId)
   const needed = await readOrders(
     parts.connection,
@@ -100,7 +100,7 @@ export async function readList(parts: Parts, eventId: string): Promise<WaitingLi
   const types = typesFor(state, { eventId, count: 1 }, houseNow(parts))
   return {
     wishes,
-    accessibleLeft: accessibleLeftIn(state.houses.get(eventId)?.areas.values() ?? []),
+    accessibleLeft: accessibleLeftIn(state.inventories.get(eventId)?.areas.values() ?? []),
     doorsAt: new Date(doorsMs(event)).toISOString(),
     offerMinutes: offerMinutesOf(state),
     ticketTypes: types.map(({ type, name, sells }) => ({ type, name, isSeated: sells.by === 'zones' })),
@@ -114,7 +114,7 @@ export async function readFigures(parts: Parts): Promise<{ lists: ListFigures[] 
   const { state } = parts.replica
   const lists = listedEvents(state).map(async eventId => {
     const all = await standingsAt(parts, eventId)
-    const event = state.houses.get(eventId)?.event?.value
+    const event = state.inventories.get(eventId)?.event?.value
     const waiting = all.filter(({ standing }) => standing === 'waiting')
     const untold = all.filter(({ standing }) => standing === 'to-call')
     const toCallOut = untold.filter(({ wish }) => event && isHere(wish, event)).length

@@ -63,7 +63,7 @@ it('keeps the time of an unanswered offer when the night is postponed', async ()
   await refund('hall', [3])
   expect(await served()).toEqual(['Ada to-call'])
   const before = await rows()
-  const seenStart = till.replica.state.houses.get(eventId)?.event?.value.start ?? ''
+  const seenStart = till.replica.state.inventories.get(eventId)?.event?.value.start ?? ''
   await till.cancelling.postpone(till.seller, { eventId, seenStart, start: inMinutes(10_080, night.startMs) })
   expect(await rows()).toEqual(before)
 })
@@ -74,7 +74,7 @@ it('ends an offer by the doors of an earlier start, and its order names that sta
   await refund('hall', [3])
   await served()
   const [{ orderId = '' } = {}] = await rows()
-  const seenStart = till.replica.state.houses.get(eventId)?.event?.value.start ?? ''
+  const seenStart = till.replica.state.inventories.get(eventId)?.event?.value.start ?? ''
   await till.cancelling.postpone(till.seller, { eventId, seenStart, start: inMinutes(50) })
   await served()
   expect(await rows()).toMatchObject([{ offer: { until: inMinutes(20) } }])

@@ -122,7 +122,7 @@ const byRange = saleRanges.map((_, range) => `count(*) FILTER (range = ${range})
 const ofRange = saleRanges.map((_, range) => `coalesce(range_${range}, 0)`)
 
 /** The queries of the reports about single places and parts of a house; see queries.ts. */
-export const houseQueries = {
+export const occupancyQueries = {
   seats: `
     , ${soldPlaces}, ${lostToWheelchairs}, ${unpricedPlaces('chosen_events')},
       in_area AS (SELECT area_id, count(*) AS sold, ${byRange.join(', ')} FROM sold_places GROUP BY area_id),

@@ -5,7 +5,7 @@ import type { ReportName } from '#shared/reports/reports'
 import { audienceQueries } from './audience-queries'
 import { bookQueries } from './book-queries'
 import { doorQueries } from './door-queries'
-import { ahead, houseQueries, lostToWheelchairs, unpricedPlaces, usableAreas } from './house-queries'
+import { ahead, occupancyQueries, lostToWheelchairs, unpricedPlaces, usableAreas } from './house-queries'
 import { dateStatus, runConditions } from './run-places'
 import { type Query, type RunName, runQueries } from './run-queries'
 import { statementQueries } from './statement-queries'
@@ -165,7 +165,7 @@ const tillNames = `
  * with what tells its rows apart, because DuckDB lists equal rows in any order.
  */
 const written: Record<Exclude<ReportName, RunName>, Query> = {
-  ...houseQueries,
+  ...occupancyQueries,
   ...audienceQueries,
   ...statementQueries,
   ...yieldQueries,

@@ -11,7 +11,7 @@ function inFoyer({ answers, seated, basket }: Recording) {
   Object.assign(answers, {
     'audience.welcome': { ...welcome, deviceName: 'T01', at: 'foyer', pays: 'driven', prints: true },
     'audience.events': answers['events.feed'],
-    'audience.house': seated,
+    'audience.inventory': seated,
     'audience.visit': { basket: { ...basket, feeMinor: 0, deadlineInMs: 600_000 } },
   })
 }

@@ -5,7 +5,7 @@ import { isRefusal } from '#shared/contract/refusals'
 import { mayCall } from '#shared/users/roles'
 import type { SessionUser } from '#shared/users/session-contract'
 import { inOrder, useEvents } from '../../stores/events'
-import { useHouse } from '../../stores/house'
+import { useInventory } from '../../stores/house'
 import { signIn } from '../../stores/session'
 import { IconButton } from '../../ui/button'
 import { classes } from '../../ui/classes'
@@ -52,8 +52,8 @@ function Roles({ user, tours }: { user: SessionUser; tours: readonly Tour[] }) {
   const { state, run } = useAction(async ({ user: next, path }: Tour) => {
     setName(next.name)
     // A sign-in empties the stores, so the destination is chosen before it.
-    const house = useHouse.getState()
-    if (location.startsWith('/counter') && house.status === 'shown') eventAtCounter = house.eventId
+    const inventory = useInventory.getState()
+    if (location.startsWith('/counter') && inventory.status === 'shown') eventAtCounter = inventory.eventId
     const destination = path(inOrder(useEvents.getState()), eventOfSale() ?? eventAtCounter)
     // One person plays all roles, so those without a language of their own get the one on the screen.
     if (language !== computerLanguage()) chooseForComputer(language)

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import type { SecondCashierState } from '#shared/demonstration/contract'
-import { useHouse } from '../../stores/house'
+import { useInventory } from '../../stores/house'
 import { followSecondCashier, turnSecondCashier, useSecondCashier } from '../../stores/second-cashier'
 import { timeZoneNow } from '../../stores/terminal'
 import { classes } from '../../ui/classes'
@@ -12,7 +12,7 @@ import { useAction } from '../../ui/use-action'
 /** Switches the second cashier on and off, and says what she does. */
 export function SecondCashierSwitch() {
   const cashier = useSecondCashier()
-  const eventInView = useHouse(house => (house.status === 'none' ? undefined : house.eventId))
+  const eventInView = useInventory(inventory => (inventory.status === 'none' ? undefined : inventory.eventId))
   const { state, run } = useAction(turnSecondCashier)
   useEffect(() => followSecondCashier(eventInView), [eventInView])
   if (!cashier) return null

@@ -1,5 +1,5 @@
 import { instantAt } from '#shared/base/local-time'
-import type { House } from '#shared/events/contract'
+import type { Inventory } from '#shared/events/contract'
 import { type PlanVersionId, type PriceKind, placeCount } from '#shared/events/event'
 import { detailsOf, type EventField, freeId } from '#shared/events/event-details'
 import type { EventChoices } from '#shared/events/make-events'
@@ -70,7 +70,7 @@ export function emptyDraft(choices: EventChoices): EventDraft {
 }
 
 /** The draft of an existing event. */
-export function draftOf({ event, areas, ticketTypes }: House, timeZone: string): EventDraft {
+export function draftOf({ event, areas, ticketTypes }: Inventory, timeZone: string): EventDraft {
   const details = detailsOf(event)
   const { plan } = event
   const columns = new Map<string, PriceKind>()

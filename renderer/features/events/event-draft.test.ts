@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { TerminalClient } from '#shared/contract/index'
-import type { House } from '#shared/events/contract'
+import type { Inventory } from '#shared/events/contract'
 import { copyOf, draftOf, type EventDraft, emptyDraft, type TicketDraft } from './draft'
 import { draftProblems, type Standing } from './problems'
 import { areaFrom, detailsFrom, ticketFrom } from './reading'
@@ -25,7 +25,7 @@ const choices = {
   ],
 }
 
-const house: House = {
+const inventory: Inventory = {
   event: {
     eventId: 'club',
     slug: 'club',
@@ -67,7 +67,7 @@ const house: House = {
   ],
 }
 
-const seen = draftOf(house, timeZone)
+const seen = draftOf(inventory, timeZone)
 const edited = (change: (draft: EventDraft) => void): EventDraft => {
   const draft = structuredClone(seen)
   change(draft)
@@ -82,7 +82,7 @@ async function callsOf(work: (events: TerminalClient['events']) => Promise<unkno
   const events = new Proxy(
     {},
     {
-      get: (_, name: string) => (input: unknown) => Promise.resolve(made.push([name, input]) && house.event),
+      get: (_, name: string) => (input: unknown) => Promise.resolve(made.push([name, input]) && inventory.event),
     },
   ) as TerminalClient['events']
   await work(events)
@@ -99,7 +99,7 @@ describe('the form of an event', () => {
     expect(seen.details.start).toBe('2026-07-03T20:30')
     expect(seen.areas).toMatchObject([{ capacity: '299' }])
     expect(seen.tickets).toMatchObject([{ prices: { adult: '20.00' }, limit: '' }])
-    expect(detailsFrom(seen, timeZone)).toMatchObject({ start: house.event.start, doors: null })
+    expect(detailsFrom(seen, timeZone)).toMatchObject({ start: inventory.event.start, doors: null })
     expect(problemsOf(seen)).toEqual({})
   })
 

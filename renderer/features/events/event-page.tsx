@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react'
 import { Link, useLocation } from 'wouter'
-import type { House } from '#shared/events/contract'
+import type { Inventory } from '#shared/events/contract'
 import type { EventChoices } from '#shared/events/make-events'
 import { productionOf } from '#shared/events/production-of'
 import { countSlots, slotState } from '#shared/selling/occupancy'
-import { type PlannedHouse, showHouse, useHouse } from '../../stores/house'
+import { type PlannedInventory, showInventory, useInventory } from '../../stores/house'
 import { useTimeZone } from '../../stores/terminal'
 import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
@@ -37,9 +37,9 @@ const text = eventsText
 /** One event, live: its form and its sales. */
 export function EventPage({ eventId }: { eventId: string }) {
   useHelpTopic('office/events#change-an-event-or-a-production')
-  const house = useHouse()
-  useEffect(() => showHouse(eventId), [eventId])
-  const shown = house.status === 'shown' && house.eventId === eventId ? house.house : undefined
+  const inventory = useInventory()
+  useEffect(() => showInventory(eventId), [eventId])
+  const shown = inventory.status === 'shown' && inventory.eventId === eventId ? inventory.inventory : undefined
   const { choices, state, again } = useChoices(JSON.stringify(shown?.event.plan))
   const timeZone = useTimeZone()
   const [, navigate] = useLocation()
@@ -61,24 +61,24 @@ export function EventPage({ eventId }: { eventId: string }) {
       }
     >
       <FailureCallout state={state} />
-      {house.status === 'not-found' && <Callout tone="warn" title={text.notFound} />}
-      {shown && choices && <LiveEvent key={eventId} house={shown} choices={choices} reload={again} />}
+      {inventory.status === 'not-found' && <Callout tone="warn" title={text.notFound} />}
+      {shown && choices && <LiveEvent key={eventId} inventory={shown} choices={choices} reload={again} />}
     </Page>
   )
 }
 
 function LiveEvent({
-  house,
+  inventory,
   choices,
   reload,
 }: {
-  house: PlannedHouse
+  inventory: PlannedInventory
   choices: EventChoices
   reload(): void
 }) {
   const timeZone = useTimeZone()
-  const { event } = house
-  const now = draftOf(house, timeZone)
+  const { event } = inventory
+  const now = draftOf(inventory, timeZone)
   const others = stillToCome(event, choices.schedule, Date.now()).filter(one => one.eventId !== event.eventId)
   const { action, edited, edit, reach, setReach, lacking, changesIn, overlaps, saved } = useSaving(
     event,
@@ -89,11 +89,11 @@ function LiveEvent({
   const [firstStart] = useState(now.details.start)
   // Without edits, the form follows the live event.
   const draft = edited?.wanted ?? now
-  const totals = totalsOf(house)
+  const totals = totalsOf(inventory)
   const standing = {
     start: now.details.start,
     areas: now.areas,
-    claimed: claimedOf(house),
+    claimed: claimedOf(inventory),
     hasBuyers: hasBuyers(totals),
     closesLate: closesLate(now.details, timeZone),
   }
@@ -112,7 +112,7 @@ function LiveEvent({
       {...{ draft, choices, standing }}
       notice={!isCancelled && <NewerPlanCallout {...{ event, choices }} />}
       aboutPlan={!isCancelled && <MoveLink {...{ event, choices }} />}
-      made={new Set(house.ticketTypes.map(({ type }) => type))}
+      made={new Set(inventory.ticketTypes.map(({ type }) => type))}
       onDraft={wanted => edit({ seen: edited?.seen ?? now, wanted: withTimesMoved(wanted) })}
       onSend={() => void action.run(false)}
       locked={isCancelled}
@@ -122,7 +122,7 @@ function LiveEvent({
           {!showsHolders && totals.sold + totals.reserved > 0 && (
             <Button onClick={() => setAsked(true)}>{text.holders.all}</Button>
           )}
-          <SaleCard house={house} />
+          <SaleCard inventory={inventory} />
           {Date.parse(event.start) < Date.now() && (
             <Link
               href={`/manage/blanks/${encodeURIComponent(event.eventId)}`}
@@ -190,7 +190,7 @@ function barSays(form: {
 }
 
 /** The number of claimed places in each area, not counting withdrawn slots. */
-function claimedOf({ areas }: House): Map<string, number> {
+function claimedOf({ areas }: Inventory): Map<string, number> {
   return new Map(
     areas.map(({ area, states }) => {
       const withdrawn = area.kind === 'general-admission' ? (area.withdrawn ?? []) : []

@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { Link } from 'wouter'
 import type { EventChoices } from '#shared/events/make-events'
-import { showHouse, useHouse } from '../../stores/house'
+import { showInventory, useInventory } from '../../stores/house'
 import { useTimeZone } from '../../stores/terminal'
 import { Callout } from '../../ui/banner'
 import { fullMoment } from '../../ui/dates'
@@ -29,9 +29,9 @@ interface NewEventPageProps {
 export function NewEventPage({ copied, isSeries = false, layout }: NewEventPageProps) {
   const { choices, state, again } = useChoices()
   const timeZone = useTimeZone()
-  const house = useHouse()
-  useEffect(() => showHouse(copied), [copied])
-  const original = house.status === 'shown' && house.eventId === copied ? house.house : undefined
+  const inventory = useInventory()
+  useEffect(() => showInventory(copied), [copied])
+  const original = inventory.status === 'shown' && inventory.eventId === copied ? inventory.inventory : undefined
   const isReady = choices && (copied === undefined || original)
   const origin = JSON.stringify([copied, isSeries, layout])
   const titleOf = isSeries ? productionText.addTitle : text.copyTitle
@@ -47,7 +47,7 @@ export function NewEventPage({ copied, isSeries = false, layout }: NewEventPageP
       before={<BackLink href="/manage/events" label={text.back} />}
     >
       <FailureCallout state={state} />
-      {copied !== undefined && house.status === 'not-found' && <Callout tone="warn" title={text.notFound} />}
+      {copied !== undefined && inventory.status === 'not-found' && <Callout tone="warn" title={text.notFound} />}
       {choices && choices.venueId === undefined ? (
         <Callout tone="warn" title={text.noHouse.title}>
           {text.noHouse.body}{' '}

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { localAt } from '#shared/base/local-time'
-import type { House } from '#shared/events/contract'
+import type { Inventory } from '#shared/events/contract'
 import { daysAfter } from '#shared/events/date-pattern'
 import { isSameName } from '#shared/events/house-lists'
 import type { EventChoices } from '#shared/events/make-events'
@@ -47,7 +47,7 @@ interface NewEventProps {
   origin: string
   choices: EventChoices
   first: EventDraft
-  original: House | undefined
+  original: Inventory | undefined
   /** The form begins with a pattern of dates. */
   isSeries: boolean
   /** Called after a failure: the choices may be out of date. */

@@ -1,7 +1,7 @@
 import { Ban, CalendarPlus, Copy, Lock, LockOpen, Mail, Trash2 } from 'lucide-react'
 import { useLocation } from 'wouter'
 import { isListed } from '#shared/events/event'
-import type { PlannedHouse } from '../../stores/house'
+import type { PlannedInventory } from '../../stores/house'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
@@ -21,13 +21,13 @@ import { hasBuyers, totalsOf, unpricedIn } from './totals'
 const text = eventsText.sale
 
 /** An event's sales, live, and the actions on the whole event. */
-export function SaleCard({ house }: { house: PlannedHouse }) {
-  const { event } = house
+export function SaleCard({ inventory }: { inventory: PlannedInventory }) {
+  const { event } = inventory
   const { eventId, status } = event
   const [, navigate] = useLocation()
   const now = useNow(60_000)
-  const totals = totalsOf(house)
-  const unpriced = unpricedIn(house, house.ticketTypes)
+  const totals = totalsOf(inventory)
+  const unpriced = unpricedIn(inventory, inventory.ticketTypes)
   const setState = useAction(
     async (state: 'on-sale' | 'closed') => void (await terminal.events.setEventState({ eventId, state })),
   )

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { planOfHouse } from '../../seat-plan/plan'
+import { planOfInventory } from '../../seat-plan/plan'
 import { hallArea, hallSection } from '../../testing/hall'
 import { unpricedIn } from './totals'
 
@@ -7,7 +7,7 @@ it('counts the free seats that no ticket sells', () => {
   const areas = ['A', 'B'].map((zone, y) =>
     hallArea(hallSection({ sectionId: zone, rows: [4], at: [0, y], zone }), '..b.'),
   )
-  const plan = planOfHouse({ areas, stages: [] })
+  const plan = planOfInventory({ areas, stages: [] })
   const selling = (...zones: string[]) => unpricedIn({ areas, plan }, [{ sells: { by: 'zones', zones } }])
   expect([selling('A'), selling('A', 'B')]).toEqual([3, 0])
 })

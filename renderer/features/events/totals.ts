@@ -1,8 +1,8 @@
-import type { House } from '#shared/events/contract'
+import type { Inventory } from '#shared/events/contract'
 import { placeCount, type TicketType, withdrawnOf } from '#shared/events/event'
 import { isSoldBy } from '#shared/events/sold-by'
 import { countSlots, type SlotState, slotState } from '#shared/selling/occupancy'
-import type { PlannedHouse } from '../../stores/house'
+import type { PlannedInventory } from '../../stores/house'
 
 /** An event's slot counts by state. */
 export interface Totals {
@@ -18,7 +18,7 @@ export interface Totals {
 export const hasBuyers = ({ sold, reserved, held }: Totals): boolean => sold + reserved + held > 0
 
 /** Counts the slots of all areas. */
-export function totalsOf({ areas }: House): Totals {
+export function totalsOf({ areas }: Inventory): Totals {
   const of = (state: SlotState) => areas.reduce((sum, { states }) => sum + countSlots(states, state), 0)
   return {
     capacity: areas.reduce((sum, { area }) => sum + placeCount(area), 0),
@@ -32,7 +32,7 @@ export function totalsOf({ areas }: House): Totals {
 
 /** How many free places none of `tickets` sells. They do not count as left. */
 export function unpricedIn(
-  { areas, plan }: Pick<PlannedHouse, 'areas' | 'plan'>,
+  { areas, plan }: Pick<PlannedInventory, 'areas' | 'plan'>,
   tickets: readonly Pick<TicketType, 'sells'>[],
 ): number {
   let count = 0

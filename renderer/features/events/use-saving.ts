@@ -3,7 +3,7 @@ import type { Event } from '#shared/events/event'
 import type { Scheduled } from '#shared/events/make-events'
 import { productionOf } from '#shared/events/production-of'
 import { overlapsOf } from '#shared/events/schedule'
-import { useHouse } from '../../stores/house'
+import { useInventory } from '../../stores/house'
 import { useTimeZone } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { useAction } from '../../ui/use-action'
@@ -87,17 +87,17 @@ export function useSaving(event: Event, others: readonly Scheduled[], onSaved: (
 
 /** Waits until the live event has the saved values; otherwise the form would briefly show the old ones. */
 function untilShown(eventId: string, wanted: EventDraft, timeZone: string): Promise<void> {
-  const isShown = (state: ReturnType<typeof useHouse.getState>) =>
+  const isShown = (state: ReturnType<typeof useInventory.getState>) =>
     state.status === 'shown' &&
-    stepsBetween(eventId, draftOf(state.house, timeZone), wanted, timeZone).length === 0
+    stepsBetween(eventId, draftOf(state.inventory, timeZone), wanted, timeZone).length === 0
   return new Promise(resolve => {
     const end = () => {
       stop()
       clearTimeout(limit)
       resolve()
     }
-    const stop = useHouse.subscribe(state => isShown(state) && end())
+    const stop = useInventory.subscribe(state => isShown(state) && end())
     const limit = setTimeout(end, shownWithinMs)
-    if (isShown(useHouse.getState())) end()
+    if (isShown(useInventory.getState())) end()
   })
 }

@@ -1,17 +1,17 @@
 import type { AreaPlace } from '../../seat-map/occupancy/looks'
-import type { PlannedHouse } from '../../stores/house'
+import type { PlannedInventory } from '../../stores/house'
 import { Button } from '../../ui/button'
 import { named } from '../../ui/text'
 import { laterText } from '../../ui/text/later'
 
 /** Narrows a selection to one of its standing areas, whose places no map shows. */
 export function AreaChoice(props: {
-  house: PlannedHouse
+  inventory: PlannedInventory
   selected: readonly AreaPlace[]
   onSelect(places: readonly AreaPlace[]): void
 }) {
-  const { house, selected, onSelect } = props
-  const parts = house.areas
+  const { inventory, selected, onSelect } = props
+  const parts = inventory.areas
     .filter(({ area }) => area.kind !== 'seated')
     .map(({ area }) => ({ area, own: selected.filter(({ areaId }) => areaId === area.areaId) }))
     .filter(({ own }) => own.length > 0 && own.length < selected.length)

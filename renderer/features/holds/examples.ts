@@ -1,4 +1,4 @@
-import type { House } from '#shared/events/contract'
+import type { Inventory } from '#shared/events/contract'
 import type { Guest, HoldsOfEvent } from '#shared/holds/contract'
 import { usualHoldRules } from '#shared/holds/rules'
 import { rangesOf } from '#shared/selling/block'
@@ -18,7 +18,7 @@ const guests: Guest[] = ['Ada Lovelace', 'Jonas Öztürk', 'Mira Weiß'].map((na
 }))
 
 /** What the gallery answers about a recorded house's holds and guests. */
-export function holdsAnswers({ areas }: House) {
+export function holdsAnswers({ areas }: Inventory) {
   const holds = areas.flatMap(({ area: { areaId }, blocks = {} }) => {
     const [why] = Object.values(blocks)
     const ranges = rangesOf(Object.keys(blocks).map(slot => ({ areaId, slot: Number(slot) })))

@@ -2,7 +2,7 @@ import type { HoldsOfEvent } from '#shared/holds/contract'
 import { goesAfterStart, ruleOf } from '#shared/holds/rules'
 import { slotCount, slotsOf } from '#shared/selling/block'
 import type { AreaPlace } from '../../seat-map/occupancy/looks'
-import type { PlannedHouse } from '../../stores/house'
+import type { PlannedInventory } from '../../stores/house'
 import { Tag } from '../../ui/chip'
 import { laterText } from '../../ui/text/later'
 import { HoldLetter } from '../selling/house-seats/hold-letter'
@@ -14,12 +14,12 @@ const text = laterText.holdsText
 
 /** A performance's holds. Choosing one selects its places. */
 export function HoldList(props: {
-  house: PlannedHouse
+  inventory: PlannedInventory
   list: HoldsOfEvent
   onSelect(places: readonly AreaPlace[]): void
 }) {
   const {
-    house,
+    inventory,
     list: { holds, rules },
     onSelect,
   } = props
@@ -36,13 +36,13 @@ export function HoldList(props: {
             <HoldLetter rule={ruleOf(rules, why)} />
             <span className="wrap-anywhere grid grow text-ink-soft text-meta">
               <span className="text-ink text-label">{holdName(why)}</span>
-              <span className="line-clamp-2">{placesInWords(house, slotsOf(ranges))}</span>
-              <span>{endInWords(rules, why, house.event.start)}</span>
+              <span className="line-clamp-2">{placesInWords(inventory, slotsOf(ranges))}</span>
+              <span>{endInWords(rules, why, inventory.event.start)}</span>
             </span>
             <span className="grid shrink-0 justify-items-end gap-1 text-label">
               {text.places(slotCount(ranges))}
               {due.length > 0 && <Tag tone="warn">{text.due}</Tag>}
-              {goesAfterStart(why, house.event.start) && <Tag tone="warn">{text.late}</Tag>}
+              {goesAfterStart(why, inventory.event.start) && <Tag tone="warn">{text.late}</Tag>}
             </span>
           </button>
         </li>

@@ -5,7 +5,7 @@ import { createBoard } from '../../seat-map/occupancy/board'
 import { type AreaPlace, look } from '../../seat-map/occupancy/looks'
 import { zoneColour } from '../../seat-map/palette'
 import { seatAt } from '../../seat-plan/plan'
-import type { PlannedHouse } from '../../stores/house'
+import type { PlannedInventory } from '../../stores/house'
 import { timeZoneNow } from '../../stores/terminal'
 import { offersOf } from '../../till/rules/offers'
 import { laterText } from '../../ui/text/later'
@@ -17,12 +17,12 @@ import { placeOfSeat, withPlaces } from './selection'
 
 /** The counter's map, on which a click selects a seat and takes nothing. */
 export function HoldMap(props: {
-  house: PlannedHouse
+  inventory: PlannedInventory
   selected: readonly AreaPlace[]
   onSelect(places: readonly AreaPlace[]): void
 }) {
-  const { house, selected, onSelect } = props
-  const { plan, areas, event, zones, ticketTypes, holdRules } = house
+  const { inventory, selected, onSelect } = props
+  const { plan, areas, event, zones, ticketTypes, holdRules } = inventory
   const { grid, board } = useMemo(() => ({ grid: gridIndexOf(plan), board: createBoard(plan) }), [plan])
   const offers = useMemo(
     () => offersOf({ event, ticketTypes }, Date.now(), timeZoneNow()),
@@ -50,7 +50,7 @@ export function HoldMap(props: {
   const add = (seats: readonly number[]) =>
     onSelect(
       withPlaces(
-        house,
+        inventory,
         selected,
         seats.map(index => placeOfSeat(plan, index)),
       ),

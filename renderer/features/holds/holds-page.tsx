@@ -11,7 +11,7 @@ import {
 } from '#shared/selling/block'
 import { mayCall } from '#shared/users/roles'
 import type { AreaPlace } from '../../seat-map/occupancy/looks'
-import { type PlannedHouse, showHouse, useHouse } from '../../stores/house'
+import { type PlannedInventory, showInventory, useInventory } from '../../stores/house'
 import { useUser } from '../../stores/session'
 import { createTryIds } from '../../stores/try-ids'
 import { terminal } from '../../transport'
@@ -50,20 +50,20 @@ const nothing: Selection = { places: [], leftOut: [], terms: [], isFromList: fal
 
 /** A performance's house seats: the map on the left, and the holds or the selection on the right. */
 export function HoldsPage({ event: { eventId } }: { event: EventSummary }) {
-  useEffect(() => showHouse(eventId), [eventId])
-  const shown = useHouse()
+  useEffect(() => showInventory(eventId), [eventId])
+  const shown = useInventory()
   const isShown = shown.status === 'shown' && shown.eventId === eventId
-  return isShown ? <HoldsOfHouse house={shown.house} revision={shown.revision} /> : <KeysWait />
+  return isShown ? <EventHouseSeats inventory={shown.inventory} revision={shown.revision} /> : <KeysWait />
 }
 
-function HoldsOfHouse({ house, revision }: { house: PlannedHouse; revision: number }) {
-  const { eventId } = house.event
+function EventHouseSeats({ inventory, revision }: { inventory: PlannedInventory; revision: number }) {
+  const { eventId } = inventory.event
   const isManager = mayCall('manager', useUser()?.role)
   const nowMs = useNow(10_000)
   const { answer: list, state } = useRead(() => terminal.holds.list({ eventId }), `${revision} ${nowMs}`)
   const [{ places: selected, leftOut, terms, isFromList, part }, setSelection] = useState(nothing)
   const some = typedCount(part)
-  const places = some && some < selected.length ? partOf(house.plan, selected, some) : selected
+  const places = some && some < selected.length ? partOf(inventory.plan, selected, some) : selected
   const [outcome, setOutcome] = useState<Outcome>()
   const [showsRules, setShowsRules] = useState(false)
   const form = useRef<HTMLFormElement>(null)
@@ -73,7 +73,7 @@ function HoldsOfHouse({ house, revision }: { house: PlannedHouse; revision: numb
     wanted: readonly AreaPlace[],
     how: Partial<Pick<Selection, 'leftOut' | 'isFromList'>> = {},
   ) {
-    const whys = wanted.flatMap(place => whyAt(house, place) ?? [])
+    const whys = wanted.flatMap(place => whyAt(inventory, place) ?? [])
     setSelection({
       places: wanted,
       leftOut: wanted.length > 0 ? slotsOf(rangesOf([...leftOut, ...(how.leftOut ?? [])])) : [],
@@ -97,20 +97,20 @@ function HoldsOfHouse({ house, revision }: { house: PlannedHouse; revision: numb
   })
 
   if (showsRules)
-    return <RulesCard rules={house.holdRules ?? usualHoldRules} onDone={() => setShowsRules(false)} />
+    return <RulesCard rules={inventory.holdRules ?? usualHoldRules} onDone={() => setShowsRules(false)} />
   return (
     <div ref={root} className="grid min-h-0 grow grid-cols-[minmax(0,1fr)_24rem] grid-rows-1 gap-3">
       <Card className="overflow-hidden">
-        <Selectors {...{ house, selected, onSelect }} />
-        {house.plan.count > 0 && (
+        <Selectors {...{ inventory, selected, onSelect }} />
+        {inventory.plan.count > 0 && (
           <div className="flex min-h-0 grow select-none flex-col bg-ground">
-            <HoldMap {...{ house, onSelect }} selected={places} />
+            <HoldMap {...{ inventory, onSelect }} selected={places} />
           </div>
         )}
       </Card>
       {selected.length > 0 ? (
         <SelectionCard
-          {...{ house, selected, places, part, leftOut, terms, isFromList, form, onSelect, onDone }}
+          {...{ inventory, selected, places, part, leftOut, terms, isFromList, form, onSelect, onDone }}
           onPart={typed => setSelection(now => ({ ...now, part: typed }))}
           hasRun={(list?.otherDates ?? 0) > 0}
         />
@@ -148,7 +148,7 @@ function HoldsOfHouse({ house, revision }: { house: PlannedHouse; revision: numb
             )}
             <Doubt answers={text.answers} />
           </div>
-          {list && <HoldList {...{ house, list }} onSelect={hold => onSelect(hold, { isFromList: true })} />}
+          {list && <HoldList {...{ inventory, list }} onSelect={hold => onSelect(hold, { isFromList: true })} />}
         </Card>
       )}
     </div>

@@ -4,7 +4,7 @@ import { maySell, ruledKindOf, ruleOf, usualHoldRules } from '#shared/holds/rule
 import { type BlockTerms, type BlockWhy, blockedAtOnce, rangesOf, whyOf } from '#shared/selling/block'
 import { mayCall } from '#shared/users/roles'
 import type { AreaPlace } from '../../seat-map/occupancy/looks'
-import type { PlannedHouse } from '../../stores/house'
+import type { PlannedInventory } from '../../stores/house'
 import { useUser } from '../../stores/session'
 import { createTryIds } from '../../stores/try-ids'
 import { mostAtOnce } from '../../till/rules/picks'
@@ -41,7 +41,7 @@ export interface Outcome {
 }
 
 interface SelectionCardProps {
-  house: PlannedHouse
+  inventory: PlannedInventory
   selected: readonly AreaPlace[]
   /** Those of them that the keys act on: as many as `part` says, or else all. */
   places: readonly AreaPlace[]
@@ -61,7 +61,7 @@ interface SelectionCardProps {
 
 /** What can be done with the selected places: free ones are held; held ones are sold, changed or released. */
 export function SelectionCard({
-  house,
+  inventory,
   selected,
   places,
   part,
@@ -74,7 +74,7 @@ export function SelectionCard({
   form,
   onDone,
 }: SelectionCardProps) {
-  const { event, holdRules: rules = usualHoldRules } = house
+  const { event, holdRules: rules = usualHoldRules } = inventory
   const { eventId } = event
   const role = useUser()?.role
   const count = places.length
@@ -123,7 +123,7 @@ export function SelectionCard({
       }),
     )
   const barred = terms.map(why => ruleOf(rules, why)).filter(rule => !maySell(rule, role))
-  const tickets = count <= mostAtOnce && barred.length === 0 ? ticketsFor(house, places) : []
+  const tickets = count <= mostAtOnce && barred.length === 0 ? ticketsFor(inventory, places) : []
   function whyNotSold() {
     if (barred.some(rule => rule?.soldBy === 'nobody')) return text.notSold.nobody
     if (barred.length > 0) return text.notSold.manager
@@ -147,15 +147,15 @@ export function SelectionCard({
       className="min-h-0"
     >
       <div className="grid grid-cols-1 gap-2 overflow-y-auto px-4 py-3">
-        <p className="text-ink-soft text-meta">{placesInWords(house, places)}</p>
+        <p className="text-ink-soft text-meta">{placesInWords(inventory, places)}</p>
         {like && <p className="text-label">{isFromList ? heldAs : text.heldAs(heldAs)}</p>}
         {elsewhere.length > 0 && (
           <p className="text-ink-soft text-meta">
-            {(like ? text.alsoInHold : text.alsoInRun)(placesInWords(house, elsewhere))}
+            {(like ? text.alsoInHold : text.alsoInRun)(placesInWords(inventory, elsewhere))}
           </p>
         )}
         {count > blockedAtOnce && <Callout tone="warn" title={text.tooMany(blockedAtOnce)} />}
-        {like && <AreaChoice {...{ house, selected, onSelect }} />}
+        {like && <AreaChoice {...{ inventory, selected, onSelect }} />}
         {like && selected.length > 1 && (
           <NumberField
             label={text.howMany}

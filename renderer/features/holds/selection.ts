@@ -2,20 +2,20 @@ import { type BlockWhy, rangesOf, slotsOf } from '#shared/selling/block'
 import { canBeTaken } from '#shared/selling/occupancy'
 import type { AreaPlace } from '../../seat-map/occupancy/looks'
 import { areaOf, type Plan, seatAt } from '../../seat-plan/plan'
-import type { PlannedHouse } from '../../stores/house'
+import type { PlannedInventory } from '../../stores/house'
 import { timeZoneNow } from '../../stores/terminal'
 import { offerForZone, offersOf, priceFor } from '../../till/rules/offers'
 import { named } from '../../ui/text'
 import { seatsInWords } from '../selling/seat-map/choosing'
 
-const areaAt = ({ areas }: PlannedHouse, { areaId }: AreaPlace) =>
+const areaAt = ({ areas }: PlannedInventory, { areaId }: AreaPlace) =>
   areas.find(({ area }) => area.areaId === areaId)
 
-export const isFree = (house: PlannedHouse, place: AreaPlace): boolean =>
-  canBeTaken(areaAt(house, place)?.states[place.slot])
+export const isFree = (inventory: PlannedInventory, place: AreaPlace): boolean =>
+  canBeTaken(areaAt(inventory, place)?.states[place.slot])
 
-export const whyAt = (house: PlannedHouse, place: AreaPlace): BlockWhy | undefined =>
-  areaAt(house, place)?.blocks?.[place.slot]
+export const whyAt = (inventory: PlannedInventory, place: AreaPlace): BlockWhy | undefined =>
+  areaAt(inventory, place)?.blocks?.[place.slot]
 
 export const placeOfSeat = (plan: Plan, index: number): AreaPlace => ({
   areaId: areaOf(plan, index).areaId,
@@ -24,12 +24,12 @@ export const placeOfSeat = (plan: Plan, index: number): AreaPlace => ({
 
 /** A selection has free places or held ones, never both. Of `more`, it takes the free ones, and else the held ones. */
 export function withPlaces(
-  house: PlannedHouse,
+  inventory: PlannedInventory,
   selected: readonly AreaPlace[],
   more: readonly AreaPlace[],
 ): readonly AreaPlace[] {
-  const fits = [isFree, whyAt].find(test => more.some(place => test(house, place)))
-  return fits ? slotsOf(rangesOf([...selected, ...more].filter(place => fits(house, place)))) : selected
+  const fits = [isFree, whyAt].find(test => more.some(place => test(inventory, place)))
+  return fits ? slotsOf(rangesOf([...selected, ...more].filter(place => fits(inventory, place)))) : selected
 }
 
 /** So many of these places: the first that stand side by side in a row, or else simply the first. */
@@ -45,7 +45,7 @@ export function partOf(plan: Plan, places: readonly AreaPlace[], count: number):
 }
 
 /** `Stalls: row F, 9–12 · 4 × Floor`. Standing places are counted where there are other places too. */
-export function placesInWords({ areas, plan }: PlannedHouse, places: readonly AreaPlace[]): string {
+export function placesInWords({ areas, plan }: PlannedInventory, places: readonly AreaPlace[]): string {
   return areas
     .flatMap(({ area }) => {
       const own = places.filter(({ areaId }) => areaId === area.areaId)
@@ -58,9 +58,9 @@ export function placesInWords({ areas, plan }: PlannedHouse, places: readonly Ar
 }
 
 /** The usual ticket for each of these places that is on sale. */
-export function ticketsFor(house: PlannedHouse, places: readonly AreaPlace[]) {
-  const { plan, event } = house
-  const offers = offersOf(house, Date.now(), timeZoneNow()).filter(({ whyNot }) => !whyNot)
+export function ticketsFor(inventory: PlannedInventory, places: readonly AreaPlace[]) {
+  const { plan, event } = inventory
+  const offers = offersOf(inventory, Date.now(), timeZoneNow()).filter(({ whyNot }) => !whyNot)
   return places.flatMap(({ areaId, slot }) => {
     const seat = seatAt(plan, { areaId, slot })
     const offer =

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { slotState } from '#shared/selling/occupancy'
 import type { AreaPlace } from '../../seat-map/occupancy/looks'
-import type { PlannedHouse } from '../../stores/house'
+import type { PlannedInventory } from '../../stores/house'
 import { Button } from '../../ui/button'
 import { TextField } from '../../ui/field'
 import { NumberField, typedCount } from '../../ui/number-field'
@@ -14,19 +14,19 @@ import { isFree, placeOfSeat, placesInWords, whyAt, withPlaces } from './selecti
 const text = laterText.holdsText
 
 interface SelectorsProps {
-  house: PlannedHouse
+  inventory: PlannedInventory
   selected: readonly AreaPlace[]
   onSelect(places: readonly AreaPlace[], how?: { leftOut: readonly AreaPlace[] }): void
 }
 
 /** Selects without the map: seats by their names, and standing places by their number. */
 export function Selectors(props: SelectorsProps) {
-  const { house } = props
-  const hasSeats = house.plan.count > 0
+  const { inventory } = props
+  const hasSeats = inventory.plan.count > 0
   return (
     <div className="flex shrink-0 flex-wrap items-start gap-3 p-3">
       {hasSeats && <TypedSeats {...props} />}
-      {house.areas
+      {inventory.areas
         .filter(({ area }) => area.kind !== 'seated')
         .map((standing, n) => (
           <StandingCount
@@ -41,12 +41,12 @@ export function Selectors(props: SelectorsProps) {
 }
 
 /** How many places of one standing area are selected. Anything but a number that fits selects none. */
-function StandingCount(props: SelectorsProps & PlannedHouse['areas'][number] & { autoFocus: boolean }) {
-  const { house, selected, onSelect, area, states, autoFocus } = props
+function StandingCount(props: SelectorsProps & PlannedInventory['areas'][number] & { autoFocus: boolean }) {
+  const { inventory, selected, onSelect, area, states, autoFocus } = props
   const { areaId } = area
   const [refused, setRefused] = useState('')
   const free = [...states].flatMap((state, slot) => (state === slotState.free ? { areaId, slot } : []))
-  const chosen = selected.filter(place => isFree(house, place))
+  const chosen = selected.filter(place => isFree(inventory, place))
   const others = chosen.filter(place => place.areaId !== areaId)
   const own = chosen.length - others.length
   return (
@@ -66,36 +66,36 @@ function StandingCount(props: SelectorsProps & PlannedHouse['areas'][number] & {
 }
 
 /** The places that a selection takes of those that were typed, and a sentence about the others. */
-function sortedOut(house: PlannedHouse, typed: readonly AreaPlace[]) {
-  const others = typed.filter(place => !isFree(house, place))
-  const taken = others.filter(place => !whyAt(house, place))
-  const held = others.length < typed.length ? others.filter(place => whyAt(house, place)) : []
+function sortedOut(inventory: PlannedInventory, typed: readonly AreaPlace[]) {
+  const others = typed.filter(place => !isFree(inventory, place))
+  const taken = others.filter(place => !whyAt(inventory, place))
+  const held = others.length < typed.length ? others.filter(place => whyAt(inventory, place)) : []
   const said = [
-    taken.length > 0 && text.leftOut.taken(placesInWords(house, taken)),
-    held.length > 0 && text.leftOut.held(placesInWords(house, held)),
+    taken.length > 0 && text.leftOut.taken(placesInWords(inventory, taken)),
+    held.length > 0 && text.leftOut.held(placesInWords(inventory, held)),
   ]
   return {
-    places: withPlaces(house, [], typed),
+    places: withPlaces(inventory, [], typed),
     lost: [...taken, ...held],
     leftOut: said.filter(Boolean).join(' '),
   }
 }
 
-function whyNoSeats(house: PlannedHouse, typed: string): string {
-  const row = rowOfTyped(house.plan, typed)
+function whyNoSeats(inventory: PlannedInventory, typed: string): string {
+  const row = rowOfTyped(inventory.plan, typed)
     .flat()
-    .map(index => placeOfSeat(house.plan, index))
-  return row.length > 0 ? text.rowHasOnly(placesInWords(house, row)) : text.noSuchSeats
+    .map(index => placeOfSeat(inventory.plan, index))
+  return row.length > 0 ? text.rowHasOnly(placesInWords(inventory, row)) : text.noSuchSeats
 }
 
-function TypedSeats({ house, selected, onSelect }: SelectorsProps) {
+function TypedSeats({ inventory, selected, onSelect }: SelectorsProps) {
   const [typed, setTyped] = useState('')
   const [last, setLast] = useState<{ places: readonly AreaPlace[]; leftOut: string }>()
-  const single = typedSeats(house.plan, typed)
-  const readings = (single.length > 0 ? single : typedRows(house.plan, typed)).map(seats =>
+  const single = typedSeats(inventory.plan, typed)
+  const readings = (single.length > 0 ? single : typedRows(inventory.plan, typed)).map(seats =>
     sortedOut(
-      house,
-      seats.map(index => placeOfSeat(house.plan, index)),
+      inventory,
+      seats.map(index => placeOfSeat(inventory.plan, index)),
     ),
   )
   const found = readings
@@ -103,10 +103,10 @@ function TypedSeats({ house, selected, onSelect }: SelectorsProps) {
     .sort((one, other) => one.lost.length - other.lost.length)
   const warning = typed ? found[0]?.leftOut : last?.places === selected && last.leftOut
   const { problems, submit } = useChecked(
-    () => ({ ...(found.length === 0 && { seats: readings[0]?.leftOut || whyNoSeats(house, typed) }) }),
+    () => ({ ...(found.length === 0 && { seats: readings[0]?.leftOut || whyNoSeats(inventory, typed) }) }),
     button => {
       const { places: more = [], lost = [], leftOut = '' } = found[Number(button)] ?? {}
-      const places = withPlaces(house, selected, more)
+      const places = withPlaces(inventory, selected, more)
       onSelect(places, { leftOut: lost })
       setLast({ places, leftOut })
       setTyped('')
@@ -127,7 +127,7 @@ function TypedSeats({ house, selected, onSelect }: SelectorsProps) {
       />
       {found.map(({ places }, n) => (
         <Button key={JSON.stringify(places[0])} type="submit" value={n} keys={n === 0 ? 'Enter' : undefined}>
-          {placesInWords(house, places)}
+          {placesInWords(inventory, places)}
         </Button>
       ))}
       {warning && (

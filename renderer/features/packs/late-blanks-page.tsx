@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { useParams } from 'wouter'
-import { showHouse, useHouse } from '../../stores/house'
+import { showInventory, useInventory } from '../../stores/house'
 import { useTimeZone } from '../../stores/terminal'
 import { dayAndTime } from '../../ui/dates'
 import { Page } from '../../ui/page'
@@ -12,10 +12,10 @@ import { BlanksCard } from './blanks-card'
 /** The blanks of a performance that is no longer on Tonight. */
 export function LateBlanksPage() {
   const eventId = decodedPart(useParams<{ eventId: string }>().eventId)
-  const house = useHouse()
+  const inventory = useInventory()
   const timeZone = useTimeZone()
-  useEffect(() => showHouse(eventId), [eventId])
-  const event = house.status === 'shown' && house.eventId === eventId ? house.house.event : undefined
+  useEffect(() => showInventory(eventId), [eventId])
+  const event = inventory.status === 'shown' && inventory.eventId === eventId ? inventory.inventory.event : undefined
   return (
     <Page
       title={event?.name ?? eventsText.title}

@@ -26,7 +26,7 @@ import { comparedIn } from './rules/last-like'
 import { narrowedTo } from './rules/narrowed'
 import { periodText } from './rules/period-text'
 import { shownIn } from './rules/shown'
-import { SoldHouse } from './seats/sold-house'
+import { SoldSeats } from './seats/sold-house'
 import { Stamp } from './stamp'
 import { ReportTable } from './table/report-table'
 import { useAsked } from './use-asked'
@@ -137,7 +137,7 @@ export function ReportPage({ view, opening }: { view: PlainReport; opening?: Per
           </Card>
         )}
         {page.showsHouse && asked.eventId && rows.length > 0 && (
-          <SoldHouse eventId={asked.eventId} packed={rowsOf(answer, 'seats-packed')} {...{ rows, told }} />
+          <SoldSeats eventId={asked.eventId} packed={rowsOf(answer, 'seats-packed')} {...{ rows, told }} />
         )}
         {rows.length > 0 && (
           <Card

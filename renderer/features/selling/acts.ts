@@ -92,7 +92,7 @@ function addAsTyped(wish: Omit<Adding, 'count'> & { priceName: string }) {
     return
   }
   clearDigits()
-  notify(countNotice(meant, typed, wish, currentChoice()?.house.event.currency))
+  notify(countNotice(meant, typed, wish, currentChoice()?.inventory.event.currency))
 }
 
 /** Adds the tickets that `count` presses of the price's key would add. */
@@ -114,7 +114,7 @@ export function retypeLine(place: PlaceId, priceType: string): void {
   const line = held.find(own => isSamePlace(own, place))
   useDesk.setState({ line: undefined })
   if (!line || !canChange()) return
-  const types = currentChoice()?.house.ticketTypes ?? []
+  const types = currentChoice()?.inventory.ticketTypes ?? []
   const price = listedPrice({ ...line, priceType }, types)
   void places.retype(retypedWith(held, line, price), line.ticketType, priceType)
 }
@@ -165,13 +165,13 @@ function addTickets({ type, whyNot }: Offer, priceType: string, count: number): 
   const choice = currentChoice()
   const price = type.prices.find(own => own.priceType === priceType)
   const { sells } = type
-  const area = sells.by === 'area' && choice?.house.areas.find(own => own.area.areaId === sells.areaId)?.area
+  const area = sells.by === 'area' && choice?.inventory.areas.find(own => own.area.areaId === sells.areaId)?.area
   if (!choice || !price || !area || count < 1 || !canChange()) return
-  const door = choice.house.standing?.find(own => own.areaId === area.areaId)?.door
+  const door = choice.inventory.standing?.find(own => own.areaId === area.areaId)?.door
   if (whyNot) refuseToSell(choice, type, whyNot)
   else if (pickedCount(useTill.getState().picks) + count > mostAtOnce)
     notify(notHeld(counterText.atMost(mostAtOnce)))
-  else void places.add(pickedOf(choice.house.event, { name: area.name, door }, type, price, count))
+  else void places.add(pickedOf(choice.inventory.event, { name: area.name, door }, type, price, count))
 }
 
 /** Takes one ticket of general admission away. */
@@ -211,10 +211,10 @@ async function refusePrice(
   notify(noSuchPriceNotice(counterText.noSuchPrice(named(type.name), named(name)), found))
 }
 
-function refuseToSell({ house }: Choice, type: TicketType, reason: NonNullable<Offer['whyNot']>) {
+function refuseToSell({ inventory }: Choice, type: TicketType, reason: NonNullable<Offer['whyNot']>) {
   const failure = new Refusal('NOT_ON_SALE', {
-    name: `${house.event.name}, ${type.name}`,
-    start: house.event.start,
+    name: `${inventory.event.name}, ${type.name}`,
+    start: inventory.event.start,
     reason,
   })
   notify(notHeld(noticeOf({ failure, lines: [] })))
@@ -229,7 +229,7 @@ export function moveOffer(by: 1 | -1): void {
 }
 
 export function typeKey(key: string): void {
-  const currency = currentBill().currency ?? currentChoice()?.house.event.currency
+  const currency = currentBill().currency ?? currentChoice()?.inventory.event.currency
   if (currency) useDesk.setState(({ typed }) => ({ typed: typedNext(typed, key, currency) }))
 }
 

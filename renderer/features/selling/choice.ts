@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { type HouseFacts, type PlannedHouse, useHouse } from '../../stores/house'
+import { type InventoryFacts, type PlannedInventory, useInventory } from '../../stores/house'
 import { timeZoneNow } from '../../stores/terminal'
 import {
   chosenOffer,
@@ -16,8 +16,8 @@ import { useDesk } from './desk'
  * The offers of the event on the screen, and the one that the price keys sell. Actions get the whole house. Components
  * that draw tickets and keys get it without its places, which change many times a second.
  */
-export interface Choice<H extends HouseFacts = PlannedHouse> {
-  house: H
+export interface Choice<H extends InventoryFacts = PlannedInventory> {
+  inventory: H
   offers: readonly Offer[]
   chosen: Offer | undefined
   /** The price types for F1 to F8, then those shown in a list. */
@@ -27,17 +27,17 @@ export interface Choice<H extends HouseFacts = PlannedHouse> {
 /** Sales open and close at set times; the screen checks the clock at this interval. */
 const lookEveryMs = 10_000
 
-function choiceOf(house: PlannedHouse, ticketType: string | undefined, nowMs: number): Choice {
-  const offers = offersOf(house, nowMs, timeZoneNow())
+function choiceOf(inventory: PlannedInventory, ticketType: string | undefined, nowMs: number): Choice {
+  const offers = offersOf(inventory, nowMs, timeZoneNow())
   const chosen = chosenOffer(offers, ticketType)
-  return { house, offers, chosen, keys: priceKeys(offers, house.priceTypes) }
+  return { inventory, offers, chosen, keys: priceKeys(offers, inventory.priceTypes) }
 }
 
 /** The choice now; undefined while no house is on the screen. */
 export function currentChoice(): Choice | undefined {
-  const state = useHouse.getState()
+  const state = useInventory.getState()
   return state.status === 'shown'
-    ? choiceOf(state.house, useDesk.getState().ticketType, Date.now())
+    ? choiceOf(state.inventory, useDesk.getState().ticketType, Date.now())
     : undefined
 }
 
@@ -45,18 +45,18 @@ export function currentChoice(): Choice | undefined {
 export function chooseUsual(): void {
   const choice = currentChoice()
   // Pin the choice, so that it stays even if a ticket type closes.
-  useDesk.setState({ ticketType: choice && usualOffer(choice.house, choice.offers)?.type.type })
+  useDesk.setState({ ticketType: choice && usualOffer(choice.inventory, choice.offers)?.type.type })
 }
 
 /** `currentChoice` as a hook. `offers` stays the same object while nothing about the tickets changes. */
-export function useChoice(house: HouseFacts): Choice<HouseFacts> {
+export function useChoice(inventory: InventoryFacts): Choice<InventoryFacts> {
   const ticketType = useDesk(state => state.ticketType)
   const now = useNow(lookEveryMs)
-  const { event, ticketTypes } = house
+  const { event, ticketTypes } = inventory
   const offers = useMemo(
     () => offersOf({ event, ticketTypes }, now, timeZoneNow()),
     [event, ticketTypes, now],
   )
   const chosen = chosenOffer(offers, ticketType)
-  return { house, offers, chosen, keys: priceKeys(offers, house.priceTypes) }
+  return { inventory, offers, chosen, keys: priceKeys(offers, inventory.priceTypes) }
 }

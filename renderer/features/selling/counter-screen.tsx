@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react'
 import { useLocation, useRoute } from 'wouter'
 import { Slot } from '../../declared/slot'
-import { showHouse } from '../../stores/house'
+import { showInventory } from '../../stores/house'
 import { resumeTill } from '../../till/page-till'
 import { loadedLater, Nothing } from '../../ui/loaded-later'
 import { counterPath } from '../../ui/paths'
@@ -12,7 +12,7 @@ import { EventsPanel } from './events/events-panel'
 import { useEventInFront } from './events/use-event-in-front'
 import { ExchangeStrip } from './exchange/parts'
 import { useBackToReservation } from './exchange/use-back-to-reservation'
-import { HousePanel } from './house/house-panel'
+import { EventPanel } from './house/house-panel'
 import { useCounterKeys } from './keys/use-counter-keys'
 import { finder } from './seating/find-seats'
 import { enterEvent } from './seating/seat-keys'
@@ -39,7 +39,7 @@ export function CounterScreen() {
   useEffect(() => {
     if (eventId === undefined) return
     enterEvent(eventId)
-    showHouse(eventId)
+    showInventory(eventId)
   }, [eventId])
   useEffect(resumeTill, [])
   useEffect(() => followTill(chooseUsual), [])
@@ -61,7 +61,7 @@ export function CounterScreen() {
           <DrawerLine />
         </div>
       </div>
-      <HousePanel />
+      <EventPanel />
       <BasketPanel />
     </div>
   )

@@ -4,7 +4,7 @@ import type { Feature } from '../../declared/feature'
 import { followAside } from '../../stores/aside'
 import { followBaskets } from '../../stores/baskets'
 import { followEvents } from '../../stores/events'
-import { showHouse } from '../../stores/house'
+import { showInventory } from '../../stores/house'
 import { useTill } from '../../till/page-till'
 import { loadedLater } from '../../ui/loaded-later'
 import { toggleOverlay } from '../../ui/overlay'
@@ -72,7 +72,7 @@ export const feature: Feature = {
     { needs: 'cashier', follow: followBaskets },
     { needs: 'cashier', follow: followAside },
     // The counter chooses the house that is followed. It ends with the session.
-    { needs: 'cashier', follow: () => () => showHouse(undefined) },
+    { needs: 'cashier', follow: () => () => showInventory(undefined) },
     { needs: 'cashier', follow: () => forgetEventInFront },
   ],
 }

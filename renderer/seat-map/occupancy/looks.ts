@@ -1,4 +1,4 @@
-import type { House, HouseArea } from '#shared/events/contract'
+import type { Inventory, InventoryArea } from '#shared/events/contract'
 import type { Place } from '#shared/orders/order'
 import { slotState } from '#shared/selling/occupancy'
 
@@ -26,7 +26,7 @@ export const look = {
 export type Look = (typeof look)[keyof typeof look]
 
 /** Who has the slots of one area. */
-export type AreaView = Pick<HouseArea, 'area' | 'states' | 'holders' | 'blocks'>
+export type AreaView = Pick<InventoryArea, 'area' | 'states' | 'holders' | 'blocks'>
 
 /** What decides the looks of a house besides the places' own states. All places are of this event. */
 export interface MapView {
@@ -41,7 +41,7 @@ export interface MapView {
   overdue?: readonly AreaPlace[]
   /** The seats that the customer is exchanging. */
   returning?: readonly AreaPlace[]
-  holdRules?: House['holdRules']
+  holdRules?: Inventory['holdRules']
   /** Zones a ticket can be bought for. */
   zonesOnSale: ReadonlySet<string>
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { House } from '#shared/events/contract'
+import type { Inventory } from '#shared/events/contract'
 import type { Event, TicketType } from '#shared/events/event'
 import type { Seat } from '#shared/halls/venue'
-import { planOfHouse } from '../../seat-plan/plan'
+import { planOfInventory } from '../../seat-plan/plan'
 import { hallArea, hallSection } from '../../testing/hall'
 import { elsewhere } from './elsewhere'
 import type { Offer } from './offers'
@@ -40,15 +40,15 @@ function zone(type: string, at: number, ...rows: string[]) {
   return hallArea(section, kinds.replaceAll('w', '.'))
 }
 
-const floor: House['areas'][number] = {
+const floor: Inventory['areas'][number] = {
   area: { kind: 'general-admission', eventId: 'event', areaId: 'floor', name: 'Floor', capacity: 6 },
   states: 'ss....',
   holders: {},
 }
 
-function choiceOf(areas: House['areas'], offers: Offer[]) {
-  const house: House = { event, areas, stages: [], ticketTypes: offers.map(({ type }) => type) }
-  return { house: { ...house, plan: planOfHouse(house) }, offers }
+function choiceOf(areas: Inventory['areas'], offers: Offer[]) {
+  const inventory: Inventory = { event, areas, stages: [], ticketTypes: offers.map(({ type }) => type) }
+  return { inventory: { ...inventory, plan: planOfInventory(inventory) }, offers }
 }
 
 const own = (slot: number) => ({ eventId: 'event', areaId: 'A', slot })

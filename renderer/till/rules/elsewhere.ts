@@ -1,6 +1,6 @@
 import type { TicketType } from '#shared/events/event'
 import { bestGroups, leftOf } from '#shared/selling/best-available'
-import type { PlannedHouse } from '../../stores/house'
+import type { PlannedInventory } from '../../stores/house'
 import { named } from '../../ui/text'
 import { type Offer, placesOf } from './offers'
 import type { PlaceId } from './places'
@@ -26,19 +26,19 @@ const mostOffered = 3
  * @param together offer only zones where everybody sits in one part of the house
  */
 export function elsewhere(
-  { house, offers }: { house: PlannedHouse; offers: readonly Offer[] },
+  { inventory, offers }: { inventory: PlannedInventory; offers: readonly Offer[] },
   wish: Wish,
   own: readonly PlaceId[],
   together = false,
 ): Elsewhere[] {
   const { priceTypes, accessible } = wish
-  const parts = seatedParts(house, own)
+  const parts = seatedParts(inventory, own)
   const rest = priceTypes.slice(own.length)
   const leftOfType = (type: TicketType): number => {
     const kind = accessible > 0 ? 'wheelchairs' : 'seats'
     const zones = type.sells.by === 'zones' ? type.sells.zones : []
     const seats = [...leftOf(parts, zones).values()].reduce((sum, each) => sum + each[kind], 0)
-    return placesOf(type, house.areas)?.left ?? seats
+    return placesOf(type, inventory.areas)?.left ?? seats
   }
   const onSale = offers
     .filter(({ type, whyNot }) => !whyNot && sellsAll(type, priceTypes))

@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest'
-import type { House } from '#shared/events/contract'
+import type { Inventory } from '#shared/events/contract'
 import type { Event } from '#shared/events/event'
-import { planOfHouse } from '../../seat-plan/plan'
+import { planOfInventory } from '../../seat-plan/plan'
 import { hallArea, hallSection } from '../../testing/hall'
 import { nearestSeats } from './nearest-seats'
 
 const event = { eventId: 'event' } as Event
 const stalls = hallSection({ sectionId: 'stalls', rows: [5, 5], at: [0, 0] })
 const gone = { eventId: 'event', areaId: 'stalls', slot: 2 }
-const houseOf = (areas: House['areas']) => ({ event, areas, plan: planOfHouse({ areas, stages: [] }) })
-const labels = (states: string, more: House['areas'] = []) =>
-  nearestSeats(houseOf([hallArea(stalls, states), ...more]), gone).map(({ label }) => label)
+const inventoryOf = (areas: Inventory['areas']) => ({ event, areas, plan: planOfInventory({ areas, stages: [] }) })
+const labels = (states: string, more: Inventory['areas'] = []) =>
+  nearestSeats(inventoryOf([hallArea(stalls, states), ...more]), gone).map(({ label }) => label)
 
 it('offers the free seats beside first, then those of the next row', () => {
   expect(labels('..s.......')).toEqual(['A 2', 'A 4', 'B 3'])
@@ -24,7 +24,7 @@ it('stays in the price zone, in whatever section it goes on', () => {
 })
 
 it('offers nothing for a seat of another event, or that is not on the plan', () => {
-  const house = houseOf([hallArea(stalls)])
-  expect(nearestSeats(house, { ...gone, eventId: 'other' })).toEqual([])
-  expect(nearestSeats(house, { ...gone, slot: 99 })).toEqual([])
+  const inventory = inventoryOf([hallArea(stalls)])
+  expect(nearestSeats(inventory, { ...gone, eventId: 'other' })).toEqual([])
+  expect(nearestSeats(inventory, { ...gone, slot: 99 })).toEqual([])
 })

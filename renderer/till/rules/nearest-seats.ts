@@ -1,9 +1,9 @@
 import { canBeTaken } from '#shared/selling/occupancy'
 import { areaOf, labelOf, rowOf, seatAt } from '../../seat-plan/plan'
-import type { PlannedHouse } from '../../stores/house'
+import type { PlannedInventory } from '../../stores/house'
 import type { PlaceId } from './places'
 
-type SeatedHouse = Pick<PlannedHouse, 'event' | 'areas' | 'plan'>
+type SeatedEvent = Pick<PlannedInventory, 'event' | 'areas' | 'plan'>
 
 /** A free seat to offer instead of a taken seat. */
 export interface NearSeat extends PlaceId {
@@ -18,11 +18,11 @@ const rowWeight = 1.5
  * The `count` free seats nearest to a taken seat in its price zone, the nearest first. Wheelchair and companion places
  * are offered only to replace such places.
  */
-export function nearestSeats(house: SeatedHouse, gone: PlaceId, count = 3): NearSeat[] {
-  const { event, plan } = house
+export function nearestSeats(inventory: SeatedEvent, gone: PlaceId, count = 3): NearSeat[] {
+  const { event, plan } = inventory
   const from = gone.eventId === event.eventId ? seatAt(plan, gone) : undefined
   if (from === undefined) return []
-  const isFree = freeSeatsOf(house)
+  const isFree = freeSeatsOf(inventory)
   const near: { index: number; far: number }[] = []
   for (let index = 0; index < plan.count; index++) {
     if (plan.zone[index] !== plan.zone[from] || plan.kind[index] !== plan.kind[from] || !isFree(index))
@@ -42,7 +42,7 @@ export function nearestSeats(house: SeatedHouse, gone: PlaceId, count = 3): Near
     }))
 }
 
-function freeSeatsOf({ plan, areas }: SeatedHouse): (index: number) => boolean {
+function freeSeatsOf({ plan, areas }: SeatedEvent): (index: number) => boolean {
   const statesOf = new Map(areas.map(({ area, states }) => [area.areaId, states]))
   const states = plan.areas.map(({ areaId }) => statesOf.get(areaId))
   return index => canBeTaken(states[rowOf(plan, index).area]?.[plan.slot[index] ?? -1])

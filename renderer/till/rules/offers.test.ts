@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Event, TicketType } from '#shared/events/event'
-import { planOfHouse } from '../../seat-plan/plan'
+import { planOfInventory } from '../../seat-plan/plan'
 import { hallArea, hallSection } from '../../testing/hall'
 import {
   chosenOffer,
@@ -150,9 +150,9 @@ it('knows a zone that is sold out beside one that is not', () => {
   const areas = Object.entries({ a: 'sss', b: 's.s' }).map(([zone, states], n) =>
     hallArea(hallSection({ sectionId: zone, rows: [3], at: [0, n * 100], zone }), states),
   )
-  const house = { areas, plan: planOfHouse({ areas, stages: [] }) }
-  expect(['a', 'b'].map(zone => hasFreePlace(house, ticket(zone, 1)))).toEqual([false, true])
+  const inventory = { areas, plan: planOfInventory({ areas, stages: [] }) }
+  expect(['a', 'b'].map(zone => hasFreePlace(inventory, ticket(zone, 1)))).toEqual([false, true])
   const offers = ['a', 'b'].map(zone => ({ type: ticket(zone, 1), whyNot: undefined }))
-  expect(usualOffer(house, offers)?.type.type).toBe('b')
-  expect(usualOffer(house, offers.slice(0, 1))?.type.type).toBe('a')
+  expect(usualOffer(inventory, offers)?.type.type).toBe('b')
+  expect(usualOffer(inventory, offers.slice(0, 1))?.type.type).toBe('a')
 })

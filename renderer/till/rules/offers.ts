@@ -1,8 +1,8 @@
-import type { House } from '#shared/events/contract'
+import type { Inventory } from '#shared/events/contract'
 import { type Price, placeCount, type TicketType, whyNotOnSale } from '#shared/events/event'
 import { isForOne } from '#shared/events/price-terms'
 import { countSlots, slotState } from '#shared/selling/occupancy'
-import type { PlannedHouse } from '../../stores/house'
+import type { PlannedInventory } from '../../stores/house'
 
 /** A ticket type as the counter offers it now: `whyNot` says why it cannot be sold. */
 export interface Offer {
@@ -12,7 +12,7 @@ export interface Offer {
 
 /** The ticket types of a house, in display order. */
 export function offersOf(
-  house: Pick<House, 'event' | 'ticketTypes'>,
+  house: Pick<Inventory, 'event' | 'ticketTypes'>,
   nowMs: number,
   timeZone?: string,
 ): Offer[] {
@@ -34,11 +34,11 @@ export function chosenOffer(offers: readonly Offer[], type: string | undefined):
 
 /** The offer that a new customer begins with: the first on sale that has a free place. */
 export function usualOffer(
-  house: Pick<PlannedHouse, 'areas' | 'plan'>,
+  inventory: Pick<PlannedInventory, 'areas' | 'plan'>,
   offers: readonly Offer[],
 ): Offer | undefined {
   return (
-    offers.find(({ type, whyNot }) => !whyNot && hasFreePlace(house, type)) ?? chosenOffer(offers, undefined)
+    offers.find(({ type, whyNot }) => !whyNot && hasFreePlace(inventory, type)) ?? chosenOffer(offers, undefined)
   )
 }
 
@@ -54,7 +54,7 @@ export interface PriceKey extends Pick<Price, 'priceType' | 'name'> {
  * The price types in key order: F1 to F8, then those shown in a list. The house's list gives the order, so that a price
  * type has the same key in every zone and every event. Price types that the list lacks follow it.
  */
-export function priceKeys(offers: readonly Offer[], listed: House['priceTypes'] = []): PriceKey[] {
+export function priceKeys(offers: readonly Offer[], listed: Inventory['priceTypes'] = []): PriceKey[] {
   const keys = new Map(listed.map(({ priceType, name }) => [priceType, { priceType, name, isSold: false }]))
   for (const { type } of offers)
     for (const { priceType, name } of type.prices)
@@ -76,7 +76,7 @@ export function priceFor({ type, prices }: TicketType, priceType?: string): Pric
 /** How many places a general-admission offer has, and how many are left; undefined for numbered seats. */
 export function placesOf(
   type: TicketType,
-  areas: House['areas'],
+  areas: Inventory['areas'],
 ): { capacity: number; left: number } | undefined {
   const { sells } = type
   const found = sells.by === 'area' ? areas.find(({ area }) => area.areaId === sells.areaId) : undefined
@@ -85,7 +85,7 @@ export function placesOf(
 
 /** Whether any place that a ticket type sells is free. */
 export function hasFreePlace(
-  { areas, plan }: Pick<PlannedHouse, 'areas' | 'plan'>,
+  { areas, plan }: Pick<PlannedInventory, 'areas' | 'plan'>,
   type: TicketType,
 ): boolean {
   const { sells } = type

@@ -2,7 +2,7 @@ import type { SeatedPart } from '#shared/selling/best-available'
 import { canBeTaken, slotState } from '#shared/selling/occupancy'
 import { freeOfRivals } from '#shared/selling/rivals'
 import { sectionOf } from '../../seat-plan/section'
-import type { PlannedHouse } from '../../stores/house'
+import type { PlannedInventory } from '../../stores/house'
 import type { PlaceId } from './places'
 
 /**
@@ -11,7 +11,7 @@ import type { PlaceId } from './places'
  * @param unwanted places that count as taken, whatever their state
  */
 export function seatedParts(
-  { event, areas, stages, plan }: PlannedHouse,
+  { event, areas, stages, plan }: PlannedInventory,
   own: readonly PlaceId[],
   unwanted: readonly PlaceId[] = [],
 ): SeatedPart[] {

@@ -43,7 +43,7 @@ export async function openCounter(terminal: TerminalClient, nth = 0) {
   const onSale = events.filter(own => saleStateOf(own, Date.now()) === 'on-sale' && own.left > 0)
   const { eventId = '' } = onSale[nth % onSale.length] ?? {}
   if (!eventId) throw new Error(`None of ${events.length} events is on sale`)
-  const house = await told(terminal.events.house({ eventId }))
+  const house = await told(terminal.events.inventory({ eventId }))
   const [type] = house.kind === 'snapshot' ? house.value.ticketTypes : []
   const { priceType = '', priceMinor = 0 } = type?.prices[0] ?? {}
   return () =>

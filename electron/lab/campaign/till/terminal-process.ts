@@ -175,7 +175,7 @@ const tasks = {
     ])
     late.abort()
     const claims = new Map<string, string>()
-    for (const [eventId, { areas }] of replica.state.houses)
+    for (const [eventId, { areas }] of replica.state.inventories)
       for (const [areaId, { claims: packed }] of areas)
         for (let slot = 0; slot < packed.length; slot++) {
           const state = stateOf(packed, slot)

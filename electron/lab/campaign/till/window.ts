@@ -83,7 +83,7 @@ export const newIds = () => ({ basketId: newId(), orderId: newId() })
 
 /** Whether this terminal shows the gala on the layout with the pit. */
 export const hasPit = ({ replica }: Window['terminal']) =>
-  replica.state.houses.get(house.eventId)?.event?.value.plan?.layoutId === 'pit'
+  replica.state.inventories.get(house.eventId)?.event?.value.plan?.layoutId === 'pit'
 
 /** How many of the best free seats everybody wants. */
 const wantedByAll = 12
@@ -91,7 +91,7 @@ const wantedByAll = 12
 /** One to `most` of the best seats that this terminal shows free: every till wants the same. */
 export function bestSeats({ terminal, random }: Window, most: number): Wanted[] {
   const { eventId, hall } = house
-  const area = terminal.replica.state.houses.get(eventId)?.areas.get(hall.areaId)
+  const area = terminal.replica.state.inventories.get(eventId)?.areas.get(hall.areaId)
   const capacity = area?.area?.value.capacity ?? 0
   const best: number[] = []
   for (
@@ -117,7 +117,7 @@ export function bestTogether({ random }: Window, most: number): Wanted[] {
 /** One to `most` standing places of one of the nights that are sold. */
 export function anyPlaces({ terminal, random }: Window, most: number): Wanted[] {
   const nights = [house, house.second, house.calledOff].filter(({ eventId }) => {
-    const night = terminal.replica.state.houses.get(eventId)
+    const night = terminal.replica.state.inventories.get(eventId)
     return night?.event?.value.status === 'on-sale'
   })
   const { eventId } = random.pick(nights)
@@ -137,7 +137,7 @@ export function something(window: Window, most = 3): Wanted[] {
 /** The price of `wanted` according to this terminal's replica; the transaction checks it. */
 export function priceMinor({ terminal }: Window, wanted: readonly Wanted[]): number {
   return wanted.reduce((sum, want) => {
-    const type = terminal.replica.state.houses.get(want.eventId)?.ticketTypes.get(want.ticketType)
+    const type = terminal.replica.state.inventories.get(want.eventId)?.ticketTypes.get(want.ticketType)
     const price = type?.value.prices.find(({ priceType }) => priceType === want.priceType)?.priceMinor ?? 0
     return sum + price * (want.pick === 'slot' ? 1 : want.count)
   }, 0)

@@ -29,7 +29,7 @@ export async function placesAgain(
   const types = ticketTypesOf(state, before ? gained : after.lines)
   const own = new Set([...had.keys(), ...kept])
   const unkept = gained.filter(line => !own.has(claimKey(line)))
-  if (!unkept.every(line => isInHouse(state, line))) throw obstacle('event')
+  if (!unkept.every(line => isInInventory(state, line))) throw obstacle('event')
   const against = (line: TicketLine) =>
     [line, ...rivalsOf(state, line)].map(claimKey).filter(key => !own.has(key))
   const others = unkept.flatMap(against)
@@ -51,14 +51,14 @@ export async function placesAgain(
 }
 
 /** A concurrent edit of the event or one of its areas rewrites its ticket types. */
-function ticketTypesOf({ houses }: ReplicaState, lines: readonly TicketLine[]) {
+function ticketTypesOf({ inventories }: ReplicaState, lines: readonly TicketLine[]) {
   const found = lines.map(({ eventId, areaId, slot, ticketType, priceType }) => {
-    const house = houses.get(eventId)
-    const area = house?.areas.get(areaId)?.area?.value
-    const type = house?.ticketTypes.get(ticketType)
+    const inventory = inventories.get(eventId)
+    const area = inventory?.areas.get(areaId)?.area?.value
+    const type = inventory?.ticketTypes.get(ticketType)
     const isThere = area && (area.kind === 'seated' || slot < area.capacity)
     const isSold = type?.value.prices.some(price => price.priceType === priceType)
-    if (!house?.event || house.event.value.status === 'cancelled' || !isThere || !type || !isSold)
+    if (!inventory?.event || inventory.event.value.status === 'cancelled' || !isThere || !type || !isSold)
       throw obstacle('event')
     return unchanged(keyspace.ticketType.key(eventId, ticketType), type.modRevision)
   })
@@ -66,9 +66,9 @@ function ticketTypesOf({ houses }: ReplicaState, lines: readonly TicketLine[]) {
 }
 
 /** A performance that has moved to another plan may have lost the seat. */
-function isInHouse(state: ReplicaState, line: TicketLine): boolean {
-  const house = state.houses.get(line.eventId)
-  return house !== undefined && placeAt(state, house, line) !== undefined
+function isInInventory(state: ReplicaState, line: TicketLine): boolean {
+  const inventory = state.inventories.get(line.eventId)
+  return inventory !== undefined && placeAt(state, inventory, line) !== undefined
 }
 
 async function ownersOf(connection: Connection, claims: readonly KeyValue[]) {

@@ -7,10 +7,10 @@ import { placeAt, type ReplicaState } from '../../../replica'
 /** A lost order with today's labels and doors, where a performance has moved to another plan without it. */
 export function relabelled(state: ReplicaState, lost: Order): Order {
   return [...new Set(lost.lines.map(({ eventId }) => eventId))].reduce((order, eventId) => {
-    const house = state.houses.get(eventId)
-    if (!house?.event?.value.move) return order
+    const inventory = state.inventories.get(eventId)
+    if (!inventory?.event?.value.move) return order
     const changes = keptLines(order).flatMap(line => {
-      const found = line.eventId === eventId && placeAt(state, house, line)
+      const found = line.eventId === eventId && placeAt(state, inventory, line)
       if (!found) return []
       const { area, slot, placeLabel, kind, door, viewNote } = found
       const seatKind = kind === 'seat' ? undefined : kind

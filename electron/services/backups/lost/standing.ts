@@ -13,7 +13,7 @@ import type { OrderStates } from './records'
  * @param kept the keys of the claims that are kept for it
  */
 export function onFreeStandingPlaces(
-  { houses }: ReplicaState,
+  { inventories }: ReplicaState,
   { before, after }: OrderStates,
   kept: readonly string[],
 ): Order {
@@ -23,7 +23,7 @@ export function onFreeStandingPlaces(
   const byEvent = new Map<string, Reseating[]>()
   for (const line of keptLines(after)) {
     const { eventId, areaId, areaName, placeLabel } = line
-    const { area, claims } = houses.get(eventId)?.areas.get(areaId) ?? {}
+    const { area, claims } = inventories.get(eventId)?.areas.get(areaId) ?? {}
     if (!claims || area?.value.kind !== 'general-admission') continue
     const isFree = ({ slot }: Place) => stateOf(claims, slot) === slotState.free
     if (!wanted.has(claimKey(line)) || own.has(claimKey(line)) || isFree(line)) continue

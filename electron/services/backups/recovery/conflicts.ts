@@ -93,7 +93,7 @@ function subjectOf(
   if (idIn(keyspace.config.apiKeys)) return { topic: 'api-key' }
   const performance = (eventId: string) => {
     const { name, start } =
-      valuesOf(change, keyspace.event)[0] ?? state.houses.get(eventId)?.event?.value ?? {}
+      valuesOf(change, keyspace.event)[0] ?? state.inventories.get(eventId)?.event?.value ?? {}
     return { name, start }
   }
   const edited = idIn(keyspace.event, keyspace.area, keyspace.ticketType)

@@ -24,14 +24,14 @@ export async function hasPlaces(
   })
   // The batches of an import have no audit record or many, and may come before their events.
   if (places.length === 0 || writes.filter(({ key }) => audit.parts(key)).length !== 1) return true
-  const houseOf = (eventId: string) => replica.state.houses.get(eventId)
-  const haveAreas = () => places.every(({ eventId, areaId }) => houseOf(eventId)?.areas.get(areaId)?.area)
+  const inventoryOf = (eventId: string) => replica.state.inventories.get(eventId)
+  const haveAreas = () => places.every(({ eventId, areaId }) => inventoryOf(eventId)?.areas.get(areaId)?.area)
   if (era.outcome || !haveAreas()) await replica.reached(revision)
   // Before the first round has ended, nobody can have changed an event.
   if (!era.outcome) return haveAreas()
   const onSale = places.flatMap(place => {
-    const house = houseOf(place.eventId)
-    const found = house && house.event?.value.status !== 'cancelled' && placeAt(replica.state, house, place)
+    const inventory = inventoryOf(place.eventId)
+    const found = inventory && inventory.event?.value.status !== 'cancelled' && placeAt(replica.state, inventory, place)
     return found ? { ...found, ...place } : []
   })
   const rivals = onSale

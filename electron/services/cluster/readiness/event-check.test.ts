@@ -30,7 +30,7 @@ function stateOf(events: Record<string, { start: string; status?: 'on-sale' | 'c
       sells: { by: 'area', areaId: 'floor' },
       prices: [{ priceType: 'adult', name: 'Adult', priceMinor: 15_00 }],
     })
-    state.houses.set(name, {
+    state.inventories.set(name, {
       event: { value, modRevision: 1 },
       areas: new Map(),
       ticketTypes: new Map([['floor', { value: type, modRevision: 1 }]]),

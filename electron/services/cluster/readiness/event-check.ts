@@ -10,7 +10,7 @@ export function eventsAhead(state: ReplicaState, nowMs: number): Found {
   const timeZone = venueOf(state)?.timeZone ?? 'UTC'
   let figure = 0
   const names: string[] = []
-  for (const { event, ticketTypes } of state.houses.values()) {
+  for (const { event, ticketTypes } of state.inventories.values()) {
     if (!event || event.value.status === 'cancelled' || event.value.status === 'archived') continue
     const beginsInMs = Date.parse(event.value.start) - nowMs
     if (beginsInMs < 0 || beginsInMs > dayMs) continue

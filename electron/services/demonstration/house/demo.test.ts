@@ -37,14 +37,14 @@ function opened(entries: readonly Entry[]) {
 }
 
 const demo = await buildDemo({ seed: 7, now: friday })
-const house = opened(demo)
+const inventory = opened(demo)
 
 describe('the demonstration', () => {
   it('is the same for the same seed and moment, and another for another seed', async () => {
     expect(digestOf(await buildDemo({ seed: 7, now: friday }))).toBe(digestOf(demo))
     const other = opened(await buildDemo({ seed: 8, now: friday }))
-    expect(other.events).toEqual(house.events)
-    expect(other.orders[0]).not.toEqual(house.orders[0])
+    expect(other.events).toEqual(inventory.events)
+    expect(other.orders[0]).not.toEqual(inventory.orders[0])
   }, 120_000)
 
   it('writes each key once, and only values that the tills of every release can read', () => {
@@ -54,20 +54,20 @@ describe('the demonstration', () => {
   })
 
   it('has a hall of exactly 600 seats in four sections, rows without I and O', () => {
-    expect(house.sections.map(({ name }) => name)).toEqual([
+    expect(inventory.sections.map(({ name }) => name)).toEqual([
       'Stalls left',
       'Stalls centre',
       'Stalls right',
       'Balcony',
     ])
-    const rows = house.sections.flatMap(section => section.rows)
+    const rows = inventory.sections.flatMap(section => section.rows)
     expect(rows.reduce((sum, row) => sum + row.seats.length, 0)).toBe(600)
     expect(rows.map(({ label }) => label).filter(label => 'IO'.includes(label))).toEqual([])
   })
 
   it('numbers seats from the left of the plan, none upon another', () => {
-    const seats = house.sections.flatMap(section => section.rows.flatMap(row => row.seats))
-    for (const { rows } of house.sections)
+    const seats = inventory.sections.flatMap(section => section.rows.flatMap(row => row.seats))
+    for (const { rows } of inventory.sections)
       for (const { seats: inRow } of rows)
         expect(inRow.map(({ x }) => x)).toEqual(inRow.map(({ x }) => x).sort((a, b) => a - b))
     const nearest = seats.map((seat, index) =>
@@ -77,23 +77,23 @@ describe('the demonstration', () => {
   })
 
   it('puts a companion seat right beside each wheelchair place', () => {
-    for (const { rows } of house.sections) {
+    for (const { rows } of inventory.sections) {
       const seats = rows.flatMap(row => row.seats)
       const wheelchairs = seats.filter(({ kind }) => kind === 'wheelchair').map(({ slot }) => slot)
       const companions = seats.filter(({ kind }) => kind === 'companion')
       expect(companions.map(({ companionOf }) => companionOf).sort()).toEqual(wheelchairs.sort())
       for (const { slot, companionOf } of companions) expect(Math.abs(slot - (companionOf ?? -9))).toBe(1)
     }
-    const wheelchairs = house.sections.flatMap(({ rows }) => rows.flatMap(row => row.seats))
+    const wheelchairs = inventory.sections.flatMap(({ rows }) => rows.flatMap(row => row.seats))
     expect(wheelchairs.filter(({ kind }) => kind === 'wheelchair').length).toBe(6)
   })
 
   it('sells every seat of every house by exactly one ticket, at a price for every price type', () => {
-    for (const type of house.ticketTypes) expect(type.prices.length).toBe(8)
-    const zones = house.sections.flatMap(({ rows }) => rows.flatMap(row => row.seats.map(({ zone }) => zone)))
-    for (const { eventId } of house.events) {
-      const types = house.ticketTypes.filter(type => type.eventId === eventId)
-      const areas = house.areas.filter(area => area.eventId === eventId)
+    for (const type of inventory.ticketTypes) expect(type.prices.length).toBe(8)
+    const zones = inventory.sections.flatMap(({ rows }) => rows.flatMap(row => row.seats.map(({ zone }) => zone)))
+    for (const { eventId } of inventory.events) {
+      const types = inventory.ticketTypes.filter(type => type.eventId === eventId)
+      const areas = inventory.areas.filter(area => area.eventId === eventId)
       const priced = types.flatMap(({ sells }) => (sells.by === 'zones' ? sells.zones : []))
       expect(new Set(priced).size).toBe(priced.length)
       if (areas.some(({ kind }) => kind === 'seated')) expect(new Set(priced)).toEqual(new Set(zones))
@@ -104,17 +104,17 @@ describe('the demonstration', () => {
   })
 
   it('has an evening that is sold out, one that nearly is, and a standing room for 1,500', () => {
-    const left = (eventId: string) => house.capacityOf(eventId) - house.claimsOf(eventId)
+    const left = (eventId: string) => inventory.capacityOf(eventId) - inventory.claimsOf(eventId)
     expect(left('declan-roche')).toBe(0)
     expect(left('saoirse-vale')).toBe(9)
     expect(left('butter-road')).toBe(7)
-    expect(house.capacityOf('saoirse-vale')).toBe(1_500)
+    expect(inventory.capacityOf('saoirse-vale')).toBe(1_500)
   })
 })
 
 describe('its past', () => {
   it('has customers with histories, whose e-mail addresses reach nobody', () => {
-    const { customers, orders } = house
+    const { customers, orders } = inventory
     const buyers = new Set(orders.map(({ buyer }) => buyer))
     expect(customers.filter(({ username }) => buyers.has(username)).length).toBeGreaterThan(250)
     expect(customers.filter(({ address, consents }) => address && consents).length).toBeGreaterThan(150)
@@ -124,7 +124,7 @@ describe('its past', () => {
   })
 
   it('has guest lists, whose tickets are free', () => {
-    const guests = house.orders.filter(({ guestOf }) => guestOf)
+    const guests = inventory.orders.filter(({ guestOf }) => guestOf)
     expect(guests.map(({ totalMinor }) => totalMinor)).toEqual(Array(7).fill(0))
   })
 

@@ -1,7 +1,7 @@
 import { businessDays, usualDayStart } from '#shared/base/business-day'
 import { type Event, isListed } from '#shared/events/event'
 import { keyspace } from '../../../keyspace'
-import { type HouseState, keptOf, type ReplicaState, venueOf } from '../../../replica'
+import { type EventInventory, keptOf, type ReplicaState, venueOf } from '../../../replica'
 import type { TicketKey } from '../../codes'
 
 /** Days are business days, counted from 1970. */
@@ -46,7 +46,7 @@ export function doorHouseOf(state: ReplicaState, terminalId: string, nowMs: numb
   const [momentOf, onCalendar] = [businessDays(timeZone, dayStartsAt), businessDays(timeZone, '00:00')]
   const { reentry, doorQuestion } = keyspace
 
-  function performanceOf({ event, ticketTypes }: HouseState): Performance[] {
+  function performanceOf({ event, ticketTypes }: EventInventory): Performance[] {
     if (!event || event.value.status === 'draft' || !isListed(event.value, nowMs - namedForMs)) return []
     const { eventId, name, start, end, salesUntil, status, postponement, rescheduled } = event.value
     const passes = [...ticketTypes.values()].flatMap(({ value: { type, validOn } }) =>
@@ -89,7 +89,7 @@ export function doorHouseOf(state: ReplicaState, terminalId: string, nowMs: numb
       name: till.name,
       keys: (till.ticketKeys ?? []).map(({ publicKey, revokedAt }) => ({ publicKey, revokedAt })),
     })),
-    performances: [...state.houses.values()]
+    performances: [...state.inventories.values()]
       .flatMap(performanceOf)
       .sort((one, other) => one.start.localeCompare(other.start)),
     questions: [...keptOf(state, doorQuestion)].map(([key, { question }]) => ({

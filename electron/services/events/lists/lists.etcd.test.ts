@@ -61,7 +61,7 @@ describe('the lists of a house', () => {
     await rename('locations', 'Hall', 'Great Hall')
     await rename('ticketTypes', 'Standing', 'Promenade')
     await rename('priceTypes', 'Adult', 'Full price', { priceType: 'adult' })
-    const recital = till.replica.state.houses.get(smallHouse.eventId)
+    const recital = till.replica.state.inventories.get(smallHouse.eventId)
     expect(recital?.event?.value).toMatchObject({ type: 'Chamber music', location: 'Great Hall' })
     const floor = recital?.ticketTypes.get(smallHouse.floor.ticketType)?.value
     expect([floor?.name, floor?.prices[0]?.name]).toEqual(['Promenade', 'Full price'])

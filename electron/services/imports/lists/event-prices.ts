@@ -14,20 +14,20 @@ import { listedPriceType, newPriceType } from './price-types'
 type Performance = Entry<'events'>
 
 /** Undefined unless all its tickets have the same first price. */
-export function singlePrice({ houses }: ReplicaState, { eventId }: Event): number | undefined {
+export function singlePrice({ inventories }: ReplicaState, { eventId }: Event): number | undefined {
   const prices = new Set(
-    [...(houses.get(eventId)?.ticketTypes.values() ?? [])].map(({ value }) => value.prices[0]?.priceMinor),
+    [...(inventories.get(eventId)?.ticketTypes.values() ?? [])].map(({ value }) => value.prices[0]?.priceMinor),
   )
   return prices.size === 1 ? [...prices][0] : undefined
 }
 
 /** The prices of each zone and standing area, by its name. Undefined unless each has one ticket type. */
 function pricesByPart(state: ReplicaState, event: Event) {
-  const house = state.houses.get(event.eventId)
+  const inventory = state.inventories.get(event.eventId)
   const zones = (event.plan && state.plans.get(planKey(event.plan))?.value.zones) ?? []
-  const all = [...(house?.ticketTypes.values() ?? [])].flatMap(({ value: { sells, prices } }) =>
+  const all = [...(inventory?.ticketTypes.values() ?? [])].flatMap(({ value: { sells, prices } }) =>
     (sells.by === 'area'
-      ? [house?.areas.get(sells.areaId)?.area?.value.name]
+      ? [inventory?.areas.get(sells.areaId)?.area?.value.name]
       : sells.zones.map(zoneId => zones.find(own => own.zoneId === zoneId)?.name)
     ).map((name = '') => ({ name, prices })),
   )
@@ -64,7 +64,7 @@ export function zonesOf(state: ReplicaState, plan: Pick<PlanVersion, 'sections' 
 /** The further prices for one person: those that all its tickets have alike, and then those of single zones. */
 export function otherPrices(state: ReplicaState, event: Event): Performance['otherPrices'] {
   const furtherOf = ({ prices }: Pick<NewTicketType, 'prices'>) => prices.slice(1).filter(isForOne)
-  const all = [...(state.houses.get(event.eventId)?.ticketTypes.values() ?? [])].map(({ value }) =>
+  const all = [...(state.inventories.get(event.eventId)?.ticketTypes.values() ?? [])].map(({ value }) =>
     furtherOf(value),
   )
   const isEverywhere = (one: NewTicketType['prices'][number]) =>

@@ -166,7 +166,7 @@ export async function eventShelf({
       const isDraft = entry.isOnSale && had.status === 'draft'
       const here = entryOf(replica.state, had)
       const isUnpriced =
-        had.status === 'draft' && replica.state.houses.get(had.eventId)?.ticketTypes.size === 0
+        had.status === 'draft' && replica.state.inventories.get(had.eventId)?.ticketTypes.size === 0
       const places = placesOf(replica.state, { ...entry, plan: had.plan, capacity: here.capacity })
       const getsPrices = !entry.isCancelled && isUnpriced && places.ticketTypes.length > 0
       const costsOtherwise =
@@ -240,7 +240,7 @@ export async function eventShelf({
         ? await guardsFor(held.value, value)
         : await unsold(held.value).then(own => own && [own])
       const { pricedIn, priceTypes, importId: last } = held.value.brought ?? {}
-      const types = [...(replica.state.houses.get(held.value.eventId)?.ticketTypes.values() ?? [])]
+      const types = [...(replica.state.inventories.get(held.value.eventId)?.ticketTypes.values() ?? [])]
       const losesTyped =
         (!value || pricedIn === last) && types.some(own => own.modRevision > held.modRevision)
       if (!guards) return 'has-tickets'
@@ -274,7 +274,7 @@ function hasOtherPlaces({ plan, capacity }: Performance, here: Performance, had:
 
 function entryOf(state: ReplicaState, event: StoredEvent): Performance {
   const { name, presenter, type, location, description, start, end, doors, currency, plan } = event
-  const areas = [...(state.houses.get(event.eventId)?.areas.values() ?? [])]
+  const areas = [...(state.inventories.get(event.eventId)?.areas.values() ?? [])]
   const capacity = plan ? 0 : areas.reduce((all, { area }) => all + (area?.value.capacity ?? 0), 0)
   return {
     name,

@@ -35,16 +35,16 @@ export function houseTermsOf(state: ReplicaState): HouseTerms {
     }
   })
 
-  const performances = [...state.houses.values()].flatMap(house => {
-    if (!house.event) return []
-    const { eventId, name, start, location, brought, postponement } = house.event.value
+  const performances = [...state.inventories.values()].flatMap(inventory => {
+    if (!inventory.event) return []
+    const { eventId, name, start, location, brought, postponement } = inventory.event.value
     const ticketsFor = (areaId: string) =>
-      [...house.ticketTypes.values()].flatMap(({ value: { name: own, sells } }) =>
+      [...inventory.ticketTypes.values()].flatMap(({ value: { name: own, sells } }) =>
         sells.by === 'area' && sells.areaId === areaId ? own : [],
       )
     const quotas = agenciesAt(state, eventId)
     // The largest comes first, and is the usual one for a ticket without a seat.
-    const bySize = [...house.areas].sort(
+    const bySize = [...inventory.areas].sort(
       ([a, one], [b, other]) =>
         (other.area?.value.capacity ?? 0) - (one.area?.value.capacity ?? 0) || a.localeCompare(b),
     )
@@ -64,12 +64,12 @@ export function houseTermsOf(state: ReplicaState): HouseTerms {
     const agencies = quotas.map(({ agency }) => agency)
     const known = {
       oldId: brought?.oldId,
-      status: house.event.value.status,
+      status: inventory.event.value.status,
       postponedFrom: postponement?.from,
-      currency: house.event.value.currency,
+      currency: inventory.event.value.currency,
       prices: [
         ...new Set(
-          [...house.ticketTypes.values()].flatMap(({ value }) => value.prices.map(own => own.priceMinor)),
+          [...inventory.ticketTypes.values()].flatMap(({ value }) => value.prices.map(own => own.priceMinor)),
         ),
       ],
     }

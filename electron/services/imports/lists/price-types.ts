@@ -65,15 +65,15 @@ export function takenAs(state: ReplicaState, { kind, entries }: Entries): Record
   const seen = new Set<string>()
   for (const { tickets, performance, priceName: ofRow, isUnpriced } of kind === 'tickets' ? entries : [])
     for (const { priceName: said = ofRow, priceMinor } of tickets) {
-      const house = typeof performance === 'string' ? state.houses.get(performance) : undefined
-      const key = `${house && performance} ${said}`
+      const inventory = typeof performance === 'string' ? state.inventories.get(performance) : undefined
+      const key = `${inventory && performance} ${said}`
       // A free ticket stays free.
       if (!said || (priceMinor === 0 && !isUnpriced) || seen.has(key)) continue
       seen.add(key)
       const { priceType, priceName } = priceTypeOf(state, said)
-      const offered = [...(house?.ticketTypes.values() ?? [])].flatMap(({ value }) => value.prices)
+      const offered = [...(inventory?.ticketTypes.values() ?? [])].flatMap(({ value }) => value.prices)
       if (offered[0] && !offered.some(own => own.priceType === priceType))
-        pairs.set(`${said} (${house?.event?.value.name})`, offered[0].name)
+        pairs.set(`${said} (${inventory?.event?.value.name})`, offered[0].name)
       else if (folded(said.replace(/ \(.*\)$/, '')) !== folded(priceName)) pairs.set(said, priceName)
     }
   return Object.fromEntries(pairs)

@@ -61,7 +61,7 @@ export function paperHouse(state: ReplicaState, venueId?: string): PaperHouse {
 export function locationsOf(state: ReplicaState, lines: readonly { eventId: string }[]): Map<string, string> {
   const locations = new Map<string, string>()
   for (const eventId of new Set(lines.map(line => line.eventId))) {
-    const event = state.houses.get(eventId)?.event?.value
+    const event = state.inventories.get(eventId)?.event?.value
     const place = event && placeIn(state, event)
     if (place) locations.set(eventId, place.houseName ? place.name : place.line)
   }

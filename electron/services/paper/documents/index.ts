@@ -114,13 +114,13 @@ export function documentsOf(options: {
     return withOnePaperEach(ticketsOf(order, places)).map(line => ticketOf(named, line, paid))
   }
   const singleOf = (order: Order, line: TicketLine, paid: readonly number[]): TicketPaper => {
-    const event = replica.state.houses.get(line.eventId)?.event?.value
+    const event = replica.state.inventories.get(line.eventId)?.event?.value
     return ticketPaper(order, line, {
       house: forGuest(order, paperHouse(replica.state, event?.venueId)),
       event: event ?? {},
       place: event && placeIn(replica.state, event),
       signer: signer(),
-      validOn: replica.state.houses.get(line.eventId)?.ticketTypes.get(line.ticketType)?.value.validOn,
+      validOn: replica.state.inventories.get(line.eventId)?.ticketTypes.get(line.ticketType)?.value.validOn,
       paidMinor: paid[order.lines.indexOf(line)],
     })
   }

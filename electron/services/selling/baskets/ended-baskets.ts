@@ -46,7 +46,7 @@ export function createEndedBaskets(replica: Replica): EndedBaskets {
       if (by) return new Refusal('BASKET_TAKEN', by)
       const lines = end?.lines ?? []
       const cancelled = lines.find(
-        line => replica.state.houses.get(line.eventId)?.event?.value.status === 'cancelled',
+        line => replica.state.inventories.get(line.eventId)?.event?.value.status === 'cancelled',
       )
       if (cancelled)
         return new Refusal('NOT_ON_SALE', {

@@ -6,7 +6,7 @@ import { keptOf, type ReplicaState } from '../../../replica'
 /** A quota's holder as the house has spelled it before, so that capitals and spaces do not make one agency two. */
 export function holderSpelled(state: ReplicaState, { kind, holder }: Pick<BlockWhy, 'kind' | 'holder'>) {
   if (kind !== 'quota' || !holder) return holder
-  const held = [...state.houses.values()].flatMap(({ areas, unloaded }) =>
+  const held = [...state.inventories.values()].flatMap(({ areas, unloaded }) =>
     [...(unloaded ? [] : areas.values())].flatMap(({ claims }) =>
       [...claims.blocks.values()].filter(why => why.kind === kind),
     ),

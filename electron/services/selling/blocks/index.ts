@@ -109,22 +109,22 @@ async function change(options: BlocksOptions, by: Actor, step: Input<'blocks', '
 function findPlaces({ replica }: BlocksOptions, eventId: string, ranges: readonly SlotRange[]) {
   if (slotCount(ranges) > blockedAtOnce)
     throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.oneStep(), limit: blockedAtOnce })
-  const house = replica.state.houses.get(eventId)
-  if (!house?.event) throw new Refusal('NOT_FOUND', { what: 'event', id: eventId })
+  const inventory = replica.state.inventories.get(eventId)
+  if (!inventory?.event) throw new Refusal('NOT_FOUND', { what: 'event', id: eventId })
   const places = slotsOf(ranges).map(place => {
-    const found = placeAt(replica.state, house, place)
+    const found = placeAt(replica.state, inventory, place)
     if (!found) throw new Refusal('NOT_FOUND', { what: 'place', id: `${place.areaId} ${place.slot}` })
     return { eventId, ...place, placeLabel: found.placeLabel }
   })
   const areas = [...new Set(places.map(({ areaId }) => areaId))].flatMap(
-    areaId => house.areas.get(areaId)?.area ?? [],
+    areaId => inventory.areas.get(areaId)?.area ?? [],
   )
   if (areas.length > areasAtOnce)
     throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.areasInStep(), limit: areasAtOnce })
   requireNoRivals(replica.state, places, places, 'block')
   const rivals = places.flatMap(place => rivalsOf(replica.state, place))
   const shownFree = [...places, ...rivals].every(({ areaId, slot }) => {
-    const claims = house.areas.get(areaId)?.claims
+    const claims = inventory.areas.get(areaId)?.claims
     return !claims || stateOf(claims, slot) === slotState.free
   })
   return { places, rivals, areas, seenAt: shownFree ? replica.state.revision : 0 }

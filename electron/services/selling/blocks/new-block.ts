@@ -22,7 +22,7 @@ export function newBlock(
   const { atMs = Number.POSITIVE_INFINITY } = endOf(
     holdRulesOf(state),
     terms,
-    state.houses.get(eventId)?.event?.value.start ?? '',
+    state.inventories.get(eventId)?.event?.value.start ?? '',
   )
   const stays = terms.stays || (!terms.releaseAt && atMs <= houseClockMs(state.presences, clock.now()))
   return {

@@ -23,15 +23,15 @@ function stepFor(state: ReplicaState, key: string): Op[] {
   const [place, lent] = [state.returning.get(key), state.lent.get(key)]
   if (!place || !lent) return []
   const { eventId, areaId } = place
-  const house = state.houses.get(eventId)
-  const isWanted = house?.event && house.event.value.status !== 'cancelled' && placeAt(state, house, place)
+  const inventory = state.inventories.get(eventId)
+  const isWanted = inventory?.event && inventory.event.value.status !== 'cancelled' && placeAt(state, inventory, place)
   const { since: _ofItsKind, ...block } = lent.value
   return [
     nested({
       compare: [
         absent(key),
         unchanged(lentKey(place), lent.modRevision),
-        unchanged(keyspace.area.key(eventId, areaId), house?.areas.get(areaId)?.area?.modRevision ?? 0),
+        unchanged(keyspace.area.key(eventId, areaId), inventory?.areas.get(areaId)?.area?.modRevision ?? 0),
       ],
       success: [remove(lentKey(place)), ...(isWanted ? [put(key, keyspace.claim.encode(block))] : [])],
     }),

@@ -97,7 +97,7 @@ function withPriceTypes(state: ReplicaState, lines: readonly TicketLine[], price
 }
 
 const pricesOf = (state: ReplicaState, { eventId, ticketType }: TicketLine) =>
-  state.houses.get(eventId)?.ticketTypes.get(ticketType)?.value.prices ?? []
+  state.inventories.get(eventId)?.ticketTypes.get(ticketType)?.value.prices ?? []
 
 /** @throws Refusal `NOT_FOUND` if the ticket's type has no such price */
 function withPriceType(state: ReplicaState, line: TicketLine, priceType: string): TicketLine {

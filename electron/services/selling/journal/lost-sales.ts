@@ -48,7 +48,7 @@ export function keepLostSales(options: KeepLostSalesOptions): Duty {
       path: journalPath,
       terminalId,
       isOurs: wasRestored,
-      hasEvent: eventId => replica.state.houses.get(eventId)?.event !== undefined,
+      hasEvent: eventId => replica.state.inventories.get(eventId)?.event !== undefined,
       signal,
     })
     if (!missing) {

@@ -14,7 +14,7 @@ import { slotState } from '#shared/selling/occupancy'
 import { freeOfRivals } from '#shared/selling/rivals'
 import type { WantedBest } from '#shared/selling/wanted-best'
 import {
-  type HouseState,
+  type EventInventory,
   type PlaceFound,
   placeAt,
   type ReplicaState,
@@ -39,7 +39,7 @@ const offeredAtLast = 16
  */
 export function bestPlaces(
   state: ReplicaState,
-  house: HouseState,
+  inventory: EventInventory,
   type: TicketType,
   want: WantedBest,
   options: {
@@ -52,7 +52,7 @@ export function bestPlaces(
 ): PlaceFound[][] {
   const { few, random, party = [] } = options
   const zones = type.sells.by === 'zones' ? type.sells.zones : []
-  const parts = seatedParts(state, house, want, options)
+  const parts = seatedParts(state, inventory, want, options)
   if (zones.length === 0 || parts.length === 0)
     throw new Refusal('NOT_FOUND', { what: 'seated area', id: want.areaId ?? want.ticketType })
   const { count, accessible: wheelchairs } = want
@@ -63,7 +63,7 @@ export function bestPlaces(
   const seats = offers.map(group => group.seats.map(({ areaId, seat: { slot } }) => ({ areaId, slot })))
   const beside = party.length > 0 && !wheelchairs ? besideOf(parts, party, { count, zones }) : undefined
   return [...(beside ? [beside.seats] : []), ...seats].map(group =>
-    group.flatMap(seat => placeAt(state, house, seat) ?? []),
+    group.flatMap(seat => placeAt(state, inventory, seat) ?? []),
   )
 }
 
@@ -102,12 +102,12 @@ interface AreaPart extends SeatedPart {
 /** An event's seated areas, each with a test for the seats that can be given. Only that test needs the event loaded. */
 export function seatedParts(
   state: ReplicaState,
-  house: HouseState,
+  inventory: EventInventory,
   want: Pick<WantedBest, 'eventId' | 'areaId'>,
   { taken, own = [] }: { taken: readonly Place[]; own?: readonly Place[] },
 ): AreaPart[] {
-  const stages = house.event ? stagesOf(state, house.event.value) : []
-  return [...house.areas].flatMap(([areaId, kept]) => {
+  const stages = inventory.event ? stagesOf(state, inventory.event.value) : []
+  return [...inventory.areas].flatMap(([areaId, kept]) => {
     const [area, section] = [kept.area?.value, kept.section]
     if (area?.kind !== 'seated' || (want.areaId !== undefined && want.areaId !== areaId)) return []
     if (!section) return []

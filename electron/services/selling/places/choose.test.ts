@@ -63,7 +63,7 @@ const seat = (slot: number, zone: string) => ({
   kind: 'seat' as const,
 })
 
-function houseWith(overrides: { event?: Event; claimed?: number[] } = {}): ReplicaState {
+function stateWith(overrides: { event?: Event; claimed?: number[] } = {}): ReplicaState {
   const state = emptyState()
   const sale = {
     state: 'sale' as const,
@@ -116,7 +116,7 @@ const slot = (number: number, areaId = 'hall', ticketType = 'seat-a'): Wanted =>
 })
 
 function choosing(wanted: Wanted[], options: { state?: ReplicaState; already?: TicketLine[] } = {}) {
-  const { state = houseWith(), already = [] } = options
+  const { state = stateWith(), already = [] } = options
   return choose(state, wanted, { nowMs, taken: already, already, random: () => 0.5 })
 }
 
@@ -144,7 +144,7 @@ describe('what a cashier asks for becomes', () => {
   })
 
   it('free numbers, none of them twice, none that is taken', () => {
-    const { lines, random } = choosing([any(2), any(2)], { state: houseWith({ claimed: [0, 3] }) })
+    const { lines, random } = choosing([any(2), any(2)], { state: stateWith({ claimed: [0, 3] }) })
     expect(lines.map(line => line.slot).sort()).toEqual([1, 2, 4, 5])
     expect(random).toBe(true)
   })
@@ -166,7 +166,7 @@ describe('a wish is refused', () => {
   })
 
   it('with what is left, when that is too little', () => {
-    const state = houseWith({ claimed: [0, 1, 2, 3, 4] })
+    const state = stateWith({ claimed: [0, 1, 2, 3, 4] })
     expect(refusalOf(() => choosing([any(2)], { state }))).toMatchObject({
       code: 'SOLD_OUT',
       data: { areaName: 'Floor', left: 1 },
@@ -182,7 +182,7 @@ describe('a wish is refused', () => {
   })
 
   it('when the event is not on sale, saying why', () => {
-    const state = houseWith({ event: { ...event, status: 'cancelled' } })
+    const state = stateWith({ event: { ...event, status: 'cancelled' } })
     expect(refusalOf(() => choosing([any(1)], { state }))).toMatchObject({
       code: 'NOT_ON_SALE',
       data: { reason: 'cancelled' },

@@ -13,7 +13,7 @@ import { keyspace } from '../../../keyspace'
 import {
   type AreaState,
   freeSlots,
-  type HouseState,
+  type EventInventory,
   houseCharges,
   type NeededFree,
   type PlaceFound,
@@ -76,7 +76,7 @@ export function choose(
   const best: TicketLine[][][] = []
   // Wishes for the best seats go last, and choose from what the other wishes leave.
   for (const want of [...wanted].sort((a, b) => Number(a.pick === 'best') - Number(b.pick === 'best'))) {
-    const { house, event, type } = find(state, want)
+    const { inventory, event, type } = find(state, want)
     const reason = whyNotOnSale(event, type.value, options.nowMs, venueOf(state)?.timeZone)
     if (reason && !(options.isEarly && reason === 'not-yet'))
       throw new Refusal('NOT_ON_SALE', {
@@ -90,7 +90,7 @@ export function choose(
     if (want.pick === 'best') {
       const prices = (n: number) => want.priceTypes?.[n] ?? want.priceType ?? ''
       const party = named.filter(({ eventId }) => eventId === want.eventId)
-      const groups = bestPlaces(state, house, type.value, want, { few: 8, ...options, taken, party }).map(
+      const groups = bestPlaces(state, inventory, type.value, want, { few: 8, ...options, taken, party }).map(
         group => group.map((place, n) => ticket(event, type.value, prices(n), place, rules)),
       )
       best.push(groups)
@@ -99,8 +99,8 @@ export function choose(
     }
     const places =
       want.pick === 'slot'
-        ? [oneSlot(state, house, type.value, want)]
-        : anySlots(state, house, type.value, want, { ...options, taken: [...taken, ...named] })
+        ? [oneSlot(state, inventory, type.value, want)]
+        : anySlots(state, inventory, type.value, want, { ...options, taken: [...taken, ...named] })
     for (const place of places)
       lines.push(once(lines, ticket(event, type.value, want.priceType, place, rules)))
   }
@@ -157,27 +157,27 @@ function once(lines: readonly TicketLine[], line: TicketLine): TicketLine {
 
 /** The ticket for a place, whether or not it is on sale now. @throws Refusal `NOT_FOUND` */
 export function ticketAt(state: ReplicaState, want: Wanted & { pick: 'slot' }) {
-  const { house, event, type } = find(state, want)
-  const place = oneSlot(state, house, type.value, want)
+  const { inventory, event, type } = find(state, want)
+  const place = oneSlot(state, inventory, type.value, want)
   return { event, type, line: ticket(event, type.value, want.priceType, place, rulesOf(state)) }
 }
 
 function find(state: ReplicaState, want: Wanted) {
-  const house = state.houses.get(want.eventId)
-  const event = house?.event?.value
-  if (!house || !event) throw new Refusal('NOT_FOUND', { what: 'event', id: want.eventId })
-  const type = house.ticketTypes.get(want.ticketType)
+  const inventory = state.inventories.get(want.eventId)
+  const event = inventory?.event?.value
+  if (!inventory || !event) throw new Refusal('NOT_FOUND', { what: 'event', id: want.eventId })
+  const type = inventory.ticketTypes.get(want.ticketType)
   if (!type) throw new Refusal('NOT_FOUND', { what: 'ticket type', id: want.ticketType })
-  return { house, event, type }
+  return { inventory, event, type }
 }
 
 function oneSlot(
   state: ReplicaState,
-  house: HouseState,
+  inventory: EventInventory,
   type: TicketType,
   want: Wanted & { pick: 'slot' },
 ): PlaceFound {
-  const found = placeAt(state, house, want)
+  const found = placeAt(state, inventory, want)
   const sold =
     found &&
     (found.zone === undefined
@@ -193,12 +193,12 @@ function oneSlot(
  */
 function anySlots(
   state: ReplicaState,
-  house: HouseState,
+  inventory: EventInventory,
   type: TicketType,
   want: Wanted & { pick: 'any' },
   { taken, own = [], random }: { taken: readonly Place[]; own?: readonly Place[]; random: () => number },
 ): PlaceFound[] {
-  const kept = type.sells.by === 'area' ? house.areas.get(type.sells.areaId) : undefined
+  const kept = type.sells.by === 'area' ? inventory.areas.get(type.sells.areaId) : undefined
   const area = kept?.area?.value
   if (!kept || area?.kind !== 'general-admission')
     throw new Refusal('NOT_FOUND', { what: 'standing area', id: want.ticketType })
@@ -211,7 +211,7 @@ function anySlots(
   const more = draw(kept, area.capacity, want.count - again.length, new Set([...others, ...again]), random)
   const drawn = [...again, ...more]
   if (drawn.length < want.count) throw new Refusal('SOLD_OUT', { areaName: area.name, left: drawn.length })
-  return drawn.flatMap(slot => placeAt(state, house, { areaId: area.areaId, slot }) ?? [])
+  return drawn.flatMap(slot => placeAt(state, inventory, { areaId: area.areaId, slot }) ?? [])
 }
 
 /** In a half-sold area, two random draws find a free place on average. Only a fuller area needs a complete scan. */

@@ -55,10 +55,10 @@ export function holdExpired(
   for (const line of lines) {
     const { eventId, areaId, slot, placeLabel } = line
     const place = { eventId, areaId, slot, placeLabel }
-    const house = state.houses.get(eventId)
+    const inventory = state.inventories.get(eventId)
     // A seat that the performance's new plan lacks has no claim, but is not free.
     const taken =
-      house && placeAt(state, house, place)
+      inventory && placeAt(state, inventory, place)
         ? takenAsShown(state, place)
         : { ...place, state: 'block' as const }
     if (taken) gone.push(taken)
@@ -84,7 +84,7 @@ export function requireNotLent(
     .flatMap((line): NeededFree[] => [line, ...rivalsOf(state, line)])
     .filter(place => state.lent.has(claimKey(place)))
     .map(({ eventId, areaId, slot, placeLabel, ends }): TakenPlace => {
-      const claims = state.houses.get(eventId)?.areas.get(areaId)?.claims
+      const claims = state.inventories.get(eventId)?.areas.get(areaId)?.claims
       const shown = claims ? stateOf(claims, slot) : slotState.free
       const more = { terminalId: claims?.holders.get(slot), ends }
       return {
@@ -101,7 +101,7 @@ export function requireNotLent(
 
 /** How a place is taken according to the replica; undefined if it is free there. */
 export function takenAsShown(state: ReplicaState, place: NeededFree): TakenPlace | undefined {
-  const claims = state.houses.get(place.eventId)?.areas.get(place.areaId)?.claims
+  const claims = state.inventories.get(place.eventId)?.areas.get(place.areaId)?.claims
   const shown = claims ? stateOf(claims, place.slot) : slotState.blocked
   if (shown === slotState.free) return undefined
   const held = claims?.holders.get(place.slot)

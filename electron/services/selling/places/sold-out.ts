@@ -36,7 +36,7 @@ export async function isPictureWhole(
 }
 
 function claimsShown(replica: Replica, eventId: string): number {
-  const areas = [...(replica.state.houses.get(eventId)?.areas.values() ?? [])]
+  const areas = [...(replica.state.inventories.get(eventId)?.areas.values() ?? [])]
   const returning = [...replica.state.returning.values()].filter(place => place.eventId === eventId)
   return areas.reduce((sum, { claims: { counts } }) => {
     return sum + counts.held + counts.reserved + counts.sold + counts.blocked
@@ -66,11 +66,11 @@ export function placesWanted(
   const isOneKind = wanted.every(
     want => want.pick !== 'slot' && want.eventId === first?.eventId && want.ticketType === first.ticketType,
   )
-  const house = first && isOneKind ? state.houses.get(first.eventId) : undefined
-  const sells = house?.ticketTypes.get(first?.ticketType ?? '')?.value.sells
-  if (!first || !house || !sells) return undefined
+  const inventory = first && isOneKind ? state.inventories.get(first.eventId) : undefined
+  const sells = inventory?.ticketTypes.get(first?.ticketType ?? '')?.value.sells
+  if (!first || !inventory || !sells) return undefined
   return place => {
-    const found = place.eventId === first.eventId ? placeAt(state, house, place) : undefined
+    const found = place.eventId === first.eventId ? placeAt(state, inventory, place) : undefined
     // A place from a block goes back to it.
     if (!found || state.lent.has(claimKey(place))) return false
     if (sells.by === 'area') return place.areaId === sells.areaId
@@ -90,7 +90,7 @@ export function withOthersBaskets(
   if (!isRefusal(error, 'SOLD_OUT')) return error
   const isWanted = placesWanted(replica, wanted, error)
   const { eventId = '' } = wanted[0] ?? {}
-  const inBaskets = [...(replica.state.houses.get(eventId)?.areas ?? [])].flatMap(([areaId, { claims }]) =>
+  const inBaskets = [...(replica.state.inventories.get(eventId)?.areas ?? [])].flatMap(([areaId, { claims }]) =>
     [...claims.holders].filter(
       ([slot, till]) => till !== terminalId && isWanted?.({ eventId, areaId, slot }),
     ),

@@ -122,7 +122,7 @@ function keptUntil(state: ReplicaState, whole: Order, lines: readonly TicketLine
   const hasDeadline = lines.some(({ season }) => season?.isRenewal) && Date.parse(reservedUntil) > nowMs
   if (depositedMinor(whole) === 0 || hasDeadline) return reservedUntil
   const ends = lines.map(({ eventId, eventStart }) => {
-    const { start = eventStart, end } = state.houses.get(eventId)?.event?.value ?? {}
+    const { start = eventStart, end } = state.inventories.get(eventId)?.event?.value ?? {}
     const startMs = Date.parse(start)
     const endMs = end ? Date.parse(end) : startMs + dayMs
     return startMs > nowMs && endMs - startMs <= dayMs ? startMs : endMs

@@ -26,7 +26,7 @@ export function keepTime(options: KeepTimeOptions): Duty {
     // A place waits for one look: while a journal is replayed, the sale of a lent place follows a moment later.
     await putBackLent(options, seenReturning)
     seenReturning = [...replica.state.returning.keys()]
-    const { timedBlocks, presences, houses } = replica.state
+    const { timedBlocks, presences, inventories } = replica.state
     const nowMs = slowestClockMs(presences, clock.now())
     const blocks = [...timedBlocks].filter(([, { releaseAt }]) => Date.parse(releaseAt) <= nowMs)
     if (blocks.length > 0)
@@ -36,7 +36,7 @@ export function keepTime(options: KeepTimeOptions): Duty {
       if (
         order.lines.every(
           ({ eventId, eventStart }) =>
-            !isListed(houses.get(eventId)?.event?.value ?? { start: eventStart }, nowMs),
+            !isListed(inventories.get(eventId)?.event?.value ?? { start: eventStart }, nowMs),
         )
       )
         await selling.overdue.release({ username: terminalId, name: terminalId }, order)

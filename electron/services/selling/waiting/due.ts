@@ -57,7 +57,7 @@ export function typesFor(
   wish: Wished & { eventId: string },
   nowMs: number,
 ): TicketType[] {
-  const { event, ticketTypes } = state.houses.get(wish.eventId) ?? {}
+  const { event, ticketTypes } = state.inventories.get(wish.eventId) ?? {}
   if (!event || !ticketTypes) return []
   return [...ticketTypes.values()]
     .map(({ value }) => value)
@@ -98,9 +98,9 @@ function fitting(
 function ofOneType(state: ReplicaState, type: TicketType, wish: Wished, besides: Besides): Ticket[] {
   const { eventId, sells, type: ticketType } = type
   const { count } = wish
-  const house = state.houses.get(eventId)
+  const inventory = state.inventories.get(eventId)
   const priceType = priceOf(type)?.priceType
-  if (!house || !priceType) return []
+  if (!inventory || !priceType) return []
   const ticket = (areaId: string, slot: number): Ticket => ({
     pick: 'slot',
     eventId,
@@ -111,11 +111,11 @@ function ofOneType(state: ReplicaState, type: TicketType, wish: Wished, besides:
   })
   if (sells.by === 'zones') {
     const wanted = { count, zones: sells.zones, wheelchairs: wish.hasWheelchair ? 1 : 0, most: 1 }
-    const [group] = bestGroups(seatedParts(state, house, { eventId }, besides), wanted)
+    const [group] = bestGroups(seatedParts(state, inventory, { eventId }, besides), wanted)
     if (!group || (group.pieces > 1 && !wish.maySitApart)) return []
     return group.seats.map(({ areaId, seat }) => ticket(areaId, seat.slot))
   }
-  const { area, claims } = house.areas.get(sells.areaId) ?? {}
+  const { area, claims } = inventory.areas.get(sells.areaId) ?? {}
   if (!area || !claims) return []
   const own = besides.own.filter(place => place.eventId === eventId && place.areaId === sells.areaId)
   return [...new Set([...freeSlots(claims, area.value.capacity), ...own.map(({ slot }) => slot)])]

@@ -14,7 +14,7 @@ export const isHere = ({ hereFor }: StoredWish, { start }: Event): boolean => he
 
 /** The wishes that can get an offer now. Once the doors are open, those are the people in the foyer. */
 export function lineAt(state: ReplicaState, eventId: string, nowMs: number): StoredWish[] {
-  const event = state.houses.get(eventId)?.event?.value
+  const event = state.inventories.get(eventId)?.event?.value
   return wishesAt(state, eventId).filter(
     wish => event && !wish.orderId && (nowMs < doorsMs(event) || isHere(wish, event)),
   )

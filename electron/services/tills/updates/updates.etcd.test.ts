@@ -31,7 +31,7 @@ async function looking(
   await writeFile(join(folder, 'latest.json'), list)
   await writeFile(join(folder, 'new.tar'), 'half a download')
   const { replica } = await house.start()
-  const showMs = Date.parse(replica.state.houses.get(smallHouse.eventId)?.event?.value.start ?? '')
+  const showMs = Date.parse(replica.state.inventories.get(smallHouse.eventId)?.event?.value.start ?? '')
   const updates = await createUpdates({
     replica,
     restartStops: () => restartStops(runsNodes, computers),

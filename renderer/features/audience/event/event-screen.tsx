@@ -1,7 +1,7 @@
 import { ArrowLeft } from 'lucide-react'
 import { useState } from 'react'
 import { seatAt } from '../../../seat-plan/plan'
-import type { PlannedHouse } from '../../../stores/house'
+import type { PlannedInventory } from '../../../stores/house'
 import { WithBasket } from '../basket/basket-panel'
 import { Choices, Empty, Heading, Key, Sheet } from '../parts/controls'
 import { go } from '../state/visit'
@@ -13,14 +13,14 @@ import { SeatList } from './seat-list'
 import { SeatMap } from './seat-map'
 import { toggleSeat } from './seats'
 import { areSideBySide } from './side-by-side'
-import { useHouse, useSale } from './use-house'
+import { useInventory, useSale } from './use-house'
 import { WaitingList } from './waiting-list'
 
 export function EventScreen({ eventId }: { eventId: string }) {
-  const house = useHouse(eventId)
-  if (typeof house === 'object') return <Event house={house} />
+  const inventory = useInventory(eventId)
+  if (typeof inventory === 'object') return <Event inventory={inventory} />
   return (
-    house && (
+    inventory && (
       <Sheet>
         <Title name={text.event.gone} />
         <Empty>{text.event.goneNext}</Empty>
@@ -49,9 +49,9 @@ function Title({ name, facts }: { name: string; facts?: string }) {
 const parts = ['tickets', 'map', 'list'] as const
 
 /** An event's page: what it is and what it costs, its seats on the map or in a list, and the basket. */
-function Event({ house }: { house: PlannedHouse }) {
-  const sale = useSale(house)
-  const { name, presenter, description, location, start, end, doors, status } = house.event
+function Event({ inventory }: { inventory: PlannedInventory }) {
+  const sale = useSale(inventory)
+  const { name, presenter, description, location, start, end, doors, status } = inventory.event
   const [part, setPart] = useState<(typeof parts)[number]>('tickets')
   const [isPicked, setPicked] = useState(false)
   const facts = [
@@ -60,8 +60,8 @@ function Event({ house }: { house: PlannedHouse }) {
     doors && text.event.doors(timeOf(doors)),
     named(location),
   ]
-  const seats = sale.lines.flatMap(line => seatAt(house.plan, line) ?? [])
-  const isSplit = !isPicked && !areSideBySide(house.plan, seats)
+  const seats = sale.lines.flatMap(line => seatAt(inventory.plan, line) ?? [])
+  const isSplit = !isPicked && !areSideBySide(inventory.plan, seats)
   const onSeat = (index: number) => {
     setPicked(true)
     toggleSeat(sale, index)
@@ -73,14 +73,14 @@ function Event({ house }: { house: PlannedHouse }) {
   return (
     <WithBasket
       top={<HowMany sale={sale} onBest={onBest} />}
-      types={house.ticketTypes}
+      types={inventory.ticketTypes}
       needsRoom={part !== 'tickets'}
       warning={isSplit && text.event.split}
     >
       <Sheet>
         <Title name={named(name)} facts={facts.filter(Boolean).join(' · ')} />
         {status === 'cancelled' && <p className="text-danger text-title">{text.whyNot.cancelled}</p>}
-        {house.plan.count > 0 && (
+        {inventory.plan.count > 0 && (
           <Choices
             label={text.event.show}
             value={part}
@@ -92,7 +92,7 @@ function Event({ house }: { house: PlannedHouse }) {
         {part === 'list' && <SeatList sale={sale} onSeat={onSeat} />}
         {part === 'tickets' && (
           <>
-            <WaitingList eventId={house.event.eventId} />
+            <WaitingList eventId={inventory.event.eventId} />
             <div className="grid max-w-[75ch] gap-1">
               <p dir="auto" className="text-tender empty:hidden">
                 {presenter}
@@ -101,7 +101,7 @@ function Event({ house }: { house: PlannedHouse }) {
                 {description}
               </p>
             </div>
-            {status !== 'cancelled' && <Follow eventId={house.event.eventId} />}
+            {status !== 'cancelled' && <Follow eventId={inventory.event.eventId} />}
             <Prices sale={sale} isPicked={isPicked} />
           </>
         )}

@@ -1,31 +1,31 @@
 import { useEffect, useMemo, useState } from 'react'
-import type { House, HouseChange } from '#shared/events/contract'
+import type { Inventory, InventoryChange } from '#shared/events/contract'
 import { gridIndexOf } from '../../../seat-map/grid-index'
 import { type Board, createBoard } from '../../../seat-map/occupancy/board'
 import { useBoard } from '../../../seat-map/occupancy/use-board'
 import { zoneColour } from '../../../seat-map/palette'
-import { planOfHouse } from '../../../seat-plan/plan'
+import { planOfInventory } from '../../../seat-plan/plan'
 import { followFeed } from '../../../stores/follow-feed'
-import type { PlannedHouse } from '../../../stores/house'
-import { withHouseChange } from '../../../stores/house-change'
+import type { PlannedInventory } from '../../../stores/house'
+import { withInventoryChange } from '../../../stores/house-change'
 import { type Offer, offerForZone, offersOf, placesOf } from '../../../till/rules/offers'
 import { useNow } from '../../../ui/use-now'
 import { boxOffice, useVisit, useWelcome } from '../state/visit'
 
 /** One event's house, live; `gone` if the event is not published. */
-export function useHouse(eventId: string): PlannedHouse | 'gone' | undefined {
-  const [house, setHouse] = useState<PlannedHouse | 'gone'>()
+export function useInventory(eventId: string): PlannedInventory | 'gone' | undefined {
+  const [inventory, setInventory] = useState<PlannedInventory | 'gone'>()
   useEffect(
     () =>
-      followFeed<House, HouseChange>({
-        open: (resume, signal) => boxOffice.house({ eventId, resume }, { signal }),
-        onSnapshot: now => setHouse({ ...now, plan: planOfHouse(now) }),
-        onChange: change => setHouse(now => (typeof now === 'object' ? withHouseChange(now, change) : now)),
-        onRefused: () => setHouse('gone'),
+      followFeed<Inventory, InventoryChange>({
+        open: (resume, signal) => boxOffice.inventory({ eventId, resume }, { signal }),
+        onSnapshot: now => setInventory({ ...now, plan: planOfInventory(now) }),
+        onChange: change => setInventory(now => (typeof now === 'object' ? withInventoryChange(now, change) : now)),
+        onRefused: () => setInventory('gone'),
       }),
     [eventId],
   )
-  return house
+  return inventory
 }
 
 /** A ticket type with its free places, and the colour of its seats if it has any. */
@@ -37,8 +37,8 @@ export interface Stock extends Offer {
 export type Sale = ReturnType<typeof useSale>
 
 /** What a house has on sale now, and how each seat looks to this guest. */
-export function useSale(house: PlannedHouse) {
-  const { event, ticketTypes, areas, plan } = house
+export function useSale(inventory: PlannedInventory) {
+  const { event, ticketTypes, areas, plan } = inventory
   const { timeZone } = useWelcome()
   const now = useNow(60_000)
   const basket = useVisit(state => state.basket)

@@ -3,7 +3,7 @@ import { useLocation } from 'wouter'
 import { gridIndexOf } from '../../../seat-map/grid-index'
 import { PaperMap } from '../../../seat-map/paper-map'
 import { areaOf } from '../../../seat-plan/plan'
-import { showHouse, useHouse, useSeatPlan } from '../../../stores/house'
+import { showInventory, useInventory, useSeatPlan } from '../../../stores/house'
 import { runsText } from '../../../ui/text/later'
 import { useIsPrinting } from '../../../ui/use-printing'
 import { ordersOf, type Run } from '../production/runs'
@@ -20,8 +20,8 @@ const text = runsText.plan
 /** One plan of a run, with each seat shaded by a figure, and its legend. */
 export function RunMap({ run, shown, figure }: { run: Run; shown: RunPlan; figure: SeatFigure }) {
   const { eventId } = shown
-  useEffect(() => showHouse(eventId), [eventId])
-  const isThere = useHouse(state => state.status === 'shown' && state.eventId === eventId)
+  useEffect(() => showInventory(eventId), [eventId])
+  const isThere = useInventory(state => state.status === 'shown' && state.eventId === eventId)
   const plan = useSeatPlan()
   const grid = useMemo(() => gridIndexOf(plan), [plan])
   const { seats, steps, condition, drawing } = useMemo(() => {

@@ -1,7 +1,7 @@
 import { useEffect, useMemo } from 'react'
 import { gridIndexOf } from '../../../seat-map/grid-index'
 import { PaperMap } from '../../../seat-map/paper-map'
-import { showHouse, useHouse, useSeatPlan } from '../../../stores/house'
+import { showInventory, useInventory, useSeatPlan } from '../../../stores/house'
 import { Card } from '../../../ui/card'
 import { useIsPrinting } from '../../../ui/use-printing'
 import { columnOf, type ReportRow } from '../rules/table'
@@ -13,7 +13,7 @@ import { SalesMap } from './sales-map'
 import { seatSalesOf } from './seat-sales'
 import { StandingAreas } from './standing-areas'
 
-export interface SoldHouseProps {
+export interface SoldSeatsProps {
   eventId: string
   /** The rows of the reports `seats` and `seats-packed`, at the same revision. */
   rows: readonly ReportRow[]
@@ -24,10 +24,10 @@ export interface SoldHouseProps {
 const areaId = columnOf('seats', 'areaId').at
 
 /** An event's seat map, coloured by when each seat was sold, with its legend. */
-export function SoldHouse({ eventId, rows, packed, told }: SoldHouseProps) {
-  useEffect(() => showHouse(eventId), [eventId])
-  const currency = useHouse(state =>
-    state.status === 'shown' && state.eventId === eventId ? state.house.event.currency : undefined,
+export function SoldSeats({ eventId, rows, packed, told }: SoldSeatsProps) {
+  useEffect(() => showInventory(eventId), [eventId])
+  const currency = useInventory(state =>
+    state.status === 'shown' && state.eventId === eventId ? state.inventory.event.currency : undefined,
   )
   const plan = useSeatPlan()
   const grid = useMemo(() => gridIndexOf(plan), [plan])

@@ -2,7 +2,7 @@ import { useEffect, useMemo } from 'react'
 import { seatStates } from '#shared/seasons/contract'
 import { gridIndexOf } from '../../../seat-map/grid-index'
 import { areaOf, seatAt, seatKinds } from '../../../seat-plan/plan'
-import { showHouse, useHouse, useSeatPlan } from '../../../stores/house'
+import { showInventory, useInventory, useSeatPlan } from '../../../stores/house'
 import { counterText } from '../../../ui/text'
 import { seasonsText } from '../../../ui/text/later'
 import { seatName } from '../../reports/seats/describe'
@@ -19,8 +19,8 @@ export function SeasonMap({
   wish: { at },
   sitAt,
 }: Pick<Wish, 'shown' | 'wish' | 'sitAt'> & { map: NonNullable<Wish['map']> }) {
-  useEffect(() => showHouse(eventId), [eventId])
-  const isThere = useHouse(state => state.status === 'shown' && state.eventId === eventId)
+  useEffect(() => showInventory(eventId), [eventId])
+  const isThere = useInventory(state => state.status === 'shown' && state.eventId === eventId)
   const plan = useSeatPlan()
   const grid = useMemo(() => gridIndexOf(plan), [plan])
   const placeOf = (index: number) => ({ areaId: areaOf(plan, index).areaId, slot: plan.slot[index] ?? 0 })

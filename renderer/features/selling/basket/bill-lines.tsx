@@ -2,7 +2,7 @@ import { memo } from 'react'
 import { goodsRows } from '#shared/codes/goods'
 import { type TicketLine, ticketsMinor } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
-import { useHouse } from '../../../stores/house'
+import { useInventory } from '../../../stores/house'
 import { places, useTill } from '../../../till/page-till'
 import { type Bill, type BillLine, seatNumber, ticketsIn } from '../../../till/rules/bill'
 import { goodsName } from '../../../till/rules/goods'
@@ -159,8 +159,8 @@ function PlacesLine({ line, currency }: { line: BillLine & { kind: 'places' }; c
 
 /** A ticket's current list price, if its event is on the screen. */
 function useListedMinor(kind: Parameters<typeof listedPrice>[0]): number | undefined {
-  return useHouse(state =>
-    state.status === 'shown' ? listedPrice(kind, state.house.ticketTypes)?.priceMinor : undefined,
+  return useInventory(state =>
+    state.status === 'shown' ? listedPrice(kind, state.inventory.ticketTypes)?.priceMinor : undefined,
   )
 }
 

@@ -1,7 +1,7 @@
 import { newId } from '#shared/base/ids'
 import { usualHoldRules } from '#shared/holds/rules'
 import { type BlockTerms, rangesOf, slotCount } from '#shared/selling/block'
-import { useHouse } from '../../../stores/house'
+import { useInventory } from '../../../stores/house'
 import { basketActs, notify } from '../../../till/page-till'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
@@ -20,8 +20,8 @@ const text = laterText.holdsText
 /** Holds the basket's places for the house. */
 export function HouseTool() {
   useHelpTopic('counter/house-seats')
-  const rules = useHouse(now => (now.status === 'shown' && now.house.holdRules) || usualHoldRules)
-  const event = useHouse(now => (now.status === 'shown' ? now.house.event : undefined))
+  const rules = useInventory(now => (now.status === 'shown' && now.inventory.holdRules) || usualHoldRules)
+  const event = useInventory(now => (now.status === 'shown' ? now.inventory.event : undefined))
   const root = useOwnKeys<HTMLFormElement>({ Escape: closeTool, Enter: () => root.current?.requestSubmit() })
   const { state, busy, run } = useFormAction(async (terms: BlockTerms, isInRun: boolean) => {
     const lines = await basketActs.giveToHouse(ids => terminal.blocks.blockBasket({ ...ids, ...terms }))

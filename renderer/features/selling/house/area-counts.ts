@@ -1,4 +1,4 @@
-import type { HouseArea } from '#shared/events/contract'
+import type { InventoryArea } from '#shared/events/contract'
 import type { TicketType } from '#shared/events/event'
 import { type SlotState, slotState } from '#shared/selling/occupancy'
 import type { Plan } from '../../../seat-plan/plan'
@@ -8,7 +8,7 @@ type Counts = Readonly<Partial<Record<string, number>>>
 const counted = new WeakMap<object, Counts>()
 
 /** How many slots of an area are in each state. Cached until the area changes. */
-function countsOf(area: Pick<HouseArea, 'states'>): Counts {
+function countsOf(area: Pick<InventoryArea, 'states'>): Counts {
   const known = counted.get(area)
   if (known) return known
   const counts: Partial<Record<string, number>> = {}
@@ -18,7 +18,7 @@ function countsOf(area: Pick<HouseArea, 'states'>): Counts {
 }
 
 /** How many slots of all areas are in one of `states`. */
-export function placesIn(areas: readonly Pick<HouseArea, 'states'>[], ...states: SlotState[]): number {
+export function placesIn(areas: readonly Pick<InventoryArea, 'states'>[], ...states: SlotState[]): number {
   return areas.reduce(
     (sum, area) => states.reduce((more, state) => more + (countsOf(area)[state] ?? 0), sum),
     0,
@@ -35,10 +35,10 @@ export function leftCounter(plan: Plan, types: readonly TicketType[]) {
       ? [...seats].flatMap((seat, slot) => (isUnsold[plan.zone[seat] ?? -1] ? slot : []))
       : []
   const unsold = new Map(plan.areas.map(({ areaId, indexOfSlot }) => [areaId, unsoldAmong(indexOfSlot)]))
-  const leftIn = (own: HouseArea) => {
+  const leftIn = (own: InventoryArea) => {
     const slots = wholeAreas.includes(own.area.areaId) ? [] : unsold.get(own.area.areaId)
     if (!slots) return 0
     return placesIn([own], slotState.free) - slots.filter(slot => own.states[slot] === slotState.free).length
   }
-  return (areas: readonly HouseArea[]): number => areas.reduce((sum, own) => sum + leftIn(own), 0)
+  return (areas: readonly InventoryArea[]): number => areas.reduce((sum, own) => sum + leftIn(own), 0)
 }

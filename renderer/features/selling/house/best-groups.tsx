@@ -1,7 +1,7 @@
 import { Minus, Plus } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import { bestGroups } from '#shared/selling/best-available'
-import { useHouse } from '../../../stores/house'
+import { useInventory } from '../../../stores/house'
 import type { Offer } from '../../../till/rules/offers'
 import { mostAtOnce } from '../../../till/rules/picks'
 import { seatedParts } from '../../../till/rules/seat-parts'
@@ -18,7 +18,7 @@ const mostWheelchairs = 8
 
 /** The best groups of a price zone, with the reasons for each; one click holds it. */
 export function BestGroups({ chosen, onTaken }: { chosen: Offer; onTaken: () => void }) {
-  const house = useHouse(state => (state.status === 'shown' ? state.house : undefined))
+  const inventory = useInventory(state => (state.status === 'shown' ? state.inventory : undefined))
   const own = useDesk(state => state.group)
   const [size, setSize] = useState(() => Math.max(2, groupSize()))
   const [wheelchairs, setWheelchairs] = useState(() => own?.accessible ?? 0)
@@ -26,16 +26,16 @@ export function BestGroups({ chosen, onTaken }: { chosen: Offer; onTaken: () => 
   const isParty = own?.ticketType === chosen.type.type && own.places.length === size
   const groups = useMemo(() => {
     const zones = chosen.type.sells.by === 'zones' ? chosen.type.sells.zones : []
-    if (!house) return []
+    if (!inventory) return []
     const parts = isParty
-      ? seatedParts(house, [], [...own.places, ...own.passed.flat()])
-      : seatedParts(house, own?.places ?? [])
+      ? seatedParts(inventory, [], [...own.places, ...own.passed.flat()])
+      : seatedParts(inventory, own?.places ?? [])
     return bestGroups(parts, { count: size, zones, wheelchairs, most: groupsOffered })
       .slice(0, groupsOffered)
       .map(({ seats }) => seats.map(({ areaId, seat: { slot } }) => ({ areaId, slot })))
-  }, [house, chosen, own, isParty, size, wheelchairs])
-  if (!house) return null
-  const { eventId } = house.event
+  }, [inventory, chosen, own, isParty, size, wheelchairs])
+  if (!inventory) return null
+  const { eventId } = inventory.event
   return (
     <>
       <div className="grid gap-1.5 border-line border-b bg-sunken px-4 py-2">
@@ -60,7 +60,7 @@ export function BestGroups({ chosen, onTaken }: { chosen: Offer; onTaken: () => 
         <ol className="p-1.5">
           {groups.map((seats, n) => {
             const places = seats.map(seat => ({ eventId, ...seat }))
-            const seating = seatingIn(house, [...(own?.places ?? []), ...places], places)
+            const seating = seatingIn(inventory, [...(own?.places ?? []), ...places], places)
             const [only, ...more] = seating.pieces
             return (
               <li key={seats.map(({ areaId, slot }) => `${areaId} ${slot}`).join()}>

@@ -1,7 +1,7 @@
 import { Popover } from '@base-ui/react/popover'
 import { Armchair } from 'lucide-react'
 import { useState } from 'react'
-import type { HouseFacts } from '../../../stores/house'
+import type { InventoryFacts } from '../../../stores/house'
 import { useSelling } from '../../../stores/use-selling'
 import { useTill } from '../../../till/page-till'
 import { classes } from '../../../ui/classes'
@@ -13,7 +13,7 @@ import { keyOf } from '../keys/keys'
 import { BestGroups } from './best-groups'
 
 /** Offers the best groups of the chosen price zone, with the reasons for each; one click holds it. */
-export function BestSeats({ choice }: { choice: Choice<HouseFacts> }) {
+export function BestSeats({ choice }: { choice: Choice<InventoryFacts> }) {
   const [isOpen, setOpen] = useState(false)
   const canSell = useSelling().is === 'possible'
   const saleIsOpen = useTill(state => state.sale.step === 'open')

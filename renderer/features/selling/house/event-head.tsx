@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import { placeCount } from '#shared/events/event'
 import { saleStateOf } from '#shared/events/sale-state'
 import { slotState } from '#shared/selling/occupancy'
-import { areasNow, type HouseFacts, useHouse, useSeatPlan } from '../../../stores/house'
+import { areasNow, type InventoryFacts, useInventory, useSeatPlan } from '../../../stores/house'
 import { useTimeZone } from '../../../stores/terminal'
 import { useStaleSince } from '../../../stores/use-selling'
 import { clockTime, dayAndTime, shortDay, timeOfDay } from '../../../ui/dates'
@@ -14,7 +14,7 @@ import { leftCounter, placesIn } from './area-counts'
 const minuteMs = 60_000
 
 /** The event being sold: its name, time, location and occupancy. */
-export function EventHead({ house: { event, ticketTypes } }: { house: HouseFacts }) {
+export function EventHead({ inventory: { event, ticketTypes } }: { inventory: InventoryFacts }) {
   const timeZone = useTimeZone()
   const now = useNow(minuteMs)
   const staleSince = useStaleSince()
@@ -50,14 +50,14 @@ export function EventHead({ house: { event, ticketTypes } }: { house: HouseFacts
           </p>
         ) : event.status === 'on-sale' ? (
           <p className="text-panel">
-            <LiveText follow={useHouse.subscribe} text={left} />
+            <LiveText follow={useInventory.subscribe} text={left} />
           </p>
         ) : (
           <p className="text-danger text-panel">{counterText.eventStatus[event.status]}</p>
         )}
         <p className="text-ink-faint text-meta">
           {staleSince === undefined ? (
-            <LiveText follow={useHouse.subscribe} text={sold} />
+            <LiveText follow={useInventory.subscribe} text={sold} />
           ) : (
             counterText.asOf(clockTime(staleSince, timeZone))
           )}

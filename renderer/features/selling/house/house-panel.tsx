@@ -1,6 +1,6 @@
 import { CalendarDays } from 'lucide-react'
 import { type ReactNode, useEffect } from 'react'
-import { type HouseFacts, useHouse, useHouseFacts, useSeatPlan } from '../../../stores/house'
+import { type InventoryFacts, useInventory, useInventoryFacts, useSeatPlan } from '../../../stores/house'
 import { useNotice } from '../../../till/page-till'
 import { counterText, named } from '../../../ui/text'
 import { chooseUsual, useChoice } from '../choice'
@@ -9,13 +9,13 @@ import { KeyLine } from '../prices/key-line'
 import { NoticeLine } from '../prices/notice-line'
 import { PriceKeys } from '../prices/price-keys'
 import { EventHead } from './event-head'
-import { SeatedHouse } from './seated-house'
+import { SeatedEvent } from './seated-house'
 import { TicketTypes } from './ticket-types'
 
 /** The middle of the counter: the chosen event, its seats or ticket types, and the keys that sell them. */
-export function HousePanel() {
-  const status = useHouse(state => state.status)
-  const house = useHouseFacts()
+export function EventPanel() {
+  const status = useInventory(state => state.status)
+  const inventory = useInventoryFacts()
   switch (status) {
     case 'none':
       return <Empty title={counterText.chooseEvent}>{counterText.chooseEventHint}</Empty>
@@ -24,23 +24,23 @@ export function HousePanel() {
     case 'loading':
       return <Loading />
     case 'shown':
-      return house && <Shown key={house.event.eventId} house={house} />
+      return inventory && <Shown key={inventory.event.eventId} inventory={inventory} />
   }
 }
 
-function Shown({ house }: { house: HouseFacts }) {
-  usePinnedChoice(house)
+function Shown({ inventory }: { inventory: InventoryFacts }) {
+  usePinnedChoice(inventory)
   const hasSeats = useSeatPlan().count > 0
   return (
     <>
-      <section aria-label={named(house.event.name)} className="flex min-h-0 min-w-0 flex-col">
-        <EventHead house={house} />
-        {hasSeats ? <SeatedHouse house={house} /> : <TicketTypes house={house} />}
+      <section aria-label={named(inventory.event.name)} className="flex min-h-0 min-w-0 flex-col">
+        <EventHead inventory={inventory} />
+        {hasSeats ? <SeatedEvent inventory={inventory} /> : <TicketTypes inventory={inventory} />}
       </section>
       {/* In a narrow window the keys also take the room below the list of events, and so stay in one row. */}
       <div className="col-start-2 narrow:col-start-1 col-end-3 row-start-3 min-w-0">
-        <KeyLine house={house} />
-        <PriceKeys house={house} />
+        <KeyLine inventory={inventory} />
+        <PriceKeys inventory={inventory} />
       </div>
     </>
   )
@@ -50,8 +50,8 @@ function Shown({ house }: { house: HouseFacts }) {
  * Pins the price keys' ticket type when the event appears. If that type closes later, the keys must not switch to the
  * next type while the cashier is typing.
  */
-function usePinnedChoice(house: HouseFacts) {
-  const { chosen } = useChoice(house)
+function usePinnedChoice(inventory: InventoryFacts) {
+  const { chosen } = useChoice(inventory)
   const type = chosen?.type.type
   useEffect(() => {
     if (type !== undefined && useDesk.getState().ticketType === undefined) chooseUsual()

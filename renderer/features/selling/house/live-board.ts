@@ -1,11 +1,11 @@
 import { useLayoutEffect, useMemo } from 'react'
-import type { HouseArea } from '#shared/events/contract'
+import type { InventoryArea } from '#shared/events/contract'
 import { isSamePlace } from '#shared/orders/order-rules'
 import { slotState } from '#shared/selling/occupancy'
 import type { Board } from '../../../seat-map/occupancy/board'
 import type { AreaPlace, MapView } from '../../../seat-map/occupancy/looks'
 import { useBaskets } from '../../../stores/baskets'
-import { useHouse } from '../../../stores/house'
+import { useInventory } from '../../../stores/house'
 import { useTerminal } from '../../../stores/terminal'
 import { exchangeInForce } from '../../../till/exchange/exchange-store'
 import { currentBasket, useExchange, useTill } from '../../../till/page-till'
@@ -37,7 +37,7 @@ function follow(board: Board, eventId: string, zonesOnSale: ReadonlySet<string>)
   const stops = [
     followOverdue(eventId),
     useOverdue.subscribe(look),
-    useHouse.subscribe(look),
+    useInventory.subscribe(look),
     useExchange.subscribe(look),
     useBaskets.subscribe(look),
     useTerminal.subscribe((now, before) => now.welcome !== before.welcome && look()),
@@ -52,9 +52,9 @@ function follow(board: Board, eventId: string, zonesOnSale: ReadonlySet<string>)
 
 /** What the board is to show now; undefined when another house is on the screen already. */
 function viewOf(eventId: string, zonesOnSale: ReadonlySet<string>): MapView | undefined {
-  const state = useHouse.getState()
+  const state = useInventory.getState()
   if (state.status !== 'shown' || state.eventId !== eventId) return undefined
-  const { areas, holdRules } = state.house
+  const { areas, holdRules } = state.inventory
   const { asked, sale } = useTill.getState()
   const here = (places: readonly PlaceId[]) => places.filter(place => place.eventId === eventId)
   const isReserved = ({ areaId, slot }: AreaPlace) =>
@@ -75,7 +75,7 @@ function viewOf(eventId: string, zonesOnSale: ReadonlySet<string>): MapView | un
  * Places that this terminal holds but that are in none of its baskets, because the basket is just opening or closing.
  * Drawn as another till's, they would flicker at every click.
  */
-function betweenBaskets(eventId: string, areas: readonly HouseArea[]): PlaceId[] {
+function betweenBaskets(eventId: string, areas: readonly InventoryArea[]): PlaceId[] {
   const terminalId = useTerminal.getState().welcome?.terminalId
   const known = [...useBaskets.getState().byId.values()].flatMap(basket => basket.lines)
   const between: PlaceId[] = []
@@ -88,10 +88,10 @@ function betweenBaskets(eventId: string, areas: readonly HouseArea[]): PlaceId[]
   return between
 }
 
-const heldSlots = new WeakMap<HouseArea, readonly number[]>()
+const heldSlots = new WeakMap<InventoryArea, readonly number[]>()
 
 /** The slots of an area that `terminalId` holds. Cached until the area changes. */
-function heldBy(area: HouseArea, terminalId: string | undefined): readonly number[] {
+function heldBy(area: InventoryArea, terminalId: string | undefined): readonly number[] {
   const known = heldSlots.get(area)
   if (known) return known
   const slots: number[] = []

@@ -3,7 +3,7 @@ import type { Board } from '../../../seat-map/occupancy/board'
 import { toggleFilter } from '../../../seat-map/occupancy/filter'
 import { useBoard } from '../../../seat-map/occupancy/use-board'
 import { zoneColour } from '../../../seat-map/palette'
-import type { HouseFacts } from '../../../stores/house'
+import type { InventoryFacts } from '../../../stores/house'
 import { placesStanding } from '../../../till/rules/availability'
 import { type Offer, priceFor } from '../../../till/rules/offers'
 import { classes } from '../../../ui/classes'
@@ -34,7 +34,7 @@ interface Places {
 }
 
 export interface OfferChipsProps {
-  choice: Choice<HouseFacts>
+  choice: Choice<InventoryFacts>
   board: Board
   /** In the order of their colours. */
   seatOffers: readonly SeatOffer[]
@@ -69,7 +69,7 @@ export function OfferChips({ choice, board, seatOffers }: OfferChipsProps) {
 
 /** The chip for an offer of numbered seats. */
 function SeatsChip(props: {
-  choice: Choice<HouseFacts>
+  choice: Choice<InventoryFacts>
   board: Board
   offer: Offer
   swatch: string | undefined
@@ -98,7 +98,7 @@ function SeatsChip(props: {
 }
 
 /** The chip for an offer of unnumbered places in a seated house. */
-function PlacesChip({ choice, offer }: { choice: Choice<HouseFacts>; offer: Offer }) {
+function PlacesChip({ choice, offer }: { choice: Choice<InventoryFacts>; offer: Offer }) {
   const places = usePlacesOf(offer.type)
   if (!places) return null
   const left = counterText.left(places.left)
@@ -106,14 +106,14 @@ function PlacesChip({ choice, offer }: { choice: Choice<HouseFacts>; offer: Offe
 }
 
 function OfferChip({
-  choice: { house, chosen },
+  choice: { inventory, chosen },
   offer,
   swatch,
   standing,
   left,
   zones,
 }: {
-  choice: Choice<HouseFacts>
+  choice: Choice<InventoryFacts>
   offer: Offer
   swatch?: string | undefined
   standing: ReturnType<typeof placesStanding>
@@ -150,7 +150,7 @@ function OfferChip({
           ? named(offer.type.name)
           : counterText.nameAndPrice(
               named(offer.type.name),
-              formatMoney(price.priceMinor, house.event.currency, 'short'),
+              formatMoney(price.priceMinor, inventory.event.currency, 'short'),
             )}
       </span>
       <span className={isLow && !offer.whyNot ? 'font-semibold text-warn' : 'text-ink-faint'}>

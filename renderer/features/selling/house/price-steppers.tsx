@@ -1,6 +1,6 @@
 import { Minus, Plus } from 'lucide-react'
 import { useId } from 'react'
-import type { HouseFacts } from '../../../stores/house'
+import type { InventoryFacts } from '../../../stores/house'
 import { useSelling } from '../../../stores/use-selling'
 import { useCurrentBasket, useTill } from '../../../till/page-till'
 import type { Offer } from '../../../till/rules/offers'
@@ -14,8 +14,8 @@ const buttonLook =
   'grid size-11 place-items-center text-ink-soft enabled:hover:bg-hover disabled:cursor-not-allowed disabled:text-ink-off -outline-offset-2'
 
 /** The count for each price, with touch-sized plus and minus buttons. A click on the price counts as plus. */
-export function PriceSteppers({ house, offer, left }: { house: HouseFacts; offer: Offer; left: number }) {
-  const { eventId, currency } = house.event
+export function PriceSteppers({ inventory, offer, left }: { inventory: InventoryFacts; offer: Offer; left: number }) {
+  const { eventId, currency } = inventory.event
   const { type } = offer
   const id = useId()
   const picks = useTill(state => state.picks)

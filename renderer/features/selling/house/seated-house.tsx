@@ -4,7 +4,7 @@ import { createBoard } from '../../../seat-map/occupancy/board'
 import { look } from '../../../seat-map/occupancy/looks'
 import { zoneColour } from '../../../seat-map/palette'
 import { areaOf } from '../../../seat-plan/plan'
-import { type HouseFacts, useSeatPlan } from '../../../stores/house'
+import { type InventoryFacts, useSeatPlan } from '../../../stores/house'
 import { useTerminal } from '../../../stores/terminal'
 import { useTill } from '../../../till/page-till'
 import { canChange, toggleSeat } from '../acts'
@@ -24,9 +24,9 @@ import { seatOffersOf } from './seat-offers'
  * A house with numbered seats: its zones, map and legend. This component does not read seat states, so a changed seat
  * redraws only itself and its counts.
  */
-export function SeatedHouse({ house }: { house: HouseFacts }) {
-  const { event, zones } = house
-  const choice = useChoice(house)
+export function SeatedEvent({ inventory }: { inventory: InventoryFacts }) {
+  const { event, zones } = inventory
+  const choice = useChoice(inventory)
   const { plan, grid, board } = usePlan()
   const { offers } = choice
   useLiveBoard(board, event.eventId, offers)

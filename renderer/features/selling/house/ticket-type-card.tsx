@@ -1,5 +1,5 @@
 import type { TicketType } from '#shared/events/event'
-import type { HouseFacts } from '../../../stores/house'
+import type { InventoryFacts } from '../../../stores/house'
 import { timeZoneNow, useTimeZone } from '../../../stores/terminal'
 import { fullness, placesStanding } from '../../../till/rules/availability'
 import type { Offer } from '../../../till/rules/offers'
@@ -17,13 +17,13 @@ import { usePlacesOf } from './use-places-of'
 const pricesShown = 3
 
 export interface TicketTypeCardProps {
-  house: HouseFacts
+  inventory: InventoryFacts
   offer: Offer
   isChosen: boolean
 }
 
 /** One ticket type: its prices, what is left, and when it is chosen a stepper for each price. */
-export function TicketTypeCard({ house, offer, isChosen }: TicketTypeCardProps) {
+export function TicketTypeCard({ inventory, offer, isChosen }: TicketTypeCardProps) {
   const { type, whyNot } = offer
   const places = usePlacesOf(type)
   const standing = places && placesStanding(places)
@@ -49,7 +49,7 @@ export function TicketTypeCard({ house, offer, isChosen }: TicketTypeCardProps) 
           <span className="block truncate text-tender">{named(type.name)}</span>
           <span className="block truncate text-ink-faint text-meta">{notes(type)}</span>
         </span>
-        {!isChosen && <Prices type={type} currency={house.event.currency} />}
+        {!isChosen && <Prices type={type} currency={inventory.event.currency} />}
         {places && (
           <span className="w-26 shrink-0 text-right">
             {standing === 'sold-out' ? (
@@ -72,7 +72,7 @@ export function TicketTypeCard({ house, offer, isChosen }: TicketTypeCardProps) 
           </span>
         )}
       </button>
-      {isChosen && <PriceSteppers house={house} offer={offer} left={places?.left ?? 0} />}
+      {isChosen && <PriceSteppers inventory={inventory} offer={offer} left={places?.left ?? 0} />}
     </li>
   )
 }

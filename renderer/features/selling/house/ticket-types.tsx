@@ -1,12 +1,12 @@
-import type { HouseFacts } from '../../../stores/house'
+import type { InventoryFacts } from '../../../stores/house'
 import { Kbd } from '../../../ui/kbd'
 import { counterText } from '../../../ui/text'
 import { useChoice } from '../choice'
 import { TicketTypeCard } from './ticket-type-card'
 
 /** A house of general admission: its ticket types, with what is left of each. */
-export function TicketTypes({ house }: { house: HouseFacts }) {
-  const { offers, chosen } = useChoice(house)
+export function TicketTypes({ inventory }: { inventory: InventoryFacts }) {
+  const { offers, chosen } = useChoice(inventory)
   return (
     <>
       <div className="mx-auto flex h-11 w-full max-w-306 shrink-0 items-center justify-between px-4">
@@ -22,7 +22,7 @@ export function TicketTypes({ house }: { house: HouseFacts }) {
           {offers.map(offer => (
             <TicketTypeCard
               key={offer.type.type}
-              house={house}
+              inventory={inventory}
               offer={offer}
               isChosen={offer.type.type === chosen?.type.type}
             />

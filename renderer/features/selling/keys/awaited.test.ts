@@ -1,12 +1,12 @@
 import { expect, it, vi } from 'vitest'
 import { eventsOf, noEvents, useEvents } from '../../../stores/events'
-import { type PlannedHouse, useHouse } from '../../../stores/house'
+import { type PlannedInventory, useInventory } from '../../../stores/house'
 import { memoryStorage } from '../../../testing/memory'
 import { settled } from '../../../testing/scripted-selling'
 import { type Attempt, type LastSale, openSale } from '../../../till/payment/sale'
 import { createTillStore } from '../../../till/till-store'
 import { createTypeAhead } from '../../../ui/type-ahead'
-import { awaitedHouse, awaitedSale } from './awaited'
+import { awaitedInventory, awaitedSale } from './awaited'
 
 /** Simulates a cashier whose keys wait for `awaited`. `done` lists the keys that ran, in order. */
 function hand(awaited: () => Promise<boolean> | undefined, longestMs?: number) {
@@ -92,39 +92,39 @@ it('lets what comes in one turn wait until the screen shows what was done before
 })
 
 it('keeps the keys for an event that was just chosen until its places are there', async () => {
-  const { done, press, onForgotten } = hand(awaitedHouse)
-  useHouse.setState({ status: 'loading', eventId: 'salt-road' }, true)
+  const { done, press, onForgotten } = hand(awaitedInventory)
+  useInventory.setState({ status: 'loading', eventId: 'salt-road' }, true)
   press('F1', 'F1', 'Enter')
   expect(done).toEqual([])
-  useHouse.setState({ status: 'shown', eventId: 'salt-road', house: {} as PlannedHouse, revision: 1 }, true)
+  useInventory.setState({ status: 'shown', eventId: 'salt-road', inventory: {} as PlannedInventory, revision: 1 }, true)
   await settled()
   expect(done).toEqual(['F1', 'F1', 'Enter'])
 
-  useHouse.setState({ status: 'loading', eventId: 'night-freight' }, true)
+  useInventory.setState({ status: 'loading', eventId: 'night-freight' }, true)
   press('F1')
   // Another event was chosen meanwhile.
-  useHouse.setState({ status: 'loading', eventId: 'butter-road' }, true)
+  useInventory.setState({ status: 'loading', eventId: 'butter-road' }, true)
   await settled()
   expect(done).toHaveLength(3)
   expect(onForgotten).toHaveBeenCalledOnce()
-  useHouse.setState({ status: 'none' }, true)
+  useInventory.setState({ status: 'none' }, true)
 })
 
 it('keeps the keys after a sign-in until the list has come, and the places of the event that opens', async () => {
-  const { done, press } = hand(awaitedHouse)
+  const { done, press } = hand(awaitedInventory)
   useEvents.setState(noEvents)
   press('F1')
   useEvents.setState(eventsOf([]))
-  useHouse.setState({ status: 'loading', eventId: 'salt-road' }, true)
+  useInventory.setState({ status: 'loading', eventId: 'salt-road' }, true)
   await settled()
   expect(done).toEqual([])
-  useHouse.setState({ status: 'shown', eventId: 'salt-road', house: {} as PlannedHouse, revision: 1 }, true)
+  useInventory.setState({ status: 'shown', eventId: 'salt-road', inventory: {} as PlannedInventory, revision: 1 }, true)
   await vi.waitFor(() => expect(done).toEqual(['F1']))
-  useHouse.setState({ status: 'none' }, true)
+  useInventory.setState({ status: 'none' }, true)
 })
 
 it('lets the keys after a sign-in go on when nothing is on sale', async () => {
-  const { done, press } = hand(awaitedHouse)
+  const { done, press } = hand(awaitedInventory)
   useEvents.setState(noEvents)
   press('/')
   expect(done).toEqual([])

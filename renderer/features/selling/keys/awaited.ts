@@ -1,5 +1,5 @@
 import { useEvents } from '../../../stores/events'
-import { useHouse } from '../../../stores/house'
+import { useInventory } from '../../../stores/house'
 import type { TillStore } from '../../../till/till-store'
 
 /* Results that the next keys may have to wait for. Each promise resolves to whether the waiting keys still apply. */
@@ -17,12 +17,12 @@ export function awaitedSale(till: Pick<TillStore, 'getState' | 'subscribe'>): Pr
 }
 
 /** Waits for the places and prices of the event that was just chosen. Keys pressed meanwhile are for that event. */
-export function awaitedHouse(): Promise<boolean> | undefined {
-  const { getState } = useHouse
+export function awaitedInventory(): Promise<boolean> | undefined {
+  const { getState } = useInventory
   const chosen = getState()
   if (chosen.status === 'none') return awaitedList()
   if (chosen.status !== 'loading') return undefined
-  return until(() => getState() !== chosen, useHouse).then(() => {
+  return until(() => getState() !== chosen, useInventory).then(() => {
     const state = getState()
     return state.status === 'shown' && state.eventId === chosen.eventId
   })
@@ -35,7 +35,7 @@ function awaitedList(): Promise<boolean> | undefined {
   const rendered = () => new Promise(resolve => setTimeout(resolve))
   return until(isKnown, useEvents)
     .then(rendered)
-    .then(() => awaitedHouse() ?? true)
+    .then(() => awaitedInventory() ?? true)
 }
 
 interface Changing {

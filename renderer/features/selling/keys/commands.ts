@@ -1,6 +1,6 @@
 import { navigate } from 'wouter/use-hash-location'
 import { mayCall } from '#shared/users/roles'
-import { useHouse } from '../../../stores/house'
+import { useInventory } from '../../../stores/house'
 import { useSession } from '../../../stores/session'
 import { sellingNow } from '../../../stores/use-selling'
 import { useBasketTool } from '../../../till/basket-tool'
@@ -139,7 +139,7 @@ export function possibleNow(): { row: KeyRow; run: () => void }[] {
 /** Reads the current situation from the stores. */
 export function situationNow(): Situation {
   const { sale, picks, goods, lastSale } = useTill.getState()
-  const house = useHouse.getState()
+  const inventory = useInventory.getState()
   const basket = currentBasket()
   const { notice } = useNotice.getState()
   const session = useSession.getState()
@@ -163,7 +163,7 @@ export function situationNow(): Situation {
     lineIsChosen: useDesk.getState().line !== undefined,
     hasMorePrices: keysBeyond(currentChoice()?.keys ?? []).length > 0,
     hasNext: nextPerformance(Date.now()) !== undefined,
-    house: house.status !== 'shown' ? 'none' : house.house.plan.count > 0 ? 'seated' : 'standing',
+    inventory: inventory.status !== 'shown' ? 'none' : inventory.inventory.plan.count > 0 ? 'seated' : 'standing',
   }
 }
 

@@ -11,7 +11,7 @@ import { useDesk } from '../desk'
 import { awaitedChoice } from '../events/awaited-choice'
 import { lettingGo } from '../letting-go'
 import { areSeatsUnderWay, seatsHeld } from '../seating/seat-keys'
-import { awaitedHouse, awaitedSale, until } from './awaited'
+import { awaitedInventory, awaitedSale, until } from './awaited'
 import type { CommandName } from './key-table'
 import { commandOf, rowOf } from './keys'
 
@@ -106,7 +106,7 @@ const awaitedBefore = () =>
   awaitedSale(useTill) ??
   exchanging.goingBack() ??
   awaitedExchange() ??
-  awaitedHouse()
+  awaitedInventory()
 
 const awaitedAll = () => awaitedBefore() ?? awaitedBasket()
 

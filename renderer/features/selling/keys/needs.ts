@@ -5,8 +5,8 @@ const isEmpty = (now: Situation) => now.ticketCount === 0 && !now.hasGoods
 
 /** What a command may need. Each language says, under the same name, why a key does nothing without it. */
 const needs = {
-  event: now => now.house !== 'none',
-  seats: now => now.house === 'seated',
+  event: now => now.inventory !== 'none',
+  seats: now => now.inventory === 'seated',
   morePrices: now => now.hasMorePrices,
   next: now => now.hasNext,
   offer: now => now.hasOffers,

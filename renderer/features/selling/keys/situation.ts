@@ -37,5 +37,5 @@ export interface Situation {
   /** The event on the screen has begun, and another one can be offered. */
   hasNext: boolean
   /** What the event on the screen sells: numbered seats (beside which there may be standing places), or none. */
-  house: 'none' | 'standing' | 'seated'
+  inventory: 'none' | 'standing' | 'seated'
 }

@@ -1,6 +1,6 @@
 import { Clock } from 'lucide-react'
 import { whyNotOnSale } from '#shared/events/event'
-import type { HouseFacts } from '../../../stores/house'
+import type { InventoryFacts } from '../../../stores/house'
 import { useTimeZone } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { dayAndTime, timeOfDay } from '../../../ui/dates'
@@ -10,7 +10,7 @@ import { openNextPerformance } from '../keys/commands'
 import { keyOf } from '../keys/keys'
 
 /** Before the first ticket, warns that the performance has begun and offers the next. */
-export function BegunLine({ house: { event, ticketTypes }, now }: { house: HouseFacts; now: number }) {
+export function BegunLine({ inventory: { event, ticketTypes }, now }: { inventory: InventoryFacts; now: number }) {
   const timeZone = useTimeZone()
   const next = nextPerformance(now)
   const { begun } = counterText

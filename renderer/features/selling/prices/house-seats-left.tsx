@@ -1,18 +1,18 @@
 import type { ReactNode } from 'react'
 import { Link } from 'wouter'
 import { maySell, ruleOf, usualHoldRules } from '#shared/holds/rules'
-import { useHouse } from '../../../stores/house'
+import { useInventory } from '../../../stores/house'
 import { useUser } from '../../../stores/session'
 import { tonightPath } from '../../../ui/paths'
 import { counterText } from '../../../ui/text'
 
 /** The house seats that this user may sell on a sold-out night, or else the children. */
 export function HouseSeatsLeft({ children }: { children?: ReactNode }) {
-  const eventId = useHouse(now => (now.status === 'shown' ? now.eventId : ''))
+  const eventId = useInventory(now => (now.status === 'shown' ? now.eventId : ''))
   const role = useUser()?.role
-  const held = useHouse(now => {
+  const held = useInventory(now => {
     if (now.status !== 'shown') return 0
-    const { areas, holdRules = usualHoldRules } = now.house
+    const { areas, holdRules = usualHoldRules } = now.inventory
     return areas
       .flatMap(({ blocks = {} }) => Object.values(blocks).flatMap(why => ruleOf(holdRules, why) ?? []))
       .filter(rule => maySell(rule, role)).length

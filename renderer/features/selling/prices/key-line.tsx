@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import type { UnmetPrice } from '#shared/events/price-terms'
 import { isSamePlace } from '#shared/orders/order-rules'
 import { useEvent } from '../../../stores/events'
-import { type HouseFacts, useHouse } from '../../../stores/house'
+import { type InventoryFacts, useInventory } from '../../../stores/house'
 import { inCash } from '../../../stores/terminal'
 import { useStaleSince } from '../../../stores/use-selling'
 import { useAskedYes, useBill, useCurrentBasket, useNotice, useTill } from '../../../till/page-till'
@@ -31,18 +31,18 @@ import { NoticeLine } from './notice-line'
 import { StaleLine } from './stale-line'
 
 /** What was typed and what Enter will do; a notice takes its place, so that nothing on the screen moves. */
-export function KeyLine({ house }: { house: HouseFacts }) {
+export function KeyLine({ inventory }: { inventory: InventoryFacts }) {
   const notice = useNotice(state => state.notice)
   const staleSince = useStaleSince()
   const isBeforeFirst = useIsBeforeFirst()
   const now = useNow(minuteMs)
   if (notice) return <NoticeLine notice={notice} />
   if (staleSince !== undefined) return <StaleLine since={staleSince} />
-  if (isBeforeFirst && hasBegun(house.event, now)) return <BegunLine house={house} now={now} />
+  if (isBeforeFirst && hasBegun(inventory.event, now)) return <BegunLine inventory={inventory} now={now} />
   return (
     <div className="flex h-9 shrink-0 items-center gap-2 border-line border-t bg-surface px-3 text-ink-soft text-meta">
       <p role="status" className="flex min-w-0 grow items-center gap-1.5 truncate">
-        <WhatEnterDoes house={house} />
+        <WhatEnterDoes inventory={inventory} />
       </p>
       <Hint />
     </div>
@@ -58,7 +58,7 @@ function useIsBeforeFirst(): boolean {
   return useBill().itemCount === 0 && isOpen && !isTyped
 }
 
-function WhatEnterDoes({ house }: { house: HouseFacts }): ReactNode {
+function WhatEnterDoes({ inventory }: { inventory: InventoryFacts }): ReactNode {
   const { typed, isWalking, line } = useDesk()
   const sale = useTill(state => state.sale)
   const bill = useBill()
@@ -82,7 +82,7 @@ function WhatEnterDoes({ house }: { house: HouseFacts }): ReactNode {
   if (bill.exchange && bill.ticketCount > 0 && bill.totalMinor <= 0)
     return !isForm && <KeyDoes name={keys.enter} what={whatExchangeDoes(bill)} hasSum />
   if (bill.itemCount > 0) return <WhatEnterSells bill={bill} typed={typed} />
-  return typed === '' ? <FirstStep house={house} /> : <HowMany typed={typed} />
+  return typed === '' ? <FirstStep inventory={inventory} /> : <HowMany typed={typed} />
 }
 
 function WhatIsMissing({ unmet }: { unmet: UnmetPrice }) {
@@ -146,15 +146,15 @@ function WhatEnterSells({ bill, typed }: { bill: Bill; typed: string }) {
 }
 
 /** What to do with an empty basket. */
-function FirstStep({ house }: { house: HouseFacts }): ReactNode {
-  const { chosen, keys } = useChoice(house)
+function FirstStep({ inventory }: { inventory: InventoryFacts }): ReactNode {
+  const { chosen, keys } = useChoice(inventory)
   const usual = chosen && priceFor(chosen.type)
   const at = keys.findIndex(key => key.priceType === usual?.priceType)
   const first = keys[at]
   const keyName = at < priceKeyCount ? `F${at + 1}` : keyOf('morePrices')
-  const event = useEvent(house.event.eventId)
-  const isGone = useHouse(
-    state => state.status === 'shown' && chosen && !hasFreePlace(state.house, chosen.type),
+  const event = useEvent(inventory.event.eventId)
+  const isGone = useInventory(
+    state => state.status === 'shown' && chosen && !hasFreePlace(state.inventory, chosen.type),
   )
   if (event && eventStanding(event) === 'sold-out')
     return (

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react'
 import { answersTo } from '#shared/base/folded'
-import type { HouseFacts } from '../../../stores/house'
+import type { InventoryFacts } from '../../../stores/house'
 import { keysBeyond, type PriceKey, priceKeyCount } from '../../../till/rules/offers'
 import { classes } from '../../../ui/classes'
 import { controlLook } from '../../../ui/field'
@@ -27,7 +27,7 @@ function keyCap(index: number, isSearching: boolean): string | undefined {
  * The price types beyond F8. The cashier types the beginning of a name, or uses the arrow keys, and presses Enter. The
  * first nine have a digit, which is the same in every event.
  */
-export function MorePrices({ choice }: { choice: Choice<HouseFacts> }) {
+export function MorePrices({ choice }: { choice: Choice<InventoryFacts> }) {
   const [text, setText] = useState('')
   const [at, setAt] = useState(0)
   const found =
@@ -86,7 +86,7 @@ export function MorePrices({ choice }: { choice: Choice<HouseFacts> }) {
               <span className="min-w-0 grow truncate">{priceInWords(price ?? key)}</span>
               <span className="tabular-nums">
                 {price
-                  ? formatMoney(price.priceMinor, choice.house.event.currency, 'short')
+                  ? formatMoney(price.priceMinor, choice.inventory.event.currency, 'short')
                   : counterText.noPrice}
               </span>
             </button>

@@ -1,6 +1,6 @@
 import { Users } from 'lucide-react'
 import type { Price } from '#shared/events/event'
-import type { HouseFacts } from '../../../stores/house'
+import type { InventoryFacts } from '../../../stores/house'
 import { useSelling } from '../../../stores/use-selling'
 import { useBill, useCurrentBasket, useTill } from '../../../till/page-till'
 import { countByPriceType } from '../../../till/rules/bill'
@@ -17,8 +17,8 @@ import { MorePrices, toggleMorePrices } from './more-prices'
 import { priceInWords, termsInWords } from './price-words'
 
 /** F1 to F8 with their prices. Keys in use show their ticket count. */
-export function PriceKeys({ house }: { house: HouseFacts }) {
-  const choice = useChoice(house)
+export function PriceKeys({ inventory }: { inventory: InventoryFacts }) {
+  const choice = useChoice(inventory)
   const counts = useCounts(choice)
   const isOpen = useTill(state => state.sale.step === 'open')
   const canSell = useSelling().is === 'possible'
@@ -63,7 +63,7 @@ export function PriceKeys({ house }: { house: HouseFacts }) {
             </span>
             <span className="flex flex-wrap items-end justify-between gap-x-1 text-meta">
               <KeyCap name={`F${index + 1}`} isMarked={isMarked} />
-              <span className="tabular-nums">{priceText(price?.priceMinor, house.event.currency)}</span>
+              <span className="tabular-nums">{priceText(price?.priceMinor, inventory.event.currency)}</span>
             </span>
             {price && typed && (
               <span className="-top-2 -right-1 absolute grid h-4.5 place-items-center rounded-full border border-accent-line bg-accent-soft px-1.5 font-[650] text-accent text-meta">
@@ -134,7 +134,7 @@ function priceText(priceMinor: number | undefined, currency: string): string {
 }
 
 /** How many of each price are in the basket: of the chosen ticket type, or of all seats of the event. */
-function useCounts({ house, chosen }: Choice<HouseFacts>): ReadonlyMap<string, number> {
+function useCounts({ inventory, chosen }: Choice<InventoryFacts>): ReadonlyMap<string, number> {
   const { picks, sale } = useTill()
   const basket = useCurrentBasket()
   const gathering = useDesk(state => state.gathering)
@@ -144,7 +144,7 @@ function useCounts({ house, chosen }: Choice<HouseFacts>): ReadonlyMap<string, n
   return countByPriceType(
     basket?.lines ?? [],
     [...picks, ...[gathering, ...asking].flatMap(typedTickets)],
-    ticket => ticket.eventId === house.event.eventId && (sells.by === 'zones' || ticket.ticketType === type),
+    ticket => ticket.eventId === inventory.event.eventId && (sells.by === 'zones' || ticket.ticketType === type),
   )
 }
 

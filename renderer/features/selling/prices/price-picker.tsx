@@ -1,5 +1,5 @@
 import type { TicketLine } from '#shared/orders/order'
-import { useHouse } from '../../../stores/house'
+import { useInventory } from '../../../stores/house'
 import { useTill } from '../../../till/page-till'
 import { loadedLater } from '../../../ui/loaded-later'
 import { named } from '../../../ui/text'
@@ -26,9 +26,9 @@ export function PricePicker({ seat, disabled }: { seat: TicketLine; disabled: bo
 }
 
 function usePrices({ eventId, ticketType }: TicketLine) {
-  const house = useHouse(state =>
-    state.status === 'shown' && state.eventId === eventId ? state.house : undefined,
+  const inventory = useInventory(state =>
+    state.status === 'shown' && state.eventId === eventId ? state.inventory : undefined,
   )
-  const prices = house?.ticketTypes.find(({ type }) => type === ticketType)?.prices ?? []
-  return { prices, currency: house?.event.currency ?? '' }
+  const prices = inventory?.ticketTypes.find(({ type }) => type === ticketType)?.prices ?? []
+  return { prices, currency: inventory?.event.currency ?? '' }
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { HouseArea } from '#shared/events/contract'
+import type { InventoryArea } from '#shared/events/contract'
 import { createBoard } from '../../../seat-map/occupancy/board'
 import { spoken } from '../../../seat-map/seat-words'
 import { planOf } from '../../../seat-plan/plan'
@@ -24,7 +24,7 @@ const offer = {
   whyNot: undefined as SeatFacts['offers'][number]['whyNot'],
 }
 
-function facts(more: Partial<SeatFacts> = {}, blocks?: HouseArea['blocks']): SeatFacts {
+function facts(more: Partial<SeatFacts> = {}, blocks?: InventoryArea['blocks']): SeatFacts {
   const plan = planOf([{ areaId: 'Stalls', section: stalls }], [])
   const areas = [{ ...hallArea(stalls, '.hhrsb'), holders: { 1: 'T02', 2: 'T03' } }].map(own => ({
     ...own,

@@ -35,15 +35,15 @@ it('takes the first number for a numbered row, but no sum', () => {
 it('does not take a box for the row of its letter', () => {
   const box = hallSection({ sectionId: 'box', rows: [4], at: [20, 0] })
   const rows = box.rows.map(row => ({ ...row, label: noRow }))
-  const house = planOf(
+  const inventory = planOf(
     [
       { areaId: 'stalls', section },
       { areaId: 'box', section: { ...box, name: 'Box A', rows } },
     ],
     [],
   )
-  expect(typedSeats(house, 'box a 2-3')).toEqual([[13, 14]])
-  expect(typedSeats(house, 'Box A, seat 5')).toEqual([])
+  expect(typedSeats(inventory, 'box a 2-3')).toEqual([[13, 14]])
+  expect(typedSeats(inventory, 'Box A, seat 5')).toEqual([])
 })
 
 it.each([

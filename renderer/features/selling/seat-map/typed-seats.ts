@@ -2,7 +2,7 @@ import { ruleOf } from '#shared/holds/rules'
 import { blockOf } from '../../../seat-map/occupancy/board'
 import { look } from '../../../seat-map/occupancy/looks'
 import { areaOf } from '../../../seat-plan/plan'
-import { useHouse } from '../../../stores/house'
+import { useInventory } from '../../../stores/house'
 import { named } from '../../../ui/text'
 import { canChange } from '../acts'
 import { carryOut, situationNow } from '../keys/commands'
@@ -28,7 +28,7 @@ export interface NamedSeats {
 
 /** The seats of the event on the screen that a text names. Sections where all of them are free come first. */
 export function seatsNamed(text: string): NamedSeats[] {
-  const [shown, map] = [useHouse.getState(), currentSeats()]
+  const [shown, map] = [useInventory.getState(), currentSeats()]
   if (shown.status !== 'shown' || !map) return []
   const { eventId } = shown
   const { plan, looks } = map.board

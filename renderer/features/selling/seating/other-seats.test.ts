@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest'
 import type { Event } from '#shared/events/event'
-import { planOfHouse } from '../../../seat-plan/plan'
+import { planOfInventory } from '../../../seat-plan/plan'
 import { hallArea, hallSection } from '../../../testing/hall'
 import { nextSeats, type Party, seatsBefore } from './other-seats'
 
 /** A house of one section with the given slot `states`. */
-function houseOf(rows: number[], states: string) {
+function inventoryOf(rows: number[], states: string) {
   const areas = [hallArea(hallSection({ sectionId: 'stalls', rows, at: [0, 0] }), states)]
-  const house = { event: { eventId: 'event' } as Event, areas, stages: [], ticketTypes: [] }
-  return { ...house, plan: planOfHouse(house) }
+  const inventory = { event: { eventId: 'event' } as Event, areas, stages: [], ticketTypes: [] }
+  return { ...inventory, plan: planOfInventory(inventory) }
 }
 
 const party = (slots: number[], passed: number[][] = []): Party => {
@@ -19,17 +19,17 @@ const slotsOf = (found: ReturnType<typeof nextSeats>) => found?.places.map(({ sl
 
 it('goes from one pair to the next, never to one that was given back, and begins again after the last', () => {
   // Three pairs, with an aisle of sold seats between them; the party has the first.
-  const house = houseOf([8], 'hhs..s..')
+  const inventory = inventoryOf([8], 'hhs..s..')
   const seen = new Set<string>()
   let now = party([0, 1])
   for (let step = 0; step < 2; step++) {
-    const next = nextSeats(house, now, ['A'])
+    const next = nextSeats(inventory, now, ['A'])
     expect(next?.passed).toHaveLength(step + 1)
     now = { ...now, ...next }
     seen.add(String(slotsOf(next)))
   }
   expect(seen).toEqual(new Set(['3,4', '6,7']))
-  expect(nextSeats(house, now, ['A'])?.passed).toEqual([])
+  expect(nextSeats(inventory, now, ['A'])?.passed).toEqual([])
 })
 
 it('goes back to the seats before, as long as nobody has taken one', () => {
@@ -40,11 +40,11 @@ it('goes back to the seats before, as long as nobody has taken one', () => {
       [3, 4],
     ],
   )
-  expect(slotsOf(seatsBefore(houseOf([8], '..s..shh'), now))).toEqual([3, 4])
-  expect(slotsOf(seatsBefore(houseOf([8], '..ss.shh'), now))).toEqual([0, 1])
-  expect(seatsBefore(houseOf([8], 's.ss.shh'), now)).toBeUndefined()
+  expect(slotsOf(seatsBefore(inventoryOf([8], '..s..shh'), now))).toEqual([3, 4])
+  expect(slotsOf(seatsBefore(inventoryOf([8], '..ss.shh'), now))).toEqual([0, 1])
+  expect(seatsBefore(inventoryOf([8], 's.ss.shh'), now)).toBeUndefined()
 })
 
 it('does not part a party that sits together', () => {
-  expect(nextSeats(houseOf([4, 1, 1, 1, 4], 'hhs.' + 'sss' + '.sss'), party([0, 1]), ['A'])).toBeUndefined()
+  expect(nextSeats(inventoryOf([4, 1, 1, 1, 4], 'hhs.' + 'sss' + '.sss'), party([0, 1]), ['A'])).toBeUndefined()
 })

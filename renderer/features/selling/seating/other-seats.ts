@@ -1,6 +1,6 @@
 import { isSamePlace } from '#shared/orders/order-rules'
 import { type BestGroup, bestGroups } from '#shared/selling/best-available'
-import type { PlannedHouse } from '../../../stores/house'
+import type { PlannedInventory } from '../../../stores/house'
 import type { PlaceId } from '../../../till/rules/places'
 import { seatedParts } from '../../../till/rules/seat-parts'
 
@@ -25,23 +25,23 @@ export interface OtherSeats {
  * @returns undefined if there are no other seats
  */
 export function nextSeats(
-  house: PlannedHouse,
+  inventory: PlannedInventory,
   { places, accessible, passed }: Party,
   zones: readonly string[],
 ): OtherSeats | undefined {
   const wish = { count: places.length, zones, wheelchairs: accessible, most: 1 }
-  const [best] = bestGroups(seatedParts(house, places), wish)
-  const [next] = bestGroups(seatedParts(house, [], [...places, ...passed.flat()]), wish)
+  const [best] = bestGroups(seatedParts(inventory, places), wish)
+  const [next] = bestGroups(seatedParts(inventory, [], [...places, ...passed.flat()]), wish)
   const isChoice = next !== undefined && best !== undefined && next.patches <= best.patches
-  if (isChoice) return { places: placesOf(house, next), passed: [...passed, places] }
-  const first = best ? placesOf(house, best) : places
+  if (isChoice) return { places: placesOf(inventory, next), passed: [...passed, places] }
+  const first = best ? placesOf(inventory, best) : places
   const isOther = first.some(own => !places.some(other => isSamePlace(own, other)))
   return isOther ? { places: [...first], passed: [] } : undefined
 }
 
 /** The party's most recent earlier seats that are all still free, if any. */
-export function seatsBefore(house: PlannedHouse, { passed }: Party): OtherSeats | undefined {
-  const parts = seatedParts(house, [])
+export function seatsBefore(inventory: PlannedInventory, { passed }: Party): OtherSeats | undefined {
+  const parts = seatedParts(inventory, [])
   const at = passed.findLastIndex(places =>
     places.every(own => parts.some(({ areaId, isFree }) => areaId === own.areaId && isFree(own.slot))),
   )
@@ -49,6 +49,6 @@ export function seatsBefore(house: PlannedHouse, { passed }: Party): OtherSeats 
   return places && { places: [...places], passed: passed.slice(0, at) }
 }
 
-function placesOf({ event: { eventId } }: PlannedHouse, { seats }: BestGroup): PlaceId[] {
+function placesOf({ event: { eventId } }: PlannedInventory, { seats }: BestGroup): PlaceId[] {
   return seats.map(({ areaId, seat: { slot } }) => ({ eventId, areaId, slot }))
 }

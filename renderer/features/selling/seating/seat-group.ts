@@ -2,7 +2,7 @@ import type { TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
 import type { Wanted } from '#shared/selling/contract'
 import { type Seating, seatingOf } from '#shared/selling/why-best'
-import type { PlannedHouse } from '../../../stores/house'
+import type { PlannedInventory } from '../../../stores/house'
 import { currentBasket } from '../../../till/page-till'
 import { isNumbered } from '../../../till/rules/bill'
 import { type PlaceId, placeOf } from '../../../till/rules/places'
@@ -16,21 +16,21 @@ import { finder } from './find-seats'
 
 /** Builds the group for these seats, with their current arrangement. */
 export function groupOf(
-  house: PlannedHouse,
+  inventory: PlannedInventory,
   ticketType: string,
   accessible: number,
   seats: readonly PlaceId[],
   passed: Group['passed'] = [],
 ): Group {
   const own = seats.map(placeOf)
-  const seating = seatingIn(house, own)
-  return { eventId: house.event.eventId, ticketType, accessible, places: own, passed, seating }
+  const seating = seatingIn(inventory, own)
+  return { eventId: inventory.event.eventId, ticketType, accessible, places: own, passed, seating }
 }
 
 /** The arrangement of `seats`. `own`: the customer's places, which count as free. */
-export function seatingIn(house: PlannedHouse, own: readonly PlaceId[], seats = own): Seating {
+export function seatingIn(inventory: PlannedInventory, own: readonly PlaceId[], seats = own): Seating {
   const areas = new Set(seats.map(({ areaId }) => areaId))
-  const parts = seatedParts(house, own).filter(({ areaId }) => areas.has(areaId))
+  const parts = seatedParts(inventory, own).filter(({ areaId }) => areas.has(areaId))
   return seatingOf(parts, seats)
 }
 
@@ -63,14 +63,14 @@ export function chosenByHand({
 
 /** Finds seats to add to the manually chosen ones, and counts how many are directly beside them. */
 export async function seatsBeside(
-  { house, offers }: Choice,
+  { inventory, offers }: Choice,
   { eventId, ticketType, priceTypes }: Gathering,
 ): Promise<{ wanted: Wanted[]; beside: number } | undefined> {
   const sells = offers.find(({ type }) => type.type === ticketType)?.type.sells
   const own = partyLines().filter(line => line.eventId === eventId && isNumbered(line))
   if (sells?.by !== 'zones') return undefined
   const { besideOf } = await finder()
-  const found = besideOf(seatedParts(house, []), own, { count: priceTypes.length, zones: sells.zones })
+  const found = besideOf(seatedParts(inventory, []), own, { count: priceTypes.length, zones: sells.zones })
   return (
     found && {
       beside: found.beside,

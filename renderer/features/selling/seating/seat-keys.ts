@@ -4,7 +4,7 @@ import { isSamePlace } from '#shared/orders/order-rules'
 import type { Basket, Wanted } from '#shared/selling/contract'
 import { seatAt } from '../../../seat-plan/plan'
 import type { BasketsState } from '../../../stores/baskets'
-import type { PlannedHouse } from '../../../stores/house'
+import type { PlannedInventory } from '../../../stores/house'
 import { basketShown, whenShown } from '../../../till/basket/when-shown'
 import { currentBasket, notify, places, useNotice, useTill } from '../../../till/page-till'
 import { isNumbered } from '../../../till/rules/bill'
@@ -52,9 +52,9 @@ export function enterEvent(eventId: string): void {
 }
 
 /** Requests `count` more seats at a price, together with the seats that the keys chose before. */
-export function addSeats({ house, chosen }: Choice, priceType: string, count: number, accessible = 0): void {
+export function addSeats({ inventory, chosen }: Choice, priceType: string, count: number, accessible = 0): void {
   if (!chosen) return
-  const kind = { eventId: house.event.eventId, ticketType: chosen.type.type }
+  const kind = { eventId: inventory.event.eventId, ticketType: chosen.type.type }
   const { gathering } = useDesk.getState()
   const { notice } = useNotice.getState()
   if (gathering && !sameWish(gathering, kind)) holdNow()
@@ -72,24 +72,24 @@ export function addSeats({ house, chosen }: Choice, priceType: string, count: nu
 }
 
 /** Gives one seat with a ticket of that price back, or one party; the others stay together. */
-export function takeSeatAway({ house }: Choice, priceType: string): void {
+export function takeSeatAway({ inventory }: Choice, priceType: string): void {
   const { gathering } = useDesk.getState()
   if (gathering?.priceTypes.includes(priceType)) {
-    const party = listedPrice({ ...gathering, priceType }, house.ticketTypes)?.party ?? 1
+    const party = listedPrice({ ...gathering, priceType }, inventory.ticketTypes)?.party ?? 1
     const gone = gathering.priceTypes.flatMap((own, at) => (own === priceType ? [at] : [])).slice(-party)
     const priceTypes = gathering.priceTypes.filter((_, at) => !gone.includes(at))
     useDesk.setState({ gathering: priceTypes.length > 0 ? { ...gathering, priceTypes } : undefined })
     return
   }
   holdNow()
-  queue = queue.then(() => giveBack(house, priceType))
+  queue = queue.then(() => giveBack(inventory, priceType))
 }
 
 /** Moves the whole group to the chosen zone, with the same tickets or with those of `wish`. */
-export function moveGroup({ house, chosen }: Choice, wish?: Wish): void {
+export function moveGroup({ inventory, chosen }: Choice, wish?: Wish): void {
   holdNow()
   queue = queue.then(async () => {
-    const group = groupIn(house.event.eventId)
+    const group = groupIn(inventory.event.eventId)
     const lines = groupLines(group)
     if (!chosen || (lines.length === 0 && !wish)) return
     const { type } = chosen
@@ -98,8 +98,8 @@ export function moveGroup({ house, chosen }: Choice, wish?: Wish): void {
       accessible: group?.accessible ?? 0,
     }
     await holdBest(
-      house,
-      { eventId: house.event.eventId, ticketType: type.type, priceTypes, accessible },
+      inventory,
+      { eventId: inventory.event.eventId, ticketType: type.type, priceTypes, accessible },
       lines,
     )
   })
@@ -115,7 +115,7 @@ export function otherSeats(by: 1 | -1): void {
     if (!choice || !group || sells?.by !== 'zones' || groupLines(group).length === 0) return
     const party = { ...group, places: groupLines(group).map(placeOf) }
     const { nextSeats, seatsBefore } = await finder()
-    const other = by > 0 ? nextSeats(choice.house, party, sells.zones) : seatsBefore(choice.house, party)
+    const other = by > 0 ? nextSeats(choice.inventory, party, sells.zones) : seatsBefore(choice.inventory, party)
     if (other) await holdInstead(choice, other, group.accessible)
     else await warnOfNoOther(choice, by)
   })
@@ -133,14 +133,14 @@ export function holdSeats(places: readonly PlaceId[], accessible: number): void 
 }
 
 async function holdInstead(
-  { house, offers }: Choice,
+  { inventory, offers }: Choice,
   { places: seats, passed }: Pick<Group, 'places' | 'passed'>,
   accessible: number,
 ) {
   const before = groupLines(useDesk.getState().group)
   const wanted = seats.flatMap((seat, n): Wanted[] => {
-    const index = seatAt(house.plan, seat)
-    const zone = house.plan.zones[house.plan.zone[index ?? -1] ?? -1]
+    const index = seatAt(inventory.plan, seat)
+    const zone = inventory.plan.zones[inventory.plan.zone[index ?? -1] ?? -1]
     const offer = zone === undefined ? undefined : offerForZone(offers, zone)
     if (!offer) return []
     const { priceType } = priceFor(offer.type, before[n]?.priceType)
@@ -150,7 +150,7 @@ async function holdInstead(
   if (!first) return
   await places.exchange(wanted, before, async basket => {
     await basketShown(basket)
-    chose(groupOf(house, first.ticketType, accessible, seats, passed))
+    chose(groupOf(inventory, first.ticketType, accessible, seats, passed))
   })
 }
 
@@ -177,7 +177,7 @@ function holdNow() {
   queue = queue.then(() => hold(gathering, asked)).finally(() => answered(gathering))
 }
 
-const isInFront = (eventId: string) => currentChoice()?.house.event.eventId === eventId
+const isInFront = (eventId: string) => currentChoice()?.inventory.event.eventId === eventId
 
 /** The seats of an event that the keys chose together. */
 function groupIn(eventId: string): Group | undefined {
@@ -201,7 +201,7 @@ async function hold(gathering: Gathering, asked: Choice | undefined) {
   const { eventId } = gathering
   const group = groupIn(eventId)
   const choice = isInFront(eventId) ? currentChoice() : asked
-  if (choice?.house.event.eventId !== eventId) return
+  if (choice?.inventory.event.eventId !== eventId) return
   const isShown = (basket: Basket) => basketShown(basket, () => answered(gathering))
   const byHand = gathering.accessible === 0 ? chosenByHand(gathering) : []
   const joined = byHand.length > 0 ? await seatsBeside(choice, gathering) : undefined
@@ -212,7 +212,7 @@ async function hold(gathering: Gathering, asked: Choice | undefined) {
   }
   const before = group && sameWish(group, gathering) ? groupLines(group) : []
   await holdBest(
-    choice.house,
+    choice.inventory,
     {
       ...gathering,
       priceTypes: [...before.map(line => line.priceType), ...gathering.priceTypes],
@@ -236,14 +236,14 @@ async function clicksShown(): Promise<void> {
 }
 
 async function holdBest(
-  house: PlannedHouse,
+  inventory: PlannedInventory,
   wish: Gathering,
   instead: readonly TicketLine[],
   isShown: (basket: Basket) => Promise<void> = basketShown,
 ) {
   const { eventId, ticketType, priceTypes, accessible } = wish
   const kept = (currentBasket()?.lines ?? []).filter(line => !instead.some(own => isSamePlace(own, line)))
-  const hasParty = priceTypes.some(priceType => listedPrice({ ...wish, priceType }, house.ticketTypes)?.party)
+  const hasParty = priceTypes.some(priceType => listedPrice({ ...wish, priceType }, inventory.ticketTypes)?.party)
   const want: Wanted = {
     pick: 'best',
     eventId,
@@ -255,12 +255,12 @@ async function holdBest(
   await places.exchange([want], instead, async basket => {
     await isShown(basket)
     const seats = basket.lines.filter(line => isNumbered(line) && !kept.some(own => isSamePlace(own, line)))
-    chose(groupOf(house, ticketType, accessible, seats))
+    chose(groupOf(inventory, ticketType, accessible, seats))
   })
 }
 
-async function giveBack(house: PlannedHouse, priceType: string) {
-  const { eventId } = house.event
+async function giveBack(inventory: PlannedInventory, priceType: string) {
+  const { eventId } = inventory.event
   const group = useDesk.getState().group
   const chosen = groupLines(group)
   const all = (currentBasket()?.lines ?? []).filter(line => line.eventId === eventId)
@@ -269,7 +269,7 @@ async function giveBack(house: PlannedHouse, priceType: string) {
   const hasPrice = (those: TicketLine[]) => those.some(line => line.priceType === priceType)
   const lines = [singles(chosen), singles(all), chosen].find(hasPrice) ?? all
   const seats = lines.filter(isNumbered)
-  const given = givenBack(seatingIn(house, seats).pieces, seats.length > 0 ? seats : lines, priceType)
+  const given = givenBack(seatingIn(inventory, seats).pieces, seats.length > 0 ? seats : lines, priceType)
   if (!given) return
   const { drop, becomes } = given
   const wanted = becomes && { ...placeOf(becomes.line), ticketType: becomes.line.ticketType }
@@ -284,6 +284,6 @@ async function giveBack(house: PlannedHouse, priceType: string) {
   const left = chosen.filter(line => !gone.some(own => isSamePlace(own, line)))
   if (group && left.length < chosen.length)
     useDesk.setState({
-      group: left.length > 0 ? groupOf(house, group.ticketType, group.accessible, left) : undefined,
+      group: left.length > 0 ? groupOf(inventory, group.ticketType, group.accessible, left) : undefined,
     })
 }

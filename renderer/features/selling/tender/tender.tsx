@@ -1,4 +1,4 @@
-import { useHouse } from '../../../stores/house'
+import { useInventory } from '../../../stores/house'
 import { useSelling } from '../../../stores/use-selling'
 import { addsGoods, useBasketTool } from '../../../till/basket-tool'
 import { useExchange, useTill } from '../../../till/page-till'
@@ -26,7 +26,7 @@ const fallbackCurrency = 'EUR'
 /** What is to be paid, and the ways to pay it; always at the bottom, never scrolled. */
 export function Tender({ bill }: { bill: Bill }) {
   const { itemCount } = bill
-  const houseCurrency = useHouse(state => (state.status === 'shown' ? state.house.event.currency : undefined))
+  const houseCurrency = useInventory(state => (state.status === 'shown' ? state.inventory.event.currency : undefined))
   const sale = useTill(state => state.sale)
   const isExchangeAtCard = useExchange(({ exchange }) => exchange?.stands.is === 'card')
   const isDeclined = useTender(

@@ -19,7 +19,7 @@ const someSeats = (window: Window) =>
 
 /** The seats that this terminal shows blocked. */
 function blockedSeats({ terminal }: Window): number[] {
-  const claims = terminal.replica.state.houses.get(eventId)?.areas.get(hall.areaId)?.claims
+  const claims = terminal.replica.state.inventories.get(eventId)?.areas.get(hall.areaId)?.claims
   if (!claims) return []
   return Array.from({ length: lookedAt }, (_, slot) => slot).filter(
     slot => stateOf(claims, slot) === slotState.blocked,

@@ -7,7 +7,7 @@ import type { Operation } from './operation'
 /** The event that is cancelled once half of its places are taken, which is late in a campaign. */
 const calledOff = ({ terminal }: Window) => {
   const { eventId, floor } = house.calledOff
-  const night = terminal.replica.state.houses.get(eventId)
+  const night = terminal.replica.state.inventories.get(eventId)
   const area = night?.areas.get(floor.areaId)
   return { cancellation: night?.event?.value.cancellation, area }
 }
@@ -20,7 +20,7 @@ export const houseOperations: readonly Operation[] = [
     async run({ terminal, recorder, random }) {
       const eventId = random.pick([house.eventId, house.second.eventId])
       const type = eventId === house.eventId ? random.pick([...house.hall.ticketTypes, 'floor']) : 'floor'
-      const shown = terminal.replica.state.houses.get(eventId)?.ticketTypes.get(type)?.value.prices
+      const shown = terminal.replica.state.inventories.get(eventId)?.ticketTypes.get(type)?.value.prices
       const seenMinor = shown?.find(({ priceType }) => priceType === 'adult')?.priceMinor ?? 0
       const step = { eventId, type, priceType: 'adult', seenMinor, priceMinor: random.pick(pricesMinor) }
       await recorder.attempt('edit a price', { does: 'nothing-checked' }, () =>

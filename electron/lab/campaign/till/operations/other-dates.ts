@@ -11,7 +11,7 @@ import { change } from './steps'
 const { eventId } = house.postponed
 const dayMs = 86_400_000
 
-const eventAt = ({ terminal }: Window, id: string) => terminal.replica.state.houses.get(id)?.event?.value
+const eventAt = ({ terminal }: Window, id: string) => terminal.replica.state.inventories.get(id)?.event?.value
 
 function oldTickets(window: Window, order: Order) {
   const event = eventAt(window, eventId)

@@ -43,7 +43,7 @@ export async function openPackages({ parts: { connection, replica }, importId }:
   const records = await readAll(connection, kind)
   const starts = new Map<string, string>()
   const startOf = (eventId: string) =>
-    starts.get(eventId) ?? replica.state.houses.get(eventId)?.event?.value.start ?? ''
+    starts.get(eventId) ?? replica.state.inventories.get(eventId)?.event?.value.start ?? ''
   return {
     records,
     nameOf: ({ value }: Held<StoredPackage>) => value.name,

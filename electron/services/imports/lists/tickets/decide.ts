@@ -131,7 +131,7 @@ async function verdictOn(desk: Desk, rows: Rows, given: Sold, turn: Turn, shown:
 }
 
 async function performanceOf({ replica, events }: Desk, { performance }: Sold, turn: Turn) {
-  if (typeof performance === 'string') return replica.state.houses.get(performance)?.event?.value
+  if (typeof performance === 'string') return replica.state.inventories.get(performance)?.event?.value
   const taken = await (await events()).take(performance, turn)
   await turn.writeFirst(taken)
   return taken.held?.value

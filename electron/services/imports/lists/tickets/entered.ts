@@ -44,7 +44,7 @@ export function oldScans(state: ReplicaState, order: Order, entered: readonly st
     .map(line =>
       keyspace.entry.key(
         line.eventId,
-        dayAt(state, Date.parse(state.houses.get(line.eventId)?.event?.value.start ?? line.eventStart)),
+        dayAt(state, Date.parse(state.inventories.get(line.eventId)?.event?.value.start ?? line.eventStart)),
         order.orderId,
         placeId(line),
       ),

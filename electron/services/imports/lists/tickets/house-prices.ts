@@ -15,7 +15,7 @@ function housePrices(
 ): Prices {
   if (typeof eventId !== 'string') return tickets.map(() => undefined)
   // A ticket without an area gets a seat of the first section that has one free.
-  const [firstSection = ''] = [...(state.houses.get(eventId)?.areas ?? [])].flatMap(([areaId, { area }]) =>
+  const [firstSection = ''] = [...(state.inventories.get(eventId)?.areas ?? [])].flatMap(([areaId, { area }]) =>
     area?.value.kind === 'seated' ? areaId : [],
   )
   return tickets.map(({ areaId = firstSection, slot = 0, priceName = ofRow, priceMinor }) => {

@@ -41,7 +41,7 @@ export function earlyEntries({ connection, replica, clock }: Parts) {
   /** By day and code. A door for all performances records them under any one. */
   const strays = once(async () => {
     const found = new Map<string, KeyValue>()
-    for (const { eventId, start } of [...replica.state.houses.values()].flatMap(
+    for (const { eventId, start } of [...replica.state.inventories.values()].flatMap(
       own => own.event?.value ?? [],
     )) {
       if (!isNear(start)) continue
@@ -79,7 +79,7 @@ export function earlyEntries({ connection, replica, clock }: Parts) {
     const changed = new Map<string, Passage[]>()
     const { tickets = [] } = order.elsewhere ?? {}
     for (const old of order.status === 'sold' ? tickets : []) {
-      const start = replica.state.houses.get(old.eventId)?.event?.value.start
+      const start = replica.state.inventories.get(old.eventId)?.event?.value.start
       if (old.isCancelled || !start || !isNear(start)) continue
       const day = dayAt(replica.state, Date.parse(start))
       const kv = (await strayOf(old, day)) ?? (await overruled(before, old, day))

@@ -21,7 +21,7 @@ export function createMeant({ replica, clock }: Parts) {
   }
 
   const isAhead = (eventId: string) =>
-    Date.parse(replica.state.houses.get(eventId)?.event?.value.start ?? '') > clock.now()
+    Date.parse(replica.state.inventories.get(eventId)?.event?.value.start ?? '') > clock.now()
 
   /** Those for coming performances that the file has no row for. */
   const onOtherDates = (those: readonly Known[], { eventIds }: Turn) =>

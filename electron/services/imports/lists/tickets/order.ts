@@ -147,10 +147,10 @@ export function withStepsOf({ operations, lines }: Order, order: Order): Order {
 /** @param seller stands in the name of the price, so that every report by price sets these tickets apart */
 function lineOf(state: ReplicaState, ticket: OldTicket, seller: string | undefined): TicketLine {
   const { eventId, areaId, slot, priceMinor } = ticket
-  const house = found(state.houses.get(eventId), 'event', eventId)
-  const event = found(house.event, 'event', eventId).value
+  const inventory = found(state.inventories.get(eventId), 'event', eventId)
+  const event = found(inventory.event, 'event', eventId).value
   const { area, placeLabel, kind, door, viewNote } = found(
-    placeAt(state, house, ticket),
+    placeAt(state, inventory, ticket),
     'place',
     `${areaId} ${slot}`,
   )

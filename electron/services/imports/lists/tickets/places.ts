@@ -43,9 +43,9 @@ export function openPlaces(
     if (orderId) return { state: 'planned', orderId }
     return orderId === undefined || now?.state === 'block' ? now : read(blocksBehind.get(key))
   }
-  const houseOf = (eventId: string) => replica.state.houses.get(eventId)
+  const inventoryOf = (eventId: string) => replica.state.inventories.get(eventId)
   const agencyAt = (place: Place, own = claimAt(place)) =>
-    own?.state === 'block' ? agencyOf(own, houseOf(place.eventId)?.event?.value ?? {}) : undefined
+    own?.state === 'block' ? agencyOf(own, inventoryOf(place.eventId)?.event?.value ?? {}) : undefined
   const rivals = (place: Place) => rivalsOf(replica.state, { ...place, placeLabel: '' })
 
   /** A sold ticket outweighs a hold of the house, but not another agency's quota. */
@@ -69,7 +69,7 @@ export function openPlaces(
     agency: string | undefined,
     { among, needs }: Pick<Entry<'tickets'>['tickets'][number], 'among' | 'needs'> = {},
   ): Place | undefined {
-    const house = houseOf(eventId)
+    const inventory = inventoryOf(eventId)
     const next = (name: string, end: number, fits: (slot: number) => boolean) => {
       let slot = reached.get(name) ?? 0
       while (slot < end && !fits(slot)) slot++
@@ -77,11 +77,11 @@ export function openPlaces(
       return slot < end ? slot : undefined
     }
     // In a trial, a performance that the import would make has room for all.
-    if (!house) {
+    if (!inventory) {
       const place = { eventId, areaId: wanted ?? 'any' }
       return { ...place, slot: next(eventId, Infinity, slot => !claimAt({ ...place, slot })) ?? 0 }
     }
-    const areas = [...house.areas].filter(([areaId, { area }]) =>
+    const areas = [...inventory.areas].filter(([areaId, { area }]) =>
       wanted ? areaId === wanted : area?.value.kind === 'seated',
     )
     for (const from of new Set([agency, undefined]))
@@ -93,7 +93,7 @@ export function openPlaces(
             if (among && !among.includes(at)) return false
             const [place, found] = [
               { eventId, areaId, slot: at },
-              placeAt(replica.state, house, { areaId, slot: at }),
+              placeAt(replica.state, inventory, { areaId, slot: at }),
             ]
             if (!found || holderOf(place, agency)) return false
             if (from) return agencyAt(place) === from
@@ -108,7 +108,7 @@ export function openPlaces(
 
   /** A standing place of the same area that the agency whose quota has this one has sold beyond it. */
   function soldBeyond(place: Place, isLeaving: (key: string) => boolean): Place | undefined {
-    const area = houseOf(place.eventId)?.areas.get(place.areaId)?.area?.value
+    const area = inventoryOf(place.eventId)?.areas.get(place.areaId)?.area?.value
     const agency = agencyAt(place, read(blocksBehind.get(claimKey(place))))
     if (!agency || !area || area.kind === 'seated') return undefined
     for (let slot = 0; slot < area.capacity; slot++) {
@@ -155,12 +155,12 @@ export function openPlaces(
         const value = stored.get(rival)
         guards.push(value ? { key: rival, target: 'value', is: '=', value } : absent(rival))
       }
-      const house = houseOf(line.eventId)
+      const inventory = inventoryOf(line.eventId)
       guards.push(
-        unchanged(keyspace.event.key(line.eventId), house?.event?.modRevision ?? 0),
+        unchanged(keyspace.event.key(line.eventId), inventory?.event?.modRevision ?? 0),
         unchanged(
           keyspace.area.key(line.eventId, line.areaId),
-          house?.areas.get(line.areaId)?.area?.modRevision ?? 0,
+          inventory?.areas.get(line.areaId)?.area?.modRevision ?? 0,
         ),
       )
     }

@@ -14,24 +14,24 @@ export function withPlacesAgain<Value extends Order & Stored>(
   now: Order,
   before: Value,
 ): Value | undefined {
-  const { houses } = state
+  const { inventories } = state
   const { elsewhere, lines } = before
   const regained = lines.filter(line => !now.lines.some(own => isSamePlace(own, line)))
   const isOutdated = (line: TicketLine) => {
-    const house = houses.get(line.eventId)
-    const { status, start } = house?.event?.value ?? {}
+    const inventory = inventories.get(line.eventId)
+    const { status, start } = inventory?.event?.value ?? {}
     return (
-      !house ||
+      !inventory ||
       status === 'cancelled' ||
       start !== line.eventStart ||
-      placeAt(state, house, line)?.placeLabel !== line.placeLabel
+      placeAt(state, inventory, line)?.placeLabel !== line.placeLabel
     )
   }
   if (regained.some(isOutdated)) return undefined
   const taken = regained.filter(line => places.holderOf(line, elsewhere?.agency))
   if (!elsewhere || taken.length === 0) return before
   const isSeat = ({ eventId, areaId }: Place) =>
-    houses.get(eventId)?.areas.get(areaId)?.area?.value.kind === 'seated'
+    inventories.get(eventId)?.areas.get(areaId)?.area?.value.kind === 'seated'
   if (taken.some(isSeat)) return undefined
   // The order's other tickets must not be picked for these.
   const planned = regained.filter(line => !taken.includes(line))

@@ -33,7 +33,7 @@ export function createSeating({ connection, replica }: Parts, orders: Orders, pl
     meant: readonly Known[],
     isLeft: (place: Place, n: number) => boolean,
   ): Promise<Place[] | Verdict> {
-    const house = replica.state.houses.get(eventId)
+    const inventory = replica.state.inventories.get(eventId)
     const agency = entry.agency?.name
     const found: Place[] = []
     const fresh: Place[] = []
@@ -68,8 +68,8 @@ export function createSeating({ connection, replica }: Parts, orders: Orders, pl
       if (owner?.elsewhere.tickets.some(hasCode)) verdict = await refused('code-taken', owner)
       else if (code && entry.tickets.findIndex(own => own.code === code) < n)
         verdict = await refused('code-taken')
-      else if (!place) verdict = await refused(house?.areas.size === 0 ? 'no-places' : 'full')
-      else if (house && !placeAt(replica.state, house, place)) verdict = await refused('no-places')
+      else if (!place) verdict = await refused(inventory?.areas.size === 0 ? 'no-places' : 'full')
+      else if (inventory && !placeAt(replica.state, inventory, place)) verdict = await refused('no-places')
       // The house has given one of this order's tickets that seat, or another plan.
       else if (
         holder &&

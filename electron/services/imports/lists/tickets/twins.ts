@@ -12,7 +12,7 @@ export function createTwinFinder({ replica, clock }: Parts, orders: Orders, matc
   for (const own of orders.byId.values())
     if (own.buyer && !own.elsewhere.number && !ofBuyers.get(own.buyer)?.push(own))
       ofBuyers.set(own.buyer, [own])
-  const eventOf = (eventId: string) => replica.state.houses.get(eventId)?.event?.value
+  const eventOf = (eventId: string) => replica.state.inventories.get(eventId)?.event?.value
 
   /** @returns as many tickets of that buyer, for another coming date of the show, which the file does not have for them */
   return function twinOf(entry: Sold, eventId: string, buyer: string | undefined, { part }: Turn): Match[] {

@@ -24,7 +24,7 @@ test(
     await expect(() => staff.session.signIn({ username: 'fergal', password: demoPassword.admin })).toPass()
     await staff.mail.setServer({ operationId: newId(), server: server.settings, password: account.password })
     const settings = { reach: 'computer', port: 0, servesApi: false, servesWindow: true } as const
-    const { addresses } = await staff.houseServer.set({ operationId: newId(), settings })
+    const { addresses } = await staff.venueServer.set({ operationId: newId(), settings })
     await close()
 
     const email = 'vera@example.test'

@@ -37,9 +37,9 @@ test(
     const { terminal: staff, close } = await secondLine(till, page)
     await expect(() => staff.session.signIn({ username: 'fergal', password: demoPassword.admin })).toPass()
     const settings = { reach: 'computer', port: 0, servesApi: false, servesWindow: true } as const
-    await staff.houseServer.set({ operationId: newId(), settings })
+    await staff.venueServer.set({ operationId: newId(), settings })
     const eventId = 'salt-road-2'
-    const { link = '' } = await staff.houseServer.eventLink({ eventId })
+    const { link = '' } = await staff.venueServer.eventLink({ eventId })
     const network = await networkOf(page)
     const phone = new AudiencePage(page)
     const [alert, order] = [page.getByRole('alert').first(), page.getByRole('article').first()]

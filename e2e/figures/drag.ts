@@ -9,7 +9,7 @@ import { quantile } from './statistics'
 import { scriptByFrame, traced } from './trace'
 
 /** Twenty sections of 2,500 seats. */
-const house = gridPlan({ sections: 20, rows: 50, seats: 50 })
+const venue = gridPlan({ sections: 20, rows: 50, seats: 50 })
 const movesOfDrag = 90
 const drags = 5
 /** After this time the page has drawn, checked and saved an edit. */
@@ -23,7 +23,7 @@ export async function measureDrag(say: (line: string) => void): Promise<Figure[]
   try {
     const editor = await openNewHall(till, 'Arena')
     atHandSpeed(editor.page)
-    await editor.import(house)
+    await editor.import(venue)
     // A trace marks a frame only where the page asks for one.
     await editor.page.evaluate(
       () =>

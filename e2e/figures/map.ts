@@ -5,7 +5,7 @@ import type { Inventory, InventoryChange } from '#shared/events/contract'
 import type { Section } from '#shared/halls/venue'
 import type { MapParts } from '../../renderer/testing/map-parts'
 import { launchBrowser } from '../drivers/browser-host'
-import { arenaHouse } from './arena'
+import { arenaVenue } from './arena'
 import type { Figure } from './figure'
 import { collectedHeap } from './footprint'
 import { type RecordedTerminal, startRecordedTerminal } from './recorded-terminal'
@@ -106,7 +106,7 @@ async function partsBySize(browser: Browser, ofSizes: readonly number[]) {
   for (const seats of ofSizes) {
     const parts = await page.evaluate(
       inventory => (window as unknown as { measureParts(inventory: Inventory): MapParts }).measureParts(inventory),
-      arenaHouse(seats),
+      arenaVenue(seats),
     )
     measured.push({ seats, ...parts })
   }
@@ -115,7 +115,7 @@ async function partsBySize(browser: Browser, ofSizes: readonly number[]) {
 }
 
 async function measureSize(browser: Browser, seats: number, inFull: boolean, say: (line: string) => void) {
-  const inventory = arenaHouse(seats)
+  const inventory = arenaVenue(seats)
   await using terminal = await startRecordedTerminal(inventory)
   const { page, sellableMs } = await openPage(browser, terminal)
   await goToFreeRow(page, inventory)
@@ -280,7 +280,7 @@ async function flooded(browser: Browser, page: Page, terminal: RecordedTerminal,
 /** Heap bytes per seat: compares a house of 50,000 seats with a house of 500, after garbage collection. */
 async function bytesASeat(browser: Browser): Promise<number> {
   const heapOf = async (seats: number) => {
-    await using terminal = await startRecordedTerminal(arenaHouse(seats))
+    await using terminal = await startRecordedTerminal(arenaVenue(seats))
     const { page } = await openPage(browser, terminal)
     const heap = await collectedHeap(await page.context().newCDPSession(page))
     await page.context().close()

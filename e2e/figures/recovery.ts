@@ -10,7 +10,7 @@ import { connect } from '../../electron/cluster/connection'
 import { defaultNamespace as namespace } from '../../electron/keyspace'
 import { Running } from '../../electron/terminal/running'
 import { startApp } from '../../electron/testing/app'
-import { openSmallHouse, smallHouse } from '../../electron/testing/house'
+import { openSmallVenue, smallVenue } from '../../electron/testing/house'
 import { quietLog as log } from '../../electron/testing/log'
 import { cash, standing } from '../../electron/testing/terminal'
 import type { Figure } from './figure'
@@ -28,7 +28,7 @@ export async function measureRecovery(say: (line: string) => void): Promise<Figu
     await first.ready
     const endpoints = [...(await first.endpoints)]
     const keys = running.add(connect({ endpoints, namespace, seed: 'figures', log }))
-    await openSmallHouse(keys, 4 * sales)
+    await openSmallVenue(keys, 4 * sales)
     const north: TerminalClient = createRouterClient(first.router, { context: first.openPage() })
     await north.session.setUp({ ...admin, name: 'Ines', operationId: newId() })
     const second = await startApp({ endpoints }, { namespace })
@@ -39,7 +39,7 @@ export async function measureRecovery(say: (line: string) => void): Promise<Figu
     const { backups, folder } = await stateWhen(north, state => !state.task && state.backups[0]?.found)
 
     say(`making ${sales} sales`)
-    const expectedMinor = 2 * smallHouse.floor.adultMinor
+    const expectedMinor = 2 * smallVenue.floor.adultMinor
     const sale = { wanted: standing(2), expectedMinor, payments: cash(expectedMinor) }
     const sellingAt = performance.now()
     for (let n = 0; n < sales; n++)

@@ -1,12 +1,12 @@
 import { seededRandom } from '../../electron/services/demonstration/house/random'
 import type { Fault } from './faults'
 import { drawWalk } from './habits'
-import { type HouseOptions, prepareHouse } from './house'
+import { type VenueOptions, prepareVenue } from './house'
 import { inWords, type Press } from './press'
 import { shorten } from './shorten'
 import type { Broken } from './walk'
 
-export interface EveningOptions extends HouseOptions {
+export interface EveningOptions extends VenueOptions {
   seed: number
   /** No new walk starts after this time. */
   lastsMs: number
@@ -39,7 +39,7 @@ const shortenMs = 120_000
 /** Runs walk after walk on separate tills, until the time is over or a rule is broken. */
 export async function restlessEvening(options: EveningOptions): Promise<Evening> {
   const { tills, seed, lastsMs, kills = false, only, fault, say } = options
-  const house = await prepareHouse(options)
+  const venue = await prepareVenue(options)
   const evening: Evening = { walks: 0, presses: 0, found: undefined, once: [] }
   const endsAt = performance.now() + lastsMs
   try {
@@ -50,7 +50,7 @@ export async function restlessEvening(options: EveningOptions): Promise<Evening>
         presses: drawWalk(random, { tills, length: habitsOfWalk, kills, favours: fault?.near }),
       }
       say(`${evening.walks + 1}. ${show}: ${inWords(presses)}`)
-      const broken = await house.walk(show, presses)
+      const broken = await venue.walk(show, presses)
       evening.walks++
       evening.presses += presses.length
       if (!broken) continue
@@ -58,7 +58,7 @@ export async function restlessEvening(options: EveningOptions): Promise<Evening>
       const stopsAt = performance.now() + shortenMs
       let last = broken
       const breaksAgain = async (shorter: readonly Press[]) => {
-        const again = await house.walk(show, shorter)
+        const again = await venue.walk(show, shorter)
         if (again?.rule !== broken.rule) return false
         last = again
         return true
@@ -78,6 +78,6 @@ export async function restlessEvening(options: EveningOptions): Promise<Evening>
     }
     return evening
   } finally {
-    await house.remove()
+    await venue.remove()
   }
 }

@@ -13,7 +13,7 @@ import { supervisorPin } from './habits'
 import type { Press } from './press'
 import { type Broken, type Counter, walk } from './walk'
 
-export interface HouseOptions {
+export interface VenueOptions {
   browser: Browser
   tills: 1 | 2
   /** Whether nodes die during the walks. Only then does the house need three. */
@@ -26,7 +26,7 @@ export interface HouseOptions {
  * Prepares the demonstration house so that every walk starts from the same state. Some faults show only while certain
  * seats are free, so the same keys would not reproduce them after earlier walks have sold those seats.
  */
-export async function prepareHouse({ browser, tills, kills, hostScript }: HouseOptions) {
+export async function prepareVenue({ browser, tills, kills, hostScript }: VenueOptions) {
   const start = (dataDir: string, options?: TillOptions) =>
     startBrowserTill(browser, dataDir, { hostScript, clockShiftMs: eveningShiftMs, ...options })
   const [own, other, untouched] = await Promise.all([

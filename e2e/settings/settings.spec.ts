@@ -50,9 +50,9 @@ test('an admin sets the printer up, sees a test page come out, and the house’s
   await expect(card.getByText('ready', { exact: true })).toBeVisible()
 
   await settings.open('House')
-  const house = settings.card('The house')
-  await house.getByLabel('Name', { exact: true }).fill('קול Hall 🎭')
-  await house.getByLabel('Note at the bottom of tickets and receipts').fill('See you by the water')
+  const venue = settings.card('The house')
+  await venue.getByLabel('Name', { exact: true }).fill('קול Hall 🎭')
+  await venue.getByLabel('Note at the bottom of tickets and receipts').fill('See you by the water')
   await settings.save()
   await page.getByRole('link', { name: 'Counter' }).click()
   const counter = new CounterPage(page)

@@ -15,7 +15,7 @@ import { keepPresence } from '../terminal/presence'
 import { makeKey, programAt, serveApi } from '../testing/api-house'
 import { startApp, type TestApp } from '../testing/app'
 import { fillUp } from '../testing/full-store'
-import { openSmallHouse, smallHouse } from '../testing/house'
+import { openSmallVenue, smallVenue } from '../testing/house'
 import { keptInMemory } from '../testing/kept'
 import { quietLog } from '../testing/log'
 import { admin } from '../testing/printing-till'
@@ -24,7 +24,7 @@ import { cash, newSale, seats } from '../testing/terminal'
 import { createApp } from '.'
 
 const namespace = 'ailing/'
-const seatMinor = smallHouse.hall.adultMinor
+const seatMinor = smallVenue.hall.adultMinor
 
 let node: SecuredNode
 let keys: Connection
@@ -47,7 +47,7 @@ const start = () => startApp({ endpoints: [node.endpoint] }, { namespace, dataDi
  * sold, and the journal does not record that. The till also holds seat 1.
  */
 async function leaveOpen() {
-  await openSmallHouse(keys)
+  await openSmallVenue(keys)
   const sale = newSale()
   {
     await using till = await start()
@@ -121,7 +121,7 @@ it('comes up on a full cluster, says so, and settles what its last life left as 
 })
 
 it('says why a new till cannot join a full cluster, and joins by itself once there is room', async () => {
-  await openSmallHouse(keys)
+  await openSmallVenue(keys)
   await fill()
   const app = createApp({
     dataDir,
@@ -140,7 +140,7 @@ it('says why a new till cannot join a full cluster, and joins by itself once the
 })
 
 it('tells a cashier at once that the payment met a full store, and sells that basket once there is room', async () => {
-  await openSmallHouse(keys)
+  await openSmallVenue(keys)
   await using till = await start()
   const page = till.page()
   await page.session.setUp({ ...admin, operationId: newId() })
@@ -158,12 +158,12 @@ it('tells a cashier at once that the payment met a full store, and sells that ba
 })
 
 it('tells a shop for certain that a full store has taken neither its order nor its hold', async () => {
-  await openSmallHouse(keys)
+  await openSmallVenue(keys)
   await using till = await start()
   const page = till.page()
   await page.session.setUp({ ...admin, operationId: newId() })
   const shop = programAt(await serveApi(page), await makeKey(page, 'sell'))
-  const ticket = { eventId: smallHouse.eventId, ticketType: smallHouse.floor.ticketType, priceType: 'adult' }
+  const ticket = { eventId: smallVenue.eventId, ticketType: smallVenue.floor.ticketType, priceType: 'adult' }
   const hold = (key = newId()) => shop('POST /holds', { tickets: [{ ...ticket, count: 1 }] }, key)
   const { holdId, totalMinor } = (await hold('first')).body
   await fill()
@@ -174,7 +174,7 @@ it('tells a shop for certain that a full store has taken neither its order nor i
 })
 
 it('sells again by itself on a cluster that says it is full, but has room', async () => {
-  await openSmallHouse(keys)
+  await openSmallVenue(keys)
   await using till = await start()
   const page = till.page()
   await page.session.setUp({ ...admin, operationId: newId() })

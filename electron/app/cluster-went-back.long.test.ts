@@ -8,7 +8,7 @@ import { connect } from '../cluster/connection'
 import { obtainEtcd, startLocalCluster } from '../cluster/local'
 import { defaultCacheDir } from '../data-folder'
 import { startApp } from '../testing/app'
-import { openSmallHouse } from '../testing/house'
+import { openSmallVenue } from '../testing/house'
 import { quietLog as log } from '../testing/log'
 import { cash, newSale, seats } from '../testing/terminal'
 
@@ -22,7 +22,7 @@ it('brings back what is missing when the nodes of a till that runs come back wit
   const startNodes = () => startLocalCluster({ dataDir, nodes: 1, binary, log })
   let nodes = await startNodes()
   const keys = connect({ endpoints: nodes.endpoints, namespace, seed: 'test', log })
-  await openSmallHouse(keys)
+  await openSmallVenue(keys)
   const till = await startApp(nodes, { namespace })
   try {
     const page = till.page()

@@ -9,14 +9,14 @@ import type { TerminalClient } from '#shared/contract/index'
 import { answerOf, documentedKeys } from '../cli/testing'
 import { systemClock } from '../terminal/clock'
 import { makeKey, programAt } from '../testing/api-house'
-import { apiHouse } from '../testing/api-tills'
+import { apiVenue } from '../testing/api-tills'
 import { bringToTonight } from '../testing/door'
 import { startFaultProxy } from '../testing/fault-proxy'
 import { quietLog as log } from '../testing/log'
 import { untilReportsStart } from '../testing/patience'
 import { createApp } from '.'
 
-const house = apiHouse()
+const venue = apiVenue()
 const eventId = 'recital'
 const choice = { eventId, admitsSales: false }
 let codes: string[]
@@ -30,13 +30,13 @@ async function stateAt({ door }: TerminalClient) {
 }
 
 it('lets a program with a key from the command line admit a ticket once', async () => {
-  const { api, admin, running } = house.till
-  await bringToTonight(house.keys, eventId)
+  const { api, admin, running } = venue.till
+  await bringToTonight(venue.keys, eventId)
   const where = [
     '--endpoints',
-    house.keys.endpoints.join(),
+    venue.keys.endpoints.join(),
     '--namespace',
-    house.keys.namespace,
+    venue.keys.namespace,
     '--data-dir',
     running.dataDir,
   ]
@@ -69,7 +69,7 @@ it('lets a program with a key from the command line admit a ticket once', async 
 })
 
 it('serves anybody only once a cashier has opened it, and a phone only with tonight’s code', async () => {
-  const { admin, running } = house.till
+  const { admin, running } = venue.till
   const nobody = running.page()
   await expect(nobody.door.open(choice)).rejects.toMatchObject({ code: 'NOT_SIGNED_IN' })
   await expect(nobody.door.find({ text: 'ada' })).rejects.toMatchObject({ code: 'NOT_SIGNED_IN' })
@@ -88,17 +88,17 @@ it('serves anybody only once a cashier has opened it, and a phone only with toni
 })
 
 it('opens at a till that is switched on without the network, and hands its scans in afterwards', async () => {
-  const { app, dataDir } = house.till.running
+  const { app, dataDir } = venue.till.running
   // A till first reads its list a second after its start, and keeps none before.
-  await expect.poll(() => stateAt(house.till.admin)).toMatchObject({ listAt: expect.any(String) })
+  await expect.poll(() => stateAt(venue.till.admin)).toMatchObject({ listAt: expect.any(String) })
   await app.close()
-  await using cable = await startFaultProxy(house.keys.endpoints[0] ?? '')
+  await using cable = await startFaultProxy(venue.keys.endpoints[0] ?? '')
   cable.refuse()
   async function switchedOn(work: (page: TerminalClient) => Promise<void>, clock = systemClock) {
     const cutOff = createApp({
       dataDir,
       endpoints: [cable.address],
-      namespace: house.keys.namespace,
+      namespace: venue.keys.namespace,
       clock,
       log,
       version: '0.0.0-test',
@@ -116,7 +116,7 @@ it('opens at a till that is switched on without the network, and hands its scans
   const nextNight = { ...systemClock, now: () => Date.now() + 28 * 3_600_000 }
   await switchedOn(async page => expect((await stateAt(page)).choice).toBeUndefined(), nextNight)
 
-  const { admin } = await house.start(dataDir)
+  const { admin } = await venue.start(dataDir)
   const filter = { from: '2000-01-01', until: '2100-01-01' }
   const rows = async () =>
     (await admin.reports.read([{ names: ['attendance', 'door-exceptions'], filter }]))[0]?.reports.map(

@@ -8,9 +8,9 @@ import { adultPrice, newPerformance, seatOf } from '../testing/performances'
 import { booksOf, filesUnder, step } from '../testing/restored-trade'
 import {
   missingAt,
-  type RestoringHouse,
+  type RestoringVenue,
   type RestoringTill,
-  startRestoringHouse,
+  startRestoringVenue,
   untilRecovered,
 } from '../testing/restoring-house'
 import { cash, newSale } from '../testing/terminal'
@@ -29,7 +29,7 @@ const slots = { envelope: 0, entry: 1, blank: 2, guest: 3, frontHold: 4, backHol
 const ticket = (slot: number) => ({ areaId: 's1', slot, ticketType: 'front', priceType: 'adult' })
 const rangeOf = (slot: number) => [{ areaId: 's1', first: slot, last: slot }]
 
-let house: RestoringHouse
+let venue: RestoringVenue
 let till: RestoringTill
 let page: TerminalClient
 let buyer: string
@@ -95,15 +95,15 @@ async function expectBackOnHold(...held: number[]) {
 }
 
 beforeEach(async () => {
-  house = await startRestoringHouse()
-  till = await house.start('north')
+  venue = await startRestoringVenue()
+  till = await venue.start('north')
   page = till.page
   const plan = await publishPlanAt(page, gridPlan(grid))
   await page.events.create(
-    newPerformance(eventId, { plan }, new Date(house.clock.now() + hourMs).toISOString()),
+    newPerformance(eventId, { plan }, new Date(venue.clock.now() + hourMs).toISOString()),
   )
   buyer = await newCustomer(name)
-  morning = await house.backUp()
+  morning = await venue.backUp()
 
   await sell(slots.envelope, { customerName: name })
   entered = await sell(slots.entry)
@@ -117,7 +117,7 @@ beforeEach(async () => {
   await page.packs.save({ eventId })
   await page.door.open({ eventId, admitsSales: false })
   await expect.poll(admit).toMatchObject({ result: 'admitted' })
-  await expect.poll(async () => Object.keys(await house.stored('entry:'))).toHaveLength(1)
+  await expect.poll(async () => Object.keys(await venue.stored('entry:'))).toHaveLength(1)
   await expect.poll(lists).toMatchObject({
     envelopes: Array(2).fill({ name, state: 'printed' }),
     blanks: [{ blank: 101, state: 'seated' }],
@@ -126,15 +126,15 @@ beforeEach(async () => {
     tally: { sold: 6, came: 2 },
   })
 })
-afterEach(() => house[Symbol.asyncDispose]())
+afterEach(() => venue[Symbol.asyncDispose]())
 
 it('has the whole evening again after a restore of the morning’s backup', async () => {
-  const [shown, books] = [await lists(), await booksOf(house)]
-  await house.restore(morning)
+  const [shown, books] = [await lists(), await booksOf(venue)]
+  await venue.restore(morning)
   await expect
     .poll(() => missingAt(till), untilRecovered)
     .toMatchObject({ tills: [], sales: [], conflicts: [] })
-  expect(await booksOf(house)).toEqual(books)
+  expect(await booksOf(venue)).toEqual(books)
   await expect.poll(lists).toEqual(shown)
   await expectNothingTwice()
   await expect(typeBlank()).rejects.toMatchObject({ code: 'BLANK_ENTERED' })
@@ -164,7 +164,7 @@ it('takes the evening along to a plan without the first row', async () => {
   await expectNothingTwice()
   // A hold ends with its seat.
   await expectBackOnHold(slots.backHold)
-  await expect.poll(() => house.stored('lent:')).toEqual({})
+  await expect.poll(() => venue.stored('lent:')).toEqual({})
 })
 
 it('follows a merge, and keeps the figures but no name after an erasure, even through a restore', async () => {
@@ -177,17 +177,17 @@ it('follows a merge, and keeps the figures but no name after an erasure, even th
     .poll(async () => (await page.door.find({ text: 'wal' })).parties.map(one => one.orderId))
     .toContain(entered)
   await expectNothingTwice()
-  const evening = await house.backUp()
+  const evening = await venue.backUp()
 
   // Before the start, the guest of that name might be a namesake who still needs her ticket.
-  house.moveClocks(1.5 * hourMs)
+  venue.moveClocks(1.5 * hourMs)
   await page.customerRecords.erase({ ...step(), username: buyer })
   const namings = async () =>
-    `${JSON.stringify([await house.stored(), await lists()])}${await filesUnder([till], /\.(ndjson|json|html)$/)}`.match(
+    `${JSON.stringify([await venue.stored(), await lists()])}${await filesUnder([till], /\.(ndjson|json|html)$/)}`.match(
       /.{0,80}(ahern|walsh|912 0000).{0,80}/gi,
     )
   await expect.poll(namings).toBeNull()
-  await house.restore(evening)
+  await venue.restore(evening)
   await expect.poll(namings).toBeNull()
   await expect.poll(lists).toMatchObject({ blanks, tally, wishes: [], guests: [] })
   expect(await admit()).toMatchObject({ result: 'already-in' })

@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { usualHoldRules } from '#shared/holds/rules'
-import { startDrawerHouse } from '../testing/drawer-house'
+import { startDrawerVenue } from '../testing/drawer-house'
 import { enrolOlderTill } from '../testing/older-till'
 import { openPackage } from '../testing/season-house'
 import { cash, newSale } from '../testing/terminal'
 
 it('keeps back what an older till would misread, until the house is switched on', async () => {
-  await using house = await startDrawerHouse({ isRaised: false })
-  const { manager } = await house.start()
-  await enrolOlderTill(house.keys)
+  await using venue = await startDrawerVenue({ isRaised: false })
+  const { manager } = await venue.start()
+  await enrolOlderTill(venue.keys)
   await expect.poll(async () => (await manager.system.welcome()).isSwitchedOn).toBe(false)
   const key = { keyId: newId(), name: 'Turnstile', perMinute: 60 }
   const place = { eventId: 'any', areaId: 'any', slot: 0, ticketType: 'any', priceType: 'any' }
@@ -17,7 +17,7 @@ it('keeps back what an older till would misread, until the house is switched on'
   const guests = [{ name: 'Ada', count: 1, host: '' }]
   const ids = { operationId: newId(), basketId: newId(), orderId: newId() }
   const start = '2099-01-01T20:00:00.000Z'
-  const asHouse = { tax: null, fee: null }
+  const asVenue = { tax: null, fee: null }
   for (const step of [
     () => manager.apiKeys.create({ ...key, task: 'door' }),
     () => manager.apiKeys.create({ ...key, task: 'sell', sharePercent: 25 }),
@@ -29,7 +29,7 @@ it('keeps back what an older till would misread, until the house is switched on'
     () => manager.selling.commit({ ...newSale(), payments: cash(1), collector: { customerName: 'Ada' } }),
     () => manager.cancelling.postpone({ eventId: 'any', seenStart: start, start }),
     () => manager.waiting.enter({ operationId: newId(), eventId: 'any', username: 'any', count: 1 }),
-    () => manager.settings.setCharges({ productionId: 'any', seen: asHouse, wanted: asHouse }),
+    () => manager.settings.setCharges({ productionId: 'any', seen: asVenue, wanted: asVenue }),
     () => openPackage(manager, 'spring', ['any', 'other']),
     () => manager.reports.closeMonth({ month: '2020-01' }),
   ])

@@ -1,6 +1,6 @@
 import { coded } from '#shared/languages/coded'
 import { obtainEtcd, startLocalCluster, startRestartable } from '../cluster/local'
-import { defaultCacheDir, hadHouse } from '../data-folder'
+import { defaultCacheDir, hadVenue } from '../data-folder'
 import { followKeeper } from '../keeper'
 import type { Home } from '../terminal/home'
 import type { Running } from '../terminal/running'
@@ -38,7 +38,7 @@ export async function findCluster(
   const binary = await obtainEtcd({ ...forData, onProgress: status.starting })
   const findNewer = () => obtainEtcd(forData)
   status.starting(coded.start.startingNodes())
-  const usedBefore = hadHouse(dataDir)
+  const usedBefore = hadVenue(dataDir)
   const nodes = await startRestartable(() =>
     startLocalCluster({ dataDir, nodes: count, binary, findNewer, log, usedBefore, onNode }),
   )

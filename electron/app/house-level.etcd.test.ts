@@ -9,18 +9,18 @@ import { systemClock as clock } from '../terminal/clock'
 import { readLevel, withinLevel } from '../terminal/house-level'
 import { raiseLevel } from '../terminal/raise-level'
 import { startApp } from '../testing/app'
-import { houseForEachTest } from '../testing/house-for-each-test'
+import { venueForEachTest } from '../testing/house-for-each-test'
 import { admin, sellSeats } from '../testing/printing-till'
 import { newSale, seats } from '../testing/terminal'
-import { asUpdatedHouse } from '../testing/updated-house'
+import { asUpdatedVenue } from '../testing/updated-house'
 
-const house = houseForEachTest({ audited: false })
+const venue = venueForEachTest({ audited: false })
 const { level } = keyspace.config
 const valuesOf = async (prefix: string) =>
-  (await house.keys.range(prefix, prefixEnd(prefix))).kvs.map(kv => kv.value)
+  (await venue.keys.range(prefix, prefixEnd(prefix))).kvs.map(kv => kv.value)
 const versionsOf = async (prefix: string) => (await valuesOf(prefix)).map(versionOf)
-const write = (key: string, text: string) => house.keys.txn({ compare: [], success: [put(key, text)] })
-const startTill = () => startApp(house.cluster, { namespace: house.namespace })
+const write = (key: string, text: string) => venue.keys.txn({ compare: [], success: [put(key, text)] })
+const startTill = () => startApp(venue.cluster, { namespace: venue.namespace })
 /** Writes a presence key as release 0.3.0 does. */
 const olderTillStarts = () =>
   write('presence:T09', '{"v":1,"terminalId":"T09","folder":"x","clock":"2026-12-01T19:00:00Z","beat":0}')
@@ -29,7 +29,7 @@ it('writes version 1 until the house is raised; then every till has the new one,
   await using first = await startTill()
   await using second = await startTill()
   const [one, two] = [first.page(), second.page()]
-  await asUpdatedHouse(house.keys, one, () => one.session.setUp({ ...admin, operationId: newId() }))
+  await asUpdatedVenue(venue.keys, one, () => one.session.setUp({ ...admin, operationId: newId() }))
   await two.session.signIn({ username: admin.username, password: admin.password })
   await sellSeats(two, 0)
   expect([await versionsOf('terminal:'), await versionsOf('ledger:')].flat()).toEqual([1, 1, 1, 1])
@@ -39,7 +39,7 @@ it('writes version 1 until the house is raised; then every till has the new one,
     code: 'OLDER_TILLS',
     data: { terminalIds: ['T09'] },
   })
-  await house.keys.txn({ compare: [], success: [remove('presence:T09')] })
+  await venue.keys.txn({ compare: [], success: [remove('presence:T09')] })
   await Promise.all([one.settings.raiseLevel({}), one.settings.raiseLevel({}), sellSeats(two, 1)])
 
   await sellSeats(one, 2)
@@ -47,7 +47,7 @@ it('writes version 1 until the house is raised; then every till has the new one,
   expect(await versionsOf('ledger:')).toEqual([releaseLevel, releaseLevel])
   await using _third = await startTill()
   expect(await versionsOf('terminal:')).toEqual([releaseLevel, releaseLevel, releaseLevel])
-  expect(await auditKeyspace(house.keys)).toMatchObject({ orders: 4, violations: [] })
+  expect(await auditKeyspace(venue.keys)).toMatchObject({ orders: 4, violations: [] })
 
   const sale = newSale()
   await two.selling.hold({ ...sale, wanted: seats(4) })
@@ -65,19 +65,19 @@ it('writes version 1 until the house is raised; then every till has the new one,
 it('starts a new house at this release’s level', async () => {
   await using till = await startTill()
   await till.page().session.setUp({ ...admin, operationId: newId() })
-  expect(await readLevel(house.keys)).toBe(releaseLevel)
+  expect(await readLevel(venue.keys)).toBe(releaseLevel)
 })
 
 it('does not raise the house when an older till starts between the look and the step', async () => {
-  const txn: Connection['txn'] = sent => olderTillStarts().then(() => house.keys.txn(sent))
-  const connection = { ...house.keys, txn }
+  const txn: Connection['txn'] = sent => olderTillStarts().then(() => venue.keys.txn(sent))
+  const connection = { ...venue.keys, txn }
   const book = createBook({ connection, terminalId: 'T01', clock })
   await expect(raiseLevel({ connection, book }, admin)).rejects.toMatchObject({ code: 'OLDER_TILLS' })
-  expect(await readLevel(house.keys)).toBe(1)
+  expect(await readLevel(venue.keys)).toBe(1)
 })
 
 it('sends no value above the level of the house', async () => {
-  const till = await house.start()
+  const till = await venue.start()
   const guarded = withinLevel(till.connection, till.replica)
   const txn = {
     compare: [],

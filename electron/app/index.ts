@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { accessInUse, putHouseAside } from '../data-folder'
+import { accessInUse, putVenueAside } from '../data-folder'
 import { type AppRouter, createRouter } from '../router'
 import { openPage, type Page } from '../router/page'
 import { running } from '../router/services'
@@ -123,7 +123,7 @@ export function createApp(options: AppOptions): App {
       runsNodes: () => life.runsNodes(),
       startEmpty() {
         demo = false
-        startAgain(asSaved, () => putHouseAside(dataDir, new Date()))
+        startAgain(asSaved, () => putVenueAside(dataDir, new Date()))
       },
       log,
     }),

@@ -7,7 +7,7 @@ import { isFull } from '../cluster/model'
 import { keptIn, lastTillFolder } from '../data-folder'
 import { mkdir } from '../platform/file-system'
 import { createReplica } from '../replica'
-import { chooseOwnDir, onAnotherHouse, openRecovery, type Recovery } from '../services/backups'
+import { chooseOwnDir, onAnotherVenue, openRecovery, type Recovery } from '../services/backups'
 import { answerProofs } from '../services/cluster/proof/answering'
 import { resumeIfRoom } from '../services/cluster/room'
 import type { Access } from '../services/tills/access'
@@ -101,7 +101,7 @@ export async function joinCluster(
   running.atEnd(answerProofs(own))
   await unlessAborted(replica.ready, signal)
   running.atEnd(
-    onAnotherHouse(replica, () => {
+    onAnotherVenue(replica, () => {
       // At once, and before any other listener: nothing of this house may be written into that one.
       connection.close()
       options.startAgain?.()

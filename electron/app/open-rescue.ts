@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { obtainEtcd } from '../cluster/local'
-import { defaultCacheDir, lastTillFolder, putAccessAside, putHouseAside } from '../data-folder'
+import { defaultCacheDir, lastTillFolder, putAccessAside, putVenueAside } from '../data-folder'
 import type { Keeper } from '../keeper'
 import { defaultNamespace } from '../keyspace'
 import { createRescue, type Rescue, type RescueOptions } from '../services/backups/rescue'
@@ -16,7 +16,7 @@ export function openRescue(options: AppOptions, clock: Clock, more: Partial<Resc
     defaultFolder: join(dataDir, 'backups'),
     namespace,
     lastSales: async () => lastSalesIn(join(dataDir, await lastTillFolder(dataDir), journalName)),
-    putHouseAside: () => putHouseAside(dataDir, new Date(clock.now())),
+    putVenueAside: () => putVenueAside(dataDir, new Date(clock.now())),
     binary: data => obtainEtcd({ cacheDir: defaultCacheDir(), data, log }),
     clock,
     log,

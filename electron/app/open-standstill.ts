@@ -2,7 +2,7 @@ import type { Services } from '../capabilities'
 import { keptIn } from '../data-folder'
 import type { Standstill } from '../router'
 import type { Restorer } from '../services/backups/rescue'
-import { houseOf, type Whereabouts } from '../services/computers/house'
+import { topologyOf, type Whereabouts } from '../services/computers/house'
 import { addressNear } from '../services/tills/invitations/own-addresses'
 import type { Clock } from '../terminal/clock'
 import type { Home } from '../terminal/home'
@@ -46,7 +46,7 @@ export function openStandstill(
   return {
     keeper,
     packs: async () => (await import('../services/packs')).savedPacksIn(options.dataDir),
-    house: () => houseOf(keeper()?.state().house, services()?.replica.state, whereabouts()),
+    topology: () => topologyOf(keeper()?.state().house, services()?.replica.state, whereabouts()),
     async checkManager(given) {
       check ??= import('../services/computers/managers').then(({ checkingManagers }) =>
         checkingManagers(keptIn(options.dataDir).managers, clock),

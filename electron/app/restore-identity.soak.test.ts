@@ -13,7 +13,7 @@ import { put, remove } from '../cluster/txn'
 import { lastTillFolder } from '../data-folder'
 import { eraKey, keyspace, defaultNamespace as namespace } from '../keyspace'
 import { closeWith, openShift } from '../testing/drawer-house'
-import { openSmallHouse } from '../testing/house'
+import { openSmallVenue } from '../testing/house'
 import { type LaunchedApp, launchApp } from '../testing/launched-app'
 import { quietLog as log } from '../testing/log'
 import { sellSeat, step } from '../testing/restored-trade'
@@ -45,10 +45,10 @@ async function withKeys<T>({ app }: LaunchedApp, work: (keys: Connection) => Pro
   const keys = connect({ endpoints: await app.endpoints, namespace, seed: 'test', log })
   return work(keys).finally(() => keys.close())
 }
-async function startHouse(name: string) {
+async function startVenue(name: string) {
   const till = await start(name)
   await withKeys(till, async keys => {
-    await openSmallHouse(keys)
+    await openSmallVenue(keys)
     const venue = keyspace.venue.encode({
       venueId: 'own',
       name,
@@ -97,7 +97,7 @@ async function invited(first: LaunchedApp, name: string) {
 }
 
 it('stays T02, with the later sales of both tills, when T01 dies and the house is restored on its computer', async () => {
-  const first = await startHouse('Odeon')
+  const first = await startVenue('Odeon')
   const second = await invited(first, 'second')
   await sellSeat(first, 1)
   const { name } = await backUp(first, 'house.db')
@@ -123,7 +123,7 @@ it('stays T02, with the later sales of both tills, when T01 dies and the house i
 })
 
 it('stays T02, with its sales, where it is younger than the backup and has only the journal of 0.10.0', async () => {
-  const first = await startHouse('Odeon')
+  const first = await startVenue('Odeon')
   await withKeys(first, async keys => {
     const old = { terminalId: 'T00', name: 'Old', enrolledAt: new Date().toISOString(), folder: 'old:/' }
     const { terminal, config } = keyspace
@@ -155,7 +155,7 @@ it('stays T02, with its sales, where it is younger than the backup and has only 
 })
 
 it('becomes a new till on a new computer, even with the name and path of the dead one', async () => {
-  const dead = await startHouse('Odeon')
+  const dead = await startVenue('Odeon')
   await sellSeat(dead, 1)
   const backup = await backUp(dead, 'Friday night')
   await stop(dead)
@@ -184,10 +184,10 @@ it('becomes a new till on a new computer, even with the name and path of the dea
 })
 
 it('names another house, puts nothing of this one into it, and finds the way back', async () => {
-  const other = await startHouse('Apollo')
+  const other = await startVenue('Apollo')
   const foreign = await backUp(other, 'apollo.db')
   await stop(other)
-  const first = await startHouse('Odeon')
+  const first = await startVenue('Odeon')
   const second = await start('second', await first.app.endpoints)
   await signIn(second)
   const { orderId } = await sellSeat(first, 1)

@@ -3,7 +3,7 @@ import { newId } from '#shared/base/ids'
 import type { Entry } from '#shared/imports/entries'
 import { bringInParts } from '#shared/imports/in-parts'
 import { booksOf, step } from '../testing/restored-trade'
-import { dayMs, missingAt, startRestoringHouse, untilRecovered } from '../testing/restoring-house'
+import { dayMs, missingAt, startRestoringVenue, untilRecovered } from '../testing/restoring-house'
 import { datesOf, holdSingle, openDates, openPackage } from '../testing/season-house'
 import { cash } from '../testing/terminal'
 
@@ -24,11 +24,11 @@ const entries = [0, 1].map(
 )
 
 it('has imported orders, season tickets, renewals and donations again after a restore of an earlier backup', async () => {
-  await using house = await startRestoringHouse()
-  await openDates(house.keys, [...old, ...next])
-  const till = await house.start('north')
+  await using venue = await startRestoringVenue()
+  await openDates(venue.keys, [...old, ...next])
+  const till = await venue.start('north')
   const { page } = till
-  const morning = await house.backUp()
+  const morning = await venue.backUp()
 
   const imported = () =>
     bringInParts(
@@ -51,16 +51,16 @@ it('has imported orders, season tickets, renewals and donations again after a re
   await last.sell(last.wishOf(8), { buyer, isOnCard: true })
   await openPackage(page, 'next', next, { follows: 'old' })
   const renew = () =>
-    page.seasons.renew({ packageId: 'next', until: new Date(house.clock.now() + dayMs).toISOString() })
+    page.seasons.renew({ packageId: 'next', until: new Date(venue.clock.now() + dayMs).toISOString() })
   await renew()
   const goods = [{ kind: 'donation' as const, priceMinor: 5_00 }]
   await page.selling.commit({ ...(await holdSingle(page, 'old-2', 0)), goods, payments: cash(35_00) })
   // The refund's e-mail is queued by a duty, before the restore or after it.
   const withoutMail = async () =>
-    Object.entries(await booksOf(house)).filter(([key]) => !/^(mail:|outbox:|config:outbox$)/.test(key))
+    Object.entries(await booksOf(venue)).filter(([key]) => !/^(mail:|outbox:|config:outbox$)/.test(key))
   const books = await withoutMail()
 
-  await house.restore(morning)
+  await venue.restore(morning)
   await expect
     .poll(() => missingAt(till), untilRecovered)
     .toMatchObject({ tills: [], sales: [], conflicts: [] })

@@ -1,5 +1,5 @@
 import { resizeCluster } from '../cluster/local'
-import { followKeeper, foundHouse, type Joined, type Keeper } from '../keeper'
+import { followKeeper, foundVenue, type Joined, type Keeper } from '../keeper'
 import type { Access } from '../services/tills/access'
 import type { Terminal } from '../terminal/capability'
 import { instantOf } from '../terminal/clock'
@@ -15,7 +15,7 @@ type Options = AppOptions & { cluster: FoundCluster; access: Access; signal: Abo
 const sellsWithinMs = 30_000
 
 export async function untilSelling(keeper: Keeper, signal: AbortSignal): Promise<void> {
-  for await (const { house } of statesOf(keeper, signal)) if (house.canSell) return
+  for await (const { house: topology } of statesOf(keeper, signal)) if (topology.canSell) return
 }
 
 /** Keeps the till's endpoints those of the voters, with the leader's first. */
@@ -41,7 +41,7 @@ export async function moveIn(joined: Joined, options: Options, running: Running)
 }
 
 /** Shrinks this computer's nodes to one, and hands that to a keeper. @throws Refusal `CLUSTER_BUSY` */
-export async function shareHouse(username: string, terminal: Terminal, options: Options): Promise<Keeper> {
+export async function shareVenue(username: string, terminal: Terminal, options: Options): Promise<Keeper> {
   const { connection, replica, terminalId, clock, running } = terminal
   const { nodes } = options.cluster
   if (!nodes) throw new Error('Only the computer that runs the nodes can share them.')
@@ -52,7 +52,7 @@ export async function shareHouse(username: string, terminal: Terminal, options: 
     // Without one more write, the node that is left would not know after its restart that it is alone.
     await connection.confirm()
     const till = { till: terminalId, name: replica.state.terminals.get(terminalId)?.name }
-    return await moveIn(await foundHouse(options.dataDir, connection.namespace, till), options, running)
+    return await moveIn(await foundVenue(options.dataDir, connection.namespace, till), options, running)
   } finally {
     await endTurn().catch(() => {})
   }

@@ -11,7 +11,7 @@ import { statesOf } from '../terminal/states'
 import { joinCluster, type TerminalOptions } from './join-cluster'
 import type { KeptOutposts } from './keep-outposts'
 import { openSites } from './open-sites'
-import { moveIn, shareHouse } from './shared-home'
+import { moveIn, shareVenue } from './shared-home'
 
 /** Starts the counter with all capabilities, and adds the parts that it starts to `running`. */
 export async function startTerminal(
@@ -30,7 +30,7 @@ export async function startTerminal(
     dataDir,
     version,
     home,
-    share: by => shareHouse(by, terminal, options),
+    share: by => shareVenue(by, terminal, options),
     stepDown: code => access.rejoin(code).then(startAgain),
     isInFoyer: options.isWindow ?? false,
     health,

@@ -5,7 +5,7 @@ import { Etcd3 } from 'etcd3'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { connect } from '../cluster/connection'
-import { openSmallHouse, smallHouse } from '../testing/house'
+import { openSmallVenue, smallVenue } from '../testing/house'
 import { launchApp } from '../testing/launched-app'
 import { quietLog } from '../testing/log'
 import { cash, newSale, seats } from '../testing/terminal'
@@ -21,9 +21,9 @@ it('reaches its cluster itself, whatever web proxy the computer has: to sell, re
   await using till = await launchApp(dataDir, undefined, 3)
   const { page, app } = till
   const endpoints = [...(await app.endpoints)]
-  const house = connect({ endpoints, namespace: 'ticketcd/', seed: 'test', log: quietLog })
-  await openSmallHouse(house)
-  house.close()
+  const venue = connect({ endpoints, namespace: 'ticketcd/', seed: 'test', log: quietLog })
+  await openSmallVenue(venue)
+  venue.close()
   await page.session.setUp({
     operationId: newId(),
     name: 'Ines',
@@ -32,7 +32,7 @@ it('reaches its cluster itself, whatever web proxy the computer has: to sell, re
   })
   const sale = newSale()
   await page.selling.hold({ ...sale, wanted: seats(1) })
-  await page.selling.commit({ ...sale, payments: cash(smallHouse.hall.adultMinor) })
+  await page.selling.commit({ ...sale, payments: cash(smallVenue.hall.adultMinor) })
 
   const { nodes } = await page.access.test({ access: { endpoints, namespace: 'ticketcd/' } })
   expect(nodes.map(({ problem }) => problem)).toEqual(endpoints.map(() => undefined))

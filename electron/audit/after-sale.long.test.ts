@@ -6,16 +6,16 @@ import { claimKey, keyspace } from '../keyspace'
 import { holdSeats, sellSeats } from '../testing/buying'
 import type { TestCluster } from '../testing/cluster'
 import type { FaultProxy } from '../testing/fault-proxy'
-import { smallHouse } from '../testing/house'
-import { houseForEachTest } from '../testing/house-for-each-test'
+import { smallVenue } from '../testing/house'
+import { venueForEachTest } from '../testing/house-for-each-test'
 import { codeOf } from '../testing/refused'
 import { storedIn } from '../testing/stored-in'
 import { cash, type TestTerminal } from '../testing/terminal'
 
-const { eventId, hall } = smallHouse
+const { eventId, hall } = smallVenue
 
-const house = houseForEachTest()
-const { stateOf, openGift, giftBalance } = storedIn(house)
+const venue = venueForEachTest()
+const { stateOf, openGift, giftBalance } = storedIn(venue)
 let proxy: FaultProxy
 /** Behind the proxy. */
 let north: TestTerminal
@@ -24,15 +24,15 @@ let beforeNext: (() => void) | undefined
 let south: TestTerminal
 
 beforeEach(async () => {
-  proxy = await house.proxy()
+  proxy = await venue.proxy()
   beforeNext = undefined
-  north = await house.start('T01', { connection: watched, endpoints: [proxy.address] })
-  south = await house.start('T02')
+  north = await venue.start('T01', { connection: watched, endpoints: [proxy.address] })
+  south = await venue.start('T02')
 })
 
 /** A connection that calls `beforeNext` before it sends a transaction. */
 const watched: TestCluster['connection'] = (...wanted) => {
-  const connection = house.cluster.connection(...wanted)
+  const connection = venue.cluster.connection(...wanted)
   return {
     ...connection,
     txn(txn, options) {
@@ -106,7 +106,7 @@ describe('a refund', () => {
     await expect(north.selling.refund(north.seller, refund)).rejects.toMatchObject({
       kind: 'outcome-unknown',
     })
-    const fresh = await house.start('T01', { dataDir: north.dataDir })
+    const fresh = await venue.start('T01', { dataDir: north.dataDir })
     // The terminal's start fences off the step that was left open.
     expect(await fresh.selling.settleStep(step)).toBeUndefined()
     await proxy.resume()
@@ -134,7 +134,7 @@ describe('a void', () => {
 
 it('is refused, or takes a yes, when the time that the house gives for it is over', async () => {
   const text = keyspace.config.selling.encode({ holdTtlMs: 600_000, voidWithinMs: 0, correctWithinMs: 0 })
-  const { revision } = await house.keys.txn({
+  const { revision } = await venue.keys.txn({
     compare: [],
     success: [put(keyspace.config.selling.key(), text)],
   })
@@ -200,7 +200,7 @@ it('swaps the places of two orders, and each keeps what it paid', async () => {
     with: { orderId: second.orderId, place: place(5) },
   })
   const ownerOf = async (slot: number) => {
-    const kv = await house.keys.get(claimKey(place(slot)))
+    const kv = await venue.keys.get(claimKey(place(slot)))
     const claim = kv && keyspace.claim.read(kv)
     return claim?.state === 'sale' ? claim.orderId : undefined
   }

@@ -5,7 +5,7 @@ import { answerProofs } from '../services/cluster/proof/answering'
 import { systemClock } from '../terminal/clock'
 import { keepPresence } from '../terminal/presence'
 import { startFaultProxy } from '../testing/fault-proxy'
-import { openSmallHouse, smallHouse } from '../testing/house'
+import { openSmallVenue, smallVenue } from '../testing/house'
 import { keptInMemory } from '../testing/kept'
 import { quietLog as log } from '../testing/log'
 import { cash, newSale, seats, startTerminal, type TestTerminal } from '../testing/terminal'
@@ -35,7 +35,7 @@ it('names the terminal that shows something else than the cluster has, and the o
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
   const connection = cluster.connection(namespace)
-  await openSmallHouse(connection)
+  await openSmallVenue(connection)
   await using line = await startFaultProxy(cluster.endpoints[0] ?? '')
   await using north = await startTerminal(cluster, { namespace, id: 'T01' })
   await using south = await startTerminal(cluster, { namespace, id: 'T02' })
@@ -57,7 +57,7 @@ it('names the terminal that shows something else than the cluster has, and the o
   })
 
   line.stall('requests', 'answers')
-  const hall = south.replica.state.inventories.get(smallHouse.eventId)?.areas.get(smallHouse.hall.areaId)
+  const hall = south.replica.state.inventories.get(smallVenue.eventId)?.areas.get(smallVenue.hall.areaId)
   if (!hall) throw new Error('there is no hall')
   setSlot(hall.claims, 4, slotState.free)
   expect(await look()).toEqual({

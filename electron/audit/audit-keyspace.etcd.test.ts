@@ -19,7 +19,7 @@ import { type Corruption, seatKey } from '../testing/corruptions/corruption'
 import { type DrawerBusiness, openDrawerBusiness } from '../testing/corruptions/drawer-business'
 import { harmless } from '../testing/corruptions/harmless'
 import { publishPlan } from '../testing/halls'
-import { openSmallHouse, smallHouse } from '../testing/house'
+import { openSmallVenue, smallVenue } from '../testing/house'
 import { quietLog as log } from '../testing/log'
 import { cash, newSale, standing, startTerminal } from '../testing/terminal'
 import { workerCluster } from '../testing/worker-cluster'
@@ -63,7 +63,7 @@ describe('what an audit finds nothing wrong with', () => {
     const cluster = await workerCluster()
     const namespace = cluster.freshNamespace()
     const connection = cluster.connection(namespace)
-    await openSmallHouse(connection)
+    await openSmallVenue(connection)
     await using north = await startTerminal(cluster, { namespace, id: 'T01' })
     await using south = await startTerminal(cluster, { namespace, id: 'T02' })
     let selling = true
@@ -72,7 +72,7 @@ describe('what an audit finds nothing wrong with', () => {
         const held = newSale()
         await selling.hold(seller, { ...held, wanted: standing(2) })
         if (sale % 3 === 0) await selling.release(held.basketId)
-        else await selling.commit(seller, { ...held, payments: cash(2 * smallHouse.floor.adultMinor) })
+        else await selling.commit(seller, { ...held, payments: cash(2 * smallVenue.floor.adultMinor) })
       }
     }
     const sold = Promise.all([sell(north), sell(south)]).finally(() => {
@@ -103,10 +103,10 @@ describe('what an audit finds nothing wrong with', () => {
     const cluster = await workerCluster()
     const namespace = cluster.freshNamespace()
     const connection = cluster.connection(namespace)
-    await openSmallHouse(connection)
+    await openSmallVenue(connection)
     await using till = await startTerminal(cluster, { namespace })
     await publishPlan(till.halls, gridPlan({ rows: 1, seats: 3, change: () => ({ heldFor: 'press' }) }))
-    const { eventId } = smallHouse
+    const { eventId } = smallVenue
     const section = [...till.replica.state.sections.values()].find(({ value }) => value.areaId)?.value
     assert(section)
     const area = put(keyspace.area.key(eventId, 's1'), keyspace.area.encode(seatedArea(eventId, section)))

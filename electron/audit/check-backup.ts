@@ -6,7 +6,7 @@ import type { Connection } from '../cluster/model'
 import { keyspace } from '../keyspace'
 import type { Log } from '../logging/log'
 import { type AuditPace, type AuditResult, auditKeyspace } from './audit-keyspace'
-import { type HouseInBackup, readHouseInBackup } from './house-marks'
+import { type VenueInBackup, readVenueInBackup } from './house-marks'
 
 /** What is needed to try a backup out. */
 export interface BackupToCheck {
@@ -19,7 +19,7 @@ export interface BackupToCheck {
   isNew?: boolean
 }
 
-type Checked = AuditResult & { house: HouseInBackup }
+type Checked = AuditResult & { house: VenueInBackup }
 
 /**
  * Restores a backup into a temporary cluster and audits it. The result's `revision` is the backup's revision.
@@ -33,7 +33,7 @@ export async function checkBackup(
   const check = async (copy: Connection): Promise<Checked> => ({
     ...(await auditKeyspace(copy, pace)),
     leftOpen: undefined,
-    house: await readHouseInBackup(copy),
+    house: await readVenueInBackup(copy),
   })
   const options = { ...how, log }
   const first = await withRestored<Checked | number>(path, options, async copy =>

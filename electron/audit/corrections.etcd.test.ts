@@ -5,17 +5,17 @@ import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { put } from '../cluster/txn'
 import { keyspace } from '../keyspace'
-import { smallHouse } from '../testing/house'
-import { houseForEachTest } from '../testing/house-for-each-test'
+import { smallVenue } from '../testing/house'
+import { venueForEachTest } from '../testing/house-for-each-test'
 import { cash, newSale, seats, type TestTerminal } from '../testing/terminal'
 
-const { eventId, hall } = smallHouse
+const { eventId, hall } = smallVenue
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 let till: TestTerminal
 
 beforeEach(async () => {
-  till = await house.start()
+  till = await venue.start()
 })
 
 const place = (slot: number) => ({ eventId, areaId: hall.areaId, slot })
@@ -60,7 +60,7 @@ describe('what was handed over in cash', () => {
     expect(after.totalMinor).toBe(order.totalMinor)
     const step = after.steps?.at(-1)
     expect(step).toMatchObject({ action: 'tendered-corrected', by: till.seller.username })
-    const { kvs } = await house.keys.range(keyspace.audit.prefix('T01'), 'audit:T01;')
+    const { kvs } = await venue.keys.range(keyspace.audit.prefix('T01'), 'audit:T01;')
     const last = kvs.at(-1)
     expect(last && keyspace.audit.read(last).detail).toMatchObject({
       fromMinor: 100_00,
@@ -86,7 +86,7 @@ describe('what was handed over in cash', () => {
     expect(await codeOf(correction(order, 50_00))).toBe('NOT_FOUND')
 
     const text = keyspace.config.selling.encode({ holdTtlMs: 600_000, voidWithinMs: 0, correctWithinMs: 0 })
-    const { revision } = await house.keys.txn({
+    const { revision } = await venue.keys.txn({
       compare: [],
       success: [put(keyspace.config.selling.key(), text)],
     })

@@ -2,18 +2,18 @@ import { expect, it } from 'vitest'
 import { put } from '../cluster/txn'
 import { keyspace } from '../keyspace'
 import { auditPart, chainHash } from '../keyspace/audit-chain'
-import { smallHouse } from '../testing/house'
-import { houseForEachTest } from '../testing/house-for-each-test'
+import { smallVenue } from '../testing/house'
+import { venueForEachTest } from '../testing/house-for-each-test'
 import { cash, newSale, seats, type TestTerminal } from '../testing/terminal'
 import { auditKeyspace } from './audit-keyspace'
 
-const house = houseForEachTest({ audited: false })
-const brokenRules = async () => new Set((await auditKeyspace(house.keys)).violations.map(({ rule }) => rule))
+const venue = venueForEachTest({ audited: false })
+const brokenRules = async () => new Set((await auditKeyspace(venue.keys)).violations.map(({ rule }) => rule))
 
 async function sell({ selling, seller }: TestTerminal, slot: number) {
   const sale = newSale()
   await selling.hold(seller, { ...sale, wanted: seats(slot) })
-  await selling.commit(seller, { ...sale, payments: cash(smallHouse.hall.adultMinor) })
+  await selling.commit(seller, { ...sale, payments: cash(smallVenue.hall.adultMinor) })
 }
 
 /** Sells as the first builds did, whose audit records had no numbers. */
@@ -37,7 +37,7 @@ async function sellWithoutNumbers(till: TestTerminal, slot: number) {
 }
 
 it('holds a rule for each till from the revision at which that till first wrote its evidence', async () => {
-  const [updated, older] = [await house.start('T01'), await house.start('T02')]
+  const [updated, older] = [await venue.start('T01'), await venue.start('T02')]
   await sellWithoutNumbers(updated, 0)
   await sellWithoutNumbers(updated, 1)
   await sell(updated, 2)

@@ -5,8 +5,8 @@ import { put } from '../cluster/txn'
 import { keyspace } from '../keyspace'
 import { systemClock } from '../terminal/clock'
 import type { TestCluster } from '../testing/cluster'
-import { smallHouse } from '../testing/house'
-import { houseForEachTest } from '../testing/house-for-each-test'
+import { smallVenue } from '../testing/house'
+import { venueForEachTest } from '../testing/house-for-each-test'
 import { newSale, seats, type TestTerminal } from '../testing/terminal'
 import { auditKeyspace } from './audit-keyspace'
 
@@ -15,10 +15,10 @@ import { auditKeyspace } from './audit-keyspace'
  * final answer, and no sequence of messages debits or credits it twice.
  */
 
-const { hall } = smallHouse
+const { hall } = smallVenue
 const giftMinor = 10_00
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 let till: TestTerminal
 /** How many of the next transactions are applied but not answered. `aheadMs` advances the clock to prevent retries. */
 let unanswered: number
@@ -29,17 +29,17 @@ let beforeNext: (() => Promise<void>) | undefined
 
 beforeEach(async () => {
   const text = keyspace.gift.encode({ balanceMinor: giftMinor, issuedMinor: giftMinor, currency: 'EUR' })
-  await house.keys.txn({ compare: [], success: [put(keyspace.gift.key('G1'), text)] })
+  await venue.keys.txn({ compare: [], success: [put(keyspace.gift.key('G1'), text)] })
   unanswered = 0
   patient = true
   aheadMs = 0
   beforeNext = undefined
   const clock = { ...systemClock, monotonic: () => systemClock.monotonic() + aheadMs }
-  till = await house.start('T01', { connection: behindTheLine, clock })
+  till = await venue.start('T01', { connection: behindTheLine, clock })
 })
 
 const behindTheLine: TestCluster['connection'] = (...wanted) => {
-  const connection = house.cluster.connection(...wanted)
+  const connection = venue.cluster.connection(...wanted)
   return {
     ...connection,
     async txn(...call) {
@@ -56,7 +56,7 @@ const behindTheLine: TestCluster['connection'] = (...wanted) => {
 }
 
 const balance = async () => {
-  const kv = await house.keys.get(keyspace.gift.key('G1'))
+  const kv = await venue.keys.get(keyspace.gift.key('G1'))
   return kv && keyspace.gift.read(kv).balanceMinor
 }
 
@@ -86,7 +86,7 @@ const stepOn = ({ orderId }: { orderId: string }) => ({
 it('is taken when the payment begins, so that nobody spends it while the device is asked', async () => {
   await begun()
   expect(await balance()).toBe(0)
-  expect((await auditKeyspace(house.keys)).violations).toEqual([])
+  expect((await auditKeyspace(venue.keys)).violations).toEqual([])
   const second = await held(1)
   await expect(till.selling.beginPayment(till.seller, second)).rejects.toMatchObject({
     code: 'GIFT_TOO_LOW',
@@ -150,7 +150,7 @@ it('looks again at a card that somebody else moves between the reading and the w
   // Somebody tops up the gift card at this very moment.
   const text = keyspace.gift.encode({ balanceMinor: 5_00, issuedMinor: giftMinor + 5_00, currency: 'EUR' })
   beforeNext = async () => {
-    await house.keys.txn({ compare: [], success: [put(keyspace.gift.key('G1'), text)] })
+    await venue.keys.txn({ compare: [], success: [put(keyspace.gift.key('G1'), text)] })
   }
   await till.selling.settlePayment(till.seller, { ...step, by: 'device', outcome: 'not-charged' })
   expect(await balance()).toBe(giftMinor + 5_00)

@@ -9,12 +9,12 @@ import { keyspaceRules } from './rules'
 
 /** Works in steps, and lets `meanwhile` write before each. @returns for each step, whether the work rested after it */
 async function rests(meanwhile: string, way: Partial<typeof usualWay>): Promise<boolean[]> {
-  const house = (await workerCluster()).connection()
-  const range = vi.fn(house.range)
+  const venue = (await workerCluster()).connection()
+  const range = vi.fn(venue.range)
   const giveWay = givingWay({ range }, { ...usualWay, afterMs: 0, ...way })
   const rested: boolean[] = []
   for (let step = 0; step < 4; step++) {
-    await house.txn({ compare: [], success: [put(meanwhile, String(step))] })
+    await venue.txn({ compare: [], success: [put(meanwhile, String(step))] })
     await pause(5)
     const given = giveWay()
     const atOnce = new Promise(resolve => process.nextTick(resolve))

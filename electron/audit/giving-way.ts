@@ -19,7 +19,7 @@ export const usualWay = {
  * Lets long work rest while the house sells. A low priority is not enough: the work shares caches and memory with the till, and
  * the node that serves it has the usual priority.
  */
-export function givingWay(house: Pick<Connection, 'range'>, way = usualWay): GiveWay {
+export function givingWay(venue: Pick<Connection, 'range'>, way = usualWay): GiveWay {
   const prefix = keyspace.ledger.prefix()
   const startedAt = performance.now()
   let stepBeganAt = startedAt
@@ -28,7 +28,7 @@ export function givingWay(house: Pick<Connection, 'range'>, way = usualWay): Giv
   let seen: number | undefined
 
   async function look(): Promise<void> {
-    const { kvs } = await house.range(prefix, prefixEnd(prefix), { keysOnly: true })
+    const { kvs } = await venue.range(prefix, prefixEnd(prefix), { keysOnly: true })
     const newest = Math.max(0, ...kvs.map(({ modRevision }) => modRevision))
     if (newest > (seen ?? newest)) soldAt = performance.now()
     seen = Math.max(seen ?? 0, newest)

@@ -6,7 +6,7 @@ import { auditPart } from '../keyspace/audit-chain'
 const { era, terminal, event, ledger, audit, venue, config } = keyspace
 
 /** What tells one house from another, in a cluster or in a backup. */
-export interface HouseMarks {
+export interface VenueMarks {
   /** Absent below level 5. */
   houseId?: string | undefined
   tills: StoredTerminal[]
@@ -14,7 +14,7 @@ export interface HouseMarks {
 }
 
 /** Whose backup it is, and how far it goes. */
-export interface HouseInBackup extends HouseMarks {
+export interface VenueInBackup extends VenueMarks {
   name?: string | undefined
   /** The time of its last audit record. */
   lastAt?: string | undefined
@@ -22,7 +22,7 @@ export interface HouseInBackup extends HouseMarks {
 }
 
 /** A house whose tills were enrolled at other moments is another one. Without any till, it could be either. */
-export function isAnotherHouse(one: Omit<HouseMarks, 'eventIds'>, other: typeof one): boolean {
+export function isAnotherVenue(one: Omit<VenueMarks, 'eventIds'>, other: typeof one): boolean {
   if (one.houseId !== undefined && one.houseId === other.houseId) return false
   const isShared = ({ terminalId, enrolledAt }: StoredTerminal) =>
     other.tills.some(till => till.terminalId === terminalId && till.enrolledAt === enrolledAt)
@@ -35,7 +35,7 @@ function readable<Value>(kind: { decode(text: string): Decoded<Value> }, kv?: { 
   return decoded?.ok ? decoded.value : undefined
 }
 
-export async function readHouseMarks(connection: Connection): Promise<HouseMarks> {
+export async function readVenueMarks(connection: Connection): Promise<VenueMarks> {
   const [ofEra, tills, events] = await Promise.all([
     connection.get(eraKey),
     allUnder(connection, terminal.prefix()),
@@ -48,8 +48,8 @@ export async function readHouseMarks(connection: Connection): Promise<HouseMarks
   }
 }
 
-export async function readLedgers(connection: Connection): Promise<HouseInBackup['ledgers']> {
-  const ledgers: HouseInBackup['ledgers'] = {}
+export async function readLedgers(connection: Connection): Promise<VenueInBackup['ledgers']> {
+  const ledgers: VenueInBackup['ledgers'] = {}
   for (const kv of await allUnder(connection, ledger.prefix())) {
     const [terminalId] = ledger.parts(kv.key) ?? []
     const { lastAudit = 0, lastOrder = 0 } = readable(ledger, kv) ?? {}
@@ -58,7 +58,7 @@ export async function readLedgers(connection: Connection): Promise<HouseInBackup
   return ledgers
 }
 
-export async function readHouseInBackup(copy: Connection): Promise<HouseInBackup> {
+export async function readVenueInBackup(copy: Connection): Promise<VenueInBackup> {
   const ledgers = await readLedgers(copy)
   const lastRecords = await Promise.all(
     Object.entries(ledgers).map(([till, { lastAudit }]) => copy.get(audit.key(till, auditPart(lastAudit)))),
@@ -71,5 +71,5 @@ export async function readHouseInBackup(copy: Connection): Promise<HouseInBackup
   const venues = await allUnder(copy, venue.prefix())
   const own = venues.find(({ key }) => chosen && key === venue.key(chosen.venueId)) ?? venues[0]
   const name = readable(venue, own)?.name
-  return { ...(await readHouseMarks(copy)), name, lastAt: times.sort().at(-1), ledgers }
+  return { ...(await readVenueMarks(copy)), name, lastAt: times.sort().at(-1), ledgers }
 }

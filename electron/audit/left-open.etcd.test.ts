@@ -10,7 +10,7 @@ import { createLostSales } from '../services/backups/lost-sales'
 import { listLost, lostOrder } from '../services/selling'
 import { systemClock } from '../terminal/clock'
 import { forgetfulFromNow } from '../testing/forgetting'
-import { openSmallHouse } from '../testing/house'
+import { openSmallVenue } from '../testing/house'
 import { closeShift, openShift } from '../testing/shifts'
 import { cash, seats, startTerminal } from '../testing/terminal'
 import { workerCluster } from '../testing/worker-cluster'
@@ -19,7 +19,7 @@ import { auditKeyspace } from './audit-keyspace'
 it('names what is undecided, a skipped Z number, and cash whose shift does not exist', async () => {
   const cluster = await workerCluster()
   const keys = cluster.connection(cluster.freshNamespace())
-  await openSmallHouse(keys)
+  await openSmallVenue(keys)
   const dataDir = await mkdtemp(join(tmpdir(), 'box-office-left-open-'))
   onTestFinished(() => rm(dataDir, { recursive: true, force: true }))
   const start = () => startTerminal(cluster, { namespace: keys.namespace, dataDir })

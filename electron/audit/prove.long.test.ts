@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { put } from '../cluster/txn'
 import { startCluster, type TestCluster } from '../testing/cluster'
 import { fillUp } from '../testing/full-store'
-import { openSmallHouse } from '../testing/house'
+import { openSmallVenue } from '../testing/house'
 import { quietLog as log } from '../testing/log'
 import { prove } from './prove'
 
@@ -16,14 +16,14 @@ it.each(['follower', 'leader'])(
   'proves the books while one node hangs, a %s and the one that is asked first',
   async role => {
     const namespace = cluster.freshNamespace()
-    const house = cluster.connection(namespace)
-    await openSmallHouse(house)
+    const venue = cluster.connection(namespace)
+    await openSmallVenue(venue)
     // A fresh connection, as each proof has.
     const connection = cluster.connection(namespace)
     const [first] = connection.endpoints
-    const members = await house.members()
+    const members = await venue.members()
     const wanted = members.find(({ endpoint }) => (endpoint === first) === (role === 'leader'))
-    if (wanted?.answers && !wanted.leader) await house.care.moveLeader(wanted.memberId ?? '')
+    if (wanted?.answers && !wanted.leader) await venue.care.moveLeader(wanted.memberId ?? '')
     const hanging = cluster.nodes.find(({ endpoint }) => endpoint === first)
     hanging?.signal('SIGSTOP')
     try {
@@ -37,26 +37,26 @@ it.each(['follower', 'leader'])(
 )
 
 it('audits a full store, without asking the tills', async () => {
-  const house = cluster.connection()
-  await openSmallHouse(house)
-  await house.txn({ compare: [], success: [put('event:torn', '{')] })
+  const venue = cluster.connection()
+  await openSmallVenue(venue)
+  await venue.txn({ compare: [], success: [put('event:torn', '{')] })
   await fillUp(cluster)
-  const { found, terminals } = await prove(house, log, () => {}).finally(() => house.care.disarm())
+  const { found, terminals } = await prove(venue, log, () => {}).finally(() => venue.care.disarm())
   expect({ found, terminals }).toEqual({ found: { values: 1 }, terminals: undefined })
 })
 
 it('begins again when the cluster is compacted under it', async () => {
-  const house = cluster.connection()
-  await openSmallHouse(house)
+  const venue = cluster.connection()
+  await openSmallVenue(venue)
   let compactedAt = 0
-  const pages: typeof house.pages = async function* (prefix, options) {
+  const pages: typeof venue.pages = async function* (prefix, options) {
     if (prefix === '' && compactedAt === 0) {
       compactedAt = (await cluster.connection().txn({ compare: [], success: [put('later', '')] })).revision
-      await house.compact(compactedAt)
+      await venue.compact(compactedAt)
     }
-    yield* house.pages(prefix, options)
+    yield* venue.pages(prefix, options)
   }
-  const { found, revision } = await prove({ ...house, pages }, log, () => {})
+  const { found, revision } = await prove({ ...venue, pages }, log, () => {})
   expect(found).toEqual({})
   expect(revision).toBeGreaterThanOrEqual(compactedAt)
 })

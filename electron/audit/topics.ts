@@ -4,7 +4,7 @@ import { chargeRules } from './rules/charges'
 import { codeRules } from './rules/codes'
 import { closingRules, drawerMoneyRules, drawerNumberRules, drawerTrailRules } from './rules/drawers'
 import { entryRules } from './rules/entries'
-import { houseRules } from './rules/house'
+import { venueRules } from './rules/house'
 import { leaseRules } from './rules/leases'
 import { outboxIndex } from './rules/mail'
 import { moneyRules, oneCurrency } from './rules/money'
@@ -49,7 +49,7 @@ const rulesOf: Record<ProofTopic, readonly { name: string }[]> = {
   ],
   customers: [...peopleRules, ...purchaseRules, outboxIndex, offerOrder],
   baskets: leaseRules,
-  values: [...rawRules, ...valueRules, ...houseRules, ...entryRules],
+  values: [...rawRules, ...valueRules, ...venueRules, ...entryRules],
   terminals: [terminalCounts],
 }
 

@@ -3,22 +3,22 @@ import { newId } from '#shared/base/ids'
 import { put } from '../cluster/txn'
 import { claimKey, keyspace } from '../keyspace'
 import { holdSeats, sellSeats } from '../testing/buying'
-import { smallHouse } from '../testing/house'
-import { houseForEachTest } from '../testing/house-for-each-test'
+import { smallVenue } from '../testing/house'
+import { venueForEachTest } from '../testing/house-for-each-test'
 import { codeOf } from '../testing/refused'
 import { storedIn } from '../testing/stored-in'
 import { cash, type TestTerminal } from '../testing/terminal'
 
-const { eventId, hall } = smallHouse
+const { eventId, hall } = smallVenue
 
-const house = houseForEachTest()
-const { stateOf, openGift, giftBalance } = storedIn(house)
+const venue = venueForEachTest()
+const { stateOf, openGift, giftBalance } = storedIn(venue)
 let north: TestTerminal
 let south: TestTerminal
 
 beforeEach(async () => {
-  north = await house.start('T01')
-  south = await house.start('T02')
+  north = await venue.start('T01')
+  south = await venue.start('T02')
 })
 
 const place = (slot: number) => ({ eventId, areaId: hall.areaId, slot })
@@ -42,10 +42,10 @@ describe('a voucher', () => {
   const open = async (code: string, maxUses: number) => {
     const half = { kind: 'percentage' as const, basisPoints: 5_000 }
     const text = keyspace.voucher.encode({ name: 'Half', discount: half, uses: 0, maxUses })
-    await house.keys.txn({ compare: [], success: [put(keyspace.voucher.key(code), text)] })
+    await venue.keys.txn({ compare: [], success: [put(keyspace.voucher.key(code), text)] })
   }
   const usesOf = async (code: string) => {
-    const kv = await house.keys.get(keyspace.voucher.key(code))
+    const kv = await venue.keys.get(keyspace.voucher.key(code))
     return kv && keyspace.voucher.read(kv).uses
   }
   const pay = async (terminal: TestTerminal, ...slots: number[]) => {
@@ -139,7 +139,7 @@ describe('a payment outside the drawer', () => {
 
   it('never frees its seat by itself, and is sold on the device’s word', async () => {
     const step = await begun()
-    const kv = await house.keys.get(claimKey(place(0)))
+    const kv = await venue.keys.get(claimKey(place(0)))
     expect(kv?.leaseId).toBeUndefined()
     const device = {
       by: 'device' as const,
@@ -154,7 +154,7 @@ describe('a payment outside the drawer', () => {
 
   it('is settled on a supervisor’s word, and the trail says whose it was and how it is known', async () => {
     const words = async (terminalId: string) => {
-      const { kvs } = await house.keys.range(keyspace.audit.prefix(terminalId), `audit:${terminalId};`)
+      const { kvs } = await venue.keys.range(keyspace.audit.prefix(terminalId), `audit:${terminalId};`)
       return kvs.flatMap(kv => keyspace.audit.read(kv).detail.lastWord ?? [])
     }
     const supervisor = { by: 'supervisor' as const, reason: 'The device says so itself' }

@@ -15,7 +15,7 @@ import { addTo, type Figures } from './reported'
  */
 
 /** What is booked beside the orders. */
-export interface House {
+export interface VenueAccounts {
   /** When each event begins now. */
   starts: ReadonlyMap<string, string>
   movements: readonly Movement[]
@@ -34,17 +34,17 @@ type DayOf = (dated: Dated) => string
 /** The balance of each account, day and rate, and what is owed; with `until`, only what was owed after that day. */
 export function accountFigures(
   orders: readonly Order[],
-  house: House,
+  venue: VenueAccounts,
   { currency, dayOf, until }: { currency: string; dayOf: DayOf; until: string | undefined },
 ): Figures {
   const lines = [
-    ...orders.flatMap(order => [...moneyLines(order, dayOf), ...soldLines(order, house, dayOf)]),
-    ...houseLines(house, currency, dayOf),
-    ...countLines(orders, house, currency, dayOf),
+    ...orders.flatMap(order => [...moneyLines(order, dayOf), ...soldLines(order, venue, dayOf)]),
+    ...venueLines(venue, currency, dayOf),
+    ...countLines(orders, venue, currency, dayOf),
   ]
   const figures: Figures = new Map()
   for (const account of owedAccounts) addTo(figures, 'owed', account, { amount: 0 })
-  for (const [day, account, amount, rate] of withClosed(lines, house, currency)) {
+  for (const [day, account, amount, rate] of withClosed(lines, venue, currency)) {
     for (const report of until ? [] : (['bookings', 'journal'] as const))
       addTo(figures, report, [day, account, rate].join(' '), { amount })
     if (owedAccounts.some(owed => owed === account) && day <= (until ?? day))
@@ -54,7 +54,7 @@ export function accountFigures(
 }
 
 /** Closed months keep what was stored for them. The day after them gets the rest of what happened until then. */
-function withClosed(lines: Line[], { closedMonths }: House, currency: string): Line[] {
+function withClosed(lines: Line[], { closedMonths }: VenueAccounts, currency: string): Line[] {
   const last = closedMonths.at(-1)
   if (!last) return lines
   const next = new Date(`${last.month}-01`)
@@ -113,7 +113,7 @@ function* moneyLines(order: Order, dayOf: DayOf): Generator<Line> {
 }
 
 /** What was sold. A ticket is owed at the price that it was sold for, until it leaves or is performed. */
-function* soldLines(order: Order, { starts }: House, dayOf: DayOf): Generator<Line> {
+function* soldLines(order: Order, { starts }: VenueAccounts, dayOf: DayOf): Generator<Line> {
   if (!wasPaid(order)) return
   const soldFor = new Map<TicketLine, number>()
   for (const { line, tickets, kept, fee, ...dated } of bookedEntries(withoutGoods(order))) {
@@ -143,19 +143,19 @@ const outside: Partial<Record<Movement['kind'], Account>> = {
 }
 const ofDrawer = ({ drawer }: { drawer: number }): Account => (drawer === 0 ? 'safe' : 'cash')
 
-function* houseLines(house: House, currency: string, dayOf: DayOf): Generator<Line> {
+function* venueLines(venue: VenueAccounts, currency: string, dayOf: DayOf): Generator<Line> {
   const isOurs = (own: { currency: string }) => own.currency === currency
-  for (const { day, kind, from, to, amountMinor } of house.movements.filter(isOurs)) {
+  for (const { day, kind, from, to, amountMinor } of venue.movements.filter(isOurs)) {
     const beyond = outside[kind] ?? 'differences'
     yield [day, from ? ofDrawer(from) : beyond, -amountMinor]
     yield [day, to ? ofDrawer(to) : beyond, amountMinor]
   }
-  for (const { at, paidBy, dueMinor } of house.settlements.filter(isOurs)) {
+  for (const { at, paidBy, dueMinor } of venue.settlements.filter(isOurs)) {
     if (paidBy === 'cash') continue
     yield [dayOf({ at }), 'bank', -dueMinor]
     yield [dayOf({ at }), 'promoters', dueMinor]
   }
-  for (const { at, amountMinor } of house.issuedGifts.filter(isOurs)) {
+  for (const { at, amountMinor } of venue.issuedGifts.filter(isOurs)) {
     yield [dayOf({ at }), 'giftsOwed', -amountMinor]
     yield [dayOf({ at }), 'giftsIssued', amountMinor]
   }
@@ -164,14 +164,14 @@ function* houseLines(house: House, currency: string, dayOf: DayOf): Generator<Li
 /** What each count found beyond its float, its movements, and the cash that the orders now say it took. */
 function* countLines(
   orders: readonly Order[],
-  house: House,
+  venue: VenueAccounts,
   currency: string,
   dayOf: DayOf,
 ): Generator<Line> {
   const inShift = new Map<number | undefined, number>()
   const add = (shift: Dated['shift'], minor: number) =>
     inShift.set(shift?.number, (inShift.get(shift?.number) ?? 0) + minor)
-  for (const { from, to, amountMinor } of house.movements.filter(own => own.currency === currency)) {
+  for (const { from, to, amountMinor } of venue.movements.filter(own => own.currency === currency)) {
     add(from, -amountMinor)
     add(to, amountMinor)
   }
@@ -181,7 +181,7 @@ function* countLines(
     for (const { shift, method, status, amountMinor, roundingMinor = 0 } of refunds)
       if (method === 'cash' && status !== 'due') add(shift, -amountMinor - roundingMinor)
   }
-  for (const { shift, at } of house.closings) {
+  for (const { shift, at } of venue.closings) {
     const countedMinor = shift.counts.at(-1)?.cash[currency] ?? 0
     const moreMinor = countedMinor - (shift.float[currency] ?? 0) - (inShift.get(shift.number) ?? 0)
     const day = shift.drawer === 0 ? dayOf({ at }) : shift.day

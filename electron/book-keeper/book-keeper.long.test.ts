@@ -11,11 +11,11 @@ import { keyspace } from '../keyspace'
 import { seededRandom } from '../services/demonstration/house/random'
 import { invoicePaper, receiptPaper } from '../services/paper/documents/bill'
 import { type Clock, systemClock } from '../terminal/clock'
-import { smallHouse } from '../testing/house'
-import { houseForEachTest } from '../testing/house-for-each-test'
+import { smallVenue } from '../testing/house'
+import { venueForEachTest } from '../testing/house-for-each-test'
 import { quietLog } from '../testing/log'
 import { closeAll, handleCash } from '../testing/random-shifts'
-import { changeSomehow, sellSome, tradingHouse } from '../testing/random-trade'
+import { changeSomehow, sellSome, tradingVenue } from '../testing/random-trade'
 import { seeds } from '../testing/seed'
 import { closeShift, openShift } from '../testing/shifts'
 import { cash, seats } from '../testing/terminal'
@@ -31,9 +31,9 @@ import { goodsEntries, withoutGoods } from './goods'
 import { storedAt } from './stored'
 import { taxFigures } from './tax'
 
-const { adultMinor } = smallHouse.hall
+const { adultMinor } = smallVenue.hall
 const dayMs = 86_400_000
-const house = houseForEachTest()
+const venue = venueForEachTest()
 
 /** Begins at noon, so that no business day ends by itself during a test. */
 function clockFromNoon(days = () => 0): Clock {
@@ -46,8 +46,8 @@ async function trade(seed: number): Promise<Order[]> {
   const random = seededRandom(seed)
   let day = 0
   const clock = clockFromNoon(() => day)
-  await house.keys.txn({ compare: [], success: tradingHouse(random) })
-  const tills = await Promise.all(['T01', 'T02'].map(id => house.start(id, { clock, version: '0.9.0' })))
+  await venue.keys.txn({ compare: [], success: tradingVenue(random) })
+  const tills = await Promise.all(['T01', 'T02'].map(id => venue.start(id, { clock, version: '0.9.0' })))
   const orders = new Map<string, Order>()
   for (; day < 5; day++) {
     const tax = { name: 'VAT', basisPoints: random.pick([700, 810, 1_900]) }
@@ -58,7 +58,7 @@ async function trade(seed: number): Promise<Order[]> {
       EUR2: { fee: { name: 'Levy', perTicketMinor: day * 33, currency: 'EUR' } },
       CHF1: { tax: { name: 'VAT', basisPoints: 260 }, fee: { ...fee, perTicketMinor: 2_05 } },
     }
-    await house.keys.txn({
+    await venue.keys.txn({
       compare: [],
       success: [
         put(charges.key(), charges.encode({ productions: day === 1 ? {} : productions })),
@@ -101,9 +101,9 @@ const minorOf = ({ amount }: { amount: string }) =>
 /** The tax and the net sum of each rate. The tickets are taxed together, and so are the articles of one rate. */
 function taxLines(order: Order): number[] {
   const { lines, goods = [] } = order
-  const houseFee = order.fees[0]?.perTicketMinor ?? 0
+  const venueFee = order.fees[0]?.perTicketMinor ?? 0
   const costOf = ({ priceMinor, offMinor = [], charges }: TicketLine) =>
-    priceMinor && priceMinor - total(offMinor) + (charges ? (charges.fee?.perTicketMinor ?? 0) : houseFee)
+    priceMinor && priceMinor - total(offMinor) + (charges ? (charges.fee?.perTicketMinor ?? 0) : venueFee)
   const rates = new Set([
     ...lines.map(line => rateOf(order, line)),
     ...goods.flatMap(({ tax }) => tax?.basisPoints ?? []),
@@ -120,7 +120,7 @@ function taxLines(order: Order): number[] {
 
 /** Adds up the files of Xero and QuickBooks: every journal, each account without tax, and the tax. */
 const expectFilesRight = async ({ store, revision }: Copy) => {
-  const stored = await storedAt(house.keys, revision)
+  const stored = await storedAt(venue.keys, revision)
   const titles = Object.fromEntries(accountNames.map(name => [name, name]))
   const chart = { numbers: accountsOf(titles), titles, noTaxName: '' }
   const taxed = ['ticketsOwed', 'tickets', 'fees', 'articles']
@@ -160,9 +160,9 @@ it.each(seeds(20))(
   'finds every figure of reports, summaries, Z reports, receipts and invoices again in random trade (seed %i)',
   async seed => {
     const orders = await trade(seed)
-    const { differences, figures } = await withCopyNow(house.keys, quietLog, async copy => {
+    const { differences, figures } = await withCopyNow(venue.keys, quietLog, async copy => {
       await expectFilesRight(copy)
-      return checkCopy(house.keys, copy)
+      return checkCopy(venue.keys, copy)
     })
     expect(differences).toEqual([])
     expect(figures).toBeGreaterThan(300)
@@ -200,9 +200,9 @@ it.each(seeds(20))(
 )
 
 it('names the order because of which a figure differs', async () => {
-  const till = await house.start('T01')
+  const till = await venue.start('T01')
   const random = seededRandom(1)
-  await house.keys.txn({ compare: [], success: tradingHouse(random) })
+  await venue.keys.txn({ compare: [], success: tradingVenue(random) })
   await till.caughtUp()
   const orders: Order[] = []
   while (orders.length < 6) orders.push(await sellSome(till, random))
@@ -219,12 +219,12 @@ it('names the order because of which a figure differs', async () => {
     reason: '',
   }
   const store = (value: Order) =>
-    house.keys.txn({
+    venue.keys.txn({
       compare: [],
       success: [put(keyspace.order.key(order.orderId), keyspace.order.encode(value))],
     })
   await store({ ...order, refunds: [refund] })
-  const { differences } = await checkFigures(house.keys, quietLog).finally(() => store(order))
+  const { differences } = await checkFigures(venue.keys, quietLog).finally(() => store(order))
   expect(differences[0]).toMatchObject({
     report: 'overview',
     column: 'refunds',
@@ -235,14 +235,14 @@ it('names the order because of which a figure differs', async () => {
 })
 
 it('names the booking lines and the debt that a wrong copy would show', async () => {
-  const till = await house.start('T01', { clock: clockFromNoon() })
+  const till = await venue.start('T01', { clock: clockFromNoon() })
   const sale = { orderId: newId(), wanted: seats(0), expectedMinor: adultMinor, payments: cash(adultMinor) }
   const { order } = await till.selling.sellAtOnce(till.seller, sale)
-  const differences = await withCopyNow(house.keys, quietLog, async copy => {
+  const differences = await withCopyNow(venue.keys, quietLog, async copy => {
     // A copy that takes every ticket for earned at once.
     const rows = factsOf(order, copy.momentOf).tickets.map(row => ({ ...row, owed_minor: 0 }))
     await copy.store.write([{ table: tickets, gone: [order.orderId], rows }])
-    return (await checkCopy(house.keys, copy)).differences
+    return (await checkCopy(venue.keys, copy)).differences
   })
   expect(differences).toContainEqual(
     expect.objectContaining({ report: 'owed', row: 'ticketsOwed', says: 0, right: adultMinor }),
@@ -251,17 +251,17 @@ it('names the booking lines and the debt that a wrong copy would show', async ()
 })
 
 it('names a Z report that its orders do not bear out, and a float that came from nowhere', async () => {
-  const till = await house.start('T01', { clock: clockFromNoon() })
+  const till = await venue.start('T01', { clock: clockFromNoon() })
   const shift = await openShift(till, 1, 100_00)
   const sale = { orderId: newId(), wanted: seats(0), expectedMinor: adultMinor, payments: cash(adultMinor) }
   const { order } = await till.selling.sellAtOnce(till.seller, sale)
   await closeShift(till, shift, { EUR: 100_00 + adultMinor })
   await openShift(till, 1, 100_00)
   const changed = async (key: string, from: string, to: string) => {
-    const { value = '' } = (await house.keys.get(key)) ?? {}
-    const store = (text: string) => house.keys.txn({ compare: [], success: [put(key, text)] })
+    const { value = '' } = (await venue.keys.get(key)) ?? {}
+    const store = (text: string) => venue.keys.txn({ compare: [], success: [put(key, text)] })
     await store(value.replace(from, to))
-    return (await checkFigures(house.keys, quietLog).finally(() => store(value))).differences
+    return (await checkFigures(venue.keys, quietLog).finally(() => store(value))).differences
   }
   expect(
     await changed(keyspace.order.key(order.orderId), '"method":"cash"', '"method":"card"'),

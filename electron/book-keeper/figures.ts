@@ -1,4 +1,4 @@
-import { type HouseMoment, remembering } from '#shared/base/business-day'
+import { type VenueMoment, remembering } from '#shared/base/business-day'
 import { asListed, tillElsewhere } from '#shared/orders/elsewhere'
 import type { Order } from '#shared/orders/order'
 import type { ReportName } from '#shared/reports/reports'
@@ -24,11 +24,11 @@ interface Books {
   add(report: ReportName, row: string, amounts: Amounts, dated?: Dated): void
   /** Adds to every report that groups whole orders. */
   book(order: Order, booked: Booked, amounts: Amounts): void
-  when(dated: Dated): HouseMoment
+  when(dated: Dated): VenueMoment
 }
 
 const nameOfDay = remembering(day => new Date(day * 86_400_000).toISOString().slice(0, 10))
-export const dayName = ({ day }: HouseMoment): string => nameOfDay(day)
+export const dayName = ({ day }: VenueMoment): string => nameOfDay(day)
 
 /** The tax in a sum that includes it. */
 export const includedTax = (grossMinor: number, basisPoints: number): number =>
@@ -37,7 +37,7 @@ export const includedTax = (grossMinor: number, basisPoints: number): number =>
 /** The figures that the reports must show for these orders of one currency, for one day or for all days. */
 export function figuresOf(
   orders: readonly Order[],
-  momentOf: (at: number) => HouseMoment,
+  momentOf: (at: number) => VenueMoment,
   day?: string,
 ): Figures {
   const figures: Figures = new Map()

@@ -94,7 +94,7 @@ const isWrong = ({ says, right }: Compared | CashFigure) => says !== right
 
 async function compare(
   { store, momentOf }: Copy,
-  house: Awaited<ReturnType<typeof storedAt>>,
+  venue: Awaited<ReturnType<typeof storedAt>>,
   scope: Scope | Compared,
   orders: readonly Order[],
 ): Promise<Compared[]> {
@@ -106,11 +106,11 @@ async function compare(
   const dayOf = ({ at, shift }: Dated) => shift?.day ?? dayName(momentOf(Date.parse(at)))
   const right = new Map([
     ...(scope.day ? [] : statementFigures(orders)),
-    ...withRuns(figuresOf(orders, momentOf, scope.day), house.productionIds),
-    ...(scope.day ? [] : audienceFigures(house.orders, house, scope.currency)),
+    ...withRuns(figuresOf(orders, momentOf, scope.day), venue.productionIds),
+    ...(scope.day ? [] : audienceFigures(venue.orders, venue, scope.currency)),
     ...(scope.day ? [] : taxFigures(orders)),
-    ...(scope.day ? [] : yieldFigures(orders, house.programme, { currency: scope.currency, dayOf })),
-    ...accountFigures(orders, house, { currency: scope.currency, dayOf, until: scope.day }),
+    ...(scope.day ? [] : yieldFigures(orders, venue.programme, { currency: scope.currency, dayOf })),
+    ...accountFigures(orders, venue, { currency: scope.currency, dayOf, until: scope.day }),
   ])
   const withoutRow = (name: string) => name.replace(/\t.*\t/, '\t')
   const columns = new Set([...right.keys()].map(withoutRow))

@@ -1,19 +1,19 @@
 import { expect, it, vi } from 'vitest'
 import { put } from '../cluster/txn'
-import { smallHouse } from '../testing/house'
-import { houseForEachTest } from '../testing/house-for-each-test'
+import { smallVenue } from '../testing/house'
+import { venueForEachTest } from '../testing/house-for-each-test'
 import { quietLog } from '../testing/log'
 import { cash, newSale, seats } from '../testing/terminal'
 import { checkFigures } from '.'
 
-const house = houseForEachTest({ audited: false })
+const venue = venueForEachTest({ audited: false })
 
 it('begins again if room is made while it reads, and says so', async () => {
-  const { selling, seller } = await house.start('T01')
+  const { selling, seller } = await venue.start('T01')
   const sale = newSale()
   await selling.hold(seller, { ...sale, wanted: seats(0) })
-  await selling.commit(seller, { ...sale, payments: cash(smallHouse.hall.adultMinor) })
-  const { keys } = house
+  await selling.commit(seller, { ...sale, payments: cash(smallVenue.hall.adultMinor) })
+  const { keys } = venue
   const makeRoom = vi.fn(async () => {
     await keys.compact((await keys.txn({ compare: [], success: [put('later', '')] })).revision)
   })

@@ -8,11 +8,11 @@ import { put, remove } from '../cluster/txn'
 import { claimDataFolder, fileSecrets, keptIn, writeAccess } from '../data-folder'
 import { encryptInto } from '../services/backups/stick/encrypted-file'
 import { fillUp } from '../testing/full-store'
-import { houseForEachTest } from '../testing/house-for-each-test'
+import { venueForEachTest } from '../testing/house-for-each-test'
 import { cash, newSale, seats, type TestTerminal } from '../testing/terminal'
 import { answerOf, documentedKeys } from './testing'
 
-const house = houseForEachTest({ ownNode: true })
+const venue = venueForEachTest({ ownNode: true })
 
 let folder: string
 let file: string
@@ -32,19 +32,19 @@ const sell = (till: TestTerminal, slot: number) => {
 
 /** The last line of a command's output, and its status. */
 async function answer(...args: string[]) {
-  const { status, out, err } = await answerOf([...args, '--namespace', house.namespace, '--json'])
+  const { status, out, err } = await answerOf([...args, '--namespace', venue.namespace, '--json'])
   return { status, err, said: out.length > 0 ? JSON.parse(out.at(-1) ?? '') : undefined }
 }
-const backUp = () => answer('backup', file, '--endpoints', house.cluster.endpoints.join(','))
+const backUp = () => answer('backup', file, '--endpoints', venue.cluster.endpoints.join(','))
 const restore = () => answer('restore', file, '--data-dir', dataDir)
 
 it('brings back what was sold until the backup, and what was there before when it is killed', async () => {
-  await using till = await house.start()
+  await using till = await venue.start()
   for (const slot of [1, 2, 3]) await sell(till, slot)
   const first = await backUp()
   expect(first).toMatchObject({ status: 0, said: { ok: true } })
   expect(first.err.at(-1)).toBe(`Wrote ${(first.said.bytes / 1e6).toFixed(1)} MB to ${file}.`)
-  expect(first.said.revision).toBeLessThanOrEqual((await house.keys.range('', '\0')).revision)
+  expect(first.said.revision).toBeLessThanOrEqual((await venue.keys.range('', '\0')).revision)
   const restored = await restore()
   expect(restored).toMatchObject({ status: 0, said: first.said })
   expect(Object.keys(first.said)).toEqual(documentedKeys('backup'))
@@ -55,7 +55,7 @@ it('brings back what was sold until the backup, and what was there before when i
   await keptIn(dataDir).terminalId.write('T07')
   for (const slot of [4, 5]) await sell(till, slot)
   const second = await backUp()
-  const args = ['restore', file, '--data-dir', dataDir, '--namespace', house.namespace]
+  const args = ['restore', file, '--data-dir', dataDir, '--namespace', venue.namespace]
   const child = spawn(process.execPath, ['--import', 'tsx', join(import.meta.dirname, 'main.ts'), ...args])
   const dataOfBefore = () => readdirSync(dataDir).find(name => name.startsWith('etcd-until-'))
   await expect.poll(dataOfBefore, { timeout: 60_000, interval: 5 }).toBeDefined()
@@ -103,21 +103,21 @@ it('touches nothing when the file is damaged or none, or the application is runn
 
 it('says that it replaces a file, and which rule a backup breaks', async () => {
   writeFileSync(file, 'an older one')
-  await house.keys.txn({ compare: [], success: [put('event:torn', '{')] })
+  await venue.keys.txn({ compare: [], success: [put('event:torn', '{')] })
   const { status, said, err } = await backUp()
-  await house.keys.txn({ compare: [], success: [remove('event:torn')] })
+  await venue.keys.txn({ compare: [], success: [remove('event:torn')] })
   expect({ status, ok: said.ok }).toEqual({ status: 1, ok: false })
   expect(err).toContain(`Replacing ${file}.`)
   expect(err.join('\n')).toMatch(/1 violation of 1 rule:.*event:torn/s)
 })
 
 it('backs a full store up, audits it without asking the terminals, and says that it cannot sell', async () => {
-  await fillUp(house.cluster)
+  await fillUp(venue.cluster)
   const backedUp = await backUp()
-  const audited = await answer('audit', '--terminals', '--endpoints', house.cluster.endpoints.join(','))
-  await writeAccess(folder, house.keys.access, '', fileSecrets)
+  const audited = await answer('audit', '--terminals', '--endpoints', venue.cluster.endpoints.join(','))
+  await writeAccess(folder, venue.keys.access, '', fileSecrets)
   const computers = await answer('computers', '--data-dir', folder)
-  await house.keys.care.disarm()
+  await venue.keys.care.disarm()
   expect(computers).toMatchObject({ status: 0, said: { canSell: false } })
   expect(computers.err.at(-1)).toContain('storage is full')
   expect(backedUp).toMatchObject({ status: 0, said: { ok: true } })
@@ -129,12 +129,12 @@ it('backs a full store up, audits it without asking the terminals, and says that
 })
 
 it('says what becomes of an import and of an export on a full store', async () => {
-  const [list, endpoints] = [join(folder, 'customers.csv'), house.cluster.endpoints.join(',')]
+  const [list, endpoints] = [join(folder, 'customers.csv'), venue.cluster.endpoints.join(',')]
   writeFileSync(list, 'Name,E-mail\nAda Quinn,ada@example.test\n')
-  await fillUp(house.cluster)
+  await fillUp(venue.cluster)
   const imported = await answer('import', list, '--as', 'customers', '--endpoints', endpoints)
   const exported = await answer('export', 'customers', join(folder, 'out.csv'), '--endpoints', endpoints)
-  await house.keys.care.disarm()
+  await venue.keys.care.disarm()
   expect(imported).toMatchObject({ status: 1, err: [expect.stringContaining('import it again')] })
   expect(exported).toMatchObject({ status: 1, err: [expect.stringContaining('No file was written')] })
 })
@@ -153,7 +153,7 @@ it('restores a stick’s backup only with its key, typed with or without the das
 })
 
 it('restores no cluster that somebody else runs', async () => {
-  const where = ['--endpoints', house.cluster.endpoints.join(',')]
+  const where = ['--endpoints', venue.cluster.endpoints.join(',')]
   expect(await answer('restore', file, ...where)).toMatchObject({ status: 2 })
   expect(await answer('backup')).toMatchObject({ status: 2, err: ['backup takes one FILE.'] })
 })

@@ -43,11 +43,11 @@ With --json the last line is {"revision","currency","lines":[…]}, with amounts
     const given = givenFilter(invocation)
     const { page, chart, language } = await withCluster(invocation, async (connection, log) => {
       const filter = await withDays(connection, given)
-      const house = await connection.get(keyspace.config.venue.key())
+      const venue = await connection.get(keyspace.config.venue.key())
       return {
         page: await readNow(connection, { names: [reportOf(layout)], filter }, log),
         chart: await readAccounts(connection),
-        language: languageFor('books', house && keyspace.config.venue.read(house).languages),
+        language: languageFor('books', venue && keyspace.config.venue.read(venue).languages),
       }
     })
     const { revision, currency, currencies, reports } = page

@@ -1,8 +1,8 @@
-import { type Commands, houseCommands } from './run'
+import { type Commands, installedCommands } from './run'
 
 /** A checkout has two more commands than an installed package. They serve developers and need the sources. */
 export const checkoutCommands: Commands = {
-  ...houseCommands,
+  ...installedCommands,
   bench: {
     summary: 'measures performance against raw etcd operations',
     load: async () => (await import('../lab/bench')).benchCommand,

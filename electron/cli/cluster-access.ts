@@ -13,7 +13,7 @@ import {
   accessInUse,
   claimDataFolder,
   defaultCacheDir,
-  hadHouse,
+  hadVenue,
   lastTillFolder,
   type RunRecord,
   readAccess,
@@ -24,7 +24,7 @@ import { defaultNamespace } from '../keyspace'
 import type { Log } from '../logging/log'
 import { journaledCommand } from '../services/backups/recovery/of-commands'
 import { CommandFailure, type Invocation } from './command'
-import { hasStarted, houseWhen, stopSentence, withKeeper } from './computers/with-keeper'
+import { hasStarted, topologyWhen, stopSentence, withKeeper } from './computers/with-keeper'
 import { untilDemoLoaded } from './demo-wait'
 
 /** How long to wait for a starting application to publish its cluster's endpoints. */
@@ -74,7 +74,7 @@ export async function withCluster<T>(
   if (record?.keeper)
     return withKeeper(dataDir, async found => {
       const keeper = requireKeeper(found)
-      const { stop } = await houseWhen(keeper, hasStarted)
+      const { stop } = await topologyWhen(keeper, hasStarted)
       if (stop) throw new CommandFailure(stopSentence(stop))
       return onCluster(keeper.state().endpoints, await accessInUse(dataDir, flags))
     })
@@ -94,7 +94,7 @@ export async function withCluster<T>(
     if (binary.belowFloor)
       io.err(`etcd ${binary.version} is no longer supported: use it only for demonstrations.`)
     io.err(`Starting the cluster of ${dataDir} temporarily`)
-    const cluster = await startLocalCluster({ dataDir, nodes: 3, binary, log, usedBefore: hadHouse(dataDir) })
+    const cluster = await startLocalCluster({ dataDir, nodes: 3, binary, log, usedBefore: hadVenue(dataDir) })
     if (cluster.undone !== undefined)
       io.err(`A restore did not succeed, and nothing was changed. ${englishOf(cluster.undone)}`)
     try {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { checkoutCommands } from './checkout-commands'
-import { houseCommands } from './run'
+import { installedCommands } from './run'
 import { manual } from './testing'
 
 const rowOf = (name: string) => new RegExp(`^\\| \`${name}[ \`].*`, 'm').exec(manual())?.[0] ?? ''
@@ -9,7 +9,7 @@ it('the manual has a row for every command', () => {
   expect(Object.keys(checkoutCommands).filter(name => rowOf(name) === '')).toEqual([])
 })
 
-it.each(Object.entries(houseCommands))('the manual names exactly the flags of %s', async (name, { load }) => {
+it.each(Object.entries(installedCommands))('the manual names exactly the flags of %s', async (name, { load }) => {
   const flags = Object.keys((await load()).options).map(flag => `--${flag}`)
   expect(new Set(rowOf(name).match(/--[a-z-]+/g))).toEqual(new Set(flags))
 })

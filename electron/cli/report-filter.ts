@@ -1,6 +1,6 @@
 import { type ReportFilter, reportFilter } from '#shared/reports/contract'
 import type { Connection } from '../cluster/model'
-import { houseDays } from '../warehouse/house-days'
+import { venueDays } from '../warehouse/house-days'
 import { CommandFailure, type Invocation } from './command'
 
 const dayMs = 86_400_000
@@ -42,6 +42,6 @@ export async function withDays(connection: Connection, given: Partial<ReportFilt
 
 /** The house's business day. In Auckland's morning it is a day ahead of the date in UTC. */
 async function today(connection: Connection): Promise<string> {
-  const { momentOf } = await houseDays(connection)
+  const { momentOf } = await venueDays(connection)
   return new Date(momentOf(Date.now()).day * dayMs).toISOString().slice(0, 10)
 }

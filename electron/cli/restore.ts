@@ -27,7 +27,7 @@ import { systemClock } from '../terminal/clock'
 import { reportBackup } from './audit/report'
 import { withCluster } from './cluster-access'
 import { type Command, CommandFailure, type Invocation } from './command'
-import { hasStarted, houseWhen, withKeeper } from './computers/with-keeper'
+import { hasStarted, topologyWhen, withKeeper } from './computers/with-keeper'
 import { fileOf } from './file-argument'
 import { progressLines } from './progress'
 
@@ -130,7 +130,7 @@ async function prepare(path: string, { flags, io }: Pick<Invocation, 'flags' | '
     const aside = await withKeeper(dataDir, async keeper => {
       if (!keeper) return prepareReplacement(path, { dataDir, binary, revision, at, log, owed })
       // It must have heard the house's generation, to begin a later one.
-      await houseWhen(keeper, hasStarted)
+      await topologyWhen(keeper, hasStarted)
       await restoreAt(keeper, { path: resolve(path), owed: owed() })
       return undefined
     })

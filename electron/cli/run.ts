@@ -20,7 +20,7 @@ import {
 /** A command is loaded only when it is called, so the others do not slow its start. */
 export type Commands = Record<string, { summary: string; load(): Promise<Command | StandaloneCommand> }>
 
-export const houseCommands: Commands = {
+export const installedCommands: Commands = {
   populate: {
     summary: 'fills the cluster with realistic data',
     load: async () => (await import('./populate')).populateCommand,
@@ -108,7 +108,7 @@ export async function runCli(
   args: readonly string[],
   io: Io,
   signal: AbortSignal,
-  commands = houseCommands,
+  commands = installedCommands,
 ): Promise<number> {
   try {
     return await dispatch(args, io, signal, commands)

@@ -5,7 +5,7 @@ import { join } from 'node:path'
  * Whether a till has sold from this folder on its own nodes, even if their files are gone. If so, an empty cluster
  * means lost data. A till that used another till's cluster never had such data.
  */
-export function hadHouse(dataDir: string): boolean {
+export function hadVenue(dataDir: string): boolean {
   const has = (name: string) => existsSync(join(dataDir, name))
   const hasBackup = has('backups') && readdirSync(join(dataDir, 'backups')).some(name => name.endsWith('.db'))
   const hasTill = has('terminal.json') || has('till-folders.json')

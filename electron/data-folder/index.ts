@@ -15,10 +15,10 @@ export {
   writeAccess,
 } from './access-record'
 export { DataFolderFailure, dataFolderFailure, startFailure } from './failure'
-export { hadHouse } from './had-house'
+export { hadVenue } from './had-house'
 export { keptIn } from './kept'
 export { defaultCacheDir, defaultDataDir, versionsDir } from './locations'
-export { putHouseAside } from './put-aside'
+export { putVenueAside } from './put-aside'
 export { type RunRecord, readRunning } from './run-record'
 export { fileSecrets, type SecretKeeper } from './secrets'
 export { clusterFolder, hostedFolders, lastTillFolder } from './till-folder'

@@ -23,7 +23,7 @@ const asidePrefix = 'house-until-'
  * folder. Nothing is deleted.
  * @returns that subfolder
  */
-export async function putHouseAside(dataDir: string, at: Date): Promise<string> {
+export async function putVenueAside(dataDir: string, at: Date): Promise<string> {
   const aside = join(dataDir, `${asidePrefix}${at.toISOString().slice(0, 19).replaceAll(':', '-')}`)
   await mkdir(aside, { recursive: true, mode: 0o700 })
   for (const name of await readdir(dataDir)) {

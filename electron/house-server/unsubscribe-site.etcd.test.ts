@@ -3,13 +3,13 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { expect, it, onTestFinished } from 'vitest'
 import { getsSalesMail, stoppable } from '../services/notifications'
-import { smallHouse } from '../testing/house'
+import { smallVenue } from '../testing/house'
 import { quietLog as log } from '../testing/log'
-import { notifyingHouse } from '../testing/notifying'
+import { notifyingVenue } from '../testing/notifying'
 import { unsubscribeSite } from './unsubscribe-site'
 
-const { house, tills, write, person, sell, pass, look, letters, notifierOf, serviceOf } = notifyingHouse()
-const { eventId } = smallHouse
+const { venue, tills, write, person, sell, pass, look, letters, notifierOf, serviceOf } = notifyingVenue()
+const { eventId } = smallVenue
 
 /** Ada and Ben follow the event, Ada also has a ticket, and both have a reminder waiting. */
 async function reminded() {
@@ -79,7 +79,7 @@ it('stops a manager’s notices, and a promoter’s sales until the staff switch
     undefined,
     'admin@example.org',
   ])
-  expect(await getsSalesMail(house.keys, 'olga')).toBe(false)
+  expect(await getsSalesMail(venue.keys, 'olga')).toBe(false)
   await serviceOf().setSalesMail(tills.north.seller, { username: 'olga', isWanted: true })
-  expect(await getsSalesMail(house.keys, 'olga')).toBe(true)
+  expect(await getsSalesMail(venue.keys, 'olga')).toBe(true)
 })

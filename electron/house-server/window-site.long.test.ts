@@ -50,12 +50,12 @@ it('makes every page of a start with --window the audience’s, and opens no pag
 
 it('serves the window in the network only if an admin allows it, without devices and to few pages of a device', async () => {
   await using till = await started()
-  const { session, settings, houseServer } = till.page
+  const { session, settings, venueServer } = till.page
   await session.setUp({ ...admin, operationId: newId() })
   await settings.setCardDevice({ operationId: newId(), kind: 'simulated' })
   const serve = async (servesWindow: boolean) => {
     const wanted = { reach: 'computer', port: 0, servesApi: false, servesWindow } as const
-    return (await houseServer.set({ operationId: newId(), settings: wanted })).addresses[0] ?? ''
+    return (await venueServer.set({ operationId: newId(), settings: wanted })).addresses[0] ?? ''
   }
   expect((await fetch(await serve(false))).status).toBe(404)
 

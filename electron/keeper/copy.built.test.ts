@@ -7,9 +7,9 @@ import { nodeLogPath } from '../cluster/local/node-log'
 import { ensureBuilt } from '../testing/built'
 import { admin } from '../testing/computers/computer'
 import { mayMakeNetworks } from '../testing/computers/network'
-import { keysAt, lackedAt, openHouseAt, Site, untilCopy } from '../testing/computers/site'
+import { keysAt, lackedAt, openVenueAt, Site, untilCopy } from '../testing/computers/site'
 import { until } from '../testing/computers/until'
-import { smallHouse } from '../testing/house'
+import { smallVenue } from '../testing/house'
 
 const patiently = { timeout: 90_000 }
 
@@ -21,7 +21,7 @@ describe.skipIf(!mayMakeNetworks())(
 
     it('joins through a one-way firewall, takes over, and gets back what the old computer did alone', async () => {
       using site = new Site()
-      const office = await openHouseAt(site.add('office'))
+      const office = await openVenueAt(site.add('office'))
       expect(office.plug.packetsSent()).toBe(0)
       office.plug.barCalls()
       const [foyer, code] = [site.add('foyer'), await office.invite('--keeps-data')]
@@ -45,7 +45,7 @@ describe.skipIf(!mayMakeNetworks())(
       const {
         eventId,
         hall: { areaId, adultMinor: amountMinor },
-      } = smallHouse
+      } = smallVenue
       const refund = { operationId: newId(), orderId, places: [{ eventId, areaId, slot: 3 }], amountMinor }
       await office.asAdmin(page => page.orders.refund({ ...refund, to: { method: 'cash' } }))
       await office.shutDown()
@@ -80,7 +80,7 @@ describe.skipIf(!mayMakeNetworks())(
 
     it('brings a copy up to date that was off for a year, so that it can take over', async () => {
       using site = new Site()
-      const office = await openHouseAt(site.add('office'))
+      const office = await openVenueAt(site.add('office'))
       const foyer = await site.join('foyer', office)
       await untilCopy(foyer)
       await foyer.shutDown()
@@ -108,7 +108,7 @@ describe.skipIf(!mayMakeNetworks())(
 
     it('names the seat that was sold twice when the main computer had only lost its cable', async () => {
       using site = new Site()
-      const office = await openHouseAt(site.add('office'))
+      const office = await openVenueAt(site.add('office'))
       const foyer = await site.join('foyer', office)
       await untilCopy(foyer)
       office.plug.cut()

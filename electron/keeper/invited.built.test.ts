@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { ensureBuilt } from '../testing/built'
 import { admin, Computer } from '../testing/computers/computer'
 import { mayMakeNetworks } from '../testing/computers/network'
-import { lackedAt, openHouseAt, Site, untilCopy } from '../testing/computers/site'
+import { lackedAt, openVenueAt, Site, untilCopy } from '../testing/computers/site'
 import { until } from '../testing/computers/until'
 import { copyOldPackage, hasOldPackage } from '../testing/packages/old-package'
 
@@ -29,7 +29,7 @@ describe.skipIf(!mayMakeNetworks())('invited tills (needs network namespaces)', 
         one.script = script
         await one.switchOn()
       }
-      await openHouseAt(office, 3)
+      await openVenueAt(office, 3)
       await office.asAdmin(page => page.invitations.invite({ address: office.plug.address }))
       await hatch.switchOn('--nodes', '1')
       await until('it has joined', async () =>
@@ -57,7 +57,7 @@ describe.skipIf(!mayMakeNetworks())('invited tills (needs network namespaces)', 
 
   it('restore their own backup while nobody can sign in, and the old computer joins them', async () => {
     using site = new Site()
-    const office = await openHouseAt(site.add('office'))
+    const office = await openVenueAt(site.add('office'))
     const hatch = await site.join('hatch', office, [])
     await hatch.command('backup', join(site.folder, 'backup.db'))
     await hatch.sell()
@@ -79,15 +79,15 @@ describe.skipIf(!mayMakeNetworks())('invited tills (needs network namespaces)', 
   it('stay apart from another house that gets their addresses, and are replaced in one step', async () => {
     using site = new Site()
     const [office, neighbour] = await Promise.all([
-      openHouseAt(site.add('office')),
-      openHouseAt(site.add('neighbour')),
+      openVenueAt(site.add('office')),
+      openVenueAt(site.add('neighbour')),
     ])
     const [foyer] = await Promise.all([site.join('foyer', office), neighbour.invite('--keeps-data')])
     const { address } = office.plug
     office.plug.readdress(neighbour.plug.address)
     neighbour.plug.readdress(address)
     await foyer.sell()
-    expect((await neighbour.house()).computers).toHaveLength(1)
+    expect((await neighbour.topology()).computers).toHaveLength(1)
 
     const id = await foyer.id()
     await office.asAdmin(page => page.computers.replace({ id }))
@@ -111,7 +111,7 @@ describe.skipIf(!mayMakeNetworks())('invited tills (needs network namespaces)', 
 
   it('sell nothing once they are shut out, also on the main computer’s own machine', async () => {
     using site = new Site()
-    const office = await openHouseAt(site.add('office'))
+    const office = await openVenueAt(site.add('office'))
     const beside = new Computer('office', join(site.folder, 'beside'), office.plug)
     await beside.switchOn('--join', await office.invite('--keeps-data'))
     await beside.sell()

@@ -16,7 +16,7 @@ describeOnWindows('a primary and its standby on Windows', windows => {
   }
 
   async function hasStandby({ terminal }: Till) {
-    for await (const { way, isChanging, computers } of await terminal.standstill.house())
+    for await (const { way, isChanging, computers } of await terminal.standstill.topology())
       return way === 'copy' && !isChanging && computers.some(({ node }) => node === 'follows')
     return false
   }

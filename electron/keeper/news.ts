@@ -1,10 +1,10 @@
-import type { House } from '#shared/computers/house'
+import type { Topology } from '#shared/computers/house'
 import type { InvitationsState } from '#shared/tills/invitations-contract'
 
 /** What a keeper tells the processes that follow it, at each change. */
 export interface News {
   version: string
-  house: House
+  house: Topology
   /** The voters' nodes on this computer's loopback, the leader's first. */
   endpoints: string[]
   /** The computers' names, by their endpoints. */

@@ -10,7 +10,7 @@ import { roll } from './rules/roll'
 import { reached } from './rules/word'
 
 /** `house.json`: what a computer remembers of its house. */
-const houseRecord = z.looseObject({
+const venueRecord = z.looseObject({
   v: z.literal(1),
   roll,
   reached,
@@ -23,7 +23,7 @@ const houseRecord = z.looseObject({
   /** The record of a take-over or restore, until it is left for the till. */
   owes: z.unknown().optional(),
 })
-export type HouseRecord = z.infer<typeof houseRecord>
+export type VenueRecord = z.infer<typeof venueRecord>
 
 const keyRecord = z.object({ v: z.literal(1), certificate: z.string(), key: z.string() })
 
@@ -49,24 +49,24 @@ export async function identityIn(folder: string): Promise<Identity> {
 
 const pathIn = (folder: string) => join(folder, 'house.json')
 
-export const readRecord = (folder: string) => readJsonFile(pathIn(folder), houseRecord)
+export const readRecord = (folder: string) => readJsonFile(pathIn(folder), venueRecord)
 
-export const writeRecord = (folder: string, record: HouseRecord) => writeJsonFile(pathIn(folder), record)
+export const writeRecord = (folder: string, record: VenueRecord) => writeJsonFile(pathIn(folder), record)
 
 export type Memory = ReturnType<typeof remember>
 
 /** The record of a running keeper. A change counts at once, so that a full disk cannot keep a node from stepping down. */
-export function remember(folder: string, read: HouseRecord) {
+export function remember(folder: string, read: VenueRecord) {
   const queue = bulkhead(1, Number.MAX_SAFE_INTEGER)
-  const listeners: ((before: HouseRecord['roll']) => void)[] = []
+  const listeners: ((before: VenueRecord['roll']) => void)[] = []
   let [now, saved] = [read, read]
 
-  function set(changes: Partial<HouseRecord>): void {
+  function set(changes: Partial<VenueRecord>): void {
     const before = now.roll
     now = { ...now, ...changes }
     if (!isDeepStrictEqual(before, now.roll)) for (const listener of listeners) listener(before)
   }
-  async function write(record: HouseRecord): Promise<void> {
+  async function write(record: VenueRecord): Promise<void> {
     if (!isDeepStrictEqual(record, saved)) await writeRecord(folder, record)
     saved = record
   }
@@ -77,7 +77,7 @@ export function remember(folder: string, read: HouseRecord) {
     set,
     save: () => queue.execute(() => write(now)),
     /** For a change that nobody may hear of before it is on the disk. */
-    commit: (edit: (record: HouseRecord) => Partial<HouseRecord>) =>
+    commit: (edit: (record: VenueRecord) => Partial<VenueRecord>) =>
       queue.execute(async () => {
         await write({ ...now, ...edit(now) })
         set(edit(now))

@@ -22,7 +22,7 @@ import { succession } from './node/succession'
 import type { Folders, Parts } from './parts'
 import { identityIn, readRecord, remember } from './record'
 import { type Entry, entryOf, urlOf, votersIn } from './rules/roll'
-import { houseIn, nameIn } from './rules/view'
+import { topologyIn, nameIn } from './rules/view'
 import { isServing, leaderIn, type Said, type Sight } from './rules/word'
 import { stayAwake } from './stay-awake'
 
@@ -96,16 +96,16 @@ export async function runKeeper(options: Folders & { version: string; log: Log; 
   function news(): News {
     const seen = sight()
     const { roll } = seen
-    const house = houseIn(
+    const topology = topologyIn(
       seen,
       memory.now.lastHeard,
       barring() ?? (isUnderWay() ? { is: 'taking-over' } : undefined),
     )
-    const isEarly = house.stop?.is === 'switch-on' && performance.now() - startedAt < looksAroundMs
+    const isEarly = topology.stop?.is === 'switch-on' && performance.now() - startedAt < looksAroundMs
     const rankOf = (id: string) => Number(id === leaderIn(seen)) + Number(isServing(seen, id))
     return {
       version,
-      house: isEarly ? { ...house, stop: { is: 'starting' }, heir: undefined } : house,
+      house: isEarly ? { ...topology, stop: { is: 'starting' }, heir: undefined } : topology,
       // A barred till gets only its own stopped node, because another till on its machine may offer the others.
       endpoints: (barring() ? [me] : votersIn(roll))
         .sort((a, b) => rankOf(b) - rankOf(a))

@@ -5,7 +5,7 @@ import { pidsWith } from '../lab/bench/process-costs'
 import { ensureBuilt } from '../testing/built'
 import type { Computer } from '../testing/computers/computer'
 import { mayMakeNetworks } from '../testing/computers/network'
-import { keysAt, lackedAt, openHouseAt, Site, untilCopy, untilThree } from '../testing/computers/site'
+import { keysAt, lackedAt, openVenueAt, Site, untilCopy, untilThree } from '../testing/computers/site'
 import { until } from '../testing/computers/until'
 import { makeDisk } from '../testing/hanging-disk'
 import { soaking } from '../testing/seed'
@@ -24,7 +24,7 @@ describe.skipIf(!mayMakeNetworks())(
     beforeAll(async () => {
       await ensureBuilt()
       site = new Site()
-      office = await openHouseAt(site.add('office'))
+      office = await openVenueAt(site.add('office'))
       foyer = await site.join('foyer', office)
       bar = await site.join('bar', foyer)
     })
@@ -157,7 +157,7 @@ if (soaking)
     async () => {
       await using disk = makeDisk()
       using site = new Site()
-      const office = await openHouseAt(site.add('office', disk.path))
+      const office = await openVenueAt(site.add('office', disk.path))
       const others = await Promise.all(['foyer', 'bar'].map(name => site.join(name, office)))
       await office.command('computers', '--votes', '3')
       await disk.whileFrozen(async () => {

@@ -3,7 +3,7 @@ import { apiKey } from '#shared/api/api-keys'
 import { storedAudienceRules } from '#shared/audience/audience'
 import { restoredCluster, verifiedBackup } from '#shared/backups/backups'
 import { stick } from '#shared/backups/stick'
-import { houseLanguages } from '#shared/base/house-languages'
+import { venueLanguages } from '#shared/base/house-languages'
 import { id } from '#shared/base/ids'
 import { withPlainDomain } from '#shared/base/mail-address'
 import { currency } from '#shared/base/money'
@@ -93,7 +93,7 @@ export const config = {
       paperNote: z.string().max(160).optional(),
       /** The colour of the house, such as `#1f4fd6`. */
       accent: z.string().optional(),
-      languages: houseLanguages.loose().optional(),
+      languages: venueLanguages.loose().optional(),
     }),
     { secrets: [], training: 'all', comesBack: 'alone' },
   ),

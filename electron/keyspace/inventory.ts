@@ -18,7 +18,7 @@ import { entered } from '#shared/selling/baskets-contract'
 import { blockWhy } from '#shared/selling/block'
 import { aggregate } from './aggregate'
 import { packLines, packPlaces, storedLines, storedPlaces } from './group-lines'
-import { levels, risesWithHouse } from './level'
+import { levels, risesWithVenue } from './level'
 
 /** Digits of a slot in its key, so that keys sort as numbers do. */
 const slotDigits = 6
@@ -240,7 +240,7 @@ export const ledger = aggregate(
     repeats: [],
     training: 'none',
     comesBack: 'trail',
-    ...risesWithHouse,
+    ...risesWithVenue,
   },
 )
 export type Ledger = ReturnType<typeof ledger.read>

@@ -20,4 +20,4 @@ export const levels = {
 export const releaseLevel = Math.max(...Object.values(levels))
 
 /** For a till's record and ledger: the shape stays, but `v` rises with the house's level, which stops older tills. */
-export const risesWithHouse: Format<unknown> = { version: releaseLevel, downgrade: stored => stored }
+export const risesWithVenue: Format<unknown> = { version: releaseLevel, downgrade: stored => stored }

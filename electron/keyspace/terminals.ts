@@ -13,7 +13,7 @@ import { systemPrinterSettings } from '#shared/paper/system-printer'
 import { summaryFolder } from '#shared/reports/summaries'
 import { aggregate } from './aggregate'
 import { shortOrder, storedOrder } from './inventory'
-import { risesWithHouse } from './level'
+import { risesWithVenue } from './level'
 
 /**
  * A till that was once enrolled; its id is never given again. `folder` tells a cloned data folder from the real one.
@@ -82,7 +82,7 @@ export const terminal = aggregate(
     repeats: ['terminalId'],
     training: 'none',
     comesBack: 'newest',
-    ...risesWithHouse,
+    ...risesWithVenue,
   },
 )
 export type StoredTerminal = ReturnType<typeof terminal.read>

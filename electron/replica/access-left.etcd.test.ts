@@ -1,21 +1,21 @@
 import { expect, it } from 'vitest'
 import { hallTicket, openHall } from '../testing/hall'
-import { houseForEachTest } from '../testing/house-for-each-test'
+import { venueForEachTest } from '../testing/house-for-each-test'
 import { newSale } from '../testing/terminal'
 import { eventRow } from './views'
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 
 it('says when only wheelchair places are left', async () => {
   const eventId = 'friday'
   const { areaId, ticketType } = hallTicket
-  await openHall(house.keys, {
+  await openHall(venue.keys, {
     eventId,
     rows: 1,
     blocks: [3],
     change: ({ slot }) => (slot > 0 ? { kind: 'wheelchair' } : {}),
   })
-  const till = await house.start('T01')
+  const till = await venue.start('T01')
   const seen = []
   for (const slot of [2, 0, 1]) {
     const wanted = [{ pick: 'slot' as const, eventId, areaId, slot, ticketType, priceType: 'adult' }]

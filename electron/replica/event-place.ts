@@ -13,7 +13,7 @@ export function placeIn(
   // Seats that belong to no hall's plan are the house's too.
   const hasSeats = [...(state.inventories.get(eventId)?.areas.values() ?? [])].some(({ section }) => section)
   return placeOf(event, {
-    house: state.venues.get(venueId)?.value ?? venueOf(state),
+    venue: state.venues.get(venueId)?.value ?? venueOf(state),
     hallNames: hasSeats ? [location] : [...state.halls.values()].map(({ value }) => value.name),
     locations: settingOf(state, 'locations')?.places ?? [],
   })

@@ -13,7 +13,7 @@ export const settingOf = <Name extends keyof Config>({ settings }: Settings, nam
   settings.get(keyspace.config[name].key()) as ReturnType<Config[Name]['read']> | undefined
 
 /** The tax and the fee that the house and its productions put on tickets. */
-export function houseCharges(state: Settings): Charges {
+export function venueCharges(state: Settings): Charges {
   const { tax, fee, roundsEuro } = settingOf(state, 'selling') ?? {}
   const { productions } = settingOf(state, 'charges') ?? {}
   return {
@@ -34,7 +34,7 @@ export const audienceRulesOf = (state: Settings): AudienceRules =>
   settingOf(state, 'audience') ?? usualAudienceRules
 
 /** The currency of new events and shifts: the one in the settings, else that of an event. */
-export function houseCurrency(state: Pick<ReplicaState, 'settings' | 'inventories'>): string {
+export function venueCurrency(state: Pick<ReplicaState, 'settings' | 'inventories'>): string {
   const set = settingOf(state, 'venue')?.currency
   if (set) return set
   for (const { event } of state.inventories.values()) if (event) return event.value.currency

@@ -8,7 +8,7 @@ import { seededRandom } from '../services/demonstration/house/random'
 import { caughtUp } from '../testing/caught-up'
 import type { TestCluster } from '../testing/cluster'
 import { startFaultProxy } from '../testing/fault-proxy'
-import { openSmallHouse, smallHouse } from '../testing/house'
+import { openSmallVenue, smallVenue } from '../testing/house'
 import { quietLog } from '../testing/log'
 import { seed, soaking } from '../testing/seed'
 import { workerCluster } from '../testing/worker-cluster'
@@ -18,7 +18,7 @@ import { apply } from './projections'
 import { emptyState, nothingTouched, type ReplicaState } from './state'
 import { inventoryView, summarise } from './views'
 
-const { eventId, floor, hall } = smallHouse
+const { eventId, floor, hall } = smallVenue
 const now = () => Date.now()
 
 let cluster: TestCluster
@@ -29,7 +29,7 @@ beforeAll(async () => {
 /** Everything the screens could show of a state, in a form that compares. */
 function shown(state: ReplicaState) {
   return {
-    houses: [...state.inventories.keys()]
+    venues: [...state.inventories.keys()]
       .sort()
       .map(id => [id, inventoryView(state, id), summarise(state.inventories.get(id), now())]),
     baskets: [...state.baskets].sort(),
@@ -53,7 +53,7 @@ describe('the replica', () => {
   it('is not waited for without end by those who need a revision that does not come', async () => {
     const namespace = cluster.freshNamespace()
     const connection = cluster.connection(namespace)
-    await openSmallHouse(connection)
+    await openSmallVenue(connection)
     const replica = createReplica({ connection, log: quietLog, now })
     await replica.ready
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
@@ -70,7 +70,7 @@ describe('the replica', () => {
   it('equals a fresh read at the same revision after many cuts of its line', async () => {
     const namespace = cluster.freshNamespace()
     const direct = cluster.connection(namespace)
-    await openSmallHouse(direct)
+    await openSmallVenue(direct)
     await using proxy = await startFaultProxy(cluster.endpoints[0] ?? '')
     const connection = connect({ endpoints: [proxy.address], namespace, seed: 'T01', log: quietLog })
     const replica = createReplica({ connection, log: quietLog, now })
@@ -94,7 +94,7 @@ describe('the replica', () => {
 
   it('row 39: a page is fed what is available: the snapshot and then the changes give what a fresh snapshot gives', async () => {
     const connection = cluster.connection()
-    await openSmallHouse(connection)
+    await openSmallVenue(connection)
     const replica = createReplica({ connection, log: quietLog, now })
     await replica.ready
     const follow = () => replica.inventory(eventId)?.follow(undefined, undefined)
@@ -128,7 +128,7 @@ describe('the replica', () => {
 
   it('shows a value nobody can read by its key, keeps its slot taken, and nothing else breaks', async () => {
     const connection = cluster.connection()
-    await openSmallHouse(connection)
+    await openSmallVenue(connection)
     const replica = createReplica({ connection, log: quietLog, now })
     await replica.ready
     // The replica does not keep orders, but still reports a broken one.
@@ -186,6 +186,6 @@ async function scribble(connection: Connection, random: () => number): Promise<v
   const dice = random()
   if (dice < 0.5) await connection.txn({ compare: [], success: [put(claimKey(slot), saleBy('T02'))] })
   else if (dice < 0.9) await connection.txn({ compare: [], success: [remove(claimKey(slot))] })
-  else if (dice < 0.95) await openSmallHouse(connection, 200 + Math.floor(random() * 3))
+  else if (dice < 0.95) await openSmallVenue(connection, 200 + Math.floor(random() * 3))
   else await connection.txn({ compare: [], success: [put(`venue:v${slot}`, 'not a venue')] })
 }

@@ -9,7 +9,7 @@ export const accessRoutes = (base: Base, options: RouterOptions): Implemented<'a
    * cluster. The computer's owner could do the same with command-line flags.
    */
   const access = base.access.use(({ context, next }) => {
-    const stop = options.standstill.house().stop?.is
+    const stop = options.standstill.topology().stop?.is
     const isKeptOut = options.status.current.phase === 'kept-out' || stop === 'shut-out' || stop === 'clone'
     const isOpen = isKeptOut || isUnlocked(context, options) || running(options).welcome().empty
     if (!isOpen) signedInAs(context, 'admin')

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
 import { startApp, type TestApp } from '../testing/app'
-import { openSmallHouse } from '../testing/house'
+import { openSmallVenue } from '../testing/house'
 import { cash, newSale, seats } from '../testing/terminal'
 import { workerCluster } from '../testing/worker-cluster'
 
@@ -16,7 +16,7 @@ let [mira, jonas]: TerminalClient[] = []
 beforeAll(async () => {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
-  await openSmallHouse(cluster.connection(namespace))
+  await openSmallVenue(cluster.connection(namespace))
   north = await startApp(cluster, { namespace })
   south = await startApp(cluster, { namespace })
   const chief = north.page()

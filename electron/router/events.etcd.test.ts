@@ -3,17 +3,17 @@ import { newId } from '#shared/base/ids'
 import { keyspace } from '../keyspace'
 import { systemClock } from '../terminal/clock'
 import { startApp } from '../testing/app'
-import { smallHouse } from '../testing/house'
-import { houseForEachTest } from '../testing/house-for-each-test'
+import { smallVenue } from '../testing/house'
+import { venueForEachTest } from '../testing/house-for-each-test'
 import { sellSeats } from '../testing/printing-till'
 import { told } from '../testing/told'
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 
 it('lists what is over by the clock of the till, and says so with its orders', async () => {
   let passedMs = 0
   const clock = { ...systemClock, now: () => Date.now() + passedMs }
-  await using terminal = await startApp(house.cluster, { namespace: house.namespace, clock })
+  await using terminal = await startApp(venue.cluster, { namespace: venue.namespace, clock })
   const page = terminal.page()
   await page.session.setUp({ operationId: newId(), name: 'Ines', username: 'ines', password: 'lighthouse-7' })
   const over = async () => (await page.events.list({ which: 'over', offset: 0, limit: 10 })).events.length
@@ -23,7 +23,7 @@ it('lists what is over by the clock of the till, and says so with its orders', a
   expect(await orderView()).not.toMatchObject({ value: { over: expect.anything() } })
   passedMs = 30 * 86_400_000
   expect(await over()).toBe(1)
-  expect(await orderView()).toMatchObject({ value: { over: [{ eventId: smallHouse.eventId }] } })
+  expect(await orderView()).toMatchObject({ value: { over: [{ eventId: smallVenue.eventId }] } })
 
   const [{ name = '' } = {}] = (await page.events.list({ which: 'over' })).events
   const foundBy = async (text: string) => (await page.events.list({ which: 'over', text })).events.length
@@ -33,14 +33,14 @@ it('lists what is over by the clock of the till, and says so with its orders', a
 it('keeps a cancelled event for its guests, and finds their seats long after it', async () => {
   let passedMs = 0
   const clock = { ...systemClock, now: () => Date.now() + passedMs }
-  await using terminal = await startApp(house.cluster, { namespace: house.namespace, clock })
+  await using terminal = await startApp(venue.cluster, { namespace: venue.namespace, clock })
   const page = terminal.page()
   const admin = { username: 'ines', password: 'lighthouse-7' }
   await page.session.setUp({ ...admin, operationId: newId(), name: 'Ines' })
-  const { eventId } = smallHouse
+  const { eventId } = smallVenue
   const { orderId } = (await sellSeats(page, 0)).order
   await page.events.cancel({ eventId })
-  await expect.poll(() => house.claims()).toEqual([])
+  await expect.poll(() => venue.claims()).toEqual([])
   await expect(page.events.remove({ eventId })).rejects.toMatchObject({ code: 'EVENT_STAYS' })
 
   passedMs = 400 * 86_400_000
@@ -49,14 +49,14 @@ it('keeps a cancelled event for its guests, and finds their seats long after it'
 })
 
 it('keeps an event for the books whose tickets have all come back', { timeout: 60_000 }, async () => {
-  await using terminal = await startApp(house.cluster, { namespace: house.namespace })
+  await using terminal = await startApp(venue.cluster, { namespace: venue.namespace })
   const page = terminal.page()
   await page.session.setUp({ operationId: newId(), name: 'Ines', username: 'ines', password: 'lighthouse-7' })
-  const { eventId, hall } = smallHouse
+  const { eventId, hall } = smallVenue
   const { orderId } = (await sellSeats(page, 0)).order
   const places = [{ eventId, areaId: hall.areaId, slot: 0 }]
   await page.orders.refund({ orderId, operationId: newId(), places, amountMinor: 5_00, reason: 'Ill' })
-  expect(await house.claims()).toEqual([])
+  expect(await venue.claims()).toEqual([])
   await expect(page.events.remove({ eventId })).rejects.toMatchObject({
     code: 'EVENT_STAYS',
     data: { hadSales: true },
@@ -64,9 +64,9 @@ it('keeps an event for the books whose tickets have all come back', { timeout: 6
 })
 
 it('removes an event on sale that has never sold a ticket', { timeout: 60_000 }, async () => {
-  await using terminal = await startApp(house.cluster, { namespace: house.namespace })
+  await using terminal = await startApp(venue.cluster, { namespace: venue.namespace })
   const page = terminal.page()
   await page.session.setUp({ operationId: newId(), name: 'Ines', username: 'ines', password: 'lighthouse-7' })
-  await page.events.remove({ eventId: smallHouse.eventId })
-  expect(await house.keys.get(keyspace.event.key(smallHouse.eventId))).toBeUndefined()
+  await page.events.remove({ eventId: smallVenue.eventId })
+  expect(await venue.keys.get(keyspace.event.key(smallVenue.eventId))).toBeUndefined()
 })

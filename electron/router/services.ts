@@ -1,4 +1,4 @@
-import type { House } from '#shared/computers/house'
+import type { Topology } from '#shared/computers/house'
 import { Refusal } from '#shared/contract/refusals'
 import type { Prepared } from '#shared/training/contract'
 import type { Sheet } from '#shared/training/sheet'
@@ -29,7 +29,7 @@ export interface Training {
 /** What works while the house's other computers do not answer, and nobody can sign in. */
 export interface Standstill {
   keeper(): Keeper | undefined
-  house(): House
+  topology(): Topology
   /** @throws Refusal `COMPUTERS_REFUSED`, `SIGN_IN_PAUSED` */
   checkManager(given: { username: string; password: string }): Promise<void>
   takeOver(by: string): Promise<void>

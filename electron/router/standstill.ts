@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
-import type { House } from '#shared/computers/house'
+import type { Topology } from '#shared/computers/house'
 import { Refusal } from '#shared/contract/refusals'
 import { isDown } from '#shared/packs/pack'
 import { requireKeeper } from '../keeper'
@@ -17,12 +17,12 @@ const managerAt = ({ session: { unlocked } }: Page) =>
 
 /** Whether selling is stopped, and a manager has given her password on this page. */
 export const isUnlocked = (page: Page, { standstill }: RouterOptions): boolean =>
-  managerAt(page) !== undefined && standstill.house().stop !== undefined
+  managerAt(page) !== undefined && standstill.topology().stop !== undefined
 
 export function standstillRoutes(base: Base, options: RouterOptions): Implemented<'standstill'> {
   const keeper = () => requireKeeper(options.standstill.keeper())
   const packsFor = (context: Parameters<typeof signedInAs>[0]) => {
-    if (!isDown(options.status.current, options.standstill.house())) signedInAs(context, 'cashier')
+    if (!isDown(options.status.current, options.standstill.topology())) signedInAs(context, 'cashier')
     return options.standstill.packs()
   }
   return base.standstill.router({
@@ -30,15 +30,15 @@ export function standstillRoutes(base: Base, options: RouterOptions): Implemente
     pack: base.standstill.pack.handler(async ({ context, input }) =>
       (await packsFor(context)).document(input),
     ),
-    house: base.standstill.house.handler(async function* ({ signal }) {
+    topology: base.standstill.topology.handler(async function* ({ signal }) {
       for (
-        let told: House | undefined;
+        let told: Topology | undefined;
         !signal?.aborted;
         await pause(lookEveryMs, undefined, { ref: false })
       ) {
-        const house = options.standstill.house()
-        if (!isDeepStrictEqual(house, told)) yield house
-        told = house
+        const topology = options.standstill.topology()
+        if (!isDeepStrictEqual(topology, told)) yield topology
+        told = topology
       }
     }),
     sellHere: base.standstill.sellHere.handler(async () => {
@@ -51,7 +51,7 @@ export function standstillRoutes(base: Base, options: RouterOptions): Implemente
     }),
     unlock: base.standstill.unlock.handler(async ({ input, context }) => {
       // A till that is never stopped by another computer remembers no manager.
-      if (!options.standstill.house().stop) keeper()
+      if (!options.standstill.topology().stop) keeper()
       await options.standstill.checkManager(input)
       context.session.unlocked = { username: input.username, until: performance.now() + unlockedForMs }
       return {}

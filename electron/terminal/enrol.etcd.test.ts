@@ -3,21 +3,21 @@ import { newId } from '#shared/base/ids'
 import { ClusterFailure, type Connection } from '../cluster/model'
 import { put, remove } from '../cluster/txn'
 import { keyspace } from '../keyspace'
-import { houseForEachTest } from '../testing/house-for-each-test'
+import { venueForEachTest } from '../testing/house-for-each-test'
 import { keptInMemory } from '../testing/kept'
 import { quietLog as log } from '../testing/log'
 import { systemClock as clock } from './clock'
 import { EnrolmentFailure, enrol, stayEnrolled } from './enrol'
 import { keepPresence } from './presence'
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 
 /** This clock makes the twenty-second wait take one second. */
 const hasty = { ...clock, monotonic: () => 20 * clock.monotonic() }
 
 it('gives two tills that enrol at once two numbers, also on computers of one name', async () => {
   const enrolled = (folderId: string) => {
-    return enrol(house.keys, { folder: 'till:/box-office', folderId, id: keptInMemory() }, clock)
+    return enrol(venue.keys, { folder: 'till:/box-office', folderId, id: keptInMemory() }, clock)
   }
   expect(new Set(await Promise.all([enrolled('foyer'), enrolled('bar')])).size).toBe(2)
 })
@@ -26,8 +26,8 @@ it('gives a new till no number that a till which is younger than a restored back
   const enrolledAt = '2026-11-20T12:00:00Z'
   const awaited = { terminalId: 'T02', name: 'T02', folder: '', enrolledAt, comparedWith: 'the-lost-cluster' }
   const { terminal } = keyspace
-  await house.keys.txn({ compare: [], success: [put(terminal.key('T02'), terminal.encode(awaited))] })
-  const enrolled = (folder: string) => enrol(house.keys, { folder, id: keptInMemory() }, clock)
+  await venue.keys.txn({ compare: [], success: [put(terminal.key('T02'), terminal.encode(awaited))] })
+  const enrolled = (folder: string) => enrol(venue.keys, { folder, id: keptInMemory() }, clock)
   expect([await enrolled('office'), await enrolled('foyer')]).toEqual(['T12', 'T13'])
 })
 
@@ -36,7 +36,7 @@ it('starts again after a kill, and not from a copy of its folder while it runs',
 }, async () => {
   const start = (last?: string) => {
     const lastLife = keptInMemory(last)
-    const own = { connection: house.keys, terminalId: 'T01', folder: 'till:/box-office', clock: hasty, log }
+    const own = { connection: venue.keys, terminalId: 'T01', folder: 'till:/box-office', clock: hasty, log }
     return keepPresence({ ...own, lastLife, onBeat() {} }).then(({ close }) => ({ lastLife, close }))
   }
   const killed = await start()
@@ -52,10 +52,10 @@ it('knows its own sign again when the answer to its start was lost', async () =>
     throw new ClusterFailure('outcome-unknown', 'The answer was lost')
   }
   const losing: Connection = {
-    ...house.keys,
-    leases: { ...house.keys.leases, revoke: lost },
+    ...venue.keys,
+    leases: { ...venue.keys.leases, revoke: lost },
     txn: async ops => {
-      await house.keys.txn(ops)
+      await venue.keys.txn(ops)
       return lost()
     },
   }
@@ -68,13 +68,13 @@ it('knows its own sign again when the answer to its start was lost', async () =>
   const start = (connection: Connection) =>
     keepPresence({ ...own, connection, clock: hasty, log, onBeat() {} })
   await expect(start(losing)).rejects.toThrow('The answer was lost')
-  const running = await start(house.keys)
+  const running = await start(venue.keys)
   await running.close()
 })
 
 it('is enrolled again as it was by a cluster that has forgotten it', async () => {
-  const line = await house.proxy()
-  const { replica, connection } = await house.start('T01', { endpoints: [line.address] })
+  const line = await venue.proxy()
+  const { replica, connection } = await venue.start('T01', { endpoints: [line.address] })
   const stop = stayEnrolled({
     connection,
     replica,
@@ -85,7 +85,7 @@ it('is enrolled again as it was by a cluster that has forgotten it', async () =>
   })
   const key = keyspace.terminal.key('T01')
   const foyer = { terminalId: 'T01', name: 'Foyer', folder: 'here', enrolledAt: '2026-11-20T12:00:00Z' }
-  const written = await house.keys.txn({
+  const written = await venue.keys.txn({
     compare: [],
     success: [put(key, keyspace.terminal.encode(foyer))],
   })
@@ -93,12 +93,12 @@ it('is enrolled again as it was by a cluster that has forgotten it', async () =>
 
   line.refuse()
   line.cut()
-  const { revision } = await house.keys.txn({ compare: [], success: [remove(key)] })
-  await house.keys.txn({ compare: [], success: [put('config:selling', '{"v":1,"holdTtlMs":60000}')] })
-  await house.keys.compact(revision + 1)
+  const { revision } = await venue.keys.txn({ compare: [], success: [remove(key)] })
+  await venue.keys.txn({ compare: [], success: [put('config:selling', '{"v":1,"holdTtlMs":60000}')] })
+  await venue.keys.compact(revision + 1)
   await line.resume()
   const name = async () => {
-    const kv = await house.keys.get(key)
+    const kv = await venue.keys.get(key)
     return kv && keyspace.terminal.read(kv).name
   }
   await expect.poll(name, { timeout: 20_000 }).toBe('Foyer')

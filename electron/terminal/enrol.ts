@@ -35,7 +35,7 @@ export async function enrol(
   clock: Clock,
 ): Promise<string> {
   const v = await readLevel(connection)
-  if (v > releaseLevel) throw new EnrolmentFailure(coded.start.houseIsNewer())
+  if (v > releaseLevel) throw new EnrolmentFailure(coded.start.venueIsNewer())
   const known = await id.read()
   if (known) {
     await ensureEnrolled(connection, { ...newTerminal(known, folder, clock), v })

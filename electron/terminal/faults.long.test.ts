@@ -9,7 +9,7 @@ import { watchHealth } from '../cluster/health'
 import { startCluster, type TestCluster } from '../testing/cluster'
 import { type FaultProxy, startFaultProxy } from '../testing/fault-proxy'
 import { makeDisk, mayMount } from '../testing/hanging-disk'
-import { openSmallHouse, smallHouse } from '../testing/house'
+import { openSmallVenue, smallVenue } from '../testing/house'
 import { keptInMemory } from '../testing/kept'
 import { quietLog } from '../testing/log'
 import { eventually, promisedMs } from '../testing/patience'
@@ -24,7 +24,7 @@ type Phase = TerminalStatus['phase']
 async function openTill(cluster: TestCluster, endpoints = cluster.endpoints) {
   const namespace = cluster.freshNamespace()
   const keys = cluster.connection(namespace)
-  await openSmallHouse(keys)
+  await openSmallVenue(keys)
   const till = await startTerminal(cluster, { namespace, endpoints })
   const { connection, replica } = till
   const health = watchHealth({ connection, nameOf: endpoint => endpoint })
@@ -50,7 +50,7 @@ async function openTill(cluster: TestCluster, endpoints = cluster.endpoints) {
     shown,
     /** Sells one ticket, retrying under the same id until the outcome is known, and anew if the sale was not made. */
     async sell() {
-      const { adultMinor } = smallHouse.floor
+      const { adultMinor } = smallVenue.floor
       const sale = {
         orderId: newId(),
         wanted: standing(1),

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { agoMs, houseClockMs } from './house-clock'
+import { agoMs, venueClockMs } from './house-clock'
 
 const minuteMs = 60_000
 const noon = Date.parse('2031-05-01T12:00:00.000Z')
@@ -10,9 +10,9 @@ const showing = (clocks: Record<string, number>) =>
 
 describe('houseClockMs', () => {
   it('is the middle one of the clocks, and of two the one that is behind', () => {
-    expect(houseClockMs(showing({ T01: 0, T02: 180, T03: 1 }), 0)).toBe(noon + minuteMs)
-    expect(houseClockMs(showing({ T01: 5, T02: 0 }), 0)).toBe(noon)
-    expect(houseClockMs(new Map(), noon)).toBe(noon)
+    expect(venueClockMs(showing({ T01: 0, T02: 180, T03: 1 }), 0)).toBe(noon + minuteMs)
+    expect(venueClockMs(showing({ T01: 5, T02: 0 }), 0)).toBe(noon)
+    expect(venueClockMs(new Map(), noon)).toBe(noon)
   })
 })
 

@@ -6,7 +6,7 @@ import type { ReplicaState } from '../replica'
  * two, the earlier). So one till with a wrong clock cannot open a sale early, end it, or stop selling. Without
  * heartbeats, this terminal's clock is used.
  */
-export function houseClockMs(presences: ReplicaState['presences'], nowMs: number): number {
+export function venueClockMs(presences: ReplicaState['presences'], nowMs: number): number {
   const clocks = [...presences.values()].map(({ clock }) => Date.parse(clock)).sort((a, b) => a - b)
   return clocks[Math.floor((clocks.length - 1) / 2)] ?? nowMs
 }
@@ -27,7 +27,7 @@ export function agoMs(
     writtenBy === own.terminalId
       ? own.nowMs
       : clock === undefined
-        ? houseClockMs(presences, own.nowMs)
+        ? venueClockMs(presences, own.nowMs)
         : Date.parse(clock)
   return nowMs - Date.parse(at)
 }

@@ -1,10 +1,10 @@
-import { businessDays, type HouseMoment, usualDayStart } from '#shared/base/business-day'
+import { businessDays, type VenueMoment, usualDayStart } from '#shared/base/business-day'
 import { type ReplicaState, venueOf } from '../replica'
 import type { Clock } from './clock'
-import { houseClockMs } from './house-clock'
+import { venueClockMs } from './house-clock'
 
 const dayMs = 86_400_000
-let known: { rule: string; momentOf(at: number): HouseMoment } | undefined
+let known: { rule: string; momentOf(at: number): VenueMoment } | undefined
 
 /** The house's business day at an instant, such as `2026-11-20`. */
 export function dayAt(state: ReplicaState, atMs: number): string {
@@ -15,5 +15,5 @@ export function dayAt(state: ReplicaState, atMs: number): string {
 }
 
 /** Today's business day by the house's clock, so that one till with a wrong clock changes nothing. */
-export const houseToday = (state: ReplicaState, clock: Pick<Clock, 'now'>): string =>
-  dayAt(state, houseClockMs(state.presences, clock.now()))
+export const venueToday = (state: ReplicaState, clock: Pick<Clock, 'now'>): string =>
+  dayAt(state, venueClockMs(state.presences, clock.now()))

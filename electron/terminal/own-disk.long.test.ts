@@ -6,7 +6,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { startApp } from '../testing/app'
 import { sellFor } from '../testing/drawer-house'
-import { openSmallHouse } from '../testing/house'
+import { openSmallVenue } from '../testing/house'
 import { admin } from '../testing/printing-till'
 import { workerCluster } from '../testing/worker-cluster'
 import { tryDisk } from './own-disk'
@@ -27,7 +27,7 @@ describe.skipIf(process.platform !== 'linux' || process.getuid?.() !== 0)(
     it('stops the till while it is full, and is named as the reason', async () => {
       const cluster = await workerCluster()
       const namespace = cluster.freshNamespace()
-      await openSmallHouse(cluster.connection(namespace), 50)
+      await openSmallVenue(cluster.connection(namespace), 50)
       const dataDir = await mounted('size=8m')
       await using till = await startApp(cluster, { namespace, dataDir })
       const page = till.page()

@@ -11,7 +11,7 @@ import type { TerminalClient } from '#shared/contract/index'
 /** Turns a till's server on, for this computer only. @returns the address of its API */
 export async function serveApi(admin: TerminalClient): Promise<string> {
   const settings = { reach: 'computer', port: 0, servesApi: true } as const
-  const { addresses } = await admin.houseServer.set({ operationId: newId(), settings })
+  const { addresses } = await admin.venueServer.set({ operationId: newId(), settings })
   return addresses[0] + apiPrefix
 }
 

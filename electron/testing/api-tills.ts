@@ -6,7 +6,7 @@ import type { Connection } from '../cluster/model'
 import { keyspace } from '../keyspace'
 import { serveApi } from './api-house'
 import { startApp, type TestApp } from './app'
-import { openSmallHouse } from './house'
+import { openSmallVenue } from './house'
 import { workerCluster } from './worker-cluster'
 
 const chief = { username: 'ines', password: 'lighthouse-7' }
@@ -19,34 +19,34 @@ export interface ApiTill {
 }
 
 /** The small house with a till that serves the API, for all tests of the calling file. The books are audited at the end. */
-export function apiHouse() {
+export function apiVenue() {
   const started: TestApp[] = []
-  const house = {
+  const venue = {
     keys: undefined as unknown as Connection,
     till: undefined as unknown as ApiTill,
     /** @param dataDir that of a till that has closed, to start it again */
     async start(dataDir?: string): Promise<ApiTill> {
-      const { namespace } = house.keys
+      const { namespace } = venue.keys
       const running = await startApp(await workerCluster(), { namespace, ...(dataDir && { dataDir }) })
       const admin = running.page()
       if (started.push(running) > 1) await admin.session.signIn(chief)
       else await admin.session.setUp({ ...chief, name: 'Ines Calder', operationId: newId() })
       return { running, admin, api: await serveApi(admin) }
     },
-    all: async (prefix: string) => (await house.keys.range(prefix, `${prefix}~`)).kvs,
+    all: async (prefix: string) => (await venue.keys.range(prefix, `${prefix}~`)).kvs,
     trailOf: async (actor: string) =>
-      (await house.all('audit:')).map(keyspace.audit.read).filter(record => record.actor === actor),
+      (await venue.all('audit:')).map(keyspace.audit.read).filter(record => record.actor === actor),
   }
   beforeAll(async () => {
     const cluster = await workerCluster()
-    house.keys = cluster.connection(cluster.freshNamespace())
-    await openSmallHouse(house.keys)
-    house.till = await house.start()
+    venue.keys = cluster.connection(cluster.freshNamespace())
+    await openSmallVenue(venue.keys)
+    venue.till = await venue.start()
   })
   afterAll(async () => {
-    const { violations } = await auditKeyspace(house.keys)
+    const { violations } = await auditKeyspace(venue.keys)
     for (const running of started.reverse()) await running[Symbol.asyncDispose]()
     expect(violations).toEqual([])
   })
-  return house
+  return venue
 }

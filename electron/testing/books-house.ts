@@ -6,14 +6,14 @@ import { put } from '../cluster/txn'
 import { keyspace } from '../keyspace'
 import { withCopyNow } from '../warehouse/read-now'
 import { readReport } from '../warehouse/reports/read'
-import { drawersWhen, startDrawerHouse } from './drawer-house'
-import { smallHouse } from './house'
+import { drawersWhen, startDrawerVenue } from './drawer-house'
+import { smallVenue } from './house'
 import { quietLog } from './log'
 import { newSale, standing } from './terminal'
 
 /* Trade at the small house, where a standing place costs 15.00. The recital is on day 2, its encore on day 5. */
 
-const { eventId, floor } = smallHouse
+const { eventId, floor } = smallVenue
 export const step = () => ({ operationId: newId() })
 export const on = ({ orderId }: Order) => ({ ...step(), orderId })
 export const placesOf = ({ lines }: Order, count = 1) =>
@@ -21,7 +21,7 @@ export const placesOf = ({ lines }: Order, count = 1) =>
 export const card = (amountMinor: number) => [{ method: 'card' as const, amountMinor }]
 
 type Read = (name: ReportName, day: number) => ReturnType<typeof readReport>
-type BooksHouse = Awaited<ReturnType<typeof startDrawerHouse>> & {
+type BooksVenue = Awaited<ReturnType<typeof startDrawerVenue>> & {
   page: TerminalClient
   days: string[]
   schedule(id: string, day: number): Promise<unknown>
@@ -33,9 +33,9 @@ type BooksHouse = Awaited<ReturnType<typeof startDrawerHouse>> & {
   basket(count: number, id?: string): Promise<ReturnType<typeof newSale>>
 }
 
-export async function openBooks({ needsShifts = false } = {}): Promise<BooksHouse> {
-  const house = await startDrawerHouse()
-  const { keys } = house
+export async function openBooks({ needsShifts = false } = {}): Promise<BooksVenue> {
+  const venue = await startDrawerVenue()
+  const { keys } = venue
   const [event, area, type] = await Promise.all([
     keys.get(keyspace.event.key(eventId)),
     keys.get(keyspace.area.key(eventId, floor.areaId)),
@@ -43,7 +43,7 @@ export async function openBooks({ needsShifts = false } = {}): Promise<BooksHous
   ])
   if (!event || !area || !type) throw new Error('The small house is not there')
   const schedule = (id: string, day: number) => {
-    const own = { eventId: id, name: id, slug: id, start: `${house.day(day)}T19:00:00.000Z` }
+    const own = { eventId: id, name: id, slug: id, start: `${venue.day(day)}T19:00:00.000Z` }
     const success = [
       put(keyspace.event.key(id), keyspace.event.encode({ ...keyspace.event.read(event), ...own })),
       put(
@@ -59,8 +59,8 @@ export async function openBooks({ needsShifts = false } = {}): Promise<BooksHous
   }
   await schedule(eventId, 2)
   await schedule('encore', 5)
-  const days = Array.from({ length: 10 }, (_, n) => house.day(n))
-  const { manager: page } = await house.start()
+  const days = Array.from({ length: 10 }, (_, n) => venue.day(n))
+  const { manager: page } = await venue.start()
   await page.settings.raiseLevel({})
   const { rules } = await drawersWhen(page, () => true)
   await page.drawers.setRules({ seen: rules, wanted: { ...rules, isRequired: needsShifts } })
@@ -74,7 +74,7 @@ export async function openBooks({ needsShifts = false } = {}): Promise<BooksHous
       ),
     )
   return {
-    ...house,
+    ...venue,
     page,
     days,
     schedule,

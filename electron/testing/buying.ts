@@ -1,6 +1,6 @@
 import { newId } from '#shared/base/ids'
 import type { NewCustomer } from '#shared/customers/contract'
-import { smallHouse } from './house'
+import { smallVenue } from './house'
 import { cash, newSale, seats, standing, type TestTerminal } from './terminal'
 
 /** Makes a customer at a till. @returns the username */
@@ -10,7 +10,7 @@ export async function newCustomerAt(till: TestTerminal, customer: Omit<NewCustom
 
 /** Sells any `count` places on the small house's floor for cash. */
 export function sellStanding({ selling, seller }: TestTerminal, count: number) {
-  const expectedMinor = count * smallHouse.floor.adultMinor
+  const expectedMinor = count * smallVenue.floor.adultMinor
   const sale = { orderId: newId(), wanted: standing(count), payments: cash(expectedMinor) }
   return selling.sellAtOnce(seller, { ...sale, expectedMinor })
 }
@@ -19,7 +19,7 @@ export function sellStanding({ selling, seller }: TestTerminal, count: number) {
 export async function holdSeats({ selling, seller }: TestTerminal, ...slots: number[]) {
   const sale = newSale()
   await selling.hold(seller, { ...sale, wanted: seats(...slots) })
-  return { ...sale, amountMinor: slots.length * smallHouse.hall.adultMinor }
+  return { ...sale, amountMinor: slots.length * smallVenue.hall.adultMinor }
 }
 
 /** Sells seats of the small house for cash. @returns the ids for a step on that order */
@@ -31,7 +31,7 @@ export async function sellSeats(till: TestTerminal, ...slots: number[]) {
 
 /** The three ways in which somebody gets a seat of the small house. */
 export function buyingAt({ selling, seller }: TestTerminal) {
-  const payments = cash(smallHouse.hall.adultMinor)
+  const payments = cash(smallVenue.hall.adultMinor)
   const soon = new Date(Date.now() + 86_400_000).toISOString()
   const held = async (slot: number) => {
     const sale = newSale()

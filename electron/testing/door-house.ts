@@ -7,23 +7,23 @@ import { entriesRoutes } from '../services/door/entries'
 import { exceptionsAt } from '../services/door/views'
 import { systemClock } from '../terminal/clock'
 import { bringToTonight, enrolSigner, startDoor, type TestDoor } from './door'
-import { smallHouse } from './house'
-import { houseForEachTest } from './house-for-each-test'
+import { smallVenue } from './house'
+import { venueForEachTest } from './house-for-each-test'
 import type { TestTerminal } from './terminal'
 
 export type Sold = { orderId: string }
 
 /** For each test of the calling file, the small house an hour before its performance, with a till that can open doors. */
-export function doorHouseForEachTest(take: (till: TestTerminal, signer: Signer) => void) {
-  const house = houseForEachTest()
-  const { eventId } = smallHouse
+export function doorVenueForEachTest(take: (till: TestTerminal, signer: Signer) => void) {
+  const venue = venueForEachTest()
+  const { eventId } = smallVenue
   let till: TestTerminal
   let signer: Signer
 
   beforeEach(async () => {
-    await bringToTonight(house.keys, eventId)
-    signer = await enrolSigner(house.keys, 'T09')
-    till = await house.start()
+    await bringToTonight(venue.keys, eventId)
+    signer = await enrolSigner(venue.keys, 'T09')
+    till = await venue.start()
     take(till, signer)
   })
 
@@ -40,7 +40,7 @@ export function doorHouseForEachTest(take: (till: TestTerminal, signer: Signer) 
     })
   const reprint = (sold: Sold, slot: number) =>
     till.selling.reissue(till.seller, { ...step(sold), places: [place(slot)] })
-  const entries = async () => (await house.all('entry:')).map(kv => keyspace.entry.read(kv).passages)
+  const entries = async () => (await venue.all('entry:')).map(kv => keyspace.entry.read(kv).passages)
   const resultOf = async (door: TestDoor, ...scan: Parameters<TestDoor['scan']>) =>
     (await door.scan(...scan))?.result
   const rules = (door: TestDoor) => entriesRoutes({ ...till, door })
@@ -58,5 +58,5 @@ export function doorHouseForEachTest(take: (till: TestTerminal, signer: Signer) 
     return door
   }
 
-  return { house, place, codeOf, step, refund, reprint, entries, resultOf, rules, exceptions, doorAt }
+  return { venue, place, codeOf, step, refund, reprint, entries, resultOf, rules, exceptions, doorAt }
 }

@@ -10,11 +10,11 @@ import type { Terms } from '#shared/drawers/terms'
 import { auditKeyspace } from '../audit/audit-keyspace'
 import { type Clock, systemClock } from '../terminal/clock'
 import { startApp, type TestApp } from './app'
-import { openSmallHouse, smallHouse } from './house'
+import { openSmallVenue, smallVenue } from './house'
 import { untilReportsStart } from './patience'
 import { admin } from './printing-till'
 import { newSale, standing } from './terminal'
-import { asUpdatedHouse } from './updated-house'
+import { asUpdatedVenue } from './updated-house'
 import { workerCluster } from './worker-cluster'
 
 const dayMs = 86_400_000
@@ -30,10 +30,10 @@ export interface DrawerTill {
  * The small house with the rule "no cash without a shift". Its tills' clocks begin at noon, whenever the test does.
  * Its books are audited at the end.
  */
-export async function startDrawerHouse({ isRaised = true } = {}) {
+export async function startDrawerVenue({ isRaised = true } = {}) {
   const cluster = await workerCluster()
   const keys = cluster.connection(cluster.freshNamespace())
-  await openSmallHouse(keys)
+  await openSmallVenue(keys)
   let aheadMs = dayMs / 2 - (Date.now() % dayMs)
   const clockOf = (offMs: number): Clock => ({ ...systemClock, now: () => Date.now() + aheadMs + offMs })
   const apps = new Set<TestApp>()
@@ -56,7 +56,7 @@ export async function startDrawerHouse({ isRaised = true } = {}) {
       if (isSetUp) await signIn(till.manager, admin)
       else {
         const setUp = () => till.manager.session.setUp({ ...admin, operationId: newId(), needsShifts: true })
-        await (isRaised ? setUp() : asUpdatedHouse(keys, till.manager, setUp))
+        await (isRaised ? setUp() : asUpdatedVenue(keys, till.manager, setUp))
         await till.manager.users.create({ ...cashier, role: 'cashier', operationId: newId() })
       }
       isSetUp = true
@@ -95,7 +95,7 @@ export async function openShift(
 
 /** Sells standing places at 15.00 each. */
 export async function sellFor(page: TerminalClient, method: 'cash' | 'card', count = 1) {
-  const amountMinor = count * smallHouse.floor.adultMinor
+  const amountMinor = count * smallVenue.floor.adultMinor
   const { order } = await page.selling.sellAtOnce({
     orderId: newSale().orderId,
     wanted: standing(count),

@@ -15,7 +15,7 @@ import { type Clock, systemClock } from '../terminal/clock'
 import { startApp } from './app'
 import { type FakeCardTerminal, startFakeCardTerminal } from './fake-card-terminal'
 import { type FakePrinter, startFakePrinter } from './fake-printer'
-import { openSmallHouse } from './house'
+import { openSmallVenue } from './house'
 import { admin } from './printing-till'
 import { workerCluster } from './worker-cluster'
 
@@ -42,7 +42,7 @@ export interface Foyer {
 export async function startFoyer(prepare?: (keys: Connection) => Promise<unknown>): Promise<Foyer> {
   const cluster = await workerCluster()
   const keys = cluster.connection(cluster.freshNamespace())
-  await openSmallHouse(keys, 20)
+  await openSmallVenue(keys, 20)
   await prepare?.(keys)
   const [printer, device] = [await startFakePrinter(), await startFakeCardTerminal()]
   const dataDir = await mkdtemp(join(tmpdir(), 'box-office-foyer-'))

@@ -6,7 +6,7 @@ import type { ShiftMark } from '#shared/drawers/shift-mark'
 import type { Order } from '#shared/orders/order'
 import { put } from '../cluster/txn'
 import { keyspace } from '../keyspace'
-import { type DrawerTill, openShift, startDrawerHouse } from './drawer-house'
+import { type DrawerTill, openShift, startDrawerVenue } from './drawer-house'
 import { newSale, seats } from './terminal'
 
 export const programme: Article = {
@@ -27,7 +27,7 @@ export const aGift = (code: string, priceMinor: number) => ({ kind: 'gift', code
 /** The ids of a new step on an order. */
 export const stepOn = ({ orderId }: Pick<Order, 'orderId'>) => ({ orderId, operationId: newId() })
 
-type GoodsHouse = Awaited<ReturnType<typeof startDrawerHouse>> &
+type GoodsVenue = Awaited<ReturnType<typeof startDrawerVenue>> &
   Omit<DrawerTill, 'app'> & {
     shift: ShiftMark
     /** The figures so far of a shift; by default, of the first. */
@@ -35,21 +35,21 @@ type GoodsHouse = Awaited<ReturnType<typeof startDrawerHouse>> &
   }
 
 /** A house that sells programmes and has 7 % of tax in its tickets. Its one till has an open shift with a float of 100. */
-export async function startGoodsHouse({ isRaised = true } = {}): Promise<GoodsHouse> {
-  const house = await startDrawerHouse({ isRaised })
+export async function startGoodsVenue({ isRaised = true } = {}): Promise<GoodsVenue> {
+  const venue = await startDrawerVenue({ isRaised })
   const { selling } = keyspace.config
   const tax = { name: 'VAT 7 %', basisPoints: 700 }
-  await house.keys.txn({
+  await venue.keys.txn({
     compare: [],
     success: [put(selling.key(), selling.encode({ holdTtlMs: 60_000, tax }))],
   })
-  const { manager, cashier } = await house.start()
+  const { manager, cashier } = await venue.start()
   await manager.codes.setArticle({ operationId: newId(), article: programme })
   // The till shows this shift only after everything that was written before it.
   const shift = await openShift(manager, 1, 100_00)
   const figures = async (of = shift) =>
     (await manager.drawers.interim({ operationId: newId(), shift: of })).report.sections[0]
-  return { ...house, manager, cashier, shift, figures }
+  return { ...venue, manager, cashier, shift, figures }
 }
 
 /** Holds seats at 40.00 each. */

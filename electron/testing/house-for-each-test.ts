@@ -5,12 +5,12 @@ import type { Connection, KeyValue } from '../cluster/model'
 import { type Claim, claimKey, keyspace } from '../keyspace'
 import { startCluster, type TestCluster } from './cluster'
 import { type FaultProxy, startFaultProxy } from './fault-proxy'
-import { openSmallHouse, smallHouse } from './house'
+import { openSmallVenue, smallVenue } from './house'
 import { startTerminal, type TestTerminal, type TestTerminalOptions } from './terminal'
 import { workerCluster } from './worker-cluster'
 
 /** The fixture that each test gets. Everything that a test starts through it ends with the test. */
-export interface HouseOfTest {
+export interface VenueOfTest {
   readonly cluster: TestCluster
   readonly namespace: string
   /** A direct connection to the cluster, which bypasses the terminals' proxies. */
@@ -42,7 +42,7 @@ interface Options {
 }
 
 /** Puts the small house on sale in a fresh namespace for each test of the calling file, and audits the books after each test. */
-export function houseForEachTest({ floor, audited = true, ownNode = false }: Options = {}) {
+export function venueForEachTest({ floor, audited = true, ownNode = false }: Options = {}) {
   let cluster: TestCluster
   let keys: Connection
   const terminals = new Set<TestTerminal>()
@@ -55,7 +55,7 @@ export function houseForEachTest({ floor, audited = true, ownNode = false }: Opt
 
   beforeEach(async () => {
     keys = cluster.connection(cluster.freshNamespace())
-    await openSmallHouse(keys, floor)
+    await openSmallVenue(keys, floor)
   })
 
   afterEach(async () => {
@@ -67,7 +67,7 @@ export function houseForEachTest({ floor, audited = true, ownNode = false }: Opt
     expect(violations).toEqual([])
   })
 
-  const house: HouseOfTest = {
+  const venue: VenueOfTest = {
     get cluster() {
       return cluster
     },
@@ -90,13 +90,13 @@ export function houseForEachTest({ floor, audited = true, ownNode = false }: Opt
       return terminal
     },
     all: async prefix => (await keys.range(prefix, `${prefix}~`)).kvs,
-    async claimOf(slot, areaId = smallHouse.hall.areaId) {
-      const kv = await keys.get(claimKey({ eventId: smallHouse.eventId, areaId, slot }))
+    async claimOf(slot, areaId = smallVenue.hall.areaId) {
+      const kv = await keys.get(claimKey({ eventId: smallVenue.eventId, areaId, slot }))
       return kv && { ...keyspace.claim.read(kv), leaseId: kv.leaseId, modRevision: kv.modRevision }
     },
     async claims(areaId) {
       const { claim } = keyspace
-      const { eventId } = smallHouse
+      const { eventId } = smallVenue
       const kvs = await allUnder(keys, areaId ? claim.prefix(eventId, areaId) : claim.prefix(eventId))
       return kvs.map(kv => ({ slot: Number(claim.parts(kv.key)?.[2]), ...claim.read(kv) }))
     },
@@ -106,5 +106,5 @@ export function houseForEachTest({ floor, audited = true, ownNode = false }: Opt
       return proxy
     },
   }
-  return house
+  return venue
 }

@@ -7,15 +7,15 @@ import { keyspace } from '../keyspace'
 const inAWeek = () => new Date(Date.now() + 7 * 86_400_000).toISOString()
 
 /** The small house of the tests: `hall` with two rows of ten seats, and `floor` for standing. */
-export const smallHouse = {
+export const smallVenue = {
   eventId: 'recital',
   hall: { areaId: 'hall', ticketType: 'hall', adultMinor: 40_00, childMinor: 20_00 },
   floor: { areaId: 'floor', ticketType: 'floor', adultMinor: 15_00 },
 }
 
 /** Puts the small house on sale, with `floorCapacity` standing places. */
-export async function openSmallHouse(connection: Connection, floorCapacity = 200): Promise<void> {
-  const { eventId, hall, floor } = smallHouse
+export async function openSmallVenue(connection: Connection, floorCapacity = 200): Promise<void> {
+  const { eventId, hall, floor } = smallVenue
   const venueId = 'house'
   const adult = (priceMinor: number) => ({ priceType: 'adult', name: 'Adult', priceMinor })
   const type = (value: Pick<TicketType, 'type' | 'name' | 'rank' | 'sells' | 'prices'>) =>
@@ -116,7 +116,7 @@ export async function changeTicketType(
   connection: Connection,
   type: string,
   change: Partial<TicketType>,
-  eventId: string = smallHouse.eventId,
+  eventId: string = smallVenue.eventId,
 ): Promise<void> {
   const key = keyspace.ticketType.key(eventId, type)
   const kv = await connection.get(key)

@@ -4,7 +4,7 @@ import { put } from '../cluster/txn'
 import { keyspace } from '../keyspace'
 import { systemClock } from '../terminal/clock'
 import { startApp } from './app'
-import { openSmallHouse } from './house'
+import { openSmallVenue } from './house'
 import { account } from './mail-server'
 import { startProvider } from './mail-server/provider'
 import { frontTicket, newPerformance } from './performances'
@@ -29,7 +29,7 @@ export async function expectAllTold({ early, later, perDay, today }: Sizes) {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
   const keys = cluster.connection(namespace)
-  await openSmallHouse(keys)
+  await openSmallVenue(keys)
   using provider = await startProvider()
   provider.left = perDay
   await using till = await startApp(cluster, { namespace })

@@ -62,7 +62,7 @@ type NoteOptions = Pick<NewMail<string>, 'notAfter' | 'neededBy' | 'terminalId'>
  * A house whose tills only send e-mail, on one clock. Each message is a note to a customer of its own. The house is from
  * an earlier release, so its tills share the password until it is raised.
  */
-export async function openMailHouse() {
+export async function openMailVenue() {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
   const keys = cluster.connection(namespace)

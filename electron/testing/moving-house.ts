@@ -7,7 +7,7 @@ import type { Txn, TxnResult } from '../cluster/model'
 import { keyspace } from '../keyspace'
 import { readOrder } from '../services/orders/read'
 import { publishPlan } from './halls'
-import { type HouseOfTest, houseForEachTest } from './house-for-each-test'
+import { type VenueOfTest, venueForEachTest } from './house-for-each-test'
 import { asProposed, putOnSale, saleOf } from './moving'
 import { adultPrice } from './performances'
 import { newSale, type TestTerminal } from './terminal'
@@ -34,16 +34,16 @@ export type Meddle = (send: () => Promise<TxnResult>, txn: Txn) => Promise<TxnRe
 
 /** A performance on `before`, a second layout `after`, the manager's till and a cashier's. */
 async function open(
-  house: HouseOfTest,
+  venue: VenueOfTest,
   after: HallPlan,
   before = grid(),
   limits: { ordersAtOnce?: number } = {},
 ) {
   const meddling: Meddle[] = []
-  const till = await house.start('T01', {
+  const till = await venue.start('T01', {
     ...limits,
     connection(...wanted) {
-      const connection = house.cluster.connection(...wanted)
+      const connection = venue.cluster.connection(...wanted)
       const txn = (sent: Txn) => {
         const meddle = /-moved/.test(JSON.stringify(sent)) ? meddling.shift() : undefined
         return meddle ? meddle(() => connection.txn(sent), sent) : connection.txn(sent)
@@ -54,7 +54,7 @@ async function open(
   const usual = await publishPlan(till.halls, before)
   const plan = await publishPlan(till.halls, after, { layoutId: 'pit' })
   await putOnSale(till, eventId, usual, before.standing)
-  const cashier = await house.start('T02')
+  const cashier = await venue.start('T02')
   await till.caughtUp()
   const preview = (to = plan) => till.moves.preview({ eventId, plan: to, choices: [] })
   const proposed = async (to = plan) => ({
@@ -90,16 +90,16 @@ export const refund = ({ selling, seller }: TestTerminal, orderId: string, slot:
   })
 
 /** `houseForEachTest`, with a performance to move and with what its orders and claims say. */
-export function movingHouse() {
-  const house = houseForEachTest()
-  const orderOf = (orderId: string) => readOrder(house.keys, orderId)
+export function movingVenue() {
+  const venue = venueForEachTest()
+  const orderOf = (orderId: string) => readOrder(venue.keys, orderId)
   const slotsOf = async (orderId: string) => keptLines(await orderOf(orderId)).map(({ slot }) => slot)
   const claims = async () =>
     Object.fromEntries(
-      (await house.all(keyspace.claim.prefix(eventId))).map(kv => {
+      (await venue.all(keyspace.claim.prefix(eventId))).map(kv => {
         const claim = keyspace.claim.read(kv)
         return [Number(kv.key.slice(-6)), claim.state === 'block' ? claim.kind : claim.state]
       }),
     )
-  return { house, open: open.bind(undefined, house), orderOf, slotsOf, claims }
+  return { venue, open: open.bind(undefined, venue), orderOf, slotsOf, claims }
 }

@@ -8,7 +8,7 @@ import { keyspace } from '../keyspace'
 import { readEvent } from '../services/cancelling/parts'
 import { readOrder } from '../services/orders'
 import { type HallPlan, hallTicket, openHall } from './hall'
-import { houseForEachTest } from './house-for-each-test'
+import { venueForEachTest } from './house-for-each-test'
 import { cash, newSale, type TestTerminal } from './terminal'
 
 export const [eventId, toEventId] = ['friday', 'saturday']
@@ -18,16 +18,16 @@ const { areaId, ticketType, priceMinor } = hallTicket
 
 /** Puts a night of twelve seats on sale for each test of the calling file, and gives `take` its till. */
 export function nightToCallOff(take: (till: TestTerminal) => void) {
-  const house = houseForEachTest()
+  const venue = venueForEachTest()
   let till: TestTerminal
 
   beforeEach(async () => {
-    await openHall(house.keys, { eventId, rows: 2, blocks: [6] })
-    till = await house.start('T01', { version: '0.11.0' })
+    await openHall(venue.keys, { eventId, rows: 2, blocks: [6] })
+    till = await venue.start('T01', { version: '0.11.0' })
     take(till)
   })
 
-  const stored = ({ orderId }: Order) => readOrder(house.keys, orderId)
+  const stored = ({ orderId }: Order) => readOrder(venue.keys, orderId)
   const rows = async () => (await till.cancelling.concerned({ eventId })).parties
   const rowOf = async ({ orderId }: Order) => (await rows()).find(own => own.orderId === orderId)
 
@@ -63,12 +63,12 @@ export function nightToCallOff(take: (till: TestTerminal) => void) {
 
   async function changeEvent(id: string, change: Partial<Event>) {
     const text = keyspace.event.encode({ ...(await readEvent(till, id)), ...change })
-    await house.keys.txn({ compare: [], success: [put(keyspace.event.key(id), text)] })
+    await venue.keys.txn({ compare: [], success: [put(keyspace.event.key(id), text)] })
     await till.caughtUp()
   }
 
   async function otherDate(plan: Partial<HallPlan> = {}, adultMinor = priceMinor) {
-    await openHall(house.keys, { eventId: toEventId, rows: 2, blocks: [6], ...plan })
+    await openHall(venue.keys, { eventId: toEventId, rows: 2, blocks: [6], ...plan })
     await till.events.setPrice(till.seller, {
       eventId: toEventId,
       type: ticketType,
@@ -93,5 +93,5 @@ export function nightToCallOff(take: (till: TestTerminal) => void) {
     })
   }
 
-  return { house, stored, rows, rowOf, held, sold, reserved, changeEvent, otherDate, cancelled }
+  return { venue, stored, rows, rowOf, held, sold, reserved, changeEvent, otherDate, cancelled }
 }

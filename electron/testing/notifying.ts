@@ -14,8 +14,8 @@ import type { SilentTillsOptions } from '../services/notifications/silent-tills'
 import type { Printing } from '../services/notifications/troubles'
 import { type Clock, systemClock } from '../terminal/clock'
 import type { Duty } from '../terminal/duty'
-import { smallHouse } from './house'
-import { houseForEachTest } from './house-for-each-test'
+import { smallVenue } from './house'
+import { venueForEachTest } from './house-for-each-test'
 import { quietLog as log } from './log'
 import { cash, newSale, seats, type TestTerminal } from './terminal'
 
@@ -29,8 +29,8 @@ interface NotifierWish extends Pick<SilentTillsOptions, 'shutOut'> {
 }
 
 /** The small house with two tills, two customers and three members of staff, and a time that the test moves on. */
-export function notifyingHouse() {
-  const house = houseForEachTest()
+export function notifyingVenue() {
+  const venue = venueForEachTest()
   let passedMs = 0
   const clock: Clock = {
     ...systemClock,
@@ -41,7 +41,7 @@ export function notifyingHouse() {
 
   const caughtUp = () => Promise.all([tills.north.caughtUp(), tills.south.caughtUp()])
   const write = async (...success: Op[]) => {
-    await house.keys.txn({ compare: [], success })
+    await venue.keys.txn({ compare: [], success })
     await caughtUp()
   }
   const person = (username: string, more: Partial<User> = {}) => {
@@ -58,8 +58,8 @@ export function notifyingHouse() {
 
   beforeEach(async () => {
     passedMs = 0
-    tills.north = await house.start('T01', { clock })
-    tills.south = await house.start('T02', { clock })
+    tills.north = await venue.start('T01', { clock })
+    tills.south = await venue.start('T02', { clock })
     const staff = (['cashier', 'manager', 'admin'] as const).map(role => person(role, { role }))
     await write(person('ada'), person('ben', { language: 'de' }), ...staff)
   })
@@ -89,7 +89,7 @@ export function notifyingHouse() {
   }
 
   return {
-    house,
+    venue,
     tills,
     clock,
     write,
@@ -103,7 +103,7 @@ export function notifyingHouse() {
     fromNow: (ms: number) => new Date(clock.now() + ms).toISOString(),
     step: ({ orderId }: { orderId: string }) => ({ orderId, operationId: newId() }),
     async sell(slot: number, buyer?: string) {
-      const sale = { ...(await hold(slot)), buyer, payments: cash(smallHouse.hall.adultMinor) }
+      const sale = { ...(await hold(slot)), buyer, payments: cash(smallVenue.hall.adultMinor) }
       return (await tills.north.selling.commit(tills.north.seller, sale)).order
     },
     /** Gives all of an order back, in cash. */
@@ -140,7 +140,7 @@ export function notifyingHouse() {
       await caughtUp()
       const sources = { ...tills.south, clock }
       const all = []
-      for (const mail of (await house.all(keyspace.mail.prefix())).map(keyspace.mail.read)) {
+      for (const mail of (await venue.all(keyspace.mail.prefix())).map(keyspace.mail.read)) {
         const reader = await readerOf(sources, mail)
         const letter =
           mail.kind !== 'order' && (await newsLetter(sources, news.array().parse(mail.data), reader))
@@ -152,11 +152,11 @@ export function notifyingHouse() {
     /** Each notification as `username kind`, and the reader of each e-mail. A key that was written twice counts twice. */
     async told() {
       const times = <T>(count: number, one: T) => Array.from({ length: count }, () => one)
-      const inbox = (await house.all(keyspace.inbox.prefix())).flatMap(kv => {
+      const inbox = (await venue.all(keyspace.inbox.prefix())).flatMap(kv => {
         const [username, id = ''] = keyspace.inbox.parts(kv.key) ?? []
         return times(kv.version, `${username} ${id.split('.')[0]}`)
       })
-      const mails = (await house.all(keyspace.mail.prefix())).flatMap(kv =>
+      const mails = (await venue.all(keyspace.mail.prefix())).flatMap(kv =>
         times(kv.version, keyspace.mail.read(kv).username),
       )
       return { inbox, mails }

@@ -7,12 +7,12 @@ import { verifyTicket } from '../services/codes/tickets/signature'
 import { type Clock, systemClock } from '../terminal/clock'
 import { startApp, type TestApp } from './app'
 import { type FakePrinter, type Make, type Sheet, startFakePrinter } from './fake-printer'
-import { openSmallHouse, smallHouse } from './house'
+import { openSmallVenue, smallVenue } from './house'
 import { cash, newSale, seats } from './terminal'
 import { workerCluster } from './worker-cluster'
 
 export const admin = { username: 'ines', name: 'Ines Calder', password: 'lighthouse-7' }
-export const seatMinor = smallHouse.hall.adultMinor
+export const seatMinor = smallVenue.hall.adultMinor
 
 export const settingsFor = (port: number, more: Partial<PrinterSettings> = {}) => ({
   address: { kind: 'network' as const, host: '127.0.0.1', port },
@@ -39,7 +39,7 @@ export async function startPrintingTill(
 ): Promise<PrintingTill> {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
-  await openSmallHouse(cluster.connection(namespace), 600)
+  await openSmallVenue(cluster.connection(namespace), 600)
   const printer = await startFakePrinter(make)
   const app = await startApp(cluster, { namespace, clock })
   const page = app.page()

@@ -42,7 +42,7 @@ const articles = currencies.flatMap(currency =>
 )
 
 /** The writes that put the events, articles, vouchers and gift cards into a house. */
-export function tradingHouse(random: Random) {
+export function tradingVenue(random: Random) {
   const { event, area, ticketType, voucher, gift, config } = keyspace
   const start = new Date(Date.now() + 400 * 86_400_000).toISOString()
   const eventOps = (currency: string, eventId: string) => {

@@ -5,13 +5,13 @@ import { startLoader } from '../warehouse/loader'
 import { readReport } from '../warehouse/reports/read'
 import { openStore } from '../warehouse/store'
 import { caughtUp } from './caught-up'
-import { openSmallHouse } from './house'
+import { openSmallVenue } from './house'
 import { quietLog } from './log'
 import { startTerminal, type TestTerminal } from './terminal'
 import { workerCluster } from './worker-cluster'
 
 /** The small house with one till, and a reporting copy of what it sells. */
-export interface ReportingHouse extends AsyncDisposable {
+export interface ReportingVenue extends AsyncDisposable {
   till: TestTerminal
   /** Waits until all earlier sales are in the reports. */
   caughtUp(): Promise<void>
@@ -19,11 +19,11 @@ export interface ReportingHouse extends AsyncDisposable {
   read(name: ReportName, filter?: Partial<ReportFilter>): Promise<Record<string, unknown>[]>
 }
 
-export async function openReportingHouse(): Promise<ReportingHouse> {
+export async function openReportingVenue(): Promise<ReportingVenue> {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
   const connection = cluster.connection(namespace)
-  await openSmallHouse(connection)
+  await openSmallVenue(connection)
   const till = await startTerminal(cluster, { namespace })
   const store = await openStore(':memory:', 'UTC')
   const loader = await startLoader({

@@ -2,8 +2,8 @@ import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
-import { smallHouse } from './house'
-import type { RestoringHouse, RestoringTill } from './restoring-house'
+import { smallVenue } from './house'
+import type { RestoringVenue, RestoringTill } from './restoring-house'
 import { cash, newSale, seats } from './terminal'
 
 type More<Name extends 'commit' | 'reserve'> = Partial<Parameters<TerminalClient['selling'][Name]>[0]>
@@ -22,7 +22,7 @@ export async function sellSeat(
 }
 
 export async function reserveSeat(
-  { clock }: RestoringHouse,
+  { clock }: RestoringVenue,
   { page }: RestoringTill,
   slot: number,
   more: More<'reserve'> = {},
@@ -36,17 +36,17 @@ export async function reserveSeat(
 /** The body with which a web shop buys a standing place. */
 export const shopOrder = {
   tickets: [
-    { eventId: smallHouse.eventId, ticketType: smallHouse.floor.ticketType, priceType: 'adult', count: 1 },
+    { eventId: smallVenue.eventId, ticketType: smallVenue.floor.ticketType, priceType: 'adult', count: 1 },
   ],
-  payments: [{ method: 'card', amountMinor: smallHouse.floor.adultMinor, reference: 'ch_1' }],
+  payments: [{ method: 'card', amountMinor: smallVenue.floor.adultMinor, reference: 'ch_1' }],
 }
 
 /** What tills write by themselves, at a start or in a recovery. */
 const ofUpkeep = /^(audit|ledger|step|terminal|era|recovered|stamp|inbox|told):/
 
 /** All stored keys that a restore must leave as they were. */
-export const booksOf = async (house: RestoringHouse) =>
-  Object.fromEntries(Object.entries(await house.stored()).filter(([key]) => !ofUpkeep.test(key)))
+export const booksOf = async (venue: RestoringVenue) =>
+  Object.fromEntries(Object.entries(await venue.stored()).filter(([key]) => !ofUpkeep.test(key)))
 
 /** The text of the tills' files whose names match. */
 export async function filesUnder(tills: readonly RestoringTill[], names: RegExp): Promise<string> {

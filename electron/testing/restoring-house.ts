@@ -15,7 +15,7 @@ import { defaultCacheDir } from '../data-folder'
 import { readEra } from '../services/backups/recovery/era'
 import { type Clock, systemClock } from '../terminal/clock'
 import { startApp, type TestApp } from './app'
-import { openSmallHouse } from './house'
+import { openSmallVenue } from './house'
 import { quietLog as log } from './log'
 import { admin } from './printing-till'
 
@@ -34,21 +34,21 @@ export interface RestoringTill {
  * The small house on a node that no till runs, so that any till can be off when a real backup is restored. The tills'
  * clocks begin at noon. The books are audited at the end.
  */
-export async function startRestoringHouse(floor?: number) {
+export async function startRestoringVenue(floor?: number) {
   const folder = await mkdtemp(join(tmpdir(), 'box-office-restoring-'))
   const nodesDir = join(folder, 'nodes')
   const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), log })
   const nodes = await startRestartable(() => startLocalCluster({ dataDir: nodesDir, nodes: 1, binary, log }))
   const endpoints = [...nodes.endpoints]
   const keys = connect({ endpoints, namespace, seed: 'test', log })
-  await openSmallHouse(keys, floor)
+  await openSmallVenue(keys, floor)
   let aheadMs = dayMs / 2 - (Date.now() % dayMs)
   const clock: Clock = { ...systemClock, now: () => Date.now() + aheadMs }
   const apps = new Set<TestApp>()
   let isSetUp = false
   let restores = 0
 
-  const house = {
+  const venue = {
     keys,
     endpoints,
     clock,
@@ -88,7 +88,7 @@ export async function startRestoringHouse(floor?: number) {
       const isOver = () => readEra(keys).then(({ era, wentBack }) => !wentBack && !era?.round)
       await expect.poll(isOver, untilRecovered).toBe(true)
     },
-    restore: (path: string): Promise<void> => house.replaceBy(path).then(house.recovered),
+    restore: (path: string): Promise<void> => venue.replaceBy(path).then(venue.recovered),
     /** The lasting keys under a prefix, with their values. */
     async stored(prefix = ''): Promise<Record<string, string>> {
       const kvs = (await allUnder(keys, prefix)).filter(({ leaseId }) => leaseId === undefined)
@@ -103,9 +103,9 @@ export async function startRestoringHouse(floor?: number) {
       expect(violations).toEqual([])
     },
   }
-  return house
+  return venue
 }
-export type RestoringHouse = Awaited<ReturnType<typeof startRestoringHouse>>
+export type RestoringVenue = Awaited<ReturnType<typeof startRestoringVenue>>
 
 export async function missingAt({ page }: Pick<RestoringTill, 'page'>): Promise<MissingSales> {
   for await (const missing of await page.backups.missing()) return missing

@@ -7,12 +7,12 @@ import { keepOffering } from '../services/waiting/offers'
 import { readList } from '../services/waiting/views'
 import { systemClock } from '../terminal/clock'
 import { newCustomerAt, sellSeats, sellStanding } from './buying'
-import { smallHouse } from './house'
-import { houseForEachTest } from './house-for-each-test'
+import { smallVenue } from './house'
+import { venueForEachTest } from './house-for-each-test'
 import { codeOf } from './refused'
 import { newSale, type TestTerminal } from './terminal'
 
-const { eventId } = smallHouse
+const { eventId } = smallVenue
 export const minuteMs = 60_000
 export const patient = { timeout: 20_000 }
 export const stepOn = (username: string) => ({ eventId, username, operationId: newId() })
@@ -29,7 +29,7 @@ interface Night {
 
 /** Sells the small house out for each test of the calling file, and gives `take` the till. */
 export function soldOutNight(take: (till: TestTerminal) => void) {
-  const house = houseForEachTest({ floor: 30 })
+  const venue = venueForEachTest({ floor: 30 })
   const night: Night = { nowMs: 0, startMs: 0, hallOrderId: '', floorOrderId: '' }
   let till: TestTerminal
   const clock = { ...systemClock, now: () => night.nowMs }
@@ -48,8 +48,8 @@ export function soldOutNight(take: (till: TestTerminal) => void) {
   }
 
   /** A till that makes offers only when a test says so. */
-  async function start(id: string, options?: Parameters<typeof house.start>[1]) {
-    const started = await house.start(id, { clock, ...options })
+  async function start(id: string, options?: Parameters<typeof venue.start>[1]) {
+    const started = await venue.start(id, { clock, ...options })
     await started.offering.close()
     return started
   }
@@ -58,7 +58,7 @@ export function soldOutNight(take: (till: TestTerminal) => void) {
     // The coming noon, because an offer lasts longer at night.
     night.nowMs = new Date(Date.now() + 12 * 60 * minuteMs).setUTCHours(12, 0, 0, 0)
     night.meanwhile = undefined
-    till = await start('T01', { connection: (...given) => interrupted(house.cluster.connection(...given)) })
+    till = await start('T01', { connection: (...given) => interrupted(venue.cluster.connection(...given)) })
     take(till)
     night.startMs = Date.parse(till.replica.state.inventories.get(eventId)?.event?.value.start ?? '')
     night.hallOrderId = (await sellSeats(till, ...Array(20).keys())).orderId
@@ -76,7 +76,7 @@ export function soldOutNight(take: (till: TestTerminal) => void) {
       orderId: areaId === 'hall' ? night.hallOrderId : night.floorOrderId,
       operationId: newId(),
       places: slots.map(slot => ({ eventId, areaId, slot })),
-      amountMinor: slots.length * smallHouse[areaId].adultMinor,
+      amountMinor: slots.length * smallVenue[areaId].adultMinor,
     })
 
   const walkIn = (wanted: Wanted[], at = till) => codeOf(at.selling.hold(at.seller, { ...newSale(), wanted }))
@@ -94,5 +94,5 @@ export function soldOutNight(take: (till: TestTerminal) => void) {
     return (await rows()).map(({ name, standing }) => `${name} ${standing}`)
   }
 
-  return { house, night, clock, inMinutes, start, enter, refund, walkIn, rows, served }
+  return { venue, night, clock, inMinutes, start, enter, refund, walkIn, rows, served }
 }

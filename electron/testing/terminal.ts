@@ -17,7 +17,7 @@ import { Running } from '../terminal/running'
 import { startCapabilities } from '../terminal/start'
 import { caughtUp, withHeartbeat } from './caught-up'
 import type { TestCluster } from './cluster'
-import { smallHouse } from './house'
+import { smallVenue } from './house'
 import { quietLog } from './log'
 
 /** Printer and card terminal need an enrolled till. Their tests start the whole application (`app.ts`). */
@@ -113,17 +113,17 @@ export async function startTerminal(
 /** Seats of the small house, for an adult. */
 export const seats = (...slots: number[]): Wanted[] =>
   slots.map(slot => {
-    const { areaId, ticketType } = smallHouse.hall
-    return { pick: 'slot', eventId: smallHouse.eventId, areaId, slot, ticketType, priceType: 'adult' }
+    const { areaId, ticketType } = smallVenue.hall
+    return { pick: 'slot', eventId: smallVenue.eventId, areaId, slot, ticketType, priceType: 'adult' }
   })
 
 /** Any `count` places on the small house's floor. */
 export const standing = (count: number): Wanted[] => [
   {
     pick: 'any',
-    eventId: smallHouse.eventId,
+    eventId: smallVenue.eventId,
     count,
-    ticketType: smallHouse.floor.ticketType,
+    ticketType: smallVenue.floor.ticketType,
     priceType: 'adult',
   },
 ]

@@ -14,11 +14,11 @@ const dayMs = 86_400_000
 /** For each test of the calling file, a house whose performances have their ids as names. `play` is in a few hours. */
 export function ticketImportsForEachTest(
   answerOf: Parameters<typeof startImporting>[0],
-  take: (house: Importing) => void,
+  take: (venue: Importing) => void,
 ) {
-  let house: Importing
+  let venue: Importing
   beforeEach(async () => {
-    house = await startImporting(answerOf, async keys => {
+    venue = await startImporting(answerOf, async keys => {
       await openDates(keys, dates)
       for (const [n, kv] of (await allUnder(keys, keyspace.event.prefix())).entries()) {
         const event = keyspace.event.read(kv)
@@ -27,19 +27,19 @@ export function ticketImportsForEachTest(
         if (dates.includes(event.eventId)) await keys.txn({ compare: [], success: [put(kv.key, named)] })
       }
     })
-    take(house)
-    return house.close
+    take(venue)
+    return venue.close
   })
 
   async function orderWith(text: string) {
-    const { orders } = house.foyer.staff
+    const { orders } = venue.foyer.staff
     const { rows } = await orders.find({ of: { by: 'text', text } })
     expect(rows, text).toHaveLength(1)
     return orders.get({ orderId: rows[0]?.orderId ?? '' })
   }
 
   async function verdictOn(code: string) {
-    const { door } = house.foyer.staff
+    const { door } = venue.foyer.staff
     await vi.waitFor(() => door.open({ eventId: 'play', admitsSales: false }), 10_000)
     // A program waits for the cluster, and an usher for only 50 ms.
     return vi.waitFor(async () => {
@@ -52,7 +52,7 @@ export function ticketImportsForEachTest(
   const scan = async (code: string) => (await verdictOn(code))?.result
 
   const agreesWithBookKeeper = async () =>
-    expect((await checkFigures(house.foyer.keys, quietLog)).differences).toEqual([])
+    expect((await checkFigures(venue.foyer.keys, quietLog)).differences).toEqual([])
 
   return { orderWith, scan, verdictOn, agreesWithBookKeeper }
 }

@@ -8,12 +8,12 @@ import { keyspace } from '../keyspace'
 import { type Clock, systemClock } from '../terminal/clock'
 import { found } from '../terminal/edit-record'
 import { startApp, type TestApp } from './app'
-import { smallHouse } from './house'
+import { smallVenue } from './house'
 import { admin, type PrintingTill, startPrintingTill } from './printing-till'
 import { told } from './told'
 import { workerCluster } from './worker-cluster'
 
-const { eventId } = smallHouse
+const { eventId } = smallVenue
 
 function zoneAtNoon(): string {
   const hoursAfterNoon = new Date().getUTCHours() - 12
@@ -52,13 +52,13 @@ export function twoWindowsForEachTest(take: (windows: TwoWindows) => void, clock
     const { keys, till, other } = windows
     const kv = found(await keys.get(keyspace.event.key(eventId)), 'event', eventId)
     const event = keyspace.event.read(kv)
-    const house = found(await keys.get(keyspace.venue.key(event.venueId)), 'venue', event.venueId)
+    const venue = found(await keys.get(keyspace.venue.key(event.venueId)), 'venue', event.venueId)
     const start = new Date(Date.now() + minutes * 60_000).toISOString()
     const { revision } = await keys.txn({
       compare: [],
       success: [
         put(kv.key, keyspace.event.encode({ ...event, start })),
-        put(house.key, keyspace.venue.encode({ ...keyspace.venue.read(house), timeZone: zoneAtNoon() })),
+        put(venue.key, keyspace.venue.encode({ ...keyspace.venue.read(venue), timeZone: zoneAtNoon() })),
       ],
     })
     for (const page of [till.page, other]) await told(page.events.feed({}), item => item.revision >= revision)

@@ -5,7 +5,7 @@ import { remove } from '../cluster/txn'
 import { enrolOlderTill } from './older-till'
 
 /** Runs `setUp` while the house knows a till of an earlier release, so that it stays at level 1. */
-export async function asUpdatedHouse(keys: Connection, page: TerminalClient, setUp: () => Promise<unknown>) {
+export async function asUpdatedVenue(keys: Connection, page: TerminalClient, setUp: () => Promise<unknown>) {
   const key = await enrolOlderTill(keys)
   const isSwitchedOn = async () => (await page.system.welcome()).isSwitchedOn
   await expect.poll(isSwitchedOn).toBe(false)

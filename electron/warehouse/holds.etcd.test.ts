@@ -4,7 +4,7 @@ import { newId } from '#shared/base/ids'
 import type { Connection } from '../cluster/model'
 import { keyspace } from '../keyspace'
 import { caughtUp } from '../testing/caught-up'
-import { openSmallHouse, smallHouse } from '../testing/house'
+import { openSmallVenue, smallVenue } from '../testing/house'
 import { quietLog } from '../testing/log'
 import { cash, newSale, seats, startTerminal, type TestTerminal } from '../testing/terminal'
 import { workerCluster } from '../testing/worker-cluster'
@@ -14,7 +14,7 @@ import { openStore, type Store } from './store'
 
 /* How baskets ended. Only a running loader can record that, because etcd forgets baskets. */
 
-const { hall } = smallHouse
+const { hall } = smallVenue
 
 let keys: Connection
 let till: TestTerminal
@@ -25,7 +25,7 @@ beforeEach(async () => {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
   keys = cluster.connection(namespace)
-  await openSmallHouse(keys)
+  await openSmallVenue(keys)
   till = await startTerminal(cluster, { namespace })
   hasty = await startTerminal(cluster, { namespace, id: 'T02', holdTtlMs: 1_000 })
   store = await openStore(':memory:', 'UTC')

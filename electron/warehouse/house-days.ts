@@ -1,17 +1,17 @@
-import { businessDays, type HouseMoment, usualDayStart } from '#shared/base/business-day'
+import { businessDays, type VenueMoment, usualDayStart } from '#shared/base/business-day'
 import type { Connection } from '../cluster/model'
 import { keyspace, prefixEnd } from '../keyspace'
 
 /** How this house maps instants to business days. `name` identifies the rule; rows made by another rule are rebuilt. */
-export interface HouseDays {
+export interface VenueDays {
   name: string
-  momentOf(at: number): HouseMoment
+  momentOf(at: number): VenueMoment
   /** The one in its settings. */
   currency: string | undefined
 }
 
 /** By the clock of the venue that this cluster sells for; by UTC before it has one. */
-export async function houseDays(connection: Connection): Promise<HouseDays> {
+export async function venueDays(connection: Connection): Promise<VenueDays> {
   const chosen = await connection.get(keyspace.config.venue.key())
   const prefix = keyspace.venue.prefix()
   const { kvs } = await connection.range(prefix, prefixEnd(prefix))

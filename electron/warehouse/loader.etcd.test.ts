@@ -7,14 +7,14 @@ import type { Order } from '#shared/orders/order'
 import type { Connection } from '../cluster/model'
 import { put } from '../cluster/txn'
 import type { TestCluster } from '../testing/cluster'
-import { openSmallHouse, smallHouse } from '../testing/house'
+import { openSmallVenue, smallVenue } from '../testing/house'
 import { eventually } from '../testing/patience'
 import { keepReportingCopy } from '../testing/reporting-copy'
 import { cash, newSale, seats, standing, startTerminal, type TestTerminal } from '../testing/terminal'
 import { workerCluster } from '../testing/worker-cluster'
 import { openStoreFile } from './store-file'
 
-const { eventId, hall } = smallHouse
+const { eventId, hall } = smallVenue
 
 let cluster: TestCluster
 let keys: Connection
@@ -28,7 +28,7 @@ beforeAll(async () => {
 beforeEach(async () => {
   const namespace = cluster.freshNamespace()
   keys = cluster.connection(namespace)
-  await openSmallHouse(keys)
+  await openSmallVenue(keys)
   till = await startTerminal(cluster, { namespace })
   folder = await mkdtemp(join(tmpdir(), 'box-office-warehouse-'))
 })

@@ -1,4 +1,4 @@
-import type { HouseMoment } from '#shared/base/business-day'
+import type { VenueMoment } from '#shared/base/business-day'
 import type { Connection } from '../cluster/model'
 import { mirror } from '../cluster/watch'
 import { type Aggregate, keyspace, prefixEnd } from '../keyspace'
@@ -17,7 +17,7 @@ export type LoaderState =
 export interface LoaderOptions {
   connection: Connection
   store: Store
-  momentOf: (at: number) => HouseMoment
+  momentOf: (at: number) => VenueMoment
   log: Log
   onState(state: LoaderState): void
   /** Called when a venue is edited or another is chosen, which may change the business days. */
@@ -225,7 +225,7 @@ async function withGifts(connection: Connection, revision: number): Promise<stri
 /** The rows that replace the stored rows of these keys. */
 function replacementsOf(
   latest: Iterable<readonly [key: string, latest: Latest]>,
-  momentOf: (at: number) => HouseMoment,
+  momentOf: (at: number) => VenueMoment,
   log: Log,
 ): Replacement[] {
   const byTable = new Map<AnyTable, { gone: string[]; rows: Record<string, unknown>[]; ended: string[] }>()

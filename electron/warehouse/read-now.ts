@@ -4,12 +4,12 @@ import type { Connection } from '../cluster/model'
 import type { Log } from '../logging/log'
 import type { Row } from './append'
 import { factsOf, orderTables, rowsByTable } from './facts/order-facts'
-import { type HouseDays, houseDays } from './house-days'
+import { type VenueDays, venueDays } from './house-days'
 import { startLoader } from './loader'
 import { readReports } from './reports/read'
 import { openStore, type Store } from './store'
 
-export interface Copy extends Omit<HouseDays, 'name'> {
+export interface Copy extends Omit<VenueDays, 'name'> {
   store: Store
   revision: number
 }
@@ -21,7 +21,7 @@ export async function withCopyNow<T>(
   work: (copy: Copy) => Promise<T>,
 ): Promise<T> {
   const { revision: now } = await connection.range('', '\0', { limit: 1 })
-  const { name, momentOf, currency } = await houseDays(connection)
+  const { name, momentOf, currency } = await venueDays(connection)
   const store = await openStore(':memory:', name)
   try {
     const loader = await startLoader({ connection, store, momentOf, log, onState: () => {} })

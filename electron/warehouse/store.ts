@@ -49,9 +49,9 @@ const rebuildLog = '256MB'
  * Opens the warehouse in `file`, or in memory for `:memory:`.
  * @param houseTime names the rule for business days; if it changes, as with another time zone, all rows are rebuilt
  */
-export async function openStore(file: string, houseTime: string): Promise<Store> {
+export async function openStore(file: string, venueTime: string): Promise<Store> {
   const opened = await openStoreFile(file)
-  const shape = `${schemaVersion} ${houseTime}`
+  const shape = `${schemaVersion} ${venueTime}`
   await opened.writer.run(
     'CREATE TABLE IF NOT EXISTS loaded (shape VARCHAR, cluster_id VARCHAR, revision BIGINT)',
   )

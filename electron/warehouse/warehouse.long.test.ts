@@ -8,7 +8,7 @@ import type { Connection } from '../cluster/model'
 import { put } from '../cluster/txn'
 import { keyspace } from '../keyspace'
 import type { TestCluster } from '../testing/cluster'
-import { openSmallHouse, smallHouse } from '../testing/house'
+import { openSmallVenue, smallVenue } from '../testing/house'
 import { quietLog } from '../testing/log'
 import { eventually } from '../testing/patience'
 import { cash, standing, startTerminal, type TestTerminal } from '../testing/terminal'
@@ -22,7 +22,7 @@ import { openStore } from './store'
  */
 vi.setConfig({ testTimeout: 150_000 })
 
-const { adultMinor } = smallHouse.floor
+const { adultMinor } = smallVenue.floor
 const today = new Date().toISOString().slice(0, 10)
 
 let cluster: TestCluster
@@ -38,7 +38,7 @@ beforeAll(async () => {
 beforeEach(async () => {
   const namespace = cluster.freshNamespace()
   keys = cluster.connection(namespace)
-  await openSmallHouse(keys)
+  await openSmallVenue(keys)
   till = await startTerminal(cluster, { namespace })
   folder = await mkdtemp(join(tmpdir(), 'box-office-warehouse-'))
   warehouse = openWarehouse()
@@ -83,10 +83,10 @@ it('tells of a sale soon after it, and goes on when its process was killed at an
 
 it('tells days as the venue does, from the moment it changes them', async () => {
   const tellDaysIn = (timeZone: string) => {
-    const house = { venueId: 'house', name: 'The House', city: 'Lisbon', capacity: 220, timeZone }
+    const venue = { venueId: 'house', name: 'The House', city: 'Lisbon', capacity: 220, timeZone }
     return keys.txn({
       compare: [],
-      success: [put(keyspace.venue.key('house'), keyspace.venue.encode(house))],
+      success: [put(keyspace.venue.key('house'), keyspace.venue.encode(venue))],
     })
   }
   const hours = async () => (await warehouse.query('SELECT DISTINCT hour FROM orders')).rows[0]?.[0]

@@ -7,7 +7,7 @@ import type { WarehouseState } from '#shared/reports/contract'
 import { connect } from '../cluster/connection'
 import { log, workFor } from '../own-process/within'
 import { rm } from '../platform/file-system'
-import { houseDays } from './house-days'
+import { venueDays } from './house-days'
 import { type Loader, startLoader } from './loader'
 import type { FromWarehouse, ToWarehouse, WarehouseCalls, WarehousePlan } from './protocol'
 import { queryCopy } from './reports/query'
@@ -30,7 +30,7 @@ async function begin(plan: WarehousePlan): Promise<typeof running> {
 
   const open = async () => {
     try {
-      const { name, momentOf, currency } = await houseDays(connection)
+      const { name, momentOf, currency } = await venueDays(connection)
       const store = await openStore(file, name)
       const onVenueChange = () => void inTurn(() => reopenIfOtherThan(name))
       const loader = await startLoader({ connection, store, momentOf, log, onState, onVenueChange })
@@ -51,7 +51,7 @@ async function begin(plan: WarehousePlan): Promise<typeof running> {
   }
   /** Reopening the file rebuilds its rows if the rule for business days has changed. */
   const reopenIfOtherThan = async (known: string) => {
-    const { name, currency } = await houseDays(connection)
+    const { name, currency } = await venueDays(connection)
     if (opened) opened.currency = currency
     if (name === known) return
     await close()

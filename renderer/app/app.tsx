@@ -68,9 +68,9 @@ const SavedPacks = loadedLater('SavedPacks', () => import('../features/packs/sav
 
 /** Stands over whichever screen the till shows while it is without its cluster. */
 function WhileDown() {
-  const house = useComputers(state => state.house)
+  const topology = useComputers(state => state.topology)
   const station = useStation()
-  return useTerminal(state => isDown(state.status, house)) && !station && <SavedPacks />
+  return useTerminal(state => isDown(state.status, topology)) && !station && <SavedPacks />
 }
 
 /** A page in a training shows nothing before its mark has loaded. */
@@ -109,7 +109,7 @@ function Gate() {
   const status = useTerminal(state => state.status)
   const welcome = useTerminal(state => state.welcome)
   const { guide } = useRestoreGuide()
-  const isRepairing = useComputers(({ house, repair }) => repair !== null && house?.stop !== undefined)
+  const isRepairing = useComputers(({ topology, repair }) => repair !== null && topology?.stop !== undefined)
   const station = useStation()
 
   if (isForeign) return <WrongAddress why="foreignKey" />
@@ -162,7 +162,7 @@ function BeforeSignIn() {
 
 function NotStarted({ status }: { status: TerminalStatus | undefined }) {
   const standstill = useStandstill()
-  const isShared = useComputers(({ house }) => house?.isShared && house.stop !== undefined)
+  const isShared = useComputers(({ topology }) => topology?.isShared && topology.stop !== undefined)
   if (status?.phase !== 'kept-out' || isShared)
     return standstill ? <StopScreen {...standstill} /> : <StartingScreen />
   return (

@@ -32,7 +32,7 @@ const PackHint = trainingId
 export function Banners() {
   const state = useClusterState()
   const standstill = useStandstill()
-  const isStarting = useComputers(({ house }) => house?.stop?.is === 'starting')
+  const isStarting = useComputers(({ topology }) => topology?.stop?.is === 'starting')
   if (standstill && state.is !== 'disconnected')
     return (
       <StopBanner {...standstill}>
@@ -113,7 +113,7 @@ function NoQuorum({ status }: { status: TerminalStatus }) {
   const text = appText.noQuorum
   const { answering: up, all } = answering(status)
   // Where the computers are the cluster, they say themselves when too few are on, and know sooner who is back.
-  const shared = useComputers(({ house }) => (house?.isShared ? house : undefined))
+  const shared = useComputers(({ topology }) => (topology?.isShared ? topology : undefined))
   // Node health is polled less often than writes are tested, so failed nodes may still look healthy.
   const isShort = !shared && up < Math.max(1, majorityOf(all))
   const ownId = useTerminal(state => state.welcome?.terminalId)

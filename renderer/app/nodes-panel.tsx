@@ -12,7 +12,7 @@ import type { ClusterState } from './cluster-state'
 /** Lists the nodes, and says how fresh this till's data is. */
 export function NodesPanel({ state }: { state: ClusterState }) {
   const text = appText.nodes
-  const holders = holdersOf(useComputers(({ house }) => house))
+  const holders = holdersOf(useComputers(({ topology }) => topology))
   return (
     <>
       <Popover.Title className="border-line border-b px-4 py-3 text-panel">

@@ -38,9 +38,9 @@ const looks: Record<ClusterState['is'], { tone: Tone; box: string }> = {
 /** Whether the till can sell, beside a dot for each node. Pressing it tells more. */
 export function StatusChip() {
   const state = useClusterState()
-  const house = useComputers(known => known.house)
-  const holders = holdersOf(house)
-  const isShort = lacksThirdVoter(house?.computers)
+  const topology = useComputers(known => known.topology)
+  const holders = holdersOf(topology)
+  const isShort = lacksThirdVoter(topology?.computers)
   const { tone, box } = looks[state.is]
   // Only admins see nodes and milliseconds, since only they can act on them.
   const isAdmin = mayCall('admin', useUser()?.role)

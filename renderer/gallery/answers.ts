@@ -1,7 +1,7 @@
 import { usualAudienceRules } from '#shared/audience/audience'
 import { usualAccounts } from '#shared/reports/accounts'
 import type { ReportQuestion } from '#shared/reports/contract'
-import { houseOf, leader } from '../features/computers/example-houses'
+import { topologyOf, leader } from '../features/computers/example-houses'
 import { doorAnswers } from '../features/door/example-answers'
 import { holdsAnswers } from '../features/holds/examples'
 import { packAnswers } from '../features/packs/examples'
@@ -47,14 +47,14 @@ export function answersIn(state: State): Record<string, unknown> {
     'events.programme': answers['events.feed'],
     'reports.settlements': { settlements: [], letterhead: ['Hafenweg 12, Kiel'] },
     'reports.accounts': { numbers: usualAccounts, titles: {}, noTaxName: '' },
-    'standstill.house': houseOf('one', [{ ...leader, name: 'T01' }]),
+    'standstill.topology': topologyOf('one', [{ ...leader, name: 'T01' }]),
     ...holdsAnswers(seated.value),
     'reports.targets': { months: { 'EUR 2026-02': 80_000_00, 'EUR 2026-03': 90_000_00 } },
     'backups.drives': { drives: [] },
     'mail.server': { server: null },
     'mail.outbox': { hasServer: true, messages: [], count: 0 },
     'mail.ofOrder': { hasServer: true, messages: [], count: 0 },
-    'houseServer.eventLink': { link: 'https://karten.example/?event=e7' },
+    'venueServer.eventLink': { link: 'https://karten.example/?event=e7' },
     'audienceDesk.rules': usualAudienceRules,
     ...pickUpAnswers,
     ...packAnswers,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { between, framing, kept, panned, toPlan, toScreen, wholeHouse, zoomed } from './camera'
+import { between, framing, kept, panned, toPlan, toScreen, wholeVenue, zoomed } from './camera'
 
 const plan = { bounds: { left: -10, right: 10, top: -4, bottom: 6 }, pitch: 1 }
 
@@ -9,7 +9,7 @@ describe('wholeHouse', () => {
     { width: 300, height: 900 },
     { width: 3_200, height: 1_900 },
   ])('fits every seat into $width × $height, in the middle', size => {
-    const camera = wholeHouse(plan, size)
+    const camera = wholeVenue(plan, size)
     const first = toScreen(camera, -10.5, -4.5)
     const last = toScreen(camera, 10.5, 6.5)
     expect(first.x).toBeGreaterThanOrEqual(0)
@@ -21,13 +21,13 @@ describe('wholeHouse', () => {
 
   it('keeps room below the house where it is asked for', () => {
     const size = { width: 900, height: 300 }
-    expect(toScreen(wholeHouse(plan, size, 50), 0, 6.5).y).toBeLessThanOrEqual(250)
+    expect(toScreen(wholeVenue(plan, size, 50), 0, 6.5).y).toBeLessThanOrEqual(250)
   })
 })
 
 describe('toPlan', () => {
   it('finds the place again that toScreen put there', () => {
-    const camera = wholeHouse(plan, { width: 664, height: 466 })
+    const camera = wholeVenue(plan, { width: 664, height: 466 })
     const { x, y } = toScreen(camera, 3.25, -1.5)
     expect(toPlan(camera, x, y).x).toBeCloseTo(3.25)
     expect(toPlan(camera, x, y).y).toBeCloseTo(-1.5)
@@ -36,7 +36,7 @@ describe('toPlan', () => {
 
 describe('moving the camera', () => {
   const size = { width: 664, height: 466 }
-  const home = wholeHouse(plan, size)
+  const home = wholeVenue(plan, size)
 
   it('keeps the point under the pointer where it is while zooming', () => {
     const at = toPlan(home, 100, 80)

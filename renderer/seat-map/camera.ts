@@ -22,7 +22,7 @@ const nearestPitch = 60
 const frameMargin = 36
 
 /** The whole house in the middle of `size`, with `bottomRoom` (CSS pixels) kept free below it. */
-export function wholeHouse(plan: Pick<Plan, 'bounds' | 'pitch'>, size: Size, bottomRoom = 0): Camera {
+export function wholeVenue(plan: Pick<Plan, 'bounds' | 'pitch'>, size: Size, bottomRoom = 0): Camera {
   const bottomMargin = margin.bottom + bottomRoom
   const { bounds, pitch } = plan
   const width = bounds.right - bounds.left + pitch

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef } from 'react'
 import type { Plan } from '../seat-plan/plan'
-import { wholeHouse } from './camera'
+import { wholeVenue } from './camera'
 import type { GridIndex } from './grid-index'
 import { labelsOf } from './labels'
 import { outlinesOf } from './outlines'
@@ -21,7 +21,7 @@ export function PaperMap({ plan, grid, drawing }: { plan: Plan; grid: GridIndex;
   useLayoutEffect(() => {
     const ctx = ref.current?.getContext('2d')
     if (!ctx) return
-    const camera = wholeHouse(plan, size)
+    const camera = wholeVenue(plan, size)
     const labels = labelsOf(plan, grid, plan.pitch * camera.scale)
     const picture = { plan, grid, drawing, labels, outlines: outlinesOf(plan) }
     const scene = { ...picture, palette: readPalette(ctx.canvas), camera }

@@ -36,7 +36,7 @@ export function useSupervisor(step: StepName, given?: Given) {
     pin: '',
   })
   const stepAlone = stepsAlone.find(own => own === step)
-  const mayBeAlone = useDrawers(house => house?.rules.goesOnAlone === true) && stepAlone !== undefined
+  const mayBeAlone = useDrawers(venue => venue?.rules.goesOnAlone === true) && stepAlone !== undefined
   const usual = approvers?.find(({ username }) => username === last) ?? approvers?.[0]
   const by = {
     ...typed,

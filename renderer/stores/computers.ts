@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { House } from '#shared/computers/house'
+import type { Topology } from '#shared/computers/house'
 import { terminal } from '../transport'
 import { followStates } from './follow-states'
 
@@ -10,7 +10,7 @@ type Repair = 'locked' | 'unlocked' | null
 const storageName = 'ticketcd.repair'
 
 /** The house's computers, known also while nobody is signed in and before the till has started. */
-export const useComputers = create<{ house?: House; repair: Repair }>(() => ({
+export const useComputers = create<{ topology?: Topology; repair: Repair }>(() => ({
   repair: JSON.parse(sessionStorage.getItem(storageName) ?? 'null'),
 }))
 
@@ -21,9 +21,9 @@ export function setRepair(repair: Repair): void {
 
 export const followComputers = (): (() => void) =>
   followStates(
-    signal => terminal.standstill.house(undefined, { signal }),
-    house => {
-      useComputers.setState({ house })
-      if (!house.stop && useComputers.getState().repair) setRepair(null)
+    signal => terminal.standstill.topology(undefined, { signal }),
+    topology => {
+      useComputers.setState({ topology })
+      if (!topology.stop && useComputers.getState().repair) setRepair(null)
     },
   )

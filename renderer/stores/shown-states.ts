@@ -14,7 +14,7 @@ function whileShown<State>(open: (signal: AbortSignal) => Promise<AsyncIterable<
 
 export const useBackups = whileShown(signal => terminal.backups.state(undefined, { signal }))
 export const useHalls = whileShown(signal => terminal.halls.list(undefined, { signal }))
-export const useHouseServer = whileShown(signal => terminal.houseServer.state(undefined, { signal }))
+export const useVenueServer = whileShown(signal => terminal.venueServer.state(undefined, { signal }))
 export const useInvitations = whileShown(signal => terminal.invitations.state(undefined, { signal }))
 export const useOutbox = whileShown(signal => terminal.mail.outbox({}, { signal }))
 export const useProof = whileShown(signal => terminal.proof.state(undefined, { signal }))

@@ -25,7 +25,7 @@ const typedSettings = serverSettings.extend({
 })
 
 /** The house's server at this till. */
-export const houseServerContract = {
+export const venueServerContract = {
   /** The state of the server, now and at each change. */
   state: reads('manager').output(eventIterator(serverState)),
   /** An event's page in the audience's window: at the house's public address, or else at this server, if it has the window. */

@@ -1,7 +1,7 @@
 import { eventIterator } from '@orpc/contract'
 import { z } from 'zod'
 import { mailedCode } from '../accounts/code'
-import { houseLanguages } from '../base/house-languages'
+import { venueLanguages } from '../base/house-languages'
 import { id } from '../base/ids'
 import { language } from '../base/language'
 import { mailAddress } from '../base/mail-address'
@@ -28,7 +28,7 @@ const welcome = z.object({
   deviceName: z.string(),
   timeZone: z.string(),
   businessDayStartsAt: z.string().optional(),
-  languages: houseLanguages.optional(),
+  languages: venueLanguages.optional(),
   charges,
   rules: audienceRules,
   /** `foyer`: the machine's own screen. `network`: a guest's browser, which has no devices. */

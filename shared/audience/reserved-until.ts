@@ -4,7 +4,7 @@ import type { AudienceRules } from './audience'
 /** The counter needs this long before the start to sell what was not collected. */
 const beforeStartMs = 30 * 60_000
 
-interface House {
+interface VenueTime {
   rules: AudienceRules
   timeZone?: string | undefined
   businessDayStartsAt?: string | undefined
@@ -12,13 +12,13 @@ interface House {
 
 /** When a guest's reservation of these tickets ends, if it is made at `nowMs`. Its earliest performance decides. */
 export function reservedUntilMs(
-  { rules, timeZone = 'UTC', businessDayStartsAt }: House,
+  { rules, timeZone = 'UTC', businessDayStartsAt }: VenueTime,
   lines: readonly { eventStart: string }[],
   nowMs: number,
 ): number {
   const startMs = Math.min(...lines.map(({ eventStart }) => Date.parse(eventStart)))
-  const inHouse = businessDays(timeZone, businessDayStartsAt)
+  const inVenue = businessDays(timeZone, businessDayStartsAt)
   const soonMs = nowMs + rules.reserveForMs
-  if (inHouse(startMs).day <= inHouse(nowMs).day) return soonMs
+  if (inVenue(startMs).day <= inVenue(nowMs).day) return soonMs
   return Math.max(soonMs, Math.min(nowMs + rules.reserveLaterForMs, startMs - beforeStartMs))
 }

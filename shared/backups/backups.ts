@@ -35,7 +35,7 @@ export const backupProblem = z.enum([
 export type BackupProblem = z.infer<typeof backupProblem>
 
 /** Several houses may keep their backups in one folder. */
-export const isOfAnotherHouse = (backup: { ownerId: string }, ownerId: string | undefined) =>
+export const isOfAnotherVenue = (backup: { ownerId: string }, ownerId: string | undefined) =>
   backup.ownerId !== ownerId
 
 /** Where a till keeps its backups: an absolute path, local or on the network. */

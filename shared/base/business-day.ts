@@ -1,7 +1,7 @@
 import { clockOffsetMs } from './local-time'
 
 /** An instant with its business day and hour at the house. */
-export interface HouseMoment {
+export interface VenueMoment {
   at: number
   /** The business day, in days since 1970-01-01. */
   day: number
@@ -30,7 +30,7 @@ export const usualDayStart = '04:00'
  * @param timeZone IANA name, such as `Europe/Dublin`
  * @param startsAt when a business day begins, such as `04:00`, so that a late show's sales count on its own evening
  */
-export function businessDays(timeZone: string, startsAt = usualDayStart): (at: number) => HouseMoment {
+export function businessDays(timeZone: string, startsAt = usualDayStart): (at: number) => VenueMoment {
   // Computing an offset takes 100 times as long as reading it from a cache. Most days have a single offset.
   const quarters = remembering(quarter => clockOffsetMs(quarter * quarterMs, timeZone))
   const days = remembering(day => {
@@ -60,7 +60,7 @@ export const dayNumber = (day: string): number => Date.parse(day) / dayMs
 export const dayText = (day: number): string => new Date(day * dayMs).toISOString().slice(0, 10)
 
 /** The same instant and hour, counted on another business day. */
-export function onDay({ at, hour }: HouseMoment, businessDay: string): HouseMoment {
+export function onDay({ at, hour }: VenueMoment, businessDay: string): VenueMoment {
   const day = dayNumber(businessDay)
   return { at, day, weekday: weekdayOf(day), hour }
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { currencyOfTimeZone, typedTimeZone } from './countries'
-import { houseAddress } from './postal-address'
+import { venueAddress } from './postal-address'
 
 it.each([
   ['Europe/London', 'GBP'],
@@ -22,7 +22,7 @@ it.each([
   ['UTC', 'Kiel', '24103', 'Mill, 24103 Kiel'],
   ['Europe/London', '', '', 'Mill'],
 ])('writes an address in %s in its country’s order', (timeZone, city, postalCode, line) => {
-  expect(houseAddress({ address: 'Mill', city, postalCode, timeZone })).toBe(line)
+  expect(venueAddress({ address: 'Mill', city, postalCode, timeZone })).toBe(line)
 })
 
 it.each([

@@ -12,17 +12,17 @@ export const ownName = z.object({ language: tag, name, text: name })
 export type OwnName = z.infer<typeof ownName>
 
 /** The language of receipts, invoices and exports; that of tickets unless a sale names another; and the house's own names. */
-export const houseLanguages = z.object({
+export const venueLanguages = z.object({
   books: tag,
   tickets: tag,
   names: z.array(ownName).max(ownNamesAtMost),
 })
-export type HouseLanguages = z.infer<typeof houseLanguages>
+export type VenueLanguages = z.infer<typeof venueLanguages>
 
-export const allEnglish: HouseLanguages = { books: 'en', tickets: 'en', names: [] }
+export const allEnglish: VenueLanguages = { books: 'en', tickets: 'en', names: [] }
 
-export const languageFor = (use: 'books' | 'tickets', house: HouseLanguages = allEnglish): Language =>
-  knownLanguage(house[use]) ?? 'en'
+export const languageFor = (use: 'books' | 'tickets', venue: VenueLanguages = allEnglish): Language =>
+  knownLanguage(venue[use]) ?? 'en'
 
 /** Makes a function that gives the house's word for a name in a language, or else the name. Letter case does not matter. */
 export function namesIn(language: Language, names: readonly OwnName[]): (name: string) => string {

@@ -7,7 +7,7 @@ import { refusing } from '../contract/refusals'
 import { charges } from '../selling/charges'
 import { connectionProblem } from '../tills/connection-test'
 import { role } from '../users/roles'
-import { houseLanguages } from './house-languages'
+import { venueLanguages } from './house-languages'
 import { message } from './message'
 import { operatingSystem } from './paths'
 
@@ -23,7 +23,7 @@ const welcome = z.looseObject({
   businessDayStartsAt: z.string().optional(),
   charges,
   goods: goodsOnSale.optional(),
-  languages: houseLanguages.optional(),
+  languages: venueLanguages.optional(),
   /** The card device of this till. */
   /** The house has this release's level, or rises to it by itself. Otherwise an admin must switch the new features on. */
   isSwitchedOn: z.boolean().optional(),

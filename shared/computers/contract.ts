@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { savedPacksContract } from '../packs/contract'
-import { house } from './house'
+import { topology } from './house'
 
 const id = z.string().max(100)
 const done = z.looseObject({})
@@ -29,7 +29,7 @@ const decides = writes('anyone').errors(refusing('COMPUTERS_REFUSED'))
 
 /** What works at a till while nobody can sign in, even before it has started. */
 export const standstillContract = {
-  house: reads('anyone').output(eventIterator(house)),
+  topology: reads('anyone').output(eventIterator(topology)),
   /** Answers the stop `asking` for all computers: nobody has taken over. */
   sellHere: decides.output(done),
   /** Looks for the other computers at an address or name that a person has typed. */

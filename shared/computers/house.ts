@@ -50,7 +50,7 @@ const computer = z.object({
   /** It sells only through the computer that invited it. Where `isShared`, an update of that till ends this. */
   isThroughFirst: z.boolean().optional(),
 })
-export type HouseComputer = z.infer<typeof computer>
+export type VenueComputer = z.infer<typeof computer>
 
 const names = z.array(z.string())
 
@@ -74,7 +74,7 @@ const stop = z.discriminatedUnion('is', [
 export type Stop = z.infer<typeof stop>
 
 /** The computers of a house, as one of them sees them. */
-export const house = z.object({
+export const topology = z.object({
   /** One computer has the data; a main computer and a copy; a vote each; or a cluster that `others` run. */
   way: z.enum(['one', 'copy', 'three', 'others']),
   /** A computer was invited to keep the data. Only then do `computers.*`, `takeOver` and `sellHere` work. */
@@ -95,8 +95,8 @@ export const house = z.object({
   /** While no computer leads: the one that can take over, and `until` when it has everything. */
   heir: z.object({ name: z.string(), isThis: z.boolean(), until: z.string().optional() }).optional(),
 })
-export type House = z.infer<typeof house>
+export type Topology = z.infer<typeof topology>
 
 /** One of three computers with a vote is gone, and none has come in its place. The two others must both be on. */
-export const lacksThirdVoter = (computers: readonly Pick<HouseComputer, 'role'>[] = []): boolean =>
+export const lacksThirdVoter = (computers: readonly Pick<VenueComputer, 'role'>[] = []): boolean =>
   computers.filter(({ role }) => role === 'voter').length === 2

@@ -13,7 +13,7 @@ import { packActions } from '../packs/actions'
 import { pickUpActions } from '../pick-ups/actions'
 import { seasonActions } from '../seasons/actions'
 import { placeActions } from '../selling/actions'
-import { houseActions } from '../settings/actions'
+import { venueActions } from '../settings/actions'
 import { waitingActions } from '../waiting/actions'
 
 export { basketEnded } from '../selling/actions'
@@ -31,7 +31,7 @@ export const actions = {
   ...waitingActions,
   ...seasonActions,
   ...importActions,
-  ...houseActions,
+  ...venueActions,
   ...doorActions,
   ...drawerActions,
   ...pickUpActions,

@@ -1,7 +1,7 @@
 /** The domains of the contract, by the names under which a page calls them. */
 
 export { apiKeysContract as apiKeys } from '../api/keys-contract'
-export { houseServerContract as houseServer } from '../api/server-contract'
+export { venueServerContract as venueServer } from '../api/server-contract'
 export { audienceContract as audience } from '../audience/contract'
 export { audienceDeskContract as audienceDesk } from '../audience/staff-contract'
 export { backupsContract as backups } from '../backups/contract'

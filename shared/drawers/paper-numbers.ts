@@ -2,9 +2,9 @@ import { z } from 'zod'
 import { numberPrefix, numberText } from '../orders/numbers'
 
 /** The series that stand on paper: the house's, and those of one till. */
-export const houseSeries = ['lastZ', 'lastShift', 'lastMovement', 'lastSettlement'] as const
+export const venueSeries = ['lastZ', 'lastShift', 'lastMovement', 'lastSettlement'] as const
 export const tillSeries = ['lastOrder', 'lastReceipt', 'lastInvoice'] as const
-export const paperSeries = z.enum([...houseSeries, ...tillSeries])
+export const paperSeries = z.enum([...venueSeries, ...tillSeries])
 export type PaperSeries = z.infer<typeof paperSeries>
 
 const last = z.number().int().min(0)

@@ -26,7 +26,7 @@ const edit = z
   })
 
 /** The house's price types, ticket types, event types and locations. */
-export const houseListsContract = {
+export const venueListsContract = {
   /** Each list in its order. A list always has what the events use that are not over. */
   lists: reads('manager').output(z.record(z.enum(listNames), z.array(usedEntry))),
   /**

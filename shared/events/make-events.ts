@@ -6,7 +6,7 @@ import { refusing } from '../contract/refusals'
 import { zone } from '../halls/venue'
 import { area, event, eventStatus, planVersionId, price, priceKind, ticketType } from './event'
 import { eventDetails } from './event-details'
-import { houseListsContract } from './lists-contract'
+import { venueListsContract } from './lists-contract'
 import { newArea, newEvent, newPrice, newStandingArea, newTicketType, ticketTypeWords } from './new-event'
 import { productionsContract } from './productions'
 
@@ -94,7 +94,7 @@ const cannotMake = refusing('NOT_FOUND', 'EDITED_MEANWHILE')
 /** Creating an event and changing its parts. Creating something a second time returns the existing record. */
 export const makeEventsContract = {
   ...productionsContract,
-  ...houseListsContract,
+  ...venueListsContract,
 
   /** Events that the live list does not show: drafts, or those that are over, the latest first. */
   list: reads('manager')

@@ -2,10 +2,10 @@ import { expect, it } from 'vitest'
 import { changedList, type ListEntry } from './house-lists'
 import { placeOf } from './place'
 
-const house = { name: 'The Mill', address: '1 Quay', city: 'Cork', timeZone: 'Europe/Dublin' }
+const venue = { name: 'The Mill', address: '1 Quay', city: 'Cork', timeZone: 'Europe/Dublin' }
 const church = { name: 'St Anne’s', where: { street: 'Church St', postalCode: 'T23', city: 'Cobh' } }
 const loft: ListEntry = { name: 'Loft', where: 'house' }
-const known = { house, hallNames: ['Great Hall', church.name], locations: [church, loft] }
+const known = { venue, hallNames: ['Great Hall', church.name], locations: [church, loft] }
 
 it.each([
   ['great hall', 'great hall, The Mill, 1 Quay, Cork'],

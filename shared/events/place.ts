@@ -1,4 +1,4 @@
-import { houseAddress } from '../base/postal-address'
+import { venueAddress } from '../base/postal-address'
 import type { Venue } from '../halls/venue'
 import type { Event } from './event'
 import { isSameName, type ListEntry, type PostalAddress } from './house-lists'
@@ -18,7 +18,7 @@ export interface EventPlace {
 }
 
 interface KnownPlaces {
-  house: Pick<Venue, 'name' | 'address' | 'postalCode' | 'city' | 'timeZone'> | undefined
+  venue: Pick<Venue, 'name' | 'address' | 'postalCode' | 'city' | 'timeZone'> | undefined
   hallNames: readonly string[]
   /** The entries of the house's list of locations that say where they are. */
   locations: readonly ListEntry[]
@@ -30,19 +30,19 @@ interface KnownPlaces {
  */
 export function placeOf(
   { location: name, plan }: Pick<Event, 'location' | 'plan'>,
-  { house, hallNames, locations }: KnownPlaces,
+  { venue, hallNames, locations }: KnownPlaces,
 ): EventPlace {
-  const isHall = plan || [house?.name ?? '', ...hallNames].some(own => isSameName(own, name))
+  const isHall = plan || [venue?.name ?? '', ...hallNames].some(own => isSameName(own, name))
   const where = locations.find(own => isSameName(own.name, name))?.where ?? (isHall ? 'house' : undefined)
-  if (!where || !house) return { name, addressLine: '', line: name }
+  if (!where || !venue) return { name, addressLine: '', line: name }
 
-  const ofHouse = { street: house.address ?? '', postalCode: house.postalCode ?? '', city: house.city }
-  const address = where === 'house' ? ofHouse : where
-  const addressLine = houseAddress({ ...address, address: address.street, timeZone: house.timeZone })
-  const building = where === 'house' && !isSameName(house.name, name) && house.name
+  const ofVenue = { street: venue.address ?? '', postalCode: venue.postalCode ?? '', city: venue.city }
+  const address = where === 'house' ? ofVenue : where
+  const addressLine = venueAddress({ ...address, address: address.street, timeZone: venue.timeZone })
+  const building = where === 'house' && !isSameName(venue.name, name) && venue.name
   return {
     name,
-    ...(where === 'house' && { houseName: house.name }),
+    ...(where === 'house' && { houseName: venue.name }),
     ...(addressLine && { address }),
     addressLine,
     line: [name, building, addressLine].filter(Boolean).join(', '),

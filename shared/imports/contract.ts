@@ -5,7 +5,7 @@ import { refusing } from '../contract/refusals'
 import { instant } from '../events/event'
 import { type Entry, entriesShape, kinds } from './entries'
 import { type Fate, fateTraits } from './fates'
-import { houseTerms } from './house-terms'
+import { venueTerms } from './house-terms'
 import { staying } from './staying'
 import { shopContract, shopRecord } from './ticketcd'
 
@@ -54,20 +54,20 @@ export type RefusedEntry = z.infer<typeof refusedEntry>
 export const listedAtMost = 200
 
 /** Only the till makes these entries, from records that need not fit the limits of a file. */
-const ofHouse = z.custom<Entry>()
+const ofVenue = z.custom<Entry>()
 
 /** What the house says of entries. Only a trial has `unlisted`, and `here` for entries that would be written. */
 const verdicts = z.looseObject({
   fates: z.array(fate),
   refused: z.array(refusedEntry),
   /** What the house has now, for the first entries that differ from it. It takes only a part of some: `after` is what it then has. */
-  here: z.array(z.object({ n: z.number(), entry: ofHouse, after: ofHouse.optional() })),
+  here: z.array(z.object({ n: z.number(), entry: ofVenue, after: ofVenue.optional() })),
   /** The prices that the house gives the tickets of entries which leave them open. */
   priced: z.array(z.object({ n: z.number(), prices: z.array(z.number()) })),
   /** The price type that each of a file's names for a price stands for, where that is called otherwise. */
   takenAs: z.record(z.string(), z.string()),
   /** The tickets of earlier files that a later one, or an agency's final list, lacks. */
-  unlisted: z.array(ofHouse),
+  unlisted: z.array(ofVenue),
 })
 export type Verdicts = z.infer<typeof verdicts>
 
@@ -127,7 +127,7 @@ export const importsContract = {
       z.looseObject({
         imports: z.array(importRecord),
         shops: z.array(shopRecord).optional(),
-        house: houseTerms,
+        house: venueTerms,
       }),
     ),
   /**

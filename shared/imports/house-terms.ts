@@ -12,7 +12,7 @@ const area = z.looseObject({
   /** Those that hold places in it. */
   agencies: z.array(z.string()).optional(),
 })
-export type HouseArea = z.infer<typeof area>
+export type VenueArea = z.infer<typeof area>
 
 const seat = z.looseObject({
   label: z.string(),
@@ -22,7 +22,7 @@ const seat = z.looseObject({
   y: z.number(),
 })
 const row = z.looseObject({ label: z.string(), seats: z.array(seat) })
-export type HouseRow = z.infer<typeof row>
+export type VenueRow = z.infer<typeof row>
 
 const layout = z.looseObject({
   hall: z.string(),
@@ -32,7 +32,7 @@ const layout = z.looseObject({
   /** The zones that have seats, each with the names of the sections that those are in. */
   zones: z.array(z.looseObject({ name: z.string(), sections: z.array(z.string()) })).optional(),
 })
-export type HouseLayout = z.infer<typeof layout>
+export type VenueLayout = z.infer<typeof layout>
 
 const performance = z.looseObject({
   eventId: id,
@@ -48,10 +48,10 @@ const performance = z.looseObject({
   prices: z.array(z.number()).optional(),
   agencies: z.array(z.string()),
 })
-export type HousePerformance = z.infer<typeof performance>
+export type VenuePerformance = z.infer<typeof performance>
 
 /** What a file leaves to the house, and the names by which it can mean the house's performances and seats. */
-export const houseTerms = z.looseObject({
+export const venueTerms = z.looseObject({
   timeZone: z.string(),
   currency: z.string(),
   layouts: z.array(layout),
@@ -61,9 +61,9 @@ export const houseTerms = z.looseObject({
   /** The rows of each section. */
   sections: z.record(id, z.array(row)),
 })
-export type HouseTerms = z.infer<typeof houseTerms>
+export type VenueTerms = z.infer<typeof venueTerms>
 
-export const noHouse: HouseTerms = {
+export const noVenue: VenueTerms = {
   timeZone: 'UTC',
   currency: 'EUR',
   layouts: [],

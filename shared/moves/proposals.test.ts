@@ -26,26 +26,26 @@ const each = (slots: number[], change: Changes[number]) =>
 const row = (n: number) => [1, 2, 3, 4, 5, 6].map(seat => 10 * n + seat)
 const slots = (seats: readonly EventSeat[] = []) => seats.map(({ slot }) => slot)
 
-function propose(house: {
+function propose(venue: {
   both?: Changes
   after: Changes
   orders: number[][]
   taken?: number[]
   chosen?: number[]
 }) {
-  const [before, after] = [seating(house.both ?? {}), seating({ ...house.both, ...house.after })]
-  const parties = house.orders.flatMap((own, n) => {
+  const [before, after] = [seating(venue.both ?? {}), seating({ ...venue.both, ...venue.after })]
+  const parties = venue.orders.flatMap((own, n) => {
     const seats = own.flatMap(slot => before.at({ areaId: 's1', slot }) ?? [])
     return partiesOf({ orderId: `o${n}`, seats, had: new Set() }, seat => after.at(seat))
   })
-  const taken = new Set([...house.orders.flat(), ...(house.taken ?? [])])
+  const taken = new Set([...venue.orders.flat(), ...(venue.taken ?? [])])
   const isFree = (seat: EventSeat) => [seat, ...seat.sameSpot].every(({ slot }) => !taken.has(slot))
-  const choice = (house.chosen ?? []).map(slot => ({ areaId: 's1', slot }))
+  const choice = (venue.chosen ?? []).map(slot => ({ areaId: 's1', slot }))
   return proposalsFor(parties, { seating: after, isFree }, new Map([[parties[0]?.partyId ?? '', choice]]))
 }
-const offered = (house: Parameters<typeof propose>[0]) =>
-  propose(house).map(({ proposals }) => proposals.map(({ seats }) => slots(seats)))
-const chosen = (house: Parameters<typeof propose>[0]) => propose(house).map(one => slots(one.chosen?.seats))
+const offered = (venue: Parameters<typeof propose>[0]) =>
+  propose(venue).map(({ proposals }) => proposals.map(({ seats }) => slots(seats)))
+const chosen = (venue: Parameters<typeof propose>[0]) => propose(venue).map(one => slots(one.chosen?.seats))
 
 describe('a party whose seats vanish', () => {
   const pit = each(row(1), null)
@@ -66,9 +66,9 @@ describe('a party whose seats vanish', () => {
   })
 
   it('keeps the seats that stay if it can close up beside them, and moves whole if it would be split', () => {
-    const house = { after: { 11: null }, orders: [[11, 12, 13]] }
-    expect(chosen(house)).toEqual([[14, 12, 13]])
-    expect(chosen({ ...house, taken: [14] })).toEqual([[21, 22, 23]])
+    const venue = { after: { 11: null }, orders: [[11, 12, 13]] }
+    expect(chosen(venue)).toEqual([[14, 12, 13]])
+    expect(chosen({ ...venue, taken: [14] })).toEqual([[21, 22, 23]])
   })
 
   it('leaves other guests of its order alone who sit elsewhere', () => {
@@ -126,9 +126,9 @@ describe('a party whose seats vanish', () => {
   })
 
   it("keeps a manager's choice while its seats are free", () => {
-    const house = { after: pit, orders: [[11, 12]], chosen: [45, 46] }
-    expect(chosen(house)).toEqual([[45, 46]])
-    expect(chosen({ ...house, taken: [46] })).toEqual([[21, 22]])
+    const venue = { after: pit, orders: [[11, 12]], chosen: [45, 46] }
+    expect(chosen(venue)).toEqual([[45, 46]])
+    expect(chosen({ ...venue, taken: [46] })).toEqual([[21, 22]])
   })
 })
 

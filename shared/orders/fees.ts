@@ -14,7 +14,7 @@ export function feeOn({ priceMinor, charges }: Line, fees: Fees): number {
 export function feesOf({ lines, fees }: { lines: readonly Line[]; fees: Fees }): Fees {
   const paying = lines.filter(({ priceMinor }) => priceMinor > 0)
   const count = paying.filter(({ charges }) => !charges).length
-  const ofHouse = fees
+  const ofVenue = fees
     .filter(({ isOwn }) => !isOwn)
     .map(fee =>
       fee.perTicketMinor === undefined ? fee : { ...fee, amountMinor: count * fee.perTicketMinor },
@@ -22,7 +22,7 @@ export function feesOf({ lines, fees }: { lines: readonly Line[]; fees: Fees }):
   const own = paying
     .flatMap(({ charges }) => charges?.fee ?? [])
     .map(({ name, perTicketMinor }) => ({ name, amountMinor: perTicketMinor, isOwn: true }))
-  return [...ofHouse, ...feesByName(own)]
+  return [...ofVenue, ...feesByName(own)]
 }
 
 /** Fees as screens and papers list them: one sum for each name, and none of zero. */

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { id } from '../base/ids'
 import type { TerminalStatus } from '../base/system-contract'
-import type { House } from '../computers/house'
+import type { Topology } from '../computers/house'
 
 export const packRules = z.strictObject({
   /** How long before a start the tills save its pack. */
@@ -17,12 +17,12 @@ export type PackRules = z.infer<typeof packRules>
 export const usualPackRules: PackRules = { minutesBefore: 90, blanks: 20, prints: false, notWindows: [] }
 
 /** Whether the till is without its cluster. Nobody can sign in then, so its packs open without that. */
-export function isDown(status: TerminalStatus | undefined, house: House | undefined): boolean {
+export function isDown(status: TerminalStatus | undefined, topology: Topology | undefined): boolean {
   const { phase, starting, notStarted, nodes = [] } = status ?? {}
   const causes = nodes.flatMap(({ cause }) => cause?.code ?? [])
   // An admin shuts a till out because it is in the wrong hands.
   if (causes.includes('shut-out')) return false
   const isWaiting = phase === 'starting' && typeof starting === 'object' && starting.code === 'start.waiting'
   const reachesNoNode = phase === 'kept-out' && causes.length > 0
-  return isWaiting || reachesNoNode || phase === 'no-quorum' || Boolean(house?.stop ?? notStarted)
+  return isWaiting || reachesNoNode || phase === 'no-quorum' || Boolean(topology?.stop ?? notStarted)
 }

@@ -163,7 +163,7 @@ describe('wheelchair places', () => {
 
 describe('whatever the house', () => {
   const kind = fc.constantFrom<SeatKind>('seat', 'seat', 'seat', 'restricted-view', 'wheelchair', 'companion')
-  const house = fc.record({
+  const venue = fc.record({
     rows: fc.array(
       fc.array(
         fc.record({
@@ -186,7 +186,7 @@ describe('whatever the house', () => {
 
   it('gives free seats of the right zone and kind, each once, and all there are', () => {
     fc.assert(
-      fc.property(house, ({ rows, count, wheelchairs, most }) => {
+      fc.property(venue, ({ rows, count, wheelchairs, most }) => {
         fc.pre(wheelchairs <= count)
         let slot = 0
         const taken = new Set<number>()

@@ -42,24 +42,24 @@ export const chargesOfProduction = (
   { productions = {} }: Pick<Charges, 'productions'>,
 ) => (Object.hasOwn(productions, productionId) ? productions[productionId] : undefined)
 
-function feeAt(event: Performance, house: Charges) {
-  const own = chargesOfProduction(productionOf(event), house)
-  return inCurrency(event.currency, own?.fee) ?? inCurrency(event.currency, house.fee)
+function feeAt(event: Performance, venue: Charges) {
+  const own = chargesOfProduction(productionOf(event), venue)
+  return inCurrency(event.currency, own?.fee) ?? inCurrency(event.currency, venue.fee)
 }
 
 /** The fee on each ticket of this performance that is not free. */
-export const feeIn = (event: Performance, house: Charges): number => feeAt(event, house)?.perTicketMinor ?? 0
+export const feeIn = (event: Performance, venue: Charges): number => feeAt(event, venue)?.perTicketMinor ?? 0
 
 /** The tax in the prices of this performance. */
-export const taxIn = (event: Performance, house: Charges): Charges['tax'] =>
-  chargesOfProduction(productionOf(event), house)?.tax ?? house.tax
+export const taxIn = (event: Performance, venue: Charges): Charges['tax'] =>
+  chargesOfProduction(productionOf(event), venue)?.tax ?? venue.tax
 
 /** What a ticket of this performance carries with it; nothing if its production follows the house. */
-export function ticketCharges(event: Performance, house: Charges): Pick<TicketLine, 'charges'> {
-  const own = chargesOfProduction(productionOf(event), house)
+export function ticketCharges(event: Performance, venue: Charges): Pick<TicketLine, 'charges'> {
+  const own = chargesOfProduction(productionOf(event), venue)
   if (!own) return {}
-  const included = own.tax ?? house.tax
-  const { name = '', perTicketMinor = 0 } = feeAt(event, house) ?? {}
+  const included = own.tax ?? venue.tax
+  const { name = '', perTicketMinor = 0 } = feeAt(event, venue) ?? {}
   return {
     charges: {
       ...(included && { tax: included }),
@@ -77,12 +77,12 @@ export const withFeeMinor = (
 /** The fees and the taxes of tickets that are sold now. */
 export function charged(
   { currency: ofOrder, lines, discounts }: Priced & { currency: string },
-  house: Charges,
+  venue: Charges,
 ): Pick<Order, 'fees' | 'taxes'> {
-  const { tax: included, fee: { name = '' } = {} } = house
+  const { tax: included, fee: { name = '' } = {} } = venue
   const fees = feesOf({
     lines,
-    fees: [{ name, perTicketMinor: inCurrency(ofOrder, house.fee)?.perTicketMinor ?? 0, amountMinor: 0 }],
+    fees: [{ name, perTicketMinor: inCurrency(ofOrder, venue.fee)?.perTicketMinor ?? 0, amountMinor: 0 }],
   })
   const due = lines.some(line => line.priceMinor > 0) ? fees.filter(one => one.perTicketMinor !== 0) : []
   const taxes =
@@ -93,7 +93,7 @@ export function charged(
 }
 
 /** What the tickets of a basket cost now, before vouchers. */
-export function basketSums({ currency: ofBasket, lines }: Pick<Order, 'currency' | 'lines'>, house: Charges) {
-  const { fees, taxes } = charged({ currency: ofBasket, lines, discounts: [] }, house)
+export function basketSums({ currency: ofBasket, lines }: Pick<Order, 'currency' | 'lines'>, venue: Charges) {
+  const { fees, taxes } = charged({ currency: ofBasket, lines, discounts: [] }, venue)
   return { fees, taxes, totalMinor: owedMinor({ lines, discounts: [], fees }) }
 }

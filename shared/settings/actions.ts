@@ -5,14 +5,14 @@ import { voucherSettings } from '../codes/contract'
 import { article } from '../codes/goods-contract'
 import { storedPrinter } from '../paper/printer'
 import { systemPrinterSettings } from '../paper/system-printer'
-import { houseSettings, productionCharges, sellingSettings } from './contract'
+import { venueSettings, productionCharges, sellingSettings } from './contract'
 
 const folder = z.object({ folder: text.nullable() })
 
-export const houseActions = {
+export const venueActions = {
   'languages-set': z.object({ books: text, tickets: text }),
   'targets-set': z.object({ months: z.record(text, number.nullable()) }),
-  'house-set': z.object({ from: houseSettings.nullable(), to: houseSettings }),
+  'house-set': z.object({ from: venueSettings.nullable(), to: venueSettings }),
   /** One of the house's lists: event types, locations, ticket types or price types. */
   'list-set': z.object({ list: text, names: z.array(text) }),
   imported: nothing,

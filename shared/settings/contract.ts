@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { usualDayStart } from '../base/business-day'
-import { houseLanguages } from '../base/house-languages'
+import { venueLanguages } from '../base/house-languages'
 import { id } from '../base/ids'
 import { isTimeZone } from '../base/local-time'
 import { currency, priceMinor } from '../base/money'
@@ -12,7 +12,7 @@ const minuteMs = 60_000
 const dayMs = 86_400_000
 
 /** The house: its details for paper and screens, its time zone and its currency. */
-export const houseSettings = z.strictObject({
+export const venueSettings = z.strictObject({
   name: z.string().trim().min(1).max(120),
   city: z.string().trim().max(120),
   postalCode: z.string().trim().max(20).default(''),
@@ -30,7 +30,7 @@ export const houseSettings = z.strictObject({
   /** When one business day ends and the next begins. A caller that names it nowhere leaves it as it is. */
   businessDayStartsAt: z.iso.time({ precision: -1 }).default(usualDayStart),
 })
-export type HouseSettings = z.infer<typeof houseSettings>
+export type VenueSettings = z.infer<typeof venueSettings>
 
 /** How this house sells. Durations may be accurate only to the second. */
 export const sellingSettings = z.strictObject({
@@ -70,7 +70,7 @@ export type ProductionCharges = z.infer<typeof productionCharges>
 
 const settings = z.looseObject({
   /** Absent until somebody gave the house a name. */
-  house: z.looseObject(houseSettings.shape).optional(),
+  house: z.looseObject(venueSettings.shape).optional(),
   selling: z.looseObject(sellingSettings.shape),
 })
 
@@ -84,8 +84,8 @@ export const settingsContract = {
 
   /** `seen` is absent where there is no house yet. */
   setHouse: writes('admin')
-    .input(z.strictObject({ seen: houseSettings.optional(), wanted: houseSettings }))
-    .output(z.looseObject(houseSettings.shape))
+    .input(z.strictObject({ seen: venueSettings.optional(), wanted: venueSettings }))
+    .output(z.looseObject(venueSettings.shape))
     .errors(refusing('EDITED_MEANWHILE')),
   /** Sets the card device of this till only, and forgets a terminal that it has driven. */
   setCardDevice: writes('manager')
@@ -113,7 +113,7 @@ export const settingsContract = {
     .errors(refusing('EDITED_MEANWHILE', 'NOT_FOUND', 'HOUSE_NOT_RAISED')),
   /** The languages of the house's books and tickets, and its own names in each. */
   setLanguages: writes('manager')
-    .input(z.strictObject({ seen: houseLanguages.strict(), wanted: houseLanguages.strict() }))
+    .input(z.strictObject({ seen: venueLanguages.strict(), wanted: venueLanguages.strict() }))
     .output(z.looseObject({}))
     .errors(refusing('EDITED_MEANWHILE')),
 }

@@ -4,10 +4,10 @@ import { kindOf, matchOf } from '../imports/file/columns'
 import type { Answers } from '../imports/file/questions'
 import { openTable } from '../imports/file/table'
 import { understand } from '../imports/file/understand'
-import type { HouseTerms } from '../imports/house-terms'
+import type { VenueTerms } from '../imports/house-terms'
 
 export const plan = { hallId: 'main', layoutId: 'usual', version: 2 }
-export const house: HouseTerms = {
+export const venue: VenueTerms = {
   timeZone: 'Europe/Berlin',
   currency: 'EUR',
   layouts: [{ hall: 'Main House', layout: 'Usual', plan, areas: [] }],
@@ -26,7 +26,7 @@ export function read(content: string | Uint8Array, answers: Answers = {}) {
     match: matchOf(table, kind),
     answers,
     fileName: 'old.csv',
-    house,
+    venue,
     nowMs,
   })
   return {

@@ -5,7 +5,7 @@ import type { Answers } from '../imports/file/questions'
 import { openTable } from '../imports/file/table'
 import { placeText } from '../imports/file/tickets/names'
 import { understand } from '../imports/file/understand'
-import type { HouseTerms } from '../imports/house-terms'
+import type { VenueTerms } from '../imports/house-terms'
 
 export const rowsOf = (labels: string[]) =>
   labels.map((label, y) => ({
@@ -27,7 +27,7 @@ const performance = (
   eventId: string,
   name: string,
   start: string,
-  areas: HouseTerms['performances'][number]['areas'],
+  areas: VenueTerms['performances'][number]['areas'],
 ) => ({
   eventId,
   name,
@@ -37,7 +37,7 @@ const performance = (
   currency: 'EUR',
   agencies: eventId === 'gala' ? ['Ticketline'] : [],
 })
-export const house: HouseTerms = {
+export const venue: VenueTerms = {
   timeZone: 'Europe/Berlin',
   currency: 'EUR',
   layouts: [
@@ -59,7 +59,7 @@ export const house: HouseTerms = {
 export function read(lines: string[], answers: Answers = {}, now = '2027-01-01') {
   const table = openTable(strToU8(`${lines.join('\n')}\n`))
   if (kindOf(table) !== 'tickets') throw new Error(`It is read as ${kindOf(table)}`)
-  const choices = { match: matchOf(table, 'tickets'), answers, fileName: 'old.csv', house }
+  const choices = { match: matchOf(table, 'tickets'), answers, fileName: 'old.csv', venue }
   const { found, questions, rejected } = understand(table, {
     kind: 'tickets',
     ...choices,
@@ -68,7 +68,7 @@ export function read(lines: string[], answers: Answers = {}, now = '2027-01-01')
   const entries = found.entries as Entry<'tickets'>[]
   return {
     entries,
-    seats: entries.flatMap(own => own.tickets.map((_, n) => placeText(own, n, house))),
+    seats: entries.flatMap(own => own.tickets.map((_, n) => placeText(own, n, venue))),
     asked: Object.fromEntries(questions.map(own => [own.key, own.isOpen ? 'open' : own.answer])),
     reasons: rejected.map(own => `${own.line} ${own.reason}`),
   }

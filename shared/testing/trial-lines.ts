@@ -3,16 +3,16 @@ import { linesOf } from '../imports/file/as-read'
 import { kindOf, matchOf } from '../imports/file/columns'
 import { openTable } from '../imports/file/table'
 import { understand } from '../imports/file/understand'
-import type { HouseTerms } from '../imports/house-terms'
+import type { VenueTerms } from '../imports/house-terms'
 import { importsText } from '../languages/en/imports'
-import { rowsOf, house as smallHouse } from './ticket-sheets'
+import { rowsOf, venue as smallVenue } from './ticket-sheets'
 
-const house: HouseTerms = {
-  ...smallHouse,
+const venue: VenueTerms = {
+  ...smallVenue,
   timeZone: 'Europe/London',
   currency: 'GBP',
-  performances: smallHouse.performances.map(own => ({ ...own, currency: 'GBP', agencies: [] })),
-  sections: { ...smallHouse.sections, S: rowsOf([...'ABCDEF']), C: rowsOf(['Z']) },
+  performances: smallVenue.performances.map(own => ({ ...own, currency: 'GBP', agencies: [] })),
+  sections: { ...smallVenue.sections, S: rowsOf([...'ABCDEF']), C: rowsOf(['Z']) },
 }
 
 /** Nearly every small sheet is asked these. */
@@ -28,12 +28,12 @@ export function trialLines(sheet: string): string[] {
     match: matchOf(table, kind),
     answers: {},
     fileName: 'old.csv',
-    house,
+    venue,
     nowMs: Date.parse('2027-01-01'),
   })
   return [
     kind,
-    ...linesOf(found, house, importsText, (minor, currency) => `${minor / 100} ${currency}`),
+    ...linesOf(found, venue, importsText, (minor, currency) => `${minor / 100} ${currency}`),
     ...questions.flatMap(({ id, key, isOpen, answer }) =>
       routine.test(id) && !isOpen ? [] : `? ${key} ${isOpen ? 'open' : answer}`,
     ),

@@ -8,7 +8,7 @@ import { keptIn } from '../../data-folder'
 import { defaultNamespace as namespace } from '../../keyspace'
 import { mkdir } from '../../platform/file-system'
 import type { Practice } from '../../router'
-import { copyOfHouse, offeredIn, performancesToCopy, trainingTill } from '../../services/training/copy'
+import { copyOfVenue, offeredIn, performancesToCopy, trainingTill } from '../../services/training/copy'
 import { keepSheets } from '../../services/training/sheets'
 import { admitTrainee } from '../../services/training/staff'
 import { hashPassword } from '../../services/users/passwords'
@@ -40,7 +40,7 @@ export async function startPractice(
   const { clock } = real
   const performances = performancesToCopy(real.replica.state, clock.now())
   if (performances.length === 0) return undefined
-  const entries = await copyOfHouse(real, performances)
+  const entries = await copyOfVenue(real, performances)
 
   const log = realLog.child({ 'labels.training': true })
   const own = { dataDir, version, log, clock, nodes: 1 } as const

@@ -55,7 +55,7 @@ async function enter() {
 }
 
 /** Every key of the real house but the till's heartbeat, and the till's own journals. */
-async function realHouse() {
+async function realVenue() {
   const { kvs } = await keys.range('a', '~')
   const journals = [journalName, 'paper.ndjson'].map(name => readFile(join(till.dataDir, name), 'utf8'))
   return [kvs.filter(({ key }) => !key.startsWith('presence:')), await Promise.all(journals)]
@@ -101,7 +101,7 @@ it('ticks off ten sales, marks their papers, and leaves the real house as it was
   await real.paper.setPrinter({ ...step(), printer: { address, widthMm: 80, ...prints } })
   await real.cardTerminal.set({ ...step(), terminal: cardTerminal.settings })
   await expect.poll(() => real.system.welcome()).toMatchObject({ cardDevice: 'driven' })
-  const before = await realHouse()
+  const before = await realVenue()
 
   const { page } = await enter()
   const { selling, orders, drawers } = page
@@ -161,7 +161,7 @@ it('ticks off ten sales, marks their papers, and leaves the real house as it was
   expect(papers().filter(paper => !paper.includes(mark))).toEqual([])
   expect(printer.kicks).toBe(0)
   expect(cardTerminal.books.made()).toEqual([])
-  expect(await realHouse()).toEqual(before)
+  expect(await realVenue()).toEqual(before)
 
   const code = printer.sheets.find(sheet => sheet.lines.join().includes('SEAT'))?.code ?? ''
   const byCode = { of: { by: 'text', text: code } } as const

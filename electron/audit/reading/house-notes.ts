@@ -2,7 +2,7 @@ import { keyspace, planKey } from '../../keyspace'
 import { type NamedNote, noteOf } from './notes'
 
 /** What there is to sell. */
-export const houseNotes: NamedNote[] = [
+export const venueNotes: NamedNote[] = [
   noteOf(keyspace.event, ({ key, value }, { facts }) => {
     facts.events.set(value.eventId, value.currency)
     facts.eventStarts.set(value.eventId, Date.parse(value.start))

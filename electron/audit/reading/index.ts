@@ -6,7 +6,7 @@ import { bookNotes } from './book-notes'
 import { drawerNotes } from './drawer-notes'
 import { entryNotes } from './entry-notes'
 import type { Facts } from './facts'
-import { houseNotes } from './house-notes'
+import { venueNotes } from './house-notes'
 import { mailNotes } from './mail-notes'
 import { createNotebook } from './notes'
 import { restoreNotes } from './restore-notes'
@@ -14,7 +14,7 @@ import { sellingNotes } from './selling-notes'
 import { signatureNotes } from './signature-notes'
 
 const notes = new Map([
-  ...houseNotes,
+  ...venueNotes,
   ...sellingNotes,
   ...bookNotes,
   ...drawerNotes,

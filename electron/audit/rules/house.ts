@@ -3,7 +3,7 @@ import { keyspace } from '../../keyspace'
 import type { Facts } from '../reading/facts'
 import type { Rule } from '../rule'
 
-const houseReferences: Rule<Facts> = {
+const venueReferences: Rule<Facts> = {
   name: 'house-references',
   *findings({ events, areas, sections, ticketTypes }) {
     for (const area of areas.values()) {
@@ -53,4 +53,4 @@ const importGone: Rule<Facts> = {
   },
 }
 
-export const houseRules = [houseReferences, planReferences, importGone]
+export const venueRules = [venueReferences, planReferences, importGone]

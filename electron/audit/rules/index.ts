@@ -3,7 +3,7 @@ import { chargeRules } from './charges'
 import { codeRules } from './codes'
 import { closingRules, drawerMoneyRules, drawerNumberRules, drawerTrailRules } from './drawers'
 import { entryRules } from './entries'
-import { houseRules } from './house'
+import { venueRules } from './house'
 import { leaseRules } from './leases'
 import { outboxIndex } from './mail'
 import { moneyRules, oneCurrency } from './money'
@@ -33,7 +33,7 @@ export const orderRules = [...moneyRules, ...chargeRules, ...numberFormRules]
 
 /** Checked after everything is read. */
 export const keyspaceRules = [
-  ...houseRules,
+  ...venueRules,
   ...placeRules,
   ...ownerRules,
   ownerClaim,

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { Connection } from '../../cluster/model'
 import { put, remove } from '../../cluster/txn'
 import { startApp } from '../../testing/app'
-import { openSmallHouse } from '../../testing/house'
+import { openSmallVenue } from '../../testing/house'
 import { cash, newSale, seats, startTerminal } from '../../testing/terminal'
 import { workerCluster } from '../../testing/worker-cluster'
 import { CommandFailure } from '../command'
@@ -34,7 +34,7 @@ async function withOneSale() {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
   const connection = cluster.connection(namespace)
-  await openSmallHouse(connection)
+  await openSmallVenue(connection)
   await using terminal = await startTerminal(cluster, { namespace })
   const { orderId } = newSale()
   const payments = cash(40_00)

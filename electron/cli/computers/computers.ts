@@ -1,15 +1,15 @@
 import { join } from 'node:path'
-import type { House } from '#shared/computers/house'
+import type { Topology } from '#shared/computers/house'
 import { ClusterFailure, type Connection } from '../../cluster/model'
 import { keptIn, lastTillFolder, readAccess } from '../../data-folder'
 import { type Keeper, refused } from '../../keeper'
 import { keyspace } from '../../keyspace'
-import { houseOf, type Tills } from '../../services/computers/house'
+import { topologyOf, type Tills } from '../../services/computers/house'
 import { withCluster } from '../cluster-access'
 import { type Command, CommandFailure, type Invocation } from '../command'
 import { commandActor, commandBook, trailId } from '../trail'
 import { ownFolder } from './own-folder'
-import { hasStarted, houseWhen, stopSentence, withKeeper } from './with-keeper'
+import { hasStarted, topologyWhen, stopSentence, withKeeper } from './with-keeper'
 
 /** Enough to copy some gigabytes twice. */
 const changesWithinMs = 10 * 60_000
@@ -28,16 +28,16 @@ It ends when the change is done. With --json the last line is {"canSell","mayFai
   async run(invocation) {
     const { flags, values, io } = invocation
     const votes = votesIn(values.votes)
-    const house = await withKeeper(ownFolder('computers', invocation), async keeper => {
+    const topology = await withKeeper(ownFolder('computers', invocation), async keeper => {
       if (!keeper && votes === 3) throw refused('too-few')
-      if (keeper) await houseWhen(keeper, hasStarted)
+      if (keeper) await topologyWhen(keeper, hasStarted)
       if (keeper && values['sell-here']) await sellHere(keeper)
       if (keeper && votes) await setVotes(keeper, votes, invocation)
       return look(keeper, invocation)
     })
-    const { canSell, mayFail } = house
-    const computers = house.computers.map(({ till = null, role, isOn }) => ({ till, role, isOn }))
-    for (const line of linesOf(house)) (flags.json ? io.err : io.out)(line)
+    const { canSell, mayFail } = topology
+    const computers = topology.computers.map(({ till = null, role, isOn }) => ({ till, role, isOn }))
+    for (const line of linesOf(topology)) (flags.json ? io.err : io.out)(line)
     if (flags.json) io.out(JSON.stringify({ canSell, mayFail, computers, ok: true }))
     return 0
   },
@@ -51,24 +51,24 @@ function votesIn(given: string | boolean | undefined): 1 | 3 | undefined {
 
 async function sellHere(keeper: Keeper): Promise<void> {
   await keeper.ask('sellHere')
-  const { stop } = await houseWhen(keeper, house => hasStarted(house) && house.stop?.is !== 'asking')
+  const { stop } = await topologyWhen(keeper, topology => hasStarted(topology) && topology.stop?.is !== 'asking')
   if (stop) throw new CommandFailure(stopSentence(stop))
 }
 
 async function setVotes(keeper: Keeper, votes: 1 | 3, invocation: Invocation): Promise<void> {
   // A script gets here right after the third computer's start.
-  await houseWhen(
+  await topologyWhen(
     keeper,
     ({ computers }) => computers.filter(one => one.keepsData && one.isOn).length >= votes,
     5_000,
   )
   await keeper.ask('setVotes', { votes })
   invocation.io.err('The computers change their votes. Selling goes on.')
-  const isDone = ({ computers, isChanging }: House) =>
+  const isDone = ({ computers, isChanging }: Topology) =>
     !isChanging &&
     computers.some(({ node }) => node === 'leads') &&
     computers.filter(({ role }) => role === 'voter').length === votes
-  if (!isDone(await houseWhen(keeper, isDone, changesWithinMs)))
+  if (!isDone(await topologyWhen(keeper, isDone, changesWithinMs)))
     throw new CommandFailure('The change is not done yet. It goes on by itself while the computers are on.')
   const entry = {
     actor: commandActor().username,
@@ -82,7 +82,7 @@ async function setVotes(keeper: Keeper, votes: 1 | 3, invocation: Invocation): P
 }
 
 /** A house with the alarm that keeps its nodes from saving, if there is one. */
-type Seen = House & { alarm: string | undefined }
+type Seen = Topology & { alarm: string | undefined }
 
 async function look(keeper: Keeper | undefined, invocation: Invocation): Promise<Seen> {
   const { dataDir } = invocation.flags
@@ -93,14 +93,14 @@ async function look(keeper: Keeper | undefined, invocation: Invocation): Promise
         if (!keeper && !(error instanceof ClusterFailure)) throw error
         return undefined
       })
-  const house = houseOf(keeper?.state().house, tills, {
+  const topology = topologyOf(keeper?.state().house, tills, {
     runBy: saved ? (saved.hosts ? 'inviting-till' : 'others') : 'this-till',
     canSell: tills !== undefined,
     isSilent: tills === undefined,
     inviter: saved?.hosts?.[0],
     own: await keptIn(join(dataDir, await lastTillFolder(dataDir, saved?.folder))).terminalId.read(),
   })
-  return { ...house, canSell: house.canSell && !tills?.alarm, alarm: tills?.alarm }
+  return { ...topology, canSell: topology.canSell && !tills?.alarm, alarm: tills?.alarm }
 }
 
 async function readTills(connection: Connection): Promise<Tills & Pick<Seen, 'alarm'>> {

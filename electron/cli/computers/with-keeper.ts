@@ -1,5 +1,5 @@
 import pino from 'pino'
-import type { House, Stop } from '#shared/computers/house'
+import type { Topology, Stop } from '#shared/computers/house'
 import { readAccess } from '../../data-folder'
 import { followKeeper, type Keeper } from '../../keeper'
 import { statesOf } from '../../terminal/states'
@@ -16,16 +16,16 @@ export async function withKeeper<T>(
 }
 
 /** @returns the house as soon as it is as wanted, or as it is when the time is up */
-export async function houseWhen(
+export async function topologyWhen(
   keeper: Keeper,
-  isWanted: (house: House) => boolean,
+  isWanted: (topology: Topology) => boolean,
   withinMs = 20_000,
-): Promise<House> {
-  for await (const { house } of statesOf(keeper, AbortSignal.timeout(withinMs))) if (isWanted(house)) break
+): Promise<Topology> {
+  for await (const { house: topology } of statesOf(keeper, AbortSignal.timeout(withinMs))) if (isWanted(topology)) break
   return keeper.state().house
 }
 
-export const hasStarted = ({ stop }: House): boolean => stop?.is !== 'starting'
+export const hasStarted = ({ stop }: Topology): boolean => stop?.is !== 'starting'
 
 export function stopSentence(stop: Stop): string {
   switch (stop.is) {

@@ -4,7 +4,7 @@ import { seatLabel } from '#shared/halls/place-label'
 import type { Entry } from '../../cluster/bulk'
 import { keyspace } from '../../keyspace'
 import type { Random } from '../../services/demonstration/house/random'
-import type { House } from './houses'
+import type { PopulatedVenue } from './houses'
 import type { Settings } from './settings'
 
 /** A ticket type and its places, in the order in which they are sold. */
@@ -40,10 +40,10 @@ export function leftOf({ offers }: EventOnSale): number {
 /** Generates an event that starts on a quarter hour within 90 days after `sales.untilMs`. */
 export function drawEvent(
   { settings, faker, random }: { settings: Settings; faker: Faker; random: Random },
-  houses: readonly House[],
+  venues: readonly PopulatedVenue[],
   sales: { fromMs: number; untilMs: number },
 ): EventOnSale {
-  const house = random.pick(houses)
+  const venue = random.pick(venues)
   const eventId = faker.string.uuid()
   const name = faker.music.songName()
   const quarterMs = 15 * 60_000
@@ -54,16 +54,16 @@ export function drawEvent(
     slug: faker.helpers.slugify(name).toLowerCase(),
     description: faker.lorem.sentences(2),
     presenter: faker.person.fullName(),
-    location: house.location,
+    location: venue.location,
     type: random.pick(settings.types),
-    venueId: house.venue.venueId,
+    venueId: venue.venue.venueId,
     start: new Date(startMs).toISOString(),
     status: 'on-sale',
     currency: settings.currency,
     salesFrom: new Date(sales.fromMs).toISOString(),
   }
   const seated = random.next() < settings.seatedProbability
-  const sale = seated ? seatedInventory(event, house, settings, random) : standingInventory(event, settings, random)
+  const sale = seated ? seatedInventory(event, venue, settings, random) : standingInventory(event, settings, random)
   return { event, ...sale, popularity: 0.05 + random.next() ** 3 }
 }
 
@@ -110,7 +110,7 @@ function standingInventory({ eventId }: Event, settings: Settings, random: Rando
 }
 
 /** Uses the venue's hall, with a ticket type for each price zone. Seats sell in order, so that parties sit together. */
-function seatedInventory({ eventId }: Event, { venue, hall }: House, settings: Settings, random: Random): Sale {
+function seatedInventory({ eventId }: Event, { venue, hall }: PopulatedVenue, settings: Settings, random: Random): Sale {
   const seats = hall.rows.flatMap(row => row.seats.map(seat => ({ row: row.label, ...seat })))
   const { sectionId: areaId, name: areaName } = hall
   const zones = [...new Set(seats.map(({ zone }) => zone))]

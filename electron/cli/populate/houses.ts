@@ -10,7 +10,7 @@ const rowCount = rowLetters.length
 const seatsPerRow = 20
 const defaultLocations = 12
 
-export interface House {
+export interface PopulatedVenue {
   venue: Venue
   hall: Section
   /** The location that this venue's events show. */
@@ -18,7 +18,7 @@ export interface House {
 }
 
 /** One venue for each location. */
-export function createHouses(settings: Settings, faker: Faker): House[] {
+export function createVenues(settings: Settings, faker: Faker): PopulatedVenue[] {
   const { seed, timeZone, ticketTypes } = settings
   const locations =
     settings.locations ?? faker.helpers.uniqueArray(() => faker.location.city(), defaultLocations)
@@ -48,8 +48,8 @@ export function createHouses(settings: Settings, faker: Faker): House[] {
   })
 }
 
-export function* houseEntries(houses: readonly House[]): Generator<Entry> {
-  for (const { venue, hall } of houses) {
+export function* venueEntries(venues: readonly PopulatedVenue[]): Generator<Entry> {
+  for (const { venue, hall } of venues) {
     yield { key: keyspace.venue.key(venue.venueId), value: keyspace.venue.encode(venue) }
     yield { key: keyspace.section.key(hall.venueId, hall.sectionId), value: keyspace.section.encode(hall) }
   }

@@ -78,7 +78,7 @@ async function populate(
     io.err(`--to ${settings.to} is still to come, so some orders will be dated in the future.`)
   const run = nameOf(settings)
   const population = createPopulation(settings, await sharedHash(settings))
-  await extendLists(connection, settings, population.houses)
+  await extendLists(connection, settings, population.venues)
 
   const progress = showProgress(population.total)
   const { outcome, written, keys } = await writeAll({

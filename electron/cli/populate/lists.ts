@@ -5,7 +5,7 @@ import { put, unchanged } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import type { Setting } from '../../keyspace/config'
 import { priceTypes } from './events'
-import type { House } from './houses'
+import type { PopulatedVenue } from './houses'
 import type { Settings } from './settings'
 
 const { config } = keyspace
@@ -34,14 +34,14 @@ async function edit<S extends z.ZodType>(
 export async function extendLists(
   connection: Connection,
   settings: Settings,
-  houses: readonly House[],
+  venues: readonly PopulatedVenue[],
 ): Promise<void> {
   const union = <T>(known: readonly T[], more: readonly T[], idOf: (item: T) => string) => {
     const ids = new Set(known.map(idOf))
     return [...known, ...more.filter(item => !ids.has(idOf(item)))]
   }
   const self = (name: string) => name
-  const locations = houses.map(({ location }) => location)
+  const locations = venues.map(({ location }) => location)
   const ticketTypes = settings.ticketTypes.map(type => ({ type, name: type }))
 
   await edit(connection, config.eventTypes, known => ({
@@ -61,6 +61,6 @@ export async function extendLists(
       ({ priceType }) => priceType,
     ),
   }))
-  const [first] = houses
+  const [first] = venues
   if (first) await edit(connection, config.venue, known => known ?? { venueId: first.venue.venueId })
 }

@@ -4,7 +4,7 @@ import { type Random, seededRandom } from '../../services/demonstration/house/ra
 import { openBooks, saleEntries } from '../../services/orders/past-sales'
 import { drawEvent, type EventOnSale, eventEntries } from './events'
 import { followerEntries } from './followers'
-import { createHouses, type House, houseEntries } from './houses'
+import { createVenues, type PopulatedVenue, venueEntries } from './houses'
 import { createPeople } from './people'
 import { chooseEvent, drawPurchase } from './purchases'
 import type { Settings } from './settings'
@@ -14,7 +14,7 @@ const eventsAtOnce = 100
 
 /** A population as a stream of keys. */
 export interface Population {
-  readonly houses: readonly House[]
+  readonly venues: readonly PopulatedVenue[]
   /** How many users, events and purchases there are to generate; `drawn` counts those generated so far. */
   readonly total: number
   readonly drawn: number
@@ -33,7 +33,7 @@ export function createPopulation(settings: Settings, passwordHash: string): Popu
   const { seed, users, events, purchases } = settings
   // The whole process shares one faker, so always draw from it directly after seeding it.
   faker.seed(seed)
-  const houses = createHouses(settings, faker)
+  const venues = createVenues(settings, faker)
   const people = createPeople(settings, faker, passwordHash)
   const tills = people.tills.map(till => ({ till, books: openBooks(till.terminalId) }))
   const groups = Math.ceil(events / eventsAtOnce)
@@ -45,7 +45,7 @@ export function createPopulation(settings: Settings, passwordHash: string): Popu
     const sales = share.span(Date.parse(settings.from), Date.parse(settings.to))
     return Array.from({ length: last - first }, () => {
       count.drawn++
-      return drawEvent({ settings, faker, random }, houses, sales)
+      return drawEvent({ settings, faker, random }, venues, sales)
     })
   }
 
@@ -68,7 +68,7 @@ export function createPopulation(settings: Settings, passwordHash: string): Popu
   }
 
   return {
-    houses,
+    venues,
     total: users + events + purchases,
     get drawn() {
       return count.drawn
@@ -78,7 +78,7 @@ export function createPopulation(settings: Settings, passwordHash: string): Popu
     },
     *entries() {
       yield* people.staff()
-      yield* houseEntries(houses)
+      yield* venueEntries(venues)
       for (const entry of people.users()) {
         count.drawn++
         yield entry

@@ -7,10 +7,10 @@ import { csvOf } from '#shared/halls/files/own/write-csv'
 import { savePlan } from '#shared/halls/save-plan'
 import { gridPlan } from '#shared/testing/grid-plan'
 import { publishPlan } from '../../testing/halls'
-import { houseForEachTest } from '../../testing/house-for-each-test'
+import { venueForEachTest } from '../../testing/house-for-each-test'
 import { answerOf } from '../testing'
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 
 let folder: string
 beforeEach(async () => {
@@ -23,7 +23,7 @@ async function saved(name: string, content: string): Promise<string> {
   return join(folder, name)
 }
 
-const where = () => ['--endpoints', house.cluster.endpoints.join(), '--namespace', house.namespace]
+const where = () => ['--endpoints', venue.cluster.endpoints.join(), '--namespace', venue.namespace]
 
 async function run(...args: string[]) {
   const { status, out, err } = await answerOf([args[0] ?? '', ...where(), ...args.slice(1), '--json'])
@@ -85,7 +85,7 @@ it('publishes a new hall, and its next version with the same ids', async () => {
 })
 
 it('brings an exported plan back as another layout, from either format', async () => {
-  await publishPlan((await house.start()).halls, gridPlan({ rows: 2, seats: 3 }))
+  await publishPlan((await venue.start()).halls, gridPlan({ rows: 2, seats: 3 }))
   for (const name of ['a.csv', 'a.json']) {
     expect((await run('export', 'plan', 'main/usual', join(folder, name))).last).toMatchObject({
       seats: 6,
@@ -114,7 +114,7 @@ it('leaves a draft and says why, if the plan is unfit or lines were rejected', a
 })
 
 it('does not replace a manager’s draft unless it is told to', async () => {
-  const { halls } = await house.start()
+  const { halls } = await venue.start()
   const plan = gridPlan({ rows: 1, seats: 2 })
   const { hallId, layoutId } = await publishPlan(halls, plan)
   const [by, editorId] = [{ username: 'marta' }, newId()]
@@ -135,7 +135,7 @@ it('does not replace a manager’s draft unless it is told to', async () => {
 })
 
 it('leaves a draft in a house that is not set up, and says what is missing', async () => {
-  const answer = await imported(await saved('a.csv', rows), '--namespace', house.cluster.freshNamespace())
+  const answer = await imported(await saved('a.csv', rows), '--namespace', venue.cluster.freshNamespace())
   expect(answer).toMatchObject({
     status: 1,
     said: expect.stringContaining('not set up yet'),
@@ -218,5 +218,5 @@ it('asks which day 7/4/2024 is, shows it in a trial, and imports it as answered'
   expect(await run(...where())).toMatch(/^1.*Nothing was written/s)
   expect(await run(...where(), '--dates', 'month-first')).toMatch(/^0/)
   expect(await run(...where())).toMatch(/^0.*already/s)
-  expect((await house.all('event:')).map(kv => kv.value).join()).toContain('2024-07-04T19:30')
+  expect((await venue.all('event:')).map(kv => kv.value).join()).toContain('2024-07-04T19:30')
 })

@@ -32,8 +32,8 @@ export function withReplica<T>(access: Access, work: (parts: Parts) => Promise<T
       })
     } catch (error) {
       if (!isRefusal(error)) throw error
-      const lacksHouse = error.code === 'NOT_FOUND' && !venueOf(replica.state)
-      throw new CommandFailure(lacksHouse ? notSetUp : sentenceOf(error), 1, { cause: error })
+      const lacksVenue = error.code === 'NOT_FOUND' && !venueOf(replica.state)
+      throw new CommandFailure(lacksVenue ? notSetUp : sentenceOf(error), 1, { cause: error })
     } finally {
       replica.close()
     }

@@ -10,14 +10,14 @@ import { newId } from '#shared/base/ids'
 import { keyspace } from '../../keyspace'
 import { isSignedIn } from '../../services/codes/tickets/ticket-keys'
 import { makeKey, newEvent, programAt } from '../../testing/api-house'
-import { apiHouse } from '../../testing/api-tills'
+import { apiVenue } from '../../testing/api-tills'
 import { proofOf, withBusyMailServer } from '../../testing/mailed-codes'
 import { untilReportsStart } from '../../testing/patience'
 
-const house = apiHouse()
+const venue = apiVenue()
 const keys = {} as Record<ApiTask, { secret: string }>
 beforeAll(async () => {
-  for (const task of apiTasks) keys[task] = await makeKey(house.till.admin, task)
+  for (const task of apiTasks) keys[task] = await makeKey(venue.till.admin, task)
 })
 
 const eventId = 'recital'
@@ -25,7 +25,7 @@ const standing = (count: number) => [{ eventId, ticketType: 'floor', priceType: 
 const card = (amountMinor: number) => [{ method: 'card', amountMinor, reference: 'pi_1' }]
 
 it('row 21: a client made from the OpenAPI document calls every operation for users, events, orders and payments', async () => {
-  const { api } = house.till
+  const { api } = venue.till
   const generated = new OpenAPIClientAxios({
     definition: `${api}/openapi.json`,
     axiosConfigDefaults: { baseURL: api, proxy: false },
@@ -98,7 +98,7 @@ it('row 21: a client made from the OpenAPI document calls every operation for us
   expect((await shop('listOrderChanges')).orders).toEqual([sold])
   const { tickets } = await shop('listTickets', { orderId })
   const terminals = new Map(
-    (await house.all('terminal:')).map(keyspace.terminal.read).map(t => [t.terminalId, t]),
+    (await venue.all('terminal:')).map(keyspace.terminal.read).map(t => [t.terminalId, t]),
   )
   expect(tickets.map(({ code }: { code: string }) => isSignedIn({ terminals } as never, code))).toEqual([
     true,
@@ -141,9 +141,9 @@ it('row 21: a client made from the OpenAPI document calls every operation for us
   expect(await office('subscribe', { customerId, eventId }, { limit: 5 })).toMatchObject({ limit: 5 })
   expect(await office('subscribeToEvent', {}, { customerId, eventId })).not.toHaveProperty('limit')
   await office('unsubscribe', { customerId, eventId })
-  expect(await house.all('notification:')).toEqual([])
+  expect(await venue.all('notification:')).toEqual([])
   const note = keyspace.inbox.encode({ eventId, at: new Date().toISOString(), text: 'Soon' })
-  await house.keys.txn({
+  await venue.keys.txn({
     compare: [],
     success: [{ op: 'put', key: keyspace.inbox.key(customerId, 'n'), value: note }],
   })
@@ -173,18 +173,18 @@ it('row 21: a client made from the OpenAPI document calls every operation for us
   expect(paid.flatMap(keptOf)).toEqual([15, 15, 15])
   expect(keptOf(sold).reduce((sum: number, kept: number) => sum + kept)).toBe(0)
 
-  await using _server = await withBusyMailServer(house.till.admin)
+  await using _server = await withBusyMailServer(venue.till.admin)
   const { email, password } = login
   await shop('sendPasswordCode', {}, { email })
   const reset = await shop(
     'resetPassword',
     {},
-    { ...(await proofOf(house.keys, 'password', email)), password },
+    { ...(await proofOf(venue.keys, 'password', email)), password },
   )
   const changed = await shop('changePassword', {}, { session: reset.session, present: password, password })
   const moving = { session: changed.session, email: 'zoe@example.com' }
   await shop('sendAddressCode', {}, { ...moving, password })
-  await shop('confirmAddress', {}, { ...moving, ...(await proofOf(house.keys, 'address', moving.email)) })
+  await shop('confirmAddress', {}, { ...moving, ...(await proofOf(venue.keys, 'address', moving.email)) })
   expect(await office('getCustomer', { customerId })).toMatchObject({ email: moving.email })
 
   expect([...called].sort()).toEqual(
@@ -193,7 +193,7 @@ it('row 21: a client made from the OpenAPI document calls every operation for us
       .map(({ operationId }) => operationId)
       .sort(),
   )
-  expect(JSON.stringify([await house.all('api-'), await house.all('audit:')])).not.toMatch(/zoe@|Zoë|horse/)
+  expect(JSON.stringify([await venue.all('api-'), await venue.all('audit:')])).not.toMatch(/zoe@|Zoë|horse/)
 }, 60_000)
 
 /** Written out, so that a task that grows by mistake fails here. */
@@ -214,7 +214,7 @@ const beyondReading: Record<ApiTask, string> = {
 it.each([...apiTasks, 'none'] as const)(
   'lets a key for %s call what its task includes, and nothing else',
   async task => {
-    const call = programAt(house.till.api, task === 'none' ? { secret: 'tcd_unknown' } : keys[task])
+    const call = programAt(venue.till.api, task === 'none' ? { secret: 'tcd_unknown' } : keys[task])
     const allowed = task === 'none' ? [] : `${reading} ${beyondReading[task]}`.split(/\s+/)
     for (const { name, servedBy, method, path, writes } of apiOperations) {
       // An unknown field is refused after the key is checked, and before anything is done.
@@ -235,18 +235,18 @@ it.each([...apiTasks, 'none'] as const)(
 )
 
 it('sells a ticket with the script that its page prints', async () => {
-  const page = await (await fetch(house.till.api)).text()
+  const page = await (await fetch(venue.till.api)).text()
   expect(page).toContain('<code>after</code> <code>waitSeconds?</code>')
   const [, printed = ''] = /<pre id="example"><code>(.*?)<\/code>/s.exec(page) ?? []
-  const file = join(house.till.running.dataDir, 'sell.mjs')
+  const file = join(venue.till.running.dataDir, 'sell.mjs')
   await writeFile(file, printed.replaceAll('&lt;', '<').replaceAll('&gt;', '>').replaceAll('&amp;', '&'))
   const { stdout } = await promisify(execFile)(process.execPath, [file, keys.sell.secret])
   expect(stdout).toMatch(/^Sold: T02-\d+ A Recital Row \w, seat \d+ \S+.*\nThe order is now void\n$/)
 })
 
 it('keeps to the counter’s limits, takes no cash, and gives nothing away without a supervisor', async () => {
-  const made = await programAt(house.till.api, keys['make-events'])('POST /events', newEvent('Rules'))
-  const call = programAt(house.till.api, keys.sell)
+  const made = await programAt(venue.till.api, keys['make-events'])('POST /events', newEvent('Rules'))
+  const call = programAt(venue.till.api, keys.sell)
   const entry = (priceType: string, count: number) => [
     { ...made.body, ticketType: 'entry', priceType, count },
   ]
@@ -261,9 +261,9 @@ it('keeps to the counter’s limits, takes no cash, and gives nothing away witho
 
   const { orderId } = (await call('POST /orders', { tickets: entry('adult', 1) })).body
   const payments = [{ method: 'transfer' as const, amountMinor: 9_00 }]
-  await house.till.admin.orders.collect({ orderId, operationId: newId(), payments })
+  await venue.till.admin.orders.collect({ orderId, operationId: newId(), payments })
   expect((await call(`POST /orders/${orderId}/cancel`)).body.code).toBe('APPROVAL_NEEDED')
-  const other = programAt(house.till.api, await makeKey(house.till.admin, 'sell', 'Another shop'))
+  const other = programAt(venue.till.api, await makeKey(venue.till.admin, 'sell', 'Another shop'))
   expect((await other(`GET /orders/${orderId}/tickets`)).body.code).toBe('NOT_FOUND')
 })
 
@@ -282,14 +282,14 @@ it.each([
       'content-type': 'application/json',
       ...request.headers,
     }
-    const response = await fetch(house.till.api + path, { method: 'POST', ...request, headers })
+    const response = await fetch(venue.till.api + path, { method: 'POST', ...request, headers })
     expect(await response.json()).toMatchObject({ code })
   },
 )
 
 it('names the fields that a ticket needs, and takes at most 100 places in one call', async () => {
   const messageOf = async (tickets: object[]) =>
-    (await programAt(house.till.api, keys.sell)('POST /holds', { tickets })).body.message
+    (await programAt(venue.till.api, keys.sell)('POST /holds', { tickets })).body.message
   expect(await messageOf([{ eventId, count: 1 }])).toContain(
     'tickets.0: needs eventId, ticketType and priceType',
   )
@@ -297,7 +297,7 @@ it('names the fields that a ticket needs, and takes at most 100 places in one ca
 })
 
 it('says which ticket type is sold out while another has places', async () => {
-  const call = programAt(house.till.api, keys.sell)
+  const call = programAt(venue.till.api, keys.sell)
   const soldOut = async () =>
     (await call(`GET /events/${eventId}`)).body.ticketTypes.map(({ isSoldOut }: never) => isSoldOut)
   const tickets = [{ eventId, ticketType: 'hall', priceType: 'adult', count: 20 }]
@@ -308,26 +308,26 @@ it('says which ticket type is sold out while another has places', async () => {
 })
 
 it('shows an order’s tickets with the start that their event has now', async () => {
-  const call = programAt(house.till.api, keys.sell)
+  const call = programAt(venue.till.api, keys.sell)
   const { orderId } = (await call('POST /orders', { tickets: standing(1) })).body
-  const [kv] = await house.all(keyspace.event.key(eventId))
+  const [kv] = await venue.all(keyspace.event.key(eventId))
   assert(kv)
   const start = new Date(Date.now() + 9 * 86_400_000).toISOString()
   const later = keyspace.event.encode({ ...keyspace.event.read(kv), start })
-  await house.keys.txn({ compare: [], success: [{ op: 'put', key: kv.key, value: later }] })
+  await venue.keys.txn({ compare: [], success: [{ op: 'put', key: kv.key, value: later }] })
   await expect
     .poll(async () => (await call(`GET /orders/${orderId}`)).body.tickets)
     .toMatchObject([{ eventStart: start }])
 })
 
 it('answers HEAD for a feed, as calendars ask before they subscribe', async () => {
-  const address = `${house.till.api}/feeds/events.ics?key=${keys['read-events'].secret}`
+  const address = `${venue.till.api}/feeds/events.ics?key=${keys['read-events'].secret}`
   const { status, headers } = await fetch(address, { method: 'HEAD' })
   expect([status, headers.get('content-type')]).toEqual([200, 'text/calendar; charset=utf-8'])
 })
 
 it('takes a key in an address only if it is one for reading', async () => {
-  const feed = (task: ApiTask) => fetch(`${house.till.api}/feeds/events.ics?key=${keys[task].secret}`)
+  const feed = (task: ApiTask) => fetch(`${venue.till.api}/feeds/events.ics?key=${keys[task].secret}`)
   expect((await feed('read-events')).headers.get('content-type')).toBe('text/calendar; charset=utf-8')
   expect(await (await feed('sell')).json()).toMatchObject({ code: 'KEY_IN_ADDRESS' })
 })

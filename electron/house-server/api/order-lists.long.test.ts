@@ -2,9 +2,9 @@ import { beforeAll, expect, it } from 'vitest'
 import type { ApiOrder } from '#shared/api/http/order'
 import { makeKey, programAt } from '../../testing/api-house'
 import { openShop, paid } from '../../testing/api-shop'
-import { apiHouse } from '../../testing/api-tills'
+import { apiVenue } from '../../testing/api-tills'
 
-const house = apiHouse()
+const venue = apiVenue()
 let shop: Awaited<ReturnType<typeof openShop>>
 let books: typeof shop.call
 let session: string
@@ -13,8 +13,8 @@ const idsOf = (orders: Pick<ApiOrder, 'orderId'>[]) => orders.map(({ orderId }) 
 const sell = async () => made.push((await shop.order(1, { ...paid(1), session })).orderId)
 
 beforeAll(async () => {
-  shop = await openShop(house.till, 200)
-  books = programAt(house.till.api, await makeKey(house.till.admin, 'read-sales'))
+  shop = await openShop(venue.till, 200)
+  books = programAt(venue.till.api, await makeKey(venue.till.admin, 'read-sales'))
   const person = { name: 'Eve', email: 'eve@example.test', password: 'correct horse' }
   session = (await shop.call('POST /auth/sign-up', person)).body.session
   while (made.length < 41) await sell()
@@ -43,7 +43,7 @@ it('loses and repeats no row of any list while orders are sold and voided', asyn
 
 it('keeps the counter’s place in an event’s orders when one of the page before is voided', async () => {
   const find = (after?: string) =>
-    house.till.admin.orders.find({ of: { by: 'event', eventId: shop.eventId }, after })
+    venue.till.admin.orders.find({ of: { by: 'event', eventId: shop.eventId }, after })
   const { rows, next } = await find()
   const second = idsOf((await find(next)).rows)
   for (const row of [rows[0], rows.at(-1)]) {
@@ -53,7 +53,7 @@ it('keeps the counter’s place in an event’s orders when one of the page befo
 })
 
 it('shows a key only its own orders, also by number', async () => {
-  const other = await openShop(house.till)
+  const other = await openShop(venue.till)
   const order = await other.order(1)
   const byNumber = `GET /orders?number=${order.number.toLowerCase()}`
   for (const list of [byNumber, 'GET /orders', 'GET /orders/changes'])
@@ -73,9 +73,9 @@ it('gives each change once, also after a compaction and at a till that has start
   expect(first).toMatchObject({ isFromStart: true, hasMore: true })
   const { orderId } = first.orders.find(({ status }: ApiOrder) => status === 'sold')
   await shop.call(`POST /orders/${orderId}/cancel`)
-  await house.keys.compact((await house.keys.range('a', 'b', { countOnly: true })).revision)
+  await venue.keys.compact((await venue.keys.range('a', 'b', { countOnly: true })).revision)
 
-  const there = programAt((await house.start()).api, shop.key)
+  const there = programAt((await venue.start()).api, shop.key)
   const second = (await there(`GET /orders/changes?after=${first.position}`)).body
   expect(second).toMatchObject({ isFromStart: false, hasMore: false })
   expect(second.orders.pop()).toMatchObject({ orderId, status: 'void' })

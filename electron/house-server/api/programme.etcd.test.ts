@@ -3,15 +3,15 @@ import { beforeAll, expect, it } from 'vitest'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { makeKey, newEvent, programAt } from '../../testing/api-house'
-import { apiHouse } from '../../testing/api-tills'
+import { apiVenue } from '../../testing/api-tills'
 import { changeTicketType } from '../../testing/house'
 
-const house = apiHouse()
+const venue = apiVenue()
 let shop: ReturnType<typeof programAt>
 let maker: typeof shop
 beforeAll(async () => {
-  shop = programAt(house.till.api, await makeKey(house.till.admin, 'sell'))
-  maker = programAt(house.till.api, await makeKey(house.till.admin, 'make-events'))
+  shop = programAt(venue.till.api, await makeKey(venue.till.admin, 'sell'))
+  maker = programAt(venue.till.api, await makeKey(venue.till.admin, 'make-events'))
 })
 
 const year = new Date().getFullYear() + 2
@@ -77,7 +77,7 @@ it('counts each ticket type’s places, marks what needs a proof, and names a pr
   expect(await from()).toBe(15_00)
   await hold('floor', 100)
   expect(await from()).toBe(40_00)
-  await changeTicketType(house.keys, 'hall', { state: 'closed' })
+  await changeTicketType(venue.keys, 'hall', { state: 'closed' })
   await expect.poll(from).toBeUndefined()
 })
 
@@ -90,9 +90,9 @@ it('gives a place away from the house its own address or none, and links to the 
 
   const { publicAddress } = keyspace.config
   const named = put(publicAddress.key(), publicAddress.encode({ url: 'https://tickets.example' }))
-  await house.keys.txn({ compare: [], success: [named] })
+  await venue.keys.txn({ compare: [], success: [named] })
   const where = { street: 'Rua Nova 1', postalCode: '4000', city: 'Porto' }
-  await house.till.admin.events.editList({
+  await venue.till.admin.events.editList({
     list: 'locations',
     change: { kind: 'edit', seen: { name }, wanted: { name, where } },
   })

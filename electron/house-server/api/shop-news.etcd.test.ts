@@ -2,18 +2,18 @@ import PostalMime from 'postal-mime'
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { openShop, paid } from '../../testing/api-shop'
-import { apiHouse } from '../../testing/api-tills'
+import { apiVenue } from '../../testing/api-tills'
 import { account } from '../../testing/mail-server'
 import { startProvider } from '../../testing/mail-server/provider'
 import { inDays } from '../../testing/performances'
 
-const house = apiHouse()
+const venue = apiVenue()
 
 /** Gives the house a mail server. `lettersTo` has the subject and text of each e-mail to an address. */
 async function withMail() {
   const provider = await startProvider()
   const server = { server: provider.settings, password: account.password }
-  await house.till.admin.mail.setServer({ operationId: newId(), ...server })
+  await venue.till.admin.mail.setServer({ operationId: newId(), ...server })
   const lettersTo = (address: string) => () =>
     Promise.all(
       provider.taken
@@ -30,7 +30,7 @@ async function withMail() {
 
 it('tells a guest that the shop has released their reservation', async () => {
   using mail = await withMail()
-  const { call, order } = await openShop(house.till)
+  const { call, order } = await openShop(venue.till)
   const { orderId } = await order(1, { guest: { name: 'Ada Marsh', email: 'ada@example.test' } })
   await call(`POST /orders/${orderId}/cancel`)
   await mail.hears('ada@example.test', 'Your reservation is cancelled')
@@ -38,8 +38,8 @@ it('tells a guest that the shop has released their reservation', async () => {
 
 it('sends an order and its news to a corrected address only, without the name that the first one has', async () => {
   using mail = await withMail()
-  const { admin } = house.till
-  const [shop, other] = [await openShop(house.till), await openShop(house.till)]
+  const { admin } = venue.till
+  const [shop, other] = [await openShop(venue.till), await openShop(venue.till)]
   const [wrong, right] = ['bea@example.test', 'bee@example.test']
   await admin.customers.create({ username: 'lady-b', name: 'Lady Bracken', email: wrong })
   const tickets = [shop, other].flatMap(own => own.tickets(1).tickets)
@@ -66,8 +66,8 @@ it('sends an order and its news to a corrected address only, without the name th
 }, 120_000)
 
 it('frees the offer of somebody on a waiting list who buys in the shop', async () => {
-  const { admin } = house.till
-  const { call, order, eventId } = await openShop(house.till, 2)
+  const { admin } = venue.till
+  const { call, order, eventId } = await openShop(venue.till, 2)
   const left = async () => (await call(`GET /events/${eventId}`)).body.left
   const { orderId } = await order(2, paid(2))
   await admin.customers.create({ username: 'wyn', name: 'Wyn Price', email: 'wyn@example.test' })

@@ -8,19 +8,19 @@ import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { makeKey, programAt } from '../../testing/api-house'
 import { openShop, paid } from '../../testing/api-shop'
-import { apiHouse } from '../../testing/api-tills'
+import { apiVenue } from '../../testing/api-tills'
 import { account } from '../../testing/mail-server'
 import { startProvider } from '../../testing/mail-server/provider'
 import { untilReportsStart } from '../../testing/patience'
 
-const house = apiHouse()
+const venue = apiVenue()
 const stepOn = ({ orderId }: ApiOrder) => ({ orderId, operationId: newId() })
 
 it('a client made from the document sells to a guest, has the tickets mailed, and refunds a cancelled order', async () => {
-  const { api, admin } = house.till
+  const { api, admin } = venue.till
   using provider = await startProvider()
   await admin.mail.setServer({ operationId: newId(), server: provider.settings, password: account.password })
-  const { key, eventId, cancelEvent } = await openShop(house.till)
+  const { key, eventId, cancelEvent } = await openShop(venue.till)
   const client = await new OpenAPIClientAxios({
     definition: `${api}/openapi.json`,
     axiosConfigDefaults: { baseURL: api, proxy: false },
@@ -86,7 +86,7 @@ it('a client made from the document sells to a guest, has the tickets mailed, an
 }, 90_000)
 
 it('says that an event is cancelled, or was not postponed, under the codes that programs know', async () => {
-  const { eventId, call, order, tickets, cancelEvent } = await openShop(house.till)
+  const { eventId, call, order, tickets, cancelEvent } = await openShop(venue.till)
   const path = `/orders/${(await order(1, paid(1))).orderId}`
   const { holdId } = (await call('POST /holds', tickets(1))).body
   const said = async (request: string, sent?: object) => {
@@ -102,10 +102,10 @@ it('says that an event is cancelled, or was not postponed, under the codes that 
 
 describe('a guest', () => {
   it('pays with a gift card however its code is typed, and learns that a code is unknown', async () => {
-    const { call, order, tickets } = await openShop(house.till)
+    const { call, order, tickets } = await openShop(venue.till)
     const { orderId, currency } = await order(1)
     const gift = keyspace.gift.encode({ balanceMinor: 50_00, issuedMinor: 50_00, currency })
-    await house.keys.txn({ compare: [], success: [put(keyspace.gift.key('RAFFLE-50'), gift)] })
+    await venue.keys.txn({ compare: [], success: [put(keyspace.gift.key('RAFFLE-50'), gift)] })
     const by = (code: string) => ({ payments: [{ method: 'gift', code, amountMinor: 9_00 }] })
     await order(1, by('raffle-50'))
     expect((await call(`POST /orders/${orderId}/payments`, by('Raffle 50'))).status).toBe(200)
@@ -116,18 +116,18 @@ describe('a guest', () => {
   })
 
   it('becomes no customer if the order is refused', async () => {
-    const { call, tickets } = await openShop(house.till)
+    const { call, tickets } = await openShop(venue.till)
     const guest = { name: 'Nemo', email: 'nemo@example.test' }
     expect((await call('POST /orders', { ...tickets(1), ...paid(2), guest })).body.code).toBe('PAYMENT_WRONG')
-    expect((await house.all('user:')).filter(({ value }) => value.includes(guest.email))).toEqual([])
+    expect((await venue.all('user:')).filter(({ value }) => value.includes(guest.email))).toEqual([])
   })
 
   it.skipIf(spawnSync('pdftotext', ['-v']).error)(
     'gets the original receipt first (needs pdftotext)',
     async () => {
-      const { orderId } = await (await openShop(house.till)).order(1, paid(1))
+      const { orderId } = await (await openShop(venue.till)).order(1, paid(1))
       async function isCopy() {
-        const { base64 } = await house.till.admin.paper.pdf({ orderId, what: 'receipt' })
+        const { base64 } = await venue.till.admin.paper.pdf({ orderId, what: 'receipt' })
         return spawnSync('pdftotext', ['-', '-'], { input: Buffer.from(base64, 'base64') }).stdout.includes(
           'COPY',
         )
@@ -137,8 +137,8 @@ describe('a guest', () => {
   )
 
   it('buys again and again on one record, of which the shop learns nothing', async () => {
-    const { admin, api } = house.till
-    const { call, order, tickets } = await openShop(house.till)
+    const { admin, api } = venue.till
+    const { call, order, tickets } = await openShop(venue.till)
     await admin.customers.create({ username: 'lady-b', name: 'Lady Bracken', email: 'bea@example.test' })
     const buyers = []
     for (const email of ['bea@example.test', 'BEA@example.test', 'new@example.test', 'new@example.test']) {
@@ -157,15 +157,15 @@ describe('a guest', () => {
   })
 
   it('pays by transfer at once, and gets a code that finds the order in the house', async () => {
-    const { order } = await openShop(house.till)
+    const { order } = await openShop(venue.till)
     const sold = await order(1, { payments: [{ method: 'transfer', amountMinor: 9_00 }] })
     expect(sold).toMatchObject({ status: 'sold', payments: [{ method: 'transfer', status: 'captured' }] })
-    const { rows } = await house.till.admin.orders.find({ of: { by: 'text', text: sold.collectCode ?? '' } })
+    const { rows } = await venue.till.admin.orders.find({ of: { by: 'text', text: sold.collectCode ?? '' } })
     expect(rows).toMatchObject([{ orderId: sold.orderId }])
   })
 
   it('who is signed in pays a reservation that was made elsewhere, but voids no sale of others', async () => {
-    const [{ call }, other] = [await openShop(house.till), await openShop(house.till)]
+    const [{ call }, other] = [await openShop(venue.till), await openShop(venue.till)]
     const signUp = async (name: string) =>
       (await call('POST /auth/sign-up', { name, email: `${name}@example.test`, password: 'correct horse' }))
         .body
@@ -189,8 +189,8 @@ describe('a guest', () => {
 
 describe('money that is due', () => {
   it('is paid by the shop or by the counter, never by both, and not by the bank while the shop has a key', async () => {
-    const { admin } = house.till
-    const { key, eventId, call, order, cancelEvent } = await openShop(house.till)
+    const { admin } = venue.till
+    const { key, eventId, call, order, cancelEvent } = await openShop(venue.till)
     for (let n = 0; n < 4; n++) await order(1, paid(1))
     await cancelEvent()
     const [first, second, third] = (await call('GET /orders')).body.orders
@@ -214,7 +214,7 @@ describe('money that is due', () => {
         money.filter(({ state }) => state === 'due').map(({ shop }) => shop),
       )
     expect(await payers()).toEqual([key.name])
-    await call('POST /holds', (await openShop(house.till)).tickets(2))
+    await call('POST /holds', (await openShop(venue.till)).tickets(2))
     expect(await admin.apiKeys.unfinished({ keyId: key.keyId })).toMatchObject({
       heldPlaces: 2,
       owed: [{ refunds: 1, amountMinor: 9_00 }],
@@ -224,8 +224,8 @@ describe('money that is due', () => {
   })
 
   it('is the house’s after another date, and the list for the bank names the shop that took it', async () => {
-    const { cancelling } = house.till.admin
-    const [first, second] = [await openShop(house.till), await openShop(house.till)]
+    const { cancelling } = venue.till.admin
+    const [first, second] = [await openShop(venue.till), await openShop(venue.till)]
     const sold = await first.order(1, {
       payments: [{ method: 'card', amountMinor: 9_00, reference: 'pi_5' }],
     })
@@ -244,27 +244,27 @@ describe('money that is due', () => {
   })
 
   it('is not the shop’s where the counter took it, or has begun to give it back', async () => {
-    const { admin } = house.till
-    const { call, order, cancelEvent } = await openShop(house.till)
+    const { admin } = venue.till
+    const { call, order, cancelEvent } = await openShop(venue.till)
     await admin.orders.collect({
       ...stepOn(await order(1)),
       payments: [{ method: 'transfer', amountMinor: 9_00 }],
     })
     await admin.orders.void({ ...stepOn(await order(1, paid(1))), reason: 'Ill' })
     await cancelEvent()
-    const houses = { refunds: [{ status: 'due', isYours: false }] }
-    expect((await call('GET /orders')).body.orders).toMatchObject([houses, houses])
+    const venues = { refunds: [{ status: 'due', isYours: false }] }
+    expect((await call('GET /orders')).body.orders).toMatchObject([venues, venues])
   })
 
   it('follows a postponement only for a guest who gives the tickets up', async () => {
-    const { eventId, start, call, order, tickets } = await openShop(house.till)
+    const { eventId, start, call, order, tickets } = await openShop(venue.till)
     const { orderId } = await order(2, paid(2))
     const { holdId } = (await call('POST /holds', tickets(1))).body
     const giveUp = async () => (await call(`POST /orders/${orderId}/give-up`, { eventId })).body
     expect((await giveUp()).code).toBe('APPROVAL_NEEDED')
     const { position } = (await call('GET /orders/changes')).body
     const later = new Date(Date.parse(start) + 86_400_000).toISOString()
-    await house.till.admin.cancelling.postpone({ eventId, seenStart: start, start: later })
+    await venue.till.admin.cancelling.postpone({ eventId, seenStart: start, start: later })
     expect((await call(`GET /orders/changes?after=${position}`)).body.orders).toMatchObject([
       { dueBackMinor: 0, tickets: [{ eventStart: later }, { eventStart: later }] },
     ])
@@ -278,7 +278,7 @@ describe('money that is due', () => {
 
 describe('unpaid places', () => {
   it('of a hold can grow to the last place and shrink, and stay after a refusal', async () => {
-    const { call, tickets } = await openShop(house.till, 99)
+    const { call, tickets } = await openShop(venue.till, 99)
     const { holdId, until } = (await call('POST /holds', tickets(60))).body
     const change = async (count: number) => (await call(`PUT /holds/${holdId}`, tickets(count))).body
     expect(await change(99)).toMatchObject({ holdId, until, totalMinor: 891_00 })
@@ -294,8 +294,8 @@ describe('unpaid places', () => {
   })
 
   it('stay within the key’s share once an admin sets one, end by the start, and can be released after a revocation', async () => {
-    const { apiKeys, orders } = house.till.admin
-    const { key, eventId, start, call, tickets, order } = await openShop(house.till, 100)
+    const { apiKeys, orders } = venue.till.admin
+    const { key, eventId, start, call, tickets, order } = await openShop(venue.till, 100)
     const { keyId, name } = key
     const { holdId } = (await call('POST /holds', tickets(90))).body
     await apiKeys.setShare({ keyId, sharePercent: 25 })
@@ -309,10 +309,10 @@ describe('unpaid places', () => {
     expect((await call(`PUT /holds/${holdId}`, tickets(6))).body).toMatchObject(usedUp)
     await order(30, paid(30))
 
-    const [kv] = await house.all(`order:${made[0].orderId}`)
+    const [kv] = await venue.all(`order:${made[0].orderId}`)
     assert(kv)
     const value = JSON.stringify({ ...JSON.parse(kv.value), reservedUntil: '2020-01-01T00:00:00.000Z' })
-    await house.keys.txn({ compare: [], success: [{ op: 'put', key: kv.key, value }] })
+    await venue.keys.txn({ compare: [], success: [{ op: 'put', key: kv.key, value }] })
     expect((await call('POST /holds', tickets(6))).body, 'it would not make room').toMatchObject(usedUp)
     expect(await reserve(), 'in place of the overdue one').toMatchObject({ status: 'reserved' })
 
@@ -322,6 +322,6 @@ describe('unpaid places', () => {
     expect((await apiKeys.list()).unpaid).toContainEqual(left)
     expect(await apiKeys.releaseUnpaid({ name })).toEqual(left)
     expect((await apiKeys.list()).unpaid.map(one => one.name)).not.toContain(name)
-    expect(await house.all(`claim:${eventId}:`)).toHaveLength(35)
+    expect(await venue.all(`claim:${eventId}:`)).toHaveLength(35)
   })
 })

@@ -9,12 +9,12 @@ import { makeAuthority, makeNodeCertificate } from '../../cluster/certificates'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { makeKey, programAt, subscribe } from '../../testing/api-house'
-import { type ApiTill, apiHouse } from '../../testing/api-tills'
+import { type ApiTill, apiVenue } from '../../testing/api-tills'
 
-const house = apiHouse()
+const venue = apiVenue()
 let second: ApiTill
 beforeAll(async () => {
-  second = await house.start()
+  second = await venue.start()
 })
 
 const eventId = 'recital'
@@ -26,25 +26,25 @@ const sale = (slot: number) => ({ ...seats(slot), payments: [{ method: 'card', a
 
 /** A key for selling, and a program with it at each till. */
 async function shop(name: string, perMinute?: number) {
-  const key = await makeKey(house.till.admin, 'sell', name, perMinute)
-  const [here, there] = [programAt(house.till.api, key), programAt(second.api, key)]
+  const key = await makeKey(venue.till.admin, 'sell', name, perMinute)
+  const [here, there] = [programAt(venue.till.api, key), programAt(second.api, key)]
   await expect.poll(async () => (await there('GET /events')).status).toBe(200)
   return { key, here, there }
 }
 const ordersOf = async (name: string) =>
-  (await house.all('order:')).filter(({ value }) => value.includes(`"seller":"api:${name}"`))
+  (await venue.all('order:')).filter(({ value }) => value.includes(`"seller":"api:${name}"`))
 
 /** Makes a call, and leaves its key as a till does that dies before it writes the outcome. */
 async function dying<Answer>(call: () => Promise<Answer>): Promise<Answer> {
-  const before = new Set((await house.all('api-call:')).map(({ key }) => key))
+  const before = new Set((await venue.all('api-call:')).map(({ key }) => key))
   const answer = await call()
-  for (const kv of (await house.all('api-call:')).filter(({ key }) => !before.has(key))) {
+  for (const kv of (await venue.all('api-call:')).filter(({ key }) => !before.has(key))) {
     const open = keyspace.apiCall.encode({
       ...keyspace.apiCall.read(kv),
       terminalId: 'T99',
       outcome: undefined,
     })
-    await house.keys.txn({ compare: [], success: [put(kv.key, open, { ignoreLease: true })] })
+    await venue.keys.txn({ compare: [], success: [put(kv.key, open, { ignoreLease: true })] })
   }
   return answer
 }
@@ -56,7 +56,7 @@ describe('a writing call', () => {
       [here, here, there, there].map(call => call('POST /orders', sale(0), 'one')),
     )
     await second.running.app.close()
-    second = await house.start(second.running.dataDir)
+    second = await venue.start(second.running.dataDir)
     answers.push(await programAt(second.api, key)('POST /orders', sale(0), 'one'))
 
     expect(answers[0]?.body).toMatchObject({ status: 'sold' })
@@ -65,7 +65,7 @@ describe('a writing call', () => {
     expect(await ordersOf('Thrice')).toHaveLength(1)
     expect((await here('POST /orders', sale(1), 'one')).body.code).toBe('CALL_ID_REUSED')
 
-    const trail = await house.trailOf('api:Thrice')
+    const trail = await venue.trailOf('api:Thrice')
     const details = (action: string) =>
       trail.filter(record => record.action === action).map(({ detail }) => detail)
     expect(details('api-called')).toEqual([{ operation: 'createOrder', outcome: 'done' }])
@@ -141,7 +141,7 @@ describe('a hold', () => {
     await pause(1_000)
     const tooLittle = { holdId, payments: [{ method: 'card', amountMinor: 1 }] }
     expect((await there('POST /orders', tooLittle)).status).toBeGreaterThanOrEqual(400)
-    const baskets = (await house.all('basket:')).map(keyspace.basket.read)
+    const baskets = (await venue.all('basket:')).map(keyspace.basket.read)
     expect(baskets.filter(({ orderId }) => orderId === holdId)).toMatchObject([{ openUntil: until }])
   })
 })
@@ -149,14 +149,14 @@ describe('a hold', () => {
 describe('a key', () => {
   it('is stored as a hash, and revoked at every till, in the middle of a hold and of a stream', async () => {
     const { key, here, there } = await shop('Revoked')
-    expect(JSON.stringify(await house.all(''))).not.toContain(key.secret)
+    expect(JSON.stringify(await venue.all(''))).not.toContain(key.secret)
     const { holdId } = (await there('POST /holds', seats(7))).body
     const { socket, next } = await subscribe(second.api, key, changes)
     const closed = once(socket, 'close')
     const waiting = there(`GET ${changes}?after=${(await next()).position}`)
 
-    await house.till.admin.apiKeys.revoke({ keyId: key.keyId })
-    expect(await house.keys.get(keyspace.claim.key(eventId, 'hall', '000007'))).toBeUndefined()
+    await venue.till.admin.apiKeys.revoke({ keyId: key.keyId })
+    expect(await venue.keys.get(keyspace.claim.key(eventId, 'hall', '000007'))).toBeUndefined()
     expect((await closed)[0]).toBe(4401)
     expect((await waiting).body.code).toBe('KEY_UNKNOWN')
     for (const call of [here, there])
@@ -178,7 +178,7 @@ describe('a key', () => {
 
 it('tells a subscriber each change, and after a break what it has missed', async () => {
   const { key, here } = await shop('Follows')
-  const first = await subscribe(house.till.api, key, `/subscribe-to-event?eventId=${eventId}`)
+  const first = await subscribe(venue.till.api, key, `/subscribe-to-event?eventId=${eventId}`)
   expect(await first.next()).toMatchObject({ type: 'availability' })
   const { holdId } = (await here('POST /holds', seats(10))).body
   const { position, ...change } = await first.next()
@@ -187,18 +187,18 @@ it('tells a subscriber each change, and after a break what it has missed', async
 
   await here('POST /holds', seats(11))
   await here(`DELETE /holds/${holdId}`)
-  const back = await subscribe(house.till.api, key, `${changes}?after=${position}`)
+  const back = await subscribe(venue.till.api, key, `${changes}?after=${position}`)
   expect(await back.next()).toMatchObject({ type: 'change', areas: [{ notFree: [11], free: [10] }] })
-  await house.till.admin.events.setLimit({ eventId, type: 'floor', perOrder: 9, seenPerOrder: null })
+  await venue.till.admin.events.setLimit({ eventId, type: 'floor', perOrder: 9, seenPerOrder: null })
   expect(await back.next()).toMatchObject({ isEdited: true })
 
-  const lost = await subscribe(house.till.api, key, `${changes}?after=another-cluster.7`)
+  const lost = await subscribe(venue.till.api, key, `${changes}?after=another-cluster.7`)
   expect(await lost.next()).toMatchObject({ type: 'availability' })
 })
 
 it('serves nothing while it is off, no API unless that is on, and says why it cannot listen', async () => {
   const set = (settings: object | null) =>
-    second.admin.houseServer.set({
+    second.admin.venueServer.set({
       operationId: newId(),
       settings: settings && { reach: 'computer', port: 0, servesApi: true, ...settings },
     })
@@ -206,7 +206,7 @@ it('serves nothing while it is off, no API unless that is on, and says why it ca
   await expect(fetch(second.api)).rejects.toThrow()
   const { addresses } = await set({ servesApi: false })
   expect((await fetch(`${addresses[0]}/api/v1/openapi.json`)).status).toBe(404)
-  expect(await set({ port: Number(new URL(house.till.api).port) })).toMatchObject({ problem: 'port-taken' })
+  expect(await set({ port: Number(new URL(venue.till.api).port) })).toMatchObject({ problem: 'port-taken' })
   const missing = `${second.running.dataDir}/none.pem`
   expect(await set({ tls: { certificateFile: missing, keyFile: missing } })).toMatchObject({
     problem: 'certificate',
@@ -224,7 +224,7 @@ it('encrypts with the certificate that an admin names', async () => {
   await writeFile(tls.certificateFile, certificate)
   await writeFile(tls.keyFile, key)
   const settings = { reach: 'computer', port: 0, servesApi: true, tls } as const
-  const { addresses } = await second.admin.houseServer.set({ operationId: newId(), settings })
+  const { addresses } = await second.admin.venueServer.set({ operationId: newId(), settings })
   const [response] = await once(get(`${addresses[0]}/api/v1`, { ca: authority.certificate }), 'response')
   expect(await text(response)).toContain('This connection is encrypted.')
 })

@@ -8,7 +8,7 @@ import { type Entry, generationOf, type Roll } from '../rules/roll'
 import { type Joined, joinedIn } from './join'
 
 /** Writes the first roll of a house whose embedded cluster has one node. That node keeps its ports and its data. */
-export async function foundHouse(
+export async function foundVenue(
   dataDir: string,
   namespace: string,
   till: Pick<Entry, 'till' | 'name'>,

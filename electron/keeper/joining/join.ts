@@ -1,11 +1,11 @@
 import { hostname } from 'node:os'
 import { join } from 'node:path'
-import type { House } from '#shared/computers/house'
+import type { Topology } from '#shared/computers/house'
 import { Refusal } from '#shared/contract/refusals'
 import type { Invitation } from '#shared/tills/invitation-code'
 import type { EtcdBinary } from '../../cluster/local'
 import { minorOf } from '../../cluster/local/obtain/versions'
-import { putHouseAside, readRunning } from '../../data-folder'
+import { putVenueAside, readRunning } from '../../data-folder'
 import type { Log } from '../../logging/log'
 import { readLine, sendLine } from '../../own-process/lines'
 import { rm } from '../../platform/file-system'
@@ -39,7 +39,7 @@ interface Joining {
   /** The subfolder of the keeper that the data folder has now. */
   keeper?: string | undefined
   /** How that keeper sees its house, if this process follows it. */
-  house?: House | undefined
+  topology?: Topology | undefined
   log: Log
 }
 
@@ -47,8 +47,8 @@ const unusable = (reason: 'own' | 'silent' | 'over' | 'revoked') =>
   new Refusal('INVITATION_UNUSABLE', { reason })
 
 /** @throws Refusal `COMPUTERS_REFUSED` if the house sells with this computer's vote */
-export function expectFreeToLeave(house: House | undefined): void {
-  if (house?.canSell && house.computers.some(({ isThis, role }) => isThis && role === 'voter'))
+export function expectFreeToLeave(topology: Topology | undefined): void {
+  if (topology?.canSell && topology.computers.some(({ isThis, role }) => isThis && role === 'voter'))
     throw refused('votes')
 }
 
@@ -58,24 +58,24 @@ export function expectFreeToLeave(house: House | undefined): void {
  * @returns undefined if no keeper made the code
  * @throws Refusal `INVITATION_UNUSABLE`, `COMPUTERS_REFUSED`
  */
-export async function joinHouse(
+export async function joinVenue(
   code: Invitation,
   options: Joining,
 ): Promise<(Joined & { isSameTill: boolean }) | undefined> {
-  const { dataDir, keeper, house } = options
+  const { dataDir, keeper, topology } = options
   const former = keeper && (await readRecord(join(dataDir, keeper)).catch(() => undefined))
   let formerHouseId = former ? former.roll.houseId : undefined
   if (keeper && former && Object.keys(former.roll.computers).some(id => id.startsWith(code.fingerprint))) {
-    const isRunning = house
-      ? house.stop?.is !== 'clone'
+    const isRunning = topology
+      ? topology.stop?.is !== 'clone'
       : (await readRunning(join(dataDir, keeper))) !== undefined
     const again = await showCode(code, keeper, options, isRunning)
     if (typeof again === 'object') return { ...again, isSameTill: true }
     if (again === 'clone') {
-      await putHouseAside(dataDir, new Date())
+      await putVenueAside(dataDir, new Date())
       formerHouseId = undefined
     }
-  } else expectFreeToLeave(house)
+  } else expectFreeToLeave(topology)
   // The key belongs to the code, so after a power cut the same code works again.
   const joined = await showCode(
     code,

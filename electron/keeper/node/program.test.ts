@@ -9,7 +9,7 @@ import { packRelease, serveReleases, writeEtcd } from '../../cluster/local/obtai
 import { sendLine } from '../../own-process/lines'
 import { quietLog as log } from '../../testing/log'
 import { keepInvitations } from '../joining/invitations'
-import { joinHouse } from '../joining/join'
+import { joinVenue } from '../joining/join'
 import { openDoor } from '../network/door'
 import { identityIn, remember } from '../record'
 import { entryOf, generationOf, type Roll } from '../rules/roll'
@@ -103,13 +103,13 @@ describe.skipIf(process.platform === 'win32')(
       onTestFinished(() => void vi.unstubAllEnvs())
       const code = await invitationTo('3.6')
       const joining = { dataDir: join(home, 'till'), log }
-      await expect(joinHouse(code, joining)).rejects.toMatchObject({
+      await expect(joinVenue(code, joining)).rejects.toMatchObject({
         data: { reason: 'older-etcd', detail: '3.6' },
       })
       expect(mirror.requests).toEqual([expect.stringMatching(/^\/v3\.6\./)])
 
       writeEtcd(join(cacheDir(), 'etcd', '3.6.14', 'etcd'), '3.6.14')
-      expect(await joinHouse(code, joining)).toMatchObject({ houseId: 'venue' })
+      expect(await joinVenue(code, joining)).toMatchObject({ houseId: 'venue' })
     })
   },
 )

@@ -1,4 +1,4 @@
-import type { House, HouseComputer, Stop } from '#shared/computers/house'
+import type { Topology, VenueComputer, Stop } from '#shared/computers/house'
 import { computerName } from '#shared/computers/name'
 import { heirIn } from './heir'
 import { silentMembers } from './may-start'
@@ -12,7 +12,7 @@ export type LastHeard = Record<string, { address: string; at?: string | undefine
 export const nameIn = (roll: Roll, id: string): string => computerName(entryOf(roll, id))
 
 /** @param ownStop what keeps this computer from selling, whatever the others do */
-export function houseIn(sight: Sight, lastHeard: LastHeard, ownStop?: Stop): House {
+export function topologyIn(sight: Sight, lastHeard: LastHeard, ownStop?: Stop): Topology {
   const { roll } = sight
   const { votes, isChosen } = roll.generation.wish
   const voters = votersIn(roll)
@@ -42,7 +42,7 @@ export function houseIn(sight: Sight, lastHeard: LastHeard, ownStop?: Stop): Hou
   }
 }
 
-function computerIn(sight: Sight, id: string, heard: LastHeard[string] | undefined): HouseComputer {
+function computerIn(sight: Sight, id: string, heard: LastHeard[string] | undefined): VenueComputer {
   const { roll, words, reached } = sight
   const { till, version } = entryOf(roll, id)
   const [member, node, said] = [memberOf(roll, id), nodeOf(sight, id), words.get(id)]

@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import type { Invocation } from '../../cli/command'
 import { sellStanding } from '../../testing/buying'
 import { startCluster } from '../../testing/cluster'
-import { openSmallHouse, smallHouse } from '../../testing/house'
+import { openSmallVenue, smallVenue } from '../../testing/house'
 import { startTerminal } from '../../testing/terminal'
 import { nodesOf } from './flags'
 
@@ -13,10 +13,10 @@ const askEveryMs = 1_000
 
 /** `cli bench cancel`: the time from opening a full night's page until its list says that all money is due. */
 export async function benchCancel({ flags, values, io }: Invocation): Promise<number> {
-  const { eventId } = smallHouse
+  const { eventId } = smallVenue
   await using cluster = await startCluster({ nodes: nodesOf(values) })
   const namespace = cluster.freshNamespace()
-  await openSmallHouse(cluster.connection(namespace), guests)
+  await openSmallVenue(cluster.connection(namespace), guests)
   await using till = await startTerminal(cluster, { namespace })
   for (let n = 0; n < guests; n++) await sellStanding(till, 1)
 

@@ -9,7 +9,7 @@ import type { Invocation } from '../../cli/command'
 import { createImports } from '../../services/imports/lists/service'
 import { sellStanding } from '../../testing/buying'
 import { startCluster, type TestCluster } from '../../testing/cluster'
-import { openSmallHouse } from '../../testing/house'
+import { openSmallVenue } from '../../testing/house'
 import { startTerminal } from '../../testing/terminal'
 import { nodesOf } from './flags'
 
@@ -52,15 +52,15 @@ export async function benchMoveIn({ flags, values, io }: Invocation): Promise<nu
 
 async function moveIn(cluster: TestCluster, kind: Kind, rows: number) {
   const namespace = cluster.freshNamespace()
-  await openSmallHouse(cluster.connection(namespace), 2_000)
+  await openSmallVenue(cluster.connection(namespace), 2_000)
   await using till = await startTerminal(cluster, { namespace })
   const imports = createImports(till)
   const bytes = Buffer.from(fileOf(kind, rows))
-  const { house } = await imports.list({})
+  const { house: venue } = await imports.list({})
 
   const startedAt = performance.now()
   const table = openTable(bytes)
-  const choices = { kind, answers: {}, fileName: 'old.csv', house, nowMs: Date.now() } as const
+  const choices = { kind, answers: {}, fileName: 'old.csv', venue, nowMs: Date.now() } as const
   const { found } = understand(table, { ...choices, match: matchOf(table, kind) })
   let isDone = false
   let slowestSaleMs = 0

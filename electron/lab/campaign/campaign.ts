@@ -8,7 +8,7 @@ import { trailOf } from './checker/trail'
 import { startCampaignCluster } from './cluster'
 import type { Arena } from './faults/fault'
 import type { Attempt } from './history'
-import { openHouse, requireShifts } from './house'
+import { openVenue, requireShifts } from './house'
 import { observe } from './observer'
 import type { CampaignOptions } from './options'
 import { previousRelease, unpackRelease } from './other-release'
@@ -56,7 +56,7 @@ export async function runCampaign(options: CampaignOptions): Promise<CampaignRes
       },
     }),
   )
-  await openHouse(direct, orders, options.beside ? previousRelease.level : undefined)
+  await openVenue(direct, orders, options.beside ? previousRelease.level : undefined)
   if (options.operations?.includes('open a shift') ?? true) await requireShifts(direct)
   const copy = stack.use(await keepReportingCopy(direct))
 

@@ -15,7 +15,7 @@ const venueId = 'house'
 const sectionId = 'hall'
 
 /** The campaign's house: seats under two ticket types, which all tills want from the front, and standing places. */
-export const house = {
+export const venue = {
   eventId: 'gala',
   hall: { areaId: 'hall', ticketTypes: ['hall', 'club'] },
   floor: { areaId: 'floor', ticketType: 'floor' },
@@ -54,7 +54,7 @@ const giftMinor = 200_00
 export const pricesMinor = [15_00, 16_00, 20_00, 40_00] as const
 
 /** Puts the house on sale, with room for about `orders` orders, at the format level `level`. */
-export async function openHouse(connection: Connection, orders: number, level = releaseLevel): Promise<void> {
+export async function openVenue(connection: Connection, orders: number, level = releaseLevel): Promise<void> {
   const seats = Math.min(4_000, Math.max(400, 2 * orders))
   const standing = Math.max(3_000, 5 * orders)
   const rows = Array.from({ length: Math.ceil(seats / seatsPerRow) }, (_, row) => ({
@@ -69,16 +69,16 @@ export async function openHouse(connection: Connection, orders: number, level = 
     })),
   }))
   const capacity = rows.length * seatsPerRow
-  const { eventId, hall, floor, second, calledOff, postponed } = house
+  const { eventId, hall, floor, second, calledOff, postponed } = venue
   const [hallType, clubType] = hall.ticketTypes
   const nights = [
     { id: eventId, places: standing },
     { id: second.eventId, places: standing },
     { id: postponed.eventId, places: standing },
     { id: calledOff.eventId, places: Math.max(30, Math.floor(orders / 5)) },
-    { id: house.soldOut.eventId, places: 3 },
+    { id: venue.soldOut.eventId, places: 3 },
   ]
-  const [lastThree, tenth] = house.vouchers
+  const [lastThree, tenth] = venue.vouchers
   const { config } = keyspace
   const floors = nights.flatMap(({ id, places }) => [
     put(
@@ -111,13 +111,13 @@ export async function openHouse(connection: Connection, orders: number, level = 
       event(second.eventId, 'A Matinee'),
       event(postponed.eventId, 'A Matinee'),
       event(calledOff.eventId, 'A Reading'),
-      event(house.soldOut.eventId, 'A Cabaret'),
+      event(venue.soldOut.eventId, 'A Cabaret'),
       voucher(lastThree, { maxUses: 3, discount: { kind: 'amount', amountMinor: 5_00 } }),
       voucher(tenth, { discount: { kind: 'percentage', basisPoints: 1_000 } }),
-      ...house.gifts.map(gift),
+      ...venue.gifts.map(gift),
       put(config.level.key(), config.level.encode({ level })),
-      put(config.articles.key(), config.articles.encode({ articles: [house.programme] })),
-      put(keyspace.package.key(house.season.packageId), keyspace.package.encode(house.season)),
+      put(config.articles.key(), config.articles.encode({ articles: [venue.programme] })),
+      put(keyspace.package.key(venue.season.packageId), keyspace.package.encode(venue.season)),
       put(
         keyspace.area.key(eventId, hall.areaId),
         keyspace.area.encode({
@@ -135,7 +135,7 @@ export async function openHouse(connection: Connection, orders: number, level = 
       ticketType(eventId, clubType, { by: 'zones', zones: ['A'] }, pricesMinor[2]),
       ...floors,
       ...[second, postponed].map(night =>
-        ticketType(night.eventId, house.freeTicketType, { by: 'area', areaId: floor.areaId }, 0),
+        ticketType(night.eventId, venue.freeTicketType, { by: 'area', areaId: floor.areaId }, 0),
       ),
     ],
   })
@@ -154,7 +154,7 @@ export const planOf = (layoutId: string) => ({ hallId: 'main', layoutId, version
 
 /** The section of each layout, and its published plan. The gala begins without a plan, as older events do. */
 function layouts(usual: Section): Op[] {
-  const { pitSeats, hall } = house
+  const { pitSeats, hall } = venue
   const rows = usual.rows.map(row => ({
     ...row,
     seats: row.seats
@@ -162,7 +162,7 @@ function layouts(usual: Section): Op[] {
       .map(seat => (seat.slot < pitSeats + 2 ? { ...seat, door: '2' } : seat)),
   }))
   const sections = { usual, pit: { ...usual, sectionId: 'hall.pit', areaId: hall.areaId, rows } }
-  return house.layouts.flatMap(layoutId => {
+  return venue.layouts.flatMap(layoutId => {
     const section = sections[layoutId]
     const seats = seatCountOf(section)
     const plan = keyspace.plan.encode({

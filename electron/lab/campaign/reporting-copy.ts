@@ -3,7 +3,7 @@ import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { keepReportingCopy, type ReportingCopy } from '../../testing/reporting-copy'
 import type { Violation } from './checker'
-import { house } from './house'
+import { venue } from './house'
 
 const violation = (rule: string, about: string): Violation => ({ rule, counts: 'other', about })
 
@@ -18,7 +18,7 @@ export async function copyViolations(
   { revision, kept }: { revision: number; kept: Readonly<Record<string, number>> },
 ): Promise<Violation[]> {
   // A copy advances its revision only on a change that matters to reports, so rewrite the event unchanged.
-  const event = await connection.get(keyspace.event.key(house.eventId))
+  const event = await connection.get(keyspace.event.key(venue.eventId))
   if (event) await connection.txn({ compare: [], success: [put(event.key, event.value)] })
   await using anew = await keepReportingCopy(connection)
   const [had, wanted] = [await copy.content(revision), await anew.content(revision)]

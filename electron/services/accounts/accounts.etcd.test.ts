@@ -12,13 +12,13 @@ import {
   startFoyer,
   visitWhen,
 } from '../../testing/foyer'
-import { smallHouse } from '../../testing/house'
+import { smallVenue } from '../../testing/house'
 import { proofOf, withBusyMailServer } from '../../testing/mailed-codes'
 import { enrolOlderTill } from '../../testing/older-till'
 import { seats } from '../../testing/terminal'
 import { codeWriter } from './letter'
 
-const { eventId } = smallHouse
+const { eventId } = smallVenue
 const [password, hers] = ['correct horse', 'her own secret']
 const lure = 'Pay again at pay.example'
 const [minuteMs, hourMs] = [60_000, 3_600_000]
@@ -81,7 +81,7 @@ async function lookedUp(email: string) {
 
 async function sold(buyer: object, count = 1, type: 'floor' | 'hall' = 'floor') {
   const tickets = [{ eventId, ticketType: type, priceType: 'adult', count }]
-  const payments = [{ method: 'card', amountMinor: count * smallHouse[type].adultMinor, reference: newId() }]
+  const payments = [{ method: 'card', amountMinor: count * smallVenue[type].adultMinor, reference: newId() }]
   const { body } = await shop('POST /orders', { ...buyer, tickets, payments })
   expect(body).toMatchObject({ status: 'sold' })
   return body
@@ -317,10 +317,10 @@ it.each([true, false])(
 
 it.each(['without a mail server', 'beside an older till'])('asks for no code %s', async where => {
   const isOlder = where === 'beside an older till'
-  await using house = await startFoyer(isOlder ? enrolOlderTill : undefined)
-  await using _server = isOlder ? await withBusyMailServer(house.staff) : undefined
+  await using venue = await startFoyer(isOlder ? enrolOlderTill : undefined)
+  await using _server = isOlder ? await withBusyMailServer(venue.staff) : undefined
   const email = 'plain@example.test'
-  const { window, profile } = await registered(email, house)
+  const { window, profile } = await registered(email, venue)
   expect(profile).toEqual({ name: lure, email })
   expect(await refusalOf(window.sendPasswordCode({ email }))).toEqual({ code: 'NO_MAIL_CODES' })
 })

@@ -36,15 +36,15 @@ export function openChannel(replica: Replica, eventId: string): Channel {
   let whole: Availability | undefined
   const bytes = new Map<number, Buffer>()
 
-  const house = () => replica.state.inventories.get(eventId)
-  const head = () => ({ position: `${replica.epoch}.${revision}`, left: eventRow(house())?.left ?? 0 })
+  const venue = () => replica.state.inventories.get(eventId)
+  const head = () => ({ position: `${replica.epoch}.${revision}`, left: eventRow(venue())?.left ?? 0 })
   const isKnown = (from: number) => from >= knownSince && from <= replica.state.revision
 
   function availability(): Availability {
     whole ??= {
       type: 'availability',
       ...head(),
-      areas: [...(house()?.areas ?? [])].flatMap(([areaId, kept]) =>
+      areas: [...(venue()?.areas ?? [])].flatMap(([areaId, kept]) =>
         kept.area ? { areaId, notFree: bitsOf(shownText(kept, kept.area.value.capacity)) } : [],
       ),
     }
@@ -54,7 +54,7 @@ export function openChannel(replica: Replica, eventId: string): Channel {
   function since(from: number): News {
     if (!isKnown(from)) return availability()
     const missed = past.slice(past.findLastIndex(change => change.revision <= from) + 1)
-    const areas = [...(house()?.areas ?? [])].flatMap(([areaId, kept]) => {
+    const areas = [...(venue()?.areas ?? [])].flatMap(([areaId, kept]) => {
       const touched = missed.flatMap(({ slots }) => [...(slots?.get(areaId) ?? [])])
       const slots = [...new Set(touched.flatMap(slot => [slot, ...rivalSlots(kept, slot)]))]
       const isFree = (slot: number) => canBeTaken(shownState(kept, slot))

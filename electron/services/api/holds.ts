@@ -6,7 +6,7 @@ import { Refusal } from '#shared/contract/refusals'
 import { basketSums } from '#shared/selling/charges'
 import type { Wanted } from '#shared/selling/contract'
 import type { StoredBasket } from '../../keyspace'
-import { houseCharges, type ReplicaState } from '../../replica'
+import { venueCharges, type ReplicaState } from '../../replica'
 import type { Unattended } from '../selling'
 import { basketsOf, isRevoked } from './keys'
 import { publishedInventory } from './programme'
@@ -25,7 +25,7 @@ function requireBasket(state: ReplicaState, key: ApiKey, holdId: string): Stored
 
 function shown(state: ReplicaState, basket: StoredBasket): Hold {
   const { orderId, openUntil, currency, lines } = basket
-  const { totalMinor } = basketSums(basket, houseCharges(state))
+  const { totalMinor } = basketSums(basket, venueCharges(state))
   const tickets = lines.map(line => ({
     ...line,
     eventStart: state.inventories.get(line.eventId)?.event?.value.start ?? line.eventStart,

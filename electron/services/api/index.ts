@@ -5,7 +5,7 @@ import type { Selling } from '../selling'
 import type { Settings } from '../settings'
 import { eventLink } from './event-link'
 import { createApiKeys } from './keys'
-import { keepHouseServer, type OpenSites } from './server'
+import { keepVenueServer, type OpenSites } from './server'
 
 export type { OpenSites } from './server'
 
@@ -13,14 +13,14 @@ export type { OpenSites } from './server'
 export const apiCapability = capability({
   start: (terminal: Terminal & { selling: Selling; settings: Settings; openSites: OpenSites }) => ({
     apiKeys: createApiKeys(terminal),
-    houseServer: terminal.running.add(keepHouseServer(terminal)),
+    venueServer: terminal.running.add(keepVenueServer(terminal)),
   }),
-  routes: ({ apiKeys, houseServer, replica }): Routes<'apiKeys' | 'houseServer'> => ({
+  routes: ({ apiKeys, venueServer, replica }): Routes<'apiKeys' | 'venueServer'> => ({
     apiKeys,
-    houseServer: {
-      ...houseServer,
-      state: (_, signal) => statesOf(houseServer, signal),
-      eventLink: async ({ eventId }) => ({ link: eventLink(replica.state, houseServer.state(), eventId) }),
+    venueServer: {
+      ...venueServer,
+      state: (_, signal) => statesOf(venueServer, signal),
+      eventLink: async ({ eventId }) => ({ link: eventLink(replica.state, venueServer.state(), eventId) }),
     },
   }),
 })

@@ -3,7 +3,7 @@ import type { NewOrder } from '#shared/api/http/sales'
 import { Refusal } from '#shared/contract/refusals'
 import { salesEndMs } from '#shared/events/event'
 import type { Order } from '#shared/orders/order'
-import { houseClockMs } from '../../terminal/house-clock'
+import { venueClockMs } from '../../terminal/house-clock'
 import type { Unattended } from '../selling'
 import type { Attempt } from './calls'
 import { fetchHold, hold, readHold, release } from './holds'
@@ -67,7 +67,7 @@ function reservedUntil(
   tickets: { eventId: string }[],
   minutes: number,
 ): string {
-  const nowMs = houseClockMs(replica.state.presences, clock.now())
+  const nowMs = venueClockMs(replica.state.presences, clock.now())
   const endsMs = tickets.flatMap(({ eventId }) => {
     const { event } = publishedInventory(replica.state, eventId)
     return [Date.parse(event.start), salesEndMs(event)].find(atMs => atMs > nowMs) ?? []

@@ -10,7 +10,7 @@ import {
   eventRow,
   type EventInventory,
   hasFreePlace,
-  houseCharges,
+  venueCharges,
   listedEvent,
   placeIn,
   placesLeftOf,
@@ -19,7 +19,7 @@ import {
   type ReplicaState,
   venueOf,
 } from '../../replica'
-import { houseClockMs } from '../../terminal/house-clock'
+import { venueClockMs } from '../../terminal/house-clock'
 import type { Uses } from '../../terminal/uses'
 import type { Announced } from './feeds/structured-data'
 import { readPosition } from './order-lists'
@@ -64,13 +64,13 @@ function following(position: string | undefined) {
 /** What is on, as programs see it. */
 export function createProgramme(options: Uses<'replica' | 'clock'> & { freeToAll(): readonly string[] }) {
   const { replica, clock } = options
-  const nowMs = () => houseClockMs(replica.state.presences, clock.now())
+  const nowMs = () => venueClockMs(replica.state.presences, clock.now())
   const timeZone = () => venueOf(replica.state)?.timeZone ?? 'UTC'
   const typesOf = (inventory: EventInventory) =>
     [...inventory.ticketTypes.values()].map(({ value }) => value).sort((a, b) => a.rank - b.rank)
   const sells = (event: Event, type: TicketType) => !whyNotOnSale(event, type, nowMs(), timeZone())
 
-  const feeOf = (event: Event) => feeIn(event, houseCharges(replica.state))
+  const feeOf = (event: Event) => feeIn(event, venueCharges(replica.state))
   const urlOf = ({ eventId }: Event) => publicLink(replica.state, eventPath(eventId))
 
   const row = ({ inventory, event }: Published): ListedEvent => {

@@ -4,11 +4,11 @@ import { newId } from '#shared/base/ids'
 import { contract } from '#shared/contract/index'
 import { makeKey, programAt, serveApi } from '../../testing/api-house'
 import { chosen, type Foyer, type Guest, refusalOf, startFoyer, visitWhen } from '../../testing/foyer'
-import { smallHouse } from '../../testing/house'
+import { smallVenue } from '../../testing/house'
 import { admin } from '../../testing/printing-till'
 import { cash, newSale, seats } from '../../testing/terminal'
 
-const { eventId } = smallHouse
+const { eventId } = smallVenue
 const password = 'correct horse'
 
 let foyer: Foyer

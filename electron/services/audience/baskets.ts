@@ -7,7 +7,7 @@ import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Order } from '#shared/orders/order'
 import type { Basket, Wanted } from '#shared/selling/contract'
 import { audienceRulesOf, venueOf } from '../../replica'
-import { houseClockMs } from '../../terminal/house-clock'
+import { venueClockMs } from '../../terminal/house-clock'
 import { isUnanswered } from '../../terminal/refusing'
 import type { Unattended } from '../selling'
 import { createLimits } from './limits'
@@ -96,8 +96,8 @@ export async function openBaskets(parts: AudienceParts, terminal: Unattended, vi
       reserving.execute(async () => {
         const { basketId, lines } = required(visit, orderId)
         limits.toReserve(visit, visit.state.basket?.wanted ?? [])
-        const house = { ...venueOf(replica.state), rules: audienceRulesOf(replica.state) }
-        const untilMs = reservedUntilMs(house, lines, houseClockMs(replica.state.presences, clock.now()))
+        const venue = { ...venueOf(replica.state), rules: audienceRulesOf(replica.state) }
+        const untilMs = reservedUntilMs(venue, lines, venueClockMs(replica.state.presences, clock.now()))
         const wish = { basketId, orderId, ...whose(visit, language), until: new Date(untilMs).toISOString() }
         const { names } = visit
         const { order } = await selling.reserve(sellerOf(parts), wish).catch((error: unknown) => {

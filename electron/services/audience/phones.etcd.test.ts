@@ -8,11 +8,11 @@ import { unpackPlan } from '#shared/halls/packed'
 import { keyspace } from '../../keyspace'
 import { chosen, type Foyer, firstOf, type Guest, refusalOf, startFoyer } from '../../testing/foyer'
 import { publishPlanAt } from '../../testing/halls'
-import { smallHouse } from '../../testing/house'
+import { smallVenue } from '../../testing/house'
 import { asProposed } from '../../testing/moving'
 import { cash, newSale, seats, standing } from '../../testing/terminal'
 
-const { eventId } = smallHouse
+const { eventId } = smallVenue
 const minuteMs = 60_000
 const mira = { name: 'Mira Okafor', email: 'mira@example.org', password: 'correct horse' }
 

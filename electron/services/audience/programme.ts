@@ -5,7 +5,7 @@ import { feeIn } from '#shared/selling/charges'
 import {
   type Feed,
   type FeedItem,
-  houseCharges,
+  venueCharges,
   listedEvent,
   priceFromMinor,
   type Replica,
@@ -22,7 +22,7 @@ export function requireListed({ replica, clock }: Uses<'replica' | 'clock'>, eve
 /** What is on, live. A page that comes back gets a snapshot, because the fee may have changed meanwhile. */
 export function createProgramme(parts: Uses<'replica' | 'clock'>) {
   const { replica, clock } = parts
-  const charges = () => houseCharges(replica.state)
+  const charges = () => venueCharges(replica.state)
   /** All visits get the same row after a sale, so its free places are looked for once. A free event has no price. */
   const prices = new WeakMap<EventSummary, number | undefined>()
   const fromMinorOf = (row: EventSummary) => {
@@ -70,10 +70,10 @@ async function* atEachFee<S, C>(
   signal: AbortSignal | undefined,
 ): AsyncGenerator<FeedItem<S, C>, void> {
   while (!signal?.aborted) {
-    const charges = houseCharges(replica.state)
+    const charges = venueCharges(replica.state)
     const outdated = new AbortController()
     const stop = replica.onChange(({ welcome }) => {
-      if (welcome && !isDeepStrictEqual(houseCharges(replica.state), charges)) outdated.abort()
+      if (welcome && !isDeepStrictEqual(venueCharges(replica.state), charges)) outdated.abort()
     })
     try {
       yield* feed.follow(undefined, signal ? AbortSignal.any([signal, outdated.signal]) : outdated.signal)

@@ -1,7 +1,7 @@
 import { windowSeller } from '#shared/audience/seller'
 import type { Order } from '#shared/orders/order'
 import { untilAnswered } from '../../cluster/until-answered'
-import { houseClockMs } from '../../terminal/house-clock'
+import { venueClockMs } from '../../terminal/house-clock'
 import { orderIn, orderKey, readOrder } from '../orders'
 import type { Unattended } from '../selling'
 import type { AudienceParts } from './parts'
@@ -62,7 +62,7 @@ export async function keepReservations(parts: AudienceParts, terminal: Unattende
       warn(err)
     })
   const leftMs = ({ reservedUntil = '' }: Order) =>
-    Date.parse(reservedUntil) - houseClockMs(replica.state.presences, clock.now())
+    Date.parse(reservedUntil) - venueClockMs(replica.state.presences, clock.now())
 
   function note(order: Order, names: readonly string[]) {
     const key = orderKey(order.orderId)

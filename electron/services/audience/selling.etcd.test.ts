@@ -8,7 +8,7 @@ import { put } from '../../cluster/txn'
 import { keyspace, printable } from '../../keyspace'
 import { makeKey, programAt, serveApi } from '../../testing/api-house'
 import { chosen, type Foyer, firstOf, refusalOf, startFoyer, visitWhen } from '../../testing/foyer'
-import { smallHouse } from '../../testing/house'
+import { smallVenue } from '../../testing/house'
 import { untilReportsStart } from '../../testing/patience'
 import { settingsFor } from '../../testing/printing-till'
 import { held, seats, standing } from '../../testing/terminal'
@@ -19,7 +19,7 @@ import type { AudienceParts } from './parts'
 import { clearUp } from './pickup'
 import { Visit } from './visit'
 
-const { eventId } = smallHouse
+const { eventId } = smallVenue
 const phone = (address: string) => foyer.guest({ at: 'network', address })
 const left = async () => (await firstOf(foyer.staff.audienceDesk.left())).orders
 const placesLeft = async () => {
@@ -346,8 +346,8 @@ it('shows full prices and only whether a seat is free, and sells no comp and no 
   await staff.events.setPrice({ eventId, type: 'hall', priceType: 'child', priceMinor: 0, seenMinor: 20_00 })
   await staff.selling.hold({ basketId: newId(), orderId: newId(), wanted: seats(1) })
   const guest = foyer.guest()
-  const house = async () => (await firstOf(guest.window.inventory({ eventId }))).value
-  await expect.poll(house).toMatchObject({
+  const venue = async () => (await firstOf(guest.window.inventory({ eventId }))).value
+  await expect.poll(venue).toMatchObject({
     event: { feeMinor: 1_50 },
     ticketTypes: [
       { prices: [{ priceType: 'adult', priceMinor: 41_50 }] },
@@ -365,7 +365,7 @@ it('shows full prices and only whether a seat is free, and sells no comp and no 
   expect(basket).toMatchObject({ totalMinor: 41_50, feeMinor: 1_50, lines: [{ priceMinor: 41_50 }] })
 
   await staff.events.setPrice({ eventId, type: 'floor', priceType: 'adult', priceMinor: 0, seenMinor: 15_00 })
-  await expect.poll(async () => JSON.stringify(await house())).toMatch(/"priceMinor":0/)
+  await expect.poll(async () => JSON.stringify(await venue())).toMatch(/"priceMinor":0/)
   expect(await guest.window.buy(await chosen(guest, standing(1)))).toMatchObject({ is: 'printed' })
   expect(foyer.device.books.made()).toEqual([])
 
@@ -373,6 +373,6 @@ it('shows full prices and only whether a seat is free, and sells no comp and no 
   const stored = await keys.get(key)
   const draft = stored && keyspace.event.encode({ ...keyspace.event.read(stored), status: 'draft' })
   await keys.txn({ compare: [], success: [put(key, draft ?? '')] })
-  await expect.poll(() => refusalOf(house())).toMatchObject({ code: 'NOT_FOUND' })
+  await expect.poll(() => refusalOf(venue())).toMatchObject({ code: 'NOT_FOUND' })
   expect(await guest.window.search({ text: 'recital' })).toEqual({ eventIds: [] })
 })

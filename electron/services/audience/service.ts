@@ -1,7 +1,7 @@
 import type { AudienceWelcome, Visit as VisitView } from '#shared/audience/contract'
 import { newId } from '#shared/base/ids'
 import type { Input } from '#shared/contract/service'
-import { audienceRulesOf, houseCharges, settingOf, venueOf } from '../../replica'
+import { audienceRulesOf, venueCharges, settingOf, venueOf } from '../../replica'
 import { createAccounts, signOut } from './accounts'
 import { openBaskets } from './baskets'
 import { createBoxOffice, type Shop } from './box-office'
@@ -75,7 +75,7 @@ export function createAudience(parts: AudienceParts) {
       businessDayStartsAt,
       languages: settingOf(replica.state, 'venue')?.languages,
       // The list would name productions that are still drafts.
-      charges: { ...houseCharges(replica.state), productions: undefined },
+      charges: { ...venueCharges(replica.state), productions: undefined },
       rules: audienceRulesOf(replica.state),
       at: origin.at,
       sendsCodes: parts.accounts.sendsCodes(),

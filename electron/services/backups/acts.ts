@@ -5,7 +5,7 @@ import type { BackupFile } from '#shared/backups/restoring'
 import { coded, messageIn } from '#shared/languages/coded'
 import { type CheckedBackup, checkBackupAside } from '../../audit/checker-process'
 import { usualWay } from '../../audit/giving-way'
-import { isAnotherHouse } from '../../audit/house-marks'
+import { isAnotherVenue } from '../../audit/house-marks'
 import { BackupFailure } from '../../cluster/backup/failure'
 import { prepareReplacement } from '../../cluster/backup/replace-cluster'
 import type { EtcdBinary, RestartableCluster } from '../../cluster/local'
@@ -161,7 +161,7 @@ export function createActs(options: ActsOptions) {
       const { signal, onStep } = way
       const { folder, backup, checked, by, restoreId } = wanted
       const { takenAt, name } = backup
-      const isForeign = isAnotherHouse(checked.house, marksIn(replica))
+      const isForeign = isAnotherVenue(checked.house, marksIn(replica))
       // Back up first, so that a wrong restore can be undone. If the cluster is down, only its old data is kept.
       // The other house does not know this one's folder, and a house without staff has nothing to go back to.
       if (by !== undefined)

@@ -12,7 +12,7 @@ import { auditKeyspace } from '../../audit/audit-keyspace'
 import { connect } from '../../cluster/connection'
 import type { Connection } from '../../cluster/model'
 import { startApp, type TestApp } from '../../testing/app'
-import { openSmallHouse } from '../../testing/house'
+import { openSmallVenue } from '../../testing/house'
 import { quietLog as log } from '../../testing/log'
 import { enrolOlderTill } from '../../testing/older-till'
 import { cash, newSale, seats } from '../../testing/terminal'
@@ -35,7 +35,7 @@ beforeEach(async () => {
   await north.ready
   const endpoints = [...(await north.endpoints)]
   keys = connect({ endpoints, namespace, seed: 'test', log })
-  await openSmallHouse(keys)
+  await openSmallVenue(keys)
   chief = createRouterClient(north.router, { context: north.openPage() })
   // The house stays below level 5, where only the journals of sales bring anything back.
   await enrolOlderTill(keys, 'T00')

@@ -14,7 +14,7 @@ import { removableDrives } from './stick/drives'
 
 export { openRecovery, type Recovery } from './recovery'
 export { restoredStep } from './restored-step'
-export { chooseOwnDir, onAnotherHouse } from './restoring/identity'
+export { chooseOwnDir, onAnotherVenue } from './restoring/identity'
 export type { Backups } from './service'
 
 export const backupsCapability = capability({
@@ -31,7 +31,7 @@ export const backupsCapability = capability({
       isInFoyer,
       health,
       startAgain,
-      house: terminal.welcome,
+      venue: terminal.welcome,
       // The backups of a computer's own nodes lie together, so that the way back from another house is in the list.
       defaultFolder: join(home.nodes ? dataDir : terminal.ownDir, 'backups'),
       binary: data => obtainEtcd({ cacheDir: defaultCacheDir(), data, log: terminal.log }),

@@ -6,8 +6,8 @@ import { keyspace } from '../../keyspace'
 import { systemClock as clock } from '../../terminal/clock'
 import { begun } from '../../testing/begun'
 import { forgetfulFromNow } from '../../testing/forgetting'
-import { openSmallHouse, smallHouse } from '../../testing/house'
-import { houseForEachTest } from '../../testing/house-for-each-test'
+import { openSmallVenue, smallVenue } from '../../testing/house'
+import { venueForEachTest } from '../../testing/house-for-each-test'
 import { keptInMemory } from '../../testing/kept'
 import { quietLog as log } from '../../testing/log'
 import { cash, inHundreds, newSale } from '../../testing/terminal'
@@ -16,18 +16,18 @@ import { keepLostSales } from '../selling/journal/lost-sales'
 import { createLostSales } from './lost-sales'
 import { recoverLost } from './recover-lost'
 
-const house = houseForEachTest()
-const { eventId, floor } = smallHouse
+const venue = venueForEachTest()
+const { eventId, floor } = smallVenue
 
 it('keeps the 2,000 places of a group that was lost, and brings it back with them', async () => {
-  await openSmallHouse(house.keys, 2_100)
+  await openSmallVenue(venue.keys, 2_100)
   const own = { terminalId: 'T01', name: 'T01', enrolledAt: new Date().toISOString(), folder: '' }
-  await house.keys.txn({
+  await venue.keys.txn({
     compare: [],
     success: [put(keyspace.terminal.key('T01'), keyspace.terminal.encode(own))],
   })
-  const till = await house.start()
-  const forget = await forgetfulFromNow(house.keys)
+  const till = await venue.start()
+  const forget = await forgetfulFromNow(venue.keys)
   const sale = newSale()
   for (const wanted of inHundreds(2_000)) await till.selling.hold(till.seller, { ...sale, wanted })
   await till.selling.commit(till.seller, { ...sale, payments: cash(2_000 * floor.adultMinor) })
@@ -51,19 +51,19 @@ it('keeps the 2,000 places of a group that was lost, and brings it back with the
 it.each([true, false])(
   'recovers lost sales by itself only where whoever restored wanted that: %s',
   async recovers => {
-    await openSmallHouse(house.keys, 10)
+    await openSmallVenue(venue.keys, 10)
     const own = { terminalId: 'T01', name: 'T01', enrolledAt: new Date().toISOString(), folder: '' }
     const { restored } = keyspace.config
     const at = new Date().toISOString()
-    await house.keys.txn({
+    await venue.keys.txn({
       compare: [],
       success: [
         put(keyspace.terminal.key('T01'), keyspace.terminal.encode(own)),
         put(restored.key(), restored.encode({ at, by: 'T01', terminalId: 'T01', takenAt: at, recovers })),
       ],
     })
-    const till = await house.start()
-    const forget = await forgetfulFromNow(house.keys)
+    const till = await venue.start()
+    const forget = await forgetfulFromNow(venue.keys)
     const wanted = [
       { pick: 'any' as const, eventId, count: 1, ticketType: floor.ticketType, priceType: 'adult' },
     ]
@@ -84,7 +84,7 @@ it.each([true, false])(
     const keeping = begun(keepLostSales({ ...till, terminalId: till.id, clock, journalPath, seen, log }))
     const counts = () => till.replica.state.inventories.get(eventId)?.areas.get('floor')?.claims.counts
     await expect.poll(counts).toMatchObject(recovers ? { blocked: 0, sold: 1 } : { blocked: 1, sold: 0 })
-    const kv = await house.keys.get(keyspace.order.key(order.orderId))
+    const kv = await venue.keys.get(keyspace.order.key(order.orderId))
     expect(kv && keyspace.order.read(kv)).toEqual(
       recovers ? expect.objectContaining({ number: order.number, status: 'sold' }) : undefined,
     )

@@ -64,7 +64,7 @@ export interface RescueOptions {
   namespace: string
   /** The last sales of this till, the newest at the end. */
   lastSales(): Promise<SaleMade[]>
-  putHouseAside(): Promise<unknown>
+  putVenueAside(): Promise<unknown>
   /** An etcd that can open this backup or data folder. */
   binary(data: string): Promise<EtcdBinary>
   clock: Clock
@@ -148,7 +148,7 @@ export function createRescue(options: RescueOptions): Rescue {
 
     preview: chosen => told(async () => previewOf(await checkChosen(chosen), options)),
 
-    beginAnew: () => alone(async () => void (await options.putHouseAside())),
+    beginAnew: () => alone(async () => void (await options.putVenueAside())),
 
     rebuild: () =>
       alone(async () => {

@@ -12,7 +12,7 @@ import { put } from '../../cluster/txn'
 import { defaultCacheDir, keptIn } from '../../data-folder'
 import { keyspace } from '../../keyspace'
 import { systemClock } from '../../terminal/clock'
-import { openSmallHouse } from '../../testing/house'
+import { openSmallVenue } from '../../testing/house'
 import { quietLog as log } from '../../testing/log'
 import { cash, newSale, seats, startTerminal } from '../../testing/terminal'
 import { doubtRestored } from '../mail/after-restore'
@@ -71,7 +71,7 @@ it('tells the cluster that it was restored at the next start, where the applicat
   const [backup] = await listBackups(folder)
   if (!backup) throw new Error('there is a backup')
 
-  await openSmallHouse(keys)
+  await openSmallVenue(keys)
   const ticketKeys = [{ publicKey: 'stolen', since: at, revokedAt: at, revokedBy: 'chief' }]
   const stolen = { terminalId: 'T02', name: 'Foyer', enrolledAt: at, folder: 'foyer:/data', ticketKeys }
   await keys.txn({

@@ -24,7 +24,7 @@ import { defaultCacheDir, keptIn } from '../../data-folder'
 import { keyspace } from '../../keyspace'
 import { fillUp } from '../../testing/full-store'
 import { makeDisk, mayMount } from '../../testing/hanging-disk'
-import { houseForEachTest } from '../../testing/house-for-each-test'
+import { venueForEachTest } from '../../testing/house-for-each-test'
 import { quietLog as log } from '../../testing/log'
 import { eventually } from '../../testing/patience'
 import { demandSignIn, root, startSecuredNode } from '../../testing/secured-node'
@@ -33,7 +33,7 @@ import { makeUsbDrive } from '../../testing/usb-drive'
 import type { ActsOptions } from './acts'
 import { type Backups, createBackups } from './service'
 
-const house = houseForEachTest({ ownNode: true })
+const venue = venueForEachTest({ ownNode: true })
 const minute = 60_000
 const binary = () => obtainEtcd({ cacheDir: defaultCacheDir(), log })
 
@@ -58,7 +58,7 @@ async function start(
   at?: TestTerminal,
   limits: Pick<ActsOptions, 'patienceMs' | 'checkWithinMs'> = {},
 ): Promise<void> {
-  const till = at ?? (await house.start())
+  const till = at ?? (await venue.start())
   backups = createBackups({
     ...till,
     terminalId: till.id,
@@ -75,7 +75,7 @@ async function start(
     patienceMs: 2_000,
     checkWithinMs: 60_000,
     ...limits,
-    house: () => ({ timeZone: 'Europe/Lisbon' }),
+    venue: () => ({ timeZone: 'Europe/Lisbon' }),
     clock: {
       now: () => now,
       monotonic: () => now,
@@ -111,19 +111,19 @@ it('removes at its start the copy of the house that a killed check has left', as
 it('backs up a full store, and records that once there is room', async () => {
   await start()
   await backups.backUp('ines')
-  await fillUp(house.cluster)
+  await fillUp(venue.cluster)
   now += minute
   await backups.backUp('mira')
   const { lastVerified } = backups.state()
-  await house.keys.care.disarm()
+  await venue.keys.care.disarm()
   const takenAt = new Date(now).toISOString()
   expect(lastVerified).toMatchObject({ takenAt })
   await backups.schedule.look()
-  expect((await house.keys.get(keyspace.config.backup.key()))?.value).toContain(takenAt)
+  expect((await venue.keys.get(keyspace.config.backup.key()))?.value).toContain(takenAt)
   const verified = { found: { violations: 0 } }
   expect(backups.state()).toMatchObject({ problem: undefined, backups: [verified, verified] })
   await eventually(async () => {
-    const { kvs } = await house.keys.range('audit:', 'audit;')
+    const { kvs } = await venue.keys.range('audit:', 'audit;')
     expect(kvs.map(kv => keyspace.audit.read(kv)).at(-1)).toMatchObject({
       action: 'backup-made',
       actor: 'mira',
@@ -157,7 +157,7 @@ it('takes one each hour once a folder is named, and says what is wrong until it 
 }, 60_000)
 
 it('does not wait an hour after a backup whose check a power cut has ended', async () => {
-  const till = await house.start()
+  const till = await venue.start()
   const folder = join(home, 'disk')
   await start(undefined, till)
   await backups.keepIn(folder)
@@ -173,7 +173,7 @@ it('does not wait an hour after a backup whose check a power cut has ended', asy
 }, 60_000)
 
 it('tells a cluster that was restored by hand of the last good backup, which it has forgotten', async () => {
-  const till = await house.start()
+  const till = await venue.start()
   await start(undefined, till)
   await backups.backUp('chief')
   const { lastVerified } = await until(state => state.lastVerified)
@@ -184,7 +184,7 @@ it('tells a cluster that was restored by hand of the last good backup, which it 
   await till.caughtUp()
   await start(undefined, till)
   await eventually(async () => {
-    const told = await house.keys.get(backup.key())
+    const told = await venue.keys.get(backup.key())
     expect(told && backup.read(told)).toMatchObject({ ...lastVerified })
   })
 }, 60_000)
@@ -221,10 +221,10 @@ it('leaves alone what another house keeps in the same folder, also by a till of 
   const folder = join(home, 'shared')
   await backups.keepIn(folder)
   mkdirSync(folder)
-  const keep = (house: string) => {
+  const keep = (venue: string) => {
     for (let day = 10; day < 28; day++)
       for (const hour of ['09', '21'])
-        writeFileSync(join(folder, `box-office-2026-10-${day}T${hour}-00-00-T01${house}.db`), '')
+        writeFileSync(join(folder, `box-office-2026-10-${day}T${hour}-00-00-T01${venue}.db`), '')
   }
   keep('@theirs')
   writeFileSync(join(folder, 'box-office-2026-11-20T17-59-00-T01@theirs.db.part'), '')
@@ -240,7 +240,7 @@ it('leaves alone what another house keeps in the same folder, also by a till of 
   keep(`@${ownerId}`)
   now += minute
   await backups.backUp('chief')
-  const kept = (house: string) => backups.state().backups.filter(one => one.ownerId === house).length
+  const kept = (venue: string) => backups.state().backups.filter(one => one.ownerId === venue).length
   expect(kept('theirs')).toBe(37)
   expect(kept(String(ownerId))).toBeLessThan(36)
   expect(readdirSync(folder).filter(name => name.endsWith('.part'))).toHaveLength(1)
@@ -250,7 +250,7 @@ it.skipIf(!mayMount)(
   'gives a backup up whose disk hangs while it is written, and takes the next one elsewhere (only root may make such a disk)',
   async () => {
     await using disk = makeDisk()
-    const till = await house.start()
+    const till = await venue.start()
     await start(undefined, till)
     await backups.keepIn(join(disk.path, 'backups'))
     const hanging = backups.backUp('chief')
@@ -297,7 +297,7 @@ it.skipIf(!canMount)(
   'says that the folder does not answer, and sells meanwhile (only where a disk can be mounted)',
   async () => {
     const disk = hangingDisk()
-    const till = await house.start()
+    const till = await venue.start()
     await start(undefined, till)
     // More often than there are threads for files.
     const asked = Array.from({ length: 6 }, () => backups.keepIn(disk))

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { bulkhead } from 'cockatiel'
-import { isOfAnotherHouse } from '#shared/backups/backups'
+import { isOfAnotherVenue } from '#shared/backups/backups'
 import type { Backup, BackupsState, BackupTask } from '#shared/backups/contract'
 import type { MissingSales } from '#shared/backups/lost-sale'
 import type { RestoreProgress } from '#shared/backups/restoring'
@@ -71,10 +71,10 @@ export function createBackups(
     /** Ends this terminal, and starts it again with its nodes. */
     startAgain(): void
     health: Pick<HealthWatch, 'mayMaintain' | 'onChange'>
-    house(): { timeZone: string; businessDayStartsAt?: string | undefined }
+    venue(): { timeZone: string; businessDayStartsAt?: string | undefined }
   },
 ): Backups {
-  const { connection, replica, terminalId, clock, log, defaultFolder, home, health, house } = options
+  const { connection, replica, terminalId, clock, log, defaultFolder, home, health, venue } = options
   const acts = createActs(options)
   const missing = tellMissing(replica)
   const closing = new AbortController()
@@ -94,10 +94,10 @@ export function createBackups(
   let isOnOwnDisk: boolean | undefined
   const folder = () => wanted ?? defaultFolder
   const dayOf = (at: number) => {
-    const { timeZone, businessDayStartsAt } = house()
+    const { timeZone, businessDayStartsAt } = venue()
     return businessDays(timeZone, businessDayStartsAt)(at).day
   }
-  const isForeign = (backup: Backup) => isOfAnotherHouse(backup, knownOwnerId(replica))
+  const isForeign = (backup: Backup) => isOfAnotherVenue(backup, knownOwnerId(replica))
   const hasNode = () => (home.nodes ?? home.keeper?.state().ownEndpoint) !== undefined
   const backsUpUnasked = () => hasNode() || (home.runBy !== 'others' && !options.isInFoyer)
   const nextAt = () => {

@@ -15,10 +15,10 @@ import { readEvent } from './parts'
 
 const { priceMinor } = hallTicket
 let till: TestTerminal
-const { house, stored, rowOf, held, sold, reserved, otherDate, cancelled } = nightToCallOff(started => {
+const { venue, stored, rowOf, held, sold, reserved, otherDate, cancelled } = nightToCallOff(started => {
   till = started
 })
-const { openGift, giftBalance } = storedIn(house)
+const { openGift, giftBalance } = storedIn(venue)
 
 describe('another date', () => {
   it('has the same seats, name and price, even if it is dearer, and the books agree', async () => {
@@ -41,7 +41,7 @@ describe('another date', () => {
     expect(await rowOf(order)).toMatchObject({ state: 'other-date' })
     await till.selling.void(till.seller, on(made))
     expect(await rowOf(order)).toMatchObject({ state: 'other-date-ended' })
-    expect(await checkFigures(house.keys, quietLog)).toMatchObject({ differences: [] })
+    expect(await checkFigures(venue.keys, quietLog)).toMatchObject({ differences: [] })
   })
 
   it.each(['another date', 'a gift card', 'a transfer'])(
@@ -97,7 +97,7 @@ describe('another date', () => {
     const order = await sold('cash', [0])
     const wheelchairAt = (at: number) => (seat: Seat) =>
       seat.slot === at ? { kind: 'wheelchair' as const } : {}
-    await openHall(house.keys, { eventId, rows: 2, blocks: [6], change: wheelchairAt(0) })
+    await openHall(venue.keys, { eventId, rows: 2, blocks: [6], change: wheelchairAt(0) })
     await otherDate({ change: wheelchairAt(11) })
     const wish = (await cancelled())(order)
     expect((await till.cancelling.otherDates(wish)).dates).toMatchObject([
@@ -114,7 +114,7 @@ describe('another date', () => {
         : seat.slot === beside
           ? { kind: 'companion' as const, companionOf: at }
           : {}
-    await openHall(house.keys, { eventId, rows: 2, blocks: [6], change: wheelchairAt(own, 1 - own) })
+    await openHall(venue.keys, { eventId, rows: 2, blocks: [6], change: wheelchairAt(own, 1 - own) })
     await till.caughtUp()
     const order = await sold('cash', [0, 1])
     await otherDate({ change: wheelchairAt(11, 10) })
@@ -144,7 +144,7 @@ describe('another date', () => {
 
   it('that is called off too, and the next one as well, owes the money the way it first came', async () => {
     await otherDate()
-    await openHall(house.keys, { eventId: 'sunday', rows: 2, blocks: [6] })
+    await openHall(venue.keys, { eventId: 'sunday', rows: 2, blocks: [6] })
     const payments = [{ method: 'card' as const, amountMinor: 40_00, cardLastFour: '4242' }, ...cash(20_00)]
     const { order } = await till.selling.commit(till.seller, { ...(await held([0, 1])), payments })
     const second = await till.cancelling.rebook(cashier, (await cancelled())(order, 'FIRST'))
@@ -157,7 +157,7 @@ describe('another date', () => {
     ])
     await till.selling.paidBack(cashier, on(third))
     expect(await Promise.all(['FIRST', 'SECOND'].map(giftBalance))).toEqual([0, 0])
-    expect(await checkFigures(house.keys, quietLog)).toMatchObject({ differences: [] })
+    expect(await checkFigures(venue.keys, quietLog)).toMatchObject({ differences: [] })
   })
 
   it('is refunded to the card that paid for the first date', async () => {
@@ -193,7 +193,7 @@ describe('another date', () => {
       await refusedWith(code, till.cancelling.rebook(cashier, wish(order)))
       expect((await stored(order)).rebooked).toBeUndefined()
     }
-    expect(await house.all(`claim:${toEventId}`)).toHaveLength(1)
+    expect(await venue.all(`claim:${toEventId}`)).toHaveLength(1)
   })
 
   it('is given once when a till stops halfway, and another goes on', async () => {
@@ -203,7 +203,7 @@ describe('another date', () => {
     const sale = await held([5], toEventId)
     const begun = { ...wish, newOrderId: sale.orderId, insteadOf: undefined, costsMinor: priceMinor }
     await till.selling.beginRebooking(cashier, { ...begun, ...on(order) })
-    const other = await house.start('T02')
+    const other = await venue.start('T02')
     await refusedWith(
       'EDITED_MEANWHILE',
       other.selling.beginRebooking(cashier, { ...begun, ...on(order), newOrderId: newId() }),

@@ -6,7 +6,7 @@ import type { Order, PaymentMethod } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { checkFigures } from '../../book-keeper'
 import { hallTicket, openHall } from '../../testing/hall'
-import { houseForEachTest } from '../../testing/house-for-each-test'
+import { venueForEachTest } from '../../testing/house-for-each-test'
 import { quietLog } from '../../testing/log'
 import { cash, newSale } from '../../testing/terminal'
 import { readOrder } from '../orders'
@@ -17,14 +17,14 @@ const dates = ['friday', 'saturday', 'sunday']
 const [guests, ticketsEach] = [12, 4]
 const { areaId, ticketType, priceMinor } = hallTicket
 const cashier = { username: 'cleo', name: 'Cleo', approvedBy: undefined }
-const house = houseForEachTest()
+const venue = venueForEachTest()
 const below = (n: number) => Math.floor(Math.random() * n)
 
 it('gives each guest back what she paid by each method, however often her dates are called off', async () => {
-  for (const eventId of dates) await openHall(house.keys, { eventId, rows: guests, blocks: [ticketsEach] })
-  const till = await house.start('T01', { version: '0.11.0' })
+  for (const eventId of dates) await openHall(venue.keys, { eventId, rows: guests, blocks: [ticketsEach] })
+  const till = await venue.start('T01', { version: '0.11.0' })
   const { selling, cancelling, seller } = till
-  const stored = (orderId: string) => readOrder(house.keys, orderId)
+  const stored = (orderId: string) => readOrder(venue.keys, orderId)
 
   async function buy(guest: number) {
     const sale = newSale()
@@ -87,5 +87,5 @@ it('gives each guest back what she paid by each method, however often her dates 
     const back = (method: PaymentMethod) => amountOf(refunds.filter(own => own.method === method))
     expect({ cash: back('cash'), card: back('card') }).toEqual(paid)
   }
-  expect(await checkFigures(house.keys, quietLog)).toMatchObject({ differences: [] })
+  expect(await checkFigures(venue.keys, quietLog)).toMatchObject({ differences: [] })
 })

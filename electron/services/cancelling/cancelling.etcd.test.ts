@@ -14,12 +14,12 @@ import { readEvent } from './parts'
 
 const { areaId } = hallTicket
 let till: TestTerminal
-const { house, stored, rows, rowOf, sold, reserved, changeEvent, otherDate, cancelled } = nightToCallOff(
+const { venue, stored, rows, rowOf, sold, reserved, changeEvent, otherDate, cancelled } = nightToCallOff(
   started => {
     till = started
   },
 )
-const { openGift, giftBalance } = storedIn(house)
+const { openGift, giftBalance } = storedIn(venue)
 
 describe('a cancellation', () => {
   it('makes due what it showed before, and lists the same people when the night is long over', async () => {

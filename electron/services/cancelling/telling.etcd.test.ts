@@ -1,18 +1,18 @@
 import { beforeEach, expect, it } from 'vitest'
 import { hallTicket, openHall } from '../../testing/hall'
-import { houseForEachTest } from '../../testing/house-for-each-test'
+import { venueForEachTest } from '../../testing/house-for-each-test'
 import { cash, newSale, type TestTerminal } from '../../testing/terminal'
 import { newsLetter } from '../notifications/letter'
 import { readEvent } from './parts'
 
 const eventId = 'friday'
-const house = houseForEachTest()
+const venue = venueForEachTest()
 let till: TestTerminal
 let orderId: string
 
 beforeEach(async () => {
-  await openHall(house.keys, { eventId, rows: 1, blocks: [2] })
-  till = await house.start('T01', { version: '0.11.0' })
+  await openHall(venue.keys, { eventId, rows: 1, blocks: [2] })
+  till = await venue.start('T01', { version: '0.11.0' })
   const { areaId, ticketType, priceMinor } = hallTicket
   const sale = newSale()
   const wanted = [{ pick: 'slot' as const, eventId, areaId, slot: 0, ticketType, priceType: 'adult' }]

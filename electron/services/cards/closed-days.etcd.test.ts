@@ -1,28 +1,28 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { drawersWhen, startDrawerHouse } from '../../testing/drawer-house'
+import { drawersWhen, startDrawerVenue } from '../../testing/drawer-house'
 import { startFakeCardTerminal } from '../../testing/fake-card-terminal'
-import { smallHouse } from '../../testing/house'
+import { smallVenue } from '../../testing/house'
 import { newSale, seats } from '../../testing/terminal'
 
 it('books an end of day that is made the next morning to the evening whose payments it hands in', async () => {
   await using device = await startFakeCardTerminal()
-  await using house = await startDrawerHouse()
-  const { manager } = await house.start()
+  await using venue = await startDrawerVenue()
+  const { manager } = await venue.start()
   const { cardTerminal, selling, orders, drawers } = manager
   await cardTerminal.set({ operationId: newId(), terminal: device.settings })
   await expect.poll(() => cardTerminal.settings({})).toEqual({ terminal: device.settings })
-  const [sale, amountMinor, evening] = [newSale(), smallHouse.hall.adultMinor, house.day()]
+  const [sale, amountMinor, evening] = [newSale(), smallVenue.hall.adultMinor, venue.day()]
   await selling.hold({ ...sale, wanted: seats(0) })
   const { order } = await selling.beginPayment({ ...sale, payments: [{ method: 'card', amountMinor }] })
   const card = { orderId: order.orderId, paymentId: order.payments[0]?.paymentId ?? '' }
   await cardTerminal.charge(card)
   await orders.settlePayment({ ...card, operationId: newId(), by: 'device', outcome: 'charged' })
 
-  house.passDays(1)
-  await drawersWhen(manager, ({ today }) => today === house.day())
+  venue.passDays(1)
+  await drawersWhen(manager, ({ today }) => today === venue.day())
   await cardTerminal.endOfDay({ operationId: newId() })
   await expect
-    .poll(() => drawers.days({ from: evening, until: house.day() }))
+    .poll(() => drawers.days({ from: evening, until: venue.day() }))
     .toMatchObject({ cardDays: [{ day: evening, tillMinor: amountMinor }] })
 })

@@ -8,10 +8,10 @@ import type { ProcedureName, Service } from '#shared/contract/service'
 import { openCard } from '#shared/orders/order-rules'
 import { hasReceiptPrinter } from '#shared/paper/till-printers'
 import type { AuditRecord } from '../../keyspace'
-import { Feed, houseCurrency } from '../../replica'
+import { Feed, venueCurrency } from '../../replica'
 import type { Actor } from '../../terminal/book'
 import { hostOf } from '../../terminal/hosted'
-import { dayAt, houseToday } from '../../terminal/house-day'
+import { dayAt, venueToday } from '../../terminal/house-day'
 import { editTill } from '../../terminal/till-record'
 import type { TerminalParts } from '../../terminal/uses'
 import { readOrder } from '../orders'
@@ -134,7 +134,7 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
   function closedBy({ username }: Actor) {
     const entries = journal.all()
     const movedAt = lastMovedAt(entries)
-    const day = movedAt === undefined ? houseToday(replica.state, clock) : dayAt(replica.state, movedAt)
+    const day = movedAt === undefined ? venueToday(replica.state, clock) : dayAt(replica.state, movedAt)
     return { tillMinor: openDayMinor(entries), day, by: username }
   }
 
@@ -168,7 +168,7 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
     },
     printAgain: receipts.again,
     async endOfDay(by, { operationId: taskId }) {
-      const currency = houseCurrency(replica.state)
+      const currency = venueCurrency(replica.state)
       const task = { does: 'close-day' as const, amountMinor: 0, currency }
       const outcome = await tasks.run(taskId, async () => ({ taskId, task, closes: closedBy(by) }))
       const { tillMinor } = journal.get(taskId)?.closes ?? closedBy(by)
@@ -178,7 +178,7 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
     test: async ({ terminal }) =>
       tasks.running()
         ? { is: 'not-done', why: 'busy' }
-        : driverOf(terminal).signOn(houseCurrency(replica.state)),
+        : driverOf(terminal).signOn(venueCurrency(replica.state)),
     async set(by, { operationId, terminal }) {
       await editTill(options, by, { operationId, terminalId }, till => ({
         value: { ...till, cardDevice: 'manual', cardTerminal: terminal },

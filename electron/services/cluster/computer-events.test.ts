@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import type { House, HouseComputer } from '#shared/computers/house'
+import type { Topology, VenueComputer } from '#shared/computers/house'
 import { addsToComputers, ComputerChanges } from './computer-events'
 
-const house = (computers: Record<string, Partial<HouseComputer>>, rest: Partial<House> = {}): House => ({
+const venue = (computers: Record<string, Partial<VenueComputer>>, rest: Partial<Topology> = {}): Topology => ({
   way: 'copy',
   isShared: true,
   canSell: true,
@@ -24,11 +24,11 @@ const house = (computers: Record<string, Partial<HouseComputer>>, rest: Partial<
   })),
   ...rest,
 })
-const withCopy = (Foyer: Partial<HouseComputer> = {}) =>
-  house({ Office: {}, Foyer: { role: 'copy', ...Foyer } })
+const withCopy = (Foyer: Partial<VenueComputer> = {}) =>
+  venue({ Office: {}, Foyer: { role: 'copy', ...Foyer } })
 
 /** The looks are a second apart. */
-function story(...looks: House[]): string[] {
+function story(...looks: Topology[]): string[] {
   const changes = new ComputerChanges()
   return looks.flatMap((look, at) => changes.since(look, at * 1000)).map(one => Object.values(one).join(' '))
 }
@@ -36,7 +36,7 @@ function story(...looks: House[]): string[] {
 it('tells the life of a copy', () => {
   expect(
     story(
-      house({ Office: {} }),
+      venue({ Office: {} }),
       withCopy({ name: 'pc-7', till: undefined, role: 'till' }),
       withCopy(),
       withCopy({ node: 'stopped', isInDrill: true }),
@@ -45,7 +45,7 @@ it('tells the life of a copy', () => {
       withCopy({ isOn: false }),
       withCopy(),
       withCopy({ node: 'lost' }),
-      house({ Office: {} }),
+      venue({ Office: {} }),
     ),
   ).toEqual([
     'computer-joined Foyer',
@@ -60,12 +60,12 @@ it('tells the life of a copy', () => {
 })
 
 it('tells only the result when votes move', () => {
-  const three = house({ Office: {}, Foyer: {}, Bar: {} }, { way: 'three' })
+  const three = venue({ Office: {}, Foyer: {}, Bar: {} }, { way: 'three' })
   expect(
     story(
       three,
-      house({ Office: {}, Foyer: { role: 'till' }, Bar: { role: 'till' } }, { isChanging: true }),
-      house({ Office: {}, Foyer: { role: 'copy' }, Bar: { role: 'till' } }),
+      venue({ Office: {}, Foyer: { role: 'till' }, Bar: { role: 'till' } }, { isChanging: true }),
+      venue({ Office: {}, Foyer: { role: 'copy' }, Bar: { role: 'till' } }),
     ),
   ).toEqual(['now-main Office', 'now-copy Foyer', 'now-till Bar'])
   expect(addsToComputers({ is: 'left', node: 'Bar' }, three)).toBe(false)

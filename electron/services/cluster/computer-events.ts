@@ -1,4 +1,4 @@
-import type { House, HouseComputer } from '#shared/computers/house'
+import type { Topology, VenueComputer } from '#shared/computers/house'
 import type { Happened } from './diary'
 
 type Trouble = 'node-silent' | 'drill' | 'node-failed'
@@ -10,11 +10,11 @@ interface Known {
   trouble?: { is: Trouble; since?: number } | undefined
 }
 
-function roleIn({ way }: House, { role }: HouseComputer) {
+function roleIn({ way }: Topology, { role }: VenueComputer) {
   return role === 'voter' && way !== 'three' ? 'now-main' : (`now-${role}` as const)
 }
 
-function troubleOf({ keepsData, isOn, isInDrill, node }: HouseComputer): Trouble | undefined {
+function troubleOf({ keepsData, isOn, isInDrill, node }: VenueComputer): Trouble | undefined {
   // A mere till is switched off and on as people please.
   if (!isOn) return keepsData ? 'node-silent' : undefined
   if (isInDrill) return 'drill'
@@ -26,23 +26,23 @@ export class ComputerChanges {
   #known = new Map<string, Known>()
 
   /** @param now milliseconds on a monotonic clock */
-  since(house: House, now: number): Happened[] {
+  since(topology: Topology, now: number): Happened[] {
     // A new computer has its name only once its till has started.
-    const computers = house.computers.filter(({ till }) => till !== undefined)
+    const computers = topology.computers.filter(({ till }) => till !== undefined)
     if (this.#known.size === 0)
       for (const one of computers) {
         const is = troubleOf(one)
-        this.#known.set(one.id, { name: one.name, role: roleIn(house, one), trouble: is && { is } })
+        this.#known.set(one.id, { name: one.name, role: roleIn(topology, one), trouble: is && { is } })
       }
     const gone = [...this.#known].filter(([id]) => !computers.some(one => one.id === id))
     for (const [id] of gone) this.#known.delete(id)
     const shutOut = gone.map(([, { name }]): Happened => ({ is: 'shut-out', node: name }))
     // The others do not talk to such a computer, which is no fault of theirs.
-    if (house.stop?.is === 'shut-out' || house.stop?.is === 'clone') return shutOut
-    return [...shutOut, ...computers.flatMap(one => [...this.#changesOf(house, one, now)])]
+    if (topology.stop?.is === 'shut-out' || topology.stop?.is === 'clone') return shutOut
+    return [...shutOut, ...computers.flatMap(one => [...this.#changesOf(topology, one, now)])]
   }
 
-  *#changesOf(house: House, computer: HouseComputer, now: number): Generator<Happened> {
+  *#changesOf(topology: Topology, computer: VenueComputer, now: number): Generator<Happened> {
     const { id, name: node, isOn } = computer
     if (!this.#known.has(id)) yield { is: 'computer-joined', node }
     const known: Known = { role: 'now-till', ...this.#known.get(id), name: node }
@@ -60,8 +60,8 @@ export class ComputerChanges {
     }
 
     // Votes move in several steps, and only the result is news.
-    const role = roleIn(house, computer)
-    if (role === known.role || !isOn || !house.canSell || house.isChanging) return
+    const role = roleIn(topology, computer)
+    if (role === known.role || !isOn || !topology.canSell || topology.isChanging) return
     known.role = role
     yield { is: role, node }
   }
@@ -71,7 +71,7 @@ export class ComputerChanges {
  * Whether an event of the nodes adds to those of the computers. A till asks only the nodes with a vote, and one may miss
  * a question during an election, so the nodes do not tell who came, went or fell silent.
  */
-export const addsToComputers = ({ is }: Happened, { way }: House): boolean =>
+export const addsToComputers = ({ is }: Happened, { way }: Topology): boolean =>
   is === 'leader'
     ? way === 'three'
     : !['joined', 'left', 'node-silent', 'node-pauses', 'node-back'].includes(is)

@@ -1,4 +1,4 @@
-import { isOfAnotherHouse } from '#shared/backups/backups'
+import { isOfAnotherVenue } from '#shared/backups/backups'
 import type { BackupsState } from '#shared/backups/contract'
 import type { ClusterHealth } from '#shared/cluster/contract'
 import type { ProofResult } from '#shared/cluster/proof-contract'
@@ -16,7 +16,7 @@ export function dataErrorsIn(
   }: Pick<BackupsState, 'backups' | 'ownerId' | 'lastVerified' | 'restored'>,
 ): Check | undefined {
   const checks = backups
-    .filter(backup => !isOfAnotherHouse(backup, ownerId))
+    .filter(backup => !isOfAnotherVenue(backup, ownerId))
     .flatMap(({ takenAt: at, found }): Check[] =>
       found ? [{ by: 'backup', at, count: found.violations }] : [],
     )

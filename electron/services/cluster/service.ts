@@ -87,9 +87,9 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
       { ...picture, pausing: pausingIn(task), isLeaving: task?.step?.is === 'leaving' },
       now,
     )
-    const house = options.home.keeper?.state().house
-    if (!house) return ofNodes
-    return [...computerChanges.since(house, now), ...ofNodes.filter(event => addsToComputers(event, house))]
+    const topology = options.home.keeper?.state().house
+    if (!topology) return ofNodes
+    return [...computerChanges.since(topology, now), ...ofNodes.filter(event => addsToComputers(event, topology))]
   }
 
   const noteEvents = (picture: Picture) => {

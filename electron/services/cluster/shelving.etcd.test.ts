@@ -14,7 +14,7 @@ import { startApp } from '../../testing/app'
 import { begun } from '../../testing/begun'
 import { sellSeats, sellStanding } from '../../testing/buying'
 import { caughtUp } from '../../testing/caught-up'
-import { openSmallHouse, smallHouse } from '../../testing/house'
+import { openSmallVenue, smallVenue } from '../../testing/house'
 import { quietLog as log } from '../../testing/log'
 import { enrolOlderTill } from '../../testing/older-till'
 import { eventually } from '../../testing/patience'
@@ -23,7 +23,7 @@ import { workerCluster } from '../../testing/worker-cluster'
 import { nightOf } from '../seasons/nights'
 import { keepShelf, shelve, usersUnshelved } from './shelving'
 
-const { eventId, hall } = smallHouse
+const { eventId, hall } = smallVenue
 const seat = (slot: number) => ({ eventId, areaId: hall.areaId, slot })
 const dayMs = 86_400_000
 const inDays = (days: number) => new Date(Date.now() + days * dayMs).toISOString()
@@ -45,7 +45,7 @@ async function pastInventory(more: (till: TestTerminal) => Promise<unknown> = as
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
   const connection = cluster.connection(namespace)
-  await openSmallHouse(connection)
+  await openSmallVenue(connection)
   const start = (id = 'T02') => startTerminal(cluster, { namespace, id })
   await using first = await start('T01')
   const { orderId } = await sellSeats(first, 0, 1)
@@ -169,7 +169,7 @@ describe('an event that is long over', () => {
 it('shelves what is over when a house that was closed for a year starts again', async () => {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
-  await openSmallHouse(cluster.connection(namespace))
+  await openSmallVenue(cluster.connection(namespace))
   await using till = await startTerminal(cluster, { namespace })
   await sellSeats(till, 0, 1)
   await shelveAt(till)
@@ -236,9 +236,9 @@ describe('a whole till whose event is shelved', () => {
   it('answers every question that does not name the event without an error', {
     timeout: 60_000,
   }, async () => {
-    const house = await pastInventory()
-    await using till = await tillOf(house)
-    const inputs = [{}, { orderId: house.orderId }, { text: 'recital' }, { of: { by: 'text', text: 'A 1' } }]
+    const venue = await pastInventory()
+    await using till = await tillOf(venue)
+    const inputs = [{}, { orderId: venue.orderId }, { text: 'recital' }, { of: { by: 'text', text: 'A 1' } }]
     const failed: string[] = []
     let asked = 0
     for (const [domain, procedures] of Object.entries(contract))
@@ -266,9 +266,9 @@ describe('a whole till whose event is shelved', () => {
   })
 
   it('gives programs its places, by a call and by a socket', async () => {
-    const house = await pastInventory()
+    const venue = await pastInventory()
     for (const way of ['call', 'socket']) {
-      await using till = await tillOf(house)
+      await using till = await tillOf(venue)
       const [api, key] = [await serveApi(till.page), await makeKey(till.page, 'read-events', way)]
       if (way === 'call') expect((await programAt(api, key)(`GET /events/${eventId}`)).body.left).toBe(215)
       else {
@@ -279,9 +279,9 @@ describe('a whole till whose event is shelved', () => {
   })
 
   it('passes the proof, unless a reservation is hidden on the shelf', async () => {
-    async function foundIn(house: Awaited<ReturnType<typeof pastInventory>>) {
-      await using _till = await tillOf(house)
-      return (await prove(house.connection, log, () => {})).found
+    async function foundIn(venue: Awaited<ReturnType<typeof pastInventory>>) {
+      await using _till = await tillOf(venue)
+      return (await prove(venue.connection, log, () => {})).found
     }
     expect(await foundIn(await pastInventory())).toEqual({})
 

@@ -1,5 +1,5 @@
 import type { RunBy } from '#shared/cluster/run-by'
-import type { House, HouseComputer } from '#shared/computers/house'
+import type { Topology, VenueComputer } from '#shared/computers/house'
 import { computerName } from '#shared/computers/name'
 import { levels } from '../../keyspace'
 import type { ReplicaState } from '../../replica'
@@ -22,10 +22,10 @@ export interface Whereabouts {
 }
 
 /** @param shared what this computer's keeper says, if it has one */
-export function houseOf(shared: House | undefined, tills: Tills | undefined, at: Whereabouts): House {
+export function topologyOf(shared: Topology | undefined, tills: Tills | undefined, at: Whereabouts): Topology {
   if (shared) {
     // A till of this release that the keeper does not list was shut out, and its sign of life is about to end.
-    const isApart = ({ id, isOn }: HouseComputer) =>
+    const isApart = ({ id, isOn }: VenueComputer) =>
       isOn &&
       (tills?.presences.get(id)?.level ?? 0) < levels.changes &&
       !shared.computers.some(({ till }) => till === id)
@@ -61,7 +61,7 @@ function tillsOf(
   { terminals, presences }: Tills,
   at: Whereabouts,
   first: string | undefined,
-): HouseComputer[] {
+): VenueComputer[] {
   // A till without a journal was given up, or is only a part of the demonstration's past.
   const counters = [...terminals.values()].filter(
     ({ terminalId, hostedBy, comparedWith }) => !hostedBy && (comparedWith || presences.has(terminalId)),

@@ -1,5 +1,5 @@
 import { newId } from '#shared/base/ids'
-import type { HouseComputer } from '#shared/computers/house'
+import type { VenueComputer } from '#shared/computers/house'
 import type { Action } from '#shared/contract/actions'
 import type { Service } from '#shared/contract/service'
 import { untilAnswered } from '../../cluster/until-answered'
@@ -32,7 +32,7 @@ export function createComputers(
       { actor: username, subject: keyspace.terminal.key(terminalId), ...done },
     )
 
-  function known(id: string): HouseComputer {
+  function known(id: string): VenueComputer {
     const computer = keeper()
       .state()
       .house.computers.find(one => one.id === id)

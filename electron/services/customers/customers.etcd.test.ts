@@ -1,18 +1,18 @@
 import { beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { buyingAt, newCustomerAt } from '../../testing/buying'
-import { smallHouse } from '../../testing/house'
-import { houseForEachTest } from '../../testing/house-for-each-test'
+import { smallVenue } from '../../testing/house'
+import { venueForEachTest } from '../../testing/house-for-each-test'
 import type { TestTerminal } from '../../testing/terminal'
 import type { Customers } from './service'
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 const by = { username: 'mira' }
 let till: TestTerminal
 let customers: Customers
 
 beforeEach(async () => {
-  till = await house.start()
+  till = await venue.start()
   customers = till.customers
 })
 
@@ -25,14 +25,14 @@ it('lets history, search and favourites, but no password, follow a merge, and pu
   const double = (await customers.register(by, { ...account, password: 'a long secret' })).username
   const { sell } = buyingAt(till)
   const [first, second] = [await sell(1, zoe), await sell(2, double)]
-  await customers.setFavourite(double, smallHouse.eventId, true)
+  await customers.setFavourite(double, smallVenue.eventId, true)
   const numbers = async (username: string) =>
     (await customers.purchases(username)).map(({ number }) => number).sort()
 
   await customers.merge(by, { username: double, into: zoe, isConfirmed: true })
   await customers.merge(by, { username: zoe, into: double })
   expect(await numbers(zoe)).toEqual([first.number, second.number])
-  expect(await customers.favourites(zoe)).toEqual([smallHouse.eventId])
+  expect(await customers.favourites(zoe)).toEqual([smallVenue.eventId])
   expect((await customers.named([double])).get(double)?.username).toBe(zoe)
   const signIn = () => customers.checkPassword('ZQ@example.org', 'a long secret')
   await expect(signIn()).rejects.toMatchObject({ code: 'ACCOUNT_MERGED' })
@@ -201,7 +201,7 @@ it('has one household for all who were joined, without those who left or were er
 
 it('does not treat a member of the staff as a customer', async () => {
   const value = JSON.stringify({ v: 1, username: 'nora', name: 'Nora', role: 'admin', state: 'active' })
-  await house.keys.txn({ compare: [], success: [{ op: 'put', key: 'user:nora', value }] })
+  await venue.keys.txn({ compare: [], success: [{ op: 'put', key: 'user:nora', value }] })
   for (const asked of [
     () => customers.read({ username: 'nora' }),
     () => customers.setPassword(by, { username: 'nora', password: 'a long secret' }),

@@ -11,8 +11,8 @@ import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { systemClock } from '../../terminal/clock'
 import { buyingAt, newCustomerAt } from '../../testing/buying'
-import { smallHouse } from '../../testing/house'
-import { houseForEachTest } from '../../testing/house-for-each-test'
+import { smallVenue } from '../../testing/house'
+import { venueForEachTest } from '../../testing/house-for-each-test'
 import { quietLog } from '../../testing/log'
 import { keepReportingCopy } from '../../testing/reporting-copy'
 import type { TestTerminal } from '../../testing/terminal'
@@ -20,21 +20,21 @@ import { mailKind } from '../mail/outbox'
 import { createPasswordKeeper } from '../users/password-keeper'
 import { createCustomers } from './service'
 
-const house = houseForEachTest({ ownNode: true })
+const venue = venueForEachTest({ ownNode: true })
 const by = { username: 'mira' }
 let till: TestTerminal
 let buying: ReturnType<typeof buyingAt>
 
 beforeEach(async () => {
-  till = await house.start()
+  till = await venue.start()
   buying = buyingAt(till)
 })
 
 const erase = (username: string, actor = by) =>
   till.customers.erase(actor, { username, operationId: newId() })
-const stored = async () => (await house.all('')).map(({ key, value }) => key + value).join('\n')
+const stored = async () => (await venue.all('')).map(({ key, value }) => key + value).join('\n')
 
-const write = (key: string, value: string) => house.keys.txn({ compare: [], success: [put(key, value)] })
+const write = (key: string, value: string) => venue.keys.txn({ compare: [], success: [put(key, value)] })
 const inDays = (days: number) => new Date(Date.now() + days * 86_400_000).toISOString()
 
 /** A customer as a till of 0.9.0 stores them, without a date. */
@@ -79,7 +79,7 @@ it('row 30: a person’s data is exported, and after one erasure no later backup
   })
   await newCustomerAt(till, { name: 'Bystander' })
   await till.customers.change({ username }, { username, wanted: { accessNeeds: 'Rollator' } })
-  await till.customers.setFavourite(username, smallHouse.eventId, true)
+  await till.customers.setFavourite(username, smallVenue.eventId, true)
   const orders = [await buying.sell(1, username), await buying.sell(2, double)]
   for (const typed of [
     { customerName: 'xylander quilla' },
@@ -96,9 +96,9 @@ it('row 30: a person’s data is exported, and after one erasure no later backup
     at: new Date().toISOString(),
   }
   const queued = mailKind('test', z.object({})).queue({ ...message, orderId: orders[0]?.orderId })
-  await house.keys.txn({ compare: [], success: [queued] })
+  await venue.keys.txn({ compare: [], success: [queued] })
   await till.customers.merge(by, { username: double, into: username })
-  await using copy = await keepReportingCopy(house.keys, join(folder, 'reports'))
+  await using copy = await keepReportingCopy(venue.keys, join(folder, 'reports'))
   const before = await copy.content()
   await copy.store.read(reader => reader.run('ROLLBACK; CHECKPOINT'))
   expect(foundIn('reports')).toEqual(['Xylander', 'xylander', '7719346', 'Bystander'])
@@ -116,9 +116,9 @@ it('row 30: a person’s data is exported, and after one erasure no later backup
   expect((await copy.content()).payments).toEqual(before.payments)
   expect(foundIn('reports')).toEqual(['Bystander'])
 
-  await saveSnapshot(house.keys, join(folder, 'plain'))
+  await saveSnapshot(venue.keys, join(folder, 'plain'))
   expect(foundIn('plain')).toEqual([...secrets, 'Bystander'])
-  const cluster = ['--endpoints', house.cluster.endpoints.join(','), '--namespace', house.namespace]
+  const cluster = ['--endpoints', venue.cluster.endpoints.join(','), '--namespace', venue.namespace]
   expect(await answerOf(['backup', join(folder, 'backup'), ...cluster])).toMatchObject({ status: 0 })
   expect(foundIn('backup')).toEqual(['Bystander'])
   await answerOf(['export', 'ticketcd', join(folder, 'export.json'), ...cluster])
@@ -144,11 +144,11 @@ it('erases a favourite that is written while the erasure is under way', async ()
   await buying.sell(1, username)
   let liked: Promise<void> | undefined
   const customers = interrupted(
-    () => (liked ??= till.customers.setFavourite(username, smallHouse.eventId, true)),
+    () => (liked ??= till.customers.setFavourite(username, smallVenue.eventId, true)),
   )
   await customers.erase(by, { username, operationId: newId() })
   expect(liked).toBeDefined()
-  expect(await house.all(keyspace.favourite.prefix())).toEqual([])
+  expect(await venue.all(keyspace.favourite.prefix())).toEqual([])
 })
 
 it('gives all orders to one erased record, also when the erasure is cut short and repeated', async () => {
@@ -161,12 +161,12 @@ it('gives all orders to one erased record, also when the erasure is cut short an
   })
   await expect(dying.erase(by, { username, operationId: newId() })).rejects.toThrow('has died')
   await erase(username)
-  const erased = (await house.all(keyspace.user.prefix()))
+  const erased = (await venue.all(keyspace.user.prefix()))
     .map(keyspace.user.read)
     .filter(user => user.erasedAt)
   expect(erased).toHaveLength(1)
   const heir = { buyer: erased[0]?.username }
-  expect((await house.all(keyspace.order.prefix())).map(keyspace.order.read)).toMatchObject([heir, heir])
+  expect((await venue.all(keyspace.order.prefix())).map(keyspace.order.read)).toMatchObject([heir, heir])
   const { rows } = await till.orders.find({ of: { by: 'text', text: first.number } })
   expect(rows).toMatchObject([{ isErased: true }])
 })
@@ -195,7 +195,7 @@ it('keeps an invoice’s address until the day that the erasure names, out of th
   expect(number).toBe(order.invoice?.number)
   const yearsKept = (Date.parse(keptUntil) - Date.now()) / (365.25 * 86_400_000)
   expect(Math.abs(yearsKept - 10.5)).toBeLessThan(0.51)
-  await using copy = await keepReportingCopy(house.keys)
+  await using copy = await keepReportingCopy(venue.keys)
   expect(JSON.stringify(await copy.content())).not.toContain('Quist')
 
   await onDay(keptUntil).eraseDue(by)
@@ -205,7 +205,7 @@ it('keeps an invoice’s address until the day that the erasure names, out of th
 })
 
 it('lets names go by themselves only by the house’s rule, once, and never with an open order or a ticket to come', async () => {
-  const south = await house.start('T02')
+  const south = await venue.start('T02')
   const names = ['Never came', 'Has a ticket', 'Has reserved', 'Owes an invoice', 'Organises']
   const [, ticket = '', reserved = '', invoiced = '', organiser = ''] = await Promise.all(
     names.map(name => newCustomerAt(till, { name })),
@@ -216,9 +216,9 @@ it('lets names go by themselves only by the house’s rule, once, and never with
   await buying.pay(await buying.reserve(4, { customerName: 'Only typed' }))
   await till.customers.setPresenter(by, { username: organiser, presenter: 'Choir' })
   // The performance is put off, so the tickets have an earlier date than it has.
-  for (const kv of await house.all(keyspace.event.prefix())) {
+  for (const kv of await venue.all(keyspace.event.prefix())) {
     const later = keyspace.event.encode({ ...keyspace.event.edit(kv), start: inDays(300) })
-    await house.keys.txn({ compare: [], success: [put(kv.key, later)] })
+    await venue.keys.txn({ compare: [], success: [put(kv.key, later)] })
   }
   const leftAfter = async (days: number) => {
     const day = inDays(days).slice(0, 10)
@@ -239,7 +239,7 @@ it('counts the months of a customer without a date from the day on which it firs
   await till.customers.setRetention(by, { months: 3, invoiceYears: 10 })
   await undated(newId(), 'Zoë Quist')
   await till.selling.blocks.block(till.seller, {
-    eventId: smallHouse.eventId,
+    eventId: smallVenue.eventId,
     operationId: newId(),
     ranges: [{ areaId: 'hall', first: 0, last: 0 }],
     kind: 'artist',
@@ -260,7 +260,7 @@ it('lets the other names go when one customer’s order cannot be read', async (
   await undated('b', 'Goes')
   const key = keyspace.order.key((await buying.sell(1, 'a')).orderId)
   await buying.sell(2, 'b')
-  const whole = (await house.keys.get(key))?.value ?? ''
+  const whole = (await venue.keys.get(key))?.value ?? ''
   await write(key, '{"v":1}')
   await onDay(inDays(200).slice(0, 10)).eraseDue(by)
   await write(key, whole)

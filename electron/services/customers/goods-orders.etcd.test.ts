@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { booksOf, step } from '../../testing/restored-trade'
-import { startRestoringHouse } from '../../testing/restoring-house'
+import { startRestoringVenue } from '../../testing/restoring-house'
 import { cash } from '../../testing/terminal'
 
 it('finds an order without tickets under its buyer, also after a void, and erases its note with her', async () => {
-  await using house = await startRestoringHouse()
-  const { page } = await house.start('north')
+  await using venue = await startRestoringVenue()
+  const { page } = await venue.start('north')
   const [username, orderId] = [newId(), newId()]
   await page.customers.create({ username, name: 'Wilma Zorn' })
   const goods = [{ kind: 'gift' as const, code: 'PLASTIC-1', priceMinor: 40_00 }]
@@ -18,5 +18,5 @@ it('finds an order without tickets under its buyer, also after a void, and erase
   await page.orders.void({ ...step(), orderId, reason: 'The wrong sum' })
   expect(await found()).toMatchObject([{ orderId, status: 'void' }])
   await page.customerRecords.erase({ ...step(), username })
-  expect(JSON.stringify(await booksOf(house))).not.toContain('Zorn')
+  expect(JSON.stringify(await booksOf(venue))).not.toContain('Zorn')
 })

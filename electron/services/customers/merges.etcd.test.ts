@@ -2,12 +2,12 @@ import { beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { addressFields } from '#shared/customers/address'
 import { newCustomerAt } from '../../testing/buying'
-import { houseForEachTest } from '../../testing/house-for-each-test'
+import { venueForEachTest } from '../../testing/house-for-each-test'
 import type { TestTerminal } from '../../testing/terminal'
 import { buyerNamed, changed, recordsOf } from './records'
 import { finishMerges } from './unfinished-merges'
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 const by = { username: 'mira' }
 const contact = { email: 'zq@example.org', phone: '030 55501' }
 let till: TestTerminal
@@ -21,15 +21,15 @@ const mailed = async () => (await till.customers.consenting(by, { purpose: 'news
 /** Merges or splits as 0.10.0 does: it writes the two links and nothing else. */
 async function link(username: string, into: string, isLinked = true) {
   const links = [{ mergedInto: isLinked ? into : undefined }, { doubles: isLinked ? [username] : undefined }]
-  const records = await recordsOf(house.keys, [username, into])
-  await house.keys.txn({ compare: [], success: records.map((one, at) => changed(one, { ...links[at] })) })
+  const records = await recordsOf(venue.keys, [username, into])
+  await venue.keys.txn({ compare: [], success: records.map((one, at) => changed(one, { ...links[at] })) })
 }
 
 const finished = (username: string) =>
   expect.poll(() => finishMerges(till).then(() => till.customers.profile(username)))
 
 beforeEach(async () => {
-  till = await house.start()
+  till = await venue.start()
   zoe = await newCustomerAt(till, { name: 'Zoë Quist' })
   double = await newCustomerAt(till, { name: 'Z. Quist', ...contact })
 })
@@ -48,7 +48,7 @@ it('shows the later no and the missing details after merges of an earlier releas
   await finished(zoe).toMatchObject({ ...whole, consents: { newsletter: { isGiven: false } } })
   await expect.poll(() => customers.find('+49 30 55501', 5)).toMatchObject([whole])
   expect((await customers.named([zoe])).get(zoe)).toMatchObject(whole)
-  expect(await buyerNamed(house.keys, double)).toMatchObject(whole)
+  expect(await buyerNamed(venue.keys, double)).toMatchObject(whole)
   await expect.poll(() => till.replica.state.unfinishedMerges.size).toBe(0)
 
   await customers.split(by, { username: double })

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
-import { houseForEachTest } from '../../testing/house-for-each-test'
+import { venueForEachTest } from '../../testing/house-for-each-test'
 import { nextCustomer } from './customer'
 
-const house = houseForEachTest({ floor: 11 })
+const venue = venueForEachTest({ floor: 11 })
 
 it('leaves ten standing places, also where the seats would allow a larger party', async () => {
-  const { replica } = await house.start('T01')
+  const { replica } = await venue.start('T01')
   // The first draw is the party's size, which is four here. The later draws choose the ticket type.
   const asked = [0, 0.99].map(choice => {
     const draws = [0.99]

@@ -5,57 +5,57 @@ import { put } from '../../cluster/txn'
 import { drawerKey, keyspace } from '../../keyspace'
 import { eventRow } from '../../replica'
 import { systemClock } from '../../terminal/clock'
-import { smallHouse } from '../../testing/house'
-import { houseForEachTest } from '../../testing/house-for-each-test'
+import { smallVenue } from '../../testing/house'
+import { venueForEachTest } from '../../testing/house-for-each-test'
 import { quietLog } from '../../testing/log'
 import { seats } from '../../testing/terminal'
 import { createSecondCashier } from './second-cashier'
 import type { Pace } from './work'
 
 /** With its twenty seats the house has 50 places, of which she must leave 20. */
-const house = houseForEachTest({ floor: 30 })
+const venue = venueForEachTest({ floor: 30 })
 const nora = { username: 'nora' }
 const quick = { decidingMs: 0, betweenMs: 0, customers: 200 }
 
 async function markAsDemonstration() {
   const { demo } = keyspace.config
   const value = demo.encode({ seed: 1, asOf: new Date().toISOString(), users: [] })
-  await house.keys.txn({ compare: [], success: [put(demo.key(), value)] })
+  await venue.keys.txn({ compare: [], success: [put(demo.key(), value)] })
 }
 
 /** @returns her terminal, and a function that does what a start of the application does for her */
 async function atSecondTill() {
-  const till = await house.start('T02', { version: '0.11.0' })
+  const till = await venue.start('T02', { version: '0.11.0' })
   const desk = { ...till, terminalId: till.id, clock: systemClock, log: quietLog }
   const start = (pace: Pace) => {
     const cashier = createSecondCashier({ ...desk, desk: async () => desk, pace })
     onTestFinished(cashier.close)
     return { ...cashier, state: (): SecondCashierState => cashier.watch(undefined, undefined).state() }
   }
-  return { till, start, row: () => eventRow(till.replica.state.inventories.get(smallHouse.eventId)) }
+  return { till, start, row: () => eventRow(till.replica.state.inventories.get(smallVenue.eventId)) }
 }
 
-const closings = async () => (await house.all(keyspace.closing.prefix())).map(keyspace.closing.read)
+const closings = async () => (await venue.all(keyspace.closing.prefix())).map(keyspace.closing.read)
 const eventually = <T>(look: () => T) => expect.poll(look, { timeout: 60_000 })
 
 it('is refused in a real house, and writes nothing there', async () => {
   const cashier = (await atSecondTill()).start(quick)
-  const before = await house.all('')
+  const before = await venue.all('')
   await expect(cashier.turn(nora, { isOn: true })).rejects.toMatchObject({ code: 'DEMONSTRATION_ONLY' })
   expect(cashier.state).toThrow(expect.objectContaining({ code: 'DEMONSTRATION_ONLY' }))
-  expect(await house.all('')).toEqual(before)
+  expect(await venue.all('')).toEqual(before)
 })
 
 it('sells beside an open basket and tray, leaves the last places, and closes her shift without a difference', async () => {
   await markAsDemonstration()
-  const counter = await house.start('T01')
+  const counter = await venue.start('T01')
   await counter.drawers.open(
     { ...nora, role: 'cashier' },
     { operationId: newId(), drawer: 9, floatMinor: 50_00 },
   )
   const basketId = newId()
   await counter.selling.hold(counter.seller, { basketId, orderId: newId(), wanted: seats(4, 5) })
-  const tray = () => house.keys.get(drawerKey(9))
+  const tray = () => venue.keys.get(drawerKey(9))
   const before = await tray()
   const { start, row } = await atSecondTill()
   const cashier = start(quick)
@@ -65,11 +65,11 @@ it('sells beside an open basket and tray, leaves the last places, and closes her
   await eventually(closings).toHaveLength(1)
   await eventually(row).toMatchObject({ sold: cashier.state().tickets, held: 2 })
   expect(row()?.left).toBe(20)
-  const seatsTaken = await house.all(keyspace.claim.prefix(smallHouse.eventId, smallHouse.hall.areaId))
+  const seatsTaken = await venue.all(keyspace.claim.prefix(smallVenue.eventId, smallVenue.hall.areaId))
   expect(seatsTaken.length).toBeLessThanOrEqual(10)
   const [closing] = await closings()
   expect(closing?.shift).toMatchObject({ drawer: 10, cashier: 'second.cashier' })
-  const orders = (await house.all(keyspace.order.prefix())).map(keyspace.order.read)
+  const orders = (await venue.all(keyspace.order.prefix())).map(keyspace.order.read)
   const takenMinor = orders.reduce((sum, order) => sum + (order.status === 'sold' ? order.totalMinor : 0), 0)
   expect(closing?.shift.counts.map(({ cash }) => cash)).toEqual([{ EUR: takenMinor }])
   expect(counter.selling.basket(basketId)?.lines).toHaveLength(2)

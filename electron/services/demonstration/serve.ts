@@ -1,6 +1,6 @@
 import { newId } from '#shared/base/ids'
 import { coinOf, inCoins } from '#shared/selling/cash'
-import { houseCharges } from '../../replica'
+import { venueCharges } from '../../replica'
 import type { Customer } from './customer'
 import { cashier, type Desk } from './desk'
 
@@ -27,7 +27,7 @@ export async function serve(
   await decided()
   const tenderedMinor = Math.max(
     totalMinor,
-    inCoins(totalMinor, coinOf(currency, houseCharges(replica.state))),
+    inCoins(totalMinor, coinOf(currency, venueCharges(replica.state))),
   )
   await selling.commit(seller, {
     ...sale,

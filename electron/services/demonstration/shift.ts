@@ -3,7 +3,7 @@ import { markOf, type Shift, safe, tillOf } from '#shared/drawers/shift'
 import { drawerKey } from '../../keyspace'
 import { caughtUp } from '../../terminal/caught-up'
 import { hostOf } from '../../terminal/hosted'
-import { houseToday } from '../../terminal/house-day'
+import { venueToday } from '../../terminal/house-day'
 import type { Uses } from '../../terminal/uses'
 import { cashier, type Desk } from './desk'
 
@@ -22,7 +22,7 @@ export function shiftsOf({ replica: { state }, terminalId }: Uses<'replica' | 't
 /** Opens a shift for her, unless today's is in her till. Her customers pay exactly, so she needs no float. */
 export async function beInShift(desk: Desk): Promise<void> {
   const { state } = desk.replica
-  const today = houseToday(state, desk.clock)
+  const today = venueToday(state, desk.clock)
   if (shiftsOf(desk).some(shift => tillOf(shift) === desk.terminalId && shift.day >= today)) return
   await closeShifts(desk)
   let drawer = firstTray

@@ -8,8 +8,8 @@ import { keyspace } from '../../keyspace'
 import { systemClock } from '../../terminal/clock'
 import { buyingAt, holdSeats, sellSeats } from '../../testing/buying'
 import { bringToTonight, enrolSigner } from '../../testing/door'
-import { doorHouseForEachTest } from '../../testing/door-house'
-import { changeTicketType, smallHouse } from '../../testing/house'
+import { doorVenueForEachTest } from '../../testing/door-house'
+import { changeTicketType, smallVenue } from '../../testing/house'
 import type { TestTerminal } from '../../testing/terminal'
 import { told } from '../../testing/told'
 import { readNow } from '../../warehouse/read-now'
@@ -20,12 +20,12 @@ import { headsAt, tallyOf } from './views'
 
 let till: TestTerminal
 let signer: Signer
-const { house, place, codeOf, step, refund, reprint, entries, resultOf, rules, exceptions, doorAt } =
-  doorHouseForEachTest((own, signing) => {
+const { venue, place, codeOf, step, refund, reprint, entries, resultOf, rules, exceptions, doorAt } =
+  doorVenueForEachTest((own, signing) => {
     signer = signing
     till = own
   })
-const { eventId } = smallHouse
+const { eventId } = smallVenue
 const hourMs = 3_600_000
 const dayMs = 86_400_000
 
@@ -51,7 +51,7 @@ it.each(['with', 'without'])(
     await refund(returned, 0)
     await reprint(lost, 1)
     const good = codeOf(await sellSeats(till, 0), 0)
-    const thief = await enrolSigner(house.keys, 'T08', new Date(Date.now() - hourMs).toISOString())
+    const thief = await enrolSigner(venue.keys, 'T08', new Date(Date.now() - hourMs).toISOString())
     const door = await doorAt()
     if (cluster === 'without') door.connect(undefined)
     for (const [code, result] of [
@@ -113,10 +113,10 @@ it.each(['with', 'without'])(
     expect((await rules(door).noShows({ eventId })).parties).toMatchObject([
       { orderId: sold.orderId, tickets: 2, seats: [{ placeLabel: 'Row A, seat 1' }] },
     ])
-    const order = await readOrder(house.keys, sold.orderId)
+    const order = await readOrder(venue.keys, sold.orderId)
     expect(order && (await readEntries(till, order))).toMatchObject([{ ticketId: 'hall.1' }])
     const filter = { from: '2000-01-01', until: '2100-01-01' }
-    const { reports } = await readNow(house.keys, { names: ['attendance'], filter }, till.log)
+    const { reports } = await readNow(venue.keys, { names: ['attendance'], filter }, till.log)
     expect(reports[0]?.rows[0]?.slice(3, 5)).toEqual([2, 1])
     const other = await doorAt()
     await expect.poll(exceptions(other)).toEqual(['already-in', 'unreadable'])
@@ -146,7 +146,7 @@ it('alone refuses nothing that may be valid, and afterwards names what was not',
     expect(await resultOf(alone, code)).toBe('admitted')
   expect(await alone.scan(codeOf(since, 5))).toMatchObject({ result: 'admitted', isUnlisted: true })
   expect(await resultOf(alone, codeOf(since, 5))).toBe('already-in')
-  const ofNewTill = codeOf(since, 6, 1, await enrolSigner(house.keys, 'T07'))
+  const ofNewTill = codeOf(since, 6, 1, await enrolSigner(venue.keys, 'T07'))
   expect(await alone.scan(ofNewTill)).toMatchObject({ result: 'ask', doubt: 'key' })
 
   await alone.link.handingIn.look()
@@ -162,7 +162,7 @@ it('alone refuses nothing that may be valid, and afterwards names what was not',
 it('hands its scans in again to a cluster that has forgotten them', async () => {
   const door = await doorAt()
   await door.scan(codeOf(await sellSeats(till, 0), 0))
-  await house.keys.txn({ compare: [], success: [removePrefix('entry:')] })
+  await venue.keys.txn({ compare: [], success: [removePrefix('entry:')] })
   // This reads everything anew, as a restore does.
   await door.post.shut()
   await door.following.look()
@@ -186,7 +186,7 @@ it('asks the house’s question once, and lets out and in again only where the e
 })
 
 it('records the house’s time at a door whose clock is an hour ahead', async () => {
-  const leaseId = await house.keys.leases.grant(60)
+  const leaseId = await venue.keys.leases.grant(60)
   const beats = [hourMs, 0, 0].map((aheadMs, n) => {
     const terminalId = `T0${n + 1}`
     const clock = new Date(Date.now() + aheadMs).toISOString()
@@ -196,20 +196,20 @@ it('records the house’s time at a door whose clock is an hour ahead', async ()
       { leaseId },
     )
   })
-  await house.keys.txn({ compare: [], success: beats })
+  await venue.keys.txn({ compare: [], success: beats })
   const door = await doorAt({}, { ...systemClock, now: () => Date.now() + hourMs })
   await door.scan(codeOf(await sellSeats(till, 0), 0))
   expect(Math.abs(Date.parse((await entries())[0]?.[0]?.at ?? '') - Date.now())).toBeLessThan(hourMs / 6)
-  await house.keys.leases.revoke(leaseId)
+  await venue.keys.leases.revoke(leaseId)
 })
 
 it('counts a pass once on each of its days', async () => {
   const firstMs = Math.ceil(Date.now() / dayMs) * dayMs
   const at = (days: number, hours: number) => firstMs + days * dayMs + hours * hourMs
   const iso = (ms: number) => new Date(ms).toISOString()
-  await bringToTonight(house.keys, eventId, { start: iso(at(0, 10)), end: iso(at(2, 22)) })
+  await bringToTonight(venue.keys, eventId, { start: iso(at(0, 10)), end: iso(at(2, 22)) })
   const validOn = [0, 2].map(day => iso(at(day, 0) - clockOffsetMs(at(day, 0), 'Europe/Lisbon')))
-  await changeTicketType(house.keys, 'hall', { validOn })
+  await changeTicketType(venue.keys, 'hall', { validOn })
   await till.caughtUp()
   const code = codeOf(await sellSeats(till, 0), 0)
   const results = []
@@ -230,7 +230,7 @@ it('follows a ticket through an exchange and a move, and names the right door', 
   expect(await resultOf(door, codeOf(sold, 5))).toBe('already-in')
 
   const to = { areaId: 'loft', slot: 7, areaName: 'Loft', placeLabel: 'Row C, seat 2', door: '4' }
-  const moved = withSeatsMoved(await readOrder(house.keys, sold.orderId), 'move', [{ from: place(1), to }])
+  const moved = withSeatsMoved(await readOrder(venue.keys, sold.orderId), 'move', [{ from: place(1), to }])
   door.connect(undefined)
   door.list.takeOrder(listedOrder(moved, undefined))
   expect(await door.scan(codeOf(sold, 1))).toMatchObject({
@@ -270,7 +270,7 @@ it('admits a sale or a collected reservation once, and no order that is only cha
   await buyingAt(till).reserve(4, { customerName: 'Ada' })
   await buyingAt(till).pay(await buyingAt(till).reserve(5, { customerName: 'Ben' }))
   for (const one of done) await admitSale(door, one)
-  expect((await house.all('entry:')).map(({ key }) => key.split(':').at(-1))).toEqual([
+  expect((await venue.all('entry:')).map(({ key }) => key.split(':').at(-1))).toEqual([
     'hall.2',
     'hall.3',
     'hall.5',
@@ -284,7 +284,7 @@ it('uses no ticket up before a postponed performance’s new day, which begins a
   for (const slot of [0, 1]) await door.scan(codeOf(sold, slot))
   await door.scan(codeOf(sold, 0), { despite: 'already-in' })
   const [from, to] = [new Date().toISOString(), new Date(Date.now() + 3 * dayMs).toISOString()]
-  await bringToTonight(house.keys, eventId, { start: to, postponement: { by: 'boss', from, to } })
+  await bringToTonight(venue.keys, eventId, { start: to, postponement: { by: 'boss', from, to } })
   await refund(sold, 1)
   await till.caughtUp()
   expect(await door.scan(codeOf(sold, 2), { despite: 'postponed' })).toMatchObject({
@@ -307,7 +307,7 @@ it('uses no ticket up before a postponed performance’s new day, which begins a
   expect((await rules(then).noShows({ eventId })).parties).toMatchObject([{ seats: { length: 1 } }])
   const filter = { from: '2000-01-01', until: '2100-01-01' }
   const { reports } = await readNow(
-    house.keys,
+    venue.keys,
     { names: ['attendance', 'door-exceptions'], filter },
     till.log,
   )
@@ -316,14 +316,14 @@ it('uses no ticket up before a postponed performance’s new day, which begins a
   expect([guests, came, ...counts]).toEqual([2, 1, 1, 1])
   expect(listed?.map(row => row[4])).toEqual(['in-twice'])
 
-  await bringToTonight(house.keys, eventId, { status: 'cancelled' })
+  await bringToTonight(venue.keys, eventId, { status: 'cancelled' })
   expect(await resultOf(await doorAt({ eventId: 'matinee' }), codeOf(sold, 0))).toBe('cancelled')
   expect(await byName()).toMatchObject([{ result: 'cancelled', name: 'Denis Allen' }])
   const { performances } = await told(
     Promise.resolve((await doorAt()).routes.state(undefined, undefined, undefined)),
   )
   expect(performances).toMatchObject([{ calledOff: 'cancelled' }])
-  await bringToTonight(house.keys, eventId, { status: 'on-sale' })
+  await bringToTonight(venue.keys, eventId, { status: 'on-sale' })
 })
 
 it('says that a ticket of years ago was refunded, and calls its valid neighbour one of another performance', async () => {

@@ -5,11 +5,11 @@ import { type Mirror, mirror } from '../../cluster/watch'
 import { keyspace } from '../../keyspace'
 import { settingOf, type Touched } from '../../replica'
 import { type Duty, duty } from '../../terminal/duty'
-import { houseClockMs } from '../../terminal/house-clock'
+import { venueClockMs } from '../../terminal/house-clock'
 import type { Uses } from '../../terminal/uses'
 import { allOrders, type Orders, orderIdIn, orderIdsOf } from '../orders'
 import type { ListedEntry } from './list'
-import { doorHouseOf, type Performance } from './list/house'
+import { doorVenueOf, type Performance } from './list/house'
 import type { Door } from './outpost'
 import { keyOf } from './own-scans'
 
@@ -19,7 +19,7 @@ export interface FollowOptions extends Uses<'connection' | 'replica' | 'terminal
 }
 
 const { blank, entry, event, ticketType, terminal, venue, reentry, doorQuestion } = keyspace
-const kindsOfHouse = [event, ticketType, terminal, venue, reentry, doorQuestion].map(({ name }) => name)
+const kindsOfVenue = [event, ticketType, terminal, venue, reentry, doorQuestion].map(({ name }) => name)
 /** Heartbeats are seconds old, so they cannot show a smaller difference between clocks. */
 const sameClockMs = 60_000
 const ordersAtOnce = 200
@@ -36,28 +36,28 @@ export function followCluster(options: FollowOptions): Duty {
   let readFor: string | undefined
   let pictures = 0
   let watching: Mirror | undefined
-  let isHouseDue = false
+  let isVenueDue = false
 
-  function takeHouse(): void {
-    isHouseDue = false
-    list.setHouse(doorHouseOf(replica.state, terminalId, list.now()))
+  function takeVenue(): void {
+    isVenueDue = false
+    list.setHouse(doorVenueOf(replica.state, terminalId, list.now()))
   }
 
   function takeClock(): void {
     const { presences } = replica.state
     const ownClock = presences.get(terminalId)?.clock
     if (!ownClock) return
-    const aheadMs = houseClockMs(presences, 0) - Date.parse(ownClock)
+    const aheadMs = venueClockMs(presences, 0) - Date.parse(ownClock)
     list.aheadMs = Math.abs(aheadMs) < sameClockMs ? 0 : aheadMs
   }
 
   function take(touched: Touched): void {
     if (touched.anew) pictures++
     if (touched.presences.size > 0) takeClock()
-    if (!isHouseDue && (touched.anew || kindsOfHouse.some(name => touched.kinds.has(name)))) {
+    if (!isVenueDue && (touched.anew || kindsOfVenue.some(name => touched.kinds.has(name)))) {
       // Once for all revisions that arrive together.
-      isHouseDue = true
-      queueMicrotask(takeHouse)
+      isVenueDue = true
+      queueMicrotask(takeVenue)
     }
     if (followed.length === 0) return
     if (touched.users.size > 0)
@@ -180,7 +180,7 @@ export function followCluster(options: FollowOptions): Duty {
   }
 
   takeClock()
-  takeHouse()
+  takeVenue()
   const stopListening = replica.onChange(take)
   return duty(options, {
     name: 'door-list',

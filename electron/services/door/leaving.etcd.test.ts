@@ -5,8 +5,8 @@ import { systemClock } from '../../terminal/clock'
 import { sellSeats } from '../../testing/buying'
 import { bringToTonight, enrolSigner, startDoor } from '../../testing/door'
 import { hallTicket, openHall } from '../../testing/hall'
-import { smallHouse } from '../../testing/house'
-import { houseForEachTest } from '../../testing/house-for-each-test'
+import { smallVenue } from '../../testing/house'
+import { venueForEachTest } from '../../testing/house-for-each-test'
 import { quietLog } from '../../testing/log'
 import { cash, newSale } from '../../testing/terminal'
 import { readNow } from '../../warehouse/read-now'
@@ -15,8 +15,8 @@ import { usedTickets } from '../orders/entries'
 import { byName } from './comers'
 import { exceptionsAt, headsAt } from './views'
 
-const house = houseForEachTest()
-const { eventId } = smallHouse
+const venue = venueForEachTest()
+const { eventId } = smallVenue
 const dayMs = 86_400_000
 const noonMs = Math.ceil(Date.now() / dayMs) * dayMs + dayMs / 2
 const [from, to] = [new Date(noonMs).toISOString(), new Date(noonMs + 3 * dayMs).toISOString()]
@@ -25,9 +25,9 @@ it.each<[string, Partial<Event>]>([
   ['cancelled', { start: from, status: 'cancelled' }],
   ['postponed', { start: to, postponement: { by: 'boss', from, to } }],
 ])('lets out whoever is inside on a refunded ticket, or when the night is %s', async (_, calledOff) => {
-  await bringToTonight(house.keys, eventId, { start: from })
-  const signer = await enrolSigner(house.keys, 'T09')
-  const till = await house.start()
+  await bringToTonight(venue.keys, eventId, { start: from })
+  const signer = await enrolSigner(venue.keys, 'T09')
+  const till = await venue.start()
   const { orderId } = await sellSeats(till, 0, 1, 2)
   const place = (slot: number) => ({ eventId, areaId: 'hall', slot })
   const codeOf = (slot: number) => signer.sign({ ...place(slot), orderId, issue: 1 })
@@ -60,7 +60,7 @@ it.each<[string, Partial<Event>]>([
   expect(heads()).toBe(2)
   expect(await door.scan(stray, { way: 'out' })).toMatchObject({ result: 'out', isForGood: true })
 
-  await bringToTonight(house.keys, eventId, calledOff)
+  await bringToTonight(venue.keys, eventId, calledOff)
   await till.caughtUp()
   await door.following.look()
   expect(heads()).toBe(1)
@@ -69,16 +69,16 @@ it.each<[string, Partial<Event>]>([
   expect(await leave(2)).toMatchObject({ result: 'not-in' })
   expect(await leave(1)).toMatchObject({ result: 'out', isForGood: true })
   expect(heads()).toBe(0)
-  await bringToTonight(house.keys, eventId, { status: 'on-sale' })
+  await bringToTonight(venue.keys, eventId, { status: 'on-sale' })
 })
 
 it.each([true, false])(
   'names whoever got in on another performance’s ticket, and lets them out by name (network: %s)',
   async isLive => {
-    await bringToTonight(house.keys, eventId, { start: from })
-    await openHall(house.keys, { eventId: 'later', rows: 1, blocks: [2] })
-    const signer = await enrolSigner(house.keys, 'T09')
-    const till = await house.start()
+    await bringToTonight(venue.keys, eventId, { start: from })
+    await openHall(venue.keys, { eventId: 'later', rows: 1, blocks: [2] })
+    const signer = await enrolSigner(venue.keys, 'T09')
+    const till = await venue.start()
     const { areaId, ticketType, priceMinor } = hallTicket
     const [sale, place] = [newSale(), { eventId: 'later', areaId, slot: 0 }]
     await till.selling.hold(till.seller, {
@@ -102,9 +102,9 @@ it.each([true, false])(
     await door.link.handingIn.look()
     await expect.poll(() => exceptionsAt(door.list, eventId)).toMatchObject([{ orderId, name: 'Una Stray' }])
     const filter = { from: '2000-01-01', until: '2100-01-01' }
-    const { reports } = await readNow(house.keys, { names: ['door-exceptions'], filter }, quietLog)
+    const { reports } = await readNow(venue.keys, { names: ['door-exceptions'], filter }, quietLog)
     expect(reports[0]?.rows).toEqual([expect.arrayContaining([orderId, number, 'another-performance'])])
-    expect(await usedTickets(atNoon, await readOrder(house.keys, orderId))).toHaveLength(1)
+    expect(await usedTickets(atNoon, await readOrder(venue.keys, orderId))).toHaveLength(1)
     const { parties } = await door.routes.find({ text: 'stray' })
     expect(parties).toMatchObject([{ eventId: 'later', tickets: [{ used: {} }] }])
     const who = { orderId, eventId: 'later', ticketIds: parties[0]?.tickets.map(own => own.ticketId) ?? [] }

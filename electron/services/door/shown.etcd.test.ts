@@ -2,17 +2,17 @@ import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { buyingAt, holdSeats, sellSeats } from '../../testing/buying'
 import { bringToTonight } from '../../testing/door'
-import { doorHouseForEachTest, type Sold } from '../../testing/door-house'
-import { smallHouse } from '../../testing/house'
+import { doorVenueForEachTest, type Sold } from '../../testing/door-house'
+import { smallVenue } from '../../testing/house'
 import { cash, type TestTerminal } from '../../testing/terminal'
 import { readNow } from '../../warehouse/read-now'
 import { tallyOf } from './views'
 
 let till: TestTerminal
-const { house, codeOf, refund, resultOf, rules, exceptions, doorAt } = doorHouseForEachTest(own => {
+const { venue, codeOf, refund, resultOf, rules, exceptions, doorAt } = doorVenueForEachTest(own => {
   till = own
 })
-const { eventId } = smallHouse
+const { eventId } = smallVenue
 const hourMs = 3_600_000
 
 it('shows on an order which of its tickets have come in', async () => {
@@ -36,10 +36,10 @@ it('counts and lists as the reports do', async () => {
   expect(tallyOf(door, door.list.near())).toEqual({ sold: 3, came: 1, inside: 1 })
   await expect.poll(exceptions(door)).toEqual(['refunded-since'])
 
-  await bringToTonight(house.keys, eventId, { start: new Date(Date.now() - hourMs).toISOString() })
+  await bringToTonight(venue.keys, eventId, { start: new Date(Date.now() - hourMs).toISOString() })
   const filter = { from: '2000-01-01', until: '2100-01-01' }
   const { reports } = await readNow(
-    house.keys,
+    venue.keys,
     { names: ['attendance', 'door-exceptions'], filter },
     till.log,
   )

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { Order } from '#shared/orders/order'
-import { closeWith, drawersWhen, openShift, sellFor, startDrawerHouse } from '../../testing/drawer-house'
+import { closeWith, drawersWhen, openShift, sellFor, startDrawerVenue } from '../../testing/drawer-house'
 import { holdSeats } from '../../testing/goods-house'
 import { cash } from '../../testing/terminal'
 
@@ -14,8 +14,8 @@ const rebooking = ({ orderId, payments }: Order, method: 'cash' | 'card') => ({
 })
 
 it('expects of a card terminal what was paid up to the count, as it is booked now', async () => {
-  await using house = await startDrawerHouse()
-  const { cashier, manager } = await house.start()
+  await using venue = await startDrawerVenue()
+  const { cashier, manager } = await venue.start()
   const shift = await openShift(cashier, 1, 0)
   await sellFor(cashier, 'card')
   const paidByCard = await sellFor(cashier, 'cash', 2)
@@ -34,8 +34,8 @@ it('expects of a card terminal what was paid up to the count, as it is booked no
 })
 
 it('lists a card refund that was left due, at any till, until it is paid back', async () => {
-  await using house = await startDrawerHouse()
-  const [{ cashier }, { manager }] = [await house.start(), await house.start()]
+  await using venue = await startDrawerVenue()
+  const [{ cashier }, { manager }] = [await venue.start(), await venue.start()]
   const shift = await openShift(cashier, 1, 0)
   const { orderId, number } = await sellFor(cashier, 'card')
   await cashier.orders.void({ ...step(), orderId })
@@ -58,8 +58,8 @@ it('lists a card refund that was left due, at any till, until it is paid back', 
 })
 
 it('books a card refund to the paused shift of its order, and leaves out what was sold in the break', async () => {
-  await using house = await startDrawerHouse()
-  const { cashier } = await house.start()
+  await using venue = await startDrawerVenue()
+  const { cashier } = await venue.start()
   const shift = await openShift(cashier, 1, 0)
   const [leftDue, voidedInBreak] = [await sellFor(cashier, 'card'), await sellFor(cashier, 'card', 2)]
   await cashier.orders.void({ ...step(), orderId: leftDue.orderId })
@@ -75,8 +75,8 @@ it('books a card refund to the paused shift of its order, and leaves out what wa
 })
 
 it('keeps on a second Z report its own part of the day’s cards, and the last numbers with its takings', async () => {
-  await using house = await startDrawerHouse()
-  const { cashier } = await house.start()
+  await using venue = await startDrawerVenue()
+  const { cashier } = await venue.start()
   const first = await openShift(cashier, 1, 0)
   await sellFor(cashier, 'card')
   await closeWith(cashier, first, 0)
@@ -94,10 +94,10 @@ it('keeps on a second Z report its own part of the day’s cards, and the last n
 })
 
 it('leaves out a rebooked part that was paid after the count, though its order is older', async () => {
-  await using house = await startDrawerHouse()
-  const { manager } = await house.start()
+  await using venue = await startDrawerVenue()
+  const { manager } = await venue.start()
   const shift = await openShift(manager, 1, 0)
-  const until = `${house.day(2)}T12:00:00.000Z`
+  const until = `${venue.day(2)}T12:00:00.000Z`
   const { orderId } = (await manager.selling.reserve({ ...(await holdSeats(manager, 0)), until })).order
   await manager.orders.deposit({ ...step(), orderId, payments: cash(10_00) })
   const counted = { cash: { EUR: 10_00 }, cardMachines: [{ terminalId: 'T01', amountMinor: 0 }] }
@@ -110,8 +110,8 @@ it('leaves out a rebooked part that was paid after the count, though its order i
 })
 
 it('expects the cards of both tills of a terminal that was carried over from a dead till', async () => {
-  await using house = await startDrawerHouse()
-  const [old, { cashier }] = [await house.start(), await house.start()]
+  await using venue = await startDrawerVenue()
+  const [old, { cashier }] = [await venue.start(), await venue.start()]
   await openShift(old.cashier, 2, 0)
   await sellFor(old.cashier, 'card', 2)
   const shift = await openShift(cashier, 1, 0)
@@ -122,7 +122,7 @@ it('expects the cards of both tills of a terminal that was carried over from a d
     return result.is === 'counted' && result.shift.counts.at(-1)
   }
   expect(await compared(45_00)).toMatchObject({ cardsExpected: { T02: 15_00 } })
-  await house.stop(old)
+  await venue.stop(old)
   expect(await drawersWhen(cashier, now => now.offTills?.length)).toMatchObject({ offTills: ['T01'] })
   expect(await compared(45_00)).toMatchObject({
     cardsExpected: { T02: 45_00 },

@@ -14,11 +14,11 @@ import {
   prefixEnd,
   seriesKey,
 } from '../../keyspace'
-import { houseCurrency } from '../../replica'
+import { venueCurrency } from '../../replica'
 import { papersDue } from '../../terminal/absent-tills'
 import { type Actor, emptyLedger } from '../../terminal/book'
 import { instantOf } from '../../terminal/clock'
-import { houseToday } from '../../terminal/house-day'
+import { venueToday } from '../../terminal/house-day'
 import type { Uses } from '../../terminal/uses'
 import { CashBook } from './cash-book'
 import type { GivenNumbers } from './given-numbers'
@@ -89,8 +89,8 @@ async function readCashBook({ connection, replica, book, terminalId, clock }: St
     by: by.username,
     terminalId,
     at: instantOf(clock),
-    today: houseToday(replica.state, clock),
-    currency: houseCurrency(replica.state),
+    today: venueToday(replica.state, clock),
+    currency: venueCurrency(replica.state),
     version: book.version,
   }
   const cash = new CashBook(now, after.drawers, after.ledgers, {

@@ -7,7 +7,7 @@ import { reportOf } from '#shared/drawers/report'
 import { markOf, type Shift, safe } from '#shared/drawers/shift'
 import type { Order } from '#shared/orders/order'
 import { closingHash } from '../../keyspace'
-import { closeWith, drawersWhen, openShift, sellFor, startDrawerHouse } from '../../testing/drawer-house'
+import { closeWith, drawersWhen, openShift, sellFor, startDrawerVenue } from '../../testing/drawer-house'
 import { startFaultProxy } from '../../testing/fault-proxy'
 import { forgetfulFromNow } from '../../testing/forgetting'
 import { enrolOlderTill } from '../../testing/older-till'
@@ -24,8 +24,8 @@ const refundOf = ({ orderId, lines }: Order, method: 'cash' | 'card') => ({
 })
 
 it('names the cash that a till took before its drawer was put in, and books it to the drawer once', async () => {
-  await using house = await startDrawerHouse()
-  const { manager, cashier } = await house.start()
+  await using venue = await startDrawerVenue()
+  const { manager, cashier } = await venue.start()
   const { rules } = await drawersWhen(manager, () => true)
   await manager.drawers.setRules({ seen: rules, wanted: { ...rules, isRequired: false } })
   await drawersWhen(cashier, now => !now.rules.isRequired)
@@ -52,8 +52,8 @@ it('names the cash that a till took before its drawer was put in, and books it t
 })
 
 it('counts blind, names the sale that explains a difference, and takes its correction in the office', async () => {
-  await using house = await startDrawerHouse()
-  const [window, office] = [await house.start(), await house.start()]
+  await using venue = await startDrawerVenue()
+  const [window, office] = [await venue.start(), await venue.start()]
   const shift = await openShift(window.cashier, 1, 100_00)
   await sellFor(window.cashier, 'cash')
   const paidByCard = await sellFor(window.cashier, 'cash', 3)
@@ -102,8 +102,8 @@ it('counts blind, names the sale that explains a difference, and takes its corre
 })
 
 it('makes one Z report of two closings at once, and the same one again after its orders have changed', async () => {
-  await using house = await startDrawerHouse()
-  const [one, two] = [await house.start(), await house.start()]
+  await using venue = await startDrawerVenue()
+  const [one, two] = [await venue.start(), await venue.start()]
   const shift = await openShift(one.cashier, 1, 0)
   const [byCash, byCard] = [await sellFor(one.cashier, 'cash', 2), await sellFor(one.cashier, 'card', 2)]
   await one.manager.orders.refund(refundOf(byCash, 'cash'))
@@ -136,21 +136,21 @@ it('makes one Z report of two closings at once, and the same one again after its
 
   const approved = await two.manager.drawers.approve({ ...step(), shift })
   expect(approved.approved).toMatchObject({ by: 'ines' })
-  const report = reportOf(approved.shift, await readRecords(house.keys, approved.shift))
+  const report = reportOf(approved.shift, await readRecords(venue.keys, approved.shift))
   expect(closingHash({ ...approved, report })).toBe(first.hash)
 })
 
 it('keeps a tray’s count without the cluster, but not the safe’s, and makes it the Z report after a restart', async () => {
   const dataDir = await mkdtemp(join(tmpdir(), 'box-office-counts-'))
   onTestFinished(() => rm(dataDir, { recursive: true, force: true }))
-  await using house = await startDrawerHouse()
-  await using proxy = await startFaultProxy(house.endpoint)
-  const before = await house.start({ dataDir })
+  await using venue = await startDrawerVenue()
+  await using proxy = await startFaultProxy(venue.endpoint)
+  const before = await venue.start({ dataDir })
   const shift = await openShift(before.cashier, 1, 100_00)
-  await house.stop(before)
+  await venue.stop(before)
   // A damaged file of counts does not keep the till from starting.
   await writeFile(join(dataDir, 'counts.json'), '{"v":1,')
-  const cutOff = await house.start({ dataDir, endpoints: [proxy.address] })
+  const cutOff = await venue.start({ dataDir, endpoints: [proxy.address] })
   expect(await sellFor(cutOff.cashier, 'cash')).toMatchObject({ shift })
 
   const { drawers } = await drawersWhen(cutOff.manager, () => true)
@@ -170,9 +170,9 @@ it('keeps a tray’s count without the cluster, but not the safe’s, and makes 
   ])
   expect(typed).toMatchObject({ is: 'provisional', count: { shift, by: 'cas' } })
   expect(await cutOff.cashier.drawers.count({ ...step(), shift, ...euros(115_00) })).toEqual(typed)
-  await house.stop(cutOff)
+  await venue.stop(cutOff)
 
-  const { cashier } = await house.start({ dataDir })
+  const { cashier } = await venue.start({ dataDir })
   await expect(sellFor(cashier, 'cash')).rejects.toMatchObject({ code: 'NO_SHIFT' })
   await drawersWhen(cashier, ({ provisional }) => provisional.length === 0)
   expect(await cashier.drawers.closing({ shift })).toMatchObject({
@@ -183,8 +183,8 @@ it('keeps a tray’s count without the cluster, but not the safe’s, and makes 
 })
 
 it('lets a correction name a closed shift only, and answers each try with the same slip', async () => {
-  await using house = await startDrawerHouse()
-  const { manager } = await house.start()
+  await using venue = await startDrawerVenue()
+  const { manager } = await venue.start()
   const corrects = await openShift(manager, 1, 0)
   const correction = {
     ...step(),
@@ -196,7 +196,7 @@ it('lets a correction name a closed shift only, and answers each try with the sa
   } as const
   await expect(manager.drawers.move(correction)).rejects.toMatchObject({ code: 'NOT_FOUND' })
   await closeWith(manager, corrects, 0)
-  const slip = { day: house.day(), number: 1 }
+  const slip = { day: venue.day(), number: 1 }
   expect(await manager.drawers.move(correction)).toEqual(slip)
   expect(await manager.drawers.move(correction)).toEqual(slip)
   const { movements } = await manager.drawers.days({ from: slip.day, until: slip.day })
@@ -204,9 +204,9 @@ it('lets a correction name a closed shift only, and answers each try with the sa
 })
 
 it('lets no cash pass a paused tray, even where cash needs no shift', async () => {
-  await using house = await startDrawerHouse()
-  const { manager } = await house.start()
-  const other = await house.start()
+  await using venue = await startDrawerVenue()
+  const { manager } = await venue.start()
+  const other = await venue.start()
   const { rules } = await drawersWhen(manager, () => true)
   await manager.drawers.setRules({ seen: rules, wanted: { ...rules, isRequired: false } })
   const shift = await openShift(manager, 1, 0)
@@ -218,9 +218,9 @@ it('lets no cash pass a paused tray, even where cash needs no shift', async () =
 })
 
 it('moves no cash into or out of a counted tray, even where cash needs no shift', async () => {
-  await using house = await startDrawerHouse()
-  const { manager } = await house.start()
-  const other = await house.start()
+  await using venue = await startDrawerVenue()
+  const { manager } = await venue.start()
+  const other = await venue.start()
   const { rules } = await drawersWhen(manager, () => true)
   await manager.drawers.setRules({ seen: rules, wanted: { ...rules, isRequired: false } })
   const shift = await openShift(manager, 1, 150_00)
@@ -244,20 +244,20 @@ it('moves no cash into or out of a counted tray, even where cash needs no shift'
 it('books a sale that the cluster had lost into its shift again, at whichever till it is brought back', async () => {
   const dataDir = await mkdtemp(join(tmpdir(), 'box-office-lost-'))
   onTestFinished(() => rm(dataDir, { recursive: true, force: true }))
-  await using house = await startDrawerHouse()
+  await using venue = await startDrawerVenue()
   // Beside an older till the house keeps no journal of changes, which would bring the sale back by itself.
-  await enrolOlderTill(house.keys, 'T00')
-  const before = await house.start({ dataDir })
+  await enrolOlderTill(venue.keys, 'T00')
+  const before = await venue.start({ dataDir })
   const shift = await openShift(before.cashier, 1, 100_00)
   await sellFor(before.cashier, 'cash')
-  const forget = await forgetfulFromNow(house.keys)
+  const forget = await forgetfulFromNow(venue.keys)
   const lost = await sellFor(before.cashier, 'cash', 3)
   await before.manager.orders.refund(refundOf(lost, 'cash'))
-  await house.stop(before)
+  await venue.stop(before)
   await forget()
 
-  const { cashier } = await house.start({ dataDir })
-  const office = await house.start()
+  const { cashier } = await venue.start({ dataDir })
+  const office = await venue.start()
   for await (const { sales } of await office.manager.backups.missing()) if (sales.length > 0) break
   await office.manager.backups.bringBack({ ...step(), terminalId: 'T01', lostId: lost.orderId })
   expect((await closeWith(cashier, shift, 145_00)).report.sections).toMatchObject([
@@ -272,16 +272,16 @@ it('books a sale that the cluster had lost into its shift again, at whichever ti
 })
 
 it('lists the safe’s Z report on the day of its count, and takes change without a reason', async () => {
-  await using house = await startDrawerHouse()
-  const { manager } = await house.start()
-  const first = house.day()
+  await using venue = await startDrawerVenue()
+  const { manager } = await venue.start()
+  const first = venue.day()
   const shift = await openShift(manager, 1, 0)
   const moved = { shift, amountMinor: 20_00, currency: 'EUR', reason: '' }
   await expect(manager.drawers.move({ ...step(), ...moved, kind: 'petty-cash' })).rejects.toThrow()
   await manager.drawers.move({ ...step(), ...moved, kind: 'change-in' })
   await closeWith(manager, shift, 20_00)
-  house.passDays(3)
-  const { drawers } = await drawersWhen(manager, ({ today }) => today === house.day())
+  venue.passDays(3)
+  const { drawers } = await drawersWhen(manager, ({ today }) => today === venue.day())
   const { z } = await closeWith(
     manager,
     markOf(drawers.find(({ number }) => number === safe)?.shift as Shift),
@@ -289,11 +289,11 @@ it('lists the safe’s Z report on the day of its count, and takes change withou
   )
 
   const countsOn = async (day: string) => (await manager.drawers.days({ from: day, until: day })).safeCounts
-  await expect.poll(() => countsOn(house.day())).toMatchObject([{ day: house.day(), closing: { z } }])
-  expect([await countsOn(first), await countsOn(house.day(1))]).toEqual([undefined, undefined])
+  await expect.poll(() => countsOn(venue.day())).toMatchObject([{ day: venue.day(), closing: { z } }])
+  expect([await countsOn(first), await countsOn(venue.day(1))]).toEqual([undefined, undefined])
 
-  house.passDays(1)
-  await drawersWhen(manager, ({ today }) => today === house.day())
-  expect(await countsOn(house.day(-1))).toMatchObject([{ day: house.day(-1), closing: { z } }])
-  expect(await countsOn(house.day())).toBeUndefined()
+  venue.passDays(1)
+  await drawersWhen(manager, ({ today }) => today === venue.day())
+  expect(await countsOn(venue.day(-1))).toMatchObject([{ day: venue.day(-1), closing: { z } }])
+  expect(await countsOn(venue.day())).toBeUndefined()
 })

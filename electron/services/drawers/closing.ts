@@ -1,6 +1,6 @@
 import { isRefusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
-import { houseSeries, type PrintedNumbers, tillSeries } from '#shared/drawers/paper-numbers'
+import { venueSeries, type PrintedNumbers, tillSeries } from '#shared/drawers/paper-numbers'
 import { type Closing, cardDaysOf, reportOf } from '#shared/drawers/report'
 import { type CashSums, lastStint, markOf, type Shift, safe } from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
@@ -136,7 +136,7 @@ function lastNumbersOf(
     .filter(([id]) => [now, ...stints].some(({ terminalId }) => terminalId === id))
     .filter(([id]) => !absent.some(({ terminalId }) => terminalId === id))
   return {
-    house: Object.fromEntries(houseSeries.map(name => [name, series[name] ?? 0])),
+    house: Object.fromEntries(venueSeries.map(name => [name, series[name] ?? 0])),
     tills: Object.fromEntries(
       tills.map(([id, ledger]) => [
         id,

@@ -1,24 +1,24 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { drawersWhen, sellFor } from '../../testing/drawer-house'
-import { startGoodsHouse, stepOn } from '../../testing/goods-house'
+import { startGoodsVenue, stepOn } from '../../testing/goods-house'
 
 const refused = (work: Promise<unknown>, code: string) => expect(work).rejects.toMatchObject({ code })
 const milk = { kind: 'petty-cash', currency: 'EUR', reason: 'Milk' } as const
 
 it('asks before more leaves a drawer than it holds, and books a second try once', async () => {
-  await using house = await startGoodsHouse()
+  await using venue = await startGoodsVenue()
   const pay = (amountMinor: number, operationId = newId()) =>
-    house.manager.drawers.move({ ...milk, shift: house.shift, unlessShort: true, operationId, amountMinor })
+    venue.manager.drawers.move({ ...milk, shift: venue.shift, unlessShort: true, operationId, amountMinor })
   await expect(pay(100_01)).rejects.toMatchObject({ code: 'HOLDS_LESS', data: { isSafe: false } })
   const operationId = newId()
   expect(await pay(100_00, operationId)).toEqual(await pay(100_00, operationId))
-  expect(await house.figures()).toMatchObject({ expectedMinor: 0 })
+  expect(await venue.figures()).toMatchObject({ expectedMinor: 0 })
 })
 
 it('reverses a movement once, and a spot count tells its difference while the shift goes on', async () => {
-  await using house = await startGoodsHouse()
-  const { cashier, shift } = house
+  await using venue = await startGoodsVenue()
+  const { cashier, shift } = venue
   const moved = await cashier.drawers.move({ ...milk, shift, operationId: newId(), amountMinor: 45_00 })
   const spot = (cashMinor: number) => cashier.drawers.spotCount({ operationId: newId(), shift, cashMinor })
   expect(await spot(100_00)).toMatchObject({ differenceMinor: 45_00 })
@@ -27,7 +27,7 @@ it('reverses a movement once, and a spot count tells its difference while the sh
   await refused(cashier.drawers.reverse({ ...moved, operationId: newId() }), 'EDITED_MEANWHILE')
   await sellFor(cashier, 'cash')
   expect(await spot(114_00)).toMatchObject({ differenceMinor: -1_00 })
-  expect(await house.figures()).toMatchObject({ expectedMinor: 115_00 })
+  expect(await venue.figures()).toMatchObject({ expectedMinor: 115_00 })
   expect(await cashier.drawers.activity({ shift })).toMatchObject({
     sales: 1,
     lastSales: [{ action: 'sale', methods: ['cash'] }],
@@ -36,8 +36,8 @@ it('reverses a movement once, and a spot count tells its difference while the sh
 })
 
 it('needs a supervisor for a large cash out and a refund, unless the house lets a cashier go on alone', async () => {
-  await using house = await startGoodsHouse()
-  const { cashier, manager, shift } = house
+  await using venue = await startGoodsVenue()
+  const { cashier, manager, shift } = venue
   const order = await sellFor(cashier, 'cash')
   const cashOut = (amountMinor: number) =>
     cashier.drawers.move({ ...milk, shift, operationId: newId(), amountMinor, isAlone: true })
@@ -54,7 +54,7 @@ it('needs a supervisor for a large cash out and a refund, unless the house lets 
   const refund = { ...stepOn(order), places, amountMinor: 15_00, ...(await goOn()) }
   await cashier.orders.refund(refund)
 
-  const day = house.day()
+  const day = venue.day()
   await manager.drawers.approveAlone({ day, operationId: refund.operationId })
   const { alone = [] } = await manager.drawers.days({ from: day, until: day })
   expect(

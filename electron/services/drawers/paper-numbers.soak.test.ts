@@ -7,44 +7,44 @@ import { closeWith, drawersWhen, openShift, sellFor, settlementAt } from '../../
 import { shopOrder, step } from '../../testing/restored-trade'
 import {
   missingAt,
-  type RestoringHouse,
-  startRestoringHouse,
+  type RestoringVenue,
+  startRestoringVenue,
   untilRecovered,
 } from '../../testing/restoring-house'
 
 const needed = { code: 'PAPER_NUMBERS_NEEDED' }
-const auditOf = async ({ keys }: RestoringHouse) => reportLines(await auditKeyspace(keys)).join('\n')
+const auditOf = async ({ keys }: RestoringVenue) => reportLines(await auditKeyspace(keys)).join('\n')
 const oneShift = async (page: TerminalClient, drawer: number) =>
   closeWith(page, await openShift(page, drawer, 10_00), 10_00)
 const settle = async (page: TerminalClient, tickets: number) =>
   page.reports.settle({ ...(await settlementAt(page, tickets)), paidBy: 'transfer' })
 
 /** A till that has never compared its journal is not awaited, and each does so just after its start. */
-async function backUp(house: RestoringHouse) {
+async function backUp(venue: RestoringVenue) {
   const haveCompared = async () =>
-    Object.values(await house.stored('terminal:')).every(text => text.includes('comparedWith'))
+    Object.values(await venue.stored('terminal:')).every(text => text.includes('comparedWith'))
   await expect.poll(haveCompared, untilRecovered).toBe(true)
-  return house.backUp()
+  return venue.backUp()
 }
 
 it('gives no number again on a new computer, whose id a dead till had, and names what is missing', async () => {
-  await using house = await startRestoringHouse()
-  const first = await house.start('first')
+  await using venue = await startRestoringVenue()
+  const first = await venue.start('first')
   await programAt(await serveApi(first.page), await makeKey(first.page, 'sell'))(
     'POST /orders',
     shopOrder,
     'one',
   )
-  const backup = await backUp(house)
-  const late = await house.start('late')
+  const backup = await backUp(venue)
+  const late = await venue.start('late')
   expect((await sellFor(late.page, 'card')).number).toBe('T03-000001')
   await oneShift(late.page, 1)
   const numbers = { ...(await late.page.drawers.lastNumbers({})), lastSettlement: 1, lastInvoice: 4 }
   await Promise.all([first.stop(), late.stop()])
 
-  await house.replaceBy(backup)
-  expect(await auditOf(house)).toMatch(/No rule is broken[\s\S]* T01 has not reported/)
-  const fresh = await house.start('new')
+  await venue.replaceBy(backup)
+  expect(await auditOf(venue)).toMatch(/No rule is broken[\s\S]* T01 has not reported/)
+  const fresh = await venue.start('new')
   const { page } = fresh
   // T02 is the web shop's terminal, in the process of T01.
   await expect.poll(() => missingAt(fresh), untilRecovered).toMatchObject({ tills: [{ terminalId: 'T01' }] })
@@ -86,18 +86,18 @@ it('gives no number again on a new computer, whose id a dead till had, and names
   })
   const { skippedZ, today } = await drawersWhen(page, state => !state.asksPaperOf)
   expect(skippedZ).toEqual([{ from: 1, to: 1, days: [today, today] }])
-  expect(await auditOf(house)).toMatch(/gaps in the books:\n {2}Z report 1 is missing/)
-  expect(await auditOf(house)).toContain('up to T12-000001, T12-R000001 and T12-I000004 were skipped')
+  expect(await auditOf(venue)).toMatch(/gaps in the books:\n {2}Z report 1 is missing/)
+  expect(await auditOf(venue)).toContain('up to T12-000001, T12-R000001 and T12-I000004 were skipped')
 }, 240_000)
 
 it('asks nothing with all tills on, and once after each restore without one', async () => {
-  await using house = await startRestoringHouse()
-  const [{ page }, south] = [await house.start('north'), await house.start('south')]
-  const backup = await backUp(house)
+  await using venue = await startRestoringVenue()
+  const [{ page }, south] = [await venue.start('north'), await venue.start('south')]
+  const backup = await backUp(venue)
   await oneShift(south.page, 1)
-  await house.restore(backup)
+  await venue.restore(backup)
   expect(await oneShift(page, 2)).toMatchObject({ z: 2, shift: { number: 3 } })
-  await expect.poll(() => auditOf(house), untilRecovered).toContain('Every rule holds')
+  await expect.poll(() => auditOf(venue), untilRecovered).toContain('Every rule holds')
 
   const shift = await openShift(page, 2, 10_00)
   await south.stop()
@@ -105,7 +105,7 @@ it('asks nothing with all tills on, and once after each restore without one', as
   const saidSo = (async () => {
     for await (const { value } of phases) if (value.phase === 'recovering') return
   })()
-  await house.restore(backup)
+  await venue.restore(backup)
   await saidSo
   await drawersWhen(page, state => state.asksPaperOf?.[0] === 'T02')
   expect((await drawersWhen(page, () => true)).asksOwnPaperOf).toBeUndefined()
@@ -118,24 +118,24 @@ it('asks nothing with all tills on, and once after each restore without one', as
   const closing = await page.drawers.close({ ...step(), shift })
   expect([closing.z, closing.shift.restoredWithout]).toEqual([3, undefined])
 
-  await house.restore(backup)
+  await venue.restore(backup)
   await expect(openShift(page, 2, 0)).rejects.toMatchObject(needed)
-  await house.start('south')
+  await venue.start('south')
   await drawersWhen(page, state => !state.asksPaperOf)
   expect(await oneShift(page, 2)).toMatchObject({ z: 4 })
 }, 240_000)
 
 it('marks the shift of a dead till as from the backup, and asks each new till for its own numbers', async () => {
-  await using house = await startRestoringHouse()
-  const first = await house.start('first')
+  await using venue = await startRestoringVenue()
+  const first = await venue.start('first')
   const shift = await openShift(first.page, 1, 10_00)
   await sellFor(first.page, 'cash')
-  const backup = await backUp(house)
+  const backup = await backUp(venue)
   await sellFor(first.page, 'cash')
   const onPaper = await closeWith(first.page, shift, 40_00)
   await first.stop()
-  await house.replaceBy(backup)
-  const [{ page }, other] = [await house.start('new'), await house.start('other')]
+  await venue.replaceBy(backup)
+  const [{ page }, other] = [await venue.start('new'), await venue.start('other')]
   await drawersWhen(page, state => state.asksOwnPaperOf?.[0] === 'T01')
 
   await page.backups.giveUpTill({ ...step(), terminalId: 'T01' })
@@ -151,7 +151,7 @@ it('marks the shift of a dead till as from the backup, and asks each new till fo
   expect(closing).toMatchObject({ z: 2, shift: { restoredWithout: ['T01'] } })
   expect(Object.keys(closing.lastNumbers?.tills ?? {})).toEqual(['T11'])
   expect((await oneShift(page, 1)).shift.restoredWithout).toBeUndefined()
-  expect(await auditOf(house)).toMatch(
+  expect(await auditOf(venue)).toMatch(
     /No rule is broken.*Cash movement 2 is missing.*The last orders, receipts and invoices of T01/s,
   )
 

@@ -2,7 +2,7 @@ import { tillName } from '#shared/backups/awaited'
 import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import {
-  houseSeries,
+  venueSeries,
   type PaperSeries,
   printedNumber,
   tillSeries,
@@ -69,16 +69,16 @@ export function createPaperNumbers(
           const onPaper = upTo.length > 0 ? { upTo, days: gap.days } : undefined
           const due = [...(await papersDue(options, gap)), ...(await ownPaperDue(options, onPaper))]
           if (await book.wasAdministered(operationId)) return
-          const [skipsOwn, skipsHouse] = [tillSeries.some(isHigher), houseSeries.some(isHigher)]
+          const [skipsOwn, skipsVenue] = [tillSeries.some(isHigher), venueSeries.some(isHigher)]
           // Somebody else has answered. That is only worth a refusal if this answer knows more.
-          if (due.length === 0 && !skipsOwn && !skipsHouse) return
+          if (due.length === 0 && !skipsOwn && !skipsVenue) return
           if (due.length === 0) break
           const [wrong] = wrongNumbers(known, paper)
           if (wrong) throw new Refusal('PAPER_NUMBER_WRONG', wrong)
 
           const { lastOrder, lastReceipt, lastInvoice } = paper
           const own = { lastOrder, lastReceipt, lastInvoice }
-          const skipped = skipsHouse ? [await skipping(options, actor, series, paper)] : []
+          const skipped = skipsVenue ? [await skipping(options, actor, series, paper)] : []
           const entries: [Entry, ...Entry[]] = [
             { actor, action: 'paper-numbers-entered', subject: seriesKey, detail: { numbers: paper } },
             ...skipped.map(({ entry }) => entry),

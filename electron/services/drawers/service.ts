@@ -7,11 +7,11 @@ import { markOf, safe, tillOf, usualRules } from '#shared/drawers/shift'
 import { coded } from '#shared/languages/coded'
 import { ClusterFailure } from '../../cluster/model'
 import { drawerKey, keyspace, seriesKey } from '../../keyspace'
-import { drawerRulesOf, houseCurrency, keptOf, type Told, toldState } from '../../replica'
+import { drawerRulesOf, venueCurrency, keptOf, type Told, toldState } from '../../replica'
 import { withChangedFields } from '../../terminal/changed-fields'
 import { instantOf } from '../../terminal/clock'
 import { editRecord } from '../../terminal/edit-record'
-import { houseToday } from '../../terminal/house-day'
+import { venueToday } from '../../terminal/house-day'
 import type { Kept } from '../../terminal/kept'
 import type { TerminalParts } from '../../terminal/uses'
 import { createClosings } from './closing'
@@ -128,8 +128,8 @@ function stateOf(
   const series = keptOf(state, keyspace.series).get(seriesKey)
   return {
     rules: drawerRulesOf(state),
-    today: houseToday(state, clock),
-    currency: houseCurrency(state),
+    today: venueToday(state, clock),
+    currency: venueCurrency(state),
     drawers,
     here: drawers.find(({ shift }) => tillOf(shift) === terminalId)?.number,
     offTills: drawers

@@ -6,9 +6,9 @@ import { auditKeyspace } from '../../audit/audit-keyspace'
 import { checkFigures } from '../../book-keeper'
 import { put, remove } from '../../cluster/txn'
 import { settlementKey } from '../../keyspace'
-import { drawersWhen, openShift, sellFor, settlementAt, startDrawerHouse } from '../../testing/drawer-house'
+import { drawersWhen, openShift, sellFor, settlementAt, startDrawerVenue } from '../../testing/drawer-house'
 import { startFakePrinter } from '../../testing/fake-printer'
-import { smallHouse } from '../../testing/house'
+import { smallVenue } from '../../testing/house'
 import { quietLog } from '../../testing/log'
 import { enrolOlderTill } from '../../testing/older-till'
 import { settingsFor } from '../../testing/printing-till'
@@ -18,8 +18,8 @@ import { readOrders } from '../orders'
 const changed = { code: 'EDITED_MEANWHILE' }
 
 it('settles an event once, pays out of the safe, and puts what comes later on supplements', async () => {
-  await using house = await startDrawerHouse()
-  const [{ manager: one }, { manager: other, cashier }] = [await house.start(), await house.start()]
+  await using venue = await startDrawerVenue()
+  const [{ manager: one }, { manager: other, cashier }] = [await venue.start(), await venue.start()]
   const closed = async () => (await one.reports.settlements({})).settlements
   const { orderId, lines } = await sellFor(one, 'card', 3)
   const terms = { costs: [{ what: 'Piano', amountMinor: 5_00 }] }
@@ -66,12 +66,12 @@ it('settles an event once, pays out of the safe, and puts what comes later on su
     { number: 1, supplement: 1, lines: [{ tickets: -1, net: -15_00 }], dueMinor: -5_00, movement: 2 },
     { number: 1, supplement: 2, lines: [{ tickets: 2, net: 30_00 }], dueMinor: 10_00, paidBy: 'transfer' },
   ])
-  expect((await one.drawers.days({ from: house.day(), until: house.day() })).movements).toMatchObject([
+  expect((await one.drawers.days({ from: venue.day(), until: venue.day() })).movements).toMatchObject([
     { kind: 'promoter', amountMinor: 15_00, from: { drawer: 0 }, reason: '#1' },
     { kind: 'promoter', amountMinor: 5_00, to: { drawer: 0 }, reason: '#1.1' },
   ])
 
-  const filter = { from: house.day(), until: house.day() }
+  const filter = { from: venue.day(), until: venue.day() }
   const booked = async () => (await one.reports.read([{ names: ['bookings'], filter }]))[0]?.reports[0]?.rows
   await expect
     .poll(async () => (await booked())?.filter(row => row[5] === '#1.2').map(row => [row[1], row[3]]), {
@@ -81,13 +81,13 @@ it('settles an event once, pays out of the safe, and puts what comes later on su
       ['bank', -10_00],
       ['promoters', 10_00],
     ])
-  expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
+  expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
 
   const key = settlementKey({ number: 1, supplement: 1 })
-  const stored = (await house.keys.get(key))?.value ?? ''
+  const stored = (await venue.keys.get(key))?.value ?? ''
   const brokenBy = async (op: ReturnType<typeof put | typeof remove>) => {
-    await house.keys.txn({ compare: [], success: [op] })
-    return (await auditKeyspace(house.keys)).violations.map(({ rule }) => rule).sort()
+    await venue.keys.txn({ compare: [], success: [op] })
+    return (await auditKeyspace(venue.keys)).violations.map(({ rule }) => rule).sort()
   }
   expect(await brokenBy(put(key, stored.replace('"dueMinor":-', '"dueMinor":')))).toEqual([
     'settlement-seal',
@@ -99,10 +99,10 @@ it('settles an event once, pays out of the safe, and puts what comes later on su
 })
 
 it('stores sales by price, holds and each term, once no older till could misread them', async () => {
-  await using house = await startDrawerHouse({ isRaised: false })
-  const { manager } = await house.start()
-  const olderTill = await enrolOlderTill(house.keys)
-  const { eventId, floor } = smallHouse
+  await using venue = await startDrawerVenue({ isRaised: false })
+  const { manager } = await venue.start()
+  const olderTill = await enrolOlderTill(venue.keys)
+  const { eventId, floor } = smallVenue
   await manager.organisers.setQuota({
     operationId: newId(),
     eventId,
@@ -125,7 +125,7 @@ it('stores sales by price, holds and each term, once no older till could misread
   const terms = { guaranteeMinor: 20_00, commissionBasisPoints: 2_50, royaltyBasisPoints: 10_00, costs }
   const wish = await settlementAt(manager, 4, { ...terms, shareBasisPoints: 50_00 })
   await expect(manager.reports.settle(wish)).rejects.toMatchObject({ code: 'HOUSE_NOT_RAISED' })
-  await house.keys.txn({ compare: [], success: [remove(olderTill)] })
+  await venue.keys.txn({ compare: [], success: [remove(olderTill)] })
   await expect.poll(() => manager.reports.settle(wish), { timeout: 20_000 }).toEqual({})
 
   const { settlements, letterhead } = await manager.reports.settlements({})
@@ -136,7 +136,7 @@ it('stores sales by price, holds and each term, once no older till could misread
   expect(settlements).toMatchObject([
     { ...terms, sales, letterhead, cardMinor: 40_00, shareMinor: 26_50, dueMinor: -43_50 },
   ])
-  expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
+  expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
 
   const many = [eventId, ...Array.from({ length: 399 }, newId)]
   const pages = await manager.reports.read([
@@ -147,7 +147,7 @@ it('stores sales by price, holds and each term, once no older till could misread
   const nothing = { now: [], cardMinor: 0, sales: { capacity: 0, prices: [], holds: [] } }
   expect(pages.map(statementIn)).toMatchObject([{ sales }, nothing, nothing])
 
-  const lines = (await readOrders(house.keys, [orderId])).flatMap(({ order }) => order.lines)
+  const lines = (await readOrders(venue.keys, [orderId])).flatMap(({ order }) => order.lines)
   const places = lines.slice(0, 1).map(({ areaId, slot }) => ({ eventId, areaId, slot }))
   await manager.orders.refund({
     operationId: newId(),
@@ -159,5 +159,5 @@ it('stores sales by price, holds and each term, once no older till could misread
   await expect
     .poll(async () => (await manager.reports.read([statementQuestion(many, 'EUR')])).map(statementIn))
     .toMatchObject([{ cardMinor: 34_00 }])
-  expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
+  expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
 })

@@ -25,7 +25,7 @@ import { readRange } from './records'
 interface SettlementOptions extends DrawerOptions {
   warehouse: Pick<WarehouseCalls, 'read'>
   witnesses: Witnesses
-  house(): { venueName?: string | null | undefined }
+  venue(): { venueName?: string | null | undefined }
   letterhead(): string[]
 }
 
@@ -33,7 +33,7 @@ export type Settlements = Service<'reports', 'settlements' | 'settle'>
 
 /** Closes settlements with organisers. Each is a step on the drawers, so no two are ever closed side by side. */
 export function createSettlements(options: SettlementOptions): Settlements {
-  const { connection, warehouse, house, letterhead, tell } = options
+  const { connection, warehouse, venue, letterhead, tell } = options
   const { settlement: kind } = keyspace
   const readClosed = async (revision?: number) =>
     (await readRange(connection, kind.prefix(), prefixEnd(kind.prefix()), revision)).map(kind.read)
@@ -68,7 +68,7 @@ export function createSettlements(options: SettlementOptions): Settlements {
           await requireHeld(connection, safe, { amountMinor: draft.dueMinor, currency })
         const movement = isInCash ? payAtSafe(cash, draft, witness?.username) : undefined
         const { at, terminalId, version } = cash.now
-        const occasion = { house: house().venueName ?? '', at, by: by.username, terminalId, version }
+        const occasion = { house: venue().venueName ?? '', at, by: by.username, terminalId, version }
         const unsealed = {
           ...draft,
           ...occasion,

@@ -4,7 +4,7 @@ import type { TerminalClient } from '#shared/contract/index'
 import type { Input } from '#shared/contract/service'
 import { markOf, usualRules } from '#shared/drawers/shift'
 import { put, remove } from '../../cluster/txn'
-import { closeWith, drawersWhen, openShift, sellFor, startDrawerHouse } from '../../testing/drawer-house'
+import { closeWith, drawersWhen, openShift, sellFor, startDrawerVenue } from '../../testing/drawer-house'
 import { cash, newSale, standing } from '../../testing/terminal'
 
 const step = () => ({ operationId: newId() })
@@ -19,8 +19,8 @@ async function waitingFor(page: TerminalClient, payments: Input<'selling', 'begi
 }
 
 it('takes no cash without a shift, but cards, until a manager switches the rule off', async () => {
-  await using house = await startDrawerHouse()
-  const { cashier, manager } = await house.start()
+  await using venue = await startDrawerVenue()
+  const { cashier, manager } = await venue.start()
   await expect(sellFor(cashier, 'cash')).rejects.toMatchObject({ code: 'NO_SHIFT', data: { why: 'none' } })
   const byCard = await sellFor(cashier, 'card')
   expect(byCard).toMatchObject({ number: 'T01-000001' })
@@ -38,8 +38,8 @@ it('takes no cash without a shift, but cards, until a manager switches the rule 
 })
 
 it('lets a tray go from till to till, and the queue go on in the next tray', async () => {
-  await using house = await startDrawerHouse()
-  const [one, two] = [await house.start(), await house.start()]
+  await using venue = await startDrawerVenue()
+  const [one, two] = [await venue.start(), await venue.start()]
   const shift = await openShift(one.cashier, 1, 100_00)
   expect(await sellFor(one.cashier, 'cash')).toMatchObject({ shift, payments: [{ shift }] })
   const inFirst = { code: 'SHIFT_IS', data: { state: 'open', terminalId: 'T01' } }
@@ -83,8 +83,8 @@ it('lets a tray go from till to till, and the queue go on in the next tray', asy
 })
 
 it('has every sale of a till that sells on while a supervisor closes its drawer, and no later one', async () => {
-  await using house = await startDrawerHouse()
-  const [window, office] = [await house.start(), await house.start()]
+  await using venue = await startDrawerVenue()
+  const [window, office] = [await venue.start(), await venue.start()]
   const shift = await openShift(window.cashier, 1, 0)
   let sales = 0
   const selling = async () => {
@@ -101,11 +101,11 @@ it('has every sale of a till that sells on while a supervisor closes its drawer,
 })
 
 it('lets a supervisor take over the shift of a dead till', async () => {
-  await using house = await startDrawerHouse()
-  const [one, two] = [await house.start(), await house.start()]
+  await using venue = await startDrawerVenue()
+  const [one, two] = [await venue.start(), await venue.start()]
   const shift = await openShift(one.cashier, 1, 0)
   await sellFor(one.cashier, 'cash')
-  await house.stop(one)
+  await venue.stop(one)
   await expect(two.cashier.drawers.takeOver({ ...step(), shift })).rejects.toMatchObject({
     code: 'FORBIDDEN',
   })
@@ -118,13 +118,13 @@ it('lets a supervisor take over the shift of a dead till', async () => {
 })
 
 it('asks for a new shift when the day is over, and keeps the old one on its own day', async () => {
-  await using house = await startDrawerHouse()
-  const { cashier, manager } = await house.start()
-  const first = house.day()
+  await using venue = await startDrawerVenue()
+  const { cashier, manager } = await venue.start()
+  const first = venue.day()
   const old = await openShift(cashier, 1, 0)
   await sellFor(cashier, 'cash')
-  house.passDays(5)
-  await drawersWhen(cashier, ({ today }) => today === house.day())
+  venue.passDays(5)
+  await drawersWhen(cashier, ({ today }) => today === venue.day())
   await expect(sellFor(cashier, 'cash')).rejects.toMatchObject({ data: { why: 'day-over' } })
   const card = await waitingFor(cashier, [{ method: 'card', amountMinor: 15_00 }])
   const { payments } = await cashier.orders.settlePayment({ ...step(), ...card, ...charged })
@@ -132,7 +132,7 @@ it('asks for a new shift when the day is over, and keeps the old one on its own 
   const extra = { ...step(), orderId: card.orderId, amountMinor: 5_00, withCash: true }
   await expect(cashier.orders.askCard(extra)).rejects.toMatchObject({ code: 'NO_SHIFT' })
 
-  expect(await openShift(cashier, 2, 0)).toMatchObject({ day: house.day() })
+  expect(await openShift(cashier, 2, 0)).toMatchObject({ day: venue.day() })
   await closeWith(cashier, old, 15_00)
   expect(await manager.drawers.days({ from: first, until: first })).toMatchObject({
     closings: [{ z: 1, shift: { day: first }, report: { sections: [{ money: [{ amountMinor: 15_00 }] }] } }],
@@ -141,17 +141,17 @@ it('asks for a new shift when the day is over, and keeps the old one on its own 
 })
 
 it('opens and sells on the house’s day at a till whose clock is a day ahead', async () => {
-  await using house = await startDrawerHouse()
-  await house.start()
-  const { cashier } = await house.start({ offMs: 86_400_000 })
+  await using venue = await startDrawerVenue()
+  await venue.start()
+  const { cashier } = await venue.start({ offMs: 86_400_000 })
   const shift = await openShift(cashier, 1, 0)
-  expect(shift.day).toBe(house.day())
+  expect(shift.day).toBe(venue.day())
   expect(await sellFor(cashier, 'cash')).toMatchObject({ shift })
 })
 
 it('moves cash between trays, the safe and the outside, with a witness where the house wants one', async () => {
-  await using house = await startDrawerHouse()
-  const { cashier, manager } = await house.start()
+  await using venue = await startDrawerVenue()
+  const { cashier, manager } = await venue.start()
   const moved = (amountMinor: number) => ({ ...step(), amountMinor, currency: 'EUR', reason: 'Because' })
   await manager.drawers.move({ ...moved(1_000_00), kind: 'from-bank' })
   const shift = await openShift(cashier, 1, 100_00)
@@ -205,8 +205,8 @@ it('moves cash between trays, the safe and the outside, with a witness where the
 })
 
 it('keeps cash that waited beside a card in the tray that took it', async () => {
-  await using house = await startDrawerHouse()
-  const { cashier } = await house.start()
+  await using venue = await startDrawerVenue()
+  const { cashier } = await venue.start()
   const first = await openShift(cashier, 1, 0)
   const card = await waitingFor(cashier, [{ method: 'card', amountMinor: 10_00 }, ...cash(5_00)])
   const next = await openShift(cashier, 2, 0)
@@ -216,11 +216,11 @@ it('keeps cash that waited beside a card in the tray that took it', async () => 
 })
 
 it('goes on beside an unreadable drawer or ledger, and never writes over it', async () => {
-  await using house = await startDrawerHouse()
-  const { cashier } = await house.start()
+  await using venue = await startDrawerVenue()
+  const { cashier } = await venue.start()
   const keys = ['drawer:2', 'ledger:T09']
-  await house.keys.txn({ compare: [], success: keys.map(key => put(key, '{"v":1')) })
+  await venue.keys.txn({ compare: [], success: keys.map(key => put(key, '{"v":1')) })
   await expect(openShift(cashier, 2, 0)).rejects.toMatchObject({ code: 'UNREADABLE' })
   expect(await closeWith(cashier, await openShift(cashier, 1, 0), 0)).toMatchObject({ z: 1 })
-  await house.keys.txn({ compare: [], success: keys.map(key => remove(key)) })
+  await venue.keys.txn({ compare: [], success: keys.map(key => remove(key)) })
 })

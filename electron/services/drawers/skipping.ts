@@ -4,7 +4,7 @@ import { allUnder } from '../../cluster/all-under'
 import { put } from '../../cluster/txn'
 import { keyspace, type Series, seriesKey } from '../../keyspace'
 import type { Entry } from '../../terminal/book'
-import { houseToday } from '../../terminal/house-day'
+import { venueToday } from '../../terminal/house-day'
 import type { Uses } from '../../terminal/uses'
 
 type Options = Uses<'connection' | 'replica' | 'clock'>
@@ -31,7 +31,7 @@ export async function daysInDoubt({
   replica: { state },
   clock,
 }: Options): Promise<[string, string]> {
-  const today = houseToday(state, clock)
+  const today = venueToday(state, clock)
   const [open] = [...state.drawers.values()]
     .flatMap(({ number, shift }) => (shift && number !== safe ? shift.day : []))
     .sort()

@@ -7,28 +7,28 @@ import { keyspace } from '../../keyspace'
 import { systemClock } from '../../terminal/clock'
 import { found } from '../../terminal/edit-record'
 import { sellSeats, sellStanding } from '../../testing/buying'
-import { smallHouse } from '../../testing/house'
-import { houseForEachTest } from '../../testing/house-for-each-test'
+import { smallVenue } from '../../testing/house'
+import { venueForEachTest } from '../../testing/house-for-each-test'
 import { quietLog } from '../../testing/log'
 import { refusedWith } from '../../testing/refused'
 import { newSale, seats } from '../../testing/terminal'
 import { createCancellations } from './cancellation'
 
-const { eventId, hall, floor } = smallHouse
+const { eventId, hall, floor } = smallVenue
 const by = { username: 'ines' }
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 
-const { start, claims } = house
+const { start, claims } = venue
 
 describe('a cancelled event', () => {
   const cancellation = async () => {
-    const kv = await house.keys.get(keyspace.event.key(eventId))
+    const kv = await venue.keys.get(keyspace.event.key(eventId))
     return kv && keyspace.event.read(kv).cancellation
   }
   const orders = async () => {
     const all = []
-    for await (const { kvs } of house.keys.pages(keyspace.order.prefix()))
+    for await (const { kvs } of venue.keys.pages(keyspace.order.prefix()))
       for (const kv of kvs) {
         const order = keyspace.order.read(kv)
         if (order.status !== 'abandoned') all.push(order)
@@ -60,7 +60,7 @@ describe('a cancelled event', () => {
       [2 * hall.adultMinor, 3 * floor.adultMinor].sort(),
     )
     expect((await orders()).map(({ status }) => status).sort()).toEqual(['released', 'sold', 'sold'])
-    expect(await auditKeyspace(house.keys)).toMatchObject({ violations: [] })
+    expect(await auditKeyspace(venue.keys)).toMatchObject({ violations: [] })
     await refusedWith('NOT_ON_SALE', north.events.setEventState(by, { eventId, state: 'on-sale' }))
   })
 
@@ -84,10 +84,10 @@ describe('a cancelled event', () => {
       },
     })
     north.events.cancellations.close()
-    const kv = await house.keys.get(keyspace.event.key(eventId))
+    const kv = await venue.keys.get(keyspace.event.key(eventId))
     const event = keyspace.event.read(found(kv, 'event', eventId))
     const operationId = newId()
-    await house.keys.txn({
+    await venue.keys.txn({
       compare: [],
       success: [
         put(

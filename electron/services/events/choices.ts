@@ -5,7 +5,7 @@ import type { PlanVersion } from '#shared/halls/halls'
 import { seatCountOf } from '#shared/halls/plan'
 import type { Seat, Section } from '#shared/halls/venue'
 import { keyspace, levels, planKey } from '../../keyspace'
-import { houseCurrency, type ReplicaState, venueOf } from '../../replica'
+import { venueCurrency, type ReplicaState, venueOf } from '../../replica'
 import { reaches } from '../../terminal/house-level'
 import { knownEvents, openEvents } from './known-events'
 import { entriesOf } from './lists/entries'
@@ -20,7 +20,7 @@ export function eventChoices(state: ReplicaState, nowMs: number): EventChoices {
     .filter(({ venueId, areaId }) => venueId === venue?.venueId && areaId === undefined)
   return {
     ...(venue && { venueId: venue.venueId }),
-    currency: houseCurrency(state),
+    currency: venueCurrency(state),
     types: names('eventTypes'),
     locations: names('locations'),
     ticketTypes: names('ticketTypes'),

@@ -6,19 +6,19 @@ import { auditKeyspace } from '../../audit/audit-keyspace'
 import { put } from '../../cluster/txn'
 import { keyspace, slotPart } from '../../keyspace'
 import { sellStanding } from '../../testing/buying'
-import { changeTicketType, smallHouse } from '../../testing/house'
-import { houseForEachTest } from '../../testing/house-for-each-test'
+import { changeTicketType, smallVenue } from '../../testing/house'
+import { venueForEachTest } from '../../testing/house-for-each-test'
 import { refusedWith } from '../../testing/refused'
 import { newSale, seats, standing, type TestTerminal } from '../../testing/terminal'
 import { readTypes } from './edits'
 
-const { eventId, hall, floor } = smallHouse
+const { eventId, hall, floor } = smallVenue
 const by = { username: 'ines' }
 const areaId = floor.areaId
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 
-const { start, claims } = house
+const { start, claims } = venue
 
 /** Adds ticket types with the longest allowed texts to the small house. */
 const openTicketTypes = async (count: number) => {
@@ -41,7 +41,7 @@ const openTicketTypes = async (count: number) => {
   for (let from = 0; from < count; from += 100) {
     const types = Array.from({ length: Math.min(100, count - from) }, (_, n) => `type-${from + n}`)
     const success = types.map(type => put(keyspace.ticketType.key(eventId, type), text(type)))
-    await house.keys.txn({ compare: [], success })
+    await venue.keys.txn({ compare: [], success })
   }
 }
 
@@ -92,7 +92,7 @@ describe('two managers at once', () => {
 /** Resizes the floor as a manager who sees its current size. */
 async function resize(till: TestTerminal, capacity: number) {
   await till.caughtUp()
-  const area = keyspace.area.read((await house.keys.get(keyspace.area.key(eventId, areaId))) ?? never())
+  const area = keyspace.area.read((await venue.keys.get(keyspace.area.key(eventId, areaId))) ?? never())
   const withdrawn = area.kind === 'general-admission' ? (area.withdrawn?.length ?? 0) : 0
   return till.events.setCapacity(by, { eventId, areaId, capacity, seenCapacity: area.capacity - withdrawn })
 }
@@ -112,7 +112,7 @@ describe('the size of a standing area', () => {
     await north.caughtUp()
     expect(await refusedWith('SOLD_OUT', sellStanding(north, 1))).toMatchObject({ left: 0 })
     expect((await claims(areaId)).filter(({ state }) => state === 'sale')).toHaveLength(45)
-    expect(await auditKeyspace(house.keys)).toMatchObject({ violations: [] })
+    expect(await auditKeyspace(venue.keys)).toMatchObject({ violations: [] })
 
     await set(300)
     await north.caughtUp()
@@ -145,13 +145,13 @@ describe('the size of a standing area', () => {
         })
     }
     await Promise.all([shrink(), sell(south)])
-    const area = keyspace.area.read((await house.keys.get(keyspace.area.key(eventId, areaId))) ?? never())
+    const area = keyspace.area.read((await venue.keys.get(keyspace.area.key(eventId, areaId))) ?? never())
     const sold = (await claims(areaId)).filter(({ state }) => state === 'sale')
     const withdrawn = (await claims(areaId)).filter(({ state }) => state === 'block')
     expect(area.capacity - withdrawn.length).toBe(wanted)
     expect(sold.length).toBeLessThanOrEqual(wanted)
     expect(Math.max(...sold.map(({ slot }) => slot))).toBeLessThan(area.capacity)
-    expect(await auditKeyspace(house.keys)).toMatchObject({ violations: [] })
+    expect(await auditKeyspace(venue.keys)).toMatchObject({ violations: [] })
   })
 
   it('refuses a sale, a hold and a block that were on their way when it shrank', async () => {
@@ -182,7 +182,7 @@ describe('the size of a standing area', () => {
 
   it('keeps its withdrawn numbers until it grows', async () => {
     await using north = await start()
-    await house.keys.txn({
+    await venue.keys.txn({
       compare: [],
       success: [
         put(
@@ -220,7 +220,7 @@ describe('what is on sale', () => {
     const future = new Date(Date.now() + 60_000).toISOString()
     const setWindow = async (salesFrom: string | null, salesUntil: string | null) => {
       const seen = detailsOf(
-        keyspace.event.read((await house.keys.get(keyspace.event.key(eventId))) ?? never()),
+        keyspace.event.read((await venue.keys.get(keyspace.event.key(eventId))) ?? never()),
       )
       await north.events.edit(by, { eventId, seen, wanted: { ...seen, salesFrom, salesUntil } })
     }
@@ -241,9 +241,9 @@ describe('what is on sale', () => {
     await north.events.setEventState(by, { eventId, state: 'on-sale' })
     await reopened()
     const type = hall.ticketType
-    await changeTicketType(house.keys, type, { salesUntil: past })
+    await changeTicketType(venue.keys, type, { salesUntil: past })
     expect(await refusedWith('NOT_ON_SALE', hold())).toMatchObject({ reason: 'ended' })
-    await changeTicketType(house.keys, type, { salesUntil: undefined })
+    await changeTicketType(venue.keys, type, { salesUntil: undefined })
     await reopened()
     await north.events.setLimit(by, { eventId, type, perOrder: 1, seenPerOrder: null })
     expect(await refusedWith('LIMIT_EXCEEDED', hold())).toMatchObject({ limit: 1 })
@@ -265,7 +265,7 @@ describe('an event with many ticket types', () => {
     await resize(north, 300)
     await north.events.cancel(by, { eventId })
     const prefix = keyspace.ticketType.prefix(eventId)
-    const { kvs } = await house.keys.range(prefix, `${prefix.slice(0, -1)};`)
+    const { kvs } = await venue.keys.range(prefix, `${prefix.slice(0, -1)};`)
     expect(new Set(kvs.map(kv => keyspace.ticketType.read(kv).state))).toEqual(new Set(['closed']))
     expect(new Set(kvs.map(kv => kv.modRevision)).size).toBe(1)
   })
@@ -273,8 +273,8 @@ describe('an event with many ticket types', () => {
   it('is not edited past a ticket type that is made or edited meanwhile', async () => {
     await using north = await start('T01')
     await openTicketTypes(200)
-    const types = await readTypes(house.keys, eventId)
-    const isAsRead = async () => (await house.keys.txn({ compare: types.unchanged, success: [] })).succeeded
+    const types = await readTypes(venue.keys, eventId)
+    const isAsRead = async () => (await venue.keys.txn({ compare: types.unchanged, success: [] })).succeeded
     expect(await isAsRead()).toBe(true)
     await north.events.setLimit(by, { eventId, type: 'type-150', perOrder: 4, seenPerOrder: null })
     expect(await isAsRead()).toBe(false)
@@ -282,10 +282,10 @@ describe('an event with many ticket types', () => {
 
   it('is not edited past one that is removed meanwhile, which would bring it back', async () => {
     await using north = await start('T01')
-    const types = await readTypes(house.keys, eventId)
+    const types = await readTypes(venue.keys, eventId)
     await north.events.removeTicketType(by, { eventId, type: hall.ticketType })
     expect(types.kvs.map(kv => kv.key)).toContain(keyspace.ticketType.key(eventId, hall.ticketType))
-    expect((await house.keys.txn({ compare: types.unchanged, success: [] })).succeeded).toBe(false)
+    expect((await venue.keys.txn({ compare: types.unchanged, success: [] })).succeeded).toBe(false)
   })
 
   it('says so where there are more than an edit can write', async () => {

@@ -4,20 +4,20 @@ import type { Event } from '#shared/events/event'
 import { detailsOf } from '#shared/events/event-details'
 import type { NewTicketType } from '#shared/events/make-events'
 import { keyspace } from '../../keyspace'
-import { smallHouse } from '../../testing/house'
-import { houseForEachTest } from '../../testing/house-for-each-test'
+import { smallVenue } from '../../testing/house'
+import { venueForEachTest } from '../../testing/house-for-each-test'
 import { cash, newSale, seats, standing, type TestTerminal } from '../../testing/terminal'
 import { eventChoices } from './choices'
 import { listEvents } from './listing'
 import type { NewEvent } from './making'
 
-const { eventId: recital, hall, floor } = smallHouse
+const { eventId: recital, hall, floor } = smallVenue
 const by = { username: 'ines' }
 const inADay = () => new Date(Date.now() + 86_400_000).toISOString()
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 
-const { start } = house
+const { start } = venue
 
 const standingTicket: NewTicketType = {
   type: 'standing',
@@ -66,7 +66,7 @@ const sell = (till: TestTerminal, ticketType = 'standing') => {
 }
 
 const actions = async () => {
-  const { kvs } = await house.keys.range('audit:', 'audit;')
+  const { kvs } = await venue.keys.range('audit:', 'audit;')
   return kvs.map(kv => keyspace.audit.read(kv).action)
 }
 
@@ -84,9 +84,9 @@ describe('making an event', () => {
     const sold = await sell(counter)
     expect(sold).toMatchObject({ order: { totalMinor: 20_00 } })
     expect((await actions()).filter(action => action === 'event-created')).toHaveLength(1)
-    const event = await house.keys.get(keyspace.event.key('club-night'))
+    const event = await venue.keys.get(keyspace.event.key('club-night'))
     expect(event?.modRevision).toBe(
-      (await house.keys.get(keyspace.area.key('club-night', 'pit')))?.modRevision,
+      (await venue.keys.get(keyspace.area.key('club-night', 'pit')))?.modRevision,
     )
   })
 
@@ -122,7 +122,7 @@ describe('making an event', () => {
     ]
     for (const step of missing)
       await expect(till.events.create(by, step)).rejects.toMatchObject({ code: 'NOT_FOUND' })
-    expect(await house.keys.get(keyspace.event.key('club-night'))).toBeUndefined()
+    expect(await venue.keys.get(keyspace.event.key('club-night'))).toBeUndefined()
   })
 
   it('keeps a draft from the counter until it is opened', async () => {
@@ -158,7 +158,7 @@ describe('making an event', () => {
 
 describe('editing an event', () => {
   const recitalNow = async (): Promise<Event> => {
-    const kv = await house.keys.get(keyspace.event.key(recital))
+    const kv = await venue.keys.get(keyspace.event.key(recital))
     if (!kv) throw new Error('there is no recital')
     return keyspace.event.read(kv)
   }
@@ -235,7 +235,7 @@ describe('editing an event', () => {
     await till.selling.hold(till.seller, { ...newSale(), wanted: standing(2) })
     const ofFloor = { eventId: recital, type: floor.ticketType }
     await expect(events.removeTicketType(by, ofFloor)).rejects.toMatchObject({ data: { claimed: 2 } })
-    const kept = await house.keys.get(keyspace.ticketType.key(recital, floor.ticketType))
+    const kept = await venue.keys.get(keyspace.ticketType.key(recital, floor.ticketType))
     expect(kept && keyspace.ticketType.read(kept).state).toBe('on-sale')
     await expect(events.removeArea(by, { eventId: recital, areaId: floor.areaId })).rejects.toMatchObject({
       code: 'STILL_SOLD_BY',
@@ -265,7 +265,7 @@ describe('editing an event', () => {
     }
     await till.caughtUp()
     for (let times = 0; times < 2; times++) await till.events.remove(by, { eventId: recital })
-    expect(await house.keys.get(keyspace.event.key(recital))).toBeUndefined()
+    expect(await venue.keys.get(keyspace.event.key(recital))).toBeUndefined()
   })
 
   it('takes no price away that somebody changed since it was seen, and renames no area that was renamed', async () => {
@@ -301,8 +301,8 @@ describe('editing an event', () => {
         north.events.remove(by, { eventId }),
         south.selling.hold(south.seller, { ...newSale(), wanted }),
       ])
-      const claims = await house.keys.range(keyspace.claim.prefix(eventId), `claim:${eventId};`)
-      const event = await house.keys.get(keyspace.event.key(eventId))
+      const claims = await venue.keys.range(keyspace.claim.prefix(eventId), `claim:${eventId};`)
+      const event = await venue.keys.get(keyspace.event.key(eventId))
       expect(claims.count).toBe(held.status === 'fulfilled' ? 1 : 0)
       expect(event === undefined).toBe(removed.status === 'fulfilled')
       expect(removed.status === 'fulfilled' && held.status === 'fulfilled').toBe(false)

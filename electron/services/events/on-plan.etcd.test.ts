@@ -7,12 +7,12 @@ import { gridPlan } from '#shared/testing/grid-plan'
 import { keyspace } from '../../keyspace'
 import { eventRow } from '../../replica'
 import { publishPlan } from '../../testing/halls'
-import { houseForEachTest } from '../../testing/house-for-each-test'
+import { venueForEachTest } from '../../testing/house-for-each-test'
 import { frontTicket, inDays, newPerformance, seatOf } from '../../testing/performances'
 import { newSale } from '../../testing/terminal'
 import { eventChoices } from './choices'
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 const by = { username: 'marta' }
 
 /** Two sections of ten seats, and a pit. The first two seats of the first section are held back. */
@@ -29,7 +29,7 @@ const theatre = (without?: string): HallPlan => ({
 
 const blocksOf = async (eventId: string) =>
   Object.fromEntries(
-    (await house.all(keyspace.claim.prefix(eventId))).map(kv => {
+    (await venue.all(keyspace.claim.prefix(eventId))).map(kv => {
       const [, areaId, slot] = keyspace.claim.parts(kv.key) ?? []
       return [`${areaId} ${Number(slot)}`, keyspace.claim.read(kv)]
     }),
@@ -37,11 +37,11 @@ const blocksOf = async (eventId: string) =>
 
 describe('an event on a hall’s plan', () => {
   it('gets all its areas and held-back seats in one transaction, and another till sells the others', async () => {
-    await using till = await house.start()
-    await using other = await house.start('T02')
+    await using till = await venue.start()
+    await using other = await venue.start('T02')
     const plan = await publishPlan(till.halls, theatre())
     expect(await till.events.create(by, newPerformance('play', { plan }))).toMatchObject({ plan })
-    const written = await Promise.all(['event:play', 'area:play:', 'claim:play:'].map(house.all))
+    const written = await Promise.all(['event:play', 'area:play:', 'claim:play:'].map(venue.all))
     expect(written.map(kvs => kvs.length)).toEqual([1, 3, 2])
     expect(new Set(written.flat().map(kv => kv.modRevision)).size).toBe(1)
     await other.caughtUp()
@@ -52,7 +52,7 @@ describe('an event on a hall’s plan', () => {
   })
 
   it('counts a place as left only once a ticket sells it', async () => {
-    await using till = await house.start()
+    await using till = await venue.start()
     const plan = await publishPlan(till.halls, theatre())
     const pit = { ...frontTicket(), type: 'pit', sells: { by: 'area' as const, areaId: 'pit' } }
     await till.events.create(by, newPerformance('seated', { plan }))
@@ -67,7 +67,7 @@ describe('an event on a hall’s plan', () => {
   })
 
   it('is offered the published version with its zones’ names, and not its sections one by one', async () => {
-    await using till = await house.start()
+    await using till = await venue.start()
     await publishPlan(till.halls, theatre())
     await publishPlan(till.halls, theatre('s2-2-5'))
     const { plans, sections } = eventChoices(till.replica.state, Date.now())
@@ -78,22 +78,22 @@ describe('an event on a hall’s plan', () => {
   })
 
   it('is refused a version that is no longer published, and nothing is written', async () => {
-    await using till = await house.start()
+    await using till = await venue.start()
     const plan = await publishPlan(till.halls, theatre())
     await publishPlan(till.halls, theatre('s2-2-5'))
     const made = till.events.create(by, newPerformance('play', { plan }))
     await expect(made).rejects.toMatchObject({ code: 'EDITED_MEANWHILE' })
-    expect(await house.all('area:play:')).toEqual([])
+    expect(await venue.all('area:play:')).toEqual([])
   })
 
   it('takes the most sections and held-back seats that a plan may have, and no copy with one block more', async () => {
-    await using till = await house.start()
+    await using till = await venue.start()
     let held = 0
     const change = () => (held++ < blockedAtOnce ? { heldFor: 'quota' as const } : {})
     const plan = await publishPlan(till.halls, gridPlan({ sections: areasAtMost, rows: 1, seats: 6, change }))
     await till.events.create(by, newPerformance('match', { plan }))
-    expect(await house.all('area:match:')).toHaveLength(areasAtMost)
-    expect(await house.all('claim:match:')).toHaveLength(blockedAtOnce)
+    expect(await venue.all('area:match:')).toHaveLength(areasAtMost)
+    expect(await venue.all('claim:match:')).toHaveLength(blockedAtOnce)
     const ranges = [{ areaId: `s${areasAtMost}`, first: 0, last: 0 }]
     const step = { operationId: newId(), eventId: 'match', ranges, kind: 'press' as const, reason: '' }
     await till.selling.blocks.block(till.seller, step)
@@ -102,7 +102,7 @@ describe('an event on a hall’s plan', () => {
   })
 
   it('can change its currency and be removed while its only claims are blocks', async () => {
-    await using till = await house.start()
+    await using till = await venue.start()
     const plan = await publishPlan(till.halls, theatre())
     const seen = detailsOf(await till.events.create(by, newPerformance('play', { plan })))
     await till.events.edit(by, { eventId: 'play', seen, wanted: { ...seen, currency: 'CHF' } })
@@ -111,7 +111,7 @@ describe('an event on a hall’s plan', () => {
   })
 
   it('gives a copy no hold that the plan has given up', async () => {
-    await using till = await house.start()
+    await using till = await venue.start()
     await till.events.create(by, newPerformance('play', { plan: await publishPlan(till.halls, theatre()) }))
     const plan = await publishPlan(till.halls, gridPlan({ sections: 2, rows: 2, seats: 5 }))
     await till.events.create(by, newPerformance('copy', { plan, blocksOf: 'play' }, inDays(9)))
@@ -119,7 +119,7 @@ describe('an event on a hall’s plan', () => {
   })
 
   it('gives a copy its blocks on the seats that are still there, released as long before the start', async () => {
-    await using till = await house.start()
+    await using till = await venue.start()
     const first = await publishPlan(till.halls, theatre())
     await till.events.create(by, newPerformance('play', { plan: first }, inDays(2)))
     const ranges = [

@@ -8,13 +8,13 @@ import { keyspace } from '../../keyspace'
 import { systemClock } from '../../terminal/clock'
 import { publishPlan } from '../../testing/halls'
 import { changeTicketType } from '../../testing/house'
-import { houseForEachTest } from '../../testing/house-for-each-test'
+import { venueForEachTest } from '../../testing/house-for-each-test'
 import { adultPrice, frontTicket, inDays, newPerformance, seatOf } from '../../testing/performances'
 import { cash, newSale, type TestTerminal } from '../../testing/terminal'
 import { listEvents } from './listing'
 import { readProduction } from './read-production'
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 const by = { username: 'marta' }
 const productionId = 'hamlet'
 
@@ -32,19 +32,19 @@ async function addDates(till: TestTerminal, plan: PlanVersionId, days: number[],
 }
 
 const performances = async () =>
-  (await house.all('event:'))
+  (await venue.all('event:'))
     .map(keyspace.event.read)
     .filter(event => event.productionId === productionId)
     .sort((a, b) => a.start.localeCompare(b.start))
 
 const pricesOf = async (eventId: string) =>
-  (await house.all(keyspace.ticketType.prefix(eventId))).flatMap(kv =>
+  (await venue.all(keyspace.ticketType.prefix(eventId))).flatMap(kv =>
     keyspace.ticketType.read(kv).prices.map(price => price.priceMinor),
   )
 
 describe('a production', () => {
   it('counts the places of a date that have no price', async () => {
-    await using till = await house.start()
+    await using till = await venue.start()
     const plan = gridPlan({ rows: 1, seats: 5, change: ({ x }) => ({ zone: x > 3 ? 'b' : 'a' }) })
     await addDates(till, await publishPlan(till.halls, plan), [1])
     await expect
@@ -53,20 +53,20 @@ describe('a production', () => {
   })
 
   it('gets each date once, after a crash half way and from two tills at the same time', async () => {
-    const crashing = await house.start()
+    const crashing = await venue.start()
     const plan = await inHall(crashing)
     await addDates(crashing, plan, [1, 2])
     crashing.crash()
-    const tills = [await house.start('T02'), await house.start('T03')]
+    const tills = [await venue.start('T02'), await venue.start('T03')]
     const [ofOne, ofOther] = await Promise.all(tills.map(till => addDates(till, plan, [1, 2, 3, 4, 5])))
     expect(ofOther).toEqual(ofOne)
     expect((await performances()).map(({ start }) => start)).toEqual([1, 2, 3, 4, 5].map(inDays))
-    const actions = (await house.all('audit:')).map(kv => keyspace.audit.read(kv).action)
+    const actions = (await venue.all('audit:')).map(kv => keyspace.audit.read(kv).action)
     expect(actions.filter(action => action === 'event-created')).toHaveLength(5)
   })
 
   it('knows the date of an event that has joined it, and gets a date again that was moved away', async () => {
-    await using till = await house.start()
+    await using till = await venue.start()
     const plan = await inHall(till)
     await till.events.create(by, newPerformance('first-night', { plan }, inDays(1)))
     await till.events.joinProduction(by, { productionId, eventIds: ['first-night'] })
@@ -79,7 +79,7 @@ describe('a production', () => {
   })
 
   it('goes on sale on one day with one change, but for a date that is sooner', async () => {
-    await using till = await house.start()
+    await using till = await venue.start()
     await addDates(till, await inHall(till), [1, 3, 10])
     await till.events.timeProduction(by, { productionId, times: { doorsMinutesBefore: 30 } })
     const times = { salesFrom: inDays(2), closesMinutesBefore: -15 }
@@ -95,7 +95,7 @@ describe('a production', () => {
   })
 
   it('has its past dates and both its currencies, and nothing of a second production of its name', async () => {
-    await using till = await house.start()
+    await using till = await venue.start()
     const plan = await inHall(till)
     await addDates(till, plan, [1, 4, 370])
     await addDates(till, plan, [5], 'CHF')
@@ -121,7 +121,7 @@ describe('a production', () => {
   })
 
   it.each(['first', 'second'])('gives up its %s date, and takes it back', async eventId => {
-    await using till = await house.start()
+    await using till = await venue.start()
     const plan = await inHall(till)
     const eventIds = ['first', 'second', 'third']
     for (const [n, id] of eventIds.entries())
@@ -139,26 +139,26 @@ describe('a production', () => {
   })
 
   it('moves the times that the editor of a start did not see', async () => {
-    await using till = await house.start()
+    await using till = await venue.start()
     const start = '2099-06-11T18:00:00.000Z'
     const { details: seen, ...step } = newPerformance('night', { plan: await inHall(till) }, start)
     const { eventId } = await till.events.create(by, { ...step, details: seen })
     await till.events.timeProduction(by, { productionId: eventId, times: { doorsMinutesBefore: 30 } })
-    await changeTicketType(house.keys, 'front', { salesUntil: start }, eventId)
+    await changeTicketType(venue.keys, 'front', { salesUntil: start }, eventId)
     const moved = '2099-11-07T15:00:00.000Z'
     await till.events.edit(by, { eventId, seen, wanted: { ...seen, start: moved } })
     const event = await till.events.edit(by, { eventId, seen, wanted: { ...seen, salesUntil: start } })
     expect(event).toMatchObject({ start: moved, doors: instantBefore(moved, 30), salesUntil: moved })
-    const types = await house.all(keyspace.ticketType.prefix(eventId))
+    const types = await venue.all(keyspace.ticketType.prefix(eventId))
     expect(types.map(keyspace.ticketType.read)).toMatchObject([{ salesUntil: moved }])
   })
 
   it('gives a new text to the performances that have not begun, and leaves their other texts', async () => {
-    await using till = await house.start()
+    await using till = await venue.start()
     const [, , eventId = ''] = await addDates(till, await inHall(till), [0.01, 2, 3])
     const seen = newPerformance('', {}, inDays(3)).details
     await till.events.edit(by, { eventId, seen, wanted: { ...seen, description: 'With a talk' } })
-    await using later = await house.start('T02', {
+    await using later = await venue.start('T02', {
       clock: { ...systemClock, now: () => Date.parse(inDays(0.02)) },
     })
     const tickets = [{ type: 'front', note: 'Rows A to C' }]
@@ -168,12 +168,12 @@ describe('a production', () => {
       { name: 'Prince of Denmark', description: '' },
       { name: 'Prince of Denmark', description: 'With a talk' },
     ])
-    const types = (await house.all(keyspace.ticketType.prefix(eventId))).map(keyspace.ticketType.read)
+    const types = (await venue.all(keyspace.ticketType.prefix(eventId))).map(keyspace.ticketType.read)
     expect(types).toMatchObject([{ name: 'Front', note: 'Rows A to C' }])
   })
 
   it('gives a new price to the chosen performances, and what is sold or reserved keeps its price', async () => {
-    await using till = await house.start()
+    await using till = await venue.start()
     const { selling, seller } = till
     const plan = await inHall(till)
     const [eventId = '', unchosen = ''] = await addDates(till, plan, [2, 3])
@@ -211,13 +211,13 @@ describe('a production', () => {
       payments: cash(20_00),
     })
     await sell(2, 30_00)
-    expect((await house.all('order:')).map(keyspace.order.read)).toMatchObject(
+    expect((await venue.all('order:')).map(keyspace.order.read)).toMatchObject(
       [20_00, 20_00, 30_00].map(totalMinor => ({ status: 'sold', totalMinor })),
     )
   })
 
   it('gives a new ticket type to the chosen performances that have its zone', async () => {
-    await using till = await house.start()
+    await using till = await venue.start()
     const [onOld = ''] = await addDates(till, await inHall(till), [1])
     const withBack = gridPlan({
       rows: 1,

@@ -6,7 +6,7 @@ import type { Uses } from '../../terminal/uses'
 import { onceSwitchedOn, type Settings } from '../settings'
 import { eventChoices } from './choices'
 import { listEvents } from './listing'
-import { houseLists } from './lists/entries'
+import { venueLists } from './lists/entries'
 import { readProduction } from './read-production'
 import type { Events } from './service'
 
@@ -37,6 +37,6 @@ export const eventRoutes = ({
       )
       return readProduction(replica.state, productionId, clock.now())
     },
-    lists: () => houseLists(replica.state, clock.now()),
+    lists: () => venueLists(replica.state, clock.now()),
   },
 })

@@ -5,33 +5,33 @@ import { auditKeyspace } from '../../audit/audit-keyspace'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { hallTicket, openHall } from '../../testing/hall'
-import { smallHouse } from '../../testing/house'
-import { houseForEachTest } from '../../testing/house-for-each-test'
+import { smallVenue } from '../../testing/house'
+import { venueForEachTest } from '../../testing/house-for-each-test'
 import { cash, newSale, seats, type TestTerminal } from '../../testing/terminal'
 
 /** The event that is cancelled, and one that is not. */
-const { eventId, hall } = smallHouse
+const { eventId, hall } = smallVenue
 const evening = 'evening'
 const buyer = 'ana@example.org'
 const by = { username: 'ines' }
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 let north: TestTerminal
 let south: TestTerminal
 
 beforeEach(async () => {
-  await openHall(house.keys, { eventId: evening, rows: 2, blocks: [6] })
+  await openHall(venue.keys, { eventId: evening, rows: 2, blocks: [6] })
   const { voucher, gift } = keyspace
   const half = { kind: 'percentage' as const, basisPoints: 5_000 }
-  await house.keys.txn({
+  await venue.keys.txn({
     compare: [],
     success: [
       put(voucher.key('HALF'), voucher.encode({ name: 'Half', discount: half, uses: 0 })),
       put(gift.key('G1'), gift.encode({ balanceMinor: 50_00, issuedMinor: 50_00, currency: 'EUR' })),
     ],
   })
-  north = await house.start('T01')
-  south = await house.start('T02')
+  north = await venue.start('T01')
+  south = await venue.start('T02')
 })
 
 /** Seats 0 and 1 of the cancelled event, and the first `others` of the other event. */
@@ -58,23 +58,23 @@ const cancelled = async () => {
   await south.caughtUp()
   const isDone = async () => {
     await Promise.all([north, south].map(till => till.events.cancellations.look()))
-    const kv = await house.keys.get(keyspace.event.key(eventId))
+    const kv = await venue.keys.get(keyspace.event.key(eventId))
     return kv && keyspace.event.read(kv).cancellation?.done
   }
   await expect.poll(isDone).toBe(true)
 }
 
 const stored = async (orderId: string): Promise<Order> => {
-  const kv = await house.keys.get(keyspace.order.key(orderId))
+  const kv = await venue.keys.get(keyspace.order.key(orderId))
   const order = kv && keyspace.order.read(kv)
   if (!order || order.status === 'abandoned') throw new Error('no such order')
   return order
 }
 
 const keysOf = async (prefix: string) =>
-  (await house.keys.range(prefix, `${prefix}~`)).kvs.map(({ key }) => key)
+  (await venue.keys.range(prefix, `${prefix}~`)).kvs.map(({ key }) => key)
 const balance = async () => {
-  const kv = await house.keys.get(keyspace.gift.key('G1'))
+  const kv = await venue.keys.get(keyspace.gift.key('G1'))
   return kv && keyspace.gift.read(kv).balanceMinor
 }
 
@@ -103,7 +103,7 @@ describe('an order for two events, of which one is cancelled', () => {
     ])
     expect(order.refunds[1]).not.toHaveProperty('receipt')
     expect(await balance()).toBe(50_00)
-    expect((await auditKeyspace(house.keys)).violations).toEqual([])
+    expect((await auditKeyspace(venue.keys)).violations).toEqual([])
 
     const step = { orderId: sale.orderId, operationId: newId() }
     const chief = { username: 'ines', name: 'Ines Calder', approvedBy: 'ines' }

@@ -10,15 +10,15 @@ import { keyspace, planKey, versionOf } from '../../keyspace'
 import { eventRow } from '../../replica'
 import { startApp } from '../../testing/app'
 import { publishPlan } from '../../testing/halls'
-import { smallHouse } from '../../testing/house'
-import { houseForEachTest } from '../../testing/house-for-each-test'
+import { smallVenue } from '../../testing/house'
+import { venueForEachTest } from '../../testing/house-for-each-test'
 import { putOnSale, saleOf } from '../../testing/moving'
 import { admin } from '../../testing/printing-till'
 import { refusedWith } from '../../testing/refused'
 import type { TestTerminal } from '../../testing/terminal'
-import { asUpdatedHouse } from '../../testing/updated-house'
+import { asUpdatedVenue } from '../../testing/updated-house'
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 const by = { username: 'marta' }
 const id = { hallId: 'main', layoutId: 'usual' }
 const hall = { ...id, name: 'Main stage', layoutName: 'Usual', licensedCapacity: null }
@@ -41,7 +41,7 @@ const statesOf = ({ halls }: TestTerminal) =>
   halls.list.state().halls[0]?.layouts.map(({ versions }) => versions.map(({ state }) => state))
 
 it('keeps a seat’s slot through versions and layouts, and never gives it to another seat', async () => {
-  const till = await house.start()
+  const till = await venue.start()
   const row = (...numbers: number[]) =>
     gridPlan({ rows: 1, seats: 5, change: ({ label }) => (numbers.includes(Number(label)) ? {} : null) })
   await publishPlan(till.halls, row(2, 3))
@@ -53,7 +53,7 @@ it('keeps a seat’s slot through versions and layouts, and never gives it to an
 })
 
 it('gives two seats two slots when two tills publish them at the same moment', async () => {
-  const tills = [await house.start('T01'), await house.start('T02')]
+  const tills = [await venue.start('T01'), await venue.start('T02')]
   const published = await Promise.all(
     tills.map((till, n) =>
       publishPlan(till.halls, gridPlan({ rows: 1, seats: 1, change: () => ({ seatId: till.id }) }), {
@@ -66,7 +66,7 @@ it('gives two seats two slots when two tills publish them at the same moment', a
 })
 
 it('stores a plan that is larger than a request of etcd, and only its changed section a second time', async () => {
-  const till = await house.start()
+  const till = await venue.start()
   const large = gridPlan({ sections: 4, rows: 50, seats: 90 })
   const first = await publishPlan(till.halls, large)
   expect(unpackPlan((await till.halls.read(first)).pieces)).toEqual(large)
@@ -78,7 +78,7 @@ it('stores a plan that is larger than a request of etcd, and only its changed se
 })
 
 it('row 37: a hall of 50,000 numbered seats in sections goes on sale, and sells the last seat of a section', async () => {
-  const till = await house.start()
+  const till = await venue.start()
   const stadium = gridPlan({ sections: 10, rows: 50, seats: 100 })
   await putOnSale(till, 'final', await publishPlan(till.halls, stadium))
   const { order } = await till.selling.sellAtOnce(till.seller, saleOf('final', [4_999]))
@@ -90,18 +90,18 @@ it('row 37: a hall of 50,000 numbered seats in sections goes on sale, and sells 
 })
 
 it('takes over the sections from before halls had plans, with their slots', async () => {
-  const till = await house.start()
+  const till = await venue.start()
   expect(till.halls.list.state().looseSeats).toBeGreaterThan(0)
   const [loose] = [...till.replica.state.sections.values()]
   const version = await publishPlan(till.halls, unpackPlan((await till.halls.readLoose(undefined)).pieces))
   expect(sectionsOf(till, version)).toMatchObject([
-    { areaId: smallHouse.hall.areaId, rows: loose?.value.rows },
+    { areaId: smallVenue.hall.areaId, rows: loose?.value.rows },
   ])
   expect(till.halls.list.state()).toMatchObject({ looseSeats: 0, halls: [{ layouts: [{ behind: 1 }] }] })
 })
 
 it('keeps one draft and its pieces, whatever was saved or cut short before', async () => {
-  const { halls } = await house.start()
+  const { halls } = await venue.start()
   const to = { ...id, editorId: 'one' }
   const client = {
     storePiece: (input: Parameters<typeof halls.storePiece>[1]) => halls.storePiece(by, input),
@@ -113,19 +113,19 @@ it('keeps one draft and its pieces, whatever was saved or cut short before', asy
   await halls.storePiece(by, { ...to, textId: 'rubbish', n: 0, text: 'no plan' })
   await refusedWith('BAD_REQUEST', halls.save(by, { ...to, textId: 'rubbish', pieces: 1 }))
   const { textId, version } = await savePlan(client, to, gridPlan({ rows: 1, seats: 2 }))
-  expect([version, (await house.all('plan-text:')).map(kv => kv.key)]).toEqual([
+  expect([version, (await venue.all('plan-text:')).map(kv => kv.key)]).toEqual([
     1,
     [`plan-text:main:${textId}:0`],
   ])
   await refusedWith('EDITED_MEANWHILE', halls.publish(by, { ...to, textId: first.textId }))
   await halls.discard(by, to)
-  expect([await house.all('plan'), await halls.readNewest(id)]).toEqual([[], { pieces: [] }])
+  expect([await venue.all('plan'), await halls.readNewest(id)]).toEqual([[], { pieces: [] }])
 })
 
 it('lets one of two people edit, refuses an unfit plan, and raises no level unless the plan needs it', async () => {
-  await using app = await startApp(house.cluster, { namespace: house.namespace })
+  await using app = await startApp(venue.cluster, { namespace: venue.namespace })
   const [ines, marta] = [app.page(), app.page()]
-  await asUpdatedHouse(house.keys, ines, () => ines.session.setUp({ ...admin, operationId: newId() }))
+  await asUpdatedVenue(venue.keys, ines, () => ines.session.setUp({ ...admin, operationId: newId() }))
   const account = { username: 'marta', password: 'correct horse' }
   await ines.users.create({ ...account, operationId: newId(), name: 'Marta Quinn', role: 'manager' })
   await marta.session.signIn(account)
@@ -149,7 +149,7 @@ it('lets one of two people edit, refuses an unfit plan, and raises no level unle
     data: { problems: ['no-zone', 'over-capacity'] },
   })
   expect(await publish(ines, 'ines', plan)).toEqual({ version: 1 })
-  expect(new Set((await house.all(keyspace.section.prefix())).map(kv => versionOf(kv.value)))).toEqual(
+  expect(new Set((await venue.all(keyspace.section.prefix())).map(kv => versionOf(kv.value)))).toEqual(
     new Set([1]),
   )
 
@@ -158,7 +158,7 @@ it('lets one of two people edit, refuses an unfit plan, and raises no level unle
     seats: 2,
     change: ({ label }) => (label === '2' ? { kind: 'wheelchair', insteadOf: ['s1-1-1'] } : {}),
   })
-  await asUpdatedHouse(house.keys, ines, () =>
+  await asUpdatedVenue(venue.keys, ines, () =>
     expect(publish(ines, 'ines', instead)).rejects.toMatchObject({ code: 'HOUSE_NOT_RAISED' }),
   )
   // Without an older till, the house rises by itself.

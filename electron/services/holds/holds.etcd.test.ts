@@ -12,18 +12,18 @@ import { systemClock } from '../../terminal/clock'
 import { newCustomerAt } from '../../testing/buying'
 import { bringToTonight } from '../../testing/door'
 import { publishPlan } from '../../testing/halls'
-import { smallHouse } from '../../testing/house'
-import { houseForEachTest } from '../../testing/house-for-each-test'
+import { smallVenue } from '../../testing/house'
+import { venueForEachTest } from '../../testing/house-for-each-test'
 import { saleOf } from '../../testing/moving'
 import { inDays, newPerformance } from '../../testing/performances'
 import { refusedWith } from '../../testing/refused'
 import { cash, held, newSale, standing, type TestTerminal } from '../../testing/terminal'
 
-const { eventId, hall } = smallHouse
+const { eventId, hall } = smallVenue
 const band = { kind: 'artist', reason: 'By contract', holder: 'The band' } as const
 const weekMs = 7 * 86_400_000
 
-const house = houseForEachTest({ floor: 200 })
+const venue = venueForEachTest({ floor: 200 })
 let north: TestTerminal
 let south: TestTerminal
 let passedMs: number
@@ -31,7 +31,7 @@ let passedMs: number
 beforeEach(async () => {
   passedMs = 0
   const clock = { ...systemClock, now: () => Date.now() + passedMs }
-  ;[north, south] = await Promise.all([house.start('T01', { clock }), house.start('T02', { clock })])
+  ;[north, south] = await Promise.all([venue.start('T01', { clock }), venue.start('T02', { clock })])
 })
 
 const step = (first: number, last = first, areaId = 'hall', of = eventId) => ({
@@ -83,7 +83,7 @@ describe('a held seat', () => {
   const waysBack: Record<string, (taken: Taken) => Promise<unknown>> = {
     'its basket is given up': ({ basketId }) => north.selling.release(basketId),
     'its basket ends with the lease, as a dead till’s does': ({ leaseId }) =>
-      house.keys.leases.revoke(leaseId),
+      venue.keys.leases.revoke(leaseId),
     'it is refunded': async ids =>
       south.selling.refund(south.seller, {
         ...(await sold(ids)),
@@ -105,7 +105,7 @@ describe('a held seat', () => {
     await refusedWith('SEAT_TAKEN', held(south, 0))
     expect(await holdsAt()).toMatchObject([{ why: band, ranges: step(0).ranges }])
     await look()
-    expect(await house.claimOf(0)).toMatchObject({ state: 'block', ...band, leaseId: undefined })
+    expect(await venue.claimOf(0)).toMatchObject({ state: 'block', ...band, leaseId: undefined })
     await north.selling.blocks.unblock(north.seller, step(0))
     await look()
     await held(south, 0)
@@ -116,7 +116,7 @@ describe('a held seat', () => {
     const { basketId } = await take(0)
     await north.selling.retype({ basketId, places: [place(0)], ticketType: 'hall', priceType: 'child' })
     await north.selling.release(basketId)
-    const east = await house.start('T03')
+    const east = await venue.start('T03')
     expect(eventRow(east.replica.state.inventories.get(eventId))).toMatchObject({ blocked: 1, left: 219 })
     await take(0, 'manager', east)
   })
@@ -150,7 +150,7 @@ describe('a held seat', () => {
     })
     await refusedWith('NOT_BLOCKED', slow())
     await look()
-    expect((await house.claimOf(0))?.state).toBe(first === 'sale' ? 'sale' : undefined)
+    expect((await venue.claimOf(0))?.state).toBe(first === 'sale' ? 'sale' : undefined)
   })
 
   it('is sold by those whom its kind allows', async () => {
@@ -170,7 +170,7 @@ describe('a held seat', () => {
     const wish = { ...band, operationId: newId(), basketId: (await take(0)).basketId }
     await north.selling.blocks.blockBasket(north.seller, wish)
     await north.selling.blocks.blockBasket(north.seller, wish)
-    expect(await house.claimOf(0)).toMatchObject({ ...band, leaseId: undefined })
+    expect(await venue.claimOf(0)).toMatchObject({ ...band, leaseId: undefined })
     await north.selling.blocks.unblock(north.seller, step(0))
     expect(await holdsAt()).toEqual([])
   })
@@ -189,7 +189,7 @@ describe('a kind’s rule', () => {
     await setRule('artist', { goesByItself: true })
     await look()
     expect(await holdsAt()).toMatchObject([{ ranges: step(3).ranges, due: [] }])
-    const trail = (await house.all(keyspace.audit.prefix())).map(kv => keyspace.audit.read(kv))
+    const trail = (await venue.all(keyspace.audit.prefix())).map(kv => keyspace.audit.read(kv))
     expect(trail.filter(({ action }) => action === 'unblocked-by-rule')).toMatchObject([
       { detail: { count: 150 } },
     ])
@@ -203,7 +203,7 @@ describe('a kind’s rule', () => {
     for (const sale of sales) {
       await look()
       expect(await holdsAt()).toHaveLength(1)
-      await north.selling.commit(north.seller, { ...sale, payments: cash(smallHouse.floor.adultMinor) })
+      await north.selling.commit(north.seller, { ...sale, payments: cash(smallVenue.floor.adultMinor) })
     }
     await look()
     expect(await holdsAt()).toEqual([])
@@ -321,7 +321,7 @@ describe('a guest list', () => {
     await block(band, 0)
     await add(1)
     expect(await listed()).toMatchObject([{ isHoldDue: false }])
-    await bringToTonight(house.keys, eventId, { start: new Date(Date.now() + 600_000).toISOString() })
+    await bringToTonight(venue.keys, eventId, { start: new Date(Date.now() + 600_000).toISOString() })
     await south.caughtUp()
     const [{ orderId = '', places = [], isHoldDue } = {}] = await listed()
     expect(isHoldDue).toBe(true)
@@ -344,7 +344,7 @@ describe('a guest list', () => {
     await north.holds.addGuests(north.seller, { eventId, from, reason: 'Guest list', guests })
     const username = await newCustomerAt(north, { name: 'Quilla Xylander' })
     await north.customers.erase(north.seller, { username, operationId: newId() })
-    expect((await house.all('')).filter(({ value }) => value.includes('Xylander')).length).toBe(0)
+    expect((await venue.all('')).filter(({ value }) => value.includes('Xylander')).length).toBe(0)
     expect((await listed()).map(({ host }) => host)).toEqual(['', 'Quilla Young'])
     expect((await holdsAt()).map(({ why }) => why.holder).sort()).toEqual(['The band', undefined])
   })

@@ -10,7 +10,7 @@ import { keyspace } from '../../keyspace'
 import { holdRulesOf, loadedEvents } from '../../replica'
 import { type Duty, duty } from '../../terminal/duty'
 import { editRecord, found } from '../../terminal/edit-record'
-import { houseClockMs } from '../../terminal/house-clock'
+import { venueClockMs } from '../../terminal/house-clock'
 import type { TerminalParts } from '../../terminal/uses'
 import type { Selling } from '../selling'
 import { agenciesAt } from './agencies'
@@ -24,7 +24,7 @@ export function createRules(options: TerminalParts): Service<'holds', 'list' | '
       const { state } = replica
       const event = found(state.inventories.get(eventId)?.event, 'event', eventId).value
       const places = heldPlaces(state, eventId)
-      const due = new Set(dueAmong(state, event, places, houseClockMs(state.presences, clock.now())))
+      const due = new Set(dueAmong(state, event, places, venueClockMs(state.presences, clock.now())))
       const byTerms = new Map<string, [HeldPlace, ...HeldPlace[]]>()
       for (const place of places) {
         const terms = JSON.stringify(place.why)
@@ -66,7 +66,7 @@ export function releaseByRules(options: TerminalParts & { selling: Selling }): D
     for (const { eventId } of loadedEvents(replica.state)) {
       const { state } = replica
       const event = state.inventories.get(eventId)?.event?.value
-      const nowMs = houseClockMs(state.presences, clock.now())
+      const nowMs = venueClockMs(state.presences, clock.now())
       if (!event || !isListed(event, nowMs)) continue
       const rules = holdRulesOf(state)
       const going = heldPlaces(state, eventId).filter(({ why }) => ruleOf(rules, why)?.goesByItself)

@@ -61,8 +61,8 @@ export function watchMailbox(options: Omit<Courier, 'signal' | 'smtp'> & { passw
       const mailbox = `${server.user} ${host} ${uidValidity}`
       if (read.mailbox !== mailbox) read = { mailbox, uid: 0 }
       // A message may have been sent again, or a reader may have subscribed again, since another till read this far.
-      const { read: ofHouse } = (await readSetup(connection)).mailing
-      if (ofHouse?.mailbox === mailbox) read.uid = Math.max(read.uid, ofHouse.uid)
+      const { read: ofVenue } = (await readSetup(connection)).mailing
+      if (ofVenue?.mailbox === mailbox) read.uid = Math.max(read.uid, ofVenue.uid)
       const recent = { since: new Date(clock.now() - keptMs), uid: `${read.uid + 1}:*` }
       for (const { uid, bodyStructure, envelope } of await imap.fetchAll(
         recent,

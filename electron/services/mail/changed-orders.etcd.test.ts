@@ -2,7 +2,7 @@ import PostalMime from 'postal-mime'
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { chosen, startFoyer } from '../../testing/foyer'
-import { smallHouse } from '../../testing/house'
+import { smallVenue } from '../../testing/house'
 import { account } from '../../testing/mail-server'
 import { startProvider } from '../../testing/mail-server/provider'
 import { seatMinor } from '../../testing/printing-till'
@@ -28,7 +28,7 @@ it('mails reprinted tickets to their buyer, only a warning to a typed address, a
   await staff.mail.setServer({ operationId: newId(), server: provider.settings, password: account.password })
   await staff.mail.send({ ...step(walkUp.orderId), address: 'slip@example.org' })
 
-  const placeAt = (slot: number) => [{ eventId: smallHouse.eventId, areaId: 'hall', slot }]
+  const placeAt = (slot: number) => [{ eventId: smallVenue.eventId, areaId: 'hall', slot }]
   await staff.paper.reprint({ ...step(bought), places: placeAt(0) })
   await staff.paper.reprint({ ...step(walkUp.orderId), places: placeAt(2) })
   await staff.orders.releaseReservation(step(released))

@@ -22,7 +22,7 @@ const replacedMail = mailKind('tickets-replaced', mailedOrder.extend({ hasTicket
 const releasedMail = mailKind('reservation-released', mailedOrder)
 
 /** The guest has cancelled it at the window, or the waiting list has ended its offer: neither is news. */
-const isReleasedByHouse = ({ action, by, operationId }: OrderStep) =>
+const isReleasedByVenue = ({ action, by, operationId }: OrderStep) =>
   isAction(action, 'reservation-let-go') && by !== windowSeller && !operationId.startsWith('offer-ended.')
 
 /** Writes to an order's guest after a step that has ended the tickets or the reservation that they hold. */
@@ -39,7 +39,7 @@ export function mailChangedOrders(options: Uses<'connection' | 'replica' | 'cloc
     const message = { mailId, orderId, to, shop, language, at: instantOf(clock) }
     // A reprint is also how the staff end tickets that went to a mistyped address.
     const hasTickets = !typed || order.moves !== undefined || !isAction(step.action, 'reprint')
-    const mail = isReleasedByHouse(step)
+    const mail = isReleasedByVenue(step)
       ? releasedMail.queue({ ...message, data: { orderId, number } })
       : replacedMail.queue({ ...message, data: { orderId, number, hasTickets } })
     await connection.txn({ compare: [], success: [mail] })
@@ -49,7 +49,7 @@ export function mailChangedOrders(options: Uses<'connection' | 'replica' | 'cloc
     const step = order.steps?.find(own => own.operationId === operationId)
     if (!step || !settingOf(replica.state, 'mail')) return
     const replaces = (['reprint', 'exchange', 'swap'] as const).some(name => isAction(step.action, name))
-    if (!replaces && !isReleasedByHouse(step)) return
+    if (!replaces && !isReleasedByVenue(step)) return
     await queue(order, step)
     for (const { orderId } of swapped)
       if (orderId !== order.orderId) await queue(await readOrder(connection, orderId), step)

@@ -1,4 +1,4 @@
-import { houseAddress } from '#shared/base/postal-address'
+import { venueAddress } from '#shared/base/postal-address'
 import { catalogues } from '#shared/languages/all'
 import type { LetterBlock } from '#shared/mail/mail'
 import { publicLink, type ReplicaState, venueOf } from '../../replica'
@@ -10,9 +10,9 @@ import type { Addressee } from './readers'
 /** The letter between a greeting and the house's name and address. */
 export function framed(letter: Letter, { name, language }: Addressee, state: ReplicaState): Letter {
   const text = catalogues[language].mailText.letter
-  const house = venueOf(state)
-  const place = house && houseAddress(house)
-  const closing = [text.regards, house?.name, place].filter(Boolean).join('\n')
+  const venue = venueOf(state)
+  const place = venue && venueAddress(venue)
+  const closing = [text.regards, venue?.name, place].filter(Boolean).join('\n')
   return { ...letter, body: [text.greeting(name && oneLine(name)), ...letter.body, closing] }
 }
 

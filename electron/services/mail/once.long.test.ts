@@ -6,7 +6,7 @@ import { ClusterFailure, type Connection } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { instantOf } from '../../terminal/clock'
-import { admin, openMailHouse } from '../../testing/mail-house'
+import { admin, openMailVenue } from '../../testing/mail-house'
 import {
   hasMailServers,
   needsMailServers,
@@ -35,9 +35,9 @@ describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
   })
 
   it('keeps messages until there is a server, and three tills then send each once', async () => {
-    await using house = await openMailHouse()
-    const [till] = [await house.startTill(), await house.startTill(), await house.startTill()] as const
-    const messages = await Promise.all(Array.from({ length: 12 }, () => house.queue()))
+    await using venue = await openMailVenue()
+    const [till] = [await venue.startTill(), await venue.startTill(), await venue.startTill()] as const
+    const messages = await Promise.all(Array.from({ length: 12 }, () => venue.queue()))
     const { value: listed } = await till.mail.outbox({}, AbortSignal.timeout(1_000)).next()
     expect(listed).toMatchObject({ hasServer: false, count: 12 })
 
@@ -48,7 +48,7 @@ describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
       expect(await message.stored()).toMatchObject({ state: 'sent' })
       expect(await server.taken(message.address)).toBe(1)
     }
-    expect((await auditKeyspace(house.keys)).violations.map(({ rule }) => rule)).not.toContain('outbox-index')
+    expect((await auditKeyspace(venue.keys)).violations.map(({ rule }) => rule)).not.toContain('outbox-index')
   })
 
   const cuts: [string, Omit<Cut, 'there'> & { goesOn?: true }, 'sent' | 'uncertain', number][] = [
@@ -61,8 +61,8 @@ describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
     ['between the 250 and the write that records it', { answers: taken, goesOn: true }, 'uncertain', 1],
   ]
   it.each(cuts)('sends nothing twice when a till dies %s', async (_, { goesOn, ...where }, state, copies) => {
-    await using house = await openMailHouse()
-    const first = await house.startTill()
+    await using venue = await openMailVenue()
+    const first = await venue.startTill()
     let hasDied = false
     using line = await startCuttingLine(server.ports.starttls, {
       ...where,
@@ -73,17 +73,17 @@ describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
       },
     })
     await first.use(plainAt(line.port))
-    const message = await house.queue()
+    const message = await venue.queue()
     await poll(async () => hasDied).toBe(true)
     if (!goesOn) line.hangUp()
     await first.close()
 
-    house.clock.pass(turnMs)
-    const second = await house.startTill()
+    venue.clock.pass(turnMs)
+    const second = await venue.startTill()
     await poll(message.stored).toMatchObject({ state })
     // A later message that has gone out shows that the till has had its chance to repeat the first.
-    house.clock.pass(pauseMs(99))
-    await poll((await house.queue()).stored).toMatchObject({ state: 'sent' })
+    venue.clock.pass(pauseMs(99))
+    await poll((await venue.queue()).stored).toMatchObject({ state: 'sent' })
     expect(await server.taken(message.address)).toBe(copies)
 
     await second.mail.again(admin, message.name)
@@ -94,7 +94,7 @@ describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
   })
 
   it('sends no dot when it is unknown whether the cluster has noted the handover, and tries again', async () => {
-    await using house = await openMailHouse()
+    await using venue = await openMailVenue()
     let isLost = true
     const through = (connection: Connection): Connection =>
       Object.assign(Object.create(connection), {
@@ -105,23 +105,23 @@ describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
           throw new ClusterFailure('outcome-unknown', 'The answer was lost')
         },
       })
-    await (await house.startTill({ through })).use(server.settings)
-    const message = await house.queue()
+    await (await venue.startTill({ through })).use(server.settings)
+    const message = await venue.queue()
     await poll(message.stored).toMatchObject({ state: 'waiting', problem: { cause: 'unwritable' } })
-    house.clock.pass(pauseMs(1))
+    venue.clock.pass(pauseMs(1))
     await poll(message.stored).toMatchObject({ state: 'sent', tries: 2 })
     expect(await server.taken(message.address)).toBe(1)
   })
 
   it('does not let a till that was too slow finish a message that another has sent', async () => {
-    await using house = await openMailHouse()
+    await using venue = await openMailVenue()
     let goOn: ((files: []) => void) | undefined
-    const slow = await house.startTill({ attachments: () => new Promise<[]>(resolve => (goOn = resolve)) })
+    const slow = await venue.startTill({ attachments: () => new Promise<[]>(resolve => (goOn = resolve)) })
     await slow.use(server.settings)
-    const message = await house.queue()
+    const message = await venue.queue()
     await poll(async () => goOn).toBeDefined()
-    house.clock.pass(turnMs)
-    await house.startTill()
+    venue.clock.pass(turnMs)
+    await venue.startTill()
     await poll(message.stored).toMatchObject({ state: 'sent', tries: 2 })
     goOn?.([])
     await slow.close()
@@ -133,82 +133,82 @@ describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
     ['before the dot waits', { says: /^EHLO/ }, { state: 'waiting', problem: { cause: 'no-answer' } }],
     ['after the dot is uncertain', { answers: taken }, { state: 'uncertain', problem: { cause: 'cut-off' } }],
   ])('a message whose server hangs %s', async (_, where, end) => {
-    await using house = await openMailHouse()
+    await using venue = await openMailVenue()
     using line = await startCuttingLine(server.ports.starttls, { ...where, there: () => undefined })
-    await (await house.startTill({ silenceMs: 1_000 })).use(plainAt(line.port))
-    await poll((await house.queue()).stored).toMatchObject(end)
+    await (await venue.startTill({ silenceMs: 1_000 })).use(plainAt(line.port))
+    await poll((await venue.queue()).stored).toMatchObject(end)
   })
 
   it('tries again after growing pauses, and holds no other message up meanwhile', async () => {
-    await using house = await openMailHouse()
-    await (await house.startTill()).use(server.settings)
-    const message = await house.queue('busy')
+    await using venue = await openMailVenue()
+    await (await venue.startTill()).use(server.settings)
+    const message = await venue.queue('busy')
     for (const [before, minutes] of [1, 2, 4].entries()) {
       await poll(message.stored).toMatchObject({ tries: before + 1, problem: { cause: 'later' } })
-      expect(Date.parse((await message.stored())?.dueAt ?? '') - house.clock.now()).toBe(minutes * 60_000)
-      await poll((await house.queue()).stored).toMatchObject({ state: 'sent' })
+      expect(Date.parse((await message.stored())?.dueAt ?? '') - venue.clock.now()).toBe(minutes * 60_000)
+      await poll((await venue.queue()).stored).toMatchObject({ state: 'sent' })
       if (minutes === 4) await server.beReady()
-      house.clock.pass(minutes * 60_000)
+      venue.clock.pass(minutes * 60_000)
     }
     await poll(message.stored).toMatchObject({ state: 'sent', tries: 4 })
   })
 
   it('sends at once what has failed, when the setting is mended', async () => {
-    await using house = await openMailHouse()
-    const till = await house.startTill()
+    await using venue = await openMailVenue()
+    const till = await venue.startTill()
     const [closed = 0] = await drawPorts(1)
     await till.use(plainAt(closed))
-    const message = await house.queue()
+    const message = await venue.queue()
     await poll(message.stored).toMatchObject({ state: 'waiting', problem: { cause: 'unreachable' } })
     await till.use(server.settings)
     await poll(message.stored).toMatchObject({ state: 'sent' })
   })
 
   it('sends neither what is withdrawn, nor what is out of date', async () => {
-    await using house = await openMailHouse()
-    const till = await house.startTill()
-    const at = instantOf(house.clock)
-    const [withdrawn, stale] = [await house.queue(), await house.queue('guest', { notAfter: at })]
+    await using venue = await openMailVenue()
+    const till = await venue.startTill()
+    const at = instantOf(venue.clock)
+    const [withdrawn, stale] = [await venue.queue(), await venue.queue('guest', { notAfter: at })]
     await till.mail.settle(admin, withdrawn.name)
-    house.clock.pass(1_000)
+    venue.clock.pass(1_000)
     await till.use(server.settings)
     await poll(stale.stored).toMatchObject({ state: 'dropped', problem: { cause: 'outdated' } })
     expect(await withdrawn.stored()).toMatchObject({ state: 'dropped', tries: 0 })
   })
 
   it('sends what waited in a backup only when a person asks, though nothing has recorded the restore', async () => {
-    await using house = await openMailHouse()
-    const before = await house.startTill()
-    const inBackup = await house.queue()
+    await using venue = await openMailVenue()
+    const before = await venue.startTill()
+    const inBackup = await venue.queue()
     const { outbox } = keyspace.config
-    await poll(() => house.keys.get(outbox.key())).toBeDefined()
+    await poll(() => venue.keys.get(outbox.key())).toBeDefined()
     await before.close()
     await before.use(server.settings)
-    await house.keys.txn({
+    await venue.keys.txn({
       compare: [],
       success: [put(outbox.key(), outbox.encode({ clusterId: 'before' }))],
     })
 
-    const [till] = await Promise.all([house.startTill(), house.startTill()])
+    const [till] = await Promise.all([venue.startTill(), venue.startTill()])
     await poll(inBackup.stored).toMatchObject({
       state: 'uncertain',
       problem: { cause: 'restored' },
       tries: 0,
     })
-    await poll(async () => (await house.keys.get(outbox.key()))?.value).not.toContain('before')
-    await poll((await house.queue()).stored).toMatchObject({ state: 'sent' })
+    await poll(async () => (await venue.keys.get(outbox.key()))?.value).not.toContain('before')
+    await poll((await venue.queue()).stored).toMatchObject({ state: 'sent' })
     expect(await server.taken(inBackup.address)).toBe(0)
     await till.mail.again(admin, inBackup.name)
     await poll(inBackup.stored).toMatchObject({ state: 'sent' })
   })
 
   it('hands an unsubscription in the sender’s mailbox up once, whichever till reads it', async () => {
-    await using house = await openMailHouse()
-    const tills = [await house.startTill(), await house.startTill()]
+    await using venue = await openMailVenue()
+    const tills = [await venue.startTill(), await venue.startTill()]
     const tokens: string[] = []
     await tills[0]?.use(server.settings)
     const { sender } = server.settings
-    await house.queue('guest', { address: sender, subject: 'unsubscribe nora.K3-x' })
+    await venue.queue('guest', { address: sender, subject: 'unsubscribe nora.K3-x' })
     await poll(() => server.received(sender)).toHaveLength(1)
     for (const { mail } of tills) {
       mail.onUnsubscribe(async token => void tokens.push(token))
@@ -218,8 +218,8 @@ describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
   })
 
   it('says why a test message fails', async () => {
-    await using house = await openMailHouse()
-    const till = await house.startTill()
+    await using venue = await openMailVenue()
+    const till = await venue.startTill()
     const tried = async (more: Partial<MailServer>, password?: string) => {
       await till.use({ ...server.settings, ...more }, password)
       const { sending, mailbox } = await till.mail.test({ address: 'test@example.test' })
@@ -243,12 +243,12 @@ describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
 })
 
 it('drops a message that has waited for a server for 30 days, and leaves no key of it after 30 more', async () => {
-  await using house = await openMailHouse()
-  const message = await house.queue()
-  house.clock.pass(keptMs)
-  await house.startTill()
+  await using venue = await openMailVenue()
+  const message = await venue.queue()
+  venue.clock.pass(keptMs)
+  await venue.startTill()
   await poll(message.stored).toMatchObject({ state: 'dropped' })
-  house.clock.pass(keptMs)
+  venue.clock.pass(keptMs)
   await poll(message.stored).toBeUndefined()
-  expect((await house.keys.range('outbox:', 'outbox;')).count).toBe(0)
+  expect((await venue.keys.range('outbox:', 'outbox;')).count).toBe(0)
 })

@@ -10,7 +10,7 @@ import { keyspace } from '../../keyspace'
 import { createReplica } from '../../replica'
 import { systemClock } from '../../terminal/clock'
 import { startApp, type TestApp } from '../../testing/app'
-import { openSmallHouse } from '../../testing/house'
+import { openSmallVenue } from '../../testing/house'
 import { quietLog as log } from '../../testing/log'
 import {
   account,
@@ -66,7 +66,7 @@ describe.skipIf(!hasMailServers)(`a house’s e-mail ${needsMailServers}`, () =>
     const cluster = await workerCluster()
     const namespace = cluster.freshNamespace()
     keys = cluster.connection(namespace)
-    await openSmallHouse(keys)
+    await openSmallVenue(keys)
     ;[server, app] = await Promise.all([startMailServer(), startApp(cluster, { namespace })])
     page = app.page()
     await page.session.setUp({ ...admin, operationId: newId() })

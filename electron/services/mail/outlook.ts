@@ -4,7 +4,7 @@ import { settingOf } from '../../replica'
 import type { Uses } from '../../terminal/uses'
 import { readSetup } from './mailing'
 import { dayMs, isAwaited, lapsesMs, type Queue } from './queue'
-import { stopOfHouse } from './stops'
+import { stopOfVenue } from './stops'
 import { instantAt, mailAbout } from './store'
 
 export interface OutlookSources extends Uses<'connection' | 'replica' | 'clock' | 'terminalId'> {
@@ -24,7 +24,7 @@ export function roomAtMs(takenMs: readonly number[], perDay: number | undefined)
 
 async function readStanding({ connection, replica, terminalId, queue }: OutlookSources) {
   const [setup, queued] = await Promise.all([readSetup(connection), queue.read()])
-  const stop = stopOfHouse(setup, [terminalId, ...replica.state.presences.keys()])
+  const stop = stopOfVenue(setup, [terminalId, ...replica.state.presences.keys()])
   return { server: setup.server, stop, ...queued }
 }
 

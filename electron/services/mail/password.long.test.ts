@@ -10,7 +10,7 @@ import { put } from '../../cluster/txn'
 import { defaultCacheDir } from '../../data-folder'
 import { keyspace } from '../../keyspace'
 import { startApp } from '../../testing/app'
-import { openSmallHouse } from '../../testing/house'
+import { openSmallVenue } from '../../testing/house'
 import { quietLog as log } from '../../testing/log'
 import { startProvider } from '../../testing/mail-server/provider'
 import { admin } from '../../testing/printing-till'
@@ -22,7 +22,7 @@ it('leaves the mail password in one file of a house that is raised, and in no jo
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
   const keys = cluster.connection(namespace)
-  await openSmallHouse(keys)
+  await openSmallVenue(keys)
   const { terminal } = keyspace
   const older = { terminalId: 'T01', name: 'Older', enrolledAt: new Date().toISOString(), folder: 'gone' }
   await keys.txn({ compare: [], success: [put(terminal.key('T01'), terminal.encode(older))] })

@@ -7,7 +7,7 @@ import { publicAddress } from '#shared/mail/mail'
 import { allUnder } from '../../cluster/all-under'
 import type { SecretKeeper } from '../../data-folder'
 import { keyspace } from '../../keyspace'
-import { admin, openMailHouse } from '../../testing/mail-house'
+import { admin, openMailVenue } from '../../testing/mail-house'
 import { account } from '../../testing/mail-server'
 import { startProvider } from '../../testing/mail-server/provider'
 import { dayMs } from './queue'
@@ -26,47 +26,47 @@ async function settle({ mail, caughtUp }: { mail: Mail; caughtUp(): Promise<unkn
 
 describe('a provider', () => {
   it('stops every till with its limit, and gets the rest later: a code first, then the earliest performance', async () => {
-    await using house = await openMailHouse()
+    await using venue = await openMailVenue()
     using provider = await startProvider()
     provider.left = 2
-    const inDays = (days: number) => instantAt(house.clock.now() + days * dayMs)
+    const inDays = (days: number) => instantAt(venue.clock.now() + days * dayMs)
     const letters = await Promise.all(
-      [5, 3, 6, 2, 4].map(day => house.queue(`${day}`, { neededBy: inDays(day) })),
+      [5, 3, 6, 2, 4].map(day => venue.queue(`${day}`, { neededBy: inDays(day) })),
     )
-    const till = await house.startTill()
+    const till = await venue.startTill()
     await till.use(provider.settings)
     await settle(till)
     const { connections } = provider
-    const other = await house.startTill()
+    const other = await venue.startTill()
     await settle(other)
     expect(provider.connections).toBe(connections)
     expect(await other.mail.stop()).toMatchObject({ cause: 'limit' })
     const outlook = await other.mail.outlook(letters.map(({ name }) => name.about))
-    expect(outlook.map(({ goesOutMs }) => Math.round((goesOutMs - house.clock.now()) / dayMs))).toEqual([
+    expect(outlook.map(({ goesOutMs }) => Math.round((goesOutMs - venue.clock.now()) / dayMs))).toEqual([
       1, 0, 2, 0, 1,
     ])
     await other.close()
 
-    await house.queue('code')
+    await venue.queue('code')
     await settle(till)
     provider.left = 500
-    house.clock.pass(pauseMs(1))
+    venue.clock.pass(pauseMs(1))
     await settle(till)
     expect(provider.taken.map(({ to }) => to.split('.')[0]).join(' ')).toBe('2 3 code 4 5 6')
   })
 
   it('that refuses the sender for one letter still gets the others, and that one when all are sent again', async () => {
-    await using house = await openMailHouse()
+    await using venue = await openMailVenue()
     using provider = await startProvider()
     provider.refuses = line =>
       (line.includes('<odd') && '554 5.7.1 Access denied') || (line.includes('<full') && '552 5.2.2 Full')
-    const till = await house.startTill()
+    const till = await venue.startTill()
     await till.use(provider.settings)
     // Saving the settings ends every stop, also one that a waiting letter has met meanwhile.
-    const [odd, full, plain] = [await house.queue('odd'), await house.queue('full'), await house.queue()]
+    const [odd, full, plain] = [await venue.queue('odd'), await venue.queue('full'), await venue.queue()]
     await settle(till)
     expect(await till.mail.stop()).toMatchObject({ cause: 'sender' })
-    house.clock.pass(pauseMs(1))
+    venue.clock.pass(pauseMs(1))
     await settle(till)
     const states = () => Promise.all([odd, full, plain].map(async one => (await one.stored())?.state))
     expect(await states()).toEqual(['waiting', 'bounced', 'sent'])
@@ -78,13 +78,13 @@ describe('a provider', () => {
   })
 
   it('gets an uncertain letter again only when the manager includes those', async () => {
-    await using house = await openMailHouse()
+    await using venue = await openMailVenue()
     using provider = await startProvider()
     provider.refuses = line => {
       if (line === '.' && provider.connections === 1) provider.hangUp()
       return false
     }
-    const [letter, till] = [await house.queue(), await house.startTill()]
+    const [letter, till] = [await venue.queue(), await venue.startTill()]
     await till.use(provider.settings)
     await settle(till)
     await till.mail.allAgain(admin, { withUncertain: false })
@@ -94,14 +94,14 @@ describe('a provider', () => {
   })
 
   it('gets plain domains, and a way to unsubscribe that is a link only with a public address', async () => {
-    await using house = await openMailHouse()
+    await using venue = await openMailVenue()
     using provider = await startProvider()
-    const till = await house.startTill({
+    const till = await venue.startTill({
       letter: { why: 'You follow Hamlet.', stop: { token: 'k3', path: '/stop/k3' } },
     })
     await till.use({ ...provider.settings, sender: 'kasse@bühne.test' })
     async function next() {
-      await poll((await house.queue('ute', { address: 'ute@bühne.test' })).stored).toMatchObject(sent)
+      await poll((await venue.queue('ute', { address: 'ute@bühne.test' })).stored).toMatchObject(sent)
       const { headers, text, html } = await PostalMime.parse(provider.taken.at(-1)?.source ?? '')
       return {
         text,
@@ -110,11 +110,11 @@ describe('a provider', () => {
       }
     }
     const mailto = 'mailto:kasse@xn--bhne-0ra.test?subject=unsubscribe%20k3'
-    const inHouse = await next()
+    const inVenue = await next()
     expect(provider.taken[0]?.to).toBe('ute@xn--bhne-0ra.test')
-    expect(inHouse.list).toEqual([`<${mailto}>`])
-    expect(inHouse.text).toContain(`You follow Hamlet.\n\nUnsubscribe by e-mail:\n${mailto}`)
-    expect(inHouse.html).not.toContain('http')
+    expect(inVenue.list).toEqual([`<${mailto}>`])
+    expect(inVenue.text).toContain(`You follow Hamlet.\n\nUnsubscribe by e-mail:\n${mailto}`)
+    expect(inVenue.html).not.toContain('http')
 
     for (const wrong of [
       'example.test',
@@ -139,16 +139,16 @@ describe('the password from level 5 on', () => {
   }
 
   it('is only with the till where it was typed, and letters wait while that till is off', async () => {
-    await using house = await openMailHouse()
+    await using venue = await openMailVenue()
     using provider = await startProvider()
-    const [office, foyer] = [await house.startTill({ secrets: keyring }), await house.startTill()]
+    const [office, foyer] = [await venue.startTill({ secrets: keyring }), await venue.startTill()]
     await office.raise()
     await office.use(provider.settings)
     await office.close()
-    expect(JSON.stringify(await allUnder(house.keys, ''))).not.toContain(account.password)
+    expect(JSON.stringify(await allUnder(venue.keys, ''))).not.toContain(account.password)
     expect(await readFile(join(office.ownDir, 'mail-password.json'), 'utf8')).not.toContain(account.password)
 
-    const letter = await house.queue()
+    const letter = await venue.queue()
     await settle(foyer)
     expect([provider.connections, await foyer.mail.stop()]).toEqual([0, { cause: 'no-till' }])
     await expect(foyer.mail.test({ address: letter.address })).rejects.toMatchObject({
@@ -158,40 +158,40 @@ describe('the password from level 5 on', () => {
     await foyer.use(provider.settings, 'mistyped')
     await settle(foyer)
     expect(await foyer.mail.stop()).toMatchObject({ cause: 'sign-in' })
-    const again = await house.startTill({ terminalId: 'T01', secrets: keyring })
+    const again = await venue.startTill({ terminalId: 'T01', secrets: keyring })
     await poll(letter.stored).toMatchObject(sent)
 
     using elsewhere = await startProvider()
     await foyer.use(elsewhere.settings)
     await foyer.mail.setServer(admin, { operationId: newId(), server: elsewhere.settings, password: null })
-    await house.queue()
+    await venue.queue()
     for (const till of [again, foyer]) await settle(till)
     expect([elsewhere.connections, (await again.mail.server({})).passwordAt]).toEqual([0, []])
   })
 
   it('leaves an updated house’s cluster and history, and stays with the till where it was saved', async () => {
-    await using house = await openMailHouse()
+    await using venue = await openMailVenue()
     using provider = await startProvider()
-    const [foyer, earlier] = [await house.startTill(), await house.startTill()]
+    const [foyer, earlier] = [await venue.startTill(), await venue.startTill()]
     await earlier.use(provider.settings)
     for (const till of [foyer, earlier, earlier]) await till.mail.setPublicAddress(admin, { url: null })
     await settle(earlier)
     await earlier.close()
     // Release 0.10.0 wrote no such file.
     await rm(join(earlier.ownDir, 'mail-password.json'))
-    const { modRevision } = (await house.keys.get(keyspace.config.mail.key())) ?? expect.fail()
-    const past = () => allUnder(house.keys, 'config:', { revision: modRevision })
+    const { modRevision } = (await venue.keys.get(keyspace.config.mail.key())) ?? expect.fail()
+    const past = () => allUnder(venue.keys, 'config:', { revision: modRevision })
     expect(JSON.stringify(await past())).toContain(account.password)
 
-    await settle(await house.startTill({ terminalId: 'T02' }))
+    await settle(await venue.startTill({ terminalId: 'T02' }))
     await foyer.raise()
     await poll(() => foyer.mail.server({})).toMatchObject({ passwordAt: ['T02'] })
-    expect(JSON.stringify(await allUnder(house.keys, ''))).not.toContain(account.password)
-    await poll((await house.queue()).stored).toMatchObject({ ...sent, terminalId: 'T02' })
-    house.clock.pass(historyKeptMs)
+    expect(JSON.stringify(await allUnder(venue.keys, ''))).not.toContain(account.password)
+    await poll((await venue.queue()).stored).toMatchObject({ ...sent, terminalId: 'T02' })
+    venue.clock.pass(historyKeptMs)
     await settle(foyer)
     await expect(past()).rejects.toMatchObject({ reason: 'compacted' })
     // With this mark, a new backup is saved without free pages.
-    expect(await house.keys.get(keyspace.config.erased.key())).toBeDefined()
+    expect(await venue.keys.get(keyspace.config.erased.key())).toBeDefined()
   })
 })

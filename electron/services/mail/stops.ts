@@ -62,7 +62,7 @@ export const canSignIn = ({ server, mailing }: MailSetup, terminalId: string): b
   !server?.user || server.mailPassword !== undefined || mailing.passwordAt.includes(terminalId)
 
 /** Why none of the running tills sends, if none does. */
-export function stopOfHouse(setup: MailSetup, running: readonly string[]): MailStop | undefined {
+export function stopOfVenue(setup: MailSetup, running: readonly string[]): MailStop | undefined {
   const { server, mailing } = setup
   if (!server) return undefined
   const able = running.filter(till => canSignIn(setup, till))

@@ -10,24 +10,24 @@ import { begun } from '../../testing/begun'
 import { forgetfulFromNow } from '../../testing/forgetting'
 import { keptInMemory } from '../../testing/kept'
 import { quietLog as log } from '../../testing/log'
-import { at, grid, movingHouse, only, sell, withoutRows } from '../../testing/moving-house'
+import { at, grid, movingVenue, only, sell, withoutRows } from '../../testing/moving-house'
 import { refusedWith } from '../../testing/refused'
 import { createLostSales } from '../backups/lost-sales'
 import { journalName } from '../selling/journal'
 import { keepLostSales } from '../selling/journal/lost-sales'
 
-const { house, open, orderOf, slotsOf } = movingHouse()
+const { venue, open, orderOf, slotsOf } = movingVenue()
 
 describe('a sale that the cluster has lost', () => {
   async function lose(after = grid(withoutRows(1))) {
     const opened = await open(after)
     const { cashier } = opened
     const own = { terminalId: 'T02', name: 'T02', enrolledAt: new Date().toISOString(), folder: '' }
-    await house.keys.txn({
+    await venue.keys.txn({
       compare: [],
       success: [put(keyspace.terminal.key('T02'), keyspace.terminal.encode(own))],
     })
-    const forget = await forgetfulFromNow(house.keys)
+    const forget = await forgetfulFromNow(venue.keys)
     const lostId = await sell(cashier, 0)
     await forget()
     await cashier.caughtUp()
@@ -70,7 +70,7 @@ describe('a sale that the cluster has lost', () => {
     )
     await move()
     const { level } = keyspace.config
-    await house.keys.txn({
+    await venue.keys.txn({
       compare: [],
       success: [put(level.key(), level.encode({ level: levels.changes }))],
     })
@@ -81,6 +81,6 @@ describe('a sale that the cluster has lost', () => {
       was: { placeLabel: 'Row 1, seat 1' },
       line: { placeLabel: 'Row 1, seat 1a', door: '7' },
     })
-    expect((await auditKeyspace(house.keys)).violations).toEqual([])
+    expect((await auditKeyspace(venue.keys)).violations).toEqual([])
   })
 })

@@ -10,7 +10,7 @@ import {
   grid,
   hold,
   type Meddle,
-  movingHouse,
+  movingVenue,
   refund,
   rowOf,
   sell,
@@ -19,7 +19,7 @@ import {
 } from '../../testing/moving-house'
 import { refusedWith } from '../../testing/refused'
 
-const { house, open, orderOf, slotsOf, claims } = movingHouse()
+const { venue, open, orderOf, slotsOf, claims } = movingVenue()
 
 describe('while a performance moves', () => {
   const pit = grid(withoutRows(1))
@@ -114,7 +114,7 @@ describe('while a performance moves', () => {
       die,
     )
     await expect(move()).rejects.toThrow('killed')
-    expect((await auditKeyspace(house.keys)).violations).toEqual([])
+    expect((await auditKeyspace(venue.keys)).violations).toEqual([])
     expect(await cashier.moves.guests({ eventId })).toMatchObject({ isMoving: true, guests: { length: 80 } })
     const [moved = '', waiting = '', refunded = ''] = [orders[0], orders[85], orders[86]]
     const [taken = -1] = await slotsOf(moved)
@@ -126,7 +126,7 @@ describe('while a performance moves', () => {
       with: { orderId: waiting, place: at(85) },
     }
     await cashier.selling.swap(cashier.seller, swap)
-    await (await house.start('T03')).moves.finishing.look()
+    await (await venue.start('T03')).moves.finishing.look()
     expect(await cashier.moves.guests({ eventId })).toMatchObject({ isMoving: false })
     expect(Object.values(await claims())).toEqual(Array(91).fill('sale'))
     expect((await orderOf(orders[91] ?? '')).lines).toMatchObject([{ door: '2' }])

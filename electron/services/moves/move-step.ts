@@ -39,7 +39,7 @@ export function moveStep(
   const moves = orderMoves(options, by, { eventId, to: after, newSeats: seats }, orders)
   const relabelled = concerned.filter(one => ownerOf(one) && fateOf(one) === 'relabelled')
   const newKeys = new Set(newSeats.map(({ to }) => claimKey({ eventId, ...slotOf(to) })))
-  const house = inventoryWrites(by, survey).filter(op => !('key' in op && newKeys.has(op.key)))
+  const venue = inventoryWrites(by, survey).filter(op => !('key' in op && newKeys.has(op.key)))
 
   const stepWith = (
     done: boolean,
@@ -72,15 +72,15 @@ export function moveStep(
 
   const tooMany = () => new Refusal('NOT_MOVED', obstacleOf('too-many', newSeats.length + relabelled.length))
   if (!moves.every(one => one.staysWritable && fitTogether(options, [one]))) throw tooMany()
-  if (fitTogether(options, moves, weightOf(house))) {
+  if (fitTogether(options, moves, weightOf(venue))) {
     const compares = moves.map(({ compare }) => compare)
     return {
-      ...stepWith(true, house, compares),
+      ...stepWith(true, venue, compares),
       moreEntries: moves.map(({ entry }) => entry),
       recorded: record => moves.flatMap((one, n) => one.ops(record + 1 + n)),
     }
   }
-  const success = [...house, ...newSeats.map(seat => keep(by, eventId, seat))]
+  const success = [...venue, ...newSeats.map(seat => keep(by, eventId, seat))]
   if (!fitTogether(options, [], weightOf(success))) throw tooMany()
   return stepWith(false, success, [])
 }

@@ -7,7 +7,7 @@ import { checkFigures } from '../../book-keeper'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { publishPlan } from '../../testing/halls'
-import { smallHouse } from '../../testing/house'
+import { smallVenue } from '../../testing/house'
 import { quietLog as log } from '../../testing/log'
 import { asProposed } from '../../testing/moving'
 import {
@@ -15,7 +15,7 @@ import {
   eventId,
   grid,
   hold,
-  movingHouse,
+  movingVenue,
   only,
   refund,
   rowOf,
@@ -27,8 +27,8 @@ import { inDays } from '../../testing/performances'
 import { refusedWith } from '../../testing/refused'
 import { cash, held, newSale } from '../../testing/terminal'
 
-const { house, open, orderOf, slotsOf, claims } = movingHouse()
-const revisionOf = async (key: string) => (await house.keys.get(key))?.modRevision
+const { venue, open, orderOf, slotsOf, claims } = movingVenue()
+const revisionOf = async (key: string) => (await venue.keys.get(key))?.modRevision
 
 describe('a move', () => {
   it('gives new seats to those whose seats vanish, and writes nothing for those that stay or only change zone', async () => {
@@ -150,16 +150,16 @@ describe('a move', () => {
   })
 
   it('takes over an event from before halls had plans', async () => {
-    const till = await house.start()
+    const till = await venue.start()
     const { basket: _, ...sale } = await held(till, 0, 15)
     await till.selling.commit(till.seller, { ...sale, payments: cash(80_00) })
     const loose = unpackPlan((await till.halls.readLoose(undefined)).pieces)
     const sections = loose.sections.map(section => ({ ...section, rows: section.rows.slice(1) }))
     const plan = await publishPlan(till.halls, { ...loose, sections })
     expect((await till.moves.candidates({ plan })).candidates).toMatchObject([
-      { eventId: smallHouse.eventId },
+      { eventId: smallVenue.eventId },
     ])
-    const asked = { eventId: smallHouse.eventId, plan }
+    const asked = { eventId: smallVenue.eventId, plan }
     const choices = asProposed(await till.moves.preview({ ...asked, choices: [] }))
     await till.moves.move(till.seller, { ...asked, choices, operationId: newId() })
     expect(await slotsOf(sale.orderId)).toEqual([10, 15])
@@ -167,28 +167,28 @@ describe('a move', () => {
   })
 
   it('leaves a section closed that such an event did not sell', async () => {
-    const [stalls] = (await house.all(keyspace.section.prefix())).map(kv => keyspace.section.read(kv))
+    const [stalls] = (await venue.all(keyspace.section.prefix())).map(kv => keyspace.section.read(kv))
     if (!stalls) throw new Error('The small house has a section')
     const rows = stalls.rows.map(row => ({
       ...row,
       seats: row.seats.map(one => ({ ...one, y: one.y + 20 })),
     }))
     const balcony = keyspace.section.encode({ ...stalls, sectionId: 'balcony', name: 'Balcony', rows })
-    await house.keys.txn({
+    await venue.keys.txn({
       compare: [],
       success: [put(keyspace.section.key(stalls.venueId, 'balcony'), balcony)],
     })
-    const till = await house.start()
+    const till = await venue.start()
     const loose = unpackPlan((await till.halls.readLoose(undefined)).pieces)
     for (const layoutId of ['usual', 'pit']) {
       const plan = await publishPlan(till.halls, loose, { layoutId })
       await till.moves.move(till.seller, {
-        eventId: smallHouse.eventId,
+        eventId: smallVenue.eventId,
         plan,
         choices: [],
         operationId: newId(),
       })
-      expect(await house.keys.get(keyspace.area.key(smallHouse.eventId, 'balcony'))).toBeUndefined()
+      expect(await venue.keys.get(keyspace.area.key(smallVenue.eventId, 'balcony'))).toBeUndefined()
     }
   })
 
@@ -237,6 +237,6 @@ describe('a move', () => {
     await move()
     await refund(cashier, orderId, 10)
     expect((await orderOf(orderId)).exchanges?.[0]?.to).toEqual([at(10)])
-    expect((await checkFigures(house.keys, log)).differences).toEqual([])
+    expect((await checkFigures(venue.keys, log)).differences).toEqual([])
   })
 })

@@ -4,14 +4,14 @@ import { scannedTicket } from '#shared/codes/ticket-code'
 import { unpackPlan } from '#shared/halls/packed'
 import { scannedPaper } from '#shared/moves/moved-tickets'
 import { publishPlan } from '../../testing/halls'
-import { smallHouse } from '../../testing/house'
+import { smallVenue } from '../../testing/house'
 import { asProposed } from '../../testing/moving'
 import { jobIs, seatOn, sellSeats, startPrintingTill, until } from '../../testing/printing-till'
-import { openReportingHouse } from '../../testing/reporting-house'
+import { openReportingVenue } from '../../testing/reporting-house'
 import { cash, held, startTerminal, type TestTerminal } from '../../testing/terminal'
 import { workerCluster } from '../../testing/worker-cluster'
 
-const { eventId } = smallHouse
+const { eventId } = smallVenue
 
 /** Gives the small house a hall without its row A, and moves its event there. */
 async function dropRowA({ halls, moves, seller }: TestTerminal): Promise<void> {
@@ -48,12 +48,12 @@ it('prints the new ticket of a moved guest once, and only that ends the printed 
 })
 
 it("shows a moved guest on the new seat in the reports' map", async () => {
-  await using house = await openReportingHouse()
-  const { till } = house
+  await using venue = await openReportingVenue()
+  const { till } = venue
   const { basket: _, ...sale } = await held(till, 3)
-  await till.selling.commit(till.seller, { ...sale, payments: cash(smallHouse.hall.adultMinor) })
+  await till.selling.commit(till.seller, { ...sale, payments: cash(smallVenue.hall.adultMinor) })
   await dropRowA(till)
-  await house.caughtUp()
-  const rows = await house.read('seats-packed', { eventId })
+  await venue.caughtUp()
+  const rows = await venue.read('seats-packed', { eventId })
   expect(rows.map(row => Object.values(row).slice(0, 3))).toEqual([['hall', 'sold', '[13]']])
 })

@@ -7,14 +7,14 @@ import {
   eventId,
   grid,
   hold,
-  movingHouse,
+  movingVenue,
   only,
   refund,
   sell,
   withoutRows,
 } from '../../testing/moving-house'
 
-const { open, orderOf } = movingHouse()
+const { open, orderOf } = movingVenue()
 
 describe('a ticket that a guest has at home', () => {
   it('stays valid through two moves, until a new one is printed', async () => {

@@ -3,7 +3,7 @@ import type { Compare, Connection, Op } from '../../cluster/model'
 import { readEach, readKeys } from '../../cluster/read-keys'
 import { absent, put, unchanged } from '../../cluster/txn'
 import { keyspace, noEvent, textAtMost, type User } from '../../keyspace'
-import { houseClockMs } from '../../terminal/house-clock'
+import { venueClockMs } from '../../terminal/house-clock'
 import type { Uses } from '../../terminal/uses'
 import { addressFromShop } from '../mail'
 import { orderKey } from '../orders'
@@ -53,7 +53,7 @@ export function createDeliver({
     const [first, ...more] = untold.values()
     if (!first) return true
 
-    const at = new Date(houseClockMs(replica.state.presences, clock.now())).toISOString()
+    const at = new Date(venueClockMs(replica.state.presences, clock.now())).toISOString()
     const { sentence } = wordingIn(replica.state, languageOf(replica.state, language))
     const entries = [...untold].map(([key, { news }]) => {
       const eventId = typeof news.eventId === 'string' ? news.eventId : noEvent
@@ -102,7 +102,7 @@ export const createTell =
       orders.map(({ orderId }) => keyspace.mail.key(orderId, cause.id)),
     )
     if (!first || earlier.size > 0) return true
-    const at = new Date(houseClockMs(replica.state.presences, clock.now())).toISOString()
+    const at = new Date(venueClockMs(replica.state.presences, clock.now())).toISOString()
     const mail = queueNews([cause], { to: { address }, orderId: first.orderId, language: first.language, at })
     return (await connection.txn({ compare, success: [mail] })).succeeded
   }

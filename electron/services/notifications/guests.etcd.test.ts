@@ -4,9 +4,9 @@ import type { Order } from '#shared/orders/order'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { withEventsNow } from '../../replica'
-import { smallHouse } from '../../testing/house'
+import { smallVenue } from '../../testing/house'
 import { quietLog as log } from '../../testing/log'
-import { notifyingHouse } from '../../testing/notifying'
+import { notifyingVenue } from '../../testing/notifying'
 import { cash, newSale, seats } from '../../testing/terminal'
 import { makeApiKey } from '../api/keys'
 import { readEvent } from '../cancelling/parts'
@@ -17,7 +17,7 @@ import { ended } from '../mail/store'
 import { hourMs } from './cause'
 
 const {
-  house,
+  venue,
   tills,
   clock,
   write,
@@ -32,8 +32,8 @@ const {
   letters,
   notifierOf,
   serviceOf,
-} = notifyingHouse()
-const { eventId, hall } = smallHouse
+} = notifyingVenue()
+const { eventId, hall } = smallVenue
 const dayMs = 24 * hourMs
 const shop = () => ({ ...tills.north.seller, username: 'api:shop', callId: newId() })
 async function giveShopKey() {
@@ -52,7 +52,7 @@ async function walkUp(
 ): Promise<Order> {
   const order = await sell(slot)
   await sendOrder(tills.north, tills.north.seller, { ...step(order), address })
-  for (const mail of (await house.all(keyspace.mail.prefix(order.orderId))).map(keyspace.mail.read))
+  for (const mail of (await venue.all(keyspace.mail.prefix(order.orderId))).map(keyspace.mail.read))
     await write(...mailWrites(mail, ended(mail, state, clock.now())))
   return order
 }
@@ -182,7 +182,7 @@ it('keeps a typed address for months while its ticket is to come, and forgets it
   expect(await calendarIn(letter)).toMatch(/SEQUENCE:2.*LOCATION:Hall/s)
   await months(3)
   expect(await addressOfOrder(tills.north, order)).toBeUndefined()
-  expect(JSON.stringify(await house.all(keyspace.mail.prefix()))).not.toContain('walk@')
+  expect(JSON.stringify(await venue.all(keyspace.mail.prefix()))).not.toContain('walk@')
   await Promise.all(duties.map(duty => duty.close()))
 })
 

@@ -3,13 +3,13 @@ import type { Connection } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { keyspace, releaseLevel } from '../../keyspace'
 import { hallTicket, openHall } from '../../testing/hall'
-import { smallHouse } from '../../testing/house'
-import { notifyingHouse } from '../../testing/notifying'
+import { smallVenue } from '../../testing/house'
+import { notifyingVenue } from '../../testing/notifying'
 import { cash, newSale } from '../../testing/terminal'
 import { hourMs } from './cause'
 
 const {
-  house,
+  venue,
   tills,
   write,
   person,
@@ -24,8 +24,8 @@ const {
   letters,
   notifierOf,
   serviceOf,
-} = notifyingHouse()
-const { eventId } = smallHouse
+} = notifyingVenue()
+const { eventId } = smallVenue
 const dayMs = 24 * hourMs
 const nothing = { inbox: [], mails: [] }
 const textsOf = async (username: string) =>
@@ -77,7 +77,7 @@ describe('a subscription', () => {
   })
 
   it('to a sold-out event tells when places come back, and a waiting e-mail says only what is so', async () => {
-    await openHall(house.keys, { eventId: 'tiny', rows: 1, blocks: [1] })
+    await openHall(venue.keys, { eventId: 'tiny', rows: 1, blocks: [1] })
     const { selling, seller } = tills.north
     const [service, notifier] = [serviceOf(), notifierOf(tills.north)]
     const subjects = async () => {
@@ -228,11 +228,11 @@ describe('after a merge', () => {
     await merge()
     expect(await service.subscriptionsOf('ada')).toMatchObject([{ limit: 5 }])
     await service.subscribe({ username: 'ada', eventId, limit: 7 })
-    expect((await house.all(keyspace.notification.prefix())).map(keyspace.notification.read)).toMatchObject([
+    expect((await venue.all(keyspace.notification.prefix())).map(keyspace.notification.read)).toMatchObject([
       { limit: 7 },
     ])
     await service.unsubscribe({ username: 'ada', eventId })
-    expect(await house.all(keyspace.notification.prefix())).toEqual([])
+    expect(await venue.all(keyspace.notification.prefix())).toEqual([])
   })
 })
 
@@ -251,7 +251,7 @@ it('asks the cluster nothing while nothing changes, and nothing at all while ano
     notifies: true,
     level: releaseLevel,
   }
-  const leaseId = await house.keys.leases.grant(60)
+  const leaseId = await venue.keys.leases.grant(60)
   await write(put(keyspace.presence.key('T01'), keyspace.presence.encode(beat), { leaseId }))
   const calls: string[] = []
   const counted = (till: typeof tills.north) => {
@@ -269,7 +269,7 @@ it('asks the cluster nothing while nothing changes, and nothing at all while ano
   for (let round = 0; round < 5; round++) await look(...notifiers)
   expect(calls).toEqual([])
 
-  await house.keys.leases.revoke(leaseId)
+  await venue.keys.leases.revoke(leaseId)
   await look(...notifiers)
   expect(calls).toContain('T02')
 })

@@ -1,7 +1,7 @@
 import { keyspace, levels } from '../../keyspace'
 import { type ReplicaState, settingOf } from '../../replica'
 import { type Duty, duty } from '../../terminal/duty'
-import { houseClockMs } from '../../terminal/house-clock'
+import { venueClockMs } from '../../terminal/house-clock'
 import { dayAt } from '../../terminal/house-day'
 import type { Uses } from '../../terminal/uses'
 import { followEvents } from './announcements'
@@ -10,7 +10,7 @@ import { followOpenOrders } from './open-orders'
 import { followRefunds } from './refunds'
 import { followSilentTills, type SilentTillsOptions } from './silent-tills'
 import { followSubscribers } from './subscribers'
-import { followTroubles, houseTroubles, type Printing, paperTroubles } from './troubles'
+import { followTroubles, venueTroubles, type Printing, paperTroubles } from './troubles'
 
 /** A round looks at what this till has in memory. It asks the cluster only about what has changed or is due. */
 const roundEveryMs = 10_000
@@ -51,17 +51,17 @@ export function createNotifier(options: NotifierOptions): Duty {
     }
   }
   /** Defined while this till is on duty. */
-  let house: ReturnType<typeof followInventory> | undefined
+  let venue: ReturnType<typeof followInventory> | undefined
   let roundAtMs = atOnce
 
   async function lookAt(what: 'round' | 'limits') {
-    const nowMs = houseClockMs(replica.state.presences, clock.now())
-    house = isOnDuty(replica.state, terminalId) ? (house ?? followInventory()) : undefined
-    const own = house
+    const nowMs = venueClockMs(replica.state.presences, clock.now())
+    venue = isOnDuty(replica.state, terminalId) ? (venue ?? followInventory()) : undefined
+    const own = venue
     await own?.subscribers.look(nowMs)
     if (what === 'limits') return
-    const ofHouse = own ? [...silentTills.troubles(), ...houseTroubles(replica.state, nowMs)] : []
-    await troubles.look([...paperTroubles(paper, terminalId, dayAt(replica.state, nowMs)), ...ofHouse], nowMs)
+    const ofVenue = own ? [...silentTills.troubles(), ...venueTroubles(replica.state, nowMs)] : []
+    await troubles.look([...paperTroubles(paper, terminalId, dayAt(replica.state, nowMs)), ...ofVenue], nowMs)
     await own?.orders.look(nowMs)
     await own?.events.look(nowMs)
     await own?.refunds.look(nowMs)
@@ -76,17 +76,17 @@ export function createNotifier(options: NotifierOptions): Duty {
       if (isRound) roundAtMs = clock.monotonic() + roundEveryMs
       await lookAt(isRound ? 'round' : 'limits').catch((error: unknown) => {
         // What was in memory may be half updated, so the next round begins from what is stored.
-        house = undefined
+        venue = undefined
         throw error
       })
       return Math.max(roundAtMs - clock.monotonic(), afterChangeMs)
     },
     onClose: replica.onChange(touched => {
       silentTills.note(touched)
-      if (touched.anew) house = undefined
-      house?.orders.note(touched)
-      house?.refunds.note(touched)
-      const isOfLimits = house ? house.subscribers.note(touched) : touched.subscriptions.size > 0
+      if (touched.anew) venue = undefined
+      venue?.orders.note(touched)
+      venue?.refunds.note(touched)
+      const isOfLimits = venue ? venue.subscribers.note(touched) : touched.subscriptions.size > 0
       const isOfEvents = touched.edited.size > 0 || touched.kinds.has(keyspace.circular.name)
       if (isOfEvents) roundAtMs = atOnce
       if (isOfLimits || isOfEvents) notifier.soon(afterChangeMs)

@@ -5,16 +5,16 @@ import { gridPlan } from '#shared/testing/grid-plan'
 import { put, remove } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { publishPlan } from '../../testing/halls'
-import { smallHouse } from '../../testing/house'
+import { smallVenue } from '../../testing/house'
 import { asProposed, putOnSale, saleOf } from '../../testing/moving'
-import { notifyingHouse } from '../../testing/notifying'
+import { notifyingVenue } from '../../testing/notifying'
 import { openShift } from '../../testing/shifts'
 import { newSale } from '../../testing/terminal'
 import { hourMs, minuteMs } from './cause'
 import type { Printing } from './troubles'
 
 const {
-  house,
+  venue,
   tills,
   write,
   hold,
@@ -29,15 +29,15 @@ const {
   dying,
   notifierOf,
   serviceOf,
-} = notifyingHouse()
-const { eventId, hall } = smallHouse
+} = notifyingVenue()
+const { eventId, hall } = smallVenue
 const dayMs = 24 * hourMs
 const both = ['ada', 'ben']
 const staff = ['admin', 'cashier', 'manager']
 
 const subscribe = (username: string, limit?: number) => serviceOf().subscribe({ username, eventId, limit })
 const eventNow = async () =>
-  keyspace.event.read((await house.all(keyspace.event.key(eventId)))[0] ?? expect.fail())
+  keyspace.event.read((await venue.all(keyspace.event.key(eventId)))[0] ?? expect.fail())
 async function edit(change: object) {
   const seen = detailsOf(await eventNow())
   await tills.north.events.edit(tills.north.seller, { eventId, seen, wanted: { ...seen, ...change } })

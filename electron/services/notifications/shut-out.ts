@@ -1,8 +1,8 @@
-import type { House } from '#shared/computers/house'
+import type { Topology } from '#shared/computers/house'
 import type { Uses } from '../../terminal/uses'
 
 export interface KnowsShutOut extends Uses<'replica'> {
-  shutOut?(): House['shutOut']
+  shutOut?(): Topology['shutOut']
 }
 
 /** Nobody waits for a till whose computer was replaced, or whose ticket keys were revoked. */

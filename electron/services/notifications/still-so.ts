@@ -7,7 +7,7 @@ import { eventCauses } from './event-causes'
 import { orderCauses } from './order-causes'
 import { refundCauses } from './refunds'
 import { hasPlacesForAll, placesLeft } from './subscriptions'
-import { houseTroubles } from './troubles'
+import { venueTroubles } from './troubles'
 import { circularOf } from './wording'
 
 /**
@@ -31,7 +31,7 @@ export function asItIsNow(
       return onlyIf(!state.presences.has(told.terminalId))
     case 'shift-open':
     case 'backup-old':
-      return among(houseTroubles(state, nowMs), 'drawer', 'day')
+      return among(venueTroubles(state, nowMs), 'drawer', 'day')
     case 'refunded':
       return among(orders.flatMap(refundCauses), 'refundIds', 'isDue')
     case 'reservation-ends':

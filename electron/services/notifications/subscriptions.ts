@@ -5,7 +5,7 @@ import { put, remove, unchanged } from '../../cluster/txn'
 import { keyspace, type StoredSubscription } from '../../keyspace'
 import { eventRow, type ReplicaState } from '../../replica'
 import { editTries, found } from '../../terminal/edit-record'
-import { houseClockMs } from '../../terminal/house-clock'
+import { venueClockMs } from '../../terminal/house-clock'
 import type { Uses } from '../../terminal/uses'
 import { wishesAt } from '../selling'
 import { linkedRecords, linkedUsernames } from './linked'
@@ -52,7 +52,7 @@ export function createSubscriptions({
 }: Uses<'connection' | 'replica' | 'clock'>): Subscriptions {
   const listed = (eventId: string): Event | undefined => {
     const event = replica.state.inventories.get(eventId)?.event?.value
-    const nowMs = houseClockMs(replica.state.presences, clock.now())
+    const nowMs = venueClockMs(replica.state.presences, clock.now())
     return event && event.status !== 'draft' && isListed(event, nowMs) ? event : undefined
   }
 

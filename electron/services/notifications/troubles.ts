@@ -73,7 +73,7 @@ export function paperTroubles(paper: Printing, terminalId: string, today: string
 }
 
 /** Shifts and backups, by the rules of the checks before the doors open. A demonstration needs no backup. */
-export function houseTroubles(state: ReplicaState, nowMs: number): Trouble[] {
+export function venueTroubles(state: ReplicaState, nowMs: number): Trouble[] {
   const demo = settingOf(state, 'demo')
   const today = dayAt(state, nowMs)
   const troubles = [...state.drawers.values()].flatMap((drawer): Trouble[] => {

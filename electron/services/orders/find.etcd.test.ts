@@ -5,24 +5,24 @@ import type { FindOrders } from '#shared/orders/find-orders'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { dayAt } from '../../terminal/house-day'
-import { smallHouse } from '../../testing/house'
-import { houseForEachTest } from '../../testing/house-for-each-test'
+import { smallVenue } from '../../testing/house'
+import { venueForEachTest } from '../../testing/house-for-each-test'
 import { cash, newSale, seats, standing, type TestTerminal } from '../../testing/terminal'
 import type { Customers } from '../customers/service'
 import type { Orders } from './service'
 
-const { eventId, hall, floor } = smallHouse
+const { eventId, hall, floor } = smallVenue
 const manager = { username: 'mira', name: 'Mira', role: 'manager' as const }
 
-const house = houseForEachTest({ audited: false })
+const venue = venueForEachTest({ audited: false })
 let north: TestTerminal
 let south: TestTerminal
 let customers: Customers
 let orders: Orders
 
 beforeEach(async () => {
-  north = await house.start('T01')
-  south = await house.start('T02')
+  north = await venue.start('T01')
+  south = await venue.start('T02')
   customers = north.customers
   orders = north.orders
 })
@@ -105,7 +105,7 @@ describe('an order is found', () => {
     const made: string[] = []
     for (let n = 0; n < 40; n++) made.push((await sellStanding(north)).number)
     const unreadable = [1, 20, 21, 40].map(n => keyspace.audit.key('T01', String(n).padStart(10, '0')))
-    await house.keys.txn({ compare: [], success: unreadable.map(key => put(key, 'no record')) })
+    await venue.keys.txn({ compare: [], success: unreadable.map(key => put(key, 'no record')) })
     for (const n of [2, 19, 22, 39]) {
       const rows = await find(made[n - 1] ?? '')
       expect(rows).toMatchObject([{ number: made[n - 1], matched: 'number' }])
@@ -159,7 +159,7 @@ describe('an order is found', () => {
     // A running till has a heartbeat, which tells today's date and says nothing about the order's.
     const beat = { terminalId: 'T01', folder: 'x', clock: '2001-06-01T12:00:00.000Z', beat: 1 }
     const { presence } = keyspace
-    await house.keys.txn({ compare: [], success: [put(presence.key('T01'), presence.encode(beat))] })
+    await venue.keys.txn({ compare: [], success: [put(presence.key('T01'), presence.encode(beat))] })
     await north.caughtUp()
     for (const at of [settledAt, lines[0]?.eventStart ?? ''])
       await expect
@@ -171,10 +171,10 @@ describe('an order is found', () => {
   it('by the year that its sale shows, though the business day is the old year’s', async () => {
     await customers.create(manager, { username: 'c-1', name: 'María Okafor' })
     const { number } = await sellSeats(north, [0], 'c-1')
-    const [kv] = (await house.keys.range('purchase:', 'purchase;')).kvs
+    const [kv] = (await venue.keys.range('purchase:', 'purchase;')).kvs
     const moved =
       kv && keyspace.purchase.encode({ ...keyspace.purchase.read(kv), at: '2002-01-01T00:06:00.000Z' })
-    await house.keys.txn({ compare: [], success: [put(kv?.key ?? '', moved ?? '')] })
+    await venue.keys.txn({ compare: [], success: [put(kv?.key ?? '', moved ?? '')] })
     await expect.poll(() => numbersFor('okafor 2002')).toEqual([number])
     expect(await numbersFor('okafor 2001')).toEqual([])
   })
@@ -194,7 +194,7 @@ describe('an order is found', () => {
   it('by the name or the address of a member of the staff who bought it', async () => {
     const layla = { username: 'lk', name: 'Layla Koelpin', email: 'boss@example.com' }
     const value = keyspace.user.encode({ ...layla, role: 'admin', state: 'active' })
-    await house.keys.txn({ compare: [], success: [put(keyspace.user.key('lk'), value)] })
+    await venue.keys.txn({ compare: [], success: [put(keyspace.user.key('lk'), value)] })
     const { number } = await sellSeats(north, [0], 'lk')
     await north.caughtUp()
     for (const typed of ['Layla Koelpin', 'boss@example.com'])
@@ -308,7 +308,7 @@ it('numbers every audit record with what its terminal had given by then', async 
   await north.selling.hold(north.seller, { ...sale, wanted: seats(5) })
   await north.selling.reserve(north.seller, { ...sale, until: new Date(Date.now() + 9e6).toISOString() })
   await customers.create(manager, { username: 'c-1', name: 'Somebody' })
-  const { kvs } = await house.keys.range('audit:T01:', 'audit:T01;')
+  const { kvs } = await venue.keys.range('audit:T01:', 'audit:T01;')
   expect(kvs.map(kv => keyspace.audit.read(kv).numbers)).toEqual([
     { order: 1, receipt: 1 },
     { order: 2, receipt: 1 },
@@ -357,11 +357,11 @@ describe('a customer', () => {
   it('is made once, without a password, and written down', async () => {
     await customers.create(manager, made)
     expect(await customers.create(manager, made)).toEqual(made)
-    const kv = await house.keys.get(keyspace.user.key('c-1'))
+    const kv = await venue.keys.get(keyspace.user.key('c-1'))
     expect(kv && keyspace.user.read(kv)).not.toHaveProperty('passwordHash')
-    const record = await house.keys.get(keyspace.audit.key('T01', '0000000001'))
+    const record = await venue.keys.get(keyspace.audit.key('T01', '0000000001'))
     expect(record && keyspace.audit.read(record)).toMatchObject({ actor: 'mira', action: 'customer-created' })
-    expect(await house.keys.get(keyspace.audit.key('T01', '0000000002'))).toBeUndefined()
+    expect(await venue.keys.get(keyspace.audit.key('T01', '0000000002'))).toBeUndefined()
   })
 
   it('has an address that nobody else has, though two tills give it at the same moment', async () => {
@@ -378,7 +378,7 @@ describe('a customer', () => {
 
   it('that was there before, without a key for the address, keeps it too', async () => {
     const value = keyspace.user.encode({ ...made, username: 'old', role: 'customer', state: 'active' })
-    await house.keys.txn({ compare: [], success: [put(keyspace.user.key('old'), value)] })
+    await venue.keys.txn({ compare: [], success: [put(keyspace.user.key('old'), value)] })
     await expect(customers.create(manager, made)).rejects.toMatchObject({ code: 'EMAIL_TAKEN' })
   })
 
@@ -388,11 +388,11 @@ describe('a customer', () => {
     await elsewhere.create(manager, made)
     await expect.poll(() => customers.find('okaf', 5)).toEqual([made])
     const cashier = { ...made, username: 'nora', name: 'Nora', role: 'cashier', state: 'active' } as const
-    await house.keys.txn({
+    await venue.keys.txn({
       compare: [],
       success: [put(keyspace.user.key('nora'), keyspace.user.encode(cashier))],
     })
-    await house.keys.txn({ compare: [], success: [{ op: 'delete', key: keyspace.user.key('c-1') }] })
+    await venue.keys.txn({ compare: [], success: [{ op: 'delete', key: keyspace.user.key('c-1') }] })
     await expect.poll(() => customers.find('mira', 5)).toEqual([])
     expect(await customers.find('nora', 5)).toEqual([])
   })

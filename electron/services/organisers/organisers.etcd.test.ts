@@ -13,7 +13,7 @@ import { systemClock } from '../../terminal/clock'
 import { found } from '../../terminal/edit-record'
 import { dayAt } from '../../terminal/house-day'
 import { startApp, type TestApp } from '../../testing/app'
-import { openSmallHouse } from '../../testing/house'
+import { openSmallVenue } from '../../testing/house'
 import { quietLog as log } from '../../testing/log'
 import { adultPrice, frontTicket, inDays, newPerformance } from '../../testing/performances'
 import { cash } from '../../testing/terminal'
@@ -77,7 +77,7 @@ const codeOf = async (call: Promise<unknown>) => ((await safe(call))[0] as { cod
 beforeAll(async () => {
   const cluster = await workerCluster()
   keys = cluster.connection(cluster.freshNamespace())
-  await openSmallHouse(keys)
+  await openSmallVenue(keys)
   till = await startApp(cluster, { namespace: keys.namespace })
   admin = till.page()
   await admin.session.setUp({ operationId: newId(), username: 'ines', name: 'Ines', password })

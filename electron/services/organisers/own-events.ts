@@ -4,7 +4,7 @@ import type { Event } from '#shared/events/event'
 import type { EventInDetail, OwnEvent } from '#shared/organisers/contract'
 import type { Actor } from '../../terminal/book'
 import { found } from '../../terminal/edit-record'
-import { houseToday } from '../../terminal/house-day'
+import { venueToday } from '../../terminal/house-day'
 import { copyReached } from '../reports'
 import { allDays, type FiguresOptions, recordsOf, withSales } from './figures'
 import { ordersOf, type QuotaOptions, quotaOf, sellFromQuota } from './quota'
@@ -24,7 +24,7 @@ export function createOwnEvents(options: OwnEventsOptions): OwnEvents {
   const { replica, clock, warehouse } = options
   const withToday = async (events: readonly Event[]) => {
     await copyReached(warehouse, 0)
-    return withSales(options, events, houseToday(replica.state, clock))
+    return withSales(options, events, venueToday(replica.state, clock))
   }
 
   return {

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { id } from '#shared/base/ids'
 import { type Duty, duty } from '../../terminal/duty'
-import { houseClockMs } from '../../terminal/house-clock'
+import { venueClockMs } from '../../terminal/house-clock'
 import { dayAt } from '../../terminal/house-day'
 import type { Uses } from '../../terminal/uses'
 import { mailKind, type Writer } from '../mail'
@@ -30,7 +30,7 @@ export function keepOrganiserPages(
 
   async function work(): Promise<void> {
     const { state } = replica
-    const nowMs = houseClockMs(state.presences, clock.now())
+    const nowMs = venueClockMs(state.presences, clock.now())
     const at = new Date(nowMs).toISOString()
     const due = new Set<string>()
     for (const { username, email, presenter } of state.organisers.values()) {

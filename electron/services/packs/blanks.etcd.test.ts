@@ -8,7 +8,7 @@ import type { Connection } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { found } from '../../terminal/edit-record'
-import { smallHouse } from '../../testing/house'
+import { smallVenue } from '../../testing/house'
 import { quietLog } from '../../testing/log'
 import { admin, type PrintingTill, seatMinor, sellSeats } from '../../testing/printing-till'
 import { cash, newSale, seats } from '../../testing/terminal'
@@ -16,7 +16,7 @@ import { told } from '../../testing/told'
 import { enterBlank, twoWindowsForEachTest } from '../../testing/two-windows'
 import { readNow } from '../../warehouse/read-now'
 
-const { eventId } = smallHouse
+const { eventId } = smallVenue
 let till: PrintingTill
 let other: TerminalClient
 let keys: Connection

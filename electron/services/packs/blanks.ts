@@ -12,7 +12,7 @@ import { claimKey, keyspace } from '../../keyspace'
 import { freeSlots, type Touched } from '../../replica'
 import { readingAgain } from '../../terminal/read-again'
 import { orderKey, readOrder, readOrders } from '../orders'
-import { paperHouse, wordingOf } from '../paper'
+import { paperVenue, wordingOf } from '../paper'
 import type { Approved } from '../selling'
 import { blanksOf, readDivision } from './division'
 import { offersFor } from './offers'
@@ -144,9 +144,9 @@ export function createBlanks(parts: Parts) {
       const division = await readDivision(parts, eventId)
       if (division?.series.every(till => !blanksOf(division, till).includes(blank)))
         throw new Refusal('BLANK_UNKNOWN', { blank })
-      const house = paperHouse(replica.state)
-      const text = catalogues[house.language].packsText
-      const { named, shortDate, timeOfDay } = wordingOf(house)
+      const venue = paperVenue(replica.state)
+      const text = catalogues[venue.language].packsText
+      const { named, shortDate, timeOfDay } = wordingOf(venue)
       const { order } = await selling.sellBlank(by, {
         orderId,
         blank,

@@ -7,7 +7,7 @@ import { slotState } from '#shared/selling/occupancy'
 import { claimKey, type Division } from '../../keyspace'
 import { type AreaState, placeIn, shownState } from '../../replica'
 import { instantOf } from '../../terminal/clock'
-import { type Bundle, locatedAt, paperHouse, whereabouts, wordingOf } from '../paper'
+import { type Bundle, locatedAt, paperVenue, whereabouts, wordingOf } from '../paper'
 import { standingsOf } from '../pick-ups'
 import { readBlanks } from './blanks'
 import { blanksOf, isFree, shareOf, windowOf } from './division'
@@ -28,7 +28,7 @@ function gathered(parts: Parts, { eventId, division, parties, entered }: Records
   const used = new Set(entered.map(({ blank }) => blank))
   const clashes = entered.filter(({ state }) => state === 'clash')
   const { event, inventory } = performanceOf(parts, eventId)
-  const issuer = paperHouse(parts.replica.state, event.venueId)
+  const issuer = paperVenue(parts.replica.state, event.venueId)
   const isWindow = division.windows.includes(parts.terminalId)
   const blanks = isWindow ? blanksOf(division, parts.terminalId).filter(blank => !used.has(blank)) : []
   const words = { ...wordingOf(issuer), text: catalogues[issuer.language].packsText.paper }
@@ -40,7 +40,7 @@ type Gathered = ReturnType<typeof gathered>
 export function packOf(parts: Parts, records: Records): Bundle {
   const { at, division } = records
   const all = gathered(parts, records)
-  const { event, issuer: house, blanks, isWindow } = all
+  const { event, issuer: venue, blanks, isWindow } = all
   const { text, named, shortDate, longDate, timeOfDay } = all.words
   const moment = (instant: string) => `${shortDate(instant)} ${timeOfDay(instant)}`
   const [title, till] = [`${named(event.name)}, ${moment(event.start)}`, tillName(parts, parts.terminalId)]
@@ -48,8 +48,8 @@ export function packOf(parts: Parts, records: Records): Bundle {
     { label: text.asOf, value: moment(at) },
     { label: text.edition, value: String(division.edition) },
   ]
-  const head = { house, issuer: [], number: till, facts, signers: [], keepsSize: true }
-  const labels = catalogues[house.language].packsText.blanks
+  const head = { venue, issuer: [], number: till, facts, signers: [], keepsSize: true }
+  const labels = catalogues[venue.language].packsText.blanks
   const record = blanks.map(blank => ({
     title: text.blank(blank),
     lines: text.record.map(label => ({ label })),
@@ -76,7 +76,7 @@ export function packOf(parts: Parts, records: Records): Bundle {
       ...(isWindow ? selling : []),
     ],
     tickets: blanks.map(blank => ({
-      ...locatedAt(placeIn(parts.replica.state, event), { ...house, note: text.byEye }),
+      ...locatedAt(placeIn(parts.replica.state, event), { ...venue, note: text.byEye }),
       eventName: named(event.name),
       byline: text.blank(blank),
       date: longDate(event.start),

@@ -2,7 +2,7 @@ import { type Event, salesEndMs } from '#shared/events/event'
 import { keyspace } from '../../keyspace'
 import { listedEvent, loadedEvents } from '../../replica'
 import { type Duty, duty } from '../../terminal/duty'
-import { houseClockMs } from '../../terminal/house-clock'
+import { venueClockMs } from '../../terminal/house-clock'
 import { readDivision } from './division'
 import type { SavedPacks } from './files'
 import { type Parts, rulesOf } from './parts'
@@ -51,7 +51,7 @@ export function keepPacks(
     everyMs,
     async work(signal) {
       const [began, done] = [clock.monotonic(), fresh]
-      const nowMs = houseClockMs(replica.state.presences, clock.now())
+      const nowMs = venueClockMs(replica.state.presences, clock.now())
       const saved = new Set((await files.list()).packs.map(({ eventId }) => eventId))
       const comingEvent = (eventId: string) => {
         const event = listedEvent(replica.state.inventories.get(eventId), nowMs)

@@ -5,7 +5,7 @@ import { seeksSeat } from '#shared/halls/typed-seat'
 import type { BlankOffer } from '#shared/packs/contract'
 import { feeIn, withFeeMinor } from '#shared/selling/charges'
 import { isComp } from '#shared/users/yes'
-import { type EventInventory, houseCharges, type ReplicaState } from '../../replica'
+import { type EventInventory, venueCharges, type ReplicaState } from '../../replica'
 import { freeToAll } from '../settings'
 
 /** The prices, with the fee, at which one person gets a place without a supervisor. A standing place has no zone. */
@@ -14,7 +14,7 @@ export function offersAt(
   inventory: EventInventory,
   { areaId, slot, zone }: { areaId: string; slot?: number; zone?: string },
 ): BlankOffer[] {
-  const feeMinor = inventory.event ? feeIn(inventory.event.value, houseCharges(state)) : 0
+  const feeMinor = inventory.event ? feeIn(inventory.event.value, venueCharges(state)) : 0
   const areaName = inventory.areas.get(areaId)?.area?.value.name ?? ''
   return [...inventory.ticketTypes.values()]
     .map(({ value }) => value)

@@ -10,7 +10,7 @@ import { type Clock, systemClock } from '../../terminal/clock'
 import { found } from '../../terminal/edit-record'
 import { startApp, type TestApp } from '../../testing/app'
 import { startFaultProxy } from '../../testing/fault-proxy'
-import { smallHouse } from '../../testing/house'
+import { smallVenue } from '../../testing/house'
 import { quietLog } from '../../testing/log'
 import { admin, type PrintingTill, seatMinor, seatOn, sellSeats } from '../../testing/printing-till'
 import { cash, newSale, seats } from '../../testing/terminal'
@@ -19,7 +19,7 @@ import { enterBlank, twoWindowsForEachTest } from '../../testing/two-windows'
 import { workerCluster } from '../../testing/worker-cluster'
 import { savedPacksIn } from '.'
 
-const { eventId } = smallHouse
+const { eventId } = smallVenue
 let till: PrintingTill
 let second: TestApp
 let other: TerminalClient

@@ -23,14 +23,14 @@ export function webPageOf({ title, lists, tickets }: Bundle): string {
     ...list.sections.flatMap(section => [tag('h2', section.title), ...section.lines.map(line)]),
     '</main></section>',
   ])
-  const blanks = tickets.flatMap(({ house, byline, areaName, priceName, price }) => [
+  const blanks = tickets.flatMap(({ venue, byline, areaName, priceName, price }) => [
     '<article>',
-    line({ label: `${house.name} · ${title}`, value: byline, look: 'head' }),
+    line({ label: `${venue.name} · ${title}`, value: byline, look: 'head' }),
     line({
-      label: `${areaName} ${catalogues[house.language].packsText.blanks.seat} ____________`,
+      label: `${areaName} ${catalogues[venue.language].packsText.blanks.seat} ____________`,
       value: priceName + price,
     }),
-    `${tag('small', house.note)}</article>`,
+    `${tag('small', venue.note)}</article>`,
   ])
   const head = `<!doctype html><meta charset="utf-8">${tag('title', title)}<style>${style}</style>`
   return [head, ...pages, ...blanks].join('\n')

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { smallHouse } from '../../testing/house'
+import { smallVenue } from '../../testing/house'
 import {
   doorOf,
   jobIs,
@@ -12,7 +12,7 @@ import {
 } from '../../testing/printing-till'
 import { cash, newSale, seats } from '../../testing/terminal'
 
-const { eventId, hall } = smallHouse
+const { eventId, hall } = smallVenue
 const place = (slot: number) => ({ eventId, areaId: hall.areaId, slot })
 
 describe('after a step on an order', () => {

@@ -11,7 +11,7 @@ import { cash } from '../../testing/terminal'
 import { invoicePaper, receiptPaper } from './documents/bill'
 
 const dates = datesOf('autumn')
-const house = {
+const venue = {
   name: 'The House',
   timeZone: 'UTC',
   accent: '#1f4fd6',
@@ -40,7 +40,7 @@ it('corrects an invoice when one of its dates is cancelled, and mails it with th
     `€46.67 is now to pay for invoice ${invoice?.number}.*invoice-${invoice?.number}.pdf`,
   )
   await expect.poll(letters, { timeout: 60_000 }).toContainEqual(expect.stringMatching(told))
-  expect(invoicePaper(await staff.orders.get({ orderId }), house)).toMatchObject({
+  expect(invoicePaper(await staff.orders.get({ orderId }), venue)).toMatchObject({
     title: 'Invoice (corrected)',
     items: [
       { amount: '€23.34' },
@@ -61,7 +61,7 @@ it('marks a donation that went back on the receipt', async () => {
     payments: cash(40_00),
   })
   const after = await staff.orders.refund({ ...stepOn(order), places: [], goods: [0], amountMinor: 0 })
-  expect(receiptPaper(after, house).items.slice(1)).toMatchObject([
+  expect(receiptPaper(after, venue).items.slice(1)).toMatchObject([
     { name: 'Donation', quantity: 1, detail: '' },
     { name: 'Donation', quantity: 1, detail: 'returned' },
   ])

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { closeWith, type DrawerTill, openShift, sellFor, startDrawerHouse } from '../../testing/drawer-house'
+import { closeWith, type DrawerTill, openShift, sellFor, startDrawerVenue } from '../../testing/drawer-house'
 import { type FakePrinter, startFakePrinter } from '../../testing/fake-printer'
 import { jobIs, settingsFor, until } from '../../testing/printing-till'
 
@@ -13,9 +13,9 @@ const attach = ({ manager }: DrawerTill, { port }: FakePrinter) =>
   manager.paper.setPrinter({ ...step(), printer: settingsFor(port, { printsTickets: false }) })
 
 it('opens the drawer for a tray and a movement, prints slip and Z report by itself, and marks a second print', async () => {
-  await using house = await startDrawerHouse()
+  await using venue = await startDrawerVenue()
   await using printer = await startFakePrinter()
-  const [till, office] = [await house.start(), await house.start()]
+  const [till, office] = [await venue.start(), await venue.start()]
   const page = till.cashier
   await attach(till, printer)
   const shift = await openShift(page, 1, 100_00)
@@ -56,19 +56,19 @@ it('opens the drawer for a tray and a movement, prints slip and Z report by itse
 it('asks about a Z report whose paper ended in the middle, also after a restart, and then prints a copy', async () => {
   const dataDir = await mkdtemp(join(tmpdir(), 'box-office-z-'))
   onTestFinished(() => rm(dataDir, { recursive: true, force: true }))
-  await using house = await startDrawerHouse()
+  await using venue = await startDrawerVenue()
   await using printer = await startFakePrinter()
-  const before = await house.start({ dataDir })
+  const before = await venue.start({ dataDir })
   const shift = await openShift(before.cashier, 1, 100_00)
   await attach(before, printer)
   printer.becomeAfter(0, 'out-of-paper')
   await closeWith(before.cashier, shift, 100_00)
   await until(before.cashier, ({ jobs }) => jobs[0]?.problem === 'out-of-paper')
-  await house.stop(before)
+  await venue.stop(before)
   await printer.become('off')
   await printer.become('well')
 
-  const { cashier } = await house.start({ dataDir })
+  const { cashier } = await venue.start({ dataDir })
   const { jobs } = await until(cashier, () => true)
   expect(jobs).toMatchObject([{ state: 'unsure', number: '1', drawerPaper: { is: 'z', shift } }])
   await cashier.paper.retry({ jobId: jobs[0]?.jobId ?? '' })
@@ -79,16 +79,16 @@ it('asks about a Z report whose paper ended in the middle, also after a restart,
 it('offers the original of a Z report that never reached the print journal, unless it left as a PDF', async () => {
   const dataDir = await mkdtemp(join(tmpdir(), 'box-office-z-'))
   onTestFinished(() => rm(dataDir, { recursive: true, force: true }))
-  await using house = await startDrawerHouse()
+  await using venue = await startDrawerVenue()
   await using printer = await startFakePrinter()
-  const before = await house.start({ dataDir })
+  const before = await venue.start({ dataDir })
   const { shift } = await closeWith(before.cashier, await openShift(before.cashier, 1, 0), 0)
   await before.cashier.paper.drawerPdf({ ...step(), paper: { is: 'z', shift } })
   await closeWith(before.cashier, await openShift(before.cashier, 1, 0), 0)
   await attach(before, printer)
-  await house.stop(before)
+  await venue.stop(before)
 
-  const { cashier } = await house.start({ dataDir })
+  const { cashier } = await venue.start({ dataDir })
   const { jobs } = await until(cashier, () => true)
   expect(jobs).toMatchObject([{ state: 'failed', number: '2' }])
   await cashier.paper.retry({ jobId: jobs[0]?.jobId ?? '' })
@@ -98,9 +98,9 @@ it('offers the original of a Z report that never reached the print journal, unle
 })
 
 it('says that the drawer stayed shut at a cash sale, until it opens again', async () => {
-  await using house = await startDrawerHouse()
+  await using venue = await startDrawerVenue()
   await using printer = await startFakePrinter()
-  const till = await house.start()
+  const till = await venue.start()
   await openShift(till.cashier, 1, 0)
   await attach(till, printer)
   await printer.become('off')

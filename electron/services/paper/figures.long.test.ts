@@ -7,7 +7,7 @@ import { taxesIn } from '#shared/orders/taxes'
 import type { Charges } from '#shared/selling/charges'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
-import { smallHouse } from '../../testing/house'
+import { smallVenue } from '../../testing/house'
 import { type PrintingTill, seatMinor, sellSeats, startPrintingTill } from '../../testing/printing-till'
 import { cash, newSale, seats, standing } from '../../testing/terminal'
 import { workerCluster } from '../../testing/worker-cluster'
@@ -21,7 +21,7 @@ async function write(till: PrintingTill, key: string, text: string) {
 }
 
 async function editEvent(till: PrintingTill, change: Partial<Event>) {
-  const key = keyspace.event.key(smallHouse.eventId)
+  const key = keyspace.event.key(smallVenue.eventId)
   const kv = await (await workerCluster()).connection(till.namespace).get(key)
   if (kv) await write(till, key, keyspace.event.encode({ ...keyspace.event.read(kv), ...change }))
 }
@@ -71,7 +71,7 @@ it('prints the new date and name of an event that was moved after a reservation,
   })
   await page.orders.collect({ orderId: reserved.orderId, operationId: newId(), payments: cash(seatMinor) })
   for (const ticket of await printed(till, 2)) expect(ticket).toMatch(/Winterreise.*4 January 2099.*21:00/s)
-  const { rows } = await page.orders.find({ of: { by: 'event', eventId: smallHouse.eventId } })
+  const { rows } = await page.orders.find({ of: { by: 'event', eventId: smallVenue.eventId } })
   expect(JSON.stringify(rows).match(/Winterreise|Recital/g)).toEqual(['Winterreise', 'Winterreise'])
 })
 

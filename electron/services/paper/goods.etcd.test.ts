@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { PrinterSettings } from '#shared/paper/printer'
-import { smallHouse } from '../../testing/house'
+import { smallVenue } from '../../testing/house'
 import { type PrintingTill, seatMinor, startPrintingTill, until } from '../../testing/printing-till'
 import { cash, newSale, seats } from '../../testing/terminal'
 
@@ -96,7 +96,7 @@ it('prints the gift card that a guest takes for a cancelled performance', async 
   const payments = cash(seatMinor)
   await page.selling.sellAtOnce({ orderId, wanted: seats(0), expectedMinor: seatMinor, payments })
   await printer.printed(1)
-  await page.events.cancel({ eventId: smallHouse.eventId })
+  await page.events.cancel({ eventId: smallVenue.eventId })
   await expect.poll(async () => (await page.orders.get({ orderId })).refunds).toHaveLength(1)
   const { number } = await page.cancelling.toGiftCard({ ...step(), orderId, code: 'K7M4-92XP-AB3D' })
   await printer.printed(2)

@@ -14,7 +14,7 @@ const names = Object.entries({ 'Hall seat': 'Sitzplatz', Hall: 'Parkett', Adult:
 )
 const german = { books: 'de', tickets: 'de', names }
 
-async function germanHouse() {
+async function germanVenue() {
   const till = await startPrintingTill({ printsReceipt: true })
   await till.page.settings.setLanguages({ seen: allEnglish, wanted: german })
   await expect.poll(async () => (await till.page.system.welcome()).languages).toEqual(german)
@@ -27,7 +27,7 @@ async function printed({ printer }: PrintingTill, count: number) {
 }
 
 it('prints ticket, receipt, test ticket, test page and invoice of a German house without an English word', async () => {
-  await using till = await germanHouse()
+  await using till = await germanVenue()
   const { page } = till
   await sellSeats(page, 0)
   await till.printer.printed(2)
@@ -59,7 +59,7 @@ it('prints ticket, receipt, test ticket, test page and invoice of a German house
 })
 
 it('gives a guest tickets in their language, also when reprinted, and the receipt in the house’s', async () => {
-  await using till = await germanHouse()
+  await using till = await germanVenue()
   const { page } = till
   const sale = newSale()
   await page.selling.hold({ ...sale, wanted: seats(0) })

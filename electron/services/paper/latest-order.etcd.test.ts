@@ -1,12 +1,12 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { smallHouse } from '../../testing/house'
+import { smallVenue } from '../../testing/house'
 import { seatOn, sellSeats, startPrintingTill, until } from '../../testing/printing-till'
 import { newSale, seats } from '../../testing/terminal'
 import { currentForMs, latestOf } from './latest-order'
 
-const { eventId, hall } = smallHouse
+const { eventId, hall } = smallVenue
 const place = (slot: number) => ({ eventId, areaId: hall.areaId, slot })
 
 it('a job that has waited for a time leaves out the tickets that were undone or exchanged meanwhile', async () => {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { ListEntry } from '#shared/events/house-lists'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
-import { smallHouse } from '../../testing/house'
+import { smallVenue } from '../../testing/house'
 import { sellSeats, startPrintingTill } from '../../testing/printing-till'
 import { told } from '../../testing/told'
 import { workerCluster } from '../../testing/worker-cluster'
@@ -31,7 +31,7 @@ it('heads a receipt with the house, also for an event of another venue', async (
   const { page, printer } = till
   const { orderId } = (await sellSeats(page, 0)).order
   const keys = (await workerCluster()).connection(till.namespace)
-  const eventKey = keyspace.event.key(smallHouse.eventId)
+  const eventKey = keyspace.event.key(smallVenue.eventId)
   const kv = await keys.get(eventKey)
   if (!kv) throw new Error('The small house has no event')
   const venue = {
@@ -48,7 +48,7 @@ it('heads a receipt with the house, also for an event of another venue', async (
       put(eventKey, keyspace.event.encode({ ...keyspace.event.edit(kv), venueId: 'other', name: 'Away' })),
     ],
   })
-  await told(page.events.inventory({ eventId: smallHouse.eventId }), item =>
+  await told(page.events.inventory({ eventId: smallVenue.eventId }), item =>
     JSON.stringify(item).includes('Away'),
   )
   await page.paper.printReceipt({ orderId })

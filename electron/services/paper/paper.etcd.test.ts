@@ -4,7 +4,7 @@ import { ORPCError } from '@orpc/client'
 import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { startApp } from '../../testing/app'
-import { smallHouse } from '../../testing/house'
+import { smallVenue } from '../../testing/house'
 import { promisedMs } from '../../testing/patience'
 import {
   admin,
@@ -28,7 +28,7 @@ describe('after a sale', () => {
     await till.printer.printed(2)
     expect(till.printer.sheets.map(seatOn)).toEqual(['A 4', 'B 3'])
     const door = await doorOf(till.namespace)
-    const { eventId, hall } = smallHouse
+    const { eventId, hall } = smallVenue
     expect(till.printer.sheets.map(({ code }) => door(code))).toMatchObject(
       [3, 12].map(slot => ({
         outcome: 'genuine',
@@ -72,7 +72,7 @@ describe('after a sale', () => {
     await using till = await startPrintingTill()
     const { page, printer } = till
     const orderId = newId()
-    const floorMinor = smallHouse.floor.adultMinor
+    const floorMinor = smallVenue.floor.adultMinor
     await page.selling.sellAtOnce({
       orderId,
       wanted: standing(1),
@@ -248,7 +248,7 @@ describe('a second paper', () => {
     const { order } = await sellSeats(page, 3, 4)
     await until(page, jobIs('printed'))
 
-    const { eventId, hall } = smallHouse
+    const { eventId, hall } = smallVenue
     const places = [{ eventId, areaId: hall.areaId, slot: 4 }]
     const step = { orderId: order.orderId, operationId: newId(), places }
     const again = await page.paper.reprint(step)
@@ -269,7 +269,7 @@ describe('a second paper', () => {
     await using till = await startPrintingTill()
     const { page } = till
     const { order } = await sellSeats(page, 3)
-    const { eventId, hall } = smallHouse
+    const { eventId, hall } = smallVenue
     const elsewhere = [{ eventId, areaId: hall.areaId, slot: 9 }]
     const codeOf = (asked: Promise<unknown>) =>
       asked.then(
@@ -291,7 +291,7 @@ describe('a document', () => {
     await using till = await startPrintingTill({ printsTickets: false, opensDrawer: false })
     const { page } = till
     const sale = newSale()
-    const { floor } = smallHouse
+    const { floor } = smallVenue
     for (const wanted of inHundreds(count)) await page.selling.hold({ ...sale, wanted })
     const { order } = await page.selling.commit({ ...sale, payments: cash(count * floor.adultMinor) })
     const startedAt = performance.now()

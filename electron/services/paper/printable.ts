@@ -1,7 +1,7 @@
 import type { BillPaper } from './documents/bill'
 import type { HeadedPaper } from './documents/drawer'
 import type { GiftPaper } from './documents/gift'
-import type { PaperHouse } from './documents/house'
+import type { PaperVenue } from './documents/house'
 import type { TicketPaper } from './documents/ticket'
 import type { Delay, PrintJob } from './printer/print'
 
@@ -13,7 +13,7 @@ export type Printable =
   | { is: 'drawer'; paper: HeadedPaper }
   /** A receipt that another device has laid out with spaces. */
   | { is: 'lines'; paper: readonly string[] }
-  | { is: 'test'; paper: PaperHouse }
+  | { is: 'test'; paper: PaperVenue }
 
 /** A piece of paper that waits for its turn. */
 export interface Piece {

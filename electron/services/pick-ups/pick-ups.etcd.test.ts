@@ -6,7 +6,7 @@ import { keyspace } from '../../keyspace'
 import { makeKey, programAt, serveApi } from '../../testing/api-house'
 import { startApp } from '../../testing/app'
 import { bringToTonight, enrolSigner } from '../../testing/door'
-import { smallHouse } from '../../testing/house'
+import { smallVenue } from '../../testing/house'
 import {
   admin,
   type PrintingTill,
@@ -20,7 +20,7 @@ import { cash, newSale, seats } from '../../testing/terminal'
 import { told } from '../../testing/told'
 import { workerCluster } from '../../testing/worker-cluster'
 
-const { eventId } = smallHouse
+const { eventId } = smallVenue
 let till: PrintingTill
 
 beforeEach(async () => {

@@ -28,11 +28,11 @@ type Needs = {
 /** The reporting copy works in a process of its own, so that the counter does not wait for it. */
 export const reportsCapability = capability({
   start(terminal: Terminal & Needs) {
-    const { connection, replica, terminalId, ownDir, running, drawers, pins, welcome: house, log } = terminal
+    const { connection, replica, terminalId, ownDir, running, drawers, pins, welcome: venue, log } = terminal
     const warehouse = running.add(
       createWarehouse(() => ({ file: join(ownDir, 'warehouse.duckdb'), ...connection.access }), log),
     )
-    const parts = { ...terminal, warehouse, house }
+    const parts = { ...terminal, warehouse, venue }
     terminal.events.beforeRemoval(eventId => requireNotInBooks(parts, eventId))
     return {
       warehouse,

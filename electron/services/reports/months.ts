@@ -9,10 +9,10 @@ import { chainHash } from '../../keyspace/audit-chain'
 import type { Actor } from '../../terminal/book'
 import { instantOf } from '../../terminal/clock'
 import { editTries } from '../../terminal/edit-record'
-import { houseClockMs } from '../../terminal/house-clock'
+import { venueClockMs } from '../../terminal/house-clock'
 import type { Uses } from '../../terminal/uses'
 import type { Warehouse } from '../../warehouse'
-import { houseDays } from '../../warehouse/house-days'
+import { venueDays } from '../../warehouse/house-days'
 import { giftsOwed } from '../../warehouse/reports/book-queries'
 import { copyIsCurrent, copyReached } from './copy-reached'
 
@@ -31,8 +31,8 @@ const bookedCurrencies = ['orders', 'movements', 'counts', 'payouts', giftsOwed,
 export const createMonths = (options: Options): Service<'reports', 'closeMonth'> => ({
   async closeMonth(by, { month }) {
     const { connection, replica, clock } = options
-    const { momentOf } = await houseDays(connection)
-    const today = dayText(momentOf(houseClockMs(replica.state.presences, clock.now())).day)
+    const { momentOf } = await venueDays(connection)
+    const today = dayText(momentOf(venueClockMs(replica.state.presences, clock.now())).day)
     if (month >= monthOf(today)) throw new Refusal('MONTH_NOT_OVER', {})
     for (let tries = 0; tries < editTries; tries++) if (await closeUntil(options, by, month)) return
     throw new Refusal('EDITED_MEANWHILE', { what: coded.thing.accounts() })

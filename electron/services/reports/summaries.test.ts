@@ -42,7 +42,7 @@ const start = (into: string | undefined) => {
   void summaries?.close()
   summaries = keepSummaries({
     folder: into,
-    house: () => ({ timeZone: 'Europe/Dublin', businessDayStartsAt: '04:00' }),
+    venue: () => ({ timeZone: 'Europe/Dublin', businessDayStartsAt: '04:00' }),
     written: { read: async () => written, write },
     connection: { range: async () => ({ kvs: [], count: 0, more: false, revision: 7, clusterId: 'a' }) },
     warehouse: {

@@ -29,14 +29,14 @@ const settledMs = 5 * 60_000
 
 interface KeepSummariesOptions extends Uses<'terminalId' | 'clock' | 'log'> {
   folder: string | undefined
-  house(): Pick<Welcome, 'timeZone' | 'businessDayStartsAt' | 'languages'>
+  venue(): Pick<Welcome, 'timeZone' | 'businessDayStartsAt' | 'languages'>
   written: Kept<Written>
   connection: Pick<Connection, 'range'>
   warehouse: Pick<Warehouse, 'writeSummary' | 'state' | 'changed'>
 }
 
 export function keepSummaries(options: KeepSummariesOptions): Summaries {
-  const { house, written, warehouse, terminalId, clock, log } = options
+  const { venue, written, warehouse, terminalId, clock, log } = options
   let { folder } = options
   const { set: setState, ...told } = toldState<SummariesState>(folder === undefined ? {} : { folder })
   let last: Written | undefined
@@ -44,7 +44,7 @@ export function keepSummaries(options: KeepSummariesOptions): Summaries {
 
   /** @returns why it was not written */
   async function write(into: string, day: number, signal: AbortSignal): Promise<SummaryProblem | undefined> {
-    const { timeZone, languages } = house()
+    const { timeZone, languages } = venue()
     const plan = {
       folder: into,
       day: dayText(day),
@@ -80,7 +80,7 @@ export function keepSummaries(options: KeepSummariesOptions): Summaries {
       })
     last ??= await written.read()
     if (last?.folder === into && !told.state().writtenUntil) tell()
-    const { timeZone, businessDayStartsAt } = house()
+    const { timeZone, businessDayStartsAt } = venue()
     const today = businessDays(timeZone, businessDayStartsAt)(clock.now() - settledMs).day
     for (const day of daysDue(last?.folder === into ? last.day : undefined, today)) {
       const problem = await write(into, day, signal)

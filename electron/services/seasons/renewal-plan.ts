@@ -4,7 +4,7 @@ import { seatName } from '#shared/seasons/card'
 import type { NotRenewed, Renewed } from '#shared/seasons/contract'
 import { type Package, packageLimits } from '#shared/seasons/package'
 import { settingOf } from '../../replica'
-import { houseClockMs } from '../../terminal/house-clock'
+import { venueClockMs } from '../../terminal/house-clock'
 import { type Night, nightsOf, typeNamed } from './nights'
 import { type Offer, offerTo } from './offer'
 import { type Parts, packageOf } from './parts'
@@ -25,7 +25,7 @@ export interface Plan {
   outcome: Renewed
 }
 
-export const nowMs = ({ replica, clock }: Parts) => houseClockMs(replica.state.presences, clock.now())
+export const nowMs = ({ replica, clock }: Parts) => venueClockMs(replica.state.presences, clock.now())
 
 /** @throws Refusal `SEASON_REFUSED` unless the package has fixed dates and follows another */
 export async function planOf(parts: Parts, packageId: string): Promise<Plan> {

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import type { SeasonWish } from '#shared/seasons/contract'
-import { houseClockMs } from '../../terminal/house-clock'
+import { venueClockMs } from '../../terminal/house-clock'
 import type { Approved } from '../selling'
 import { nightsOf, typeNamed } from './nights'
 import { type Parts, packageOf } from './parts'
@@ -20,7 +20,7 @@ export function createSale({
     if (!pack.isOnSale) throw new Refusal('SEASON_REFUSED', { reason: 'closed' })
     return {
       pack,
-      nights: nightsOf(replica.state, pack, eventIds, houseClockMs(replica.state.presences, clock.now())),
+      nights: nightsOf(replica.state, pack, eventIds, venueClockMs(replica.state.presences, clock.now())),
     }
   }
 

@@ -7,8 +7,8 @@ import { ClusterFailure, type Connection, type Op } from '../../cluster/model'
 import { put, shapeOf } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { hallTicket, openHall } from '../../testing/hall'
-import { openSmallHouse, smallHouse } from '../../testing/house'
-import { houseForEachTest } from '../../testing/house-for-each-test'
+import { openSmallVenue, smallVenue } from '../../testing/house'
+import { venueForEachTest } from '../../testing/house-for-each-test'
 import { seeds } from '../../testing/seed'
 import { inHundreds, newSale, type TestTerminal } from '../../testing/terminal'
 import { seededRandom } from '../demonstration/house/random'
@@ -29,14 +29,14 @@ const kept = 'kept'
 const codes = Array.from({ length: 12 }, (_, n) => `CODE-${n + 1}`)
 const priceMinor = 10_00
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 
 /** Two thousand seats, as many standing places, a fair with many kinds of tickets, vouchers and gift cards. */
 async function openEverything() {
-  await openSmallHouse(house.keys, 4_000)
-  await openHall(house.keys, { eventId: evening, rows: 40, blocks: [15, 20, 15] })
-  await openHall(house.keys, { eventId: matinee, rows: 5, blocks: [14] })
-  const event = await house.keys.get(keyspace.event.key(smallHouse.eventId))
+  await openSmallVenue(venue.keys, 4_000)
+  await openHall(venue.keys, { eventId: evening, rows: 40, blocks: [15, 20, 15] })
+  await openHall(venue.keys, { eventId: matinee, rows: 5, blocks: [14] })
+  const event = await venue.keys.get(keyspace.event.key(smallVenue.eventId))
   if (!event) throw new Error('the small house has no event')
   const success: Op[] = [
     put(keyspace.event.key(fair), keyspace.event.encode({ ...keyspace.event.read(event), eventId: fair })),
@@ -67,10 +67,10 @@ async function openEverything() {
         }),
       ),
     )
-  await house.keys.txn({ compare: [], success })
+  await venue.keys.txn({ compare: [], success })
   const gift = { balanceMinor: 100_000_00, issuedMinor: 100_000_00, currency: 'EUR' }
   const voucher = { name: 'Off', discount: { kind: 'amount' as const, amountMinor: 1 }, uses: 0 }
-  await house.keys.txn({
+  await venue.keys.txn({
     compare: [],
     success: codes.flatMap(code => [
       put(keyspace.gift.key(code), keyspace.gift.encode(gift)),
@@ -83,7 +83,7 @@ async function openEverything() {
 async function startJudged(): Promise<{ till: TestTerminal; malformed: string[] }> {
   const malformed: string[] = []
   const judged = (): Connection => {
-    const real = house.cluster.connection(house.namespace, { seed: 'T01' })
+    const real = venue.cluster.connection(venue.namespace, { seed: 'T01' })
     return {
       ...real,
       async txn(txn, options) {
@@ -96,7 +96,7 @@ async function startJudged(): Promise<{ till: TestTerminal; malformed: string[] 
       },
     }
   }
-  return { till: await house.start('T01', { connection: judged }), malformed }
+  return { till: await venue.start('T01', { connection: judged }), malformed }
 }
 
 /** What a cashier may do, each with sizes from one to the largest allowed. */

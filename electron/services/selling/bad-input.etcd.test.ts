@@ -4,21 +4,21 @@ import { isRefusal } from '#shared/contract/refusals'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { systemClock } from '../../terminal/clock'
-import { smallHouse } from '../../testing/house'
-import { houseForEachTest } from '../../testing/house-for-each-test'
+import { smallVenue } from '../../testing/house'
+import { venueForEachTest } from '../../testing/house-for-each-test'
 import { cash, newSale, seats, type TestTerminal } from '../../testing/terminal'
 
-const { eventId, hall } = smallHouse
+const { eventId, hall } = smallVenue
 const hourMs = 3_600_000
 const oneSeat = cash(hall.adultMinor)
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 let north: TestTerminal
 let south: TestTerminal
 
 beforeEach(async () => {
-  north = await house.start('T01')
-  south = await house.start('T02')
+  north = await venue.start('T01')
+  south = await venue.start('T02')
 })
 
 const held = async (till: TestTerminal, ...slots: number[]) => {
@@ -44,7 +44,7 @@ const refusalOf = async (work: Promise<unknown>) => {
 const everything = async () =>
   (
     await Promise.all(
-      ['claim:', 'order:'].map(async prefix => (await house.keys.range(prefix, `${prefix}~`)).kvs),
+      ['claim:', 'order:'].map(async prefix => (await venue.keys.range(prefix, `${prefix}~`)).kvs),
     )
   ).flat()
 
@@ -97,7 +97,7 @@ it('refuses an exchange into a seat that was taken meanwhile, and changes nothin
   const { orderId } = await sold(north, 0)
   const basket = await north.selling.hold(north.seller, { ...newSale(), wanted: seats(1) })
   // Its hold ends unnoticed, and somebody else buys the seat.
-  await house.keys.leases.revoke(basket.leaseId)
+  await venue.keys.leases.revoke(basket.leaseId)
   await south.caughtUp()
   await sold(south, 1)
   const before = await everything()
@@ -132,8 +132,8 @@ it.each([
   ['behind', -hourMs],
 ])('sells at a till whose clock is an hour %s what the others do, and as long', async (_, aheadMs) => {
   const clock = { ...systemClock, now: () => Date.now() + aheadMs }
-  await using off = await house.start('T03', { clock, holdTtlMs: 60_000 })
-  const leaseId = await house.keys.leases.grant(60)
+  await using off = await venue.start('T03', { clock, holdTtlMs: 60_000 })
+  const leaseId = await venue.keys.leases.grant(60)
   const beat = (terminalId: string, ms: number) =>
     put(
       keyspace.presence.key(terminalId),
@@ -145,13 +145,13 @@ it.each([
       }),
       { leaseId },
     )
-  const kv = await house.keys.get(keyspace.event.key(eventId))
+  const kv = await venue.keys.get(keyspace.event.key(eventId))
   const event = kv && keyspace.event.read(kv)
   if (!event) throw new Error('no event')
   /** On sale from half an hour ago until half an hour from now. */
   const instant = (ms: number) => new Date(Date.now() + ms).toISOString()
   const changed = { ...event, salesFrom: instant(-hourMs / 2), salesUntil: instant(hourMs / 2) }
-  await house.keys.txn({
+  await venue.keys.txn({
     compare: [],
     success: [
       ...[beat('T01', 0), beat('T02', 0), beat('T03', aheadMs)],
@@ -174,7 +174,7 @@ it.each([
   expect(await takenBack(off, other)).toMatchObject({ status: 'void' })
 
   const over = { ...changed, salesUntil: instant(-60_000) }
-  await house.keys.txn({
+  await venue.keys.txn({
     compare: [],
     success: [put(keyspace.event.key(eventId), keyspace.event.encode(over))],
   })

@@ -4,13 +4,13 @@ import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
 import { keyspace } from '../../keyspace'
 import type { FaultProxy } from '../../testing/fault-proxy'
-import { smallHouse } from '../../testing/house'
-import { houseForEachTest } from '../../testing/house-for-each-test'
+import { smallVenue } from '../../testing/house'
+import { venueForEachTest } from '../../testing/house-for-each-test'
 import { cash, newSale, seats, standing, type TestTerminal } from '../../testing/terminal'
 
-const { eventId, hall, floor } = smallHouse
+const { eventId, hall, floor } = smallVenue
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 let proxy: FaultProxy
 /** Behind the proxy. */
 let north: TestTerminal
@@ -18,14 +18,14 @@ let north: TestTerminal
 let south: TestTerminal
 
 beforeEach(async () => {
-  proxy = await house.proxy()
-  north = await house.start('T01', { endpoints: [proxy.address] })
-  south = await house.start('T02')
+  proxy = await venue.proxy()
+  north = await venue.start('T01', { endpoints: [proxy.address] })
+  south = await venue.start('T02')
 })
 
-const { claimOf } = house
+const { claimOf } = venue
 
-const orders = async () => (await house.all('order:')).map(kv => keyspace.order.read(kv))
+const orders = async () => (await venue.all('order:')).map(kv => keyspace.order.read(kv))
 
 const codeOf = async (work: Promise<unknown>) => {
   const error = await work.then(
@@ -86,7 +86,7 @@ describe('the answer to a commit', () => {
     proxy.dropNextAnswer()
     const [receipt] = await Promise.all([north.selling.sellAtOnce(north.seller, input), healOnce(hasOrder)])
     expect(receipt.order.lines).toHaveLength(2)
-    const { count } = await house.keys.range('claim:', 'claim;', { countOnly: true })
+    const { count } = await venue.keys.range('claim:', 'claim;', { countOnly: true })
     expect(count).toBe(2)
     expect(await orders()).toHaveLength(1)
   })
@@ -98,7 +98,7 @@ describe('a message that is still under way', () => {
     proxy.stall('requests')
     const late = codeOf(north.selling.commit(north.seller, sale))
     // A second run of the same terminal settles the sale while the first run's message is still in flight.
-    const sameTerminal = await house.start('T01')
+    const sameTerminal = await venue.start('T01')
     expect(await sameTerminal.selling.settle(sale.orderId)).toBeUndefined()
     await proxy.resume()
     expect(await late).toBe('ORDER_ABANDONED')
@@ -182,8 +182,8 @@ describe('a sale tried again another way', () => {
     await proxy.resume()
     const second = { basketId: newId(), orderId: sale.orderId }
     await north.selling.hold(north.seller, { ...second, wanted: seats(6) })
-    const taken = await house.keys.get(keyspace.basket.key('T01', second.basketId))
-    await house.keys.leases.revoke(taken?.leaseId ?? '')
+    const taken = await venue.keys.get(keyspace.basket.key('T01', second.basketId))
+    await venue.keys.leases.revoke(taken?.leaseId ?? '')
     const refused = await codeOf(
       north.selling.commit(north.seller, { ...second, payments: cash(hall.adultMinor) }),
     )

@@ -2,25 +2,25 @@ import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { allUnder } from '../../cluster/all-under'
 import { claimKey } from '../../keyspace'
-import { openSmallHouse } from '../../testing/house'
+import { openSmallVenue } from '../../testing/house'
 import { cash, held, startTerminal } from '../../testing/terminal'
 import { workerCluster } from '../../testing/worker-cluster'
 import { listLost, lostOrder } from './index'
 
-async function tillOfNewHouse() {
+async function tillOfNewVenue() {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
-  await openSmallHouse(cluster.connection(namespace))
+  await openSmallVenue(cluster.connection(namespace))
   return startTerminal(cluster, { namespace })
 }
 
 it('goes on keeping the places that a later state of a lost sale still has, and frees the others', async () => {
-  await using before = await tillOfNewHouse()
+  await using before = await tillOfNewVenue()
   const { basketId, orderId } = await held(before, 0, 1)
   const { order } = await before.selling.commit(before.seller, { basketId, orderId, payments: cash(80_00) })
   const later = { ...order, lines: order.lines.slice(1), operations: [...order.operations, newId()] }
 
-  await using restored = await tillOfNewHouse()
+  await using restored = await tillOfNewVenue()
   await listLost(restored, lostOrder(order))
   await listLost(restored, lostOrder(later))
   const kept = await allUnder(restored.connection, 'claim:')

@@ -2,13 +2,13 @@ import { beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { largestGroup } from '#shared/selling/group'
 import type { TestCluster } from '../../testing/cluster'
-import { smallHouse } from '../../testing/house'
-import { houseForEachTest } from '../../testing/house-for-each-test'
+import { smallVenue } from '../../testing/house'
+import { venueForEachTest } from '../../testing/house-for-each-test'
 import { inHundreds, newSale, seats, type TestTerminal } from '../../testing/terminal'
 
-const { eventId } = smallHouse
+const { eventId } = smallVenue
 
-const house = houseForEachTest({ floor: largestGroup + 10 })
+const venue = venueForEachTest({ floor: largestGroup + 10 })
 let north: TestTerminal
 let south: TestTerminal
 /** What happens after north has read a page of baskets, before it acts on it. */
@@ -16,12 +16,12 @@ let afterBaskets: () => Promise<unknown>
 
 beforeEach(async () => {
   afterBaskets = async () => {}
-  north = await house.start('T01', { connection: disturbed })
-  south = await house.start('T02')
+  north = await venue.start('T01', { connection: disturbed })
+  south = await venue.start('T02')
 })
 
 const disturbed: TestCluster['connection'] = (...wanted) => {
-  const connection = house.cluster.connection(...wanted)
+  const connection = venue.cluster.connection(...wanted)
   return {
     ...connection,
     async *pages(prefix, ...options) {
@@ -33,7 +33,7 @@ const disturbed: TestCluster['connection'] = (...wanted) => {
   }
 }
 
-const basketCount = async () => (await house.keys.range('basket:', 'basket;', { countOnly: true })).count
+const basketCount = async () => (await venue.keys.range('basket:', 'basket;', { countOnly: true })).count
 
 it('frees the baskets of a cancelled event, though one of them moves each time when it is about to be freed', async () => {
   let { basketId } = (await south.selling.hold(south.seller, { ...newSale(), wanted: seats(0) })).stored

@@ -9,19 +9,19 @@ import { eventRow } from '../../replica'
 import { inventoryView } from '../../replica/views'
 import { systemClock } from '../../terminal/clock'
 import { forgetfulFromNow } from '../../testing/forgetting'
-import { houseForEachTest } from '../../testing/house-for-each-test'
+import { venueForEachTest } from '../../testing/house-for-each-test'
 import { allowOwnHalls, ownEventId as eventId, sellOwnHall } from '../../testing/own-hall'
 import { refusedWith } from '../../testing/refused'
 import { cash, newSale, type TestTerminal } from '../../testing/terminal'
 import { createLostSales } from '../backups/lost-sales'
 import { keepingTxn } from './lost-places'
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 let till: TestTerminal
 
 beforeEach(async () => {
-  await allowOwnHalls(house.keys)
-  till = await house.start()
+  await allowOwnHalls(venue.keys)
+  till = await venue.start()
 })
 
 const ticket = { eventId, ticketType: 'seats', priceType: 'adult' }
@@ -170,8 +170,8 @@ describe('a wheelchair place instead of two seats', () => {
   it('stays blocked while one of them is blocked too', async () => {
     await sellOwnHall(till, planWithSpares())
     await block(spare)
-    const { value = '' } = (await house.keys.get(claimKey({ eventId, areaId: 's1', slot: spare }))) ?? {}
-    await house.keys.txn({ compare: [], success: [put(claimKey({ eventId, areaId: 's1', slot: 0 }), value)] })
+    const { value = '' } = (await venue.keys.get(claimKey({ eventId, areaId: 's1', slot: spare }))) ?? {}
+    await venue.keys.txn({ compare: [], success: [put(claimKey({ eventId, areaId: 's1', slot: 0 }), value)] })
     const wanted = [{ ...ticket, areaId: 's1', slot: spare }]
     const take = () =>
       till.selling.blocks.unblockIntoBasket(till.seller, { operationId: newId(), ...newSale(), wanted })
@@ -184,7 +184,7 @@ describe('a wheelchair place instead of two seats', () => {
   it('goes to exactly one of two tills that race for it and for a seat', async () => {
     const rows = 24
     await sellOwnHall(till, planWithSpares(rows))
-    const other = await house.start('T02')
+    const other = await venue.start('T02')
     for (let row = 0; row < rows; row++) {
       const [one, two] = row % 2 === 0 ? [till, other] : [other, till]
       const place = (row % 3 === 0 ? sell : hold)(seats(4 * row + spare), one)
@@ -203,12 +203,12 @@ describe('a wheelchair place instead of two seats', () => {
 
   it('is neither kept for a lost sale nor brought back once a seat was sold since', async () => {
     await sellOwnHall(till, planWithSpares())
-    const forget = await forgetfulFromNow(house.keys)
+    const forget = await forgetfulFromNow(venue.keys)
     const { order } = await sell(seats(spare))
     await forget()
     await till.caughtUp()
     await sell(seats(2))
-    await sell(seats(0), await house.start('T02'))
+    await sell(seats(0), await venue.start('T02'))
     const names = { terminalId: 'T01', lostId: order.orderId }
     const { orderId, number, status, currency, totalMinor, startedAt: at } = order
     const lost = {
@@ -223,7 +223,7 @@ describe('a wheelchair place instead of two seats', () => {
       tickets: 1,
       order,
     }
-    await house.keys.txn(keepingTxn(till.replica.state, lost, undefined, []))
+    await venue.keys.txn(keepingTxn(till.replica.state, lost, undefined, []))
     expect((await shown()).states).toBe('s.sx')
     const { bringBack } = createLostSales({ ...till, terminalId: till.id, clock: systemClock })
     const back = bringBack(till.seller, { ...names, operationId: newId() })

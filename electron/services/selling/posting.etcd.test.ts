@@ -3,17 +3,17 @@ import { newId } from '#shared/base/ids'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { systemClock } from '../../terminal/clock'
-import { smallHouse } from '../../testing/house'
-import { houseForEachTest } from '../../testing/house-for-each-test'
+import { smallVenue } from '../../testing/house'
+import { venueForEachTest } from '../../testing/house-for-each-test'
 import { closeShift, openShift } from '../../testing/shifts'
 import { cash, seats, type TestTerminal } from '../../testing/terminal'
 
-const house = houseForEachTest()
-const { adultMinor } = smallHouse.hall
+const venue = venueForEachTest()
+const { adultMinor } = smallVenue.hall
 
 async function start(id: string, days = () => 0) {
   const now = Date.now()
-  return house.start(id, {
+  return venue.start(id, {
     clock: { ...systemClock, now: () => now + days() * 86_400_000 },
     version: '0.9.0',
   })
@@ -75,7 +75,7 @@ it('keeps the rounding of cash that is corrected to cash', async () => {
   const { selling } = keyspace.config
   const fee = { name: 'Fee', perTicketMinor: 2, currency: 'EUR' }
   const settings = put(selling.key(), selling.encode({ holdTtlMs: 60_000, fee, roundsEuro: true }))
-  await house.keys.txn({ compare: [], success: [settings] })
+  await venue.keys.txn({ compare: [], success: [settings] })
   const till = await start('T01')
   const [orderId, dueMinor] = [newId(), adultMinor + 2]
   const sale = { orderId, wanted: seats(0), expectedMinor: dueMinor, payments: cash(dueMinor, 100_00) }

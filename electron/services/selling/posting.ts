@@ -10,7 +10,7 @@ import type { Op } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { drawerKey, keyspace, type Ledger } from '../../keyspace'
 import { drawerRulesOf, type ReplicaState } from '../../replica'
-import { dayAt, houseToday } from '../../terminal/house-day'
+import { dayAt, venueToday } from '../../terminal/house-day'
 import type { Uses } from '../../terminal/uses'
 
 export interface PostingOptions extends Uses<'replica' | 'clock' | 'terminalId'> {
@@ -31,7 +31,7 @@ export function shiftFor(
   const { state } = options.replica
   const shift = ledger.shift && !options.isCounted?.(ledger.shift.number) ? ledger.shift : undefined
   // A payment that began before the day's end is finished in its shift.
-  if (shift && (shift.day >= houseToday(state, options.clock) || isSameShift(shift, begunIn(change))))
+  if (shift && (shift.day >= venueToday(state, options.clock) || isSameShift(shift, begunIn(change))))
     return shift
   // A refusal compares nothing, so it would never notice that another computer has taken the old tray out.
   const isOver = shift && tillOf(state.drawers.get(drawerKey(shift.drawer))?.shift) === options.terminalId
@@ -51,7 +51,7 @@ function hasPausedTray({ replica: { state }, clock, terminalId }: PostingOptions
     ({ shift }) =>
       shift?.state === 'paused' &&
       lastStint(shift)?.terminalId === terminalId &&
-      shift.day >= houseToday(state, clock),
+      shift.day >= venueToday(state, clock),
   )
 }
 
@@ -85,7 +85,7 @@ export function pausedShiftFor(options: PostingOptions, change: OrderChange): Sh
     if (!shift || !isSameShift(shift, mark) || lastStint(shift)?.terminalId !== terminalId) continue
     // The replica may not have heard of the pause yet.
     const isCounted = shift.state === 'counting' || options.isCounted?.(shift.number)
-    if (!isCounted && shift.day >= houseToday(state, clock)) return markOf(shift)
+    if (!isCounted && shift.day >= venueToday(state, clock)) return markOf(shift)
   }
   return undefined
 }
@@ -127,7 +127,7 @@ export function posted(
   },
 ): { order: Order; ledger: Ledger; posting?: Posting } {
   const { shift, after, reprints = 0, hasReceipt, corrects } = change
-  const day = shift?.day ?? houseToday(state, clock)
+  const day = shift?.day ?? venueToday(state, clock)
   const figures = { ...figuresOf(change, start => dayAt(state, Date.parse(start)) > day), reprints }
   if (isEmpty(figures)) return { order: after, ledger }
   const { currency } = after

@@ -7,21 +7,21 @@ import { checkFigures } from '../../book-keeper'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { eventRow } from '../../replica'
-import { houseForEachTest } from '../../testing/house-for-each-test'
+import { venueForEachTest } from '../../testing/house-for-each-test'
 import { quietLog } from '../../testing/log'
 import { allowOwnHalls, ownEventId as eventId, sellOwnHall } from '../../testing/own-hall'
 import { refusedWith } from '../../testing/refused'
 import { cash, newSale, type TestTerminal } from '../../testing/terminal'
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 let till: TestTerminal
 
 const familyMinor = 50_03
 const shares = [12_51, 12_51, 12_51, 12_50]
 
 beforeEach(async () => {
-  await allowOwnHalls(house.keys)
-  till = await house.start()
+  await allowOwnHalls(venue.keys)
+  till = await venue.start()
   const plan = gridPlan({ rows: 2, seats: 12 })
   await sellOwnHall(
     till,
@@ -119,7 +119,7 @@ it('agrees with the book-keeper on a party with a comp, a voucher, a fee, and on
   const fee = { name: 'Fee', perTicketMinor: 1_00, currency: 'EUR' }
   const tenth = { name: 'A tenth', uses: 0, discount: { kind: 'percentage', basisPoints: 1_000 } } as const
   const charges = { holdTtlMs: 60_000, fee, tax: { name: 'VAT', basisPoints: 700 } }
-  await house.keys.txn({
+  await venue.keys.txn({
     compare: [],
     success: [
       put(voucher.key('TENTH'), voucher.encode(tenth)),
@@ -148,7 +148,7 @@ it('agrees with the book-keeper on a party with a comp, a voucher, a fee, and on
     to: { method: 'cash' as const },
   }
   await selling.refund(seller, { ...refund, amountMinor: 11_25 })
-  expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
+  expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
 })
 
 it('exchanges no ticket for a part of a party’s price, but lets a member change seats for the same share', async () => {

@@ -2,20 +2,20 @@ import { appendFile } from 'node:fs/promises'
 import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { keyspace, type StoredOrder } from '../../keyspace'
-import { changeTicketType, openSmallHouse, smallHouse } from '../../testing/house'
-import { houseForEachTest } from '../../testing/house-for-each-test'
+import { changeTicketType, openSmallVenue, smallVenue } from '../../testing/house'
+import { venueForEachTest } from '../../testing/house-for-each-test'
 import { refusedWith } from '../../testing/refused'
 import { cash, newSale, seats, standing, type TestTerminal } from '../../testing/terminal'
 
-const { eventId, hall, floor } = smallHouse
+const { eventId, hall, floor } = smallVenue
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 
-const { start } = house
+const { start } = venue
 
-const { claimOf } = house
+const { claimOf } = venue
 
-const all = async (prefix: string) => await house.all(prefix)
+const all = async (prefix: string) => await venue.all(prefix)
 
 const orders = async (): Promise<StoredOrder[]> => (await all('order:')).map(kv => keyspace.order.read(kv))
 const soldOrders = async () => (await orders()).flatMap(order => (order.status === 'sold' ? [order] : []))
@@ -34,7 +34,7 @@ describe('a hold', () => {
     expect(basket.stored.lines.map(line => line.placeLabel)).toEqual(['Row A, seat 4', 'Row A, seat 5'])
     const claim = await claimOf(3)
     expect(claim).toMatchObject({ state: 'hold', terminalId: 'T01', leaseId: basket.leaseId })
-    expect((await house.keys.get(basket.key))?.leaseId).toBe(basket.leaseId)
+    expect((await venue.keys.get(basket.key))?.leaseId).toBe(basket.leaseId)
 
     const data = await refusedWith(
       'SEAT_TAKEN',
@@ -118,7 +118,7 @@ describe('a sale', () => {
   })
 
   it('says how many of the last places lie in other tills’ baskets', async () => {
-    await openSmallHouse(house.keys, 5)
+    await openSmallVenue(venue.keys, 5)
     await using north = await start('T01')
     await using south = await start('T02')
     const hold = (till: TestTerminal, count: number) =>
@@ -130,7 +130,7 @@ describe('a sale', () => {
   })
 
   it('at once takes free numbers at random, down to the last, and says what is left when too few are', async () => {
-    await openSmallHouse(house.keys, 30)
+    await openSmallVenue(venue.keys, 30)
     await using north = await start('T01')
     await using south = await start('T02')
     const sell = (till: TestTerminal) =>
@@ -219,7 +219,7 @@ describe('edits between hold and Pay', () => {
       seenMinor: 40_00,
       priceMinor: 99_00,
     })
-    await changeTicketType(house.keys, hall.ticketType, { state: 'closed' })
+    await changeTicketType(venue.keys, hall.ticketType, { state: 'closed' })
     const { order } = await north.selling.commit(north.seller, { ...sale, payments: cash(40_00) })
     expect(order.totalMinor).toBe(40_00)
     await north.caughtUp()

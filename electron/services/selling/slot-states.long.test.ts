@@ -8,13 +8,13 @@ import type { Connection } from '../../cluster/model'
 import { remove } from '../../cluster/txn'
 import { claimKey, keyspace, lentKey } from '../../keyspace'
 import type { TestCluster } from '../../testing/cluster'
-import { openSmallHouse, smallHouse } from '../../testing/house'
+import { openSmallVenue, smallVenue } from '../../testing/house'
 import { soaking } from '../../testing/seed'
 import { conditionOf, type SlotCondition, type SlotStepName, slotSteps } from '../../testing/slot-states'
 import { cash, seats, startTerminal, type TestTerminal } from '../../testing/terminal'
 import { workerCluster } from '../../testing/worker-cluster'
 
-const { eventId, hall } = smallHouse
+const { eventId, hall } = smallVenue
 const { areaId } = hall
 const price = hall.adultMinor
 const slots = [0, 1, 2, 3]
@@ -318,7 +318,7 @@ const commands = [
 async function walk(commands: Iterable<fc.AsyncCommand<Model, Real>>): Promise<void> {
   const namespace = cluster.freshNamespace()
   const keys = cluster.connection(namespace)
-  await openSmallHouse(keys)
+  await openSmallVenue(keys)
   await using north = await startTerminal(cluster, { id: 'T01', namespace })
   await using south = await startTerminal(cluster, { id: 'T02', namespace })
   const real: Real = {

@@ -5,11 +5,11 @@ import { newId } from '#shared/base/ids'
 import { ClusterFailure } from '../../cluster/model'
 import { systemClock } from '../../terminal/clock'
 import type { TestCluster } from '../../testing/cluster'
-import { openSmallHouse, smallHouse } from '../../testing/house'
+import { openSmallVenue, smallVenue } from '../../testing/house'
 import { cash, newSale, seats, startTerminal, type TestTerminal } from '../../testing/terminal'
 import { workerCluster } from '../../testing/worker-cluster'
 
-const { hall } = smallHouse
+const { hall } = smallVenue
 
 let cluster: TestCluster
 let namespace: string
@@ -24,7 +24,7 @@ beforeAll(async () => {
 
 beforeEach(async () => {
   namespace = cluster.freshNamespace()
-  await openSmallHouse(cluster.connection(namespace))
+  await openSmallVenue(cluster.connection(namespace))
   line = 'whole'
   aheadMs = 0
   const clock = { ...systemClock, monotonic: () => systemClock.monotonic() + aheadMs }

@@ -2,13 +2,13 @@ import { beforeEach, describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { Order } from '#shared/orders/order'
 import { keyspace } from '../../keyspace'
-import { smallHouse } from '../../testing/house'
-import { houseForEachTest } from '../../testing/house-for-each-test'
+import { smallVenue } from '../../testing/house'
+import { venueForEachTest } from '../../testing/house-for-each-test'
 import { cash, newSale, seats, type TestTerminal } from '../../testing/terminal'
 import type { Approved } from './seller'
 
-const { eventId, hall } = smallHouse
-const house = houseForEachTest()
+const { eventId, hall } = smallVenue
+const venue = venueForEachTest()
 let till: TestTerminal
 /** Without approval. */
 let cashier: Approved
@@ -16,7 +16,7 @@ let cashier: Approved
 let approved: Approved
 
 beforeEach(async () => {
-  till = await house.start()
+  till = await venue.start()
   const { username, name } = till.seller
   cashier = { username, name, approvedBy: undefined }
   approved = { username, name, approvedBy: 'ines' }
@@ -57,7 +57,7 @@ describe('tickets that are given away', () => {
     await expect(till.selling.reserve(cashier, { ...sale, until: inAnHour() })).rejects.toMatchObject(needed)
     const { order } = await till.selling.commit(approved, made)
     expect(order.status).toBe('sold')
-    const { kvs } = await house.keys.range('audit:', 'audit;')
+    const { kvs } = await venue.keys.range('audit:', 'audit;')
     expect(keyspace.audit.read(kvs.at(-1) as (typeof kvs)[number])).toMatchObject({
       action: 'sale',
       detail: { approvedBy: 'ines' },
@@ -113,7 +113,7 @@ describe('money that goes back', () => {
     expect(await till.selling.void(cashier, step(await sold(0)))).toMatchObject({ status: 'void' })
     const late = await sold(1)
     const text = keyspace.config.selling.encode({ holdTtlMs: 600_000, voidWithinMs: 0 })
-    await house.keys.txn({
+    await venue.keys.txn({
       compare: [],
       success: [{ op: 'put', key: keyspace.config.selling.key(), value: text }],
       failure: [],

@@ -2,12 +2,12 @@ import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { taxesIn } from '#shared/orders/taxes'
 import { makeKey, programAt, serveApi } from '../../testing/api-house'
-import { startDrawerHouse } from '../../testing/drawer-house'
-import { smallHouse } from '../../testing/house'
+import { startDrawerVenue } from '../../testing/drawer-house'
+import { smallVenue } from '../../testing/house'
 import { startPrintingTill } from '../../testing/printing-till'
 import { cash, newSale, standing } from '../../testing/terminal'
 
-const { eventId } = smallHouse
+const { eventId } = smallVenue
 const none = { tax: null, fee: null }
 const own = {
   tax: { name: 'VAT', basisPoints: 500 },
@@ -17,16 +17,16 @@ const change = { productionId: eventId, seen: none, wanted: own }
 const card = (amountMinor: number) => [{ method: 'card' as const, amountMinor }]
 
 it('charges a production’s own tax and fee, keeps them when it gets more dates, and leaves sold tickets alone', async () => {
-  await using house = await startDrawerHouse()
-  const { manager: page } = await house.start()
+  await using venue = await startDrawerVenue()
+  const { manager: page } = await venue.start()
   const { selling } = await page.settings.read()
-  const ofHouse = {
+  const ofVenue = {
     tax: { name: 'VAT', basisPoints: 2_000 },
     fee: { ...own.fee, name: 'Fee', perTicketMinor: 3_00 },
   }
-  await page.settings.setSelling({ seen: selling, wanted: { ...selling, ...ofHouse } })
+  await page.settings.setSelling({ seen: selling, wanted: { ...selling, ...ofVenue } })
   await page.settings.setCharges(change)
-  await expect(page.settings.setCharges({ ...change, wanted: ofHouse })).rejects.toMatchObject({
+  await expect(page.settings.setCharges({ ...change, wanted: ofVenue })).rejects.toMatchObject({
     code: 'EDITED_MEANWHILE',
   })
   await expect(page.settings.setCharges({ ...change, productionId: 'none' })).rejects.toMatchObject({
@@ -71,7 +71,7 @@ it('charges them to a web shop too, and names them on the receipt of what goes b
   await page.settings.setCharges(change)
   const shop = programAt(await serveApi(page), await makeKey(page, 'sell'))
   await expect.poll(async () => (await shop(`GET /events/${eventId}`)).body.feeMinor).toBe(75)
-  const tickets = [{ eventId, ticketType: smallHouse.floor.ticketType, priceType: 'adult', count: 2 }]
+  const tickets = [{ eventId, ticketType: smallVenue.floor.ticketType, priceType: 'adult', count: 2 }]
   const { body } = await shop('POST /orders', { tickets })
   expect(body).toMatchObject({ totalMinor: 31_50 })
 

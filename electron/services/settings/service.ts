@@ -4,11 +4,11 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import type { Venue } from '#shared/halls/venue'
 import { coded } from '#shared/languages/coded'
-import type { HouseSettings, SellingSettings } from '#shared/settings/contract'
+import type { VenueSettings, SellingSettings } from '#shared/settings/contract'
 import { put, unchanged } from '../../cluster/txn'
 import { requireWritable } from '../../files/writable-folder'
 import { keyspace, levels } from '../../keyspace'
-import { houseCurrency, type ReplicaState, venueOf } from '../../replica'
+import { venueCurrency, type ReplicaState, venueOf } from '../../replica'
 import { confirmReentry, giveUpTill } from '../../terminal/absent-tills'
 import type { Actor } from '../../terminal/book'
 import { withChangedFields } from '../../terminal/changed-fields'
@@ -89,23 +89,23 @@ export function createSettings(options: SettingsOptions): Settings {
     confirmReentry: (by, step) => confirmReentry(options, by, step),
     giveUpTill: (by, step) => giveUpTill(options, by, step),
     async read() {
-      const { venueId, choice } = await chosenHouse(options)
+      const { venueId, choice } = await chosenVenue(options)
       const venue = await connection.get(venueKind.key(venueId))
       const rules = await connection.get(config.selling.key())
       const selling = sellingOf(rules ? config.selling.read(rules) : {}, inForce())
-      return venue ? { house: houseOf(venueKind.read(venue), choice, replica.state), selling } : { selling }
+      return venue ? { house: venueSettingsOf(venueKind.read(venue), choice, replica.state), selling } : { selling }
     },
 
     async setHouse(by, { seen, wanted }) {
       // An older till would print the address without it.
       if (wanted.postalCode && !(await raiseFor(options, by, levels.changes)))
         throw new Refusal('HOUSE_NOT_RAISED', {})
-      const { venueId } = await chosenHouse(options)
+      const { venueId } = await chosenVenue(options)
       const edit = { kind: venueKind, key: venueKind.key(venueId), by, what: wanted.name }
       let settled = wanted
       await editRecord(options, edit, async venue => {
-        const chosen = await chosenHouse(options)
-        const now = venue && houseOf(venue, chosen.choice, replica.state)
+        const chosen = await chosenVenue(options)
+        const now = venue && venueSettingsOf(venue, chosen.choice, replica.state)
         // A retry after a lost answer.
         if (isDeepStrictEqual(now, wanted)) return { value: venue }
         // Somebody set the house up meanwhile, or took it away.
@@ -140,7 +140,7 @@ export function createSettings(options: SettingsOptions): Settings {
     },
 
     async setLanguages(by, { seen, wanted }) {
-      const { venueId } = await chosenHouse(options)
+      const { venueId } = await chosenVenue(options)
       const edit = { kind: config.venue, key: config.venue.key(), by, what: coded.thing.languages() }
       await editRecord(options, edit, async stored => {
         const languages = withChangedFields(edit.what, { now: stored?.languages ?? allEnglish, seen, wanted })
@@ -169,16 +169,16 @@ export function createSettings(options: SettingsOptions): Settings {
   }
 }
 
-async function chosenHouse({ connection, replica }: SettingsOptions) {
+async function chosenVenue({ connection, replica }: SettingsOptions) {
   const kv = await connection.get(config.venue.key())
   const choice = kv && config.venue.edit(kv)
   const venueId = choice?.venueId ?? venueOf(replica.state)?.venueId ?? firstVenueId
   return { venueId, choice, isSame: unchanged(config.venue.key(), kv?.modRevision ?? 0) }
 }
 
-function houseOf(venue: Venue, choice: StoredChoice | undefined, state: ReplicaState): HouseSettings {
+function venueSettingsOf(venue: Venue, choice: StoredChoice | undefined, state: ReplicaState): VenueSettings {
   const { name, city, address = '', taxNumber = '', bankAccount = '', timeZone, businessDayStartsAt } = venue
-  const { paperNote = '', accent = '', currency = houseCurrency(state) } = choice ?? {}
+  const { paperNote = '', accent = '', currency = venueCurrency(state) } = choice ?? {}
   return {
     name,
     city,

@@ -8,13 +8,13 @@ import type { TerminalClient } from '#shared/contract/index'
 import { connect } from '../../cluster/connection'
 import { startApp, type TestApp } from '../../testing/app'
 import type { TestCluster } from '../../testing/cluster'
-import { openSmallHouse, smallHouse } from '../../testing/house'
+import { openSmallVenue, smallVenue } from '../../testing/house'
 import { quietLog as log } from '../../testing/log'
-import { asUpdatedHouse } from '../../testing/updated-house'
+import { asUpdatedVenue } from '../../testing/updated-house'
 import { workerCluster } from '../../testing/worker-cluster'
 
 const admin = { username: 'ines', name: 'Ines Calder', password: 'lighthouse-7' }
-const house = {
+const venue = {
   name: 'The Mill',
   city: 'Cork',
   postalCode: 'T12 X70A',
@@ -58,14 +58,14 @@ describe('the settings of the house', () => {
       selling: { holdTtlMs: 600_000, fee: null, tax: null },
     })
     expect((await page.events.choices()).venueId).toBeUndefined()
-    await page.settings.setHouse({ wanted: house })
-    expect((await page.settings.read()).house).toEqual(house)
+    await page.settings.setHouse({ wanted: venue })
+    expect((await page.settings.read()).house).toEqual(venue)
     await expect.poll(() => page.events.choices()).toMatchObject({ venueId: 'house', currency: 'EUR' })
     await expect.poll(() => page.system.welcome()).toMatchObject({ venueName: 'The Mill' })
-    expect(await page.settings.setHouse({ wanted: house })).toEqual(house)
-    const other = { wanted: { ...house, name: 'The Barn' } }
+    expect(await page.settings.setHouse({ wanted: venue })).toEqual(venue)
+    const other = { wanted: { ...venue, name: 'The Barn' } }
     expect(await page.settings.setHouse(other).catch(code)).toBe('EDITED_MEANWHILE')
-    const nowhere = { seen: house, wanted: { ...house, timeZone: 'Europe/Atlantis' } }
+    const nowhere = { seen: venue, wanted: { ...venue, timeZone: 'Europe/Atlantis' } }
     expect(await page.settings.setHouse(nowhere).catch(code)).toBe('BAD_REQUEST')
   })
 
@@ -74,17 +74,17 @@ describe('the settings of the house', () => {
     onTestFinished(() => keys.close())
     await using app = await start()
     const page = app.page()
-    await asUpdatedHouse(keys, page, async () => {
+    await asUpdatedVenue(keys, page, async () => {
       await page.session.setUp({ ...admin, operationId: newId() })
-      expect(await page.settings.setHouse({ wanted: house }).catch(code)).toBe('HOUSE_NOT_RAISED')
-      await page.settings.setHouse({ wanted: { ...house, postalCode: '' } })
+      expect(await page.settings.setHouse({ wanted: venue }).catch(code)).toBe('HOUSE_NOT_RAISED')
+      await page.settings.setHouse({ wanted: { ...venue, postalCode: '' } })
     })
   })
 
   it('keep the free tickets of a house with events when the language of its books changes', async () => {
     const keys = connect({ endpoints: cluster.endpoints, namespace, seed: 'test', log })
     onTestFinished(() => keys.close())
-    await openSmallHouse(keys)
+    await openSmallVenue(keys)
     await using app = await start()
     const page = app.page()
     await page.session.setUp({ ...admin, operationId: newId() })
@@ -97,13 +97,13 @@ describe('the settings of the house', () => {
     await using app = await start()
     const page = app.page()
     await page.session.setUp({ ...admin, operationId: newId() })
-    await page.settings.setHouse({ wanted: house })
+    await page.settings.setHouse({ wanted: venue })
     const endAt = (businessDayStartsAt: string) =>
-      page.settings.setHouse({ seen: house, wanted: { ...house, businessDayStartsAt } })
+      page.settings.setHouse({ seen: venue, wanted: { ...venue, businessDayStartsAt } })
     expect(await endAt('25:00').catch(code)).toBe('BAD_REQUEST')
     await endAt('06:00')
     await expect.poll(() => page.system.welcome()).toMatchObject({ businessDayStartsAt: '06:00' })
-    const { businessDayStartsAt: _unknown, ...seen } = house
+    const { businessDayStartsAt: _unknown, ...seen } = venue
     const moved = await page.settings.setHouse({ seen, wanted: { ...seen, city: 'Cobh' } })
     expect(moved).toMatchObject({ city: 'Cobh', businessDayStartsAt: '06:00' })
   })
@@ -112,7 +112,7 @@ describe('the settings of the house', () => {
     await using north = await start()
     await north.page().session.setUp({ ...admin, operationId: newId() })
     await using south = await start()
-    await openSmallHouse(cluster.connection(namespace))
+    await openSmallVenue(cluster.connection(namespace))
     const page = await signedIn(north)
     const till = await signedIn(south)
     const { selling: seen } = await page.settings.read()
@@ -120,7 +120,7 @@ describe('the settings of the house', () => {
     await page.settings.setSelling({ seen, wanted: { ...seen, fee, holdTtlMs: 120_000 } })
     await expect.poll(async () => (await till.system.welcome()).charges.fee).toMatchObject(fee)
 
-    const { eventId, floor } = smallHouse
+    const { eventId, floor } = smallVenue
     const { ticketType } = floor
     const basket = await till.selling.hold({
       basketId: newId(),

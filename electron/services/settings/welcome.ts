@@ -2,7 +2,7 @@ import type { Welcome } from '#shared/base/system-contract'
 import { cardDeviceOf } from '#shared/cards/card-device'
 import { cliCommand } from '../../installation'
 import { levels, releaseLevel } from '../../keyspace'
-import { houseCharges, settingOf, venueOf } from '../../replica'
+import { venueCharges, settingOf, venueOf } from '../../replica'
 import { reaches } from '../../terminal/house-level'
 import type { Uses } from '../../terminal/uses'
 
@@ -22,7 +22,7 @@ export function welcomeOf({
     timeZone: venue?.timeZone ?? 'UTC',
     businessDayStartsAt: venue?.businessDayStartsAt,
     languages: settingOf(state, 'venue')?.languages,
-    charges: houseCharges(state),
+    charges: venueCharges(state),
     goods: {
       isRaised: reaches(state, levels.goods),
       takesDonations: reaches(state, levels.changes),

@@ -3,14 +3,14 @@ import { newId } from '#shared/base/ids'
 import type { SigningDeviceKind } from '#shared/signing/signing'
 import { keyspace, prefixEnd } from '../../keyspace'
 import { auditPart } from '../../keyspace/audit-chain'
-import { closeWith, openShift, sellFor, startDrawerHouse } from '../../testing/drawer-house'
+import { closeWith, openShift, sellFor, startDrawerVenue } from '../../testing/drawer-house'
 import { startFakePrinter } from '../../testing/fake-printer'
 import { settingsFor } from '../../testing/printing-till'
 
 it('signs each receipt and Z report once with a counter, notes a failure, and sells on', async () => {
-  await using house = await startDrawerHouse()
+  await using venue = await startDrawerVenue()
   await using printer = await startFakePrinter()
-  const { manager, cashier } = await house.start()
+  const { manager, cashier } = await venue.start()
   const use = (device: SigningDeviceKind | null) =>
     manager.signing.setDevice({ operationId: newId(), device })
   const printing = settingsFor(printer.port, { printsTickets: false, printsReceipt: true })
@@ -38,9 +38,9 @@ it('signs each receipt and Z report once with a counter, notes a failure, and se
   expect(papers[0]).toContain('TickETCD 0.0.0-test')
 
   const { audit, signature } = keyspace
-  const { kvs } = await house.keys.range(signature.prefix(), prefixEnd(signature.prefix()))
+  const { kvs } = await venue.keys.range(signature.prefix(), prefixEnd(signature.prefix()))
   const [first, , failed, z] = kvs.map(signature.read)
-  const sealed = await house.keys.get(audit.key('T01', auditPart(first?.record ?? 0)))
+  const sealed = await venue.keys.get(audit.key('T01', auditPart(first?.record ?? 0)))
   expect(kvs.map(({ key }) => signature.parts(key)?.[1])).toEqual([
     'R000002',
     'R000003',

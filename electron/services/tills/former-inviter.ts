@@ -22,9 +22,9 @@ export function callFormerInviter(
     atOnce: true,
     async work(signal) {
       const former = await accessBeforeRestore(computer.dataDir)
-      const isSameHouse =
+      const isSameVenue =
         former && join(computer.dataDir, await lastTillFolder(computer.dataDir, former.folder)) === ownDir
-      if (!former?.hosts || !isSameHouse || !invitations.state().addresses) return Number.POSITIVE_INFINITY
+      if (!former?.hosts || !isSameVenue || !invitations.state().addresses) return Number.POSITIVE_INFINITY
       const found = await askInviter(former, {}, signal).catch(() => undefined)
       // Release 0.10.0 does not say whether it is shared, and takes no code.
       if (found?.isShared !== false) return

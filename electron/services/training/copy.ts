@@ -42,7 +42,7 @@ export function performancesToCopy({ inventories }: ReplicaState, nowMs: number)
  * The keys of a training's cluster: the house's settings and halls, and these performances with their taken places.
  * It has no order, customer, code, drawer or secret. The house is only read.
  */
-export async function copyOfHouse(
+export async function copyOfVenue(
   { connection, replica, clock, terminalId }: Uses<'connection' | 'replica' | 'clock' | 'terminalId'>,
   performances: readonly Event[],
 ): Promise<Entry[]> {

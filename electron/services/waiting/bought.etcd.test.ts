@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { smallHouse } from '../../testing/house'
+import { smallVenue } from '../../testing/house'
 import { patient, soldOutNight, stepOn } from '../../testing/sold-out-night'
 import { cash, newSale, standing, type TestTerminal } from '../../testing/terminal'
 import { readOrder } from '../orders'
@@ -15,7 +15,7 @@ const { enter, refund, rows, served } = soldOutNight(started => {
 it('lets somebody wait no longer who has bought enough places in another way', async () => {
   await refund('floor', [0])
   const [ada, ben] = [
-    await enter('Ada', { ticketType: smallHouse.hall.ticketType }),
+    await enter('Ada', { ticketType: smallVenue.hall.ticketType }),
     await enter('Ben', { count: 2 }),
   ]
   const sale = newSale()
@@ -23,7 +23,7 @@ it('lets somebody wait no longer who has bought enough places in another way', a
   const { order } = await till.selling.commit(till.seller, {
     ...sale,
     buyer: ada,
-    payments: cash(smallHouse.floor.adultMinor),
+    payments: cash(smallVenue.floor.adultMinor),
   })
   await noteBought(till, { order: { ...order, buyer: ben } })
   await expect.poll(async () => (await rows()).map(({ standing }) => standing)).toEqual(['bought', 'waiting'])
@@ -36,8 +36,8 @@ it('offers the place to the next in line when an offer was paid and then voided'
   await enter('Ben')
   await refund('floor', [0])
   await served()
-  const orderId = wishesAt(till.replica.state, smallHouse.eventId)[0]?.orderId ?? ''
-  const payments = cash(smallHouse.floor.adultMinor)
+  const orderId = wishesAt(till.replica.state, smallVenue.eventId)[0]?.orderId ?? ''
+  const payments = cash(smallVenue.floor.adultMinor)
   await till.selling.collect(till.seller, { orderId, operationId: newId(), payments })
   expect(await served()).toEqual(['Ada bought', 'Ben waiting'])
   await till.selling.void(till.seller, { orderId, operationId: newId() })
@@ -50,7 +50,7 @@ it('offers the place to the next in line when an offer was paid and then voided'
 
 it('ends the offer of a guest who buys other places, also a missed one, but not one that she has accepted', async () => {
   await refund('floor', [0, 1, 2])
-  const ticketType = smallHouse.hall.ticketType
+  const ticketType = smallVenue.hall.ticketType
   const [ada, ben, cy] = [
     await enter('Ada', { ticketType }),
     await enter('Ben', { ticketType }),
@@ -65,7 +65,7 @@ it('ends the offer of a guest who buys other places, also a missed one, but not 
   for (const buyer of [cy, ben, ada]) {
     const sale = newSale()
     await till.selling.hold(till.seller, { ...sale, wanted: standing(1) })
-    await till.selling.commit(till.seller, { ...sale, buyer, payments: cash(smallHouse.floor.adultMinor) })
+    await till.selling.commit(till.seller, { ...sale, buyer, payments: cash(smallVenue.floor.adultMinor) })
   }
   await expect
     .poll(() => served(), patient)
@@ -74,10 +74,10 @@ it('ends the offer of a guest who buys other places, also a missed one, but not 
 
 it('knows a telephone sale’s guest by name and number together', async () => {
   await refund('floor', [0])
-  for (const name of ['Ada Penn', 'Ben Penn']) await enter(name, { ticketType: smallHouse.hall.ticketType })
+  for (const name of ['Ada Penn', 'Ben Penn']) await enter(name, { ticketType: smallVenue.hall.ticketType })
   const sale = newSale()
   await till.selling.hold(till.seller, { ...sale, wanted: standing(1) })
   const collector = { customerName: 'Penn, Ben', customerPhone: '+353 20 9120000' }
-  await till.selling.commit(till.seller, { ...sale, collector, payments: cash(smallHouse.floor.adultMinor) })
+  await till.selling.commit(till.seller, { ...sale, collector, payments: cash(smallVenue.floor.adultMinor) })
   await expect.poll(async () => (await rows()).map(({ standing }) => standing)).toEqual(['waiting', 'bought'])
 })

@@ -1,7 +1,7 @@
 import type { Event } from '#shared/events/event'
 import { acceptedEndMs, doorsMs, foyerMinutes } from '#shared/waiting/times'
 import { wishesAt } from '../selling'
-import { houseNow, offerOf, type Parts } from './parts'
+import { venueTimeNow, offerOf, type Parts } from './parts'
 
 /** Shortens the offers that were made for a later start, so that the foyer can still have their places. */
 export async function shortenOffers(parts: Parts, event: Event): Promise<void> {
@@ -16,7 +16,7 @@ export async function shortenOffers(parts: Parts, event: Event): Promise<void> {
     )
     const endMs = Math.max(
       wish.call === 'coming' ? acceptedEndMs(event) : doorsMs(event),
-      houseNow(parts) + foyerMinutes * 60_000,
+      venueTimeNow(parts) + foyerMinutes * 60_000,
     )
     if (wasLater && Date.parse(reservedUntil) > endMs)
       await selling.extendReservation(

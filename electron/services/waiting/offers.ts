@@ -14,7 +14,7 @@ import { bypassAt, choose, dueAt, wishesAt } from '../selling'
 import { dropSpareWishes } from './doubles'
 import { shortenOffers } from './earlier-start'
 import { offerMail, offerMailId } from './letter'
-import { houseNow, listedEvents, offerMinutesOf, type Parts } from './parts'
+import { venueTimeNow, listedEvents, offerMinutesOf, type Parts } from './parts'
 
 /** Makes the offers that are due, and ends what is over. Every till does so, and the transactions let one succeed. */
 export function keepOffering(parts: Parts): Duty {
@@ -60,7 +60,7 @@ export function keepOffering(parts: Parts): Duty {
 async function offerNext(parts: Parts, eventId: string): Promise<boolean> {
   const { connection, replica, customers, selling, clock, terminalId } = parts
   const { state } = replica
-  const nowMs = houseNow(parts)
+  const nowMs = venueTimeNow(parts)
   const event = state.inventories.get(eventId)?.event?.value
   const [due] = bypassAt(state, eventId, nowMs) ? [] : dueAt(state, eventId, nowMs)
   if (!event || !due) return false
@@ -110,7 +110,7 @@ async function releaseOverdue(parts: Parts, eventId: string): Promise<void> {
   )
   if (overdue.length === 0) return
   const { state } = replica
-  const nowMs = houseNow(parts)
+  const nowMs = venueTimeNow(parts)
   const offers = new Set(
     wishesAt(state, eventId).flatMap(({ orderId, call }) => (call === 'coming' ? [] : orderId)),
   )

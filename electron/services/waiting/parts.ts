@@ -7,7 +7,7 @@ import { usualOfferMinutes } from '#shared/waiting/times'
 import { placesAtMost } from '#shared/waiting/wish'
 import { keyspace, type StoredWish } from '../../keyspace'
 import { keptOf, type ReplicaState, settingOf } from '../../replica'
-import { houseClockMs } from '../../terminal/house-clock'
+import { venueClockMs } from '../../terminal/house-clock'
 import type { TerminalParts } from '../../terminal/uses'
 import type { Customers } from '../customers'
 import { readOrders } from '../orders'
@@ -20,7 +20,7 @@ export interface Parts extends TerminalParts {
   settings: Settings
 }
 
-export const houseNow = ({ replica, clock }: Parts) => houseClockMs(replica.state.presences, clock.now())
+export const venueTimeNow = ({ replica, clock }: Parts) => venueClockMs(replica.state.presences, clock.now())
 
 export const offerMinutesOf = (state: ReplicaState): number =>
   settingOf(state, 'waiting')?.offerMinutes ?? usualOfferMinutes

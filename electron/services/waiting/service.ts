@@ -14,7 +14,7 @@ import {
   countOf,
   endOffer,
   hasOpenOffer,
-  houseNow,
+  venueTimeNow,
   isLapsed,
   offerOf,
   type Parts,
@@ -81,7 +81,7 @@ export function createWaiting(parts: Parts): Waiting {
       const { operationId: _, isHere, ...wish } = step
       for (const earlier of [before, ...(await wishesOfDoubles(wish))])
         if (earlier && (!earlier.orderId || (await hasOpenOffer(parts, earlier)))) throw refused('listed')
-      if (typesFor(replica.state, wish, houseNow(parts)).length === 0) throw refused('no-ticket')
+      if (typesFor(replica.state, wish, venueTimeNow(parts)).length === 0) throw refused('no-ticket')
       const kv = found(await connection.get(keyspace.user.key(wish.username)), 'customer', wish.username)
       const { erasedAt, phone, email } = await reachable(connection, { kv, user: keyspace.user.read(kv) })
       if (erasedAt) throw new Refusal('NOT_FOUND', { what: 'customer', id: wish.username })
@@ -101,7 +101,7 @@ export function createWaiting(parts: Parts): Waiting {
     const event = replica.state.inventories.get(step.eventId)?.event?.value
     if (!wish || !event || order?.status !== 'reserved') throw refused('changed')
     const { orderId, reservedUntil = '' } = order
-    const nowMs = houseNow(parts)
+    const nowMs = venueTimeNow(parts)
     const offeredUntil = (wish.call === 'coming' && wish.offeredUntil) || reservedUntil
     const keptMs = Date.parse(reservedUntil)
     const endMs =
@@ -123,7 +123,7 @@ export function createWaiting(parts: Parts): Waiting {
     offer: Order,
   ) {
     const event = replica.state.inventories.get(eventId)?.event?.value
-    const endMs = event && comingEndMs(event, houseNow(parts))
+    const endMs = event && comingEndMs(event, venueTimeNow(parts))
     if (!endMs || endMs >= Date.parse(offer.reservedUntil ?? '')) return
     const step = {
       orderId: offer.orderId,
@@ -140,7 +140,7 @@ export function createWaiting(parts: Parts): Waiting {
       change(by, step, async wish => {
         const { count, ticketType, hasWheelchair, maySitApart, phone = wish.phone } = step
         if (await hasOpenOffer(parts, wish)) throw refused('changed')
-        if (typesFor(replica.state, step, houseNow(parts)).length === 0) throw refused('no-ticket')
+        if (typesFor(replica.state, step, venueTimeNow(parts)).length === 0) throw refused('no-ticket')
         return { count, ticketType, hasWheelchair, maySitApart, phone }
       }),
 
@@ -169,7 +169,7 @@ export function createWaiting(parts: Parts): Waiting {
       const { approvedBy } = by
       if (approvedBy === undefined) throw new Refusal('APPROVAL_NEEDED', {})
       if (username && (await offerTo({ eventId, username }))?.payments.length) throw refused('changed')
-      const text = keyspace.bypass.encode({ eventId, terminalId, until: bypassEnd(houseNow(parts)) })
+      const text = keyspace.bypass.encode({ eventId, terminalId, until: bypassEnd(venueTimeNow(parts)) })
       await editList(parts, by, { eventId, operationId }, async () => ({
         success: [put(keyspace.bypass.key(eventId), text)],
         action: 'list-bypassed',

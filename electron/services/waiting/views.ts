@@ -14,7 +14,7 @@ import { statesOf } from '../../terminal/states'
 import { orderIn, orderKey, readOrders } from '../orders'
 import { bypassAt, isHere, typesFor, wishesAt } from '../selling'
 import { offerMailId } from './letter'
-import { countOf, houseNow, isLapsed, listedEvents, offerMinutesOf, type Parts } from './parts'
+import { countOf, venueTimeNow, isLapsed, listedEvents, offerMinutesOf, type Parts } from './parts'
 
 type Unanswered = 'mailed' | 'to-call'
 
@@ -97,14 +97,14 @@ export async function readList(parts: Parts, eventId: string): Promise<WaitingLi
     const person = { username, name, phone: wish.phone ?? phone, email, isHere: isHere(wish, event) }
     return { ...wished.parse(wish), ...person, standing, orderId, lapse, offer }
   })
-  const types = typesFor(state, { eventId, count: 1 }, houseNow(parts))
+  const types = typesFor(state, { eventId, count: 1 }, venueTimeNow(parts))
   return {
     wishes,
     accessibleLeft: accessibleLeftIn(state.inventories.get(eventId)?.areas.values() ?? []),
     doorsAt: new Date(doorsMs(event)).toISOString(),
     offerMinutes: offerMinutesOf(state),
     ticketTypes: types.map(({ type, name, sells }) => ({ type, name, isSeated: sells.by === 'zones' })),
-    bypass: bypassAt(state, eventId, houseNow(parts)),
+    bypass: bypassAt(state, eventId, venueTimeNow(parts)),
   }
 }
 
@@ -131,7 +131,7 @@ export async function readFigures(parts: Parts): Promise<{ lists: ListFigures[] 
       toCallOut,
       missedInFoyer: all.filter(({ wish, lapse }) => lapse?.why === 'to-call' && event && isHere(wish, event))
         .length,
-      bypass: bypassAt(state, eventId, houseNow(parts)),
+      bypass: bypassAt(state, eventId, venueTimeNow(parts)),
     }
   })
   return { lists: await Promise.all(lists) }

@@ -3,7 +3,7 @@ import { newId } from '#shared/base/ids'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { buyingAt, holdSeats, newCustomerAt, sellSeats, sellStanding } from '../../testing/buying'
-import { changeTicketType, smallHouse } from '../../testing/house'
+import { changeTicketType, smallVenue } from '../../testing/house'
 import { codeOf, refusedWith } from '../../testing/refused'
 import { minuteMs, patient, soldOutNight, stepOn } from '../../testing/sold-out-night'
 import { newSale, seats, standing, type TestTerminal } from '../../testing/terminal'
@@ -14,9 +14,9 @@ import { calledOffIn } from '../orders/called-off'
 import { offerWriter } from './letter'
 import { readFigures } from './views'
 
-const { eventId } = smallHouse
+const { eventId } = smallVenue
 let till: TestTerminal
-const { house, night, clock, inMinutes, start, enter, refund, walkIn, rows, served } = soldOutNight(
+const { venue, night, clock, inMinutes, start, enter, refund, walkIn, rows, served } = soldOutNight(
   started => {
     till = started
   },
@@ -24,7 +24,7 @@ const { house, night, clock, inMinutes, start, enter, refund, walkIn, rows, serv
 
 it('gives thirty returns to thirty people in their order, and none to a walk-in, while three tills offer', async () => {
   for (let n = 0; n < 31; n++) await enter(`Guest ${n}`)
-  await Promise.all(['T02', 'T03', 'T04'].map(id => house.start(id, { clock })))
+  await Promise.all(['T02', 'T03', 'T04'].map(id => venue.start(id, { clock })))
   for (let slot = 0; slot < 30; slot++) {
     await refund('floor', [slot])
     expect(await (slot % 2 ? walkIn(standing(1)) : codeOf(sellStanding(till, 1)))).toBe('SOLD_OUT')
@@ -32,11 +32,11 @@ it('gives thirty returns to thirty people in their order, and none to a walk-in,
   await expect
     .poll(() => readFigures(till), patient)
     .toMatchObject({ lists: [{ waiting: 1, offered: 30, toCall: 30 }] })
-  const offered = (await house.all('wish:'))
+  const offered = (await venue.all('wish:'))
     .sort((a, b) => a.modRevision - b.modRevision)
     .map(keyspace.wish.read)
   expect(offered.map(({ turn }) => turn)).toEqual([31, ...Array.from({ length: 30 }, (_, n) => n + 1)])
-  expect(await house.all('order:')).toHaveLength(32)
+  expect(await venue.all('order:')).toHaveLength(32)
 })
 
 it('sells what fits no wish, and lets a party that was passed over keep its turn', async () => {
@@ -78,7 +78,7 @@ it('ends an offer by the doors of an earlier start, and its order names that sta
   await till.cancelling.postpone(till.seller, { eventId, seenStart, start: inMinutes(50) })
   await served()
   expect(await rows()).toMatchObject([{ offer: { until: inMinutes(20) } }])
-  expect(await calledOffIn(till, await readOrder(house.keys, orderId))).toMatchObject({
+  expect(await calledOffIn(till, await readOrder(venue.keys, orderId))).toMatchObject({
     postponed: [{ start: inMinutes(50), lines: [] }],
   })
 })
@@ -177,14 +177,14 @@ it('lets one till make one sale past the list with a supervisor’s yes, for fiv
   expect(await served(south)).toEqual(['Ada waiting', 'Ben waiting'])
   expect(await walkIn(seats(3), south)).toBe('SEAT_TAKEN')
   await sellSeats(till, 3)
-  await expect.poll(() => house.all('bypass:'), patient).toEqual([])
+  await expect.poll(() => venue.all('bypass:'), patient).toEqual([])
 
   await till.waiting.bypass(till.seller, { eventId, operationId: newId() })
   await refund('hall', [4])
   night.nowMs += 5 * minuteMs
   expect(await walkIn(seats(4))).toBe('SEAT_TAKEN')
   expect(await served()).toEqual(['Ada to-call', 'Ben waiting'])
-  expect(await house.all('bypass:')).toEqual([])
+  expect(await venue.all('bypass:')).toEqual([])
 })
 
 it('offers what an exchange, a basket and an overdue reservation give back, and releases no more', async () => {
@@ -253,23 +253,23 @@ it('takes an overdue reservation of house seats once their hold is over, and no 
 it('queues one e-mail with the offer, and asks for a call until it has gone out', async () => {
   const { mail } = keyspace.config
   const server = mail.encode({ host: 'localhost', port: 25, encryption: 'none', sender: 'box@example.org' })
-  await house.keys.txn({ compare: [], success: [put(mail.key(), server)] })
+  await venue.keys.txn({ compare: [], success: [put(mail.key(), server)] })
   const username = await newCustomerAt(till, { name: 'Ada', email: 'ada@example.org' })
   await enter('Ada', { username })
   await refund('hall', [3])
   expect(await served()).toEqual(['Ada to-call'])
-  const [queued, ...more] = (await house.all('mail:')).map(keyspace.mail.read)
+  const [queued, ...more] = (await venue.all('mail:')).map(keyspace.mail.read)
   if (!queued) throw new Error('no e-mail was queued')
   expect([queued, ...more]).toMatchObject([{ username, notAfter: inMinutes(120) }])
   const write = () => offerWriter(till).write(queued.data, { language: 'en', timeZone: 'UTC' })
   expect(JSON.stringify(await write())).toMatch(
     /A Recital.*T01-000003.*€40\.00.*seat 4.*I am coming.*T01-000003-\w{8}/i,
   )
-  const offer = await readOrder(house.keys, (await rows())[0]?.orderId ?? '')
+  const offer = await readOrder(venue.keys, (await rows())[0]?.orderId ?? '')
   expect(letterParts(till, { language: 'en', timeZone: 'UTC' }).terms(offer).join()).toContain(
     'that you are coming',
   )
-  await house.keys.txn({ compare: [], success: mailWrites(queued, { ...queued, state: 'sent' }) })
+  await venue.keys.txn({ compare: [], success: mailWrites(queued, { ...queued, state: 'sent' }) })
   expect(await served()).toEqual(['Ada mailed'])
   await till.waiting.passOn(till.seller, stepOn(username))
   expect(await write()).toBeUndefined()
@@ -279,7 +279,7 @@ it('takes a repeated step once, and refuses a second wish, a hopeless one, and s
   const operationId = newId()
   const username = await enter('Ada', { operationId })
   await enter('Ada', { username, operationId })
-  await changeTicketType(house.keys, 'hall', { limits: { perOrder: 4 } })
+  await changeTicketType(venue.keys, 'hall', { limits: { perOrder: 4 } })
   const why = (wish: Parameters<typeof enter>[1]) => enter('Ben', wish).catch(({ data }) => data.reason)
   expect(await why({ username })).toBe('listed')
   expect(await why({ ticketType: 'hall', count: 5 })).toBe('no-ticket')
@@ -294,7 +294,7 @@ it('exports and erases a wish with its customer, and keeps a cancelled night’s
   await till.customers.erase(till.seller, { username, operationId: newId() })
   expect(await served()).toEqual(['Ben waiting'])
   await till.events.cancel(till.seller, { eventId })
-  await expect.poll(() => house.claims(), patient).toEqual([])
+  await expect.poll(() => venue.claims(), patient).toEqual([])
   expect(await served()).toEqual(['Ben waiting'])
   expect(await readFigures(till)).toEqual({ lists: [] })
   expect((await till.cancelling.concerned({ eventId })).waiting).toMatchObject([

@@ -5,13 +5,13 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { text } from 'node:stream/consumers'
 import { newId } from '#shared/base/ids'
-import type { House } from '#shared/computers/house'
+import type { Topology } from '#shared/computers/house'
 import type { TerminalClient } from '#shared/contract/index'
 import { readAccess } from '../../data-folder'
 import { byItself } from '../../keeper/at-boot'
 import { readRecord } from '../../keeper/record'
 import { inBuild } from '../built'
-import { smallHouse } from '../house'
+import { smallVenue } from '../house'
 import { cash, seats, standing } from '../terminal'
 import { openWindow } from '../window'
 import type { Plug } from './network'
@@ -107,26 +107,26 @@ export class Computer {
   }
 
   /** What its screens are told about the house. */
-  async house(): Promise<House> {
-    for await (const house of await (await this.page()).standstill.house()) return house
+  async topology(): Promise<Topology> {
+    for await (const topology of await (await this.page()).standstill.topology()) return topology
     throw new Error('The feed has ended.')
   }
 
-  sees(what: string, isSo: (house: House) => unknown): Promise<House> {
+  sees(what: string, isSo: (topology: Topology) => unknown): Promise<Topology> {
     return until(`${this.name} sees ${what}`, async () => {
-      const house = await this.house()
-      if (!isSo(house)) throw new Error(JSON.stringify(house).replace(/"[\da-f]{64}"/g, '…'))
-      return house
+      const topology = await this.topology()
+      if (!isSo(topology)) throw new Error(JSON.stringify(topology).replace(/"[\da-f]{64}"/g, '…'))
+      return topology
     })
   }
 
   async id(): Promise<string> {
-    return (await this.house()).computers.find(({ isThis }) => isThis)?.id ?? ''
+    return (await this.topology()).computers.find(({ isThis }) => isThis)?.id ?? ''
   }
 
   /** Begins the sale of a standing place, or of this seat. @returns one try, which is repeated as a page repeats it */
   beginSale(seat?: number): () => Promise<string> {
-    const expectedMinor = smallHouse[seat === undefined ? 'floor' : 'hall'].adultMinor
+    const expectedMinor = smallVenue[seat === undefined ? 'floor' : 'hall'].adultMinor
     const sale = {
       wanted: seat === undefined ? standing(1) : seats(seat),
       expectedMinor,

@@ -8,7 +8,7 @@ import { newId } from '#shared/base/ids'
 import { connect } from '../../cluster/connection'
 import { readRunning } from '../../data-folder'
 import { defaultNamespace as namespace } from '../../keyspace'
-import { openSmallHouse } from '../house'
+import { openSmallVenue } from '../house'
 import { quietLog as log } from '../log'
 import { admin, Computer } from './computer'
 import { Network } from './network'
@@ -38,7 +38,7 @@ export class Site implements Disposable {
 }
 
 /** Starts a house's first computer, with an admin and the small house on sale. */
-export async function openHouseAt(first: Computer, nodes: 1 | 3 = 1): Promise<Computer> {
+export async function openVenueAt(first: Computer, nodes: 1 | 3 = 1): Promise<Computer> {
   await first.switchOn('--nodes', String(nodes))
   const setUp = { ...admin, name: 'Ines', operationId: newId() }
   await until('the house has an admin', async () => (await first.page()).session.setUp(setUp))
@@ -48,7 +48,7 @@ export async function openHouseAt(first: Computer, nodes: 1 | 3 = 1): Promise<Co
   await once(relay.listen(0, '127.0.0.1'), 'listening')
   const endpoints = [`http://127.0.0.1:${(relay.address() as AddressInfo).port}`]
   const connection = connect({ endpoints, namespace, seed: first.name, log })
-  await until('the house is on sale', () => openSmallHouse(connection, 50_000).then(() => true))
+  await until('the house is on sale', () => openSmallVenue(connection, 50_000).then(() => true))
   connection.close()
   relay.close()
   await first.sell()

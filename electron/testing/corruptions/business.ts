@@ -6,10 +6,10 @@ import type { AuditRecord } from '../../keyspace'
 import { chainHash } from '../../keyspace/audit-chain'
 import { openBooks, saleEntries } from '../../services/orders/past-sales'
 import type { TestCluster } from '../cluster'
-import { openSmallHouse, smallHouse } from '../house'
+import { openSmallVenue, smallVenue } from '../house'
 import { cash, newSale, seats, standing, startTerminal } from '../terminal'
 
-const { eventId, hall, floor } = smallHouse
+const { eventId, hall, floor } = smallVenue
 
 /** All keys of a house. */
 export interface Stored {
@@ -37,7 +37,7 @@ export interface Business extends Stored {
 export async function openBusiness(cluster: TestCluster): Promise<Business> {
   const namespace = cluster.freshNamespace()
   const connection = cluster.connection(namespace)
-  await openSmallHouse(connection)
+  await openSmallVenue(connection)
   const past = boughtBefore()
   await connection.txn({ compare: [], success: past.map(({ key, value }) => put(key, value)) })
 

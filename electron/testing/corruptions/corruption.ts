@@ -1,5 +1,5 @@
 import type { Connection, Op } from '../../cluster/model'
-import { smallHouse } from '../house'
+import { smallVenue } from '../house'
 import type { Business } from './business'
 
 /** The writes to plant in a copy of the business, and every violation that they cause: its rule and its keys. */
@@ -11,7 +11,7 @@ export interface Corruption {
 /** Something that goes wrong, by name. */
 export type NamedCorruption<Of = Business> = [what: string, corrupt: (business: Of) => Corruption]
 
-export const { adultMinor } = smallHouse.hall
+export const { adultMinor } = smallVenue.hall
 
 const sixDigits = (slot: number) => String(slot).padStart(6, '0')
 export const seatKey = (slot: number) => `claim:recital:hall:${sixDigits(slot)}`

@@ -3,13 +3,13 @@ import { closingKey } from '../../keyspace'
 import { createSigning } from '../../services/signing/service'
 import { systemClock } from '../../terminal/clock'
 import type { TestCluster } from '../cluster'
-import { openSmallHouse, smallHouse } from '../house'
+import { openSmallVenue, smallVenue } from '../house'
 import { quietLog } from '../log'
 import { closeShift, manager, openShift } from '../shifts'
 import { cash, seats, startTerminal } from '../terminal'
 import { everything, type Stored } from './business'
 
-const { adultMinor } = smallHouse.hall
+const { adultMinor } = smallVenue.hall
 
 /**
  * A small house with two closed shifts and an open one. The till's audit records are: 1 opens shift 1, 2 sells, 3 drops
@@ -28,7 +28,7 @@ export interface DrawerBusiness extends Stored {
 export async function openDrawerBusiness(cluster: TestCluster): Promise<DrawerBusiness> {
   const namespace = cluster.freshNamespace()
   const connection = cluster.connection(namespace)
-  await openSmallHouse(connection)
+  await openSmallVenue(connection)
   // The clock stands still, so that no business day ends meanwhile.
   const now = Date.now()
   const clock = { ...systemClock, now: () => now }

@@ -11,7 +11,7 @@ import { installedElectron } from '../../../resources/start/runtime.mjs'
 import { connect } from '../../cluster/connection'
 import { defaultNamespace } from '../../keyspace'
 import { noLog } from '../../logging'
-import { openSmallHouse } from '../house'
+import { openSmallVenue } from '../house'
 import { openWindow } from '../window'
 
 export const admin = { username: 'ada', password: 'long enough' }
@@ -74,7 +74,7 @@ export async function ordinaryUser(home: string, command: string, display: Recor
         await vi.waitFor(() => terminal.system.welcome(), patiently)
         await terminal.session.setUp({ operationId: newId(), name: 'Ada', ...admin })
         const keys = connect({ endpoints, namespace: defaultNamespace, seed: 'test', log: noLog })
-        await openSmallHouse(keys).finally(() => keys.close())
+        await openSmallVenue(keys).finally(() => keys.close())
         return { address, terminal }
       },
       /** Waits for Electron's next start, and signs the admin in at its window. */

@@ -5,7 +5,7 @@ import type { TerminalClient } from '#shared/contract/index'
 import type { App } from '../../app'
 import { programAt } from '../api-house'
 import { firstOf } from '../foyer'
-import { smallHouse } from '../house'
+import { smallVenue } from '../house'
 import { guestOf, type Served } from './serve-audience'
 
 /** Checks that everybody whom `serveAudience` served finds their things again. @param page an admin's */
@@ -33,9 +33,9 @@ async function expectGuests(app: App, { visitor: guest, imported }: Served) {
   const window = guestOf(app)
   expect(await window.find({ codes: [guest.code] })).toMatchObject({ status: 'reserved' })
   await window.signIn(guest.account)
-  expect(await window.favourites({})).toEqual({ eventIds: [smallHouse.eventId] })
+  expect(await window.favourites({})).toEqual({ eventIds: [smallVenue.eventId] })
   expect((await window.inbox({})).messages).toContainEqual(
-    expect.objectContaining({ eventId: smallHouse.eventId }),
+    expect.objectContaining({ eventId: smallVenue.eventId }),
   )
   await window.signIn(imported)
   expect((await window.purchases({})).orders).toHaveLength(2)
@@ -43,7 +43,7 @@ async function expectGuests(app: App, { visitor: guest, imported }: Served) {
 
 /** The server listens again, the key works, and a repeated call sells nothing new. */
 async function expectProgram(page: TerminalClient, { program }: Served) {
-  const addresses = async () => (await firstOf(page.houseServer.state())).addresses
+  const addresses = async () => (await firstOf(page.venueServer.state())).addresses
   await expect.poll(addresses, { timeout: 10_000 }).toHaveLength(1)
   const call = programAt((await addresses()).join() + apiPrefix, program)
   expect((await call('POST /orders', program.order, program.callId)).body).toMatchObject({

@@ -17,7 +17,7 @@ import { auditKeyspace } from '../../audit/audit-keyspace'
 import { connect } from '../../cluster/connection'
 import { openApiDocument } from '../../house-server/api/document'
 import { defaultNamespace } from '../../keyspace'
-import { openSmallHouse, smallHouse } from '../house'
+import { openSmallVenue, smallVenue } from '../house'
 import { quietLog as log } from '../log'
 import { admin, sellSeats } from '../printing-till'
 import { cash, newSale, seats } from '../terminal'
@@ -37,7 +37,7 @@ export interface Expected {
 }
 
 async function sellInEveryWay(page: TerminalClient): Promise<void> {
-  const { eventId, hall } = smallHouse
+  const { eventId, hall } = smallVenue
   const place = (slot: number) => ({ eventId, areaId: hall.areaId, slot })
   const on = ({ order }: { order: { orderId: string } }) => ({ orderId: order.orderId, operationId: newId() })
   const held = async (slot: number) => {
@@ -155,7 +155,7 @@ const dataDir = await mkdtemp(join(tmpdir(), 'box-office-release-'))
 const app = createApp({ dataDir, nodes: 1, version, log })
 await app.ready
 const keys = connect({ endpoints: await app.endpoints, namespace: defaultNamespace, seed: 'release', log })
-await openSmallHouse(keys)
+await openSmallVenue(keys)
 const page: TerminalClient = createRouterClient(app.router, { context: app.openPage() })
 await page.session.setUp({ ...admin, operationId: newId() })
 await sellInEveryWay(page)

@@ -10,7 +10,7 @@ import type { App } from '../../app'
 import { answerOf } from '../../cli/testing'
 import { openPage } from '../../router/page'
 import { makeKey, programAt, serveApi } from '../api-house'
-import { smallHouse } from '../house'
+import { smallVenue } from '../house'
 import { adultPrice, frontTicket, inDays, newPerformance } from '../performances'
 import { cash, newSale, standing } from '../terminal'
 import { ticketcdData } from '../ticketcd-data'
@@ -18,7 +18,7 @@ import { ticketcdData } from '../ticketcd-data'
 /** What a later release needs in order to go on where this one stopped. Every secret in it opens only its folder. */
 export type Served = Awaited<ReturnType<typeof serveAudience>>
 
-const { eventId, floor } = smallHouse
+const { eventId, floor } = smallVenue
 const password = 'correct horse'
 const address = {
   name: 'Northlight Ltd',

@@ -6,7 +6,7 @@ import type { TerminalClient } from '#shared/contract/index'
 import { connect } from '../../cluster/connection'
 import { defaultNamespace } from '../../keyspace'
 import { noLog } from '../../logging'
-import { openSmallHouse } from '../house'
+import { openSmallVenue } from '../house'
 import { admin, patiently } from '../packages/user'
 import { cash, newSale, seats } from '../terminal'
 import { openWindow } from '../window'
@@ -57,7 +57,7 @@ export async function startTill(
     async setUp() {
       await terminal.session.setUp({ operationId: newId(), name: 'Ada', ...admin })
       const keys = connect({ endpoints, namespace: defaultNamespace, seed: 'test', log: noLog })
-      await openSmallHouse(keys).finally(() => keys.close())
+      await openSmallVenue(keys).finally(() => keys.close())
       await signIn()
     },
     async sell(seat) {

@@ -1,11 +1,11 @@
-import type { HouseMoment } from '#shared/base/business-day'
+import type { VenueMoment } from '#shared/base/business-day'
 import type { StoredBasket } from '../../keyspace'
 import type { HoldRow } from '../schema/tables'
 
 /** What a basket holds, one row for each event and ticket type. */
 export function holdRows(
   basket: StoredBasket,
-  momentOf: (at: number) => HouseMoment,
+  momentOf: (at: number) => VenueMoment,
   basketKey: string,
 ): HoldRow[] {
   const { at, ...day } = momentOf(Date.parse(basket.openedAt))

@@ -1,13 +1,13 @@
-import { type HouseMoment, onDay } from '#shared/base/business-day'
+import { type VenueMoment, onDay } from '#shared/base/business-day'
 import { isCalledOff, isCancellingStep } from '#shared/cancelling/called-off'
 import { isAction } from '#shared/contract/actions'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
 import type { Order, OrderStep } from '#shared/orders/order'
 
-export type MomentOf = (at: number) => HouseMoment
+export type MomentOf = (at: number) => VenueMoment
 
 /** When something happened. What was done in a shift belongs to that shift's business day, whatever the clock said. */
-export function momentIn(shift: ShiftMark | undefined, at: string, momentOf: MomentOf): HouseMoment {
+export function momentIn(shift: ShiftMark | undefined, at: string, momentOf: MomentOf): VenueMoment {
   const moment = momentOf(Date.parse(at))
   return shift ? onDay(moment, shift.day) : moment
 }

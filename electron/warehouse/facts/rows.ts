@@ -1,4 +1,4 @@
-import type { HouseMoment } from '#shared/base/business-day'
+import type { VenueMoment } from '#shared/base/business-day'
 import type { Passage } from '#shared/door/entry'
 import type { Movement } from '#shared/drawers/movement'
 import type { Closing } from '#shared/drawers/report'
@@ -45,7 +45,7 @@ export interface Telling {
    */
   readWhole?(text: string): unknown
   /** @param key the parts of the etcd key, which its rows have in the key column of these tables */
-  rows(value: unknown, momentOf: (at: number) => HouseMoment, key: string): Rows
+  rows(value: unknown, momentOf: (at: number) => VenueMoment, key: string): Rows
 }
 
 const all: readonly Telling[] = [

@@ -6,9 +6,9 @@ import { checkFigures } from '../../book-keeper'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { buyingAt, newCustomerAt } from '../../testing/buying'
-import { smallHouse } from '../../testing/house'
+import { smallVenue } from '../../testing/house'
 import { quietLog } from '../../testing/log'
-import { openReportingHouse, type ReportingHouse } from '../../testing/reporting-house'
+import { openReportingVenue, type ReportingVenue } from '../../testing/reporting-house'
 import { cash, newSale, standing } from '../../testing/terminal'
 
 /*
@@ -17,22 +17,22 @@ import { cash, newSale, standing } from '../../testing/terminal'
  * revival, and still has her ticket for the cancelled night. Eve never bought. Gus was merged, then erased.
  */
 
-const { floor, hall } = smallHouse
+const { floor, hall } = smallVenue
 const price = floor.adultMinor
 const daysAgo = (days: number) => new Date(Date.now() - days * 86_400_000).toISOString()
 const longAgo = daysAgo(400)
 const always = { from: '2000-01-01', currency: 'EUR' }
-let house: ReportingHouse
+let venue: ReportingVenue
 
 /** Writes a copy of the small house's performance, with its floor. */
 async function putNight(eventId: string, fields: Partial<Event> = {}) {
-  const { connection, replica } = house.till
+  const { connection, replica } = venue.till
   const keysOf = (id: string) => [
     keyspace.event.key(id),
     keyspace.area.key(id, floor.areaId),
     keyspace.ticketType.key(id, floor.ticketType),
   ]
-  const kvs = await Promise.all(keysOf(smallHouse.eventId).map(key => connection.get(key)))
+  const kvs = await Promise.all(keysOf(smallVenue.eventId).map(key => connection.get(key)))
   const success = keysOf(eventId).map((key, n) =>
     put(key, JSON.stringify({ ...JSON.parse(kvs[n]?.value ?? ''), eventId, ...(n === 0 && fields) })),
   )
@@ -40,9 +40,9 @@ async function putNight(eventId: string, fields: Partial<Event> = {}) {
 }
 
 beforeAll(async () => {
-  house = await openReportingHouse()
-  const { selling, seller, customers } = house.till
-  const named = (name: string) => newCustomerAt(house.till, { name })
+  venue = await openReportingVenue()
+  const { selling, seller, customers } = venue.till
+  const named = (name: string) => newCustomerAt(venue.till, { name })
   const sell = async (buyer: string, eventId: string) => {
     const sale = newSale()
     await selling.hold(seller, { ...sale, wanted: standing(1).map(one => ({ ...one, eventId })) })
@@ -71,7 +71,7 @@ beforeAll(async () => {
   })
   const { orderId, operationId } = await sell(bob, 'off')
   await selling.refundEvent(seller, { orderId, operationId, eventId: 'off' })
-  await buyingAt(house.till).sell(1, cy)
+  await buyingAt(venue.till).sell(1, cy)
   await putNight('old', { start: longAgo })
   await putNight('revival', { start: daysAgo(10) })
   await putNight('off', { start: daysAgo(9), status: 'cancelled' })
@@ -87,13 +87,13 @@ beforeAll(async () => {
   await customers.merge(seller, { username: ann2, into: ann })
   await customers.merge(seller, { username: gus2, into: gus })
   await customers.erase(seller, { username: gus, operationId: newId() })
-  await house.caughtUp()
+  await venue.caughtUp()
 })
 
-afterAll(() => house[Symbol.asyncDispose]())
+afterAll(() => venue[Symbol.asyncDispose]())
 
 it('adds up merged records, and counts no refund, cancelled night or erased customer', async () => {
-  const rows = await house.read('customers', always)
+  const rows = await venue.read('customers', always)
   expect(Object.fromEntries(rows.map(({ name, visits, spent }) => [name, [visits, spent]]))).toEqual({
     Ann: [2, 2 * price],
     Bob: [1, price],
@@ -119,18 +119,18 @@ it.each<[Partial<ReportFilter>, string]>([
   [{ from: '2001-01-01', until: '2001-12-31' }, ''],
   [{ mostCustomers: 1 }, 'Cy'],
 ])('lists by %j', async (filter, names) => {
-  const rows = await house.read('customers', { ...always, ...filter })
+  const rows = await venue.read('customers', { ...always, ...filter })
   expect(rows.map(({ name }) => name).join(' ')).toBe(names)
 })
 
 it('sums up the whole list, however few of it are read', async () => {
-  const sums = (filter: Partial<ReportFilter>) => house.read('audience', { ...always, ...filter })
+  const sums = (filter: Partial<ReportFilter>) => venue.read('audience', { ...always, ...filter })
   expect(await sums({ mostCustomers: 1 })).toMatchObject([{ customers: 5, once: 3, returned: 1, saidYes: 1 }])
   expect(await sums({ consent: 'post' })).toMatchObject([{ customers: 0, saidYes: 0 }])
 })
 
 it('counts first visits by production, although all have one name', async () => {
-  expect(await house.read('first-visits', always)).toMatchObject([
+  expect(await venue.read('first-visits', always)).toMatchObject([
     { productionId: 'tour', customers: 1, first: 0 },
     { productionId: 'revival', customers: 1, first: 1, returned: 0 },
     { productionId: 'old', customers: 3, first: 3, returned: 1 },
@@ -138,5 +138,5 @@ it('counts first visits by production, although all have one name', async () => 
 })
 
 it('agrees with the second book-keeper', async () => {
-  expect((await checkFigures(house.till.connection, quietLog)).differences).toEqual([])
+  expect((await checkFigures(venue.till.connection, quietLog)).differences).toEqual([])
 })

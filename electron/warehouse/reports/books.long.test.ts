@@ -16,17 +16,17 @@ import {
   openShift,
   sellFor,
   settlementAt,
-  startDrawerHouse,
+  startDrawerVenue,
 } from '../../testing/drawer-house'
-import { smallHouse } from '../../testing/house'
+import { smallVenue } from '../../testing/house'
 import { quietLog } from '../../testing/log'
 import { cash } from '../../testing/terminal'
 
-const { eventId } = smallHouse
+const { eventId } = smallVenue
 
 it('owes a ticket until its performance, and earns its fee and what is kept of a refund at once', async () => {
-  await using house = await openBooks()
-  const { page } = house
+  await using venue = await openBooks()
+  const { page } = venue
   const { selling } = await page.settings.read()
   const fee = { name: 'Fee', perTicketMinor: 1_00, currency: 'EUR' }
   await page.settings.setSelling({
@@ -34,13 +34,13 @@ it('owes a ticket until its performance, and earns its fee and what is kept of a
     wanted: { ...selling, fee, tax: { name: 'VAT', basisPoints: 700 } },
   })
   await expect.poll(async () => (await page.system.welcome()).charges.fee).toBeDefined()
-  const { order } = await page.selling.commit({ ...(await house.basket(4)), payments: card(64_00) })
+  const { order } = await page.selling.commit({ ...(await venue.basket(4)), payments: card(64_00) })
   const [early, moved, late] = placesOf(order, 3).map(place => [place])
 
-  house.passDays(1)
+  venue.passDays(1)
   await page.orders.refund({ ...on(order), places: early ?? [], amountMinor: 10_00, to: { method: 'card' } })
   await page.orders.paidBack(on(order))
-  const { basketId } = await house.basket(1, 'encore')
+  const { basketId } = await venue.basket(1, 'encore')
   await page.orders.exchange({
     ...on(order),
     from: moved ?? [],
@@ -48,12 +48,12 @@ it('owes a ticket until its performance, and earns its fee and what is kept of a
     payments: [],
     to: { method: 'card' },
   })
-  house.passDays(2)
+  venue.passDays(2)
   await page.orders.refund({ ...on(order), places: late ?? [], amountMinor: 15_00, to: { method: 'card' } })
   await page.orders.paidBack(on(order))
-  await house.schedule('encore', 4)
+  await venue.schedule('encore', 4)
 
-  expect(await house.booked(0, 1, 2, 3, 5, 7)).toEqual([
+  expect(await venue.booked(0, 1, 2, 3, 5, 7)).toEqual([
     { card: 64_00, 'ticketsOwed 700': -60_00, 'fees 700': -4_00 },
     { card: -10_00, 'ticketsOwed 700': 15_00, 'tickets 700': -5_00 },
     { 'ticketsOwed 700': 30_00, 'tickets 700': -30_00 },
@@ -63,19 +63,19 @@ it('owes a ticket until its performance, and earns its fee and what is kept of a
     {},
     { 'ticketsOwed 700': 15_00, 'tickets 700': -15_00 },
   ])
-  const journal = await house.books(read => read('journal', 1))
+  const journal = await venue.books(read => read('journal', 1))
   expect(journal.filter(row => row[1] === 'ticketsOwed').map(row => row.slice(3, 6))).toEqual([
-    [-15_00, 'exchange', `encore, ${house.days[7]}`],
-    [15_00, 'exchange', `${eventId}, ${house.days[2]}`],
+    [-15_00, 'exchange', `encore, ${venue.days[7]}`],
+    [15_00, 'exchange', `${eventId}, ${venue.days[2]}`],
     [15_00, 'refund', eventId],
   ])
-  const owed = await house.owed(0, 1, 2, 6, 7)
+  const owed = await venue.owed(0, 1, 2, 6, 7)
   expect(owed.map(([tickets]) => tickets)).toEqual([60_00, 45_00, 15_00, 15_00, 0])
 })
 
 it('owes gift cards, deposits and the money of a cancelled event, and books an invoice when it is paid', async () => {
-  await using house = await openBooks()
-  const { page } = house
+  await using venue = await openBooks()
+  const { page } = venue
   const article = { articleId: 'book', name: 'Programme', priceMinor: 5_00, currency: 'EUR' }
   await page.codes.setArticle({
     ...step(),
@@ -92,29 +92,29 @@ it('owes gift cards, deposits and the money of a cancelled event, and books an i
     currency: 'EUR',
     payments: cash(55_00),
   })
-  const until = `${house.day(2)}T12:00:00.000Z`
-  const reserve = async () => (await page.selling.reserve({ ...(await house.basket(2)), until })).order
+  const until = `${venue.day(2)}T12:00:00.000Z`
+  const reserve = async () => (await page.selling.reserve({ ...(await venue.basket(2)), until })).order
   const [collected, dropped] = [await reserve(), await reserve()]
   for (const order of [collected, dropped])
     await page.orders.deposit({ ...on(order), payments: [{ method: 'transfer', amountMinor: 10_00 }] })
   const to = { name: 'The School', street: '1 Hill Road', postalCode: '1000', city: 'Lisbon', country: 'PT' }
-  const invoiced = await page.selling.invoice({ ...(await house.basket(3)), to, dueAt: until })
+  const invoiced = await page.selling.invoice({ ...(await venue.basket(3)), to, dueAt: until })
 
-  house.passDays(1)
+  venue.passDays(1)
   await page.codes.cancelGift({ ...step(), code: 'PRIZE' })
   await page.orders.collect({ ...on(collected), payments: cash(20_00) })
   await page.orders.releaseReservation(on(dropped))
   await page.orders.collect({ ...on(invoiced.order), payments: [{ method: 'transfer', amountMinor: 45_00 }] })
   const payments = [{ method: 'gift' as const, code: 'SOLD', amountMinor: 20_00 }, ...card(10_00)]
-  const { order } = await page.selling.commit({ ...(await house.basket(2, 'encore')), payments })
+  const { order } = await page.selling.commit({ ...(await venue.basket(2, 'encore')), payments })
 
-  house.passDays(2)
+  venue.passDays(2)
   await page.events.cancel({ eventId: 'encore' })
   await expect.poll(async () => (await page.orders.get({ orderId: order.orderId })).refunds).toHaveLength(2)
-  house.passDays(1)
+  venue.passDays(1)
   for (const own of [order, dropped]) await page.orders.paidBack(on(own))
 
-  expect(await house.booked(0, 1, 2, 3, 4, 5)).toEqual([
+  expect(await venue.booked(0, 1, 2, 3, 4, 5)).toEqual([
     {
       cash: 55_00,
       bank: 20_00,
@@ -138,14 +138,14 @@ it('owes gift cards, deposits and the money of a cancelled event, and books an i
     { bank: -10_00, card: -10_00, dueBack: 20_00 },
     {},
   ])
-  expect(await house.owed(0, 1, 3, 4)).toEqual([
+  expect(await venue.owed(0, 1, 3, 4)).toEqual([
     [0, 70_00, 20_00, 0],
     [105_00, 30_00, 0, 10_00],
     [0, 50_00, 0, 20_00],
     [0, 50_00, 0, 0],
   ])
   expect(await page.codes.giftsOwed({})).toEqual({ owedMinor: { EUR: 50_00 } })
-  await house.books(async read => {
+  await venue.books(async read => {
     expect(await read('by-method', 0)).toEqual([
       ['cash', 1, 55_00, 0, 55_00],
       ['transfer', 2, 20_00, 0, 20_00],
@@ -168,8 +168,8 @@ it('owes gift cards, deposits and the money of a cancelled event, and books an i
 })
 
 it('books movements and differences, so that the accounts hold the cash that was counted', async () => {
-  await using house = await openBooks({ needsShifts: true })
-  const { page } = house
+  await using venue = await openBooks({ needsShifts: true })
+  const { page } = venue
   const move = (kind: 'from-bank' | 'petty-cash' | 'bank-bag', amountMinor: number, more = {}) =>
     page.drawers.move({ ...step(), kind, amountMinor, currency: 'EUR', reason: 'Flowers', ...more })
   await move('from-bank', 300_00)
@@ -181,20 +181,20 @@ it('books movements and differences, so that the accounts hold the cash that was
   await page.drawers.reverse({ ...step(), ...wrong })
   await closeWith(page, shift, 135_00)
   const ofCash = { cash: 100_00, safe: 235_00, transit: -300_00, pettyCash: 8_00, ticketsOwed: -60_00 }
-  expect(await house.booked(0)).toEqual([{ ...ofCash, differences: 17_00 }])
+  expect(await venue.booked(0)).toEqual([{ ...ofCash, differences: 17_00 }])
 
   const paymentId = paidByCard.payments[0]?.paymentId ?? ''
   await page.orders.correctPayment({ ...on(paidByCard), paymentId, method: 'card' })
-  house.passDays(1)
-  await drawersWhen(page, ({ today }) => today === house.days[1])
+  venue.passDays(1)
+  await drawersWhen(page, ({ today }) => today === venue.days[1])
   await move('bank-bag', 200_00)
   const { drawers } = await drawersWhen(page, () => true)
   await closeWith(page, markOf(drawers[0]?.shift ?? shift), 34_00)
-  expect(await house.booked(0, 1)).toEqual([
+  expect(await venue.booked(0, 1)).toEqual([
     { ...ofCash, card: 15_00, differences: 2_00 },
     { safe: -201_00, transit: 200_00, differences: 1_00 },
   ])
-  await house.books(async read => {
+  await venue.books(async read => {
     expect((await read('bookings', 0)).map(row => row.slice(-2))).toContainEqual([
       'reversal',
       `#${wrong.number + 1} (#${wrong.number}) Flowers`,
@@ -209,11 +209,11 @@ it('books movements and differences, so that the accounts hold the cash that was
 })
 
 it('counts a card that is answered after the day’s end on the day of its shift, and a stray charge as due back', async () => {
-  await using house = await openBooks({ needsShifts: true })
-  const { page } = house
+  await using venue = await openBooks({ needsShifts: true })
+  const { page } = venue
   await openShift(page, 1, 0)
   const begin = async () =>
-    (await page.selling.beginPayment({ ...(await house.basket(1)), payments: card(15_00) })).order
+    (await page.selling.beginPayment({ ...(await venue.basket(1)), payments: card(15_00) })).order
   const [late, stray] = [await begin(), await begin()]
   const answer = (order: Order, outcome: 'charged' | 'refund-due') =>
     page.orders.settlePayment({
@@ -223,24 +223,24 @@ it('counts a card that is answered after the day’s end on the day of its shift
       outcome,
     })
   await answer(stray, 'refund-due')
-  house.passDays(1)
-  await drawersWhen(page, ({ today }) => today === house.days[1])
+  venue.passDays(1)
+  await drawersWhen(page, ({ today }) => today === venue.days[1])
   await answer(late, 'charged')
   await page.orders.paidBack(on(stray))
 
-  await house.books(async read => {
+  await venue.books(async read => {
     for (const name of ['by-day', 'by-method', 'by-hour', 'load'] as const)
       expect([(await read(name, 0)).length, (await read(name, 1)).length], name).toEqual([1, 0])
   })
-  expect(await house.booked(0, 1)).toEqual([
+  expect(await venue.booked(0, 1)).toEqual([
     { card: 30_00, ticketsOwed: -15_00, dueBack: -15_00 },
     { card: -15_00, dueBack: 15_00 },
   ])
 })
 
 it('keeps the house’s names for its accounts, and refuses an empty one or one that a colleague has changed', async () => {
-  await using house = await startDrawerHouse()
-  const { reports } = (await house.start()).manager
+  await using venue = await startDrawerVenue()
+  const { reports } = (await venue.start()).manager
   const seen = await reports.accounts({})
   expect(seen.numbers).toEqual(usualAccounts)
   const name = (own: object) =>
@@ -258,16 +258,16 @@ it('keeps the house’s names for its accounts, and refuses an empty one or one 
 })
 
 it('never changes a closed December, and books what comes later in January', async () => {
-  await using house = await openBooks({ needsShifts: true })
-  const { page, keys } = house
+  await using venue = await openBooks({ needsShifts: true })
+  const { page, keys } = venue
   const reach = async (day: string) => {
-    house.passDays((Date.parse(day) - Date.parse(house.day())) / 86_400_000)
+    venue.passDays((Date.parse(day) - Date.parse(venue.day())) / 86_400_000)
     await drawersWhen(page, ({ today }) => today === day)
   }
-  const eve = `${Number(house.day().slice(0, 4)) + 1}-12-31`
+  const eve = `${Number(venue.day().slice(0, 4)) + 1}-12-31`
   const [december, january] = [monthOf(eve), monthOf(lastDayOf(eve, 1))]
   await reach(eve)
-  for (const id of [eventId, 'encore']) await house.schedule(id, 0)
+  for (const id of [eventId, 'encore']) await venue.schedule(id, 0)
   const { selling } = await page.settings.read()
   const rules = { correctWithinMs: 9 * 86_400_000, tax: { name: 'VAT', basisPoints: 2_000 } }
   await page.settings.setSelling({ seen: selling, wanted: { ...selling, ...rules } })
@@ -275,11 +275,11 @@ it('never changes a closed December, and books what comes later in January', asy
   const shift = await openShift(page, 1, 0)
   const misbooked = await sellFor(page, 'cash')
   await page.reports.settle({ ...(await settlementAt(page, 1)), paidBy: 'transfer' })
-  const { order } = await page.selling.commit({ ...(await house.basket(2, 'encore')), payments: card(30_00) })
+  const { order } = await page.selling.commit({ ...(await venue.basket(2, 'encore')), payments: card(30_00) })
   await page.codes.issueGift({ ...step(), code: 'PRIZE', amountMinor: 20_00, currency: 'CHF' })
   await expect(page.reports.closeMonth({ month: december })).rejects.toMatchObject({ code: 'MONTH_NOT_OVER' })
 
-  const where = ['--endpoints', house.endpoint, '--namespace', keys.namespace]
+  const where = ['--endpoints', venue.endpoint, '--namespace', keys.namespace]
   const file = async (month: string, layout = 'journal', currency = 'EUR') => {
     const flags = `--from ${month}-01 --until ${lastDayOf(month)} --layout ${layout} --currency ${currency}`
     return (await answerOf(['bookings', ...flags.split(' '), ...where])).out.join('\n')
@@ -301,7 +301,7 @@ it('never changes a closed December, and books what comes later in January', asy
     paymentId: misbooked.payments[0]?.paymentId ?? '',
     method: 'card',
   })
-  await house.schedule(eventId, 40)
+  await venue.schedule(eventId, 40)
   await page.events.cancel({ eventId: 'encore' })
   await expect.poll(async () => (await page.orders.get({ orderId: order.orderId })).refunds).toHaveLength(1)
   expect(await ofDecember()).toEqual(sent)
@@ -324,6 +324,6 @@ it('never changes a closed December, and books what comes later in January', asy
       success: [put(kv.key, keyspace.event.encode({ ...keyspace.event.read(kv), name: 'Other' }))],
     })
   expect(await file(january)).toBe(corrected)
-  expect(await file(monthOf(house.day()))).not.toContain('Correction')
+  expect(await file(monthOf(venue.day()))).not.toContain('Correction')
   expect((await checkFigures(keys, quietLog)).differences).toEqual([])
 }, 180_000)

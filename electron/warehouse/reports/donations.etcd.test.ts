@@ -2,9 +2,9 @@ import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { checkFigures } from '../../book-keeper'
 import { card, on, openBooks, placesOf } from '../../testing/books-house'
-import { closeWith, openShift, sellFor, startDrawerHouse } from '../../testing/drawer-house'
-import { startGoodsHouse } from '../../testing/goods-house'
-import { smallHouse } from '../../testing/house'
+import { closeWith, openShift, sellFor, startDrawerVenue } from '../../testing/drawer-house'
+import { startGoodsVenue } from '../../testing/goods-house'
+import { smallVenue } from '../../testing/house'
 import { quietLog } from '../../testing/log'
 import { enrolOlderTill } from '../../testing/older-till'
 import { cash } from '../../testing/terminal'
@@ -18,15 +18,15 @@ const alone = (priceMinor: number) => ({
 })
 
 it('books donations on their own account, without tax or fee, and never as ticket sales', async () => {
-  await using house = await openBooks()
-  const { page } = house
+  await using venue = await openBooks()
+  const { page } = venue
   const { selling: seen } = await page.settings.read()
   const fee = { name: 'Fee', perTicketMinor: 1_00, currency: 'EUR' }
   await page.settings.setSelling({ seen, wanted: { ...seen, fee, tax: { name: 'VAT', basisPoints: 2_500 } } })
   await expect.poll(async () => (await page.system.welcome()).charges?.fee).toBeDefined()
 
   const { order } = await page.selling.commit({
-    ...(await house.basket(3)),
+    ...(await venue.basket(3)),
     goods: donation(2_00),
     payments: card(50_00),
   })
@@ -36,19 +36,19 @@ it('books donations on their own account, without tax or fee, and never as ticke
   await expect(page.selling.sellGoods(alone(0))).rejects.toMatchObject({ code: 'BAD_REQUEST' })
   const to = { method: 'donation' as const }
   await page.orders.refund({ ...on(order), places: placesOf(order), amountMinor: 15_00, to })
-  await page.events.cancel({ eventId: smallHouse.eventId })
+  await page.events.cancel({ eventId: smallVenue.eventId })
   await expect
     .poll(async () => (await page.orders.get({ orderId: order.orderId })).refunds.at(-1)?.status)
     .toBe('due')
   await page.orders.paidBack({ ...on(order), to })
 
-  const [booked] = await house.booked(0)
+  const [booked] = await venue.booked(0)
   expect(booked).toMatchObject({
     card: 50_00,
     cash: 99_999_00,
     donations: -(99_999_00 + 2_00 + 15_00 + 32_00),
   })
-  await house.books(async read => {
+  await venue.books(async read => {
     expect((await read('overview', 0))[0]?.[5], 'orders with tickets').toBe(1)
     expect(await read('by-goods', 0)).toEqual([['donations', 2, 100_001_00, 0, 100_001_00]])
     expect((await read('donors', 0)).map(row => row.slice(-2))).toEqual([
@@ -65,22 +65,22 @@ it('books donations on their own account, without tax or fee, and never as ticke
     const [[, , , , net] = []] = await read('overview', 0)
     expect(net, 'only the fee of the first refund stays').toBe(1_00)
   })
-  expect(await house.owed(0)).toEqual([[0, 0, 0, 0]])
-  expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
+  expect(await venue.owed(0)).toEqual([[0, 0, 0, 0]])
+  expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
 })
 
 it('takes no donation until all tills know it', async () => {
-  await using house = await startGoodsHouse({ isRaised: false })
-  await enrolOlderTill(house.keys)
-  await expect.poll(async () => (await house.cashier.system.welcome()).isSwitchedOn).toBe(false)
-  await expect(house.cashier.selling.sellGoods(alone(5_00))).rejects.toMatchObject({
+  await using venue = await startGoodsVenue({ isRaised: false })
+  await enrolOlderTill(venue.keys)
+  await expect.poll(async () => (await venue.cashier.system.welcome()).isSwitchedOn).toBe(false)
+  await expect(venue.cashier.selling.sellGoods(alone(5_00))).rejects.toMatchObject({
     code: 'HOUSE_NOT_RAISED',
   })
 })
 
 it('counts a donated refund among a shift’s donations, and as no money', async () => {
-  await using house = await startDrawerHouse()
-  const { manager } = await house.start()
+  await using venue = await startDrawerVenue()
+  const { manager } = await venue.start()
   const shift = await openShift(manager, 1, 0)
   const order = await sellFor(manager, 'cash')
   await manager.orders.refund({
@@ -92,5 +92,5 @@ it('counts a donated refund among a shift’s donations, and as no money', async
   const [figures] = (await closeWith(manager, shift, order.totalMinor)).report.sections
   expect(figures?.money).toMatchObject([{ method: 'cash', amountMinor: order.totalMinor }])
   expect(figures?.goods).toMatchObject([{ kind: 'donation', isLeft: true, amountMinor: order.totalMinor }])
-  expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
+  expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
 })

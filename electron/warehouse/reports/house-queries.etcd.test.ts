@@ -3,10 +3,10 @@ import { newId } from '#shared/base/ids'
 import type { PlanSeat } from '#shared/halls/plan'
 import { gridPlan } from '#shared/testing/grid-plan'
 import { publishPlan } from '../../testing/halls'
-import { smallHouse } from '../../testing/house'
+import { smallVenue } from '../../testing/house'
 import { putOnSale, saleOf } from '../../testing/moving'
 import { frontTicket, inDays, newPerformance } from '../../testing/performances'
-import { openReportingHouse, type ReportingHouse } from '../../testing/reporting-house'
+import { openReportingVenue, type ReportingVenue } from '../../testing/reporting-house'
 import { cash, newSale, seats, standing } from '../../testing/terminal'
 
 /*
@@ -14,15 +14,15 @@ import { cash, newSale, seats, standing } from '../../testing/terminal'
  * given back and sold again, seat 5 reserved; 6 and 7 are kept for the press, 8 by the house; three stand on the floor.
  */
 
-const { eventId, hall, floor } = smallHouse
+const { eventId, hall, floor } = smallVenue
 const place = (slot: number) => ({ eventId, areaId: hall.areaId, slot })
 const to = { method: 'cash' as const }
 
-let house: ReportingHouse
+let venue: ReportingVenue
 
 beforeAll(async () => {
-  house = await openReportingHouse()
-  const { selling, seller } = house.till
+  venue = await openReportingVenue()
+  const { selling, seller } = venue.till
   const sell = async (...slots: number[]) => {
     const sale = newSale()
     await selling.hold(seller, { ...sale, wanted: seats(...slots) })
@@ -72,14 +72,14 @@ beforeAll(async () => {
     expectedMinor,
     payments: cash(expectedMinor),
   })
-  await house.caughtUp()
+  await venue.caughtUp()
 })
 
-afterAll(() => house[Symbol.asyncDispose]())
+afterAll(() => venue[Symbol.asyncDispose]())
 
 it('counts a place once, by its last sale, and one that was given back as unsold', async () => {
   const nothing = { unpriced: 0, earlier: 0, from90Days: 0, from30Days: 0, onTheDay: 0 }
-  expect(await house.read('seats', { eventId })).toEqual([
+  expect(await venue.read('seats', { eventId })).toEqual([
     {
       areaId: floor.areaId,
       area: 'Floor',
@@ -106,7 +106,7 @@ it('counts a place once, by its last sale, and one that was given back as unsold
 })
 
 it('tells of each place how it stands, when it sold and for how much', async () => {
-  const packed = await house.read('seats-packed', { eventId })
+  const packed = await venue.read('seats-packed', { eventId })
   const inHall = packed.filter(({ areaId }) => areaId === hall.areaId)
   const slotsOf = (standing: string) => {
     const row = inHall.find(own => own.standing === standing)
@@ -127,30 +127,30 @@ it('tells of each place how it stands, when it sold and for how much', async () 
 
 it('tells what is left of each part of a house, and what the rest is blocked for', async () => {
   const event = expect.objectContaining({ eventId, event: 'A Recital' })
-  const rows = await house.read('stock')
+  const rows = await venue.read('stock')
   expect(rows).toEqual([event, event])
   expect(rows).toMatchObject([
     { area: 'Floor', capacity: 200, sold: 3, reserved: 0, held: 0, heldFor: null, left: 197 },
     { area: 'Hall', capacity: 20, sold: 3, reserved: 1, held: 3, heldFor: '2 press, 1 house', left: 13 },
   ])
-  expect(await house.read('stock', { eventType: 'Opera' })).toEqual([])
+  expect(await venue.read('stock', { eventType: 'Opera' })).toEqual([])
 })
 
 it('lowers the capacity by a technical hold, and by no other', async () => {
-  const { selling, seller } = house.till
+  const { selling, seller } = venue.till
   const ranges = [{ areaId: hall.areaId, first: 18, last: 19 }]
   await selling.blocks.block(seller, { operationId: newId(), eventId, kind: 'technical', reason: '', ranges })
-  await house.caughtUp()
+  await venue.caughtUp()
   const inHall = { capacity: 18, held: 3, left: 11 }
-  expect(await house.read('seats', { eventId })).toMatchObject([{ capacity: 200 }, inHall])
-  expect(await house.read('stock')).toMatchObject([{ capacity: 200 }, inHall])
-  expect(await house.read('stock', { ticket: 'Hall seat' })).toMatchObject([inHall])
-  expect(await house.read('occupancy', { eventId })).toMatchObject([{ capacity: 218, held: 3, left: 208 }])
+  expect(await venue.read('seats', { eventId })).toMatchObject([{ capacity: 200 }, inHall])
+  expect(await venue.read('stock')).toMatchObject([{ capacity: 200 }, inHall])
+  expect(await venue.read('stock', { ticket: 'Hall seat' })).toMatchObject([inHall])
+  expect(await venue.read('occupancy', { eventId })).toMatchObject([{ capacity: 218, held: 3, left: 208 }])
   await selling.blocks.unblock(seller, { operationId: newId(), eventId, ranges })
 })
 
 it('does not count the seats as left that a taken wheelchair place stands instead of', async () => {
-  await using own = await openReportingHouse()
+  await using own = await openReportingVenue()
   const { till } = own
   // In each row, the last seat is a wheelchair place instead of the first two. That of row 1 is held back.
   const change = ({ seatId, label }: PlanSeat): Partial<PlanSeat> => {
@@ -167,7 +167,7 @@ it('does not count the seats as left that a taken wheelchair place stands instea
 })
 
 it('row 19: tells what is left of one ticket type over all events, also where it sells only some seats of an area', async () => {
-  await using own = await openReportingHouse()
+  await using own = await openReportingVenue()
   const { till } = own
   // In each row, seats 1 to 3 are of the front zone, and seat 4 is of the back zone.
   const change = ({ label }: PlanSeat) => (label === '4' ? { zone: 'b' } : {})
@@ -195,7 +195,7 @@ it('row 19: tells what is left of one ticket type over all events, also where it
 })
 
 it('does not count places without a price as left or as on offer', async () => {
-  await using own = await openReportingHouse()
+  await using own = await openReportingVenue()
   const { till } = own
   const eventId = 'gala'
   const change = ({ label }: PlanSeat) => (label === '4' ? { zone: 'b' } : {})

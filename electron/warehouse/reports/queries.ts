@@ -117,12 +117,12 @@ function countedFor({ method, extra }: ReportFilter): string {
 }
 
 /** Deposits and cards charged in error belong to no performance, so only the whole house has them. */
-const isWholeHouse = '($eventId IS NULL AND $productionId IS NULL)'
+const isWholeVenue = '($eventId IS NULL AND $productionId IS NULL)'
 
 /** What is due back for deposits and articles. A blank without a place is of a performance, and so is the deposit for one that was cancelled. */
 const dueBesideTickets = `(
             SELECT order_id, coalesce(blank_of, cancelled_event) AS event_id, due_minor FROM deposits JOIN orders USING (order_id)
-            WHERE ${isWholeHouse} OR coalesce(blank_of, cancelled_event) IN (SELECT event_id FROM chosen_events))`
+            WHERE ${isWholeVenue} OR coalesce(blank_of, cancelled_event) IN (SELECT event_id FROM chosen_events))`
 
 /** The orders of this many latest movements are listed individually; earlier ones are summed. */
 const mostListed = 5_000
@@ -333,14 +333,14 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
     SELECT order_id, number, coalesce(people.name, orders.name), coalesce(orders.phone, people.phone), events,
       coalesce(due, 0), mischarged_minor
     FROM orders LEFT JOIN owed USING (order_id) ${buyerToday}
-    WHERE currency = $currency AND (due > 0 OR (mischarged_minor > 0 AND ${isWholeHouse})) ORDER BY number`,
+    WHERE currency = $currency AND (due > 0 OR (mischarged_minor > 0 AND ${isWholeVenue})) ORDER BY number`,
   'due-by-date': `
     , owed AS (
         SELECT order_id, event_id, -sum(due_minor) AS due, sum(wrong) AS wrong
         FROM (
           SELECT order_id, event_id, due_minor, 0 AS wrong FROM ever WHERE due_minor <> 0
           UNION ALL SELECT order_id, event_id, due_minor, 0 FROM ${dueBesideTickets}
-          UNION ALL SELECT order_id, NULL, 0, mischarged_minor FROM orders WHERE mischarged_minor > 0 AND ${isWholeHouse})
+          UNION ALL SELECT order_id, NULL, 0, mischarged_minor FROM orders WHERE mischarged_minor > 0 AND ${isWholeVenue})
         GROUP BY ALL)
     SELECT order_id, number, coalesce(people.name, orders.name), coalesce(orders.phone, people.phone),
       coalesce(events.name, event_id), due, wrong, event_id, starts_at

@@ -16,7 +16,7 @@ export function readReports(
   store: Store,
   questions: readonly ReportQuestion[],
   now: number,
-  houseCurrency = 'EUR',
+  venueCurrency = 'EUR',
 ): Promise<ReportPage[]> {
   const at = new Date(now).toISOString()
   return store.read(async reader => {
@@ -34,7 +34,7 @@ export function readReports(
         (await currencyOf(reader, filter)) ??
         currencies[0] ??
         (await usualCurrency(reader)) ??
-        houseCurrency
+        venueCurrency
       const parameters: Parameters = {
         productionId: null,
         eventId: null,

@@ -8,9 +8,9 @@ import { gridPlan } from '#shared/testing/grid-plan'
 import { put, remove } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { publishPlan } from '../../testing/halls'
-import { smallHouse } from '../../testing/house'
+import { smallVenue } from '../../testing/house'
 import { inDays, newPerformance, seatOf } from '../../testing/performances'
-import { openReportingHouse, type ReportingHouse } from '../../testing/reporting-house'
+import { openReportingVenue, type ReportingVenue } from '../../testing/reporting-house'
 import { cash, newSale, seats, standing } from '../../testing/terminal'
 
 /*
@@ -18,20 +18,20 @@ import { cash, newSale, seats, standing } from '../../testing/terminal'
  * for somebody.
  */
 
-const { eventId, hall, floor } = smallHouse
-let house: ReportingHouse
-const read: ReportingHouse['read'] = (name, filter) => house.read(name, filter)
+const { eventId, hall, floor } = smallVenue
+let venue: ReportingVenue
+const read: ReportingVenue['read'] = (name, filter) => venue.read(name, filter)
 
 beforeAll(async () => {
-  house = await openReportingHouse()
+  venue = await openReportingVenue()
   await oneEvening()
-  await house.caughtUp()
+  await venue.caughtUp()
 })
 
-afterAll(() => house[Symbol.asyncDispose]())
+afterAll(() => venue[Symbol.asyncDispose]())
 
 async function oneEvening() {
-  const { selling, seller } = house.till
+  const { selling, seller } = venue.till
   const sale = newSale()
   await selling.hold(seller, { ...sale, wanted: seats(0, 1) })
   const { order } = await selling.commit(seller, { ...sale, payments: cash(2 * hall.adultMinor) })
@@ -72,7 +72,7 @@ it('tells the same sum however sales are told apart', async () => {
 })
 
 it('counts the tickets that an exchange takes back as come back, and not against those that were sold', async () => {
-  await using own = await openReportingHouse()
+  await using own = await openReportingVenue()
   const { selling, seller } = own.till
   const [sale, other] = [newSale(), newSale()]
   await selling.hold(seller, { ...sale, wanted: seats(0, 1, 2) })
@@ -96,7 +96,7 @@ it('counts the tickets that an exchange takes back as come back, and not against
 })
 
 it('row 14: tells revenue by type of event, and sales by ticket type', async () => {
-  await using own = await openReportingHouse()
+  await using own = await openReportingVenue()
   const { selling, seller, events } = own.till
   const sell = (wanted: Wanted[], expectedMinor: number) =>
     selling.sellAtOnce(seller, { orderId: newId(), wanted, expectedMinor, payments: cash(expectedMinor) })
@@ -180,7 +180,7 @@ it('has an answer to every question, for a day without a sale too', async () => 
 })
 
 it('row 29: never adds up two currencies, and tells an event by the name it has now', async () => {
-  const { till } = house
+  const { till } = venue
   const keys = till.connection
   const before = await read('overview')
   const [event, area, type] = await Promise.all([
@@ -218,7 +218,7 @@ it('row 29: never adds up two currencies, and tells an event by the name it has 
     payments: cash(floor.adultMinor),
   })
   await open('On Tour at Last')
-  await house.caughtUp()
+  await venue.caughtUp()
   expect(await read('overview')).toEqual(before)
   expect(await read('by-event', { currency: 'JPY' })).toMatchObject([
     { event: 'On Tour at Last', tickets: 1, net: floor.adultMinor },
@@ -226,7 +226,7 @@ it('row 29: never adds up two currencies, and tells an event by the name it has 
 })
 
 it('lets a cancelled event earn nothing, and lists who gets money back even when the event is removed', async () => {
-  await using own = await openReportingHouse()
+  await using own = await openReportingVenue()
   const { selling, seller, connection } = own.till
   const sale = newSale()
   await selling.hold(seller, { ...sale, wanted: seats(0) })
@@ -241,7 +241,7 @@ it('lets a cancelled event earn nothing, and lists who gets money back even when
 })
 
 it('counts a cancellation against the seller, whoever cancels and pays, and its tickets with their money', async () => {
-  await using own = await openReportingHouse()
+  await using own = await openReportingVenue()
   const { selling, seller } = own.till
   const sale = newSale()
   const { orderId } = sale
@@ -263,7 +263,7 @@ it('counts a cancellation against the seller, whoever cancels and pays, and its 
 })
 
 it('books no cancelled date as performed, and counts no ticket as given back without money', async () => {
-  await using own = await openReportingHouse()
+  await using own = await openReportingVenue()
   const { selling, seller } = own.till
   const [orderId, other] = [newId(), newId()]
   await selling.sellAtOnce(seller, { orderId, wanted: seats(0), expectedMinor: 40_00, payments: cash(40_00) })
@@ -290,7 +290,7 @@ it('books no cancelled date as performed, and counts no ticket as given back wit
 })
 
 it('shows what was kept of a returned ticket, so that a date’s takings add up across', async () => {
-  await using own = await openReportingHouse()
+  await using own = await openReportingVenue()
   const { selling, seller } = own.till
   const orderId = newId()
   await selling.sellAtOnce(seller, {

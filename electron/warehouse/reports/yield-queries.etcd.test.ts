@@ -8,10 +8,10 @@ import { checkFigures } from '../../book-keeper'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { publishPlan } from '../../testing/halls'
-import { changeTicketType, smallHouse } from '../../testing/house'
+import { changeTicketType, smallVenue } from '../../testing/house'
 import { quietLog } from '../../testing/log'
 import { adultPrice, frontTicket, newPerformance } from '../../testing/performances'
-import { openReportingHouse, type ReportingHouse } from '../../testing/reporting-house'
+import { openReportingVenue, type ReportingVenue } from '../../testing/reporting-house'
 import { cash } from '../../testing/terminal'
 
 /*
@@ -22,13 +22,13 @@ import { cash } from '../../testing/terminal'
 
 const productionId = 'hamlet'
 const prices = { adult: 20_00, child: 10_01, carer: 0 }
-let house: ReportingHouse
+let venue: ReportingVenue
 const read = (name: ReportName, filter?: Partial<ReportFilter>) =>
-  house.read(name, { productionId, currency: 'EUR', ...filter })
+  venue.read(name, { productionId, currency: 'EUR', ...filter })
 
 beforeAll(async () => {
-  house = await openReportingHouse()
-  const { events, halls, selling, seller, connection } = house.till
+  venue = await openReportingVenue()
+  const { events, halls, selling, seller, connection } = venue.till
   const fee = { name: 'Fee', perTicketMinor: 1_00, currency: 'EUR' }
   const rules = keyspace.config.selling
   await connection.txn({ compare: [], success: [put(rules.key(), rules.encode({ holdTtlMs: 60_000, fee }))] })
@@ -92,13 +92,13 @@ beforeAll(async () => {
   }
   await events.cancel(seller, { eventId: 'wed' })
   await vi.waitUntil(async () => (await read('due-back')).length > 0, 30_000)
-  await house.caughtUp()
+  await venue.caughtUp()
 })
 
-afterAll(() => house[Symbol.asyncDispose]())
+afterAll(() => venue[Symbol.asyncDispose]())
 
 it('keeps two productions of one name and two currencies apart, and opens on the first date that is played', async () => {
-  expect((await house.read('runs')).filter(({ name }) => name === 'Hamlet')).toMatchObject([
+  expect((await venue.read('runs')).filter(({ name }) => name === 'Hamlet')).toMatchObject([
     { productionId: 'revival', firstNight: '2100-06-01', lastNight: '2100-06-01', sold: 1 },
     { productionId, currency: 'CHF', sold: 1 },
     { productionId, currency: 'EUR', firstNight: '2099-12-31', lastNight: '2100-01-02', sold: 6 },
@@ -124,9 +124,9 @@ it('says which date is cancelled, and how many tickets that took back', async ()
 
 it('takes a family’s price by the head', async () => {
   const family = { priceType: 'family', name: 'Family', priceMinor: 100_00, party: 4 }
-  await changeTicketType(house.till.connection, 'hall', { prices: [adultPrice, family] })
-  await house.caughtUp()
-  const [hall] = await read('run-zones', { productionId: smallHouse.eventId })
+  await changeTicketType(venue.till.connection, 'hall', { prices: [adultPrice, family] })
+  await venue.caughtUp()
+  const [hall] = await read('run-zones', { productionId: smallVenue.eventId })
   expect(hall).toMatchObject({ topPrice: 25_00, potential: 500_00 })
 })
 
@@ -137,10 +137,10 @@ it('counts the running totals by days before the first night', async () => {
 })
 
 it('counts the tickets of a cancelled date as no share of the places, also before they went back', async () => {
-  const { connection } = house.till
+  const { connection } = venue.till
   const { key = '', value = '{}' } = (await connection.get(keyspace.event.key('sat'))) ?? {}
   const store = (text: string) =>
-    connection.txn({ compare: [], success: [put(key, text)] }).then(house.caughtUp)
+    connection.txn({ compare: [], success: [put(key, text)] }).then(venue.caughtUp)
   await store(JSON.stringify({ ...JSON.parse(value), status: 'cancelled' }))
   const last = (await read('run-pace')).at(-1)
   await store(value)
@@ -176,7 +176,7 @@ it('adds up each seat over the dates that share its plan', async () => {
     },
     { eventId: 'sat', dates: 1, seats: '[[0, 1, 1, 0, 2000]]' },
   ])
-  expect(await read('run-seats', { productionId: smallHouse.eventId })).toMatchObject([{ seats: '[]' }])
+  expect(await read('run-seats', { productionId: smallVenue.eventId })).toMatchObject([{ seats: '[]' }])
   expect(await read('orders', { seat: 'fri:s1:0' })).toMatchObject([{ net: 11_01 }, { net: 21_00 }])
 })
 
@@ -195,11 +195,11 @@ it.each([
 })
 
 it('agrees with the second book-keeper', async () => {
-  expect((await checkFigures(house.till.connection, quietLog)).differences).toEqual([])
+  expect((await checkFigures(venue.till.connection, quietLog)).differences).toEqual([])
 })
 
 it('adds up a run of 400 dates', async () => {
-  const { connection } = house.till
+  const { connection } = venue.till
   const keys = [
     keyspace.event.key('thu'),
     keyspace.area.key('thu', 's1'),
@@ -214,7 +214,7 @@ it('adds up a run of 400 dates', async () => {
     )
   })
   while (dates.length > 0) await connection.txn({ compare: [], success: dates.splice(0, 40).flat() })
-  await house.caughtUp()
+  await venue.caughtUp()
   expect(await read('run-dates', { productionId: 'long' })).toHaveLength(400)
   expect(await read('run-zones', { productionId: 'long' })).toMatchObject([
     { zone: 'Front', capacity: 2_400, potential: 48_000_00 },

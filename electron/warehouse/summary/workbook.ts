@@ -20,8 +20,8 @@ export const summarySheets: ReportName[] = [
 /** Reads one day's summary: a page per currency. Currencies after the first are left out if nothing moved in them. */
 export async function readDay(read: WarehouseCalls['read'], day: string): Promise<ReportPage[]> {
   const filter = { from: day, until: day }
-  const [house] = await read([{ names: ['overview'], filter }])
-  const currencies = house && house.currencies.length > 0 ? house.currencies : [house?.currency]
+  const [venue] = await read([{ names: ['overview'], filter }])
+  const currencies = venue && venue.currencies.length > 0 ? venue.currencies : [venue?.currency]
   const pages = await read(
     currencies.map(currency => ({
       names: summarySheets,

@@ -15,10 +15,10 @@ it.each([
   ['en', 'logo', []],
   ['de', 'mehrwertst', ['Steuer']],
 ] as const)('finds a setting in %s by “%s”, the closest first', (language, typed, titles) => {
-  const { settingsText, otherWordsText, houseFieldsText } = catalogues[language]
+  const { settingsText, otherWordsText, venueFieldsText } = catalogues[language]
   const groups = (['house', 'tax', 'printer'] as const).map(name => ({
     heading: name,
-    entries: [namedCard(settingsText[name], otherWordsText[name], name === 'house' ? houseFieldsText : {})],
+    entries: [namedCard(settingsText[name], otherWordsText[name], name === 'house' ? venueFieldsText : {})],
   }))
   expect(closest(typed, groups).map(({ entries }) => entries[0]?.title)).toEqual(titles)
 })
@@ -31,8 +31,8 @@ it.each([
   ['en', 'house', 'title'],
   ['de', 'IBAN', 'bankAccount'],
 ] as const)('knows in %s which field “%s” asks for', (language, typed, field) => {
-  const { settingsText, otherWordsText, houseFieldsText } = catalogues[language]
-  expect(labelAsked(typed, settingsText.house, otherWordsText.house, houseFieldsText)).toBe(
+  const { settingsText, otherWordsText, venueFieldsText } = catalogues[language]
+  expect(labelAsked(typed, settingsText.house, otherWordsText.house, venueFieldsText)).toBe(
     settingsText.house[field],
   )
 })

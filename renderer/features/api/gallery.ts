@@ -6,7 +6,7 @@ export const states: Record<string, State> = {
   'programs/full': {
     path: '/admin/programs',
     answers: {
-      'houseServer.state': {
+      'venueServer.state': {
         settings: { reach: 'network', port: 8480, servesApi: true },
         addresses: ['http://192.0.2.7:8480'],
       },
@@ -20,7 +20,7 @@ export const states: Record<string, State> = {
   'programs/revoked': {
     path: '/admin/programs',
     answers: {
-      'houseServer.state': { addresses: [] },
+      'venueServer.state': { addresses: [] },
       'apiKeys.list': {
         keys: [{ ...madeKey, keyId: 'shop', name: 'Tixly', task: 'sell', perMinute: 600 }],
         unpaid: [

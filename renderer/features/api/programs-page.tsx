@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { useHouseServer } from '../../stores/shown-states'
+import { useVenueServer } from '../../stores/shown-states'
 import { terminal } from '../../transport'
 import { Page } from '../../ui/page'
 import { programsText as text } from '../../ui/text/later'
@@ -14,7 +14,7 @@ const readEveryMs = 3_000
 
 /** This till's server, and the house's keys for the API. */
 export function ProgramsPage() {
-  const server = useHouseServer()
+  const server = useVenueServer()
   const [changes, setChanges] = useState(0)
   const now = useNow(readEveryMs)
   const { answer, state } = useRead(() => terminal.apiKeys.list(), `${changes} ${now}`)

@@ -27,7 +27,7 @@ export function ServerCard({ server }: { server: ServerState }) {
   const draft = { ...draftOf(server.settings), ...changes }
   const set = (part: Partial<ServerDraft>) => setChanges(before => ({ ...before, ...part }))
   const save = useAction(async () => {
-    await terminal.houseServer.set({ operationId: newId(), settings: settingsOf(draft) })
+    await terminal.venueServer.set({ operationId: newId(), settings: settingsOf(draft) })
     setChanges({})
   })
   const { problems, submit } = useChecked(

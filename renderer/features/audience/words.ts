@@ -10,10 +10,10 @@ export { named } from '../../ui/text/own-names'
 export let text = inPageLanguage<'guestText'>(english).guestText
 let timeZone = 'UTC'
 
-export async function loadWords(language: Language, houseZone: string): Promise<void> {
+export async function loadWords(language: Language, venueZone: string): Promise<void> {
   await speak(language)
   text = inPageLanguage<'guestText'>(english).guestText
-  timeZone = houseZone
+  timeZone = venueZone
 }
 
 type Instant = string | number

@@ -17,7 +17,7 @@ type Tills = Pick<MissingSales, 'tills'>
 
 /** Tills that have yet to report their sales. Each is awaited until an admin says that it will not come back. */
 export function AwaitedTills({ tills }: Tills) {
-  const isShared = useComputers(({ house }) => house?.isShared)
+  const isShared = useComputers(({ topology }) => topology?.isShared)
   const { title, about, aboutShared, giveUp } = backupsText.awaited
   const words = { title, done: giveUp, doubt: leftOpenText.giveUp, answers: leftOpenText.giveUpAnswers }
   return (

@@ -1,4 +1,4 @@
-import { isOfAnotherHouse } from '#shared/backups/backups'
+import { isOfAnotherVenue } from '#shared/backups/backups'
 import type { Backup, BackupsState } from '#shared/backups/contract'
 import { useTimeZone } from '../../stores/terminal'
 import { Button } from '../../ui/button'
@@ -34,7 +34,7 @@ export function BackupList({ backups, ownerId, task, onRestore }: BackupListProp
           {
             id: 'by',
             title: text.by,
-            cell: backup => text.till(backup.terminalId, isOfAnotherHouse(backup, ownerId)),
+            cell: backup => text.till(backup.terminalId, isOfAnotherVenue(backup, ownerId)),
           },
           {
             id: 'size',

@@ -1,5 +1,5 @@
 import { Link } from 'wouter'
-import { isOfAnotherHouse } from '#shared/backups/backups'
+import { isOfAnotherVenue } from '#shared/backups/backups'
 import type { BackupsState, BackupTask } from '#shared/backups/contract'
 import { useTimeZone } from '../../stores/terminal'
 import { terminal } from '../../transport'
@@ -22,7 +22,7 @@ const minuteMs = 60_000
 /** How old the last good backup is, what is being done, and what went wrong. */
 export function LastBackup({ now }: { now: BackupsState }) {
   const { lastVerified, nextAt, task, problem, restored, isForbidden } = now
-  const errors = now.backups.find(own => !isOfAnotherHouse(own, now.ownerId))?.found?.violations ?? 0
+  const errors = now.backups.find(own => !isOfAnotherVenue(own, now.ownerId))?.found?.violations ?? 0
   const time = useNow(1_000)
   const timeZone = useTimeZone()
   const when = (instant: string) => dayAndTime(instant, time, timeZone)

@@ -7,7 +7,7 @@ import { Money } from '../../ui/money'
 import { Page } from '../../ui/page'
 import { Table } from '../../ui/table'
 import { codesText } from '../../ui/text/later'
-import { useHouseCurrency } from '../settings/parts/use-house-currency'
+import { useVenueCurrency } from '../settings/parts/use-house-currency'
 import { ArticleForm } from './article-form'
 import { GoodsLevel } from './goods-level'
 
@@ -16,7 +16,7 @@ const text = codesText.articles
 /** What the counter sells beside tickets, and a form that adds or changes one article. */
 export function ArticlesPage() {
   const articles = useTerminal(state => state.welcome?.goods?.articles) ?? []
-  const currency = useHouseCurrency()
+  const currency = useVenueCurrency()
   const [edited, setEdited] = useState<Article>()
   return (
     <Page title={text.title} intro={text.intro}>

@@ -11,7 +11,7 @@ import { Table } from '../../ui/table'
 import { formatMoney, listOf } from '../../ui/text'
 import { codesText } from '../../ui/text/later'
 import { useLatest } from '../../ui/use-latest'
-import { useHouseCurrency } from '../settings/parts/use-house-currency'
+import { useVenueCurrency } from '../settings/parts/use-house-currency'
 import { GiftForm } from './gift-form'
 import { GiftUndoing } from './gift-undoing'
 import { GoodsLevel } from './goods-level'
@@ -31,7 +31,7 @@ const askOwed = () => terminal.codes.giftsOwed({})
 /** The gift cards with what is left on them, and a form for one more. */
 export function GiftsPage() {
   const { list, state, startsWith, find, showMore, reload: reloadList } = useCodeList<GiftCard>(askGifts)
-  const currency = useHouseCurrency()
+  const currency = useVenueCurrency()
   const { answer: owed, run: readOwed } = useLatest(askOwed)
   useEffect(() => void readOwed(), [readOwed])
   const reload = () => Promise.all([reloadList(), readOwed()])

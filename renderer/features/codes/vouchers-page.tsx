@@ -10,7 +10,7 @@ import { Page } from '../../ui/page'
 import { Table } from '../../ui/table'
 import { formatMoney } from '../../ui/text'
 import { codesText } from '../../ui/text/later'
-import { useHouseCurrency } from '../settings/parts/use-house-currency'
+import { useVenueCurrency } from '../settings/parts/use-house-currency'
 import { ListCard } from './list-card'
 import { LockedTag } from './locked-tag'
 import { useCodeList } from './use-code-list'
@@ -27,7 +27,7 @@ const askVouchers = async (part: { startsWith: string; after?: string; limit: nu
 export function VouchersPage() {
   const { list, state, startsWith, find, showMore, reload } = useCodeList<VoucherView>(askVouchers)
   const [changed, setChanged] = useState<VoucherView>()
-  const currency = useHouseCurrency()
+  const currency = useVenueCurrency()
   return (
     <Page title={text.title} intro={text.intro}>
       <div className="grid min-h-0 grow grid-cols-[minmax(0,1fr)_--spacing(80)] items-start gap-3">

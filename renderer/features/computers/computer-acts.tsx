@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { useLocation } from 'wouter'
-import type { House, HouseComputer } from '#shared/computers/house'
+import type { Topology, VenueComputer } from '#shared/computers/house'
 import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
@@ -14,7 +14,7 @@ import { type Act, actsFor, isNeeded } from './way'
 const text = computersText
 
 /** The details of the chosen computer, and its acts. Each says what it does before it is done. */
-export function ComputerActs({ house, computer }: { house: House; computer: HouseComputer }) {
+export function ComputerActs({ topology, computer }: { topology: Topology; computer: VenueComputer }) {
   const { id, name, address, version, problem, isThis } = computer
   const [, navigate] = useLocation()
   const [asked, setAsked] = useState<Act>()
@@ -32,7 +32,7 @@ export function ComputerActs({ house, computer }: { house: House; computer: Hous
   function ask(act: Act) {
     setAsked(act)
     setPauseMs(undefined)
-    const warning = act === 'stolen' && isNeeded(house, computer) ? `${text.stopsSelling} ` : ''
+    const warning = act === 'stolen' && isNeeded(topology, computer) ? `${text.stopsSelling} ` : ''
     unlessDoubtful(warning + text.acts[act].asks(name), () => run(act))
   }
   return (
@@ -42,7 +42,7 @@ export function ComputerActs({ house, computer }: { house: House; computer: Hous
         {[
           address,
           version && tillsText.version(version),
-          isNeeded(house, computer) ? text.needed : isThis && text.elsewhere,
+          isNeeded(topology, computer) ? text.needed : isThis && text.elsewhere,
         ]
           .filter(Boolean)
           .join(' · ')}
@@ -53,7 +53,7 @@ export function ComputerActs({ house, computer }: { house: House; computer: Hous
         </Callout>
       )}
       <div className="flex flex-wrap gap-1.5">
-        {actsFor(house, computer).map(act => (
+        {actsFor(topology, computer).map(act => (
           <Button
             key={act}
             size="small"

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { Link } from 'wouter'
-import type { House } from '#shared/computers/house'
+import type { Topology } from '#shared/computers/house'
 import { Card } from '../../ui/card'
 import { computersText } from '../../ui/text/later'
 import { ComputerActs } from './computer-acts'
@@ -11,15 +11,15 @@ import { hasThree, namesOf, saferSentence, waySentence } from './way'
 const text = computersText
 
 /** Which way the house runs, the picture of its computers, and what an admin can do with each. */
-export function ComputersCard({ house }: { house: House }) {
-  const { computers, isShared, canSell, asksForVotes } = house
+export function ComputersCard({ topology }: { topology: Topology }) {
+  const { computers, isShared, canSell, asksForVotes } = topology
   const [chosenId, setChosenId] = useState<string>()
   const [isAsked, setIsAsked] = useState(false)
   const chosen = computers.find(({ id }) => id === chosenId)
-  const shutOut = house.shutOut?.find(({ id }) => id === chosenId)
+  const shutOut = topology.shutOut?.find(({ id }) => id === chosenId)
   const older = namesOf(computers.filter(({ isThroughFirst }) => isShared && isThroughFirst))
   const choose = (id: string) => setChosenId(id === chosenId ? undefined : id)
-  const step = hasThree(house) ? (
+  const step = hasThree(topology) ? (
     <button
       type="button"
       aria-expanded={isAsked}
@@ -39,9 +39,9 @@ export function ComputersCard({ house }: { house: House }) {
       <Card className="overflow-hidden">
         <div className="px-4 py-2.5">
           <h2 className="sr-only">{text.title}</h2>
-          <p className="text-label">{waySentence(house)}</p>
+          <p className="text-label">{waySentence(topology)}</p>
           <p className="text-ink-soft">
-            {saferSentence(house)} {canSell && !asksForVotes && step}
+            {saferSentence(topology)} {canSell && !asksForVotes && step}
           </p>
           {shutOut && (
             <p role="status" className="text-label text-ok">
@@ -52,9 +52,9 @@ export function ComputersCard({ house }: { house: House }) {
         </div>
         {computers.length > 1 && (
           <>
-            <Picture {...{ house, chosenId }} onChoose={isShared ? choose : undefined} />
+            <Picture {...{ topology, chosenId }} onChoose={isShared ? choose : undefined} />
             {chosen ? (
-              <ComputerActs key={chosen.id} house={house} computer={chosen} />
+              <ComputerActs key={chosen.id} topology={topology} computer={chosen} />
             ) : (
               isShared && canSell && <p className="px-4 py-2 text-ink-soft text-meta">{text.choose}</p>
             )}

@@ -1,13 +1,13 @@
-import type { House, HouseComputer } from '#shared/computers/house'
+import type { Topology, VenueComputer } from '#shared/computers/house'
 
 const names = ['Weighroom', 'Foyer', 'Studio', 'Bar', 'Kiosk']
 
 /** A house that sells, with one computer for each entry. They are on, have a vote and reach each other unless told. */
-export function houseOf(
-  way: House['way'],
-  computers: Partial<HouseComputer>[],
-  rest: Partial<House> = {},
-): House {
+export function topologyOf(
+  way: Topology['way'],
+  computers: Partial<VenueComputer>[],
+  rest: Partial<Topology> = {},
+): Topology {
   return {
     way,
     isShared: way !== 'one',

@@ -1,8 +1,8 @@
-import type { House, Stop } from '#shared/computers/house'
+import type { Topology, Stop } from '#shared/computers/house'
 import { type Recording, recordedAt } from '../../gallery/recording'
 import type { State } from '../../gallery/state'
 import { notUp, signedOut, withStatus } from '../../gallery/troubles'
-import { copy, follower, houseOf, leader, onlyTill } from './example-houses'
+import { copy, follower, topologyOf, leader, onlyTill } from './example-houses'
 
 const main = ['Weighroom']
 const two = ['Weighroom', 'Studio']
@@ -11,13 +11,13 @@ const waiting = { node: 'waiting', isThis: true } as const
 const heir = { name: 'Foyer', isThis: true, until: recordedAt }
 const switchOn: Stop = { is: 'switch-on', names: main, needed: 1 }
 
-const three = houseOf('three', [leader, follower, follower, onlyTill, { ...onlyTill, ...off }])
-const undecided = houseOf('copy', [leader, copy, { role: 'till' }], { asksForVotes: true })
-const stoppedBy = (stop: Stop) => houseOf('copy', [off, { ...copy, ...waiting }], { stop, heir })
+const three = topologyOf('three', [leader, follower, follower, onlyTill, { ...onlyTill, ...off }])
+const undecided = topologyOf('copy', [leader, copy, { role: 'till' }], { asksForVotes: true })
+const stoppedBy = (stop: Stop) => topologyOf('copy', [off, { ...copy, ...waiting }], { stop, heir })
 const mainOff = stoppedBy(switchOn)
-const onlyOneOff = houseOf('one', [off, { ...onlyTill, isThis: true }], { stop: switchOn })
-const twoOff = houseOf('three', [off, waiting, off], { stop: { ...switchOn, names: two }, heir })
-const asking = houseOf(
+const onlyOneOff = topologyOf('one', [off, { ...onlyTill, isThis: true }], { stop: switchOn })
+const twoOff = topologyOf('three', [off, waiting, off], { stop: { ...switchOn, names: two }, heir })
+const asking = topologyOf(
   'copy',
   [
     { node: 'asking', isThis: true },
@@ -27,12 +27,12 @@ const asking = houseOf(
 )
 
 /** Gives each computer with data one of the recorded nodes. */
-function spreadNodes({ answers }: Recording, house: House): void {
-  const holders = house.computers.filter(({ role }) => role !== 'till')
+function spreadNodes({ answers }: Recording, topology: Topology): void {
+  const holders = topology.computers.filter(({ role }) => role !== 'till')
   const health = answers['cluster.health']
   const status = answers['system.status'].value
-  health.runBy = house.isShared ? 'computers' : 'inviting-till'
-  if (house.stop) status.phase = 'no-quorum'
+  health.runBy = topology.isShared ? 'computers' : 'inviting-till'
+  if (topology.stop) status.phase = 'no-quorum'
   for (const { nodes } of [health, status]) {
     nodes.length = holders.length
     for (const [at, { name, isOn }] of holders.entries())
@@ -46,33 +46,33 @@ const counter: Place = { path: '/counter/:seated', role: 'cashier' }
 const starting: Place = { ...notUp, ...withStatus({ phase: 'starting' }) }
 const repair = (stage: string): Place => ({ ...starting, remembers: { 'ticketcd.repair': `"${stage}"` } })
 
-const at = (place: Place, house: House, shows: State['shows']): State => ({
-  change: recording => spreadNodes(recording, house),
+const at = (place: Place, topology: Topology, shows: State['shows']): State => ({
+  change: recording => spreadNodes(recording, topology),
   ...place,
-  answers: { ...place.answers, 'standstill.house': house },
+  answers: { ...place.answers, 'standstill.topology': topology },
   shows,
 })
 
 export const states: Record<string, State> = {
   'computers/empty': at(
     health,
-    houseOf('one', [leader], { isShared: true }),
+    topologyOf('one', [leader], { isShared: true }),
     words => words.computersText.safer.second,
   ),
-  'computers/one': at(health, houseOf('one', [leader, onlyTill, onlyTill]), words =>
+  'computers/one': at(health, topologyOf('one', [leader, onlyTill, onlyTill]), words =>
     words.computersText.way.one('Weighroom'),
   ),
   'computers/copy': at(
     health,
-    houseOf('copy', [leader, { ...copy, behind: 3 }, { ...onlyTill, isThroughFirst: true, reaches: main }]),
+    topologyOf('copy', [leader, { ...copy, behind: 3 }, { ...onlyTill, isThroughFirst: true, reaches: main }]),
     words => words.computersText.throughFirst(['Studio']),
   ),
-  'computers/copy-silent': at(health, houseOf('copy', [leader, { role: 'copy', ...off }]), words =>
+  'computers/copy-silent': at(health, topologyOf('copy', [leader, { role: 'copy', ...off }]), words =>
     words.appText.chip.computers(1, 2),
   ),
   'computers/joining': at(
     health,
-    houseOf('one', [leader, { role: 'till', node: 'copying', behind: 12_400 }], {
+    topologyOf('one', [leader, { role: 'till', node: 'copying', behind: 12_400 }], {
       isShared: true,
       isChanging: true,
     }),
@@ -82,7 +82,7 @@ export const states: Record<string, State> = {
   'computers/full': at(health, three, words => words.computersText.way.three),
   'computers/failing': at(
     health,
-    houseOf('three', [leader, follower, off]),
+    topologyOf('three', [leader, follower, off]),
     words => words.computersText.way.short,
   ),
   'computers/only-copy-silent': at(health, onlyOneOff, words => words.computersText.backupThere(main)),

@@ -1,23 +1,23 @@
 import { expect, it } from 'vitest'
-import { copy, houseOf, leader, onlyTill } from './example-houses'
+import { copy, topologyOf, leader, onlyTill } from './example-houses'
 import { holdersOf, missingIn } from './holders'
 
 const spareOff = { role: 'till', isOn: false } as const
 
 it.each([
-  ['one computer', houseOf('one', [leader, onlyTill]), []],
-  ['a dead copy', houseOf('copy', [leader, { ...copy, isOn: false }, onlyTill]), [true, false]],
-  ['a reserve that is off', houseOf('copy', [leader, copy, spareOff]), [true, true]],
-  ['a take-over', houseOf('one', [spareOff, leader], { isShared: true }), [true, false]],
-])('counts the computers with %s', (_, house, answering) => {
-  expect(holdersOf(house).map(({ answers }) => answers)).toEqual(answering)
+  ['one computer', topologyOf('one', [leader, onlyTill]), []],
+  ['a dead copy', topologyOf('copy', [leader, { ...copy, isOn: false }, onlyTill]), [true, false]],
+  ['a reserve that is off', topologyOf('copy', [leader, copy, spareOff]), [true, true]],
+  ['a take-over', topologyOf('one', [spareOff, leader], { isShared: true }), [true, false]],
+])('counts the computers with %s', (_, topology, answering) => {
+  expect(holdersOf(topology).map(({ answers }) => answers)).toEqual(answering)
 })
 
 it('misses neither this computer, nor one that waits for an election', () => {
-  const house = houseOf('three', [
+  const topology = topologyOf('three', [
     { node: 'stopped', isThis: true },
     { node: 'waiting' },
     { node: 'stopped' },
   ])
-  expect(missingIn(house)).toEqual(['Studio'])
+  expect(missingIn(topology)).toEqual(['Studio'])
 })

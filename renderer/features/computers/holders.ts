@@ -1,4 +1,4 @@
-import type { House } from '#shared/computers/house'
+import type { Topology } from '#shared/computers/house'
 
 /** A computer that should have the data now. */
 export interface Holder {
@@ -14,13 +14,13 @@ export interface Holder {
  * The voters and the copy, where the computers are the cluster. The till's own list of nodes lacks the copy, and can be
  * seconds old. A computer in reserve counts only while a place is vacant, as the old main one does after a take-over.
  */
-export function holdersOf(house: House | undefined): Holder[] {
-  if (!house?.isShared) return []
-  const members = house.computers.filter(({ role }) => role !== 'till')
-  const next = house.computers
+export function holdersOf(topology: Topology | undefined): Holder[] {
+  if (!topology?.isShared) return []
+  const members = topology.computers.filter(({ role }) => role !== 'till')
+  const next = topology.computers
     .filter(({ role, keepsData }) => role === 'till' && keepsData)
     .sort((a, b) => Number(b.isOn) - Number(a.isOn))
-    .slice(0, Math.max(0, Math.max(2, house.votes) - members.length))
+    .slice(0, Math.max(0, Math.max(2, topology.votes) - members.length))
   return [...members, ...next].map(({ id, name, isThis, isOn, node }) => ({
     id,
     name,
@@ -31,5 +31,5 @@ export function holdersOf(house: House | undefined): Holder[] {
 }
 
 /** The names of the other computers that somebody should look at. */
-export const missingIn = (house: House | undefined): string[] =>
-  holdersOf(house).flatMap(({ name, isThis, answers }) => (answers || isThis ? [] : name))
+export const missingIn = (topology: Topology | undefined): string[] =>
+  holdersOf(topology).flatMap(({ name, isThis, answers }) => (answers || isThis ? [] : name))

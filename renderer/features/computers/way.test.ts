@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { House } from '#shared/computers/house'
-import { copy, follower, houseOf, leader, onlyTill } from './example-houses'
+import type { Topology } from '#shared/computers/house'
+import { copy, follower, topologyOf, leader, onlyTill } from './example-houses'
 import { archesOver } from './picture/links'
 import { stopWords } from './standstill/stop-words'
 import { actsFor, saferSentence, waySentence } from './way'
@@ -8,28 +8,28 @@ import { actsFor, saferSentence, waySentence } from './way'
 const off = { isOn: false }
 
 it.each([
-  [houseOf('one', [leader, onlyTill]), /on one computer, Weighroom.*a second computer/],
-  [houseOf('copy', [leader, copy, onlyTill]), /takes over at Foyer.*without a screen is enough/],
-  [houseOf('copy', [leader, copy, { role: 'till' }]), /three computers a vote each/],
-  [houseOf('three', [leader, follower, follower]), /any one of them may fail.*outside the building/],
-  [houseOf('three', [leader, follower, off]), /none to spare. Switch on Studio/],
+  [topologyOf('one', [leader, onlyTill]), /on one computer, Weighroom.*a second computer/],
+  [topologyOf('copy', [leader, copy, onlyTill]), /takes over at Foyer.*without a screen is enough/],
+  [topologyOf('copy', [leader, copy, { role: 'till' }]), /three computers a vote each/],
+  [topologyOf('three', [leader, follower, follower]), /any one of them may fail.*outside the building/],
+  [topologyOf('three', [leader, follower, off]), /none to spare. Switch on Studio/],
   [
-    houseOf('copy', [leader, { ...copy, ...off }, { role: 'till' }]),
+    topologyOf('copy', [leader, { ...copy, ...off }, { role: 'till' }]),
     /only there.*Switch on Foyer.*Studio then takes its place/,
   ],
-  [{ ...houseOf('three', [leader, off, off]), canSell: false }, /^The house sells only while/],
-])('says the way of house %#, and its next step', (house, words) => {
-  expect(`${waySentence(house)} ${saferSentence(house)}`).toMatch(words)
+  [{ ...topologyOf('three', [leader, off, off]), canSell: false }, /^The house sells only while/],
+])('says the way of house %#, and its next step', (topology, words) => {
+  expect(`${waySentence(topology)} ${saferSentence(topology)}`).toMatch(words)
 })
 
 it('offers no drill that would stop selling, and no computer shuts itself out', () => {
-  const acts = (house: House) => house.computers.map(computer => actsFor(house, computer).join(' '))
-  expect(acts(houseOf('copy', [leader, copy, onlyTill]))).toEqual([
+  const acts = (topology: Topology) => topology.computers.map(computer => actsFor(topology, computer).join(' '))
+  expect(acts(topologyOf('copy', [leader, copy, onlyTill]))).toEqual([
     '',
     'drill main release replace stolen',
     'keep replace stolen',
   ])
-  expect(acts(houseOf('three', [leader, follower, off]))).toEqual([
+  expect(acts(topologyOf('three', [leader, follower, off]))).toEqual([
     'main',
     'main stolen',
     'release replace stolen',
@@ -37,7 +37,7 @@ it('offers no drill that would stop selling, and no computer shuts itself out', 
 })
 
 it('draws the links to a silent computer as broken, whatever it last said', () => {
-  const { computers } = houseOf('three', [follower, leader, off])
+  const { computers } = topologyOf('three', [follower, leader, off])
   expect(archesOver(computers).map(({ state }) => state)).toEqual(['feeds', 'down', 'down'])
 })
 
@@ -46,11 +46,11 @@ it.each([
   [2, 'Switch on Foyer and Office. Selling then starts by itself.'],
 ])('names the computers to switch on when %i of two must be', (needed, says) => {
   const stop = { is: 'switch-on' as const, names: ['Foyer', 'Office'], needed }
-  expect(stopWords({ house: houseOf('three', []), stop }, 'UTC').says).toBe(says)
+  expect(stopWords({ topology: topologyOf('three', []), stop }, 'UTC').says).toBe(says)
 })
 
 it('says how to get back to safety after a replacement and after a take-over', () => {
-  expect(saferSentence(houseOf('three', [leader, follower]))).toContain('Make it the main computer')
-  const tookOver = houseOf('one', [leader, { role: 'till', isOn: false, name: 'Old' }], { isShared: true })
+  expect(saferSentence(topologyOf('three', [leader, follower]))).toContain('Make it the main computer')
+  const tookOver = topologyOf('one', [leader, { role: 'till', isOn: false, name: 'Old' }], { isShared: true })
   expect(saferSentence(tookOver)).toBe('Switch on Old, or replace what is broken.')
 })

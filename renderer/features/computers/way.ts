@@ -1,58 +1,58 @@
-import { type House, type HouseComputer, lacksThirdVoter } from '#shared/computers/house'
+import { type Topology, type VenueComputer, lacksThirdVoter } from '#shared/computers/house'
 import { computersText } from '../../ui/text/later'
 import { missingIn } from './holders'
 
 const text = computersText
 
-export const namesOf = (computers: readonly HouseComputer[]): string[] => computers.map(({ name }) => name)
+export const namesOf = (computers: readonly VenueComputer[]): string[] => computers.map(({ name }) => name)
 
-export const votersOf = ({ computers }: House): HouseComputer[] =>
+export const votersOf = ({ computers }: Topology): VenueComputer[] =>
   computers.filter(({ role }) => role === 'voter')
 
 /** Whether the house has enough computers to choose between one vote and three. */
-export const hasThree = ({ computers }: House): boolean =>
+export const hasThree = ({ computers }: Topology): boolean =>
   computers.filter(({ keepsData }) => keepsData).length >= 3
 
-export const isWorking = ({ node }: HouseComputer): boolean => node === 'leads' || node === 'follows'
+export const isWorking = ({ node }: VenueComputer): boolean => node === 'leads' || node === 'follows'
 
 /** Which way the house runs, and what may fail. */
-export function waySentence(house: House): string {
-  if (house.way === 'three' && !house.canSell) return text.way.stopped
-  if (house.way === 'three') return house.mayFail > 0 ? text.way.three : text.way.short
-  const [main = ''] = namesOf(votersOf(house))
-  const copy = house.computers.find(({ role }) => role === 'copy')
+export function waySentence(topology: Topology): string {
+  if (topology.way === 'three' && !topology.canSell) return text.way.stopped
+  if (topology.way === 'three') return topology.mayFail > 0 ? text.way.three : text.way.short
+  const [main = ''] = namesOf(votersOf(topology))
+  const copy = topology.computers.find(({ role }) => role === 'copy')
   return copy ? text.way[copy.isOn ? 'copy' : 'copyOff'](main, copy.name) : text.way.one(main)
 }
 
 /** The one next step that would make the house safer. */
-export function saferSentence(house: House): string {
+export function saferSentence(topology: Topology): string {
   // The strip above every screen says what ends a stop.
-  if (house.stop) return ''
-  const silent = house.computers.filter(({ role, isOn }) => role !== 'till' && !isOn)
-  const spare = house.computers.find(({ role, keepsData, isOn }) => role === 'till' && keepsData && isOn)
+  if (topology.stop) return ''
+  const silent = topology.computers.filter(({ role, isOn }) => role !== 'till' && !isOn)
+  const spare = topology.computers.find(({ role, keepsData, isOn }) => role === 'till' && keepsData && isOn)
   if (silent[0] && spare) return text.safer.spare(silent[0].name, spare.name)
   if (silent.length > 0) return text.safer.switchOn(namesOf(silent))
-  if (house.isChanging) return text.safer.changing
-  if (lacksThirdVoter(house.computers)) return text.safer.two
+  if (topology.isChanging) return text.safer.changing
+  if (lacksThirdVoter(topology.computers)) return text.safer.two
   // After a take-over, the old main computer becomes the copy as soon as it is on.
-  const missing = missingIn(house)
-  if (house.way === 'one') return missing.length > 0 ? text.safer.switchOn(missing) : text.safer.second
-  if (!hasThree(house)) return text.safer.third
-  return house.way === 'three' ? text.safer.fire : text.safer.votes
+  const missing = missingIn(topology)
+  if (topology.way === 'one') return missing.length > 0 ? text.safer.switchOn(missing) : text.safer.second
+  if (!hasThree(topology)) return text.safer.third
+  return topology.way === 'three' ? text.safer.fire : text.safer.votes
 }
 
 /** Whether selling stops without this computer. */
-export const isNeeded = (house: House, computer: HouseComputer): boolean =>
-  computer.role === 'voter' && isWorking(computer) && house.mayFail === 0
+export const isNeeded = (topology: Topology, computer: VenueComputer): boolean =>
+  computer.role === 'voter' && isWorking(computer) && topology.mayFail === 0
 
 export type Act = keyof typeof text.acts
 
 /** What an admin can do with a computer now. Only shutting out a thief may stop the house. */
-export function actsFor(house: House, computer: HouseComputer): Act[] {
-  if (!house.isShared || !house.canSell || computer.isThroughFirst) return []
+export function actsFor(topology: Topology, computer: VenueComputer): Act[] {
+  if (!topology.isShared || !topology.canSell || computer.isThroughFirst) return []
   const { role, keepsData, isOn, isThis } = computer
-  const isMain = role === 'voter' && votersOf(house).length === 1
-  const isSpare = !isNeeded(house, computer)
+  const isMain = role === 'voter' && votersOf(topology).length === 1
+  const isSpare = !isNeeded(topology, computer)
   const offered: Record<Act, boolean> = {
     drill: isWorking(computer) && isSpare,
     main: keepsData && isOn && !isMain,

@@ -10,7 +10,7 @@ import type { Problems } from '../../ui/use-form'
 export type Contact = Record<'name' | 'email' | 'phone' | 'language', string>
 
 const languageOptions = [
-  { value: '', label: text.houseLanguage },
+  { value: '', label: text.venueLanguage },
   ...languages.map(value => ({ value, label: languageNames[value] })),
 ]
 

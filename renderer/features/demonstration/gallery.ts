@@ -9,13 +9,13 @@ const withBar = (cashier: object): Pick<State, 'remembers' | 'answers'> => ({
   answers: { 'secondCashier.state': { name, tickets: 14, last, ...cashier } },
 })
 
-const asRealHouse = ({ answers }: Recording) => Object.assign(answers['system.welcome'], { demoUsers: [] })
+const asRealVenue = ({ answers }: Recording) => Object.assign(answers['system.welcome'], { demoUsers: [] })
 
 export const states: Record<string, State> = {
   'sign-in/real-house': {
     path: '/',
     role: 'nobody',
-    change: asRealHouse,
+    change: asRealVenue,
     shows: ({ signInText }) => signInText.forgotten,
   },
   'demonstration/selling': {

@@ -14,18 +14,18 @@ import { dayInWords, personName } from './words'
 const text = drawerText.facts
 
 /** What is known of a drawer without giving its cash away, and what is overdue. */
-export function DrawerFacts({ house, drawer }: { house: DrawersState; drawer: Drawer }) {
+export function DrawerFacts({ venue, drawer }: { venue: DrawersState; drawer: Drawer }) {
   const { number, shift, rest } = drawer
   const timeZone = useTimeZone()
   const now = useNow(60_000)
   const inWords = (sums: CashSums) =>
-    listOf(Object.entries({ [house.currency]: 0, ...sums }).map(([code, minor]) => formatMoney(minor, code)))
+    listOf(Object.entries({ [venue.currency]: 0, ...sums }).map(([code, minor]) => formatMoney(minor, code)))
   const till = tillOf(shift)
   const facts = shift
     ? [
         [words.shift, String(shift.number)],
         [words.day, dayInWords(shift.day)],
-        ...(number === safe ? [] : [[words.cashier, personName(house, shift.cashier)]]),
+        ...(number === safe ? [] : [[words.cashier, personName(venue, shift.cashier)]]),
         [words.opened, dayAndTime(shift.openedAt, now, timeZone)],
         // Only managers handle the safe, and everybody sees this page.
         ...(number === safe ? [] : [[words.float, inWords(shift.float)]]),
@@ -34,8 +34,8 @@ export function DrawerFacts({ house, drawer }: { house: DrawersState; drawer: Dr
     : number === safe
       ? []
       : [[text.rest, inWords(rest)]]
-  const provisional = house.provisional.find(count => count.shift.number === shift?.number)
-  const days = shift && number !== safe ? daysUnclosed(shift, house) : 0
+  const provisional = venue.provisional.find(count => count.shift.number === shift?.number)
+  const days = shift && number !== safe ? daysUnclosed(shift, venue) : 0
   return (
     <>
       {number === safe && <p className="text-ink-soft">{text.safe}</p>}

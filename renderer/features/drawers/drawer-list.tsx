@@ -18,10 +18,10 @@ import { dayInWords, drawerName, personName } from './words'
 const weekMs = 7 * 86_400_000
 
 /** The trays, a new one, and the safe. The arrows go from one to the next. */
-export function DrawerList({ house, user }: { house: DrawersState; user: SessionUser }) {
+export function DrawerList({ venue, user }: { venue: DrawersState; user: SessionUser }) {
   const [path, navigate] = useLocation()
-  const fresh = newNumber(house)
-  const numbers = [...house.drawers.map(({ number }) => number).filter(own => own !== safe), fresh, safe]
+  const fresh = newNumber(venue)
+  const numbers = [...venue.drawers.map(({ number }) => number).filter(own => own !== safe), fresh, safe]
   const at = numbers.findIndex(number => drawerPath(number) === path)
   const step = (by: number) =>
     navigate(drawerPath(numbers[at + by] ?? numbers[at] ?? fresh), { replace: true })
@@ -33,26 +33,26 @@ export function DrawerList({ house, user }: { house: DrawersState; user: Session
       className="overflow-y-auto border-line border-r bg-surface p-2 print:hidden"
     >
       {numbers.map(number => {
-        const drawer = drawerAt(house, number)
+        const drawer = drawerAt(venue, number)
         return (
           <Entry
             key={number}
             path={drawerPath(number)}
             name={number === fresh ? text.newDrawer : drawerName(number)}
-            more={number === safe ? undefined : drawer.shift && personName(house, drawer.shift.cashier)}
+            more={number === safe ? undefined : drawer.shift && personName(venue, drawer.shift.cashier)}
           >
-            {number !== fresh && number !== safe && <StandingTag drawer={drawer} house={house} />}
+            {number !== fresh && number !== safe && <StandingTag drawer={drawer} venue={venue} />}
           </Entry>
         )
       })}
-      {mayCall('manager', user.role) && <ClosedShifts house={house} path={path} />}
+      {mayCall('manager', user.role) && <ClosedShifts venue={venue} path={path} />}
     </nav>
   )
 }
 
 /** The Z reports of the last week, the newest first. */
-function ClosedShifts({ house, path }: { house: DrawersState; path: string }) {
-  const { today: until, drawers } = house
+function ClosedShifts({ venue, path }: { venue: DrawersState; path: string }) {
+  const { today: until, drawers } = venue
   const from = new Date(Date.parse(until) - weekMs).toISOString().slice(0, 10)
   const about = [until, path, ...drawers.map(({ shift }) => shift?.number)].join()
   const closings = useAnswer(() => terminal.drawers.days({ from, until }), about).answer?.closings ?? []

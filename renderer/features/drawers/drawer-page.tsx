@@ -55,11 +55,11 @@ type Shown =
 
 /** One drawer: its shift, and all that can be done with it. */
 export function DrawerPage({
-  house,
+  venue,
   user,
   drawer,
 }: {
-  house: DrawersState
+  venue: DrawersState
   user: SessionUser
   drawer: Drawer
 }) {
@@ -80,8 +80,8 @@ export function DrawerPage({
     else await terminal.drawers[act](step)
     tries.done()
   })
-  const isNew = drawer.number !== safe && !house.drawers.some(({ number }) => number === drawer.number)
-  const allowed = allowedWith(drawer, house, user)
+  const isNew = drawer.number !== safe && !venue.drawers.some(({ number }) => number === drawer.number)
+  const allowed = allowedWith(drawer, venue, user)
   const isLocked = useIsLocked('drawer', drawer.number)
   const acts = (Object.keys(keys) as Act[]).filter(act => allowed[act] && !isLocked)
   useOwnKeys(Object.fromEntries(acts.map(act => [keys[act], () => void run(act)])))
@@ -95,7 +95,7 @@ export function DrawerPage({
 
   const form =
     shown?.is === 'open' && allowed.open ? (
-      <OpeningForm house={house} trays={[drawer]} onLeave={leave} onDone={leave} />
+      <OpeningForm venue={venue} trays={[drawer]} onLeave={leave} onDone={leave} />
     ) : shown?.is === 'spot' && drawer.shift ? (
       <SpotCountForm shift={drawer.shift} onLeave={leave} />
     ) : (shown?.is === 'cashIn' || shown?.is === 'cashOut') && allowed[shown.is] ? (
@@ -103,9 +103,9 @@ export function DrawerPage({
         <MovementForm
           key={shown.is}
           title={text.acts[shown.is]}
-          house={house}
+          venue={venue}
           drawer={drawer}
-          kinds={movementKinds(drawer, house, user).filter(
+          kinds={movementKinds(drawer, venue, user).filter(
             kind => bringsCash(kind, drawer) === (shown.is === 'cashIn'),
           )}
           onLeave={leave}
@@ -118,12 +118,12 @@ export function DrawerPage({
   return (
     <ScrollingPage
       title={drawerName(drawer.number)}
-      actions={!isNew && <StandingTag drawer={drawer} house={house} />}
+      actions={!isNew && <StandingTag drawer={drawer} venue={venue} />}
     >
       {isNew ? (
         <p className="text-ink-soft">{text.facts.isNew}</p>
       ) : (
-        <DrawerFacts house={house} drawer={drawer} />
+        <DrawerFacts venue={venue} drawer={drawer} />
       )}
       {drawer.shift && <FromBackupNote shift={drawer.shift} />}
       {isLocked && <LockedCallout kind="drawer" />}
@@ -147,13 +147,13 @@ export function DrawerPage({
       <FailureCallout state={state} />
       {start?.is === 'started' && <Callout tone="ok" title={start.says} />}
       {form && !isLocked && <Card className="max-w-120 p-4">{form}</Card>}
-      {!form && house.asksPaperOf && (
+      {!form && venue.asksPaperOf && (
         <Card className="max-w-120 p-4">
           <PaperNumbersFirst />
         </Card>
       )}
       {shown?.is === 'moved' && <MovedNote moved={shown.moved} />}
-      {shown?.is === 'x' && <InterimReport house={house} interim={shown.interim} onLeave={leave} />}
+      {shown?.is === 'x' && <InterimReport venue={venue} interim={shown.interim} onLeave={leave} />}
       {drawer.shift && drawer.number !== safe && shown?.is !== 'x' && (
         <ShiftActivity
           moved={shown?.is === 'moved' ? shown.moved.number : undefined}

@@ -19,36 +19,36 @@ const markIn = ({ day, number, drawer }: ShiftParams): ShiftMark | undefined =>
 
 /** The house's drawers at the left, and beside them one drawer, its count, or a closed shift. */
 export function DrawerScreen() {
-  const house = useDrawers()
+  const venue = useDrawers()
   const user = useUser()
   const terminalId = useTerminal(state => state.welcome?.terminalId ?? '')
   const wantsNew = useDrawerWish(({ act }) => act === 'open')
-  if (!house || !user) return <KeysWait />
-  const own = house.drawers.find(({ number, shift }) => number > 0 && shift?.cashier === user.username)
-  const left = wantsNew ? undefined : trayLeftAt(house, terminalId)
-  const usual = house.here ?? left?.number ?? own?.number ?? traysToPutIn(house, user.username)[0].number
+  if (!venue || !user) return <KeysWait />
+  const own = venue.drawers.find(({ number, shift }) => number > 0 && shift?.cashier === user.username)
+  const left = wantsNew ? undefined : trayLeftAt(venue, terminalId)
+  const usual = venue.here ?? left?.number ?? own?.number ?? traysToPutIn(venue, user.username)[0].number
   const home = <Redirect to={drawerPath(usual)} replace />
   return (
     <div className="grid h-full grid-cols-[var(--list-width)_minmax(0,1fr)] print:block">
-      <DrawerList house={house} user={user} />
+      <DrawerList venue={venue} user={user} />
       <Switch>
         <Route<ShiftParams> path="/drawer/closed/:day/:number/:drawer">
           {params => {
             const mark = markIn(params)
-            return mark ? <ClosingPage key={mark.number} house={house} mark={mark} /> : home
+            return mark ? <ClosingPage key={mark.number} venue={venue} mark={mark} /> : home
           }}
         </Route>
         <Route<ShiftParams> path="/drawer/count/:day/:number/:drawer">
           {params => {
             const mark = markIn(params)
-            return mark ? <CountOrClosed key={mark.number} house={house} mark={mark} /> : home
+            return mark ? <CountOrClosed key={mark.number} venue={venue} mark={mark} /> : home
           }}
         </Route>
         <Route path="/drawer/:number">
           {params => {
             const number = drawerNumber.safeParse(Number(params.number)).data
             if (number === undefined) return home
-            return <DrawerPage key={number} house={house} user={user} drawer={drawerAt(house, number)} />
+            return <DrawerPage key={number} venue={venue} user={user} drawer={drawerAt(venue, number)} />
           }}
         </Route>
         <Route>{home}</Route>
@@ -58,8 +58,8 @@ export function DrawerScreen() {
 }
 
 /** A count ends in its Z report, whoever closes the shift: this window, another till, or the provisional count. */
-function CountOrClosed({ house, mark }: { house: DrawersState; mark: ShiftMark }) {
-  const { shift } = drawerAt(house, mark.drawer)
+function CountOrClosed({ venue, mark }: { venue: DrawersState; mark: ShiftMark }) {
+  const { shift } = drawerAt(venue, mark.drawer)
   if (shift?.number !== mark.number) return <Redirect to={closedShiftPath(mark)} replace />
-  return <CountPage house={house} shift={shift} />
+  return <CountPage venue={venue} shift={shift} />
 }

@@ -42,7 +42,7 @@ const lacksReason = ({ kind, reason }: { kind: MadeKind; reason: string }) =>
 
 interface MovementProps {
   title?: string
-  house: DrawersState
+  venue: DrawersState
   drawer: Drawer
   kinds: readonly MadeKind[]
   /** The closed shift that the movement corrects. */
@@ -58,10 +58,10 @@ interface MovementProps {
 /** Records cash that goes into or out of a drawer without a sale. The arrows choose the kind. */
 export function MovementForm(props: MovementProps) {
   useHelpTopic('counter/drawer#move-cash')
-  const { title = text.title, house, drawer, kinds, corrects, doubtOf, onLeave, onDone } = props
+  const { title = text.title, venue, drawer, kinds, corrects, doubtOf, onLeave, onDone } = props
   const { number, shift } = drawer
-  const currency = props.currency ?? shift?.currency ?? house.currency
-  const { witnessFromMinor } = house.rules
+  const currency = props.currency ?? shift?.currency ?? venue.currency
+  const { witnessFromMinor } = venue.rules
   const { username: own, role } = useUser() ?? {}
   const isSwitchedOn = useTerminal(state => state.welcome?.isSwitchedOn)
   const { answer: approvers = [] } = useAnswer(() => terminal.approvals.approvers(), '')
@@ -71,8 +71,8 @@ export function MovementForm(props: MovementProps) {
   const needsYes = ({ kind, amount }: { kind: MadeKind; amount: string }) =>
     isSwitchedOn &&
     !mayCall('manager', role) &&
-    isAboveCashOutLimit({ kind, amountMinor: minorOf(amount) }, house.rules)
-  const mayBeAlone = (amount: string) => house.rules.goesOnAlone && !needsWitness(amount)
+    isAboveCashOutLimit({ kind, amountMinor: minorOf(amount) }, venue.rules)
+  const mayBeAlone = (amount: string) => venue.rules.goesOnAlone && !needsWitness(amount)
   const witnessOf = ({ amount, witness: by }: { amount: string; witness: Witness }) => ({
     pin: by.pin,
     username: by.username || (witnesses[0]?.username ?? (mayBeAlone(amount) ? nobody : '')),

@@ -26,7 +26,7 @@ import { drawerName, personName } from './words'
 const text = drawerText.opening
 
 interface OpeningProps {
-  house: DrawersState
+  venue: DrawersState
   /** The trays to choose from. The first is suggested. */
   trays: readonly [Drawer, ...Drawer[]]
   /** If a sale or a step waits for the shift: why the till asks, and the words of the button. */
@@ -48,13 +48,13 @@ export function OpeningForm(props: OpeningProps) {
   )
 }
 
-function TrayForm({ house, trays, waiting, onLeave, onDone }: OpeningProps) {
-  const { currency } = house
+function TrayForm({ venue, trays, waiting, onLeave, onDone }: OpeningProps) {
+  const { currency } = venue
   const [number, setNumber] = useState(trays[0].number)
   // If another till takes the chosen tray meanwhile, the suggested one takes its place.
   const tray = trays.find(own => own.number === number) ?? trays[0]
   const [typed, setTyped] = useState<string>()
-  const usualMinor = usualFloatMinor(house, tray)
+  const usualMinor = usualFloatMinor(venue, tray)
   const float = typed ?? (usualMinor === undefined ? '' : amountText(usualMinor, currency))
   const floatMinor = typedMinor(float.trim(), currency)
 
@@ -87,11 +87,11 @@ function TrayForm({ house, trays, waiting, onLeave, onDone }: OpeningProps) {
     field?.select()
   }, [tray.number])
 
-  const leaving = trayHere(house)
+  const leaving = trayHere(venue)
   const username = useUser()?.username
   const labelOf = ({ number: own, shift, rest }: Drawer) => {
     const name = drawerName(own)
-    if (shift) return shift.cashier === username ? name : `${name} · ${personName(house, shift.cashier)}`
+    if (shift) return shift.cashier === username ? name : `${name} · ${personName(venue, shift.cashier)}`
     return rest[currency] === undefined ? text.fresh(name) : name
   }
   return (

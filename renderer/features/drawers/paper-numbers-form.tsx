@@ -1,6 +1,6 @@
 import { type ReactNode, useLayoutEffect, useState } from 'react'
 import {
-  houseSeries,
+  venueSeries,
   type PaperNumbers,
   type PaperSeries,
   paperSeries,
@@ -33,7 +33,7 @@ interface FormProps {
 
 /** After a restore without one of the tills, asks for the last numbers on paper in place of a form that takes a number. */
 export function PaperNumbersFirst({ children, ...props }: FormProps & { children?: ReactNode }) {
-  const tills = useDrawers(house => house?.asksPaperOf)
+  const tills = useDrawers(venue => venue?.asksPaperOf)
   return tills ? <PaperNumbersForm tills={tills} {...props} /> : children
 }
 
@@ -102,7 +102,7 @@ export function PaperNumbersForm({ tills, takesFocus, onLeave }: FormProps & { t
       <p className="text-meta text-warn group-has-[[data-doubt]>*]:hidden">
         {text.why(tills)} {isAwaiting ? text.startOrCorrect : text.correct} {text.where}
       </p>
-      {fields(text.ofHouse, houseSeries)}
+      {fields(text.ofVenue, venueSeries)}
       {fields(text.ofTill(terminalId), tillSeries)}
       {wrong && (
         <p role="alert" className="text-danger text-meta">

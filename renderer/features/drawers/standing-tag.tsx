@@ -14,10 +14,10 @@ const tones: Record<Standing, Tone> = {
 }
 
 /** A drawer's state, or the till that it sells in. */
-export function StandingTag({ drawer, house }: { drawer: Drawer; house: DrawersState }) {
-  const standing = standingOf(drawer, house)
+export function StandingTag({ drawer, venue }: { drawer: Drawer; venue: DrawersState }) {
+  const standing = standingOf(drawer, venue)
   const till = standing === 'open' ? tillOf(drawer.shift) : undefined
-  if (till && house.offTills?.includes(till)) return <Tag tone="warn">{text.inOffTill(till)}</Tag>
-  const place = till && (house.here === drawer.number ? text.inThisTill : text.inTill(till))
+  if (till && venue.offTills?.includes(till)) return <Tag tone="warn">{text.inOffTill(till)}</Tag>
+  const place = till && (venue.here === drawer.number ? text.inThisTill : text.inTill(till))
   return <Tag tone={tones[standing]}>{place ?? text.standings[standing]}</Tag>
 }

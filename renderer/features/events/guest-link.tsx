@@ -7,7 +7,7 @@ const text = eventsText.sale.link
 
 /** The event's link in the audience's window, for a poster or a newsletter. */
 export function GuestLink({ eventId }: { eventId: string }) {
-  const { answer } = useRead(() => terminal.houseServer.eventLink({ eventId }), eventId)
+  const { answer } = useRead(() => terminal.venueServer.eventLink({ eventId }), eventId)
   if (!answer) return null
   const { link } = answer
   return (

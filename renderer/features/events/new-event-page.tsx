@@ -49,10 +49,10 @@ export function NewEventPage({ copied, isSeries = false, layout }: NewEventPageP
       <FailureCallout state={state} />
       {copied !== undefined && inventory.status === 'not-found' && <Callout tone="warn" title={text.notFound} />}
       {choices && choices.venueId === undefined ? (
-        <Callout tone="warn" title={text.noHouse.title}>
-          {text.noHouse.body}{' '}
+        <Callout tone="warn" title={text.noVenue.title}>
+          {text.noVenue.body}{' '}
           <Link href="/manage/setup" className="text-accent underline">
-            {text.noHouse.link}
+            {text.noVenue.link}
           </Link>
         </Callout>
       ) : (

@@ -29,7 +29,7 @@ export function HelpDialog() {
   const own = [...below, ...useDeclared('pages'), ...screens].find(({ path }) =>
     location.startsWith(path.replace(/\/\*\??$/, '')),
   )
-  const isStopped = useComputers(({ house }) => house?.stop !== undefined)
+  const isStopped = useComputers(({ topology }) => topology?.stop !== undefined)
   const [first] = useState(() =>
     spotAt(
       isStopped

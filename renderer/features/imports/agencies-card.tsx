@@ -1,7 +1,7 @@
 import { newId } from '#shared/base/ids'
 import type { Quota } from '#shared/imports/contract'
 import { csvOf, notInQuota } from '#shared/imports/file/write'
-import type { HouseTerms } from '#shared/imports/house-terms'
+import type { VenueTerms } from '#shared/imports/house-terms'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
@@ -20,12 +20,12 @@ import { saveStatement } from './statement'
 const text = importsText.agencies
 
 /** What each agency holds, has sold and owes. @param version changes with each import */
-export function AgenciesCard({ house, version }: { house: HouseTerms; version: string }) {
+export function AgenciesCard({ venue, version }: { venue: VenueTerms; version: string }) {
   const { answer, state, run } = useRead(() => terminal.imports.quotas({}), version)
   const step = useAction(async (work: () => Promise<unknown>) => void (await work().finally(run)))
   const rows = (answer?.quotas ?? [])
     .flatMap(quota =>
-      house.performances.flatMap(own => (own.eventId === quota.eventId ? { ...own, ...quota } : [])),
+      venue.performances.flatMap(own => (own.eventId === quota.eventId ? { ...own, ...quota } : [])),
     )
     .sort((a, b) => Number(a.isFinal) - Number(b.isFinal) || a.start.localeCompare(b.start))
   const of = ({ agency, eventId }: Quota) => ({ operationId: newId(), agency, eventId })
@@ -34,7 +34,7 @@ export function AgenciesCard({ house, version }: { house: HouseTerms; version: s
     (exchanged ? text.refunded.exchanged(exchanged.join(', ')) : '')
   const handOut = async (agency: string) =>
     saveFile(
-      csvOf(await terminal.imports.handOutQuota({ agency }), house, notInQuota),
+      csvOf(await terminal.imports.handOutQuota({ agency }), venue, notInQuota),
       `${namePartOf(agency).join('')}.csv`,
     )
 
@@ -59,7 +59,7 @@ export function AgenciesCard({ house, version }: { house: HouseTerms; version: s
                   <Button
                     size="small"
                     busy={step.busy}
-                    onClick={() => void step.run(() => saveStatement(agency, house))}
+                    onClick={() => void step.run(() => saveStatement(agency, venue))}
                   >
                     {text.statement.save}
                   </Button>
@@ -80,7 +80,7 @@ export function AgenciesCard({ house, version }: { house: HouseTerms; version: s
                 {own.map(row => (
                   <li key={row.eventId} className="flex items-center gap-3 border-line border-t py-1">
                     <p className="min-w-0 grow">
-                      <span className="block">{`${row.name}, ${fullMoment(row.start, house.timeZone)}`}</span>
+                      <span className="block">{`${row.name}, ${fullMoment(row.start, venue.timeZone)}`}</span>
                       <span className="text-ink-soft text-meta">
                         {row.isCancelled && `${text.cancelled} · `}
                         {text.state(row.held, row.sold, formatMoney(row.owesMinor, row.currency))}

@@ -1,9 +1,9 @@
 import { csvFile, csvText } from '#shared/base/csv'
 import { localAt } from '#shared/base/local-time'
-import type { HouseTerms } from '#shared/imports/house-terms'
+import type { VenueTerms } from '#shared/imports/house-terms'
 
 /** A list of tickets for the demonstration: for its last performance with seats, with a cancelled ticket and an unknown row. */
-export function exampleFile({ performances, sections, timeZone }: HouseTerms): File {
+export function exampleFile({ performances, sections, timeZone }: VenueTerms): File {
   const {
     name = '',
     start = '',

@@ -1,7 +1,7 @@
 import { type Kind, kinds } from '#shared/imports/entries'
 import { archiveOf } from '#shared/imports/file/everything'
 import { csvOf } from '#shared/imports/file/write'
-import type { HouseTerms } from '#shared/imports/house-terms'
+import type { VenueTerms } from '#shared/imports/house-terms'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
@@ -14,10 +14,10 @@ import { useAction } from '../../ui/use-action'
 const text = importsText.out
 const all = (kind: Kind) => terminal.imports.all({ kind })
 
-export function ExportCard({ house }: { house: HouseTerms }) {
+export function ExportCard({ venue }: { venue: VenueTerms }) {
   const save = useAction(async (kind?: Kind) => {
-    if (kind) saveFile(csvOf(await all(kind), house), `${namePartOf(importsText.kinds[kind]).join('')}.csv`)
-    else saveFile(new Uint8Array(archiveOf(await Promise.all(kinds.map(all)), house)), `${text.fileName}.zip`)
+    if (kind) saveFile(csvOf(await all(kind), venue), `${namePartOf(importsText.kinds[kind]).join('')}.csv`)
+    else saveFile(new Uint8Array(archiveOf(await Promise.all(kinds.map(all)), venue)), `${text.fileName}.zip`)
   })
   return (
     <Card title={text.title} className="shrink-0">

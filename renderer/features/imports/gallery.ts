@@ -1,13 +1,13 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { ImportRecord } from '#shared/imports/contract'
-import type { HouseTerms } from '#shared/imports/house-terms'
+import type { VenueTerms } from '#shared/imports/house-terms'
 import { noVerdicts } from '#shared/imports/in-parts'
 import type { State } from '../../gallery/state'
 
 const path = '/manage/import'
 const seatsOf = (y: number) =>
   Array.from({ length: 14 }, (_, x) => ({ label: `${x + 1}`, slot: 14 * y + x, x, y: 1.3 * y }))
-const house: HouseTerms = {
+const venue: VenueTerms = {
   timeZone: 'Europe/Dublin',
   currency: 'EUR',
   layouts: [],
@@ -56,7 +56,7 @@ const imports: ImportRecord[] = [
     state: 'done',
   },
 ]
-const none = { 'imports.list': { imports: [], house }, 'imports.quotas': { quotas: [] } }
+const none = { 'imports.list': { imports: [], venue }, 'imports.quotas': { quotas: [] } }
 const pastes = [
   'Code\tGuthaben\tAblauf\tKasse',
   '0004711\t25,00\t04/05/2029\t1',
@@ -67,7 +67,7 @@ const pastes = [
 export const states: Record<string, State> = {
   'moving-in/full': {
     path,
-    answers: { 'imports.list': { imports, house }, 'imports.quotas': { quotas } },
+    answers: { 'imports.list': { imports, venue }, 'imports.quotas': { quotas } },
     shows: () => 'Kartenhaus',
   },
   'moving-in/empty': { path, answers: none, shows: ({ importsText }) => importsText.earlier.none },

@@ -56,7 +56,7 @@ export function ImportPage() {
           key={brought.n}
           file={brought.file}
           table={brought.table}
-          house={answer.house}
+          venue={answer.house}
           onSheet={sheet => void bring(brought.file, sheet)}
           onLeave={leave}
         />
@@ -98,8 +98,8 @@ export function ImportPage() {
             <>
               <Doubt answers={text.earlier.answers} />
               <EarlierCard imports={answer.imports} shops={answer.shops ?? []} onChanged={() => leave()} />
-              <AgenciesCard house={answer.house} version={JSON.stringify(answer.imports)} />
-              <ExportCard house={answer.house} />
+              <AgenciesCard venue={answer.house} version={JSON.stringify(answer.imports)} />
+              <ExportCard venue={answer.house} />
             </>
           )}
         </div>

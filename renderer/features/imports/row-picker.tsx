@@ -1,10 +1,10 @@
 import { labelKey, rowKey } from '#shared/imports/file/tickets/seats'
-import type { HouseArea, HouseTerms } from '#shared/imports/house-terms'
+import type { VenueArea, VenueTerms } from '#shared/imports/house-terms'
 import { importsText as text } from '../../ui/text/later'
 
 interface RowPickerProps {
-  house: HouseTerms
-  areas: readonly HouseArea[]
+  venue: VenueTerms
+  areas: readonly VenueArea[]
   /** The numbers of the seats that wait for a row. */
   seats: ReadonlySet<string>
   chosen: string
@@ -15,9 +15,9 @@ interface RowPickerProps {
 const seatsAtMost = 3_000
 
 /** The plan's rows, for the mouse. Each marks where the file's seats would be; the list above it serves the keyboard. */
-export function RowPicker({ house, areas, seats, chosen, onChoose }: RowPickerProps) {
+export function RowPicker({ venue, areas, seats, chosen, onChoose }: RowPickerProps) {
   const rows = areas.flatMap(area =>
-    (house.sections[area.sectionId ?? ''] ?? []).map(row => ({ ...row, key: rowKey(area, row), area })),
+    (venue.sections[area.sectionId ?? ''] ?? []).map(row => ({ ...row, key: rowKey(area, row), area })),
   )
   const all = rows.flatMap(row => row.seats)
   if (all.length === 0 || all.length > seatsAtMost) return null

@@ -1,7 +1,7 @@
 import { csvFile, csvText } from '#shared/base/csv'
 import { amountText } from '#shared/base/money'
 import { dated } from '#shared/imports/file/tickets/performances'
-import type { HouseTerms } from '#shared/imports/house-terms'
+import type { VenueTerms } from '#shared/imports/house-terms'
 import { totalsOf } from '#shared/imports/statement'
 import { terminal } from '../../transport'
 import { saveFile } from '../../ui/documents'
@@ -11,7 +11,7 @@ import { importsText } from '../../ui/text/later'
 const text = importsText.agencies.statement
 
 /** Saves what an agency owes, order by order, so that the manager can lay it beside the agency's own. */
-export async function saveStatement(agency: string, { performances, timeZone }: HouseTerms): Promise<void> {
+export async function saveStatement(agency: string, { performances, timeZone }: VenueTerms): Promise<void> {
   const { rows } = await terminal.imports.statement({ agency })
   const inTurn = rows.toSorted((one, other) => one.number.localeCompare(other.number))
   const lines = performances

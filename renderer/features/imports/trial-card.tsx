@@ -7,7 +7,7 @@ import type { Question } from '#shared/imports/file/questions'
 import { isPressing } from '#shared/imports/file/questions'
 import type { Rejection } from '#shared/imports/file/rejection'
 import type { Understood } from '#shared/imports/file/understand'
-import type { HouseTerms } from '#shared/imports/house-terms'
+import type { VenueTerms } from '#shared/imports/house-terms'
 import { Callout } from '../../ui/banner'
 import { Card } from '../../ui/card'
 import { classes } from '../../ui/classes'
@@ -21,7 +21,7 @@ const shown = { entries: 5, rejected: 50 }
 
 interface TrialCardProps {
   understood: Understood
-  house: HouseTerms
+  venue: VenueTerms
   /** Absent while the trial runs. */
   verdicts: Verdicts | undefined
   rejected: readonly Rejection[]
@@ -29,15 +29,15 @@ interface TrialCardProps {
 }
 
 /** What would come, what is unclear, and what cannot come. */
-export function TrialCard({ understood, house, verdicts, rejected, onAnswer }: TrialCardProps) {
+export function TrialCard({ understood, venue, verdicts, rejected, onAnswer }: TrialCardProps) {
   const { found, read, questions } = understood
   const { fates = [] } = verdicts ?? {}
   const unlisted = verdicts ? unlistedOf(understood, verdicts) : []
   const lines = (entries: readonly Entry[]) =>
-    linesOf({ ...found, entries } as Entries, house, text, formatMoney)
+    linesOf({ ...found, entries } as Entries, venue, text, formatMoney)
   const priceTypes = verdicts && takenAsText(verdicts, text)
   const asked = (those: readonly Question[]) =>
-    those.map(question => <Asked key={question.key} {...{ question, house, onAnswer }} />)
+    those.map(question => <Asked key={question.key} {...{ question, venue, onAnswer }} />)
   const sums = Object.entries((verdicts && totalOf(understood, verdicts)) ?? {}).map(([currency, minor]) =>
     formatMoney(minor, currency),
   )
@@ -61,7 +61,7 @@ export function TrialCard({ understood, house, verdicts, rejected, onAnswer }: T
                 <summary className="text-label">{`${text.fates[fate]}: ${count(countOf(fates, fate))}`}</summary>
                 {verdicts && (
                   <Lines
-                    lines={linesWith(fate, { found, verdicts, house, words: text, money: formatMoney })}
+                    lines={linesWith(fate, { found, verdicts, venue, words: text, money: formatMoney })}
                     of={countOf(fates, fate)}
                   />
                 )}
@@ -90,7 +90,7 @@ export function TrialCard({ understood, house, verdicts, rejected, onAnswer }: T
         )}
         {asked(questions.filter(own => !isPressing(own)))}
         {priceTypes && <p className="text-ink-soft text-meta">{priceTypes}</p>}
-        {verdicts && <ProofSheet rows={proofOf(understood, verdicts, house, comesIn)} />}
+        {verdicts && <ProofSheet rows={proofOf(understood, verdicts, venue, comesIn)} />}
         {found.entries.length > 0 && (
           <div>
             <h3 className="text-label">{text.asRead}</h3>
@@ -110,9 +110,9 @@ export const Lines = ({ lines, of }: { lines: readonly string[]; of: number }) =
 
 function Asked({
   question,
-  house,
+  venue,
   onAnswer,
-}: { question: Question } & Pick<TrialCardProps, 'house' | 'onAnswer'>) {
+}: { question: Question } & Pick<TrialCardProps, 'venue' | 'onAnswer'>) {
   const { id, key, about, answers, answer, isOpen, count: n, examples } = question
   const ask = text.questions[id].ask(n, about)
   const options = answers.map(value => ({ value, label: answerText(question, value, text) }))
@@ -138,7 +138,7 @@ function Asked({
         <p>{options[0]?.label}</p>
       )}
       {question.unknown && (
-        <RowPicker {...question.unknown} house={house} chosen={answer} onChoose={row => onAnswer(key, row)} />
+        <RowPicker {...question.unknown} venue={venue} chosen={answer} onChoose={row => onAnswer(key, row)} />
       )}
     </div>
   )

@@ -3,7 +3,7 @@ import { countOf, type Fate, traitsOf, writtenOf } from '#shared/imports/fates'
 import { asPriced, type ProofRow, proofOf, rejectedOf } from '#shared/imports/file/outcome'
 import { nameWithSheet, type Table } from '#shared/imports/file/table'
 import { understand } from '#shared/imports/file/understand'
-import type { HouseTerms } from '#shared/imports/house-terms'
+import type { VenueTerms } from '#shared/imports/house-terms'
 import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { CheckBox } from '../../ui/check-box'
@@ -26,7 +26,7 @@ export interface Outcome {
 interface TrialViewProps {
   file: File
   table: Table
-  house: HouseTerms
+  venue: VenueTerms
   onSheet(name: string): void
   /** @param outcome absent if nothing was written */
   onLeave(outcome?: Outcome): void
@@ -41,13 +41,13 @@ function asideOf(fates: readonly Fate[]) {
 }
 
 /** A file's columns on the left, and on the right what it would bring. */
-export function TrialView({ file, table, house, onSheet, onLeave }: TrialViewProps) {
+export function TrialView({ file, table, venue, onSheet, onLeave }: TrialViewProps) {
   const fileName = nameWithSheet(file.name, table)
-  const choices = useChoices(table, house)
+  const choices = useChoices(table, venue)
   const { columns, answers, seems } = choices
   const understood = useMemo(
-    () => columns && understand(table, { ...columns, answers, fileName, house, nowMs: Date.now() }),
-    [table, columns, answers, fileName, house],
+    () => columns && understand(table, { ...columns, answers, fileName, venue, nowMs: Date.now() }),
+    [table, columns, answers, fileName, venue],
   )
   const { run, write, tryAgain, stop } = useRun(understood?.found, fileName)
   const [allowsRejected, setAllowsRejected] = useState(false)
@@ -62,8 +62,8 @@ export function TrialView({ file, table, house, onSheet, onLeave }: TrialViewPro
     ? undefined
     : run?.verdicts
   const rejected = useMemo(
-    () => (understood && verdicts ? rejectedOf(understood, verdicts, house) : (understood?.rejected ?? [])),
-    [understood, verdicts, house],
+    () => (understood && verdicts ? rejectedOf(understood, verdicts, venue) : (understood?.rejected ?? [])),
+    [understood, verdicts, venue],
   )
   const isClear = understood?.questions.every(own => !own.isOpen) && (allowsRejected || rejected.length === 0)
   const canBegin = isClear && (coming > 0 || aside !== undefined) && !isWriting
@@ -76,7 +76,7 @@ export function TrialView({ file, table, house, onSheet, onLeave }: TrialViewPro
     setWriting(false)
     const proof =
       after && understood
-        ? proofOf(asPriced(understood, after), after, house, fate => traitsOf(fate).isHere === true)
+        ? proofOf(asPriced(understood, after), after, venue, fate => traitsOf(fate).isHere === true)
         : undefined
     if (fates)
       onLeave(
@@ -108,7 +108,7 @@ export function TrialView({ file, table, house, onSheet, onLeave }: TrialViewPro
         {understood && understood.missing.length === 0 ? (
           <TrialCard
             understood={asPriced(understood, verdicts)}
-            {...{ house, verdicts, rejected }}
+            {...{ venue, verdicts, rejected }}
             onAnswer={choices.answer}
           />
         ) : (

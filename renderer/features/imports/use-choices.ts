@@ -6,7 +6,7 @@ import { kindOf, matchOf } from '#shared/imports/file/columns'
 import { fieldsOf } from '#shared/imports/file/fields'
 import type { Answers } from '#shared/imports/file/questions'
 import type { Table } from '#shared/imports/file/table'
-import type { HouseTerms } from '#shared/imports/house-terms'
+import type { VenueTerms } from '#shared/imports/house-terms'
 
 const storageKey = 'ticketcd.import-columns'
 const rememberedAtMost = 20
@@ -33,7 +33,7 @@ function earlier(): z.infer<typeof remembered> {
 }
 
 /** What a manager says of a file. This computer remembers the columns and the answers for the next file with the same headings. */
-export function useChoices(table: Table, { performances }: HouseTerms) {
+export function useChoices(table: Table, { performances }: VenueTerms) {
   const headings = table.headings.join('\n')
   const [seems] = useState(() => kindOf(table))
   const [last] = useState(() =>

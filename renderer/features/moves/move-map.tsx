@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useMemo } from 'react'
 import type { MoveParty } from '#shared/moves/contract'
-import { type Size, wholeHouse } from '../../seat-map/camera'
+import { type Size, wholeVenue } from '../../seat-map/camera'
 import { mapActs } from '../../seat-map/map-acts'
 import { useGestures } from '../../seat-map/use-gestures'
 import { useMap } from '../../seat-map/use-map'
@@ -54,7 +54,7 @@ export function MoveMap({
 function Canvas({ both, parties, party }: Shown & { both: BothPlans }) {
   const { plan, grid } = both
   const drawing = useMemo(() => moveDrawing(both, parties, party), [both, parties, party])
-  const layOut = useCallback((own: Size) => ({ camera: wholeHouse(plan, own) }), [plan])
+  const layOut = useCallback((own: Size) => ({ camera: wholeVenue(plan, own) }), [plan])
   const { boxRef, view, size, outlines } = useMap({ plan, grid, drawing, layOut })
   useGestures(boxRef, view, {})
   const [seat] = party?.proposals[party.chosen]?.seats ?? party?.seats ?? []

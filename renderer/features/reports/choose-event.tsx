@@ -13,7 +13,7 @@ import { chosenIn } from './rules/choices'
 import { leadOf } from './rules/leads'
 import { ReportTable } from './table/report-table'
 import { useAsked } from './use-asked'
-import { useHouseMoment, useTelling } from './use-house'
+import { useVenueMoment, useTelling } from './use-house'
 import { rowsOf, useReports } from './use-reports'
 
 const steps = {
@@ -28,7 +28,7 @@ const steps = {
 /** Asks for the production and then for its date, before a report that is about one performance. */
 export function ChooseEvent({ name }: { name: ReportName }) {
   const [asked, ask] = useAsked()
-  const { day: today } = useHouseMoment()
+  const { day: today } = useVenueMoment()
   const choices = useChoices()
   const { list, by, title } = asked.productionId ? steps.date : steps.production
   const filter = filterOf({ ...asked, period: 'everything' }, 'everything', today)

@@ -102,9 +102,9 @@ export const states: Record<string, State> = {
   'day/left-open': {
     ...day,
     change(recording) {
-      const house = afterClosing(recording)['drawers.state']
+      const venue = afterClosing(recording)['drawers.state']
       withoutFoyer(recording)
-      house.skippedZ = [{ from: 20, to: 20, days: [house.today, house.today] }]
+      venue.skippedZ = [{ from: 20, to: 20, days: [venue.today, venue.today] }]
     },
     shows: ({ leftOpenText }) => leftOpenText.skippedZ(20, 20),
   },

@@ -3,7 +3,7 @@ import { CopyState } from './copy-state'
 import { daysOf, type Period } from './rules/days'
 import { openingPeriod } from './rules/opening'
 import { useAsked } from './use-asked'
-import { useHouseMoment } from './use-house'
+import { useVenueMoment } from './use-house'
 import { rowsOf, useReports } from './use-reports'
 
 /**
@@ -16,7 +16,7 @@ export function OnDayWithSales(props: {
 }) {
   const { usual, children } = props
   const [{ period, currency }] = useAsked()
-  const { day: today } = useHouseMoment()
+  const { day: today } = useVenueMoment()
   const filter = { ...daysOf('28-days', today), ...(currency && { currency }) }
   const { pages, state } = useReports([{ names: ['by-day'], filter }])
   const opening = useMemo(() => {

@@ -30,11 +30,11 @@ export interface ReportPage {
   /** The message for an empty report whose rows are not sales. */
   none?: { title: string; body: string }
   /** Its figures belong to no production, so it cannot be narrowed to one. */
-  isOfHouse?: true
+  isOfVenue?: true
   /** It is about one event: without one, the page asks for it. */
   needsEvent?: true
   /** Shows a seat map above the table, coloured by when each seat was sold. */
-  showsHouse?: true
+  showsVenue?: true
   /** It lists only the latest rows, and sums up the earlier ones in a last row without a name. */
   isCut?: true
   /** It can be narrowed to one ticket type. */
@@ -98,7 +98,7 @@ export const reportPages = planned({
     chart: { as: 'bars', by: ['what'], value: 'net' },
     leadsTo: { report: 'orders', by: { extra: 'what' } },
   },
-  donors: { isOfHouse: true, none: reportsText.none.donors, leadsTo: { order: 'orderId' } },
+  donors: { isOfVenue: true, none: reportsText.none.donors, leadsTo: { order: 'orderId' } },
   orders: { isCut: true, leadsTo: { order: 'orderId' } },
   occupancy: {
     byProduction: 'occupancy-by-production',
@@ -118,7 +118,7 @@ export const reportPages = planned({
   seats: {
     period: 'none',
     needsEvent: true,
-    showsHouse: true,
+    showsVenue: true,
   },
   pace: {
     period: 'none',

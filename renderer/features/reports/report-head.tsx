@@ -13,8 +13,8 @@ export interface ReportHeadProps {
 
 /** A page's heading, which is its question, and its actions. */
 export function ReportHead({ title, about, when, children }: ReportHeadProps) {
-  const house = useTerminal(state => state.welcome?.venueName)
-  useRunningFoot([house, title, when].filter(Boolean).join(' · '))
+  const venue = useTerminal(state => state.welcome?.venueName)
+  useRunningFoot([venue, title, when].filter(Boolean).join(' · '))
   return (
     <header className="flex min-h-10 shrink-0 items-start gap-3 print:mb-4">
       <div className="min-w-0 grow">

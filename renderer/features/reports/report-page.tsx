@@ -19,7 +19,7 @@ import { HouseSoldNote } from './house-sold-note'
 import { NothingToShow } from './nothing-to-show'
 import { type PlainReport, reportPages, usualPeriod } from './pages'
 import { ReportHead } from './report-head'
-import { filterOf, ofWholeHouse } from './rules/asked'
+import { filterOf, ofWholeVenue } from './rules/asked'
 import { chosenIn, marksIn } from './rules/choices'
 import type { Period } from './rules/days'
 import { comparedIn } from './rules/last-like'
@@ -30,7 +30,7 @@ import { SoldSeats } from './seats/sold-house'
 import { Stamp } from './stamp'
 import { ReportTable } from './table/report-table'
 import { useAsked } from './use-asked'
-import { useHouseMoment, useTelling } from './use-house'
+import { useVenueMoment, useTelling } from './use-house'
 import { rowsOf, useReports } from './use-reports'
 
 /** In pixels: a chart's height, and the height per bar when there are few bars. */
@@ -45,8 +45,8 @@ function heightOf(chart: ChartData): number {
 export function ReportPage({ view, opening }: { view: PlainReport; opening?: Period }) {
   const page = reportPages[view]
   const [given, ask] = useAsked(opening)
-  const asked = useMemo(() => (page.isOfHouse ? ofWholeHouse(given) : given), [page, given])
-  const { day: today } = useHouseMoment()
+  const asked = useMemo(() => (page.isOfVenue ? ofWholeVenue(given) : given), [page, given])
+  const { day: today } = useVenueMoment()
   const choices = useChoices()
   const { event, other } = comparedIn(choices.events, page, asked)
   const { label } = chosenIn(choices, asked)
@@ -59,7 +59,7 @@ export function ReportPage({ view, opening }: { view: PlainReport; opening?: Per
 
   const filter = filterOf(asked, usualPeriod(page), today)
   const { pages, state, again, isOld, isWaiting } = useReports([
-    { names: page.showsHouse ? [name, 'seats-packed'] : [name], filter },
+    { names: page.showsVenue ? [name, 'seats-packed'] : [name], filter },
     ...(other ? [{ names: [name], filter: { ...filter, eventId: other.eventId } }] : []),
   ])
   const [answer, earlier] = pages ?? []
@@ -100,7 +100,7 @@ export function ReportPage({ view, opening }: { view: PlainReport; opening?: Per
       <FilterBar
         {...{ asked, today, choices, currency: answer?.currency }}
         onAsk={ask}
-        isOfHouse={page.isOfHouse}
+        isOfVenue={page.isOfVenue}
         usual={isOfNow ? 'none' : usualPeriod(page)}
       >
         {page.choosesTicket && <TicketField asked={asked} onAsk={ask} />}
@@ -136,7 +136,7 @@ export function ReportPage({ view, opening }: { view: PlainReport; opening?: Per
             <Chart data={chart} height={heightOf(chart)} />
           </Card>
         )}
-        {page.showsHouse && asked.eventId && rows.length > 0 && (
+        {page.showsVenue && asked.eventId && rows.length > 0 && (
           <SoldSeats eventId={asked.eventId} packed={rowsOf(answer, 'seats-packed')} {...{ rows, told }} />
         )}
         {rows.length > 0 && (

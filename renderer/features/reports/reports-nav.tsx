@@ -17,7 +17,7 @@ export function useHrefOf(here: View | undefined): HrefOf {
   const [before, setBefore] = useState(asked)
   if (!here?.opensUnfiltered && addressOf('', before) !== addressOf('', asked)) setBefore(asked)
   const { period, currency } = asked
-  const carried = here?.isOfWholeHouse
+  const carried = here?.isOfWholeVenue
     ? { ...(period && { period }), ...(currency && { currency }) }
     : carriedOn(asked, before)
   return ({ path, opensUnfiltered }) => addressOf(pathOf(path), opensUnfiltered ? {} : carried)

@@ -15,13 +15,13 @@ export function Stamp(props: { page: ReportPage | undefined; isWaiting: boolean;
   const { isWaiting, onAgain } = props
   const page = isWaiting ? undefined : props.page
   const timeZone = useTimeZone()
-  const house = useTerminal(state => state.welcome?.venueName)
+  const venue = useTerminal(state => state.welcome?.venueName)
   const isLive = useLive(state => state.isLive)
   return (
     <div className="flex shrink-0 items-center gap-2">
       {page && (
         <p className="hidden text-meta print:block">
-          {[house, dayAndYear(page.at, timeZone)].filter(Boolean).join(' · ')}
+          {[venue, dayAndYear(page.at, timeZone)].filter(Boolean).join(' · ')}
         </p>
       )}
       {page && (

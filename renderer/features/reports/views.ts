@@ -20,7 +20,7 @@ export type View = {
   /** It takes no filter over from another view, because that would narrow a mailing or join a payout unnoticed. */
   opensUnfiltered?: true
   /** It shows no filter but days and currency, so it passes no other on. */
-  isOfWholeHouse?: true
+  isOfWholeVenue?: true
 } & ({ path: PlainReport; Component?: undefined } | { path: string; Component: ComponentType })
 
 const names = reportsText.pages
@@ -85,14 +85,14 @@ const views: Record<keyof typeof reportsText.topics, readonly [View, ...View[]]>
       name: names.bookings,
       words: 'Xero QuickBooks Journal',
       Component: BookingsPage,
-      isOfWholeHouse: true,
+      isOfWholeVenue: true,
     },
     {
       path: 'tax',
       name: names.tax,
       words: 'VAT GST MwSt Umsatzsteuer',
       Component: TaxPage,
-      isOfWholeHouse: true,
+      isOfWholeVenue: true,
     },
   ],
 

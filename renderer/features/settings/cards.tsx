@@ -1,7 +1,7 @@
 import { type ComponentType, use } from 'react'
 import { FeeCard } from './fee-card'
 import { FreeTicketsCard } from './free-tickets-card'
-import { HouseCard } from './house-card'
+import { VenueCard } from './house-card'
 import { ReadSettings, type SellingCardProps } from './parts/use-settings'
 import { RoundingCard } from './rounding-card'
 import { TaxCard } from './tax-card'
@@ -10,20 +10,20 @@ import { TimesCard } from './times-card'
 export { LanguagesCard } from './languages-card'
 
 /** The house's card, on the settings that its page has read. */
-export function House() {
+export function VenueSection() {
   const read = use(ReadSettings)
-  return read?.settings && <HouseCard now={read.settings.house} onSaved={house => read.keep({ house })} />
+  return read?.settings && <VenueCard now={read.settings.house} onSaved={venue => read.keep({ house: venue })} />
 }
 
 const ofSelling = (Card: ComponentType<SellingCardProps>) =>
   function OfSelling() {
     const read = use(ReadSettings)
     if (!read?.settings) return null
-    const { house, selling } = read.settings
+    const { house: venue, selling } = read.settings
     return (
       <Card
         now={selling}
-        currency={house?.currency ?? 'EUR'}
+        currency={venue?.currency ?? 'EUR'}
         onSaved={saved => read.keep({ selling: saved })}
       />
     )

@@ -40,8 +40,8 @@ const withFee = (selling: SellingSettings, draft: FeeDraft, currency: string): S
 })
 
 /** Sets the fee on every ticket. */
-export function FeeCard({ now, currency: ofHouse, onSaved }: SellingCardProps) {
-  const currency = now.fee?.currency ?? ofHouse
+export function FeeCard({ now, currency: ofVenue, onSaved }: SellingCardProps) {
+  const currency = now.fee?.currency ?? ofVenue
   const { draft, seen, isDirty, set, forget } = useDraft('fee', feeOf(now))
   const save = useAction(async (before: SellingSettings, wanted: SellingSettings) => {
     onSaved(await terminal.settings.setSelling({ seen: before, wanted }))

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { usualDayStart } from '#shared/base/business-day'
 import { currencyOfTimeZone, typedTimeZone } from '#shared/base/countries'
-import { type HouseSettings, houseSettings } from '#shared/settings/contract'
+import { type VenueSettings, venueSettings } from '#shared/settings/contract'
 import { mayCall } from '#shared/users/roles'
 import { inOrder, useEvents } from '../../stores/events'
 import { useUser } from '../../stores/session'
@@ -26,7 +26,7 @@ const ownZone = Intl.DateTimeFormat().resolvedOptions().timeZone
 const zones = Intl.supportedValuesOf('timeZone')
 /** Nights end before noon. */
 const hours = Array.from({ length: 12 }, (_, hour) => `${String(hour).padStart(2, '0')}:00`)
-const noHouse: HouseSettings = {
+const noVenue: VenueSettings = {
   name: '',
   city: '',
   postalCode: '',
@@ -41,17 +41,17 @@ const noHouse: HouseSettings = {
 }
 
 /** Sets the house's printed details, time zone, business day and currency. */
-export function HouseCard({
+export function VenueCard({
   now,
   onSaved,
 }: {
-  now: HouseSettings | undefined
-  onSaved(house: HouseSettings): void
+  now: VenueSettings | undefined
+  onSaved(venue: VenueSettings): void
 }) {
   const user = useUser()
-  const { draft, seen, isDirty, set, forget } = useDraft('house', now ?? noHouse)
+  const { draft, seen, isDirty, set, forget } = useDraft('house', now ?? noVenue)
   const exists = now !== undefined
-  const save = useAction(async (before: HouseSettings, wanted: HouseSettings) => {
+  const save = useAction(async (before: VenueSettings, wanted: VenueSettings) => {
     onSaved(await terminal.settings.setHouse({ wanted, ...(exists && { seen: before }) }))
     forget()
   })
@@ -71,7 +71,7 @@ export function HouseCard({
     set({ timeZone, ...(currency && { currency }) })
   }
   const wanted = { ...draft, timeZone: zone ?? '' }
-  const field = (name: keyof HouseSettings, problems: Problems) => ({
+  const field = (name: keyof VenueSettings, problems: Problems) => ({
     name,
     label: text[name],
     value: draft[name],
@@ -146,8 +146,8 @@ function ShiftedTimes({ from, to }: Record<'from' | 'to', string>) {
   )
 }
 
-function problemsOf({ name, city, address, paperNote, accent, timeZone }: HouseSettings): Problems {
-  const { shape } = houseSettings
+function problemsOf({ name, city, address, paperNote, accent, timeZone }: VenueSettings): Problems {
+  const { shape } = venueSettings
   const found = {
     name: textProblem(shape.name, name, say),
     city: textProblem(shape.city, city, say),

@@ -30,8 +30,8 @@ export const feature: Feature = {
       needs: 'manager',
       also: 'house',
       words: words => words.settingsText.house,
-      fieldWords: words => words.houseFieldsText,
-      Component: loadedLater('House', cards),
+      fieldWords: words => words.venueFieldsText,
+      Component: loadedLater('VenueSection', cards),
     },
     {
       page: 'house',

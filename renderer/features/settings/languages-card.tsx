@@ -1,4 +1,4 @@
-import { allEnglish, type HouseLanguages, languageFor, ownNamesAtMost } from '#shared/base/house-languages'
+import { allEnglish, type VenueLanguages, languageFor, ownNamesAtMost } from '#shared/base/house-languages'
 import { knownLanguage, languageNames, languages } from '#shared/base/language'
 import { refreshWelcome, useTerminal } from '../../stores/terminal'
 import { terminal } from '../../transport'
@@ -10,7 +10,7 @@ import { linesOf, readLines } from './own-names'
 import { SettingsCard } from './parts/settings-card'
 import { useDraft } from './parts/use-draft'
 
-const draftOf = (stored: HouseLanguages) => ({
+const draftOf = (stored: VenueLanguages) => ({
   ...stored,
   lines: Object.fromEntries(languages.map(language => [language, linesOf(stored.names, language)])),
 })

@@ -15,16 +15,16 @@ const raise = async () => void (await terminal.settings.raiseLevel({}))
 export function LevelCard({ state: { level, tills } }: { state: InvitationsState }) {
   const [isAsking, setAsking] = useState(false)
   const { state, busy, run } = useAction(raise)
-  const { house, release, olderTills } = level
+  const { house: venue, release, olderTills } = level
   const stopped = tills.filter(till => !till.running).map(till => till.terminalId ?? till.computer)
-  const mayRise = house < release && olderTills.length === 0
+  const mayRise = venue < release && olderTills.length === 0
   const isSwitchedOn = useTerminal(({ welcome }) => welcome?.isSwitchedOn)
-  if (isSwitchedOn && house <= release && !isAsking) return null
+  if (isSwitchedOn && venue <= release && !isAsking) return null
   return (
     <Card title={text.title}>
       <div className="grid justify-items-start gap-3 p-4">
         <p role="status" className="text-ink-soft">
-          {house < release ? text.below : house > release ? text.above : text.reached}
+          {venue < release ? text.below : venue > release ? text.above : text.reached}
         </p>
         {olderTills.length > 0 && <p>{text.older(olderTills)}</p>}
         {mayRise && !isAsking && <Button onClick={() => setAsking(true)}>{text.ask}</Button>}

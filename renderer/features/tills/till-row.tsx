@@ -90,12 +90,12 @@ export function TillRow({ till, addresses = [] }: { till: SellingTill; addresses
 
 /** The cluster says which tills run, so during a standstill its last word is out of date. */
 function Presence({ till: { terminalId, hostedBy, running, isOwn } }: { till: SellingTill }) {
-  const house = useComputers(state => state.house)
-  if (house?.shutOut?.some(({ till }) => till && till === (hostedBy ?? terminalId)))
+  const topology = useComputers(state => state.topology)
+  if (topology?.shutOut?.some(({ till }) => till && till === (hostedBy ?? terminalId)))
     return <Tag>{text.shutOut}</Tag>
   if (!running) return <Tag>{terminalId ? text.stopped : text.waiting}</Tag>
-  if (isOwn || !house?.stop) return <Tag tone="ok">{text.running}</Tag>
-  const isSilent = house.computers.some(
+  if (isOwn || !topology?.stop) return <Tag tone="ok">{text.running}</Tag>
+  const isSilent = topology.computers.some(
     ({ till, role, isOn }) => till === (hostedBy ?? terminalId) && role !== 'till' && !isOn,
   )
   return isSilent ? <Tag tone="danger">{text.silent}</Tag> : <Tag>{text.unknown}</Tag>

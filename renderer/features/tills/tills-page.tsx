@@ -14,7 +14,7 @@ import { UpdatesCard } from './updates-card'
 export function TillsPage() {
   const now = useInvitations()
   const updates = useUpdates()
-  const asksForVotes = useComputers(({ house }) => house?.asksForVotes && house.canSell)
+  const asksForVotes = useComputers(({ topology }) => topology?.asksForVotes && topology.canSell)
   return (
     <Page title={text.title} intro={text.intro}>
       {asksForVotes && <VotesQuestion />}

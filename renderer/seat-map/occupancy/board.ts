@@ -56,7 +56,7 @@ const pieceLength = 512
 export function createBoard(plan: Plan): Board {
   const looks = new Uint8Array(plan.count).fill(look.gone)
   /** The looks from the house's feed alone, without the seats that this page holds, requests or awaits. */
-  const house = new Uint8Array(plan.count).fill(look.gone)
+  const venue = new Uint8Array(plan.count).fill(look.gone)
   const views: (AreaView | undefined)[] = plan.areas.map(() => undefined)
   const zones = plan.zones.map(() => ({ capacity: 0, left: 0 }))
   const areas = plan.areas.map(() => ({ capacity: 0, left: 0 }))
@@ -89,11 +89,11 @@ export function createBoard(plan: Plan): Board {
     if (more !== 0) for (const places of placesOf(index)) places.left += more
   }
 
-  function setHouse(index: number, code: number) {
+  function setVenue(index: number, code: number) {
     const own = lookOfState(code)
     const isClosed = own === look.free && !zonesOnSale.has(plan.zones[plan.zone[index] ?? -1] ?? '')
-    house[index] = isClosed ? look.notOnSale : own
-    if (!marks.has(index)) show(index, house[index] ?? look.gone)
+    venue[index] = isClosed ? look.notOnSale : own
+    if (!marks.has(index)) show(index, venue[index] ?? look.gone)
   }
 
   /** A block that changes its kind keeps its look, and gets another letter. */
@@ -117,7 +117,7 @@ export function createBoard(plan: Plan): Board {
       for (let slot = from; slot < until; slot++) {
         const index = slots[slot] ?? -1
         const code = now.charCodeAt(slot)
-        if (index >= 0 && (isAnew || code !== before.charCodeAt(slot))) setHouse(index, code)
+        if (index >= 0 && (isAnew || code !== before.charCodeAt(slot))) setVenue(index, code)
       }
     }
   }
@@ -140,7 +140,7 @@ export function createBoard(plan: Plan): Board {
   function setMarks(now: Map<number, number>) {
     const before = marks
     marks = now
-    for (const index of before.keys()) if (!now.has(index)) show(index, house[index] ?? look.gone)
+    for (const index of before.keys()) if (!now.has(index)) show(index, venue[index] ?? look.gone)
     for (const [index, own] of now) show(index, own)
   }
 

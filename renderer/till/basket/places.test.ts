@@ -10,7 +10,7 @@ import { pickedCount } from '../rules/picks'
 import { createTillStore } from '../till-store'
 import { createPlaces } from './places'
 
-function start(held: TicketLine[] = [], house = { left: 1_000 }) {
+function start(held: TicketLine[] = [], venue = { left: 1_000 }) {
   const till = createTillStore(memoryStorage())
   if (held.length > 0) till.setState({ basketId: 'basket', orderId: 'order' })
   const terminal = scriptedSelling()
@@ -26,7 +26,7 @@ function start(held: TicketLine[] = [], house = { left: 1_000 }) {
     nearest: gone => [{ ...gone, slot: gone.slot + 1, label: `F ${gone.slot + 1}` }],
     elsewhere: async () => [],
     timeZone: () => 'Europe/Dublin',
-    areFewLeft: picks => pickedCount(picks) > house.left - 12,
+    areFewLeft: picks => pickedCount(picks) > venue.left - 12,
   })
   const shows = (now: TicketLine[]) => {
     lines = now
@@ -159,11 +159,11 @@ describe('general admission', () => {
   })
 
   it('leaves the basket when others have taken the last places: its sum could not be sold', async () => {
-    const house = { left: 1_000 }
-    const { till, terminal, places, notice } = start([], house)
+    const venue = { left: 1_000 }
+    const { till, terminal, places, notice } = start([], venue)
     void places.add(picked(5))
     void places.holdLast()
-    house.left = 2
+    venue.left = 2
     void places.holdLast()
     await (await terminal.next('hold')).refuse(new Refusal('SOLD_OUT', { areaName: 'Floor', left: 2 }))
     expect(till.getState()).toMatchObject({ picks: [], underWay: 0 })

@@ -12,13 +12,13 @@ export interface Offer {
 
 /** The ticket types of a house, in display order. */
 export function offersOf(
-  house: Pick<Inventory, 'event' | 'ticketTypes'>,
+  venue: Pick<Inventory, 'event' | 'ticketTypes'>,
   nowMs: number,
   timeZone?: string,
 ): Offer[] {
-  return [...house.ticketTypes]
+  return [...venue.ticketTypes]
     .sort((a, b) => a.rank - b.rank || a.name.localeCompare(b.name))
-    .map(type => ({ type, whyNot: whyNotOnSale(house.event, type, nowMs, timeZone) }))
+    .map(type => ({ type, whyNot: whyNotOnSale(venue.event, type, nowMs, timeZone) }))
 }
 
 /** The offer a seat of `zone` is sold as: the first one on sale for it, else the first that is not. */

@@ -24,8 +24,8 @@ export function refusalSentence(refusal: Refusal): Sentence {
 let timeZone: string | undefined
 
 /** Sets the zone in which refusals tell a performance's start. */
-export function setRefusalTimeZone(ofHouse: string | undefined): void {
-  timeZone = ofHouse
+export function setRefusalTimeZone(ofVenue: string | undefined): void {
+  timeZone = ofVenue
 }
 
 /** A `name` beside a `start` is a performance's. */

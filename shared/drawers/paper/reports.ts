@@ -132,11 +132,11 @@ function recordLines({ openings, tills }: ShiftReport, writer: Writer): PaperLin
 }
 
 /** Named and ordered as in the form that asks for them after a restore. */
-function numberLines({ house, tills }: PrintedNumbers, { text, paperNumbersText }: Writer): PaperLine[] {
+function numberLines({ house: venue, tills }: PrintedNumbers, { text, paperNumbersText }: Writer): PaperLine[] {
   const lines = (numbers: Record<string, number>) =>
     paperSeries.options.flatMap(name => fact(paperNumbersText.series[name], numbers[name]?.toString()))
   return [
-    ...lines(house),
+    ...lines(venue),
     ...Object.entries(tills).flatMap(([id, numbers]): PaperLine[] => [
       { label: text.tillNamed(id), look: 'head' },
       ...lines(numbers),

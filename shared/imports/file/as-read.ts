@@ -6,7 +6,7 @@ import { ticketsMinor } from '../../orders/order'
 import { listedAtMost, type Verdicts } from '../contract'
 import { type Entries, type Entry, priceHeading } from '../entries'
 import type { Fate } from '../fates'
-import type { HouseTerms } from '../house-terms'
+import type { VenueTerms } from '../house-terms'
 import { hasOtherPrice } from '../other-price'
 import { type ProofRow, withTotals } from './outcome'
 import type { Question } from './questions'
@@ -24,8 +24,8 @@ const firstOf = (all: readonly string[], most = 12) =>
   [...all.slice(0, most), ...(all.length > most ? ['…'] : [])].join(', ')
 
 /** Each entry in one line, as it was understood. */
-export function linesOf(found: Entries, house: HouseTerms, words: Words, money: Money): string[] {
-  const { timeZone, currency } = house
+export function linesOf(found: Entries, venue: VenueTerms, words: Words, money: Money): string[] {
+  const { timeZone, currency } = venue
   const at = (instant: string) => localAt(Date.parse(instant), timeZone).replace('T', ' ')
   const until = (instant: string | undefined) => instant && `${words.fields.until} ${at(instant)}`
   const line = (...parts: (string | false | undefined)[]) =>
@@ -63,10 +63,10 @@ export function linesOf(found: Entries, house: HouseTerms, words: Words, money: 
         line(
           own.order.number,
           own.order.buyer?.name,
-          dated(performanceOf(own, house), timeZone),
+          dated(performanceOf(own, venue), timeZone),
           own.tickets.length > 1 && words.tickets(own.tickets.length),
           priceNamesOf(own, money),
-          firstOf([...new Set(own.tickets.map((_, n) => placeText(own, n, house)))]),
+          firstOf([...new Set(own.tickets.map((_, n) => placeText(own, n, venue)))]),
           money(ticketsMinor(own.tickets), own.currency),
           shortened(own.tickets.flatMap(({ code }) => code ?? []).join(', ')),
           (own.at ?? own.order.at) &&
@@ -132,16 +132,16 @@ function priceNamesOf(
 interface Trial {
   found: Entries
   verdicts: Verdicts
-  house: HouseTerms
+  venue: VenueTerms
   words: Words
   money: Money
 }
 
 /** The first entries of one fate. Below each stands what the house has now, if that reads differently. */
-export function linesWith(fate: Fate, { found, verdicts, house, words, money }: Trial): string[] {
+export function linesWith(fate: Fate, { found, verdicts, venue, words, money }: Trial): string[] {
   const here = new Map(verdicts.here.map(own => [own.n, own]))
   const lineOf = (entry: Entry) =>
-    linesOf({ ...found, entries: [entry] } as Entries, house, words, money).join()
+    linesOf({ ...found, entries: [entry] } as Entries, venue, words, money).join()
   return [...found.entries.entries()]
     .filter(([n]) => verdicts.fates[n] === fate)
     .slice(0, listedAtMost)
@@ -156,7 +156,7 @@ export function linesWith(fate: Fate, { found, verdicts, house, words, money }: 
       const said = fate === 'kept' ? entry : after
       const timeOf = (own: Entry, field: string) => {
         const at = 'production' in own && (field === 'doors' || field === 'end') && own[field]
-        return at ? localAt(Date.parse(at), house.timeZone).slice(11) : undefined
+        return at ? localAt(Date.parse(at), venue.timeZone).slice(11) : undefined
       }
       const unshown = differingFields(said, before).map(field =>
         timeOf(said, field)

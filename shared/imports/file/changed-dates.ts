@@ -1,7 +1,7 @@
 import { folded } from '../../base/folded'
 import { localAt } from '../../base/local-time'
 import type { Entry } from '../entries'
-import type { HousePerformance } from '../house-terms'
+import type { VenuePerformance } from '../house-terms'
 import type { Reading } from './reading'
 import { areAlike } from './tickets/performances'
 
@@ -13,7 +13,7 @@ type Dated = Pick<Listed, 'name' | 'start'>
  * time or day. If she says so, the entry gets that one's `eventId`.
  */
 export function askAboutChanges(entries: readonly Listed[], reading: Reading): void {
-  const { performances, layouts, timeZone, nowMs } = reading.house
+  const { performances, layouts, timeZone, nowMs } = reading.venue
   const when = ({ start }: Dated) => localAt(Date.parse(start), timeZone).replace('T', ' ')
   const keyOf = (own: Dated) => `${folded(own.name)} ${when(own)}`
   const isAhead = ({ start }: Dated) => Date.parse(start) > nowMs
@@ -24,7 +24,7 @@ export function askAboutChanges(entries: readonly Listed[], reading: Reading): v
   /** Pairs each added performance with one that the file lacks. */
   function pair(
     id: 'other-name' | 'other-time' | 'other-day',
-    fits: (entry: Listed, own: HousePerformance) => boolean,
+    fits: (entry: Listed, own: VenuePerformance) => boolean,
   ) {
     added = added.filter(entry => {
       const at = unlisted.findIndex(own => fits(entry, own))

@@ -16,7 +16,7 @@ export function endOf(row: Row<'gift-cards'> | Row<'vouchers'>, reading: Reading
   if (unclear) throw new Rejection('date', unclear)
   function dayOfIssue() {
     const issued = row.instant(row.as<'gift-cards'>().text('issuedAt'), '12:00')
-    return issued && localAt(Date.parse(issued), reading.house.timeZone).slice(0, 10)
+    return issued && localAt(Date.parse(issued), reading.venue.timeZone).slice(0, 10)
   }
   function withItsYear(cell: string) {
     const issued = dayOfIssue()

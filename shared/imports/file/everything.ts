@@ -1,8 +1,8 @@
 import { strToU8, zipSync } from 'fflate'
 import type { Entries } from '../entries'
-import type { HouseTerms } from '../house-terms'
+import type { VenueTerms } from '../house-terms'
 import { csvOf } from './write'
 
 /** A ZIP archive with a CSV file for each kind. */
-export const archiveOf = (all: readonly Entries[], house: HouseTerms) =>
-  zipSync(Object.fromEntries(all.map(own => [`${own.kind}.csv`, strToU8(csvOf(own, house))])))
+export const archiveOf = (all: readonly Entries[], venue: VenueTerms) =>
+  zipSync(Object.fromEntries(all.map(own => [`${own.kind}.csv`, strToU8(csvOf(own, venue))])))

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
 import { purposes } from '../../customers/profile'
-import { house } from '../../testing/list-sheets'
+import { venue } from '../../testing/list-sheets'
 import { refusedInNotes } from './noted-no'
 import type { Answers } from './questions'
 import { Reading } from './reading'
 
 const refused = (note: string, answers: Answers = {}) =>
-  refusedInNotes([note], 'Ida', new Reading({ ...house, nowMs: 0 }, 'file', answers))
+  refusedInNotes([note], 'Ida', new Reading({ ...venue, nowMs: 0 }, 'file', answers))
 
 it.each([
   ['Sadly passed away in June', purposes],

@@ -2,7 +2,7 @@ import { sum } from '../../orders/worth'
 import type { Verdicts } from '../contract'
 import type { Entry } from '../entries'
 import { comesIn, type Fate } from '../fates'
-import type { HouseTerms } from '../house-terms'
+import type { VenueTerms } from '../house-terms'
 import { Rejection } from './rejection'
 import { performanceOf, placeText } from './tickets/names'
 import { dated } from './tickets/performances'
@@ -26,17 +26,17 @@ export function asPriced(understood: Understood, verdicts: Verdicts | undefined)
 export function rejectedOf(
   { found, lines, rejected }: Understood,
   { refused }: Verdicts,
-  house: HouseTerms,
+  venue: VenueTerms,
 ): Rejection[] {
-  const byHouse = refused.flatMap(({ n, reason, ticket, other }) => {
+  const byVenue = refused.flatMap(({ n, reason, ticket, other }) => {
     const entry = found.kind === 'tickets' && found.entries[n]
     if (!entry) return []
-    const place = [dated(performanceOf(entry, house), house.timeZone), placeText(entry, ticket, house)]
+    const place = [dated(performanceOf(entry, venue), venue.timeZone), placeText(entry, ticket, venue)]
     const value = reason === 'code-taken' ? entry.tickets[ticket]?.code : place.filter(Boolean).join(', ')
     const own = [entry.order.buyer?.name, entry.agency?.name, entry.order.number].filter(Boolean).join(', ')
     return Object.assign(new Rejection(reason, value), { line: lines[n], buyers: [own, other] })
   })
-  return [...rejected, ...byHouse].sort((a, b) => a.line - b.line)
+  return [...rejected, ...byVenue].sort((a, b) => a.line - b.line)
 }
 
 /** The house's tickets that the file lacks. It may have those of an order whose row cannot be read. */
@@ -93,7 +93,7 @@ export interface ProofRow {
 export function proofOf(
   { found, rejected }: Understood,
   { fates, here }: Verdicts,
-  house: HouseTerms,
+  venue: VenueTerms,
   isHad: (fate: Fate) => boolean,
 ): ProofRow[] {
   const rows = new Map<string, ProofRow>()
@@ -115,7 +115,7 @@ export function proofOf(
     row[column].minor += more.minor
   }
   for (const [n, entry] of found.kind === 'tickets' ? found.entries.entries() : []) {
-    const performance = dated(performanceOf(entry, house), house.timeZone)
+    const performance = dated(performanceOf(entry, venue), venue.timeZone)
     const of = { performance, currency: entry.currency }
     const sale = tallyOf(entry.tickets.map(own => own.priceMinor))
     const fate = fates[n] ?? 'refused'

@@ -1,4 +1,4 @@
-import type { HouseArea } from '../house-terms'
+import type { VenueArea } from '../house-terms'
 
 /** Each question that a file can leave open, with its answers. The first is the usual one. */
 export const answersTo = {
@@ -136,7 +136,7 @@ export const answersTo = {
 export type QuestionId = keyof typeof answersTo
 export type AnswerTo<Id extends QuestionId> = (typeof answersTo)[Id][number]
 
-export const namesTheHouse: readonly QuestionId[] = [
+export const namesTheVenue: readonly QuestionId[] = [
   'hall',
   'seller',
   'performance',
@@ -225,7 +225,7 @@ export interface Question {
   labels: Record<string, string>
   answer: string
   /** For a row that is not on the plan: the plan's areas, and the numbers of the seats that wait for a row. */
-  unknown?: { areas: readonly HouseArea[]; seats: Set<string> }
+  unknown?: { areas: readonly VenueArea[]; seats: Set<string> }
   isOpen: boolean
   count: number
   examples: string[]

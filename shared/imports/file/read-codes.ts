@@ -45,7 +45,7 @@ function standingOf(
   reading: Reading,
 ): Standing {
   if (isCancelled) return {}
-  const { nowMs } = reading.house
+  const { nowMs } = reading.venue
   const isCalledEnded = /^(expired|abgelaufen)$/.test(stateOf(row)) && !row.cancellation().isCertain
   if (!isCalledEnded && isWithdrawn(row, reading)) {
     reading.ask('withdrawn', code)
@@ -108,14 +108,14 @@ export const giftCardReader: Reader<'gift-cards', Entry<'gift-cards'>> = {
   sums: ['balance', 'value'],
   begin(reading, column, rows) {
     const isMinus = (cell: string) => withoutMinus(cell) !== cell
-    const hasPlus = column('spent').some(cell => !isMinus(cell) && minorIn(cell, reading.house.currency))
+    const hasPlus = column('spent').some(cell => !isMinus(cell) && minorIn(cell, reading.venue.currency))
     return withCodes(reading, rows, (row: Row<'gift-cards'>, code) => {
       // Where uses have no sign, one with a minus may have gone back onto its card.
       const credit = hasPlus && !row.text('balance') && row.all('spent').find(isMinus)
       if (credit) throw new Rejection('left', credit)
       if (/^\d+$/.test(code) && code.length < shortestScan) reading.ask('short-cards', code)
       const currency = row.currency(row.text('balance') ?? row.text('value'))
-      if (currency !== reading.house.currency) reading.ask('other-currency', `${code} ${currency}`)
+      if (currency !== reading.venue.currency) reading.ask('other-currency', `${code} ${currency}`)
       const [balanceMinor, until] = [balanceOf(row, currency, reading), endOf(row, reading)]
       const isTest = row.flag('isTest')
       if (isTest) reading.ask('unusable', code)
@@ -173,7 +173,7 @@ const forEachTicket =
   /\b(per|each|every|any|all|a|pro|je(de)?) (tickets?|seats?|person|adult|child|karten?)\b|\b(tickets?|seats?) (for|at) |\beach$|\d (tickets|seats)\b|\bfor a (quid|pound|fiver|tenner)/i
 
 /** Whether a voucher's name or note limits it, as a production's name does, or makes its sum one for each ticket. */
-function saysMoreThan(discount: Entry<'vouchers'>['discount'], name: string, { house }: Reading): boolean {
+function saysMoreThan(discount: Entry<'vouchers'>['discount'], name: string, { venue }: Reading): boolean {
   const { kind } = discount
   if (kind === 'percentage' && discount.basisPoints === 10_000 && /^free( entry| admission)?$/i.test(name))
     return false
@@ -181,7 +181,7 @@ function saysMoreThan(discount: Entry<'vouchers'>['discount'], name: string, { h
   return (
     namesLimit.test(name) ||
     (kind === 'amount' ? forEachTicket : forSomeTickets).test(name) ||
-    house.performances.some(own =>
+    venue.performances.some(own =>
       words.includes(` ${folded(own.name).replace(/^(the|an?|der|die|das) /, '')} `),
     )
   )
@@ -227,7 +227,7 @@ function usesOf(row: Row<'vouchers'>, most: number): number {
 }
 
 function discountIn(row: Row<'vouchers'>, reading: Reading): Entry<'vouchers'>['discount'] {
-  const { currency } = reading.house
+  const { currency } = reading.venue
   const field = (['percent', 'setPrice', 'discount'] as const).find(own => row.text(own))
   const cell = field && inFigures(row.text(field) ?? '')
   if (!field || !cell) throw new Rejection('sum')

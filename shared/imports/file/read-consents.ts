@@ -40,10 +40,10 @@ const refusedBy = {
 
 /** A date in the future would outweigh every answer that the customer gives until then. */
 function dateOfAnswer(row: CustomerRow, cell: string, reading: Reading): string | undefined {
-  const { house } = reading
+  const { venue } = reading
   if (/^(19|20)\d\d$/.test(cell) || lastDayOf(cell)) return void reading.ask('no-day', cell)
   const at = row.instant(cell, '00:00')
-  if (Date.parse(at ?? '') > house.nowMs + 86_400_000) throw new Rejection('future', cell)
+  if (Date.parse(at ?? '') > venue.nowMs + 86_400_000) throw new Rejection('future', cell)
   return at
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { house, plan, read } from '../../testing/list-sheets'
+import { venue, plan, read } from '../../testing/list-sheets'
 import type { Entries } from '../entries'
 import { csvOf } from './write'
 
@@ -94,7 +94,7 @@ it('takes a word in a name for a cancellation, and a column of names without a h
 
 it('reads a further price that it has written, and takes a note for a no beside a dated yes', () => {
   const [show] = read('Event,Date,Price,Under 16s\nCats,2027-03-05 19:30,18,9\n').entries
-  expect(read(csvOf({ kind: 'events', entries: [show] } as Entries, house)).entries).toMatchObject([
+  expect(read(csvOf({ kind: 'events', entries: [show] } as Entries, venue)).entries).toMatchObject([
     { otherPrices: [{ name: 'Under 16s', priceMinor: 9_00 }] },
   ])
   const noted =
@@ -106,7 +106,7 @@ it.each(['TBC', 'TBA', 'POA', 'Pay what you can', '€12-€18', 'from €10', '
   'makes a draft in the house’s currency of the price %s',
   price => {
     const { entries } = read(`Event,Date,Capacity,Price\nRevue,2027-06-01 19:30,80,${price}\n`)
-    expect(entries).toMatchObject([{ currency: house.currency, isOnSale: false }])
+    expect(entries).toMatchObject([{ currency: venue.currency, isOnSale: false }])
   },
 )
 

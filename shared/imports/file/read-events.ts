@@ -1,7 +1,7 @@
 import { folded, joined } from '../../base/folded'
 import { localAt } from '../../base/local-time'
 import type { Entry } from '../entries'
-import type { HouseLayout } from '../house-terms'
+import type { VenueLayout } from '../house-terms'
 import { askAboutChanges } from './changed-dates'
 import { hasTime, isDate, timeIn, weekdaysIn } from './dates'
 import { pricesIn } from './read-prices'
@@ -27,7 +27,7 @@ const runAtMostDays = 100
 const doorsAheadMs = 3 * 3_600_000
 
 /** The answer that stands for a layout. */
-const layoutKey = ({ plan }: HouseLayout): string => `${plan.hallId}/${plan.layoutId}`
+const layoutKey = ({ plan }: VenueLayout): string => `${plan.hallId}/${plan.layoutId}`
 
 const dateKey = (name: string, { start }: { start: string }) => `${Date.parse(start)} ${folded(name)}`
 
@@ -36,7 +36,7 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
   begin(reading, _, rows) {
     const seen = new Set<string>()
     const onSale = new Set(
-      reading.house.performances.flatMap(own => (own.status === 'on-sale' ? dateKey(own.name, own) : [])),
+      reading.venue.performances.flatMap(own => (own.status === 'on-sale' ? dateKey(own.name, own) : [])),
     )
     const timesOf = new Map<string | undefined, Set<string>>()
     for (const row of rows) {
@@ -61,11 +61,11 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
       oldId: string | undefined,
     ): Entry<'events'> | undefined {
       const name = title.replace(calledOff, '') || title
-      const shown = `${name}, ${localAt(Date.parse(times.start), reading.house.timeZone).replace('T', ' ')}`
+      const shown = `${name}, ${localAt(Date.parse(times.start), reading.venue.timeZone).replace('T', ' ')}`
       const status = joined(row.text('status') ?? '')
       if (/^(cancel+ed|canx|abgesagt|entfallt|falltaus)/.test(status) || name !== title) {
         reading.ask('withdrawn', shown)
-        const { currency } = reading.house
+        const { currency } = reading.venue
         return {
           oldId,
           name,
@@ -76,13 +76,13 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
           isCancelled: true,
         }
       }
-      const isPast = Date.parse(times.start) <= reading.house.nowMs
+      const isPast = Date.parse(times.start) <= reading.venue.nowMs
       if (isPast && reading.ask('past', shown) === 'leave-out') return undefined
       const location = row.text('location')
       const key = [folded(name), times.start, folded(location ?? '')].join()
       if (seen.has(key)) return void reading.ask('twice', shown)
       const currency = row.currency(row.text('price') ?? row.text('partPrice'))
-      if (currency !== reading.house.currency && !isPast) reading.ask('sold-in', `${shown}: ${currency}`)
+      if (currency !== reading.venue.currency && !isPast) reading.ask('sold-in', `${shown}: ${currency}`)
       const capacity = row.count('capacity') || undefined
       const layout = layoutFor(reading, location, shown, capacity !== undefined)
       if (layout && capacity && !isPast) reading.ask('plan-counts', `${shown}: ${capacity}`)
@@ -145,7 +145,7 @@ function datesIn(row: Row<'events'>, name: string, reading: Reading): Times[] {
   const times = timesIn(row, reading)
   const days = Math.ceil((Date.parse(times.end ?? times.start) - Date.parse(times.start)) / dayMs)
   const isRun = days > 1 && (!hasTime(endIn(row) ?? '') || row.all('end').length > 1)
-  const local = (at: string) => localAt(Date.parse(at), reading.house.timeZone)
+  const local = (at: string) => localAt(Date.parse(at), reading.venue.timeZone)
   const shown = `${name}, ${local(times.start).replace('T', ' ')} – ${endIn(row)}`
   if (!isRun || (!row.text('weekdays') && reading.ask('run', shown) === 'one')) return [times]
   if (days > runAtMostDays) throw new Rejection('run', name)
@@ -162,10 +162,10 @@ function datesIn(row: Row<'events'>, name: string, reading: Reading): Times[] {
 
 /** Those of a run's dates that are on the row's weekdays, such as `Fri, Sat` or `not Thu`. */
 function onWeekdays(row: Row<'events'>, dates: Times[], reading: Reading): Times[] {
-  const { house } = reading
+  const { venue } = reading
   const cell = row.text('weekdays')
   if (!cell) return dates
-  const dayOf = ({ start }: Times) => new Date(`${localAt(Date.parse(start), house.timeZone)}Z`).getUTCDay()
+  const dayOf = ({ start }: Times) => new Date(`${localAt(Date.parse(start), venue.timeZone)}Z`).getUTCDay()
   const rules = cell.split('; ').map(rule => {
     const [, not, named = ''] = /^(not )?(.*)/i.exec(rule) ?? []
     return { isOn: !not, days: named.split(/,? ?(?:[,&/]|\b(?:and|or)\b) ?/).flatMap(weekdaysIn) }
@@ -187,8 +187,8 @@ function endIn(row: Row<'events'>): string | undefined {
 }
 
 /** The instant of a cell beside a start. A time alone is on the start's day. */
-function beside(row: Row<'events'>, start: string, cell: string | undefined, { house }: Reading) {
-  const startDay = localAt(Date.parse(start), house.timeZone).slice(0, 10)
+function beside(row: Row<'events'>, start: string, cell: string | undefined, { venue }: Reading) {
+  const startDay = localAt(Date.parse(start), venue.timeZone).slice(0, 10)
   const [, minutes, hours] =
     /^(?:(\d+) ?min\w*|(1|an|one) h(?:ou)?r) (?:before|earlier|vorher)\b/i.exec(cell ?? '') ?? []
   if (minutes ?? hours) return new Date(Date.parse(start) - Number(minutes ?? 60) * 60_000).toISOString()
@@ -224,13 +224,13 @@ function doorsOf(row: Row<'events'>, start: string, reading: Reading) {
 }
 
 function timesIn(row: Row<'events'>, reading: Reading) {
-  const { house } = reading
+  const { venue } = reading
   const [day, written] = [row.clock('start'), row.clock('time')]
   if (!day) throw new Rejection('date')
   const time = written && timeIn(written)
   if (written && !time && !hasTime(day)) throw new Rejection('no-time', written)
   const start = row.instant(row.inNextYear(day), time || undefined) ?? ''
-  if (time && !hasTime(day) && !localAt(Date.parse(start), house.timeZone).endsWith(time))
+  if (time && !hasTime(day) && !localAt(Date.parse(start), venue.timeZone).endsWith(time))
     throw new Rejection('skipped-time', time)
   const [end, doors] = [endOf(row, start, endIn(row), reading), doorsOf(row, start, reading)]
   if (end && end < start) throw new Rejection('time-order', endIn(row))
@@ -240,7 +240,7 @@ function timesIn(row: Row<'events'>, reading: Reading) {
 
 /** The hall that a location names is the usual answer. Without a location or a capacity, it is the house's only hall. */
 function layoutFor(reading: Reading, location: string | undefined, shown: string, hasCapacity: boolean) {
-  const { layouts } = reading.house
+  const { layouts } = reading.venue
   if (layouts.length === 0) return undefined
   const isOneHall = new Set(layouts.map(({ plan }) => plan.hallId)).size === 1
   const usual = layouts.find(({ hall }) =>

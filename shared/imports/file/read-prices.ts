@@ -1,6 +1,6 @@
 import { joined } from '../../base/folded'
 import type { Entry } from '../entries'
-import type { HouseLayout } from '../house-terms'
+import type { VenueLayout } from '../house-terms'
 import { minorIn } from './cells'
 import type { Reading } from './reading'
 import { Rejection } from './rejection'
@@ -12,7 +12,7 @@ type Prices = Pick<Entry<'events'>, 'priceMinor' | 'partPrices' | 'otherPrices'>
 export function pricesIn(
   row: Row<'events'>,
   currency: string,
-  layout: HouseLayout | undefined,
+  layout: VenueLayout | undefined,
   reading: Reading,
 ): Prices {
   const { priceMinor, further } = pricesOfAll(row, currency, reading)

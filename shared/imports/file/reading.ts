@@ -1,5 +1,5 @@
 import { countryOfTimeZone } from '../../base/countries'
-import type { HouseTerms } from '../house-terms'
+import type { VenueTerms } from '../house-terms'
 import {
   type Answers,
   type AnswerTo,
@@ -26,12 +26,12 @@ export class Reading {
   readonly country: string
 
   constructor(
-    readonly house: HouseTerms & { nowMs: number },
+    readonly venue: VenueTerms & { nowMs: number },
     /** The system that wrote the file, or else the file's name. */
     readonly origin: string,
     private readonly given: Answers,
   ) {
-    this.country = countryOfTimeZone(house.timeZone)
+    this.country = countryOfTimeZone(venue.timeZone)
   }
 
   /** The file's clock has twelve hours. */

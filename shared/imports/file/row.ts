@@ -73,7 +73,7 @@ export class Row<K extends Kind> {
   }
 
   /** That of the column `currency`, of the sum's own sign, or else the usual one. */
-  currency(sum = '', usual = this.reading.house.currency): string {
+  currency(sum = '', usual = this.reading.venue.currency): string {
     const named = this.columns.get('currency')?.map(column => this.cells[column])[0]
     if (!named) return (/\d/.test(sum) && currencyIn(sum)) || usual
     const code = currencyIn(named)
@@ -153,7 +153,7 @@ export class Row<K extends Kind> {
 
   /** A day without a year gets the nearest year in which it is one of these days. */
   inYearOf(cell: string, days: readonly string[]): string {
-    const year = new Date(this.reading.house.nowMs).getUTCFullYear()
+    const year = new Date(this.reading.venue.nowMs).getUTCFullYear()
     const dated = [year, year + 1, year - 1].flatMap(own => withYear(cell, own) ?? [])
     const known = dated.filter(own => days.includes(dayIn(own, this.order) ?? ''))
     return known.find(own => fitsWeekday(own, this.order)) ?? known[0] ?? cell
@@ -161,8 +161,8 @@ export class Row<K extends Kind> {
 
   /** A day without a year is the next such day, unless its weekday shows that it may be over, or it is only just past. */
   inNextYear(cell: string): string {
-    const year = new Date(this.reading.house.nowMs).getUTCFullYear()
-    const today = localAt(this.reading.house.nowMs, this.reading.house.timeZone).slice(0, 10)
+    const year = new Date(this.reading.venue.nowMs).getUTCFullYear()
+    const today = localAt(this.reading.venue.nowMs, this.reading.venue.timeZone).slice(0, 10)
     const dayOf = (own: string) => dayIn(own, this.order) ?? ''
     const dated = [year, year + 1, year - 1].flatMap(own => withYear(cell, own) ?? [])
     const fitting = dated.filter(own => dayOf(own) && fitsWeekday(own, this.order))
@@ -183,7 +183,7 @@ export class Row<K extends Kind> {
   /** When it was sold. A day without a year is the last such day. */
   soldAt(): string | undefined {
     const cell = this.as<'tickets'>().text('soldAt')
-    const today = localAt(this.reading.house.nowMs, this.reading.house.timeZone).slice(0, 10)
+    const today = localAt(this.reading.venue.nowMs, this.reading.venue.timeZone).slice(0, 10)
     const last = [0, 1]
       .flatMap(less => withYear(cell ?? '', Number(today.slice(0, 4)) - less) ?? [])
       .find(own => (dayIn(own, this.order) ?? '9') <= today)
@@ -204,7 +204,7 @@ export class Row<K extends Kind> {
   /** @param usualTime for a day without a time */
   instant(cell: string | undefined, usualTime?: string): string | undefined {
     if (cell === undefined) return undefined
-    const { timeZone } = this.reading.house
+    const { timeZone } = this.reading.venue
     const day = hasTime(cell) ? cell : cell.replace(/[ T]00:00(:00(\.0+)?)?$/, '')
     const instant = instantIn(day, this.order, timeZone, usualTime)
     if (instant && !fitsWeekday(day, this.order)) throw new Rejection('weekday', cell)

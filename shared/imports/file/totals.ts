@@ -84,7 +84,7 @@ export function checkSums(
   }: { sums: ReadonlySet<Line>; counted: ReadonlySet<number>; derived: readonly number[] },
   columns: { money: readonly number[]; counts: readonly number[] },
 ): void {
-  const { currency } = reading.house
+  const { currency } = reading.venue
   // Where a row says its number in words, such as `2 + 1`, the column has no sum to compare.
   const counts = columns.counts.filter(n => lines.every(({ cells }) => /^-?\d*$/.test(cells[n] ?? '')))
   for (const column of sums.size > 0 ? [...columns.money, ...counts] : []) {

@@ -1,6 +1,6 @@
 import { strToU8, zipSync } from 'fflate'
 import { expect, it } from 'vitest'
-import { house, read } from '../../testing/list-sheets'
+import { venue, read } from '../../testing/list-sheets'
 import { noVerdicts } from '../in-parts'
 import { kindOf } from './columns'
 import { instantIn } from './dates'
@@ -115,7 +115,7 @@ it.each([
   'Code,Discount,Max uses,Used\nA,10%,5,2\nB,€5,,',
 ])('writes what it reads: %j', text => {
   const { found } = read(text)
-  const written = csvOf(found, house)
+  const written = csvOf(found, venue)
   expect(written).not.toMatch(/[,\n]=/)
   const again = read(written)
   expect([again.found, again.reasons, found.entries.length > 0]).toEqual([found, [], true])

@@ -1,6 +1,6 @@
 import { sum } from '../../orders/worth'
 import { type Entries, type Entry, entryShapes, type Kind } from '../entries'
-import type { HouseTerms } from '../house-terms'
+import type { VenueTerms } from '../house-terms'
 import type { Match } from './column-looks'
 import { missingFields, systemOf, unreadColumns } from './columns'
 import { type DateOrder, ordersIn } from './dates'
@@ -44,19 +44,19 @@ export interface Choices {
   match: Match
   answers: Answers
   fileName: string
-  house: HouseTerms
+  venue: VenueTerms
   nowMs: number
 }
 
 /** Reads a table as a list of one kind. */
 export function understand(
   table: Table,
-  { kind, match, answers, fileName, house, nowMs }: Choices,
+  { kind, match, answers, fileName, venue, nowMs }: Choices,
 ): Understood {
   const missing = missingFields(kind, match)
-  const reading = new Reading({ ...house, nowMs }, systemOf(table) ?? fileName, answers)
+  const reading = new Reading({ ...venue, nowMs }, systemOf(table) ?? fileName, answers)
   const reader = readers[kind] as Reader<Kind, Entry>
-  const sums = totalsIn(table, match, reader.sums ?? [], house.currency)
+  const sums = totalsIn(table, match, reader.sums ?? [], venue.currency)
   const listed = { ...table, match, rows: table.rows.filter(row => !sums.has(row)) }
   const plain = asPlainRows(kind, listed, table, reading)
   const { rows } = plain

@@ -4,13 +4,13 @@ import { amountText } from '../../base/money'
 import type { Purpose } from '../../customers/profile'
 import type { Entries, Entry, Kind } from '../entries'
 import { priceHeading } from '../entries'
-import type { HouseTerms } from '../house-terms'
+import type { VenueTerms } from '../house-terms'
 import { performanceOf, placeOf } from './tickets/names'
 
 type Cell = string | number | undefined
-type Column<K extends Kind> = [heading: string, cell: (entry: Entry<K>, house: HouseTerms) => Cell]
+type Column<K extends Kind> = [heading: string, cell: (entry: Entry<K>, venue: VenueTerms) => Cell]
 
-const local = (instant: string | undefined, { timeZone }: HouseTerms) =>
+const local = (instant: string | undefined, { timeZone }: VenueTerms) =>
   instant && localAt(Date.parse(instant), timeZone).replace('T', ' ')
 
 const consentColumns = (heading: string, purpose: Purpose): Column<'customers'>[] => [
@@ -39,9 +39,9 @@ const columnsOf: { [K in Kind]: Column<K>[] } = {
     ['ID', own => own.oldId],
     ['Event', own => own.name],
     ['Production', own => own.production],
-    ['Start', (own, house) => local(own.start, house)],
-    ['End', (own, house) => local(own.end, house)],
-    ['Doors', (own, house) => local(own.doors, house)],
+    ['Start', (own, venue) => local(own.start, venue)],
+    ['End', (own, venue) => local(own.end, venue)],
+    ['Doors', (own, venue) => local(own.doors, venue)],
     ['Location', own => own.location],
     ['Type', own => own.type],
     ['Promoter', own => own.presenter],
@@ -57,16 +57,16 @@ const columnsOf: { [K in Kind]: Column<K>[] } = {
   tickets: [
     ['Order', own => own.order.number],
     ['Barcode', own => own.tickets[0]?.code ?? own.tickets[0]?.partyCode],
-    ['Event', (own, house) => performanceOf(own, house).name],
-    ['Start', (own, house) => local(performanceOf(own, house).start, house)],
+    ['Event', (own, venue) => performanceOf(own, venue).name],
+    ['Start', (own, venue) => local(performanceOf(own, venue).start, venue)],
     ...['Section', 'Row', 'Seat'].map(
-      (heading, n): Column<'tickets'> => [heading, (own, house) => placeOf(own, 0, house)[n]],
+      (heading, n): Column<'tickets'> => [heading, (own, venue) => placeOf(own, 0, venue)[n]],
     ),
     ['Price type', own => own.priceName],
     ['Price', own => amountText(own.tickets[0]?.priceMinor ?? 0, own.currency)],
     ['Currency', own => own.currency],
     ['Status', own => own.state],
-    ['Sold at', (own, house) => local(own.order.at, house)],
+    ['Sold at', (own, venue) => local(own.order.at, venue)],
     ['Subscription', own => own.season],
     ['Customer ID', own => own.order.buyer?.oldId],
     ['Name', own => own.order.buyer?.name],
@@ -80,7 +80,7 @@ const columnsOf: { [K in Kind]: Column<K>[] } = {
     ['Gift card code', own => own.code],
     ['Balance', own => amountText(own.balanceMinor, own.currency)],
     ['Currency', own => own.currency],
-    ['Valid until', (own, house) => local(own.until, house)],
+    ['Valid until', (own, venue) => local(own.until, venue)],
   ],
   vouchers: [
     ['Voucher code', own => own.code],
@@ -97,8 +97,8 @@ const columnsOf: { [K in Kind]: Column<K>[] } = {
         discount.kind === 'set-price' ? amountText(discount.priceMinor, currency) : '',
     ],
     ['Uses left', own => own.maxUses],
-    ['Valid from', (own, house) => local(own.from, house)],
-    ['Valid until', (own, house) => local(own.until, house)],
+    ['Valid from', (own, venue) => local(own.from, venue)],
+    ['Valid until', (own, venue) => local(own.until, venue)],
   ],
 }
 
@@ -128,7 +128,7 @@ export const notInQuota = [
 ]
 
 /** Entries as a CSV file that an import reads. An entry of tickets has one ticket here. */
-export function csvOf(found: Entries, house: HouseTerms, without: readonly string[] = []): string {
+export function csvOf(found: Entries, venue: VenueTerms, without: readonly string[] = []): string {
   const { kind, entries } = found
   const further =
     found.kind === 'events'
@@ -140,6 +140,6 @@ export function csvOf(found: Entries, house: HouseTerms, without: readonly strin
   const columns = ([...columnsOf[kind], ...further] as Column<Kind>[]).filter(
     ([heading]) => !without.includes(heading),
   )
-  const rows = entries.map(entry => columns.map(([, cell]) => csvText(String(cell(entry, house) ?? ''))))
+  const rows = entries.map(entry => columns.map(([, cell]) => csvText(String(cell(entry, venue) ?? ''))))
   return csvFile([columns.map(([heading]) => heading), ...rows], { decimalMark: '.' })
 }

@@ -40,7 +40,7 @@ export const customersText: Catalogue['customersText'] = {
   },
   street: 'Straße und Hausnummer',
   lists: 'Listen und Verteiler',
-  houseLanguage: 'Haussprache',
+  venueLanguage: 'Haussprache',
   unconfirmedHint: email =>
     `${email} ist unbestätigt. Speichern Sie hier eine Adresse, gilt das Passwort nicht mehr.`,
   notesHint: 'Der Kunde kann verlangen, sie zu lesen.',

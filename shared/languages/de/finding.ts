@@ -72,7 +72,7 @@ export const otherWordsText: Catalogue['otherWordsText'] = {
   signOut: 'ausloggen',
 }
 
-export const houseFieldsText: Catalogue['houseFieldsText'] = {
+export const venueFieldsText: Catalogue['venueFieldsText'] = {
   address: 'Adresse, Anschrift',
   postalCode: 'Postleitzahl',
   bankAccount: 'IBAN, BIC',

@@ -40,7 +40,7 @@ export const customersText = {
   },
   street: 'Street and number',
   lists: 'Lists and mailings',
-  houseLanguage: 'House default',
+  venueLanguage: 'House default',
   unconfirmedHint: (email: string) =>
     `${email} is not confirmed. An address that you save here ends the account’s password.`,
   notesHint: 'The customer can ask to read these.',

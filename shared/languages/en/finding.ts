@@ -74,7 +74,7 @@ export const otherWordsText = {
 }
 
 /** Other words for single fields of the house's card. */
-export const houseFieldsText = {
+export const venueFieldsText = {
   address: 'address',
   postalCode: 'zip',
   bankAccount: 'IBAN, sort code',

@@ -46,9 +46,9 @@ const entries = ['play', 'gala', past].flatMap((performance, n) =>
 )
 
 it('leaves a sound house wherever the power is cut, and doubles nothing when the file comes again', async () => {
-  const house = await start()
-  await using _ = { [Symbol.asyncDispose]: house.close }
-  const { keys: connection, staff } = house.foyer
+  const venue = await start()
+  await using _ = { [Symbol.asyncDispose]: venue.close }
+  const { keys: connection, staff } = venue.foyer
   await staff.imports.bring({
     importId: newId(),
     fileName: 'a.csv',
@@ -87,11 +87,11 @@ it('leaves a sound house wherever the power is cut, and doubles nothing when the
 }, 60_000)
 
 it('follows an imported order through a merge and a postponement, also when the file comes again', async () => {
-  const house = await start()
-  await using _ = { [Symbol.asyncDispose]: house.close }
-  const { staff, keys } = house.foyer
+  const venue = await start()
+  await using _ = { [Symbol.asyncDispose]: venue.close }
+  const { staff, keys } = venue.foyer
   const file = ['Order,Barcode,Event ID,Seat,Price,Name,Email', 'K1,71,play,1/1,28,Ida Varga,ida@example.org']
-  await house.imported('a.csv', file)
+  await venue.imported('a.csv', file)
   async function orderWith(text: string) {
     const { rows } = await staff.orders.find({ of: { by: 'text', text } })
     return staff.orders.get({ orderId: rows[0]?.orderId ?? '' })
@@ -105,7 +105,7 @@ it('follows an imported order through a merge and a postponement, also when the 
   const seenStart = order.lines[0]?.eventStart ?? ''
   const later = new Date(Date.parse(seenStart) + 9 * 86_400_000).toISOString()
   await staff.cancelling.postpone({ eventId, seenStart, start: later })
-  expect(await house.imported('a.csv', file)).toMatchObject({ written: 0, ok: true })
+  expect(await venue.imported('a.csv', file)).toMatchObject({ written: 0, ok: true })
   await staff.cancelling.giveUp({
     ...stepOn(order),
     eventId,
@@ -116,41 +116,41 @@ it('follows an imported order through a merge and a postponement, also when the 
 })
 
 it('lets no part of an address and no old order replace a customer’s details, and takes imports back in any order', async () => {
-  const house = await start()
-  await using _ = { [Symbol.asyncDispose]: house.close }
+  const venue = await start()
+  await using _ = { [Symbol.asyncDispose]: venue.close }
   const bob = async () =>
-    (await house.foyer.staff.imports.all({ kind: 'customers' })).entries.find(
+    (await venue.foyer.staff.imports.all({ kind: 'customers' })).entries.find(
       own => 'oldId' in own && own.oldId === '7',
     )
-  await house.imported('a.csv', [
+  await venue.imported('a.csv', [
     'Customer no,Name,Street,Town,Email',
     '7,Bob Neill,1 High St,Ludlow,bob@example.org',
   ])
-  await house.imported('t.csv', [
+  await venue.imported('t.csv', [
     'Order,Event ID,Seat,Customer no,Name,Email',
     'K1,play,1/1,7,B Neill,old@example.org',
   ])
-  await house.imported('b.csv', ['Customer no,Name,Town,Phone', '7,Bob Neill,Hereford,01584 000000'])
+  await venue.imported('b.csv', ['Customer no,Name,Town,Phone', '7,Bob Neill,Hereford,01584 000000'])
   expect(await bob()).toMatchObject({
     name: 'Bob Neill',
     email: 'bob@example.org',
     address: '1 High St\nLudlow',
   })
-  expect(await house.takenBack('a.csv')).toMatchObject({
+  expect(await venue.takenBack('a.csv')).toMatchObject({
     undone: 0,
     stay: [{ name: 'Bob Neill', why: 'later-import' }],
   })
-  for (const name of ['b.csv', 't.csv']) await house.takenBack(name)
-  expect([(await house.takenBack('a.csv')).undone, await bob()]).toEqual([1, undefined])
+  for (const name of ['b.csv', 't.csv']) await venue.takenBack(name)
+  expect([(await venue.takenBack('a.csv')).undone, await bob()]).toEqual([1, undefined])
 })
 
 it('follows a later file that names another buyer, uses a voucher up, or ends a card', async () => {
-  const house = await start()
-  await using _ = { [Symbol.asyncDispose]: house.close }
-  const { orders, codes } = house.foyer.staff
+  const venue = await start()
+  await using _ = { [Symbol.asyncDispose]: venue.close }
+  const { orders, codes } = venue.foyer.staff
   const both = async (headings: string, ...rows: string[]) => {
     for (const row of rows)
-      expect(await house.imported('a.csv', [headings, row]), row).toMatchObject({ written: 1 })
+      expect(await venue.imported('a.csv', [headings, row]), row).toMatchObject({ written: 1 })
   }
   await both('Order,Event ID,Seat,Name', 'K1,play,1/1,Priya Nair', 'K1,play,1/1,Owen Price')
   expect((await orders.find({ of: { by: 'text', text: 'K1' } })).rows).toMatchObject([

@@ -14,22 +14,22 @@ import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
 import { readNow } from '../../../warehouse/read-now'
 import { answerOf } from '../../testing'
 
-let house: Importing
+let venue: Importing
 const { orderWith, agreesWithBookKeeper } = ticketImportsForEachTest(answerOf, own => {
-  house = own
+  venue = own
 })
 
 it('lets an agency refund what it took: it owes less, and no money leaves the house', async () => {
-  const { staff, keys } = house.foyer
+  const { staff, keys } = venue.foyer
   const list = [
     'Order,Barcode,Event,Row,Seat,Price',
     'A1,TL1,play,1,1,30',
     'A2,TL2,gala,1,1,25',
     'A3,TL3,gala,1,2,20',
   ]
-  const imported = () => house.imported('l.csv', list, '--agency', agency)
+  const imported = () => venue.imported('l.csv', list, '--agency', agency)
   expect(await imported(), 'the house does not know that agency').toMatchObject({ status: 1, written: 0 })
-  for (const eventId of ['play', 'gala']) await holdQuota(house, eventId)
+  for (const eventId of ['play', 'gala']) await holdQuota(venue, eventId)
   await imported()
   const to = { method: 'agency' } as const
   const shift = await openShift(staff, 1, 100_00)
@@ -68,7 +68,7 @@ it('lets an agency refund what it took: it owes less, and no money leaves the ho
   expect(await atGala()).not.toHaveProperty('dueMinor')
   expect(await atGala()).toMatchObject({ sold: 1, refundedHere: 1 })
   const later = ['Order,Barcode,Event,Row,Seat,Price,Status', 'A3,TL3,gala,1,2,20,refunded']
-  expect((await house.imported('m.csv', later, '--agency', agency, '--trial')).said).toMatch(
+  expect((await venue.imported('m.csv', later, '--agency', agency, '--trial')).said).toMatch(
     /refunded here too.*: 1/,
   )
   const { quotas } = await staff.imports.quotas({})
@@ -84,7 +84,7 @@ it('lets an agency refund what it took: it owes less, and no money leaves the ho
     ['A2', 25_00, 25_00, 0],
     ['A3', 20_00, 0, 1],
   ])
-  const lacking = await house.imported(
+  const lacking = await venue.imported(
     'n.csv',
     [...list.slice(0, 1), 'A2,TL2,gala,1,1,25'],
     '--agency',
@@ -102,7 +102,7 @@ it('lets an agency refund what it took: it owes less, and no money leaves the ho
   const books = { currency: 'EUR', taken: takenIn(reports[0]?.rows ?? []), movements: [] }
   expect(sinceClosing(closing, books)).toMatchObject({ disagreesMinor: 0, leftMinor: 0 })
   expect(
-    (await house.run('report', 'received', '--from', filter.from, '--until', filter.until)).rows,
+    (await venue.run('report', 'received', '--from', filter.from, '--until', filter.until)).rows,
   ).toMatchObject([
     { method: 'cash', net: 10_00 },
     { method: 'agency', net: 0, spent: 20_00 },
@@ -111,13 +111,13 @@ it('lets an agency refund what it took: it owes less, and no money leaves the ho
 })
 
 it('lets an agency refund its part of an exchanged ticket, and takes its list’s word for that as known', async () => {
-  const { staff } = house.foyer
-  await holdQuota(house, 'play')
+  const { staff } = venue.foyer
+  await holdQuota(venue, 'play')
   const list = (state: string) => [
     'Order,Barcode,Event,Row,Seat,Price,Status,Name',
     ...[1, 2].map(n => `A${n},TL${n},play,1,${n},22,${state},Dirk Ravel`),
   ]
-  await house.imported('l.csv', list('paid'), '--agency', agency)
+  await venue.imported('l.csv', list('paid'), '--agency', agency)
   const place = (slot: number) => [{ eventId: 'play', areaId: 'stalls', slot }]
   const to = { method: 'agency' } as const
   const { basketId } = await holdSingle(staff, 'play', 5)
@@ -139,16 +139,16 @@ it('lets an agency refund its part of an exchanged ticket, and takes its list’
   ])
 
   await staff.orders.refund({ ...stepOn(await orderWith('A2')), places: place(1), amountMinor: 22_00, to })
-  expect((await house.imported('m.csv', list('refunded'), '--agency', agency, '--trial')).said).toMatch(
+  expect((await venue.imported('m.csv', list('refunded'), '--agency', agency, '--trial')).said).toMatch(
     /Cancelled or over: they count for nothing: 2/,
   )
   await agreesWithBookKeeper()
 })
 
 it('lets an agency refund only its own price of one exchanged ticket, and offers it no cancelled performance', async () => {
-  const { staff } = house.foyer
-  await holdQuota(house, 'gala')
-  await house.imported(
+  const { staff } = venue.foyer
+  await holdQuota(venue, 'gala')
+  await venue.imported(
     'l.csv',
     ['Order,Barcode,Event,Row,Seat,Price', 'A1,TL1,gala,1,1,18', 'A1,TL2,gala,1,2,18'],
     '--agency',
@@ -188,9 +188,9 @@ it('lets an agency refund only its own price of one exchanged ticket, and offers
 })
 
 it('takes a refund for two dates off each of them', async () => {
-  const { staff } = house.foyer
-  for (const eventId of ['play', 'gala']) await holdQuota(house, eventId)
-  await house.imported(
+  const { staff } = venue.foyer
+  for (const eventId of ['play', 'gala']) await holdQuota(venue, eventId)
+  await venue.imported(
     'a.csv',
     ['Order,Event,Row,Seat,Price', 'A1,play,1,1,30', 'A1,gala,1,1,20'],
     '--agency',
@@ -211,16 +211,16 @@ it('takes a refund for two dates off each of them', async () => {
 
 it('says that an agency still owes the rest of a cancelled ticket that it has refunded in part', async () => {
   const list = (state: string) =>
-    house.imported(
+    venue.imported(
       `${state}.csv`,
       ['Order,Barcode,Event,Row,Seat,Price,Status', `A1,TL1,play,1,1,30,${state}`],
       '--agency',
       agency,
     )
-  await holdQuota(house, 'play')
+  await holdQuota(venue, 'play')
   await list('paid')
   const places = [{ eventId: 'play', areaId: 'stalls', slot: 0 }]
-  await house.foyer.staff.orders.refund({
+  await venue.foyer.staff.orders.refund({
     ...stepOn(await orderWith('A1')),
     places,
     amountMinor: 20_00,
@@ -230,10 +230,10 @@ it('says that an agency still owes the rest of a cancelled ticket that it has re
 })
 
 it('forgets a list that was taken back, although a guest of its agency has moved to that date', async () => {
-  const { staff } = house.foyer
-  await holdQuota(house, 'gala')
+  const { staff } = venue.foyer
+  await holdQuota(venue, 'gala')
   for (const [n, date] of ['gala', 'play'].entries())
-    await house.imported(
+    await venue.imported(
       `${date}.csv`,
       ['Order,Event,Row,Seat,Price', `A${n},${date},1,1,30`],
       '--agency',
@@ -242,6 +242,6 @@ it('forgets a list that was taken back, although a guest of its agency has moved
   const { basketId } = await holdSingle(staff, 'play', 5)
   const from = [{ eventId: 'gala', areaId: 'stalls', slot: 0 }]
   await staff.orders.exchange({ ...stepOn(await orderWith('A0')), from, basketId, payments: [] })
-  await house.takenBack('play.csv')
+  await venue.takenBack('play.csv')
   expect((await staff.imports.quotas({})).quotas).toMatchObject([{ eventId: 'gala' }])
 })

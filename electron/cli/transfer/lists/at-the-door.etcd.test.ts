@@ -10,19 +10,19 @@ import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
 import { readNow } from '../../../warehouse/read-now'
 import { answerOf } from '../../testing'
 
-let house: Importing
+let venue: Importing
 const { orderWith, scan, verdictOn } = ticketImportsForEachTest(answerOf, own => {
-  house = own
+  venue = own
 })
 
 const imported = (name: string, ...rows: string[]) =>
-  house.imported(name, ['Order,Barcode,Event,Row,Seat,Price,Name,Status', ...rows])
+  venue.imported(name, ['Order,Barcode,Event,Row,Seat,Price,Name,Status', ...rows])
 
 /** Lets a guest in anyway. Until the door's list has the ticket, the verdict may be another one, and nobody gets in. */
 async function overrule(code: string, despite: DoorResult): Promise<void> {
   const result = async () => {
     const wish = { scanId: newId(), way: 'in', despite } as const
-    return (await house.foyer.staff.door.scan({ ...wish, readings: [code] })).verdicts[0]?.result
+    return (await venue.foyer.staff.door.scan({ ...wish, readings: [code] })).verdicts[0]?.result
   }
   await expect.poll(result).toBe('admitted')
 }
@@ -35,7 +35,7 @@ it('counts the others of a party that has one barcode, until they are in', async
   })
   const { orderId } = await orderWith('K1')
   const second = { scanId: newId(), orderId, eventId: 'play', ticketIds: ['stalls.1'] }
-  await house.foyer.staff.door.admit({ ...second, way: 'in' })
+  await venue.foyer.staff.door.admit({ ...second, way: 'in' })
   expect(await verdictOn('770001')).toMatchObject({ result: 'already-in', companions: ['stalls.2'] })
   expect(await verdictOn('770002')).not.toHaveProperty('companions')
 })
@@ -54,8 +54,8 @@ it('asks about a ticket that the old system has scanned, also if only a later fi
   expect(await imported('b.csv', ...rows('checked in'))).toMatchObject({ written: 1 })
   for (const code of ['770001', '770002'])
     expect(await verdictOn(code)).toMatchObject({ result: 'ask', doubt: 'old-door' })
-  expect((await house.foyer.staff.entries.noShows({ eventId: 'play' })).parties).toEqual([])
-  expect(await house.takenBack('b.csv')).toMatchObject({
+  expect((await venue.foyer.staff.entries.noShows({ eventId: 'play' })).parties).toEqual([])
+  expect(await venue.takenBack('b.csv')).toMatchObject({
     undone: 0,
     stay: [{ name: expect.stringContaining('K2'), why: 'came-in' }],
   })
@@ -72,7 +72,7 @@ it('says that a list has cancelled a ticket, which need not have been refunded',
 it('gives a party’s barcode to the next ticket after a reprint, and counts no printed ticket with it', async () => {
   await imported('a.csv', 'K1,770001,play,1,1-3,20,Ida Varga,paid')
   const places = [{ eventId: 'play', areaId: 'stalls', slot: 0 }]
-  await house.foyer.staff.paper.reprint({ ...stepOn(await orderWith('K1')), places })
+  await venue.foyer.staff.paper.reprint({ ...stepOn(await orderWith('K1')), places })
   expect(await verdictOn('770001')).toMatchObject({
     result: 'admitted',
     seat: { placeLabel: expect.stringMatching(/2$/) },
@@ -85,9 +85,9 @@ it('takes back no barcode with which a guest has come in', async () => {
     await imported(`${code}.csv`, `K1,${code},play,1,1,20,Ida Varga,paid`)
   expect(await scan('770002')).toBe('admitted')
   await expect
-    .poll(() => allUnder(house.foyer.keys, keyspace.entry.prefix()), { timeout: 10_000 })
+    .poll(() => allUnder(venue.foyer.keys, keyspace.entry.prefix()), { timeout: 10_000 })
     .toHaveLength(1)
-  expect(await house.takenBack('770002.csv')).toMatchObject({ undone: 0 })
+  expect(await venue.takenBack('770002.csv')).toMatchObject({ undone: 0 })
 })
 
 it('counts a guest whom the old system has scanned like any other, also after a refund', async () => {
@@ -98,18 +98,18 @@ it('counts a guest whom the old system has scanned like any other, also after a 
   )
   const attendance = async () => {
     const filter = { from: '2000-01-01', until: '2200-01-01' }
-    const { reports } = await readNow(house.foyer.keys, { names: ['attendance'], filter }, quietLog)
+    const { reports } = await readNow(venue.foyer.keys, { names: ['attendance'], filter }, quietLog)
     return reports[0]?.rows[0]?.slice(3)
   }
   expect(await attendance()).toEqual([2, 1, null, 0.5, 1, 0])
-  expect(await house.takenBack('a.csv')).toMatchObject({
+  expect(await venue.takenBack('a.csv')).toMatchObject({
     stay: [
       { name: expect.stringContaining('K1'), why: 'came-in' },
       { name: 'Ida Varga', why: 'has-orders' },
     ],
   })
   const places = [{ eventId: 'play', areaId: 'stalls', slot: 0 }]
-  await house.foyer.staff.orders.refund({
+  await venue.foyer.staff.orders.refund({
     ...stepOn(await orderWith('K1')),
     places,
     amountMinor: 20_00,
@@ -121,16 +121,16 @@ it('counts a guest whom the old system has scanned like any other, also after a 
 it('knows a barcode that it has let in anyway, once its list has come', async () => {
   expect(await scan('nonsense')).toBe('unreadable')
   for (const scanId of [newId(), newId()])
-    await house.foyer.staff.door.scan({ scanId, way: 'in', readings: ['770001'], despite: 'unreadable' })
+    await venue.foyer.staff.door.scan({ scanId, way: 'in', readings: ['770001'], despite: 'unreadable' })
   const handedIn = async () =>
-    (await allUnder(house.foyer.keys, keyspace.entry.prefix())).flatMap(
+    (await allUnder(venue.foyer.keys, keyspace.entry.prefix())).flatMap(
       kv => keyspace.entry.read(kv).passages,
     )
   await expect.poll(handedIn, { timeout: 10_000 }).toHaveLength(2)
   await imported('a.csv', 'K1,770001,play,1,1-3,20,Ida Varga,paid', 'K2,770002,play,1,4,20,Ole Brandt,paid')
   // The door hears of orders and of entries by two watches, and a scan between them would let the guest in again.
   const inside = async () =>
-    (await house.foyer.staff.door.find({ text: 'varga' })).parties[0]?.tickets.filter(({ used }) => used)
+    (await venue.foyer.staff.door.find({ text: 'varga' })).parties[0]?.tickets.filter(({ used }) => used)
   await expect.poll(inside, { timeout: 10_000 }).toHaveLength(2)
   expect(await verdictOn('770001')).toMatchObject({
     result: 'already-in',
@@ -139,7 +139,7 @@ it('knows a barcode that it has let in anyway, once its list has come', async ()
   })
   expect(await scan('770002')).toBe('admitted')
   async function evening() {
-    for await (const own of await house.foyer.staff.entries.of({ eventId: 'play' })) return own
+    for await (const own of await venue.foyer.staff.entries.of({ eventId: 'play' })) return own
     return undefined
   }
   await expect
@@ -152,12 +152,12 @@ it('knows a barcode that it has let in anyway, once its list has come', async ()
 
 it('does not call a released reservation refunded', async () => {
   await imported('a.csv', 'K1,770001,play,1,1,20,Ida Varga,unpaid')
-  await house.foyer.staff.orders.releaseReservation(stepOn(await orderWith('K1')))
+  await venue.foyer.staff.orders.releaseReservation(stepOn(await orderWith('K1')))
   await expect.poll(() => verdictOn('770001')).toMatchObject({ result: 'refunded', isReleased: true })
 })
 
 it('names the performance of a ticket that is years old', async () => {
-  await house.imported('a.csv', ['Order,Barcode,Event,Date,Price', 'K1,770001,Hamlet,2020-03-05 19:30,20'])
+  await venue.imported('a.csv', ['Order,Barcode,Event,Date,Price', 'K1,770001,Hamlet,2020-03-05 19:30,20'])
   expect(await verdictOn('770001')).toMatchObject({
     result: 'other-performance',
     performance: { name: 'Hamlet', start: expect.stringContaining('2020-03-05') },
@@ -166,8 +166,8 @@ it('names the performance of a ticket that is years old', async () => {
 
 it('takes the rows of an order that have one barcode for a party, if told so', async () => {
   const rows = ['Order,Barcode,Event,Row,Seat,Price', 'K1,770001,play,1,1,20', 'K1,770001,play,1,2,10']
-  expect(await house.imported('a.csv', rows)).toMatchObject({ written: 0, rejected: 1 })
-  expect(await house.imported('a.csv', rows, '--answers', 'party-code=party')).toMatchObject({ written: 2 })
+  expect(await venue.imported('a.csv', rows)).toMatchObject({ written: 0, rejected: 1 })
+  expect(await venue.imported('a.csv', rows, '--answers', 'party-code=party')).toMatchObject({ written: 2 })
   expect(await verdictOn('770001')).toMatchObject({ result: 'admitted', companions: ['stalls.1'] })
 })
 
@@ -176,9 +176,9 @@ it('shows a whole party whose first guest is in, if a later file has only the ot
     'Order,Barcode,Event,Row,Seats,Total',
     `K1,6001,play,1,${seats},${total}`,
   ]
-  await house.imported('a.csv', party('1-3', 60))
+  await venue.imported('a.csv', party('1-3', 60))
   await expect.poll(() => scan('6001')).toBe('admitted')
-  const { said } = await house.imported('b.csv', party('2-3', 40), '--trial')
+  const { said } = await venue.imported('b.csv', party('2-3', 40), '--trial')
   expect(said).toMatch(/Here now: .*Stalls 1 1, Stalls 1 2, Stalls 1 3 · €60/)
   expect(said).not.toContain('but not in this one')
 })
@@ -196,12 +196,12 @@ it('settles the entries of a cancelled and an unpaid ticket that a later list ha
   ] as const)
     await overrule(code, despite)
   await expect
-    .poll(() => allUnder(house.foyer.keys, keyspace.entry.prefix()), { timeout: 10_000 })
+    .poll(() => allUnder(venue.foyer.keys, keyspace.entry.prefix()), { timeout: 10_000 })
     .toHaveLength(2)
   await imported('b.csv', 'K1,770001,play,1,3,20,Ida Varga,paid', 'K2,770002,play,1,2,20,Ole Brandt,paid')
   expect(await orderWith('K1')).toMatchObject({ status: 'sold', lines: [{ slot: 2 }] })
   async function evening() {
-    for await (const own of await house.foyer.staff.entries.of({ eventId: 'play' })) return own
+    for await (const own of await venue.foyer.staff.entries.of({ eventId: 'play' })) return own
     return undefined
   }
   await expect
@@ -211,10 +211,10 @@ it('settles the entries of a cancelled and an unpaid ticket that a later list ha
 })
 
 it('lets the usher choose where one guest’s number is another’s barcode, or another’s number', async () => {
-  const { door } = house.foyer.staff
+  const { door } = venue.foyer.staff
   const list = (...rows: string[]) => ['Order,Barcode,Event,Row,Seat,Name', ...rows]
-  await house.imported('a.csv', list('8001,4455,play,1,1,Ida Varga', '4455,9900,play,1,2,Ole Brandt'))
-  await house.imported('b.csv', list('8001,9901,play,1,3,Noor Haddad'))
+  await venue.imported('a.csv', list('8001,4455,play,1,1,Ida Varga', '4455,9900,play,1,2,Ole Brandt'))
+  await venue.imported('b.csv', list('8001,9901,play,1,3,Noor Haddad'))
   await verdictOn('9901')
   await expect.poll(() => door.find({ text: '9900' }), { timeout: 10_000 }).toMatchObject({ isOldCode: true })
   const found = await door.find({ text: '4455' })
@@ -227,13 +227,13 @@ it('lets the usher choose where one guest’s number is another’s barcode, or 
 })
 
 it('forgets the guests of an import that is taken back', async () => {
-  const { door } = house.foyer.staff
+  const { door } = venue.foyer.staff
   // A door that opens reads its whole list anew, so that comes first.
   await verdictOn('nonsense')
   await imported('a.csv', 'K100,770001,play,1,1,20,,paid')
   const listed = async () => (await door.find({ text: 'K100' })).parties
   await expect.poll(listed, { timeout: 10_000 }).toHaveLength(1)
-  await house.takenBack('a.csv')
+  await venue.takenBack('a.csv')
   await expect.poll(listed, { timeout: 10_000 }).toEqual([])
 })
 

@@ -19,12 +19,12 @@ export const exportList = (kind: ListKind | 'everything'): Kind['export'] => ({
     if (extname(path).toLowerCase() !== ending) throw new CommandFailure(`FILE must end in ${ending}.`, 2)
     checkTarget(path)
     return withImports(invocation, async imports => {
-      const { house } = await imports.list({})
+      const { house: venue } = await imports.list({})
       const all = await Promise.all(
         (kind === 'everything' ? kinds : [kind]).map(own => imports.all(commandActor(), { kind: own })),
       )
       const content =
-        kind === 'everything' ? archiveOf(all, house) : all.map(own => csvOf(own, house)).join('')
+        kind === 'everything' ? archiveOf(all, venue) : all.map(own => csvOf(own, venue)).join('')
       await writeFile(path, content, { mode: 0o600 }).catch(cause => {
         throw new CommandFailure(`${path} cannot be written: ${whyNot(cause)}.`, 1, { cause })
       })

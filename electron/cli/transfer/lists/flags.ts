@@ -3,7 +3,7 @@ import type { Kind } from '#shared/imports/entries'
 import type { Match } from '#shared/imports/file/column-looks'
 import { matchOf } from '#shared/imports/file/columns'
 import { fieldsOf } from '#shared/imports/file/fields'
-import { type Answers, answersTo, namesTheHouse } from '#shared/imports/file/questions'
+import { type Answers, answersTo, namesTheVenue } from '#shared/imports/file/questions'
 import type { Table } from '#shared/imports/file/table'
 import { type Command, CommandFailure, type Invocation } from '../../command'
 import { shopFlags, shopOptions } from '../ticketcd/flags'
@@ -38,7 +38,7 @@ export function listFlags(invocation: Invocation) {
     const [id] = key.split(':')
     const offered: readonly string[] | undefined = Object.entries(answersTo).find(([own]) => own === id)?.[1]
     if (!offered) throw new CommandFailure(`--answers knows ${Object.keys(answersTo).join(', ')}.`, 2)
-    if (!namesTheHouse.some(own => own === id) && !offered.includes(answer))
+    if (!namesTheVenue.some(own => own === id) && !offered.includes(answer))
       throw new CommandFailure(`The answers to ${id} are ${offered.join(', ')}.`, 2)
     answers[key] = answer
   }

@@ -9,7 +9,7 @@ import { kindOf } from '#shared/imports/file/columns'
 import { asPriced } from '#shared/imports/file/outcome'
 import { nameWithSheet, openTable, type Table } from '#shared/imports/file/table'
 import { understand } from '#shared/imports/file/understand'
-import { noHouse } from '#shared/imports/house-terms'
+import { noVenue } from '#shared/imports/house-terms'
 import { bringInParts, noVerdicts } from '#shared/imports/in-parts'
 import { byReason } from '#shared/imports/staying'
 import { importsText as text } from '#shared/languages/en/imports'
@@ -96,14 +96,14 @@ async function bring(
   { kind, name: fileName, table, flags, signal }: ListFile,
   imports?: Imports,
 ): Promise<Imported> {
-  const house = { ...((await imports?.list({}))?.house ?? noHouse), ...flags.terms }
+  const venue = { ...((await imports?.list({}))?.house ?? noVenue), ...flags.terms }
   const match = matchWith(flags, table, kind)
   const understood = understand(table, {
     kind,
     match,
     answers: imports ? flags.answers : { 'new-performances': 'make', ...flags.answers },
     fileName,
-    house,
+    venue,
     nowMs: Date.now(),
   })
   const { found, missing, questions, rejected } = understood
@@ -152,7 +152,7 @@ async function bring(
   ].filter(note => note !== false)
   return reportOf({
     understood: asPriced(understood, verdicts),
-    house,
+    venue,
     verdicts,
     importId: isWritten ? importId : undefined,
     isTrial,

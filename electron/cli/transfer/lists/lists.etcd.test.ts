@@ -20,11 +20,11 @@ let run: Importing['run']
 let imported: Importing['imported']
 let takenBack: Importing['takenBack']
 beforeEach(async () => {
-  const house = await startImporting(answerOf, keys =>
+  const venue = await startImporting(answerOf, keys =>
     openHall(keys, { eventId: 'play', rows: 2, blocks: [4] }),
   )
-  ;({ foyer, folder, run, imported, takenBack } = house)
-  return house.close
+  ;({ foyer, folder, run, imported, takenBack } = venue)
+  return venue.close
 })
 
 async function customers() {

@@ -8,7 +8,7 @@ import { keptLines } from '#shared/orders/order-rules'
 import { seededRandom } from '../../../services/demonstration/house/random'
 import { allOrders } from '../../../services/orders'
 import { stepOn } from '../../../testing/goods-house'
-import { openSmallHouse } from '../../../testing/house'
+import { openSmallVenue } from '../../../testing/house'
 import type { Importing } from '../../../testing/importing'
 import { openOldSystem } from '../../../testing/old-system'
 import { holdSingle } from '../../../testing/season-house'
@@ -16,15 +16,15 @@ import { cash } from '../../../testing/terminal'
 import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
 import { answerOf } from '../../testing'
 
-let house: Importing
+let venue: Importing
 const { agreesWithBookKeeper } = ticketImportsForEachTest(answerOf, own => {
-  house = own
+  venue = own
 })
 
 /** Refunds, prints again, exchanges or collects one ticket of each order, twice. */
 async function changeOrders(seed: number) {
   const { pick } = seededRandom('cashier', seed)
-  const { staff, keys } = house.foyer
+  const { staff, keys } = venue.foyer
   let freeSlot = 0
   async function change(order: Order) {
     const { eventId, areaId, slot, priceMinor } = pick(keptLines(order))
@@ -54,11 +54,11 @@ async function changeOrders(seed: number) {
 it.each([1, 2, 3, 5, 6, 8])(
   'neither the last file nor the own export undoes what the house has changed (seed %i)',
   async seed => {
-    await openSmallHouse(house.foyer.keys)
+    await openSmallVenue(venue.foyer.keys)
     const old = openOldSystem(seed)
     const files = [old.nextFile(), old.nextFile()]
     const imported = (n: number, ...flags: string[]) =>
-      house.imported(`${n}.csv`, files[n] ?? [], '--answers', 'later-file=all', ...flags)
+      venue.imported(`${n}.csv`, files[n] ?? [], '--answers', 'later-file=all', ...flags)
     for (const n of files.keys()) await imported(n)
     await changeOrders(seed)
 
@@ -69,9 +69,9 @@ it.each([1, 2, 3, 5, 6, 8])(
     for (const { old: listed, new: here, changedHere } of again.proof as ProofRow[])
       expect(here.minor + (changedHere?.minor ?? 0), shown).toBe(listed.minor)
 
-    const path = join(house.folder, 'own.csv')
-    const { written } = await house.run('export', 'tickets', path)
-    const { said } = await house.run('import', path, '--trial')
+    const path = join(venue.folder, 'own.csv')
+    const { written } = await venue.run('export', 'tickets', path)
+    const { said } = await venue.run('import', path, '--trial')
     const exported = `${shown}\n\n${await readFile(path, 'utf8')}\n${said}`
     expect(said, exported).toContain(`Here already: ${written}.`)
     expect(said, exported).not.toContain('not in this one')

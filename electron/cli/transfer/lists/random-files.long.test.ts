@@ -1,21 +1,21 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { openSmallHouse } from '../../../testing/house'
+import { openSmallVenue } from '../../../testing/house'
 import type { Importing } from '../../../testing/importing'
 import { openOldSystem } from '../../../testing/old-system'
 import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
 import { answerOf } from '../../testing'
 
-let house: Importing
+let venue: Importing
 const { agreesWithBookKeeper } = ticketImportsForEachTest(answerOf, own => {
-  house = own
+  venue = own
 })
 
 /** The house's tickets and old barcodes, as the old system words them. */
 async function exported() {
-  const path = join(house.folder, 'out.csv')
-  await house.run('export', 'tickets', path)
+  const path = join(venue.folder, 'out.csv')
+  await venue.run('export', 'tickets', path)
   const [, ...rows] = (await readFile(path, 'utf8'))
     .trim()
     .split('\r\n')
@@ -36,14 +36,14 @@ async function follow(
   fileOf: (day: string) => string[],
   answer: string,
 ) {
-  await openSmallHouse(house.foyer.keys)
+  await openSmallVenue(venue.foyer.keys)
   const steps = []
   for (const day of ['2025-12-01', '2025-12-02', '2025-12-03', '2025-12-04']) {
     const [name, before, file] = [`${day}.csv`, old.valid(), fileOf(day)]
     steps.push({ name, before, file })
     const shown = steps.map(own => own.file.join('\n')).join('\n\n')
     const imported = (...flags: string[]) =>
-      house.imported(name, file, '--answers', `later-file=${answer}`, ...flags)
+      venue.imported(name, file, '--answers', `later-file=${answer}`, ...flags)
     const { wouldWrite } = await imported('--trial')
     expect(await imported(), shown).toMatchObject({ ok: true, written: wouldWrite })
     expect(await exported(), shown).toEqual(old.valid())
@@ -51,7 +51,7 @@ async function follow(
   }
   await agreesWithBookKeeper()
   for (const { name, before } of steps.reverse()) {
-    expect(await house.takenBack(name)).toMatchObject({ stay: [] })
+    expect(await venue.takenBack(name)).toMatchObject({ stay: [] })
     expect(await exported(), name).toEqual(before)
   }
 }

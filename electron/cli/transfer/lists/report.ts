@@ -10,7 +10,7 @@ import {
 } from '#shared/imports/file/as-read'
 import { proofOf, rejectedOf, totalOf, unlistedOf } from '#shared/imports/file/outcome'
 import type { Understood } from '#shared/imports/file/understand'
-import type { HouseTerms } from '#shared/imports/house-terms'
+import type { VenueTerms } from '#shared/imports/house-terms'
 import { formatMoney } from '#shared/languages/en/format'
 import { importsText as text } from '#shared/languages/en/imports'
 import { harmless, type Imported } from '../kind'
@@ -24,7 +24,7 @@ export const plainReport = (lines: string[], ok: boolean): Imported => ({
 
 export interface Outcome {
   understood: Understood
-  house: HouseTerms
+  venue: VenueTerms
   verdicts: Verdicts
   /** Absent if nothing was written. */
   importId?: string | undefined
@@ -33,14 +33,14 @@ export interface Outcome {
   notes: string[]
 }
 
-export function reportOf({ understood, house, verdicts, importId, isTrial, ok, notes }: Outcome): Imported {
+export function reportOf({ understood, venue, verdicts, importId, isTrial, ok, notes }: Outcome): Imported {
   const { found, read } = understood
   const { fates } = verdicts
-  const rejected = rejectedOf(understood, verdicts, house)
+  const rejected = rejectedOf(understood, verdicts, venue)
   const totalMinor = totalOf(understood, verdicts)
   const proof =
     found.kind === 'tickets' && (fates.length > 0 || found.entries.length === 0)
-      ? proofOf(understood, verdicts, house, comesIn)
+      ? proofOf(understood, verdicts, venue, comesIn)
       : undefined
   const questions = understood.questions.map(own => ({
     id: own.key,
@@ -61,7 +61,7 @@ export function reportOf({ understood, house, verdicts, importId, isTrial, ok, n
   )
   const unlisted = linesOf(
     { ...found, entries: unlistedOf(understood, verdicts) } as typeof found,
-    house,
+    venue,
     text,
     formatMoney,
   )
@@ -69,7 +69,7 @@ export function reportOf({ understood, house, verdicts, importId, isTrial, ok, n
     `${text.kinds[found.kind]}: ${text.read(read)}.`,
     ...linesOf(
       { ...found, entries: found.entries.slice(0, shown.entries) } as typeof found,
-      house,
+      venue,
       text,
       formatMoney,
     ).map(own => `  ${own}`),
@@ -91,7 +91,7 @@ export function reportOf({ understood, house, verdicts, importId, isTrial, ok, n
       .filter(fate => fate === 'changed' || traitsOf(fate).needsLook)
       .flatMap(fate =>
         isTrial
-          ? linesWith(fate, { found, verdicts, house, words: text, money: formatMoney }).slice(
+          ? linesWith(fate, { found, verdicts, venue, words: text, money: formatMoney }).slice(
               0,
               shown.rejected,
             )

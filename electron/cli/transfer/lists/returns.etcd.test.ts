@@ -10,14 +10,14 @@ import { cash } from '../../../testing/terminal'
 import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
 import { answerOf } from '../../testing'
 
-let house: Importing
+let venue: Importing
 const { orderWith, scan, agreesWithBookKeeper } = ticketImportsForEachTest(answerOf, own => {
-  house = own
+  venue = own
 })
 
 const file = (...rows: string[]) => ['Order,Sold on,Barcode,Event,Row,Seats,Qty,Price each,Name', ...rows]
 const imported = (name: string, ...rows: string[]) =>
-  house.imported(name, file(...rows), '--answers', 'price-of=each')
+  venue.imported(name, file(...rows), '--answers', 'price-of=each')
 const seatsOf = async (text: string) => (await orderWith(text)).lines.map(({ slot }) => slot + 1)
 
 it('lets a party in with its one barcode after its first seat has gone back', async () => {
@@ -27,7 +27,7 @@ it('lets a party in with its one barcode after its first seat has gone back', as
 })
 
 it('takes back further tickets with each row that has a minus, and none twice', async () => {
-  await house.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,9,20'])
+  await venue.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,9,20'])
   await imported('a.csv', 'K1,2025-12-01,770001,gig,,,5,20,Ida Varga')
   const rows = ['K1,2025-12-02,770001,gig,,,-1,20,Ida Varga', 'K1,2025-12-03,,gig,,,-2,20,Ida Varga']
   const left: number[] = []
@@ -60,8 +60,8 @@ it('counts a ticket that joins an order later on its own day', async () => {
 it('gives no ticket back for a performance that was cancelled since', async () => {
   await imported('a.csv', 'K1,2025-12-01,770001,gala,1,1,1,20,Ida Varga')
   await imported('b.csv', 'K1,2025-12-02,770001,gala,1,1,-1,20,Ida Varga')
-  await house.foyer.staff.events.cancel({ eventId: 'gala' })
-  expect(await house.takenBack('b.csv')).toMatchObject({
+  await venue.foyer.staff.events.cancel({ eventId: 'gala' })
+  expect(await venue.takenBack('b.csv')).toMatchObject({
     undone: 0,
     stay: [{ name: 'X00-000001, K1', why: 'places-gone' }],
   })
@@ -77,7 +77,7 @@ it.each([
   expect(await imported('b.csv', party(later))).toMatchObject({ ok: true })
   expect((await seatsOf('770001')).sort()).toEqual(seats)
   expect(await imported('b.csv', party(later))).toMatchObject({ written: 0, ok: true })
-  expect(await house.takenBack('b.csv')).toMatchObject({ stay: [] })
+  expect(await venue.takenBack('b.csv')).toMatchObject({ stay: [] })
 })
 
 it('lets two tickets of one order swap their seats', async () => {
@@ -92,7 +92,7 @@ it('moves no guest who has come in', async () => {
   await imported('a.csv', 'K1,2025-12-01,770001,play,1,1,1,20,Ida Varga')
   expect(await scan('770001')).toBe('admitted')
   await expect
-    .poll(() => allUnder(house.foyer.keys, keyspace.entry.prefix()), { timeout: 10_000 })
+    .poll(() => allUnder(venue.foyer.keys, keyspace.entry.prefix()), { timeout: 10_000 })
     .toHaveLength(1)
   const { said } = await imported('b.csv', 'K1,2025-12-01,770001,play,1,2,1,20,Ida Varga')
   expect([said, await seatsOf('K1')]).toEqual([expect.stringContaining('the guest has come in'), [1]])
@@ -101,22 +101,22 @@ it('moves no guest who has come in', async () => {
 it('lets a party in with its one barcode after the counter has refunded that ticket', async () => {
   await imported('a.csv', 'K1,2025-12-01,770001,play,1,1-2,2,20,Ida Varga')
   const places = [{ eventId: 'play', areaId: 'stalls', slot: 0 }]
-  await house.foyer.staff.orders.refund({
+  await venue.foyer.staff.orders.refund({
     ...stepOn(await orderWith('K1')),
     places,
     amountMinor: 20_00,
     to: { method: 'transfer' },
   })
   expect(await scan('770001')).toBe('admitted')
-  const path = join(house.folder, 'out.csv')
-  await house.run('export', 'tickets', path)
+  const path = join(venue.folder, 'out.csv')
+  await venue.run('export', 'tickets', path)
   expect(await readFile(path, 'utf8')).toContain('770001')
-  expect((await house.run('import', path)).said).toContain('Here already: 1')
+  expect((await venue.run('import', path)).said).toContain('Here already: 1')
 })
 
 it('gives an old deposit back the chosen way, and the rest as it came', async () => {
-  const { staff } = house.foyer
-  await house.imported(
+  const { staff } = venue.foyer
+  await venue.imported(
     'a.csv',
     ['Order,Event,Row,Seat,Price,Paid', 'K1,gala,1,1,24,4.00'],
     '--answers',
@@ -143,15 +143,15 @@ it('gives an old deposit back the chosen way, and the rest as it came', async ()
 })
 
 it('lists a deposit under the performance that was cancelled', async () => {
-  await house.imported(
+  await venue.imported(
     'a.csv',
     ['Order,Event,Row,Seat,Price,Paid', 'K1,gala,1,1,24,4.00'],
     '--answers',
     'part-paid=unpaid',
   )
-  await house.foyer.staff.events.cancel({ eventId: 'gala' })
+  await venue.foyer.staff.events.cancel({ eventId: 'gala' })
   await expect.poll(async () => (await orderWith('K1')).refunds, { timeout: 20_000 }).toHaveLength(1)
-  expect((await house.run('report', 'due-back')).rows).toMatchObject([{ events: 'gala', due: 4_00 }])
+  expect((await venue.run('report', 'due-back')).rows).toMatchObject([{ events: 'gala', due: 4_00 }])
   await agreesWithBookKeeper()
 })
 
@@ -170,7 +170,7 @@ it('calls no order missing whose row is refused', async () => {
 })
 
 it('gives a standing ticket a later file’s new barcode, and tells that from a further ticket', async () => {
-  await house.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,9,20'])
+  await venue.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,9,20'])
   const rows = (...codes: number[]) => codes.map(code => `K1,2025-12-01,${code},gig,,,1,20,Ida Varga`)
   await imported('a.csv', ...rows(770001, 770002))
   await imported('b.csv', ...rows(770091, 770003, 770002))
@@ -184,7 +184,7 @@ it('gives a standing ticket a later file’s new barcode, and tells that from a 
 })
 
 it('counts what is left of a party in the totals, and calls no ticket refunded that a file has cancelled', async () => {
-  const { orders } = house.foyer.staff
+  const { orders } = venue.foyer.staff
   const rows = ['K1,2025-12-01,770001,gala,1,1-3,3,20,Ida Varga', 'K1,2025-12-02,,gala,1,3,-1,20,Ida Varga']
   const refund = async (slot: number) =>
     orders.refund({
@@ -205,11 +205,11 @@ it('counts what is left of a party in the totals, and calls no ticket refunded t
 })
 
 const withSums = (name: string, ...rows: string[]) =>
-  house.imported(name, ['Order,Barcode,Event,Qty,Total,Name', ...rows], '--allow-rejected')
+  venue.imported(name, ['Order,Barcode,Event,Qty,Total,Name', ...rows], '--allow-rejected')
 const pricesOf = async (text: string) => (await orderWith(text)).lines.map(own => own.priceMinor)
 
 it('gives a later row with a minus the sense that it has beside its sale', async () => {
-  await house.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,40,16'])
+  await venue.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,40,16'])
   const refunds = ['0,-6', ',-6', ',-32', '-1,-10']
   const sale = (n: number) => `K${n},77000${n},gig,3,48,Guest ${n}`
   const refund = (n: number) => `K${n},77000${n},gig,${refunds[n % 4]},Guest ${n}`
@@ -248,23 +248,23 @@ it('seats a party in the row that it names, beside the seats that other rows nam
 
 it('cancels the unused tickets of a party of which one has come in', async () => {
   const list = (state: string) => ['Order,Barcode,Event,Row,Seats,Status', `K1,770001,play,1,1-3,${state}`]
-  await house.imported('a.csv', list('paid'))
+  await venue.imported('a.csv', list('paid'))
   expect(await scan('770001')).toBe('admitted')
-  expect((await house.imported('b.csv', list('cancelled'))).said).toContain('a part of the party has come in')
+  expect((await venue.imported('b.csv', list('cancelled'))).said).toContain('a part of the party has come in')
   expect(await seatsOf('770001')).toEqual([1])
 })
 
 it('exports a party’s barcode and who has come in, for this house and for another', async () => {
   await imported('a.csv', 'K1,2025-12-01,770001,play,1,1-3,3,20,Ida Varga')
   expect(await scan('770001')).toBe('admitted')
-  const path = join(house.folder, 'out.csv')
-  await house.run('export', 'tickets', path)
-  expect(await house.run('import', path)).toMatchObject({ written: 0, unchanged: 3 })
+  const path = join(venue.folder, 'out.csv')
+  await venue.run('export', 'tickets', path)
+  expect(await venue.run('import', path)).toMatchObject({ written: 0, unchanged: 3 })
   const [headings = '', ...rows] = (await readFile(path, 'utf8')).trim().split(/\r?\n/)
   const another = rows.map(row =>
     row.replace('X00-000001', 'Y1').replace('770001', '770002').replace(',1,', ',2,'),
   )
-  expect(await house.imported('b.csv', [headings, ...another])).toMatchObject({ written: 3, rejected: 0 })
+  expect(await venue.imported('b.csv', [headings, ...another])).toMatchObject({ written: 3, rejected: 0 })
   expect((await orderWith('770002')).elsewhere?.tickets).toMatchObject([
     { code: '770002', isCodeShared: true, wasScanned: true },
     { partyCode: '770002' },
@@ -277,13 +277,13 @@ it('keeps only those who have come in, where a later file has fewer of a party',
     'Order,Barcode,Event,Qty,Total,Scanned',
     `K1,770001,play,${count},${count * 20},${scanned}`,
   ]
-  await house.imported('a.csv', list(5, '2 of 5'))
-  expect((await house.imported('b.csv', list(1, ''))).said).toContain('a part of the party has come in')
+  await venue.imported('a.csv', list(5, '2 of 5'))
+  expect((await venue.imported('b.csv', list(1, ''))).said).toContain('a part of the party has come in')
   expect((await orderWith('770001')).lines).toHaveLength(2)
 })
 
 it('does not count a scan that an usher has taken back as a guest who has come in', async () => {
-  const { door } = house.foyer.staff
+  const { door } = venue.foyer.staff
   await imported(
     'a.csv',
     'K1,2025-12-01,770001,play,1,1,1,20,Ida Varga',
@@ -295,10 +295,10 @@ it('does not count a scan that an usher has taken back as a guest who has come i
   await door.takeBack({ scanId })
   await expect
     .poll(async () =>
-      (await allUnder(house.foyer.keys, keyspace.entry.prefix())).some(kv => kv.value.includes('takesBack')),
+      (await allUnder(venue.foyer.keys, keyspace.entry.prefix())).some(kv => kv.value.includes('takesBack')),
     )
     .toBe(true)
-  expect((await house.takenBack('a.csv')).stay).toMatchObject([
+  expect((await venue.takenBack('a.csv')).stay).toMatchObject([
     { name: expect.stringContaining('K2') },
     { name: 'Ole Brandt' },
   ])
@@ -306,11 +306,11 @@ it('does not count a scan that an usher has taken back as a guest who has come i
 
 it('takes a party without seats for those tickets that the house has not refunded', async () => {
   const sheet = (name: string, figures: string) =>
-    house.imported(name, ['Order,Barcode,Event,Tickets,Total', `K1,770001,play,${figures}`])
+    venue.imported(name, ['Order,Barcode,Event,Tickets,Total', `K1,770001,play,${figures}`])
   await sheet('a.csv', '3,60')
   const order = await orderWith('K1')
   const places = order.lines.slice(0, 1).map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
-  await house.foyer.staff.orders.refund({
+  await venue.foyer.staff.orders.refund({
     ...stepOn(order),
     places,
     amountMinor: 20_00,
@@ -323,14 +323,14 @@ it('takes a party without seats for those tickets that the house has not refunde
 })
 
 it('finds nothing new in its own export of a standing party whose first ticket was printed again', async () => {
-  await house.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,5,20'])
-  await house.imported('a.csv', ['Order,Barcode,Event,Section,Tickets,Total', 'K1,770001,gig,Floor,3,60'])
+  await venue.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,5,20'])
+  await venue.imported('a.csv', ['Order,Barcode,Event,Section,Tickets,Total', 'K1,770001,gig,Floor,3,60'])
   const order = await orderWith('K1')
   const places = order.lines.slice(0, 1).map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
-  await house.foyer.staff.paper.reprint({ ...stepOn(order), places })
-  const path = join(house.folder, 'own.csv')
-  await house.run('export', 'tickets', path)
-  const { said } = await house.imported('b.csv', (await readFile(path, 'utf8')).trim().split('\r\n'))
+  await venue.foyer.staff.paper.reprint({ ...stepOn(order), places })
+  const path = join(venue.folder, 'own.csv')
+  await venue.run('export', 'tickets', path)
+  const { said } = await venue.imported('b.csv', (await readFile(path, 'utf8')).trim().split('\r\n'))
   expect(said).toContain('Here already: 3')
   expect(said).not.toContain('not in this one')
 })

@@ -11,9 +11,9 @@ import { cash } from '../../../testing/terminal'
 import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
 import { answerOf } from '../../testing'
 
-let house: Importing
+let venue: Importing
 const { orderWith, scan, agreesWithBookKeeper } = ticketImportsForEachTest(answerOf, own => {
-  house = own
+  venue = own
 })
 
 const headings = 'Order,Barcode,Event,Row,Seat,Price,Status,Name,Email,Order date'
@@ -38,12 +38,12 @@ async function contents() {
     keyspace.event,
     keyspace.email,
   ]
-  const all = await Promise.all(kinds.map(kind => allUnder(house.foyer.keys, kind.prefix())))
+  const all = await Promise.all(kinds.map(kind => allUnder(venue.foyer.keys, kind.prefix())))
   return Object.fromEntries(all.flat().map(({ key, value }) => [key, JSON.parse(value)]))
 }
 
 it('brings sold tickets whose old barcodes open their orders and get in, and keeps what was used when it is taken back', async () => {
-  const { imported, takenBack, foyer } = house
+  const { imported, takenBack, foyer } = venue
   const { staff } = foyer
   const empty = await contents()
   const totalMinor = { EUR: 102_00 }
@@ -87,8 +87,8 @@ it('brings sold tickets whose old barcodes open their orders and get in, and kee
 })
 
 it('refunds and exchanges such a ticket, and books only that', async () => {
-  const { staff } = house.foyer
-  await house.imported('a.csv', sold)
+  const { staff } = venue.foyer
+  await venue.imported('a.csv', sold)
   const order = await orderWith('K1')
   const [first, second] = order.lines.map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
   if (!first || !second) throw new Error('The order lacks a ticket')
@@ -102,7 +102,7 @@ it('refunds and exchanges such a ticket, and books only that', async () => {
   const { basketId } = await holdSingle(staff, 'gala', 0)
   await staff.orders.exchange({ ...stepOn(order), from: [second], basketId, payments: cash(16_00) })
   expect([await scan('aB/c='), await scan('0001')]).toEqual(['refunded', 'replaced'])
-  expect(await house.imported('a.csv', sold)).toMatchObject({
+  expect(await venue.imported('a.csv', sold)).toMatchObject({
     written: 0,
     ok: true,
     proof: expect.arrayContaining([expect.objectContaining({ changedHere: { tickets: 2, minor: 42_00 } })]),
@@ -110,7 +110,7 @@ it('refunds and exchanges such a ticket, and books only that', async () => {
   await agreesWithBookKeeper()
 
   const report = async (...args: string[]) =>
-    (await house.run('report', ...args, '--from', '2020-01-01', '--until', '2099-01-01')).rows
+    (await venue.run('report', ...args, '--from', '2020-01-01', '--until', '2099-01-01')).rows
   expect(await report('received')).toMatchObject([
     { method: 'cash', net: 16_00 },
     { method: 'transfer', net: -28_00 },
@@ -119,7 +119,7 @@ it('refunds and exchanges such a ticket, and books only that', async () => {
 })
 
 it('names both buyers of a seat, and both tickets of a barcode', async () => {
-  const { staff } = house.foyer
+  const { staff } = venue.foyer
   await staff.customers.create({ username: 'ben', name: 'Ben Roth' })
   await staff.selling.commit({ ...(await holdSingle(staff, 'play', 0)), buyer: 'ben', payments: cash(30_00) })
   const clashing = [
@@ -129,7 +129,7 @@ it('names both buyers of a seat, and both tickets of a barcode', async () => {
     'K7,0007,gala,9,1,5.00,paid,,,',
   ]
   const before = await contents()
-  const refused = await house.imported('a.csv', clashing)
+  const refused = await venue.imported('a.csv', clashing)
   expect([refused.status, await contents()]).toEqual([1, before])
   expect(refused.rejections).toMatchObject([
     {
@@ -140,7 +140,7 @@ it('names both buyers of a seat, and both tickets of a barcode', async () => {
     { line: 8, reason: 'code-taken' },
     { line: 9, reason: 'no-seat' },
   ])
-  expect(await house.imported('a.csv', clashing, '--allow-rejected')).toMatchObject({
+  expect(await venue.imported('a.csv', clashing, '--allow-rejected')).toMatchObject({
     written: 3,
     totalMinor: { EUR: 74_00 },
     proof: [
@@ -151,7 +151,7 @@ it('names both buyers of a seat, and both tickets of a barcode', async () => {
 })
 
 it('follows a later file, takes each import back to the letter, and reads its own export as unchanged', async () => {
-  const { imported, takenBack, run, folder, foyer } = house
+  const { imported, takenBack, run, folder, foyer } = venue
   const ranges = [{ areaId: 'stalls', first: 1, last: 1 }]
   await foyer.staff.blocks.block({ operationId: newId(), eventId: 'play', ranges, kind: 'press', reason: '' })
   await foyer.staff.selling.commit({ ...(await holdSingle(foyer.staff, 'gala', 0)), payments: cash(30_00) })
@@ -197,7 +197,7 @@ it('follows a later file, takes each import back to the letter, and reads its ow
 })
 
 it('brings last season as history, whose subscribers can renew, and a large group', async () => {
-  const { staff } = house.foyer
+  const { staff } = venue.foyer
   const empty = await contents()
   const season = [
     'Customer Id,Last Name,First Name,Subscription,Event,Date,Seat,Quantity,Ticket Type,Price,Barcode',
@@ -207,11 +207,11 @@ it('brings last season as history, whose subscribers can renew, and a large grou
     ]),
     '3,School,,,Old Gig,2020-02-01 19:30,,130,Pupil,5,',
   ]
-  expect(await house.imported('s.csv', season)).toMatchObject({ written: 5, totalMinor: { EUR: 734_00 } })
-  expect(await house.imported('s.csv', season)).toMatchObject({ written: 0, ok: true })
+  expect(await venue.imported('s.csv', season)).toMatchObject({ written: 5, totalMinor: { EUR: 734_00 } })
+  expect(await venue.imported('s.csv', season)).toMatchObject({ written: 0, ok: true })
   expect(await scan('CARD1')).toBe('admitted')
   await agreesWithBookKeeper()
-  const { rows } = await house.run(
+  const { rows } = await venue.run(
     'report',
     'by-ticket-type',
     '--from',
@@ -228,7 +228,7 @@ it('brings last season as history, whose subscribers can renew, and a large grou
   expect(
     await staff.seasons.renew({ packageId: 'next', until: new Date(Date.now() + 86_400_000).toISOString() }),
   ).toMatchObject({ held: 2, notRenewed: [] })
-  expect(await house.takenBack('s.csv')).toMatchObject({ undone: 132 })
+  expect(await venue.takenBack('s.csv')).toMatchObject({ undone: 132 })
   expect(Object.keys(await contents()).filter(key => key.startsWith('event:'))).toEqual(
     Object.keys(empty).filter(key => key.startsWith('event:')),
   )
@@ -239,22 +239,22 @@ it('doubles no ticket when two imports of one file meet', async () => {
     'Order,Event,Date,Name',
     ...Array.from({ length: 400 }, (_, n) => `${n},Old Gig,2020-02-01 19:30,Guest ${n}`),
   ]
-  await house.imported('a.csv', lines, '--trial')
-  const both = await Promise.all([0, 1].map(() => house.run('import', join(house.folder, 'a.csv'))))
+  await venue.imported('a.csv', lines, '--trial')
+  const both = await Promise.all([0, 1].map(() => venue.run('import', join(venue.folder, 'a.csv'))))
   expect(both.map(own => own.status)).toContain(0)
-  await house.imported('a.csv', lines)
-  expect(await allUnder(house.foyer.keys, keyspace.order.prefix())).toHaveLength(400)
+  await venue.imported('a.csv', lines)
+  expect(await allUnder(venue.foyer.keys, keyspace.order.prefix())).toHaveLength(400)
 })
 
 it('moves or lessens an order that a later file has changed, unless that file only adds or has a bad row of it', async () => {
   const file = (...rows: string[]) => ['Order,Barcode,Event,Seat,Price', ...rows]
   const held = async (number: string) =>
     (await orderWith(number)).lines.map(({ eventId, slot }) => `${eventId} ${slot}`)
-  await house.imported(
+  await venue.imported(
     'a.csv',
     file('A,77,play,1/1,20', 'B,,play,1/2,20', 'B,,play,1/3,20', 'B,,next-1,1/3,20', 'C,,play,2/1,20'),
   )
-  await house.imported(
+  await venue.imported(
     'b.csv',
     file('A,77,gala,1/1,20', 'B,,play,1/6,20', 'C,,play,2/2,20', 'C,,play,9/9,20'),
     '--allow-rejected',
@@ -264,25 +264,25 @@ it('moves or lessens an order that a later file has changed, unless that file on
     ['play 5', 'next-1 2'],
     ['play 6', 'play 7'],
   ])
-  await house.imported('c.csv', file('B,,play,1/5,20'), '--answers', 'later-file=adds')
+  await venue.imported('c.csv', file('B,,play,1/5,20'), '--answers', 'later-file=adds')
   expect(await held('B')).toHaveLength(3)
   const moved = file('B,,next-2,1/1,20')
-  expect((await house.imported('d.csv', moved, '--trial')).said).toMatch(
+  expect((await venue.imported('d.csv', moved, '--trial')).said).toMatch(
     /a performance which this file lacks.*: 1/,
   )
-  await house.imported('d.csv', moved, '--answers', 'later-file=all')
+  await venue.imported('d.csv', moved, '--answers', 'later-file=all')
   expect(await held('B')).toEqual(['next-2 0'])
 })
 
 it('lets an old barcode follow a ticket that is collected alone, and keeps its price type and its cashier', async () => {
-  const { staff } = house.foyer
+  const { staff } = venue.foyer
   const file = (state: string) => [
     'Order,Barcode,Event,Seat,Ticket type,Price,Status',
     `R,71,play,1/1,Child,9,${state}`,
     `R,72,play,1/2,Friend,9,${state}`,
     'S,73,play,1/3,Child,9,refunded',
   ]
-  await house.imported('a.csv', file('reserved'))
+  await venue.imported('a.csv', file('reserved'))
   const whole = await orderWith('R')
   expect(whole.lines.map(line => line.priceType)).toEqual(['child', 'adult'])
   const places = [{ eventId: 'play', areaId: 'stalls', slot: 0 }]
@@ -291,7 +291,7 @@ it('lets an old barcode follow a ticket that is collected alone, and keeps its p
   await staff.orders.collect({ ...stepOn(await orderWith('71')), payments: cash(9_00) })
   expect([await scan('71'), await scan('72'), await scan('73')]).toEqual(['admitted', 'unpaid', 'refunded'])
   for (const state of ['reserved', 'paid'])
-    expect(await house.imported('a.csv', file(state))).toMatchObject({
+    expect(await venue.imported('a.csv', file(state))).toMatchObject({
       written: 0,
       proof: [{ old: { tickets: 2 }, new: { tickets: 2 } }],
     })
@@ -304,8 +304,8 @@ it('lets an old barcode follow a ticket that is collected alone, and keeps its p
 })
 
 it('keeps an erased buyer erased, and owes a cancelled night’s money, when the file comes again', async () => {
-  const { staff } = house.foyer
-  await house.imported('a.csv', sold)
+  const { staff } = venue.foyer
+  await venue.imported('a.csv', sold)
   const { buyer: username = '' } = await orderWith('K1')
   await staff.customerRecords.erase({ operationId: newId(), username })
   await staff.events.cancel({ eventId: 'gala' })
@@ -315,17 +315,17 @@ it('keeps an erased buyer erased, and owes a cancelled night’s money, when the
   expect((await staff.cancelling.concerned({ eventId: 'gala' })).parties).toMatchObject([
     { money: [{ method: 'before' }] },
   ])
-  expect(await house.imported('a.csv', sold)).toMatchObject({ written: 0, ok: true })
-  expect(JSON.stringify(await allUnder(house.foyer.keys, keyspace.user.prefix()))).not.toContain('Varga')
+  expect(await venue.imported('a.csv', sold)).toMatchObject({ written: 0, ok: true })
+  expect(JSON.stringify(await allUnder(venue.foyer.keys, keyspace.user.prefix()))).not.toContain('Varga')
   expect(await scan('0001')).toBe('admitted')
   await agreesWithBookKeeper()
 })
 
 it('keeps the price of each column, finds a cancelled order by name, and names a code that a gift card has too', async () => {
-  const { staff } = house.foyer
-  await house.imported('a.csv', sold)
+  const { staff } = venue.foyer
+  await venue.imported('a.csv', sold)
   expect((await orderWith('Brandt')).status).toBe('released')
-  await house.imported('b.csv', [
+  await venue.imported('b.csv', [
     'Ref,Name,Show,Seats,Adults,Children,Amount',
     'D1,Lou Lane,gala,"Row 3, seats 1-3",1,2,45',
   ])
@@ -333,7 +333,7 @@ it('keeps the price of each column, finds a cancelled order by name, and names a
     ['Adults', 'Children', 'Children'].map(own => `${own} (Sold before)`),
   )
   expect((await orderWith('D1')).lines.map(line => line.priceType)).toEqual(['adult', 'child', 'child'])
-  expect((await house.imported('g.csv', ['Code,Balance', '0004,20', 'GIFT-9,20'])).said).toMatch(
+  expect((await venue.imported('g.csv', ['Code,Balance', '0004,20', 'GIFT-9,20'])).said).toMatch(
     /shares its code.*: 1/,
   )
   expect((await staff.codes.recognise({ readings: ['0004'] })).known).toMatchObject({
@@ -344,17 +344,17 @@ it('keeps the price of each column, finds a cancelled order by name, and names a
 })
 
 it('moves a whole party with its one barcode, and finds a buyer by the number beside a short name', async () => {
-  await house.imported('c.csv', ['Customer ID,Name,Phone', '108,Olive Pryce,030 555 108'])
+  await venue.imported('c.csv', ['Customer ID,Name,Phone', '108,Olive Pryce,030 555 108'])
   const list = (event: string, name = 'Mrs Pryce') => [
     'Order,Customer ID,Name,Event,Seats,Total,Barcode',
     `B1,108,${name},${event},"Row 1, seats 1-3",54,PARTY1`,
   ]
-  await house.imported('a.csv', list('play'))
-  expect((await house.foyer.staff.imports.all({ kind: 'customers' })).entries).toHaveLength(1)
-  await house.imported('b.csv', list('gala'))
+  await venue.imported('a.csv', list('play'))
+  expect((await venue.foyer.staff.imports.all({ kind: 'customers' })).entries).toHaveLength(1)
+  await venue.imported('b.csv', list('gala'))
   expect((await orderWith('B1')).lines.map(line => line.eventId)).toEqual(['gala', 'gala', 'gala'])
   const other = ['Order,Customer ID,Name,Event,Seats,Total', 'B2,108,Tom Reed,play,"Row 2, seat 1",18']
-  expect((await house.imported('d.csv', other, '--trial')).said).toMatch(/has this customer number/)
+  expect((await venue.imported('d.csv', other, '--trial')).said).toMatch(/has this customer number/)
 })
 
 it('lists the tickets that a later file without order numbers lacks', async () => {
@@ -363,8 +363,8 @@ it('lists the tickets that a later file without order numbers lacks', async () =
     'Ann Lee,play,1,1,20',
     `Pat Quinn,${event},1,2,20`,
   ]
-  await house.imported('a.csv', list('play'))
-  expect((await house.imported('b.csv', list('gala'), '--trial')).said).toMatch(
+  await venue.imported('a.csv', list('play'))
+  expect((await venue.imported('b.csv', list('gala'), '--trial')).said).toMatch(
     /not in this one: 1 ticket\n.*Pat Quinn · play/,
   )
 })

@@ -7,9 +7,9 @@ import { type HallPlan, seatsIn } from '#shared/halls/plan'
 import { CommandFailure } from '../../command'
 import { checkTarget, whyNot } from '../../file-argument'
 import type { Kind } from '../kind'
-import { type House, named, namesOf, withHouse } from './house'
+import { type PlanTarget, named, namesOf, withVenue } from './house'
 
-const writers: Record<string, (plan: HallPlan, name: string, house: House) => string> = {
+const writers: Record<string, (plan: HallPlan, name: string, venue: PlanTarget) => string> = {
   '.csv': (plan, _, { words }) => csvOf(plan, words.format.decimalMark),
   '.json': pretixJsonOf,
 }
@@ -26,11 +26,11 @@ With --json the last line is {"kind":"plan","hallId","layoutId","version","seats
     const write = writers[extname(path).toLowerCase()]
     if (!write) throw new CommandFailure('FILE must end in .csv, or in .json for pretix.', 2)
     checkTarget(path)
-    return withHouse(invocation, async house => {
-      const { hall, layout, version } = versionNamed(house.halls.list.state().halls, id)
+    return withVenue(invocation, async venue => {
+      const { hall, layout, version } = versionNamed(venue.halls.list.state().halls, id)
       const found = { hallId: hall.hallId, layoutId: layout.layoutId, version }
-      const plan = await house.planOf(found)
-      await writeFile(path, write(plan, hall.name, house)).catch(cause => {
+      const plan = await venue.planOf(found)
+      await writeFile(path, write(plan, hall.name, venue)).catch(cause => {
         throw new CommandFailure(`${path} cannot be written: ${whyNot(cause)}.`, 1, { cause })
       })
       return {

@@ -12,7 +12,7 @@ import type { Access } from '../../cluster-access'
 import { CommandFailure } from '../../command'
 import { withReplica } from '../with-replica'
 
-export interface House {
+export interface PlanTarget {
   halls: Halls
   /** The words of the house's books. */
   words: Catalogue
@@ -22,7 +22,7 @@ export interface House {
 }
 
 /** Runs `work` with the halls' service, as a till does. @throws CommandFailure in place of a refusal */
-export function withHouse<T>(invocation: Access, work: (house: House) => Promise<T>): Promise<T> {
+export function withVenue<T>(invocation: Access, work: (venue: PlanTarget) => Promise<T>): Promise<T> {
   return withReplica(invocation, parts => {
     const { state } = parts.replica
     const halls = createHalls(parts)

@@ -12,7 +12,7 @@ import { whyNot } from '../../file-argument'
 import type { Imported, Kind } from '../kind'
 import { notSetUp } from '../with-replica'
 import { type PlanFlags, planFlags, planOptions } from './flags'
-import { type House, withHouse } from './house'
+import { type PlanTarget, withVenue } from './house'
 import { obstaclesOf, refusedReport, reportOf } from './report'
 import { store, targetOf } from './store'
 
@@ -43,8 +43,8 @@ With --json the last line is {"kind":"plan","read","written","rejected","seats",
         return reportOf(trial, obstacles, { sentence: 'Nothing was written.', written: 0 })
       }
       const hall = flags.hall ?? (file.name?.trim() || parse(path).name).slice(0, 80)
-      return await withHouse({ ...invocation, makesFolder: true }, house =>
-        importInto(house, file, { ...flags, hall }),
+      return await withVenue({ ...invocation, makesFolder: true }, venue =>
+        importInto(venue, file, { ...flags, hall }),
       )
     } catch (error) {
       if (error instanceof CommandFailure && error.exitStatus === 1) return refusedReport(error.message)
@@ -69,17 +69,17 @@ async function contentOf(path: string): Promise<Uint8Array> {
 }
 
 async function importInto(
-  house: House,
+  venue: PlanTarget,
   file: PlanFile,
   flags: PlanFlags & { hall: string },
 ): Promise<Imported> {
-  const target = await targetOf(house, flags)
-  const { names } = house.words.planFilesText
+  const target = await targetOf(venue, flags)
+  const { names } = venue.words.planFilesText
   const trial = trialOf(file, { names, answers: flags.answers, before: target.before })
   const obstacles = obstaclesOf(trial, target.licensedCapacity ?? undefined, flags.allowsRejected)
-  if (!house.isSetUp) obstacles.push(notSetUp)
+  if (!venue.isSetUp) obstacles.push(notSetUp)
   const publishes = obstacles.length === 0 && !flags.isDraft
-  const { version, isAboveLevel } = await store(house, target, trial.plan, {
+  const { version, isAboveLevel } = await store(venue, target, trial.plan, {
     publishes,
     takeOver: flags.takeOver,
   })

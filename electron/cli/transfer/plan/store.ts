@@ -8,7 +8,7 @@ import { ClusterFailure } from '../../../cluster/model'
 import { CommandFailure } from '../../command'
 import { commandActor } from '../../trail'
 import type { PlanFlags } from './flags'
-import { type House, type Layout, named, namesOf } from './house'
+import { type PlanTarget, type Layout, named, namesOf } from './house'
 
 /** The layout that a file goes into. It and its hall may not exist yet. */
 export interface Target extends Input<'halls', 'create'> {
@@ -17,14 +17,14 @@ export interface Target extends Input<'halls', 'create'> {
 }
 
 /** @throws CommandFailure if the layout is unclear, or somebody's work would be lost */
-export async function targetOf(house: House, flags: PlanFlags & { hall: string }): Promise<Target> {
-  const hall = named(house.halls.list.state().halls, one => one.hallId, flags.hall)
+export async function targetOf(venue: PlanTarget, flags: PlanFlags & { hall: string }): Promise<Target> {
+  const hall = named(venue.halls.list.state().halls, one => one.hallId, flags.hall)
   const layouts = hall?.layouts ?? []
   if (!flags.layout && layouts.length > 1)
     throw new CommandFailure(`${hall?.name} has the layouts ${namesOf(layouts)}. Name one with --layout.`, 2)
   const layout = flags.layout ? named(layouts, one => one.layoutId, flags.layout) : layouts[0]
   if (hall && !flags.takeOver) checkUndisturbed(hall, layout)
-  const layoutName = layout?.name ?? flags.layout ?? house.words.hallsText.firstLayout
+  const layoutName = layout?.name ?? flags.layout ?? venue.words.hallsText.firstLayout
   const hallId = hall?.hallId ?? newIdFor(flags.hall)
   // A new layout takes its ids from another one, so that a performance can move between them.
   const source = [layout, ...layouts].find(one => one?.versions[0])
@@ -36,7 +36,7 @@ export async function targetOf(house: House, flags: PlanFlags & { hall: string }
     layoutId: layout?.layoutId ?? newIdFor(layoutName),
     layoutName,
     before:
-      source && version ? await house.planOf({ hallId, layoutId: source.layoutId, version }) : emptyPlan,
+      source && version ? await venue.planOf({ hallId, layoutId: source.layoutId, version }) : emptyPlan,
   }
 }
 
@@ -52,7 +52,7 @@ function checkUndisturbed({ name, editor }: HallRow, layout: Layout | undefined)
 
 /** Saves `plan` as a page would. @returns its version, and whether the house's level kept it a draft */
 export async function store(
-  { halls }: House,
+  { halls }: PlanTarget,
   { before: _, ...target }: Target,
   plan: HallPlan,
   { publishes, takeOver }: { publishes: boolean; takeOver: boolean },

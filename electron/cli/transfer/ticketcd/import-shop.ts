@@ -19,7 +19,7 @@ import {
 import { fullHashesAtMost } from '../../../services/imports/house/people'
 import { openRun } from '../../../services/imports/house/run'
 import { takeBack } from '../../../services/imports/house/take-back'
-import { houseNow } from '../../../services/imports/house/terms'
+import { readVenueState } from '../../../services/imports/house/terms'
 import { withCluster } from '../../cluster-access'
 import { CommandFailure, type Invocation } from '../../command'
 import { whyNot } from '../../file-argument'
@@ -109,7 +109,7 @@ async function imported(
   lines: readonly Line[],
   flags: ShopFlags,
 ): Promise<Imported> {
-  const into = { ...importerAt(connection), house: await houseNow(connection, log), signal }
+  const into = { ...importerAt(connection), venue: await readVenueState(connection, log), signal }
   const { checked, isWritten, hashesFully, record } = await importInto(into, lines, flags)
   if (mustAsk(checked, flags)) return unwritten(checked, flags)
   const sentences = isWritten ? notesOn(checked, record, hashesFully) : ['The house has all of it already.']

@@ -3,10 +3,10 @@ import { startCluster, type TestCluster } from '../../../testing/cluster'
 import { countOf, nodesOf, pairsOf } from '../flags'
 import { interleavedPairs, type Pair } from '../measure'
 import { bestInWords, bestResult } from './report'
-import { type Figures, type House, startTills } from './sell-out'
+import { type Figures, type BenchHall, startTills } from './sell-out'
 
 /** 2,000 seats. */
-const house: House = { rows: 40, blocks: [15, 20, 15] }
+const venue: BenchHall = { rows: 40, blocks: [15, 20, 15] }
 
 /**
  * `cli bench best`: orders a second when all terminals ask for the best two seats until a hall is sold out, compared
@@ -21,7 +21,7 @@ export async function benchBest({ flags, values, io }: Invocation): Promise<numb
       `${index + 1}/${pairs}: ${Math.round(ours.ordersPerSecond)} beside ${Math.round(raw.ordersPerSecond)} ` +
         `orders a second, ${ours.conflictsPerOrder.toFixed(3)} conflicts an order`,
     )
-  const result = bestResult(await measureBest(cluster, { clients, pairs, house, onPair }))
+  const result = bestResult(await measureBest(cluster, { clients, pairs, venue, onPair }))
   if (flags.json) io.out(JSON.stringify({ name: 'best', clients, ...result }))
   else for (const line of bestInWords(clients, result)) io.out(line)
   return 0
@@ -33,12 +33,12 @@ export async function measureBest(
   options: {
     clients: number
     pairs: number
-    house: House
+    venue: BenchHall
     onPair?(pair: Pair<Figures>, index: number): void
   },
 ): Promise<Pair<Figures>[]> {
   const { clients, pairs, onPair } = options
-  await using tills = await startTills(cluster, clients, options.house)
+  await using tills = await startTills(cluster, clients, options.venue)
   return await interleavedPairs(pairs, {
     ours: () => tills.sellOut('best'),
     raw: () => tills.sellOut('random'),

@@ -22,12 +22,12 @@ export interface Tills extends AsyncDisposable {
 }
 
 /** A hall with two aisles. The standing area has the same capacity. */
-export interface House {
+export interface BenchHall {
   rows: number
   blocks: readonly number[]
 }
 
-export async function startTills(cluster: TestCluster, count: number, house: House): Promise<Tills> {
+export async function startTills(cluster: TestCluster, count: number, venue: BenchHall): Promise<Tills> {
   const namespace = cluster.freshNamespace()
   const keys = cluster.connection(namespace)
   const { endpoints } = cluster
@@ -37,14 +37,14 @@ export async function startTills(cluster: TestCluster, count: number, house: Hou
     (process, ids) => process.ask('start', { endpoints, namespace, ids }),
   )
 
-  const seats = house.rows * house.blocks.reduce((sum, block) => sum + block, 0)
+  const seats = venue.rows * venue.blocks.reduce((sum, block) => sum + block, 0)
   let events = 0
   return {
     async sellOut(choosing) {
       const eventId = `evening-${++events}`
       const revision =
         choosing === 'best'
-          ? await openHall(keys, { eventId, ...house })
+          ? await openHall(keys, { eventId, ...venue })
           : await openArena(keys, eventId, seats)
       const loads = await processes.ask('sellOut', { eventId, revision, choosing })
       const sum = (of: 'orders' | 'conflicts' | 'passedOver') =>

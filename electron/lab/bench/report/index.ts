@@ -5,7 +5,7 @@ import type { Invocation } from '../../../cli/command'
 import type { Connection } from '../../../cluster/model'
 import { startCluster } from '../../../testing/cluster'
 import { quietLog } from '../../../testing/log'
-import { houseDays } from '../../../warehouse/house-days'
+import { venueDays } from '../../../warehouse/house-days'
 import { startLoader } from '../../../warehouse/loader'
 import { openStore } from '../../../warehouse/store'
 import { countOf, pairsOf } from '../flags'
@@ -61,7 +61,7 @@ export async function measureReport(
 ): Promise<Measured> {
   await writeSoldOrders(connection, orders)
   const { revision } = await connection.range('', '\0', { limit: 1 })
-  const { name, momentOf } = await houseDays(connection)
+  const { name, momentOf } = await venueDays(connection)
   const folder = await mkdtemp(join(tmpdir(), 'box-office-bench-'))
   const file = join(folder, 'reports.duckdb')
   try {

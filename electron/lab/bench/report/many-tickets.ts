@@ -38,10 +38,10 @@ const ofOneEvent: readonly ReportName[] = ['settlement', 'pace', 'seats', 'seats
 /** Reads every report over all days, `times` times one after the other. */
 export async function measureEachReport(
   file: string,
-  houseTime: string,
+  venueTime: string,
   times: number,
 ): Promise<ReportTime[]> {
-  const store = await openStore(file, houseTime)
+  const store = await openStore(file, venueTime)
   const always = { from: '0001-01-01', until: '9999-12-31' }
   try {
     const [most] = await readReport(store, 'by-event', always)

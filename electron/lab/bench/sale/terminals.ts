@@ -47,8 +47,8 @@ export async function startTerminals(cluster: TestCluster, options: TerminalsOpt
   const { count, way, watching } = options
   const namespace = cluster.freshNamespace()
   const bareNamespace = cluster.freshNamespace()
-  const house: Connection = cluster.connection(namespace)
-  const bareHouse: Connection = cluster.connection(bareNamespace)
+  const venue: Connection = cluster.connection(namespace)
+  const bareVenue: Connection = cluster.connection(bareNamespace)
   const { endpoints } = cluster
   const processes = await startTerminalProcesses<TerminalTasks>(
     await bundled(join(import.meta.dirname, 'terminal-process.ts')),
@@ -60,8 +60,8 @@ export async function startTerminals(cluster: TestCluster, options: TerminalsOpt
   let acknowledged = 0
   const sell = async (forMs: number): Promise<Load[]> => {
     const eventId = `evening-${++events}`
-    const bareRevision = await openArena(bareHouse, eventId, capacity)
-    const arena = { eventId, revision: await openArena(house, eventId, capacity), bareRevision }
+    const bareRevision = await openArena(bareVenue, eventId, capacity)
+    const arena = { eventId, revision: await openArena(venue, eventId, capacity), bareRevision }
     const ordersAtMost = Math.floor(capacity / 2 / ticketsPerOrder / count)
     const loads = await processes.ask('sell', { arena, forMs, ordersAtMost })
     for (const { sold } of loads) acknowledged += sold
@@ -81,7 +81,7 @@ export async function startTerminals(cluster: TestCluster, options: TerminalsOpt
     },
     async verify() {
       const prefix = keyspace.order.prefix()
-      const { count: stored } = await house.range(prefix, `${prefix}~`, { countOnly: true })
+      const { count: stored } = await venue.range(prefix, `${prefix}~`, { countOnly: true })
       if (stored !== acknowledged)
         throw new Error(`${acknowledged} orders were acknowledged, and the cluster has ${stored}`)
     },

@@ -40,14 +40,14 @@ async function grow(
 ): Promise<Omit<GrownCluster, keyof AsyncDisposable>> {
   const namespace = cluster.freshNamespace()
   const bareNamespace = cluster.freshNamespace()
-  const house = cluster.connection(namespace)
-  await writeSoldOrders(house, orders)
+  const venue = cluster.connection(namespace)
+  await writeSoldOrders(venue, orders)
   const { endpoints } = cluster
   await terminal.ask('start', { endpoints, namespace, bareNamespace })
   const eventId = 'evening'
   const bareRevision = await openArena(cluster.connection(bareNamespace), eventId, capacity)
-  const arena: Arena = { eventId, revision: await openArena(house, eventId, capacity), bareRevision }
-  const members = await house.members()
+  const arena: Arena = { eventId, revision: await openArena(venue, eventId, capacity), bareRevision }
+  const members = await venue.members()
   return {
     orders,
     dbSizeBytes: Math.max(...members.map(member => (member.answers && member.dbSizeBytes) || 0)),

@@ -10,7 +10,7 @@ import { ensureBuilt, inBuild } from '../../../testing/built'
 import { told } from '../../../testing/told'
 import { countOf } from '../flags'
 import { besideInWords, besideResult, type Round } from './beside-report'
-import { fillHouse, type House } from './houses'
+import { fillVenue, type AgedVenue } from './houses'
 import { openCounter, withTill } from './running-till'
 
 /** A rush at several counters. */
@@ -19,7 +19,7 @@ const betweenSalesMs = 400
 const aloneMs = 15_000
 
 /** Resolves when it is done. */
-type Work = (terminal: TerminalClient, house: House) => Promise<unknown>
+type Work = (terminal: TerminalClient, venue: AgedVenue) => Promise<unknown>
 
 const upkeep =
   (task: 'compact' | 'defragment'): Work =>
@@ -87,8 +87,8 @@ async function sellDuring(terminal: TerminalClient, work: () => Promise<unknown>
   return salesMs
 }
 
-export function measureBeside(house: House, rounds: number, say: (line: string) => void): Promise<Round[]> {
-  return withTill(house, async terminal => {
+export function measureBeside(venue: AgedVenue, rounds: number, say: (line: string) => void): Promise<Round[]> {
+  return withTill(venue, async terminal => {
     const alone = () => sellDuring(terminal, () => pause(aloneMs))
     await told(terminal.reports.state({}), ({ phase }) => phase === 'live')
     // The third node starts late, a backup may be due, and new code is slow.
@@ -99,7 +99,7 @@ export function measureBeside(house: House, rounds: number, say: (line: string) 
     for (let round = 1; round <= rounds; round++)
       for (const [name, work] of Object.entries(works)) {
         const startedAt = performance.now()
-        const besideMs = await sellDuring(terminal, () => work(terminal, house))
+        const besideMs = await sellDuring(terminal, () => work(terminal, venue))
         const workMs = performance.now() - startedAt
         const after = await alone()
         measured.push({
@@ -123,8 +123,8 @@ export async function benchBeside({ flags, values, io }: Invocation): Promise<nu
   try {
     await ensureBuilt()
     io.err(`Filling a house with ${orders} orders`)
-    const house = await fillHouse(join(folder, 'house'), orders)
-    const works = besideResult(await measureBeside(house, countOf(values, 'pairs', 3), io.err))
+    const venue = await fillVenue(join(folder, 'house'), orders)
+    const works = besideResult(await measureBeside(venue, countOf(values, 'pairs', 3), io.err))
     const load = Number(loadavg()[0]?.toFixed(1))
     if (flags.json) io.out(JSON.stringify({ name: 'beside', orders, works, load }))
     else for (const line of [...besideInWords(works), `The load was ${load}.`]) io.out(line)

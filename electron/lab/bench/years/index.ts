@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import type { Invocation } from '../../../cli/command'
 import { ensureBuilt } from '../../../testing/built'
 import { countOf } from '../flags'
-import { fillHouse, type House } from './houses'
+import { fillVenue, type AgedVenue } from './houses'
 import { type Measured, yearsInWords, yearsResult } from './report'
 import { startAndSell } from './start'
 
@@ -17,21 +17,21 @@ export async function benchYears({ flags, values, io }: Invocation): Promise<num
   const folder = await mkdtemp(join(tmpdir(), 'box-office-years-'))
   try {
     await ensureBuilt()
-    const all: (Measured & { house: House })[] = []
+    const all: (Measured & { venue: AgedVenue })[] = []
     for (const orders of [0, ...sizes.filter(size => size < most), most]) {
       io.err(`Filling a house with ${orders} orders`)
-      const house = await fillHouse(join(folder, `${orders}-orders`), orders)
-      await startAndSell(house, true)
-      all.push({ house, orders, starts: [] })
+      const venue = await fillVenue(join(folder, `${orders}-orders`), orders)
+      await startAndSell(venue, true)
+      all.push({ venue, orders, starts: [] })
     }
     for (let round = 1; round <= rounds; round++)
-      for (const { house, starts } of all) {
-        starts.push(await startAndSell(house))
-        io.err(`${round}/${rounds}: ${house.orders} orders`)
+      for (const { venue, starts } of all) {
+        starts.push(await startAndSell(venue))
+        io.err(`${round}/${rounds}: ${venue.orders} orders`)
       }
-    const result = { houses: yearsResult(all), load: Number(loadavg()[0]?.toFixed(1)) }
+    const result = { venues: yearsResult(all), load: Number(loadavg()[0]?.toFixed(1)) }
     if (flags.json) io.out(JSON.stringify({ name: 'years', ...result }))
-    else for (const line of [...yearsInWords(result.houses), `The load was ${result.load}.`]) io.out(line)
+    else for (const line of [...yearsInWords(result.venues), `The load was ${result.load}.`]) io.out(line)
     return 0
   } finally {
     await rm(folder, { recursive: true, force: true, maxRetries: 5 })

@@ -40,8 +40,8 @@ export function yearsResult(all: readonly Measured[]) {
   })
 }
 
-export const yearsInWords = (houses: ReturnType<typeof yearsResult>): string[] =>
-  houses.map(own =>
+export const yearsInWords = (venues: ReturnType<typeof yearsResult>): string[] =>
+  venues.map(own =>
     [
       `${own.orders} past orders: ${own.startMs} ms to the first sale (${own.startRatio} times),`,
       `${own.tillMs} of them after etcd answered (${own.tillRatio} times).`,

@@ -9,11 +9,11 @@ import { inBuild } from '../../../testing/built'
 import { told } from '../../../testing/told'
 import { openWindow } from '../../../testing/window'
 import { pidsWith } from '../process-costs'
-import type { House } from './houses'
+import type { AgedVenue } from './houses'
 
 /** Starts the built till of a house with its three nodes, runs `work` as its admin, and ends them all. */
 export async function withTill<T>(
-  { dataDir, admin }: House,
+  { dataDir, admin }: AgedVenue,
   work: (terminal: TerminalClient, pid: number | undefined) => Promise<T>,
 ): Promise<T> {
   const line = [inBuild('main', 'command.js'), '--headless', '--port', '0', '--data-dir', dataDir]
@@ -43,8 +43,8 @@ export async function openCounter(terminal: TerminalClient, nth = 0) {
   const onSale = events.filter(own => saleStateOf(own, Date.now()) === 'on-sale' && own.left > 0)
   const { eventId = '' } = onSale[nth % onSale.length] ?? {}
   if (!eventId) throw new Error(`None of ${events.length} events is on sale`)
-  const house = await told(terminal.events.inventory({ eventId }))
-  const [type] = house.kind === 'snapshot' ? house.value.ticketTypes : []
+  const venue = await told(terminal.events.inventory({ eventId }))
+  const [type] = venue.kind === 'snapshot' ? venue.value.ticketTypes : []
   const { priceType = '', priceMinor = 0 } = type?.prices[0] ?? {}
   return () =>
     terminal.selling.sellAtOnce({

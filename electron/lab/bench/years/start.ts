@@ -8,7 +8,7 @@ import { clientUrl } from '../../../cluster/local/node-arguments'
 import { waitForQuorum } from '../../../cluster/local/quorum'
 import { told } from '../../../testing/told'
 import { ownBytes, pidsWith } from '../process-costs'
-import { type House, pastSeed } from './houses'
+import { type AgedVenue, pastSeed } from './houses'
 import { openCounter, withTill } from './running-till'
 
 /** One start of a house. Times are milliseconds, and memory is `RssAnon` in MB just after the sale. */
@@ -56,13 +56,13 @@ function codeOf({ lines: [line], orderId, terminalId, startedAt }: Order): strin
  * Starts the built till of a house with its three nodes, sells a ticket, and ends it.
  * @param waitsForReports it ends only once the reports' copy is made, so that later starts need not make it
  */
-export async function startAndSell(house: House, waitsForReports = false): Promise<Start> {
-  const { dataDir, orders } = house
+export async function startAndSell(venue: AgedVenue, waitsForReports = false): Promise<Start> {
+  const { dataDir, orders } = venue
   const endpoints = (await readOrDrawCluster(dataDir, 3)).nodes.map(clientUrl)
   const startedAt = performance.now()
   const answered = waitForQuorum(endpoints, AbortSignal.timeout(patienceMs)).then(() => performance.now())
   answered.catch(() => {})
-  return withTill(house, async (terminal, tillPid) => {
+  return withTill(venue, async (terminal, tillPid) => {
     const sell = await openCounter(terminal)
     await sell()
     const [soldAt, answeredAt] = [performance.now(), await answered]

@@ -161,9 +161,9 @@ describe('a move to another plan', () => {
   const section = (sectionId: string, ...slots: number[]) =>
     put(`section:v:${sectionId}`, { rows: [{ seats: slots.map(slot => ({ slot })) }] })
   const on = (sectionId: string) => put('area:e:a', { kind: 'seated', venueId: 'v', sectionId })
-  const house = [section('old', 0, 1), section('new', 1), on('old'), order([0]), sold(0)]
+  const venue = [section('old', 0, 1), section('new', 1), on('old'), order([0]), sold(0)]
   const moved = (done: boolean) => [on('new'), put('event:e', { eventId: 'e', move: { done } })]
-  const judged = (...revisions: Written[][]) => broken(planViolations, house, ...revisions)
+  const judged = (...revisions: Written[][]) => broken(planViolations, venue, ...revisions)
 
   it('may leave a guest on a vanished seat only until it is done', () => {
     const seated = [order([1], { moves: [{}] }), sold(1), gone('claim:e:a:000000')]

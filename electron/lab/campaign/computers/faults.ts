@@ -87,7 +87,7 @@ export const faults: Record<string, Fault> = {
   async 'two die, and the third takes over'(stage) {
     const { follower: heir } = stage
     for (const one of besides(stage, heir)) one.cutPower()
-    await heir.sees('that it may take over', house => house.heir?.isThis)
+    await heir.sees('that it may take over', topology => topology.heir?.isThis)
     const at = performance.now()
     await heir.command('take-over')
     const ms = await untilSold([heir], at)

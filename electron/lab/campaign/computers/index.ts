@@ -6,7 +6,7 @@ import { nodeDataPath } from '../../../cluster/local/node-arguments'
 import { type Random, seededRandom } from '../../../services/demonstration/house/random'
 import { ensureBuilt } from '../../../testing/built'
 import type { Computer } from '../../../testing/computers/computer'
-import { lackedAt, openHouseAt, Site, untilThree } from '../../../testing/computers/site'
+import { lackedAt, openVenueAt, Site, untilThree } from '../../../testing/computers/site'
 import { until } from '../../../testing/computers/until'
 import { faults, type Stage } from './faults'
 
@@ -27,7 +27,7 @@ export async function runOnComputers({ seed, orders, purchases, signal, onProgre
   await ensureBuilt()
   using site = new Site()
   const random = seededRandom(seed, 'computers')
-  const office = await openHouseAt(site.add('office'), 3)
+  const office = await openVenueAt(site.add('office'), 3)
   if (purchases > 0)
     await office.command(
       'populate',
@@ -101,9 +101,9 @@ async function keepSelling(computer: Computer, over: AbortSignal) {
 function calmStage(all: Computer[], random: Random): Promise<Stage> {
   return until('one computer leads', async () => {
     await Promise.all(all.map(one => one.sell()))
-    const houses = await Promise.all(all.map(untilThree))
+    const topologies = await Promise.all(all.map(untilThree))
     const leader = all.find((_, at) =>
-      houses[at]?.computers.some(({ isThis, node }) => isThis && node === 'leads'),
+      topologies[at]?.computers.some(({ isThis, node }) => isThis && node === 'leads'),
     )
     const follower = random.shuffled(all).find(one => one !== leader)
     return leader && follower && { all, leader, follower, random }

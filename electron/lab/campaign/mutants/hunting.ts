@@ -69,7 +69,7 @@ export const houseSeats: Hunting = {
 }
 
 /** Prices change all the time, and tills learn of it late. */
-export const editedHouse: Hunting = {
+export const editedVenue: Hunting = {
   faults: ['answers delayed'],
   operations: ['sell at once', 'edit a price'],
   thinkMs: 100,
@@ -78,7 +78,7 @@ export const editedHouse: Hunting = {
 }
 
 /** The same while season tickets are sold, whose shares follow the single prices. */
-export const editedSeason: Hunting = { ...editedHouse, operations: ['sell a season ticket', 'edit a price'] }
+export const editedSeason: Hunting = { ...editedVenue, operations: ['sell a season ticket', 'edit a price'] }
 
 /** The seats of the pit are sold, refunded and moved all the time. */
 export const movingPlans: Hunting = {
@@ -141,6 +141,6 @@ export const olderCopy: Hunting = { ...busyTills, faults: ['power cut and an old
 export const oneLeft: Hunting = { ...busyTills, faults: ['all disks lost but one'] }
 
 /** The recovery is the tills' work, whatever the number of nodes. */
-const smallHouse: Hunting = { nodes: 1, terminals: 2, faults: [] }
-export const allTillsOn: Hunting = { ...smallHouse, restores: ['all tills on'], orders: 30 }
-export const oneTillAway: Hunting = { ...smallHouse, restores: ['one till away'], orders: 60 }
+const smallVenue: Hunting = { nodes: 1, terminals: 2, faults: [] }
+export const allTillsOn: Hunting = { ...smallVenue, restores: ['all tills on'], orders: 30 }
+export const oneTillAway: Hunting = { ...smallVenue, restores: ['one till away'], orders: 60 }

@@ -1,6 +1,6 @@
 import type { Compare, Connection, Op, Txn } from '../../../cluster/model'
 import { put } from '../../../cluster/txn'
-import { crossedTills, editedHouse, editedSeason, houseSeats, movingPlans, quietTills } from './hunting'
+import { crossedTills, editedVenue, editedSeason, houseSeats, movingPlans, quietTills } from './hunting'
 import type { Mutant } from './mutant'
 
 /* Mutants that change what transactions compare or write. */
@@ -173,7 +173,7 @@ export const messageMutants: Record<string, Mutant> = {
     ),
   },
   'no-ticket-type-compare': {
-    hunting: editedHouse,
+    hunting: editedVenue,
     ...compares(
       'what is on sale, and its price, is not compared when it is sold at once',
       (compare, txn) => !(isAbout('ticket', compare) && puts('order', txn.success)),

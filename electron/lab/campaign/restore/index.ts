@@ -6,7 +6,7 @@ import { seededRandom } from '../../../services/demonstration/house/random'
 import { sharedNow } from '../../bench/clock'
 import { audit } from '../aftermath'
 import { Belongings } from '../belongings'
-import { openHouse, requireShifts } from '../house'
+import { openVenue, requireShifts } from '../house'
 import type { CampaignOptions, Restore } from '../options'
 import { type CampaignResult, resultOf } from '../result'
 import type { Struck } from '../strike'
@@ -41,7 +41,7 @@ export async function runRestores(
   const { port, mails } = stack.use(await startMailSink())
   const cluster = stack.use(await startRestoredCluster(folder, options.nodes))
   const { direct, endpoints, namespace, ages, world } = cluster
-  await openHouse(direct, options.orders)
+  await openVenue(direct, options.orders)
   await requireShifts(direct)
 
   const settings = { endpoints, namespace, seed, mutant, windows, thinkMs }

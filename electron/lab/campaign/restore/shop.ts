@@ -3,7 +3,7 @@ import { newId } from '#shared/base/ids'
 import type { Random } from '../../../services/demonstration/house/random'
 import { programAt } from '../../../testing/api-house'
 import type { World } from '../checker/world'
-import { house } from '../house'
+import { venue } from '../house'
 import type { Call } from './history'
 import type { Till } from './tills'
 
@@ -25,7 +25,7 @@ export function openShop(key: Key, tills: readonly Till[], world: World, random:
   }
 
   function newCall() {
-    const { eventId, floor } = house.second
+    const { eventId, floor } = venue.second
     const { ticketType } = floor
     const prices = world.get(`ticket:${eventId}:${ticketType}`)?.value.prices as { priceMinor: number }[]
     const idempotencyKey = newId()

@@ -5,7 +5,7 @@ import type { Services } from '../../../capabilities'
 import { seededRandom } from '../../../services/demonstration/house/random'
 import { quietLog } from '../../../testing/log'
 import { serveTasks } from '../../bench/processes'
-import { house } from '../house'
+import { venue } from '../house'
 import { patiently } from '../patiently'
 import { openRecorder } from '../till/recorder'
 import { runWindow } from '../till/run-window'
@@ -61,7 +61,7 @@ const tasks = {
     await life.ready
     const settings = { reach: 'computer', port: 0, servesApi: true } as const
     const { addresses } = await patiently(() =>
-      services().houseServer.set(manager, { operationId: newId(), settings }),
+      services().venueServer.set(manager, { operationId: newId(), settings }),
     )
     return addresses[0] + apiPrefix
   },
@@ -74,7 +74,7 @@ const tasks = {
     services().apiKeys.create(manager, { keyId: newId(), name, task: 'sell', perMinute: 60_000 }),
   revokeKey: (keyId: string) => patiently(async () => services().apiKeys.revoke(manager, { keyId })),
 
-  settle: () => patiently(() => settle(services(), [house.eventId], 'EUR'), reportsWithinMs),
+  settle: () => patiently(() => settle(services(), [venue.eventId], 'EUR'), reportsWithinMs),
 
   async sell(): Promise<void> {
     windows ??= openWindows()

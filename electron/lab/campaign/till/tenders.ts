@@ -2,7 +2,7 @@ import type { Input } from '#shared/contract/service'
 import { keyspace } from '../../../keyspace'
 import type { RefundMethod } from '../../../services/selling/changes'
 import { cash } from '../../../testing/terminal'
-import { house } from '../house'
+import { venue } from '../house'
 import type { Window } from './window'
 
 type Tender = Input<'selling', 'commit'>['payments'][number]
@@ -17,7 +17,7 @@ export async function tendersFor(
   share = giftShare,
 ): Promise<Tender[]> {
   if (random.next() >= share) return cash(dueMinor)
-  const code = random.pick(house.gifts)
+  const code = random.pick(venue.gifts)
   const kv = await terminal.connection.get(keyspace.gift.key(code)).catch(() => undefined)
   const amountMinor = Math.min(dueMinor, kv ? keyspace.gift.read(kv).balanceMinor : 0)
   if (amountMinor === 0) return cash(dueMinor)
@@ -41,5 +41,5 @@ export async function cardsFor(window: Window, dueMinor: number): Promise<Tender
 /** Which way money goes back. */
 export function backTo({ random }: Window): RefundMethod {
   if (random.next() >= giftShare) return { method: 'cash' }
-  return { method: 'gift', code: random.pick(house.gifts) }
+  return { method: 'gift', code: random.pick(venue.gifts) }
 }

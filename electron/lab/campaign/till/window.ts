@@ -6,7 +6,7 @@ import { stateOf } from '../../../replica'
 import type { Random } from '../../../services/demonstration/house/random'
 import type { Clock } from '../../../terminal/clock'
 import type { TestTerminal } from '../../../testing/terminal'
-import { house } from '../house'
+import { venue } from '../house'
 import type { CampaignDoor } from './door'
 import type { Recorder } from './recorder'
 
@@ -83,19 +83,19 @@ export const newIds = () => ({ basketId: newId(), orderId: newId() })
 
 /** Whether this terminal shows the gala on the layout with the pit. */
 export const hasPit = ({ replica }: Window['terminal']) =>
-  replica.state.inventories.get(house.eventId)?.event?.value.plan?.layoutId === 'pit'
+  replica.state.inventories.get(venue.eventId)?.event?.value.plan?.layoutId === 'pit'
 
 /** How many of the best free seats everybody wants. */
 const wantedByAll = 12
 
 /** One to `most` of the best seats that this terminal shows free: every till wants the same. */
 export function bestSeats({ terminal, random }: Window, most: number): Wanted[] {
-  const { eventId, hall } = house
+  const { eventId, hall } = venue
   const area = terminal.replica.state.inventories.get(eventId)?.areas.get(hall.areaId)
   const capacity = area?.area?.value.capacity ?? 0
   const best: number[] = []
   for (
-    let slot = hasPit(terminal) ? house.pitSeats : 0;
+    let slot = hasPit(terminal) ? venue.pitSeats : 0;
     area && slot < capacity && best.length < wantedByAll;
     slot++
   )
@@ -109,19 +109,19 @@ export function bestSeats({ terminal, random }: Window, most: number): Wanted[] 
 
 /** Asks for one to `most` adjacent seats of the hall; the engine chooses the best. */
 export function bestTogether({ random }: Window, most: number): Wanted[] {
-  const { eventId, hall } = house
+  const { eventId, hall } = venue
   const ticketType = random.pick(hall.ticketTypes)
   return [{ pick: 'best', eventId, count: 1 + random.below(most), ticketType, priceType: 'adult' }]
 }
 
 /** One to `most` standing places of one of the nights that are sold. */
 export function anyPlaces({ terminal, random }: Window, most: number): Wanted[] {
-  const nights = [house, house.second, house.calledOff].filter(({ eventId }) => {
+  const nights = [venue, venue.second, venue.calledOff].filter(({ eventId }) => {
     const night = terminal.replica.state.inventories.get(eventId)
     return night?.event?.value.status === 'on-sale'
   })
   const { eventId } = random.pick(nights)
-  const { ticketType } = house.floor
+  const { ticketType } = venue.floor
   return [{ pick: 'any', eventId, count: 1 + random.below(most), ticketType, priceType: 'adult' }]
 }
 

@@ -8,7 +8,7 @@ import { type Announced, structuredDataOf } from './structured-data'
 
 const name = '=1+1; "Ночь", 夜 ليلة \\ </script>\r\nEND:VEVENT 🎭'.repeat(3)
 const start = '2030-05-01T19:30:00.000Z'
-const house = 'The House'
+const venue = 'The House'
 const prices = [
   { priceType: 'adult', name: 'Adult', priceMinor: 12_50, needsProof: false },
   { priceType: 'carer', name: 'Carer', priceMinor: 0, needsProof: true },
@@ -34,7 +34,7 @@ const night = (more: Partial<Event> = {}): Announced => ({
 const postponed = { start: '2030-06-01T19:30:00.000Z', rescheduled: { from: start, times: 1 } }
 
 const readBack = (entry: Announced) =>
-  new ICAL.Event(ICAL.Component.fromString(calendarOf([entry], start, house)).getAllSubcomponents()[0])
+  new ICAL.Event(ICAL.Component.fromString(calendarOf([entry], start, venue)).getAllSubcomponents()[0])
 
 it('keeps a name one value of the calendar, in lines of at most 75 bytes', () => {
   const lines = calendarOf([night()], start, name).split('\r\n')
@@ -62,7 +62,7 @@ it('replaces a calendar’s entry at a postponement, and again at a cancellation
 })
 
 it('gives structured data that can stand in a script element, with the fee, and no price that needs a proof', () => {
-  const text = structuredDataOf([night()], house)
+  const text = structuredDataOf([night()], venue)
   expect(text).not.toContain('<')
   expect(JSON.parse(text)['@graph']).toMatchObject([
     { name, offers: [{ price: '13.50', priceCurrency: 'EUR' }] },
@@ -70,7 +70,7 @@ it('gives structured data that can stand in a script element, with the fee, and 
 })
 
 it('calls a postponed event rescheduled, and names its earlier start', () => {
-  expect(JSON.parse(structuredDataOf([night(postponed)], house))['@graph']).toMatchObject([
+  expect(JSON.parse(structuredDataOf([night(postponed)], venue))['@graph']).toMatchObject([
     { eventStatus: 'https://schema.org/EventRescheduled', previousStartDate: start },
   ])
 })
@@ -78,7 +78,7 @@ it('calls a postponed event rescheduled, and names its earlier start', () => {
 it('calls an offer sold out when its ticket type is, although the event has places left', () => {
   const ticketTypes = night().ticketTypes.flatMap(type => [type, { ...type, isSoldOut: true }])
   expect(
-    JSON.parse(structuredDataOf([{ ...night(), ticketTypes }], house))['@graph'][0].offers,
+    JSON.parse(structuredDataOf([{ ...night(), ticketTypes }], venue))['@graph'][0].offers,
   ).toMatchObject([
     { availability: 'https://schema.org/InStock' },
     { availability: 'https://schema.org/SoldOut' },

@@ -14,7 +14,7 @@ export interface Announced extends CalendarEntry {
 }
 
 /** The programme as JSON-LD. It has no `<`, so it can stand in a web page's script element as it is. */
-export function structuredDataOf(events: readonly Announced[], houseName: string): string {
+export function structuredDataOf(events: readonly Announced[], venueName: string): string {
   const graph = events.map(announced => {
     const { event, place, url } = announced
     return {
@@ -33,7 +33,7 @@ export function structuredDataOf(events: readonly Announced[], houseName: string
         address: place.addressLine || undefined,
         containedInPlace: place.houseName && { '@type': 'Place', name: place.houseName },
       },
-      organizer: { '@type': 'Organization', name: event.presenter || houseName },
+      organizer: { '@type': 'Organization', name: event.presenter || venueName },
       offers: offersOf(announced),
     }
   })

@@ -12,7 +12,7 @@ import type { Site } from './site'
 export type { Site } from './site'
 
 /** This till's HTTP listener for programs and for the audience. It is off until an admin turns it on. */
-export interface HouseServer extends Told<ServerState>, Service<'houseServer', 'set'> {
+export interface VenueServer extends Told<ServerState>, Service<'venueServer', 'set'> {
   close(): Promise<void>
 }
 
@@ -23,7 +23,7 @@ export type OpenSites = (settings: ServerSettings) => Promise<Site[]>
 const againMs = 10_000
 
 /** Keeps the server as this till's record says, also when the record is changed or restored. */
-export function keepHouseServer(options: TerminalParts & { openSites: OpenSites }): HouseServer {
+export function keepVenueServer(options: TerminalParts & { openSites: OpenSites }): VenueServer {
   const { terminalId, replica, clock, log, openSites } = options
   const { set: setState, ...told } = toldState<ServerState>({ addresses: [] })
   let listener: Listener | undefined

@@ -2,27 +2,27 @@ import { readlinkSync } from 'node:fs'
 import { type FileHandle, open } from 'node:fs/promises'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { keyspace } from '../../../keyspace'
-import { smallHouse } from '../../../testing/house'
-import { houseForEachTest } from '../../../testing/house-for-each-test'
+import { smallVenue } from '../../../testing/house'
+import { venueForEachTest } from '../../../testing/house-for-each-test'
 import { cash, newSale, standing } from '../../../testing/terminal'
 import { openRecovery } from '../recovery'
 import { readEra } from '../recovery/era'
 import { ordersOf } from './change'
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 
 function oneStanding() {
-  const expectedMinor = smallHouse.floor.adultMinor
+  const expectedMinor = smallVenue.floor.adultMinor
   return { orderId: newSale().orderId, wanted: standing(1), expectedMinor, payments: cash(expectedMinor) }
 }
 
 it('journals a sale with the one request that it always took', async () => {
-  const plain = await house.start('T02')
-  const raw = house.cluster.connection(house.namespace)
+  const plain = await venue.start('T02')
+  const raw = venue.cluster.connection(venue.namespace)
   const recovery = await openRecovery({ ...plain, connection: raw })
   onTestFinished(() => recovery.close())
   await recovery.untilOver()
-  const { selling, seller } = await house.start('T01', { connection: () => recovery.connection })
+  const { selling, seller } = await venue.start('T01', { connection: () => recovery.connection })
   const spies = (['get', 'range', 'txn'] as const).map(call => vi.spyOn(raw, call))
   const sold: string[] = []
   async function requestsOfSale() {
@@ -44,10 +44,10 @@ it('journals a sale with the one request that it always took', async () => {
 it.runIf(process.platform === 'linux')(
   'sells while a flush of the journal of changes hangs (needs /proc)',
   async () => {
-    const recovery = await openRecovery(await house.start('T02'))
+    const recovery = await openRecovery(await venue.start('T02'))
     onTestFinished(() => recovery.close())
     await recovery.untilOver()
-    const { selling, seller } = await house.start('T01', { connection: () => recovery.connection })
+    const { selling, seller } = await venue.start('T01', { connection: () => recovery.connection })
     await using file = await open(import.meta.filename)
     const files: FileHandle = Object.getPrototypeOf(file)
     const { datasync } = files
@@ -64,16 +64,16 @@ it.runIf(process.platform === 'linux')(
     await selling.sellAtOnce(seller, oneStanding())
     await expect.poll(() => hanging).not.toEqual([])
     await selling.sellAtOnce(seller, oneStanding())
-    expect(await house.all('order:')).toHaveLength(2)
+    expect(await venue.all('order:')).toHaveLength(2)
   },
 )
 
 it('notices nodes that have come back with the data of an earlier era', async () => {
-  const recovery = await openRecovery(await house.start())
+  const recovery = await openRecovery(await venue.start())
   await recovery.untilOver()
   await recovery.close()
-  const [{ eraId = '' } = {}] = (await house.all('era:')).map(keyspace.era.read)
+  const [{ eraId = '' } = {}] = (await venue.all('era:')).map(keyspace.era.read)
   const wentBack = async (past: Record<string, number>) =>
-    (await readEra(house.keys, { eraId: 'another', past, revision: 1 })).wentBack
+    (await readEra(venue.keys, { eraId: 'another', past, revision: 1 })).wentBack
   expect([await wentBack({ [eraId]: 1 }), await wentBack({})]).toEqual([true, false])
 })

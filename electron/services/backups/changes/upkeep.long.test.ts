@@ -4,26 +4,26 @@ import { expect, it } from 'vitest'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import { sellSeat } from '../../../testing/restored-trade'
-import { dayMs, startRestoringHouse, untilRecovered } from '../../../testing/restoring-house'
+import { dayMs, startRestoringVenue, untilRecovered } from '../../../testing/restoring-house'
 
 it('drops the days that the oldest kept backup has, but none of the last eight weeks', async () => {
-  await using house = await startRestoringHouse()
+  await using venue = await startRestoringVenue()
   const days: string[] = []
   for (const [slot, daysAgo] of [100, 70, 40].entries()) {
-    house.moveClocks(-daysAgo * dayMs)
-    const till = await house.start('north')
+    venue.moveClocks(-daysAgo * dayMs)
+    const till = await venue.start('north')
     await sellSeat(till, slot)
-    days.push(new Date(house.clock.now()).toISOString().slice(0, 10))
+    days.push(new Date(venue.clock.now()).toISOString().slice(0, 10))
     await till.stop()
-    house.moveClocks(daysAgo * dayMs)
+    venue.moveClocks(daysAgo * dayMs)
   }
 
   async function expectKept(oldestBackupDaysAgo: number, kept: string[]) {
-    const oldestAt = new Date(house.clock.now() - oldestBackupDaysAgo * dayMs).toISOString()
+    const oldestAt = new Date(venue.clock.now() - oldestBackupDaysAgo * dayMs).toISOString()
     const { backup } = keyspace.config
     const last = { takenAt: oldestAt, terminalId: 'T09', folder: '/backups', revision: 1, bytes: 1, keys: 1 }
-    await house.keys.txn({ compare: [], success: [put(backup.key(), backup.encode({ ...last, oldestAt }))] })
-    const till = await house.start('north')
+    await venue.keys.txn({ compare: [], success: [put(backup.key(), backup.encode({ ...last, oldestAt }))] })
+    const till = await venue.start('north')
     async function journaled() {
       const names = await readdir(join(till.dataDir, 'changes'))
       return days.filter(day => names.some(name => name.startsWith(day)))

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { openSmallHouse } from '../../../testing/house'
+import { openSmallVenue } from '../../../testing/house'
 import { cash, held, startTerminal } from '../../../testing/terminal'
 import { workerCluster } from '../../../testing/worker-cluster'
 import { requireOwnNumbers } from './numbers'
@@ -10,7 +10,7 @@ import type { LostRecord } from './records'
 it('keeps a lost sale out whose number its till has given to another order, or that was made again under another number', async () => {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
-  await openSmallHouse(cluster.connection(namespace))
+  await openSmallVenue(cluster.connection(namespace))
   await using till = await startTerminal(cluster, { namespace })
   const { basketId, orderId } = await held(till, 0)
   const { order } = await till.selling.commit(till.seller, { basketId, orderId, payments: cash(40_00) })

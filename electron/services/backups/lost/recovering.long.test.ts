@@ -12,7 +12,7 @@ import { reserveSeat, sellSeat, step } from '../../../testing/restored-trade'
 import {
   missingAt,
   type RestoringTill,
-  startRestoringHouse,
+  startRestoringVenue,
   untilRecovered,
 } from '../../../testing/restoring-house'
 import { cash } from '../../../testing/terminal'
@@ -48,8 +48,8 @@ const nothingMissingAt = (till: RestoringTill) =>
   expect.poll(() => missingAt(till), untilRecovered).toMatchObject({ sales: [], locks: [], tills: [] })
 
 it('recovers steps, gift cards and vouchers from a journal of sales, and books their money once', async () => {
-  await using house = await startRestoringHouse()
-  let till = await house.start('north')
+  await using venue = await startRestoringVenue()
+  let till = await venue.start('north')
   const shift = await openShift(till.page, 1, 100_00)
   await makeCodes(till)
   const sellCard = async (code: string) =>
@@ -62,11 +62,11 @@ it('recovers steps, gift cards and vouchers from a journal of sales, and books t
       })
     ).order
   const [reserved, refunded, card] = [
-    await reserveSeat(house, till, 0),
+    await reserveSeat(venue, till, 0),
     await sellSeat(till, 1),
     await sellCard('OLD'),
   ]
-  const backup = await house.backUp()
+  const backup = await venue.backUp()
 
   await till.page.orders.collect({ ...stepOn(reserved), payments: cash(40_00) })
   const { basketId } = await holdSeats(till.page, 9)
@@ -78,7 +78,7 @@ it('recovers steps, gift cards and vouchers from a journal of sales, and books t
   await sellSeat(till, 3, byGift('NEW'))
   await till.page.orders.void({ ...stepOn(card), reason: 'The wrong sum' })
   const books = async () => ({
-    keys: Object.entries(await house.stored()).flatMap(([key, text]) =>
+    keys: Object.entries(await venue.stored()).flatMap(([key, text]) =>
       /^(claim|gift|voucher):/.test(key) ? { key, ...JSON.parse(text) } : [],
     ),
     cashMinor: (await till.page.drawers.interim({ ...step(), shift })).report.sections[0]?.expectedMinor,
@@ -88,27 +88,27 @@ it('recovers steps, gift cards and vouchers from a journal of sales, and books t
   })
   const before = await books()
   await stopAsOlder(till)
-  await house.replaceBy(backup)
-  till = await house.start('north')
+  await venue.replaceBy(backup)
+  till = await venue.start('north')
 
   await nothingMissingAt(till)
-  expect(Object.keys(await house.stored('lost:'))).toHaveLength(8)
+  expect(Object.keys(await venue.stored('lost:'))).toHaveLength(8)
   expect(await books()).toEqual(before)
   await closeWith(till.page, shift, 220_00)
-  expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
+  expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
 }, 180_000)
 
 it('says beforehand why something cannot come back, and recovers it once it can, with its till off', async () => {
-  await using house = await startRestoringHouse()
-  let [north, south] = [await house.start('north'), await house.start('south')]
+  await using venue = await startRestoringVenue()
+  let [north, south] = [await venue.start('north'), await venue.start('south')]
   const shift = await openShift(south.page, 1, 100_00)
   await makeCodes(south)
   const erin = { username: newId(), name: 'Erin Quill' }
   await south.page.customers.create(erin)
   const refunded = await sellSeat(south, 1, { buyer: erin.username })
-  const reserved = await reserveSeat(house, south, 8)
+  const reserved = await reserveSeat(venue, south, 8)
   await north.stop()
-  const backup = await house.backUp()
+  const backup = await venue.backUp()
   await refund(south, refunded, 1)
   const taken = await sellSeat(south, 2)
   await sellSeat(south, 3, byGift('GIFT'))
@@ -116,15 +116,15 @@ it('says beforehand why something cannot come back, and recovers it once it can,
   await south.page.orders.collect({ ...stepOn(reserved), payments: cash(40_00) })
   await south.stop()
 
-  await house.replaceBy(backup)
-  north = await house.start('north')
+  await venue.replaceBy(backup)
+  north = await venue.start('north')
   await refund(north, refunded, 1)
   const faster = await sellSeat(north, 2)
   await sellSeat(north, 5, byGift('GIFT'))
   await sellSeat(north, 6, byVoucher)
   await north.page.drawers.goOnAfter({ ...step(), numbers: {} })
   await closeWith(north.page, shift, 210_00)
-  south = await house.start('south')
+  south = await venue.start('south')
   await reasonsAt(north).toEqual(['changed', 'taken', 'gift', 'voucher'])
   await south.stop()
   expect(await listAt(north)).toMatchObject([
@@ -161,15 +161,15 @@ it('says beforehand why something cannot come back, and recovers it once it can,
     await page.backups.settleLost({ ...step(), terminalId, lostId })
   await expect.poll(() => missingAt(north)).toMatchObject({ sales: [], locks: [] })
   await sellSeat(north, 3)
-  expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
+  expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
 }, 180_000)
 
 it('lists both orders of a swap that cannot come back', async () => {
-  await using house = await startRestoringHouse()
-  let [north, south] = [await house.start('north'), await house.start('south')]
+  await using venue = await startRestoringVenue()
+  let [north, south] = [await venue.start('north'), await venue.start('south')]
   const [one, other] = [await sellSeat(south, 0), await sellSeat(south, 1)]
   await north.stop()
-  const backup = await house.backUp()
+  const backup = await venue.backUp()
   const taken = await sellSeat(south, 2)
   await south.page.orders.swap({
     ...stepOn(one),
@@ -177,10 +177,10 @@ it('lists both orders of a swap that cannot come back', async () => {
     with: { orderId: other.orderId, place: seat(1) },
   })
   await south.stop()
-  await house.replaceBy(backup)
-  north = await house.start('north')
+  await venue.replaceBy(backup)
+  north = await venue.start('north')
   await sellSeat(north, 2)
-  south = await house.start('south')
+  south = await venue.start('south')
 
   const listed = async () => (await listAt(north)).map(({ number }) => number).sort()
   await expect.poll(listed, untilRecovered).toEqual([one.number, other.number, taken.number])
@@ -190,39 +190,39 @@ it('lists both orders of a swap that cannot come back', async () => {
 }, 180_000)
 
 it('waits for the till that gave an order its number, until that till is given up', async () => {
-  await using house = await startRestoringHouse()
-  let [north, south] = [await house.start('north'), await house.start('south')]
+  await using venue = await startRestoringVenue()
+  let [north, south] = [await venue.start('north'), await venue.start('south')]
   await nothingMissingAt(north)
   await sellSeat(south, 5)
-  const backup = await house.backUp()
-  const reserved = await reserveSeat(house, south, 0)
+  const backup = await venue.backUp()
+  const reserved = await reserveSeat(venue, south, 0)
   await north.page.orders.collect({ ...stepOn(reserved), payments: cash(40_00) })
   for (const till of [north, south]) await stopAsOlder(till)
-  await house.replaceBy(backup)
-  north = await house.start('north')
+  await venue.replaceBy(backup)
+  north = await venue.start('north')
   await reasonsAt(north).toEqual(['till'])
   await north.page.backups.giveUpTill({ ...step(), terminalId: reserved.terminalId })
   await nothingMissingAt(north)
   expect(await north.page.orders.get({ orderId: reserved.orderId })).toMatchObject({ status: 'sold' })
-  south = await house.start('south')
+  south = await venue.start('south')
   expect((await sellSeat(south, 1)).number).toBe('T02-000003')
 }, 180_000)
 
 it('recovers the payment of a reservation that has expired only because that payment was missing', async () => {
-  await using house = await startRestoringHouse()
-  let [north, south] = [await house.start('north'), await house.start('south')]
+  await using venue = await startRestoringVenue()
+  let [north, south] = [await venue.start('north'), await venue.start('south')]
   await north.stop()
-  const reserved = await reserveSeat(house, south, 0)
-  const backup = await house.backUp()
+  const reserved = await reserveSeat(venue, south, 0)
+  const backup = await venue.backUp()
   await south.page.orders.collect({ ...stepOn(reserved), payments: cash(40_00) })
   await south.stop()
-  await house.replaceBy(backup)
-  const { now } = house.clock
-  house.clock.now = () => now() + 2 * 3_600_000
-  north = await house.start('north')
+  await venue.replaceBy(backup)
+  const { now } = venue.clock
+  venue.clock.now = () => now() + 2 * 3_600_000
+  north = await venue.start('north')
   // The backup's heartbeat of the other till holds the house's time back until its lease ends.
   const faster = await vi.waitFor(() => sellSeat(north, 0), { ...untilRecovered, interval: 500 })
-  south = await house.start('south')
+  south = await venue.start('south')
   await reasonsAt(north).toEqual(['taken'])
   await refund(north, faster, 0)
   await nothingMissingAt(south)

@@ -12,9 +12,9 @@ import { reserveSeat, sellSeat, step } from '../../../testing/restored-trade'
 import {
   dayMs,
   missingAt,
-  type RestoringHouse,
+  type RestoringVenue,
   type RestoringTill,
-  startRestoringHouse,
+  startRestoringVenue,
   untilRecovered,
 } from '../../../testing/restoring-house'
 import { cash } from '../../../testing/terminal'
@@ -24,41 +24,41 @@ import { readEra } from './era'
 const byCard = { payments: [{ method: 'card' as const, amountMinor: 40_00 }] }
 const missing = (till: RestoringTill) => expect.poll(() => missingAt(till), untilRecovered)
 
-async function restoreOnNewTill(house: RestoringHouse, away: RestoringTill, backup: string) {
+async function restoreOnNewTill(venue: RestoringVenue, away: RestoringTill, backup: string) {
   await away.stop()
-  await house.replaceBy(backup)
-  return house.start('new')
+  await venue.replaceBy(backup)
+  return venue.start('new')
 }
 
 it('books a gift card that comes back without its record, and not a cancellation that lost, also after a second restore', async () => {
-  await using house = await startRestoringHouse()
-  const away = await house.start('away')
+  await using venue = await startRestoringVenue()
+  const away = await venue.start('away')
   await away.page.codes.issueGift({ ...step(), code: 'SPENT', amountMinor: 40_00, currency: 'EUR' })
-  const backup = await house.backUp()
+  const backup = await venue.backUp()
   await away.page.codes.cancelGift({ ...step(), code: 'SPENT' })
   await sellSeat(away, 0)
   await away.page.codes.issueGift({ ...step(), code: 'LATE', amountMinor: 25_00, currency: 'EUR' })
-  const till = await restoreOnNewTill(house, away, backup)
+  const till = await restoreOnNewTill(venue, away, backup)
   await sellSeat(till, 0, { payments: [{ method: 'gift', amountMinor: 40_00, code: 'SPENT' }] })
-  await house.start('away')
+  await venue.start('away')
 
   async function expectBooked() {
     await missing(till).toMatchObject({ conflicts: [{ name: 'SPENT' }], tills: [] })
-    const { issuedGifts } = await storedAt(house.keys, (await readEra(house.keys)).revision)
+    const { issuedGifts } = await storedAt(venue.keys, (await readEra(venue.keys)).revision)
     expect(issuedGifts.map(({ amountMinor }) => amountMinor)).toEqual([40_00, 25_00])
-    expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
+    expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
   }
   await expectBooked()
-  await house.restore(backup)
+  await venue.restore(backup)
   await expectBooked()
 }, 180_000)
 
 it('leaves a recovered sale with its till, seller and receipt, and tells of one that was given up', async () => {
-  await using house = await startRestoringHouse()
-  const away = await house.start('away')
+  await using venue = await startRestoringVenue()
+  const away = await venue.start('away')
   const shift = await openShift(away.page, 1, 100_00)
   await sellSeat(away, 0, byCard)
-  const backup = await house.backUp()
+  const backup = await venue.backUp()
   const { terminalId, orderId, number } = await sellSeat(away, 1)
   await sellSeat(away, 2, byCard)
   await away.page.drawers.move({
@@ -69,11 +69,11 @@ it('leaves a recovered sale with its till, seller and receipt, and tells of one 
     currency: 'EUR',
     reason: '',
   })
-  const till = await restoreOnNewTill(house, away, backup)
+  const till = await restoreOnNewTill(venue, away, backup)
   const { page } = till
   await sellSeat(till, 1)
   const faster = await sellSeat(till, 2)
-  const back = await house.start('away')
+  const back = await venue.start('away')
   const conflicts = [{ moved: { kind: 'drop', way: 'out' } }]
   await missing(till).toMatchObject({ sales: [{}, {}], tills: [] })
   await back.stop()
@@ -101,31 +101,31 @@ it('leaves a recovered sale with its till, seller and receipt, and tells of one 
     },
   })
   await closeWith(page, shift, 100_00)
-  expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
+  expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
 }, 180_000)
 
 it('keeps both a note and a payment, whichever was lost, and books the late payment after the closed month', async () => {
-  await using house = await startRestoringHouse()
-  const away = await house.start('away')
-  const orders = [await reserveSeat(house, away, 0), await reserveSeat(house, away, 1)] as const
-  const backup = await house.backUp()
+  await using venue = await startRestoringVenue()
+  const away = await venue.start('away')
+  const orders = [await reserveSeat(venue, away, 0), await reserveSeat(venue, away, 1)] as const
+  const backup = await venue.backUp()
   const note = 'Comes late'
   await away.page.orders.collect({ ...stepOn(orders[0]), payments: cash(40_00) })
   await away.page.orders.setNote({ ...stepOn(orders[1]), seen: '', note })
-  let till = await restoreOnNewTill(house, away, backup)
+  let till = await restoreOnNewTill(venue, away, backup)
   await till.page.orders.setNote({ ...stepOn(orders[0]), seen: '', note })
   await till.page.orders.collect({ ...stepOn(orders[1]), payments: cash(40_00) })
-  const day = new Date(house.clock.now()).toISOString().slice(0, 10)
-  house.moveClocks(32 * dayMs)
+  const day = new Date(venue.clock.now()).toISOString().slice(0, 10)
+  venue.moveClocks(32 * dayMs)
   await till.stop()
-  till = await house.start('new')
+  till = await venue.start('new')
   await till.page.reports.closeMonth({ month: monthOf(day) })
-  await house.start('away')
+  await venue.start('away')
   await missing(till).toMatchObject({ sales: [], tills: [] })
   for (const { orderId } of orders)
     expect(await till.page.orders.get({ orderId })).toMatchObject({ status: 'sold', note, payments: [{}] })
   const filter = { from: day, until: lastDayOf(day, 2) }
-  const { reports } = await readNow(house.keys, { names: ['journal'], filter }, quietLog)
+  const { reports } = await readNow(venue.keys, { names: ['journal'], filter }, quietLog)
   expect(reports[0]?.rows.filter(([, account]) => account === 'cash')).toEqual([
     [day, 'cash', null, 40_00, 'sale', null, 0, null],
     [`${monthOf(lastDayOf(day, 1))}-01`, 'cash', null, 40_00, 'sale', null, 0, day],
@@ -133,23 +133,23 @@ it('keeps both a note and a payment, whichever was lost, and books the late paym
 }, 180_000)
 
 it('gives a late standing ticket another place as soon as its area has one, and keeps its paper valid', async () => {
-  await using house = await startRestoringHouse(2)
-  const away = await house.start('away')
-  const backup = await house.backUp()
+  await using venue = await startRestoringVenue(2)
+  const away = await venue.start('away')
+  const backup = await venue.backUp()
   const late = await sellFor(away.page, 'cash')
-  const till = await restoreOnNewTill(house, away, backup)
+  const till = await restoreOnNewTill(venue, away, backup)
   const since = [await sellFor(till.page, 'cash'), await sellFor(till.page, 'cash')]
-  await house.start('away')
+  await venue.start('away')
   await missing(till).toMatchObject({ sales: [{ orderId: late.orderId }], tills: [] })
   const [place] = late.lines
   const other = since.find(({ lines }) => lines[0]?.slot !== place?.slot)
   if (!place || !other) throw new Error('the area has two places')
   await till.page.orders.void({ ...stepOn(other), reason: 'Ill' })
   await missing(till).toMatchObject({ sales: [] })
-  const [stored = ''] = Object.values(await house.stored(keyspace.order.key(late.orderId)))
+  const [stored = ''] = Object.values(await venue.stored(keyspace.order.key(late.orderId)))
   expect(scannedPaper(JSON.parse(stored), { place, issue: 1 })).toMatchObject({
     is: 'valid',
     line: { slot: other.lines[0]?.slot },
   })
-  expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
+  expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
 }, 180_000)

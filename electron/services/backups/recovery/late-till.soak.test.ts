@@ -8,33 +8,33 @@ import { booksOf, filesUnder, reserveSeat, sellSeat, shopOrder, step } from '../
 import {
   dayMs,
   missingAt,
-  type RestoringHouse,
-  startRestoringHouse,
+  type RestoringVenue,
+  startRestoringVenue,
   untilRecovered,
 } from '../../../testing/restoring-house'
 import { startAppProcess } from '../../../testing/started-process'
 import { cash } from '../../../testing/terminal'
 
 /** Restores a backup while only a till runs that has seen nothing of what followed it. */
-async function restoreWithout(house: RestoringHouse, backup: string) {
-  await house.replaceBy(backup)
-  return house.start('south')
+async function restoreWithout(venue: RestoringVenue, backup: string) {
+  await venue.replaceBy(backup)
+  return venue.start('south')
 }
 
 const locked = (kind: string) => ({ code: 'LOCKED_AFTER_RESTORE', data: { kind } })
 const erin = () => ({ username: newId(), name: 'Erin Quill', email: 'erin.quill@example.org' })
 
 it('lets what was done since win when a till returns a week later, brings back the rest, and locks where money could move twice', async () => {
-  await using house = await startRestoringHouse()
-  house.moveClocks(-7 * dayMs)
-  const away = await house.start('away')
+  await using venue = await startRestoringVenue()
+  venue.moveClocks(-7 * dayMs)
+  const away = await venue.start('away')
   const shift = await openShift(away.page, 1, 10_00)
   const { orderId, payments: paid } = await sellSeat(away, 0)
   await away.page.codes.issueGift({ ...step(), code: 'GIFT', amountMinor: 40_00, currency: 'EUR' })
   const revoked = await makeKey(away.page, 'customers')
   const person = erin()
   await away.page.customers.create(person)
-  const backup = await house.backUp()
+  const backup = await venue.backUp()
   const untouched = await sellSeat(away, 1)
   const payments = [{ method: 'gift' as const, amountMinor: 40_00, code: 'GIFT' }]
   const clashing = await sellSeat(away, 2, { payments })
@@ -45,8 +45,8 @@ it('lets what was done since win when a till returns a week later, brings back t
   await away.page.apiKeys.revoke({ keyId: revoked.keyId })
   await away.stop()
 
-  let south = await restoreWithout(house, backup)
-  const since = await reserveSeat(house, south, 2, { buyer: person.username, customerName: person.name })
+  let south = await restoreWithout(venue, backup)
+  const since = await reserveSeat(venue, south, 2, { buyer: person.username, customerName: person.name })
   await south.page.orders.collect({ ...step(), orderId: since.orderId, payments: cash(40_00) })
   await south.page.orders.correctTendered({
     ...step(),
@@ -56,9 +56,9 @@ it('lets what was done since win when a till returns a week later, brings back t
     reason: 'Mistyped',
   })
   await south.stop()
-  house.moveClocks(7 * dayMs)
-  south = await house.start('south')
-  const back = await house.start('away')
+  venue.moveClocks(7 * dayMs)
+  south = await venue.start('south')
+  const back = await venue.start('away')
 
   const open = {
     sales: [{ orderId, action: 'void' }, { orderId: clashing.orderId }],
@@ -69,10 +69,10 @@ it('lets what was done since win when a till returns a week later, brings back t
   // Cashiers count blind, so only admins are told the cash that the Z report expected.
   expect((await missingAt(south)).conflicts[1]).not.toHaveProperty('money')
   expect((await firstOf(south.page.backups.state())).conflicts[1]?.money?.amountMinor).toBe(50_00)
-  const owners = Object.values(await house.stored('claim:')).map(text => JSON.parse(text).orderId)
+  const owners = Object.values(await venue.stored('claim:')).map(text => JSON.parse(text).orderId)
   expect(owners).toEqual([orderId, untouched.orderId, since.orderId])
-  expect(JSON.stringify(await house.stored())).not.toMatch(/quill/i)
-  expect(JSON.stringify(await house.stored('config:api-keys'))).not.toContain(revoked.keyId)
+  expect(JSON.stringify(await venue.stored())).not.toMatch(/quill/i)
+  expect(JSON.stringify(await venue.stored('config:api-keys'))).not.toContain(revoked.keyId)
   await expect(sellSeat(south, 3, { payments })).rejects.toMatchObject(locked('gift'))
   await expect(south.page.orders.void({ ...step(), orderId, reason: 'Again' })).rejects.toMatchObject(
     locked('order'),
@@ -85,10 +85,10 @@ it('lets what was done since win when a till returns a week later, brings back t
   expect(await reader(`GET /orders/${clashing.orderId}`)).toMatchObject({ status: 503 })
 
   // The same backup once more, now with both tills on: the same side wins.
-  const before = await booksOf(house)
-  await house.restore(backup)
+  const before = await booksOf(venue)
+  await venue.restore(backup)
   await expect.poll(() => missingAt(south), untilRecovered).toMatchObject(open)
-  expect(await booksOf(house)).toEqual(before)
+  expect(await booksOf(venue)).toEqual(before)
 
   for (const { changeId } of (await missingAt(south)).conflicts)
     await south.page.backups.settleConflict({ ...step(), changeId })
@@ -97,35 +97,35 @@ it('lets what was done since win when a till returns a week later, brings back t
 })
 
 it('makes no second order for a repeated call, and brings back no name that was erased while the till was away', async () => {
-  await using house = await startRestoringHouse()
-  const away = await house.start('away')
+  await using venue = await startRestoringVenue()
+  const away = await venue.start('away')
   const key = await makeKey(away.page, 'sell')
   const shop = programAt(await serveApi(away.page), key)
   await shop('POST /orders', shopOrder)
   const person = erin()
   await away.page.customers.create(person)
-  const backup = await house.backUp()
+  const backup = await venue.backUp()
   const first = await shop('POST /orders', shopOrder, 'once')
-  const hers = await reserveSeat(house, away, 0, { buyer: person.username, customerName: person.name })
+  const hers = await reserveSeat(venue, away, 0, { buyer: person.username, customerName: person.name })
   await away.stop()
 
-  const south = await restoreWithout(house, backup)
+  const south = await restoreWithout(venue, backup)
   const again = await programAt(await serveApi(south.page), key)('POST /orders', shopOrder, 'once')
   expect([again.status, again.body.orderId]).toEqual([200, first.body.orderId])
   await south.page.customerRecords.erase({ ...step(), username: person.username })
-  const back = await house.start('away')
+  const back = await venue.start('away')
   await expect.poll(() => filesUnder([back, south], /\.ndjson$/), untilRecovered).not.toMatch(/quill/i)
-  const orders = Object.keys(await house.stored('order:'))
+  const orders = Object.keys(await venue.stored('order:'))
   expect(orders).toHaveLength(3)
   expect(orders).toContain(`order:${hers.orderId}`)
-  expect(JSON.stringify(await house.stored())).not.toMatch(/quill/i)
+  expect(JSON.stringify(await venue.stored())).not.toMatch(/quill/i)
 })
 
 // Time is this test's subject.
 it('sells again within 30 seconds when a running till stays silent, and names that till', async () => {
-  await using house = await startRestoringHouse()
-  const north = await house.start('north')
-  const { endpoints, keys, folder } = house
+  await using venue = await startRestoringVenue()
+  const north = await venue.start('north')
+  const { endpoints, keys, folder } = venue
   const silent = await startAppProcess({
     dataDir: join(folder, 'silent'),
     endpoints,
@@ -136,13 +136,13 @@ it('sells again within 30 seconds when a running till stays silent, and names th
   await expect
     .poll(async () => (await keys.get('terminal:T02'))?.value, untilRecovered)
     .toContain('comparedWith')
-  const backup = await house.backUp()
+  const backup = await venue.backUp()
   await sellSeat(north, 0)
   silent.freeze()
 
-  await house.replaceBy(backup)
+  await venue.replaceBy(backup)
   const restoredAt = performance.now()
-  await house.recovered()
+  await venue.recovered()
   expect(await sellSeat(north, 1)).toMatchObject({ number: 'T01-000002' })
   const pauseMs = performance.now() - restoredAt
   expect(pauseMs).toBeGreaterThan(15_000)

@@ -3,23 +3,23 @@ import { newId } from '#shared/base/ids'
 import { makeKey, newEvent, programAt, serveApi } from '../../../testing/api-house'
 import { closeWith, openShift, sellFor, settlementAt } from '../../../testing/drawer-house'
 import { booksOf, filesUnder, reserveSeat, sellSeat, shopOrder, step } from '../../../testing/restored-trade'
-import { missingAt, startRestoringHouse, untilRecovered } from '../../../testing/restoring-house'
+import { missingAt, startRestoringVenue, untilRecovered } from '../../../testing/restoring-house'
 import { cash } from '../../../testing/terminal'
 
 it('brings back every kind of change by itself, so that nothing can happen twice', async () => {
-  await using house = await startRestoringHouse()
-  const [north, south] = [await house.start('north'), await house.start('south')]
+  await using venue = await startRestoringVenue()
+  const [north, south] = [await venue.start('north'), await venue.start('south')]
   const api = await serveApi(north.page)
   const shop = programAt(api, await makeKey(north.page, 'sell'))
   const planner = programAt(api, await makeKey(north.page, 'make-events'))
   const revoked = await makeKey(north.page, 'customers')
   const shift = await openShift(north.page, 1, 100_00)
-  const reserved = await reserveSeat(house, south, 0)
+  const reserved = await reserveSeat(venue, south, 0)
   const refunded = await sellSeat(north, 1)
   await north.page.codes.issueGift({ ...step(), code: 'GIFT', amountMinor: 40_00, currency: 'EUR' })
   const erin = { username: newId(), name: 'Erin Quill', email: 'erin.quill@example.org' }
   await south.page.customers.create(erin)
-  const backup = await house.backUp()
+  const backup = await venue.backUp()
 
   await north.page.orders.collect({ ...step(), orderId: reserved.orderId, payments: cash(40_00) })
   await north.page.orders.void({ ...step(), orderId: refunded.orderId, reason: 'The wrong day' })
@@ -40,7 +40,7 @@ it('brings back every kind of change by itself, so that nothing can happen twice
   await openShift(north.page, 1, 20_00)
   await sellFor(north.page, 'cash')
   await north.page.reports.settle({ ...(await settlementAt(north.page, 4)), paidBy: 'transfer' })
-  const hers = await reserveSeat(house, south, 3, { buyer: erin.username, customerName: erin.name })
+  const hers = await reserveSeat(venue, south, 3, { buyer: erin.username, customerName: erin.name })
   await north.page.orders.collect({ ...step(), orderId: hers.orderId, payments: cash(40_00) })
   const journals = () => filesUnder([north, south], /\.ndjson$/)
   await expect.poll(journals).toContain('Quill')
@@ -48,15 +48,15 @@ it('brings back every kind of change by itself, so that nothing can happen twice
   await expect.poll(journals, untilRecovered).not.toMatch(/quill/i)
   await north.page.apiKeys.revoke({ keyId: revoked.keyId })
   const { position } = (await shop('GET /orders/changes')).body
-  const before = await booksOf(house)
-  const trail = await house.stored('audit:')
+  const before = await booksOf(venue)
+  const trail = await venue.stored('audit:')
 
-  await house.replaceBy(backup)
+  await venue.replaceBy(backup)
   // The backup knows the key and the person. Neither shows for a moment.
   const answers = new Set<number>()
   const spy = async () => answers.add((await programAt(api, revoked)('GET /customers?text=Erin')).status)
   let isOver = false
-  const over = house.recovered().finally(() => {
+  const over = venue.recovered().finally(() => {
     isOver = true
   })
   while (!isOver) await spy()
@@ -65,9 +65,9 @@ it('brings back every kind of change by itself, so that nothing can happen twice
 
   const nothing = { sales: [], conflicts: [], locks: [], tills: [] }
   for (const till of [north, south]) await expect.poll(() => missingAt(till), untilRecovered).toEqual(nothing)
-  expect(await booksOf(house)).toEqual(before)
-  expect(await house.stored('audit:')).toMatchObject(trail)
-  expect(JSON.stringify(await house.stored())).not.toMatch(/quill/i)
+  expect(await booksOf(venue)).toEqual(before)
+  expect(await venue.stored('audit:')).toMatchObject(trail)
+  expect(JSON.stringify(await venue.stored())).not.toMatch(/quill/i)
   await expect(sellSeat(south, 0)).rejects.toMatchObject({ code: 'SEAT_TAKEN' })
   await expect(sellSeat(south, 5, { payments: byGift })).rejects.toMatchObject({ code: 'GIFT_TOO_LOW' })
   const again = await shop('POST /orders', shopOrder, 'first')

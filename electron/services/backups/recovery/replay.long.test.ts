@@ -6,7 +6,7 @@ import { keyspace } from '../../../keyspace'
 import { createReplica } from '../../../replica'
 import { quietLog as log } from '../../../testing/log'
 import { booksOf, sellSeat } from '../../../testing/restored-trade'
-import { startRestoringHouse } from '../../../testing/restoring-house'
+import { startRestoringVenue } from '../../../testing/restoring-house'
 import { openChangeJournal } from '../changes/journal'
 import { nextEra, readEra, writeEra } from './era'
 import { gated } from './gate'
@@ -14,15 +14,15 @@ import { handIn, lackedBy } from './hand-in'
 import { replay } from './replay'
 
 it('writes nothing into a cluster that was restored again between two changes', async () => {
-  await using house = await startRestoringHouse()
-  const { keys, clock } = house
-  const till = await house.start('north')
-  const backup = await house.backUp()
-  const ofBackup = await booksOf(house)
+  await using venue = await startRestoringVenue()
+  const { keys, clock } = venue
+  const till = await venue.start('north')
+  const backup = await venue.backUp()
+  const ofBackup = await booksOf(venue)
   for (const slot of [0, 1]) await sellSeat(till, slot)
-  const sold = await booksOf(house)
+  const sold = await booksOf(venue)
   await till.stop()
-  await house.replaceBy(backup)
+  await venue.replaceBy(backup)
   const restored = await readEra(keys)
   const era = await nextEra(keys, restored.era ?? expect.unreachable(), restored)
   await writeEra(keys, restored, era)
@@ -39,22 +39,22 @@ it('writes nothing into a cluster that was restored again between two changes', 
   }
   const connection = Object.create(keys, { txn: { value: txn } })
   const isDone = await replay({ connection, replica, clock, log }, reading, ({ action }) => {
-    if (action === 'sale') restoring ??= house.replaceBy(backup).then(() => readEra(keys))
+    if (action === 'sale') restoring ??= venue.replaceBy(backup).then(() => readEra(keys))
   })
-  expect([isDone, await booksOf(house)]).toEqual([false, ofBackup])
-  await house.start('north')
-  expect(await booksOf(house)).toEqual(sold)
+  expect([isDone, await booksOf(venue)]).toEqual([false, ofBackup])
+  await venue.start('north')
+  expect(await booksOf(venue)).toEqual(sold)
 })
 
 it('reads many keys again if the gate has shut while they were read', async () => {
-  await using house = await startRestoringHouse()
+  await using venue = await startRestoringVenue()
   const key = keyspace.recovered.key('late')
   let passes = 0
-  const connection = gated(house.keys, {
+  const connection = gated(venue.keys, {
     isClosed: () => passes === 1,
     async pass() {
       if (++passes === 2)
-        await house.keys.txn({ compare: [], success: [put(key, keyspace.recovered.encode({}))] })
+        await venue.keys.txn({ compare: [], success: [put(key, keyspace.recovered.encode({}))] })
     },
   })
   expect([...(await readKeys(connection, [key])).keys()]).toEqual([key])

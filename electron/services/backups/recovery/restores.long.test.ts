@@ -8,15 +8,15 @@ import { answerOf } from '../../../cli/testing'
 import { removePrefix } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import { closeWith, openShift, sellFor, settlementAt } from '../../../testing/drawer-house'
-import { smallHouse } from '../../../testing/house'
+import { smallVenue } from '../../../testing/house'
 import { admin } from '../../../testing/printing-till'
 import { booksOf, sellSeat, step } from '../../../testing/restored-trade'
 import {
   dayMs,
   missingAt,
-  type RestoringHouse,
+  type RestoringVenue,
   type RestoringTill,
-  startRestoringHouse,
+  startRestoringVenue,
   untilRecovered,
 } from '../../../testing/restoring-house'
 import { cash, inHundreds, newSale, seats } from '../../../testing/terminal'
@@ -24,7 +24,7 @@ import { ticketcdData } from '../../../testing/ticketcd-data'
 
 const nothing = { sales: [], conflicts: [] }
 
-async function importAt({ endpoints, keys }: RestoringHouse, { dataDir }: RestoringTill, users: number) {
+async function importAt({ endpoints, keys }: RestoringVenue, { dataDir }: RestoringTill, users: number) {
   const file = join(dataDir, 'old.json')
   await writeFile(file, JSON.stringify(ticketcdData({ users, events: 3 })))
   const where = ['--endpoints', endpoints.join(), '--namespace', keys.namespace, '--data-dir', dataDir]
@@ -34,13 +34,13 @@ async function importAt({ endpoints, keys }: RestoringHouse, { dataDir }: Restor
 }
 
 it('shows every report and the day as before, after the restore of an hour-old backup', async () => {
-  await using house = await startRestoringHouse()
-  const till = await house.start('north')
+  await using venue = await startRestoringVenue()
+  const till = await venue.start('north')
   const { page } = till
   const shift = await openShift(page, 1, 100_00)
   const { orderId } = await sellSeat(till, 0)
-  const backup = await house.backUp()
-  house.moveClocks(dayMs / 24)
+  const backup = await venue.backUp()
+  venue.moveClocks(dayMs / 24)
   await page.session.signIn({ username: admin.username, password: admin.password })
   await page.orders.void({ ...step(), orderId, reason: 'The wrong day' })
   await page.codes.issueGift({ ...step(), code: 'GIFT', amountMinor: 50_00, currency: 'EUR' })
@@ -48,10 +48,10 @@ it('shows every report and the day as before, after the restore of an hour-old b
   await sellSeat(till, 2)
   await closeWith(page, shift, 140_00)
   await page.reports.settle({ ...(await settlementAt(page, 2)), paidBy: 'transfer' })
-  const today = new Date(house.clock.now()).toISOString().slice(0, 10)
+  const today = new Date(venue.clock.now()).toISOString().slice(0, 10)
   const filter = { from: today, until: today }
   async function figures() {
-    const { revision } = await house.keys.txn({ compare: [], success: [] })
+    const { revision } = await venue.keys.txn({ compare: [], success: [] })
     const read = async () => (await page.reports.read([{ names: [...reportNames], filter }]))[0]
     await expect.poll(async () => (await read())?.revision, untilRecovered).toBeGreaterThanOrEqual(revision)
     const { movedAtRevision: _new, ...day } = await page.drawers.days(filter)
@@ -59,146 +59,146 @@ it('shows every report and the day as before, after the restore of an hour-old b
   }
   const before = await figures()
 
-  await house.restore(backup)
+  await venue.restore(backup)
   await expect.poll(() => missingAt(till), untilRecovered).toMatchObject({ ...nothing, tills: [] })
   expect(await figures()).toEqual(before)
 }, 180_000)
 
 it('has every change once after restores in a row: a newer backup, an older one, and the way back', async () => {
-  await using house = await startRestoringHouse()
-  const till = await house.start('north')
-  const older = await house.backUp()
+  await using venue = await startRestoringVenue()
+  const till = await venue.start('north')
+  const older = await venue.backUp()
   const { orderId } = await sellSeat(till, 0)
-  const newer = await house.backUp()
+  const newer = await venue.backUp()
   await till.page.orders.void({ ...step(), orderId, reason: 'The wrong day' })
   await sellSeat(till, 0)
-  const backups = [newer, newer, older, await house.backUp()]
+  const backups = [newer, newer, older, await venue.backUp()]
   for (let n = 0; n < 5; n++) {
-    const before = await booksOf(house)
-    await house.restore(backups[n] ?? '')
-    expect(await booksOf(house)).toEqual(before)
-    backups.push(await house.backUp())
+    const before = await booksOf(venue)
+    await venue.restore(backups[n] ?? '')
+    expect(await booksOf(venue)).toEqual(before)
+    backups.push(await venue.backUp())
     expect((await sellSeat(till, n + 1)).number).toBe(`T01-00000${n + 3}`)
   }
   expect(await missingAt(till)).toMatchObject(nothing)
 })
 
 it('goes on where a recovery was cut short, at another till or after another restore', async () => {
-  await using house = await startRestoringHouse(400)
-  const north = await house.start('north')
-  await (await house.start('south')).stop()
-  const backup = await house.backUp()
+  await using venue = await startRestoringVenue(400)
+  const north = await venue.start('north')
+  await (await venue.start('south')).stop()
+  const backup = await venue.backUp()
   for (let n = 0; n < 300; n++) await sellFor(north.page, 'cash')
-  const before = await booksOf(house)
-  await house.replaceBy(backup)
-  const orders = (revision?: number) => house.keys.range('order:', 'order;', { revision, countOnly: true })
+  const before = await booksOf(venue)
+  await venue.replaceBy(backup)
+  const orders = (revision?: number) => venue.keys.range('order:', 'order;', { revision, countOnly: true })
   while ((await orders()).count === 0);
   // A snapshot is what the node's disk has when the power fails.
-  const cutShort = await house.backUp()
-  await house.replaceBy(backup)
-  await house.recovered()
-  expect(await booksOf(house)).toEqual(before)
+  const cutShort = await venue.backUp()
+  await venue.replaceBy(backup)
+  await venue.recovered()
+  expect(await booksOf(venue)).toEqual(before)
 
   await north.stop()
-  await house.replaceBy(cutShort)
+  await venue.replaceBy(cutShort)
   expect((await orders()).count).toBeLessThan(300)
-  await house.start('south')
-  expect(await booksOf(house)).toEqual(before)
+  await venue.start('south')
+  expect(await booksOf(venue)).toEqual(before)
 })
 
 it('brings back the sales and the Z report of a computer that is gone, also from before the other till started', async () => {
-  await using house = await startRestoringHouse(2_100)
-  const gone = await house.start('gone')
+  await using venue = await startRestoringVenue(2_100)
+  const gone = await venue.start('gone')
   const basket = newSale()
   await gone.page.selling.hold({ ...basket, wanted: seats(0) })
-  const backup = await house.backUp()
+  const backup = await venue.backUp()
   const shift = await openShift(gone.page, 1, 10_00)
   await gone.page.selling.commit({ ...basket, payments: cash(40_00) })
-  const south = await house.start('south')
+  const south = await venue.start('south')
   await closeWith(gone.page, shift, 50_00)
   await openShift(gone.page, 1, 10_00)
   const group = newSale()
   for (const wanted of inHundreds(2_000)) await gone.page.selling.hold({ ...group, wanted })
-  await gone.page.selling.commit({ ...group, payments: cash(2_000 * smallHouse.floor.adultMinor) })
+  await gone.page.selling.commit({ ...group, payments: cash(2_000 * smallVenue.floor.adultMinor) })
   await gone.stop()
-  const before = await booksOf(house)
-  await house.restore(backup)
-  expect(await booksOf(house)).toEqual(before)
+  const before = await booksOf(venue)
+  await venue.restore(backup)
+  expect(await booksOf(venue)).toEqual(before)
   await expect.poll(() => missingAt(south)).toMatchObject({ ...nothing, tills: [{ terminalId: 'T01' }] })
 })
 
 it('undoes what another program did to the keys, and brings back what a command did while no till ran', async () => {
-  await using house = await startRestoringHouse()
-  const till = await house.start('north')
+  await using venue = await startRestoringVenue()
+  const till = await venue.start('north')
   await till.stop()
-  const backup = await house.backUp()
-  await importAt(house, till, 20)
-  const imported = await booksOf(house)
-  await house.replaceBy(backup)
-  const again = await house.start('north')
-  expect(await booksOf(house)).toMatchObject(imported)
+  const backup = await venue.backUp()
+  await importAt(venue, till, 20)
+  const imported = await booksOf(venue)
+  await venue.replaceBy(backup)
+  const again = await venue.start('north')
+  expect(await booksOf(venue)).toMatchObject(imported)
 
   await sellSeat(again, 0)
-  const claims = await house.stored('claim:')
-  await house.keys.txn({ compare: [], success: [removePrefix('claim:')] })
-  await house.restore(backup)
-  expect(await house.stored('claim:')).toEqual(claims)
+  const claims = await venue.stored('claim:')
+  await venue.keys.txn({ compare: [], success: [removePrefix('claim:')] })
+  await venue.restore(backup)
+  expect(await venue.stored('claim:')).toEqual(claims)
 })
 
 it('lists an import once that cannot come back, and completes it when it is run again', async () => {
-  await using house = await startRestoringHouse()
-  const away = await house.start('away')
+  await using venue = await startRestoringVenue()
+  const away = await venue.start('away')
   await away.stop()
-  const backup = await house.backUp()
-  await importAt(house, away, 20)
-  const people = Object.keys(await house.stored('user:'))
-  await house.replaceBy(backup)
-  const south = await house.start('south')
-  await importAt(house, south, 5)
-  const orders = await house.stored('order:')
+  const backup = await venue.backUp()
+  await importAt(venue, away, 20)
+  const people = Object.keys(await venue.stored('user:'))
+  await venue.replaceBy(backup)
+  const south = await venue.start('south')
+  await importAt(venue, south, 5)
+  const orders = await venue.stored('order:')
 
-  await house.start('away')
+  await venue.start('away')
   await expect.poll(() => missingAt(south), untilRecovered).toMatchObject({ sales: [], tills: [] })
   const { conflicts } = await missingAt(south)
   expect(conflicts.filter(({ topic }) => topic === 'import')).toMatchObject([{ name: 'TCD1' }])
-  expect(await house.stored('order:')).toEqual(orders)
-  await importAt(house, south, 20)
-  expect(Object.keys(await house.stored('user:'))).toEqual(people)
+  expect(await venue.stored('order:')).toEqual(orders)
+  await importAt(venue, south, 20)
+  expect(Object.keys(await venue.stored('user:'))).toEqual(people)
 }, 180_000)
 
 it('recovers the sales of a till that has lost its journal of changes', async () => {
-  await using house = await startRestoringHouse()
-  const till = await house.start('north')
-  const backup = await house.backUp()
+  await using venue = await startRestoringVenue()
+  const till = await venue.start('north')
+  const backup = await venue.backUp()
   await till.page.customers.create({ username: newId(), name: 'Erin Quill' })
   const { orderId } = await sellSeat(till, 0)
   await till.stop()
   await rm(join(till.dataDir, 'changes'), { recursive: true })
-  await house.replaceBy(backup)
-  const again = await house.start('north')
-  await expect.poll(() => house.stored('order:'), untilRecovered).toHaveProperty([`order:${orderId}`])
+  await venue.replaceBy(backup)
+  const again = await venue.start('north')
+  await expect.poll(() => venue.stored('order:'), untilRecovered).toHaveProperty([`order:${orderId}`])
   expect((await sellSeat(again, 1)).number).toBe('T01-000002')
 })
 
 it('brings back a merge of customers, a postponement and a cancellation', async () => {
-  await using house = await startRestoringHouse()
-  const till = await house.start('north')
+  await using venue = await startRestoringVenue()
+  const till = await venue.start('north')
   const { page } = till
-  const { eventId } = smallHouse
+  const { eventId } = smallVenue
   const [username, into] = [newId(), newId()]
   await page.customers.create({ username, name: 'Erin Quil' })
   await page.customers.create({ username: into, name: 'Erin Quill' })
   await sellSeat(till, 0, { buyer: username })
-  const backup = await house.backUp()
+  const backup = await venue.backUp()
   const expectAllBack = async () => {
-    const before = await booksOf(house)
-    await house.restore(backup)
+    const before = await booksOf(venue)
+    await venue.restore(backup)
     await expect.poll(() => missingAt(till), untilRecovered).toMatchObject({ ...nothing, tills: [] })
-    expect(await booksOf(house)).toMatchObject(before)
+    expect(await booksOf(venue)).toMatchObject(before)
   }
 
   await page.customerRecords.merge({ username, into, isConfirmed: true })
-  const [event = ''] = Object.values(await house.stored(keyspace.event.key(eventId)))
+  const [event = ''] = Object.values(await venue.stored(keyspace.event.key(eventId)))
   const seen = detailsOf(JSON.parse(event))
   const start = new Date(Date.parse(seen.start) + 7 * 86_400_000).toISOString()
   await page.events.edit({ eventId, seen, wanted: { ...seen, start } })
@@ -206,50 +206,50 @@ it('brings back a merge of customers, a postponement and a cancellation', async 
   await expectAllBack()
 
   await page.events.cancel({ eventId })
-  const stored = async () => Object.values(await house.stored('event:')).map(text => JSON.parse(text))
+  const stored = async () => Object.values(await venue.stored('event:')).map(text => JSON.parse(text))
   await expect.poll(stored, untilRecovered).toMatchObject([{ cancellation: { done: true } }])
   await expectAllBack()
   await expect(sellSeat(till, 2)).rejects.toMatchObject({ code: 'NOT_ON_SALE' })
 })
 
 it('brings back a basket that was put aside, unless it was recalled since', async () => {
-  await using house = await startRestoringHouse()
-  const { page, stop } = await house.start('north')
+  await using venue = await startRestoringVenue()
+  const { page, stop } = await venue.start('north')
   const [waiting, recalled] = [newId(), newId()]
   for (const [slot, newBasketId] of [waiting, recalled].entries()) {
     const sale = newSale()
     await page.selling.hold({ ...sale, wanted: seats(slot) })
     await page.baskets.putAside({ basketId: sale.basketId, newBasketId, customerName: 'Byrne' })
   }
-  const backup = await house.backUp()
+  const backup = await venue.backUp()
   const { basketId, orderId } = newSale()
   await page.baskets.recall({ terminalId: 'T01', basketId: recalled, newBasketId: basketId, orderId })
   await page.selling.release({ basketId })
   await stop()
 
-  await house.replaceBy(backup)
-  await house.start('north')
-  const { kvs } = await house.keys.range('basket:', 'basket;')
+  await venue.replaceBy(backup)
+  await venue.start('north')
+  const { kvs } = await venue.keys.range('basket:', 'basket;')
   expect(kvs.map(({ key }) => key)).toEqual([keyspace.basket.key('T01', waiting)])
 })
 
 it('ends a running till’s basket that the backup lacks, and frees the backup’s basket that has ended', async () => {
-  await using house = await startRestoringHouse()
-  const { page } = await house.start('north')
+  await using venue = await startRestoringVenue()
+  const { page } = await venue.start('north')
   // The recovery waits for a till that is off, and longer than a call waits for the recovery.
-  await (await house.start('south')).stop()
-  const without = await house.backUp()
+  await (await venue.start('south')).stop()
+  const without = await venue.backUp()
   await page.selling.hold({ ...newSale(), wanted: seats(1) })
-  const withBasket = await house.backUp()
+  const withBasket = await venue.backUp()
   async function shown() {
     for await (const item of await page.selling.baskets({})) return item
     return undefined
   }
   expect(await shown()).toMatchObject({ value: { baskets: [{ lines: [{ slot: 1 }] }] } })
 
-  await house.restore(without)
+  await venue.restore(without)
   await expect.poll(shown).toMatchObject({ value: { baskets: [] } })
   await page.selling.hold({ ...newSale(), wanted: seats(1) })
-  await house.restore(withBasket)
-  await expect.poll(async () => (await house.keys.range('claim:', 'claim;')).count).toBe(0)
+  await venue.restore(withBasket)
+  await expect.poll(async () => (await venue.keys.range('claim:', 'claim;')).count).toBe(0)
 })

@@ -1,6 +1,6 @@
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type HouseMarks, isAnotherHouse, readHouseMarks } from '../../../audit/house-marks'
+import { type VenueMarks, isAnotherVenue, readVenueMarks } from '../../../audit/house-marks'
 import type { Connection } from '../../../cluster/model'
 import { clusterFolder, keptIn, lastTillFolder } from '../../../data-folder'
 import type { Log } from '../../../logging/log'
@@ -19,17 +19,17 @@ interface Folders {
 }
 
 /** `clusterId` is absent for a backup. */
-type House = HouseMarks & { clusterId?: string }
+type VenueIdentity = VenueMarks & { clusterId?: string }
 
 /**
  * Whether the till in `ownDir` belongs to a house; undefined if nothing tells. Paths and computer names prove nothing:
  * they change, and a new computer often gets those of the one that it replaces.
  */
-export async function belongsTo(house: House, ownDir: string, log: Log): Promise<boolean | undefined> {
+export async function belongsTo(venue: VenueIdentity, ownDir: string, log: Log): Promise<boolean | undefined> {
   const kept = keptIn(ownDir)
   const terminalId = await kept.terminalId.read()
   if (terminalId === undefined) return undefined
-  const record = house.tills.find(till => till.terminalId === terminalId)
+  const record = venue.tills.find(till => till.terminalId === terminalId)
   const ownKey = await kept.ticketKey
     .read()
     .then(key => key && createSigner(terminalId, key).publicKey)
@@ -37,23 +37,23 @@ export async function belongsTo(house: House, ownDir: string, log: Log): Promise
   if (record?.ticketKeys?.some(({ publicKey }) => publicKey === ownKey)) return true
 
   // The till, or its key, may be younger than the backup.
-  const houseId = house.houseId && (await houseOfJournal(ownDir, log))
-  if (houseId && houseId === house.houseId) return true
+  const houseId = venue.houseId && (await venueOfJournal(ownDir, log))
+  if (houseId && houseId === venue.houseId) return true
   // A house that went back to a backup below level 5 has a new id.
-  if (houseId) return !record && (await hasSoldFor(house, ownDir)) ? undefined : false
+  if (houseId) return !record && (await hasSoldFor(venue, ownDir)) ? undefined : false
   const seen = await kept.clusterSeen.read()
-  if (seen && seen === house.clusterId) return undefined
-  if (seen && house.tills.some(({ comparedWith }) => comparedWith === seen)) return true
+  if (seen && seen === venue.clusterId) return undefined
+  if (seen && venue.tills.some(({ comparedWith }) => comparedWith === seen)) return true
   return ownKey && record?.ticketKeys ? false : undefined
 }
 
-async function houseOfJournal(ownDir: string, log: Log): Promise<string | undefined> {
+async function venueOfJournal(ownDir: string, log: Log): Promise<string | undefined> {
   for await (const { houseId } of openChangeJournal(ownDir, 'till', log).lastLines()) return houseId
   return undefined
 }
 
 /** Whether the till sold for one of the house's events before the house got its id. Both ids begin with their time. */
-async function hasSoldFor({ eventIds, houseId = '' }: House, ownDir: string): Promise<boolean> {
+async function hasSoldFor({ eventIds, houseId = '' }: VenueIdentity, ownDir: string): Promise<boolean> {
   const known = new Set(eventIds)
   for await (const { order } of doneIn(join(ownDir, journalName)))
     if (order.orderId < houseId && order.lines.some(({ eventId }) => known.has(eventId))) return true
@@ -65,20 +65,20 @@ async function hasSoldFor({ eventIds, houseId = '' }: House, ownDir: string): Pr
  * does not look at the till of its own nodes, since it may be a clone of that computer.
  * @throws DataFolderFailure if the identity that was last in use is unreadable
  */
-export async function tillFolderFor(house: House, { dataDir, folder = '', log }: Folders) {
+export async function tillFolderFor(venue: VenueIdentity, { dataDir, folder = '', log }: Folders) {
   const last = await lastTillFolder(dataDir, folder)
-  const belongs = await belongsTo(house, join(dataDir, last), log)
+  const belongs = await belongsTo(venue, join(dataDir, last), log)
   if (belongs) return last
   const names = await readdir(join(dataDir, 'clusters')).catch(() => [])
   for (const other of [folder, ...names.map(name => `clusters/${name}`)])
-    if (other !== last && (await belongsTo(house, join(dataDir, other), log).catch(() => false))) return other
+    if (other !== last && (await belongsTo(venue, join(dataDir, other), log).catch(() => false))) return other
   return belongs === false ? undefined : last
 }
 
 /** Chooses where the till keeps its files in this cluster's house, and notes that for commands. @returns the path */
 export async function chooseOwnDir(connection: Connection, folders: Folders): Promise<string> {
   const { dataDir, folder = '', log } = folders
-  const [marks, { clusterId }] = await Promise.all([readHouseMarks(connection), readEra(connection)])
+  const [marks, { clusterId }] = await Promise.all([readVenueMarks(connection), readEra(connection)])
   const last = await lastTillFolder(dataDir, folder)
   const chosen =
     (await tillFolderFor({ ...marks, clusterId }, folders)) ??
@@ -100,9 +100,9 @@ export const marksIn = ({ state }: Replica) => ({
 })
 
 /** Calls `leave` when another house has taken the place of the replica's. @returns a function that stops this */
-export function onAnotherHouse(replica: Replica, leave: () => void): () => void {
+export function onAnotherVenue(replica: Replica, leave: () => void): () => void {
   const own = marksIn(replica)
   return replica.onChange(({ anew }) => {
-    if (anew && isAnotherHouse(own, marksIn(replica))) leave()
+    if (anew && isAnotherVenue(own, marksIn(replica))) leave()
   })
 }

@@ -6,7 +6,7 @@ import { eventActions } from '#shared/events/actions'
 import { hallActions } from '#shared/halls/actions'
 import { orderActions } from '#shared/orders/actions'
 import { capturedMinor, returnedMinor } from '#shared/orders/order-rules'
-import { type HouseInBackup, readLedgers } from '../../../audit/house-marks'
+import { type VenueInBackup, readLedgers } from '../../../audit/house-marks'
 import type { Connection } from '../../../cluster/model'
 import { hostedFolders } from '../../../data-folder'
 import { type AuditRecord, keyspace } from '../../../keyspace'
@@ -57,7 +57,7 @@ const makingAnOrder: readonly string[] = [
   'brought-back',
 ] satisfies ActionName[]
 
-type Ledgers = Pick<HouseInBackup, 'ledgers'>
+type Ledgers = Pick<VenueInBackup, 'ledgers'>
 
 function lacksOrder({ ledgers }: Ledgers, number: unknown): boolean {
   const [, till = '', n] = /^(.+)-(\d+)$/.exec(String(number)) ?? []
@@ -86,7 +86,7 @@ export function laterOf(backup: Ledgers, record: AuditRecord): Later {
 const recordsAtOnce = 500
 
 /** What the running house has beyond a backup. Numbers of audit records outlast a restore, and revisions do not. */
-export async function laterInHouse(backup: HouseInBackup, connection: Connection): Promise<Laters> {
+export async function laterInVenue(backup: VenueInBackup, connection: Connection): Promise<Laters> {
   const laters: Laters = new Map()
   for (const [till, { lastAudit }] of Object.entries(await readLedgers(connection)))
     for (let n = (backup.ledgers[till]?.lastAudit ?? 0) + 1; n <= lastAudit; n += recordsAtOnce) {
@@ -98,7 +98,7 @@ export async function laterInHouse(backup: HouseInBackup, connection: Connection
 }
 
 /** What a till's journal of changes has beyond a backup; undefined if it has nothing at all of that house. */
-export async function laterInChanges(backup: HouseInBackup, ownDir: string, log: Log) {
+export async function laterInChanges(backup: VenueInBackup, ownDir: string, log: Log) {
   let laters: Laters | undefined
   const isLater = ({ key }: { key: string }) => {
     const [till = '', n] = audit.parts(key) ?? []
@@ -118,7 +118,7 @@ async function* doneAt(ownDir: string) {
 }
 
 /** The orders and steps that a till's journals of sales have beyond a backup; undefined if the till has never sold. */
-export async function laterInSales(backup: HouseInBackup, ownDir: string) {
+export async function laterInSales(backup: VenueInBackup, ownDir: string) {
   let laters: Laters | undefined
   for await (const { order, operationId } of doneAt(ownDir)) {
     laters ??= new Map()

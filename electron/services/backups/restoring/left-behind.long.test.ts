@@ -7,7 +7,7 @@ import { allUnder } from '../../../cluster/all-under'
 import { saveSnapshot } from '../../../cluster/backup/snapshot-file'
 import { connect } from '../../../cluster/connection'
 import { keyspace, defaultNamespace as namespace } from '../../../keyspace'
-import { openSmallHouse } from '../../../testing/house'
+import { openSmallVenue } from '../../../testing/house'
 import { launchApp } from '../../../testing/launched-app'
 import { quietLog as log } from '../../../testing/log'
 import { admin } from '../../../testing/printing-till'
@@ -22,7 +22,7 @@ it('names the baskets that will be lost, and without a mail server doubts only t
   await using till = await launchApp(join(folder, 'till'), { endpoints: [] })
   const keys = connect({ endpoints: await till.app.endpoints, namespace, seed: 'test', log })
   onTestFinished(() => keys.close())
-  await openSmallHouse(keys)
+  await openSmallVenue(keys)
   await till.page.session.setUp({ ...step(), ...admin })
   async function putAside(customerName: string, ...slots: number[]) {
     const sale = newSale()

@@ -7,7 +7,7 @@ import type { TerminalClient } from '#shared/contract/index'
 import { connect } from '../../../cluster/connection'
 import { defaultNamespace as namespace } from '../../../keyspace'
 import { firstOf } from '../../../testing/foyer'
-import { openSmallHouse } from '../../../testing/house'
+import { openSmallVenue } from '../../../testing/house'
 import { launchApp } from '../../../testing/launched-app'
 import { quietLog as log } from '../../../testing/log'
 import { admin } from '../../../testing/printing-till'
@@ -46,7 +46,7 @@ it('counts before and after alike, keeps the newest verified backup, and knows a
   await using till = await launchApp(join(folder, 'till'))
   const { page } = till
   const keys = connect({ endpoints: await till.app.endpoints, namespace, seed: 'test', log })
-  await openSmallHouse(keys).finally(() => keys.close())
+  await openSmallVenue(keys).finally(() => keys.close())
   await page.session.setUp({ ...step(), ...admin })
   const older = await backUp(page)
   const sale = newSale()

@@ -1,61 +1,61 @@
 import { join } from 'node:path'
 import type { RestorePreview } from '#shared/backups/restoring'
 import type { CheckedBackup } from '../../../audit/checker-process'
-import { type HouseInBackup, isAnotherHouse, readLedgers } from '../../../audit/house-marks'
+import { type VenueInBackup, isAnotherVenue, readLedgers } from '../../../audit/house-marks'
 import { ClusterFailure, type Connection } from '../../../cluster/model'
 import { keptIn, lastTillFolder } from '../../../data-folder'
 import type { Log } from '../../../logging/log'
 import { type ReplicaState, venueOf } from '../../../replica'
 import type { Uses } from '../../../terminal/uses'
 import { belongsTo, marksIn, tillFolderFor } from './identity'
-import { type Laters, laterInChanges, laterInHouse, laterInSales, tally } from './lacks'
+import { type Laters, laterInChanges, laterInVenue, laterInSales, tally } from './lacks'
 
 /**
  * What restoring a backup onto a data folder's own nodes would do.
  * @param running absent where no house runs on them
  */
 export async function previewOf(
-  { house, orders, violations }: CheckedBackup,
+  { house: venue, orders, violations }: CheckedBackup,
   { dataDir, folder: usual, log }: { dataDir: string; folder?: string | undefined; log: Log },
   running?: Uses<'connection' | 'replica'>,
 ): Promise<RestorePreview> {
   const isForeign = running
-    ? isAnotherHouse(house, marksIn(running.replica))
-    : (await belongsTo(house, join(dataDir, await lastTillFolder(dataDir, usual)), log)) === false
+    ? isAnotherVenue(venue, marksIn(running.replica))
+    : (await belongsTo(venue, join(dataDir, await lastTillFolder(dataDir, usual)), log)) === false
   const live = isForeign ? undefined : running
-  const inHouse = live && (await laterInHouse(house, live.connection).catch(unlessSilent))
+  const inVenue = live && (await laterInVenue(venue, live.connection).catch(unlessSilent))
 
-  const folder = await tillFolderFor(house, { dataDir, folder: usual, log })
+  const folder = await tillFolderFor(venue, { dataDir, folder: usual, log })
   const ownDir = folder === undefined ? undefined : join(dataDir, folder)
   const ownId = ownDir && (await keptIn(ownDir).terminalId.read())
   const inJournal =
-    ownDir && ((await laterInChanges(house, ownDir, log)) ?? (await laterInSales(house, ownDir)))
+    ownDir && ((await laterInChanges(venue, ownDir, log)) ?? (await laterInSales(venue, ownDir)))
   const journaled: Laters = inJournal || new Map()
 
   // Nobody waits for a till that was given up, or has never run.
-  const tills = (live ? marksIn(live.replica) : house).tills
+  const tills = (live ? marksIn(live.replica) : venue).tills
     .filter(({ terminalId, hostedBy, comparedWith }) => terminalId !== ownId && !hostedBy && comparedWith)
     .map(({ terminalId, name }) => ({
       terminalId,
       name,
-      isOn: inHouse && live.replica.state.presences.has(terminalId),
+      isOn: inVenue && live.replica.state.presences.has(terminalId),
     }))
   return {
-    houseName: house.name,
-    lastAt: house.lastAt,
+    houseName: venue.name,
+    lastAt: venue.lastAt,
     orders,
     violations,
     replaces: isForeign ? { houseName: running && venueOf(running.replica.state)?.name } : undefined,
-    comesBack: house.houseId === undefined ? 'sales' : 'changes',
-    knownFrom: inHouse ? 'house' : inJournal ? 'journal' : 'nothing',
-    lacks: tally(inHouse ?? journaled, journaled),
-    hasMore: inHouse && (await hasMore(house, live.connection).catch(unlessSilent)),
-    aside: inHouse && putAsideBy(inHouse, live.replica.state),
+    comesBack: venue.houseId === undefined ? 'sales' : 'changes',
+    knownFrom: inVenue ? 'house' : inJournal ? 'journal' : 'nothing',
+    lacks: tally(inVenue ?? journaled, journaled),
+    hasMore: inVenue && (await hasMore(venue, live.connection).catch(unlessSilent)),
+    aside: inVenue && putAsideBy(inVenue, live.replica.state),
     tills,
   }
 }
 
-async function hasMore(backup: HouseInBackup, connection: Connection): Promise<boolean> {
+async function hasMore(backup: VenueInBackup, connection: Connection): Promise<boolean> {
   const now = await readLedgers(connection)
   return Object.entries(backup.ledgers).some(
     ([till, { lastAudit }]) => lastAudit > (now[till]?.lastAudit ?? 0),

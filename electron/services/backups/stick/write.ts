@@ -36,7 +36,7 @@ export async function writeToStick(
     throw new BackupFailure('denied', coded.backup.holdsBackupFolder(backupFolder))
   if ((await listBackups(folder)).length > 0)
     throw new BackupFailure('denied', coded.backup.holdsPlainBackups(folder))
-  const stickKey = await keyOfHouse(connection)
+  const stickKey = await keyOfVenue(connection)
   const backup = await backUp()
   await requireMounted(mountPoint)
   // If the drive has gone meanwhile, that is the message, whatever became of the file.
@@ -58,10 +58,10 @@ async function deviceOf(backupFolder: string): Promise<number | undefined> {
 }
 
 /** The key is stored before the first backup for a stick, so a house that is restored from one keeps it. */
-async function keyOfHouse(connection: Connection): Promise<string> {
+async function keyOfVenue(connection: Connection): Promise<string> {
   const known = await connection.get(subject)
   if (known) return setting.read(known).stickKey
   const stickKey = Array.from({ length: 6 }, () => String(randomInt(100_000)).padStart(5, '0')).join('-')
   await connection.txn({ compare: [absent(subject)], success: [put(subject, setting.encode({ stickKey }))] })
-  return keyOfHouse(connection)
+  return keyOfVenue(connection)
 }

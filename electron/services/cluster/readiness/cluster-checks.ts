@@ -3,7 +3,7 @@ import { isDiskPhase, stoppedPhases } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import type { ClusterHealth } from '#shared/cluster/contract'
 import { spaceLeft } from '#shared/cluster/space-left'
-import { type HouseComputer, lacksThirdVoter } from '#shared/computers/house'
+import { type VenueComputer, lacksThirdVoter } from '#shared/computers/house'
 import { troubleAt } from '../../../cluster/health/findings'
 import type { Connection } from '../../../cluster/model'
 import type { Clock } from '../../../terminal/clock'
@@ -20,7 +20,7 @@ export function clusterChecks(options: {
   status(): TerminalStatus
   health(): ClusterHealth
   /** Only where the house's computers are the cluster. */
-  computers?: readonly Pick<HouseComputer, 'name' | 'role' | 'isOn'>[] | undefined
+  computers?: readonly Pick<VenueComputer, 'name' | 'role' | 'isOn'>[] | undefined
   /** Brings the status up to date with this till's own disk. */
   lookAtDisk?(): Promise<void>
   clock: Clock

@@ -7,11 +7,11 @@ const at = (instant: string) => ({ now: () => Date.parse(instant) })
 const northKey = newPrivateKey()
 const north = createSigner('T01', northKey, at('2026-11-21T18:59:00Z'))
 const south = createSigner('T02', newPrivateKey())
-const house = new Map<string, TicketKey[]>([
+const venue = new Map<string, TicketKey[]>([
   ['T01', [{ publicKey: north.publicKey }]],
   ['T02', [{ publicKey: south.publicKey }]],
 ])
-const keysOf = (terminalId: string) => house.get(terminalId) ?? []
+const keysOf = (terminalId: string) => venue.get(terminalId) ?? []
 
 describe('a signed ticket', () => {
   it('is genuine by nothing but the public key of its terminal', () => {

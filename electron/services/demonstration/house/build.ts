@@ -5,7 +5,7 @@ import { targetKey } from '#shared/reports/targets'
 import translatedNames from '../../../../resources/demo/names.json' with { type: 'json' }
 import type { Entry } from '../../../cluster/bulk'
 import { keyspace, releaseLevel, slotPart } from '../../../keyspace'
-import { demoCustomers, demoHouse, managersTill } from './content'
+import { demoCustomers, demoVenue, managersTill } from './content'
 import { buyersAt, customerEntry, drawCustomers } from './customers'
 import { doorEntries } from './door'
 import { hallEntries } from './halls'
@@ -20,7 +20,7 @@ import { sale } from './trade'
 import { waitingList } from './waiting-list'
 import { lastWeeksTrade } from './week'
 
-const { venue } = demoHouse
+const { venue } = demoVenue
 
 /**
  * The demonstration house as keys and values. Those who can sign in are left out: their passwords are hashed where they
@@ -65,7 +65,7 @@ export async function buildDemo({ seed, now }: { seed: number; now: string }): P
       value: keyspace.section.encode(section),
     })),
     ...hallEntries(sections, enrolledAt),
-    ...demoHouse.tills.map(({ terminalId, name }) => ({
+    ...demoVenue.tills.map(({ terminalId, name }) => ({
       key: keyspace.terminal.key(terminalId),
       value: keyspace.terminal.encode({
         terminalId,
@@ -90,8 +90,8 @@ const enrolledDaysAgo = 372
 
 /** The customers whom the demonstration names come more often than those who were drawn. */
 const regulars = [
-  ...demoHouse.users.filter(({ role }) => role === 'customer'),
-  ...demoHouse.customers,
+  ...demoVenue.users.filter(({ role }) => role === 'customer'),
+  ...demoVenue.customers,
   ...demoCustomers.known.filter(({ address }) => address),
 ].flatMap(person => [person, person])
 
@@ -101,7 +101,7 @@ function pinsSet(atMs: number): Happening {
   return {
     at: occasion.at,
     happen(office) {
-      for (const { username: by } of demoHouse.users.filter(({ pin }) => pin))
+      for (const { username: by } of demoVenue.users.filter(({ pin }) => pin))
         office.record({ ...occasion, by }, { subject: keyspace.user.key(by), action: 'pin-set', detail: {} })
     },
   }
@@ -109,7 +109,7 @@ function pinsSet(atMs: number): Happening {
 
 function venueValue(sections: readonly Section[]): Venue {
   const seats = sections.flatMap(section => section.rows).reduce((sum, row) => sum + row.seats.length, 0)
-  const open = demoHouse.rooms
+  const open = demoVenue.rooms
     .flatMap(room => (room.areas === 'hall' ? [] : room.areas))
     .reduce((sum, area) => sum + area.capacity, 0)
   const { venueId, name, city, address, timeZone, businessDayStartsAt } = venue
@@ -121,14 +121,14 @@ function venueValue(sections: readonly Section[]): Venue {
     timeZone,
     businessDayStartsAt,
     capacity: seats + open,
-    stages: [demoHouse.hall.stage],
+    stages: [demoVenue.hall.stage],
   }
 }
 
 function settings(shows: readonly Show[]): Entry[] {
   const { config } = keyspace
   const eventTypes = [...new Set(shows.map(({ event }) => event.type))].sort()
-  const locations = demoHouse.rooms.map(({ name }) => name)
+  const locations = demoVenue.rooms.map(({ name }) => name)
   const places = locations.map(name => ({ name, where: 'house' as const }))
   const holdTtlMs = 10 * 60_000
   const months = Object.fromEntries(
@@ -137,14 +137,14 @@ function settings(shows: readonly Show[]): Entry[] {
   return [
     { key: config.eventTypes.key(), value: config.eventTypes.encode({ names: eventTypes }) },
     { key: config.locations.key(), value: config.locations.encode({ names: locations, places }) },
-    { key: config.ticketTypes.key(), value: config.ticketTypes.encode({ types: demoHouse.ticketColours }) },
-    { key: config.priceTypes.key(), value: config.priceTypes.encode({ types: demoHouse.priceTypes }) },
+    { key: config.ticketTypes.key(), value: config.ticketTypes.encode({ types: demoVenue.ticketColours }) },
+    { key: config.priceTypes.key(), value: config.priceTypes.encode({ types: demoVenue.priceTypes }) },
     {
       key: config.venue.key(),
       value: config.venue.encode({ venueId: venue.venueId, languages: { ...allEnglish, names: ownNames } }),
     },
     { key: config.targets.key(), value: config.targets.encode({ months }) },
-    { key: config.articles.key(), value: config.articles.encode({ articles: demoHouse.articles }) },
+    { key: config.articles.key(), value: config.articles.encode({ articles: demoVenue.articles }) },
     { key: config.selling.key(), value: config.selling.encode({ holdTtlMs }) },
   ]
 }
@@ -191,7 +191,7 @@ function houseBlocks({ event, performance, sections }: Show): Happening[] {
 
 /** What the customers follow: evenings they like, and the one they want to hear about before it is gone. */
 function wishes(shows: readonly Show[], at: string): Entry[] {
-  return demoHouse.wishes.flatMap(({ username, productions, notifyAt }) =>
+  return demoVenue.wishes.flatMap(({ username, productions, notifyAt }) =>
     shows
       .filter(({ production }) => productions.includes(production.id))
       .flatMap(({ event: { eventId } }) => [

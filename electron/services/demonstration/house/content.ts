@@ -8,7 +8,7 @@ import { stage } from '#shared/halls/venue'
 import { pin } from '#shared/users/pin'
 import { role } from '#shared/users/roles'
 import customersFile from '../../../../resources/demo/customers.json' with { type: 'json' }
-import houseFile from '../../../../resources/demo/house.json' with { type: 'json' }
+import venueFile from '../../../../resources/demo/house.json' with { type: 'json' }
 import lastSeasonFile from '../../../../resources/demo/last-season.json' with { type: 'json' }
 import programmeFile from '../../../../resources/demo/programme.json' with { type: 'json' }
 import weekFile from '../../../../resources/demo/week.json' with { type: 'json' }
@@ -59,7 +59,7 @@ const party = z.strictObject({ weight: count, of: z.array(id).min(1) })
 /** Who comes to the window together: the price types they pay. */
 export type Party = z.infer<typeof party>
 
-const house = z.strictObject({
+const venue = z.strictObject({
   venue: z.strictObject({
     venueId: id,
     name: z.string(),
@@ -194,14 +194,14 @@ const week = z.strictObject({
 })
 
 /** The demonstration house, its programme and its past, as written by hand in `resources/demo`. */
-export const demoHouse = house.parse(houseFile)
+export const demoVenue = venue.parse(venueFile)
 export const demoProductions = programme.parse(programmeFile).productions
 export const lastSeason = programme.parse(lastSeasonFile).productions
 export const demoCustomers = customers.parse(customersFile)
 export const demoWeek = week.parse(weekFile)
 
-export type DemoHouse = typeof demoHouse
-export type Till = DemoHouse['tills'][number]
+export type DemoVenue = typeof demoVenue
+export type Till = DemoVenue['tills'][number]
 
 /** The till at which the manager works, and does the office's work too. */
 export const managersTill = tillOfManager()
@@ -209,13 +209,13 @@ export const managersTill = tillOfManager()
 export const demoAdmin = userAs('admin')
 
 function userAs(wanted: z.infer<typeof role>) {
-  const user = demoHouse.users.find(({ role }) => role === wanted)
+  const user = demoVenue.users.find(({ role }) => role === wanted)
   if (!user) throw new Error(`resources/demo: nobody has the role ${wanted}`)
   return user
 }
 
 function tillOfManager(): Till {
-  const till = demoHouse.tills.find(({ seller }) => seller === userAs('manager').username)
+  const till = demoVenue.tills.find(({ seller }) => seller === userAs('manager').username)
   if (!till) throw new Error('resources/demo: no till is run by a manager')
   return till
 }

@@ -3,7 +3,7 @@ import { storedAddress } from '#shared/customers/address'
 import { consentSources, type Profile, purposes } from '#shared/customers/profile'
 import type { Entry } from '../../../cluster/bulk'
 import { keyspace } from '../../../keyspace'
-import { demoCustomers, demoHouse } from './content'
+import { demoCustomers, demoVenue } from './content'
 import type { Random } from './random'
 
 /** How many of the customers have told the house each of these. */
@@ -24,7 +24,7 @@ export function drawCustomers(random: Random): Profile[] {
   const { drawn, firstNames, surnames, known } = demoCustomers
   const names = random.shuffled(firstNames.flatMap(first => surnames.map(last => `${first} ${last}`)))
   const others = names.slice(0, drawn).map(name => ({ username: handleOf(name), name }))
-  return [...known, ...[...demoHouse.customers, ...others].map(person => withDetails(person, random))]
+  return [...known, ...[...demoVenue.customers, ...others].map(person => withDetails(person, random))]
 }
 
 /**

@@ -3,7 +3,7 @@ import { listedOrder } from '#shared/door/listed-order'
 import type { Order } from '#shared/orders/order'
 import type { Entry } from '../../../cluster/bulk'
 import { keyspace } from '../../../keyspace'
-import { demoHouse, managersTill } from './content'
+import { demoVenue, managersTill } from './content'
 import type { Show } from './shows'
 
 const { entry, doorQuestion } = keyspace
@@ -22,7 +22,7 @@ export function doorEntries(past: readonly Show[], orders: Iterable<Order>): Ent
   const { eventId } = event
   const startMs = Date.parse(event.start)
   const day = dayText(
-    businessDays(demoHouse.venue.timeZone, demoHouse.venue.businessDayStartsAt)(startMs).day,
+    businessDays(demoVenue.venue.timeZone, demoVenue.venue.businessDayStartsAt)(startMs).day,
   )
   const came = [...orders]
     .filter(({ status, lines }) => status === 'sold' && lines.every(line => line.eventId === eventId))

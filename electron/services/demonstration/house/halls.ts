@@ -5,7 +5,7 @@ import { planFromSections } from '#shared/halls/sections'
 import type { Section } from '#shared/halls/venue'
 import type { Entry } from '../../../cluster/bulk'
 import { keyspace, planKey } from '../../../keyspace'
-import { demoHouse, managersTill } from './content'
+import { demoVenue, managersTill } from './content'
 
 /** The plan on which the seated room's performances are sold. */
 export const planOfRoom = (hallId: string): PlanVersionId => ({ hallId, layoutId: 'usual', version: 1 })
@@ -13,11 +13,11 @@ export const planOfRoom = (hallId: string): PlanVersionId => ({ hallId, layoutId
 /** The room with numbered seats as a hall, with the plan that the manager published at `savedAt`. */
 export function hallEntries(sections: readonly Section[], savedAt: string): Entry[] {
   const { hall, plan, planText } = keyspace
-  const { layoutName, licensedCapacity, stage } = demoHouse.hall
+  const { layoutName, licensedCapacity, stage } = demoVenue.hall
   const drawn = planFromSections(sections, [stage])
   const pieces = packPlan(drawn)
   const textId = 'first'
-  return demoHouse.rooms
+  return demoVenue.rooms
     .filter(({ areas }) => areas === 'hall')
     .flatMap(({ room: hallId, name }) => {
       const id = planOfRoom(hallId)

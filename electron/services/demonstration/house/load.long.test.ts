@@ -8,7 +8,7 @@ import { quietLog as log } from '../../../testing/log'
 import { workerCluster } from '../../../testing/worker-cluster'
 import { passwordFits } from '../../users/passwords'
 import { buildDemo } from './build'
-import { demoHouse } from './content'
+import { demoVenue } from './content'
 import { loadDemo } from './load'
 
 const now = Date.parse('2026-11-20T16:45:00.000Z')
@@ -22,7 +22,7 @@ async function everything(connection: Connection): Promise<KeyValue[]> {
 const sorted = (entries: readonly { key: string; value: string }[]) =>
   entries.map(({ key, value }) => `${key} ${value}`).sort()
 
-const hashed = ['config:demo', ...demoHouse.users.map(({ username }) => keyspace.user.key(username))]
+const hashed = ['config:demo', ...demoVenue.users.map(({ username }) => keyspace.user.key(username))]
 const withoutPeople = (kvs: readonly KeyValue[]) => sorted(kvs.filter(({ key }) => !hashed.includes(key)))
 
 describe('loading the demonstration', () => {
@@ -44,7 +44,7 @@ describe('loading the demonstration', () => {
     expect(withoutPeople(kvs)).toEqual(sorted(await buildDemo({ seed: 1, now: new Date(now).toISOString() })))
     expect(sentences.at(-1)).toBe('Moving into The Weighhouse: 100 %')
 
-    for (const { username, role, password } of demoHouse.users) {
+    for (const { username, role, password } of demoVenue.users) {
       const kv = kvs.find(({ key }) => key === keyspace.user.key(username))
       const user = kv && keyspace.user.read(kv)
       expect(user).toMatchObject({ role, state: 'active' })

@@ -7,7 +7,7 @@ import { keyspace, passwordMark, prefixEnd, type User } from '../../../keyspace'
 import type { Log } from '../../../logging/log'
 import { hashPassword } from '../../users'
 import { buildDemo } from './build'
-import { demoHouse } from './content'
+import { demoVenue } from './content'
 
 export type DemoOutcome =
   | { outcome: 'loaded'; users: number; keys: number }
@@ -61,10 +61,10 @@ export async function loadDemo(options: {
     connection,
     entries,
     onProgress: keys =>
-      onProgress?.(coded.start.movingIn(demoHouse.venue.name, percent(keys, entries.length))),
+      onProgress?.(coded.start.movingIn(demoVenue.venue.name, percent(keys, entries.length))),
   })
   const values = await users
-  const shown = demoHouse.users.map(({ username, password, pin }, index) => {
+  const shown = demoVenue.users.map(({ username, password, pin }, index) => {
     const pinHash = values[index]?.pinHash
     return {
       username,
@@ -118,7 +118,7 @@ const percent = (part: number, whole: number) => `${Math.floor((100 * part) / wh
 /** Those who can sign in. */
 const demoUsers = (): Promise<User[]> =>
   Promise.all(
-    demoHouse.users.map(async ({ password, pin, ...user }) => ({
+    demoVenue.users.map(async ({ password, pin, ...user }) => ({
       ...user,
       state: 'active' as const,
       passwordHash: await hashPassword(password),

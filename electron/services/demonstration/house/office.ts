@@ -11,10 +11,10 @@ import type { Entry } from '../../../cluster/bulk'
 import { closingKey, drawerKey, keyspace, movementKey, noSeries, seriesKey } from '../../../keyspace'
 import { CashBook } from '../../drawers'
 import { openBooks, orderEntries, orderKey, type TillBooks } from '../../orders'
-import { demoHouse, type Till } from './content'
+import { demoVenue, type Till } from './content'
 import { mapInSlices } from './in-slices'
 
-const { timeZone, businessDayStartsAt, currency } = demoHouse.venue
+const { timeZone, businessDayStartsAt, currency } = demoVenue.venue
 const momentOf = businessDays(timeZone, businessDayStartsAt)
 
 /** The business day of an instant, such as `2026-11-20`. */
@@ -46,7 +46,7 @@ export class Office {
   readonly movements: Movement[] = []
   readonly closings: Closing[] = []
   readonly #written: Entry[] = []
-  readonly #books = new Map(demoHouse.tills.map(({ terminalId }) => [terminalId, openBooks(terminalId)]))
+  readonly #books = new Map(demoVenue.tills.map(({ terminalId }) => [terminalId, openBooks(terminalId)]))
   readonly #drawers = new Map<number, Drawer>()
   readonly #series = { ...noSeries }
 

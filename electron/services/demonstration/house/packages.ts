@@ -1,7 +1,7 @@
 import type { Package } from '#shared/seasons/package'
 import type { Entry } from '../../../cluster/bulk'
 import { keyspace } from '../../../keyspace'
-import { demoHouse } from './content'
+import { demoVenue } from './content'
 
 const eventIds = ['kestrel-singers', 'salt-road-1', 'ferry', 'darragh-quintet', 'harbour-sinfonia']
 
@@ -10,7 +10,7 @@ const zones = { 'Zone A': 170, 'Zone B': 140, 'Zone C': 110, 'Zone D': 75 }
 
 const pricesAt = (share: number): Package['prices'] =>
   Object.entries(zones).flatMap(([zone, euros]) =>
-    demoHouse.priceTypes
+    demoVenue.priceTypes
       .filter(({ priceType }) => ['adult', 'concession'].includes(priceType))
       .map(({ priceType, name: priceName }) => ({
         zone,
@@ -20,7 +20,7 @@ const pricesAt = (share: number): Package['prices'] =>
       })),
   )
 
-const terms = { currency: demoHouse.venue.currency, eventIds, isOnSale: true }
+const terms = { currency: demoVenue.venue.currency, eventIds, isOnSale: true }
 const packages: Package[] = [
   { ...terms, packageId: 'five', name: 'Five at the Weighhouse', prices: pricesAt(1) },
   { ...terms, packageId: 'three', name: 'Pick Three', choose: 3, prices: pricesAt(0.62) },

@@ -3,7 +3,7 @@ import type { TicketLine } from '#shared/orders/order'
 import { allotNumbers } from './allot'
 import { allotSeats } from './allot-seats'
 import type { Calendar } from './calendar'
-import { demoHouse, type Party } from './content'
+import { demoVenue, type Party } from './content'
 import type { Random } from './random'
 import type { Show } from './shows'
 import type { Visit } from './trade'
@@ -63,7 +63,7 @@ export function audienceOf(
 
 /** Parties that together take as many places as are to be sold. */
 function drawParties({ production, performance, areas }: Show, random: Random): string[][] {
-  const kinds: readonly Party[] = demoHouse.parties[production.parties] ?? []
+  const kinds: readonly Party[] = demoVenue.parties[production.parties] ?? []
   const capacity = areas.reduce((sum, area) => sum + area.capacity, 0)
   const blocked = performance.blocks.reduce((sum, { seats }) => sum + seats.length, 0)
   const target =
@@ -81,7 +81,7 @@ function drawParties({ production, performance, areas }: Show, random: Random): 
 function saleTimes(show: Show, calendar: Calendar, nowMs: number, random: Random): () => number {
   const { announcedDaysAgo } = show.production
   const startMs = Date.parse(show.event.start)
-  const openMs = demoHouse.venue.boxOfficeOpenHours * 3_600_000
+  const openMs = demoVenue.venue.boxOfficeOpenHours * 3_600_000
   const days: { from: number; until: number; weight: number }[] = []
   for (let day = -announcedDaysAgo; ; day++) {
     const from = calendar.boxOfficeOpens(day).epochMilliseconds
@@ -100,7 +100,7 @@ function saleTimes(show: Show, calendar: Calendar, nowMs: number, random: Random
 }
 
 function visitAt(atMs: number, lines: TicketLine[], buyers: readonly string[], random: Random): Visit {
-  const till = random.weighted(demoHouse.tills, candidate => candidate.share)
+  const till = random.weighted(demoVenue.tills, candidate => candidate.share)
   const startedMs = atMs - 15_000 - random.below(60_000)
   return {
     orderId: v7({ msecs: startedMs, random: random.bytes(16) }),

@@ -1,30 +1,30 @@
 import type { Seat, SeatKind, Section } from '#shared/halls/venue'
-import type { DemoHouse, SectionPlan } from './content'
+import type { DemoVenue, SectionPlan } from './content'
 
 /**
  * The sections of the house's hall: every seat with its place on the plan, computed from the row plans. Slots count
  * through a section row by row; coordinates are in seat widths, rounded to a hundredth.
  */
-export function hallSections(house: Pick<DemoHouse, 'venue' | 'hall'>): Section[] {
-  return house.hall.sections.map(plan => {
+export function hallSections(venue: Pick<DemoVenue, 'venue' | 'hall'>): Section[] {
+  return venue.hall.sections.map(plan => {
     let slot = 0
     return {
-      venueId: house.venue.venueId,
+      venueId: venue.venue.venueId,
       sectionId: plan.sectionId,
       version: 1,
       name: plan.name,
-      stageId: house.hall.stage.stageId,
+      stageId: venue.hall.stage.stageId,
       rows: plan.rows.map((row, index) => {
         const firstSlot = slot
         slot += row.seats
         const radius = plan.radius.first + index * plan.radius.step
         const seats = Array.from({ length: row.seats }, (_, position): Seat => {
-          const angle = seatAngle(plan.anchor, position, row.seats, house.hall.seatPitch / radius)
+          const angle = seatAngle(plan.anchor, position, row.seats, venue.hall.seatPitch / radius)
           return {
             slot: firstSlot + position,
             label: String(position + 1),
             x: hundredth(radius * Math.sin(angle)),
-            y: hundredth(radius * Math.cos(angle) - house.hall.nearestRadius),
+            y: hundredth(radius * Math.cos(angle) - venue.hall.nearestRadius),
             zone: row.zone,
             ...kindOf(row, position + 1, firstSlot),
           }

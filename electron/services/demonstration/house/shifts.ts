@@ -5,11 +5,11 @@ import { markOf, type Shift, safe } from '#shared/drawers/shift'
 import { closingHash, closingKey } from '../../../keyspace'
 import { type CashBook, handOver, movementDetail } from '../../drawers'
 import type { Calendar } from './calendar'
-import { demoHouse, demoWeek, managersTill, type Till } from './content'
+import { demoVenue, demoWeek, managersTill, type Till } from './content'
 import { type Happening, type Occasion, type Office, occasionAt } from './office'
 import type { Show } from './shows'
 
-const { currency, boxOfficeOpenHours } = demoHouse.venue
+const { currency, boxOfficeOpenHours } = demoVenue.venue
 const minuteMs = 60_000
 const openMs = boxOfficeOpenHours * 60 * minuteMs
 
@@ -32,7 +32,7 @@ export function weekOfShifts(calendar: Calendar, shows: readonly Show[], nowMs: 
     const opensMs = calendar.openedDaysAgo(daysAgo)
     if (opensMs >= nowMs) break
     const after = (minutes: number) => opensMs + openMs + minutes * minuteMs
-    for (const [index, till] of demoHouse.tills.entries()) {
+    for (const [index, till] of demoVenue.tills.entries()) {
       const drawer = index + 1
       const isOwn = (row: { daysAgo: number; till: string }) =>
         row.daysAgo === daysAgo && row.till === till.terminalId
@@ -166,7 +166,7 @@ function labelsOf(shows: readonly Show[], { sections }: ShiftReport): Closing['l
   const tickets = sections.flatMap(section => section.tickets)
   return Object.fromEntries(
     shows.flatMap(({ event: { eventId, name, start } }) => {
-      const prices = demoHouse.priceTypes
+      const prices = demoVenue.priceTypes
         .filter(({ priceType }) =>
           tickets.some(row => row.eventId === eventId && row.priceType === priceType),
         )

@@ -3,8 +3,8 @@ import type { Area, Event, Price, TicketType } from '#shared/events/event'
 import type { Section } from '#shared/halls/venue'
 import { type Calendar, programmeCalendar } from './calendar'
 import {
-  type DemoHouse,
-  demoHouse,
+  type DemoVenue,
+  demoVenue,
   demoProductions,
   lastSeason,
   type Performance,
@@ -31,10 +31,10 @@ export function programmeAt(now: Temporal.Instant): {
   shows: Show[]
   pastShows: Show[]
 } {
-  const { timeZone, boxOfficeOpensAt } = demoHouse.venue
+  const { timeZone, boxOfficeOpensAt } = demoVenue.venue
   const whens = demoProductions.flatMap(({ performances }) => performances.map(({ when }) => when))
   const calendar = programmeCalendar({ now, timeZone, opensAt: boxOfficeOpensAt, whens })
-  const sections = hallSections(demoHouse)
+  const sections = hallSections(demoVenue)
   const showsOf = (productions: readonly Production[]) => programmeShows(productions, calendar, sections)
   return { calendar, sections, shows: showsOf(demoProductions), pastShows: showsOf(lastSeason) }
 }
@@ -49,7 +49,7 @@ function programmeShows(
     const room = roomOf(production.room)
     return runOf(production, calendar).map(({ performance, start }, index): Show => {
       const eventId = production.performances.length === 1 ? production.id : `${production.id}-${index + 1}`
-      const day = start.toZonedDateTimeISO(demoHouse.venue.timeZone).toPlainDate()
+      const day = start.toZonedDateTimeISO(demoVenue.venue.timeZone).toPlainDate()
       const event: Event = {
         eventId,
         ...(production.performances.length > 1 && { productionId: production.id }),
@@ -61,10 +61,10 @@ function programmeShows(
         type: production.type,
         start: instantText(start),
         doors: instantText(start.subtract({ minutes: room.doorsMinutesBefore })),
-        venueId: demoHouse.venue.venueId,
+        venueId: demoVenue.venue.venueId,
         ...(room.areas === 'hall' && { plan: planOfRoom(room.room) }),
         status: 'on-sale',
-        currency: demoHouse.venue.currency,
+        currency: demoVenue.venue.currency,
         salesFrom: instantText(calendar.boxOfficeOpens(-production.announcedDaysAgo)),
       }
       const sections = room.areas === 'hall' ? hall : []
@@ -96,8 +96,8 @@ export function instantText(instant: Temporal.Instant): string {
   return new Date(instant.epochMilliseconds).toISOString()
 }
 
-function roomOf(name: string): DemoHouse['rooms'][number] {
-  const room = demoHouse.rooms.find(candidate => candidate.room === name)
+function roomOf(name: string): DemoVenue['rooms'][number] {
+  const room = demoVenue.rooms.find(candidate => candidate.room === name)
   if (!room) throw new Error(`resources/demo: no room is called ${name}`)
   return room
 }
@@ -136,7 +136,7 @@ function ticketTypes(eventId: string, production: Production, calendar: Calendar
       sells: { by: 'area', areaId: area },
       ...(endedDaysAgo !== undefined && { salesUntil: instantText(calendar.boxOfficeOpens(-endedDaysAgo)) }),
     }))
-  const scale = demoHouse.priceScales[production.scale ?? '']
+  const scale = demoVenue.priceScales[production.scale ?? '']
   if (!scale) throw new Error(`resources/demo: ${production.id} has neither tickets nor a known price scale`)
   return scale.map(({ type, name, note, zones, prices }, rank) => ({
     eventId,
@@ -152,7 +152,7 @@ function ticketTypes(eventId: string, production: Production, calendar: Calendar
 }
 
 function priced(prices: readonly number[]): Price[] {
-  return demoHouse.priceTypes.map(({ priceType, name }, index) => {
+  return demoVenue.priceTypes.map(({ priceType, name }, index) => {
     const priceMinor = prices[index]
     if (priceMinor === undefined) throw new Error(`resources/demo: a ticket has no price for ${priceType}`)
     return { priceType, name, priceMinor }

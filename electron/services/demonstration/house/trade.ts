@@ -6,11 +6,11 @@ import { owedMinor, withLinesInstead } from '#shared/orders/order-rules'
 import { sum } from '#shared/orders/worth'
 import { keyspace } from '../../../keyspace'
 import { actionOf, type Making, numbered, placeOf, saleDetail, type Tender } from '../../selling'
-import { demoHouse, type Till } from './content'
+import { demoVenue, type Till } from './content'
 import { type Happening, type Occasion, type Office, occasionAt } from './office'
 import type { Random } from './random'
 
-const { currency } = demoHouse.venue
+const { currency } = demoVenue.venue
 
 /** Somebody at a window of the box office, and what they take away. */
 export interface Visit {
@@ -36,7 +36,7 @@ export function sale(visit: Visit): Happening {
   const { orderId, till, startedMs, atMs, buyer, lines, discounts, reserves } = visit
   const occasion = occasionAt(till, atMs)
   const { terminalId, at, by: seller } = occasion
-  const sellerName = demoHouse.users.find(({ username }) => username === seller)?.name ?? seller
+  const sellerName = demoVenue.users.find(({ username }) => username === seller)?.name ?? seller
   const making: Making = reserves
     ? { status: 'reserved', ...reserves }
     : { status: 'sold', payments: [tenderOf(visit)], ...(visit.guest && { guest: visit.guest }) }

@@ -2,7 +2,7 @@ import { discountMinor, type Voucher } from '#shared/codes/discount'
 import type { TicketLine } from '#shared/orders/order'
 import { keyspace } from '../../../keyspace'
 import type { Calendar } from './calendar'
-import { demoHouse, demoWeek, managersTill } from './content'
+import { demoVenue, demoWeek, managersTill } from './content'
 import { type Happening, occasionAt } from './office'
 import type { Audience } from './past-sales'
 import type { Random } from './random'
@@ -129,7 +129,7 @@ function voucherGiven({ random }: Week, visits: readonly Visit[], atMs: number):
 }
 
 function giftCardsIssued(atMs: number): Happening {
-  const { currency } = demoHouse.venue
+  const { currency } = demoVenue.venue
   const occasion = occasionAt(managersTill, atMs)
   return {
     at: occasion.at,

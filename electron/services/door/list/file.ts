@@ -22,11 +22,11 @@ export async function readList(path: string, list: DoorList, log: Log): Promise<
 }
 
 export function writeList(path: string, list: DoorList): Promise<void> {
-  const { house, whole, aheadMs } = list
+  const { house: venue, whole, aheadMs } = list
   const [orders, entries] = [[...list.orders.values()], [...list.entries]]
   const bytes = (line: Line) => Buffer.from(`${JSON.stringify({ v: 1, ...line })}\n`)
   async function* lines() {
-    yield bytes({ head: { house, whole, aheadMs } })
+    yield bytes({ head: { house: venue, whole, aheadMs } })
     while (orders.length > 0) yield bytes({ orders: orders.splice(0, inLine) })
     while (entries.length > 0) yield bytes({ entries: entries.splice(0, inLine) })
   }

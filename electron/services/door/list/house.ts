@@ -19,7 +19,7 @@ export interface Performance extends Pick<Event, 'eventId' | 'name' | 'start' | 
 }
 
 /** What a door needs of the replica, as plain data for its disk. */
-export interface DoorHouse {
+export interface DoorVenue {
   terminalId: string
   timeZone: string
   dayStartsAt: string
@@ -28,7 +28,7 @@ export interface DoorHouse {
   questions: { priceType: string; question: string }[]
 }
 
-export const noHouse: DoorHouse = {
+export const noVenue: DoorVenue = {
   terminalId: '',
   timeZone: 'UTC',
   dayStartsAt: usualDayStart,
@@ -41,7 +41,7 @@ const dayMs = 86_400_000
 /** A door can name the performance of a ticket that is this old. */
 const namedForMs = 30 * dayMs
 
-export function doorHouseOf(state: ReplicaState, terminalId: string, nowMs: number): DoorHouse {
+export function doorVenueOf(state: ReplicaState, terminalId: string, nowMs: number): DoorVenue {
   const { timeZone = 'UTC', businessDayStartsAt: dayStartsAt = usualDayStart } = venueOf(state) ?? {}
   const [momentOf, onCalendar] = [businessDays(timeZone, dayStartsAt), businessDays(timeZone, '00:00')]
   const { reentry, doorQuestion } = keyspace

@@ -6,7 +6,7 @@ import { isListed } from '#shared/events/event'
 import type { KeyValue } from '../../../cluster/model'
 import { keyspace } from '../../../keyspace'
 import type { Clock } from '../../../terminal/clock'
-import { type DoorHouse, noHouse, type Performance } from './house'
+import { type DoorVenue, noVenue, type Performance } from './house'
 
 export interface ListedEntry {
   passages: Passage[]
@@ -21,7 +21,7 @@ const isOn = ({ start, end = start }: Performance, nowMs: number) =>
 
 /** All that a door decides by: the tickets of today and tomorrow, and who is in. */
 export class DoorList {
-  house = noHouse
+  house = noVenue
   orders = new Map<string, ListedOrder>()
   /** By key. */
   entries = new Map<string, ListedEntry>()
@@ -33,13 +33,13 @@ export class DoorList {
   isChanged = false
   /** For a list of orders: each blank by the order that has taken over from it. */
   private takenOver = new WeakMap<object, Map<string | undefined, ListedOrder['blank']>>()
-  private momentOf = businessDays(noHouse.timeZone)
+  private momentOf = businessDays(noVenue.timeZone)
 
   constructor(private readonly clock: Clock) {}
 
-  setHouse(house: DoorHouse): void {
-    this.house = house
-    this.momentOf = businessDays(house.timeZone, house.dayStartsAt)
+  setHouse(venue: DoorVenue): void {
+    this.house = venue
+    this.momentOf = businessDays(venue.timeZone, venue.dayStartsAt)
     this.isChanged = true
   }
 

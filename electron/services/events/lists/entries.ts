@@ -78,7 +78,7 @@ export function usesOf(state: ReplicaState, list: ListName, nowMs: number): Map<
 }
 
 /** All lists of the house. */
-export function houseLists(state: ReplicaState, nowMs: number): Record<ListName, UsedEntry[]> {
+export function venueLists(state: ReplicaState, nowMs: number): Record<ListName, UsedEntry[]> {
   const of = (list: ListName) => {
     const uses = usesOf(state, list, nowMs)
     return entriesOf(state, list, nowMs).map(entry => ({

@@ -1,33 +1,33 @@
 import { describe, expect, it } from 'vitest'
 import type { ListChange, ListName } from '#shared/events/house-lists'
-import { houseListsContract } from '#shared/events/lists-contract'
+import { venueListsContract } from '#shared/events/lists-contract'
 import { gridPlan } from '#shared/testing/grid-plan'
 import { put } from '../../../cluster/txn'
 import { keyspace, levels } from '../../../keyspace'
 import { publishPlan } from '../../../testing/halls'
-import { smallHouse } from '../../../testing/house'
-import { houseForEachTest } from '../../../testing/house-for-each-test'
+import { smallVenue } from '../../../testing/house'
+import { venueForEachTest } from '../../../testing/house-for-each-test'
 import { adultPrice, frontTicket, newPerformance } from '../../../testing/performances'
 import type { TestTerminal } from '../../../testing/terminal'
-import { houseLists } from './entries'
+import { venueLists } from './entries'
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 const by = { username: 'marta' }
 const { config } = keyspace
 const student = { priceType: 'student', name: 'Student' }
-const ofHall = { eventId: smallHouse.eventId, type: smallHouse.hall.ticketType }
+const ofHall = { eventId: smallVenue.eventId, type: smallVenue.hall.ticketType }
 
 const edit = (till: TestTerminal, list: ListName, change: ListChange) =>
   till.events.editList(by, { list, change })
 const namesIn = (till: TestTerminal, list: ListName) =>
-  houseLists(till.replica.state, Date.now())[list].map(({ name }) => name)
+  venueLists(till.replica.state, Date.now())[list].map(({ name }) => name)
 const storedPriceTypes = async () =>
-  (await house.all(config.priceTypes.key())).flatMap(kv => config.priceTypes.read(kv).types)
+  (await venue.all(config.priceTypes.key())).flatMap(kv => config.priceTypes.read(kv).types)
 
 describe('the lists of a house', () => {
   it('keep what two managers add and move at the same time, once each', async () => {
-    await using north = await house.start()
-    await using south = await house.start('T02')
+    await using north = await venue.start()
+    await using south = await venue.start('T02')
     const add = (till: TestTerminal, name: string) =>
       edit(till, 'locations', { kind: 'add', wanted: { name } })
     await Promise.all([add(north, 'Studio'), add(south, 'Studio')])
@@ -42,7 +42,7 @@ describe('the lists of a house', () => {
   })
 
   it('refuse the second of two new names for one entry', async () => {
-    await using till = await house.start()
+    await using till = await venue.start()
     await edit(till, 'priceTypes', { kind: 'add', wanted: student })
     const rename = (name: string) =>
       edit(till, 'priceTypes', { kind: 'edit', seen: student, wanted: { ...student, name } })
@@ -54,22 +54,22 @@ describe('the lists of a house', () => {
   })
 
   it('row 18: each list can be edited, and gives a new name to the events that use the old one', async () => {
-    await using till = await house.start()
+    await using till = await venue.start()
     const rename = (list: ListName, from: string, name: string, id = {}) =>
       edit(till, list, { kind: 'edit', seen: { ...id, name: from }, wanted: { ...id, name } })
     await rename('eventTypes', 'Concert', 'Chamber music')
     await rename('locations', 'Hall', 'Great Hall')
     await rename('ticketTypes', 'Standing', 'Promenade')
     await rename('priceTypes', 'Adult', 'Full price', { priceType: 'adult' })
-    const recital = till.replica.state.inventories.get(smallHouse.eventId)
+    const recital = till.replica.state.inventories.get(smallVenue.eventId)
     expect(recital?.event?.value).toMatchObject({ type: 'Chamber music', location: 'Great Hall' })
-    const floor = recital?.ticketTypes.get(smallHouse.floor.ticketType)?.value
+    const floor = recital?.ticketTypes.get(smallVenue.floor.ticketType)?.value
     expect([floor?.name, floor?.prices[0]?.name]).toEqual(['Promenade', 'Full price'])
     expect(namesIn(till, 'eventTypes')).toEqual(['Chamber music'])
   })
 
   it('have each price type that an event uses, and keep it and its rule until no event does', async () => {
-    await using till = await house.start()
+    await using till = await venue.start()
     await till.events.addPrice(by, { ...ofHall, price: { ...student, priceMinor: 5_00 } })
     expect((await storedPriceTypes()).map(({ name }) => name)).toEqual([
       'Adult',
@@ -90,8 +90,8 @@ describe('the lists of a house', () => {
 
   it('get the new price types of a new event, with their rules', async () => {
     const level = config.level.encode({ level: levels.ownHalls })
-    await house.keys.txn({ compare: [], success: [put(config.level.key(), level)] })
-    await using till = await house.start()
+    await venue.keys.txn({ compare: [], success: [put(config.level.key(), level)] })
+    await using till = await venue.start()
     const plan = await publishPlan(till.halls, gridPlan({ rows: 1, seats: 5 }))
     const kinds = [
       { priceType: 'family', name: 'Family', party: 4 },
@@ -101,7 +101,7 @@ describe('the lists of a house', () => {
     const prices = [adultPrice, ...kinds.map(kind => ({ ...kind, priceMinor: 50_00 }))]
     await till.events.create(by, newPerformance('play', { plan, ticketTypes: [frontTicket(prices)] }))
     expect((await storedPriceTypes()).slice(3)).toEqual(kinds)
-    expect((await house.all('ticket:play:')).map(keyspace.ticketType.read)).toMatchObject([{ prices }])
+    expect((await venue.all('ticket:play:')).map(keyspace.ticketType.read)).toMatchObject([{ prices }])
   })
 
   it.each<[ListName, object]>([
@@ -111,7 +111,7 @@ describe('the lists of a house', () => {
     ['priceTypes', { ...student, party: 1 }],
     ['locations', student],
   ])('take into %s no entry %j', (list, wanted) => {
-    const input = houseListsContract.editList['~orpc'].inputSchema
+    const input = venueListsContract.editList['~orpc'].inputSchema
     expect(input?.safeParse({ list, change: { kind: 'add', wanted } }).success).toBe(false)
   })
 })

@@ -7,7 +7,7 @@ import { venueOf } from '../../../replica'
 import { entriesOf } from '../../events'
 import { allOrders } from '../../orders'
 import { listKeys } from '../file/shapes'
-import { houseNow } from '../house/terms'
+import { readVenueState } from '../house/terms'
 
 interface Kind<Value> {
   prefix(): string
@@ -19,7 +19,7 @@ export type Stored = Awaited<ReturnType<typeof storedNow>>
 
 /** What an export is made from, at one revision. It leaves out what cannot be read: the audit reports that. */
 export async function storedNow(connection: Connection, log: Log) {
-  const house = await houseNow(connection, log)
+  const state = await readVenueState(connection, log)
   const { revision } = await connection.range('', '\0', { limit: 1 })
   const keyed = async <Value>(kind: Kind<Value>) =>
     (await allUnder(connection, kind.prefix(), { revision })).flatMap(({ key, value }) => {
@@ -27,7 +27,7 @@ export async function storedNow(connection: Connection, log: Log) {
       return decoded.ok ? [{ parts: kind.parts(key) ?? [], value: decoded.value }] : []
     })
   const values = async <Value>(kind: Kind<Value>) => (await keyed(kind)).map(({ value }) => value)
-  const timeZone = venueOf(house)?.timeZone ?? 'UTC'
+  const timeZone = venueOf(state)?.timeZone ?? 'UTC'
   const orders: Order[] = []
   for await (const { order } of allOrders(connection, { revision }))
     if (order.status === 'sold') orders.push(order)
@@ -45,7 +45,7 @@ export async function storedNow(connection: Connection, log: Log) {
     notifications: await keyed(keyspace.notification),
     lists: Object.entries(listKeys).map(([list, key]): [string, string[]] => [
       key,
-      entriesOf(house, list as keyof typeof listKeys, Date.now()).map(({ name }) => name),
+      entriesOf(state, list as keyof typeof listKeys, Date.now()).map(({ name }) => name),
     ]),
   }
 }

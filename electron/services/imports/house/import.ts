@@ -13,7 +13,7 @@ import { bringIn } from './bring-in'
 import { fullHashesAtMost } from './people'
 import { type Importer, openRun } from './run'
 import { type Missing, missingOf } from './survey'
-import { prepareHouse, termsOf } from './terms'
+import { prepareVenue, termsOf } from './terms'
 
 /** A file, and all that does not add up in it or beside the house. */
 export interface Checked {
@@ -54,7 +54,7 @@ export async function findImport(connection: Connection, isIt: (record: StoredIm
  * @throws ImportFailure
  */
 export async function importInto(
-  { house, signal, ...importer }: Importer & { house: ReplicaState; signal: AbortSignal },
+  { venue: state, signal, ...importer }: Importer & { venue: ReplicaState; signal: AbortSignal },
   lines: readonly Line[],
   choices: Choices,
 ) {
@@ -62,7 +62,7 @@ export async function importInto(
   const fingerprint = fingerprintOf(lines)
   const { kv, nextId: importId } = await findImport(connection, record => record.fingerprint === fingerprint)
   const startedAt = new Date().toISOString()
-  const terms = termsOf(house, choices.locale)
+  const terms = termsOf(state, choices.locale)
   const fresh = { importId, fingerprint, state: 'writing' as const, startedAt, terms, revisions: [] }
   const run = openRun(importer, kv ? { kv } : { fresh }, signal)
   const shop = readShop(lines, run.record.terms)
@@ -74,7 +74,7 @@ export async function importInto(
   const hashesFully = choices.hashesFully || missing.users.length <= fullHashesAtMost
   const isWritten = !isKnown && !choices.isTrial && !mustAsk(checked, choices)
   if (isWritten) {
-    await prepareHouse(connection, house, run.record.terms, shop.lists)
+    await prepareVenue(connection, state, run.record.terms, shop.lists)
     await bringIn(run, missing, hashesFully)
   }
   return { checked, isKnown, isWritten, hashesFully, record: run.record }

@@ -25,7 +25,7 @@ export function createShopImports(
       const lines = linesIn(packed)
       if (!lines.some(({ key }) => kindOfKey(key)))
         return { state: 'unreadable', users: 0, purchases: 0, events: [], questions: [] }
-      const into = { connection, book, by, signal, house: await caughtUp(parts) }
+      const into = { connection, book, by, signal, venue: await caughtUp(parts) }
       const choices = { locale: dates ? { dates } : {}, isTrial, allowsRejected: true, hashesFully: false }
       const { checked, isKnown, isWritten } = await importInto(into, lines, choices).catch(asRefusal)
       const { users, sales, events } = checked.shop

@@ -5,7 +5,7 @@ import { absent, put, unchanged } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import type { StoredImport } from '../../../keyspace/imports'
 import type { Log } from '../../../logging/log'
-import { createReplica, houseCurrency, type ReplicaState, venueOf } from '../../../replica'
+import { createReplica, venueCurrency, type ReplicaState, venueOf } from '../../../replica'
 import { systemClock } from '../../../terminal/clock'
 import { entriesOf, listSetting, withEntries } from '../../events'
 import { firstNames } from '../../settings'
@@ -15,7 +15,7 @@ import type { Shop } from '../file/shop'
 export type Terms = StoredImport['terms']
 
 /** What a till would show of the house now. */
-export async function houseNow(connection: Connection, log: Log): Promise<ReplicaState> {
+export async function readVenueState(connection: Connection, log: Log): Promise<ReplicaState> {
   // A replica would wait for ever for a cluster that does not answer.
   await connection.get('venue:')
   const replica = createReplica({ connection, log, now: systemClock.now })
@@ -26,32 +26,32 @@ export async function houseNow(connection: Connection, log: Log): Promise<Replic
 const known = new WeakMap<ReplicaState, { revision: number; priceTypes: ListEntry[] }>()
 
 /** The house's price types for one person. Finding them goes through all events, and an import asks for each ticket. */
-export function singlePriceTypes(house: ReplicaState): readonly ListEntry[] {
-  const last = known.get(house)
-  if (last?.revision === house.revision) return last.priceTypes
-  const priceTypes = entriesOf(house, 'priceTypes', Date.now()).filter(({ party }) => !party)
-  known.set(house, { revision: house.revision, priceTypes })
+export function singlePriceTypes(state: ReplicaState): readonly ListEntry[] {
+  const last = known.get(state)
+  if (last?.revision === state.revision) return last.priceTypes
+  const priceTypes = entriesOf(state, 'priceTypes', Date.now()).filter(({ party }) => !party)
+  known.set(state, { revision: state.revision, priceTypes })
   return priceTypes
 }
 
 /** The house's own clock, currency and first price type, unless the flags say otherwise. */
-export function termsOf(house: ReplicaState, given: Partial<Locale>): Terms {
-  const venue = venueOf(house)
-  const usual = singlePriceTypes(house).find(({ fromCount }) => !fromCount)
+export function termsOf(state: ReplicaState, given: Partial<Locale>): Terms {
+  const venue = venueOf(state)
+  const usual = singlePriceTypes(state).find(({ fromCount }) => !fromCount)
   return {
     venueId: venue?.venueId ?? 'house',
     timeZone: given.timeZone ?? venue?.timeZone ?? Intl.DateTimeFormat().resolvedOptions().timeZone,
-    currency: given.currency ?? houseCurrency(house),
+    currency: given.currency ?? venueCurrency(state),
     ...(given.dates && { dates: given.dates }),
     priceType: usual?.priceType ?? 'adult',
-    priceName: usual?.name ?? firstNames(house).adult,
+    priceName: usual?.name ?? firstNames(state).adult,
   }
 }
 
 /** Gives a cluster without a house one, and adds the file's static lists to the house's. Taking back leaves both. */
-export async function prepareHouse(
+export async function prepareVenue(
   connection: Connection,
-  house: ReplicaState,
+  state: ReplicaState,
   terms: Terms,
   lists: Shop['lists'],
 ) {
@@ -64,7 +64,7 @@ export async function prepareHouse(
     for (;;) {
       const kv = await connection.get(setting.key())
       const stored = kv && setting.edit(kv)
-      const entries = entriesOf(house, list, Date.now(), stored)
+      const entries = entriesOf(state, list, Date.now(), stored)
       const more = [...new Set(lists[list])].filter(name => !entries.some(one => isSameName(one.name, name)))
       if (more.length === 0) break
       const value = setting.encode(withEntries(list, stored, [...entries, ...more.map(name => ({ name }))]))

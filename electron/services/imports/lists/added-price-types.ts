@@ -11,7 +11,7 @@ const idsOf = (types: readonly Pick<NewTicketType, 'prices'>[]) =>
 /** A programme may add price types to the house's list. They go with the last imported performance that has them. */
 export function openAddedPriceTypes({ connection, replica, clock }: Parts, events: readonly Held[]) {
   const added = new Set(events.flatMap(({ value }) => value.brought?.priceTypes ?? []))
-  const ofHouse = entriesOf(replica.state, 'priceTypes', clock.now())
+  const ofVenue = entriesOf(replica.state, 'priceTypes', clock.now())
     .map(own => own.priceType)
     .filter(own => !added.has(own ?? ''))
   /** By the performances that lose their prices. */
@@ -19,7 +19,7 @@ export function openAddedPriceTypes({ connection, replica, clock }: Parts, event
 
   return {
     among(types: readonly NewTicketType[]): string[] | undefined {
-      const own = [...new Set(idsOf(types))].filter(priceType => !ofHouse.includes(priceType))
+      const own = [...new Set(idsOf(types))].filter(priceType => !ofVenue.includes(priceType))
       return own.length > 0 ? own : undefined
     },
     giveUp: (eventId: string, priceTypes: readonly string[] = []): void =>

@@ -1,14 +1,14 @@
 import { areaIdOf } from '#shared/halls/venue'
-import type { HouseArea, HouseTerms } from '#shared/imports/house-terms'
+import type { VenueArea, VenueTerms } from '#shared/imports/house-terms'
 import { keyspace } from '../../../keyspace'
 import type { ReplicaState } from '../../../replica'
 import { agenciesAt } from '../../holds'
 import { termsOf } from '../house/terms'
 import { zonesOf } from './event-prices'
 
-export function houseTermsOf(state: ReplicaState): HouseTerms {
+export function venueTermsOf(state: ReplicaState): VenueTerms {
   const { timeZone, currency, venueId } = termsOf(state, {})
-  const sections: HouseTerms['sections'] = {}
+  const sections: VenueTerms['sections'] = {}
   function seated(sectionId: string) {
     const section = state.sections.get(keyspace.section.key(venueId, sectionId))?.value
     sections[sectionId] ??= (section?.rows ?? []).map(({ label: row, seats }) => ({
@@ -48,7 +48,7 @@ export function houseTermsOf(state: ReplicaState): HouseTerms {
       ([a, one], [b, other]) =>
         (other.area?.value.capacity ?? 0) - (one.area?.value.capacity ?? 0) || a.localeCompare(b),
     )
-    const areas = bySize.flatMap(([areaId, { area }]): HouseArea | [] =>
+    const areas = bySize.flatMap(([areaId, { area }]): VenueArea | [] =>
       area
         ? {
             ...(area.value.kind === 'seated' && seated(area.value.sectionId)),

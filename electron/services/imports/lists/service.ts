@@ -17,7 +17,7 @@ import { shopImportsOf } from '../house/import'
 import { giftShelf, voucherShelf } from './codes'
 import { customerShelf } from './customers'
 import { eventShelf } from './events'
-import { houseTermsOf } from './house-terms'
+import { venueTermsOf } from './house-terms'
 import { takenAs } from './price-types'
 import type { Occasion, Parts, Shelf, Taken } from './shelf'
 import { createTakeBack } from './take-back'
@@ -135,7 +135,7 @@ export function createImports(parts: Parts): Imports {
       return {
         imports,
         shops: await shopImportsOf(connection),
-        house: { ...houseTermsOf(await caughtUp(parts)), hasOldTickets },
+        house: { ...venueTermsOf(await caughtUp(parts)), hasOldTickets },
       }
     },
     bring,

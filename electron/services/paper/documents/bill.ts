@@ -11,7 +11,7 @@ import { hasValidTickets, stateOf } from '#shared/orders/order-states'
 import { rateOn, taxesIn, taxOn } from '#shared/orders/taxes'
 import { inListOrder, seasonTicketOf, seasonTicketsIn, seatName, usualSeatOf } from '#shared/seasons/card'
 import { handedMinor, movedMinor } from '#shared/selling/cash'
-import { issuerOf, type PaperHouse } from './house'
+import { issuerOf, type PaperVenue } from './house'
 import { whereabouts } from './places'
 import { wordingOf } from './wording'
 
@@ -33,7 +33,7 @@ export interface Item {
 
 /** The text of a receipt or an invoice. */
 export interface BillPaper {
-  house: PaperHouse
+  venue: PaperVenue
   /** The house's tax number and bank account, a line each. */
   issuer: string[]
   title: string
@@ -68,8 +68,8 @@ export interface BillPaper {
  * The receipt of an order, as it stands.
  * @param isMoved a performance has another start than when it was sold
  */
-export function receiptPaper(order: Order, house: PaperHouse, isMoved = false): BillPaper {
-  const { text, stateWords, shortDate, timeOfDay } = wordingOf(house)
+export function receiptPaper(order: Order, venue: PaperVenue, isMoved = false): BillPaper {
+  const { text, stateWords, shortDate, timeOfDay } = wordingOf(venue)
   const deposit = stateOf(order).owes
     ? order.payments.findLast(own => own.isDeposit && own.receipt)
     : undefined
@@ -83,9 +83,9 @@ export function receiptPaper(order: Order, house: PaperHouse, isMoved = false): 
     .sort()
     .at(-1)
   const [isImported, till] = [order.terminalId === tillElsewhere, order.settledBy ?? order.terminalId]
-  const bill = common(order, house)
+  const bill = common(order, venue)
   const givenUp = exchanges.flatMap(own =>
-    uncountedItemsOf(order, own.from, text.givenInExchange(when(own.at)), house),
+    uncountedItemsOf(order, own.from, text.givenInExchange(when(own.at)), venue),
   )
   const until = order.status === 'reserved' && !deposit && !order.invoice && order.reservedUntil
   return {
@@ -113,41 +113,41 @@ export function receiptPaper(order: Order, house: PaperHouse, isMoved = false): 
     ],
     billTo:
       (stateOf(order).owes || hasDonation(order) || leftAsDonationMinor(order) > 0) && name ? [name] : [],
-    closing: until ? text.keptUntil(when(until)) : thanksFor(order, house, changedAt),
+    closing: until ? text.keptUntil(when(until)) : thanksFor(order, venue, changedAt),
   }
 }
 
 /** Tickets that a paper names without adding them to its total. */
-export const uncountedItemsOf = (order: Order, lines: TicketLine[], why: string, house: PaperHouse): Item[] =>
-  itemsOf({ ...order, lines, refunds: [] }, house).map(item => ({
+export const uncountedItemsOf = (order: Order, lines: TicketLine[], why: string, venue: PaperVenue): Item[] =>
+  itemsOf({ ...order, lines, refunds: [] }, venue).map(item => ({
     ...item,
     detail: `${why} · ${item.detail}`,
     amount: '–',
   }))
 
 /** The house's own note may wish a good show too, so an order does not get it once it has ended or its show is over. */
-function thanksFor(order: Order, house: PaperHouse, changedAt?: string): string {
-  const { text } = wordingOf(house)
-  if (order.lines.length === 0) return house.note ?? text.plainThanks
+function thanksFor(order: Order, venue: PaperVenue, changedAt?: string): string {
+  const { text } = wordingOf(venue)
+  if (order.lines.length === 0) return venue.note ?? text.plainThanks
   const isToCome = keptLines(order).some(
     ({ eventStart }) => !changedAt || Date.parse(eventStart) > Date.parse(changedAt),
   )
-  return isToCome ? (house.note ?? text.thanks) : text.plainThanks
+  return isToCome ? (venue.note ?? text.thanks) : text.plainThanks
 }
 
 /** The invoice of an order; undefined when it has none. */
-export function invoicePaper(order: Order, house: PaperHouse): BillPaper | undefined {
-  const { text, longDate, shortDate, countryName } = wordingOf(house)
+export function invoicePaper(order: Order, venue: PaperVenue): BillPaper | undefined {
+  const { text, longDate, shortDate, countryName } = wordingOf(venue)
   const { invoice } = order
   if (!invoice) return undefined
   const { buyer } = invoice
   const dueDate = longDate(invoice.dueAt)
-  const bill = common(order, house)
+  const bill = common(order, venue)
   // Only a cancelled performance changes an invoice.
   const gone = (order.cancelled ?? []).flatMap(({ lines, at }) =>
-    uncountedItemsOf(order, lines, text.cancelledOn(shortDate(at)), house),
+    uncountedItemsOf(order, lines, text.cancelledOn(shortDate(at)), venue),
   )
-  const closing = stateOf(order).owes ? text.payBy(dueDate) : thanksFor(order, house)
+  const closing = stateOf(order).owes ? text.payBy(dueDate) : thanksFor(order, venue)
   return {
     ...bill,
     items: [...bill.items, ...gone],
@@ -172,8 +172,8 @@ export function invoicePaper(order: Order, house: PaperHouse): BillPaper | undef
   }
 }
 
-export function common(order: Order, house: PaperHouse) {
-  const { text, methodWords, formatMoney, named } = wordingOf(house)
+export function common(order: Order, venue: PaperVenue) {
+  const { text, methodWords, formatMoney, named } = wordingOf(venue)
   const money = (minor: number) => formatMoney(minor, order.currency)
   const less = (minor: number) => `−${money(minor)}`
   const fees = feesByName(order.fees)
@@ -186,10 +186,10 @@ export function common(order: Order, house: PaperHouse) {
   ])
   const adjusted = order.discounts.length + fees.length > 0
   return {
-    house,
-    issuer: issuerOf(house),
+    venue,
+    issuer: issuerOf(venue),
     itemsName: order.goods ? text.items : text.tickets,
-    items: [...itemsOf(order, house), ...goodsItemsOf(order, house)],
+    items: [...itemsOf(order, venue), ...goodsItemsOf(order, venue)],
     sums: adjusted
       ? [
           { name: text.subtotal, amount: money(ticketsMinor(order.lines)) },
@@ -204,13 +204,13 @@ export function common(order: Order, house: PaperHouse) {
       : [],
     total: { name: text.total, amount: money(order.totalMinor) },
     taxes: taxes.length > 0 ? [...taxes, ...donated(text.untaxedDonation)] : [],
-    settlement: settlementOf(order, house),
+    settlement: settlementOf(order, venue),
     code: order.number,
   }
 }
 
-function itemsOf(order: Order, house: PaperHouse): Item[] {
-  const { text, formatMoney, named, shortDate, timeOfDay } = wordingOf(house)
+function itemsOf(order: Order, venue: PaperVenue): Item[] {
+  const { text, formatMoney, named, shortDate, timeOfDay } = wordingOf(venue)
   const kinds = new Map<string, TicketLine[]>()
   // An invoice stays as it was issued.
   const kept = new Set(hasValidTickets(order) && !order.invoice ? keptLines(order) : order.lines)
@@ -236,7 +236,7 @@ function itemsOf(order: Order, house: PaperHouse): Item[] {
     const [first] = lines
     if (!first) return []
     const { eventName, eventStart, ticketName, priceName, priceMinor } = first
-    const location = house.locations?.get(first.eventId)
+    const location = venue.locations?.get(first.eventId)
     const tax = hasSeveralRates && taxOn(first, order)
     const when = `${shortDate(eventStart)}, ${timeOfDay(eventStart)}`
     return {
@@ -247,7 +247,7 @@ function itemsOf(order: Order, house: PaperHouse): Item[] {
         when,
         ...(location ? [named(location)] : []),
         `${named(ticketName)}, ${named(priceName)}`,
-        whereabouts(lines, house),
+        whereabouts(lines, venue),
         ...(tax ? [text.includes(named(tax.name), tax.basisPoints)] : []),
         ...(kept.has(first) ? [] : [text.returned]),
       ].join(' · '),
@@ -255,11 +255,11 @@ function itemsOf(order: Order, house: PaperHouse): Item[] {
       amount: formatMoney(priceMinor * lines.length, order.currency),
     }
   })
-  return [...seasonItemsOf(whole, order.currency, house), ...singles]
+  return [...seasonItemsOf(whole, order.currency, venue), ...singles]
 }
 
-function seasonItemsOf(all: readonly TicketLine[], currency: string, house: PaperHouse): Item[] {
-  const { formatMoney, named, shortDate } = wordingOf(house)
+function seasonItemsOf(all: readonly TicketLine[], currency: string, venue: PaperVenue): Item[] {
+  const { formatMoney, named, shortDate } = wordingOf(venue)
   return seasonTicketsIn(all).flatMap(lines => {
     const line = usualSeatOf(lines) ?? lines[0]
     if (!line.season) return []
@@ -270,10 +270,10 @@ function seasonItemsOf(all: readonly TicketLine[], currency: string, house: Pape
     const amount = formatMoney(ticketsMinor(lines), currency)
     const detail = [
       `${named(line.ticketName)}, ${named(line.season.priceName)}`,
-      whereabouts([line], house),
+      whereabouts([line], venue),
       days.length > daysNamed ? `${days[0]} – ${days.at(-1)}` : days.join(', '),
       ...lines.flatMap(own =>
-        seatName(own) === seatName(line) ? [] : `${shortDate(own.eventStart)}: ${whereabouts([own], house)}`,
+        seatName(own) === seatName(line) ? [] : `${shortDate(own.eventStart)}: ${whereabouts([own], venue)}`,
       ),
     ]
     return { quantity: 1, name: named(line.season.name), detail: detail.join(' · '), each: amount, amount }
@@ -283,8 +283,8 @@ function seasonItemsOf(all: readonly TicketLine[], currency: string, house: Pape
 /** So many fit into an item's detail. */
 const daysNamed = 8
 
-function goodsItemsOf({ goods = [], currency, invoice }: Order, house: PaperHouse): Item[] {
-  const { text, methodWords, formatMoney, named } = wordingOf(house)
+function goodsItemsOf({ goods = [], currency, invoice }: Order, venue: PaperVenue): Item[] {
+  const { text, methodWords, formatMoney, named } = wordingOf(venue)
   const back = invoice ? [] : goods.filter(own => own.returnedIn)
   const rows = [goods.filter(own => !back.includes(own)), back].flatMap(goodsRows)
   return rows.map(({ line, line: { kind, name, code, tax, priceMinor }, count, sumMinor }) => ({
@@ -302,9 +302,9 @@ function goodsItemsOf({ goods = [], currency, invoice }: Order, house: PaperHous
 }
 
 /** Payments with change, refunds, and what is still to be paid. */
-function settlementOf(order: Order, house: PaperHouse): Sum[] {
+function settlementOf(order: Order, venue: PaperVenue): Sum[] {
   const { payments, refunds, currency } = order
-  const { text, methodWords, formatMoney } = wordingOf(house)
+  const { text, methodWords, formatMoney } = wordingOf(venue)
   const money = (minor: number) => formatMoney(minor, currency)
   const taken = payments.filter(payment => payment.status !== 'declined' && payment.status !== 'pending')
   // A deposit shows what was kept, not the notes that were handed over for it.
@@ -335,7 +335,7 @@ function settlementOf(order: Order, house: PaperHouse): Sum[] {
       ...visit
         .filter(own => handedMinor(own) > 0)
         .map(payment => ({
-          name: payment.isDeposit ? text.deposit(paymentName(payment, house)) : paymentName(payment, house),
+          name: payment.isDeposit ? text.deposit(paymentName(payment, venue)) : paymentName(payment, venue),
           amount: money(payment.isDeposit ? movedMinor(payment) : handedMinor(payment)),
         })),
       ...(changeOf(visit) > 0 ? [{ name: text.change, amount: money(changeOf(visit)) }] : []),
@@ -354,8 +354,8 @@ function settlementOf(order: Order, house: PaperHouse): Sum[] {
 /** A gift card's code is money, so print only enough of it to tell two cards apart. */
 const tailOf = (code: string) => code.slice(-4)
 
-function paymentName({ method, cardLastFour, reference }: Payment, house: PaperHouse): string {
-  const { methodWords } = wordingOf(house)
+function paymentName({ method, cardLastFour, reference }: Payment, venue: PaperVenue): string {
+  const { methodWords } = wordingOf(venue)
   const tail = method === 'gift' ? reference && tailOf(reference) : cardLastFour
   if (method === 'transfer' && reference) return `${methodWords[method]} ${reference}`
   return tail ? `${methodWords[method]} ···· ${tail}` : methodWords[method]

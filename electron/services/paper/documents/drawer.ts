@@ -1,13 +1,13 @@
 import { type DrawerPaper, drawerPaper, type PaperSubject } from '#shared/drawers/paper/index'
 import { catalogues } from '#shared/languages/all'
 import type { Replica } from '../../../replica'
-import { issuerOf, type PaperHouse, paperHouse } from './house'
+import { issuerOf, type PaperVenue, paperVenue } from './house'
 import { type Signatures, zSignature } from './signatures'
 import { wordingOf } from './wording'
 
 /** A paper of the drawer under the house's name. */
 export interface HeadedPaper extends DrawerPaper {
-  house: PaperHouse
+  venue: PaperVenue
   issuer: string[]
   /** The word that marks a copy. */
   copy?: string
@@ -20,18 +20,18 @@ export async function headedPaper(
   subject: PaperSubject,
   isCopy: boolean,
 ): Promise<HeadedPaper> {
-  const house = paperHouse(state)
-  const words = catalogues[house.language]
+  const venue = paperVenue(state)
+  const words = catalogues[venue.language]
   const people = Object.fromEntries([...state.staff.values()].map(({ username, name }) => [username, name]))
-  const { timeZone } = house
-  const { text, named } = wordingOf(house)
+  const { timeZone } = venue
+  const { text, named } = wordingOf(venue)
   const paper = drawerPaper(subject, { ...words, timeZone, people, named })
-  const lines = subject.is === 'z' ? await zSignature(signing, subject.closing, house) : []
+  const lines = subject.is === 'z' ? await zSignature(signing, subject.closing, venue) : []
   return {
     ...paper,
     sections: [...paper.sections, ...(lines.length > 0 ? [{ title: text.signature.title, lines }] : [])],
-    house,
-    issuer: issuerOf({ ...house, bankAccount: undefined }),
+    venue,
+    issuer: issuerOf({ ...venue, bankAccount: undefined }),
     ...(isCopy && { copy: words.drawerPaperText.copy }),
   }
 }

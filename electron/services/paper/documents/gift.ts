@@ -1,12 +1,12 @@
 import { keptGoods } from '#shared/codes/goods'
 import type { Order } from '#shared/orders/order'
 import { hasValidTickets } from '#shared/orders/order-states'
-import type { PaperHouse } from './house'
+import type { PaperVenue } from './house'
 import { wordingOf } from './wording'
 
 /** The text of a gift card, or of a header slip, which has the same layout. */
 export interface GiftPaper {
-  house: PaperHouse
+  venue: PaperVenue
   title: string
   /** It stands in the largest letters. */
   amount: string
@@ -32,13 +32,13 @@ export const creditsOf = (order: Order, among = order.refunds): number[] =>
 export const allGiftsOf = (order: Order): number[] => [...giftsOf(order), ...creditsOf(order)]
 
 /** @param position one of `allGiftsOf(order)` */
-export function giftPaper(order: Order, position: number, house: PaperHouse): GiftPaper {
-  const { text, methodWords, formatMoney, shortDate } = wordingOf(house)
+export function giftPaper(order: Order, position: number, venue: PaperVenue): GiftPaper {
+  const { text, methodWords, formatMoney, shortDate } = wordingOf(venue)
   const credit = order.refunds[-1 - position]
   const { code = credit?.reference ?? '', priceMinor = credit?.newGiftMinor ?? 0 } =
     order.goods?.[position] ?? {}
   return {
-    house,
+    venue,
     title: methodWords.gift,
     amount: formatMoney(priceMinor, order.currency),
     code,

@@ -4,20 +4,20 @@ import { catalogues } from '#shared/languages/all'
 import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import type { GiftPaper } from './gift'
-import type { PaperHouse } from './house'
+import type { PaperVenue } from './house'
 import { whereabouts } from './places'
 import { wordingOf } from './wording'
 
 /** The slip on top of an envelope's tickets. Its code opens the order. It has no note: the guest takes it home. */
-export function headerPaper(order: Order, name: string | undefined, house: PaperHouse): GiftPaper {
-  const { header, guestOf, alsoGoods } = catalogues[house.language].pickUpsText
-  const { named, methodWords, shortDate, timeOfDay } = wordingOf(house)
+export function headerPaper(order: Order, name: string | undefined, venue: PaperVenue): GiftPaper {
+  const { header, guestOf, alsoGoods } = catalogues[venue.language].pickUpsText
+  const { named, methodWords, shortDate, timeOfDay } = wordingOf(venue)
   const lines = keptLines(order)
   const events = [...new Map(lines.map(line => [line.eventId, line])).values()].map(
     ({ eventId, eventName, eventStart }) => {
       const places = whereabouts(
         lines.filter(line => line.eventId === eventId),
-        house,
+        venue,
       )
       return `${named(eventName)}, ${shortDate(eventStart)} ${timeOfDay(eventStart)}: ${places}`
     },
@@ -26,7 +26,7 @@ export function headerPaper(order: Order, name: string | undefined, house: Paper
     .map(({ line, count }) => `${count} × ${line.name === undefined ? methodWords.gift : named(line.name)}`)
     .join(', ')
   return {
-    house,
+    venue,
     title: header.title(lines.length),
     amount: name ? surnameFirst(name) : order.number,
     note: [

@@ -1,11 +1,11 @@
-import { allEnglish, type HouseLanguages, languageFor } from '#shared/base/house-languages'
+import { allEnglish, type VenueLanguages, languageFor } from '#shared/base/house-languages'
 import type { Language } from '#shared/base/language'
-import { houseAddress } from '#shared/base/postal-address'
+import { venueAddress } from '#shared/base/postal-address'
 import { catalogues } from '#shared/languages/all'
 import { placeIn, type ReplicaState, settingOf, venueOf } from '../../../replica'
 
 /** The house's details, printed on every paper. */
-export interface PaperHouse {
+export interface PaperVenue {
   name: string
   /** Street and town, if set. */
   address?: string | undefined
@@ -15,7 +15,7 @@ export interface PaperHouse {
   timeZone: string
   /** The language of this paper: that of the house's books, or on a ticket the guest's. */
   language: Language
-  languages: HouseLanguages
+  languages: VenueLanguages
   /** The colour of the house, such as `#1f4fd6`. */
   accent: string
   /** A sentence at the foot of every paper. */
@@ -27,7 +27,7 @@ export interface PaperHouse {
 }
 
 /** The house's tax number and bank account, a line each. */
-export function issuerOf({ language, taxNumber, bankAccount }: PaperHouse): string[] {
+export function issuerOf({ language, taxNumber, bankAccount }: PaperVenue): string[] {
   const text = catalogues[language].paperText
   return [taxNumber && text.taxNumber(taxNumber), bankAccount && text.bankAccount(bankAccount)].flatMap(
     line => line || [],
@@ -37,16 +37,16 @@ export function issuerOf({ language, taxNumber, bankAccount }: PaperHouse): stri
 const defaultAccent = '#1f4fd6'
 
 /** The house of an event, or the one this cluster sells for, as its papers show it. */
-export function paperHouse(state: ReplicaState, venueId?: string): PaperHouse {
+export function paperVenue(state: ReplicaState, venueId?: string): PaperVenue {
   const chosen = settingOf(state, 'venue')
   const venue = (venueId ? state.venues.get(venueId)?.value : undefined) ?? venueOf(state)
-  const address = venue && houseAddress(venue)
+  const address = venue && venueAddress(venue)
   const languages = chosen?.languages ?? allEnglish
   const language = languageFor('books', languages)
   return {
     language,
     languages,
-    name: venue?.name ?? catalogues[language].paperText.unnamedHouse,
+    name: venue?.name ?? catalogues[language].paperText.unnamedVenue,
     ...(address && { address }),
     taxNumber: venue?.taxNumber,
     bankAccount: venue?.bankAccount,
@@ -70,6 +70,6 @@ export function locationsOf(state: ReplicaState, lines: readonly { eventId: stri
 
 /** The lines under the house's name on a letter. */
 export function letterheadOf(state: ReplicaState): string[] {
-  const house = paperHouse(state)
-  return [...(house.address ? [house.address] : []), ...issuerOf(house)]
+  const venue = paperVenue(state)
+  return [...(venue.address ? [venue.address] : []), ...issuerOf(venue)]
 }

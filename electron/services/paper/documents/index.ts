@@ -22,7 +22,7 @@ import { asServed } from './as-served'
 import { type BillPaper, invoicePaper, receiptPaper } from './bill'
 import { allGiftsOf, creditsOf, giftPaper } from './gift'
 import { headerPaper } from './header'
-import { locationsOf, type PaperHouse, paperHouse } from './house'
+import { locationsOf, type PaperVenue, paperVenue } from './house'
 import { refundPaper } from './refund'
 import { seasonPaper } from './season-card'
 import { receiptSignatures, type Signatures } from './signatures'
@@ -68,18 +68,18 @@ export function documentsOf(options: {
 }): Documents {
   const { connection, replica, book, signing, signer, isCopy, handOut } = options
   /** The house issues an order's papers. Only a ticket is headed by its event's venue. */
-  const houseOf = (order: Order): PaperHouse => {
-    const house = paperHouse(replica.state)
+  const issuingVenueOf = (order: Order): PaperVenue => {
+    const venue = paperVenue(replica.state)
     const isReservation = order.status === 'reserved' && !order.invoice
-    return isReservation ? { ...house, locations: locationsOf(replica.state, order.lines) } : house
+    return isReservation ? { ...venue, locations: locationsOf(replica.state, order.lines) } : venue
   }
   /** Tickets and gift cards are in the guest's language. */
-  const forGuest = (order: Order, house: PaperHouse): PaperHouse => ({
-    ...house,
-    language: knownLanguage(order.language) ?? languageFor('tickets', house.languages),
+  const forGuest = (order: Order, venue: PaperVenue): PaperVenue => ({
+    ...venue,
+    language: knownLanguage(order.language) ?? languageFor('tickets', venue.languages),
   })
   const giftOf = (order: Order, position: number) =>
-    giftPaper(order, position, forGuest(order, houseOf(order)))
+    giftPaper(order, position, forGuest(order, issuingVenueOf(order)))
   const receiptOf = async (
     stored: Order,
     refund?: OfRefund,
@@ -87,13 +87,13 @@ export function documentsOf(options: {
   ): Promise<BillPaper> => {
     const order = withEventsNow(replica.state, stored)
     const isMoved = asCopy && order.lines.some((line, n) => line.eventStart !== stored.lines[n]?.eventStart)
-    const [house, named] = [houseOf(order), await withName(order)]
+    const [venue, named] = [issuingVenueOf(order), await withName(order)]
     return {
-      ...((refund && refundPaper(named, house, refund.number)) ??
-        receiptPaper(asServed(replica.state, named), house, isMoved)),
-      ...(asCopy && { copy: catalogues[house.language].drawerPaperText.copy }),
-      signatures: await receiptSignatures(signing, order, house),
-      madeWith: book.version && wordingOf(house).text.version(book.version),
+      ...((refund && refundPaper(named, venue, refund.number)) ??
+        receiptPaper(asServed(replica.state, named), venue, isMoved)),
+      ...(asCopy && { copy: catalogues[venue.language].drawerPaperText.copy }),
+      signatures: await receiptSignatures(signing, order, venue),
+      madeWith: book.version && wordingOf(venue).text.version(book.version),
     }
   }
   /** If the disk cannot note that the original is out, the customer gets a copy. */
@@ -116,7 +116,7 @@ export function documentsOf(options: {
   const singleOf = (order: Order, line: TicketLine, paid: readonly number[]): TicketPaper => {
     const event = replica.state.inventories.get(line.eventId)?.event?.value
     return ticketPaper(order, line, {
-      house: forGuest(order, paperHouse(replica.state, event?.venueId)),
+      venue: forGuest(order, paperVenue(replica.state, event?.venueId)),
       event: event ?? {},
       place: event && placeIn(replica.state, event),
       signer: signer(),
@@ -142,7 +142,7 @@ export function documentsOf(options: {
       ? { ...order, customerName: await buyerOf(order) }
       : order
   const headerOf = async (order: Order) =>
-    headerPaper(withEventsNow(replica.state, order), await buyerOf(order), houseOf(order))
+    headerPaper(withEventsNow(replica.state, order), await buyerOf(order), issuingVenueOf(order))
   return {
     ticketsOf,
     async envelopesPdf(orders) {
@@ -170,14 +170,14 @@ export function documentsOf(options: {
       return line && { is: 'ticket', paper: ticketOf(line.season ? await withName(order) : order, line) }
     },
     reservation(order, code) {
-      const house = forGuest(order, houseOf(order))
-      const { text, shortDate, timeOfDay } = wordingOf(house)
+      const venue = forGuest(order, issuingVenueOf(order))
+      const { text, shortDate, timeOfDay } = wordingOf(venue)
       const { reservedUntil: until = order.startedAt } = order
       const closing = text.keptUntil(`${shortDate(until)}, ${timeOfDay(until)}`)
-      return { is: 'bill', paper: { ...receiptPaper(order, house), closing, code } }
+      return { is: 'bill', paper: { ...receiptPaper(order, venue), closing, code } }
     },
-    testTicket: now => testTicketPaper(paperHouse(replica.state), now),
-    testPage: () => ({ is: 'test', paper: paperHouse(replica.state) }),
+    testTicket: now => testTicketPaper(paperVenue(replica.state), now),
+    testPage: () => ({ is: 'test', paper: paperVenue(replica.state) }),
     async sheets({ orders }) {
       const papers: TicketPaper[] = []
       for (const { orderId, places } of orders) {
@@ -205,7 +205,7 @@ export function documentsOf(options: {
       const kind = what === 'invoice' || what === 'refund' ? what : 'receipt'
       const paper =
         kind === 'invoice'
-          ? invoicePaper(order, houseOf(order))
+          ? invoicePaper(order, issuingVenueOf(order))
           : await receiptToHandOut(stored, kind === 'refund' ? { number: receipt } : undefined)
       if (!paper) throw new Refusal('NOT_FOUND', { what: 'invoice', id: order.number })
       const bytes = await billPdf(paper)

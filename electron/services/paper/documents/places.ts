@@ -1,14 +1,14 @@
 import { byLabel, seatOf } from '#shared/halls/place-label'
 import type { TicketLine } from '#shared/orders/order'
-import type { PaperHouse } from './house'
+import type { PaperVenue } from './house'
 import { wordingOf } from './wording'
 
 /** Where the places of some tickets are: `Stalls, row F: 9, 10 · row G: 1`, or the name of a standing area. */
 export function whereabouts(
   lines: readonly Pick<TicketLine, 'areaName' | 'placeLabel'>[],
-  house: PaperHouse,
+  venue: PaperVenue,
 ): string {
-  const { text, named } = wordingOf(house)
+  const { text, named } = wordingOf(venue)
   const areas = new Map<string, Map<string, string[]>>()
   for (const { areaName, placeLabel } of lines) {
     const rows = areas.get(areaName) ?? new Map<string, string[]>()

@@ -7,7 +7,7 @@ import { taxOn } from '#shared/orders/taxes'
 import { flowsOf, takenIn } from '#shared/orders/ticket-flows'
 import { sum } from '#shared/orders/worth'
 import { type BillPaper, common, uncountedItemsOf } from './bill'
-import type { PaperHouse } from './house'
+import type { PaperVenue } from './house'
 import { wordingOf } from './wording'
 
 /**
@@ -15,8 +15,8 @@ import { wordingOf } from './wording'
  * @param receipt its number; by default the order's last
  * @returns undefined if nothing was paid back
  */
-export function refundPaper(order: Order, house: PaperHouse, receipt?: string): BillPaper | undefined {
-  const { text, methodWords, formatMoney, named, shortDate, timeOfDay } = wordingOf(house)
+export function refundPaper(order: Order, venue: PaperVenue, receipt?: string): BillPaper | undefined {
+  const { text, methodWords, formatMoney, named, shortDate, timeOfDay } = wordingOf(venue)
   const given = order.refunds.filter(own => own.receipt).sort((one, other) => one.at.localeCompare(other.at))
   const last = given.findLast(own => own.receipt === (receipt ?? own.receipt))
   if (!last?.receipt) return undefined
@@ -37,15 +37,15 @@ export function refundPaper(order: Order, house: PaperHouse, receipt?: string): 
       payments: [],
       refunds: refunds.flatMap(own => (own.receipt === last.receipt ? { ...own, lines: [] } : [])),
     },
-    house,
+    venue,
   )
 
   const when = (at: string) => `${shortDate(at)}, ${timeOfDay(at)}`
   const exchanged = (order.exchanges ?? [])
     .filter(isOfSteps)
     .flatMap(own => [
-      ...uncountedItemsOf(order, own.from, text.givenInExchange(when(own.at)), house),
-      ...uncountedItemsOf(order, takenIn(order, own), text.receivedInstead, house),
+      ...uncountedItemsOf(order, own.from, text.givenInExchange(when(own.at)), venue),
+      ...uncountedItemsOf(order, takenIn(order, own), text.receivedInstead, venue),
     ])
   const money = (minor: number) => formatMoney(minor, order.currency)
   const listedMinor = sum([...lines, ...(returned.goods ?? [])].map(({ priceMinor }) => priceMinor))

@@ -23,10 +23,10 @@ export function seasonPaper(
   const lines = onSameCard(keptLines(order), line).sort((a, b) => a.eventStart.localeCompare(b.eventStart))
   const usual = (season.card && usualSeatOf(lines)) || line
   const paper = paperOf(usual)
-  const { named, shortDate, timeOfDay, formatMoney } = wordingOf(paper.house)
+  const { named, shortDate, timeOfDay, formatMoney } = wordingOf(paper.venue)
   if (!season.card)
     return { ...paper, byline: [named(season.name), paper.byline].filter(Boolean).join(' · ') }
-  const text = catalogues[paper.house.language].seasonsText.card
+  const text = catalogues[paper.venue.language].seasonsText.card
   const paid = paidPricesMinor(order)
   const days = [lines[0], lines.at(-1)].map(own => shortDate(own?.eventStart ?? line.eventStart)).join(' – ')
   const odd = lines.filter(own => seatName(own) !== seatName(usual))
@@ -37,7 +37,7 @@ export function seasonPaper(
     dates: lines.map(own =>
       [
         `${shortDate(own.eventStart)}, ${timeOfDay(own.eventStart)}`,
-        ...(odd.includes(own) ? [whereabouts([own], paper.house)] : []),
+        ...(odd.includes(own) ? [whereabouts([own], paper.venue)] : []),
         named(own.eventName),
         ...[paperOf(own).location].filter(location => location && location !== paper.location),
       ].join(' · '),

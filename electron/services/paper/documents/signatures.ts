@@ -3,7 +3,7 @@ import type { Closing } from '#shared/drawers/report'
 import type { Order } from '#shared/orders/order'
 import { type Signature, signedName } from '#shared/signing/signing'
 import { ClusterFailure } from '../../../cluster/model'
-import type { PaperHouse } from './house'
+import type { PaperVenue } from './house'
 import { wordingOf } from './wording'
 
 export interface Signatures {
@@ -12,23 +12,23 @@ export interface Signatures {
 }
 
 /** The signatures of all receipts of an order, for payments and refunds. */
-export async function receiptSignatures(signing: Signatures, order: Order, house: PaperHouse) {
+export async function receiptSignatures(signing: Signatures, order: Order, venue: PaperVenue) {
   const numbers = new Set([...order.payments, ...order.refunds].flatMap(({ receipt }) => receipt ?? []))
   const blocks = [...numbers].map(async (number): Promise<PaperLine[]> => {
     const dash = number.lastIndexOf('-')
-    const lines = await linesOf(signing.signatureOf(number.slice(0, dash), number.slice(dash + 1)), house)
-    const label = wordingOf(house).text.signature.of(number)
+    const lines = await linesOf(signing.signatureOf(number.slice(0, dash), number.slice(dash + 1)), venue)
+    const label = wordingOf(venue).text.signature.of(number)
     return lines.length > 0 ? [{ label, look: 'head' }, ...lines] : []
   })
   return (await Promise.all(blocks)).flat()
 }
 
-export const zSignature = (signing: Signatures, { terminalId, z }: Closing, house: PaperHouse) =>
-  linesOf(signing.signatureOf(terminalId, signedName('Z', z)), house)
+export const zSignature = (signing: Signatures, { terminalId, z }: Closing, venue: PaperVenue) =>
+  linesOf(signing.signatureOf(terminalId, signedName('Z', z)), venue)
 
 /** A paper is printed even if its signature is missing, and says why. */
-async function linesOf(reading: Promise<Signature | undefined>, house: PaperHouse): Promise<PaperLine[]> {
-  const { text, shortDate, exactTime } = wordingOf(house)
+async function linesOf(reading: Promise<Signature | undefined>, venue: PaperVenue): Promise<PaperLine[]> {
+  const { text, shortDate, exactTime } = wordingOf(venue)
   const words = text.signature
   const signature = await reading.catch((error: unknown) => {
     if (error instanceof ClusterFailure) return 'unread' as const

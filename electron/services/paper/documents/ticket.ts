@@ -7,13 +7,13 @@ import { seatOf } from '#shared/halls/place-label'
 import { seatOnPaper } from '#shared/moves/moved-tickets'
 import type { Order, TicketLine } from '#shared/orders/order'
 import type { Signer } from '../../codes'
-import type { PaperHouse } from './house'
+import type { PaperVenue } from './house'
 import { whereabouts } from './places'
 import { wordingOf } from './wording'
 
 /** The text of one ticket. The roll and the PDF each have their own layout. */
 export interface TicketPaper {
-  house: PaperHouse
+  venue: PaperVenue
   eventName: string
   /** The line above the event's name; may be empty. */
   byline: string
@@ -72,11 +72,11 @@ const onTicket: Record<
 /** What a ticket says of its event's place. Away from the house, the house's street would mislead the guest. */
 export function locatedAt(
   place: EventPlace | undefined,
-  house: PaperHouse,
-): Pick<TicketPaper, 'house' | 'location' | 'awayAddress'> {
-  const location = place ? wordingOf(house).named(place.name) : ''
-  if (!place || place.houseName) return { house, location, awayAddress: '' }
-  return { house: { ...house, address: undefined }, location, awayAddress: place.addressLine }
+  venue: PaperVenue,
+): Pick<TicketPaper, 'venue' | 'location' | 'awayAddress'> {
+  const location = place ? wordingOf(venue).named(place.name) : ''
+  if (!place || place.houseName) return { venue, location, awayAddress: '' }
+  return { venue: { ...venue, address: undefined }, location, awayAddress: place.addressLine }
 }
 
 /** The ticket of one line of an order. `signer` belongs to the printing terminal. */
@@ -84,7 +84,7 @@ export function ticketPaper(
   order: Pick<Order, 'orderId' | 'number' | 'currency' | 'moves' | 'guestOf'>,
   line: TicketLine,
   {
-    house,
+    venue,
     event,
     place,
     signer,
@@ -93,13 +93,13 @@ export function ticketPaper(
   }: {
     validOn?: string[] | undefined
     paidMinor?: number | undefined
-    house: PaperHouse
+    venue: PaperVenue
     event: EventFacts
     place?: EventPlace | undefined
     signer: Signer
   },
 ): TicketPaper {
-  const { text, formatMoney, named, longDate, shortDate, timeOfDay } = wordingOf(house)
+  const { text, formatMoney, named, longDate, shortDate, timeOfDay } = wordingOf(venue)
   const { eventId, issue = 1 } = line
   // A moved ticket keeps its code until it is reissued: the code of its new seat may be on another guest's paper.
   const { areaId, slot } = seatOnPaper(order, line) ?? line
@@ -108,7 +108,7 @@ export function ticketPaper(
     ...new Set([validOn?.[0] ?? start, validOn?.at(-1) ?? end].map(instant => shortDate(instant))),
   ]
   return {
-    ...locatedAt(place, { ...house, note: house.note && named(house.note) }),
+    ...locatedAt(place, { ...venue, note: venue.note && named(venue.note) }),
     eventName: named(name),
     byline: Object.values(onTicket)
       .flatMap(how => (typeof how === 'function' && how(event)) || [])
@@ -136,12 +136,12 @@ export function ticketPaper(
 }
 
 /** Shows how the house's tickets will look, and gives the scanner a known code. */
-export function testTicketPaper(ofBooks: PaperHouse, now: string): TicketPaper {
-  const house = { ...ofBooks, language: languageFor('tickets', ofBooks.languages) }
-  const { text, longDate, shortDate, timeOfDay } = wordingOf(house)
+export function testTicketPaper(ofBooks: PaperVenue, now: string): TicketPaper {
+  const venue = { ...ofBooks, language: languageFor('tickets', ofBooks.languages) }
+  const { text, longDate, shortDate, timeOfDay } = wordingOf(venue)
   const { ticket, notValid } = text.test
   return {
-    house: { ...house, note: notValid },
+    venue: { ...venue, note: notValid },
     eventName: ticket,
     byline: '',
     date: longDate(now),
@@ -163,11 +163,11 @@ export function testTicketPaper(ofBooks: PaperHouse, now: string): TicketPaper {
 }
 
 /** The last line of a ticket. */
-export function footOf({ house, dates }: TicketPaper): string {
-  const { text } = wordingOf(house)
-  return house.note ?? (dates ? text.admitsEachDate : text.admitsOne)
+export function footOf({ venue, dates }: TicketPaper): string {
+  const { text } = wordingOf(venue)
+  return venue.note ?? (dates ? text.admitsEachDate : text.admitsOne)
 }
 
 /** A season card's seat and its warning, in one line. */
 export const usualPlaceOf = (paper: TicketPaper): string =>
-  [whereabouts([paper], paper.house), paper.warning].filter(Boolean).join(' · ')
+  [whereabouts([paper], paper.venue), paper.warning].filter(Boolean).join(' · ')

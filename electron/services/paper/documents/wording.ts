@@ -1,11 +1,11 @@
 import { languageFor, namesIn } from '#shared/base/house-languages'
 import { catalogues } from '#shared/languages/all'
-import type { PaperHouse } from './house'
+import type { PaperVenue } from './house'
 
 /** The words and formats of a paper, in its language. Dates are on the house's clock. */
-export function wordingOf({ language, languages, timeZone }: PaperHouse) {
+export function wordingOf({ language, languages, timeZone }: PaperVenue) {
   const { paperText: text, format, methodWords, stateWords } = catalogues[language]
-  const ofHouse = catalogues[languageFor('books', languages)].paperText
+  const ofVenue = catalogues[languageFor('books', languages)].paperText
   const dated = (options: Intl.DateTimeFormatOptions) => (instant: string) =>
     format.date(instant, timeZone, options)
   return {
@@ -16,7 +16,7 @@ export function wordingOf({ language, languages, timeZone }: PaperHouse) {
     named: namesIn(language, languages.names),
     /** A foreign ticket has the house's word too, for the staff at the door: `Reihe / Row`. */
     forDoor: (label: 'row' | 'seat' | 'door' | 'entry' | 'date') =>
-      [...new Set([text[label], ofHouse[label]])].join(' / '),
+      [...new Set([text[label], ofVenue[label]])].join(' / '),
     /** `Friday 20 November 2026` */
     longDate: dated({ weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' }),
     /** `20 Nov 2026` */

@@ -18,7 +18,7 @@ export function drawBill(nextPage: () => Pen, paper: BillPaper): void {
   const begin = (n: number) => {
     const pen = nextPage()
     pen.box(0, 0, billPage.width, billPage.height, '#ffffff')
-    pen.box(0, 0, billPage.width, 8, paper.house.accent)
+    pen.box(0, 0, billPage.width, 8, paper.venue.accent)
     drawFoot(pen, paper, n)
     return pen
   }
@@ -59,15 +59,15 @@ export function drawBill(nextPage: () => Pen, paper: BillPaper): void {
 }
 
 function drawHead(pen: Pen, paper: BillPaper): number {
-  const { text } = wordingOf(paper.house)
-  const { house, title, number, copy, facts, billTo } = paper
-  pen.line(house.name, left, 66, width * 0.6, { size: 17, weight: 800, spacing: -0.2 })
-  if (house.address) pen.line(house.address, left, 83, width * 0.6, { size: 9.5, color: ink.faint })
+  const { text } = wordingOf(paper.venue)
+  const { venue, title, number, copy, facts, billTo } = paper
+  pen.line(venue.name, left, 66, width * 0.6, { size: 17, weight: 800, spacing: -0.2 })
+  if (venue.address) pen.line(venue.address, left, 83, width * 0.6, { size: 9.5, color: ink.faint })
   pen.line(copy ? `${title} · ${copy}` : title, left, 66, width, {
     size: 17,
     weight: 700,
     align: 'right',
-    color: house.accent,
+    color: venue.accent,
   })
   pen.line(number, left, 83, width, { size: 9.5, weight: 600, align: 'right' })
   let y = 83
@@ -101,7 +101,7 @@ function drawHead(pen: Pen, paper: BillPaper): number {
 }
 
 function drawColumns(pen: Pen, paper: BillPaper, y: number): number {
-  const { text } = wordingOf(paper.house)
+  const { text } = wordingOf(paper.venue)
   pen.box(left, y - 14, width, 22, ink.ground, 4)
   pen.line(text.quantity.toUpperCase(), left + 8, y, 30, label)
   pen.line(paper.itemsName.toUpperCase(), left + 44, y, 200, label)
@@ -133,19 +133,19 @@ function drawSum(pen: Pen, { name, amount }: Sum, y: number, style: { size: numb
   return y + style.size + 8
 }
 
-function drawTotal(pen: Pen, { total, house }: BillPaper, y: number): number {
+function drawTotal(pen: Pen, { total, venue }: BillPaper, y: number): number {
   pen.box(sums.x - 12, y - 6, sums.width + 12, 32, ink.ground, 4)
   pen.line(total.name, sums.x, y + 15, 120, { size: 12, weight: 700 })
   pen.line(total.amount, sums.x, y + 15, sums.width - 8, {
     size: 14,
     weight: 800,
     align: 'right',
-    color: house.accent,
+    color: venue.accent,
   })
   return y + 48
 }
 
-function drawFoot(pen: Pen, { house, closing, code, copy, madeWith }: BillPaper, page: number): void {
+function drawFoot(pen: Pen, { venue, closing, code, copy, madeWith }: BillPaper, page: number): void {
   const y = billPage.height - 64
   pen.code(code, left, y, 36)
   pen.lines(
@@ -156,7 +156,7 @@ function drawFoot(pen: Pen, { house, closing, code, copy, madeWith }: BillPaper,
       color: ink.soft,
     },
   )
-  pen.line(house.name, right - 200, y + 14, 200, { size: 8.5, color: ink.faint, align: 'right' })
+  pen.line(venue.name, right - 200, y + 14, 200, { size: 8.5, color: ink.faint, align: 'right' })
   pen.line([copy, madeWith, code, page].filter(Boolean).join('  ·  '), right - 200, y + 27, 200, {
     size: 8.5,
     color: ink.faint,

@@ -102,22 +102,22 @@ function place(pen: Pen, { sections, signers }: HeadedPaper, top: number, layout
   return placed
 }
 
-function beginPage(pen: Pen, { house, title, number, copy }: HeadedPaper, page: number): Pen {
+function beginPage(pen: Pen, { venue, title, number, copy }: HeadedPaper, page: number): Pen {
   pen.box(0, 0, billPage.width, billPage.height, '#ffffff')
-  pen.box(0, 0, billPage.width, 8, house.accent)
+  pen.box(0, 0, billPage.width, 8, venue.accent)
   const y = billPage.height - 28
-  pen.line(house.name, left, y, column, small)
+  pen.line(venue.name, left, y, column, small)
   const name = [copy, `${title} ${number}`, page].filter(Boolean).join('  ·  ')
   pen.line(name, left, y, width, { ...small, align: 'right' })
   return pen
 }
 
-function drawHead(pen: Pen, { house, issuer, title, number, copy, remarks, facts }: HeadedPaper): number {
-  pen.line(house.name, left, 56, width * 0.6, { size: 17, weight: 800, spacing: -0.2 })
-  pen.line(title, left, 56, width, { size: 17, weight: 700, align: 'right', color: house.accent })
+function drawHead(pen: Pen, { venue, issuer, title, number, copy, remarks, facts }: HeadedPaper): number {
+  pen.line(venue.name, left, 56, width * 0.6, { size: 17, weight: 800, spacing: -0.2 })
+  pen.line(title, left, 56, width, { size: 17, weight: 700, align: 'right', color: venue.accent })
   pen.line(copy ? `${copy} · ${number}` : number, left, 74, width, { size: 12, weight: 700, align: 'right' })
   let y = 72
-  for (const line of [...(house.address ? [house.address] : []), ...issuer]) {
+  for (const line of [...(venue.address ? [venue.address] : []), ...issuer]) {
     pen.line(line, left, y, width * 0.6, { size: 9.5, color: ink.faint })
     y += lead
   }

@@ -24,7 +24,7 @@ export const ticketsDrawing =
         if (isGift(paper)) drawGift(pen, paper)
         else drawTicket(pen, paper)
         // The last quarter has the code, which a trainee's scanner must read.
-        drawMark(pen, { width: width * 0.75, height }, paper.house.mark)
+        drawMark(pen, { width: width * 0.75, height }, paper.venue.mark)
         if (n > 0) drawCut(pen.sheet)
         pen.sheet.restore()
         // A ticket is a few milliseconds' work. Sales go on between two.
@@ -40,7 +40,7 @@ export const a4Drawing =
   ({ is, paper }: A4Paper): Drawing =>
   nextPage => {
     let pen: Pen | undefined
-    const mark = () => pen && drawMark(pen, billPage, paper.house.mark)
+    const mark = () => pen && drawMark(pen, billPage, paper.venue.mark)
     const markedNext = () => {
       mark()
       pen = nextPage()

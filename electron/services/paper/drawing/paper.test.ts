@@ -16,7 +16,7 @@ import { drawTicket, ticketPage } from './ticket-page'
 
 const signer = createSigner('T03', newPrivateKey())
 const keysOf = () => [{ publicKey: signer.publicKey }]
-const house = {
+const venue = {
   name: 'Aurora Hall',
   timeZone: 'Europe/Lisbon',
   accent: '#1f4fd6',
@@ -57,7 +57,7 @@ const order = (more: Partial<Order> = {}): Order => ({
   operations: [],
   ...more,
 })
-const paperOf = (one: TicketLine) => ticketPaper(order(), one, { house, event: {}, signer })
+const paperOf = (one: TicketLine) => ticketPaper(order(), one, { venue, event: {}, signer })
 const pagesOf = (pdf: Buffer) => pdf.toString('latin1').match(/\/Type \/Page\b/g)?.length
 
 const strange = {
@@ -109,7 +109,7 @@ it('says section, row, seat and door, and why the view is restricted', async () 
 
 it('calls a guest list’s ticket complimentary, unless the guest has paid for it', () => {
   const priceOn = (priceMinor: number) =>
-    ticketPaper({ ...order(), guestOf: '' }, line({ priceMinor }), { house, event: {}, signer }).priceName
+    ticketPaper({ ...order(), guestOf: '' }, line({ priceMinor }), { venue, event: {}, signer }).priceName
   expect([priceOn(0), priceOn(5_00)]).toEqual(['Complimentary', line().priceName])
 })
 
@@ -117,7 +117,7 @@ it('names a place without an address on the page and on stock, and not the house
   const { createCanvas } = await loadCanvas()
   const place = { name: 'The Park', addressLine: '', line: 'The Park' }
   const paper = ticketPaper(order(), line(), {
-    house: { ...house, address: '1 Mill Quay' },
+    venue: { ...venue, address: '1 Mill Quay' },
     event: {},
     place,
     signer,
@@ -132,7 +132,7 @@ it('names a place without an address on the page and on stock, and not the house
 
 it('names the place beside the time on a reservation’s paper', () => {
   const locations = new Map([['figaro', 'The Park']])
-  expect(receiptPaper(order(), { ...house, locations }).items[0]?.detail).toMatch(/\d:\d\d · The Park · /)
+  expect(receiptPaper(order(), { ...venue, locations }).items[0]?.detail).toMatch(/\d:\d\d · The Park · /)
 })
 
 describe('a document', () => {
@@ -147,7 +147,7 @@ describe('a document', () => {
     const lines = Array.from({ length: 40 }, (_, n) =>
       line({ eventId: `event-${n}`, eventName: `Event ${n}` }),
     )
-    const pdf = await billPdf(receiptPaper(order({ lines }), house))
+    const pdf = await billPdf(receiptPaper(order({ lines }), venue))
     expect(pagesOf(pdf)).toBe(3)
   })
 
@@ -159,7 +159,7 @@ describe('a document', () => {
       buyer: { name, street: name, postalCode: '1000', city: name, country: 'PT' },
     }
     const asked = order({ status: 'reserved', invoice, lines: [line({ eventName: name })] })
-    const paper = invoicePaper(asked, { ...house, name })
+    const paper = invoicePaper(asked, { ...venue, name })
     expect(paper && pagesOf(await billPdf(paper))).toBe(1)
   })
 })
@@ -180,7 +180,7 @@ describe.skipIf(spawnSync('pdftotext', ['-v']).error)('the text of a document (n
       buyer: { name: buyer, street: 'Rua 1', postalCode: '1000', city: 'Lisboa', country: 'PT' },
     }
     const lines = names.map((eventName, n) => line({ eventId: `event-${n}`, eventName }))
-    const paper = invoicePaper(order({ status: 'reserved', invoice, lines }), house)
+    const paper = invoicePaper(order({ status: 'reserved', invoice, lines }), venue)
     if (!paper) throw new Error('The order has an invoice.')
     return billPdf(paper)
   }
@@ -229,7 +229,7 @@ describe('a receipt', () => {
           { ...paid, paymentId: '2', method: 'gift', amountMinor: 20_00, reference: 'GIFT-SECRET-7788' },
         ],
       }),
-      house,
+      venue,
     )
     expect(paper.number).toBe('T03-R000088')
     expect(paper.sums.map(({ amount }) => amount)).toEqual(['€68.00', '−€8.00'])
@@ -260,10 +260,10 @@ describe('a receipt', () => {
         at: '2026-11-21T19:01:00Z',
       },
     ]
-    const totalOf = (number: string) => refundPaper(order({ refunds }), house, number)?.total.amount
+    const totalOf = (number: string) => refundPaper(order({ refunds }), venue, number)?.total.amount
     expect(['T03-R1', 'T03-R2'].map(totalOf)).toEqual(['€20.00', '€48.00'])
 
-    const sumsOf = (parts: typeof refunds) => refundPaper(order({ refunds: parts }), house, 'T03-R1')?.sums
+    const sumsOf = (parts: typeof refunds) => refundPaper(order({ refunds: parts }), venue, 'T03-R1')?.sums
     expect(sumsOf(refunds)).toEqual([{ name: 'With another receipt', amount: '−€48.00' }])
     expect(
       sumsOf(
@@ -281,7 +281,7 @@ describe('a receipt', () => {
       exchanges: [{ ...step, from, to, differenceMinor: -33_20 }],
       refunds: [{ ...step, refundId: '1', lines: [], method: 'cash', amountMinor: 33_20, receipt: 'T03-R2' }],
     })
-    expect(refundPaper(exchanged, house)).toMatchObject({
+    expect(refundPaper(exchanged, venue)).toMatchObject({
       items: [
         { name: 'The first choice', detail: expect.stringMatching(/^Given in exchange/), each: '€85.70' },
         { name: 'The second choice', detail: expect.stringMatching(/^Received instead/), each: '€52.50' },
@@ -292,7 +292,7 @@ describe('a receipt', () => {
 
   it('wishes a good show only to somebody who has a ticket', () => {
     const closingOf = (status: 'sold' | 'void' | 'released') =>
-      receiptPaper(order({ status }), { ...house, note: undefined }).closing
+      receiptPaper(order({ status }), { ...venue, note: undefined }).closing
     expect(closingOf('sold')).toBe('Thank you, and enjoy the show.')
     expect([closingOf('void'), closingOf('released')]).toEqual(['Thank you.', 'Thank you.'])
   })
@@ -302,7 +302,7 @@ describe('a receipt', () => {
       const at = new Date(Date.parse(order().lines[0]?.eventStart ?? '') + ms).toISOString()
       const refund = { operationId: '1', refundId: '1', at, by: 'ann', lines: [], amountMinor: 1_00 }
       const refunds = [{ ...refund, method: 'cash' as const }]
-      return receiptPaper(order({ refunds }), { ...house, note: undefined }).closing
+      return receiptPaper(order({ refunds }), { ...venue, note: undefined }).closing
     }
     expect([closingAfter(-1), closingAfter(1)]).toEqual(['Thank you, and enjoy the show.', 'Thank you.'])
   })
@@ -313,7 +313,7 @@ describe('a receipt', () => {
       customerName: 'Lynch',
       reservedUntil: '2026-11-22T18:00:00Z',
     } as const
-    expect(receiptPaper(order({ ...reserved, payments: [] }), house)).toMatchObject({
+    expect(receiptPaper(order({ ...reserved, payments: [] }), venue)).toMatchObject({
       billTo: ['Lynch'],
       closing: expect.stringMatching(/^Kept for you until .*22 Nov/),
     })
@@ -331,7 +331,7 @@ describe('a receipt', () => {
           { ...cash, paymentId: '2', receipt: 'R2', at: exchanged, amountMinor: 5_00 },
         ],
       }),
-      house,
+      venue,
     )
     expect(paper.items.at(-1)).toMatchObject({
       name: 'The first choice',

@@ -37,7 +37,7 @@ export async function ticketsPdf(
   const perPage = sheets ? ticketsOnSheet : 1
   return pdfOf({
     title,
-    author: first?.house.name ?? '',
+    author: first?.venue.name ?? '',
     width: ticketPage.width,
     height: ticketPage.height * perPage,
     draw: ticketsDrawing(papers, perPage),
@@ -51,7 +51,7 @@ export const billPdf = (paper: BillPaper): Promise<Buffer> => a4Pdf({ is: 'bill'
 export const drawerPdf = (paper: HeadedPaper): Promise<Buffer> => a4Pdf({ is: 'drawer', paper })
 
 async function a4Pdf(printable: A4Paper): Promise<Buffer> {
-  const { title, number, house } = printable.paper
+  const { title, number, venue } = printable.paper
   await loadCanvas(JSON.stringify(printable.paper))
-  return pdfOf({ title: `${title} ${number}`, author: house.name, ...billPage, draw: a4Drawing(printable) })
+  return pdfOf({ title: `${title} ${number}`, author: venue.name, ...billPage, draw: a4Drawing(printable) })
 }

@@ -26,7 +26,7 @@ export function drawOnStock(pen: Pen, paper: TicketPaper | GiftPaper, width: num
   pen.sheet.scale(scale, scale)
   const codeX = width / scale - margin - codeSize
   const room = { codeX, width: codeX - 14 - margin }
-  const { name, address, mark } = paper.house
+  const { name, address, mark } = paper.venue
   write(pen, name.toUpperCase(), margin, 18, room.width, { size: 8, weight: 800 })
   if (address) write(pen, address, margin, 136, room.width, { size: 6.5 })
   if (paper.code) pen.code(paper.code, codeX, 12, codeSize)
@@ -46,7 +46,7 @@ const write = (pen: Pen, text: string, x: number, y: number, width: number, look
   pen.line(text, x, y, width, shrunk(pen, text, width, look))
 
 function drawTicket(pen: Pen, paper: TicketPaper, { width, codeX }: Room): void {
-  const { text } = wordingOf(paper.house)
+  const { text } = wordingOf(paper.venue)
   const { eventName, issue } = paper
   write(pen, paper.byline, margin, 26, width, { size: 7 })
   const title = { size: 16, weight: 800 as const, color: black }
@@ -93,8 +93,8 @@ function drawDates(pen: Pen, paper: TicketPaper, dates: readonly string[], width
 }
 
 /** Where to go, in the largest letters of the paper. */
-function drawPlace(pen: Pen, { areaName, seat, placeLabel, door, house }: TicketPaper, width: number): void {
-  const { forDoor } = wordingOf(house)
+function drawPlace(pen: Pen, { areaName, seat, placeLabel, door, venue }: TicketPaper, width: number): void {
+  const { forDoor } = wordingOf(venue)
   const details = [
     ...(seat && seat.row !== noRow ? [[forDoor('row'), seat.row] as const] : []),
     ...(seat ? [[forDoor('seat'), seat.seat] as const] : []),

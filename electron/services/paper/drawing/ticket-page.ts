@@ -45,16 +45,16 @@ function drawCard(pen: Pen, paper: TicketPaper, dates: readonly string[]): void 
 
 /** Draws a gift card over a page of a ticket's size. */
 export function drawGift(pen: Pen, paper: GiftPaper): void {
-  const { house, title, amount, code, orderNumber, issued, note } = paper
+  const { venue, title, amount, code, orderNumber, issued, note } = paper
   const width = stub - left - 20
   pen.box(0, 0, ticketPage.width, ticketPage.height, '#ffffff')
   drawBand(pen, paper)
   pen.line(title, left, 60, width, { size: 26, weight: 800, spacing: -0.5 })
   const size = Math.min(60, (60 * width * 0.98) / pen.measure(amount, { size: 60, weight: 800 }))
-  pen.line(amount, left, 140, width, { size, weight: 800, color: house.accent })
+  pen.line(amount, left, 140, width, { size, weight: 800, color: venue.accent })
   pen.lines(note, { x: left, y: 180, width, most: 3, lead: 15 }, { size: 11, color: ink.soft })
   pen.line(`${issued} · ${orderNumber}`, left, 244, width, { size: 9, weight: 500 })
-  const where = [house.name, ...(house.address ? [house.address] : [])].join(', ')
+  const where = [venue.name, ...(venue.address ? [venue.address] : [])].join(', ')
   pen.line(where, left, 258, width, { size: 8, weight: 500, color: ink.soft })
   pen.code(code, stub + 10, 62, right - stub - 20)
   const at = { x: stub - 6, y: 208, width: right - stub + 12, most: 4, lead: 14 }
@@ -77,7 +77,7 @@ function dashed(sheet: Sheet, [fromX, fromY]: [number, number], [toX, toY]: [num
   sheet.setLineDash([])
 }
 
-function drawBand({ sheet, box, line }: Pen, { house: { name, accent } }: TicketPaper | GiftPaper): void {
+function drawBand({ sheet, box, line }: Pen, { venue: { name, accent } }: TicketPaper | GiftPaper): void {
   const { height } = ticketPage
   box(0, 0, band, height, accent)
   sheet.save()
@@ -105,8 +105,8 @@ function inkOn(color: string): string {
 
 const label = { size: 7.5, weight: 600 as const, color: ink.faint, spacing: 0.5 }
 
-function drawHead(pen: Pen, { eventName, byline, date, time, doors, house }: TicketPaper): void {
-  const { text, forDoor } = wordingOf(house)
+function drawHead(pen: Pen, { eventName, byline, date, time, doors, venue }: TicketPaper): void {
+  const { text, forDoor } = wordingOf(venue)
   const width = stub - left - 20
   if (byline) pen.line(byline, left, 29, width, { size: 10, weight: 600, color: ink.soft })
   const at = { x: left, y: byline ? 55 : 50, width, most: 2, lead: 27 }
@@ -137,8 +137,8 @@ function drawLocation(pen: Pen, { location, awayAddress }: TicketPaper): void {
 }
 
 /** Where to go, in the largest letters of the paper. */
-function drawPlace(pen: Pen, { areaName, seat, placeLabel, door, warning, house }: TicketPaper): void {
-  const { forDoor } = wordingOf(house)
+function drawPlace(pen: Pen, { areaName, seat, placeLabel, door, warning, venue }: TicketPaper): void {
+  const { forDoor } = wordingOf(venue)
   const y = 158
   const gap = 14
   const large = { size: 38, weight: 800 as const }
@@ -168,18 +168,18 @@ function drawPlace(pen: Pen, { areaName, seat, placeLabel, door, warning, house 
 }
 
 function drawFoot(pen: Pen, paper: TicketPaper): void {
-  const { house, ticketName, priceName, price } = paper
+  const { venue, ticketName, priceName, price } = paper
   const width = stub - left - 20
   const paid = pen.measure(price, { size: 11, weight: 700 })
   pen.line(`${ticketName}, ${priceName}`, left, 244, width - paid - 16, { size: 11, weight: 500 })
   pen.line(price, left, 244, width, { size: 11, weight: 700, align: 'right' })
-  const where = [house.name, ...(house.address ? [house.address] : [])].join(', ')
+  const where = [venue.name, ...(venue.address ? [venue.address] : [])].join(', ')
   pen.line(where, left, 258, width, { size: 8, weight: 500, color: ink.soft })
   pen.line(footOf(paper), left, 269, width, { size: 7.5, color: ink.faint })
 }
 
 function drawStub(pen: Pen, paper: TicketPaper): void {
-  const { text } = wordingOf(paper.house)
+  const { text } = wordingOf(paper.venue)
   const { height } = ticketPage
   // Where it is torn: a notch at either end.
   for (const y of [0, height]) pen.box(stub - 7, y - 7, 14, 14, ink.line, 7)

@@ -110,15 +110,15 @@ const closing: Closing = {
 const z: PaperSubject = { is: 'z', closing }
 
 function paperOf(subject: PaperSubject, language: Language = 'en'): HeadedPaper {
-  const house = {
+  const venue = {
     name: 'Théâtre Aurora',
     timeZone: 'UTC',
     accent: '#1f4fd6',
     language,
     languages: allEnglish,
   }
-  const words = { ...catalogues[language], ...house, people: { mia: 'Mia Costa' }, named: String }
-  return { ...drawerPaper(subject, words), house, issuer: [] }
+  const words = { ...catalogues[language], ...venue, people: { mia: 'Mia Costa' }, named: String }
+  return { ...drawerPaper(subject, words), venue, issuer: [] }
 }
 
 const sectionsOf = (subject: PaperSubject) =>

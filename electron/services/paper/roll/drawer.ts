@@ -8,10 +8,10 @@ const codeLetters = /.{1,32}/g
 
 /** An X or Z report, a provisional count or a slip for the roll. A copy says so at both ends. */
 export async function rollDrawerPaper(roll: Roll, paper: HeadedPaper): Promise<void> {
-  const { house, copy } = paper
+  const { venue, copy } = paper
   const print = (line: PaperLine) => rollLine(roll, line)
-  await roll.text(house.name, { bold: true, align: 'center' }, 3)
-  for (const line of [house.address ?? '', ...paper.issuer]) await roll.text(line, { align: 'center' }, 3)
+  await roll.text(venue.name, { bold: true, align: 'center' }, 3)
+  for (const line of [venue.address ?? '', ...paper.issuer]) await roll.text(line, { align: 'center' }, 3)
   roll.space()
   await roll.text(paper.title, { bold: true, size: 2, align: 'center' }, 2)
   await roll.text(paper.number, { bold: true, size: 2, align: 'center' })

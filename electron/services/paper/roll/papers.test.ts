@@ -14,7 +14,7 @@ const rollTicket = (paper: TicketPaper, width: RollWidth) => rollBytes({ is: 'ti
 
 const signer = createSigner('T03', newPrivateKey())
 const keysOf = () => [{ publicKey: signer.publicKey }]
-const house = {
+const venue = {
   name: 'Théâtre Aurora',
   timeZone: 'Europe/Lisbon',
   accent: '#1f4fd6',
@@ -55,7 +55,7 @@ const order: Order = {
   operations: [],
 }
 const ticket = (more: Partial<TicketLine> = {}) =>
-  ticketPaper(order, line(more), { house, event: {}, signer })
+  ticketPaper(order, line(more), { venue, event: {}, signer })
 
 /** What comes out of a printer that gets these bytes. It must fit, and hide no real-time command. */
 function printed(bytes: Uint8Array, widthMm: RollWidth) {
@@ -129,13 +129,13 @@ describe.each([58, 80, '80/42'] as const)('on a roll of %s mm', width => {
   })
 
   it('a receipt has its sums at the end of their lines and the order’s number for a scanner', async () => {
-    const sheet = printed(await rollBytes({ is: 'bill', paper: receiptPaper(order, house) }, width), width)
+    const sheet = printed(await rollBytes({ is: 'bill', paper: receiptPaper(order, venue) }, width), width)
     expect(sheet.code).toBe('T03-000123')
     expect(sheet.lines.find(text => text.startsWith('1 × Le nozze'))).toMatch(/€68\.00$/)
   })
 
   it('a test page shows letters, pictures and a code', async () => {
-    const sheet = printed(await rollBytes({ is: 'test', paper: house }, width), width)
+    const sheet = printed(await rollBytes({ is: 'test', paper: venue }, width), width)
     expect(sheet.pictures).toBe(1)
     expect(sheet.code).toBe('Printer test')
   })

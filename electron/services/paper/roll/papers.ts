@@ -1,7 +1,7 @@
 import { noRow } from '#shared/halls/place-label'
 import type { BillPaper } from '../documents/bill'
 import type { GiftPaper } from '../documents/gift'
-import type { PaperHouse } from '../documents/house'
+import type { PaperVenue } from '../documents/house'
 import type { TicketPaper } from '../documents/ticket'
 import { footOf } from '../documents/ticket'
 import { wordingOf } from '../documents/wording'
@@ -25,8 +25,8 @@ export async function layOut(roll: Roll, { is, paper }: Printable): Promise<void
     for (const line of paper) roll.laidOut(line)
     return
   }
-  if (paper.house.mark) {
-    await roll.text(paper.house.mark, { size: 2, bold: true, align: 'center', invert: true }, 2)
+  if (paper.venue.mark) {
+    await roll.text(paper.venue.mark, { size: 2, bold: true, align: 'center', invert: true }, 2)
     roll.space()
   }
   if (is === 'ticket') return rollTicket(roll, paper)
@@ -36,9 +36,9 @@ export async function layOut(roll: Roll, { is, paper }: Printable): Promise<void
 
 /** A ticket for the roll, its seat in the largest letters. */
 async function rollTicket(roll: Roll, paper: TicketPaper): Promise<void> {
-  const { text, forDoor } = wordingOf(paper.house)
-  const { house, seat, areaName, placeLabel, issue } = paper
-  await roll.banner(house.name.toUpperCase())
+  const { text, forDoor } = wordingOf(paper.venue)
+  const { venue, seat, areaName, placeLabel, issue } = paper
+  await roll.banner(venue.name.toUpperCase())
   roll.space()
   if (paper.byline) await roll.text(paper.byline, { align: 'center' })
   roll.space()
@@ -74,7 +74,7 @@ async function rollTicket(roll: Roll, paper: TicketPaper): Promise<void> {
   await roll.pair(`${paper.ticketName}, ${paper.priceName}`, paper.price, { bold: true })
   await roll.pair(paper.orderNumber, text.issueOf(issue))
   roll.rule()
-  if (house.address) await roll.text(house.address, { align: 'center' }, 2)
+  if (venue.address) await roll.text(venue.address, { align: 'center' }, 2)
   await roll.text(footOf(paper), { align: 'center' }, 3)
 }
 
@@ -86,9 +86,9 @@ function largest({ row, seat }: { row: string; seat: string }, width: RollWidth)
 
 /** A receipt or an invoice for the roll. */
 async function rollBill(roll: Roll, paper: BillPaper): Promise<void> {
-  const { house, title, number, facts, items } = paper
-  await roll.text(house.name, { bold: true, size: 2, align: 'center' }, 2)
-  if (house.address) await roll.text(house.address, { align: 'center' }, 2)
+  const { venue, title, number, facts, items } = paper
+  await roll.text(venue.name, { bold: true, size: 2, align: 'center' }, 2)
+  if (venue.address) await roll.text(venue.address, { align: 'center' }, 2)
   for (const line of paper.issuer) await roll.text(line, { align: 'center' }, 5)
   roll.space()
   if (paper.copy) await roll.banner(paper.copy)
@@ -125,8 +125,8 @@ async function rollBill(roll: Roll, paper: BillPaper): Promise<void> {
 }
 
 async function rollGift(roll: Roll, paper: GiftPaper): Promise<void> {
-  const { house, amount, code } = paper
-  await roll.banner(house.name.toUpperCase())
+  const { venue, amount, code } = paper
+  await roll.banner(venue.name.toUpperCase())
   roll.space()
   await roll.text(paper.title, { size: 2, bold: true, align: 'center' }, 2)
   roll.space()
@@ -141,13 +141,13 @@ async function rollGift(roll: Roll, paper: GiftPaper): Promise<void> {
   roll.rule()
   await roll.text(paper.note, { align: 'center' }, 6)
   await roll.text(`${paper.issued} · ${paper.orderNumber}`, { align: 'center' }, 2)
-  if (house.address) await roll.text(house.address, { align: 'center' }, 2)
+  if (venue.address) await roll.text(venue.address, { align: 'center' }, 2)
 }
 
 /** The test page with which a manager checks a printer's setup. */
-async function rollTest(roll: Roll, house: PaperHouse): Promise<void> {
-  const { text } = wordingOf(house)
-  await roll.text(house.name, { bold: true, align: 'center' })
+async function rollTest(roll: Roll, venue: PaperVenue): Promise<void> {
+  const { text } = wordingOf(venue)
+  await roll.text(venue.name, { bold: true, align: 'center' })
   await roll.text(text.test.title, { size: 2, bold: true, align: 'center' }, 2)
   roll.rule()
   if (!roll.isDrawn)

@@ -9,7 +9,7 @@ import { ticketPaper } from '../documents/ticket'
 import type { Printable } from '../printable'
 import { documentOf } from './document'
 
-const house = {
+const venue = {
   name: 'Théâtre Aurora',
   address: 'Rua das Flores 12, Lisboa',
   timeZone: 'Europe/Lisbon',
@@ -36,7 +36,7 @@ const line: TicketLine = {
 const order = { orderId: '01919a2b-7c00-7000-8000-0123456789ab', number: 'T03-000123', currency: 'EUR' }
 /** A fixed key and time, so that each run scans the same code. */
 const signer = createSigner('T03', `MC4CAQAwBQYDK2VwBCIEI${'A'.repeat(43)}`, { now: () => 1_790_000_000_000 })
-const paper = ticketPaper(order, line, { house, event: {}, signer })
+const paper = ticketPaper(order, line, { venue, event: {}, signer })
 const ticket: Printable = { is: 'ticket', paper }
 
 const print = async (papers: Printable[], on: SystemPaper) =>

@@ -3,7 +3,7 @@ import { seasonsIn } from '#shared/seasons/card'
 import type { StandingBasket, StandingBaskets } from '#shared/selling/baskets-contract'
 import { basketSums } from '#shared/selling/charges'
 import type { StoredBasket } from '../../../keyspace'
-import { Feed, houseCharges, type ReplicaState } from '../../../replica'
+import { Feed, venueCharges, type ReplicaState } from '../../../replica'
 import type { Uses } from '../../../terminal/uses'
 import { waitsAs } from './waiting'
 
@@ -62,6 +62,6 @@ function standing(state: ReplicaState, basket: StoredBasket): StandingBasket {
     ...(goods && { goods: goods.map(({ kind }) => ({ kind })) }),
     vouchers: basket.entered?.vouchers,
     currency,
-    totalMinor: basketSums(basket, houseCharges(state)).totalMinor + goodsMinor(goods),
+    totalMinor: basketSums(basket, venueCharges(state)).totalMinor + goodsMinor(goods),
   }
 }

@@ -2,23 +2,23 @@ import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
-import { smallHouse } from '../../../testing/house'
-import { houseForEachTest } from '../../../testing/house-for-each-test'
+import { smallVenue } from '../../../testing/house'
+import { venueForEachTest } from '../../../testing/house-for-each-test'
 import { refusedWith } from '../../../testing/refused'
 import { cash, held, newSale, seats, type TestTerminal } from '../../../testing/terminal'
 
-const { eventId, hall } = smallHouse
+const { eventId, hall } = smallVenue
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 
-const { start } = house
+const { start } = venue
 
-const { claimOf } = house
+const { claimOf } = venue
 
 const place = (slot: number) => ({ eventId, areaId: hall.areaId, slot })
 
 const auditOf = async (terminalId: string) =>
-  (await house.all(keyspace.audit.prefix(terminalId))).map(kv => keyspace.audit.read(kv))
+  (await venue.all(keyspace.audit.prefix(terminalId))).map(kv => keyspace.audit.read(kv))
 
 const tillOf = async (till: TestTerminal) => {
   const stop = new AbortController()
@@ -30,7 +30,7 @@ const tillOf = async (till: TestTerminal) => {
 }
 
 const settings = (value: { asideTtlMs?: number; maxExtensions?: number }) =>
-  house.keys.txn({
+  venue.keys.txn({
     compare: [],
     success: [
       put(keyspace.config.selling.key(), keyspace.config.selling.encode({ holdTtlMs: 60_000, ...value })),
@@ -42,7 +42,7 @@ describe('more time', () => {
     await using till = await start('T01', { holdTtlMs: 3_000 })
     const { basketId, basket } = await held(till, 0)
     const { deadline, leaseId, modRevision } = { ...basket }
-    await expect.poll(() => house.keys.leases.timeToLive(leaseId)).toBeLessThan(121)
+    await expect.poll(() => venue.keys.leases.timeToLive(leaseId)).toBeLessThan(121)
     const longer = await till.selling.baskets.extend(till.seller, { basketId, newBasketId: newId() })
     expect(longer).toMatchObject({ leaseId, stored: { basketId, extensions: 1 } })
     expect(longer.modRevision).toBeGreaterThan(modRevision)
@@ -66,7 +66,7 @@ describe('more time', () => {
   it('is refused for a basket whose lease ran out, as every other step on it', async () => {
     await using till = await start()
     const { basketId, basket } = await held(till, 0)
-    await house.keys.leases.revoke(basket.leaseId)
+    await venue.keys.leases.revoke(basket.leaseId)
     await refusedWith(
       'HOLD_EXPIRED',
       till.selling.baskets.extend(till.seller, { basketId, newBasketId: newId() }),
@@ -86,13 +86,13 @@ describe('a basket put aside', () => {
       customerName: 'Ms Okafor',
     })
     expect(aside.leaseId).not.toBe(basket.leaseId)
-    expect(await house.keys.leases.timeToLive(aside.leaseId)).toBeGreaterThan(3_600)
+    expect(await venue.keys.leases.timeToLive(aside.leaseId)).toBeGreaterThan(3_600)
     expect(await claimOf(0)).toMatchObject({ basketId: aside.stored.basketId, leaseId: aside.leaseId })
-    expect(await house.keys.get(basket.key)).toBeUndefined()
+    expect(await venue.keys.get(basket.key)).toBeUndefined()
     expect(await tillOf(north)).toEqual([])
 
     // Revoking the old lease deletes nothing.
-    await house.keys.leases.revoke(basket.leaseId)
+    await venue.keys.leases.revoke(basket.leaseId)
     const name = { terminalId: 'T01', basketId: aside.stored.basketId }
     const recall = (till: TestTerminal, sale = newSale()) =>
       till.selling.baskets.recall(till.seller, { ...name, newBasketId: sale.basketId, orderId: sale.orderId })
@@ -133,10 +133,10 @@ describe('a basket put aside', () => {
       forMs: 120_000,
     })
     // No longer than the house allows, and the lease two minutes longer.
-    expect(await house.keys.leases.timeToLive(aside.leaseId)).toBeLessThanOrEqual(180)
+    expect(await venue.keys.leases.timeToLive(aside.leaseId)).toBeLessThanOrEqual(180)
     before.crash()
     await using after = await start()
-    expect(await house.keys.get(gone.basket.key)).toBeUndefined()
+    expect(await venue.keys.get(gone.basket.key)).toBeUndefined()
     expect(await claimOf(0)).toMatchObject({ state: 'hold' })
     const sale = newSale()
     const back = await after.selling.baskets.recall(after.seller, {
@@ -202,10 +202,10 @@ describe('a supervisor', () => {
     await baskets.free(chief, { terminalId: 'T01', basketId: b.basketId, places: [place(1)] })
     expect(await claimOf(1)).toBeUndefined()
     // The remaining basket and claim keep their lease.
-    expect((await house.keys.get(b.basket.key))?.leaseId).toBe(b.basket.leaseId)
+    expect((await venue.keys.get(b.basket.key))?.leaseId).toBe(b.basket.leaseId)
     expect((await claimOf(2))?.leaseId).toBe(b.basket.leaseId)
     await baskets.free(chief, { terminalId: 'T01', basketId: b.basketId })
-    expect(await house.keys.get(b.basket.key)).toBeUndefined()
+    expect(await venue.keys.get(b.basket.key)).toBeUndefined()
     expect(await claimOf(2)).toBeUndefined()
     expect((await tillOf(south)).flatMap(each => each.lines.map(line => line.slot))).toEqual([0])
     expect((await auditOf('T02')).map(record => record.action)).toEqual([

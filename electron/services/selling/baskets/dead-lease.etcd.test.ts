@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
-import { openSmallHouse } from '../../../testing/house'
+import { openSmallVenue } from '../../../testing/house'
 import { newSale, seats, startTerminal } from '../../../testing/terminal'
 import { workerCluster } from '../../../testing/worker-cluster'
 
 it('holds on another lease when the one for new baskets is over', async () => {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
-  await openSmallHouse(cluster.connection(namespace))
+  await openSmallVenue(cluster.connection(namespace))
   await using till = await startTerminal(cluster, { namespace })
   const first = newSale()
   const { leaseId } = await till.selling.hold(till.seller, { ...first, wanted: seats(1) })

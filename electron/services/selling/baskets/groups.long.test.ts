@@ -1,24 +1,24 @@
 import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { keyspace } from '../../../keyspace'
-import { openSmallHouse, smallHouse } from '../../../testing/house'
-import { houseForEachTest } from '../../../testing/house-for-each-test'
+import { openSmallVenue, smallVenue } from '../../../testing/house'
+import { venueForEachTest } from '../../../testing/house-for-each-test'
 import { refusedWith } from '../../../testing/refused'
 import { soaking } from '../../../testing/seed'
 import { cash, inHundreds, newSale, type TestTerminal } from '../../../testing/terminal'
 
-const { floor } = smallHouse
+const { floor } = smallVenue
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 
-const { start } = house
+const { start } = venue
 
 const place = ({ eventId: event, areaId, slot }: { eventId: string; areaId: string; slot: number }) => ({
   eventId: event,
   areaId,
   slot,
 })
-const claims = async () => (await house.keys.range('claim:', 'claim;', { countOnly: true })).count
+const claims = async () => (await venue.keys.range('claim:', 'claim;', { countOnly: true })).count
 
 async function holdGroup({ selling, seller }: TestTerminal, sale = newSale()) {
   for (const wanted of inHundreds(2_000)) await selling.hold(seller, { ...sale, wanted })
@@ -27,7 +27,7 @@ async function holdGroup({ selling, seller }: TestTerminal, sale = newSale()) {
 
 describe('a group', () => {
   it('of 2,000 is held in steps under one basket, and is sold in one revision', async () => {
-    await openSmallHouse(house.keys, 2_500)
+    await openSmallVenue(venue.keys, 2_500)
     await using till = await start()
     const sale = await holdGroup(till)
     expect(await claims()).toBe(2_000)
@@ -36,8 +36,8 @@ describe('a group', () => {
       ...sale,
       payments: cash(2_000 * floor.adultMinor),
     })
-    const stored = await house.keys.get(keyspace.order.key(order.orderId))
-    const { kvs } = await house.keys.range('claim:', 'claim;')
+    const stored = await venue.keys.get(keyspace.order.key(order.orderId))
+    const { kvs } = await venue.keys.range('claim:', 'claim;')
     expect(kvs).toHaveLength(2_000)
     expect(new Set(kvs.map(kv => kv.modRevision))).toEqual(new Set([stored?.modRevision]))
     expect(stored && keyspace.order.read(stored)).toMatchObject({ lines: order.lines })
@@ -45,7 +45,7 @@ describe('a group', () => {
   }, 60_000)
 
   it('of 2,000 is exchanged for another 2,000 in one step, and in the soak until the order can keep no more', async () => {
-    await openSmallHouse(house.keys, 5_000)
+    await openSmallVenue(venue.keys, 5_000)
     await using till = await start()
     const sale = await holdGroup(till)
     const payments = cash(2_000 * floor.adultMinor)
@@ -64,7 +64,7 @@ describe('a group', () => {
     for (let times = 1; times <= (soaking ? 5 : 1); times++) {
       const before = order.lines
       order = await exchange()
-      const kv = await house.keys.get(keyspace.order.key(order.orderId))
+      const kv = await venue.keys.get(keyspace.order.key(order.orderId))
       const stored = kv && keyspace.order.read(kv)
       // `toMatchObject` takes seconds for so many lines.
       expect(stored && 'lines' in stored && [stored.lines, stored.exchanges]).toEqual([
@@ -79,7 +79,7 @@ describe('a group', () => {
   }, 300_000)
 
   it('of 2,000 is put aside, recalled and dropped, each in one step', async () => {
-    await openSmallHouse(house.keys, 2_500)
+    await openSmallVenue(venue.keys, 2_500)
     await using north = await start('T01')
     await using south = await start('T02')
     const { basketId } = await holdGroup(north)

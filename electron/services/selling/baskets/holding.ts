@@ -7,7 +7,7 @@ import type { Wanted } from '#shared/selling/contract'
 import { placeLost } from '#shared/selling/rivals'
 import { ClusterFailure } from '../../../cluster/model'
 import { claimKey, type StoredBasket } from '../../../keyspace'
-import { houseClockMs } from '../../../terminal/house-clock'
+import { venueClockMs } from '../../../terminal/house-clock'
 import { isUnanswered } from '../../../terminal/refusing'
 import type { Uses } from '../../../terminal/uses'
 import { createSpread } from '../places/best'
@@ -80,7 +80,7 @@ export function createHolding(options: HoldingOptions): Holding {
     if (instead.some(line => line.season)) throw new Refusal('SEASON_REFUSED', { reason: 'whole' })
     const already = before.filter(line => !instead.includes(line))
     const choice = chooseAfterWaiting(options, wanted, {
-      nowMs: houseClockMs(replica.state.presences, clock.now()),
+      nowMs: venueClockMs(replica.state.presences, clock.now()),
       taken: [...already, ...avoid],
       own: instead,
       already,

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { ClusterFailure, type Connection, type Txn } from '../../../cluster/model'
-import { openSmallHouse } from '../../../testing/house'
+import { openSmallVenue } from '../../../testing/house'
 import { eventually } from '../../../testing/patience'
 import { newSale, seats, startTerminal } from '../../../testing/terminal'
 import { workerCluster } from '../../../testing/worker-cluster'
@@ -11,7 +11,7 @@ async function withLateOpening(basketId: string, losing: { revocations: number }
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
   const keys = cluster.connection(namespace)
-  await openSmallHouse(keys)
+  await openSmallVenue(keys)
   let late: Txn | undefined
   const connection = (): Connection => {
     const real = cluster.connection(namespace, { seed: 'T01' })

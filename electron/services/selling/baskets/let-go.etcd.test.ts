@@ -2,20 +2,20 @@ import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { Connection, Txn } from '../../../cluster/model'
 import { keyspace, slotPart } from '../../../keyspace'
-import { smallHouse } from '../../../testing/house'
-import { houseForEachTest } from '../../../testing/house-for-each-test'
+import { smallVenue } from '../../../testing/house'
+import { venueForEachTest } from '../../../testing/house-for-each-test'
 import { cash, held, newSale, type TestTerminal } from '../../../testing/terminal'
 import { freeStep } from './relocation-transactions'
 
-const { eventId, hall } = smallHouse
+const { eventId, hall } = smallVenue
 const chief = { username: 'ines', name: 'Ines Calder', approvedBy: 'ines' }
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 
-const start = (id: string, endpoints?: string[]) => house.start(id, endpoints && { endpoints })
+const start = (id: string, endpoints?: string[]) => venue.start(id, endpoints && { endpoints })
 
 const isClaimed = async (slot: number) =>
-  (await house.keys.get(keyspace.claim.key(eventId, hall.areaId, slotPart(slot)))) !== undefined
+  (await venue.keys.get(keyspace.claim.key(eventId, hall.areaId, slotPart(slot)))) !== undefined
 
 const takenOver = async (till: TestTerminal, basketId: string) => {
   const sale = newSale()
@@ -34,7 +34,7 @@ const startTooLate = (basketId: () => string, others: () => Promise<unknown>) =>
   const deletes = (txn: Txn) =>
     txn.success.some(op => op.op === 'delete' && op.key === keyspace.basket.key('T01', basketId()))
   const late = (): Connection => {
-    const real = house.cluster.connection(house.namespace, { seed: 'T01' })
+    const real = venue.cluster.connection(venue.namespace, { seed: 'T01' })
     return {
       ...real,
       async txn(txn, options) {
@@ -43,7 +43,7 @@ const startTooLate = (basketId: () => string, others: () => Promise<unknown>) =>
       },
     }
   }
-  return house.start('T01', { connection: late })
+  return venue.start('T01', { connection: late })
 }
 
 describe('a basket that is let go while somebody else changes it', () => {
@@ -63,7 +63,7 @@ describe('a basket that is let go while somebody else changes it', () => {
     await north.selling.release(basketId)
     expect(await tillOf(north)).toEqual([])
     expect(await isClaimed(0)).toBe(false)
-    expect(await house.keys.get(keyspace.basket.key('T01', basketId))).toBeUndefined()
+    expect(await venue.keys.get(keyspace.basket.key('T01', basketId))).toBeUndefined()
   })
 
   it('is not called let go when it was taken over', async () => {
@@ -92,10 +92,10 @@ describe('a basket that is let go while somebody else changes it', () => {
       () => basketId,
       async () => {
         const key = keyspace.basket.key('T01', basketId)
-        const kv = await house.keys.get(key)
+        const kv = await venue.keys.get(key)
         if (!kv || !busy) return
         const stored = keyspace.basket.read(kv)
-        await house.keys.txn(freeStep({ key, stored, modRevision: kv.modRevision }, stored, []))
+        await venue.keys.txn(freeStep({ key, stored, modRevision: kv.modRevision }, stored, []))
       },
     )
     basketId = (await held(north, 0)).basketId
@@ -134,7 +134,7 @@ describe('what a crash left', () => {
 
 describe('a till that was not connected while its basket was taken', () => {
   it('says who has it, and that it does not know where it is sold already', { timeout: 30_000 }, async () => {
-    const proxy = await house.proxy()
+    const proxy = await venue.proxy()
     await using north = await start('T01', [proxy.address])
     await using south = await start('T02')
     const [kept, sold] = [await held(north, 0), await held(north, 1)]
@@ -144,8 +144,8 @@ describe('a till that was not connected while its basket was taken', () => {
     const { basketId, orderId } = await takenOver(south, sold.basketId)
     await south.selling.commit(chief, { basketId, orderId, payments: cash(hall.adultMinor) })
     // Compact the revisions that the till missed, so that it needs a new snapshot.
-    const { revision } = await house.keys.range('', '\0', { limit: 1 })
-    await house.keys.compact(revision)
+    const { revision } = await venue.keys.range('', '\0', { limit: 1 })
+    await venue.keys.compact(revision)
     await proxy.resume()
     await north.replica.reached(revision)
     await expect.poll(() => tillOf(north)).toEqual([])

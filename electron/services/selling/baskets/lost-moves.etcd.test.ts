@@ -3,12 +3,12 @@ import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
 import { ClusterFailure } from '../../../cluster/model'
 import type { FaultProxy } from '../../../testing/fault-proxy'
-import { houseForEachTest } from '../../../testing/house-for-each-test'
+import { venueForEachTest } from '../../../testing/house-for-each-test'
 import { cash, held, newSale, seats, type TestTerminal } from '../../../testing/terminal'
 
 const chief = { username: 'ines', name: 'Ines Calder', approvedBy: 'ines' }
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 let proxy: FaultProxy
 /** Behind the proxy. */
 let north: TestTerminal
@@ -16,15 +16,15 @@ let north: TestTerminal
 let south: TestTerminal
 
 beforeEach(async () => {
-  proxy = await house.proxy()
-  north = await house.start('T01', { endpoints: [proxy.address] })
-  south = await house.start('T02')
+  proxy = await venue.proxy()
+  north = await venue.start('T01', { endpoints: [proxy.address] })
+  south = await venue.start('T02')
 })
 
-const { claimOf } = house
+const { claimOf } = venue
 
 const keysOf = async (prefix: string) =>
-  (await house.keys.range(prefix, `${prefix}~`)).kvs.map(({ key }) => key)
+  (await venue.keys.range(prefix, `${prefix}~`)).kvs.map(({ key }) => key)
 
 const codeOf = (work: Promise<unknown>) =>
   work.then(
@@ -68,7 +68,7 @@ describe('the answer to a move', () => {
     })
     expect(await keysOf('basket:')).toEqual([`basket:T01:${newBasketId}`])
     expect(await keysOf('audit:')).toHaveLength(1)
-    expect((await moved).modRevision).toBe((await house.keys.get(`basket:T01:${newBasketId}`))?.modRevision)
+    expect((await moved).modRevision).toBe((await venue.keys.get(`basket:T01:${newBasketId}`))?.modRevision)
   }, 20_000)
 
   it('never coming, for a recall: told as unknown, and the basket is in the till when the line is back', async () => {

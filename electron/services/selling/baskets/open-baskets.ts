@@ -2,7 +2,7 @@ import { type BulkheadPolicy, bulkhead } from 'cockatiel'
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import { basketSums } from '#shared/selling/charges'
 import { keyspace, type StoredBasket } from '../../../keyspace'
-import { type BasketEndDetail, houseCharges, withEventsNow } from '../../../replica'
+import { type BasketEndDetail, venueCharges, withEventsNow } from '../../../replica'
 import type { Uses } from '../../../terminal/uses'
 import { readBack } from '../places/conflicts'
 import { sendUntilAnswered } from '../send'
@@ -134,7 +134,7 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
         orderId,
         currency,
         lines,
-        ...basketSums(stored, houseCharges(replica.state)),
+        ...basketSums(stored, venueCharges(replica.state)),
         deadlineInMs: Math.max(0, deadline - clock.monotonic()),
       }
     },

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest'
 import { ClusterFailure, type Connection } from '../../../cluster/model'
-import { openSmallHouse, smallHouse } from '../../../testing/house'
+import { openSmallVenue, smallVenue } from '../../../testing/house'
 import { newSale, seats, startTerminal } from '../../../testing/terminal'
 import { workerCluster } from '../../../testing/worker-cluster'
 
 it('shows a basket that was opened without an answer and changed by a supervisor before it was asked again', async () => {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
-  await openSmallHouse(cluster.connection(namespace))
+  await openSmallVenue(cluster.connection(namespace))
   await using south = await startTerminal(cluster, { namespace, id: 'T02' })
   const { basketId, orderId } = newSale()
 
@@ -23,7 +23,7 @@ it('shows a basket that was opened without an answer and changed by a supervisor
           return result
         lost = true
         await south.caughtUp()
-        const places = [{ eventId: smallHouse.eventId, areaId: smallHouse.hall.areaId, slot: 2 }]
+        const places = [{ eventId: smallVenue.eventId, areaId: smallVenue.hall.areaId, slot: 2 }]
         await south.selling.baskets.free(south.seller, { terminalId: 'T01', basketId, places })
         throw new ClusterFailure('outcome-unknown', 'lost')
       },
@@ -43,5 +43,5 @@ it('shows a basket that was opened without an answer and changed by a supervisor
   }
   // It can be let go like any other.
   await north.selling.release(basketId)
-  expect(await north.connection.get(`claim:${smallHouse.eventId}:hall:000001`)).toBeUndefined()
+  expect(await north.connection.get(`claim:${smallVenue.eventId}:hall:000001`)).toBeUndefined()
 })

@@ -1,28 +1,28 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { keyspace } from '../../../keyspace'
-import { smallHouse } from '../../../testing/house'
-import { houseForEachTest } from '../../../testing/house-for-each-test'
+import { smallVenue } from '../../../testing/house'
+import { venueForEachTest } from '../../../testing/house-for-each-test'
 import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
 import type { Approved } from '../seller'
 
-const { eventId, hall } = smallHouse
+const { eventId, hall } = smallVenue
 const place = (slot: number) => ({ eventId, areaId: hall.areaId, slot })
 const why = { reason: 'Press' }
 const said = { ...why, approvedBy: 'ines' }
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 let till: TestTerminal
 /** At the till is a cashier, with the yes of a manager. */
 let cashier: Approved
 
 beforeEach(async () => {
-  till = await house.start()
+  till = await venue.start()
   cashier = { ...till.seller, approvedBy: 'ines' }
 })
 
 const records = async () => {
-  const { kvs } = await house.keys.range('audit:', 'audit;')
+  const { kvs } = await venue.keys.range('audit:', 'audit;')
   return kvs.map(kv => keyspace.audit.read(kv))
 }
 
@@ -77,8 +77,8 @@ describe('a ticket at another price', () => {
   })
 
   it('is what the basket says after an answer was lost', async () => {
-    const proxy = await house.proxy()
-    await using far = await house.start('T02', { endpoints: [proxy.address] })
+    const proxy = await venue.proxy()
+    await using far = await venue.start('T02', { endpoints: [proxy.address] })
     const sale = newSale()
     await far.selling.hold(far.seller, { ...sale, wanted: seats(3) })
     const step = {

@@ -5,16 +5,16 @@ import type { Wanted } from '#shared/selling/contract'
 import { claimKey, keyspace } from '../../../keyspace'
 import type { TestCluster } from '../../../testing/cluster'
 import type { FaultProxy } from '../../../testing/fault-proxy'
-import { openSmallHouse, smallHouse } from '../../../testing/house'
-import { houseForEachTest } from '../../../testing/house-for-each-test'
+import { openSmallVenue, smallVenue } from '../../../testing/house'
+import { venueForEachTest } from '../../../testing/house-for-each-test'
 import { newSale, seats, type TestTerminal } from '../../../testing/terminal'
 import type { OpenBasket } from './open-basket'
 
-const { eventId, hall, floor } = smallHouse
+const { eventId, hall, floor } = smallVenue
 const { areaId, ticketType } = hall
 const manager = { username: 'mira' }
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 let proxy: FaultProxy
 /** Behind the proxy. */
 let north: TestTerminal
@@ -23,14 +23,14 @@ let south: TestTerminal
 let beforeNext: (() => Promise<unknown>) | undefined
 
 beforeEach(async () => {
-  proxy = await house.proxy()
+  proxy = await venue.proxy()
   beforeNext = undefined
-  north = await house.start('T01', { connection: disturbed, endpoints: [proxy.address] })
-  south = await house.start('T02')
+  north = await venue.start('T01', { connection: disturbed, endpoints: [proxy.address] })
+  south = await venue.start('T02')
 })
 
 const disturbed: TestCluster['connection'] = (...wanted) => {
-  const connection = house.cluster.connection(...wanted)
+  const connection = venue.cluster.connection(...wanted)
   return {
     ...connection,
     async txn(...call) {
@@ -53,7 +53,7 @@ const held = (...slots: number[]) => {
 }
 const kinds = ({ stored }: OpenBasket) => stored.lines.map(({ slot, priceType }) => `${slot} ${priceType}`)
 const stateOf = async (slot: number) => {
-  const kv = await house.keys.get(claimKey(place(slot)))
+  const kv = await venue.keys.get(claimKey(place(slot)))
   const claim = kv && keyspace.claim.read(kv)
   return claim && claim.state !== 'block' ? `${claim.state} ${claim.terminalId} ${claim.priceType}` : 'free'
 }
@@ -66,13 +66,13 @@ const codeOf = (work: Promise<unknown>) =>
 describe('a ticket of a basket', () => {
   it('becomes another one on the same seat, which is never free meanwhile', async () => {
     const { basketId, basket } = await held(3, 4, 5)
-    const before = await house.keys.get(claimKey(place(4)))
+    const before = await venue.keys.get(claimKey(place(4)))
     const after = await toChild({ basketId }, 4)
     expect(kinds(after)).toEqual(['3 adult', '4 child', '5 adult'])
     expect(north.selling.view(after).totalMinor).toBe(2 * hall.adultMinor + hall.childMinor)
     expect(after.leaseId).toBe(basket.leaseId)
     expect(await stateOf(4)).toBe('hold T01 child')
-    const now = await house.keys.get(claimKey(place(4)))
+    const now = await venue.keys.get(claimKey(place(4)))
     // Written over, not deleted and made anew.
     expect(now).toMatchObject({ createRevision: before?.createRevision, leaseId: before?.leaseId })
     expect(now?.modRevision).toBe(after.modRevision)
@@ -125,7 +125,7 @@ describe('a ticket of a basket', () => {
         .then(() => proxy.resume()),
     ])
     expect(kinds(basket)).toEqual(['0 adult', '1 child'])
-    expect((await house.keys.get(basket.key))?.modRevision).toBe(basket.modRevision)
+    expect((await venue.keys.get(basket.key))?.modRevision).toBe(basket.modRevision)
   })
 
   it('is refused where it is not in the basket, or not sold as that', async () => {
@@ -149,19 +149,19 @@ describe('a group', () => {
     for (const size of [1, 2, 3]) {
       const wanted = best(...['adult', 'adult', 'child'].slice(0, size))
       const basket = await north.selling.hold(north.seller, { ...sale, wanted, instead: group.map(place) })
-      const { revision } = await house.keys.range('claim:', 'claim;')
+      const { revision } = await venue.keys.range('claim:', 'claim;')
       group = slotsOf(basket)
       expect(group).toEqual(await bestAlone(size))
       expect(revision).toBe(basket.modRevision)
     }
-    expect((await house.keys.range('claim:', 'claim;')).count).toBe(3)
+    expect((await venue.keys.range('claim:', 'claim;')).count).toBe(3)
   })
 
   /** What a till that holds nothing would be given of an empty house. */
   const bestAlone = async (size: number) => {
-    const namespace = house.cluster.freshNamespace()
-    await openSmallHouse(house.cluster.connection(namespace))
-    await using alone = await house.start('T09', { namespace })
+    const namespace = venue.cluster.freshNamespace()
+    await openSmallVenue(venue.cluster.connection(namespace))
+    await using alone = await venue.start('T09', { namespace })
     const wanted = best(...Array<string>(size).fill('adult'))
     return slotsOf(await alone.selling.hold(alone.seller, { ...newSale(), wanted }))
   }
@@ -207,7 +207,7 @@ describe('a group', () => {
     const [two] = await Promise.all([
       north.selling.hold(north.seller, { ...sale, wanted: best('adult', 'child'), instead }),
       expect
-        .poll(async () => (await house.keys.range('claim:', 'claim;')).count)
+        .poll(async () => (await venue.keys.range('claim:', 'claim;')).count)
         .toBe(2)
         .then(() => proxy.resume()),
     ])

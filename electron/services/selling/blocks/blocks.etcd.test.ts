@@ -3,34 +3,34 @@ import { newId } from '#shared/base/ids'
 import { ClusterFailure } from '../../../cluster/model'
 import { put, writesIn } from '../../../cluster/txn'
 import { keyspace, slotPart } from '../../../keyspace'
-import { smallHouse } from '../../../testing/house'
-import { houseForEachTest } from '../../../testing/house-for-each-test'
+import { smallVenue } from '../../../testing/house'
+import { venueForEachTest } from '../../../testing/house-for-each-test'
 import { refusedWith } from '../../../testing/refused'
 import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
 
-const { eventId, hall } = smallHouse
+const { eventId, hall } = smallVenue
 const by = { username: 'ines', name: 'Ines Calder' }
 const inAnHour = () => new Date(Date.now() + 3_600_000).toISOString()
 
-const house = houseForEachTest({ floor: 3_000, audited: false })
+const venue = venueForEachTest({ floor: 3_000, audited: false })
 let north: TestTerminal
 let south: TestTerminal
 
 beforeEach(async () => {
-  north = await house.start('T01')
-  south = await house.start('T02')
+  north = await venue.start('T01')
+  south = await venue.start('T02')
 })
 
 const range = (areaId: string, first: number, last = first) => ({ areaId, first, last })
 const step = (...ranges: ReturnType<typeof range>[]) => ({ operationId: newId(), eventId, ranges })
 const press = { kind: 'press' as const, reason: 'The evening paper' }
 
-const { claimOf } = house
+const { claimOf } = venue
 
-const claims = async () => await house.all(keyspace.claim.prefix(eventId))
+const claims = async () => await venue.all(keyspace.claim.prefix(eventId))
 
 const trail = async (terminalId = 'T01') =>
-  (await house.all(keyspace.audit.prefix(terminalId))).map(kv => ({
+  (await venue.all(keyspace.audit.prefix(terminalId))).map(kv => ({
     ...keyspace.audit.read(kv),
     modRevision: kv.modRevision,
   }))
@@ -87,7 +87,7 @@ describe('blocking', () => {
 
   it('takes every second place, more runs than a transaction has compares for, and still none that is taken', async () => {
     const every = (first: number) => Array.from({ length: 400 }, (_, n) => range('floor', first + n * 2))
-    await house.keys.txn({
+    await venue.keys.txn({
       compare: [],
       success: [put(keyspace.claim.key(eventId, 'floor', slotPart(400)), 'planted by hand')],
     })
@@ -131,7 +131,7 @@ describe('blocking', () => {
 
   it('reports a claim planted by hand, and neither sells nor blocks nor frees over it', async () => {
     const key = keyspace.claim.key(eventId, hall.areaId, slotPart(7))
-    await house.keys.txn({ compare: [], success: [put(key, '{"v":1,"state":"mine"}')] })
+    await venue.keys.txn({ compare: [], success: [put(key, '{"v":1,"state":"mine"}')] })
     await north.caughtUp()
     expect([...north.replica.state.unreadable.keys()]).toEqual([key])
     const taken = { taken: [{ slot: 7, state: 'block' }] }
@@ -140,7 +140,7 @@ describe('blocking', () => {
     const block = north.selling.blocks.block(by, { ...step(range('hall', 5, 8)), ...press })
     expect(await refusedWith('SEAT_TAKEN', block)).toMatchObject(taken)
     await refusedWith('NOT_BLOCKED', north.selling.blocks.unblock(by, step(range('hall', 7))))
-    expect((await house.keys.get(key))?.value).toBe('{"v":1,"state":"mine"}')
+    expect((await venue.keys.get(key))?.value).toBe('{"v":1,"state":"mine"}')
   })
 })
 

@@ -3,7 +3,7 @@ import { endOf } from '#shared/holds/rules'
 import { type BlockTerms, whyOf } from '#shared/selling/block'
 import { holdRulesOf } from '../../../replica'
 import type { Actor } from '../../../terminal/book'
-import { houseClockMs } from '../../../terminal/house-clock'
+import { venueClockMs } from '../../../terminal/house-clock'
 import type { Uses } from '../../../terminal/uses'
 import { holderSpelled } from './agency-name'
 import type { Block } from './block-transactions'
@@ -24,7 +24,7 @@ export function newBlock(
     terms,
     state.inventories.get(eventId)?.event?.value.start ?? '',
   )
-  const stays = terms.stays || (!terms.releaseAt && atMs <= houseClockMs(state.presences, clock.now()))
+  const stays = terms.stays || (!terms.releaseAt && atMs <= venueClockMs(state.presences, clock.now()))
   return {
     state: 'block',
     ...whyOf({ ...terms, stays, holder: holderSpelled(state, terms) }),

@@ -11,7 +11,7 @@ import { readKeys } from '../../../cluster/read-keys'
 import { maxOps } from '../../../cluster/txn'
 import type { StoredBasket } from '../../../keyspace'
 import { holdRulesOf, rivalsOf, typesSelling } from '../../../replica'
-import { houseClockMs } from '../../../terminal/house-clock'
+import { venueClockMs } from '../../../terminal/house-clock'
 import { isUnanswered } from '../../../terminal/refusing'
 import type { Uses } from '../../../terminal/uses'
 import { blankBaskets } from '../baskets/blank-basket'
@@ -101,7 +101,7 @@ async function tryOnce(
   const { lines, ticketTypes, currency } = choose(
     replica.state,
     wanted.map(want => ({ pick: 'slot', ...want })),
-    { nowMs: houseClockMs(replica.state.presences, clock.now()), taken: [], own: wanted, already, random },
+    { nowMs: venueClockMs(replica.state.presences, clock.now()), taken: [], own: wanted, already, random },
   )
   if (already.length > 0 && currency !== basket.stored.currency) throw new Refusal('ONE_CURRENCY', {})
   await putBackLent(options)

@@ -5,14 +5,14 @@ import { restMinor } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
 import { dueBackMinor } from '#shared/orders/order-rules'
 import { checkFigures } from '../../../book-keeper'
-import { aProgramme, holdSeats, startGoodsHouse, stepOn } from '../../../testing/goods-house'
-import { smallHouse } from '../../../testing/house'
+import { aProgramme, holdSeats, startGoodsVenue, stepOn } from '../../../testing/goods-house'
+import { smallVenue } from '../../../testing/house'
 import { quietLog } from '../../../testing/log'
 import { cash } from '../../../testing/terminal'
 
 const refused = (work: Promise<unknown>, code: string) => expect(work).rejects.toMatchObject({ code })
 const at = (...slots: number[]) =>
-  slots.map(slot => ({ eventId: smallHouse.eventId, areaId: smallHouse.hall.areaId, slot }))
+  slots.map(slot => ({ eventId: smallVenue.eventId, areaId: smallVenue.hall.areaId, slot }))
 const ticketsOf = ({ lines }: Order) => lines.map(({ slot, priceType }) => `${slot} ${priceType}`).sort()
 
 /** Reserves seats at 40.00 each. */
@@ -22,8 +22,8 @@ async function reserve(page: TerminalClient, ...slots: number[]) {
 }
 
 it('takes a ticket out, makes one a child’s, moves one and adds one, and the deposit follows', async () => {
-  await using house = await startGoodsHouse()
-  const { manager: page, cashier } = house
+  await using venue = await startGoodsVenue()
+  const { manager: page, cashier } = venue
   const order = await reserve(cashier, 0, 1, 2)
   await cashier.orders.deposit({ ...stepOn(order), payments: cash(70_00) })
   const change = (how: object, by = cashier) => by.orders.changeReservation({ ...stepOn(order), ...how })
@@ -44,13 +44,13 @@ it('takes a ticket out, makes one a child’s, moves one and adds one, and the d
   await page.orders.paidBack(stepOn(order))
   const sold = await cashier.orders.collect({ ...stepOn(order), payments: cash(4_50), goods: [aProgramme] })
   expect(sold.status).toBe('sold')
-  expect(await house.figures()).toMatchObject({ heldMinor: 0, expectedMinor: 164_50 })
-  expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
+  expect(await venue.figures()).toMatchObject({ heldMinor: 0, expectedMinor: 164_50 })
+  expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
 })
 
 it('drops the articles of a collection whose card is given up', async () => {
-  await using house = await startGoodsHouse()
-  const { cashier } = house
+  await using venue = await startGoodsVenue()
+  const { cashier } = venue
   const order = await reserve(cashier, 0)
   const payments = [{ method: 'card' as const, amountMinor: 44_50 }]
   const paying = await cashier.orders.collect({ ...stepOn(order), payments, goods: [aProgramme] })
@@ -63,13 +63,13 @@ it('drops the articles of a collection whose card is given up', async () => {
   })
   expect([back.status, back.totalMinor, back.goods]).toEqual(['reserved', 40_00, undefined])
   await cashier.orders.collect({ ...stepOn(order), payments: cash(40_00) })
-  expect(await house.figures()).toMatchObject({ expectedMinor: 140_00 })
-  expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
+  expect(await venue.figures()).toMatchObject({ expectedMinor: 140_00 })
+  expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
 })
 
 it('collects some tickets now and the rest later', async () => {
-  await using house = await startGoodsHouse()
-  const { cashier } = house
+  await using venue = await startGoodsVenue()
+  const { cashier } = venue
   const order = await reserve(cashier, 0, 1, 2)
   await cashier.orders.deposit({ ...stepOn(order), payments: cash(50_00) })
   const split = (...slots: number[]) => ({
@@ -86,14 +86,14 @@ it('collects some tickets now and the rest later', async () => {
   await cashier.orders.collect({ ...stepOn(part), payments: cash(40_00) })
   const rest = await cashier.orders.collect({ ...stepOn(order), payments: cash(30_00) })
   expect(ticketsOf(rest)).toEqual(['1 adult', '2 adult'])
-  expect(await house.figures()).toMatchObject({ tickets: [{ count: 3 }], expectedMinor: 220_00 })
-  expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
+  expect(await venue.figures()).toMatchObject({ tickets: [{ count: 3 }], expectedMinor: 220_00 })
+  expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
 })
 
 it('lets two tills change one reservation, and refuses the second of two changes to one thing', async () => {
-  await using house = await startGoodsHouse()
-  const pages = [house.cashier, (await house.start()).cashier]
-  const order = await reserve(house.cashier, 0, 1, 2, 3)
+  await using venue = await startGoodsVenue()
+  const pages = [venue.cashier, (await venue.start()).cashier]
+  const order = await reserve(venue.cashier, 0, 1, 2, 3)
   const outcomes = async (step: (page: TerminalClient, n: number) => Promise<unknown>) =>
     (await Promise.allSettled(pages.map(step)))
       .map(outcome => (outcome.status === 'fulfilled' ? 'done' : outcome.reason.code))
@@ -106,6 +106,6 @@ it('lets two tills change one reservation, and refuses the second of two changes
   expect(
     await outcomes((page, n) => page.orders.setNote({ ...stepOn(order), note: `Till ${n}`, seen: '' })),
   ).toEqual(['EDITED_MEANWHILE', 'done'])
-  const sold = await house.cashier.orders.collect({ ...stepOn(order), payments: cash(40_00) })
+  const sold = await venue.cashier.orders.collect({ ...stepOn(order), payments: cash(40_00) })
   expect([ticketsOf(sold), sold.note]).toEqual([['3 adult'], expect.stringMatching(/^Till \d$/)])
 })

@@ -5,8 +5,8 @@ import { depositFlowsOf, restMinor } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
 import { dueBackMinor, openCard } from '#shared/orders/order-rules'
 import { openShift } from '../../../testing/drawer-house'
-import { aGift, holdSeats, startGoodsHouse, stepOn } from '../../../testing/goods-house'
-import { smallHouse } from '../../../testing/house'
+import { aGift, holdSeats, startGoodsVenue, stepOn } from '../../../testing/goods-house'
+import { smallVenue } from '../../../testing/house'
 import { cash } from '../../../testing/terminal'
 import { placeOf } from './refunds'
 
@@ -27,8 +27,8 @@ const settle = (page: TerminalClient, order: Order, outcome: 'charged' | 'not-ch
   })
 
 it('takes deposits by any tender, each with a receipt, and collects only the rest', async () => {
-  await using house = await startGoodsHouse()
-  const { manager: page } = house
+  await using venue = await startGoodsVenue()
+  const { manager: page } = venue
   const sale = { ...(await holdSeats(page, 0, 1)), until: inTwoDays(), goods: [aGift('G1', 20_00)] }
   const { order } = await page.selling.reserve(sale)
   const deposit = (payment: Parameters<typeof page.orders.deposit>[0]['payments'][number]) =>
@@ -42,7 +42,7 @@ it('takes deposits by any tender, each with a receipt, and collects only the res
   const paidOn = await settle(page, await deposit({ method: 'card', amountMinor: 30_00 }), 'charged')
   expect([paidOn.status, restMinor(paidOn)]).toEqual(['reserved', 40_00])
   expect(paidOn.payments.map(({ receipt }) => receipt?.slice(-2))).toEqual(['01', '02', undefined, '03'])
-  expect(await house.figures()).toMatchObject({ tickets: [], heldMinor: 60_00, expectedMinor: 110_00 })
+  expect(await venue.figures()).toMatchObject({ tickets: [], heldMinor: 60_00, expectedMinor: 110_00 })
 
   // A card that fails for the rest leaves the deposits as they are.
   const collect = (payments: Parameters<typeof page.orders.collect>[0]['payments']) =>
@@ -52,7 +52,7 @@ it('takes deposits by any tender, each with a receipt, and collects only the res
   await refused(collect(cash(100_00)), 'PAYMENT_WRONG')
   const sold = await collect(cash(40_00))
   expect(depositFlowsOf(sold).map(({ heldMinor }) => heldMinor)).toEqual([10_00, 20_00, 30_00, -60_00])
-  expect(await house.figures()).toMatchObject({
+  expect(await venue.figures()).toMatchObject({
     tickets: [{ amountMinor: 80_00 }],
     heldMinor: 0,
     expectedMinor: 150_00,
@@ -61,8 +61,8 @@ it('takes deposits by any tender, each with a receipt, and collects only the res
 })
 
 it('keeps a reservation with a deposit past its end, and makes the money due back when it is let go', async () => {
-  await using house = await startGoodsHouse()
-  const { manager: page, cashier } = house
+  await using venue = await startGoodsVenue()
+  const { manager: page, cashier } = venue
   await page.codes.issueGift({ operationId: newId(), code: 'G1', amountMinor: 5_00, currency: 'EUR' })
   const order = await reserve(page, 0)
   await reserve(page, 1)
@@ -73,34 +73,34 @@ it('keeps a reservation with a deposit past its end, and makes the money due bac
   })
   await refused(cashier.orders.releaseReservation(stepOn(order)), 'APPROVAL_NEEDED')
 
-  house.passDays(3)
-  const overdue = async () => (await page.selling.overdue({ eventId: smallHouse.eventId })).places
+  venue.passDays(3)
+  const overdue = async () => (await page.selling.overdue({ eventId: smallVenue.eventId })).places
   await expect.poll(overdue).toMatchObject([{ slot: 1 }])
   await refused(holdSeats(page, 0), 'SEAT_TAKEN')
 
   const shift = await openShift(page, 2, 100_00)
   expect(dueBackMinor(await page.orders.releaseReservation(stepOn(order)))).toBe(10_00)
   expect(await page.codes.gift({ code: 'G1' })).toMatchObject({ balanceMinor: 5_00 })
-  expect(await house.figures(shift)).toMatchObject({ heldMinor: -5_00, expectedMinor: 100_00 })
+  expect(await venue.figures(shift)).toMatchObject({ heldMinor: -5_00, expectedMinor: 100_00 })
   const paidBack = await cashier.orders.paidBack(stepOn(order))
   expect(paidBack.refunds.map(({ receipt }) => receipt?.slice(-2))).toEqual(['04', '03'])
-  expect(await house.figures(shift)).toMatchObject({ heldMinor: -15_00, expectedMinor: 90_00 })
+  expect(await venue.figures(shift)).toMatchObject({ heldMinor: -15_00, expectedMinor: 90_00 })
 })
 
 it('makes a deposit due back when its event is cancelled', async () => {
-  await using house = await startGoodsHouse()
-  const { manager: page } = house
+  await using venue = await startGoodsVenue()
+  const { manager: page } = venue
   const order = await reserve(page, 0)
   await page.orders.deposit({ ...stepOn(order), payments: [inCash(10_00)] })
-  await page.events.cancel({ eventId: smallHouse.eventId })
+  await page.events.cancel({ eventId: smallVenue.eventId })
   await expect
     .poll(() => page.orders.get({ orderId: order.orderId }))
     .toMatchObject({ status: 'released', refunds: [{ status: 'due', method: 'cash', amountMinor: 10_00 }] })
 })
 
 it('needs a supervisor to void a pick-up that had a deposit, however soon', async () => {
-  await using house = await startGoodsHouse()
-  const { manager, cashier } = house
+  await using venue = await startGoodsVenue()
+  const { manager, cashier } = venue
   const order = await reserve(cashier, 0)
   await cashier.orders.deposit({ ...stepOn(order), payments: cash(10_00) })
   await cashier.orders.collect({ ...stepOn(order), payments: cash(30_00) })
@@ -109,8 +109,8 @@ it('needs a supervisor to void a pick-up that had a deposit, however soon', asyn
 })
 
 it('keeps what is split off a reservation with a deposit until its performance begins', async () => {
-  await using house = await startGoodsHouse()
-  const { cashier } = house
+  await using venue = await startGoodsVenue()
+  const { cashier } = venue
   const order = await reserve(cashier, 0, 1, 2)
   const split = (n: number) =>
     cashier.orders.splitReservation({

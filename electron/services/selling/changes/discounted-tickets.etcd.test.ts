@@ -5,8 +5,8 @@ import { capturedMinor, paidPricesMinor, returnedMinor } from '#shared/orders/or
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import { hallTicket, openHall } from '../../../testing/hall'
-import { smallHouse } from '../../../testing/house'
-import { houseForEachTest } from '../../../testing/house-for-each-test'
+import { smallVenue } from '../../../testing/house'
+import { venueForEachTest } from '../../../testing/house-for-each-test'
 import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
 
 /*
@@ -14,30 +14,30 @@ import { cash, newSale, seats, type TestTerminal } from '../../../testing/termin
  * tax in every price. The recital costs 40.00, for a child 20.00; the evening is another event.
  */
 
-const { eventId, hall } = smallHouse
+const { eventId, hall } = smallVenue
 const evening = 'evening'
 const feeMinor = 1_50
 const to = { method: 'cash' as const }
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 let till: TestTerminal
 
 beforeEach(async () => {
-  await openHall(house.keys, { eventId: evening, rows: 2, blocks: [6] })
+  await openHall(venue.keys, { eventId: evening, rows: 2, blocks: [6] })
   const { selling } = keyspace.config
   const charges = {
     holdTtlMs: 60_000,
     tax: { name: 'VAT 23 %', basisPoints: 2_300 },
     fee: { name: 'Counter fee', perTicketMinor: feeMinor, currency: 'EUR' },
   }
-  await house.keys.txn({ compare: [], success: [put(selling.key(), selling.encode(charges))] })
-  till = await house.start()
+  await venue.keys.txn({ compare: [], success: [put(selling.key(), selling.encode(charges))] })
+  till = await venue.start()
 })
 
 const takesOff = (code: string, amountMinor: number, eventIds?: string[]) => {
   const discount = { kind: 'amount' as const, amountMinor }
   const voucher = { name: code, discount, uses: 0, ...(eventIds && { eventIds }) }
-  return house.keys.txn({
+  return venue.keys.txn({
     compare: [],
     success: [put(keyspace.voucher.key(code), keyspace.voucher.encode(voucher))],
   })
@@ -117,7 +117,7 @@ describe('a voucher for one event', () => {
   it('is used once for each of its halves in turn: half of a half is a quarter', async () => {
     const half = { kind: 'percentage' as const, basisPoints: 5_000 }
     for (const code of ['HALF', 'AGAIN'])
-      await house.keys.txn({
+      await venue.keys.txn({
         compare: [],
         success: [
           put(keyspace.voucher.key(code), keyspace.voucher.encode({ name: code, discount: half, uses: 0 })),

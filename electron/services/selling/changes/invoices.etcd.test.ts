@@ -2,29 +2,29 @@ import { beforeEach, describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
-import { smallHouse } from '../../../testing/house'
-import { houseForEachTest } from '../../../testing/house-for-each-test'
+import { smallVenue } from '../../../testing/house'
+import { venueForEachTest } from '../../../testing/house-for-each-test'
 import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
 
-const { eventId, hall } = smallHouse
+const { eventId, hall } = smallVenue
 const chief = { username: 'ines', name: 'Ines Calder', approvedBy: 'ines' }
 const to = { name: 'A School', street: 'Lane 1', postalCode: '1010', city: 'Town', country: 'AT' }
 const dayMs = 86_400_000
 const inDays = (days: number) => new Date(Date.now() + days * dayMs).toISOString()
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 let north: TestTerminal
 let south: TestTerminal
 
 beforeEach(async () => {
   const { selling } = keyspace.config
   const tax = { name: 'VAT 13 %', basisPoints: 1_300 }
-  await house.keys.txn({
+  await venue.keys.txn({
     compare: [],
     success: [put(selling.key(), selling.encode({ holdTtlMs: 60_000, tax }))],
   })
-  north = await house.start('T01')
-  south = await house.start('T02')
+  north = await venue.start('T01')
+  south = await venue.start('T02')
 })
 
 const issue = async (slots: number[], dueAt = inDays(14)) => {
@@ -36,7 +36,7 @@ const issue = async (slots: number[], dueAt = inDays(14)) => {
 
 const step = (orderId: string) => ({ orderId, operationId: newId() })
 const claims = async () =>
-  (await house.keys.range('claim:', 'claim;')).kvs.map(kv => keyspace.claim.read(kv).state)
+  (await venue.keys.range('claim:', 'claim;')).kvs.map(kv => keyspace.claim.read(kv).state)
 
 describe('an invoice', () => {
   it('is a numbered document with its tax and due date, and no money received', async () => {
@@ -52,11 +52,11 @@ describe('an invoice', () => {
     })
     expect(order).not.toHaveProperty('reservedUntil')
     expect(await claims()).toEqual(['reservation', 'reservation'])
-    expect((await house.keys.range('claim:', 'claim;')).kvs.map(kv => kv.leaseId)).toEqual([
+    expect((await venue.keys.range('claim:', 'claim;')).kvs.map(kv => kv.leaseId)).toEqual([
       undefined,
       undefined,
     ])
-    const record = await house.keys.get(keyspace.audit.key('T01', '0000000001'))
+    const record = await venue.keys.get(keyspace.audit.key('T01', '0000000001'))
     expect(record && keyspace.audit.read(record)).toMatchObject({
       action: 'invoice-issued',
       detail: { invoice: 'T01-I000001', totalMinor: 80_00 },
@@ -108,7 +108,7 @@ describe('an invoice', () => {
     const late = await issue([0], soon)
     await south.caughtUp()
     await expect.poll(() => Date.now()).toBeGreaterThan(Date.parse(soon))
-    await using later = await house.start('T03')
+    await using later = await venue.start('T03')
     for (const till of [north, south, later]) await till.expiry.look()
     expect(await claims()).toEqual(['reservation'])
     await south.selling.collect(south.seller, { ...step(late.orderId), payments: cash(40_00) })
@@ -144,7 +144,7 @@ describe('an invoice', () => {
     const { orderId } = await issue([0, 1])
     await north.events.cancel(chief, { eventId })
     await north.events.cancellations.look()
-    const kv = await house.keys.get(keyspace.order.key(orderId))
+    const kv = await venue.keys.get(keyspace.order.key(orderId))
     expect(kv && keyspace.order.read(kv)).toMatchObject({
       status: 'released',
       invoice: { number: 'T01-I000001' },

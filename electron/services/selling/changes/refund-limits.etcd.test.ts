@@ -3,14 +3,14 @@ import { newId } from '#shared/base/ids'
 import { capturedMinor, keptLines, returnedMinor } from '#shared/orders/order-rules'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
-import { smallHouse } from '../../../testing/house'
-import { houseForEachTest } from '../../../testing/house-for-each-test'
+import { smallVenue } from '../../../testing/house'
+import { venueForEachTest } from '../../../testing/house-for-each-test'
 import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
 
-const { eventId, hall } = smallHouse
+const { eventId, hall } = smallVenue
 const to = { method: 'cash' as const }
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 
 const place = (slot: number) => ({ eventId, areaId: hall.areaId, slot })
 
@@ -33,11 +33,11 @@ async function exchange(till: TestTerminal, orderId: string, from: number, wante
 
 it('gives back no more than is left of what was taken, whatever the tickets that are left cost', async () => {
   const tenEuros = { name: 'Ten', discount: { kind: 'amount' as const, amountMinor: 10_00 }, uses: 0 }
-  await house.keys.txn({
+  await venue.keys.txn({
     compare: [],
     success: [put(keyspace.voucher.key('TEN'), keyspace.voucher.encode(tenEuros))],
   })
-  await using till = await house.start()
+  await using till = await venue.start()
   const orderId = await sold(till, [0, 1], 2 * hall.adultMinor - 10_00, ['TEN'])
   await refund(till, orderId, 0, hall.adultMinor - 5_00)
   // To a child's price: all of the discount stays with the one ticket that is left.
@@ -53,7 +53,7 @@ it('gives back no more than is left of what was taken, whatever the tickets that
 })
 
 it('gives back for a place what its ticket cost, though the order gave that place back once before', async () => {
-  await using till = await house.start()
+  await using till = await venue.start()
   const orderId = await sold(till, [0, 1, 2], 3 * hall.adultMinor)
   await refund(till, orderId, 0, hall.adultMinor)
   await exchange(till, orderId, 1, seats(0))
@@ -65,7 +65,7 @@ it('gives back for a place what its ticket cost, though the order gave that plac
 })
 
 it('keeps the price of a ticket that is swapped to a place the order gave back before', async () => {
-  await using till = await house.start()
+  await using till = await venue.start()
   const { basketId, orderId } = newSale()
   const child = seats(0).map(want => ({ ...want, priceType: 'child' }) as typeof want)
   await till.selling.hold(till.seller, { basketId, orderId, wanted: [...seats(1), ...child] })

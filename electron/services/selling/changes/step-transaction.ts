@@ -9,10 +9,10 @@ import { givenBetween } from '#shared/users/yes'
 import type { KeyValue, Txn } from '../../../cluster/model'
 import { get, packed, put, unchanged } from '../../../cluster/txn'
 import { aloneKey, keyspace, type Ledger } from '../../../keyspace'
-import { houseCharges, withEventsNow } from '../../../replica'
+import { venueCharges, withEventsNow } from '../../../replica'
 import type { Entry, LedgerSnapshot } from '../../../terminal/book'
 import { instantOf } from '../../../terminal/clock'
-import { dayAt, houseToday } from '../../../terminal/house-day'
+import { dayAt, venueToday } from '../../../terminal/house-day'
 import type { Uses } from '../../../terminal/uses'
 import { dealOfStep } from '../journal/deals'
 import { begunIn, joinShift, type PostingOptions, pausedShiftFor, posted, shiftFor } from '../posting'
@@ -75,7 +75,7 @@ export async function planned(
   const alone = approval.approvedBy && by.aloneBecause
   const entry = entryOf(by, step, { operationId, ...(alone ? { alone } : approval) })
   const operations = [...before.order.operations, operationId]
-  const rounded = withCashRounded(withSeller(step, by), houseCharges(options.replica.state), before.order)
+  const rounded = withCashRounded(withSeller(step, by), venueCharges(options.replica.state), before.order)
   const change = { before: before.order, after: { ...rounded, operations }, operationId }
   const { shift, other } = await shiftOfStep(options, ledger, step, change)
   const steps = [...(before.order.steps ?? []), { ...mark(step.action), ...(shift && { shift }) }]
@@ -92,7 +92,7 @@ export async function planned(
   if (order.goods) others.push(...(await giftsChanged(connection, before.order, order, others)))
   if (alone) {
     const { orderId, number, currency } = order
-    const day = shift?.day ?? houseToday(options.replica.state, clock)
+    const day = shift?.day ?? venueToday(options.replica.state, clock)
     const money = { amountMinor: given.backMinor ?? 0, currency }
     others.push(
       awaitingApproval({
@@ -144,7 +144,7 @@ async function shiftOfStep(
  * Reports date money by its shift, so a later shift would book the payment and its tickets on different days.
  */
 const joinsThisTill = ({ replica: { state }, clock }: Planning, { shift, method, at }: Payment) =>
-  !shift && method !== 'cash' && dayAt(state, Date.parse(at)) >= houseToday(state, clock)
+  !shift && method !== 'cash' && dayAt(state, Date.parse(at)) >= venueToday(state, clock)
 
 function txnOf(
   { book }: Planning,

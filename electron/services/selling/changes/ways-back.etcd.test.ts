@@ -4,13 +4,13 @@ import type { TerminalClient } from '#shared/contract/index'
 import type { Order } from '#shared/orders/order'
 import { dueBackMinor } from '#shared/orders/order-rules'
 import { checkFigures } from '../../../book-keeper'
-import { aProgramme, holdSeats, startGoodsHouse, stepOn } from '../../../testing/goods-house'
+import { aProgramme, holdSeats, startGoodsVenue, stepOn } from '../../../testing/goods-house'
 import { quietLog } from '../../../testing/log'
 import { newSale, seats } from '../../../testing/terminal'
 
 it('refunds a split of five parts in three steps, each part the way it came', async () => {
-  await using house = await startGoodsHouse()
-  const { manager: page } = house
+  await using venue = await startGoodsVenue()
+  const { manager: page } = venue
   for (const code of ['ONE', 'TWO'])
     await page.codes.issueGift({ operationId: newId(), code, amountMinor: 20_00, currency: 'EUR' })
   const until = new Date(Date.now() + 2 * 86_400_000).toISOString()
@@ -36,8 +36,8 @@ it('refunds a split of five parts in three steps, each part the way it came', as
   expect(steps).toEqual(['ONE 20, cash 10, TWO 10', 'TWO 10, transfer 30', 'transfer 15, cash 25'])
   for (const code of ['ONE', 'TWO'])
     expect(await page.codes.gift({ code })).toMatchObject({ balanceMinor: 20_00 })
-  expect(await house.figures()).toMatchObject({ expectedMinor: 100_00 })
-  expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
+  expect(await venue.figures()).toMatchObject({ expectedMinor: 100_00 })
+  expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
 })
 
 /** Sells seats at 40.00 each, and a programme, for a card that the cashier has charged by hand. */
@@ -48,13 +48,13 @@ async function soldByCard(page: TerminalClient, ...slots: number[]) {
 }
 
 it('keeps a card refund due until the cashier confirms that the card terminal has made it', async () => {
-  await using house = await startGoodsHouse()
-  const { manager: page } = house
+  await using venue = await startGoodsVenue()
+  const { manager: page } = venue
   const order = await soldByCard(page, 0, 1)
   const [first, second] = order.lines.map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
-  const cardsMinor = async () => (await page.drawers.activity({ shift: house.shift })).cardsMinor
+  const cardsMinor = async () => (await page.drawers.activity({ shift: venue.shift })).cardsMinor
   const areFiguresRight = async () =>
-    expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
+    expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
 
   const refund = { ...stepOn(order), places: first ? [first] : [], goods: [0], amountMinor: 40_00 }
   expect(dueBackMinor(await page.orders.refund(refund))).toBe(44_50)
@@ -74,7 +74,7 @@ it('keeps a card refund due until the cashier confirms that the card terminal ha
   await areFiguresRight()
   await page.orders.paidBack({ ...stepOn(order), only: exchange.operationId })
   expect(await cardsMinor()).toBe(20_00)
-  expect(await house.figures()).toMatchObject({ expectedMinor: 100_00 })
+  expect(await venue.figures()).toMatchObject({ expectedMinor: 100_00 })
   await areFiguresRight()
 })
 
@@ -82,8 +82,8 @@ const placesOf = ({ lines }: Order) => lines.map(({ eventId, areaId, slot }) => 
 const firstPayment = (order: Order) => ({ ...stepOn(order), paymentId: order.payments[0]?.paymentId ?? '' })
 
 it.each(['refund', 'void'])('lets what a %s left due follow the correction of its own payment', async act => {
-  await using house = await startGoodsHouse()
-  const { manager, cashier } = house
+  await using venue = await startGoodsVenue()
+  const { manager, cashier } = venue
   const payments = [10_00, 30_00].map(amountMinor => ({ method: 'card' as const, amountMinor }))
   const { order } = await manager.selling.commit({ ...(await holdSeats(manager, 0)), payments })
   if (act === 'void') await manager.orders.void(stepOn(order))
@@ -94,15 +94,15 @@ it.each(['refund', 'void'])('lets what a %s left due follow the correction of it
       { method, amountMinor: 10_00, status: 'due' },
       { method: 'card', amountMinor: 30_00, status: 'due' },
     ])
-  expect(await house.figures()).toMatchObject({ expectedMinor: 110_00 })
+  expect(await venue.figures()).toMatchObject({ expectedMinor: 110_00 })
   await cashier.orders.paidBack(stepOn(order))
-  expect(await house.figures()).toMatchObject({ expectedMinor: 100_00, heldMinor: 0 })
-  expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
+  expect(await venue.figures()).toMatchObject({ expectedMinor: 100_00, heldMinor: 0 })
+  expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
 })
 
 it('pays due money back another way only with a supervisor', async () => {
-  await using house = await startGoodsHouse()
-  const { manager, cashier } = house
+  await using venue = await startGoodsVenue()
+  const { manager, cashier } = venue
   await manager.codes.issueGift({ operationId: newId(), code: 'ONE', amountMinor: 5_00, currency: 'EUR' })
   const order = await soldByCard(manager, 0, 1, 2)
   const ways = [{ method: 'cash' }, { method: 'gift', code: 'ONE' }, { method: 'transfer' }] as const
@@ -119,13 +119,13 @@ it('pays due money back another way only with a supervisor', async () => {
     expect(refunds[n]).toMatchObject({ method: to.method, status: 'paid' })
   }
   expect(await manager.codes.gift({ code: 'ONE' })).toMatchObject({ balanceMinor: 45_00 })
-  expect(await house.figures()).toMatchObject({ expectedMinor: 60_00, heldMinor: 0 })
-  expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
+  expect(await venue.figures()).toMatchObject({ expectedMinor: 60_00, heldMinor: 0 })
+  expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
 })
 
 it('corrects a deposit while its order is reserved, and gives it back the corrected way', async () => {
-  await using house = await startGoodsHouse()
-  const { manager: page } = house
+  await using venue = await startGoodsVenue()
+  const { manager: page } = venue
   const until = new Date(Date.now() + 2 * 86_400_000).toISOString()
   const { order: reserved } = await page.selling.reserve({ ...(await holdSeats(page, 0)), until })
   const order = await page.orders.deposit({
@@ -137,7 +137,7 @@ it('corrects a deposit while its order is reserved, and gives it back the correc
     payments: [{ amountMinor: 10_00, tenderedMinor: 20_00 }],
   })
   await page.orders.correctPayment({ ...firstPayment(order), method: 'card' })
-  expect(await house.figures()).toMatchObject({ expectedMinor: 100_00, heldMinor: 10_00 })
-  expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
+  expect(await venue.figures()).toMatchObject({ expectedMinor: 100_00, heldMinor: 10_00 })
+  expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
   expect((await page.orders.releaseReservation(stepOn(order))).refunds).toMatchObject([{ method: 'card' }])
 })

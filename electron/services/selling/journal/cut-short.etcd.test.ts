@@ -7,8 +7,8 @@ import type { Till } from '#shared/selling/contract'
 import type { Txn } from '../../../cluster/model'
 import { keyspace } from '../../../keyspace'
 import type { TestCluster } from '../../../testing/cluster'
-import { smallHouse } from '../../../testing/house'
-import { houseForEachTest } from '../../../testing/house-for-each-test'
+import { smallVenue } from '../../../testing/house'
+import { venueForEachTest } from '../../../testing/house-for-each-test'
 import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
 
 /*
@@ -16,7 +16,7 @@ import { cash, newSale, seats, type TestTerminal } from '../../../testing/termin
  * only from the terminal's report after the restart.
  */
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 let till: TestTerminal
 /** What becomes of the next transaction: it never arrives, or it is carried out; its answer never comes. */
 let nextIs: 'lost' | 'unanswered' | undefined
@@ -25,11 +25,11 @@ let hasHappened: () => void
 
 beforeEach(async () => {
   nextIs = undefined
-  till = await house.start('T01', { connection: dyingInTheMiddle })
+  till = await venue.start('T01', { connection: dyingInTheMiddle })
 })
 
 const dyingInTheMiddle: TestCluster['connection'] = (...wanted) => {
-  const connection = house.cluster.connection(...wanted)
+  const connection = venue.cluster.connection(...wanted)
   return {
     ...connection,
     async txn(...sent) {
@@ -56,7 +56,7 @@ async function dieIn(work: () => Promise<unknown>, is: 'lost' | 'unanswered'): P
   till.crash()
 }
 
-const startAgain = () => house.start('T01', { dataDir: till.dataDir })
+const startAgain = () => venue.start('T01', { dataDir: till.dataDir })
 
 /** The state that the terminal sends to its windows. */
 async function told({ selling }: TestTerminal): Promise<Till> {
@@ -162,8 +162,8 @@ it.each([
 
 it('names the event of an interrupted refund as it is called now', async () => {
   const { orderId, lines: places } = (await (await sell(till)).commit()).order
-  const { eventId } = smallHouse
-  const stored = await house.keys.get(keyspace.event.key(eventId))
+  const { eventId } = smallVenue
+  const stored = await venue.keys.get(keyspace.event.key(eventId))
   assert(stored)
   const seen = detailsOf(keyspace.event.read(stored))
   await till.events.edit(till.seller, { eventId, seen, wanted: { ...seen, name: 'An Encore' } })
@@ -229,7 +229,7 @@ it('finds a sale after a power cut by the id that was written ahead', async () =
 it('lets no late copy use an id that was written ahead, leaves no tombstone, and sells under it', async () => {
   const sale = await losePower('lost')
   const second = await startAgain()
-  expect(await house.keys.txn(lastSent)).toMatchObject({ succeeded: false })
+  expect(await venue.keys.txn(lastSent)).toMatchObject({ succeeded: false })
   expect(await told(second)).toMatchObject({ recovered: [], cutShort: [] })
   expect((await second.selling.sellAtOnce(second.seller, sale)).order.number).toBe('T01-000001')
 })

@@ -7,15 +7,15 @@ import { claimKey, keyspace } from '../../../keyspace'
 import { systemClock as clock } from '../../../terminal/clock'
 import { begun } from '../../../testing/begun'
 import { forgetfulFromNow } from '../../../testing/forgetting'
-import { smallHouse } from '../../../testing/house'
-import { houseForEachTest } from '../../../testing/house-for-each-test'
+import { smallVenue } from '../../../testing/house'
+import { venueForEachTest } from '../../../testing/house-for-each-test'
 import { keptInMemory } from '../../../testing/kept'
 import { quietLog as log } from '../../../testing/log'
 import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
 import { journalName } from './index'
 import { keepLostSales } from './lost-sales'
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 
 const terminalKey = (terminalId: string) => keyspace.terminal.key(terminalId)
 /** Writes the records that these terminals would have after running in the cluster. */
@@ -28,10 +28,10 @@ async function enrol(...ids: string[]) {
       folder: '',
     }),
   )
-  await house.keys.txn({ compare: [], success: ids.map((id, n) => put(terminalKey(id), tills[n] ?? '')) })
+  await venue.keys.txn({ compare: [], success: ids.map((id, n) => put(terminalKey(id), tills[n] ?? '')) })
 }
 const comparedWith = async (id: string) => {
-  const kv = await house.keys.get(terminalKey(id))
+  const kv = await venue.keys.get(terminalKey(id))
   return kv && keyspace.terminal.read(kv).comparedWith
 }
 
@@ -44,19 +44,19 @@ function keep(till: TestTerminal, connection: Connection = till.connection) {
 const compared = ({ id, replica }: TestTerminal) => expect.poll(() => comparedWith(id)).toBe(replica.epoch)
 
 async function sell({ selling, seller }: TestTerminal, ...slots: number[]) {
-  const price = slots.length * smallHouse.hall.adultMinor
+  const price = slots.length * smallVenue.hall.adultMinor
   const sale = { orderId: newId(), wanted: seats(...slots), expectedMinor: price, payments: cash(price) }
   return (await selling.sellAtOnce(seller, sale)).order
 }
 const lostOf = ({ replica }: TestTerminal) => [...replica.state.lostSales.values()]
 const claimOn = async (slot: number) => {
-  const kv = await house.keys.get(claimKey({ eventId: 'recital', areaId: 'hall', slot }))
+  const kv = await venue.keys.get(claimKey({ eventId: 'recital', areaId: 'hall', slot }))
   return kv && keyspace.claim.read(kv)
 }
 
 it('keeps the places of what the cluster has forgotten, at a terminal that runs on', async () => {
   await enrol('T01', 'T02')
-  const [till, other] = [await house.start('T01'), await house.start('T02')]
+  const [till, other] = [await venue.start('T01'), await venue.start('T02')]
   await sell(till, 0)
   const keeping = keep(till)
   await compared(till)
@@ -64,7 +64,7 @@ it('keeps the places of what the cluster has forgotten, at a terminal that runs 
   await compared(other)
   await resting.close()
 
-  const forget = await forgetfulFromNow(house.keys)
+  const forget = await forgetfulFromNow(venue.keys)
   const order = await sell(till, 1, 2)
   await forget()
   await Promise.all([till.caughtUp(), other.caughtUp()])
@@ -88,14 +88,14 @@ it('keeps the places of what the cluster has forgotten, at a terminal that runs 
 
 it('finds them after a crash between the first new sale and the comparison', async () => {
   await enrol('T01')
-  const till = await house.start()
-  const forget = await forgetfulFromNow(house.keys)
+  const till = await venue.start()
+  const forget = await forgetfulFromNow(venue.keys)
   const { orderId } = await sell(till, 1)
   await forget()
   await till.caughtUp()
   await sell(till, 2)
   const { dataDir } = till
-  const again = await house.start('T01', { dataDir })
+  const again = await venue.start('T01', { dataDir })
   const keeping = keep(again)
   await expect.poll(() => lostOf(again)).toMatchObject([{ lostId: orderId }])
   await keeping.close()
@@ -103,9 +103,9 @@ it('finds them after a crash between the first new sale and the comparison', asy
 
 it('keeps the place that an exchange was for, where the cluster has forgotten the exchange', async () => {
   await enrol('T01')
-  const till = await house.start()
+  const till = await venue.start()
   const { orderId } = await sell(till, 1)
-  const forget = await forgetfulFromNow(house.keys)
+  const forget = await forgetfulFromNow(venue.keys)
   await exchange(till, orderId, 1, 5)
   await exchange(till, orderId, 5, 6)
   await forget()
@@ -129,8 +129,8 @@ async function exchange({ selling, seller }: TestTerminal, orderId: string, from
 
 it('keeps the places of what a terminal of an older release lists, and frees them when that says that it is settled', async () => {
   await enrol('T01')
-  const till = await house.start()
-  const forget = await forgetfulFromNow(house.keys)
+  const till = await venue.start()
+  const forget = await forgetfulFromNow(venue.keys)
   const order = await sell(till, 1)
   await forget()
   await till.caughtUp()
@@ -140,7 +140,7 @@ it('keeps the places of what a terminal of an older release lists, and frees the
   if (!lost) throw new Error('one is listed')
   const { keepsPlaces: _later, ...older } = lost
   const write = (value: typeof lost) =>
-    house.keys.txn({
+    venue.keys.txn({
       compare: [],
       success: [put(keyspace.lost.key('T01', order.orderId), keyspace.lost.encode(value))],
     })
@@ -155,7 +155,7 @@ it('keeps the places of what a terminal of an older release lists, and frees the
 
 it('asks as little of the cluster at a start, however long the journal is', async () => {
   await enrol('T01')
-  const till = await house.start()
+  const till = await venue.start()
   for (let slot = 0; slot < 12; slot++) await sell(till, slot)
   const first = keep(till)
   await compared(till)
@@ -168,7 +168,7 @@ it('asks as little of the cluster at a start, however long the journal is', asyn
       return till.connection.get(...asked)
     },
   }
-  const again = await house.start('T01', { dataDir: till.dataDir, connection: () => counting })
+  const again = await venue.start('T01', { dataDir: till.dataDir, connection: () => counting })
   await again.book.latest()
   const atStart = reads
   const seen = keptInMemory<string>()
@@ -182,13 +182,13 @@ it('asks as little of the cluster at a start, however long the journal is', asyn
 })
 
 it('lists every sale where the cluster was restored by hand to before the first of them', async () => {
-  const forget = await forgetfulFromNow(house.keys)
-  const till = await house.start()
+  const forget = await forgetfulFromNow(venue.keys)
+  const till = await venue.start()
   const { orderId } = await sell(till, 1)
   await forget()
   // The same house, of which nothing but the event is known.
   await enrol('T01')
-  const again = await house.start('T01', { dataDir: till.dataDir })
+  const again = await venue.start('T01', { dataDir: till.dataDir })
   const keeping = keep(again)
   await expect.poll(() => lostOf(again)).toMatchObject([{ lostId: orderId }])
   await keeping.close()

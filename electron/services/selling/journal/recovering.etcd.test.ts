@@ -6,7 +6,7 @@ import { newId } from '#shared/base/ids'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import type { TestCluster } from '../../../testing/cluster'
-import { openSmallHouse } from '../../../testing/house'
+import { openSmallVenue } from '../../../testing/house'
 import { cash, newSale, seats, startTerminal } from '../../../testing/terminal'
 import { workerCluster } from '../../../testing/worker-cluster'
 
@@ -27,7 +27,7 @@ it.each([
 ])('starts and sells beside an order of an earlier life that %s, and keeps it open', async (_, value) => {
   const namespace = cluster.freshNamespace()
   const direct = cluster.connection(namespace)
-  await openSmallHouse(direct)
+  await openSmallVenue(direct)
   const orderId = newId()
   const operationId = newId()
   await direct.txn({ compare: [], success: [put(keyspace.order.key(orderId), value)] })

@@ -14,7 +14,7 @@ import {
   type AreaState,
   freeSlots,
   type EventInventory,
-  houseCharges,
+  venueCharges,
   type NeededFree,
   type PlaceFound,
   placeAt,
@@ -244,7 +244,7 @@ function draw(
   return [...drawn]
 }
 
-const rulesOf = (state: ReplicaState) => ({ free: freeToAll(state), charges: houseCharges(state) })
+const rulesOf = (state: ReplicaState) => ({ free: freeToAll(state), charges: venueCharges(state) })
 
 function ticket(
   event: Event,

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { at, grid, movingHouse, refund, sell, withoutRows } from '../../../testing/moving-house'
+import { at, grid, movingVenue, refund, sell, withoutRows } from '../../../testing/moving-house'
 import { holdExpired } from './conflicts'
 
-const { open, orderOf } = movingHouse()
+const { open, orderOf } = movingVenue()
 
 it('does not offer a seat again that a new plan has taken away', async () => {
   const { cashier, move } = await open(grid(withoutRows(1)))

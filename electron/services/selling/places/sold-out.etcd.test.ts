@@ -1,10 +1,10 @@
 import { beforeAll, expect, it } from 'vitest'
 import type { TestCluster } from '../../../testing/cluster'
-import { openSmallHouse, smallHouse } from '../../../testing/house'
+import { openSmallVenue, smallVenue } from '../../../testing/house'
 import { cash, newSale, standing, startTerminal } from '../../../testing/terminal'
 import { workerCluster } from '../../../testing/worker-cluster'
 
-const { floor } = smallHouse
+const { floor } = smallVenue
 const lateMs = 150
 
 let cluster: TestCluster
@@ -28,7 +28,7 @@ const lateWatch: TestCluster['connection'] = (...wanted) => {
 
 it('does not call a house sold out, in a sale at once, by a picture that is behind', async () => {
   const namespace = cluster.freshNamespace()
-  await openSmallHouse(cluster.connection(namespace), 2)
+  await openSmallVenue(cluster.connection(namespace), 2)
   await using north = await startTerminal({ connection: lateWatch }, { id: 'T01', namespace })
   await using south = await startTerminal(cluster, { id: 'T02', namespace })
   const { stored } = await south.selling.hold(south.seller, { ...newSale(), wanted: standing(2) })

@@ -17,7 +17,7 @@ import type { Approved } from '../seller'
 import { catchUpForWaiting, chooseAfterWaiting } from '../waiting/guard'
 import type { OrderMaker } from './make-order'
 import { type Making, sellAtOnceTxn } from './order-transactions'
-import { houseNow, priced, type SalesOptions, saleOf, spend } from './sale'
+import { venueTimeNow, priced, type SalesOptions, saleOf, spend } from './sale'
 
 /** How often a sale is tried while the house seems sold out. */
 const soldOutTries = 8
@@ -37,7 +37,7 @@ export function createSellAtOnce(options: SalesOptions, orders: OrderMaker) {
       let others: Other[] | undefined
       return orders.make(orderId, () => {
         const choice = chooseAfterWaiting(options, wanted, {
-          nowMs: houseNow(options),
+          nowMs: venueTimeNow(options),
           taken: avoid,
           already: [],
           random,

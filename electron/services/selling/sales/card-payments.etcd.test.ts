@@ -5,19 +5,19 @@ import { openCard } from '#shared/orders/order-rules'
 import { auditKeyspace } from '../../../audit/audit-keyspace'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
-import { smallHouse } from '../../../testing/house'
-import { houseForEachTest } from '../../../testing/house-for-each-test'
+import { smallVenue } from '../../../testing/house'
+import { venueForEachTest } from '../../../testing/house-for-each-test'
 import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
 
-const { hall } = smallHouse
+const { hall } = smallVenue
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 let north: TestTerminal
 let south: TestTerminal
 
 beforeEach(async () => {
-  north = await house.start('T01')
-  south = await house.start('T02')
+  north = await venue.start('T01')
+  south = await venue.start('T02')
 })
 
 const card = (amountMinor: number) => ({ method: 'card' as const, amountMinor })
@@ -45,7 +45,7 @@ async function openAt(till: TestTerminal): Promise<Order[]> {
 const waiting = async (till: TestTerminal) => (await openAt(till)).map(({ orderId }) => orderId)
 
 const claims = async () =>
-  (await house.keys.range('claim:', 'claim;')).kvs.map(kv => keyspace.claim.read(kv).state)
+  (await venue.keys.range('claim:', 'claim;')).kvs.map(kv => keyspace.claim.read(kv).state)
 
 it('keeps the places of a declined card for its customer, who then pays cash', async () => {
   const order = await begin(0)
@@ -75,7 +75,7 @@ it('keeps the places of a declined card for its customer, who then pays cash', a
 it('leaves a gift card beside the card, and takes only what that was to pay another way', async () => {
   const key = keyspace.gift.key('GIFT1')
   const { codes } = { codes: keyspace.gift }
-  await house.keys.txn({
+  await venue.keys.txn({
     compare: [],
     success: [put(key, codes.encode({ currency: 'EUR', balanceMinor: 30_00, issuedMinor: 30_00 } as never))],
   })
@@ -83,7 +83,7 @@ it('leaves a gift card beside the card, and takes only what that was to pay anot
   const order = await begin(0, [card(30_00), gift(10_00)])
   const payments = [gift(15_00), ...cash(15_00)]
   await north.selling.payInstead(north.seller, { ...about(order), payments })
-  const kv = await house.keys.get(key)
+  const kv = await venue.keys.get(key)
   expect(kv && codes.read(kv)).toMatchObject({ balanceMinor: 5_00 })
   const other = await begin(1, [card(hall.adultMinor)])
   await expect(
@@ -107,7 +107,7 @@ it('finds after a restart what waits for a device, and not what was settled else
     outcome: 'charged',
     reason: 'the slip says so',
   })
-  const again = await house.start('T01', { dataDir })
+  const again = await venue.start('T01', { dataDir })
   expect(await waiting(again)).toEqual([open.orderId])
 
   const outcomes = ['charged', 'not-charged', 'refund-due'] as const
@@ -151,7 +151,7 @@ describe('two friends who pay half by card each', () => {
         { status: 'pending', amountMinor: half },
       ],
     })
-    expect((await auditKeyspace(house.keys)).violations).toEqual([])
+    expect((await auditKeyspace(venue.keys)).violations).toEqual([])
     // A late answer about the first card, from another window, charges nothing on the second.
     await expect(
       south.selling.settlePayment(south.seller, { ...first, operationId: newId() }),
@@ -203,7 +203,7 @@ describe('two friends who pay half by card each', () => {
     await north.selling.settlePayment(north.seller, { ...about(order), ...charged })
     const { dataDir } = north
     north.crash()
-    await using again = await house.start('T01', { dataDir })
+    await using again = await venue.start('T01', { dataDir })
     const [waits] = await openAt(again)
     expect(waits && openCard(waits)?.paymentId).toBe(`${order.orderId}.2`)
     if (waits) await again.selling.settlePayment(again.seller, { ...about(waits), ...charged })
@@ -262,7 +262,7 @@ describe('a reservation that is collected by card', () => {
     await collect(north, order)
     const { dataDir } = north
     north.crash()
-    await using again = await house.start('T01', { dataDir })
+    await using again = await venue.start('T01', { dataDir })
     const [waits] = await openAt(again)
     expect(waits?.orderId).toBe(order.orderId)
     if (!waits) return
@@ -332,7 +332,7 @@ describe('a card that an exchange costs more', () => {
     const asked = await north.selling.askCard(north.seller, { ...step(order), ...dearer })
     const { dataDir } = north
     north.crash()
-    const again = await house.start('T01', { dataDir })
+    const again = await venue.start('T01', { dataDir })
     expect(await waiting(again)).toEqual([order.orderId])
     const charged = { ...about(asked), ...device, outcome: 'charged' as const }
     expect(await again.selling.settlePayment(again.seller, charged)).toMatchObject({

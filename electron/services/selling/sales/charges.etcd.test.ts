@@ -3,24 +3,24 @@ import { newId } from '#shared/base/ids'
 import type { Order } from '#shared/orders/order'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
-import { smallHouse } from '../../../testing/house'
-import { houseForEachTest } from '../../../testing/house-for-each-test'
+import { smallVenue } from '../../../testing/house'
+import { venueForEachTest } from '../../../testing/house-for-each-test'
 import { cash, newSale, seats, standing, type TestTerminal } from '../../../testing/terminal'
 
 /*
  * A house that puts a fee on every ticket, and whose prices have a tax in them: 1.50 a ticket, and 23 %.
  */
 
-const { eventId, hall, floor } = smallHouse
+const { eventId, hall, floor } = smallVenue
 const feeMinor = 1_50
 const inPrice = (priceMinor: number) => Math.round((priceMinor * 23) / 123)
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 let till: TestTerminal
 
 beforeEach(async () => {
   await charge({ perTicketMinor: feeMinor, currency: 'EUR' })
-  till = await house.start()
+  till = await venue.start()
 })
 
 async function charge(fee: { perTicketMinor: number; currency: string }): Promise<void> {
@@ -30,7 +30,7 @@ async function charge(fee: { perTicketMinor: number; currency: string }): Promis
     tax: { name: 'VAT 23 %', basisPoints: 2_300 },
     fee: { name: 'Counter fee', ...fee },
   }
-  await house.keys.txn({ compare: [], success: [put(selling.key(), selling.encode(value))] })
+  await venue.keys.txn({ compare: [], success: [put(selling.key(), selling.encode(value))] })
 }
 
 async function sold(slots: number[], vouchers: string[] = []): Promise<Order> {
@@ -84,7 +84,7 @@ describe('a house with a fee', () => {
       uses: 0,
       discount: { kind: 'percentage' as const, basisPoints: 5_000 },
     }
-    await house.keys.txn({
+    await venue.keys.txn({
       compare: [],
       success: [put(keyspace.voucher.key('HALF'), keyspace.voucher.encode(half))],
     })
@@ -126,7 +126,7 @@ describe('a house with a fee', () => {
     const { orderId } = await sold([0, 1])
     await till.events.cancel({ username: 'ines' }, { eventId })
     await till.events.cancellations.look()
-    const kv = await house.keys.get(keyspace.order.key(orderId))
+    const kv = await venue.keys.get(keyspace.order.key(orderId))
     expect(kv && keyspace.order.read(kv)).toMatchObject({
       refunds: [{ amountMinor: 2 * (hall.adultMinor + feeMinor), status: 'due' }],
     })

@@ -12,7 +12,7 @@ import {
   aProgramme,
   holdSeats,
   programme,
-  startGoodsHouse,
+  startGoodsVenue,
   stepOn,
 } from '../../../testing/goods-house'
 import { enrolOlderTill } from '../../../testing/older-till'
@@ -29,8 +29,8 @@ const sell = async (
 ) => (await page.selling.sellGoods({ orderId: newId(), currency: 'EUR', goods, payments })).order
 
 it('sells goods beside tickets, each taxed by its own rule, and takes them back piece by piece', async () => {
-  await using house = await startGoodsHouse()
-  const { manager: page } = house
+  await using venue = await startGoodsVenue()
+  const { manager: page } = venue
   const goods = [aProgramme, aProgramme, aGift('G1', 50_00)]
   const sale = await holdSeats(page, 0)
   await refused(page.selling.commit({ ...sale, goods, payments: cash(40_00) }), 'PAYMENT_WRONG')
@@ -42,7 +42,7 @@ it('sells goods beside tickets, each taxed by its own rule, and takes them back 
   expect(taxesIn(order)).toMatchObject(
     taxes.map(({ taxMinor, ...tax }) => ({ ...tax, amountMinor: taxMinor })),
   )
-  expect(await house.figures()).toMatchObject({
+  expect(await venue.figures()).toMatchObject({
     tickets: [{ amountMinor: 40_00 }],
     goods: [
       { kind: 'article', count: 2, amountMinor: 9_00 },
@@ -61,7 +61,7 @@ it('sells goods beside tickets, each taxed by its own rule, and takes them back 
   await refused(page.orders.refund({ ...stepOn(order), ...back, goods: [0] }), 'EDITED_MEANWHILE')
   await refused(page.orders.refund({ ...stepOn(order), ...back }), 'BAD_REQUEST')
   await page.orders.refund({ ...stepOn(order), ...back, goods: [1, 2] })
-  expect(await house.figures()).toMatchObject({
+  expect(await venue.figures()).toMatchObject({
     taxes: taxes.map(tax => ({ ...tax, grossMinor: 0, taxMinor: 0 })),
     heldMinor: 0,
     expectedMinor: 100_00,
@@ -70,8 +70,8 @@ it('sells goods beside tickets, each taxed by its own rule, and takes them back 
 })
 
 it('keeps a gift card worth nothing until its order is paid, and takes it back only while it is unspent', async () => {
-  await using house = await startGoodsHouse()
-  const { manager: page } = house
+  await using venue = await startGoodsVenue()
+  const { manager: page } = venue
   const byCard = () => sell(page, [aGift('G1', 20_00)], [{ method: 'card', amountMinor: 20_00 }])
   const spend = () => sell(page, [aProgramme], [{ method: 'gift', code: 'G1', amountMinor: 4_50 }])
   const settle = async (outcome: 'charged' | 'not-charged') => {
@@ -95,13 +95,13 @@ it('keeps a gift card worth nothing until its order is paid, and takes it back o
   await page.orders.void(stepOn(order))
   await refused(spend(), 'GIFT_TOO_LOW')
   await page.orders.paidBack(stepOn(order))
-  expect(await house.figures()).toMatchObject({ heldMinor: 0, expectedMinor: 100_00 })
+  expect(await venue.figures()).toMatchObject({ heldMinor: 0, expectedMinor: 100_00 })
 })
 
 it('sells a code once, a repeated sale once, and no article at an old price', async () => {
-  await using house = await startGoodsHouse()
-  const { manager: page } = house
-  const other = (await house.start()).manager
+  await using venue = await startGoodsVenue()
+  const { manager: page } = venue
+  const other = (await venue.start()).manager
   const byCard = (till: TerminalClient) =>
     sell(till, [aGift('G1', 9_00)], [{ method: 'card', amountMinor: 9_00 }])
   const tries = await Promise.allSettled([byCard(page), byCard(other)])
@@ -127,8 +127,8 @@ it('sells a code once, a repeated sale once, and no article at an old price', as
 })
 
 it('cancels what is left of a card that a manager issued with a wrong sum', async () => {
-  await using house = await startGoodsHouse()
-  const { manager: page } = house
+  await using venue = await startGoodsVenue()
+  const { manager: page } = venue
   const issue = (code: string, amountMinor: number) =>
     page.codes.issueGift({ operationId: newId(), code, amountMinor, currency: 'EUR' })
   const cancel = (code: string) => page.codes.cancelGift({ operationId: newId(), code })
@@ -146,37 +146,37 @@ it('cancels what is left of a card that a manager issued with a wrong sum', asyn
 })
 
 it('raises a house without older tills with its first goods, at a cashier’s till, and not before', async () => {
-  await using house = await startGoodsHouse({ isRaised: false })
-  expect((await house.cashier.system.welcome()).goods?.isRaised).toBe(true)
-  await sellFor(house.cashier, 'cash')
-  expect(await readLevel(house.keys)).toBe(1)
-  await sell(house.cashier, [aProgramme])
-  expect(await readLevel(house.keys)).toBe(releaseLevel)
+  await using venue = await startGoodsVenue({ isRaised: false })
+  expect((await venue.cashier.system.welcome()).goods?.isRaised).toBe(true)
+  await sellFor(venue.cashier, 'cash')
+  expect(await readLevel(venue.keys)).toBe(1)
+  await sell(venue.cashier, [aProgramme])
+  expect(await readLevel(venue.keys)).toBe(releaseLevel)
 })
 
 it('raises a house without older tills with the first goods that are put aside, and not with a basket of tickets alone', async () => {
-  await using house = await startGoodsHouse({ isRaised: false })
+  await using venue = await startGoodsVenue({ isRaised: false })
   const putAside = async (slot: number, more = {}) => {
-    const { basketId } = await holdSeats(house.cashier, slot)
-    await house.cashier.baskets.putAside({ basketId, newBasketId: newId(), customerName: 'Ada', ...more })
+    const { basketId } = await holdSeats(venue.cashier, slot)
+    await venue.cashier.baskets.putAside({ basketId, newBasketId: newId(), customerName: 'Ada', ...more })
   }
   await putAside(0)
-  expect(await readLevel(house.keys)).toBe(1)
+  expect(await readLevel(venue.keys)).toBe(1)
   await putAside(1, { goods: [aGift('G1', 5_00)] })
-  expect(await readLevel(house.keys)).toBe(releaseLevel)
+  expect(await readLevel(venue.keys)).toBe(releaseLevel)
 })
 
 it('keeps the goods of a basket that is put aside, for whichever till recalls it', async () => {
-  await using house = await startGoodsHouse()
-  const { basketId } = await holdSeats(house.cashier, 0)
+  await using venue = await startGoodsVenue()
+  const { basketId } = await holdSeats(venue.cashier, 0)
   const goods = [{ ...aProgramme, name: 'Programme' }, aGift('G1', 5_00)]
-  const aside = await house.cashier.baskets.putAside({
+  const aside = await venue.cashier.baskets.putAside({
     basketId,
     newBasketId: newId(),
     customerName: 'Ada',
     goods,
   })
-  const { cashier: other } = await house.start()
+  const { cashier: other } = await venue.start()
   for await (const item of await other.baskets.aside({})) {
     expect(item.value.baskets).toMatchObject([{ goods: [{}, {}], totalMinor: 49_50 }])
     break
@@ -194,8 +194,8 @@ it('keeps the goods of a basket that is put aside, for whichever till recalls it
 })
 
 it('keeps the vouchers, buyer and language of a basket that is put aside', async () => {
-  await using house = await startGoodsHouse()
-  const { cashier } = house
+  await using venue = await startGoodsVenue()
+  const { cashier } = venue
   const { basketId } = await holdSeats(cashier, 0)
   const { username } = await cashier.customers.create({ username: 'ada', name: 'Ada Byrne' })
   const entered = { vouchers: ['TEN'], buyer: username, language: 'de' as const }
@@ -213,25 +213,25 @@ it('keeps the vouchers, buyer and language of a basket that is put aside', async
 })
 
 it('sells no goods beside an older till until the house is raised, and stores plain orders as it reads them', async () => {
-  await using house = await startGoodsHouse({ isRaised: false })
-  const { manager: page } = house
-  await enrolOlderTill(house.keys)
+  await using venue = await startGoodsVenue({ isRaised: false })
+  const { manager: page } = venue
+  await enrolOlderTill(venue.keys)
   await expect.poll(async () => (await page.system.welcome()).goods?.isRaised).toBe(false)
   await refused(sell(page, [aGift('G1', 5_00)]), 'HOUSE_NOT_RAISED')
   await page.settings.raiseLevel({})
   await expect.poll(async () => (await page.system.welcome()).goods?.isRaised).toBe(true)
   const orders = [await sellFor(page, 'cash'), await sell(page, [aGift('G1', 5_00)])]
-  const stored = await Promise.all(orders.map(({ orderId }) => house.keys.get(keyspace.order.key(orderId))))
+  const stored = await Promise.all(orders.map(({ orderId }) => venue.keys.get(keyspace.order.key(orderId))))
   expect(stored.map(kv => versionOf(kv?.value ?? ''))).toEqual([1, 4])
 })
 
 it('leaves today’s cash alone when yesterday’s card sale is refunded today', async () => {
-  await using house = await startGoodsHouse()
-  const { manager: page } = house
+  await using venue = await startGoodsVenue()
+  const { manager: page } = venue
   const order = await sellFor(page, 'card')
-  const yesterday = await closeWith(page, house.shift, 100_00)
-  house.passDays(1)
-  await drawersWhen(page, ({ today }) => today === house.day())
+  const yesterday = await closeWith(page, venue.shift, 100_00)
+  venue.passDays(1)
+  await drawersWhen(page, ({ today }) => today === venue.day())
   const shift = await openShift(page, 1, 100_00)
   const places = order.lines.map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
   await page.orders.refund({ ...stepOn(order), places, amountMinor: 15_00, to: { method: 'card' } })
@@ -241,5 +241,5 @@ it('leaves today’s cash alone when yesterday’s card sale is refunded today',
   expect(today.report.sections).toMatchObject([
     { money: [{ method: 'card', way: 'out', amountMinor: -15_00 }], expectedMinor: 100_00 },
   ])
-  expect(await page.drawers.closing({ shift: house.shift })).toMatchObject(yesterday)
+  expect(await page.drawers.closing({ shift: venue.shift })).toMatchObject(yesterday)
 })

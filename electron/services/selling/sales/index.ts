@@ -17,7 +17,7 @@ import { type BlankSale, sellBlank } from './blank'
 import { goodsOf } from './goods'
 import { createOrderMaker } from './make-order'
 import { actionOf, commitTxn, type Making, type Sale } from './order-transactions'
-import { houseNow, priced, type SalesOptions, saleOf, spend } from './sale'
+import { venueTimeNow, priced, type SalesOptions, saleOf, spend } from './sale'
 import { splitReservation } from './split-reservation'
 
 /**
@@ -66,7 +66,7 @@ export function createSales(options: SalesOptions): Sales {
     }: Pick<Input<'selling', 'commit'>, 'orderId' | 'vouchers' | 'goods'>,
     { lines, currency, making }: Pick<Sale, 'lines' | 'currency' | 'making'>,
   ) => {
-    const { discounts, others } = await discounted(connection, vouchers, lines, houseNow(options))
+    const { discounts, others } = await discounted(connection, vouchers, lines, venueTimeNow(options))
     const { goods, others: gifts = [] } = wanted
       ? await goodsOf(options, wanted, { orderId, currency, isPaid: making.status === 'sold' })
       : {}
@@ -152,7 +152,7 @@ export function createSales(options: SalesOptions): Sales {
     quote: ({ basketId, vouchers }) =>
       baskets.withBasket(basketId, async ({ stored: { lines, currency } }) => {
         for (const code of vouchers) requireUnlocked(options.replica.state, 'voucher', code)
-        const { discounts } = await discounted(connection, vouchers, lines, houseNow(options))
+        const { discounts } = await discounted(connection, vouchers, lines, venueTimeNow(options))
         const { fees, taxes, totalMinor } = priced(options, { currency, lines, discounts })
         return { discounts, fees, taxes, totalMinor }
       }),
@@ -166,13 +166,13 @@ export function createSales(options: SalesOptions): Sales {
       }),
     beginPayment: (seller, input) => makeOrderOf(seller, input, paying(input.payments)),
     async reserve(seller, input) {
-      requireAhead(input.until, houseNow(options))
+      requireAhead(input.until, venueTimeNow(options))
       const { until, customerName, customerPhone } = input
       return makeOrderOf(seller, input, { status: 'reserved', until, customerName, customerPhone })
     },
     async invoice(seller, input) {
       const { to, dueAt } = input
-      requireAhead(dueAt, houseNow(options))
+      requireAhead(dueAt, venueTimeNow(options))
       return makeOrderOf(seller, input, { status: 'reserved', invoice: { dueAt, buyer: to } })
     },
 

@@ -3,9 +3,9 @@ import { owedMinor, type Priced } from '#shared/orders/order-rules'
 import { charged } from '#shared/selling/charges'
 import { compsIn } from '#shared/users/yes'
 import { levels } from '../../../keyspace'
-import { houseCharges } from '../../../replica'
+import { venueCharges } from '../../../replica'
 import { instantOf } from '../../../terminal/clock'
-import { houseClockMs } from '../../../terminal/house-clock'
+import { venueClockMs } from '../../../terminal/house-clock'
 import { reaches } from '../../../terminal/house-level'
 import type { TerminalParts } from '../../../terminal/uses'
 import type { OpenBaskets } from '../baskets/open-basket'
@@ -60,12 +60,12 @@ export function saleOf(
 }
 
 /** The house's time, so that a till with a wrong clock sells during the same period as the others. */
-export const houseNow = ({ replica, clock }: SalesOptions) =>
-  houseClockMs(replica.state.presences, clock.now())
+export const venueTimeNow = ({ replica, clock }: SalesOptions) =>
+  venueClockMs(replica.state.presences, clock.now())
 
 /** What these tickets and goods cost with the house's current fee and tax. */
 export const priced = ({ replica }: SalesOptions, tickets: Priced & Pick<Order, 'currency' | 'goods'>) => {
-  const charges = houseCharges(replica.state)
+  const charges = venueCharges(replica.state)
   const { fees, taxes } = charged(tickets, charges)
   return { charges, fees, taxes, totalMinor: owedMinor({ ...tickets, fees }) }
 }

@@ -6,7 +6,7 @@ import { withoutLines } from '#shared/orders/order-rules'
 import { restOfSeasonTickets } from '#shared/seasons/card'
 import { put } from '../../../cluster/txn'
 import { claimsOf, keyspace } from '../../../keyspace'
-import { houseCharges, type ReplicaState } from '../../../replica'
+import { venueCharges, type ReplicaState } from '../../../replica'
 import { instantOf } from '../../../terminal/clock'
 import { requireNoInvoice } from '../changes/invoices'
 import { requireKept, requireStatus } from '../changes/refunds'
@@ -87,7 +87,7 @@ export function splitReservation(
             language,
             lines,
             making,
-            charges: houseCharges(replica.state),
+            charges: venueCharges(replica.state),
             // The voucher's one use stays with the old reservation.
             discounts: goes.discounts.map(({ code: _counted, ...discount }) => discount),
             others: [

@@ -5,15 +5,15 @@ import { put, remove } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import { systemClock } from '../../../terminal/clock'
 import { slowestClockMs } from '../../../terminal/house-clock'
-import { smallHouse } from '../../../testing/house'
-import { houseForEachTest } from '../../../testing/house-for-each-test'
+import { smallVenue } from '../../../testing/house'
+import { venueForEachTest } from '../../../testing/house-for-each-test'
 import { newSale, seats, type TestTerminal } from '../../../testing/terminal'
 
-const { eventId, hall } = smallHouse
+const { eventId, hall } = smallVenue
 const by = { username: 'ines' }
 const hourMs = 3_600_000
 
-const house = houseForEachTest({ audited: false })
+const venue = venueForEachTest({ audited: false })
 /** How much later it is, on every clock, than when the test began. */
 let passedMs: number
 
@@ -23,7 +23,7 @@ beforeEach(async () => {
 
 /** A till whose clock is `aheadMs` ahead of everybody's. */
 const start = (id: string, aheadMs = 0) =>
-  house.start(id, {
+  venue.start(id, {
     clock: { ...systemClock, now: () => Date.now() + passedMs + aheadMs },
   })
 
@@ -34,7 +34,7 @@ const fromNow = (ms: number) => new Date(Date.now() + passedMs + ms).toISOString
 
 /** Says, as its heartbeat does, that a terminal is there and what its clock shows. */
 const beat = (terminalId: string, aheadMs = 0) =>
-  house.keys.txn({
+  venue.keys.txn({
     compare: [],
     success: [
       put(
@@ -44,11 +44,11 @@ const beat = (terminalId: string, aheadMs = 0) =>
     ],
   })
 
-const claimOf = async (slot: number) => (await house.claimOf(slot))?.state
+const claimOf = async (slot: number) => (await venue.claimOf(slot))?.state
 
 const actions = async () => {
   const found = []
-  for await (const { kvs } of house.keys.pages(keyspace.audit.prefix()))
+  for await (const { kvs } of venue.keys.pages(keyspace.audit.prefix()))
     found.push(...kvs.map(kv => keyspace.audit.read(kv).action))
   return found.sort()
 }
@@ -96,7 +96,7 @@ describe('what has an end', () => {
     passedMs = eventOverMs
     await look(north, south, east)
     expect(await claimOf(7)).toBeUndefined()
-    const order = await house.keys.get(keyspace.order.key(orderId))
+    const order = await venue.keys.get(keyspace.order.key(orderId))
     expect(order && keyspace.order.read(order).status).toBe('released')
     expect((await actions()).filter(action => /ran-out|expired/.test(action))).toEqual([
       'block-ran-out',
@@ -107,10 +107,10 @@ describe('what has an end', () => {
   })
 
   it('stays reserved while its festival still runs', async () => {
-    const [kv] = await house.all(keyspace.event.key(eventId))
+    const [kv] = await venue.all(keyspace.event.key(eventId))
     if (!kv) throw new Error('the small house has an event')
     const festival = { ...keyspace.event.read(kv), end: fromNow(2 * eventOverMs) }
-    await house.keys.txn({ compare: [], success: [put(kv.key, keyspace.event.encode(festival))] })
+    await venue.keys.txn({ compare: [], success: [put(kv.key, keyspace.event.encode(festival))] })
     await using north = await start('T01')
     await reserve(north, fromNow(hourMs), 3)
     passedMs = eventOverMs
@@ -179,7 +179,7 @@ describe('a terminal whose clock is off', () => {
     passedMs = hourMs / 2
     await look(north, slow)
     expect([await claimOf(0), await north.selling.overdue.list()]).toEqual(['block', []])
-    await house.keys.txn({ compare: [], success: [remove(keyspace.presence.key('T02'))] })
+    await venue.keys.txn({ compare: [], success: [remove(keyspace.presence.key('T02'))] })
     await look(north, slow)
     expect([await claimOf(0), await north.selling.overdue.list()]).toMatchObject([undefined, [{ orderId }]])
   })

@@ -4,12 +4,12 @@ import { isRefusal } from '#shared/contract/refusals'
 import type { Released, Wanted } from '#shared/selling/contract'
 import { systemClock } from '../../../terminal/clock'
 import { buyingAt, newCustomerAt } from '../../../testing/buying'
-import { smallHouse } from '../../../testing/house'
-import { houseForEachTest } from '../../../testing/house-for-each-test'
+import { smallVenue } from '../../../testing/house'
+import { venueForEachTest } from '../../../testing/house-for-each-test'
 import { newSale, seats, standing, type TestTerminal } from '../../../testing/terminal'
 
 const hourMs = 3_600_000
-const house = houseForEachTest({ floor: 6 })
+const venue = venueForEachTest({ floor: 6 })
 /** How much later it is, on every clock, than when the test began. */
 let passedMs: number
 
@@ -17,7 +17,7 @@ beforeEach(() => {
   passedMs = 0
 })
 
-const start = (id: string) => house.start(id, { clock: { ...systemClock, now: () => Date.now() + passedMs } })
+const start = (id: string) => venue.start(id, { clock: { ...systemClock, now: () => Date.now() + passedMs } })
 
 async function reserve(till: TestTerminal, customerName: string, wanted: Wanted[]) {
   const sale = newSale()
@@ -39,7 +39,7 @@ async function hold(till: TestTerminal, wanted: Wanted[]) {
 }
 
 const best = (count: number): Wanted[] => {
-  const { eventId, hall } = smallHouse
+  const { eventId, hall } = smallVenue
   return [{ pick: 'best', eventId, count, ticketType: hall.ticketType, priceType: 'adult' }]
 }
 

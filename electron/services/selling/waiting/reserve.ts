@@ -1,6 +1,6 @@
 import { languageFor } from '#shared/base/house-languages'
 import { catalogues } from '#shared/languages/all'
-import { houseCharges, settingOf } from '../../../replica'
+import { venueCharges, settingOf } from '../../../replica'
 import { instantOf } from '../../../terminal/clock'
 import type { TerminalParts } from '../../../terminal/uses'
 import type { Choice } from '../places/choose'
@@ -36,7 +36,7 @@ export function reserveOffer(
       currency: choice.currency,
       making: { status: 'reserved', until, customerPhone },
       discounts: [],
-      charges: houseCharges(replica.state),
+      charges: venueCharges(replica.state),
     }
     const step = sellAtOnceTxn(options, await book.latest(), sale, choice)
     book.forget()

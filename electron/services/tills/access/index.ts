@@ -8,7 +8,7 @@ import { readCode } from '#shared/tills/invitation-code'
 import type { ClusterAccess } from '../../../cluster/access/model'
 import { isAdmitted, testConnection } from '../../../cluster/connection-test'
 import { clusterFolder } from '../../../data-folder'
-import { expectFreeToLeave, type Joined, joinHouse, type Keeper } from '../../../keeper'
+import { expectFreeToLeave, type Joined, joinVenue, type Keeper } from '../../../keeper'
 import type { Log } from '../../../logging/log'
 import { acceptInvitation } from './accept-invitation'
 import { completed } from './kept-credentials'
@@ -63,7 +63,7 @@ export function createAccess(options: {
 }) {
   const { folder, clusterId, name, folderId, till, ownCode, store, log } = options
   const isOwn = () => inUse.endpoints.length === 0
-  const house = () => options.ownKeeper()?.state().house
+  const topology = () => options.ownKeeper()?.state().house
   const queue = bulkhead(1, Number.MAX_SAFE_INTEGER)
   const closing = new AbortController()
   let inUse = options.inUse
@@ -102,7 +102,7 @@ export function createAccess(options: {
 
   /** Saves the access if a node admits this terminal and no node rules it out. */
   const save = async (given: Reached): Promise<Saved> => {
-    expectFreeToLeave(house())
+    expectFreeToLeave(topology())
     const nodes = await testConnection(given)
     const id = nodes.find(({ problem }) => !problem)?.clusterId
     if (id === undefined || !isAdmitted(nodes)) return { saved: false, nodes }
@@ -138,7 +138,7 @@ export function createAccess(options: {
   async function joinComputers(code: string) {
     const read = readCode(code)
     if (!('invitation' in read)) return undefined
-    const joined = await joinHouse(read.invitation, { ...options, keeper: inUse.keeper, house: house() })
+    const joined = await joinVenue(read.invitation, { ...options, keeper: inUse.keeper, topology: topology() })
     if (joined && joined.keeper === inUse.keeper)
       await options.ownKeeper()?.ask('lookAt', read.invitation.address)
     return joined
@@ -243,7 +243,7 @@ export function createAccess(options: {
     },
 
     async forget(): Promise<void> {
-      expectFreeToLeave(house())
+      expectFreeToLeave(topology())
       await queue.execute(() => store.remove())
       log.info({ 'event.action': 'access-forgotten' }, 'the next start uses this computer’s own cluster')
     },

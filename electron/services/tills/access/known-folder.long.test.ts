@@ -8,7 +8,7 @@ import { saveSnapshot } from '../../../cluster/backup/snapshot-file'
 import { obtainEtcd, startLocalCluster } from '../../../cluster/local'
 import { defaultCacheDir } from '../../../data-folder'
 import { startCluster } from '../../../testing/cluster'
-import { openSmallHouse } from '../../../testing/house'
+import { openSmallVenue } from '../../../testing/house'
 import { launchApp } from '../../../testing/launched-app'
 import { quietLog as log } from '../../../testing/log'
 import { cash, newSale, seats } from '../../../testing/terminal'
@@ -24,7 +24,7 @@ it('is who it was in a house that was restored at other addresses, and brings ba
   await using before = await startCluster()
   const keys = before.connection()
   const { namespace } = keys
-  await openSmallHouse(keys)
+  await openSmallVenue(keys)
   const here = { endpoints: before.endpoints, namespace }
   {
     await using first = await launchApp(join(folder, 'other'), here)

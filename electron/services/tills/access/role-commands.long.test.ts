@@ -8,7 +8,7 @@ import { connect } from '../../../cluster/connection'
 import { put } from '../../../cluster/txn'
 import { runTool } from '../../../platform/run-tool'
 import { folderOfEtcdctl } from '../../../testing/etcdctl'
-import { openSmallHouse } from '../../../testing/house'
+import { openSmallVenue } from '../../../testing/house'
 import { launchApp } from '../../../testing/launched-app'
 import { quietLog } from '../../../testing/log'
 import { demandSignIn, root, startSecuredNode } from '../../../testing/secured-node'
@@ -39,7 +39,7 @@ it('sells as the user that the shown commands make, who reaches the keys of that
 
   const reach = { endpoints: [node.endpoint], credentials }
   const own = connect({ ...reach, namespace, seed: '', log: quietLog })
-  await openSmallHouse(own)
+  await openSmallVenue(own)
   own.close()
   {
     await using till = await launchApp(join(folder, 'till'), { ...reach, namespace })

@@ -6,7 +6,7 @@ import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
 import { connect } from '../../../cluster/connection'
 import { readRunning } from '../../../data-folder'
-import { openSmallHouse, smallHouse } from '../../../testing/house'
+import { openSmallVenue, smallVenue } from '../../../testing/house'
 import { launchApp } from '../../../testing/launched-app'
 import { quietLog } from '../../../testing/log'
 import { eventually } from '../../../testing/patience'
@@ -41,9 +41,9 @@ it('sells on by nodes that came after the invitation, when the first one dies', 
   const access = await (async () => {
     await using first = await launchApp(dataDir)
     const namespace = 'ticketcd/'
-    const house = connect({ endpoints: await first.app.endpoints, namespace, seed: '', log: quietLog })
-    await openSmallHouse(house)
-    house.close()
+    const venue = connect({ endpoints: await first.app.endpoints, namespace, seed: '', log: quietLog })
+    await openSmallVenue(venue)
+    venue.close()
     await first.page.session.setUp({ operationId: newId(), name: 'Ines', ...who })
     return await acceptInvitation(await invite(first.page), { folder: 'bar:/till', folderId: 'bar' })
   })()
@@ -62,7 +62,7 @@ it('sells on by nodes that came after the invitation, when the first one dies', 
     const sale = newSale()
     // While the nodes elect a leader the till refuses, and the cashier presses the key again.
     await eventually(() => second.page.selling.hold({ ...sale, wanted: seats(seat) }))
-    const payments = cash(smallHouse.hall.adultMinor)
+    const payments = cash(smallVenue.hall.adultMinor)
     expect(await eventually(() => second.page.selling.commit({ ...sale, payments }))).toMatchObject({
       order: { status: 'sold' },
     })

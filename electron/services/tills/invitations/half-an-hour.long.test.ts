@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest'
 import type { InvitationsState } from '#shared/tills/invitations-contract'
 import type { InvitedRecord } from '../../../cluster/gateway/invited-record'
 import { keptIn } from '../../../data-folder'
-import { houseForEachTest } from '../../../testing/house-for-each-test'
+import { venueForEachTest } from '../../../testing/house-for-each-test'
 import { quietLog as log } from '../../../testing/log'
 import { acceptInvitation } from '../access/accept-invitation'
 import { createInvitations, type Invitations } from '.'
@@ -10,7 +10,7 @@ import { createInvitations, type Invitations } from '.'
 const address = '127.0.0.2'
 const minuteMs = 60_000
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 let passedMs: number
 let timers: Set<{ at: number; callback(): void }>
 let invitations: Invitations
@@ -41,8 +41,8 @@ beforeEach(async () => {
       kept = next
     },
   }
-  const { replica, book } = await house.start('T01')
-  const { namespace, cluster } = house
+  const { replica, book } = await venue.start('T01')
+  const { namespace, cluster } = venue
   const unasked = () => Promise.reject(new Error('not asked for'))
   invitations = createInvitations({
     home: { runBy: 'this-till', nodes: cluster },
@@ -76,7 +76,7 @@ const ended = async (): Promise<InvitationsState['ended']> => {
 it('is good for a till that comes a minute before its time is over', async () => {
   passedMs = 29 * minuteMs
   wake()
-  await expect(joinWith(code)).resolves.toMatchObject({ namespace: house.namespace })
+  await expect(joinWith(code)).resolves.toMatchObject({ namespace: venue.namespace })
   expect(await ended()).toBe('joined')
 })
 

@@ -13,7 +13,7 @@ import type { ClusterAccess } from '../../../cluster/access/model'
 import { connect as connectTo } from '../../../cluster/connection'
 import { testConnection } from '../../../cluster/connection-test'
 import { accessInUse, keptIn } from '../../../data-folder'
-import { openSmallHouse } from '../../../testing/house'
+import { openSmallVenue } from '../../../testing/house'
 import { beginApp, launchApp } from '../../../testing/launched-app'
 import { quietLog } from '../../../testing/log'
 import { cash, newSale, seats } from '../../../testing/terminal'
@@ -71,14 +71,14 @@ async function expectJoined(page: TerminalClient, code: string) {
 it('lets a till with a code sell by the cluster of another, until it is shut out', async () => {
   const [dataDir, other] = [join(folder, 'first'), join(folder, 'second')]
   await using first = await launchApp(dataDir)
-  const house = connectTo({
+  const venue = connectTo({
     endpoints: await first.app.endpoints,
     namespace,
     seed: 'test',
     log: quietLog,
   })
-  await openSmallHouse(house)
-  house.close()
+  await openSmallVenue(venue)
+  venue.close()
   await first.page.session.setUp({ operationId: newId(), name: 'Ines', ...who })
   {
     await using second = await launchApp(other)

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { ensureBuilt } from '../../../testing/built'
 import { mayMakeNetworks } from '../../../testing/computers/network'
-import { openHouseAt, Site } from '../../../testing/computers/site'
+import { openVenueAt, Site } from '../../../testing/computers/site'
 import { until } from '../../../testing/computers/until'
-import { smallHouse } from '../../../testing/house'
+import { smallVenue } from '../../../testing/house'
 import { cash, newSale, seats } from '../../../testing/terminal'
 
 it.skipIf(!mayMakeNetworks())(
@@ -12,7 +12,7 @@ it.skipIf(!mayMakeNetworks())(
   async () => {
     await ensureBuilt()
     using site = new Site()
-    const [office, hatch] = [await openHouseAt(site.add('office'), 3), site.add('hatch')]
+    const [office, hatch] = [await openVenueAt(site.add('office'), 3), site.add('hatch')]
     const nextAddress = '10.77.0.200'
     hatch.plug.resolve(office.name, nextAddress)
     await hatch.switchOn('--join', await office.invite())
@@ -34,7 +34,7 @@ it.skipIf(!mayMakeNetworks())(
     endDelay()
 
     const sale = newSale()
-    const pay = () => second.selling.commit({ ...sale, payments: cash(smallHouse.hall.adultMinor) })
+    const pay = () => second.selling.commit({ ...sale, payments: cash(smallVenue.hall.adultMinor) })
     await second.selling.hold({ ...sale, wanted: seats(2) })
     office.plug.cut()
     await expect(pay()).rejects.toMatchObject({ code: expect.stringMatching(/OUTCOME_UNKNOWN|NO_QUORUM/) })

@@ -6,32 +6,32 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import type { House } from '#shared/computers/house'
+import type { Topology } from '#shared/computers/house'
 import { keptIn } from '../../../data-folder'
 import { noLog } from '../../../logging'
 import { buildTarget } from '../../../platform'
 import { systemClock } from '../../../terminal/clock'
-import { smallHouse } from '../../../testing/house'
-import { houseForEachTest } from '../../../testing/house-for-each-test'
+import { smallVenue } from '../../../testing/house'
+import { venueForEachTest } from '../../../testing/house-for-each-test'
 import { held } from '../../../testing/terminal'
 import { createUpdates } from '.'
 import { restartStops } from './restart-stops'
 import { readRelease } from './source'
 
-const house = houseForEachTest()
+const venue = venueForEachTest()
 const listOf = (version: string, name = 'new.tar') =>
   JSON.stringify({ version, archives: { [buildTarget]: { name, sha256: 'of another file' } } })
 
 /** A till of version 0.9.0, so many minutes before the show, that looks in a folder with this list. */
 async function looking(
   list: string,
-  { minutes = 600, runsNodes = false, computers = undefined as House | undefined } = {},
+  { minutes = 600, runsNodes = false, computers = undefined as Topology | undefined } = {},
 ) {
   const folder = await mkdtemp(join(tmpdir(), 'ticketcd-updates-'))
   await writeFile(join(folder, 'latest.json'), list)
   await writeFile(join(folder, 'new.tar'), 'half a download')
-  const { replica } = await house.start()
-  const showMs = Date.parse(replica.state.inventories.get(smallHouse.eventId)?.event?.value.start ?? '')
+  const { replica } = await venue.start()
+  const showMs = Date.parse(replica.state.inventories.get(smallVenue.eventId)?.event?.value.start ?? '')
   const updates = await createUpdates({
     replica,
     restartStops: () => restartStops(runsNodes, computers),
@@ -91,7 +91,7 @@ it.each([
   [false, 'damaged'],
 ])('waits for another till’s basket only if it runs the nodes (%s)', async (runsNodes, problem) => {
   const { updates, replica } = await looking(listOf('1.0.0'), { runsNodes })
-  await held(await house.start('T02'), 0)
+  await held(await venue.start('T02'), 0)
   await expect.poll(() => replica.state.baskets.size).toBe(1)
   await updates.install({})
   expect(updates.state().problem).toBe(problem)
@@ -105,9 +105,9 @@ it.each([
     way: 'three',
     mayFail,
     computers: [{ isThis: true, role: 'voter', node: 'leads' }],
-  } as House
+  } as Topology
   const { updates, replica } = await looking(listOf('1.0.0'), { computers })
-  await held(await house.start('T02'), 0)
+  await held(await venue.start('T02'), 0)
   await expect.poll(() => replica.state.baskets.size).toBe(1)
   await updates.install({})
   expect(updates.state().problem).toBe(problem)
@@ -121,7 +121,7 @@ it.skipIf(process.platform === 'win32')(
     await rm(list)
     execFileSync('mkfifo', [list])
     const looks = Array.from({ length: 8 }, () => readRelease(folder))
-    await held(await house.start('T02'), 0)
+    await held(await venue.start('T02'), 0)
     await writeFile(list, listOf('1.0.0'))
     for (const look of looks) expect(await look).toMatchObject({ version: '1.0.0' })
   },

@@ -1,6 +1,6 @@
 import { Maximize, Minus, Plus } from 'lucide-react'
 import { type MouseEvent, useCallback, useMemo } from 'react'
-import { type Size, toPlan, toScreen, wholeHouse } from '../../../seat-map/camera'
+import { type Size, toPlan, toScreen, wholeVenue } from '../../../seat-map/camera'
 import { mapActs } from '../../../seat-map/map-acts'
 import { drawingOf } from '../../../seat-map/occupancy/drawing'
 import { meansSeats } from '../../../seat-map/scene'
@@ -34,7 +34,7 @@ export function SeatMap(props: SeatsProps) {
 
 function Canvas({ sale: { plan, grid, board, lines, zoneColours }, onSeat }: SeatsProps) {
   const drawing = useMemo(() => drawingOf({ board, zoneColours, filter: undefined }), [board, zoneColours])
-  const layOut = useCallback((size: Size) => ({ camera: wholeHouse(plan, size) }), [plan])
+  const layOut = useCallback((size: Size) => ({ camera: wholeVenue(plan, size) }), [plan])
   const { boxRef, overRef, view, camera, size, outlines } = useMap({ plan, grid, drawing, layOut })
   useGestures(boxRef, view, {})
   const acts = view && mapActs({ plan, outlines, view, size, cursor: -1 })

@@ -5,6 +5,6 @@ import { useNow } from '../../../ui/use-now'
 /** Words a time in the house's zone. A new computer has no house yet, and takes its own. */
 export function useWhen(): (instant: string) => string {
   const now = useNow(60_000)
-  const ofHouse = useTerminal(({ welcome }) => (welcome?.empty ? undefined : welcome?.timeZone))
-  return instant => dayAndTime(instant, now, ofHouse ?? Intl.DateTimeFormat().resolvedOptions().timeZone)
+  const ofVenue = useTerminal(({ welcome }) => (welcome?.empty ? undefined : welcome?.timeZone))
+  return instant => dayAndTime(instant, now, ofVenue ?? Intl.DateTimeFormat().resolvedOptions().timeZone)
 }

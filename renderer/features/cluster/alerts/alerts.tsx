@@ -33,7 +33,7 @@ export function Alerts() {
       const { status } = useTerminal.getState()
       // While selling is stopped, a banner says why.
       const isStopped =
-        useComputers.getState().house?.stop?.is === 'switch-on' ||
+        useComputers.getState().topology?.stop?.is === 'switch-on' ||
         (status && stoppedPhases.includes(status.phase))
       setShown(old =>
         isStopped ? [] : [...old.filter(({ about }) => !isNew.has(about)), ...alerts].slice(-shownAtOnce),
@@ -41,9 +41,9 @@ export function Alerts() {
     }
     const stops = [
       useTerminal.subscribe(({ status }, before) =>
-        show(happened(before.status, status, useComputers.getState().house?.isShared)),
+        show(happened(before.status, status, useComputers.getState().topology?.isShared)),
       ),
-      useComputers.subscribe(({ house }, before) => show(happenedToComputers(before.house, house))),
+      useComputers.subscribe(({ topology }, before) => show(happenedToComputers(before.topology, topology))),
     ]
     return () => {
       for (const stop of stops) stop()

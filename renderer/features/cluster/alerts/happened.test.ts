@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { TerminalStatus } from '#shared/base/system-contract'
-import { copy, houseOf, leader } from '../../computers/example-houses'
+import { copy, topologyOf, leader } from '../../computers/example-houses'
 import { happened, happenedToComputers } from './happened'
 
 const status = (phase: TerminalStatus['phase'], silent: string[] = []): TerminalStatus => ({
@@ -60,7 +60,7 @@ it('says nothing of what was never otherwise', () => {
 
 it('believes the computers, not one unanswered question to a node', () => {
   expect(happened(status('selling'), status('electing', ['b']), true)).toEqual([])
-  const [well, dead] = [true, false].map(isOn => houseOf('copy', [leader, { ...copy, isOn }]))
+  const [well, dead] = [true, false].map(isOn => topologyOf('copy', [leader, { ...copy, isOn }]))
   expect(happenedToComputers(well, dead)).toMatchObject([
     { says: 'Foyer does not answer. You can keep selling.' },
   ])

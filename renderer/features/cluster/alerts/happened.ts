@@ -1,6 +1,6 @@
 import { stoppedPhases } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
-import type { House } from '#shared/computers/house'
+import type { Topology } from '#shared/computers/house'
 import { appText } from '../../../ui/text'
 import { holdersOf } from '../../computers/holders'
 import { warningsOf } from './warnings'
@@ -44,7 +44,7 @@ export function happened(
 }
 
 /** Which of the other computers with the data fell silent, or came back. */
-export function happenedToComputers(before: House | undefined, after: House | undefined): Alert[] {
+export function happenedToComputers(before: Topology | undefined, after: Topology | undefined): Alert[] {
   const text = appText.alerts
   const known = holdersOf(before)
   return holdersOf(after)

@@ -38,13 +38,13 @@ export function AnswerCards({ health }: { health: ClusterHealth }) {
   const nodesAt = useTerminal(state => state.status?.nodesAt?.terminalId)
   const now = useNow(1_000)
   const timeZone = useTimeZone()
-  const house = useComputers(state => state.house)
+  const topology = useComputers(state => state.topology)
   const ofNodes = {
     sells: canSell(health, phase, now),
     mayFail: whatMayFail(health, nodesAt),
     backup: lastBackup(health, now, timeZone),
   }
-  const { sells, mayFail, backup } = inComputers(ofNodes, house, timeZone)
+  const { sells, mayFail, backup } = inComputers(ofNodes, topology, timeZone)
   return (
     <section aria-label={healthText.answers} className="grid shrink-0 grid-cols-5 gap-2.5">
       <AnswerCard answer={sells} Icon={sells.tone === 'danger' ? CircleX : CircleCheck} isFirst />

@@ -44,11 +44,11 @@ export function HealthPage() {
 
 function Health({ health }: { health: ClusterHealth }) {
   const history = useCluster(state => state.history)
-  const house = useComputers(state => state.house)
-  const computers = house && house.way !== 'others' && <ComputersCard house={house} />
+  const topology = useComputers(state => state.topology)
+  const computers = topology && topology.way !== 'others' && <ComputersCard topology={topology} />
   const [isAdvanced, setIsAdvanced] = useState(false)
   // The picture of the computers says the same in plain words.
-  const nodes = house?.isShared && !isAdvanced ? [] : health.nodes
+  const nodes = topology?.isShared && !isAdvanced ? [] : health.nodes
   return (
     <>
       <AnswerCards health={health} />
@@ -56,11 +56,11 @@ function Health({ health }: { health: ClusterHealth }) {
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard */}
         <section aria-label={text.nodes} tabIndex={0} className="min-h-0 overflow-auto">
           <div className="grid grid-cols-1 gap-2.5">
-            {house?.isShared && computers}
+            {topology?.isShared && computers}
             <RoomMade task={health.task} />
             <DrillCard health={health} />
             <ToDoCard health={health} />
-            {!house?.isShared && computers}
+            {!topology?.isShared && computers}
             <div className="grid grid-cols-[repeat(auto-fill,minmax(--spacing(56),1fr))] items-start gap-2.5">
               {nodes.map(node => (
                 <NodeCard

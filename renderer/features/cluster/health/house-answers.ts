@@ -1,4 +1,4 @@
-import type { House } from '#shared/computers/house'
+import type { Topology } from '#shared/computers/house'
 import { computersText, healthText } from '../../../ui/text/later'
 import { holdersOf } from '../../computers/holders'
 import { stopWords } from '../../computers/standstill/stop-words'
@@ -8,23 +8,23 @@ import type { Answer } from './answers'
 type Answers = Record<'sells' | 'mayFail' | 'backup', Answer>
 
 /** The answers of the nodes, corrected by what is known about the house's computers. */
-export function inComputers(answers: Answers, house: House | undefined, timeZone: string): Answers {
-  if (!house || house.way === 'others') return answers
+export function inComputers(answers: Answers, topology: Topology | undefined, timeZone: string): Answers {
+  if (!topology || topology.way === 'others') return answers
   const { sells, mayFail, backup } = answers
-  const { stop } = house
+  const { stop } = topology
   return {
     sells:
       stop && stop.is !== 'starting'
         ? {
             ...sells,
             value: healthText.canSell.no,
-            evidence: stopWords({ house, stop }, timeZone).says,
+            evidence: stopWords({ topology, stop }, timeZone).says,
             tone: 'danger',
           }
         : sells,
     // A node that has failed on the only computer is the more urgent news.
     mayFail:
-      !house.isShared && !stop && mayFail.tone !== 'neutral' ? mayFail : { ...mayFail, ...spareOf(house) },
+      !topology.isShared && !stop && mayFail.tone !== 'neutral' ? mayFail : { ...mayFail, ...spareOf(topology) },
     backup:
       stop?.is === 'switch-on' && backup.tone === 'ok'
         ? { ...backup, evidence: computersText.backupThere(stop.names), tone: 'warn' }
@@ -32,22 +32,22 @@ export function inComputers(answers: Answers, house: House | undefined, timeZone
   }
 }
 
-function spareOf(house: House): Omit<Answer, 'question'> {
+function spareOf(topology: Topology): Omit<Answer, 'question'> {
   const text = computersText.mayFail
-  const voters = votersOf(house)
+  const voters = votersOf(topology)
   const [main = ''] = namesOf(voters)
   const evidence =
-    house.way === 'three'
+    topology.way === 'three'
       ? text.three(voters.filter(({ isOn, node }) => isOn && node !== 'stopped').length, voters.length)
-      : text[house.way === 'one' ? 'one' : 'copy'](main)
+      : text[topology.way === 'one' ? 'one' : 'copy'](main)
   const { nothing, nothingMore, computers } = healthText.mayFail
-  if (house.stop || (house.isShared && !house.canSell))
+  if (topology.stop || (topology.isShared && !topology.canSell))
     return { value: nothingMore, evidence, tone: 'danger' }
-  if (house.mayFail > 0) return { value: computers(house.mayFail), evidence, tone: 'ok' }
-  if (house.way === 'three') return { value: nothingMore, evidence, tone: 'warn' }
+  if (topology.mayFail > 0) return { value: computers(topology.mayFail), evidence, tone: 'ok' }
+  if (topology.way === 'three') return { value: nothingMore, evidence, tone: 'warn' }
   return {
-    value: house.way === 'one' ? nothing : text.aCopy,
+    value: topology.way === 'one' ? nothing : text.aCopy,
     evidence,
-    tone: holdersOf(house).every(({ answers }) => answers) ? 'neutral' : 'warn',
+    tone: holdersOf(topology).every(({ answers }) => answers) ? 'neutral' : 'warn',
   }
 }

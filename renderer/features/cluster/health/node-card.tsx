@@ -41,7 +41,7 @@ export function NodeCard({ node, points, isAdvanced, isPausing = false }: NodeCa
   const host = endpoint === undefined ? computer : new URL(endpoint).hostname
   const isHere = host === '127.0.0.1' || host === 'localhost'
   // Such a house reaches every node at a local port, so neither the address nor its errors tell anything.
-  const isShared = useComputers(({ house }) => house?.isShared)
+  const isShared = useComputers(({ topology }) => topology?.isShared)
   const details = [isShared ? undefined : isHere ? text.thisComputer : host, version && `etcd ${version}`]
   return (
     <article

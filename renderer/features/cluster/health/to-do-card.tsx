@@ -26,7 +26,7 @@ export function ToDoCard({ health }: { health: ClusterHealth }) {
   const status = useTerminal(state => state.status)
   const { state, busy, run } = useAction(beginClusterTask)
   const missing = useMissing()
-  const asksPaper = useDrawers(house => house?.asksPaperOf !== undefined)
+  const asksPaper = useDrawers(venue => venue?.asksPaperOf !== undefined)
   const mailStop = useOutbox()?.stop
   const items = [...toDo(health, status?.phase, missing), ...clocksToDo(status?.clockDeviations ?? [])]
   if (asksPaper) items.push({ is: 'numbers', ...paperNumbersText.due, isUrgent: false })

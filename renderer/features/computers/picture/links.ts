@@ -1,10 +1,10 @@
-import type { HouseComputer } from '#shared/computers/house'
+import type { VenueComputer } from '#shared/computers/house'
 
 /** A computer with a node, or one whose node is due. */
-export const holdsData = ({ role, node }: HouseComputer): boolean => role !== 'till' || node !== undefined
+export const holdsData = ({ role, node }: VenueComputer): boolean => role !== 'till' || node !== undefined
 
 /** One direction is enough, since a connection carries both. */
-export const areLinked = (one: HouseComputer, other: HouseComputer): boolean =>
+export const areLinked = (one: VenueComputer, other: VenueComputer): boolean =>
   one.isOn && other.isOn && (one.reaches.includes(other.id) || other.reaches.includes(one.id))
 
 /** A line of the picture, in a box of 100 by 100. `feeds`: the leader sends its changes along it. */
@@ -14,11 +14,11 @@ export interface Wire {
   state: 'feeds' | 'up' | 'down'
 }
 
-const middleOf = (computer: HouseComputer, row: readonly HouseComputer[]) =>
+const middleOf = (computer: VenueComputer, row: readonly VenueComputer[]) =>
   ((row.indexOf(computer) + 0.5) * 100) / row.length
 
 /** An arch over each pair of a row. One that feeds begins at the leader. */
-export const archesOver = (row: readonly HouseComputer[]): Wire[] =>
+export const archesOver = (row: readonly VenueComputer[]): Wire[] =>
   row.flatMap((one, at) =>
     row.slice(at + 1).map((other, between): Wire => {
       const [from, to] = other.node === 'leads' ? [other, one] : [one, other]
@@ -37,7 +37,7 @@ export const archesOver = (row: readonly HouseComputer[]): Wire[] =>
   )
 
 /** A line from each till that is on, up to each computer with data. */
-export const wiresBetween = (holders: readonly HouseComputer[], tills: readonly HouseComputer[]): Wire[] =>
+export const wiresBetween = (holders: readonly VenueComputer[], tills: readonly VenueComputer[]): Wire[] =>
   tills
     .filter(({ isOn }) => isOn)
     .flatMap(till =>

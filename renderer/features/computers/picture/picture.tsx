@@ -1,23 +1,23 @@
-import type { House, HouseComputer } from '#shared/computers/house'
+import type { Topology, VenueComputer } from '#shared/computers/house'
 import { archesOver, holdsData, type Wire, wiresBetween } from './links'
 import { Tile } from './tile'
 
 interface PictureProps {
-  house: House
+  topology: Topology
   chosenId?: string | undefined
   /** Without it, the picture is only looked at. */
   onChoose?: ((id: string) => void) | undefined
 }
 
 /** The computers with the data in one row, the other tills below them, and the links between them. */
-export function Picture({ house, chosenId, onChoose }: PictureProps) {
-  const holders = house.computers.filter(holdsData)
-  const tills = house.computers.filter(computer => !holdsData(computer))
-  const row = (computers: HouseComputer[]) => (
+export function Picture({ topology, chosenId, onChoose }: PictureProps) {
+  const holders = topology.computers.filter(holdsData)
+  const tills = topology.computers.filter(computer => !holdsData(computer))
+  const row = (computers: VenueComputer[]) => (
     <ul className="grid auto-cols-[minmax(--spacing(32),1fr)] grid-flow-col">
       {computers.map(computer => (
         <li key={computer.id} aria-label={computer.name} className="flex justify-center px-1.5">
-          <Tile {...{ house, computer, onChoose }} isChosen={computer.id === chosenId} />
+          <Tile {...{ topology, computer, onChoose }} isChosen={computer.id === chosenId} />
         </li>
       ))}
     </ul>

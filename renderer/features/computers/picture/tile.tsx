@@ -1,5 +1,5 @@
 import { Crown, Database, Monitor, MonitorOff } from 'lucide-react'
-import type { House, HouseComputer } from '#shared/computers/house'
+import type { Topology, VenueComputer } from '#shared/computers/house'
 import { useTimeZone } from '../../../stores/terminal'
 import type { Tone } from '../../../ui/chip'
 import { classes } from '../../../ui/classes'
@@ -21,7 +21,7 @@ const looks: Record<Tone, { box: string; disc: string; ink: string }> = {
 /** While the house sells, a healthy node is often a few changes behind. */
 const farBehind = 100
 
-function stateOf({ isOn, role, node, behind = 0 }: HouseComputer): { tone: Tone; says: string } {
+function stateOf({ isOn, role, node, behind = 0 }: VenueComputer): { tone: Tone; says: string } {
   if (!isOn) return { tone: role === 'till' ? 'neutral' : 'danger', says: text.silent }
   if (!node) return { tone: 'ok', says: text.on }
   const says = text.node[node]
@@ -31,22 +31,22 @@ function stateOf({ isOn, role, node, behind = 0 }: HouseComputer): { tone: Tone;
   return { tone: node === 'failing' || node === 'lost' ? 'danger' : 'warn', says }
 }
 
-function roleOf(house: House, { role, keepsData }: HouseComputer): string {
-  if (role === 'voter' && votersOf(house).length === 1) return text.roles.main
+function roleOf(topology: Topology, { role, keepsData }: VenueComputer): string {
+  if (role === 'voter' && votersOf(topology).length === 1) return text.roles.main
   return text.roles[role === 'till' && keepsData ? 'spare' : role]
 }
 
-function iconOf(computer: HouseComputer) {
+function iconOf(computer: VenueComputer) {
   if (!computer.isOn) return MonitorOff
   if (computer.node === 'leads') return Crown
   return holdsData(computer) ? Database : Monitor
 }
 
-function notesOn(house: House, computer: HouseComputer, timeZone: string): string[] {
+function notesOn(topology: Topology, computer: VenueComputer, timeZone: string): string[] {
   const { isOn, heardAt, node, behind } = computer
   if (!isOn) return heardAt ? [text.heard(dayAndTime(heardAt, Date.now(), timeZone))] : []
   if (!holdsData(computer)) return []
-  const cut = house.computers.filter(
+  const cut = topology.computers.filter(
     other => other !== computer && other.isOn && holdsData(other) && !areLinked(computer, other),
   )
   return [
@@ -56,20 +56,20 @@ function notesOn(house: House, computer: HouseComputer, timeZone: string): strin
 }
 
 interface TileProps {
-  house: House
-  computer: HouseComputer
+  topology: Topology
+  computer: VenueComputer
   isChosen: boolean
   onChoose: ((id: string) => void) | undefined
 }
 
 /** One computer: its till, its role, and how its node is. */
-export function Tile({ house, computer, isChosen, onChoose }: TileProps) {
+export function Tile({ topology, computer, isChosen, onChoose }: TileProps) {
   const { id, name, till, isThis } = computer
   const timeZone = useTimeZone()
   const { tone, says } = stateOf(computer)
   const { box, disc, ink } = looks[tone]
   const Icon = iconOf(computer)
-  const about = [till && !name.includes(till) && till, roleOf(house, computer), isThis && text.isThis]
+  const about = [till && !name.includes(till) && till, roleOf(topology, computer), isThis && text.isThis]
   return (
     <div
       className={classes(
@@ -91,7 +91,7 @@ export function Tile({ house, computer, isChosen, onChoose }: TileProps) {
           </p>
           <p className="text-ink-soft text-meta">{about.filter(Boolean).join(' · ')}</p>
           <p className={classes('mt-1 text-label', ink)}>{says}</p>
-          {notesOn(house, computer, timeZone).map(note => (
+          {notesOn(topology, computer, timeZone).map(note => (
             <p key={note} className="text-ink-soft text-meta">
               {note}
             </p>

@@ -21,7 +21,7 @@ const unlockedMs = 15 * 60_000
 
 /** The ways out of a standstill. It fills the window, since the session and the till may end on the way. */
 export function RepairScreen() {
-  const { house, repair } = useComputers()
+  const { topology, repair } = useComputers()
   const timeZone = useTimeZone()
   const takeOver = useTakeOver()
   const isUnlocked = repair === 'unlocked'
@@ -30,10 +30,10 @@ export function RepairScreen() {
     const timer = setTimeout(() => setRepair('locked'), unlockedMs)
     return () => clearTimeout(timer)
   }, [isUnlocked])
-  if (!house?.stop) return null
+  if (!topology?.stop) return null
   // The computer first listens for the others, and reports its take-over only then.
-  const stop: Stop = takeOver.busy ? { is: 'taking-over' } : house.stop
-  const address = house.computers.find(({ isThis }) => isThis)?.address
+  const stop: Stop = takeOver.busy ? { is: 'taking-over' } : topology.stop
+  const address = topology.computers.find(({ isThis }) => isThis)?.address
   const code = (
     <Card title={keptOutText.code}>
       <JoinForm startsAgain />
@@ -47,7 +47,7 @@ export function RepairScreen() {
             <h1 className="font-bold text-[28px] leading-9 tracking-[-0.02em]">{text.title}</h1>
             <p role="status" className="text-ink-soft">
               {/* Whoever takes over must switch the other computer off, and not on. */}
-              {!(isUnlocked && stop.is === 'switch-on') && stopWords({ house, stop }, timeZone).says}
+              {!(isUnlocked && stop.is === 'switch-on') && stopWords({ topology, stop }, timeZone).says}
             </p>
           </div>
           <Button kind="quiet" onClick={() => toggleOverlay('help')}>
@@ -61,11 +61,11 @@ export function RepairScreen() {
           <>
             <div className="grid gap-4">
               {!isUnlocked && <UnlockForm />}
-              {isUnlocked && house.isShared && <TakeOverCard {...{ house, stop }} action={takeOver} />}
+              {isUnlocked && topology.isShared && <TakeOverCard {...{ topology, stop }} action={takeOver} />}
               {isUnlocked && !takeOver.busy && <RestoreCard />}
             </div>
             <div className="grid gap-4">
-              {(house.isShared || isUnlocked) && <AddressForm isShared={house.isShared} />}
+              {(topology.isShared || isUnlocked) && <AddressForm isShared={topology.isShared} />}
               {address && <p className="px-4 text-ink-soft">{text.ownAddress(address)}</p>}
               {isUnlocked && !takeOver.busy && code}
             </div>

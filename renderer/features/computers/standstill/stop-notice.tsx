@@ -17,8 +17,8 @@ import type { Standstill } from './use-standstill'
 const text = standstillText
 
 /** The stop, above the sign-in and above every screen of the staff. */
-export function StopBanner({ house, stop, children }: PropsWithChildren<Standstill>) {
-  const { says, more, link } = stopWords({ house, stop }, useTimeZone())
+export function StopBanner({ topology, stop, children }: PropsWithChildren<Standstill>) {
+  const { says, more, link } = stopWords({ topology, stop }, useTimeZone())
   return (
     <Banner tone={isPassing(stop) ? 'warn' : 'danger'} title={says}>
       <p>
@@ -31,8 +31,8 @@ export function StopBanner({ house, stop, children }: PropsWithChildren<Standsti
 }
 
 /** The stop, at a till that cannot start because of it. */
-export function StopScreen({ house, stop }: Standstill) {
-  const { says, more, link } = stopWords({ house, stop }, useTimeZone())
+export function StopScreen({ topology, stop }: Standstill) {
+  const { says, more, link } = stopWords({ topology, stop }, useTimeZone())
   return (
     <main className="grid h-full content-center-safe overflow-y-auto p-8">
       <div className="mx-auto grid w-full max-w-190 grid-cols-1 gap-4">
@@ -48,9 +48,9 @@ export function StopScreen({ house, stop }: Standstill) {
           </Card>
         ) : (
           <>
-            {house.computers.length > 1 && (
+            {topology.computers.length > 1 && (
               <Card className="overflow-hidden">
-                <Picture house={house} />
+                <Picture topology={topology} />
               </Card>
             )}
             <p>{link && <RepairLink words={link} />}</p>

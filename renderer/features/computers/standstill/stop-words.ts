@@ -8,7 +8,7 @@ const text = standstillText
 
 /** What a stop says, what it adds, and the words of the link to its repair. */
 export function stopWords(
-  { house, stop }: Standstill,
+  { topology, stop }: Standstill,
   timeZone: string,
 ): { says: string; more?: string; link?: string } {
   switch (stop.is) {
@@ -18,7 +18,7 @@ export function stopWords(
       const { names, needed } = stop
       return {
         says: needed < names.length ? text.switchOnSome(names, needed) : text.switchOn(names),
-        more: withLocalNetwork(house.way === 'one' ? `${text.onlyCopy} ${text.ifOn}` : text.ifOn),
+        more: withLocalNetwork(topology.way === 'one' ? `${text.onlyCopy} ${text.ifOn}` : text.ifOn),
         link: text.broken(names),
       }
     }

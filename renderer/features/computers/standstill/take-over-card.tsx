@@ -1,4 +1,4 @@
-import type { House } from '#shared/computers/house'
+import type { Topology } from '#shared/computers/house'
 import { isRefusal } from '#shared/contract/refusals'
 import { setRepair } from '../../../stores/computers'
 import { useTimeZone } from '../../../stores/terminal'
@@ -31,11 +31,11 @@ export const useTakeOver = () => useAction(takeOver)
 
 /** The decision to go on at this computer, or the name of the computer where it can be made. */
 export function TakeOverCard({
-  house,
+  topology,
   stop,
   action,
 }: Standstill & { action: ReturnType<typeof useTakeOver> }) {
-  const { heir } = house
+  const { heir } = topology
   const { state, run } = action
   return (
     <Card title={text.title}>
@@ -46,7 +46,7 @@ export function TakeOverCard({
             {standstillText.takingOver}
           </p>
         ) : heir?.isThis ? (
-          <Decision house={house} onGo={() => void run()} />
+          <Decision topology={topology} onGo={() => void run()} />
         ) : (
           <p>{heir ? text.there(heir.name) : text.nobody}</p>
         )}
@@ -56,10 +56,10 @@ export function TakeOverCard({
   )
 }
 
-function Decision({ house, onGo }: { house: House; onGo(): void }) {
+function Decision({ topology, onGo }: { topology: Topology; onGo(): void }) {
   const timeZone = useTimeZone()
-  const until = house.heir?.until
-  const silent = namesOf(votersOf(house).filter(({ isOn }) => !isOn))
+  const until = topology.heir?.until
+  const silent = namesOf(votersOf(topology).filter(({ isOn }) => !isOn))
   const isAnySilent = silent.length > 0
   return (
     <>

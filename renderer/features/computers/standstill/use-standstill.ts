@@ -1,4 +1,4 @@
-import type { House, Stop } from '#shared/computers/house'
+import type { Topology, Stop } from '#shared/computers/house'
 import { useComputers } from '../../../stores/computers'
 import { useLasting } from '../../../ui/use-lasting'
 
@@ -6,14 +6,14 @@ import { useLasting } from '../../../ui/use-lasting'
 const quietMs = 8_000
 
 export interface Standstill {
-  house: House
+  topology: Topology
   stop: Stop
 }
 
 /** Why the house's computers cannot sell, once that is worth telling. */
 export function useStandstill(): Standstill | undefined {
-  const house = useComputers(({ house }) => (house?.stop ? house : undefined))
-  const isStarting = house?.stop?.is === 'starting'
+  const topology = useComputers(({ topology }) => (topology?.stop ? topology : undefined))
+  const isStarting = topology?.stop?.is === 'starting'
   const isSlow = useLasting(isStarting, quietMs)
-  return house?.stop && (isSlow || !isStarting) ? { house, stop: house.stop } : undefined
+  return topology?.stop && (isSlow || !isStarting) ? { topology, stop: topology.stop } : undefined
 }

@@ -7,12 +7,12 @@ import { customersText } from '../../../ui/text/later'
 
 /** A page for the customer, which looks the same on the screen and on paper. */
 export function Sheet({ title, at, children }: { title: string; at: string; children: ReactNode }) {
-  const house = useTerminal(state => state.welcome?.venueName)
+  const venue = useTerminal(state => state.welcome?.venueName)
   const timeZone = useTimeZone()
   return (
     <article className="wrap-anywhere grid max-w-190 select-text grid-cols-1 gap-4 rounded-card border border-line bg-surface p-6 print:block print:space-y-4 print:border-0 print:p-0">
       <header>
-        <p className="text-ink-soft">{[house, dayAndYear(at, timeZone)].filter(Boolean).join(' · ')}</p>
+        <p className="text-ink-soft">{[venue, dayAndYear(at, timeZone)].filter(Boolean).join(' · ')}</p>
         <h2 className="text-title">{title}</h2>
       </header>
       {children}

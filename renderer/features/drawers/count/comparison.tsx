@@ -14,7 +14,7 @@ import { CloseForm } from './close-form'
 import { TakeIn } from './take-in'
 
 interface ComparisonProps {
-  house: DrawersState
+  venue: DrawersState
   result: Extract<CountResult, { is: 'counted' }>
   onAgain(): void
   /** The books have changed, so the same count must be compared anew. */
@@ -27,9 +27,9 @@ interface ComparisonProps {
 const showTop = (element: HTMLElement | null) => void element?.scrollIntoView()
 
 /** What the drawer should hold, beside what was counted, and what may explain a difference. */
-export function Comparison({ house, result, onAgain, onBooked, children }: ComparisonProps) {
+export function Comparison({ venue, result, onAgain, onBooked, children }: ComparisonProps) {
   const { shift, report, causes } = result
-  const words = paperWords(house)
+  const words = paperWords(venue)
   const count = shift.counts.at(-1)
   const redeemed = sum(report.sections.map(({ vouchers }) => vouchers))
   const { vouchers = redeemed, cardMachines = [], cardsExpected = {} } = count ?? {}
@@ -63,7 +63,7 @@ export function Comparison({ house, result, onAgain, onBooked, children }: Compa
         ))}
       </div>
       <div className="grid gap-3">
-        {house.asksPaperOf ? (
+        {venue.asksPaperOf ? (
           <Card className="p-4">
             <PaperNumbersFirst takesFocus />
           </Card>

@@ -30,7 +30,7 @@ import { type CountDraft, useCountDraft } from './use-count-draft'
 const text = drawerText.counting
 
 /** Counts a shift blind, then compares and closes it. */
-export function CountPage({ house, shift }: { house: DrawersState; shift: Shift }) {
+export function CountPage({ venue, shift }: { venue: DrawersState; shift: Shift }) {
   const mark = markOf(shift)
   const { draft, change, isOld } = useCountDraft(shift)
   const isLocked = useIsLocked('drawer', shift.drawer)
@@ -85,7 +85,7 @@ export function CountPage({ house, shift }: { house: DrawersState; shift: Shift 
     setResult(undefined)
   }
 
-  const provisional = house.provisional.find(count => count.shift.number === shift.number)
+  const provisional = venue.provisional.find(count => count.shift.number === shift.number)
   const isCardOpen = toCount.openPayments.length > 0 && shift.state !== 'counting'
   const isRefundOpen = isReminded || (canSell && toCount.openRefunds !== undefined)
   function doubtOf({ cash }: Counted) {
@@ -110,7 +110,7 @@ export function CountPage({ house, shift }: { house: DrawersState; shift: Shift 
         <ProvisionalNote count={provisional} />
       ) : result?.is === 'counted' ? (
         <Comparison
-          house={house}
+          venue={venue}
           result={result}
           onAgain={countAgain}
           onBooked={() => draft.sent && void run(draft.sent)}

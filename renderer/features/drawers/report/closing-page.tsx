@@ -27,7 +27,7 @@ import { PaperButtons } from './paper-buttons'
 import { PaperView } from './paper-view'
 
 /** A closed shift's Z report, which a manager approves or corrects here. */
-export function ClosingPage({ house, mark: shift }: { house: DrawersState; mark: ShiftMark }) {
+export function ClosingPage({ venue, mark: shift }: { venue: DrawersState; mark: ShiftMark }) {
   const read = useAnswer(() => terminal.drawers.closing({ shift }), useSelling().is)
   const closing = read.answer
   const [tries] = useState(createTryIds)
@@ -61,7 +61,7 @@ export function ClosingPage({ house, mark: shift }: { house: DrawersState; mark:
       {closing ? (
         <>
           {isManager ? (
-            <LaterCorrections key={`since ${corrections}`} closing={closing} today={house.today} />
+            <LaterCorrections key={`since ${corrections}`} closing={closing} today={venue.today} />
           ) : (
             <FromBackupNote shift={closing.shift} />
           )}
@@ -72,7 +72,7 @@ export function ClosingPage({ house, mark: shift }: { house: DrawersState; mark:
           {correction ? (
             <Correction
               key={forms}
-              house={house}
+              venue={venue}
               closing={closing}
               onMoved={() => {
                 setCorrection('booked')
@@ -97,7 +97,7 @@ export function ClosingPage({ house, mark: shift }: { house: DrawersState; mark:
           <FailureCallout state={state} />
           {isManager && <LaterCardDays closing={closing} />}
           {isDriven && <CardTerminalDay />}
-          <PaperView paper={drawerPaper({ is: 'z', closing }, paperWords(house))} />
+          <PaperView paper={drawerPaper({ is: 'z', closing }, paperWords(venue))} />
         </>
       ) : (
         <FailureCallout state={read.state} />

@@ -16,16 +16,16 @@ import { useSinceClosing } from './use-since-closing'
 
 /** Corrects a closed shift with a movement of the safe, where its takings went. Then it offers the slip. */
 export function Correction(props: {
-  house: DrawersState
+  venue: DrawersState
   closing: Closing
   onMoved(): void
   onLeave(): void
 }) {
-  const { house, closing, onMoved, onLeave } = props
+  const { venue, closing, onMoved, onLeave } = props
   const [moved, setMoved] = useState<Moved>()
   useOwnKeys({ Escape: onLeave })
   const { currency } = closing.shift
-  const { answer: since } = useSinceClosing(closing, house.today)
+  const { answer: since } = useSinceClosing(closing, venue.today)
   const section = sectionOf(closing, currency)
   const leftMinor = since?.leftMinor ?? (section ? differenceMinor(closing.shift, section) : 0)
   function doubtOf(kind: MadeKind, amountMinor: number) {
@@ -45,8 +45,8 @@ export function Correction(props: {
         <>
           <p className="text-ink-soft">{drawerText.movement.corrects(closing.z)}</p>
           <MovementForm
-            house={house}
-            drawer={drawerAt(house, safe)}
+            venue={venue}
+            drawer={drawerAt(venue, safe)}
             kinds={leftMinor > 0 ? ['correction-out', 'correction-in'] : ['correction-in', 'correction-out']}
             corrects={markOf(closing.shift)}
             currency={currency}

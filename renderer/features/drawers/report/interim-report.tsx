@@ -10,11 +10,11 @@ import { PaperView } from './paper-view'
 
 /** An X report. */
 export function InterimReport({
-  house,
+  venue,
   interim,
   onLeave,
 }: {
-  house: DrawersState
+  venue: DrawersState
   interim: Interim
   onLeave(): void
 }) {
@@ -26,7 +26,7 @@ export function InterimReport({
           {drawerText.movement.back}
         </Button>
       </PaperButtons>
-      <PaperView paper={drawerPaper({ is: 'x', interim }, paperWords(house))} />
+      <PaperView paper={drawerPaper({ is: 'x', interim }, paperWords(venue))} />
     </>
   )
 }

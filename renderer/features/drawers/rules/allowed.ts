@@ -27,15 +27,15 @@ export const bringsCash = (kind: MadeKind, { number }: Drawer): boolean =>
   movementWays[kind].to === 'drawer' || (number === safe && movementWays[kind].to === 'safe')
 
 /** What a user at this till may do with a drawer. The terminal checks it again. */
-export function allowedWith(drawer: Drawer, house: DrawersState, user: User) {
+export function allowedWith(drawer: Drawer, venue: DrawersState, user: User) {
   const { number, shift } = drawer
-  const standing = standingOf(drawer, house)
+  const standing = standingOf(drawer, venue)
   const isManager = mayCall('manager', user.role)
   const isTray = number !== safe
   const isInTill = tillOf(shift) !== undefined
-  const isAtHand = isManager || (isTray && (!isInTill || house.here === number))
+  const isAtHand = isManager || (isTray && (!isInTill || venue.here === number))
   const isLive = shift !== undefined && standing !== 'provisional' && isAtHand
-  const kinds = standing === 'provisional' ? [] : movementKinds(drawer, house, user)
+  const kinds = standing === 'provisional' ? [] : movementKinds(drawer, venue, user)
   return {
     open: isTray && standing === 'closed',
     putIn: standing === 'paused',
@@ -44,7 +44,7 @@ export function allowedWith(drawer: Drawer, house: DrawersState, user: User) {
     cashIn: kinds.some(kind => bringsCash(kind, drawer)),
     cashOut: kinds.some(kind => !bringsCash(kind, drawer)),
     spot: isLive && isTray && standing !== 'counting',
-    noSale: house.here === number,
+    noSale: venue.here === number,
     interim: isLive,
     count: isLive,
   }

@@ -24,7 +24,7 @@ const tray = (number: number, more?: Partial<Shift>): Drawer => ({
   shift: shiftOf(number, more),
 })
 const inTill = { state: 'open' as const, stints: [{ terminalId: 'T02', from: 1 }] }
-const houseOf = (drawers: Drawer[], here?: number): DrawersState => ({
+const drawersOf = (drawers: Drawer[], here?: number): DrawersState => ({
   rules: usualRules,
   today,
   currency: 'EUR',
@@ -38,35 +38,35 @@ const aoife = { username: 'aoife', role: 'manager' } as const
 
 it('suggests the user’s own tray, then a closed one, then a new one, and never yesterday’s', () => {
   const closed = { number: 2, rest: { EUR: 80_00 } }
-  const house = houseOf([tray(1, { cashier: 'tom' }), closed, tray(3), tray(4, { day: '2026-11-19' })])
-  const trays = traysToPutIn(house, 'nora')
+  const venue = drawersOf([tray(1, { cashier: 'tom' }), closed, tray(3), tray(4, { day: '2026-11-19' })])
+  const trays = traysToPutIn(venue, 'nora')
   expect(trays.map(({ number }) => number)).toEqual([3, 2, 5, 1])
-  expect(trays.slice(1, 3).map(own => usualFloatMinor(house, own))).toEqual([80_00, 150_00])
+  expect(trays.slice(1, 3).map(own => usualFloatMinor(venue, own))).toEqual([80_00, 150_00])
 })
 
 it('sells nothing into a shift that nobody closed for a week, but counts it', () => {
   const old = { ...inTill, day: '2026-11-13' }
-  const house = houseOf([tray(1, old)], 1)
-  expect([sellingShift(house), daysUnclosed(shiftOf(1, old), house)]).toEqual([undefined, 7])
-  expect(allowedWith(tray(1, old), house, nora)).toMatchObject({ count: true, putIn: false })
+  const venue = drawersOf([tray(1, old)], 1)
+  expect([sellingShift(venue), daysUnclosed(shiftOf(1, old), venue)]).toEqual([undefined, 7])
+  expect(allowedWith(tray(1, old), venue, nora)).toMatchObject({ count: true, putIn: false })
 })
 
 it('leaves a tray in another till, and the safe, to managers', () => {
   const [other, safe] = [tray(1, inTill), tray(0, { state: 'open' })]
-  const house = houseOf([safe, other])
+  const venue = drawersOf([safe, other])
   for (const drawer of [other, safe])
-    expect(Object.values(allowedWith(drawer, house, nora))).not.toContain(true)
-  expect(allowedWith(other, house, aoife)).toMatchObject({ takeOut: true, takeOver: true, count: true })
-  expect(movementKinds(safe, house, aoife).slice(0, 2)).toEqual(['from-bank', 'bank-bag'])
-  expect(movementKinds(other, houseOf([other], 1), nora)).toEqual(['change-in', 'drop', 'petty-cash'])
+    expect(Object.values(allowedWith(drawer, venue, nora))).not.toContain(true)
+  expect(allowedWith(other, venue, aoife)).toMatchObject({ takeOut: true, takeOver: true, count: true })
+  expect(movementKinds(safe, venue, aoife).slice(0, 2)).toEqual(['from-bank', 'bank-bag'])
+  expect(movementKinds(other, drawersOf([other], 1), nora)).toEqual(['change-in', 'drop', 'petty-cash'])
 })
 
 it('finds the tray that came out of a till last, whoever answers for it', () => {
   const stint = (to: number, terminalId = 'T01') => ({ terminalId, from: 1, to })
-  const house = houseOf([
+  const venue = drawersOf([
     tray(1, { stints: [stint(5), { ...stint(30), isCorrection: true }] }),
     tray(2, { stints: [stint(9)], state: 'counting' }),
     tray(3, { stints: [stint(20), stint(4, 'T02')] }),
   ])
-  expect(['T01', 'T02', 'T03'].map(till => trayLeftAt(house, till)?.number)).toEqual([2, 3, undefined])
+  expect(['T01', 'T02', 'T03'].map(till => trayLeftAt(venue, till)?.number)).toEqual([2, 3, undefined])
 })

@@ -16,12 +16,12 @@ interface ChargesChangeProps {
 
 /** Warns with both figures if dates get another tax rate or fee in another production. */
 export function ChargesChange({ from, to = '', currency }: ChargesChangeProps) {
-  const house = useTerminal(({ welcome }) => welcome?.charges) ?? {}
+  const venue = useTerminal(({ welcome }) => welcome?.charges) ?? {}
   function wordsOf(eventId: string) {
     const event = { eventId, currency }
     return text.of(
-      count((taxIn(event, house)?.basisPoints ?? 0) / 100),
-      formatMoney(feeIn(event, house), currency),
+      count((taxIn(event, venue)?.basisPoints ?? 0) / 100),
+      formatMoney(feeIn(event, venue), currency),
     )
   }
   const after = wordsOf(to)

@@ -1,6 +1,6 @@
 import { useCallback, useMemo } from 'react'
 import type { HallPlan } from '#shared/halls/plan'
-import { type Size, wholeHouse } from '../../../seat-map/camera'
+import { type Size, wholeVenue } from '../../../seat-map/camera'
 import { mapActs } from '../../../seat-map/map-acts'
 import { useGestures } from '../../../seat-map/use-gestures'
 import { useMap } from '../../../seat-map/use-map'
@@ -21,7 +21,7 @@ export function PlanPreview(props: {
   const drawn = useMemo(() => drawnPlanOf(props.plan), [props.plan])
   const drawing = useMemo(() => zoneDrawing(drawn), [drawn])
   const { plan, grid } = drawn
-  const layOut = useCallback((own: Size) => ({ camera: wholeHouse(plan, own) }), [plan])
+  const layOut = useCallback((own: Size) => ({ camera: wholeVenue(plan, own) }), [plan])
   const { boxRef, view, size, outlines } = useMap({ plan, grid, drawing, layOut })
   const hover = useHover(drawn, view, size)
   const check = usePlanCheck(props.plan, props.licensedCapacity)

@@ -20,15 +20,15 @@ import { HallForm } from './hall-form'
 export function HallsPage() {
   const list = useHalls()
   const choices = useRead(() => terminal.events.choices()).answer
-  const hasNoHouse = choices && choices.venueId === undefined
+  const hasNoVenue = choices && choices.venueId === undefined
   return (
     <Page title={text.title} intro={text.intro}>
       <WaitingPlan />
-      {hasNoHouse && (
-        <Callout tone="warn" title={eventsText.noHouse.title}>
-          {text.noHouse}{' '}
+      {hasNoVenue && (
+        <Callout tone="warn" title={eventsText.noVenue.title}>
+          {text.noVenue}{' '}
           <Link href="/manage/setup" className="text-accent underline">
-            {eventsText.noHouse.link}
+            {eventsText.noVenue.link}
           </Link>
         </Callout>
       )}

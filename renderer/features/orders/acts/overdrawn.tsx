@@ -6,7 +6,7 @@ import { useRead } from '../../../ui/use-latest'
 
 /** Says so when this till's drawer, by the books, does not hold the cash that it is to pay back. */
 export function Overdrawn({ aboutToPayMinor = 0 }: { aboutToPayMinor?: number }) {
-  const shift = useDrawers(house => house?.drawers.find(({ number }) => number === house.here)?.shift)
+  const shift = useDrawers(venue => venue?.drawers.find(({ number }) => number === venue.here)?.shift)
   const { answer } = useRead(
     async () => shift && terminal.drawers.activity({ shift: markOf(shift), aboutToPayMinor }),
     aboutToPayMinor,

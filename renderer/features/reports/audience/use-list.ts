@@ -5,7 +5,7 @@ import { personPath } from '../../../ui/paths'
 import { type Asked, filterOf } from '../rules/asked'
 import type { ReportRow } from '../rules/table'
 import { useAsked } from '../use-asked'
-import { useHouseMoment, useTelling } from '../use-house'
+import { useVenueMoment, useTelling } from '../use-house'
 import { rowsOf, useReports } from '../use-reports'
 import { conditionsIn, listAddress } from './list-address'
 
@@ -24,7 +24,7 @@ export function useList(usual: CustomerFilter, hasPeriod = true) {
   const [asked] = useAsked()
   const given = conditionsIn(useSearch())
   const who = { ...usual, ...given }
-  const { day: today } = useHouseMoment()
+  const { day: today } = useVenueMoment()
   const [showsAll, setShowsAll] = useState(false)
   const period = (hasPeriod && asked.period) || 'everything'
   const filter = { ...filterOf({ ...asked, period }, 'everything', today), ...who }

@@ -12,13 +12,13 @@ import { daysOf, type Period } from '../rules/days'
 import { periodText } from '../rules/period-text'
 import { Stamp } from '../stamp'
 import { useAsked } from '../use-asked'
-import { useHouseMoment } from '../use-house'
+import { useVenueMoment } from '../use-house'
 import { useReports } from '../use-reports'
 
 /** Reads reports of the books, which know no filter but days and currency. The first one names the page. */
 export function useBooks(names: [ReportName, ...ReportName[]]) {
   const [asked, ask] = useAsked()
-  const { day: today } = useHouseMoment()
+  const { day: today } = useVenueMoment()
   const period = asked.period ?? 'month'
   const filter = { ...daysOf(period, today), ...(asked.currency && { currency: asked.currency }) }
   const { pages, answered, ...reading } = useReports([{ names, filter }])

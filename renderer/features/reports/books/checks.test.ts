@@ -40,7 +40,7 @@ it('finds what is unfinished in a month, and nothing of the next', () => {
   } as Movement
   const points = openPointsOf({
     days: { from: '2020-11-01', until: '2020-11-30' },
-    house: { timeZone: 'UTC', businessDayStartsAt: '04:00' },
+    venue: { timeZone: 'UTC', businessDayStartsAt: '04:00' },
     pages: [
       {
         currency: 'EUR',

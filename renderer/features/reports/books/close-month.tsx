@@ -46,12 +46,12 @@ export function CloseMonth({
   currencies: readonly string[]
   onClosed(): void
 }) {
-  const house = useTelling()
+  const venue = useTelling()
   const { events } = useChoices()
   const unclosed =
     useDrawers()?.drawers.flatMap(({ number, shift }) => (shift && number !== safe ? shift.day : [])) ?? []
   const { answer, state } = useRead(() => readDays(days, currencies), unclosed.join())
-  const points = answer ? openPointsOf({ ...answer, house, unclosed, events }) : []
+  const points = answer ? openPointsOf({ ...answer, venue, unclosed, events }) : []
   const close = useAction(() => terminal.reports.closeMonth({ month: monthOf(days.until) }).then(onClosed))
   const month = monthText(days.until)
   const question = [points.length > 0 && text.check.left(points.map(titleOf)), text.ask(month)]

@@ -14,7 +14,7 @@ import type { ReportName } from '#shared/reports/reports'
 import { named } from '../../../ui/text'
 import { pathOf } from '../pages'
 import { addressOf } from '../rules/asked'
-import { type Days, type HouseDays, houseMoment } from '../rules/days'
+import { type Days, type VenueDays, venueMoment } from '../rules/days'
 import { dayText, moneyText } from '../rules/value-text'
 
 export const checkedReports = ['cash-without-shift', 'statement-dates', 'owed'] satisfies ReportName[]
@@ -22,7 +22,7 @@ export const checkedReports = ['cash-without-shift', 'statement-dates', 'owed'] 
 /** What is known of the days that a manager is about to close. */
 export interface OpenDays {
   days: Days
-  house: HouseDays
+  venue: VenueDays
   /** The `checkedReports` of each currency. */
   pages: readonly Pick<ReportPage, 'currency' | 'reports'>[]
   /** The day of each shift that is still open, and of everything that waits for approval. */
@@ -79,7 +79,7 @@ function uncounted(page: Page, { movements }: OpenDays) {
 }
 
 /** A date without a promoter is the house's own, and needs no settlement. */
-function unsettled(page: Page, { days, house, settlements, events }: OpenDays) {
+function unsettled(page: Page, { days, venue, settlements, events }: OpenDays) {
   const { currency } = page
   const lines = rowsIn(page, 'statement-dates').map(lineOf)
   const settled = settlementsByEvent(settlements, currency)
@@ -89,7 +89,7 @@ function unsettled(page: Page, { days, house, settlements, events }: OpenDays) {
     return own ? changed.has(own.number) : presenter && gross !== 0
   }
   const isInDays = ({ starts }: Line) => {
-    const day = starts && houseMoment(Date.parse(starts), house).day
+    const day = starts && venueMoment(Date.parse(starts), venue).day
     return day && days.from <= day && day <= days.until
   }
   const productions = new Map(events.map(own => [own.eventId, own.productionId]))

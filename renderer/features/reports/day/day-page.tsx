@@ -20,7 +20,7 @@ import { daysOf, type Period, plusDays } from '../rules/days'
 import { Signatures } from '../signatures'
 import { Stamp } from '../stamp'
 import { useAsked } from '../use-asked'
-import { useHouseMoment } from '../use-house'
+import { useVenueMoment } from '../use-house'
 import { rowsOf } from '../use-reports'
 import { AloneCard } from './alone-card'
 import { SafeCard } from './safe-card'
@@ -52,7 +52,7 @@ export function DayPage() {
 function ChosenDay({ opening }: { opening: Period }) {
   const [asked, ask] = useAsked()
   const drawers = useDrawers()
-  const { day: today } = useHouseMoment()
+  const { day: today } = useVenueMoment()
   const [kept] = useState(() => (performance.now() < lastChosen.untilMs ? lastChosen.day : undefined))
   const day = (!asked.period && kept) || daysOf(asked.period ?? opening, today).until
   function show(next: string) {

@@ -1,12 +1,12 @@
 import { daysOf, placeInDay } from '../rules/days'
-import { useHouseMoment, useTelling } from '../use-house'
+import { useVenueMoment, useTelling } from '../use-house'
 
 /** In this many hours after a business day begins, a manager is still closing the day before. */
 const morningHours = 8
 
 /** The business day that a manager is closing now: as a period, and as a date. */
 export function useUsualDay() {
-  const { day: today, hour } = useHouseMoment()
+  const { day: today, hour } = useVenueMoment()
   const usual = placeInDay(hour, useTelling()) < morningHours ? 'yesterday' : 'today'
   return { usual, until: daysOf(usual, today).until } as const
 }

@@ -75,7 +75,7 @@ export function ExportMenu(props: ExportMenuProps) {
   const { revision, at } = page
   const readOn = dayKey(at, told.timeZone)
   const { sorted: rows } = useSorted(name, rowsOf(page, name), told)
-  const house = useTerminal(state => state.welcome?.venueName)
+  const venue = useTerminal(state => state.welcome?.venueName)
   const booksLanguage = useTerminal(state => languageFor('books', state.welcome?.languages))
   /** Tables are in the language of the house's books, whatever the screen shows. */
   const report = async () => {
@@ -105,7 +105,7 @@ export function ExportMenu(props: ExportMenuProps) {
     pictureOf(
       data,
       booksText.reports[pageName].question,
-      [data.figure, house, when, cutOf(data), booksText.stamp(dayAndYear(at, told.timeZone))]
+      [data.figure, venue, when, cutOf(data), booksText.stamp(dayAndYear(at, told.timeZone))]
         .filter(Boolean)
         .join(' · '),
       legend,

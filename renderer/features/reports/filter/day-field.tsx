@@ -5,7 +5,7 @@ import { floatingLook } from '../../../ui/floating-look'
 import { reportsText } from '../../../ui/text/later'
 import { TypedDay } from '../../../ui/typed-day'
 import { readLastDay, readPastDay } from '../rules/past-day'
-import { useHouseMoment } from '../use-house'
+import { useVenueMoment } from '../use-house'
 import { useStopOnce } from './use-stop-once'
 
 export interface DayFieldProps {
@@ -23,7 +23,7 @@ const written = (day: string) => dayAndYear(`${day}T12:00Z`, 'UTC')
 
 /** A day up to today. An entry that it cannot take leaves the page as it is; on Enter, on leaving or at the next action, it says why. */
 export function DayField({ label, day, least = '', onDay, onFocus }: DayFieldProps) {
-  const { day: today } = useHouseMoment()
+  const { day: today } = useVenueMoment()
   const [refused, setRefused] = useState<{ why: string; on: string; isSaid?: true }>()
   const on = `${least}/${day}`
   if (refused && refused.on !== on) setRefused(undefined)

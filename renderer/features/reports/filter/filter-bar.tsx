@@ -24,7 +24,7 @@ export interface FilterBarProps {
   /** The page's currency. */
   currency: string | undefined
   /** The page has no choice of production. */
-  isOfHouse?: boolean | undefined
+  isOfVenue?: boolean | undefined
   children?: ReactNode
 }
 
@@ -39,7 +39,7 @@ export function FilterBar({
   today,
   currency,
   choices,
-  isOfHouse,
+  isOfVenue,
   children,
 }: FilterBarProps) {
   const { productions, types, currencies } = choices
@@ -60,7 +60,7 @@ export function FilterBar({
           onPeriod={period => onAsk({ ...asked, period })}
         />
       )}
-      {!isOfHouse && (
+      {!isOfVenue && (
         <ProductionField
           label={text.production}
           none={text.allProductions}
@@ -81,7 +81,7 @@ export function FilterBar({
           }
         />
       )}
-      {types.length > 1 && !production && !isOfHouse && (
+      {types.length > 1 && !production && !isOfVenue && (
         <div className="w-36">
           <Select
             label={text.type}

@@ -6,7 +6,7 @@ import { terminal } from '../../../transport'
 import { useLatest } from '../../../ui/use-latest'
 import { type Programme, programmeOf } from '../rules/choices'
 import { daysOf } from '../rules/days'
-import { useHouseMoment, useTelling } from '../use-house'
+import { useVenueMoment, useTelling } from '../use-house'
 import { rowsOf } from '../use-reports'
 
 export interface Choices extends Programme {
@@ -32,7 +32,7 @@ const afterPageMs = 1_500
 /** Keeps the choices from page to page, because five years of them take as long as a report. Each page renews them, and so does a date that goes off sale. */
 export function WithChoices({ children }: { children: ReactNode }) {
   const told = useTelling()
-  const { day: today } = useHouseMoment()
+  const { day: today } = useVenueMoment()
   const [path] = useLocation()
   const offSale = useEvents(state =>
     inOrder(state)

@@ -7,7 +7,7 @@ import { count, decimal } from '../../../ui/text'
 import { meaningOf, reportsText } from '../../../ui/text/later'
 import { pathOf } from '../pages'
 import { changeOf, type Sold, soldFrom } from '../rules/compare'
-import type { HouseMoment } from '../rules/days'
+import type { VenueMoment } from '../rules/days'
 import { columnOf, sumOf } from '../rules/table'
 import { moneyText, shareText, type Telling } from '../rules/value-text'
 import { rowsOf } from '../use-reports'
@@ -17,7 +17,7 @@ export interface FiguresProps {
   /** The reports for the comparison period. */
   earlier: ReportPage | undefined
   /** The moment up to which both periods are compared, if the shown period is not over. */
-  upTo: HouseMoment | undefined
+  upTo: VenueMoment | undefined
   /** With `upTo`: the hours of each period's last day. */
   lastDays: Record<'now' | 'earlier', ReportPage | undefined>
   told: Telling
@@ -126,7 +126,7 @@ const mostShown = 9.99
 function Change(props: {
   now: number
   before: number | undefined
-  upTo: HouseMoment | undefined
+  upTo: VenueMoment | undefined
   text(value: number): string
 }) {
   const { now, before = 0, upTo } = props

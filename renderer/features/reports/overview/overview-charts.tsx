@@ -10,7 +10,7 @@ import { type PlainReport, pathOf } from '../pages'
 import { type Asked, addressOf } from '../rules/asked'
 import { shownIn } from '../rules/shown'
 import type { Telling } from '../rules/value-text'
-import { useHouseMoment } from '../use-house'
+import { useVenueMoment } from '../use-house'
 import { rowsOf } from '../use-reports'
 import type { OverviewFigures } from './use-overview'
 
@@ -53,7 +53,7 @@ interface ChartCardProps {
 }
 
 function ChartCard({ name, title, page, before, legend, asked, told }: ChartCardProps) {
-  const { day: until } = useHouseMoment()
+  const { day: until } = useVenueMoment()
   const data = useMemo(() => {
     const { plan, chartLink: hrefOf } = shownIn(name, asked)
     const earlier = before && rowsOf(before, name)

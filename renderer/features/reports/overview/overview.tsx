@@ -14,7 +14,7 @@ import { daysText, periodText } from '../rules/period-text'
 import { Stamp } from '../stamp'
 import { ReportTable } from '../table/report-table'
 import { useAsked } from '../use-asked'
-import { useHouseMoment } from '../use-house'
+import { useVenueMoment } from '../use-house'
 import { rowsOf } from '../use-reports'
 import { Figures } from './figures'
 import { OverviewCharts } from './overview-charts'
@@ -28,7 +28,7 @@ const { question, about } = booksText.reports.overview
 export function Overview() {
   const [asked, ask] = useAsked(usual)
   const { period = usual } = asked
-  const { day: today } = useHouseMoment()
+  const { day: today } = useVenueMoment()
   const choices = useChoices()
   const figures = useOverview(asked)
   const { reading, now, earlier, before, table, told, legend } = figures
@@ -66,7 +66,7 @@ export function Overview() {
           <Figures {...{ now, earlier, told }} upTo={before?.upTo} lastDays={figures.lastDays} />
           <div className="flex shrink-0 narrow:flex-col gap-2.5">
             <SalesCard {...figures} />
-            {figures.isWholeHouse && <ReceivedCard now={now} asked={asked} />}
+            {figures.isWholeVenue && <ReceivedCard now={now} asked={asked} />}
           </div>
           {rows.length === 0 ? (
             <NothingToShow asked={asked} period={period} isOfNow={false} />

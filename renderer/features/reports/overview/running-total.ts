@@ -2,7 +2,7 @@ import { reportsText } from '../../../ui/text/later'
 import type { Points } from '../charts/chart-data'
 import { pathOf } from '../pages'
 import { type Asked, addressOf } from '../rules/asked'
-import { type Days, eachDay, type HouseMoment, lengthOf, placeInDay } from '../rules/days'
+import { type Days, eachDay, type VenueMoment, lengthOf, placeInDay } from '../rules/days'
 import { columnOf, type ReportRow } from '../rules/table'
 import { dayText, moneyText, type Telling, valueText, wholeMoneyText } from '../rules/value-text'
 
@@ -17,7 +17,7 @@ interface Source {
   earlier: { days: Days; rows: readonly ReportRow[] } | undefined
   /** The running target of each day; empty without one. */
   target: readonly number[]
-  now: HouseMoment
+  now: VenueMoment
   asked: Asked
   told: Telling
 }

@@ -17,18 +17,18 @@ export function SalesCard({
   legend,
   targets,
   readTargets,
-  isWholeHouse,
+  isWholeVenue,
   filter,
 }: OverviewFigures) {
   if (!now || !running) return null
   const { chart, targetMinor = 0, missingOn } = running
-  const isMissed = missingOn && isWholeHouse && Object.values(targets ?? {}).some(Boolean)
+  const isMissed = missingOn && isWholeVenue && Object.values(targets ?? {}).some(Boolean)
   return (
     <Card className="min-w-0 grow basis-0 narrow:basis-auto gap-1 px-3.5 py-2.5 print:break-inside-avoid print:shadow-none">
       <header className="flex min-h-7 items-center gap-3">
         <h2 className="shrink-0 grow text-panel">{chart.figure}</h2>
         {legend && <Legend {...legend} />}
-        {targets && isWholeHouse && (
+        {targets && isWholeVenue && (
           <TargetsButton
             targets={targets}
             currency={now.currency}

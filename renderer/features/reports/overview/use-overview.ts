@@ -9,7 +9,7 @@ import { type Days, daysOf, lengthOf, monthOf, type Period } from '../rules/days
 import { narrowedTo } from '../rules/narrowed'
 import { nameOfComparison, nameOfPeriod } from '../rules/period-text'
 import { shownIn } from '../rules/shown'
-import { useHouseMoment, useTelling } from '../use-house'
+import { useVenueMoment, useTelling } from '../use-house'
 import { rowsOf, useReports } from '../use-reports'
 import { runningTotal, stepsReportOf } from './running-total'
 import { runningTarget } from './targets'
@@ -25,7 +25,7 @@ function axisOf(period: Period, today: string, firstSale = today): Days {
 
 /** Reads everything that the overview shows. */
 export function useOverview(asked: Asked) {
-  const moment = useHouseMoment()
+  const moment = useVenueMoment()
   const { period = usual } = asked
   const filter = filterOf(asked, usual, moment.day)
   const before = useMemo(() => comparisonOf(period, daysOf(period, moment.day), moment), [period, moment])
@@ -49,19 +49,19 @@ export function useOverview(asked: Asked) {
     now?.revision,
   )
   // Targets and payments belong to the house, and cannot be shared out among productions.
-  const isWholeHouse = !(asked.productionId || asked.eventId || asked.eventType || narrowedTo(asked).length)
+  const isWholeVenue = !(asked.productionId || asked.eventId || asked.eventType || narrowedTo(asked).length)
   const running = useMemo(() => {
     if (!now) return undefined
     const rows = rowsOf(now, report)
     const days = axisOf(period, moment.day, rows[0]?.[0]?.toString())
-    const { byDay: target, missingOn } = runningTarget((isWholeHouse && targets) || {}, told.currency, days)
+    const { byDay: target, missingOn } = runningTarget((isWholeVenue && targets) || {}, told.currency, days)
     const then = before && { days: before.days, rows: rowsOf(earlier, report) }
     return {
       chart: runningTotal({ days, report, rows, earlier: then, target, now: moment, asked, told }),
       targetMinor: target[lengthOf({ ...days, until: filter.until }) - 1],
       missingOn,
     }
-  }, [now, earlier, before, report, period, moment, asked, told, targets, isWholeHouse, filter.until])
+  }, [now, earlier, before, report, period, moment, asked, told, targets, isWholeVenue, filter.until])
   const target = running?.targetMinor === undefined ? undefined : reportsText.target.name
   const legend = before && { now: nameOfPeriod(period), before: nameOfComparison(before), target }
   return {
@@ -78,6 +78,6 @@ export function useOverview(asked: Asked) {
     legend,
     targets,
     readTargets,
-    isWholeHouse,
+    isWholeVenue,
   }
 }

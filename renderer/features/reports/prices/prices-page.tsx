@@ -8,7 +8,7 @@ import { ordersOf } from '../production/runs'
 import { useRun } from '../production/use-run'
 import { columnOf, type ReportRow } from '../rules/table'
 import { valueText } from '../rules/value-text'
-import { useHouseMoment } from '../use-house'
+import { useVenueMoment } from '../use-house'
 import { rowsOf, useReports } from '../use-reports'
 import { demandIn } from './demand'
 
@@ -26,7 +26,7 @@ const barHeight = 32
 function PricesPage({ name, by }: { name: keyof typeof runsText.by; by: 'zone' | 'priceName' | 'playsOn' }) {
   const chosen = useRun()
   const { run, told, about } = chosen
-  const { day: today } = useHouseMoment()
+  const { day: today } = useVenueMoment()
   const read = useReports(about(run, name))
   const rows = rowsOf(read.pages?.[0], name)
   const { at, kind } = columnOf(name, by)

@@ -5,14 +5,14 @@ import { useChoices } from '../filter/use-choices'
 import { chosenIn } from '../rules/choices'
 import { daysOf } from '../rules/days'
 import { useAsked } from '../use-asked'
-import { useHouseMoment, useTelling } from '../use-house'
+import { useVenueMoment, useTelling } from '../use-house'
 import { rowsOf, useReports } from '../use-reports'
 import { type Run, runOf, runsOf, usualRun } from './runs'
 
 /** The run that the address names by its production or by one of its dates, or else the usual one. */
 export function useRun() {
   const [asked] = useAsked()
-  const { day: today } = useHouseMoment()
+  const { day: today } = useVenueMoment()
   const choices = useChoices()
   const always = daysOf('everything', today)
   const listed = useReports([{ names: ['runs'], filter: always }])

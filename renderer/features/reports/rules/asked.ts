@@ -68,7 +68,7 @@ export function carriedOn(asked: Asked, setAside: Asked = {}): Asked {
 }
 
 /** Only the days and the currency. */
-export const ofWholeHouse = ({ period, currency }: Asked): Asked => ({
+export const ofWholeVenue = ({ period, currency }: Asked): Asked => ({
   ...(period && { period }),
   ...(currency && { currency }),
 })

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { changeOf, comparisonOf, soldFrom } from './compare'
 import { daysOf } from './days'
 
-const house = { businessDayStartsAt: '04:00' }
+const venue = { businessDayStartsAt: '04:00' }
 
 it('compares only the hours that are over of a day that is not', () => {
   const byTime = [
@@ -13,8 +13,8 @@ it('compares only the hours that are over of a day that is not', () => {
     // After midnight it is still the same business day, and later than 18:00.
     [1, 3, 3_000, 0, 0, 3_000, 3],
   ]
-  expect(soldFrom(byTime, 18, house)).toEqual({ tickets: 7, grossMinor: 7_000, netMinor: 4_500 })
-  expect(soldFrom(byTime, 2, house)).toEqual({ tickets: 0, grossMinor: 0, netMinor: 0 })
+  expect(soldFrom(byTime, 18, venue)).toEqual({ tickets: 7, grossMinor: 7_000, netMinor: 4_500 })
+  expect(soldFrom(byTime, 2, venue)).toEqual({ tickets: 0, grossMinor: 0, netMinor: 0 })
 })
 
 it('compares a month that goes on up to the same hour, unless the month before had no such day', () => {

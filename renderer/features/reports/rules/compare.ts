@@ -3,8 +3,8 @@ import {
   type Days,
   daysBefore,
   daysOf,
-  type HouseDays,
-  type HouseMoment,
+  type VenueDays,
+  type VenueMoment,
   lengthOf,
   monthsUntil,
   type Period,
@@ -18,11 +18,11 @@ import { columnOf, sumOf } from './table'
 export interface Comparison {
   days: Days
   /** Both periods are compared up to this moment, if the shown period is not over. */
-  upTo: HouseMoment | undefined
+  upTo: VenueMoment | undefined
 }
 
 /** @returns undefined for the period `everything`, which has nothing before it */
-export function comparisonOf(period: Period, shown: Days, now: HouseMoment): Comparison | undefined {
+export function comparisonOf(period: Period, shown: Days, now: VenueMoment): Comparison | undefined {
   if (period === 'everything') return undefined
   const isShort = shown.until === now.day && lengthOf(shown) <= 7
   const days =
@@ -59,10 +59,10 @@ export interface Sold {
 export function soldFrom(
   byTime: ReportPage['reports'][number]['rows'],
   hour: number,
-  house: Pick<HouseDays, 'businessDayStartsAt'>,
+  venue: Pick<VenueDays, 'businessDayStartsAt'>,
 ): Sold {
   const { at } = columnOf('by-time', 'hour')
-  const since = byTime.filter(row => placeInDay(Number(row[at]), house) >= placeInDay(hour, house))
+  const since = byTime.filter(row => placeInDay(Number(row[at]), venue) >= placeInDay(hour, venue))
   const later = (key: string) => sumOf(since, columnOf('by-time', key))
   return { tickets: later('sold'), grossMinor: later('gross'), netMinor: later('net') }
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { daysBefore, daysOf, houseMoment, pastPeriods } from './days'
+import { daysBefore, daysOf, venueMoment, pastPeriods } from './days'
 import { monthsText } from './value-text'
 
 // Friday, the 20th of November.
@@ -58,16 +58,16 @@ describe('the days before', () => {
 })
 
 describe('the business day', () => {
-  const house = { timeZone: 'Europe/Berlin', businessDayStartsAt: '04:00' }
+  const venue = { timeZone: 'Europe/Berlin', businessDayStartsAt: '04:00' }
 
   it('goes on after midnight, and begins at four by the house’s clock', () => {
-    const at = (instant: string) => houseMoment(Date.parse(instant), house)
+    const at = (instant: string) => venueMoment(Date.parse(instant), venue)
     expect(at('2026-11-21T02:59:00Z')).toEqual({ day: today, hour: 3 })
     expect(at('2026-11-21T03:00:00Z')).toEqual({ day: '2026-11-21', hour: 4 })
   })
 
   it('begins at four on the day on which clocks are put forward, too', () => {
-    const at = (instant: string) => houseMoment(Date.parse(instant), house).day
+    const at = (instant: string) => venueMoment(Date.parse(instant), venue).day
     expect(at('2026-03-29T01:59:00Z')).toBe('2026-03-28')
     expect(at('2026-03-29T02:00:00Z')).toBe('2026-03-29')
   })

@@ -23,7 +23,7 @@ export type NamedPeriod = (typeof namedPeriods)[number]
 export type Period = NamedPeriod | Days
 
 /** The settings that define a house's business days. */
-export interface HouseDays {
+export interface VenueDays {
   /** IANA name */
   timeZone: string
   /** When one business day ends and the next begins, such as `04:00`. */
@@ -31,7 +31,7 @@ export interface HouseDays {
 }
 
 /** An instant by the clock of the house. */
-export interface HouseMoment {
+export interface VenueMoment {
   /** The business day: what is sold at one in the morning belongs to the evening before. */
   day: string
   /** 0 to 23 */
@@ -43,7 +43,7 @@ const dayMs = 86_400_000
 export const firstDay = '2000-01-01'
 
 /** @param now epoch milliseconds */
-export function houseMoment(now: number, { timeZone, businessDayStartsAt }: HouseDays): HouseMoment {
+export function venueMoment(now: number, { timeZone, businessDayStartsAt }: VenueDays): VenueMoment {
   const { day, hour } = businessDays(timeZone, businessDayStartsAt)(now)
   return { day: new Date(day * dayMs).toISOString().slice(0, 10), hour }
 }
@@ -51,7 +51,7 @@ export function houseMoment(now: number, { timeZone, businessDayStartsAt }: Hous
 /** An hour's position in a business day: the hours after midnight come last. */
 export function placeInDay(
   hour: number,
-  { businessDayStartsAt }: Pick<HouseDays, 'businessDayStartsAt'>,
+  { businessDayStartsAt }: Pick<VenueDays, 'businessDayStartsAt'>,
 ): number {
   return (hour - Number.parseInt(businessDayStartsAt, 10) + 24) % 24
 }

@@ -5,10 +5,10 @@ import type { ReportValue } from '#shared/reports/value'
 import { shortDay, timeOfDay } from '../../../ui/dates'
 import { count, format, formatMoney, named } from '../../../ui/text'
 import { booksText } from '../../../ui/text/later'
-import type { Days, HouseDays } from './days'
+import type { Days, VenueDays } from './days'
 
 /** The currency and time settings for formatting a page's values. */
-export interface Telling extends HouseDays {
+export interface Telling extends VenueDays {
   currency: string
   /** Days name their year, however near they are. */
   withYears?: boolean

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type MouseEvent, useCallback, useMemo, useState } from 'react'
-import { type Size, toPlan, wholeHouse } from '../../../seat-map/camera'
+import { type Size, toPlan, wholeVenue } from '../../../seat-map/camera'
 import type { GridIndex } from '../../../seat-map/grid-index'
 import { mapActs } from '../../../seat-map/map-acts'
 import { walked } from '../../../seat-map/roving'
@@ -38,7 +38,7 @@ export function SalesMap({
   onOpen,
   keys = reportsText.seats.keys,
 }: SalesMapProps) {
-  const layOut = useCallback((own: Size) => ({ camera: wholeHouse(plan, own) }), [plan])
+  const layOut = useCallback((own: Size) => ({ camera: wholeVenue(plan, own) }), [plan])
   const { boxRef, overRef, view, camera, size, outlines } = useMap({ plan, grid, drawing, layOut })
   const [hovered, setHovered] = useState<number>()
   const [cursor, setCursor] = useState(0)

@@ -59,7 +59,7 @@ export function ClosedList({ closed, changed, onOpen }: ListProps) {
 export function ClosedSheet(props: { of: Settlement; closed: Closed; hasChanged: boolean; onBack(): void }) {
   const { of, closed, hasChanged, onBack } = props
   const { timeZone } = useTelling()
-  const { house, sales, letterhead = closed.letterhead } = of
+  const { house: venue, sales, letterhead = closed.letterhead } = of
   const by = useDrawers()?.people[of.by] ?? of.by
   const before = closed.settlements.filter(own => own.number === of.number && own.supplement < of.supplement)
   usePageKeys({ Escape: onBack })
@@ -76,7 +76,7 @@ export function ClosedSheet(props: { of: Settlement; closed: Closed; hasChanged:
         <PrintButton />
       </ReportHead>
       {hasChanged && <p className="text-warn print:hidden">{text.needsSupplement}</p>}
-      <Sheet {...{ of, before, house, letterhead, sales }}>
+      <Sheet {...{ of, before, venue, letterhead, sales }}>
         {of.movement !== undefined && <p className="text-ink-soft">{text.paidInCash(of.movement)}</p>}
         {of.paidBy === 'transfer' && of.dueMinor !== 0 && (
           <p className="text-ink-soft">{of.dueMinor > 0 ? text.paidByTransfer : text.receivedByTransfer}</p>

@@ -31,7 +31,7 @@ interface DraftProps {
 /** What closing these events on the typed terms would store, with the form that closes them. */
 export function DraftSheet({ closed, eventIds, before, currency, typed, onClosed }: DraftProps) {
   const { pages: [page] = [], state, isOld } = useReports([statementQuestion(eventIds, currency)])
-  const house = useTerminal(({ welcome }) => welcome?.venueName) ?? ''
+  const venue = useTerminal(({ welcome }) => welcome?.venueName) ?? ''
   // The form goes while a term is half typed.
   const [way, onWay] = useState<Settlement['paidBy']>()
   if (!page) return <FailureCallout state={state} />
@@ -53,7 +53,7 @@ export function DraftSheet({ closed, eventIds, before, currency, typed, onClosed
               : text.unchangedSince(draft.number, before.at(-1)?.supplement ?? 0)}
           </p>
         )}
-        <Sheet of={draft} {...{ before, house, letterhead, sales, lacksTerms }}>
+        <Sheet of={draft} {...{ before, venue, letterhead, sales, lacksTerms }}>
           {lacksTerms && <p className="text-warn print:hidden">{text.terms[terms]}</p>}
           {!lacksTerms && !isOld && hasNews(draft) && (
             <PaperNumbersFirst>

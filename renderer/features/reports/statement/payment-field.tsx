@@ -1,7 +1,7 @@
 import type { Draft, Settlement } from '#shared/drawers/settlement'
 import { statementText as text } from '../../../ui/text/later'
 import { moneyText } from '../rules/value-text'
-import { useHouseMoment } from '../use-house'
+import { useVenueMoment } from '../use-house'
 import { rowsOf, useReports } from '../use-reports'
 
 interface PaymentProps {
@@ -12,7 +12,7 @@ interface PaymentProps {
 
 /** Transfer or cash, with what the safe holds by the books. */
 export function PaymentField({ draft: { currency, dueMinor }, paidBy, onPaidBy }: PaymentProps) {
-  const { day } = useHouseMoment()
+  const { day } = useVenueMoment()
   const { pages: [page] = [] } = useReports([
     { names: ['safe'], filter: { from: day, until: day, currency } },
   ])

@@ -15,7 +15,7 @@ const distinct = (names: readonly string[]) => [...new Set(names)]
 export const promotersOf = (lines: readonly Line[]) => distinct(lines.flatMap(own => own.presenter || []))
 
 interface SheetProps extends SumsProps {
-  house: string
+  venue: string
   letterhead: readonly string[]
   /** Settlements of releases up to 0.10.0 have none. */
   sales: Sales | undefined
@@ -24,7 +24,7 @@ interface SheetProps extends SumsProps {
 }
 
 /** The statement, the same on the screen and on paper. The tables come last, since they may fill pages. */
-export function Sheet({ house, letterhead, sales, children, ...sums }: SheetProps) {
+export function Sheet({ venue, letterhead, sales, children, ...sums }: SheetProps) {
   const { of, before } = sums
   const told = useTelling(of.currency)
   const { lines } = before[0] ?? of
@@ -46,7 +46,7 @@ export function Sheet({ house, letterhead, sales, children, ...sums }: SheetProp
           <p className="text-ink-soft">{statementText.dates(lines.length)}</p>
         </div>
         <div className="text-right">
-          <p className="text-panel">{house}</p>
+          <p className="text-panel">{venue}</p>
           <p className="whitespace-pre-line text-ink-soft">{letterhead.join('\n')}</p>
         </div>
       </div>

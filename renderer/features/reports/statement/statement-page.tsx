@@ -13,7 +13,7 @@ import { PrintButton } from '../print-button'
 import { ReportHead } from '../report-head'
 import { Stamp } from '../stamp'
 import { useAsked } from '../use-asked'
-import { useHouseMoment } from '../use-house'
+import { useVenueMoment } from '../use-house'
 import { rowsOf, useReports } from '../use-reports'
 import { ClosedList, ClosedSheet } from './closed'
 import { Settling } from './settling'
@@ -21,7 +21,7 @@ import { Settling } from './settling'
 /** What an organiser gets for a production or some of its dates, and the settlements that were closed. */
 export function StatementPage() {
   const [{ currency }] = useAsked()
-  const { day: today } = useHouseMoment()
+  const { day: today } = useVenueMoment()
   const filter = { from: today, until: today, currency }
   const {
     pages: [page] = [],
@@ -31,7 +31,7 @@ export function StatementPage() {
     isWaiting,
   } = useReports([{ names: ['statement-dates'], filter }])
   // The numbers on paper may move the next settlement's.
-  const asksPaper = useDrawers(house => house?.asksPaperOf !== undefined)
+  const asksPaper = useDrawers(venue => venue?.asksPaperOf !== undefined)
   const stored = useRead(() => terminal.reports.settlements({}), `${page?.revision} ${asksPaper}`)
   const closed = stored.answer
   const isLocked = useIsLocked('settlement')

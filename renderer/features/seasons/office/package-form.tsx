@@ -22,7 +22,7 @@ import { seasonsText } from '../../../ui/text/later'
 import { useForm } from '../../../ui/use-form'
 import { useRead } from '../../../ui/use-latest'
 import { BackLink } from '../../settings/parts/back-link'
-import { useHouseCurrency } from '../../settings/parts/use-house-currency'
+import { useVenueCurrency } from '../../settings/parts/use-house-currency'
 import { dateName } from '../words'
 import { DateChoice } from './date-choice'
 import { type Draft, draftOf, fieldOf, type Offered, readDraft } from './draft'
@@ -43,9 +43,9 @@ export function PackageForm({
   const [, navigate] = useLocation()
   const [packageId] = useState(() => pack?.packageId ?? newId())
   const byId = useEvents(state => state.byId)
-  const houseCurrency = useHouseCurrency()
+  const venueCurrency = useVenueCurrency()
   const currenciesOf = ({ eventIds }: Draft) =>
-    eventIds.map(eventId => byId.get(eventId)?.currency ?? pack?.currency ?? houseCurrency)
+    eventIds.map(eventId => byId.get(eventId)?.currency ?? pack?.currency ?? venueCurrency)
   // The prices on offer follow from the draft, and the form checks the draft before they are known.
   const lastOffered = useRef<Offered[]>([])
   const read = (typed: Draft) => readDraft(typed, lastOffered.current, currenciesOf(typed))
@@ -85,7 +85,7 @@ export function PackageForm({
     ).values(),
   ]
   lastOffered.current = offered
-  const [currency = houseCurrency] = currenciesOf(draft)
+  const [currency = venueCurrency] = currenciesOf(draft)
   const share = Math.min(1, (typedCount(draft.choose) || eventIds.length) / eventIds.length)
   const singlesOf = ({ singlesMinor = 0 }: Offered) => Math.round(singlesMinor * share)
   const oddDates = (common.answer?.odd ?? [])

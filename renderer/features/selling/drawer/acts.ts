@@ -23,8 +23,8 @@ function username(): string {
 
 /** The paused shift that the user goes on with: the one that they took out, else their own. */
 export function shiftToResume(): Shift | undefined {
-  const house = useDrawers.getState()
-  const paused = house ? pausedShifts(house) : []
+  const venue = useDrawers.getState()
+  const paused = venue ? pausedShifts(venue) : []
   return (
     paused.find(({ number }) => number === takenOut?.number && takenOut.by === username()) ??
     paused.find(({ cashier }) => cashier === username())
@@ -44,8 +44,8 @@ export function toggleQuestion(is: DrawerQuestion['is']): void {
  * During a sale the tray stays in.
  */
 export function trayInOrOut(): void {
-  const house = useDrawers.getState()
-  const selling = house && sellingShift(house)
+  const venue = useDrawers.getState()
+  const selling = venue && sellingShift(venue)
   const paused = shiftToResume()
   if (selling && currentBill().itemCount > 0) notify({ tone: 'warn', ...counterText.trayStays })
   else if (selling) {

@@ -19,17 +19,17 @@ const text = drawerText.line
 
 /** Says which drawer is in this till. It stands out only while one is lacking, or stays shut. */
 export function DrawerLine() {
-  const house = useDrawers()
+  const venue = useDrawers()
   const shutAt = usePaper(paper => (paper.known ? paper.drawerShutAt : undefined))
   const timeZone = useTimeZone()
   const start = useStart(now => now.start)
-  const isLocked = useIsLocked('drawer', house?.here)
-  if (!house) return null
-  const shift = sellingShift(house)
-  const isSpent = !shift && house.here !== undefined
+  const isLocked = useIsLocked('drawer', venue?.here)
+  if (!venue) return null
+  const shift = sellingShift(venue)
+  const isSpent = !shift && venue.here !== undefined
   const isOut = !shift && shiftToResume() !== undefined
   const isLeft = !shift && start?.is === 'left'
-  const lacksOne = isSpent || isOut || isLeft || (!shift && house.rules.isRequired)
+  const lacksOne = isSpent || isOut || isLeft || (!shift && venue.rules.isRequired)
   return (
     <section
       aria-label={text.label}

@@ -23,17 +23,17 @@ const leave = () => askAtCounter(undefined)
 /** The drawer's forms. They stand in place of the ways to pay, so the basket or the order stays in view. */
 export function DrawerQuestion() {
   const question = useDrawerQuestion(state => state.question)
-  const house = useDrawers()
+  const venue = useDrawers()
   // A sale that waits must not be sent after the cashier was on another screen.
   useEffect(() => leave, [])
-  if (!question || !house) return null
+  if (!question || !venue) return null
   return (
     <div className="border-line border-t bg-sunken px-4 py-3">
       <LeaveOnChange question={question} />
       {question.is === 'shift' ? (
-        <AskShift house={house} question={question} />
+        <AskShift venue={venue} question={question} />
       ) : question.is === 'paper' ? (
-        <AskPaper tills={house.asksOwnPaperOf} />
+        <AskPaper tills={venue.asksOwnPaperOf} />
       ) : (
         <NoSaleForm onLeave={leave} />
       )}
@@ -67,19 +67,19 @@ function AskPaper({ tills }: { tills: string[] | undefined }) {
   return tills && <PaperNumbersForm tills={tills} takesFocus onLeave={leave} />
 }
 
-function AskShift({ house, question }: { house: DrawersState; question: Question & { is: 'shift' } }) {
+function AskShift({ venue, question }: { venue: DrawersState; question: Question & { is: 'shift' } }) {
   const { go, isStep } = question
   const resumed = shiftToResume()?.drawer
   const isResumed = ({ number }: Drawer) => Number(number === resumed)
-  const trays = traysToPutIn(house, useUser()?.username).sort(
+  const trays = traysToPutIn(venue, useUser()?.username).sort(
     (one, other) => isResumed(other) - isResumed(one),
   )
   const { needed, dayOver, confirm } = drawerText.opening.waiting[isStep ? 'step' : 'sale']
   return (
     <OpeningForm
-      house={house}
+      venue={venue}
       trays={trays}
-      waiting={go && { why: house.here === undefined ? needed : dayOver, confirm }}
+      waiting={go && { why: venue.here === undefined ? needed : dayOver, confirm }}
       onLeave={leave}
       onDone={() => {
         if (useDrawerQuestion.getState().question !== question) return

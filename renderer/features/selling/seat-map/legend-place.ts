@@ -1,4 +1,4 @@
-import { type Camera, type Size, toPlan, wholeHouse } from '../../../seat-map/camera'
+import { type Camera, type Size, toPlan, wholeVenue } from '../../../seat-map/camera'
 import type { GridIndex } from '../../../seat-map/grid-index'
 import { markedKindsIn } from '../../../seat-map/occupancy/filter'
 import type { Plan } from '../../../seat-plan/plan'
@@ -18,7 +18,7 @@ export function layOutWithLegend(
   size: Size,
   forTouch: boolean,
 ): { camera: Camera; legend: LegendPlace } {
-  const camera = wholeHouse(plan, size)
+  const camera = wholeVenue(plan, size)
   const isFree = (left: number, { width, height }: Size) => {
     const from = toPlan(camera, left, size.height - height)
     const to = toPlan(camera, left + width, size.height)
@@ -36,5 +36,5 @@ export function layOutWithLegend(
   const right = markedKindsIn(plan).length > 1 ? legend : zoom
   return !forTouch && isFree(0, legend) && isFree(size.width - right.width, right)
     ? { camera, legend: 'corners' }
-    : { camera: wholeHouse(plan, size, stripHeight[forTouch ? 'touch' : 'mouse']), legend: 'strip' }
+    : { camera: wholeVenue(plan, size, stripHeight[forTouch ? 'touch' : 'mouse']), legend: 'strip' }
 }

@@ -26,7 +26,7 @@ const fallbackCurrency = 'EUR'
 /** What is to be paid, and the ways to pay it; always at the bottom, never scrolled. */
 export function Tender({ bill }: { bill: Bill }) {
   const { itemCount } = bill
-  const houseCurrency = useInventory(state => (state.status === 'shown' ? state.inventory.event.currency : undefined))
+  const venueCurrency = useInventory(state => (state.status === 'shown' ? state.inventory.event.currency : undefined))
   const sale = useTill(state => state.sale)
   const isExchangeAtCard = useExchange(({ exchange }) => exchange?.stands.is === 'card')
   const isDeclined = useTender(
@@ -35,7 +35,7 @@ export function Tender({ bill }: { bill: Bill }) {
   const hasParts = useTender(({ parts }) => parts.length > 0)
   const isSelling = useSelling().is === 'possible'
   const isAtDevice = sale.step === 'device' || sale.step === 'settling'
-  const currency = (isAtDevice ? sale.payment.currency : bill.currency) ?? houseCurrency ?? fallbackCurrency
+  const currency = (isAtDevice ? sale.payment.currency : bill.currency) ?? venueCurrency ?? fallbackCurrency
   const canPay = isSelling && sale.step === 'open' && itemCount > 0 && !bill.unmet
   const totalMinor = isAtDevice ? sale.payment.totalMinor : bill.totalMinor
   return (

@@ -19,7 +19,7 @@ async function loadDemo(): Promise<void> {
 }
 
 /** Loads the demonstration house, which needs no setup, and shows a live count of what is loaded. */
-export function DemoHouse() {
+export function DemoVenue() {
   const { state, busy, run } = useAction(loadDemo)
   return (
     <Card title={text.demo} className="self-start">

@@ -22,14 +22,14 @@ type Draft = Record<'rate' | 'taxName' | 'fee' | 'feeName', string>
 /** Sets a production's own tax rate and fee. An empty amount follows the house. */
 export function ProductionChargesCard(props: { productionId: string; currency: string }) {
   const { productionId } = props
-  const house = useTerminal(({ welcome }) => welcome?.charges) ?? {}
-  const { tax, fee } = chargesOfProduction(productionId, house) ?? {}
+  const venue = useTerminal(({ welcome }) => welcome?.charges) ?? {}
+  const { tax, fee } = chargesOfProduction(productionId, venue) ?? {}
   const currency = fee?.currency ?? props.currency
   const { draft, seen, isDirty, set, forget } = useDraft<Draft>(`charges of ${productionId}`, {
     rate: tax ? count(tax.basisPoints / 100) : '',
-    taxName: (tax ?? house.tax)?.name ?? text.usualTax,
+    taxName: (tax ?? venue.tax)?.name ?? text.usualTax,
     fee: fee ? amountText(fee.perTicketMinor, currency) : '',
-    feeName: (fee ?? house.fee)?.name ?? text.usualFee,
+    feeName: (fee ?? venue.fee)?.name ?? text.usualFee,
   })
   const save = useAction(async () => {
     await terminal.settings.setCharges({
@@ -39,9 +39,9 @@ export function ProductionChargesCard(props: { productionId: string; currency: s
     })
     forget()
   })
-  const houseRate = `${count((house.tax?.basisPoints ?? 0) / 100)}\u00a0%`
-  const houseFee = format.formatMoney(
-    house.fee?.currency === currency ? house.fee.perTicketMinor : 0,
+  const venueRate = `${count((venue.tax?.basisPoints ?? 0) / 100)}\u00a0%`
+  const venueFee = format.formatMoney(
+    venue.fee?.currency === currency ? venue.fee.perTicketMinor : 0,
     currency,
   )
   const field = (name: keyof Draft, problems: Problems) => ({
@@ -66,10 +66,10 @@ export function ProductionChargesCard(props: { productionId: string; currency: s
             {...field('rate', problems)}
             unit="%"
             inputMode="decimal"
-            hint={text.asHouse(houseRate)}
+            hint={text.asHouse(venueRate)}
             className="figures text-right"
           />
-          <MoneyField {...field('fee', problems)} currency={currency} hint={text.asHouse(houseFee)} />
+          <MoneyField {...field('fee', problems)} currency={currency} hint={text.asHouse(venueFee)} />
           {draft.rate.trim() ? <TextField {...field('taxName', problems)} dir="auto" /> : <span />}
           {draft.fee.trim() && <TextField {...field('feeName', problems)} dir="auto" />}
         </>

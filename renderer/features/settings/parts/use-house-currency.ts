@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import { isCallFailure, terminal } from '../../../transport'
 
 /** The house's currency, which is the default in forms. */
-export function useHouseCurrency(): string {
+export function useVenueCurrency(): string {
   const [currency, setCurrency] = useState('EUR')
   useEffect(() => {
     const ask = async () => {

@@ -1,11 +1,11 @@
 import { createContext, useEffect, useState } from 'react'
-import type { HouseSettings, SellingSettings } from '#shared/settings/contract'
+import type { VenueSettings, SellingSettings } from '#shared/settings/contract'
 import { useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { useAction } from '../../../ui/use-action'
 
 interface Settings {
-  house: HouseSettings | undefined
+  house: VenueSettings | undefined
   selling: SellingSettings
 }
 
@@ -24,8 +24,8 @@ export function useSettings() {
   const [settings, setSettings] = useState<Settings>()
   const changedAt = useTerminal(state => state.status?.welcomeRevision)
   const { state, run } = useAction(async () => {
-    const { house, selling } = await terminal.settings.read()
-    setSettings({ house, selling })
+    const { house: venue, selling } = await terminal.settings.read()
+    setSettings({ house: venue, selling })
   })
   // Settings may be changed at another till. Reload them, so that unedited cards show the current values.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the revision says when to ask again

@@ -8,7 +8,7 @@ import { FailureCallout } from '../../../ui/failure-callout'
 import { Page } from '../../../ui/page'
 import { setupText } from '../../../ui/text/later'
 import { hallsPath } from '../../halls/paths'
-import { House, Tax } from '../../settings/cards'
+import { VenueSection, Tax } from '../../settings/cards'
 import { SavedTogether, useCardsPage } from '../../settings/parts/saved-together'
 import { ReadSettings, useSettings } from '../../settings/parts/use-settings'
 import { ComputerStep } from './computer-step'
@@ -16,7 +16,7 @@ import { PrinterStep } from './printer-step'
 import { ScannerStep } from './scanner-step'
 
 const steps = [
-  ['house', HouseStep],
+  ['house', VenueStep],
   ['tax', Tax],
   ['printer', PrinterStep],
   ['scanner', ScannerStep],
@@ -82,22 +82,22 @@ function NextSteps() {
   )
 }
 
-function HouseStep() {
+function VenueStep() {
   const read = use(ReadSettings)
   if (!read?.settings) return read && <FailureCallout state={read.state} />
-  return <HouseOnce name={read.settings.house?.name} />
+  return <VenueOnce name={read.settings.house?.name} />
 }
 
 /** Asks for the house only if it had no name when the page opened. Later it is changed in the settings. */
-function HouseOnce({ name }: { name: string | undefined }) {
+function VenueOnce({ name }: { name: string | undefined }) {
   const [isNew] = useState(name === undefined)
-  if (isNew) return <House />
+  if (isNew) return <VenueSection />
   return (
     <Card>
       <p className="flex justify-between gap-3 px-4 py-2.5">
         <span className="truncate text-panel">{name}</span>
         <Link href={settingsPath('house')} className="shrink-0 text-accent underline">
-          {setupText.changeHouse}
+          {setupText.changeVenue}
         </Link>
       </p>
     </Card>

@@ -91,8 +91,8 @@ function isTitleAgainst(cell: string, { against, titles }: Doubt): boolean {
 }
 
 /** A title without the names of the house's performances, which may have any words. */
-const besideShows = (title: string, { house }: Reading): string =>
-  house.performances.reduce((rest, { name }) => rest.replace(folded(name), ''), folded(title))
+const besideShows = (title: string, { venue }: Reading): string =>
+  venue.performances.reduce((rest, { name }) => rest.replace(folded(name), ''), folded(title))
 
 /** Whether a text that is known to be a title has a word against its rows, as `Returned to the box office` has. */
 function speaksAgainst(title: string, doubt: Doubt, reading: Reading): boolean {
@@ -115,9 +115,9 @@ function ofCancelling(remark: string) {
 const isMark = (cell: string) => !/^no/.test(flagIn(cell) ?? '') && /[\p{L}1-9✓✔]/u.test(cell)
 
 /** Gives what a cell under this heading says against its row, if anything. */
-export function objectionsUnder(heading: string, kind: Kind, { house }: Reading) {
+export function objectionsUnder(heading: string, kind: Kind, { venue }: Reading) {
   const { against, inFavour } = doubts[kind]
-  const today = new Date(house.nowMs).toISOString().slice(0, 10)
+  const today = new Date(venue.nowMs).toISOString().slice(0, 10)
   const isAhead = (cell: string) => (dayIn(cell, 'day-first') ?? dayIn(cell, 'month-first') ?? '') > today
   const [isAgainst, isInFavour] = [against.test(folded(heading)), inFavour.test(plain(heading))]
   // The house sends no text messages.

@@ -15,7 +15,7 @@ export function withInstalmentsJoined(table: Matched, reading: Reading): Matched
   const ofPayment = columnsOf(table, 'paidSum', 'paidBy', 'isPaid', 'soldAt', 'outstanding')
   const mayDiffer = [...ofPayment, ...columnsOf(table, 'status', 'notes')]
   const currencyOf = ({ cells }: Line) =>
-    currencyIn(cells[currencyAt] || (cells[paidAt] ?? '')) ?? reading.house.currency
+    currencyIn(cells[currencyAt] || (cells[paidAt] ?? '')) ?? reading.venue.currency
   const minorAt = (row: Line, at: number) => minorIn(row.cells[at] ?? '', currencyOf(row))
   const bookings = new Map<string, [Line, ...Line[]]>()
   for (const row of table.rows.filter(({ cells }) => cells[orderAt])) {

@@ -41,7 +41,7 @@ export function withOrderSumsShared(table: Matched, reading: Reading): Matched {
   const countsOf = (rows: readonly Line[]) => rows.map(({ cells }) => Number(cells[countAt]) || 1)
   const sumOf = (rows: readonly Line[], at: number) => {
     const [cell = '', other] = sumsIn(rows, at)
-    const currency = currencyIn(rows[0]?.cells[currencyAt] || cell) ?? reading.house.currency
+    const currency = currencyIn(rows[0]?.cells[currencyAt] || cell) ?? reading.venue.currency
     return { currency, minor: other ? undefined : minorIn(cell, currency) }
   }
   /** How many different prices the tickets have, if each sum is that of these rows. */

@@ -28,9 +28,9 @@ function joinedBy(
 }
 
 /** A sheet may have a column for each of a row's seats, and one for each payment, such as `Cash` and `Card`, or for each discount. */
-export function withPartsTogether(table: Matched, { house }: Reading): Matched {
+export function withPartsTogether(table: Matched, { venue }: Reading): Matched {
   function added(cells: string[]): string {
-    const currency = currencyIn(cells.join(' ')) ?? house.currency
+    const currency = currencyIn(cells.join(' ')) ?? venue.currency
     const sums = cells.map(cell => minorIn(cell, currency))
     return (
       cells.find((_, n) => cells.length === 1 || sums[n] === undefined) ??

@@ -88,7 +88,7 @@ export function withPaymentsShared(table: Matched, reading: Reading): Matched {
     field => columnsOf(table, field)[0],
   )
   const currencyOf = ({ cells }: Line) =>
-    currencyIn(cells[currencyAt] || (cells[priceAt] ?? '')) ?? reading.house.currency
+    currencyIn(cells[currencyAt] || (cells[priceAt] ?? '')) ?? reading.venue.currency
   const minorAt = (row: Line, at: number) => minorIn(row.cells[at] ?? '', currencyOf(row))
   const worthOf = (row: Line) => (minorAt(row, priceAt) ?? 0) * (Number(row.cells[countAt]) || 1)
   const orders = [...rowsByOrder(table)].filter(([, rows]) => rows.length > 1 && rows.some(worthOf))

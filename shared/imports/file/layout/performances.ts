@@ -14,10 +14,10 @@ const isWhen = (text: string) => isDate(text.replace(timeOfDay, ''))
 const textOf = ({ cells }: Line) => cells.filter(Boolean).join(' ')
 
 /** A list without a column for the performance may name it above its rows, and another one further down. */
-export function withTitles(table: Matched, titles: readonly Line[], { house }: Reading): Matched {
+export function withTitles(table: Matched, titles: readonly Line[], { venue }: Reading): Matched {
   const isNamed = (text: string) =>
     [text, apart(text.replace(timeOfDay, '')).name].some(said =>
-      house.performances.some(({ name }) => areAlike(name, said)),
+      venue.performances.some(({ name }) => areAlike(name, said)),
     )
   const isSeat = (cell = '', n: number) =>
     table.match[n] === 'seat' && /^(\p{L}+ )?\p{L}{0,2} ?\d+$/u.test(cell)
@@ -77,15 +77,15 @@ export function withTimeOfDayApart(table: Matched): Matched {
 }
 
 /** Beside a performance with its date, a plain `Date` on which the house never plays it is that of the sale. */
-export function withDayOfSale(table: Matched, { house }: Reading): Matched {
+export function withDayOfSale(table: Matched, { venue }: Reading): Matched {
   const [[eventAt = -1], [dayAt = -1]] = [columnsOf(table, 'event'), columnsOf(table, 'start')]
   if (!/^(date|datum)$/i.test(table.headings[dayAt] ?? '') || table.match.includes('soldAt')) return table
   const distinct = (at: number) => [...new Set(table.rows.flatMap(({ cells }) => cells[at] || []))]
   const named = distinct(eventAt)
   if (named.length === 0 || !named.every(text => apart(text).date)) return table
-  const played = house.performances
+  const played = venue.performances
     .filter(own => named.some(text => areAlike(own.name, text)))
-    .map(own => localAt(Date.parse(own.start), house.timeZone).slice(5, 10))
+    .map(own => localAt(Date.parse(own.start), venue.timeZone).slice(5, 10))
   const isPlayed = (cell: string) =>
     (['day-first', 'month-first'] as const).some(order => played.includes(dayIn(cell, order)?.slice(5) ?? ''))
   const days = distinct(dayAt)
@@ -95,11 +95,11 @@ export function withDayOfSale(table: Matched, { house }: Reading): Matched {
 }
 
 /** Without a column for the date, that may stand beside the performance's name. */
-export function withDatesApart(table: Matched, { house }: Reading): Matched {
+export function withDatesApart(table: Matched, { venue }: Reading): Matched {
   const [at] = columnsOf(table, 'event')
   if (at === undefined || columnsOf(table, 'start').length > 0) return table
   const texts = new Set(table.rows.map(({ cells }) => cells[at] ?? ''))
-  const parts = new Map([...texts].map(text => [text, apart(text, house.performances)]))
+  const parts = new Map([...texts].map(text => [text, apart(text, venue.performances)]))
   const partsAt = (n: number) => parts.get(table.rows[n]?.cells[at] ?? '')
   if (![...parts.values()].some(({ date }) => date)) return table
   const rows = table.rows.map((row, n) => withCells(row, [[at, partsAt(n)?.name ?? '']]))
@@ -107,13 +107,13 @@ export function withDatesApart(table: Matched, { house }: Reading): Matched {
 }
 
 /** An article's row may have its name in the place of the show's. It is then for the show above. */
-export function withArticlesApart(table: Matched, { house }: Reading): Matched {
+export function withArticlesApart(table: Matched, { venue }: Reading): Matched {
   const [[eventAt = -1], [nameAt]] = [columnsOf(table, 'event'), columnsOf(table, 'priceName')]
   const placed = columnsOf(table, 'start', 'seat', 'barcode')
   const names = table.rows.map(({ cells, cells: { [eventAt]: name = '' } }) =>
     !placed.some(n => cells[n]) &&
     articles.test(folded(name)) &&
-    !house.performances.some(own => areAlike(own.name, name))
+    !venue.performances.some(own => areAlike(own.name, name))
       ? name
       : '',
   )

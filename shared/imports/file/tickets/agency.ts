@@ -5,7 +5,7 @@ import type { Meant } from './performances'
 type Sold = Entry<'tickets'>
 
 export function agencyOf(reading: Reading, { agencies }: Meant): Sold['agency'] {
-  const { performances } = reading.house
+  const { performances } = reading.venue
   if (!performances.some(own => own.agencies.length > 0) && !reading.isAnswered('seller')) return undefined
   const all = () => [...new Set(performances.flatMap(own => own.agencies))]
   const { answer, labels, isOpen } = reading.askAbout('seller', '', {
@@ -19,7 +19,7 @@ export function agencyOf(reading: Reading, { agencies }: Meant): Sold['agency'] 
 
 /** Takes the word "final" off the rows for which it does not hold. A list is not in while one of its guests has no ticket. */
 export function settleFinal(entries: readonly Sold[], reading: Reading, hasRejected: boolean): void {
-  const { performances, nowMs } = reading.house
+  const { performances, nowMs } = reading.venue
   const listed = new Set(entries.flatMap(own => (own.agency?.isFinal ? [own.performance] : [])))
   const [, ...later] = performances
     .filter(({ eventId, start }) => listed.has(eventId) && Date.parse(start) > nowMs - halfDayMs)

@@ -33,7 +33,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
     function nameOf(row: TicketRow): string {
       try {
         const meant = performanceOf(row)
-        return meant ? dated(meant, reading.house.timeZone) : performanceSaid(row)
+        return meant ? dated(meant, reading.venue.timeZone) : performanceSaid(row)
       } catch (error) {
         if (error instanceof Rejection) return performanceSaid(row)
         throw error
@@ -49,7 +49,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
         performance: performanceSaid(row),
         tickets: 1,
         minor: 0,
-        currency: reading.house.currency,
+        currency: reading.venue.currency,
         owner: row.text('order') ?? row.text('name'),
       }
       try {
@@ -94,7 +94,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
             sale: { ...sale, performance: nameOf(row), tickets: 0, minor: -sale.minor },
           })
         // What takes no seat need not be understood, unless it may end a ticket that an earlier file has brought.
-        if (state === 'cancelled' && reading.house.hasOldTickets && error.reason !== 'no-performance')
+        if (state === 'cancelled' && reading.venue.hasOldTickets && error.reason !== 'no-performance')
           throw error
         if (state === 'cancelled') return void reading.ask('cancelled', sale.performance)
         if (
@@ -127,7 +127,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
       if (!orders.get(row.entry.order.key)?.push(row)) orders.set(row.entry.order.key, [row])
     const isCancelled = ({ entry }: (typeof rows)[number]) => entry.state === 'cancelled'
     const seated = new Set(
-      reading.house.performances.flatMap(({ areas }) =>
+      reading.venue.performances.flatMap(({ areas }) =>
         areas.flatMap(own => (own.sectionId ? own.areaId : [])),
       ),
     )

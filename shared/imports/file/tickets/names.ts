@@ -1,33 +1,33 @@
 import { noRow } from '../../../halls/place-label'
 import type { Entry } from '../../entries'
-import type { HouseTerms } from '../../house-terms'
+import type { VenueTerms } from '../../house-terms'
 
 type Sold = Entry<'tickets'>
 
-const byId = new WeakMap<HouseTerms, Map<string, HouseTerms['performances'][number]>>()
+const byId = new WeakMap<VenueTerms, Map<string, VenueTerms['performances'][number]>>()
 
 /** An entry's performance, with its areas. */
-export function performanceOf({ performance }: Pick<Sold, 'performance'>, house: HouseTerms) {
+export function performanceOf({ performance }: Pick<Sold, 'performance'>, venue: VenueTerms) {
   if (typeof performance !== 'string') {
     const { hallId, layoutId } = performance.plan ?? {}
-    const layout = house.layouts.find(({ plan }) => plan.hallId === hallId && plan.layoutId === layoutId)
+    const layout = venue.layouts.find(({ plan }) => plan.hallId === hallId && plan.layoutId === layoutId)
     return { ...performance, areas: layout?.areas ?? [] }
   }
-  const known = byId.get(house) ?? new Map(house.performances.map(own => [own.eventId, own]))
-  byId.set(house, known)
+  const known = byId.get(venue) ?? new Map(venue.performances.map(own => [own.eventId, own]))
+  byId.set(venue, known)
   return known.get(performance) ?? { name: performance, start: new Date(0).toISOString(), areas: [] }
 }
 
 /** The area, row and seat of one of an entry's tickets, as far as it has them. */
-export function placeOf(entry: Sold, ticket: number, house: HouseTerms): (string | undefined)[] {
+export function placeOf(entry: Sold, ticket: number, venue: VenueTerms): (string | undefined)[] {
   const { areaId, slot } = entry.tickets[ticket] ?? {}
-  const area = performanceOf(entry, house).areas.find(own => own.areaId === areaId)
-  for (const { label, seats } of house.sections[area?.sectionId ?? ''] ?? []) {
+  const area = performanceOf(entry, venue).areas.find(own => own.areaId === areaId)
+  for (const { label, seats } of venue.sections[area?.sectionId ?? ''] ?? []) {
     const seat = seats.find(own => own.slot === slot)
     if (seat) return [area?.name, label === noRow ? undefined : label, seat.label]
   }
   return [area?.name, undefined, undefined]
 }
 
-export const placeText = (entry: Sold, ticket: number, house: HouseTerms): string =>
-  placeOf(entry, ticket, house).filter(Boolean).join(' ')
+export const placeText = (entry: Sold, ticket: number, venue: VenueTerms): string =>
+  placeOf(entry, ticket, venue).filter(Boolean).join(' ')

@@ -56,7 +56,7 @@ export function noteWhatComes(reading: Reading, { row, entry, meant, shown, hasS
     reading.ask('only-balance', `${name}: ${row.text('outstanding')}`)
   if (isSoldAhead(row, reading)) reading.ask('sold-ahead', `${name}: ${row.text('soldAt')}`)
 
-  if (Date.parse(meant.start) <= reading.house.nowMs) return
+  if (Date.parse(meant.start) <= reading.venue.nowMs) return
   if (entry.soldFor) reading.ask('postponed', shown)
   if (wasScanned(row) && !tickets.some(own => own.wasScanned)) reading.ask('scanned-ahead', name)
   const priceNames = [...new Set(tickets.map(own => own.priceName ?? entry.priceName))].join(', ')
@@ -66,7 +66,7 @@ export function noteWhatComes(reading: Reading, { row, entry, meant, shown, hasS
   else if (!hasSeats && isUncounted && highest > 0 && priceMinor > 1.2 * highest)
     reading.ask('for-several', `${name}: ${amountText(priceMinor, currency)}`)
   if (meant.status === 'draft' || typeof entry.performance !== 'string')
-    reading.ask('for-drafts', dated(meant, reading.house.timeZone))
+    reading.ask('for-drafts', dated(meant, reading.venue.timeZone))
   if (row.text('notes') && reading.origin !== ownSystem)
     reading.ask('order-notes', `${name}: ${row.text('notes')}`)
   if (state === 'unpaid') reading.ask('unpaid', shown)

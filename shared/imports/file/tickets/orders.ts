@@ -40,14 +40,14 @@ export function addNote(order: Sold['order'], note: string, isUnpaid: boolean): 
 export const finishedOrder = ({ order, state }: Sold): Sold['order'] =>
   state === 'unpaid' ? { ...order, notes: ofUnpaid.get(order)?.notes } : order
 
-export const isSoldAhead = (row: Row<'tickets'>, { house }: Reading): boolean =>
-  Date.parse(row.soldAt() ?? '') >= house.nowMs + halfDayMs
+export const isSoldAhead = (row: Row<'tickets'>, { venue }: Reading): boolean =>
+  Date.parse(row.soldAt() ?? '') >= venue.nowMs + halfDayMs
 
 /** When a row was sold, if that was on another day than its order's first row. */
 export function otherDayOf(row: Row<'tickets'>, order: Sold['order'], reading: Reading): string | undefined {
-  const { house } = reading
+  const { venue } = reading
   const at = isSoldAhead(row, reading) ? undefined : row.soldAt()
-  const dayOf = (instant: string) => localAt(Date.parse(instant), house.timeZone).slice(0, 10)
+  const dayOf = (instant: string) => localAt(Date.parse(instant), venue.timeZone).slice(0, 10)
   return at && at !== order.at && (!order.at || dayOf(at) !== dayOf(order.at)) ? at : undefined
 }
 
@@ -120,7 +120,7 @@ export function orderFinder(reading: Reading) {
       ...row.all('notes'),
     ])
       addNote(order, note, isUnpaid)
-    if (reading.house.hasOldTickets && order.isWhole === undefined) {
+    if (reading.venue.hasOldTickets && order.isWhole === undefined) {
       const answer = reading.ask('later-file', '')
       order.isWhole = answer !== 'adds' && !isLacking(order)
       order.onlyAdds = answer === 'adds'

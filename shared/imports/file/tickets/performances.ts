@@ -1,7 +1,7 @@
 import { folded } from '../../../base/folded'
 import { localAt } from '../../../base/local-time'
 import type { Entry } from '../../entries'
-import type { HouseArea, HousePerformance } from '../../house-terms'
+import type { VenueArea, VenuePerformance } from '../../house-terms'
 import { hasTime, timeIn, withYear } from '../dates'
 import type { Reading } from '../reading'
 import { Rejection } from '../rejection'
@@ -12,7 +12,7 @@ export interface Meant {
   is?: Entry<'tickets'>['performance']
   name: string
   start: string
-  areas: readonly HouseArea[]
+  areas: readonly VenueArea[]
   currency?: string
   status?: string | undefined
   /** The performance was postponed from then, and the row does not name its new start. */
@@ -42,7 +42,7 @@ const ofOtherThing =
   /\b(cancel|postpon|wait|park|dinner|supper|meal|talk|tour|workshop|reception|party|programme|abgesagt|warte)/
 
 /** `Gala dinner` has the name of `Gala` in it, and may be something else. */
-const saysMore = (said: string, { name, start }: HousePerformance): boolean =>
+const saysMore = (said: string, { name, start }: VenuePerformance): boolean =>
   folded(said)
     .split(' ')
     .some(
@@ -64,7 +64,7 @@ const offeredAtMost = 200
  * out, and throws a `Rejection` for one that nobody knows.
  */
 export function performanceFinder(reading: Reading): (row: Row<'tickets'>) => Meant | undefined {
-  const { performances, timeZone, nowMs } = reading.house
+  const { performances, timeZone, nowMs } = reading.venue
   const dayOf = (at: string) => localAt(Date.parse(at), timeZone).slice(0, 10)
   const known = new Map<string, () => Meant | undefined>()
 
@@ -78,21 +78,21 @@ export function performanceFinder(reading: Reading): (row: Row<'tickets'>) => Me
     const time = written && timeIn(written)
     const start = row.instant(day, time || '12:00')
     const isTimed = Boolean(day && (time || hasTime(day)))
-    const startsOf = (own: HousePerformance) => [own.start, own.postponedFrom ?? own.start]
+    const startsOf = (own: VenuePerformance) => [own.start, own.postponedFrom ?? own.start]
     const onDay = performances.filter(own => !start || startsOf(own).some(at => dayOf(at) === dayOf(start)))
     const then = onDay.filter(own =>
       isTimed
         ? startsOf(own).some(at => minuteOf(at) === minuteOf(start ?? ''))
         : fitsWord(written, localAt(Date.parse(own.start), timeZone)),
     )
-    const namesItsStart = (own: HousePerformance) =>
+    const namesItsStart = (own: VenuePerformance) =>
       start && (isTimed ? minuteOf(own.start) === minuteOf(start) : dayOf(own.start) === dayOf(start))
-    const meantAs = (own: HousePerformance): Meant => ({
+    const meantAs = (own: VenuePerformance): Meant => ({
       ...own,
       is: own.eventId,
       soldFor: namesItsStart(own) ? undefined : own.postponedFrom,
     })
-    const isNamed = (own: HousePerformance) => name !== undefined && areAlike(own.name, name)
+    const isNamed = (own: VenuePerformance) => name !== undefined && areAlike(own.name, name)
     const [sure] =
       [
         then.filter(own => oldId && [own.oldId, own.eventId].includes(oldId)),
@@ -129,7 +129,7 @@ export function performanceFinder(reading: Reading): (row: Row<'tickets'>) => Me
     // For a show that is still to come, a past day may be that of the sale.
     if (untimed && !performances.some(own => isNamed(own) && Date.parse(own.start) > nowMs))
       return () => (reading.ask('history', dated(untimed, timeZone)) === 'make' ? make() : undefined)
-    const awayMs = (own: HousePerformance) =>
+    const awayMs = (own: VenuePerformance) =>
       Math.abs(Date.parse(own.start) - (start ? Date.parse(start) : nowMs))
     const offered = (near.length > 0 ? near : performances)
       .toSorted((a, b) => Number(isNamed(b)) - Number(isNamed(a)) || awayMs(a) - awayMs(b))

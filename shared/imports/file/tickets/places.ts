@@ -1,6 +1,6 @@
 import { folded, joined } from '../../../base/folded'
 import { type Entry, floorId } from '../../entries'
-import type { HouseArea } from '../../house-terms'
+import type { VenueArea } from '../../house-terms'
 import type { Reading } from '../reading'
 import type { Meant } from './performances'
 import { type SeatSaid, seatsLike } from './seats'
@@ -16,12 +16,12 @@ const askedFor = new WeakMap<Reading, Map<string, string>>()
 
 /** A performance that the import makes gets the first plan that has its first seat, or else a standing place for each ticket. */
 export function plan(
-  { house }: Reading,
+  { venue }: Reading,
   meant: Meant,
   seat: SeatSaid | undefined,
   currency: string,
 ): Entry<'events'> {
-  const fitting = house.layouts.filter(({ areas }) => seat && seatsLike(house, areas, seat).length > 0)
+  const fitting = venue.layouts.filter(({ areas }) => seat && seatsLike(venue, areas, seat).length > 0)
   const layout =
     fitting.find(({ areas }) => areas.some(({ name }) => joined(name) === joined(seat?.area ?? ''))) ??
     fitting[0]
@@ -43,7 +43,7 @@ export const withQuotaFirst = (meant: Meant, agency: string): Meant => ({
 })
 
 /** The standing area that one of these texts names. */
-export function standingNamed(areas: readonly HouseArea[], ...texts: string[]): HouseArea | undefined {
+export function standingNamed(areas: readonly VenueArea[], ...texts: string[]): VenueArea | undefined {
   // `Gallery bench` has the name of the gallery in it too, so the longest name counts.
   const [{ own: named } = { own: undefined }] = areas
     .filter(({ sectionId }) => !sectionId)
@@ -67,7 +67,7 @@ const rulesOut = /\b(not?|but|except|avoid|never|can ?t|cannot|unable|nicht|kein
 const wanted = (text: string) => folded(text).replace(rulesOut, '')
 
 /** The section that a text asks for. Where it only rules sections out, the first of the others. */
-function sectionWished(areas: readonly HouseArea[], text: string): HouseArea | undefined {
+function sectionWished(areas: readonly VenueArea[], text: string): VenueArea | undefined {
   const sections = areas.filter(({ sectionId }) => sectionId)
   const namedIn = (words: string) => sections.filter(({ name }) => ` ${words} `.includes(` ${folded(name)} `))
   const [section] = namedIn(wanted(text)).sort((a, b) => b.name.length - a.name.length)
@@ -75,7 +75,7 @@ function sectionWished(areas: readonly HouseArea[], text: string): HouseArea | u
   return section ?? (unwanted[0] && sections.find(own => !unwanted.includes(own)))
 }
 
-const isArticleAt = (areas: readonly HouseArea[], text: string): boolean =>
+const isArticleAt = (areas: readonly VenueArea[], text: string): boolean =>
   articles.test(folded(text)) && !withTicket.test(text) && !standingNamed(areas, text)
 
 /**

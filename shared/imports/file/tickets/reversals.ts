@@ -90,7 +90,7 @@ export function openReversals(reading: Reading) {
       const soldAt = sale.at ?? sale.order.at
       const isSettled = (own: Return) =>
         sale.state !== 'cancelled' &&
-        (!reading.house.hasOldTickets || (soldAt && own.at && soldAt < own.at)) &&
+        (!reading.venue.hasOldTickets || (soldAt && own.at && soldAt < own.at)) &&
         settle(own, [sale], reading)
       if (waiting.has(key)) waiting.set(key, waiting.get(key)?.filter(own => !isSettled(own)) ?? [])
     },

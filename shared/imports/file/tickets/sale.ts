@@ -107,11 +107,11 @@ export function saleReader(
   ): Sold | undefined {
     const meant = performanceOf(row)
     if (!meant) return undefined
-    const performance = dated(meant, reading.house.timeZone)
+    const performance = dated(meant, reading.venue.timeZone)
     sale.performance = performance
     const seats = feeRow.test(row.text('priceName') ?? '')
       ? []
-      : (wholeRowsIn(row, meant.areas, reading.house) ?? seatsSaid(row))
+      : (wholeRowsIn(row, meant.areas, reading.venue) ?? seatsSaid(row))
     const [written = ''] = row.all('barcode')
     const isNoted = codesIn(written).some(isRemark) && reading.ask('odd-code', written) === 'note'
     const codes = codesFor(isNoted ? '' : written, row.tickets() ?? seats.length).map(asPrinted)
@@ -151,7 +151,7 @@ export function saleReader(
         .replace(new RegExp(`^\\d+ ?[x×] |^${sale.tickets} (?=adult|child|conc|senior|student)`, 'i'), '')
         .slice(0, 80) || undefined
     const shown = [performance, ...seats.map(seatText)].join(', ')
-    const isOver = Date.parse(meant.start) + doorOpenMs <= reading.house.nowMs
+    const isOver = Date.parse(meant.start) + doorOpenMs <= reading.venue.nowMs
     const worth = amountText(sale.minor, sale.currency)
     const state =
       said === 'unpaid' && isOver
@@ -202,12 +202,12 @@ export function saleReader(
     )
     const hasWish = !seats[0] && !isVoid && sections.length > 0
     if (hasWish && wishIn(row, meant.areas)) addNote(order, wishIn(row, meant.areas), state === 'unpaid')
-    const inRow = hasWish ? rowWished(row, sections, reading.house) : undefined
+    const inRow = hasWish ? rowWished(row, sections, reading.venue) : undefined
     const found = isOnPlan ? seatsOnPlan(reading, meant.areas, seats) : []
     const listed = partyPricesOf(row, sale.currency)
     const weights =
       listed?.length === sale.tickets && listed.some(Boolean) ? listed : evenWeights(sale.tickets, names)
-    const isTonight = !isOver && Date.parse(meant.start) < reading.house.nowMs + 2 * doorOpenMs
+    const isTonight = !isOver && Date.parse(meant.start) < reading.venue.nowMs + 2 * doorOpenMs
     const isScanned = !isVoid && isTonight && wasScanned(row)
     const tickets = sharesOf(sale.minor, weights).map((priceMinor, n) => ({
       ...(found[n] ?? (inAreas[n] ? { areaId: inAreas[n] } : (inRow ?? anywhere))),

@@ -1,6 +1,6 @@
 import { folded, joined } from '../../../base/folded'
 import { noRow } from '../../../halls/place-label'
-import type { HouseArea, HouseRow, HouseTerms } from '../../house-terms'
+import type { VenueArea, VenueRow, VenueTerms } from '../../house-terms'
 import { isMadeDate } from '../printed-codes'
 import type { Reading } from '../reading'
 import { Rejection } from '../rejection'
@@ -173,10 +173,10 @@ export function seatCount(row: Row<'tickets'>): number {
 
 export const seatText = ({ area, row, seat }: SeatSaid): string => [area, row, seat].filter(Boolean).join(' ')
 
-const indexed = new WeakMap<readonly HouseRow[], Map<string, number>>()
+const indexed = new WeakMap<readonly VenueRow[], Map<string, number>>()
 
 /** The slots of a section, by `row seat` and by `#id`. */
-function slotsOf({ sections }: HouseTerms, { sectionId = '' }: HouseArea): Map<string, number> {
+function slotsOf({ sections }: VenueTerms, { sectionId = '' }: VenueArea): Map<string, number> {
   const rows = sections[sectionId] ?? []
   const slots =
     indexed.get(rows) ??
@@ -193,29 +193,29 @@ function slotsOf({ sections }: HouseTerms, { sectionId = '' }: HouseArea): Map<s
 }
 
 /** The seats of these areas that fit, whatever area the file names. */
-export function seatsLike(house: HouseTerms, areas: readonly HouseArea[], { row, seat }: SeatSaid): Seat[] {
+export function seatsLike(venue: VenueTerms, areas: readonly VenueArea[], { row, seat }: SeatSaid): Seat[] {
   const key = `${labelKey(row)} ${labelKey(seat)}`
   return areas.flatMap(area => {
-    const slot = slotsOf(house, area).get(key)
+    const slot = slotsOf(venue, area).get(key)
     return slot === undefined ? [] : { areaId: area.areaId, slot }
   })
 }
 
 /** The answer that stands for a row of the plan. */
-export const rowKey = ({ areaId }: HouseArea, { label }: HouseRow): string => `${areaId}/${labelKey(label)}`
+export const rowKey = ({ areaId }: VenueArea, { label }: VenueRow): string => `${areaId}/${labelKey(label)}`
 
 /** Finds a seat on a plan, and asks for the area or the row that it cannot find. @returns no seat if any free one will do */
-function seatOnPlan(reading: Reading, all: readonly HouseArea[], said: SeatSaid): Partial<Seat> {
-  const { house } = reading
+function seatOnPlan(reading: Reading, all: readonly VenueArea[], said: SeatSaid): Partial<Seat> {
+  const { venue } = reading
   const seated = all.filter(({ sectionId }) => sectionId)
   for (const area of said.seatId ? seated : []) {
-    const slot = slotsOf(house, area).get(`#${said.seatId}`)
+    const slot = slotsOf(venue, area).get(`#${said.seatId}`)
     if (slot !== undefined) return { areaId: area.areaId, slot }
   }
   const named = (text: string) => seated.filter(({ name }) => joined(name) === joined(text))
   // A box has no rows, so its name may stand in the place of one.
   const [inBox] = [said.area + said.row, said.row].flatMap(box =>
-    seatsLike(house, named(box), { ...said, row: '' }),
+    seatsLike(venue, named(box), { ...said, row: '' }),
   )
   if (inBox) return inBox
   const begun = seated.filter(
@@ -235,7 +235,7 @@ function seatOnPlan(reading: Reading, all: readonly HouseArea[], said: SeatSaid)
     const { answer } = reading.askAbout('area', seatText(said), question)
     areas = seated.filter(({ areaId }) => areaId === answer)
   }
-  const like = (own: SeatSaid) => seatsLike(house, areas.length > 0 ? areas : seated, own)
+  const like = (own: SeatSaid) => seatsLike(venue, areas.length > 0 ? areas : seated, own)
   // `4B` is seat 4 of row B, unless the plan has such a seat.
   const [, seat = '', letters = ''] = /^(\d+)(\p{L}{1,2})$/u.exec(said.row ? '' : said.seat) ?? []
   const [found, other] =
@@ -245,7 +245,7 @@ function seatOnPlan(reading: Reading, all: readonly HouseArea[], said: SeatSaid)
   if (found && !other && !isBare) return found
 
   const rows = seated.flatMap(area =>
-    (house.sections[area.sectionId ?? ''] ?? []).map(row => ({ area, row })),
+    (venue.sections[area.sectionId ?? ''] ?? []).map(row => ({ area, row })),
   )
   const question = reading.askAbout('row', seatText(said), {
     about: [said.area, said.row].filter(Boolean).join(' '),
@@ -267,7 +267,7 @@ function seatOnPlan(reading: Reading, all: readonly HouseArea[], said: SeatSaid)
 /** Tries every seat before it rejects the row, so that a question counts all that it concerns. */
 export function seatsOnPlan(
   reading: Reading,
-  all: readonly HouseArea[],
+  all: readonly VenueArea[],
   seats: readonly SeatSaid[],
 ): Partial<Seat>[] {
   const found = seats.map(said => {

@@ -112,11 +112,11 @@ const statePrice = /^(reserv(ation|ed)|pending|unpaid|refund(ed)?|cancel+ed|void
 const exampleOf = (row: Row<'tickets'>) => row.text('order') ?? row.text('name') ?? row.text('lastName') ?? ''
 
 /** A day that is still to come says when a payment is due, and `3/4` may be a share. */
-function hasPassed(cell: string, { house }: Reading): boolean {
+function hasPassed(cell: string, { venue }: Reading): boolean {
   const [, part, whole] = /^([1-9])\/([2-9]|10)$/.exec(cell) ?? []
   if (Number(part) <= Number(whole)) return false
   const days = (['day-first', 'month-first'] as const).flatMap(order => dayIn(cell, order) ?? [])
-  return days.length > 0 ? days.some(day => Date.parse(day) <= house.nowMs + 86_400_000) : isDate(cell)
+  return days.length > 0 ? days.some(day => Date.parse(day) <= venue.nowMs + 86_400_000) : isDate(cell)
 }
 
 /** A card that was declined leaves its booking unpaid, or ends it. */

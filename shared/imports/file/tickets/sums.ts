@@ -82,9 +82,9 @@ function looksLikeTotals(rows: readonly TicketRow[]): boolean {
 }
 
 /** Whether a row has several price types, or the house's prices for its show speak against its price being one ticket's. */
-function looksLikeTotal(row: TicketRow, tickets: number, { house }: Reading): boolean {
+function looksLikeTotal(row: TicketRow, tickets: number, { venue }: Reading): boolean {
   const minor = row.minor('price', currencyOf(row)) ?? 0
-  const prices = house.performances.flatMap(
+  const prices = venue.performances.flatMap(
     own => (areAlike(own.name, row.text('event') ?? '') && own.prices) || [],
   )
   const isOdd =
@@ -119,7 +119,7 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
   const showsEach = () =>
     (isShownEach ??= rows.some(row => {
       const [price, paid] = (['price', 'paidSum'] as const).map(field =>
-        minorIn(row.text(field) ?? '', reading.house.currency),
+        minorIn(row.text(field) ?? '', reading.venue.currency),
       )
       return Boolean(
         price && paid && paid > price && paid === price * (Number(row.text('quantity')) || seatCount(row)),

@@ -1,5 +1,5 @@
 import { joined } from '../../../base/folded'
-import type { HouseArea, HouseTerms } from '../../house-terms'
+import type { VenueArea, VenueTerms } from '../../house-terms'
 import { Rejection } from '../rejection'
 import type { Row } from '../row'
 import { labelKey, type SeatSaid } from './seats'
@@ -13,8 +13,8 @@ const namedRows =
  */
 export function wholeRowsIn(
   row: Row<'tickets'>,
-  areas: readonly HouseArea[],
-  house: HouseTerms,
+  areas: readonly VenueArea[],
+  venue: VenueTerms,
 ): SeatSaid[] | undefined {
   const [inSeat = '', label] = [row.all('seat').at(-1), row.text('row')]
   const cell = label && /^(all|whole row|alle|)$/i.test(inSeat) ? `Row ${label}` : inSeat
@@ -23,7 +23,7 @@ export function wholeRowsIn(
   const inEach = areas
     .filter(({ name }) => !section || joined(name) === joined(section))
     .map(({ name, sectionId = '' }) => {
-      const rows = house.sections[sectionId] ?? []
+      const rows = venue.sections[sectionId] ?? []
       const ranges = labels
         .split(/ ?[,&+] ?| and | und /)
         .map(range =>

@@ -1,5 +1,5 @@
 import { joined } from '../../../base/folded'
-import type { HouseArea, HouseTerms } from '../../house-terms'
+import type { VenueArea, VenueTerms } from '../../house-terms'
 import type { Row } from '../row'
 import { labelKey } from './seats'
 
@@ -9,7 +9,7 @@ const saysNothing =
   /^(|any(where|seats?)?|tb[ac]|ga|generaladmission|unreserved|unallocated|na|none|freieplatzwahl)$/
 
 /** What the row says beyond the name of an area. The order keeps it, because the till may not heed it. */
-export const wishIn = (row: Row<'tickets'>, areas: readonly HouseArea[]): string =>
+export const wishIn = (row: Row<'tickets'>, areas: readonly VenueArea[]): string =>
   [...row.headed('row'), ...row.headed('seat')]
     .filter(
       ({ cell }) => !saysNothing.test(joined(cell)) && areas.every(own => joined(own.name) !== joined(cell)),
@@ -18,7 +18,7 @@ export const wishIn = (row: Row<'tickets'>, areas: readonly HouseArea[]): string
     .join(', ')
 
 /** The seats of the row that it names, if only one of these areas has such a row. */
-export function rowWished(row: Row<'tickets'>, areas: readonly HouseArea[], { sections }: HouseTerms) {
+export function rowWished(row: Row<'tickets'>, areas: readonly VenueArea[], { sections }: VenueTerms) {
   const label =
     row.text('row') ??
     /^(?!.*\b(?:not?|but|behind|front of|near)\b).*\b(?:row|reihe) (\p{L}{1,2})$/iu.exec(

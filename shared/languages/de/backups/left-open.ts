@@ -73,7 +73,7 @@ export const paperNumbersText: Catalogue['paperNumbersText'] = {
   correct: 'Ändern Sie jede Nummer, die auf Papier höher ist.',
   where:
     'Siehe „Letzte Nummern“ im neuesten Z-Bericht, und spätere Belege. Zählen Sie seither begonnene Schichten dazu.',
-  ofHouse: 'Im ganzen Haus',
+  ofVenue: 'Im ganzen Haus',
   ofTill: terminalId => `Nur Nummern, die mit ${terminalId} beginnen`,
   series: {
     lastZ: 'Z-Bericht',

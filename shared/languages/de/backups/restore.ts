@@ -22,9 +22,9 @@ export const restoreText: Catalogue['restoreText'] = {
   },
   preview: {
     looking: 'Die Sicherung wird geprüft. Noch ändert sich nichts.',
-    backup: (house, orders, last) =>
-      `${house ? `Sicherung von „${house}“` : 'Sicherung'}: ${counted(orders, 'Auftrag', 'Aufträge')}${last ? `, letzte Änderung ${last}` : ''}`,
-    foreign: house => `Diese Sicherung gehört zu einem anderen Haus${house ? `: „${house}“` : ''}`,
+    backup: (venue, orders, last) =>
+      `${venue ? `Sicherung von „${venue}“` : 'Sicherung'}: ${counted(orders, 'Auftrag', 'Aufträge')}${last ? `, letzte Änderung ${last}` : ''}`,
+    foreign: venue => `Diese Sicherung gehört zu einem anderen Haus${venue ? `: „${venue}“` : ''}`,
     foreignMore: own =>
       `Sie ersetzt ${own ? `„${own}“` : 'dieses Haus'} an allen Kassen und übernimmt weder Verkäufe noch Personen oder Kassen. ` +
       'Sie brauchen ein Admin-Passwort des anderen Hauses, auch für den Weg zurück. Spielen Sie dafür die neueste Sicherung dieses Hauses ein.',

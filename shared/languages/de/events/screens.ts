@@ -40,7 +40,7 @@ export const eventsText: Catalogue['eventsText'] = {
   newTitle: 'Neue Veranstaltung',
   copyTitle: name => `Kopie von ${name}`,
   notFound: 'Diese Veranstaltung gibt es nicht mehr.',
-  noHouse: {
+  noVenue: {
     title: 'Dieses Haus hat noch keinen Namen',
     body: 'Geben Sie ihm zuerst Name, Währung und Zeitzone: Veranstaltungen nutzen seine Zeit.',
     link: 'Einstellungen öffnen',

@@ -8,7 +8,7 @@ export const hallsText: Catalogue['hallsText'] = {
   intro: 'Wo Ihre Gäste sitzen und stehen.',
   back: 'Zurück zu den Sälen',
   notFound: 'Diesen Saal gibt es nicht mehr.',
-  noHouse: 'Einen Plan können Sie schon zeichnen, aber erst freigeben, wenn das Haus einen Namen hat.',
+  noVenue: 'Einen Plan können Sie schon zeichnen, aber erst freigeben, wenn das Haus einen Namen hat.',
   none: {
     title: 'Noch kein Saal',
     body: 'Geben Sie Ihrem ersten Saal einen Namen. Dann tippen Sie seine Reihen, importieren eine Datei oder zeichnen ihn, geben den Plan frei und bringen ihn in den Verkauf. Sie können ihn später ändern, auch während Tickets verkauft werden.',

@@ -71,7 +71,7 @@ export const paperText: Catalogue['paperText'] = {
   thanks: 'Vielen Dank und viel Vergnügen.',
   plainThanks: 'Vielen Dank.',
   page: (page, of) => `Seite ${page} von ${of}`,
-  unnamedHouse: 'Kasse',
+  unnamedVenue: 'Kasse',
   rowSeats: (row, labels) => (row === noRow ? `Platz ${labels}` : `Reihe ${row}: ${labels}`),
   items: 'Positionen',
   goods: 'Weitere Positionen',

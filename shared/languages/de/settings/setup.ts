@@ -5,7 +5,7 @@ export const setupText: Catalogue['setupText'] = {
   title: 'Kasse einrichten',
   intro: 'Fünf kurze Schritte, auch später unter Verwaltung → Diese Kasse.',
   steps: { house: 'Haus', tax: 'Steuer', printer: 'Drucker', scanner: 'Scanner', computer: 'Computer' },
-  changeHouse: 'Angaben ändern',
+  changeVenue: 'Angaben ändern',
   safe: 'Erfassen Sie vor der ersten Schicht das Bargeld im Tresor unter Kassenlade → Tresor → Einlage.',
   firstHall: 'Saal zeichnen',
   firstEvent: 'Veranstaltung anlegen',

@@ -8,7 +8,7 @@ export const start: Catalogue['messages']['start'] = {
   reading: 'Das Angebot wird gelesen',
   full: 'Der Speicher des Hauses ist voll. Diese neue Kasse tritt bei, sobald ein Admin an einer anderen Kasse Platz geschaffen hat',
   waiting: 'Warten auf die Daten des Hauses',
-  movingIn: (house, share) => `${house} wird eingerichtet: ${share}`,
+  movingIn: (venue, share) => `${venue} wird eingerichtet: ${share}`,
   decideOrRestore: command =>
     `Starten Sie das Programm ohne --headless, um zu entscheiden, oder spielen Sie eine Sicherung ein: ${command} restore DATEI.`,
   noDisplay:
@@ -38,7 +38,7 @@ export const start: Catalogue['messages']['start'] = {
   writtenByNewer: path =>
     `${path} stammt von einer neueren Version dieses Programms. Installieren Sie diese oder eine spätere. Löschen oder verschieben Sie nichts im Datenordner: Er ist nicht beschädigt.`,
   recovering: 'Die letzten Änderungen werden zurückgeholt',
-  houseIsNewer:
+  venueIsNewer:
     'Dieses Haus braucht eine neuere Version des Programms. Installieren Sie die Version der anderen Kassen. Lassen Sie den Datenordner, wie er ist.',
   runsTwice: (till, folder) =>
     `Kasse ${till} läuft schon aus ${folder}. Ein Datenordner darf nicht kopiert werden: Beenden Sie die andere Kasse, oder starten Sie diese mit leerem Datenordner.`,

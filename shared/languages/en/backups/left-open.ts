@@ -73,7 +73,7 @@ export const paperNumbersText = {
   startOrCorrect: 'Ask an admin which tills to start, or correct each number that is higher on paper.',
   correct: 'Correct each number that is higher on paper.',
   where: 'See “Last numbers” on the newest Z report, and later papers. Add the shifts started since.',
-  ofHouse: 'Of the whole house',
+  ofVenue: 'Of the whole house',
   ofTill: (terminalId: string) => `Only numbers that begin with ${terminalId}`,
   series: {
     lastZ: 'Z report',

@@ -25,9 +25,9 @@ export const restoreText = {
 
   preview: {
     looking: 'Checking the backup. Nothing is changed yet.',
-    backup: (house: string | undefined, orders: number, last: string | undefined) =>
-      `${house ? `Backup of “${house}”` : 'Backup'}: ${counted(orders, 'order')}${last ? `, last change ${last}` : ''}`,
-    foreign: (house: string | undefined) => `This backup is of another house${house ? `: “${house}”` : ''}`,
+    backup: (venue: string | undefined, orders: number, last: string | undefined) =>
+      `${venue ? `Backup of “${venue}”` : 'Backup'}: ${counted(orders, 'order')}${last ? `, last change ${last}` : ''}`,
+    foreign: (venue: string | undefined) => `This backup is of another house${venue ? `: “${venue}”` : ''}`,
     foreignMore: (own: string | undefined) =>
       `It replaces ${own ? `“${own}”` : 'this house'} at every till, and takes over none of its sales, people or tills. ` +
       'You need an admin’s password of the other house, also to go back. To go back, restore this house’s newest backup.',

@@ -34,7 +34,7 @@ export const eventsText = {
   newTitle: 'New event',
   copyTitle: (name: string) => `Copy of ${name}`,
   notFound: 'This event no longer exists.',
-  noHouse: {
+  noVenue: {
     title: 'This house has no name yet',
     body: 'Give it a name, a currency and a time zone first: events use its time.',
     link: 'Open the settings',

@@ -6,7 +6,7 @@ export const hallsText = {
   intro: 'Where your guests sit and stand.',
   back: 'Back to the halls',
   notFound: 'This hall is not there any more.',
-  noHouse: 'A plan can be drawn now, and published once the house has a name.',
+  noVenue: 'A plan can be drawn now, and published once the house has a name.',
   none: {
     title: 'No hall yet',
     body: 'Give your first hall a name. Then type its rows, import a file or draw it, publish the plan, and put it on sale. You can change it later, even while tickets are sold.',

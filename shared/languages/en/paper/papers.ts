@@ -73,7 +73,7 @@ export const paperText = {
   thanks: 'Thank you, and enjoy the show.',
   plainThanks: 'Thank you.',
   page: (page: number, of: number) => `Page ${page} of ${of}`,
-  unnamedHouse: 'Box office',
+  unnamedVenue: 'Box office',
   rowSeats: (row: string, labels: string) => (row === noRow ? `seat ${labels}` : `row ${row}: ${labels}`),
   items: 'Items',
   goods: 'Other items',

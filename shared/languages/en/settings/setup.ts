@@ -4,7 +4,7 @@ export const setupText = {
   title: 'Set up this till',
   intro: 'Five short steps. You can skip any of them, and come back under Manage → This till.',
   steps: { house: 'House', tax: 'Tax', printer: 'Printer', scanner: 'Scanner', computer: 'Computer' },
-  changeHouse: 'Change its details',
+  changeVenue: 'Change its details',
   safe: 'Before the first shift, record the cash in your safe under Drawer → Safe → Cash in.',
   firstHall: 'Draw your hall',
   firstEvent: 'Create an event',

@@ -7,7 +7,7 @@ export const start = {
   reading: 'Reading what is on sale',
   full: 'The house’s storage is full. This new till joins once an admin has made room at another till',
   waiting: 'Waiting for the house’s data',
-  movingIn: (house: string, share: string) => `Moving into ${house}: ${share}`,
+  movingIn: (venue: string, share: string) => `Moving into ${venue}: ${share}`,
   decideOrRestore: (command: string) =>
     `Start the application without --headless to decide what is done, or restore a backup: ${command} restore FILE.`,
   noDisplay:
@@ -36,7 +36,7 @@ export const start = {
   writtenByNewer: (path: string) =>
     `${path} was written by a newer version of this application. Install that version or a later one. Do not delete or move anything in the data folder: it is not damaged.`,
   recovering: 'Bringing back the latest changes',
-  houseIsNewer:
+  venueIsNewer:
     'This house needs a newer version of the application. Install the version that its other tills have. Keep the data folder as it is.',
   runsTwice: (till: string, folder: string) =>
     `Terminal ${till} is already running from ${folder}. A data folder must not be copied: close the other one, or start this one with an empty data folder.`,

@@ -2,7 +2,7 @@ import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
 import type { TicketLine } from '#shared/orders/order'
 import type { Wanted } from '#shared/selling/contract'
-import { house } from '../../house'
+import { venue } from '../../house'
 import type { Told } from '../recorder'
 import {
   aBasket,
@@ -17,7 +17,7 @@ import {
 } from '../window'
 import type { Operation } from './operation'
 
-const isSeat = ({ areaId }: TicketLine) => areaId === house.hall.areaId
+const isSeat = ({ areaId }: TicketLine) => areaId === venue.hall.areaId
 const hasSeat = ({ lines }: Held) => lines.some(isSeat)
 
 /** Operations on a basket before it is sold. */
@@ -80,7 +80,7 @@ export const basketOperations: readonly Operation[] = [
       const basket = random.pick(window.held.filter(hasSeat))
       const { basketId } = basket
       const seat = random.pick(basket.lines.filter(isSeat))
-      const ticketType = house.hall.ticketTypes.find(type => type !== seat.ticketType) ?? seat.ticketType
+      const ticketType = venue.hall.ticketTypes.find(type => type !== seat.ticketType) ?? seat.ticketType
       const input = { basketId, places: [seat], ticketType, priceType: 'adult' }
       const told = await recorder.attempt(
         'retype',

@@ -2,11 +2,11 @@ import { newId } from '#shared/base/ids'
 import type { SlotRange } from '#shared/selling/block'
 import { slotState } from '#shared/selling/occupancy'
 import { stateOf } from '../../../../replica'
-import { house } from '../../house'
+import { venue } from '../../house'
 import { bestSeats, manager, newIds, type Window } from '../window'
 import type { Operation } from './operation'
 
-const { eventId, hall } = house
+const { eventId, hall } = venue
 const kinds = ['house', 'kill', 'press', 'companion'] as const
 /** How many seats are searched for blocks: only the best seats are ever blocked. */
 const lookedAt = 400

@@ -3,7 +3,7 @@ import type { WantedPiece } from '#shared/codes/goods-contract'
 import { restMinor } from '#shared/orders/deposits'
 import { type Order, ticketsMinor } from '#shared/orders/order'
 import { goodsMinor } from '#shared/orders/order-rules'
-import { house } from '../../house'
+import { venue } from '../../house'
 import { backTo, cardsFor, tendersFor } from '../tenders'
 import { aBasket, hasBasket, newIds, type Window } from '../window'
 import type { Operation } from './operation'
@@ -13,7 +13,7 @@ import { change } from './steps'
 
 /** One or two programmes, new gift cards or donations. */
 function someGoods({ random }: Window): WantedPiece[] {
-  const { articleId, priceMinor } = house.programme
+  const { articleId, priceMinor } = venue.programme
   return Array.from({ length: 1 + random.below(2) }, () =>
     random.pick<WantedPiece>([
       { kind: 'article', articleId, priceMinor },

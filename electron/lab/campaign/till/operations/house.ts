@@ -1,25 +1,25 @@
 import { slotState } from '#shared/selling/occupancy'
 import { stateOf } from '../../../../replica'
-import { house, pricesMinor } from '../../house'
+import { venue, pricesMinor } from '../../house'
 import { manager, type Window } from '../window'
 import type { Operation } from './operation'
 
 /** The event that is cancelled once half of its places are taken, which is late in a campaign. */
 const calledOff = ({ terminal }: Window) => {
-  const { eventId, floor } = house.calledOff
+  const { eventId, floor } = venue.calledOff
   const night = terminal.replica.state.inventories.get(eventId)
   const area = night?.areas.get(floor.areaId)
   return { cancellation: night?.event?.value.cancellation, area }
 }
 
 /** Operations that change the house while it is on sale. */
-export const houseOperations: readonly Operation[] = [
+export const venueOperations: readonly Operation[] = [
   {
     name: 'edit a price',
     weight: 0.6,
     async run({ terminal, recorder, random }) {
-      const eventId = random.pick([house.eventId, house.second.eventId])
-      const type = eventId === house.eventId ? random.pick([...house.hall.ticketTypes, 'floor']) : 'floor'
+      const eventId = random.pick([venue.eventId, venue.second.eventId])
+      const type = eventId === venue.eventId ? random.pick([...venue.hall.ticketTypes, 'floor']) : 'floor'
       const shown = terminal.replica.state.inventories.get(eventId)?.ticketTypes.get(type)?.value.prices
       const seenMinor = shown?.find(({ priceType }) => priceType === 'adult')?.priceMinor ?? 0
       const step = { eventId, type, priceType: 'adult', seenMinor, priceMinor: random.pick(pricesMinor) }
@@ -55,6 +55,6 @@ export const houseOperations: readonly Operation[] = [
 
 async function cancel({ terminal, recorder }: Window, operation: string): Promise<void> {
   await recorder.attempt(operation, { does: 'nothing-checked' }, () =>
-    terminal.events.cancel(manager, { eventId: house.calledOff.eventId }),
+    terminal.events.cancel(manager, { eventId: venue.calledOff.eventId }),
   )
 }

@@ -6,7 +6,7 @@ import { customerOperations } from './customers'
 import { doorOperations } from './door'
 import { drawerOperations } from './drawers'
 import { goodsOperations } from './goods'
-import { houseOperations } from './house'
+import { venueOperations } from './house'
 import { moveOperations } from './moves'
 import type { Operation } from './operation'
 import { orderOperations } from './orders'
@@ -27,7 +27,7 @@ export const operations: readonly Operation[] = [
   ...customerOperations,
   ...waitingOperations,
   ...blockOperations,
-  ...houseOperations,
+  ...venueOperations,
   ...planOperations,
   ...doorOperations,
   ...otherDateOperations,

@@ -2,13 +2,13 @@ import { newId } from '#shared/base/ids'
 import { forOldDate, lossesAt } from '#shared/cancelling/called-off'
 import type { Order } from '#shared/orders/order'
 import { placeOf } from '../../../../services/selling'
-import { house } from '../../house'
+import { venue } from '../../house'
 import type { Window } from '../window'
 import type { Operation } from './operation'
 import { sellAtOnce } from './sales'
 import { change } from './steps'
 
-const { eventId } = house.postponed
+const { eventId } = venue.postponed
 const dayMs = 86_400_000
 
 const eventAt = ({ terminal }: Window, id: string) => terminal.replica.state.inventories.get(id)?.event?.value
@@ -34,7 +34,7 @@ export const otherDateOperations: readonly Operation[] = [
     name: 'sell for an uncertain date',
     weight: 2,
     run(window) {
-      const ticketType = window.random.pick([house.floor.ticketType, house.freeTicketType])
+      const ticketType = window.random.pick([venue.floor.ticketType, venue.freeTicketType])
       return sellAtOnce(window, [{ pick: 'any', eventId, count: 2, ticketType, priceType: 'adult' }])
     },
   },
@@ -70,7 +70,7 @@ export const otherDateOperations: readonly Operation[] = [
     can: window => losses(window).length > 0,
     async run(window) {
       const { terminal, recorder, random } = window
-      const asked = { ...random.pick(losses(window)), eventId, toEventId: house.second.eventId }
+      const asked = { ...random.pick(losses(window)), eventId, toEventId: venue.second.eventId }
       const rebook = () =>
         recorder.attempt(
           'take another date',

@@ -1,13 +1,13 @@
 import { newId } from '#shared/base/ids'
 import { claimKey, keyspace } from '../../../../keyspace'
 import { asProposed } from '../../../../testing/moving'
-import { house, planOf } from '../../house'
+import { venue, planOf } from '../../house'
 import { hasPit, manager } from '../window'
 import type { Operation } from './operation'
 import { sellAtOnce } from './sales'
 import { change } from './steps'
 
-const { eventId, hall } = house
+const { eventId, hall } = venue
 
 /** Moves the gala back and forth between its layouts, and sells and refunds the seats that this concerns. */
 export const planOperations: readonly Operation[] = [
@@ -32,7 +32,7 @@ export const planOperations: readonly Operation[] = [
     can: ({ terminal }) => !hasPit(terminal),
     async run(window) {
       const { connection, selling, seller } = window.terminal
-      const place = { eventId, areaId: hall.areaId, slot: window.random.below(house.pitSeats) }
+      const place = { eventId, areaId: hall.areaId, slot: window.random.below(venue.pitSeats) }
       const kv = await connection.get(claimKey(place)).catch(() => undefined)
       const claim = kv && keyspace.claim.read(kv)
       const [ticketType] = hall.ticketTypes

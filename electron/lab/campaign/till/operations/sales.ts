@@ -2,7 +2,7 @@ import { Refusal } from '#shared/contract/refusals'
 import { type Order, ticketsMinor } from '#shared/orders/order'
 import type { SaleReceipt, Wanted } from '#shared/selling/contract'
 import { cash } from '../../../../testing/terminal'
-import { house } from '../../house'
+import { venue } from '../../house'
 import type { Told } from '../recorder'
 import { cardsFor, tendersFor } from '../tenders'
 import {
@@ -57,7 +57,7 @@ export const saleOperations: readonly Operation[] = [
     async run(window) {
       const { terminal, recorder, random } = window
       const basket = aBasket(window)
-      const vouchers = [random.pick(house.vouchers)]
+      const vouchers = [random.pick(venue.vouchers)]
       const quoted = await recorder.attempt('quote', { does: 'nothing-checked' }, () =>
         terminal.selling.quote({ basketId: basket.basketId, vouchers }),
       )

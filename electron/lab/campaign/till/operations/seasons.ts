@@ -1,10 +1,10 @@
-import { house } from '../../house'
+import { venue } from '../../house'
 import { newIds } from '../window'
 import { openBasket } from './baskets'
 import type { Operation } from './operation'
 import { commit } from './sales'
 
-const { packageId, eventIds, choose } = house.season
+const { packageId, eventIds, choose } = venue.season
 
 /** Season tickets. Once they are sold, the other operations exchange, refund and scan their dates. */
 export const seasonOperations: readonly Operation[] = [
@@ -17,7 +17,7 @@ export const seasonOperations: readonly Operation[] = [
       const wish = {
         packageId,
         eventIds: random.shuffled(eventIds).slice(0, choose),
-        zone: house.floor.ticketType,
+        zone: venue.floor.ticketType,
         priceTypes: Array(1 + random.below(2)).fill('adult'),
         isOnCard: false,
       }

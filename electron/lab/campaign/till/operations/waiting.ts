@@ -1,11 +1,11 @@
 import { newId } from '#shared/base/ids'
 import { keyspace } from '../../../../keyspace'
 import { wishesAt } from '../../../../services/selling'
-import { house } from '../../house'
+import { venue } from '../../house'
 import type { Window } from '../window'
 import type { Operation } from './operation'
 
-const { eventId, floor } = house.soldOut
+const { eventId, floor } = venue.soldOut
 /** The checker judges these by the keys that they write. */
 const unjudged = { does: 'nothing-checked' } as const
 

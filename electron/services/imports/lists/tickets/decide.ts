@@ -8,7 +8,7 @@ import { draftTickets } from './draft-tickets'
 import { withPrices } from './house-prices'
 import { isImported, type Match, saysOtherwise } from './matching'
 import { movesOf } from './moves'
-import { takenFromHouse } from './of-the-house'
+import { takenFromVenue } from './of-the-house'
 import { familyOf, type Known } from './orders'
 import type { Rows } from './rows'
 import type { Verdict } from './seating'
@@ -120,14 +120,14 @@ async function verdictOn(desk: Desk, rows: Rows, given: Sold, turn: Turn, shown:
   }
 
   await draftTickets(desk, rows, { entry, event, matches, differs, parted, seated, displacedBy }, turn)
-  const ofHouse = takenFromHouse(places, entry, matches, seated)
+  const ofVenue = takenFromVenue(places, entry, matches, seated)
   if (matches.some(Boolean))
-    return ofHouse ?? { fate: unpaid.some(({ old }) => !old.isCancelled) ? 'unpaid-again' : 'changed' }
+    return ofVenue ?? { fate: unpaid.some(({ old }) => !old.isCancelled) ? 'unpaid-again' : 'changed' }
   const doubted = await doubtOfNew(desk, rows, entry, eventId, turn)
   if (doubted?.here) shown.here = doubted.here
   return doubted
     ? { fate: doubted.fate }
-    : (ofHouse ?? { fate: (entry.agency ? undefined : buyers.doubtOf(entry)) ?? 'new' })
+    : (ofVenue ?? { fate: (entry.agency ? undefined : buyers.doubtOf(entry)) ?? 'new' })
 }
 
 async function performanceOf({ replica, events }: Desk, { performance }: Sold, turn: Turn) {

@@ -9,7 +9,7 @@ type Sold = Entry<'tickets'>
 type Prices = (number | undefined)[]
 
 /** What the house asks for each ticket of a row. */
-function housePrices(
+function venuePrices(
   state: ReplicaState,
   { performance: eventId, tickets, priceName: ofRow = '', isUnpriced }: Sold,
 ): Prices {
@@ -41,7 +41,7 @@ function sharesOfOrder(
   if (matches.every(Boolean) && had.length === tickets.length && ticketsMinor(had) === ticketsMinor(tickets))
     return matches.map(own => own?.old.priceMinor)
   const listed = (row: Sold) =>
-    ticketsMinor(row.tickets) === 0 ? row.tickets.map(() => 0) : housePrices(state, row)
+    ticketsMinor(row.tickets) === 0 ? row.tickets.map(() => 0) : venuePrices(state, row)
   return totalOf(rows.flatMap(listed)) === ticketsMinor(tickets) ? listed(entry) : undefined
 }
 
@@ -59,12 +59,12 @@ export function withPrices(
   const had = matches.map(own => own?.old.priceMinor)
   function pricesOf(): Prices | undefined {
     if (entry.isUnpriced) {
-      const due = entry.state === 'unpaid' ? housePrices(state, entry) : []
+      const due = entry.state === 'unpaid' ? venuePrices(state, entry) : []
       return had.map((own, n) => own ?? due[n])
     }
     const shares = entry.order.hasOneSum ? sharesOfOrder(state, entry, matches, part) : undefined
     if (shares || !entry.isSumShared) return shares
-    return [had, housePrices(state, entry)].find(all => totalOf(all) === ticketsMinor(entry.tickets))
+    return [had, venuePrices(state, entry)].find(all => totalOf(all) === ticketsMinor(entry.tickets))
   }
   const prices = pricesOf()
   return prices

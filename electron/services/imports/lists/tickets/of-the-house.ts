@@ -6,7 +6,7 @@ import type { Places } from './places'
 import type { Verdict } from './seating'
 
 /** The tickets of a row that newly take a seat which the house holds, or one beyond their agency's quota. */
-export function takenFromHouse(
+export function takenFromVenue(
   places: Places,
   entry: Entry<'tickets'>,
   matches: readonly (Match | undefined)[],

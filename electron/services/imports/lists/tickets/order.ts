@@ -9,7 +9,7 @@ import { type Order, type TicketLine, ticketsMinor } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
 import { seatName } from '#shared/seasons/card'
 import { charged, ticketCharges } from '#shared/selling/charges'
-import { houseCharges, placeAt, type ReplicaState, settingOf, typesSelling } from '../../../../replica'
+import { venueCharges, placeAt, type ReplicaState, settingOf, typesSelling } from '../../../../replica'
 import { found } from '../../../../terminal/edit-record'
 import { termsOf } from '../../house/terms'
 import { priceTypeOf } from '../price-types'
@@ -90,7 +90,7 @@ export function orderOf(
 ): Order {
   const { orderId, currency, elsewhere } = said
   const seller = elsewhere.agency ?? wordsOf(state).soldBefore
-  const { tax, productions } = houseCharges(state)
+  const { tax, productions } = venueCharges(state)
   const valid = elsewhere.tickets.filter(own => !own.isCancelled)
   const lines = withSeasons(
     state,
@@ -159,7 +159,7 @@ function lineOf(state: ReplicaState, ticket: OldTicket, seller: string | undefin
   const priceName = seller && !own.endsWith(`(${seller})`) ? `${own} (${seller})` : own
   const { priceType } = priceTypeOf(state, own, priceMinor === 0)
   const isListed = type?.prices.some(price => price.priceType === priceType && price.name === priceName)
-  const { charges } = ticketCharges(event, houseCharges(state))
+  const { charges } = ticketCharges(event, venueCharges(state))
   return {
     eventId,
     areaId,

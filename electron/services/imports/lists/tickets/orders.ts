@@ -18,7 +18,7 @@ export interface Known extends Said {
   /** Absent until it is first written, and for an order that the house has sold itself. */
   held?: HeldOrder
   /** The order, if the house has sold it itself. */
-  ofHouse?: Order
+  ofVenue?: Order
   /** Its tickets and its money are as files made them, so a file may change it. */
   isOpen: boolean
   buyerName?: string | undefined
@@ -83,7 +83,7 @@ export async function openOrders(parts: Parts) {
             ...saidOf(order),
             elsewhere: { tickets: keptLines(order).map(({ season: _, ...line }) => line) },
             isOpen: false,
-            ofHouse: order,
+            ofVenue: order,
           })
       }
       return byNumber.get(number)

@@ -15,7 +15,7 @@ export function createOwnExport(orders: Orders) {
       eventId: string,
     ): Promise<boolean> {
       const known = number ? await orders.numbered(number, eventId) : undefined
-      const order = known?.held?.value ?? known?.ofHouse
+      const order = known?.held?.value ?? known?.ofVenue
       if (!known || !order || known.isOpen || stateOf(order).keepsPlacesAs === 'none') return false
       if (state !== (hasValidTickets(order) ? 'paid' : 'unpaid')) return false
       const prices = paidPricesMinor(order)

@@ -9,7 +9,7 @@ import {
   type Point,
   pointsOf,
 } from '#shared/halls/edits/geometry'
-import { grown, type Size, wholeHouse, zoomed } from '../../../../seat-map/camera'
+import { grown, type Size, wholeVenue, zoomed } from '../../../../seat-map/camera'
 
 /** In seat widths: the free room around the plan, and the least that an empty plan offers. */
 const margin = 1.5
@@ -42,7 +42,7 @@ export function useRoom(points: readonly Point[]) {
   if (isTooLarge || !points.every(point => isWithin(room, point))) setRoom(fitted)
   const layOut = useCallback(
     (size: Size) => {
-      const camera = wholeHouse({ bounds: room, pitch: 1 }, size)
+      const camera = wholeVenue({ bounds: room, pitch: 1 }, size)
       return { camera, widest: zoomed(camera, widestZoom, size.width / 2, size.height / 2) }
     },
     [room],

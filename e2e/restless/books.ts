@@ -24,8 +24,8 @@ export type ReadBooks = (eventId: string | undefined) => Promise<Books>
 /** Opens a till's books. Ignores everything written before this call. */
 export async function openBooks(cluster: Connection, terminalId: string): Promise<ReadBooks> {
   const since = idAt(Date.now() + eveningShiftMs)
-  const ledger = await cluster.get(keyspace.ledger.key(terminalId))
-  const firstRecord = auditPart((ledger ? keyspace.ledger.read(ledger).lastAudit : 0) + 1)
+  const sequences = await cluster.get(keyspace.ledger.key(terminalId))
+  const firstRecord = auditPart((sequences ? keyspace.ledger.read(sequences).lastAudit : 0) + 1)
   const baskets = keyspace.basket.prefix(terminalId)
   const orders = keyspace.order.prefix()
   const records = keyspace.audit.prefix(terminalId)

@@ -99,9 +99,9 @@ export async function auditKeyspace(
 }
 
 const sum = (numbers: Iterable<number>) => [...numbers].reduce((total, n) => total + n, 0)
-const numbersGiven = ({ ledgers }: Facts) =>
+const numbersGiven = ({ allSequences }: Facts) =>
   sum(
-    [...ledgers.values()].map(
+    [...allSequences.values()].map(
       ({ lastOrder, lastReceipt, lastInvoice }) => lastOrder + lastReceipt + lastInvoice,
     ),
   )

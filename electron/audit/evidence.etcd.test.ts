@@ -24,12 +24,12 @@ async function sellWithoutNumbers(till: TestTerminal, slot: number) {
     const planned = today(moved, entry)
     const unsealed = { ...planned.record, numbers: undefined }
     const record = { ...unsealed, hash: chainHash(unsealed) }
-    const ledger = { ...planned.ledger, auditHash: record.hash }
+    const sequences = { ...planned.sequences, auditHash: record.hash }
     const key = keyspace.audit.key(till.id, auditPart(record.n))
     return {
       record,
-      ledger,
-      ops: [put(key, keyspace.audit.encode(record)), put(book.key, keyspace.ledger.encode(ledger))],
+      sequences,
+      ops: [put(key, keyspace.audit.encode(record)), put(book.key, keyspace.ledger.encode(sequences))],
     }
   }
   await sell(till, slot)

@@ -3,7 +3,7 @@ import type { Connection } from '../cluster/model'
 import { type Decoded, eraKey, keyspace, type StoredTerminal } from '../keyspace'
 import { auditPart } from '../keyspace/audit-chain'
 
-const { era, terminal, event, ledger, audit, venue, config } = keyspace
+const { era, terminal, event, ledger: sequences, audit, venue, config } = keyspace
 
 /** What tells one house from another, in a cluster or in a backup. */
 export interface VenueMarks {
@@ -48,20 +48,20 @@ export async function readVenueMarks(connection: Connection): Promise<VenueMarks
   }
 }
 
-export async function readLedgers(connection: Connection): Promise<VenueInBackup['ledgers']> {
-  const ledgers: VenueInBackup['ledgers'] = {}
-  for (const kv of await allUnder(connection, ledger.prefix())) {
-    const [terminalId] = ledger.parts(kv.key) ?? []
-    const { lastAudit = 0, lastOrder = 0 } = readable(ledger, kv) ?? {}
-    if (terminalId) ledgers[terminalId] = { lastAudit, lastOrder }
+export async function readAllSequences(connection: Connection): Promise<VenueInBackup['ledgers']> {
+  const allSequences: VenueInBackup['ledgers'] = {}
+  for (const kv of await allUnder(connection, sequences.prefix())) {
+    const [terminalId] = sequences.parts(kv.key) ?? []
+    const { lastAudit = 0, lastOrder = 0 } = readable(sequences, kv) ?? {}
+    if (terminalId) allSequences[terminalId] = { lastAudit, lastOrder }
   }
-  return ledgers
+  return allSequences
 }
 
 export async function readVenueInBackup(copy: Connection): Promise<VenueInBackup> {
-  const ledgers = await readLedgers(copy)
+  const allSequences = await readAllSequences(copy)
   const lastRecords = await Promise.all(
-    Object.entries(ledgers).map(([till, { lastAudit }]) => copy.get(audit.key(till, auditPart(lastAudit)))),
+    Object.entries(allSequences).map(([till, { lastAudit }]) => copy.get(audit.key(till, auditPart(lastAudit)))),
   )
   // A wrong clock, or `populate`, dates records in the future.
   const times = lastRecords
@@ -71,5 +71,5 @@ export async function readVenueInBackup(copy: Connection): Promise<VenueInBackup
   const venues = await allUnder(copy, venue.prefix())
   const own = venues.find(({ key }) => chosen && key === venue.key(chosen.venueId)) ?? venues[0]
   const name = readable(venue, own)?.name
-  return { ...(await readVenueMarks(copy)), name, lastAt: times.sort().at(-1), ledgers }
+  return { ...(await readVenueMarks(copy)), name, lastAt: times.sort().at(-1), ledgers: allSequences }
 }

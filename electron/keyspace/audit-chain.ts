@@ -1,5 +1,5 @@
 import { hash as hashOf } from 'node:crypto'
-import type { Ledger } from './inventory'
+import type { Sequences } from './inventory'
 import type { AuditRecord } from './terminals'
 
 /** The previous hash of a terminal's first record. */
@@ -14,7 +14,7 @@ export function auditPart(n: number): string {
  * The last numbers that a terminal had issued when a record was written. They never decrease, so a few reads find the
  * record that issued a number: see `electron/services/orders/trail.ts`.
  */
-export function numbersOf({ lastOrder, lastReceipt, lastInvoice }: Ledger): AuditRecord['numbers'] {
+export function numbersOf({ lastOrder, lastReceipt, lastInvoice }: Sequences): AuditRecord['numbers'] {
   return {
     order: lastOrder,
     receipt: lastReceipt,

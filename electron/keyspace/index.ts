@@ -18,7 +18,7 @@ export {
 export { planKey } from './house'
 export {
   type Claim,
-  type Ledger,
+  type Sequences,
   type LentBlock,
   lentKey,
   type StoredBasket,

@@ -243,7 +243,7 @@ export const ledger = aggregate(
     ...risesWithVenue,
   },
 )
-export type Ledger = ReturnType<typeof ledger.read>
+export type Sequences = ReturnType<typeof ledger.read>
 
 export const voucher = aggregate(
   'voucher',

@@ -13,15 +13,15 @@ import {
   type TxnResult,
 } from '../cluster/model'
 import { absent, flattened, get, packed, put, unchanged } from '../cluster/txn'
-import { type AuditRecord, keyspace, type Ledger } from '../keyspace'
+import { type AuditRecord, keyspace, type Sequences } from '../keyspace'
 import { auditPart, chainHash, chainStart, numbersOf } from '../keyspace/audit-chain'
 import { type Clock, instantOf } from './clock'
 import { askToCompare } from './compared-journals'
 import { isUnanswered } from './refusing'
 
 /** The ledger as it was last seen, and the revision a transaction compares. */
-export interface LedgerSnapshot {
-  ledger: Ledger
+export interface SequencesSnapshot {
+  sequences: Sequences
   modRevision: number
 }
 
@@ -29,7 +29,7 @@ export interface LedgerSnapshot {
 export type LastNumbers = Record<'lastOrder' | 'lastReceipt' | 'lastInvoice', number>
 
 /** How far a terminal's audit trail has come: the number of its last record, and the hash that closes it. */
-export type TrailMark = Pick<Ledger, 'lastAudit' | 'auditHash'>
+export type TrailMark = Pick<Sequences, 'lastAudit' | 'auditHash'>
 
 /** What one audit record says. `subject` is the key it is about. */
 export type Entry = { actor: string; subject: string; posting?: Posting | undefined } & Action
@@ -54,15 +54,15 @@ export interface Book {
    * written, so that no number is given twice. The same step asks the terminals to compare their journals with the
    * cluster.
    */
-  latest(): Promise<LedgerSnapshot>
+  latest(): Promise<SequencesSnapshot>
   /** Takes the last numbers and the end of the audit trail from the terminal's journal. */
   goOnAfter(numbers: LastNumbers, mark?: TrailMark): void
   /** Returns the writes for `entry` and the ledger, and the resulting ledger. `moved` already has the new numbers. */
-  record(moved: Ledger, entry: Entry): { ops: Op[]; ledger: Ledger; record: AuditRecord }
+  record(moved: Sequences, entry: Entry): { ops: Op[]; sequences: Sequences; record: AuditRecord }
   /** Where the trail ends, as long as that is certain. */
   readonly mark: TrailMark | undefined
   /** A transaction that wrote `ledger` was carried out at `revision`. */
-  written(ledger: Ledger, revision: number): void
+  written(sequences: Sequences, revision: number): void
   /** The ledger may have moved without us: it is read again next time. */
   forget(): void
   /**
@@ -90,7 +90,7 @@ export interface AdministrativeStep {
   recorded?(record: number): readonly Op[]
   failure?: readonly Op[]
   /** What else changes in this terminal's ledger. */
-  ledger?: Partial<Ledger>
+  sequences?: Partial<Sequences>
   entry: Entry
   /** Further audit records of the same step. They get the numbers after that of `entry`. */
   moreEntries?: readonly Entry[]
@@ -103,11 +103,11 @@ interface Planned {
   txn: Txn
   record: AuditRecord
   /** The ledger after the transaction. */
-  ledger: Ledger
+  sequences: Sequences
 }
 
 /** The ledger of a terminal that has written nothing yet. */
-export const emptyLedger: Ledger = { lastOrder: 0, lastReceipt: 0, lastAudit: 0, auditHash: chainStart }
+export const emptySequences: Sequences = { lastOrder: 0, lastReceipt: 0, lastAudit: 0, auditHash: chainStart }
 
 /** How often an administrative step is sent before its outcome is called unknown. */
 const sendTries = 4
@@ -123,7 +123,7 @@ export function createBook(options: {
   const { connection, terminalId, clock, version } = options
   const key = keyspace.ledger.key(terminalId)
   const queue = bulkhead(1, Number.MAX_SAFE_INTEGER)
-  let current: LedgerSnapshot | undefined
+  let current: SequencesSnapshot | undefined
   let given: LastNumbers = { lastOrder: 0, lastReceipt: 0, lastInvoice: 0 }
   /** The last confirmed end of the trail. Only this terminal writes the trail, so a missing record means data loss. */
   let reached: TrailMark | undefined
@@ -137,12 +137,12 @@ export function createBook(options: {
     async latest() {
       while (!current) {
         const kv = await connection.get(key)
-        const ledger = kv ? keyspace.ledger.edit(kv) : emptyLedger
+        const sequences = kv ? keyspace.ledger.edit(kv) : emptySequences
         const modRevision = kv?.modRevision ?? 0
-        const numbers = highest(given, ledger)
-        const isWhole = isDeepStrictEqual(numbers, highest(ledger)) && !(await hasForgotten(ledger))
-        if (isWhole) book.written(ledger, modRevision)
-        else await goOn(numbers, { ledger, modRevision })
+        const numbers = highest(given, sequences)
+        const isWhole = isDeepStrictEqual(numbers, highest(sequences)) && !(await hasForgotten(sequences))
+        if (isWhole) book.written(sequences, modRevision)
+        else await goOn(numbers, { sequences, modRevision })
       }
       return current
     },
@@ -166,17 +166,17 @@ export function createBook(options: {
         previousHash: moved.auditHash,
       }
       const record = { ...unsealed, hash: chainHash(unsealed) }
-      const ledger = { ...moved, lastAudit: n, auditHash: record.hash }
+      const sequences = { ...moved, lastAudit: n, auditHash: record.hash }
       const ops = [
         put(keyspace.audit.key(terminalId, auditPart(n)), keyspace.audit.encode(record)),
-        put(key, keyspace.ledger.encode(ledger)),
+        put(key, keyspace.ledger.encode(sequences)),
       ]
-      return { ops, ledger, record }
+      return { ops, sequences, record }
     },
-    written(ledger, revision) {
-      given = highest(given, ledger)
-      reached = { lastAudit: ledger.lastAudit, auditHash: ledger.auditHash }
-      current = { ledger, modRevision: revision }
+    written(sequences, revision) {
+      given = highest(given, sequences)
+      reached = { lastAudit: sequences.lastAudit, auditHash: sequences.auditHash }
+      current = { sequences, modRevision: revision }
     },
     forget() {
       current = undefined
@@ -197,7 +197,7 @@ export function createBook(options: {
       }),
     async administerInTurn(step) {
       /** The transaction that was sent, and the ledger that it compares. Every retry is identical. */
-      let sent: (Planned & { latest: LedgerSnapshot }) | undefined
+      let sent: (Planned & { latest: SequencesSnapshot }) | undefined
       let lost: ClusterFailure | undefined
       let unanswered = 0
       for (let plans = 0; ; ) {
@@ -215,7 +215,7 @@ export function createBook(options: {
           sent ??= { latest, ...planned(latest, step) }
           const result = await connection.txn(sent.txn)
           if (result.succeeded) {
-            book.written(sent.ledger, result.revision)
+            book.written(sent.sequences, result.revision)
             return result
           }
           const [seen, ...rest] = flattened(result.results)
@@ -243,14 +243,14 @@ export function createBook(options: {
     },
   }
 
-  function planned(latest: LedgerSnapshot, step: AdministrativeStep): Planned {
+  function planned(latest: SequencesSnapshot, step: AdministrativeStep): Planned {
     const { operationId, compare, success, failure = [], entry } = step
-    let { ops, ledger, record } = book.record({ ...latest.ledger, ...step.ledger }, entry)
+    let { ops, sequences, record } = book.record({ ...latest.sequences, ...step.sequences }, entry)
     for (const more of step.moreEntries ?? []) {
-      const next = book.record(ledger, more)
+      const next = book.record(sequences, more)
       // Only the last record's write of the ledger stays.
       ops = [...ops.slice(0, -1), ...next.ops]
-      ledger = next.ledger
+      sequences = next.sequences
     }
     const stepKey = operationId === undefined ? [] : [keyspace.step.key(operationId)]
     const text = keyspace.step.encode({ terminalId, n: record.n })
@@ -264,25 +264,25 @@ export function createBook(options: {
       ],
       failure: [get(key), ...stepKey.map(one => get(one)), ...failure],
     })
-    return { record, ledger, txn }
+    return { record, sequences, txn }
   }
 
   /**
    * Rewrites the ledger unchanged, so that no copy of an earlier message can succeed after failure is reported.
    * @returns false when the ledger has moved: such a copy may have come first.
    */
-  async function fence(latest: LedgerSnapshot): Promise<boolean> {
+  async function fence(latest: SequencesSnapshot): Promise<boolean> {
     const { succeeded, revision } = await connection.txn({
       compare: [unchanged(key, latest.modRevision)],
-      success: [put(key, keyspace.ledger.encode(latest.ledger))],
+      success: [put(key, keyspace.ledger.encode(latest.sequences))],
     })
     if (!succeeded) return false
-    book.written(latest.ledger, revision)
+    book.written(latest.sequences, revision)
     return true
   }
 
   /** Whether the cluster has lost this terminal's last audit record, and perhaps more. False if already handled. */
-  async function hasForgotten({ auditHash, forgotten }: Ledger): Promise<boolean> {
+  async function hasForgotten({ auditHash, forgotten }: Sequences): Promise<boolean> {
     if (!reached || reached.lastAudit === 0) return false
     if (reached.auditHash === auditHash || reached.auditHash === forgotten) return false
     const kv = await connection.get(keyspace.audit.key(terminalId, auditPart(reached.lastAudit)))
@@ -296,8 +296,8 @@ export function createBook(options: {
    * journals. After a lost answer or a conflict, the ledger is read again.
    * @throws ClusterFailure
    */
-  async function goOn(numbers: LastNumbers, { ledger: before, modRevision }: LedgerSnapshot): Promise<void> {
-    const { ops, ledger } = book.record(
+  async function goOn(numbers: LastNumbers, { sequences: before, modRevision }: SequencesSnapshot): Promise<void> {
+    const { ops, sequences } = book.record(
       { ...before, ...numbers, ...(reached && { forgotten: reached.auditHash }) },
       { actor: terminalId, action: 'numbers-skipped', subject: key, detail: { ...numbers } },
     )
@@ -308,7 +308,7 @@ export function createBook(options: {
         success: [...ops, ...asked.success],
       }
       const { succeeded, revision } = await connection.txn(txn)
-      if (succeeded) book.written(ledger, revision)
+      if (succeeded) book.written(sequences, revision)
     } catch (error) {
       if (!isUnanswered(error) || needsMending(error)) throw error
     }
@@ -322,7 +322,7 @@ export function createBook(options: {
   return book
 }
 
-function highest(...all: readonly Pick<Ledger, keyof LastNumbers>[]): LastNumbers {
+function highest(...all: readonly Pick<Sequences, keyof LastNumbers>[]): LastNumbers {
   const of = (name: keyof LastNumbers) => Math.max(...all.map(one => one[name] ?? 0))
   return { lastOrder: of('lastOrder'), lastReceipt: of('lastReceipt'), lastInvoice: of('lastInvoice') }
 }

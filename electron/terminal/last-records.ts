@@ -8,7 +8,7 @@ export async function lastRecords(
   count: number,
 ): Promise<AuditRecord[]> {
   const { audit } = keyspace
-  const { lastAudit } = (await book.latest()).ledger
+  const { lastAudit } = (await book.latest()).sequences
   const from = audit.key(terminalId, auditPart(Math.max(1, lastAudit - count + 1)))
   const { kvs } = await connection.range(from, prefixEnd(audit.prefix(terminalId)))
   return kvs.map(({ value }) => audit.decode(value)).flatMap(record => (record.ok ? [record.value] : []))

@@ -4,12 +4,12 @@ import type { Compare, Connection } from '../cluster/model'
 import { put } from '../cluster/txn'
 import { keyspace, prefixEnd, releaseLevel } from '../keyspace'
 import { houseLevel } from '../replica'
-import { type Actor, type AdministrativeStep, emptyLedger } from './book'
+import { type Actor, type AdministrativeStep, emptySequences } from './book'
 import { type EditOptions, editTries } from './edit-record'
 import { nativeLevel, olderTills, readLevel } from './house-level'
 import type { Uses } from './uses'
 
-const { presence, terminal, ledger, config } = keyspace
+const { presence, terminal, ledger: sequences, config } = keyspace
 
 /**
  * Raises the house, by default to this release's level, in one transaction. It writes every till's record at the new `v`, which
@@ -61,10 +61,10 @@ async function raising(
   { connection, book }: EditOptions,
   v: number,
 ): Promise<Omit<AdministrativeStep, 'entry'>> {
-  const [running, tills, ledgers] = await Promise.all([
+  const [running, tills, allSequences] = await Promise.all([
     readAll(connection, presence.prefix()),
     readAll(connection, terminal.prefix()),
-    readAll(connection, ledger.prefix()),
+    readAll(connection, sequences.prefix()),
   ])
   const terminalIds = olderTills(
     running.kvs.map(presence.read).map(sign => [sign.terminalId, sign]),
@@ -73,16 +73,16 @@ async function raising(
   if (terminalIds.length > 0) throw new Refusal('OLDER_TILLS', { terminalIds })
 
   const records = tills.kvs.map(terminal.edit)
-  const others = new Map(records.map(({ terminalId }) => [ledger.key(terminalId), emptyLedger]))
-  for (const kv of ledgers.kvs) others.set(kv.key, ledger.edit(kv))
+  const others = new Map(records.map(({ terminalId }) => [sequences.key(terminalId), emptySequences]))
+  for (const kv of allSequences.kvs) others.set(kv.key, sequences.edit(kv))
   others.delete(book.key)
   return {
-    compare: [running.unwritten, tills.unwritten, ledgers.unwritten],
-    ledger: { v },
+    compare: [running.unwritten, tills.unwritten, allSequences.unwritten],
+    sequences: { v },
     success: [
       put(config.level.key(), config.level.encode({ level: v })),
       ...records.map(till => put(terminal.key(till.terminalId), terminal.encode({ ...till, v }))),
-      ...[...others].map(([key, numbers]) => put(key, ledger.encode({ ...numbers, v }))),
+      ...[...others].map(([key, numbers]) => put(key, sequences.encode({ ...numbers, v }))),
     ],
   }
 }

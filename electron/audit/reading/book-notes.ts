@@ -50,7 +50,7 @@ function noteDeed(key: string, record: Deed, facts: Facts): void {
 export const bookNotes: NamedNote[] = [
   noteOf(keyspace.ledger, ({ parts: [terminalId = ''], value }, { facts }) => {
     const { lastOrder, lastReceipt, lastInvoice = 0, lastAudit, auditHash } = value
-    facts.ledgers.set(terminalId, { lastOrder, lastReceipt, lastInvoice, lastAudit, auditHash })
+    facts.allSequences.set(terminalId, { lastOrder, lastReceipt, lastInvoice, lastAudit, auditHash })
     if (value.shift) facts.drawers.trays.set(terminalId, markText(value.shift))
   }),
 

@@ -152,7 +152,7 @@ export interface Facts {
     cash: Map<string, { shift: ShiftMark; currency: string; amountMinor: number }>
   }
   /** By terminal. */
-  ledgers: Map<
+  allSequences: Map<
     string,
     { lastOrder: number; lastReceipt: number; lastInvoice: number; lastAudit: number; auditHash: string }
   >
@@ -252,7 +252,7 @@ export function noFacts(): Facts {
     tombstones: new Set(),
     undecided: new Set(),
     restore: { tills: [], sales: [], conflicts: 0, cash: new Map() },
-    ledgers: new Map(),
+    allSequences: new Map(),
     evidence: new Evidence(),
     chains: new Map(),
     sales: new Map(),

@@ -44,8 +44,8 @@ const planReferences: Rule<Facts> = {
 
 const importGone: Rule<Facts> = {
   name: 'import-gone',
-  *findings({ importsTakenBack, ledgers }) {
-    for (const id of importsTakenBack.filter(id => ledgers.has(id)))
+  *findings({ importsTakenBack, allSequences }) {
+    for (const id of importsTakenBack.filter(id => allSequences.has(id)))
       yield {
         keys: [keyspace.importRun.key(id), keyspace.ledger.key(id)],
         detail: coded.finding.ledgerLeft(),

@@ -63,7 +63,7 @@ const orderNumbers: Rule<Facts> = {
     const given = new Numbers()
     for (const { key, number, terminalId } of facts.orders.values())
       if (terminalId !== tillElsewhere) given.add(orderNumberForm, number, key)
-    yield* given.findings(facts, 'order', ledger => ledger.lastOrder)
+    yield* given.findings(facts, 'order', sequences => sequences.lastOrder)
   },
 }
 
@@ -73,7 +73,7 @@ const receiptNumbers: Rule<Facts> = {
     const given = new Numbers()
     for (const { key, receipts } of facts.orders.values())
       for (const receipt of receipts) given.add(receiptForm, receipt, key)
-    yield* given.findings(facts, 'receipt', ledger => ledger.lastReceipt)
+    yield* given.findings(facts, 'receipt', sequences => sequences.lastReceipt)
   },
 }
 
@@ -83,13 +83,13 @@ const invoiceNumbers: Rule<Facts> = {
     const given = new Numbers()
     for (const { key, invoice } of facts.orders.values())
       if (invoice !== undefined) given.add(invoiceForm, invoice, key)
-    yield* given.findings(facts, 'invoice', ledger => ledger.lastInvoice)
+    yield* given.findings(facts, 'invoice', sequences => sequences.lastInvoice)
   },
 }
 
 export const numberRules = [orderNumbers, receiptNumbers, invoiceNumbers]
 
-type Ledger = Facts['ledgers'] extends Map<string, infer Value> ? Value : never
+type AuditedSequences = Facts['allSequences'] extends Map<string, infer Value> ? Value : never
 
 /** A number with its order's key. Without a key: the skipped numbers from `from` to `n`. */
 interface Given {
@@ -112,17 +112,17 @@ class Numbers {
   }
 
   *findings(
-    { ledgers, skipped }: Facts,
+    { allSequences, skipped }: Facts,
     what: Skipped['kind'],
-    lastOf: (ledger: Ledger) => number,
+    lastOf: (sequences: AuditedSequences) => number,
   ): Generator<Finding> {
-    for (const terminalId of new Set([...ledgers.keys(), ...this.#byTerminal.keys()])) {
-      const ledger = ledgers.get(terminalId)
+    for (const terminalId of new Set([...allSequences.keys(), ...this.#byTerminal.keys()])) {
+      const sequences = allSequences.get(terminalId)
       const given = this.#byTerminal.get(terminalId) ?? []
       for (const { kind, from, to } of skipped.get(terminalId) ?? [])
         if (kind === what) given.push({ from, n: to })
       given.sort((a, b) => a.from - b.from)
-      yield* gapsIn(given, ledger ? lastOf(ledger) : 0, keyspace.ledger.key(terminalId), what)
+      yield* gapsIn(given, sequences ? lastOf(sequences) : 0, keyspace.ledger.key(terminalId), what)
     }
   }
 }

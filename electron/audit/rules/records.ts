@@ -7,7 +7,7 @@ import type { Rule } from '../rule'
 
 const numberRecord: Rule<Facts> = {
   name: 'number-record',
-  *findings({ orders, numberRecords, chains, ledgers, evidence }) {
+  *findings({ orders, numberRecords, chains, allSequences, evidence }) {
     for (const { key, number, receipts, invoice, createRevision, terminalId } of orders.values())
       for (const text of [
         ...(terminalId === tillElsewhere ? [] : [number]),
@@ -21,9 +21,9 @@ const numberRecord: Rule<Facts> = {
           yield { keys: [key, record.key], detail: coded.finding.foundElsewhere(text, record.subject) }
       }
     for (const [terminalId, { key, given, createRevision }] of chains) {
-      const ledger = ledgers.get(terminalId)
-      if (!ledger || !evidence.isDue('numbers', terminalId, createRevision)) continue
-      const inLedger = [ledger.lastOrder, ledger.lastReceipt, ledger.lastInvoice].join(', ')
+      const sequences = allSequences.get(terminalId)
+      if (!sequences || !evidence.isDue('numbers', terminalId, createRevision)) continue
+      const inLedger = [sequences.lastOrder, sequences.lastReceipt, sequences.lastInvoice].join(', ')
       const inRecord = [given.order, given.receipt, given.invoice].join(', ')
       if (inLedger !== inRecord)
         yield {

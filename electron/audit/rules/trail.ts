@@ -67,17 +67,17 @@ export function givenBy({ numbers }: AuditRecord): Given {
 /** Checked for each link as the records are read. */
 export const chainRules = [auditChain, auditNumbers]
 
-const auditLedger: Rule<Facts> = {
+const auditSequences: Rule<Facts> = {
   name: 'audit-ledger',
-  *findings({ ledgers, chains }) {
-    for (const terminalId of new Set([...ledgers.keys(), ...chains.keys()])) {
+  *findings({ allSequences, chains }) {
+    for (const terminalId of new Set([...allSequences.keys(), ...chains.keys()])) {
       const end = chains.get(terminalId) ?? { key: undefined, n: 0, hash: '' }
-      const ledger = ledgers.get(terminalId)
+      const sequences = allSequences.get(terminalId)
       const keys = [keyspace.ledger.key(terminalId), ...(end.key === undefined ? [] : [end.key])]
-      if (!ledger) yield { keys, detail: coded.finding.noLedger(terminalId) }
-      else if (ledger.lastAudit !== end.n)
-        yield { keys, detail: coded.finding.endDiffers(end.n, ledger.lastAudit) }
-      else if (ledger.auditHash !== end.hash) yield { keys, detail: coded.finding.otherHashThanRecord(end.n) }
+      if (!sequences) yield { keys, detail: coded.finding.noLedger(terminalId) }
+      else if (sequences.lastAudit !== end.n)
+        yield { keys, detail: coded.finding.endDiffers(end.n, sequences.lastAudit) }
+      else if (sequences.auditHash !== end.hash) yield { keys, detail: coded.finding.otherHashThanRecord(end.n) }
     }
   },
 }
@@ -111,4 +111,4 @@ const saleAudit: Rule<Facts> = {
   },
 }
 
-export const trailRules = [auditLedger, saleAudit]
+export const trailRules = [auditSequences, saleAudit]

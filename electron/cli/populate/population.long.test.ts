@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { Area } from '#shared/events/event'
 import type { Order } from '#shared/orders/order'
 import type { Entry } from '../../cluster/bulk'
-import { type AuditRecord, keyspace, type Ledger, problemWith, slotPart, type User } from '../../keyspace'
+import { type AuditRecord, keyspace, type Sequences, problemWith, slotPart, type User } from '../../keyspace'
 import { auditPart, chainHash, chainStart } from '../../keyspace/audit-chain'
 import { createPopulation } from './population'
 import { completeSettings } from './settings'
@@ -121,8 +121,8 @@ describe('what was bought', () => {
       const numbers = own.map((_, index) => `${terminalId}-${String(index + 1).padStart(6, '0')}`)
       expect(own.map(({ number }) => number)).toEqual(numbers)
       expect(own.map(({ settledAt }) => settledAt)).toEqual(own.map(({ settledAt }) => settledAt).sort())
-      const ledger = JSON.parse(byKey.get(keyspace.ledger.key(terminalId)) ?? '{}') as Ledger
-      expect(ledger).toMatchObject({ lastOrder: own.length, lastReceipt: own.length, lastAudit: own.length })
+      const sequences = JSON.parse(byKey.get(keyspace.ledger.key(terminalId)) ?? '{}') as Sequences
+      expect(sequences).toMatchObject({ lastOrder: own.length, lastReceipt: own.length, lastAudit: own.length })
       let previousHash = chainStart
       for (let n = 1; n <= own.length; n++) {
         const text = byKey.get(keyspace.audit.key(terminalId, auditPart(n))) ?? '{}'
@@ -130,7 +130,7 @@ describe('what was bought', () => {
         expect(record).toMatchObject({ previousHash, hash: chainHash(record) })
         previousHash = record.hash
       }
-      expect(ledger.auditHash).toBe(previousHash)
+      expect(sequences.auditHash).toBe(previousHash)
     }
   })
 

@@ -91,7 +91,7 @@ export function createPopulation(settings: Settings, passwordHash: string): Popu
         yield* purchaseEntries(open, share, random)
         yield* followerEntries(open, share.range(users), { settings, people, random })
       }
-      for (const { books } of tills) yield books.ledger()
+      for (const { books } of tills) yield books.sequences()
     },
   }
 }

@@ -104,7 +104,7 @@ async function carryOut(
   }))
   const { succeeded } = await book.administerInTurn({
     operationId,
-    ...(booked && { ledger: booked.ledger }),
+    ...(booked && { sequences: booked.sequences }),
     compare: [...(booked?.compare ?? []), ...plan.compare],
     success: [...(booked?.success ?? []), ...plan.success, ...decisions],
     recorded(record) {

@@ -16,7 +16,7 @@ import {
 } from '../../keyspace'
 import { venueCurrency } from '../../replica'
 import { papersDue } from '../../terminal/absent-tills'
-import { type Actor, emptyLedger } from '../../terminal/book'
+import { type Actor, emptySequences } from '../../terminal/book'
 import { instantOf } from '../../terminal/clock'
 import { venueToday } from '../../terminal/house-day'
 import type { Uses } from '../../terminal/uses'
@@ -56,12 +56,12 @@ export async function carryOut<Result>(
     const { drawer, also = [], result, ...action } = await plan(read.cash, read.revision)
     if (!isDeepStrictEqual(numbers, read.cash.series) && (await papersDue(options)).length > 0)
       throw new Refusal('PAPER_NUMBERS_NEEDED', {})
-    const { compare, success, ledger } = read.changes()
+    const { compare, success, sequences } = read.changes()
     const { succeeded, repeated } = await book.administer({
       operationId,
       compare,
       success: [...success, ...also],
-      ledger,
+      sequences,
       entry: { actor: by.username, subject: drawerKey(drawer), ...action },
     })
     if (repeated) return undefined
@@ -73,16 +73,16 @@ export async function carryOut<Result>(
 }
 
 async function readCashBook({ connection, replica, book, terminalId, clock }: StepOptions, by: Actor) {
-  const { drawer, ledger, series } = keyspace
+  const { drawer, ledger: sequences, series } = keyspace
   const all = (prefix: string, revision?: number) => connection.range(prefix, prefixEnd(prefix), { revision })
   const { kvs: drawers, revision } = await all(drawer.prefix())
-  const [{ kvs: ledgers }, numbers] = await Promise.all([
-    all(ledger.prefix(), revision),
+  const [{ kvs: allSequences }, numbers] = await Promise.all([
+    all(sequences.prefix(), revision),
     connection.get(seriesKey, { revision }),
   ])
   const parsed = () => ({
     drawers: new Map(editable(drawer, drawers).map(([number, own]) => [Number(number), own])),
-    ledgers: new Map([[terminalId, { ...emptyLedger }], ...editable(ledger, ledgers)]),
+    allSequences: new Map([[terminalId, { ...emptySequences }], ...editable(sequences, allSequences)]),
   })
   const [before, after] = [parsed(), parsed()]
   const now = {
@@ -93,7 +93,7 @@ async function readCashBook({ connection, replica, book, terminalId, clock }: St
     currency: venueCurrency(replica.state),
     version: book.version,
   }
-  const cash = new CashBook(now, after.drawers, after.ledgers, {
+  const cash = new CashBook(now, after.drawers, after.allSequences, {
     ...(numbers ? series.edit(numbers) : noSeries),
   })
   const asRead = (kvs: KeyValue[], key: string) =>
@@ -116,15 +116,15 @@ async function readCashBook({ connection, replica, book, terminalId, clock }: St
       success.push(put(drawerKey(number), drawer.encode(own)))
     }
     // Only the ledgers of tills whose tray changes are compared, so that the others sell on.
-    const moved = [...cash.ledgers].filter(
-      ([id, own]) => own.shift?.number !== before.ledgers.get(id)?.shift?.number,
+    const moved = [...cash.allSequences].filter(
+      ([id, own]) => own.shift?.number !== before.allSequences.get(id)?.shift?.number,
     )
     for (const [id, own] of moved) {
-      compare.push(asRead(ledgers, ledger.key(id)))
-      if (id !== terminalId) success.push(put(ledger.key(id), ledger.encode(own)))
+      compare.push(asRead(allSequences, sequences.key(id)))
+      if (id !== terminalId) success.push(put(sequences.key(id), sequences.encode(own)))
     }
     const own = moved.find(([id]) => id === terminalId)?.[1]
-    return { compare, success, ledger: own ? { shift: own.shift } : {} }
+    return { compare, success, sequences: own ? { shift: own.shift } : {} }
   }
   return { cash, revision, changes }
 }

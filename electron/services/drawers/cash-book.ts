@@ -2,7 +2,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Movement } from '#shared/drawers/movement'
 import { type Drawer, markOf, type Shift, safe, tillOf } from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
-import type { Ledger, Series } from '../../keyspace'
+import type { Sequences, Series } from '../../keyspace'
 
 /** Who does a step, where and when. */
 export interface Occasion {
@@ -29,7 +29,7 @@ export class CashBook {
   constructor(
     readonly now: Occasion,
     readonly drawers: Map<number, Drawer>,
-    readonly ledgers: Map<string, Ledger>,
+    readonly allSequences: Map<string, Sequences>,
     readonly series: Series,
   ) {}
 
@@ -69,10 +69,10 @@ export class CashBook {
     if (before === shift) return
     if (before) this.takeOut(before, before.day < today ? 'counting' : 'paused')
     this.takeOut(shift, 'paused')
-    const ledger = this.#ledger(terminalId)
-    ledger.shift = markOf(shift)
+    const sequences = this.#ledger(terminalId)
+    sequences.shift = markOf(shift)
     shift.state = 'open'
-    shift.stints.push({ terminalId, from: ledger.lastAudit + 1 })
+    shift.stints.push({ terminalId, from: sequences.lastAudit + 1 })
   }
 
   /** Takes a tray out of whichever till it is in. */
@@ -80,9 +80,9 @@ export class CashBook {
     shift.state = state
     const stint = shift.stints.find(({ to }) => to === undefined)
     if (!stint) return
-    const ledger = this.#ledger(stint.terminalId)
-    stint.to = ledger.lastAudit
-    ledger.shift = undefined
+    const sequences = this.#ledger(stint.terminalId)
+    stint.to = sequences.lastAudit
+    sequences.shift = undefined
   }
 
   /** Records a movement. One that concerns a tray stands on the business day of the tray's shift. */
@@ -107,10 +107,10 @@ export class CashBook {
     return movement
   }
 
-  #ledger(terminalId: string): Ledger {
-    const ledger = this.ledgers.get(terminalId)
-    if (!ledger) throw new Refusal('NOT_FOUND', { what: 'till', id: terminalId })
-    return ledger
+  #ledger(terminalId: string): Sequences {
+    const sequences = this.allSequences.get(terminalId)
+    if (!sequences) throw new Refusal('NOT_FOUND', { what: 'till', id: terminalId })
+    return sequences
   }
 }
 

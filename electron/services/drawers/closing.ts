@@ -128,19 +128,19 @@ export function createClosings(options: DrawerOptions): Closings {
 
 /** The last numbers of the house, of the shift's tills and of the till that closes it. An absent till's are not known. */
 function lastNumbersOf(
-  { series, ledgers, now }: CashBook,
+  { series, allSequences, now }: CashBook,
   { stints }: Shift,
   absent: { terminalId: string }[],
 ): PrintedNumbers {
-  const tills = [...ledgers]
+  const tills = [...allSequences]
     .filter(([id]) => [now, ...stints].some(({ terminalId }) => terminalId === id))
     .filter(([id]) => !absent.some(({ terminalId }) => terminalId === id))
   return {
     house: Object.fromEntries(venueSeries.map(name => [name, series[name] ?? 0])),
     tills: Object.fromEntries(
-      tills.map(([id, ledger]) => [
+      tills.map(([id, sequences]) => [
         id,
-        Object.fromEntries(tillSeries.map(name => [name, ledger[name] ?? 0])),
+        Object.fromEntries(tillSeries.map(name => [name, sequences[name] ?? 0])),
       ]),
     ),
   }

@@ -70,8 +70,8 @@ export function createCounting(options: DrawerOptions): Counting {
   }
 
   async function openPaymentsAt(till: string): Promise<ToCount['openPayments']> {
-    const ledger = await connection.get(keyspace.ledger.key(till))
-    const asked = (ledger && keyspace.ledger.read(ledger).asked) ?? []
+    const sequences = await connection.get(keyspace.ledger.key(till))
+    const asked = (sequences && keyspace.ledger.read(sequences).asked) ?? []
     return (await readOrders(connection, asked)).flatMap(({ order }) => {
       const card = openCard(order)
       if (!card || card.askedAt !== till) return []

@@ -44,8 +44,8 @@ export function createPaperNumbers(
     const kv = await connection.get(seriesKey)
     const series = kv ? keyspace.series.edit(kv) : noSeries
     const { lastZ, lastShift, lastMovement, lastSettlement = 0 } = series
-    const { ledger, modRevision } = await book.latest()
-    const { lastOrder, lastReceipt, lastInvoice = 0 } = ledger
+    const { sequences, modRevision } = await book.latest()
+    const { lastOrder, lastReceipt, lastInvoice = 0 } = sequences
     return {
       series,
       known: { lastZ, lastShift, lastMovement, lastSettlement, lastOrder, lastReceipt, lastInvoice },
@@ -90,7 +90,7 @@ export function createPaperNumbers(
             operationId,
             compare: [...asRead, ...due.map(({ compare }) => compare)],
             success: [...due, ...skipped].map(({ write }) => write),
-            ...(skipsOwn && { ledger: own }),
+            ...(skipsOwn && { sequences: own }),
             entry,
             moreEntries,
           })

@@ -8,7 +8,7 @@ import type { Uses } from '../../terminal/uses'
 import { erasedMark } from '../customers'
 import { changeMailing, putMailing, readSetup } from './mailing'
 
-const { audit, ledger, config } = keyspace
+const { audit, ledger: sequences, config } = keyspace
 
 /** The running tills' watches get this long before the history goes. */
 export const historyKeptMs = 60_000
@@ -18,8 +18,8 @@ export async function wasSavedHere(
   { connection, terminalId }: Uses<'connection' | 'terminalId'>,
   revision: number,
 ): Promise<boolean> {
-  const numbers = await connection.get(ledger.key(terminalId))
-  let [first, last] = [1, numbers ? ledger.read(numbers).lastAudit : 0]
+  const numbers = await connection.get(sequences.key(terminalId))
+  let [first, last] = [1, numbers ? sequences.read(numbers).lastAudit : 0]
   while (first <= last) {
     const middle = Math.floor((first + last) / 2)
     const written = (await connection.get(audit.key(terminalId, auditPart(middle))))?.modRevision ?? 0

@@ -26,7 +26,7 @@ export function followOpenOrders({ connection, replica }: Uses<'connection' | 'r
   let waitForCards: string[] | undefined
 
   /** Each till's ledger names the orders that wait for its card device. */
-  const readLedgers = async () => {
+  const readAllSequences = async () => {
     const keys: string[] = []
     for await (const { kvs } of connection.pages(keyspace.ledger.prefix()))
       for (const { value } of kvs) {
@@ -40,7 +40,7 @@ export function followOpenOrders({ connection, replica }: Uses<'connection' | 'r
     if (changed.size > 0) waitForCards = undefined
     for (const key of changed) open.delete(key)
     changed.clear()
-    waitForCards ??= await readLedgers()
+    waitForCards ??= await readAllSequences()
     const unread = [...replica.state.reservations.keys(), ...waitForCards].filter(key => !open.has(key))
     for await (const [key, kv] of readEach(connection, unread)) {
       const order = orderIn(kv)

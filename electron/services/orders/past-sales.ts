@@ -3,14 +3,14 @@ import type { Posting } from '#shared/drawers/posting'
 import { numberText } from '#shared/orders/numbers'
 import { type Order, type TicketLine, ticketsMinor } from '#shared/orders/order'
 import type { Entry } from '../../cluster/bulk'
-import { claimsOf, keyspace, type Ledger, purchasesOf } from '../../keyspace'
+import { claimsOf, keyspace, type Sequences, purchasesOf } from '../../keyspace'
 import { auditPart, chainHash, chainStart, numbersOf } from '../../keyspace/audit-chain'
 
 /** A till's numbers and its chain of audit records, as they would have grown sale by sale. */
 export interface TillBooks {
   readonly terminalId: string
   /** The ledger as it stands. Whoever takes a number from it in another way writes that back. */
-  readonly state: Ledger
+  readonly state: Sequences
   /** The next order number, such as `F01-000123`: without gaps, from 1. */
   nextOrder(): string
   /** The next receipt number, such as `F01-R000123`: without gaps, from 1. */
@@ -18,12 +18,12 @@ export interface TillBooks {
   /** The record that continues the chain. */
   record(what: { at: string; actor: string; subject: string; posting?: Posting } & Action): Entry
   /** The ledger with the current numbers. */
-  ledger(): Entry
+  sequences(): Entry
 }
 
 /** The books of a till, from its `ledger` on. Without one, it has never sold anything. */
-export function openBooks(terminalId: string, ledger?: Ledger): TillBooks {
-  const state = { lastOrder: 0, lastReceipt: 0, lastAudit: 0, auditHash: chainStart, ...ledger }
+export function openBooks(terminalId: string, sequences?: Sequences): TillBooks {
+  const state = { lastOrder: 0, lastReceipt: 0, lastAudit: 0, auditHash: chainStart, ...sequences }
   return {
     terminalId,
     state,
@@ -39,7 +39,7 @@ export function openBooks(terminalId: string, ledger?: Ledger): TillBooks {
         value: keyspace.audit.encode({ ...record, hash }),
       }
     },
-    ledger: () => ({ key: keyspace.ledger.key(terminalId), value: keyspace.ledger.encode(state) }),
+    sequences: () => ({ key: keyspace.ledger.key(terminalId), value: keyspace.ledger.encode(state) }),
   }
 }
 

@@ -20,8 +20,8 @@ export async function trailEnds(connection: Connection): Promise<Map<string, num
   for await (const { kvs } of connection.pages(keyspace.ledger.prefix()))
     for (const kv of kvs) {
       const [terminalId] = keyspace.ledger.parts(kv.key) ?? []
-      const ledger = keyspace.ledger.decode(kv.value)
-      if (terminalId !== undefined && ledger.ok) ends.set(terminalId, ledger.value.lastAudit)
+      const sequences = keyspace.ledger.decode(kv.value)
+      if (terminalId !== undefined && sequences.ok) ends.set(terminalId, sequences.value.lastAudit)
     }
   return ends
 }

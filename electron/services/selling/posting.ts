@@ -8,7 +8,7 @@ import type { Order, Payment } from '#shared/orders/order'
 import { dueBackMinor } from '#shared/orders/order-rules'
 import type { Op } from '../../cluster/model'
 import { put } from '../../cluster/txn'
-import { drawerKey, keyspace, type Ledger } from '../../keyspace'
+import { drawerKey, keyspace, type Sequences } from '../../keyspace'
 import { drawerRulesOf, type ReplicaState } from '../../replica'
 import { dayAt, venueToday } from '../../terminal/house-day'
 import type { Uses } from '../../terminal/uses'
@@ -25,11 +25,11 @@ export interface PostingOptions extends Uses<'replica' | 'clock' | 'terminalId'>
  */
 export function shiftFor(
   options: PostingOptions,
-  ledger: Ledger,
+  sequences: Sequences,
   change: OrderChange & { isCashNext?: boolean | undefined },
 ): ShiftMark | undefined {
   const { state } = options.replica
-  const shift = ledger.shift && !options.isCounted?.(ledger.shift.number) ? ledger.shift : undefined
+  const shift = sequences.shift && !options.isCounted?.(sequences.shift.number) ? sequences.shift : undefined
   // A payment that began before the day's end is finished in its shift.
   if (shift && (shift.day >= venueToday(state, options.clock) || isSameShift(shift, begunIn(change))))
     return shift
@@ -101,15 +101,15 @@ export const begunIn = ({ before }: OrderChange): ShiftMark | undefined =>
  */
 export async function joinShift(
   { connection, terminalId }: Uses<'connection' | 'terminalId'>,
-  ledger: Ledger,
+  sequences: Sequences,
   shift: ShiftMark | undefined,
 ): Promise<{ shift?: ShiftMark | undefined; other?: { key: string; modRevision: number; ops: Op[] } }> {
   if (!shift) return {}
-  if (isSameShift(shift, ledger.shift)) return { shift }
+  if (isSameShift(shift, sequences.shift)) return { shift }
   const kv = await connection.get(drawerKey(shift.drawer))
   const drawer = kv && keyspace.drawer.edit(kv)
   if (!kv || !drawer?.shift || !isSameShift(shift, drawer.shift)) return {}
-  const record = ledger.lastAudit + 1
+  const record = sequences.lastAudit + 1
   const stints = [...drawer.shift.stints, { terminalId, from: record, to: record, isCorrection: true }]
   const text = keyspace.drawer.encode({ ...drawer, shift: { ...drawer.shift, stints } })
   return { shift, other: { key: kv.key, modRevision: kv.modRevision, ops: [put(kv.key, text)] } }
@@ -118,28 +118,28 @@ export async function joinShift(
 /** Books a sale or a step: marks its money with the shift, and works out its posting and the till's running total. */
 export function posted(
   { replica: { state }, clock }: PostingOptions,
-  ledger: Ledger,
+  sequences: Sequences,
   change: OrderChange & {
     shift: ShiftMark | undefined
     reprints?: number
     corrects?: Payment | undefined
     hasReceipt: boolean
   },
-): { order: Order; ledger: Ledger; posting?: Posting } {
+): { order: Order; sequences: Sequences; posting?: Posting } {
   const { shift, after, reprints = 0, hasReceipt, corrects } = change
   const day = shift?.day ?? venueToday(state, clock)
   const figures = { ...figuresOf(change, start => dayAt(state, Date.parse(start)) > day), reprints }
-  if (isEmpty(figures)) return { order: after, ledger }
+  if (isEmpty(figures)) return { order: after, sequences }
   const { currency } = after
-  const runningMinor = (ledger.running?.[currency] ?? 0) + turnoverMinor(figures)
+  const runningMinor = (sequences.running?.[currency] ?? 0) + turnoverMinor(figures)
   return {
     order: shift ? withMoneyMarked(change, shift) : after,
-    ledger: { ...ledger, running: { ...ledger.running, [currency]: runningMinor } },
+    sequences: { ...sequences, running: { ...sequences.running, [currency]: runningMinor } },
     posting: {
       day,
       ...(shift && { shift }),
       currency,
-      ...(hasReceipt && { receipt: ledger.lastReceipt }),
+      ...(hasReceipt && { receipt: sequences.lastReceipt }),
       ...(corrects && { corrects: takenAt(state, corrects) }),
       ...figures,
       runningMinor,

@@ -79,7 +79,7 @@ export async function createSigning(options: TerminalParts): Promise<Signing> {
         hasSigned = true
         await signTrail(options)
         await editRecord(options, { kind: signer, key, by, what: terminalId, operationId }, async now => {
-          const lastRecord = now?.device ? now.lastRecord : (await book.latest()).ledger.lastAudit
+          const lastRecord = now?.device ? now.lastRecord : (await book.latest()).sequences.lastAudit
           const value = { lastCounter: 0, ...now, lastRecord, device: device ?? undefined }
           return { value, action: 'signing-device-set', detail: { device } }
         })

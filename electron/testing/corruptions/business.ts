@@ -44,7 +44,7 @@ export async function openBusiness(cluster: TestCluster): Promise<Business> {
   await using terminal = await startTerminal(cluster, { namespace })
   const { selling, seller, book } = terminal
   const { record } = book
-  book.record = (ledger, entry) => record({ ...ledger, running: undefined }, { ...entry, posting: undefined })
+  book.record = (sequences, entry) => record({ ...sequences, running: undefined }, { ...entry, posting: undefined })
   const [seated, stood, last, abandoned, open] = [newSale(), newSale(), newSale(), newSale(), newSale()]
   await selling.hold(seller, { ...seated, wanted: seats(0, 1, 2) })
   await selling.drop(seated.basketId, [{ eventId, areaId: hall.areaId, slot: 2 }])
@@ -97,7 +97,7 @@ function boughtBefore() {
     lines: [line(190), line(191)],
     paid: { method: 'card', cardLastFour: '4242' },
   })
-  return [...entries, books.ledger()]
+  return [...entries, books.sequences()]
 }
 
 export async function everything(connection: Connection): Promise<KeyValue[]> {
@@ -140,30 +140,30 @@ export function edited(business: Stored, key: string, changes: Record<string, un
 export function lastRecord(
   business: Stored,
   changes: Record<string, unknown>,
-  ledger: Record<string, unknown> = {},
+  sequences: Record<string, unknown> = {},
 ): Op[] {
-  return sealed(business, changed(business, lastRecordKey(business), changes), ledger)
+  return sealed(business, changed(business, lastRecordKey(business), changes), sequences)
 }
 
 /** Appends a copy of the till's last audit record with `changes`, and updates its ledger. */
 export function oneMoreRecord(
   business: Stored,
   changes: Record<string, unknown>,
-  ledger: Record<string, unknown> = {},
+  sequences: Record<string, unknown> = {},
 ): Op[] {
   const before = JSON.parse(storedAt(business, lastRecordKey(business)))
   const next = { n: before.n + 1, previousHash: before.hash, 'detail.operationId': undefined }
-  return sealed(business, changed(business, lastRecordKey(business), { ...next, ...changes }), ledger)
+  return sealed(business, changed(business, lastRecordKey(business), { ...next, ...changes }), sequences)
 }
 
 const lastRecordKey = ({ kvs }: Stored) => kvs.findLast(({ key }) => key.startsWith('audit:T01:'))?.key ?? ''
 
-function sealed(business: Stored, record: unknown, ledger: Record<string, unknown>): Op[] {
+function sealed(business: Stored, record: unknown, sequences: Record<string, unknown>): Op[] {
   const { hash: _, ...said } = record as AuditRecord
   const hash = chainHash(said)
   return [
     put(`audit:T01:${String(said.n).padStart(10, '0')}`, JSON.stringify({ ...said, hash })),
-    edited(business, 'ledger:T01', { lastAudit: said.n, auditHash: hash, ...ledger }),
+    edited(business, 'ledger:T01', { lastAudit: said.n, auditHash: hash, ...sequences }),
   ]
 }
 

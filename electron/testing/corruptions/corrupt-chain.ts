@@ -1,7 +1,7 @@
 import { put, remove } from '../../cluster/txn'
 import { chainHash } from '../../keyspace/audit-chain'
 import { edited, storedAt } from './business'
-import { ledgerKey, type NamedCorruption, notFound, recordKey } from './corruption'
+import { sequencesKey, type NamedCorruption, notFound, recordKey } from './corruption'
 
 /** Audit records that disagree with their chain, their ledger or their sale. */
 export const corruptChain: NamedCorruption[] = [
@@ -38,9 +38,9 @@ export const corruptChain: NamedCorruption[] = [
       plant: [remove(recordKey(3))],
       // Side effect: this was the audit record of a sale.
       found: [
-        `number-record ${ledgerKey} ${recordKey(2)}`,
+        `number-record ${sequencesKey} ${recordKey(2)}`,
         ...[notFound(b.last), notFound(b.last)],
-        `audit-ledger ${ledgerKey} ${recordKey(2)}`,
+        `audit-ledger ${sequencesKey} ${recordKey(2)}`,
         `sale-audit ${b.last}`,
       ],
     }),
@@ -48,8 +48,8 @@ export const corruptChain: NamedCorruption[] = [
   [
     'a ledger with another audit hash',
     b => ({
-      plant: [edited(b, ledgerKey, { auditHash: '0'.repeat(64) })],
-      found: [`audit-ledger ${ledgerKey} ${recordKey(3)}`],
+      plant: [edited(b, sequencesKey, { auditHash: '0'.repeat(64) })],
+      found: [`audit-ledger ${sequencesKey} ${recordKey(3)}`],
     }),
   ],
   [
@@ -61,7 +61,7 @@ export const corruptChain: NamedCorruption[] = [
       return {
         plant: [
           put(recordKey(4), JSON.stringify({ ...again, hash: auditHash })),
-          edited(b, ledgerKey, { lastAudit: 4, auditHash }),
+          edited(b, sequencesKey, { lastAudit: 4, auditHash }),
         ],
         found: [`sale-audit ${b.last} ${recordKey(3)} ${recordKey(4)}`],
       }

@@ -4,7 +4,7 @@ import { put, remove } from '../../cluster/txn'
 import { closingHash, keyspace, seriesKey, settlementKey } from '../../keyspace'
 import { chainHash } from '../../keyspace/audit-chain'
 import { edited, lastRecord, oneMoreRecord, storedAt } from './business'
-import { ledgerKey, type NamedCorruption, recordKey } from './corruption'
+import { sequencesKey, type NamedCorruption, recordKey } from './corruption'
 import type { DrawerBusiness } from './drawer-business'
 
 /** Rewrites the last Z report with `changes` and a hash that fits, as a careful forger would. */
@@ -186,15 +186,15 @@ export const corruptDrawers: NamedCorruption<DrawerBusiness>[] = [
   [
     'a ledger without the tray that is in its till',
     b => ({
-      plant: [edited(b, ledgerKey, { shift: undefined })],
-      found: [`tray-in-till drawer:1 ${ledgerKey}`],
+      plant: [edited(b, sequencesKey, { shift: undefined })],
+      found: [`tray-in-till drawer:1 ${sequencesKey}`],
     }),
   ],
   [
     'a sale into a tray that was taken out',
     b => ({
       plant: [edited(b, 'drawer:1', { 'shift.state': 'paused', 'shift.stints.0.to': 10 })],
-      found: [`tray-in-till ${ledgerKey}`, `posting-stint ${recordKey(11)} drawer:1`],
+      found: [`tray-in-till ${sequencesKey}`, `posting-stint ${recordKey(11)} drawer:1`],
     }),
   ],
   [

@@ -1,6 +1,6 @@
 import { remove } from '../../cluster/txn'
 import { edited } from './business'
-import { apart, ledgerKey, type NamedCorruption, notFound, recordKey } from './corruption'
+import { apart, sequencesKey, type NamedCorruption, notFound, recordKey } from './corruption'
 
 /** What an order says of its invoice. */
 const invoiceOf = (number: string) => ({
@@ -17,9 +17,9 @@ export const corruptNumbers: NamedCorruption[] = [
     b => ({
       plant: [
         edited(b, b.last, { 'payments.0.receipt': 'T01-R000004' }),
-        edited(b, ledgerKey, { lastReceipt: 4 }),
+        edited(b, sequencesKey, { lastReceipt: 4 }),
       ],
-      found: [apart, notFound(b.last), `receipt-numbers ${ledgerKey}`],
+      found: [apart, notFound(b.last), `receipt-numbers ${sequencesKey}`],
     }),
   ],
   [
@@ -27,7 +27,7 @@ export const corruptNumbers: NamedCorruption[] = [
     b => ({
       plant: [
         edited(b, b.last, { 'payments.0.receipt': 'T01-R000002' }),
-        edited(b, ledgerKey, { lastReceipt: 2 }),
+        edited(b, sequencesKey, { lastReceipt: 2 }),
       ],
       found: [apart, notFound(b.last, recordKey(2)), `receipt-numbers ${b.stood} ${b.last}`],
     }),
@@ -37,7 +37,7 @@ export const corruptNumbers: NamedCorruption[] = [
     b => ({
       plant: [
         edited(b, b.last, { 'payments.0.receipt': undefined }),
-        edited(b, ledgerKey, { lastReceipt: 2 }),
+        edited(b, sequencesKey, { lastReceipt: 2 }),
       ],
       found: [apart, `receipt-given ${b.last}`],
     }),
@@ -59,7 +59,7 @@ export const corruptNumbers: NamedCorruption[] = [
             by: 'ada',
           },
         }),
-        edited(b, ledgerKey, { lastReceipt: 4 }),
+        edited(b, sequencesKey, { lastReceipt: 4 }),
       ],
       found: [apart, notFound(b.last), `receipt-given ${b.last}`],
     }),
@@ -67,14 +67,14 @@ export const corruptNumbers: NamedCorruption[] = [
   [
     'an order number that nothing has',
     b => ({
-      plant: [edited(b, b.last, { number: 'T01-000004' }), edited(b, ledgerKey, { lastOrder: 4 })],
-      found: [apart, notFound(b.last), `order-numbers ${ledgerKey}`],
+      plant: [edited(b, b.last, { number: 'T01-000004' }), edited(b, sequencesKey, { lastOrder: 4 })],
+      found: [apart, notFound(b.last), `order-numbers ${sequencesKey}`],
     }),
   ],
   [
     'an order number given twice',
     b => ({
-      plant: [edited(b, b.last, { number: 'T01-000001' }), edited(b, ledgerKey, { lastOrder: 2 })],
+      plant: [edited(b, b.last, { number: 'T01-000001' }), edited(b, sequencesKey, { lastOrder: 2 })],
       found: [apart, notFound(b.last, recordKey(1)), `order-numbers ${b.seated} ${b.last}`],
     }),
   ],
@@ -83,7 +83,7 @@ export const corruptNumbers: NamedCorruption[] = [
     b => ({
       plant: [
         edited(b, b.last, { number: 'F01-000002' }),
-        edited(b, ledgerKey, { lastOrder: 2 }),
+        edited(b, sequencesKey, { lastOrder: 2 }),
         edited(b, 'ledger:F01', { lastOrder: 2 }),
       ],
       found: [
@@ -97,33 +97,33 @@ export const corruptNumbers: NamedCorruption[] = [
   [
     'a ledger behind its orders',
     b => ({
-      plant: [edited(b, ledgerKey, { lastOrder: 2 })],
-      found: [apart, `order-numbers ${ledgerKey} ${b.last}`],
+      plant: [edited(b, sequencesKey, { lastOrder: 2 })],
+      found: [apart, `order-numbers ${sequencesKey} ${b.last}`],
     }),
   ],
   [
     'a ledger behind its receipts',
     b => ({
-      plant: [edited(b, ledgerKey, { lastReceipt: 2 })],
-      found: [apart, `receipt-numbers ${ledgerKey} ${b.last}`],
+      plant: [edited(b, sequencesKey, { lastReceipt: 2 })],
+      found: [apart, `receipt-numbers ${sequencesKey} ${b.last}`],
     }),
   ],
   [
     'no ledger at all',
     b => ({
-      plant: [remove(ledgerKey)],
+      plant: [remove(sequencesKey)],
       found: [
-        `order-numbers ${ledgerKey} ${b.seated}`,
-        `receipt-numbers ${ledgerKey} ${b.seated}`,
-        `audit-ledger ${ledgerKey} ${recordKey(3)}`,
+        `order-numbers ${sequencesKey} ${b.seated}`,
+        `receipt-numbers ${sequencesKey} ${b.seated}`,
+        `audit-ledger ${sequencesKey} ${recordKey(3)}`,
       ],
     }),
   ],
   [
     'an invoice number that nothing has',
     b => ({
-      plant: [edited(b, ledgerKey, { lastInvoice: 1 })],
-      found: [apart, `invoice-numbers ${ledgerKey}`],
+      plant: [edited(b, sequencesKey, { lastInvoice: 1 })],
+      found: [apart, `invoice-numbers ${sequencesKey}`],
     }),
   ],
   [
@@ -132,7 +132,7 @@ export const corruptNumbers: NamedCorruption[] = [
       plant: [
         edited(b, b.stood, { invoice: invoiceOf('T01-I000001') }),
         edited(b, b.last, { invoice: invoiceOf('T01-I000001') }),
-        edited(b, ledgerKey, { lastInvoice: 1 }),
+        edited(b, sequencesKey, { lastInvoice: 1 }),
       ],
       found: [apart, notFound(b.stood), notFound(b.last), `invoice-numbers ${b.stood} ${b.last}`],
     }),
@@ -155,7 +155,7 @@ export const corruptNumbers: NamedCorruption[] = [
           invoice: invoiceOf('T01-I000001'),
           reservedUntil: '2026-12-20T12:00:00.000Z',
         }),
-        edited(b, ledgerKey, { lastInvoice: 1 }),
+        edited(b, sequencesKey, { lastInvoice: 1 }),
       ],
       found: [apart, notFound(b.last), `reservation-end ${b.last}`],
     }),

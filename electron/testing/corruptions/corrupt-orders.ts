@@ -4,7 +4,7 @@ import { edited, storedAt } from './business'
 import {
   adultMinor,
   apart,
-  ledgerKey,
+  sequencesKey,
   type NamedCorruption,
   notFound,
   orderIdOf,
@@ -40,7 +40,7 @@ export const corruptOrders: NamedCorruption[] = [
     b => ({
       plant: [edited(b, b.last, { payments: [] })],
       // Side effect: the receipt number is stored nowhere else.
-      found: [`order-paid ${b.last}`, `receipt-numbers ${ledgerKey}`],
+      found: [`order-paid ${b.last}`, `receipt-numbers ${sequencesKey}`],
     }),
   ],
   [
@@ -81,7 +81,7 @@ export const corruptOrders: NamedCorruption[] = [
             by: 'ada',
           },
         }),
-        edited(b, ledgerKey, { lastReceipt: 4 }),
+        edited(b, sequencesKey, { lastReceipt: 4 }),
       ],
       found: [apart, notFound(b.last), `order-paid ${b.last}`],
     }),
@@ -106,8 +106,8 @@ export const corruptOrders: NamedCorruption[] = [
         ...b.kvs
           .filter(({ key, value }) => key.startsWith('claim:') && value.includes(orderIdOf(b.stood)))
           .map(({ key }) => `claim-owner ${key} ${b.stood}`),
-        `order-numbers ${ledgerKey}`,
-        `receipt-numbers ${ledgerKey}`,
+        `order-numbers ${sequencesKey}`,
+        `receipt-numbers ${sequencesKey}`,
         `sale-audit ${recordKey(2)} ${b.stood}`,
       ],
     }),

@@ -1,6 +1,6 @@
 import { put } from '../../cluster/txn'
 import { edited, lastRecord, oneMoreRecord } from './business'
-import { adultMinor, ledgerKey, type NamedCorruption, recordKey } from './corruption'
+import { adultMinor, sequencesKey, type NamedCorruption, recordKey } from './corruption'
 
 const pinHash = '$argon2id$v=19$m=19456,t=2,p=1$c29tZXNhbHQ$aGFzaA'
 const person = (fields: Record<string, unknown>) =>
@@ -25,7 +25,7 @@ export const corruptTrail: NamedCorruption[] = [
       found: [
         `audit-numbers ${recordKey(3)}`,
         `number-record ${b.last}`,
-        `number-record ${ledgerKey} ${recordKey(3)}`,
+        `number-record ${sequencesKey} ${recordKey(3)}`,
       ],
     }),
   ],
@@ -37,7 +37,7 @@ export const corruptTrail: NamedCorruption[] = [
       found: [
         `audit-numbers ${recordKey(3)}`,
         ...[`number-record ${b.last}`, `number-record ${b.last}`],
-        `number-record ${ledgerKey} ${recordKey(3)}`,
+        `number-record ${sequencesKey} ${recordKey(3)}`,
       ],
     }),
   ],

@@ -19,11 +19,11 @@ export const floorKey = (slot: number) => `claim:recital:floor:${sixDigits(slot)
 /** The till's audit records: 1, 2 and 3 belong to its three sales. */
 export const recordKey = (n: number) => `audit:T01:${String(n).padStart(10, '0')}`
 /** The till's ledger: three orders, three receipts, three records. */
-export const ledgerKey = 'ledger:T01'
+export const sequencesKey = 'ledger:T01'
 export const orderIdOf = (orderKey: string) => orderKey.slice('order:'.length)
 
 /** The audit also reports this when the ledger was changed and its last record was not. */
-export const apart = `number-record ${ledgerKey} ${recordKey(3)}`
+export const apart = `number-record ${sequencesKey} ${recordKey(3)}`
 /** The audit also reports this when an order's number was issued by no record, or by another order's record. */
 export const notFound = (orderKey: string, record?: string) =>
   ['number-record', orderKey, record].filter(Boolean).join(' ')

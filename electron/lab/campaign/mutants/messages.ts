@@ -45,8 +45,8 @@ function ledgerApart(connection: Connection): Connection['txn'] {
     const compare = txn.compare.filter(each => !isAbout('ledger', each))
     const result = await connection.txn({ ...txn, compare, success: without('ledger', txn.success) }, options)
     if (!result.succeeded) return result
-    const ledger = txn.success.filter(op => op.op === 'put' && op.key.startsWith('ledger:'))
-    const { revision } = await connection.txn({ compare: [], success: ledger }, options)
+    const sequences = txn.success.filter(op => op.op === 'put' && op.key.startsWith('ledger:'))
+    const { revision } = await connection.txn({ compare: [], success: sequences }, options)
     return { ...result, revision }
   }
 }

@@ -32,7 +32,7 @@ export interface Order {
   /** For an order paid with two cards: how many cards have a final result. */
   charged?: number
 }
-export interface Ledger {
+export interface ModelSequences {
   is: 'ledger'
   last: number
 }
@@ -46,7 +46,7 @@ export interface Voucher {
   is: 'voucher'
   uses: number
 }
-export type Value = Claim | StoredBasket | Order | Ledger | TicketType | Voucher
+export type Value = Claim | StoredBasket | Order | ModelSequences | TicketType | Voucher
 
 /** A key of etcd. `lease` 0: on none. */
 export interface Entry {
@@ -164,7 +164,7 @@ export const key = {
   claim: (slot: number) => `claim:${slot}`,
   basket: (id: string) => `basket:${id}`,
   order: (id: string) => `order:${id}`,
-  ledger: (terminal: TerminalName) => `ledger:${terminal}`,
+  sequences: (terminal: TerminalName) => `ledger:${terminal}`,
   type: 'type',
   voucher: 'voucher',
 }

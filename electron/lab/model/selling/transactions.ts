@@ -85,12 +85,12 @@ export interface Sale {
 
 function saleTxn(keeps: Keeps, state: State, sale: Sale): Txn {
   const { id, terminal, status, lines, price, atOnce, voucher, tickets = lines.length, lease = 0 } = sale
-  const last = (read(state, 'ledger', key.ledger(terminal))?.last ?? 0) + 1
+  const last = (read(state, 'ledger', key.sequences(terminal))?.last ?? 0) + 1
   const spendsNow = voucher && keeps('voucherInCommit')
   return {
     compare: [
       ...when(keeps('orderAbsent'), absent(key.order(id))),
-      ...when(keeps('ledgerCompared'), unchanged(state, key.ledger(terminal))),
+      ...when(keeps('ledgerCompared'), unchanged(state, key.sequences(terminal))),
       ...when(spendsNow && keeps('voucherCompared'), unchanged(state, key.voucher)),
     ],
     put: [
@@ -107,7 +107,7 @@ function saleTxn(keeps: Keeps, state: State, sale: Sale): Txn {
         operations: [],
         number: `${terminal}${last}`,
       }),
-      { key: key.ledger(terminal), value: { is: 'ledger', last }, lease: 0 },
+      { key: key.sequences(terminal), value: { is: 'ledger', last }, lease: 0 },
       ...when(spendsNow, voucherUsed(state, 1)),
     ],
     remove: [],

@@ -15,7 +15,7 @@ export async function bookedAgain(
   states: OrderStates,
 ) {
   const { before, after } = states
-  const { ledger, modRevision } = await options.book.latest()
+  const { sequences, modRevision } = await options.book.latest()
   const { payments, refunds } = lostMoney(states)
   const shifts = [
     ...payments.flatMap(own => [own, ...(own.corrected ?? [])]),
@@ -26,13 +26,13 @@ export async function bookedAgain(
   ].map(({ shift }) => shift)
   const [first] = shifts
   const isPlain = first && shifts.every(own => isSameShift(first, own))
-  const { shift, other } = await joinShift(options, ledger, isPlain ? first : undefined)
+  const { shift, other } = await joinShift(options, sequences, isPlain ? first : undefined)
   if (!shift) return undefined
-  const booked = posted(options, ledger, { ...(before && { before }), after, shift, hasReceipt: false })
+  const booked = posted(options, sequences, { ...(before && { before }), after, shift, hasReceipt: false })
   return {
     shift,
     posting: booked.posting,
-    ledger: { running: booked.ledger.running },
+    sequences: { running: booked.sequences.running },
     compare: [
       unchanged(options.book.key, modRevision),
       ...(other ? [unchanged(other.key, other.modRevision)] : []),

@@ -10,7 +10,7 @@ import { numbersIn } from '../../selling'
 import { obstacle } from './obstacle'
 import type { OrderStates } from './records'
 
-const { ledger } = keyspace
+const { ledger: sequences } = keyspace
 const series: Record<string, keyof LastNumbers> = { '': 'lastOrder', R: 'lastReceipt', I: 'lastInvoice' }
 
 const kinds = { lastOrder: 'order', lastReceipt: 'receipt', lastInvoice: 'invoice' } as const
@@ -50,7 +50,7 @@ export interface Behind {
  * The ledgers that have not reached the order's numbers.
  * @throws Refusal `NOT_BROUGHT_BACK` if such a till is still awaited: its own journal fits only a ledger that is untouched
  */
-export async function ledgersBehind(
+export async function sequencesBehind(
   { connection, replica }: Uses<'connection' | 'replica'>,
   order: Order,
 ): Promise<Behind[]> {
@@ -58,11 +58,11 @@ export async function ledgersBehind(
   const tills = [...new Set(given.map(({ terminalId }) => terminalId))]
   const found = await readKeys(
     connection,
-    tills.map(terminalId => ledger.key(terminalId)),
+    tills.map(terminalId => sequences.key(terminalId)),
   )
   return tills.flatMap(terminalId => {
-    const kv = found.get(ledger.key(terminalId))
-    const { lastOrder = 0, lastReceipt = 0, lastInvoice = 0 } = kv ? ledger.read(kv) : {}
+    const kv = found.get(sequences.key(terminalId))
+    const { lastOrder = 0, lastReceipt = 0, lastInvoice = 0 } = kv ? sequences.read(kv) : {}
     const numbers = { lastOrder, lastReceipt, lastInvoice }
     const beyond = given.filter(own => own.terminalId === terminalId && own.n > numbers[own.name])
     if (beyond.length === 0) return []
@@ -83,7 +83,7 @@ export async function skipNumbers(
   const { succeeded } = await book.administer({
     compare: [unchanged(book.key, modRevision)],
     success: [],
-    ledger: numbers,
+    sequences: numbers,
     entry: { actor, action: 'numbers-skipped', subject: book.key, detail: numbers },
   })
   return succeeded

@@ -9,7 +9,7 @@ import type { Uses } from '../../../terminal/uses'
 import { orderKey } from '../../orders'
 import { keptFor } from '../../selling'
 import { codesAgain } from './codes'
-import { type Behind, ledgersBehind, requireOwnNumbers } from './numbers'
+import { type Behind, sequencesBehind, requireOwnNumbers } from './numbers'
 import { obstacle } from './obstacle'
 import { placesAgain } from './places'
 import { type Loss, type LostRecord, lostSteps, type OrderStates } from './records'
@@ -64,7 +64,7 @@ export async function planned(parts: Uses<'connection' | 'replica'>, loss: Loss)
   return {
     ...states,
     records,
-    behind: await ledgersBehind(parts, after),
+    behind: await sequencesBehind(parts, after),
     compare: [...compare, ...places.compare, ...codes.compare],
     success: [...places.success, ...codes.success],
   }

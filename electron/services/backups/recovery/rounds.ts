@@ -1,4 +1,4 @@
-import { readLedgers } from '../../../audit/house-marks'
+import { readAllSequences } from '../../../audit/house-marks'
 import { type Era, levels } from '../../../keyspace'
 import { instantOf } from '../../../terminal/clock'
 import { askToCompare } from '../../../terminal/compared-journals'
@@ -59,8 +59,8 @@ export function createRounds(options: RoundsOptions) {
   }
 
   async function finish(reading: Reading & { era: Era }): Promise<void> {
-    const ledgers = await readLedgers(connection)
-    if (!(await replay(options, reading, record => cameBack.add(laterOf({ ledgers }, record).thing)))) return
+    const allSequences = await readAllSequences(connection)
+    if (!(await replay(options, reading, record => cameBack.add(laterOf({ ledgers: allSequences }, record).thing)))) return
     const { round: _over, ...era } = reading.era
     const outcome = { at: instantOf(clock), changes: (era.outcome?.changes ?? 0) + cameBack.size }
     // The journals of sales reach further back, and asking for them names the tills that are off.

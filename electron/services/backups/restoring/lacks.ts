@@ -6,7 +6,7 @@ import { eventActions } from '#shared/events/actions'
 import { hallActions } from '#shared/halls/actions'
 import { orderActions } from '#shared/orders/actions'
 import { capturedMinor, returnedMinor } from '#shared/orders/order-rules'
-import { type VenueInBackup, readLedgers } from '../../../audit/house-marks'
+import { type VenueInBackup, readAllSequences } from '../../../audit/house-marks'
 import type { Connection } from '../../../cluster/model'
 import { hostedFolders } from '../../../data-folder'
 import { type AuditRecord, keyspace } from '../../../keyspace'
@@ -57,11 +57,11 @@ const makingAnOrder: readonly string[] = [
   'brought-back',
 ] satisfies ActionName[]
 
-type Ledgers = Pick<VenueInBackup, 'ledgers'>
+type SequencesByTerminal = Pick<VenueInBackup, 'ledgers'>
 
-function lacksOrder({ ledgers }: Ledgers, number: unknown): boolean {
+function lacksOrder({ ledgers: allSequences }: SequencesByTerminal, number: unknown): boolean {
   const [, till = '', n] = /^(.+)-(\d+)$/.exec(String(number)) ?? []
-  return Number(n) > (ledgers[till]?.lastOrder ?? 0)
+  return Number(n) > (allSequences[till]?.lastOrder ?? 0)
 }
 
 function paidIn(record: AuditRecord): Later['paid'] {
@@ -72,7 +72,7 @@ function paidIn(record: AuditRecord): Later['paid'] {
   return currency && totalMinor ? { currency, amountMinor: totalMinor } : undefined
 }
 
-export function laterOf(backup: Ledgers, record: AuditRecord): Later {
+export function laterOf(backup: SequencesByTerminal, record: AuditRecord): Later {
   const { action, subject, detail, hash } = record
   if (action in eventActions || action in hallActions) return { kind: 'events', thing: hash }
   if (!(action in orderActions))
@@ -88,7 +88,7 @@ const recordsAtOnce = 500
 /** What the running house has beyond a backup. Numbers of audit records outlast a restore, and revisions do not. */
 export async function laterInVenue(backup: VenueInBackup, connection: Connection): Promise<Laters> {
   const laters: Laters = new Map()
-  for (const [till, { lastAudit }] of Object.entries(await readLedgers(connection)))
+  for (const [till, { lastAudit }] of Object.entries(await readAllSequences(connection)))
     for (let n = (backup.ledgers[till]?.lastAudit ?? 0) + 1; n <= lastAudit; n += recordsAtOnce) {
       const keyOf = (at: number) => audit.key(till, auditPart(at))
       const { kvs } = await connection.range(keyOf(n), keyOf(n + recordsAtOnce))

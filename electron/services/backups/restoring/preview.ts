@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import type { RestorePreview } from '#shared/backups/restoring'
 import type { CheckedBackup } from '../../../audit/checker-process'
-import { type VenueInBackup, isAnotherVenue, readLedgers } from '../../../audit/house-marks'
+import { type VenueInBackup, isAnotherVenue, readAllSequences } from '../../../audit/house-marks'
 import { ClusterFailure, type Connection } from '../../../cluster/model'
 import { keptIn, lastTillFolder } from '../../../data-folder'
 import type { Log } from '../../../logging/log'
@@ -56,7 +56,7 @@ export async function previewOf(
 }
 
 async function hasMore(backup: VenueInBackup, connection: Connection): Promise<boolean> {
-  const now = await readLedgers(connection)
+  const now = await readAllSequences(connection)
   return Object.entries(backup.ledgers).some(
     ([till, { lastAudit }]) => lastAudit > (now[till]?.lastAudit ?? 0),
   )

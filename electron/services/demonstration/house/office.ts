@@ -68,10 +68,10 @@ export class Office {
   /** Stores an order after its sale or a step. If a tray is in the till, the money goes into its shift. */
   book(occasion: Occasion, change: OrderChange, action: Action): void {
     const { terminalId, by: actor } = occasion
-    const { state: ledger } = this.booksOf(terminalId)
+    const { state: sequences } = this.booksOf(terminalId)
     const { orderId, number: orderNumber, status } = change.after
     const subject = orderKey(orderId)
-    const { shift } = ledger
+    const { shift } = sequences
     if (!shift || status !== 'sold') {
       this.orders.set(orderId, change.after)
       this.record(occasion, { subject, ...action })
@@ -79,20 +79,20 @@ export class Office {
     }
     const { day } = shift
     const figures = figuresOf(change, start => dayOf(start) > day)
-    const runningMinor = (ledger.running?.[currency] ?? 0) + turnoverMinor(figures)
-    const receipt = figures.money.length > 0 && { receipt: ledger.lastReceipt }
+    const runningMinor = (sequences.running?.[currency] ?? 0) + turnoverMinor(figures)
+    const receipt = figures.money.length > 0 && { receipt: sequences.lastReceipt }
     const posting = { day, shift, currency, ...receipt, ...figures, runningMinor }
-    ledger.running = { [currency]: runningMinor }
+    sequences.running = { [currency]: runningMinor }
     this.orders.set(orderId, withMoneyMarked(change, shift))
     this.record(occasion, { subject, posting, ...action })
-    this.posted.push({ posting, terminalId, actor, orderId, orderNumber, hash: ledger.auditHash })
+    this.posted.push({ posting, terminalId, actor, orderId, orderNumber, hash: sequences.auditHash })
   }
 
   /** Carries out a step on the drawers, with the cash book that the tills use. */
   withCash(occasion: Occasion, step: (cash: CashBook) => { drawer: number } & Action): void {
-    const ledgers = new Map([...this.#books].map(([terminalId, { state }]) => [terminalId, state]))
+    const allSequences = new Map([...this.#books].map(([terminalId, { state }]) => [terminalId, state]))
     const now = { ...occasion, today: dayOf(occasion.at), currency, version: undefined }
-    const cash = new CashBook(now, this.#drawers, ledgers, this.#series)
+    const cash = new CashBook(now, this.#drawers, allSequences, this.#series)
     const { drawer, ...action } = step(cash)
     this.movements.push(...cash.movements)
     this.record(occasion, { subject: drawerKey(drawer), ...action })
@@ -107,7 +107,7 @@ export class Office {
       ...this.closings.map(own => ({ key: closingKey(own.shift), value: closing.encode(own) })),
       ...[...this.#drawers].map(([number, own]) => ({ key: drawerKey(number), value: drawer.encode(own) })),
       { key: seriesKey, value: series.encode(this.#series) },
-      ...[...this.#books.values()].map(books => books.ledger()),
+      ...[...this.#books.values()].map(books => books.sequences()),
     ]
   }
 }

@@ -47,11 +47,11 @@ export function sale(visit: Visit): Happening {
     happen(office) {
       recordComps(office, occasion, visit)
       const { state } = office.booksOf(terminalId)
-      const { order, ledger } = numbered(
+      const { order, sequences } = numbered(
         { ...made, ...bought, ...(visit.collects && { collector: {} }) },
         state,
       )
-      Object.assign(state, ledger)
+      Object.assign(state, sequences)
       const after = { ...order, ...(state.shift && { shift: state.shift }) }
       office.book(occasion, { after }, { action: actionOf(making), detail: saleDetail(order) })
     },

@@ -14,8 +14,8 @@ export async function bringIn(run: Run, missing: Missing, hashesFully: boolean):
   await run.enter('writing')
   await run.write(await peopleUnits(missing.users, hashesFully, new Date().toISOString()))
   await run.write(missing.events.map(event => draftUnit(event, terms)))
-  const ledger = await connection.get(keyspace.ledger.key(importId))
-  await run.write(orderUnits(missing.sales, run.record, ledger && keyspace.ledger.edit(ledger)))
+  const sequences = await connection.get(keyspace.ledger.key(importId))
+  await run.write(orderUnits(missing.sales, run.record, sequences && keyspace.ledger.edit(sequences)))
   await run.write(wishUnits(missing, Date.now()))
   const isOurDraft = (kv: KeyValue) =>
     run.wroteAt(kv.modRevision) && keyspace.event.read(kv).status === 'draft'

@@ -14,7 +14,7 @@ export interface Holdings {
   builtOn: string[]
 }
 
-const { audit, claim, event, inbox, ledger, mail, notification, order, outbox, purchase, step, told, user } =
+const { audit, claim, event, inbox, ledger: sequences, mail, notification, order, outbox, purchase, step, told, user } =
   keyspace
 const kindOf = ({ key }: KeyValue) => key.slice(0, key.indexOf(':'))
 const isOf = (kv: KeyValue, ...kinds: { name: string }[]) => kinds.some(({ name }) => name === kindOf(kv))
@@ -30,7 +30,7 @@ export async function holdingsOf(run: Run): Promise<Holdings> {
     for (const kv of page.kvs.filter(kv => run.wroteAt(kv.createRevision))) {
       if (!own.get(kindOf(kv))?.push(kv)) own.set(kindOf(kv), [kv])
       // Tills write these by themselves. A claim or a purchase changes only with its order.
-      if (!run.wroteAt(kv.modRevision) && !isOf(kv, ledger, notification, claim, purchase))
+      if (!run.wroteAt(kv.modRevision) && !isOf(kv, sequences, notification, claim, purchase))
         builtOn.push(`${nameOf(kv)} has ${isOf(kv, user) ? 'signed in, or was changed' : 'changed'}.`)
     }
   }

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto'
 import { v7 } from 'uuid'
 import type { TicketLine } from '#shared/orders/order'
 import { put } from '../../../cluster/txn'
-import { claimKey, keyspace, type Ledger } from '../../../keyspace'
+import { claimKey, keyspace, type Sequences } from '../../../keyspace'
 import type { StoredImport } from '../../../keyspace/imports'
 import { openBooks, type PastSale, saleEntries } from '../../orders'
 import type { Offer, Sale } from '../file/shop'
@@ -18,15 +18,15 @@ const seller = 'TickETCD'
  * The sales as orders of the import's own till, in the order of their dates. The same file and record always give the
  * same orders, so those that `ledger` counts are skipped.
  */
-export function* orderUnits(sales: readonly Sale[], record: StoredImport, ledger?: Ledger): Generator<Unit> {
-  const books = openBooks(record.importId, ledger)
+export function* orderUnits(sales: readonly Sale[], record: StoredImport, sequences?: Sequences): Generator<Unit> {
+  const books = openBooks(record.importId, sequences)
   let skipped = 0
   for (const sale of pastSales(sales, record)) {
-    if (skipped++ < (ledger?.lastOrder ?? 0)) continue
+    if (skipped++ < (sequences?.lastOrder ?? 0)) continue
     const firsts = sale.lines.filter((line, n) => line.areaId !== sale.lines[n - 1]?.areaId)
     yield {
       guards: firsts.map(line => noneUnder(keyspace.claim.prefix(line.eventId, line.areaId), claimKey(line))),
-      ops: [...saleEntries(books, sale), books.ledger()].map(({ key, value }) => put(key, value)),
+      ops: [...saleEntries(books, sale), books.sequences()].map(({ key, value }) => put(key, value)),
     }
   }
 }

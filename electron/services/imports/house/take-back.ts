@@ -16,7 +16,7 @@ const {
   email,
   event,
   favourite,
-  ledger,
+  ledger: sequences,
   notification,
   order,
   purchase,
@@ -65,14 +65,14 @@ function* closingUnits({ of, revision }: Holdings): Generator<Unit> {
 /** Each order has one audit record, one number and one receipt, so the ledger goes back by one with each. */
 function* orderUnits({ of }: Holdings): Generator<Unit> {
   const orders = new Map(of(order).map(kv => [kv.key, kv]))
-  const [books] = of(ledger)
+  const [books] = of(sequences)
   for (const kv of of(audit).toReversed()) {
     const { n, subject, previousHash: auditHash } = audit.read(kv)
     const sold = orders.get(subject)
     if (!sold || !books) throw new Error(`${kv.key} has no order or no ledger`)
     const sale = order.read(sold) as Order
     const before = {
-      ...ledger.edit(books),
+      ...sequences.edit(books),
       lastOrder: n - 1,
       lastReceipt: n - 1,
       lastAudit: n - 1,
@@ -82,7 +82,7 @@ function* orderUnits({ of }: Holdings): Generator<Unit> {
       guards: [unchanged(subject, sold.modRevision)],
       ops: [
         ...[subject, kv.key, ...claimsOf(sale).keys(), ...purchasesOf(sale).keys()].map(remove),
-        n > 1 ? put(books.key, ledger.encode(before)) : remove(books.key),
+        n > 1 ? put(books.key, sequences.encode(before)) : remove(books.key),
       ],
     }
   }

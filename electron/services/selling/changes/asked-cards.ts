@@ -1,7 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Order, Payment } from '#shared/orders/order'
 import { openCard } from '#shared/orders/order-rules'
-import type { Ledger } from '../../../keyspace'
+import type { Sequences } from '../../../keyspace'
 import { requireStatus } from './refunds'
 import type { PlanStep } from './step-plan'
 import { paymentsOf } from './tenders'
@@ -48,10 +48,10 @@ export function withoutAsked(
 }
 
 /** Adds `order` to, or removes it from, the ledger's list of orders that wait for this terminal's card device. */
-export function withAsked(ledger: Ledger, terminalId: string, order: Order): Ledger {
-  const { asked = [] } = ledger
+export function withAsked(sequences: Sequences, terminalId: string, order: Order): Sequences {
+  const { asked = [] } = sequences
   const waits = openCard(order)?.askedAt === terminalId
-  if (waits === asked.includes(order.orderId)) return ledger
+  if (waits === asked.includes(order.orderId)) return sequences
   const others = asked.filter(orderId => orderId !== order.orderId)
-  return { ...ledger, asked: waits ? [...others, order.orderId] : others }
+  return { ...sequences, asked: waits ? [...others, order.orderId] : others }
 }

@@ -143,11 +143,11 @@ async function once(
       const result = await unlessFull(sent, doubtfulBefore)
       if (!result) return afterFullCluster(options, step)
       if (result.succeeded) {
-        book.written(next.ledger, result.revision)
+        book.written(next.sequences, result.revision)
         await noteEnd(options, step, next.order)
         return next.order
       }
-      const [orderKv, ledgerKv, ...others] = readBack(result.results)
+      const [orderKv, sequencesKv, ...others] = readBack(result.results)
       const now = orderKv && keyspace.order.edit(orderKv)
       if (!orderKv || !now || now.status === 'abandoned') throw new Error(`order ${orderId} is gone`)
       if (isDone(now, operationId)) {
@@ -155,9 +155,9 @@ async function once(
         return now
       }
       const orderMoved = orderKv.modRevision !== before.kv.modRevision
-      const ledgerMoved = (ledgerKv?.modRevision ?? 0) !== latest.modRevision
+      const sequencesMoved = (sequencesKv?.modRevision ?? 0) !== latest.modRevision
       before = { kv: orderKv, order: now }
-      if (orderMoved || ledgerMoved) {
+      if (orderMoved || sequencesMoved) {
         // Every copy so far compares an outdated revision.
         doubtful = false
         continue

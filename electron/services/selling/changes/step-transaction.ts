@@ -8,9 +8,9 @@ import { withCashRounded } from '#shared/selling/cash'
 import { givenBetween } from '#shared/users/yes'
 import type { KeyValue, Txn } from '../../../cluster/model'
 import { get, packed, put, unchanged } from '../../../cluster/txn'
-import { aloneKey, keyspace, type Ledger } from '../../../keyspace'
+import { aloneKey, keyspace, type Sequences } from '../../../keyspace'
 import { venueCharges, withEventsNow } from '../../../replica'
-import type { Entry, LedgerSnapshot } from '../../../terminal/book'
+import type { Entry, SequencesSnapshot } from '../../../terminal/book'
 import { instantOf } from '../../../terminal/clock'
 import { dayAt, venueToday } from '../../../terminal/house-day'
 import type { Uses } from '../../../terminal/uses'
@@ -45,27 +45,27 @@ export async function planned(
   by: Approved,
   { operationId }: StepId,
   before: Stored,
-  latest: LedgerSnapshot,
+  latest: SequencesSnapshot,
   plan: PlanStep,
 ) {
   const { clock, terminalId, connection } = options
   const at = instantOf(clock)
-  let ledger = latest.ledger
+  let sequences = latest.sequences
   const mark: StepNumbers['mark'] = action => ({
     operationId,
     action,
     at,
     by: by.username,
     terminalId,
-    record: latest.ledger.lastAudit + 1,
+    record: latest.sequences.lastAudit + 1,
   })
   const step = await plan(before.order, {
     operationId,
     at,
     mark,
     receipt() {
-      if (ledger === latest.ledger) ledger = { ...ledger, lastReceipt: ledger.lastReceipt + 1 }
-      return numberText(terminalId, 'receipt', ledger.lastReceipt)
+      if (sequences === latest.sequences) sequences = { ...sequences, lastReceipt: sequences.lastReceipt + 1 }
+      return numberText(terminalId, 'receipt', sequences.lastReceipt)
     },
   })
   requireAgencyHas(before.order, step.order)
@@ -77,14 +77,14 @@ export async function planned(
   const operations = [...before.order.operations, operationId]
   const rounded = withCashRounded(withSeller(step, by), venueCharges(options.replica.state), before.order)
   const change = { before: before.order, after: { ...rounded, operations }, operationId }
-  const { shift, other } = await shiftOfStep(options, ledger, step, change)
+  const { shift, other } = await shiftOfStep(options, sequences, step, change)
   const steps = [...(before.order.steps ?? []), { ...mark(step.action), ...(shift && { shift }) }]
-  const { order, posting, ...booked } = posted(options, ledger, {
+  const { order, posting, ...booked } = posted(options, sequences, {
     ...change,
     after: { ...change.after, steps },
     shift,
     corrects: step.corrects,
-    hasReceipt: ledger !== latest.ledger,
+    hasReceipt: sequences !== latest.sequences,
     reprints: step.action === 'reprint' ? step.detail.tickets : 0,
   })
   const freed = await vouchersFreed(connection, before.order, order)
@@ -106,11 +106,11 @@ export async function planned(
       }),
     )
   }
-  ledger = withAsked(booked.ledger, terminalId, order)
+  sequences = withAsked(booked.sequences, terminalId, order)
   const deal = step.isUnattended
     ? undefined
     : dealOfStep(withEventsNow(options.replica.state, before.order), order, step.action)
-  const made = txnOf(options, before, latest, ledger, { ...entry, posting }, { order, others })
+  const made = txnOf(options, before, latest, sequences, { ...entry, posting }, { order, others })
   return { order, deal, others, ...made }
 }
 
@@ -126,17 +126,17 @@ function awaitingApproval(done: DoneAlone): Other {
 /** A step without a customer at the counter belongs to no shift, whichever till carries it out. */
 async function shiftOfStep(
   options: Planning,
-  ledger: Ledger,
+  sequences: Sequences,
   { corrects, isUnattended, isCashNext }: StepPlan,
   change: OrderChange,
 ): ReturnType<typeof joinShift> {
-  if (corrects && !joinsThisTill(options, corrects)) return joinShift(options, ledger, corrects.shift)
+  if (corrects && !joinsThisTill(options, corrects)) return joinShift(options, sequences, corrects.shift)
   if (isUnattended) return {}
   // Cash that waited beside a card lies in the tray that took it, wherever that is now.
-  const joined = settlesWaitingCash(change) ? await joinShift(options, ledger, begunIn(change)) : {}
+  const joined = settlesWaitingCash(change) ? await joinShift(options, sequences, begunIn(change)) : {}
   if (joined.shift) return joined
-  const shift = shiftFor(options, ledger, { ...change, isCashNext })
-  return shift ? { shift } : joinShift(options, ledger, pausedShiftFor(options, change))
+  const shift = shiftFor(options, sequences, { ...change, isCashNext })
+  return shift ? { shift } : joinShift(options, sequences, pausedShiftFor(options, change))
 }
 
 /**
@@ -149,14 +149,14 @@ const joinsThisTill = ({ replica: { state }, clock }: Planning, { shift, method,
 function txnOf(
   { book }: Planning,
   before: Stored,
-  latest: LedgerSnapshot,
-  numbered: Ledger,
+  latest: SequencesSnapshot,
+  numbered: Sequences,
   entry: Entry,
   step: Pick<StepPlan, 'order' | 'others'>,
 ) {
   const { order, others = [] } = step
   const { key, modRevision } = before.kv
-  const { ops, ledger } = book.record(numbered, entry)
+  const { ops, sequences } = book.record(numbered, entry)
   const txn: Txn = packed({
     compare: [
       unchanged(key, modRevision),
@@ -171,7 +171,7 @@ function txnOf(
     ]),
     failure: [get(key), get(book.key), ...others.map(other => get(other.key))],
   })
-  return { txn, ledger }
+  return { txn, sequences }
 }
 
 /** The audit record of a step, with what the engine knows beside the step's own detail. */

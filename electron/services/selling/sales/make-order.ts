@@ -3,7 +3,7 @@ import type { Order } from '#shared/orders/order'
 import type { Deal } from '#shared/selling/deal'
 import type { KeyValue } from '../../../cluster/model'
 import { keyspace } from '../../../keyspace'
-import type { LedgerSnapshot } from '../../../terminal/book'
+import type { SequencesSnapshot } from '../../../terminal/book'
 import { instantOf } from '../../../terminal/clock'
 import { unknownAfter } from '../../../terminal/refusing'
 import type { Uses } from '../../../terminal/uses'
@@ -17,7 +17,7 @@ import { type SaleTxn, tombstoneTxn } from './order-transactions'
 export interface Plan {
   /** What changes hands. The cashier sees this if the sale is interrupted. */
   deal: Deal
-  plan(latest: LedgerSnapshot): SaleTxn | Promise<SaleTxn>
+  plan(latest: SequencesSnapshot): SaleTxn | Promise<SaleTxn>
   /**
    * Looks at what the refused transaction read after order and ledger. Returns undefined to plan again.
    * `copiesAreDead`: the refusal itself proves that no earlier copy can be carried out any more.
@@ -92,17 +92,17 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
     }
     const made = planned.made(result)
     if (made) {
-      book.written(made.ledger, result.revision)
+      book.written(made.sequences, result.revision)
       return made.order
     }
-    const [orderKv, ledgerKv, ...read] = readBack(result.results)
+    const [orderKv, sequencesKv, ...read] = readBack(result.results)
     if (orderKv) {
       const order = keyspace.order.read(orderKv)
       if (order.status !== 'abandoned') return order
       doubtful.delete(orderId)
       throw new Refusal('ORDER_ABANDONED', { orderId })
     }
-    if ((ledgerKv?.modRevision ?? 0) !== latest.modRevision) {
+    if ((sequencesKv?.modRevision ?? 0) !== latest.modRevision) {
       // Every copy of this plan compares the ledger as it was: none can be carried out any more.
       doubtful.delete(orderId)
       return undefined

@@ -56,7 +56,7 @@ export function createOpenPayments(options: OpenPaymentsOptions): OpenPayments {
       if (keep(order)) onChange()
     },
     async find() {
-      const { asked = [] } = (await book.latest()).ledger
+      const { asked = [] } = (await book.latest()).sequences
       for (let from = 0; from < asked.length; from += readAtOnce)
         for (const order of await Promise.all(asked.slice(from, from + readAtOnce).map(read)))
           if (order) keep(order)

@@ -8,8 +8,8 @@ import { type Charges, charged } from '#shared/selling/charges'
 import type { Collector } from '#shared/selling/collector'
 import type { Op, Txn, TxnResult } from '../../../cluster/model'
 import { absent, get, packed, put, remove, unchanged } from '../../../cluster/txn'
-import { claimsOf, keyspace, type Ledger, purchasesOf } from '../../../keyspace'
-import type { Book, LedgerSnapshot } from '../../../terminal/book'
+import { claimsOf, keyspace, type Sequences, purchasesOf } from '../../../keyspace'
+import type { Book, SequencesSnapshot } from '../../../terminal/book'
 import { onSale, ticketTypeKey } from '../baskets/transactions'
 import { withAsked } from '../changes/asked-cards'
 import type { Other } from '../changes/step-plan'
@@ -98,15 +98,15 @@ export const saleDetail = ({
 })
 
 /** The order that `sale` becomes with the next numbers of the ledger, and the ledger after it. */
-export function numbered(sale: Sale, ledger: Ledger): { order: Order; ledger: Ledger } {
+export function numbered(sale: Sale, sequences: Sequences): { order: Order; sequences: Sequences } {
   const { orderId, terminalId, seller, sellerName, buyer, startedAt, at, currency, making } = sale
-  const lastReceipt = ledger.lastReceipt + (making.status === 'sold' ? 1 : 0)
+  const lastReceipt = sequences.lastReceipt + (making.status === 'sold' ? 1 : 0)
   const invoice = 'invoice' in making ? invoiceOf(making) : undefined
   const next = {
-    ...ledger,
-    lastOrder: ledger.lastOrder + 1,
+    ...sequences,
+    lastOrder: sequences.lastOrder + 1,
     lastReceipt,
-    ...(invoice && { lastInvoice: (ledger.lastInvoice ?? 0) + 1 }),
+    ...(invoice && { lastInvoice: (sequences.lastInvoice ?? 0) + 1 }),
   }
   const lines = withShares(sale.lines, sale.discounts)
   const { discounts, goods } = sale
@@ -146,10 +146,10 @@ export function numbered(sale: Sale, ledger: Ledger): { order: Order; ledger: Le
     operations: [],
     ...('keeps' in making && making.keeps),
   }
-  return { order: withCashRounded(order, sale.charges), ledger: withAsked(next, terminalId, order) }
+  return { order: withCashRounded(order, sale.charges), sequences: withAsked(next, terminalId, order) }
 
   function invoiceOf({ invoice: { dueAt, buyer: to } }: Extract<Making, { invoice: unknown }>): Invoice {
-    const number = numberText(terminalId, 'invoice', (ledger.lastInvoice ?? 0) + 1)
+    const number = numberText(terminalId, 'invoice', (sequences.lastInvoice ?? 0) + 1)
     return { number, issuedAt: at, dueAt, buyer: to }
   }
 
@@ -162,16 +162,16 @@ export function numbered(sale: Sale, ledger: Ledger): { order: Order; ledger: Le
 
 function saleOps(
   options: Booking,
-  latest: LedgerSnapshot,
+  latest: SequencesSnapshot,
   sale: Sale,
-): { order: Order; ledger: Ledger; ops: Op[] } {
-  const made = numbered(sale, latest.ledger)
-  const shift = shiftFor(options, made.ledger, { after: made.order })
+): { order: Order; sequences: Sequences; ops: Op[] } {
+  const made = numbered(sale, latest.sequences)
+  const shift = shiftFor(options, made.sequences, { after: made.order })
   const after = { ...made.order, ...(shift && { shift }) }
   const hasReceipt = after.status === 'sold'
-  const { order, ledger: moved, posting } = posted(options, made.ledger, { after, shift, hasReceipt })
+  const { order, sequences: moved, posting } = posted(options, made.sequences, { after, shift, hasReceipt })
   const key = keyspace.order.key(sale.orderId)
-  const { ops, ledger } = options.book.record(moved, {
+  const { ops, sequences } = options.book.record(moved, {
     posting,
     actor: sale.seller,
     action: actionOf(sale.making),
@@ -180,20 +180,20 @@ function saleOps(
   })
   const texts = [...claimsOf(order), ...purchasesOf(order)].map(([place, text]) => put(place, text))
   const others = sale.others.flatMap(other => other.ops)
-  return { order, ledger, ops: [...texts, put(key, keyspace.order.encode(order)), ...others, ...ops] }
+  return { order, sequences, ops: [...texts, put(key, keyspace.order.encode(order)), ...others, ...ops] }
 }
 
 /** A transaction that makes an order. */
 export interface SaleTxn {
   txn: Txn
   /** The order and the new ledger, given the transaction's result; undefined if it was refused. */
-  made(result: TxnResult): { order: Order; ledger: Ledger } | undefined
+  made(result: TxnResult): { order: Order; sequences: Sequences } | undefined
 }
 
 /** Makes a basket an order; goods alone have no basket. Reads back when refused: order, ledger, basket, others. */
 export function commitTxn(
   options: Booking,
-  latest: LedgerSnapshot,
+  latest: SequencesSnapshot,
   sale: Sale,
   basket?: { key: string; modRevision: number },
 ): SaleTxn {
@@ -222,7 +222,7 @@ export type SellOneOf = SaleTxn & Pick<OneOf, 'asked' | 'taken'>
  */
 export function sellAtOnceTxn(
   options: Booking,
-  latest: LedgerSnapshot,
+  latest: SequencesSnapshot,
   sale: Omit<Sale, 'lines'>,
   { alternatives, needs, ticketTypes }: Pick<Choice, 'alternatives' | 'needs' | 'ticketTypes'>,
 ): SellOneOf {

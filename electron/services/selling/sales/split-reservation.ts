@@ -58,7 +58,7 @@ export function splitReservation(
         deal: dealOfSale(lines, { currency, making }),
         plan(latest) {
           const at = instantOf(clock)
-          const record = latest.ledger.lastAudit + 1
+          const record = latest.sequences.lastAudit + 1
           const step = {
             operationId: newOrderId,
             action: 'reservation-split',

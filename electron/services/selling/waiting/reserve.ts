@@ -42,7 +42,7 @@ export function reserveOffer(
     book.forget()
     const result = await connection.txn(step.txn)
     const made = step.made(result)
-    if (made) book.written(made.ledger, result.revision)
+    if (made) book.written(made.sequences, result.revision)
     return made && result.revision
   })
 }

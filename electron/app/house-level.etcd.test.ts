@@ -4,7 +4,7 @@ import { auditKeyspace } from '../audit/audit-keyspace'
 import type { Connection } from '../cluster/model'
 import { nested, put, remove } from '../cluster/txn'
 import { keyspace, prefixEnd, releaseLevel, versionOf } from '../keyspace'
-import { createBook } from '../terminal/book'
+import { createAuditLog } from '../terminal/book'
 import { systemClock as clock } from '../terminal/clock'
 import { readLevel, withinLevel } from '../terminal/house-level'
 import { raiseLevel } from '../terminal/raise-level'
@@ -71,8 +71,8 @@ it('starts a new house at this release’s level', async () => {
 it('does not raise the house when an older till starts between the look and the step', async () => {
   const txn: Connection['txn'] = sent => olderTillStarts().then(() => venue.keys.txn(sent))
   const connection = { ...venue.keys, txn }
-  const book = createBook({ connection, terminalId: 'T01', clock })
-  await expect(raiseLevel({ connection, book }, admin)).rejects.toMatchObject({ code: 'OLDER_TILLS' })
+  const auditLog = createAuditLog({ connection, terminalId: 'T01', clock })
+  await expect(raiseLevel({ connection, auditLog }, admin)).rejects.toMatchObject({ code: 'OLDER_TILLS' })
   expect(await readLevel(venue.keys)).toBe(1)
 })
 

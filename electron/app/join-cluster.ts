@@ -11,7 +11,7 @@ import { chooseOwnDir, onAnotherVenue, openRecovery, type Recovery } from '../se
 import { answerProofs } from '../services/cluster/proof/answering'
 import { resumeIfRoom } from '../services/cluster/room'
 import type { Access } from '../services/tills/access'
-import { createBook } from '../terminal/book'
+import { createAuditLog } from '../terminal/book'
 import type { Terminal } from '../terminal/capability'
 import type { Clock } from '../terminal/clock'
 import { enrol, stayEnrolled } from '../terminal/enrol'
@@ -113,12 +113,12 @@ export async function joinCluster(
   const onRecovering = () => status.starting(coded.start.recovering())
   await unlessAborted(recovery.untilOver(onRecovering), signal)
   const guarded = withinLevel(recovery.connection, replica)
-  const book = createBook({ connection: guarded, terminalId, clock, version: options.version })
+  const auditLog = createAuditLog({ connection: guarded, terminalId, clock, version: options.version })
   return {
     terminalId,
     connection: guarded,
     replica,
-    book,
+    auditLog,
     clock,
     log,
     ownDir,

@@ -18,9 +18,9 @@ async function sell({ selling, seller }: TestTerminal, slot: number) {
 
 /** Sells as the first builds did, whose audit records had no numbers. */
 async function sellWithoutNumbers(till: TestTerminal, slot: number) {
-  const { book } = till
-  const { record: today } = book
-  book.record = (moved, entry) => {
+  const { auditLog } = till
+  const { record: today } = auditLog
+  auditLog.record = (moved, entry) => {
     const planned = today(moved, entry)
     const unsealed = { ...planned.record, numbers: undefined }
     const record = { ...unsealed, hash: chainHash(unsealed) }
@@ -29,11 +29,11 @@ async function sellWithoutNumbers(till: TestTerminal, slot: number) {
     return {
       record,
       sequences,
-      ops: [put(key, keyspace.audit.encode(record)), put(book.key, keyspace.ledger.encode(sequences))],
+      ops: [put(key, keyspace.audit.encode(record)), put(auditLog.key, keyspace.ledger.encode(sequences))],
     }
   }
   await sell(till, slot)
-  book.record = today
+  auditLog.record = today
 }
 
 it('holds a rule for each till from the revision at which that till first wrote its evidence', async () => {

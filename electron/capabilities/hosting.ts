@@ -7,7 +7,7 @@ import { mkdir } from '../platform/file-system'
 import type { Drawers } from '../services/drawers'
 import type { DoneStep, OnHostedDone, Unattended } from '../services/selling'
 import type { Signing } from '../services/signing'
-import { createBook } from '../terminal/book'
+import { createAuditLog } from '../terminal/book'
 import { capability, type Terminal } from '../terminal/capability'
 import { enrol, stayEnrolled } from '../terminal/enrol'
 import { impatient } from '../terminal/patience'
@@ -82,9 +82,9 @@ async function enrolled(host: Host, ownDir: string, running: Running): Promise<T
   await mkdir(ownDir, { recursive: true, mode: 0o700 })
   const folder = { folder: `${hostname()}:${ownDir}`, folderId: hostedBy, hostedBy }
   const terminalId = await enrol(connection, { ...folder, id: keptIn(ownDir).terminalId }, clock)
-  const book = createBook({ connection, terminalId, clock, version: host.book.version })
+  const auditLog = createAuditLog({ connection, terminalId, clock, version: host.auditLog.version })
   const log = host.log.child({ 'labels.unattended': terminalId })
-  const parts = { terminalId, connection, replica, book, clock, log }
+  const parts = { terminalId, connection, replica, auditLog, clock, log }
   running.atEnd(stayEnrolled({ ...parts, folder }))
   return { ...parts, ownDir, running, signal, patience: impatient }
 }

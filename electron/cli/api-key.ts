@@ -7,7 +7,7 @@ import { systemClock } from '../terminal/clock'
 import { reachesNow } from '../terminal/house-level'
 import { withCluster } from './cluster-access'
 import { type Command, CommandFailure } from './command'
-import { commandActor, commandBook } from './trail'
+import { commandActor, commandAuditLog } from './trail'
 
 const problems: Record<string, string> = {
   name: 'api-key takes one name of at most 60 characters.',
@@ -41,7 +41,7 @@ export const apiKeyCommand: Command = {
       if (wish.task === 'sell' && (await reachesNow(connection, levels.changes)))
         wish.sharePercent ??= unpaidShare.usually
       return makeApiKey(
-        { connection, book: commandBook(connection), clock: systemClock },
+        { connection, auditLog: commandAuditLog(connection), clock: systemClock },
         commandActor(),
         wish,
       )

@@ -5,7 +5,7 @@ import { editUser } from '../services/users/edit-user'
 import { hashPassword } from '../services/users/passwords'
 import { withCluster } from './cluster-access'
 import { type Command, CommandFailure, type Invocation } from './command'
-import { commandActor, commandBook } from './trail'
+import { commandActor, commandAuditLog } from './trail'
 
 /** `cli new-password [USERNAME]`: how the owner of a data folder gets in when no admin can. */
 export const newPasswordCommand: Command = {
@@ -62,10 +62,10 @@ function chosen(admins: readonly User[], asked: string | undefined): User {
 }
 
 async function setPassword(connection: Connection, username: string, password: string): Promise<User> {
-  const book = commandBook(connection)
+  const auditLog = commandAuditLog(connection)
   const passwordHash = await hashPassword(password)
   return editUser(
-    { connection, book },
+    { connection, auditLog },
     {
       username,
       by: commandActor(),

@@ -22,7 +22,7 @@ import { restoredStep, tellRestored } from '../services/backups/restored-step'
 import { restoreAt } from '../services/backups/restoring/at-keeper'
 import { belongsTo, chooseOwnDir } from '../services/backups/restoring/identity'
 import { decryptInto } from '../services/backups/stick/encrypted-file'
-import { createBook } from '../terminal/book'
+import { createAuditLog } from '../terminal/book'
 import { systemClock } from '../terminal/clock'
 import { reportBackup } from './audit/report'
 import { withCluster } from './cluster-access'
@@ -77,7 +77,7 @@ With --json the last line is {"ok","revision","keys","bytes"}, of the backup.`,
       io.err(`In the restored house this computer is ${terminalId ?? 'a new till'}.`)
       // Where journals bring changes back, the till's trail must first go on as it did. Its start records the restore.
       if (terminalId && !(await connection.get(eraKey)))
-        await tellRestored(dataDir, createBook({ connection, terminalId, clock: systemClock }), terminalId)
+        await tellRestored(dataDir, createAuditLog({ connection, terminalId, clock: systemClock }), terminalId)
       return auditKeyspace(connection)
     })
     return reportBackup(invocation, audited, { revision, keys, bytes })

@@ -1,14 +1,14 @@
 import { hostname } from 'node:os'
 import { version } from '../../package.json'
 import type { Connection } from '../cluster/model'
-import { type Actor, type Book, createBook } from '../terminal/book'
+import { type Actor, type AuditLog, createAuditLog } from '../terminal/book'
 import { systemClock } from '../terminal/clock'
 
 /** Commands have their own audit trail: the till may be running, and must be the only writer of the till's trail. */
 export const trailId = 'CLI'
 
-export const commandBook = (connection: Connection): Book =>
-  createBook({ connection, terminalId: trailId, clock: systemClock, version })
+export const commandAuditLog = (connection: Connection): AuditLog =>
+  createAuditLog({ connection, terminalId: trailId, clock: systemClock, version })
 
 /** Nobody signs in to a command, so the audit trail names the computer. */
 export const commandActor = (): Actor => ({ username: hostname() })

@@ -74,7 +74,7 @@ export async function ownPaperDue(
 
 /** Ends the wait for a till, and for the terminals that it hosts. @throws Refusal as `editTill` does */
 export async function giveUpTill(
-  options: Uses<'connection' | 'replica' | 'book'>,
+  options: Uses<'connection' | 'replica' | 'auditLog'>,
   by: Actor,
   step: Input<'backups', 'giveUpTill'>,
 ): Promise<void> {

@@ -5,7 +5,7 @@ import { keyspace } from '../keyspace'
 import type { TestCluster } from '../testing/cluster'
 import { type FaultProxy, startFaultProxy } from '../testing/fault-proxy'
 import { workerCluster } from '../testing/worker-cluster'
-import { type Book, createBook } from './book'
+import { type AuditLog, createAuditLog } from './book'
 import { systemClock } from './clock'
 
 const terminalId = 'T01'
@@ -15,7 +15,7 @@ let proxy: FaultProxy
 let keys: Connection
 /** Behind the proxy. */
 let connection: Connection
-let book: Book
+let auditLog: AuditLog
 /** How many transactions the book has sent. */
 let sent: number
 
@@ -36,7 +36,7 @@ beforeEach(async () => {
       return behind.txn(...asked)
     },
   }
-  book = createBook({ connection, terminalId, clock: systemClock })
+  auditLog = createAuditLog({ connection, terminalId, clock: systemClock })
 })
 
 afterEach(() => proxy.close())
@@ -57,10 +57,10 @@ const trail = async () => {
 describe('an administrative step', () => {
   it('is done once under its id, by whoever asks for it, and says so when it is asked for again', async () => {
     const named = { ...step('named'), compare: [], operationId: 'step-1' }
-    expect(await book.wasAdministered('step-1')).toBe(false)
-    expect(await book.administer(named)).not.toHaveProperty('repeated')
-    expect(await book.administer(named)).toMatchObject({ succeeded: true, repeated: true })
-    const other = createBook({ connection: keys, terminalId: 'T02', clock: systemClock })
+    expect(await auditLog.wasAdministered('step-1')).toBe(false)
+    expect(await auditLog.administer(named)).not.toHaveProperty('repeated')
+    expect(await auditLog.administer(named)).toMatchObject({ succeeded: true, repeated: true })
+    const other = createAuditLog({ connection: keys, terminalId: 'T02', clock: systemClock })
     expect(await other.administer(named)).toMatchObject({ succeeded: true, repeated: true })
     expect(await other.wasAdministered('step-1')).toBe(true)
     expect(await trail()).toEqual(['named'])
@@ -69,39 +69,39 @@ describe('an administrative step', () => {
   it('with an id tells why it was refused by what it read, as one without', async () => {
     await keys.txn({ compare: [], success: [put('there', 'x')] })
     const refused = { ...step('there'), operationId: 'step-2', failure: [get('there')] }
-    const { succeeded, results } = await book.administer(refused)
+    const { succeeded, results } = await auditLog.administer(refused)
     expect([succeeded, results]).toMatchObject([false, [{ op: 'get', kvs: [{ key: 'there' }] }]])
-    expect(await book.wasAdministered('step-2')).toBe(false)
+    expect(await auditLog.wasAdministered('step-2')).toBe(false)
   })
 
   it('is done once though every answer to it is lost for a while', async () => {
-    await book.administer(step('first'))
+    await auditLog.administer(step('first'))
     proxy.dropNextAnswer()
-    const done = book.administer(step('a'))
+    const done = auditLog.administer(step('a'))
     // The first copy moved the ledger but its answer was lost, so the later copies are refused.
     await expect.poll(trail).toEqual(['first', 'a'])
     await expect.poll(() => sent).toBeGreaterThan(2)
     await proxy.resume()
     expect(await done).toMatchObject({ succeeded: true })
     expect(await trail()).toEqual(['first', 'a'])
-    expect(await book.administer(step('b'))).toMatchObject({ succeeded: true })
+    expect(await auditLog.administer(step('b'))).toMatchObject({ succeeded: true })
     expect(await trail()).toEqual(['first', 'a', 'b'])
   })
 
   it('is refused only when no earlier copy of it can be carried out any more', async () => {
-    await book.administer(step('first'))
+    await auditLog.administer(step('first'))
     await keys.txn({ compare: [], success: [put('a', 'mine')] })
     proxy.stall('requests')
-    const refused = book.administer(step('a'))
+    const refused = auditLog.administer(step('a'))
     // Two copies of it are under way.
     await expect.poll(() => sent).toBeGreaterThan(2)
-    const before = await keys.get(book.key)
+    const before = await keys.get(auditLog.key)
     await proxy.resume()
     expect(await refused).toMatchObject({ succeeded: false })
-    const after = await keys.get(book.key)
+    const after = await keys.get(auditLog.key)
     expect(after?.modRevision).toBeGreaterThan(before?.modRevision ?? 0)
     expect(after?.value).toBe(before?.value)
-    expect(await book.administer(step('b'))).toMatchObject({ succeeded: true })
+    expect(await auditLog.administer(step('b'))).toMatchObject({ succeeded: true })
     expect(await trail()).toEqual(['first', 'b'])
   })
 
@@ -118,7 +118,7 @@ describe('an administrative step', () => {
         return result
       },
     }
-    const refused = await createBook({ connection: deaf, terminalId, clock: systemClock }).administer(
+    const refused = await createAuditLog({ connection: deaf, terminalId, clock: systemClock }).administer(
       step('a'),
     )
     expect(refused).toMatchObject({ succeeded: false })

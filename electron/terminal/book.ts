@@ -43,7 +43,7 @@ export interface Actor {
  * A terminal's ledger and audit trail. Every transaction that takes a number compares the ledger and writes it, so
  * one that was sent before the ledger moved can never be carried out after.
  */
-export interface Book {
+export interface AuditLog {
   readonly key: string
   /** The version of the application, which each record names. */
   readonly version: string | undefined
@@ -114,12 +114,12 @@ const sendTries = 4
 /** How often a step is replanned. Late copies of unanswered messages, and their fences, move the ledger. */
 const planTries = 12
 
-export function createBook(options: {
+export function createAuditLog(options: {
   connection: Connection
   terminalId: string
   clock: Clock
   version?: string | undefined
-}): Book {
+}): AuditLog {
   const { connection, terminalId, clock, version } = options
   const key = keyspace.ledger.key(terminalId)
   const queue = bulkhead(1, Number.MAX_SAFE_INTEGER)
@@ -130,7 +130,7 @@ export function createBook(options: {
   /** The ledger revision that an unanswered administrative message compares. A copy of it may still succeed. */
   let doubtful: number | undefined
 
-  const book: Book = {
+  const auditLog: AuditLog = {
     key,
     version,
     inTurn: work => queue.execute(work),
@@ -141,7 +141,7 @@ export function createBook(options: {
         const modRevision = kv?.modRevision ?? 0
         const numbers = highest(given, sequences)
         const isWhole = isDeepStrictEqual(numbers, highest(sequences)) && !(await hasForgotten(sequences))
-        if (isWhole) book.written(sequences, modRevision)
+        if (isWhole) auditLog.written(sequences, modRevision)
         else await goOn(numbers, { sequences, modRevision })
       }
       return current
@@ -181,19 +181,19 @@ export function createBook(options: {
     forget() {
       current = undefined
     },
-    administer: step => book.inTurn(() => book.administerInTurn(step)),
+    administer: step => auditLog.inTurn(() => auditLog.administerInTurn(step)),
     wasAdministered: async operationId =>
       (await connection.get(keyspace.step.key(operationId))) !== undefined,
     settled: () =>
-      book.inTurn(async () => {
+      auditLog.inTurn(async () => {
         if (doubtful === undefined) return
-        const latest = await book.latest()
-        if (doubtful === latest.modRevision && !(await fence(latest))) book.forget()
+        const latest = await auditLog.latest()
+        if (doubtful === latest.modRevision && !(await fence(latest))) auditLog.forget()
         doubtful = undefined
       }),
     fenceOff: () =>
-      book.inTurn(async () => {
-        if (!(await fence(await book.latest()))) book.forget()
+      auditLog.inTurn(async () => {
+        if (!(await fence(await auditLog.latest()))) auditLog.forget()
       }),
     async administerInTurn(step) {
       /** The transaction that was sent, and the ledger that it compares. Every retry is identical. */
@@ -202,7 +202,7 @@ export function createBook(options: {
       let unanswered = 0
       for (let plans = 0; ; ) {
         try {
-          const latest = await book.latest()
+          const latest = await auditLog.latest()
           if (sent && sent.latest.modRevision !== latest.modRevision) {
             // The ledger moved, so no earlier copy can still succeed. Check whether one of them moved it.
             const written = await isWritten(sent.record)
@@ -215,20 +215,20 @@ export function createBook(options: {
           sent ??= { latest, ...planned(latest, step) }
           const result = await connection.txn(sent.txn)
           if (result.succeeded) {
-            book.written(sent.sequences, result.revision)
+            auditLog.written(sent.sequences, result.revision)
             return result
           }
           const [seen, ...rest] = flattened(result.results)
           const before = step.operationId === undefined ? undefined : rest.shift()
           const [done] = before?.op === 'get' ? before.kvs : []
           if (done) {
-            book.forget()
+            auditLog.forget()
             return { succeeded: true, revision: done.modRevision, results: [], repeated: true }
           }
           const movedTo = seen?.op === 'get' ? (seen.kvs[0]?.modRevision ?? 0) : 0
           if (movedTo === latest.modRevision && (doubtful !== movedTo || (await fence(latest))))
             return { ...result, results: rest }
-          book.forget()
+          auditLog.forget()
         } catch (error) {
           if (isUnanswered(error)) {
             lost = error
@@ -236,7 +236,7 @@ export function createBook(options: {
           }
           if (!lost || !(error instanceof ClusterFailure)) throw error
           if (++unanswered < sendTries) continue
-          book.forget()
+          auditLog.forget()
           throw lost
         }
       }
@@ -245,9 +245,9 @@ export function createBook(options: {
 
   function planned(latest: SequencesSnapshot, step: AdministrativeStep): Planned {
     const { operationId, compare, success, failure = [], entry } = step
-    let { ops, sequences, record } = book.record({ ...latest.sequences, ...step.sequences }, entry)
+    let { ops, sequences, record } = auditLog.record({ ...latest.sequences, ...step.sequences }, entry)
     for (const more of step.moreEntries ?? []) {
-      const next = book.record(sequences, more)
+      const next = auditLog.record(sequences, more)
       // Only the last record's write of the ledger stays.
       ops = [...ops.slice(0, -1), ...next.ops]
       sequences = next.sequences
@@ -277,7 +277,7 @@ export function createBook(options: {
       success: [put(key, keyspace.ledger.encode(latest.sequences))],
     })
     if (!succeeded) return false
-    book.written(latest.sequences, revision)
+    auditLog.written(latest.sequences, revision)
     return true
   }
 
@@ -297,7 +297,7 @@ export function createBook(options: {
    * @throws ClusterFailure
    */
   async function goOn(numbers: LastNumbers, { sequences: before, modRevision }: SequencesSnapshot): Promise<void> {
-    const { ops, sequences } = book.record(
+    const { ops, sequences } = auditLog.record(
       { ...before, ...numbers, ...(reached && { forgotten: reached.auditHash }) },
       { actor: terminalId, action: 'numbers-skipped', subject: key, detail: { ...numbers } },
     )
@@ -308,7 +308,7 @@ export function createBook(options: {
         success: [...ops, ...asked.success],
       }
       const { succeeded, revision } = await connection.txn(txn)
-      if (succeeded) book.written(sequences, revision)
+      if (succeeded) auditLog.written(sequences, revision)
     } catch (error) {
       if (!isUnanswered(error) || needsMending(error)) throw error
     }
@@ -319,7 +319,7 @@ export function createBook(options: {
     return kv && keyspace.audit.read(kv).hash === record.hash ? kv : undefined
   }
 
-  return book
+  return auditLog
 }
 
 function highest(...all: readonly Pick<Sequences, keyof LastNumbers>[]): LastNumbers {

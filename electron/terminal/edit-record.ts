@@ -5,11 +5,11 @@ import { Refusal } from '#shared/contract/refusals'
 import { englishOf } from '#shared/languages/coded'
 import type { Compare, Connection, KeyValue, Op } from '../cluster/model'
 import { put, remove, unchanged } from '../cluster/txn'
-import type { Actor, Book } from './book'
+import type { Actor, AuditLog } from './book'
 
 export interface EditOptions {
   connection: Connection
-  book: Book
+  auditLog: AuditLog
 }
 
 /** Which record is edited, and by whom. */
@@ -48,7 +48,7 @@ export const editTries = 8
  * @throws Refusal `EDITED_MEANWHILE`, `UNREADABLE`, `UPDATE_NEEDED`, and those of `change`
  */
 export async function editRecord<Value, Next extends Value | undefined>(
-  { connection, book }: EditOptions,
+  { connection, auditLog }: EditOptions,
   { kind, key, by, what, operationId }: Edit<Value>,
   change: (now: Value | undefined) => Change<Next> | Promise<Change<Next>>,
 ): Promise<Value | Next> {
@@ -56,7 +56,7 @@ export async function editRecord<Value, Next extends Value | undefined>(
   for (let tries = 0; tries < editTries; tries++) {
     const kv = await connection.get(key)
     // Asked after the read, so that `change` never refuses an edit because of what that same edit has written.
-    if (operationId !== undefined && (await book.wasAdministered(operationId))) return standing()
+    if (operationId !== undefined && (await auditLog.wasAdministered(operationId))) return standing()
     const changed = await change(kv && kind.edit(kv))
     const isSame = unchanged(key, kv?.modRevision ?? 0)
     const write = () => (changed.value === undefined ? remove(key) : put(key, kind.encode(changed.value)))
@@ -66,7 +66,7 @@ export async function editRecord<Value, Next extends Value | undefined>(
       return changed.value
     }
     const { value, compare = [], also = [], onWritten, ...action } = changed
-    const { succeeded, repeated, revision } = await book.administer({
+    const { succeeded, repeated, revision } = await auditLog.administer({
       operationId,
       compare: [isSame, ...compare],
       success: [write(), ...also],

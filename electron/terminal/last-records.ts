@@ -4,11 +4,11 @@ import type { Uses } from './uses'
 
 /** This till's last audit records, the oldest first. They tell a till that starts what it did just before it stopped. */
 export async function lastRecords(
-  { book, connection, terminalId }: Uses<'book' | 'connection' | 'terminalId'>,
+  { auditLog, connection, terminalId }: Uses<'auditLog' | 'connection' | 'terminalId'>,
   count: number,
 ): Promise<AuditRecord[]> {
   const { audit } = keyspace
-  const { lastAudit } = (await book.latest()).sequences
+  const { lastAudit } = (await auditLog.latest()).sequences
   const from = audit.key(terminalId, auditPart(Math.max(1, lastAudit - count + 1)))
   const { kvs } = await connection.range(from, prefixEnd(audit.prefix(terminalId)))
   return kvs.map(({ value }) => audit.decode(value)).flatMap(record => (record.ok ? [record.value] : []))

@@ -18,11 +18,11 @@ const { presence, terminal, ledger: sequences, config } = keyspace
  * @throws Refusal `OLDER_TILLS`, `EDITED_MEANWHILE`
  */
 export function raiseLevel(options: EditOptions, by: Actor, to = releaseLevel): Promise<void> {
-  return options.book.inTurn(async () => {
+  return options.auditLog.inTurn(async () => {
     for (let tries = 0; tries < editTries; tries++) {
       const from = await readLevel(options.connection)
       if (from >= to) return
-      const { succeeded } = await options.book.administerInTurn({
+      const { succeeded } = await options.auditLog.administerInTurn({
         ...(await raising(options, to)),
         entry: {
           actor: by.username,
@@ -58,7 +58,7 @@ export async function raiseFor(
 }
 
 async function raising(
-  { connection, book }: EditOptions,
+  { connection, auditLog }: EditOptions,
   v: number,
 ): Promise<Omit<AdministrativeStep, 'entry'>> {
   const [running, tills, allSequences] = await Promise.all([
@@ -75,7 +75,7 @@ async function raising(
   const records = tills.kvs.map(terminal.edit)
   const others = new Map(records.map(({ terminalId }) => [sequences.key(terminalId), emptySequences]))
   for (const kv of allSequences.kvs) others.set(kv.key, sequences.edit(kv))
-  others.delete(book.key)
+  others.delete(auditLog.key)
   return {
     compare: [running.unwritten, tills.unwritten, allSequences.unwritten],
     sequences: { v },

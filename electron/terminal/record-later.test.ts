@@ -5,7 +5,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { ClusterFailure } from '../cluster/model'
 import { keptIn } from '../data-folder'
 import { quietLog as log } from '../testing/log'
-import type { Book, Entry } from './book'
+import type { AuditLog, Entry } from './book'
 import { recordLater, recordWhatWaits } from './record-later'
 
 const entry = { actor: 'ines', action: 'cluster-make-room', subject: 'terminal:T01' } as Entry
@@ -22,7 +22,7 @@ async function tillWith(...failures: ClusterFailure[]) {
     written.push(step.entry)
   }
   const { waitingRecords } = keptIn(ownDir)
-  return { book: { administer } as unknown as Book, log, waitingRecords, written, failures }
+  return { auditLog: { administer } as unknown as AuditLog, log, waitingRecords, written, failures }
 }
 
 it('waits through a full store, and through the restart of its nodes', async () => {

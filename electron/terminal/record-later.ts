@@ -4,7 +4,7 @@ import type { Entry } from './book'
 import type { KeptEach } from './kept'
 import type { Uses } from './uses'
 
-export interface RecordsLater extends Uses<'book' | 'log'> {
+export interface RecordsLater extends Uses<'auditLog' | 'log'> {
   waitingRecords: KeptEach<{ actor: string; subject: string; action: string }>
 }
 
@@ -26,7 +26,7 @@ export async function recordWhatWaits(terminal: RecordsLater): Promise<void> {
 }
 
 async function record(terminal: RecordsLater, operationId: string, entry: Entry, againMs = 2_000) {
-  const { book, waitingRecords } = terminal
+  const { auditLog, waitingRecords } = terminal
   let isKept: Promise<boolean> | undefined
   const onWait = () => {
     isKept ??= waitingRecords.write(operationId, entry).then(
@@ -34,7 +34,7 @@ async function record(terminal: RecordsLater, operationId: string, entry: Entry,
       () => false,
     )
   }
-  const write = () => book.administer({ operationId, compare: [], success: [], entry })
+  const write = () => auditLog.administer({ operationId, compare: [], success: [], entry })
   try {
     await untilAnswered(write, { signal: new AbortController().signal, againMs, evenRefused: true, onWait })
     await isKept

@@ -1,7 +1,7 @@
 import type { Connection } from '../cluster/model'
 import type { Log } from '../logging/log'
 import type { Replica } from '../replica'
-import type { Book } from './book'
+import type { AuditLog } from './book'
 import type { Clock } from './clock'
 
 /** What an enrolled terminal hands to its services. */
@@ -9,7 +9,7 @@ export interface TerminalParts {
   terminalId: string
   connection: Connection
   replica: Replica
-  book: Book
+  auditLog: AuditLog
   clock: Clock
   log: Log
 }

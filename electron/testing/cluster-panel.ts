@@ -6,7 +6,7 @@ import { keptIn } from '../data-folder'
 import { keyspace } from '../keyspace'
 import { createClusterPanel } from '../services/cluster/service'
 import type { WorkOptions } from '../services/cluster/work'
-import { createBook } from '../terminal/book'
+import { createAuditLog } from '../terminal/book'
 import { systemClock } from '../terminal/clock'
 import { createConfirmations } from '../terminal/confirmations'
 import type { TestCluster } from './cluster'
@@ -35,7 +35,7 @@ export function openPanel(
     terminalId,
     clock: systemClock,
     log: quietLog,
-    book: createBook({ connection, terminalId, clock: systemClock }),
+    auditLog: createAuditLog({ connection, terminalId, clock: systemClock }),
     confirmations: createConfirmations(systemClock),
     openBaskets: () => 0,
     closedTill: () => undefined,

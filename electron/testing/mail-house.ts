@@ -11,7 +11,7 @@ import { keyspace } from '../keyspace'
 import { createReplica } from '../replica'
 import { type Letter, mailKind, type NewMail } from '../services/mail/outbox'
 import { createMail } from '../services/mail/service'
-import { createBook } from '../terminal/book'
+import { createAuditLog } from '../terminal/book'
 import { type Clock, instantOf } from '../terminal/clock'
 import { raiseLevel } from '../terminal/raise-level'
 import { caughtUp } from './caught-up'
@@ -91,7 +91,7 @@ export async function openMailVenue() {
     await replica.ready
     const noOrders = () => Promise.reject(new Error('This house has no orders'))
     const ending = new AbortController()
-    const book = createBook({ connection, terminalId, clock })
+    const auditLog = createAuditLog({ connection, terminalId, clock })
     const mail = createMail({
       connection: through(connection),
       replica,
@@ -99,7 +99,7 @@ export async function openMailVenue() {
       clock,
       log: quietLog,
       silenceMs,
-      book,
+      auditLog,
       ownDir,
       secrets,
       pdf: noOrders,
@@ -129,7 +129,7 @@ export async function openMailVenue() {
       close,
       die,
       ownDir,
-      raise: () => raiseLevel({ connection, book }, admin),
+      raise: () => raiseLevel({ connection, auditLog }, admin),
       caughtUp: () => caughtUp(connection, replica),
       async use(server: MailServer, password = account.password) {
         await mail.setServer(admin, { operationId: newId(), server, password })

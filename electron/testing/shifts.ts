@@ -10,7 +10,7 @@ export const manager = { username: 'manager', name: 'Manager', role: 'manager' }
 /** Opens a shift at a terminal without screens. */
 export async function openShift(till: TestTerminal, drawer: number, floatMinor: number): Promise<ShiftMark> {
   await till.drawers.open(manager, { operationId: newId(), drawer, floatMinor })
-  const { shift } = (await till.book.latest()).sequences
+  const { shift } = (await till.auditLog.latest()).sequences
   if (!shift) throw new Error(`Drawer ${drawer} is not in ${till.id}`)
   return markOf(shift)
 }

@@ -10,7 +10,7 @@ import { cardsCapability } from '../services/cards'
 import { paperCapability } from '../services/paper'
 import { pickUpsCapability } from '../services/pick-ups'
 import type { Approved } from '../services/selling/seller'
-import { createBook } from '../terminal/book'
+import { createAuditLog } from '../terminal/book'
 import { type Clock, systemClock } from '../terminal/clock'
 import { impatient } from '../terminal/patience'
 import { Running } from '../terminal/running'
@@ -65,7 +65,7 @@ export async function startTerminal(
   const replica = createReplica({ connection, log: quietLog, now: () => clock.now() })
   const reached = replica.reached.bind(replica)
   replica.reached = revision => withHeartbeat(connection, reached(revision))
-  const book = createBook({ connection, terminalId: id, clock, ...(version && { version }) })
+  const auditLog = createAuditLog({ connection, terminalId: id, clock, ...(version && { version }) })
   const running = new Running()
   const ending = new AbortController()
   await replica.ready
@@ -74,7 +74,7 @@ export async function startTerminal(
     replica,
     terminalId: id,
     clock,
-    book,
+    auditLog,
     log: quietLog,
     ownDir: dataDir,
     running,

@@ -47,7 +47,7 @@ function noteDeed(key: string, record: Deed, facts: Facts): void {
 }
 
 /** Notes for the records that accompany a sale and must agree with it. */
-export const bookNotes: NamedNote[] = [
+export const auditLogNotes: NamedNote[] = [
   noteOf(keyspace.ledger, ({ parts: [terminalId = ''], value }, { facts }) => {
     const { lastOrder, lastReceipt, lastInvoice = 0, lastAudit, auditHash } = value
     facts.allSequences.set(terminalId, { lastOrder, lastReceipt, lastInvoice, lastAudit, auditHash })

@@ -2,7 +2,7 @@ import type { KeyValue } from '../../cluster/model'
 import { type Claim, type Decoded, isOfLaterKind, keyspace, kindOf } from '../../keyspace'
 import { type Violation, violationsOf } from '../rule'
 import { rawRules, valueRules } from '../rules'
-import { bookNotes } from './book-notes'
+import { auditLogNotes } from './book-notes'
 import { drawerNotes } from './drawer-notes'
 import { entryNotes } from './entry-notes'
 import type { Facts } from './facts'
@@ -16,7 +16,7 @@ import { signatureNotes } from './signature-notes'
 const notes = new Map([
   ...venueNotes,
   ...sellingNotes,
-  ...bookNotes,
+  ...auditLogNotes,
   ...drawerNotes,
   ...entryNotes,
   ...signatureNotes,

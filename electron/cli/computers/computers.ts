@@ -7,7 +7,7 @@ import { keyspace } from '../../keyspace'
 import { topologyOf, type Tills } from '../../services/computers/house'
 import { withCluster } from '../cluster-access'
 import { type Command, CommandFailure, type Invocation } from '../command'
-import { commandActor, commandBook, trailId } from '../trail'
+import { commandActor, commandAuditLog, trailId } from '../trail'
 import { ownFolder } from './own-folder'
 import { hasStarted, topologyWhen, stopSentence, withKeeper } from './with-keeper'
 
@@ -77,7 +77,7 @@ async function setVotes(keeper: Keeper, votes: 1 | 3, invocation: Invocation): P
     detail: { votes },
   } as const
   await withCluster(invocation, connection =>
-    commandBook(connection).administer({ compare: [], success: [], entry }),
+    commandAuditLog(connection).administer({ compare: [], success: [], entry }),
   )
 }
 

@@ -8,9 +8,9 @@ import { withinLevel } from '../../terminal/house-level'
 import type { Uses } from '../../terminal/uses'
 import { type Access, withCluster } from '../cluster-access'
 import { CommandFailure } from '../command'
-import { commandBook, trailId } from '../trail'
+import { commandAuditLog, trailId } from '../trail'
 
-type Parts = Uses<'connection' | 'replica' | 'book' | 'clock' | 'terminalId'>
+type Parts = Uses<'connection' | 'replica' | 'auditLog' | 'clock' | 'terminalId'>
 
 export const notSetUp = 'The house is not set up yet. Start the application, and give the house its name.'
 
@@ -26,7 +26,7 @@ export function withReplica<T>(access: Access, work: (parts: Parts) => Promise<T
       return await work({
         connection: guarded,
         replica,
-        book: commandBook(guarded),
+        auditLog: commandAuditLog(guarded),
         clock: systemClock,
         terminalId: trailId,
       })

@@ -7,7 +7,7 @@ import { Refusal } from '#shared/contract/refusals'
 import { type ClusterFailure, isFull, type KeyValue } from '../../cluster/model'
 import { get, put, unchanged } from '../../cluster/txn'
 import { keyspace, type StoredCall } from '../../keyspace'
-import type { Book } from '../../terminal/book'
+import type { AuditLog } from '../../terminal/book'
 import { instantOf } from '../../terminal/clock'
 import { unknownAfter } from '../../terminal/refusing'
 import type { Uses } from '../../terminal/uses'
@@ -49,10 +49,10 @@ const givenUpAfterMs = 60_000
 
 interface CallsOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock'> {
   lease: DayLease
-  book(): Promise<Book>
+  auditLog(): Promise<AuditLog>
 }
 
-export function createOnce({ connection, replica, terminalId, clock, lease, book }: CallsOptions): Once {
+export function createOnce({ connection, replica, terminalId, clock, lease, auditLog }: CallsOptions): Once {
   const kind = keyspace.apiCall
   /** The last attempt at each call that runs here. The next one waits for it. */
   const turns = new Map<string, Promise<unknown>>()
@@ -115,7 +115,7 @@ export function createOnce({ connection, replica, terminalId, clock, lease, book
     if (isRevoked(replica.state, call.key)) throw apiError('KEY_UNKNOWN')
     const outcome = await work({ callId: claimed.callId })
     const detail = { operation, outcome: outcome.refusal?.code ?? 'done' }
-    const written = await (await book())
+    const written = await (await auditLog())
       .administer({
         compare: [unchanged(key, revision)],
         success: [put(key, kind.encode({ ...claimed, outcome }), { ignoreLease: true })],

@@ -45,7 +45,7 @@ const record = { kind, key: kind.key(), what: kind.key() }
 
 /** @throws Refusal `EDITED_MEANWHILE` with the name, if another key has it; `LIMIT_EXCEEDED`; `HOUSE_NOT_RAISED` */
 export async function makeApiKey(
-  options: Uses<'connection' | 'book' | 'clock'>,
+  options: Uses<'connection' | 'auditLog' | 'clock'>,
   by: { username: string },
   wish: Input<'apiKeys', 'create'>,
   onWritten = async (_revision: number) => {},
@@ -71,7 +71,7 @@ export async function makeApiKey(
   return { key, secret }
 }
 
-interface ApiKeysOptions extends Uses<'connection' | 'replica' | 'book' | 'clock'> {
+interface ApiKeysOptions extends Uses<'connection' | 'replica' | 'auditLog' | 'clock'> {
   selling: Selling
   settings: Settings
 }
@@ -137,7 +137,7 @@ export function createApiKeys(options: ApiKeysOptions): ApiKeys {
           .catch(unlessRefused)
         if (order) released.push(order)
       }
-      await onWritten((await options.book.latest()).modRevision)
+      await onWritten((await options.auditLog.latest()).modRevision)
       return counted(name, released)
     },
 

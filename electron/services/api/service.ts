@@ -27,12 +27,12 @@ export function createApi(options: ApiOptions) {
   // The unattended terminal's book is not in the cashier's way. It is kept, because the last counts are written after
   // the till has begun to close.
   let terminal: Unattended | undefined
-  const book = async () => {
+  const auditLog = async () => {
     terminal ??= await options.unattended()
-    return terminal.book
+    return terminal.auditLog
   }
   const lease = createDayLease(options)
-  const tally = createTally({ ...options, book })
+  const tally = createTally({ ...options, auditLog })
   const channels = createChannels(options)
   const orderLists = createOrderLists(options)
   return {
@@ -42,12 +42,12 @@ export function createApi(options: ApiOptions) {
       const key = keyWithSecret(replica.state, secret)
       if (!key) throw apiError('KEY_UNKNOWN')
       // A failure here comes again where the book is needed.
-      if (!terminal) book().catch(() => {})
+      if (!terminal) auditLog().catch(() => {})
       return key
     },
     allow: createRateLimit(clock),
     count: tally.count,
-    once: createOnce({ ...options, lease, book }),
+    once: createOnce({ ...options, lease, auditLog }),
     sessions: createSessions({ ...options, lease }),
     programme: createProgramme(options),
     channels,

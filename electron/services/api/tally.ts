@@ -2,7 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { type ApiKey, actorOf } from '#shared/api/api-keys'
 import { newId } from '#shared/base/ids'
 import { keyspace } from '../../keyspace'
-import type { Book } from '../../terminal/book'
+import type { AuditLog } from '../../terminal/book'
 import { instantOf } from '../../terminal/clock'
 import type { Uses } from '../../terminal/uses'
 
@@ -24,7 +24,7 @@ interface Counted {
   calls: Record<string, number>
 }
 
-export function createTally({ book, clock, log }: Uses<'clock' | 'log'> & { book(): Promise<Book> }): Tally {
+export function createTally({ auditLog, clock, log }: Uses<'clock' | 'log'> & { auditLog(): Promise<AuditLog> }): Tally {
   const counting = new Map<string, Counted>()
   /** Counts that the cluster has not confirmed. They are sent again under the same id. */
   const due = new Set<Counted>()
@@ -39,7 +39,7 @@ export function createTally({ book, clock, log }: Uses<'clock' | 'log'> & { book
         const { operationId, actor, ...detail } = counted
         const subject = keyspace.config.apiKeys.key()
         const entry = { actor, action: 'api-calls-counted' as const, subject, detail }
-        await (await book()).administer({ operationId, compare: [], success: [], entry })
+        await (await auditLog()).administer({ operationId, compare: [], success: [], entry })
         due.delete(counted)
       }
     } catch (error) {

@@ -7,13 +7,13 @@ import type { Uses } from '../../terminal/uses'
 const operationOf = ({ orderId }: Pick<Order, 'orderId'>) => `handed-out.${orderId}`
 
 /** Whether the tickets of an unattended terminal's order have gone to a printer, at whichever till. */
-export const wasHandedOut = ({ book }: Uses<'book'>, order: Order): Promise<boolean> =>
-  book.wasAdministered(operationOf(order))
+export const wasHandedOut = ({ auditLog }: Uses<'auditLog'>, order: Order): Promise<boolean> =>
+  auditLog.wasAdministered(operationOf(order))
 
 /** Records that an order's tickets go to a printer. @returns false if they have before */
-export async function handOut({ book }: Uses<'book'>, by: Actor, order: Order): Promise<boolean> {
+export async function handOut({ auditLog }: Uses<'auditLog'>, by: Actor, order: Order): Promise<boolean> {
   const subject = keyspace.pickup.key(order.orderId)
-  const { repeated } = await book.administer({
+  const { repeated } = await auditLog.administer({
     operationId: operationOf(order),
     compare: [],
     success: [],

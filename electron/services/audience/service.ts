@@ -67,7 +67,7 @@ export function createAudience(parts: AudienceParts) {
   function welcome({ origin }: Visit): AudienceWelcome {
     const { name: venueName, timeZone = 'UTC', businessDayStartsAt } = venueOf(replica.state) ?? {}
     return {
-      version: parts.book.version ?? '',
+      version: parts.auditLog.version ?? '',
       venueName,
       accent: settingOf(replica.state, 'venue')?.accent,
       deviceName: parts.terminalId,

@@ -67,7 +67,7 @@ type Found = NonNullable<Backup['found']>
  * ClusterFailure.
  */
 export function createActs(options: ActsOptions) {
-  const { connection, replica, book, terminalId, clock, log, binary, dataDir, home } = options
+  const { connection, replica, auditLog, terminalId, clock, log, binary, dataDir, home } = options
   const { patienceMs = 15_000, checkWithinMs = 20 * 60_000 + usualWay.restsAtMostMs } = options
 
   async function save({ folder, mountPoint, signal, onStep }: Way): Promise<Backup & Taker> {
@@ -139,7 +139,7 @@ export function createActs(options: ActsOptions) {
           detail: { name, folder, bytes, ...found },
         }
         const success = telling(folder, { ...backup, bytes }, found, oldestAt)
-        await book.administer({ compare: [], success, entry }).catch((error: unknown) => {
+        await auditLog.administer({ compare: [], success, entry }).catch((error: unknown) => {
           // The backup is a good one, also if the store is full or its nodes pause.
           const isAway = error instanceof ClusterFailure && error.kind === 'unavailable'
           if (!isAway && !needsMending(error)) throw error
@@ -228,7 +228,7 @@ export function createActs(options: ActsOptions) {
 
     /** Records the restore in the restored cluster, even if the restoring process was killed before it could. */
     finishRestore: (signal: AbortSignal): Promise<void> =>
-      untilAnswered(() => tellRestored(dataDir, book, terminalId), { signal }),
+      untilAnswered(() => tellRestored(dataDir, auditLog, terminalId), { signal }),
   }
 }
 

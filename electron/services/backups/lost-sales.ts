@@ -22,10 +22,10 @@ export type LostSales = Service<'backups', 'settleLost' | 'settleConflict' | 'br
 /** How often a recovery is planned anew because one of its keys has changed meanwhile. */
 const planTries = 4
 
-type LostSalesOptions = Uses<'connection' | 'replica' | 'book' | 'terminalId' | 'clock'>
+type LostSalesOptions = Uses<'connection' | 'replica' | 'auditLog' | 'terminalId' | 'clock'>
 
 export function createLostSales(options: LostSalesOptions): LostSales {
-  const { connection, book, clock } = options
+  const { connection, auditLog, clock } = options
   return {
     async settleLost({ username: by }, step) {
       const { lost, loss } = await found(options, step)
@@ -36,7 +36,7 @@ export function createLostSales(options: LostSalesOptions): LostSales {
       const { records, last } = loss
       const kept = await keptForAll(connection, records)
       const settled = { at: instantOf(clock), by, left: leftBy(loss) }
-      const { succeeded } = await book.administer({
+      const { succeeded } = await auditLog.administer({
         operationId: step.operationId,
         compare: records.map(({ kv }) => unchanged(kv.key, kv.modRevision)),
         success: [...records.map(record => decided(record, settled)), ...kept.map(key => remove(key))],
@@ -51,7 +51,7 @@ export function createLostSales(options: LostSalesOptions): LostSales {
       // Another till's journal may just have brought the change back.
       if (!kv || conflict.read(kv).settled) return
       const listed = conflict.edit(kv)
-      await book.administer({
+      await auditLog.administer({
         operationId,
         compare: [unchanged(kv.key, kv.modRevision)],
         success: [put(kv.key, conflict.encode({ ...listed, settled: { at: instantOf(clock), by } }))],
@@ -68,7 +68,7 @@ export function createLostSales(options: LostSalesOptions): LostSales {
         const plan = await planned(options, loss)
         const skipped = await Promise.all(plan.behind.map(till => skipNumbers(options, by, till)))
         if (skipped.includes(false)) continue
-        if (await book.inTurn(() => carryOut(options, { by, operationId: step.operationId }, loss, plan)))
+        if (await auditLog.inTurn(() => carryOut(options, { by, operationId: step.operationId }, loss, plan)))
           return
       }
     },
@@ -81,7 +81,7 @@ async function carryOut(
   loss: Loss,
   plan: Plan,
 ): Promise<boolean> {
-  const { book, replica, terminalId, clock } = options
+  const { auditLog, replica, terminalId, clock } = options
   const { before, after } = plan
   const at = instantOf(clock)
   const action = 'brought-back'
@@ -102,7 +102,7 @@ async function carryOut(
     isRecordLost: true,
     ...(!booked && isAction(step.action, 'payment-corrected') && { shift: undefined }),
   }))
-  const { succeeded } = await book.administerInTurn({
+  const { succeeded } = await auditLog.administerInTurn({
     operationId,
     ...(booked && { sequences: booked.sequences }),
     compare: [...(booked?.compare ?? []), ...plan.compare],

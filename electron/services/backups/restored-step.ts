@@ -6,7 +6,7 @@ import { settleOwed } from '../../cluster/backup/replace-cluster'
 import type { Op } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { keyspace, type StoredTerminal } from '../../keyspace'
-import type { Book } from '../../terminal/book'
+import type { AuditLog } from '../../terminal/book'
 
 const setting = keyspace.config.restored
 
@@ -61,14 +61,14 @@ export const asTheyAre = (till: StoredTerminal): Op =>
  * Writes the data folder's pending restore step, if any, to the cluster exactly once.
  * @throws ClusterFailure, LocalClusterFailure
  */
-export const tellRestored = (dataDir: string, book: Book, terminalId: string): Promise<void> =>
+export const tellRestored = (dataDir: string, auditLog: AuditLog, terminalId: string): Promise<void> =>
   settleOwed(dataDir, owed => {
     const { operationId, restored, success, entry } = owedStep.parse(owed)
     const { actor = terminalId } = entry
     const record = restored
       ? [put(setting.key(), setting.encode({ ...restored, by: actor, terminalId }))]
       : []
-    return book.administer({
+    return auditLog.administer({
       operationId,
       compare: [],
       success: [...record, ...success],

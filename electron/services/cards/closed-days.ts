@@ -13,7 +13,7 @@ const againMs = 2_000
  * @param signal ends the waiting
  */
 export async function recordDays(
-  { book, terminalId }: Uses<'book' | 'terminalId'>,
+  { auditLog, terminalId }: Uses<'auditLog' | 'terminalId'>,
   entries: readonly Entry[],
   signal: AbortSignal,
 ): Promise<void> {
@@ -24,8 +24,8 @@ export async function recordDays(
     const { by: actor, terminalId: _till, at: _at, ...detail } = closed
     const subject = cardDayKey(closed)
     const record = async () =>
-      (await book.wasAdministered(operationId)) ||
-      book.administer({
+      (await auditLog.wasAdministered(operationId)) ||
+      auditLog.administer({
         operationId,
         compare: [],
         success: [put(subject, keyspace.cardDay.encode(closed))],

@@ -11,7 +11,7 @@ import { keptMs } from './journal'
 const recordsRead = 200
 
 /** This till's last audit records, since it got the kind of card device that it has now. */
-export async function recordsWithThisDevice(options: Uses<'book' | 'connection' | 'terminalId'>) {
+export async function recordsWithThisDevice(options: Uses<'auditLog' | 'connection' | 'terminalId'>) {
   const records = await lastRecords(options, recordsRead)
   return records.slice(records.findLastIndex(({ action }) => isAction(action, 'card-device-set')) + 1)
 }

@@ -4,7 +4,7 @@ import { type CardJournal, isDone } from './journal'
 import { recordsWithThisDevice, stepsIn } from './last-steps'
 import { backOfPayment, type MoneyBack, moneyBackOf } from './money-back'
 
-interface OwingOptions extends Uses<'book' | 'connection' | 'terminalId' | 'clock'> {
+interface OwingOptions extends Uses<'auditLog' | 'connection' | 'terminalId' | 'clock'> {
   journal: CardJournal
   onChange(): void
 }

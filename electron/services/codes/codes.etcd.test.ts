@@ -4,7 +4,7 @@ import type { VoucherSettings } from '#shared/codes/contract'
 import type { Connection } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
-import { createBook } from '../../terminal/book'
+import { createAuditLog } from '../../terminal/book'
 import { systemClock } from '../../terminal/clock'
 import type { TestCluster } from '../../testing/cluster'
 import { workerCluster } from '../../testing/worker-cluster'
@@ -31,8 +31,8 @@ beforeAll(async () => {
 })
 beforeEach(() => {
   connection = cluster.connection()
-  const book = createBook({ connection, terminalId: 'T01', clock: systemClock })
-  codes = createCodes({ connection, book, isSigned })
+  const auditLog = createAuditLog({ connection, terminalId: 'T01', clock: systemClock })
+  codes = createCodes({ connection, auditLog, isSigned })
 })
 
 it('issues a gift card once, and writes down who did', async () => {
@@ -56,8 +56,8 @@ it('issues one card, and sets a voucher once, however often the same step is ask
   const gift = { operationId: newId(), code: 'G2', amountMinor: 50_00, currency: 'EUR' }
   await Promise.all([codes.issueGift(manager, gift), codes.issueGift(manager, gift)])
   // At another till, after the answer of this one was lost.
-  const book = createBook({ connection, terminalId: 'T02', clock: systemClock })
-  const other = createCodes({ connection, book, isSigned })
+  const auditLog = createAuditLog({ connection, terminalId: 'T02', clock: systemClock })
+  const other = createCodes({ connection, auditLog, isSigned })
   expect(await other.issueGift(manager, gift)).toMatchObject({ code: 'G2', balanceMinor: 50_00 })
   const first = said('ONCE', half)
   await codes.setVoucher(manager, first)

@@ -11,10 +11,10 @@ export { revokeTicketKey, ticketKeysOf } from './tickets/ticket-keys'
 
 export const codesCapability = capability({
   alsoIn: ['training'],
-  start: ({ connection, book, replica }: Terminal) => ({
+  start: ({ connection, auditLog, replica }: Terminal) => ({
     codes: createCodes({
       connection,
-      book,
+      auditLog,
       isSigned: text => isSignedIn(replica.state, text),
       isLocked: (kind, code) => isLocked(replica.state, kind, code),
     }),

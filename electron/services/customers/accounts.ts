@@ -60,7 +60,7 @@ export interface Accounts extends Service<'customers', 'create'> {
 }
 
 export function createAccounts(parts: Parts): Accounts {
-  const { connection, book, clock, passwords } = parts
+  const { connection, auditLog, clock, passwords } = parts
 
   async function create(by: Actor, customer: NewCustomer, more: Partial<User> = {}): Promise<BuyerName> {
     const { username, email } = customer
@@ -75,7 +75,7 @@ export function createAccounts(parts: Parts): Accounts {
     await requireFree(parts, email, username)
     const kind = user.unconfirmed ? keyspace.unconfirmed : keyspace.email
     const address = email === undefined ? [] : [user.unconfirmed ? unconfirmedKey(email) : addressKey(email)]
-    const { succeeded, repeated } = await book.administer({
+    const { succeeded, repeated } = await auditLog.administer({
       operationId: username,
       compare: [key, ...address].map(absent),
       success: [

@@ -6,9 +6,9 @@ import { answerAmong, withEmail } from './merged-details'
 import type { Parts } from './options'
 
 /** Reads the cluster and not a copy, which may lack a no or an erasure of a moment ago. */
-export async function consenting({ connection, book }: Parts, by: Actor, purpose: Purpose) {
+export async function consenting({ connection, auditLog }: Parts, by: Actor, purpose: Purpose) {
   const subject = keyspace.user.prefix()
-  await book.administer({
+  await auditLog.administer({
     compare: [],
     success: [],
     entry: { actor: by.username, subject, action: 'customer-exported', detail: {} },

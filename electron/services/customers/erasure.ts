@@ -42,13 +42,13 @@ export async function momentOf({ connection, clock }: Pick<Parts, 'connection' |
 }
 
 export function createRights(parts: Parts): Rights {
-  const { connection, book, clock } = parts
+  const { connection, auditLog, clock } = parts
   const dossier = async (username: string) => dossierOf(connection, await livingPerson(connection, username))
   return {
     async exportOf(by, { username }) {
       const all = await dossier(username)
       const entry = entryAbout(all.person.user.username, by, { action: 'customer-exported', detail: {} })
-      await book.administer({ compare: [], success: [], entry })
+      await auditLog.administer({ compare: [], success: [], entry })
       return exportOf(all, instantOf(clock))
     },
 
@@ -59,7 +59,7 @@ export function createRights(parts: Parts): Rights {
       let told: Erasure | undefined
       for (let tries = 0; tries < editTries; tries++) {
         const person = await personOf(connection, username)
-        const isDone = person ? person.user.erasedAt !== undefined : await book.wasAdministered(operationId)
+        const isDone = person ? person.user.erasedAt !== undefined : await auditLog.wasAdministered(operationId)
         if (isDone) return told ?? nothingLeft(moment)
         const all = await dossierOf(connection, found(person, 'customer', username))
         const now = erasureOf(all, moment)
@@ -108,7 +108,7 @@ async function forgetTypedNames(connection: Connection, { records }: Dossier, mo
  * @returns whether it was done; if not, the caller reads the dossier anew
  */
 export async function eraseAsRead(
-  { connection, book }: Parts,
+  { connection, auditLog }: Parts,
   by: Actor,
   { person, records, usernames, orders, others }: Dossier,
   moment: Moment & { why: 'asked' | 'no-visit'; operationId?: string },
@@ -132,7 +132,7 @@ export async function eraseAsRead(
   const household = await housematesOf(connection, records)
   const { at: erasedAt, why, operationId } = moment
   const actor = usernames.includes(by.username) ? kept(by.username) : by.username
-  const { succeeded } = await book.administer({
+  const { succeeded } = await auditLog.administer({
     operationId,
     compare: [
       ...[...records, ...household].map(({ kv }) => asRead(kv)),

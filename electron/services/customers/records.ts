@@ -133,13 +133,13 @@ interface Writing {
  * @param plan is called again when another till was faster. It returns nothing when all is as wanted already.
  * @throws Refusal `EDITED_MEANWHILE`, and those of `plan`
  */
-export async function writeRecords({ book }: EditOptions, plan: () => Promise<Writing | undefined>) {
+export async function writeRecords({ auditLog }: EditOptions, plan: () => Promise<Writing | undefined>) {
   for (let tries = 0; tries < editTries; tries++) {
     const writing = await plan()
     if (!writing) return
     const { read, compare = [], success, entry } = writing
     const same = read.map(({ kv }) => asRead(kv))
-    if ((await book.administer({ compare: [...same, ...compare], success, entry })).succeeded) return
+    if ((await auditLog.administer({ compare: [...same, ...compare], success, entry })).succeeded) return
   }
   throw new Refusal('EDITED_MEANWHILE', { what: coded.thing.customer() })
 }

@@ -19,7 +19,7 @@ import { exceptionsAt, headsAt, tallyOf, ticketsAt } from './views'
 const { reentry, doorQuestion } = keyspace
 
 export function entriesRoutes(
-  terminal: Uses<'connection' | 'replica' | 'book'> & { door: Door; orders: Orders },
+  terminal: Uses<'connection' | 'replica' | 'auditLog'> & { door: Door; orders: Orders },
 ): Pick<Served<'entries'>, 'of'> & Service<'entries', 'noShows' | 'setReentry' | 'setQuestion'> {
   const { replica, door } = terminal
   const { list, looks } = door

@@ -23,7 +23,7 @@ import type { Uses } from '../../terminal/uses'
 import { CashBook } from './cash-book'
 import type { GivenNumbers } from './given-numbers'
 
-type StepOptions = Uses<'connection' | 'replica' | 'book' | 'terminalId' | 'clock'> & { given: GivenNumbers }
+type StepOptions = Uses<'connection' | 'replica' | 'auditLog' | 'terminalId' | 'clock'> & { given: GivenNumbers }
 
 /** A step's audit record, what it writes beside the cash book, and its result. The subject defaults to the drawer. */
 export type Planned<Result> = Action & { drawer: number; subject?: string; also?: Op[]; result: Result }
@@ -43,11 +43,11 @@ export async function carryOut<Result>(
   operationId: string,
   plan: (cash: CashBook, revision: number) => Planned<Result> | Promise<Planned<Result>>,
 ): Promise<Result | undefined> {
-  const { book, given } = options
+  const { auditLog, given } = options
   for (let tries = 0; tries < planTries; tries++) {
     const read = await readCashBook(options, by)
     // Asked after the read, so that `plan` never refuses a step because of what that same step has written.
-    if (await book.wasAdministered(operationId)) return undefined
+    if (await auditLog.wasAdministered(operationId)) return undefined
     if (given.isAheadOf(read.cash.series)) {
       await given.skipLost()
       continue
@@ -57,7 +57,7 @@ export async function carryOut<Result>(
     if (!isDeepStrictEqual(numbers, read.cash.series) && (await papersDue(options)).length > 0)
       throw new Refusal('PAPER_NUMBERS_NEEDED', {})
     const { compare, success, sequences } = read.changes()
-    const { succeeded, repeated } = await book.administer({
+    const { succeeded, repeated } = await auditLog.administer({
       operationId,
       compare,
       success: [...success, ...also],
@@ -72,7 +72,7 @@ export async function carryOut<Result>(
   throw new Refusal('EDITED_MEANWHILE', { what: coded.thing.drawers() })
 }
 
-async function readCashBook({ connection, replica, book, terminalId, clock }: StepOptions, by: Actor) {
+async function readCashBook({ connection, replica, auditLog, terminalId, clock }: StepOptions, by: Actor) {
   const { drawer, ledger: sequences, series } = keyspace
   const all = (prefix: string, revision?: number) => connection.range(prefix, prefixEnd(prefix), { revision })
   const { kvs: drawers, revision } = await all(drawer.prefix())
@@ -91,7 +91,7 @@ async function readCashBook({ connection, replica, book, terminalId, clock }: St
     at: instantOf(clock),
     today: venueToday(replica.state, clock),
     currency: venueCurrency(replica.state),
-    version: book.version,
+    version: auditLog.version,
   }
   const cash = new CashBook(now, after.drawers, after.allSequences, {
     ...(numbers ? series.edit(numbers) : noSeries),

@@ -37,7 +37,7 @@ export interface Counting
 }
 
 export function createCounting(options: DrawerOptions): Counting {
-  const { connection, replica, book, terminalId, clock } = options
+  const { connection, replica, auditLog, terminalId, clock } = options
 
   /** @throws Refusal `SHIFT_IS` if the shift is closed */
   async function added({ drawer, number }: ShiftMark) {
@@ -96,7 +96,7 @@ export function createCounting(options: DrawerOptions): Counting {
       requireReach(by, shift, terminalId)
       const isBlind = !mayCall('manager', by.role) && shift.counts.length === 0
       const entry = { actor: by.username, subject: drawerKey(mark.drawer), detail: markOf(shift) }
-      await book.administer({
+      await auditLog.administer({
         operationId,
         compare: [],
         success: [],

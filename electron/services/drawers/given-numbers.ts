@@ -30,7 +30,7 @@ const isAhead = (one: LastNumbers, other: LastNumbers) =>
   !isDeepStrictEqual(highest(one, other), highest(other))
 
 export async function openGivenNumbers(options: TerminalParts, kept: Kept<LastNumbers>) {
-  const { connection, replica, book, terminalId, log } = options
+  const { connection, replica, auditLog, terminalId, log } = options
   let known = (await kept.read()) ?? noNumbers
   let written = Promise.resolve()
   const failed = (what: string) => (err: unknown) =>
@@ -50,7 +50,7 @@ export async function openGivenNumbers(options: TerminalParts, kept: Kept<LastNu
         const series = kv ? keyspace.series.edit(kv) : noSeries
         if (!isAhead(known, series)) return
         const { write, entry } = await skipping(options, terminalId, series, known)
-        await book.administer({
+        await auditLog.administer({
           compare: [unchanged(seriesKey, kv?.modRevision ?? 0)],
           success: [write],
           entry,

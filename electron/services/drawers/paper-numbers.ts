@@ -38,26 +38,26 @@ export function asksOwnPaperOf(options: Uses<'replica' | 'terminalId'>) {
 export function createPaperNumbers(
   options: DrawerOptions,
 ): Service<'drawers', 'lastNumbers' | 'goOnAfter', Staff> {
-  const { connection, book, given } = options
+  const { connection, auditLog, given } = options
 
   async function readInTurn() {
     const kv = await connection.get(seriesKey)
     const series = kv ? keyspace.series.edit(kv) : noSeries
     const { lastZ, lastShift, lastMovement, lastSettlement = 0 } = series
-    const { sequences, modRevision } = await book.latest()
+    const { sequences, modRevision } = await auditLog.latest()
     const { lastOrder, lastReceipt, lastInvoice = 0 } = sequences
     return {
       series,
       known: { lastZ, lastShift, lastMovement, lastSettlement, lastOrder, lastReceipt, lastInvoice },
-      asRead: [unchanged(seriesKey, kv?.modRevision ?? 0), unchanged(book.key, modRevision)],
+      asRead: [unchanged(seriesKey, kv?.modRevision ?? 0), unchanged(auditLog.key, modRevision)],
     }
   }
 
   return {
-    lastNumbers: async () => (await book.inTurn(readInTurn)).known,
+    lastNumbers: async () => (await auditLog.inTurn(readInTurn)).known,
 
     goOnAfter: ({ username: actor }, { operationId, numbers }) =>
-      book.inTurn(async () => {
+      auditLog.inTurn(async () => {
         for (let tries = 0; tries < editTries; tries++) {
           const { series, known, asRead } = await readInTurn()
           const gap = { lastShift: series.lastShift, days: await daysInDoubt(options) }
@@ -68,7 +68,7 @@ export function createPaperNumbers(
             .map(name => printedNumber(options.terminalId, name, paper[name]))
           const onPaper = upTo.length > 0 ? { upTo, days: gap.days } : undefined
           const due = [...(await papersDue(options, gap)), ...(await ownPaperDue(options, onPaper))]
-          if (await book.wasAdministered(operationId)) return
+          if (await auditLog.wasAdministered(operationId)) return
           const [skipsOwn, skipsVenue] = [tillSeries.some(isHigher), venueSeries.some(isHigher)]
           // Somebody else has answered. That is only worth a refusal if this answer knows more.
           if (due.length === 0 && !skipsOwn && !skipsVenue) return
@@ -84,9 +84,9 @@ export function createPaperNumbers(
             ...skipped.map(({ entry }) => entry),
           ]
           // The ledger moves with the step's first record, so that one must explain it.
-          if (skipsOwn) entries.unshift({ actor, action: 'numbers-skipped', subject: book.key, detail: own })
+          if (skipsOwn) entries.unshift({ actor, action: 'numbers-skipped', subject: auditLog.key, detail: own })
           const [entry, ...moreEntries] = entries
-          const { succeeded } = await book.administerInTurn({
+          const { succeeded } = await auditLog.administerInTurn({
             operationId,
             compare: [...asRead, ...due.map(({ compare }) => compare)],
             success: [...due, ...skipped].map(({ write }) => write),

@@ -28,7 +28,7 @@ interface ProvisionalOptions extends DrawerOptions {
 }
 
 export async function openProvisionalCounts(options: ProvisionalOptions): Promise<ProvisionalCounts> {
-  const { kept, counting, closings, book, log, tell, onChange } = options
+  const { kept, counting, closings, auditLog, log, tell, onChange } = options
   const closing = new AbortController()
   let waiting = (await kept.read()) ?? []
   let written = Promise.resolve()
@@ -66,7 +66,7 @@ export async function openProvisionalCounts(options: ProvisionalOptions): Promis
     } catch (error) {
       if (!isRefusal(error, 'SHIFT_IS')) throw error
       const detail = { ...markOf(shift), cash: counted.cash }
-      await book.administer({
+      await auditLog.administer({
         operationId: `${operationId}.late`,
         compare: [],
         success: [],

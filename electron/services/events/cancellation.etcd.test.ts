@@ -75,7 +75,7 @@ describe('a cancelled event', () => {
       replica: north.replica,
       terminalId: 'T01',
       clock: systemClock,
-      book: north.book,
+      auditLog: north.auditLog,
       log: quietLog,
       async refundEvent(who, step) {
         // Done, and its answer never heard: what a crash in the middle leaves behind.

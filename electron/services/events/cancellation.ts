@@ -97,13 +97,13 @@ export function createCancellations(options: CancellationsOptions): Cancellation
 }
 
 async function finish(options: CancellationsOptions, eventId: string, operationId: string) {
-  const { connection, book, terminalId } = options
+  const { connection, auditLog, terminalId } = options
   const key = keyspace.event.key(eventId)
   const kv = await connection.get(key)
   const event = kv && keyspace.event.edit(kv)
   if (!kv || !event?.cancellation || event.cancellation.operationId !== operationId) return
   if (event.cancellation.done) return
-  await book.administer({
+  await auditLog.administer({
     compare: [unchanged(key, kv.modRevision)],
     success: [
       put(key, keyspace.event.encode({ ...event, cancellation: { ...event.cancellation, done: true } })),

@@ -7,7 +7,7 @@ import type { Connection } from '../../cluster/model'
 import { put, remove, unchanged } from '../../cluster/txn'
 import { claimKey, keyspace, prefixEnd } from '../../keyspace'
 import { type Replica, stateOf } from '../../replica'
-import type { Actor, Book } from '../../terminal/book'
+import type { Actor, AuditLog } from '../../terminal/book'
 import { isToSet, readTypes, rewritten } from './edits'
 
 /** What becomes of a standing area: its numbers end at `capacity`, and some below that are kept from sale. */
@@ -61,7 +61,7 @@ export function planCapacity(
  * @throws Refusal `NOT_FOUND`, `CAPACITY_CLAIMED`, `LIMIT_EXCEEDED`, `EDITED_MEANWHILE`
  */
 export async function setCapacity(
-  { connection, replica, book }: { connection: Connection; replica: Replica; book: Book },
+  { connection, replica, auditLog }: { connection: Connection; replica: Replica; auditLog: AuditLog },
   by: Actor,
   { eventId, areaId, capacity: wanted, seenCapacity }: Input<'events', 'setCapacity'>,
 ): Promise<Area> {
@@ -100,7 +100,7 @@ export async function setCapacity(
       reason: `${area.name} was made smaller`,
     })
     const prefix = keyspace.claim.prefix(eventId, areaId)
-    const { succeeded, revision } = await book.administer({
+    const { succeeded, revision } = await auditLog.administer({
       compare: [
         unchanged(key, kept.area.modRevision),
         ...types.unchanged,

@@ -22,7 +22,7 @@ import { detailsChange } from './words'
 
 export type NewEvent = Input<'events', 'create'>
 
-export type MakingOptions = Uses<'connection' | 'replica' | 'clock' | 'book'>
+export type MakingOptions = Uses<'connection' | 'replica' | 'clock' | 'auditLog'>
 
 /**
  * Makes an event with its areas, ticket types and blocks, all or nothing. Asked for again it is the same step.

@@ -138,7 +138,7 @@ function ticketTypeEdits(
 }
 
 function ticketTypeRemoval(options: MakingOptions): Service<'events', 'removeTicketType'> {
-  const { connection, book } = options
+  const { connection, auditLog } = options
   return {
     /**
      * Closes the ticket type first, so that no new hold appears between counting its claims and removing it.
@@ -172,7 +172,7 @@ function ticketTypeRemoval(options: MakingOptions): Service<'events', 'removeTic
         throw error
       }
       const event = found(await connection.get(keyspace.event.key(eventId)), 'event', eventId)
-      const { succeeded } = await book.administer({
+      const { succeeded } = await auditLog.administer({
         compare: [unchanged(key, closed.modRevision), unchanged(event.key, event.modRevision)],
         // Rewrite the event unchanged, so that an edit that has already read the ticket types retries.
         success: [remove(key), put(event.key, event.value)],

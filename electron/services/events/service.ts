@@ -34,7 +34,7 @@ interface EventsOptions extends TerminalParts {
 }
 
 export function createEvents(options: EventsOptions): Events {
-  const { connection, replica, terminalId, clock, book } = options
+  const { connection, replica, terminalId, clock, auditLog } = options
   const cancellations = createCancellations(options)
   const listeners: NewStartListener[] = []
   const guards: RemovalGuard[] = []
@@ -77,7 +77,7 @@ export function createEvents(options: EventsOptions): Events {
         return { value: { ...value, status: state }, action: 'event-state-set', detail: { state } }
       }),
 
-    setCapacity: (by, step) => setCapacity({ connection, replica, book }, by, step),
+    setCapacity: (by, step) => setCapacity({ connection, replica, auditLog }, by, step),
 
     /**
      * Stops an event for good. The same step closes its ticket types, which every hold compares. Existing holds are

@@ -14,7 +14,7 @@ import type { HallsOptions } from './hall-edits'
 export function createDrafts(
   options: HallsOptions,
 ): Service<'halls', 'read' | 'readNewest' | 'storePiece' | 'save' | 'discard'> {
-  const { connection, book, clock } = options
+  const { connection, auditLog, clock } = options
   return {
     async read(id) {
       const kv = found(await connection.get(planKey(id)), 'plan', id.layoutId)
@@ -78,7 +78,7 @@ export function createDrafts(
         if (!draft) return true
         const { hallId, layoutId, version, textId } = draft
         const key = planKey(draft)
-        const { succeeded } = await book.administer({
+        const { succeeded } = await auditLog.administer({
           compare: unchanged,
           success: [remove(key), removePrefix(keyspace.planText.prefix(hallId, textId))],
           entry: {

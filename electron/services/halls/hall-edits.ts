@@ -10,7 +10,7 @@ import { type Change, editRecord, found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
 import { editorOf, eventsOf } from './listing'
 
-export type HallsOptions = Uses<'connection' | 'replica' | 'book' | 'clock' | 'terminalId'>
+export type HallsOptions = Uses<'connection' | 'replica' | 'auditLog' | 'clock' | 'terminalId'>
 
 type HallEdits = Service<'halls', 'create' | 'edit' | 'remove' | 'nameLayout' | 'open' | 'close'>
 

@@ -23,7 +23,7 @@ const batch = { bytes: 1_400_000, sections: 100 }
  * yet, so nothing changes if it stops there. One last transaction then turns the draft into the published version.
  */
 export function createPublishing(options: HallsOptions): Service<'halls', 'publish' | 'retire'> {
-  const { connection, replica, book } = options
+  const { connection, replica, auditLog } = options
   return {
     publish: (by, input) =>
       asEditor(options, input, async ({ hall, versions, unchanged }) => {
@@ -43,7 +43,7 @@ export function createPublishing(options: HallsOptions): Service<'halls', 'publi
           ...versions.filter(one => one.state === 'published').map(retired),
         ]
         const detail = { layoutId, version, places }
-        const { succeeded, revision } = await book.administer({
+        const { succeeded, revision } = await auditLog.administer({
           compare: unchanged,
           success: written.map(one => put(planKey(one), keyspace.plan.encode(one))),
           entry: { actor: by.username, subject: planKey(draft), action: 'plan-published', detail },

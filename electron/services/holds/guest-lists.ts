@@ -25,7 +25,7 @@ type Manager = Pick<Approved, 'username' | 'name'>
 
 /** A guest list is no record of its own: it is the orders that say whose guests they are. */
 export function createGuestLists(options: Options): Service<'holds', 'guests' | 'addGuests', Manager> {
-  const { orders, book, replica, clock } = options
+  const { orders, auditLog, replica, clock } = options
   const oneAtATime = bulkhead(1, Number.MAX_SAFE_INTEGER)
 
   async function guestOf(party: Party): Promise<Guest> {
@@ -55,7 +55,7 @@ export function createGuestLists(options: Options): Service<'holds', 'guests' | 
     { eventId, from, reason, guests }: Input<'holds', 'addGuests'>,
   ) {
     // No order of an earlier try may arrive after the list was read.
-    await book.fenceOff()
+    await auditLog.fenceOff()
     const listed = listedByName(await guestsAt(eventId))
     const wished = [...new Map(guests.map(guest => [guestKey(guest), guest]))].map(([key, guest]) => {
       const { places = [], ...known } = listed.get(key) ?? {}

@@ -9,7 +9,7 @@ import { sendOrder } from './send-order'
 
 /** Mails the tickets for another date to where mail about the old ones goes. The new order's news follows them. */
 export const mailOtherDate =
-  (options: Uses<'connection' | 'replica' | 'book' | 'clock' | 'terminalId' | 'log'>): AfterRebooking =>
+  (options: Uses<'connection' | 'replica' | 'auditLog' | 'clock' | 'terminalId' | 'log'>): AfterRebooking =>
   async (by, { orderId, earlierId }) => {
     try {
       const typed = await typedAddressOf(options.connection, earlierId)

@@ -14,7 +14,7 @@ import { orderMail } from './order-mail'
 import { readerOf } from './readers'
 import { changeMail, settled } from './store'
 
-type Options = Uses<'connection' | 'replica' | 'book' | 'clock' | 'terminalId'>
+type Options = Uses<'connection' | 'replica' | 'auditLog' | 'clock' | 'terminalId'>
 
 interface Wanted {
   order: Order
@@ -39,7 +39,7 @@ export async function sendOrder(
   const order = await readOrder(options.connection, orderId)
   const message = await messageFor(options, by, { order, mailId: operationId, address })
   if (!message) return
-  await options.book.administer({ operationId, compare: [], success: [message.op], entry: message.entry })
+  await options.auditLog.administer({ operationId, compare: [], success: [message.op], entry: message.entry })
   await message.settleEarlier()
 }
 
@@ -69,7 +69,7 @@ async function queueTogether(options: Options, messages: readonly Message[]): Pr
   if (!entry) return
   const compare = messages.map(({ key }) => absent(key))
   const success = messages.map(({ op }) => op)
-  if ((await options.book.administer({ compare, success, entry, moreEntries })).succeeded)
+  if ((await options.auditLog.administer({ compare, success, entry, moreEntries })).succeeded)
     for (const message of messages) await message.settleEarlier()
   // Another till has just queued some of them.
   else if (messages.length > 1) for (const message of messages) await queueTogether(options, [message])

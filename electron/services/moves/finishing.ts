@@ -80,7 +80,7 @@ async function goOn(options: FinishingOptions, performance: Performance, move: E
   const moves = orderMoves(options, by, { eventId: event.eventId, to: performance, newSeats }, orders)
   if (moves.length > 0) return moveOrders(options, performance, moves)
   const closed = { ...keyspace.event.edit(kv), move: { ...move, done: true, relabelling: [] } }
-  const { succeeded } = await options.book.administer({
+  const { succeeded } = await options.auditLog.administer({
     compare: [unchanged(kv.key, kv.modRevision)],
     success: [put(kv.key, keyspace.event.encode(closed)), ...kept.map(block => remove(block.kv.key))],
     entry: {
@@ -102,14 +102,14 @@ function guestFor({ claims }: Performance, block: Claimed): [string, Slot][] {
 
 /** Stops at the first transaction that somebody else was faster than. */
 async function moveOrders(
-  { book, ordersAtOnce }: FinishingOptions,
+  { auditLog, ordersAtOnce }: FinishingOptions,
   { kv }: Performance,
   moves: OrderMove[],
 ): Promise<boolean> {
   let eventRevision = kv.modRevision
   for (const [first, ...others] of inBatches({ ordersAtOnce }, moves)) {
     const batch = [first, ...others]
-    const { succeeded, revision } = await book.administer({
+    const { succeeded, revision } = await auditLog.administer({
       compare: [unchanged(kv.key, eventRevision), ...batch.map(({ compare }) => compare)],
       success: [put(kv.key, kv.value)],
       entry: first.entry,

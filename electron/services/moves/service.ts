@@ -30,7 +30,7 @@ interface MovesOptions extends TerminalParts, Limits {
 const tries = 12
 
 export function createMoves(options: MovesOptions): Moves {
-  const { replica, book, clock, terminalId, buyers } = options
+  const { replica, auditLog, clock, terminalId, buyers } = options
   const finishing = createFinishing(options)
   const { finish } = finishing
 
@@ -78,18 +78,18 @@ export function createMoves(options: MovesOptions): Moves {
 
     async move(by, { operationId, eventId, plan, choices }) {
       // A refusal must be true: no copy of an earlier try may still arrive.
-      await book.settled()
+      await auditLog.settled()
       for (let attempt = 1; attempt <= tries; attempt++) {
         const surveyed = await survey(eventId, await readTarget(options, plan), by)
         // Asked after the read, so that a move is never refused because of what it has written itself.
-        if (await book.wasAdministered(operationId)) return finish(eventId)
+        if (await auditLog.wasAdministered(operationId)) return finish(eventId)
         const [obstacle] = isOn(surveyed.before.event, plan) ? [obstacleOf('changed')] : obstaclesTo(surveyed)
         if (obstacle) throw new Refusal('NOT_MOVED', obstacle)
         const orders = await readOwners(options, surveyed.before, surveyed.concerned)
         const newSeats = chosenSeats(surveyed, orders, choices)
         if (!newSeats) throw new Refusal('NOT_MOVED', obstacleOf('changed'))
         const step = moveStep(options, by, { operationId, survey: surveyed, orders, newSeats })
-        if ((await book.administer(step)).succeeded) return finish(eventId)
+        if ((await auditLog.administer(step)).succeeded) return finish(eventId)
       }
       throw new Refusal('EDITED_MEANWHILE', { what: coded.thing.performance() })
     },

@@ -17,12 +17,12 @@ import { wordingIn } from './wording'
 /** A manager's letters to the guests of a performance. One key stores a letter, and the till on duty delivers it. */
 export type Circulars = Service<'notifications', 'readership' | 'writeToGuests'>
 
-export type CircularOptions = Uses<'connection' | 'replica' | 'book' | 'clock'> & {
+export type CircularOptions = Uses<'connection' | 'replica' | 'auditLog' | 'clock'> & {
   orders: Pick<Orders, 'partiesAt'>
 }
 
 export function createCirculars(options: CircularOptions): Circulars {
-  const { connection, replica, book, clock } = options
+  const { connection, replica, auditLog, clock } = options
   const eventNow = async (eventId: string) =>
     found((await caughtUp(options)).inventories.get(eventId)?.event?.value, 'event', eventId)
 
@@ -61,7 +61,7 @@ export function createCirculars(options: CircularOptions): Circulars {
       await eventNow(eventId)
       const key = keyspace.circular.key(eventId, operationId)
       const letter = { eventId, circularId: operationId, subject, text, by, at: instantOf(clock) }
-      await book.administer({
+      await auditLog.administer({
         operationId,
         compare: [],
         success: [put(key, keyspace.circular.encode(letter))],

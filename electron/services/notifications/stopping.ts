@@ -30,7 +30,7 @@ export async function getsSalesMail(connection: Connection, username: string): P
 }
 
 export function createStopping(
-  options: Uses<'connection' | 'replica' | 'book' | 'clock'>,
+  options: Uses<'connection' | 'replica' | 'auditLog' | 'clock'>,
   { unsubscribeAll }: Subscriptions,
 ): Stopping {
   const { connection, replica, clock } = options

@@ -21,7 +21,7 @@ export interface Orders {
 /** A hosted terminal has no customers' service. */
 const nobody: Buyers = { find: async () => [], named: async () => new Map(), usernamesOf: async one => [one] }
 
-export function createOrders(terminal: Omit<TerminalParts, 'book'>): Orders {
+export function createOrders(terminal: Omit<TerminalParts, 'auditLog'>): Orders {
   const buyers = { ...nobody }
   const options = { ...terminal, buyers }
   return {

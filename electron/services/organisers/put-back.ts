@@ -7,9 +7,9 @@ import type { Unattended } from '../selling'
  * places go back to the quota. The basket has the id of the order.
  * @throws ClusterFailure; call it again then
  */
-export async function putBack({ book, selling }: Unattended, by: Actor, orderId: string): Promise<void> {
+export async function putBack({ auditLog, selling }: Unattended, by: Actor, orderId: string): Promise<void> {
   // After these two, no late message can take the places or make the order.
-  await book.settled()
+  await auditLog.settled()
   if ((await selling.settle(orderId))?.order.buyer === by.username) return
   await selling.release(orderId).catch((error: unknown) => {
     // Somebody else has the basket now.

@@ -90,7 +90,7 @@ const rememberedDrawers = 100
 
 /** Opens the print journal and the printer's settings. The cashier is asked about an earlier run's unfinished jobs. */
 export async function createPaper(options: PaperOptions): Promise<Paper> {
-  const { connection, replica, dataDir, clock, book, printers, log } = options
+  const { connection, replica, dataDir, clock, auditLog, printers, log } = options
   const ticketKey = await openTerminalKey(options)
   const settings = await createSettings(options)
   const journal = await openPrintJournal(join(dataDir, 'paper.ndjson'), log, clock.now())
@@ -287,7 +287,7 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
     },
     async openDrawer(by, { operationId, reason }) {
       requirePrinter(till => till?.printer !== undefined)
-      const { repeated } = await book.administer({
+      const { repeated } = await auditLog.administer({
         operationId,
         compare: [],
         success: [],

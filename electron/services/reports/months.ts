@@ -16,7 +16,7 @@ import { venueDays } from '../../warehouse/house-days'
 import { giftsOwed } from '../../warehouse/reports/book-queries'
 import { copyIsCurrent, copyReached } from './copy-reached'
 
-type Options = Uses<'connection' | 'replica' | 'book' | 'clock'> & { warehouse: Warehouse }
+type Options = Uses<'connection' | 'replica' | 'auditLog' | 'clock'> & { warehouse: Warehouse }
 
 const kind = keyspace.closedMonth
 const allMonths = { key: kind.prefix(), rangeEnd: prefixEnd(kind.prefix()) }
@@ -50,7 +50,7 @@ async function closeUntil(options: Options, by: Actor, last: string): Promise<bo
       rows: book.rows.filter(([day]) => monthOf(String(day)) === month),
     }))
     const lines = own.flatMap(({ report, rows }) => (report === 'journal' ? rows : [])).length
-    const written = await options.book.administer({
+    const written = await options.auditLog.administer({
       compare: [{ ...allMonths, target: 'mod', is: '<', revision: known + 1 }],
       success: [
         put(

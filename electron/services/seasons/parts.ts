@@ -5,7 +5,7 @@ import { found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
 import type { Selling } from '../selling'
 
-export interface Parts extends Uses<'connection' | 'replica' | 'book' | 'clock' | 'terminalId' | 'log'> {
+export interface Parts extends Uses<'connection' | 'replica' | 'auditLog' | 'clock' | 'terminalId' | 'log'> {
   selling: Selling
 }
 

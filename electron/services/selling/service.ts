@@ -82,7 +82,7 @@ export async function createSelling(options: SellingOptions): Promise<Selling> {
   const { dataDir, log } = options
   const random = options.random ?? (() => randomInt(2 ** 32) / 2 ** 32)
   const journal = await openJournal(join(dataDir, journalName), log)
-  options.book.goOnAfter(journal.lastNumbersOf(options.terminalId), journal.lastMark)
+  options.auditLog.goOnAfter(journal.lastNumbersOf(options.terminalId), journal.lastMark)
   // A page that comes back always starts from a snapshot: the countdowns of the past are of no use.
   const epoch = randomUUID()
   let changes = 0
@@ -147,7 +147,7 @@ export async function createSelling(options: SellingOptions): Promise<Selling> {
     await desk.takeLeftovers()
     await openPayments.find()
     // Read now, so that the first sale need not wait for it.
-    await options.book.latest()
+    await options.auditLog.latest()
   }
 
   return {

@@ -14,7 +14,7 @@ const kind = keyspace.config.charges
 
 /** Gives a production its own tax or fee, or takes them away. @throws Refusal `NOT_FOUND`, `EDITED_MEANWHILE` */
 export async function setCharges(
-  options: Uses<'connection' | 'replica' | 'book'>,
+  options: Uses<'connection' | 'replica' | 'auditLog'>,
   by: Actor,
   { productionId, seen, wanted }: Input<'settings', 'setCharges'>,
 ): Promise<void> {

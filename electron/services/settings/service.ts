@@ -42,7 +42,7 @@ const { config, venue: venueKind } = keyspace
 type StoredSelling = ReturnType<typeof config.selling.read>
 type StoredChoice = ReturnType<typeof config.venue.read>
 
-type SettingsOptions = Uses<'connection' | 'replica' | 'book' | 'terminalId'>
+type SettingsOptions = Uses<'connection' | 'replica' | 'auditLog' | 'terminalId'>
 
 export function createSettings(options: SettingsOptions): Settings {
   const { connection, replica, terminalId } = options

@@ -9,14 +9,14 @@ import type { Uses } from '../../terminal/uses'
 /** The data that a page gets before sign-in. It includes passwords only for a cluster of demonstration data. */
 export function welcomeOf({
   replica: { state },
-  book,
+  auditLog,
   terminalId,
-}: Uses<'replica' | 'book' | 'terminalId'>): Welcome {
+}: Uses<'replica' | 'auditLog' | 'terminalId'>): Welcome {
   const venue = venueOf(state)
   const demo = settingOf(state, 'demo')
   return {
     terminalId,
-    version: book.version ?? '',
+    version: auditLog.version ?? '',
     cliCommand: cliCommand(),
     venueName: venue?.name,
     timeZone: venue?.timeZone ?? 'UTC',

@@ -32,7 +32,7 @@ interface Guest {
 
 /** @throws ClusterFailure */
 export async function createSigning(options: TerminalParts): Promise<Signing> {
-  const { connection, terminalId, book, log } = options
+  const { connection, terminalId, auditLog, log } = options
   const { signer, signature } = keyspace
   const key = signer.key(terminalId)
   const queue = bulkhead(1, Number.MAX_SAFE_INTEGER)
@@ -79,7 +79,7 @@ export async function createSigning(options: TerminalParts): Promise<Signing> {
         hasSigned = true
         await signTrail(options)
         await editRecord(options, { kind: signer, key, by, what: terminalId, operationId }, async now => {
-          const lastRecord = now?.device ? now.lastRecord : (await book.latest()).sequences.lastAudit
+          const lastRecord = now?.device ? now.lastRecord : (await auditLog.latest()).sequences.lastAudit
           const value = { lastCounter: 0, ...now, lastRecord, device: device ?? undefined }
           return { value, action: 'signing-device-set', detail: { device } }
         })

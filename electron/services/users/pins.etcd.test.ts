@@ -1,7 +1,7 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
-import { createBook } from '../../terminal/book'
+import { createAuditLog } from '../../terminal/book'
 import { systemClock } from '../../terminal/clock'
 import type { TestCluster } from '../../testing/cluster'
 import { workerCluster } from '../../testing/worker-cluster'
@@ -35,8 +35,8 @@ beforeEach(async () => {
     ),
   })
   const pinsOf = (terminalId: string) => {
-    const book = createBook({ connection, terminalId, clock: systemClock })
-    return createPins({ connection, book })
+    const auditLog = createAuditLog({ connection, terminalId, clock: systemClock })
+    return createPins({ connection, auditLog })
   }
   here = pinsOf('T01')
   there = pinsOf('T02')

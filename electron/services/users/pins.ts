@@ -3,7 +3,7 @@ import { mayCall } from '#shared/users/roles'
 import type { SessionUser } from '#shared/users/session-contract'
 import type { Connection } from '../../cluster/model'
 import { keyspace, type User } from '../../keyspace'
-import type { Actor, Book } from '../../terminal/book'
+import type { Actor, AuditLog } from '../../terminal/book'
 import { type Change, editRecord, found } from '../../terminal/edit-record'
 import { editUser } from './edit-user'
 import { hashPassword, passwordFits } from './passwords'
@@ -27,7 +27,7 @@ export interface Pins {
   check(asking: Actor, username: string, pin: string, use?: Use): Promise<{ username: string; name: string }>
 }
 
-export function createPins(options: { connection: Connection; book: Book }): Pins {
+export function createPins(options: { connection: Connection; auditLog: AuditLog }): Pins {
   const editOwner = (by: Actor, username: string, use: Use, change: (user: User) => Change<User>) =>
     editRecord(
       options,

@@ -50,8 +50,8 @@ export interface Users
   setUp(user: Input<'session', 'setUp'>): Promise<{ token: string; user: SessionUser }>
 }
 
-export function createUsers(options: Uses<'connection' | 'replica' | 'book' | 'clock'>): Users {
-  const { connection, replica, book, clock } = options
+export function createUsers(options: Uses<'connection' | 'replica' | 'auditLog' | 'clock'>): Users {
+  const { connection, replica, auditLog, clock } = options
   const sessions = createSessions(replica, async username => (await read(options, username))?.user)
   const pauses = createSignInPauses(clock)
 
@@ -117,7 +117,7 @@ export function createUsers(options: Uses<'connection' | 'replica' | 'book' | 'c
 
     async changePassword(token, { username }, { operationId, present, password }) {
       // A retry after a lost answer: the password has already changed.
-      if (await book.wasAdministered(operationId)) return
+      if (await auditLog.wasAdministered(operationId)) return
       const found = await recognised(username, present)
       if (!found) throw new Refusal('PASSWORD_WRONG', {})
       const passwordHash = await hashPassword(password)
@@ -140,7 +140,7 @@ export function createUsers(options: Uses<'connection' | 'replica' | 'book' | 'c
       const key = keyspace.user.key(user.username)
       const value = await stored({ ...user, role: 'admin' })
       const { username, role } = value
-      const { succeeded, repeated, revision } = await book.administer({
+      const { succeeded, repeated, revision } = await auditLog.administer({
         operationId: user.operationId,
         compare: [absent(key), await whileNoStaff(connection)],
         success: [put(key, keyspace.user.encode(value)), ...(needsShifts ? [rules] : [])],
@@ -161,7 +161,7 @@ function usernameOf({ staff, organisers }: ReplicaState, login: string): string 
   return organiser && !staff.has(login) ? organiser.username : login
 }
 
-async function read({ connection }: Uses<'connection' | 'replica' | 'book' | 'clock'>, username: string) {
+async function read({ connection }: Uses<'connection' | 'replica' | 'auditLog' | 'clock'>, username: string) {
   const key = keyspace.user.key(username)
   const kv = await connection.get(key).catch((error: unknown) => {
     if (!(error instanceof ClusterFailure) || error.kind !== 'unavailable') throw error

@@ -4,7 +4,7 @@ import type { StaffRecord, UserSummary } from '#shared/users/contract'
 import type { SessionUser } from '#shared/users/session-contract'
 import type { Connection } from '../../cluster/model'
 import type { User } from '../../keyspace'
-import type { Book } from '../../terminal/book'
+import type { AuditLog } from '../../terminal/book'
 import { withChangedFields } from '../../terminal/changed-fields'
 import { editUser } from './edit-user'
 import { hashPassword } from './passwords'
@@ -15,7 +15,7 @@ import { hashPassword } from './passwords'
  * `FORBIDDEN`
  */
 export async function changeStaff(
-  options: { connection: Connection; book: Book },
+  options: { connection: Connection; auditLog: AuditLog },
   by: SessionUser,
   { operationId, username, seen, wanted, password }: Input<'users', 'change'>,
 ): Promise<UserSummary> {

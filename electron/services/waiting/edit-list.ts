@@ -20,7 +20,7 @@ interface ListStep {
  * @param plan is called again when another till was faster. The replica then has all earlier edits.
  */
 export async function editList(
-  { connection, replica, book }: Parts,
+  { connection, replica, auditLog }: Parts,
   by: Actor,
   { eventId, operationId }: ListStep,
   plan: (event: Event) => Promise<Action & { compare?: Compare[]; success: Op[] }>,
@@ -28,10 +28,10 @@ export async function editList(
   for (let tries = 1; ; tries++) {
     const types = await readTypes(connection, eventId)
     await replica.reached(Math.max(0, ...types.kvs.map(kv => kv.modRevision)))
-    if (operationId && (await book.wasAdministered(operationId))) return
+    if (operationId && (await auditLog.wasAdministered(operationId))) return
     const event = found(replica.state.inventories.get(eventId)?.event?.value, 'event', eventId)
     const { compare = [], success, ...action } = await plan(event)
-    const { succeeded, revision } = await book.administer({
+    const { succeeded, revision } = await auditLog.administer({
       operationId,
       compare: [...types.unchanged, ...compare],
       success: [...success, ...rewritten(types)],

@@ -42,9 +42,9 @@ export async function openBusiness(cluster: TestCluster): Promise<Business> {
   await connection.txn({ compare: [], success: past.map(({ key, value }) => put(key, value)) })
 
   await using terminal = await startTerminal(cluster, { namespace })
-  const { selling, seller, book } = terminal
-  const { record } = book
-  book.record = (sequences, entry) => record({ ...sequences, running: undefined }, { ...entry, posting: undefined })
+  const { selling, seller, auditLog } = terminal
+  const { record } = auditLog
+  auditLog.record = (sequences, entry) => record({ ...sequences, running: undefined }, { ...entry, posting: undefined })
   const [seated, stood, last, abandoned, open] = [newSale(), newSale(), newSale(), newSale(), newSale()]
   await selling.hold(seller, { ...seated, wanted: seats(0, 1, 2) })
   await selling.drop(seated.basketId, [{ eventId, areaId: hall.areaId, slot: 2 }])

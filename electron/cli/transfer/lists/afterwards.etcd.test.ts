@@ -8,14 +8,14 @@ import { allUnder } from '../../../cluster/all-under'
 import { keyspace } from '../../../keyspace'
 import { createReplica } from '../../../replica'
 import { createImports } from '../../../services/imports/lists/service'
-import type { Book } from '../../../terminal/book'
+import type { AuditLog } from '../../../terminal/book'
 import { systemClock } from '../../../terminal/clock'
 import { stepOn } from '../../../testing/goods-house'
 import { startImporting } from '../../../testing/importing'
 import { quietLog } from '../../../testing/log'
 import { openDates } from '../../../testing/season-house'
 import { answerOf } from '../../testing'
-import { commandActor, commandBook } from '../../trail'
+import { commandActor, commandAuditLog } from '../../trail'
 
 const start = () => startImporting(answerOf, keys => openDates(keys, ['play', 'gala']))
 
@@ -60,13 +60,13 @@ it('leaves a sound house wherever the power is cut, and doubles nothing when the
   async function isDone() {
     const replica = createReplica({ connection, log: quietLog, now: systemClock.now })
     await replica.ready
-    const whole = commandBook(connection)
+    const whole = commandAuditLog(connection)
     const cut = new Error('The power is cut')
-    const book: Book = {
+    const auditLog: AuditLog = {
       ...whole,
       administer: change => whole.administer(change).then(() => Promise.reject(cut)),
     }
-    const imports = createImports({ connection, replica, book, clock: systemClock })
+    const imports = createImports({ connection, replica, auditLog, clock: systemClock })
     const bring = { fileName: 'b.csv', isTrial: false, goesOn: () => true }
     return bringInParts(
       { kind: 'tickets', entries },

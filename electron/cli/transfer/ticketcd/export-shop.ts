@@ -7,7 +7,7 @@ import { storedNow } from '../../../services/imports/export/stored'
 import { withCluster } from '../../cluster-access'
 import { CommandFailure } from '../../command'
 import { checkTarget, whyNot } from '../../file-argument'
-import { commandActor, commandBook } from '../../trail'
+import { commandActor, commandAuditLog } from '../../trail'
 import type { Kind } from '../kind'
 
 export const exportShop: Kind['export'] = {
@@ -20,7 +20,7 @@ With --json the last line is {"kind":"ticketcd","written","users","events","tick
   async run({ path }, invocation) {
     checkTarget(path)
     const stored = await withCluster(invocation, async (connection, log) => {
-      await recordExport(commandBook(connection), commandActor())
+      await recordExport(commandAuditLog(connection), commandActor())
       return fromTheNewest(() => storedNow(connection, log))
     })
     const { aggregates, counts } = aggregatesOf(stored)

@@ -23,7 +23,7 @@ import { readVenueState } from '../../../services/imports/house/terms'
 import { withCluster } from '../../cluster-access'
 import { CommandFailure, type Invocation } from '../../command'
 import { whyNot } from '../../file-argument'
-import { commandActor, commandBook } from '../../trail'
+import { commandActor, commandAuditLog } from '../../trail'
 import type { Imported, Kind } from '../kind'
 import { datesAsRead } from './as-read'
 import { type ShopFlags, shopFlags, shopOptions } from './flags'
@@ -77,7 +77,7 @@ async function linesIn(path: string): Promise<Line[]> {
 
 const importerAt = (connection: Connection) => ({
   connection,
-  book: commandBook(connection),
+  auditLog: commandAuditLog(connection),
   by: commandActor(),
 })
 

@@ -11,11 +11,11 @@ import { lostMoney, lostSteps, type OrderStates } from './records'
  * @returns the parts that the transaction needs for it
  */
 export async function bookedAgain(
-  options: Uses<'connection' | 'replica' | 'book' | 'terminalId' | 'clock'>,
+  options: Uses<'connection' | 'replica' | 'auditLog' | 'terminalId' | 'clock'>,
   states: OrderStates,
 ) {
   const { before, after } = states
-  const { sequences, modRevision } = await options.book.latest()
+  const { sequences, modRevision } = await options.auditLog.latest()
   const { payments, refunds } = lostMoney(states)
   const shifts = [
     ...payments.flatMap(own => [own, ...(own.corrected ?? [])]),
@@ -34,7 +34,7 @@ export async function bookedAgain(
     posting: booked.posting,
     sequences: { running: booked.sequences.running },
     compare: [
-      unchanged(options.book.key, modRevision),
+      unchanged(options.auditLog.key, modRevision),
       ...(other ? [unchanged(other.key, other.modRevision)] : []),
     ],
     success: other?.ops ?? [],

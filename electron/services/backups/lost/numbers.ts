@@ -3,7 +3,7 @@ import type { Connection } from '../../../cluster/model'
 import { readKeys } from '../../../cluster/read-keys'
 import { unchanged } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
-import { createBook, type LastNumbers } from '../../../terminal/book'
+import { createAuditLog, type LastNumbers } from '../../../terminal/book'
 import type { Uses } from '../../../terminal/uses'
 import { orderIdIn, recordThatGave, trailEnds } from '../../orders'
 import { numbersIn } from '../../selling'
@@ -75,16 +75,16 @@ export async function sequencesBehind(
 
 /** Skips the numbers in the name of a till that will not do it itself. @returns false if its ledger has moved */
 export async function skipNumbers(
-  { connection, clock, book: { version } }: Uses<'connection' | 'clock' | 'book'>,
+  { connection, clock, auditLog: { version } }: Uses<'connection' | 'clock' | 'auditLog'>,
   actor: string,
   { terminalId, modRevision, numbers }: Behind,
 ): Promise<boolean> {
-  const book = createBook({ connection, clock, terminalId, version })
-  const { succeeded } = await book.administer({
-    compare: [unchanged(book.key, modRevision)],
+  const auditLog = createAuditLog({ connection, clock, terminalId, version })
+  const { succeeded } = await auditLog.administer({
+    compare: [unchanged(auditLog.key, modRevision)],
     success: [],
     sequences: numbers,
-    entry: { actor, action: 'numbers-skipped', subject: book.key, detail: numbers },
+    entry: { actor, action: 'numbers-skipped', subject: auditLog.key, detail: numbers },
   })
   return succeeded
 }

@@ -22,7 +22,7 @@ const subject = setting.key()
  * @throws BackupFailure
  */
 export async function writeToStick(
-  { connection, book, clock, dataDir }: Uses<'connection' | 'book' | 'clock'> & { dataDir: string },
+  { connection, auditLog, clock, dataDir }: Uses<'connection' | 'auditLog' | 'clock'> & { dataDir: string },
   { by, folder, backupFolder }: { by: string; folder: string; backupFolder: string },
   backUp: () => Promise<string>,
 ): Promise<void> {
@@ -41,7 +41,7 @@ export async function writeToStick(
   await requireMounted(mountPoint)
   // If the drive has gone meanwhile, that is the message, whatever became of the file.
   await encryptInto(folder, backup, stickKey).finally(() => requireMounted(mountPoint))
-  await book.administer({
+  await auditLog.administer({
     compare: [],
     success: [put(subject, setting.encode({ stickKey, last: { at: instantOf(clock), folder } }))],
     entry: { actor: by, action: 'stick-written', subject, detail: { folder } },

@@ -27,7 +27,7 @@ export async function bringIn(run: Run, missing: Missing, hashesFully: boolean):
 /** Notes the end in the importer's audit trail, once, and then in the import's record. */
 export async function finish(run: Run, state: 'done' | 'taken-back'): Promise<void> {
   const { importId } = run.record
-  await run.importer.book.administer({
+  await run.importer.auditLog.administer({
     operationId: `${importId}.${state}`,
     compare: [],
     success: [],

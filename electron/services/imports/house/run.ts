@@ -5,13 +5,13 @@ import type { Compare, Connection, KeyValue, Op } from '../../../cluster/model'
 import { packed, put, unchanged } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import type { StoredImport } from '../../../keyspace/imports'
-import type { Actor, Book } from '../../../terminal/book'
+import type { Actor, AuditLog } from '../../../terminal/book'
 import { ImportFailure } from '../failure'
 import { batchesOf, type Unit } from './batches'
 
 export interface Importer {
   connection: Connection
-  book: Book
+  auditLog: AuditLog
   by: Actor
 }
 

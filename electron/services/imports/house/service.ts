@@ -17,15 +17,15 @@ const { signal } = new AbortController()
 
 /** TickETCD's data, for the page. */
 export function createShopImports(
-  parts: Uses<'connection' | 'replica' | 'book'>,
+  parts: Uses<'connection' | 'replica' | 'auditLog'>,
 ): Service<'imports', 'bringShop' | 'takeShopBack'> {
-  const { connection, book } = parts
+  const { connection, auditLog } = parts
   return {
     async bringShop(by, { packed, isTrial, dates }) {
       const lines = linesIn(packed)
       if (!lines.some(({ key }) => kindOfKey(key)))
         return { state: 'unreadable', users: 0, purchases: 0, events: [], questions: [] }
-      const into = { connection, book, by, signal, venue: await caughtUp(parts) }
+      const into = { connection, auditLog, by, signal, venue: await caughtUp(parts) }
       const choices = { locale: dates ? { dates } : {}, isTrial, allowsRejected: true, hashesFully: false }
       const { checked, isKnown, isWritten } = await importInto(into, lines, choices).catch(asRefusal)
       const { users, sales, events } = checked.shop
@@ -41,7 +41,7 @@ export function createShopImports(
     async takeShopBack(by, { importId }) {
       const { kv } = await findImport(connection, own => own.importId === importId)
       const from = { kv: found(kv, 'import', importId) }
-      const undo = async () => takeBack(openRun({ connection, book, by }, from, signal))
+      const undo = async () => takeBack(openRun({ connection, auditLog, by }, from, signal))
       return { isBuiltOn: (await undo().catch(asRefusal)).length > 0 }
     },
   }

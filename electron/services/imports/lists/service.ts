@@ -40,7 +40,7 @@ export type Imports = Service<'imports', 'list' | 'bring' | 'takeBack' | 'all'>
 
 /** Lists that a house brings from another system. The page or the command has read the file, and sends its entries. */
 export function createImports(parts: Parts): Imports {
-  const { connection, replica, book, clock } = parts
+  const { connection, replica, auditLog, clock } = parts
   /** What the last part worked with, kept for the next one. */
   let last: { importId: string; shelf: Shelf<Entry>; writer: Writer } | undefined
 
@@ -160,7 +160,7 @@ export function createImports(parts: Parts): Imports {
     },
 
     async all(by, { kind }) {
-      if (kind === 'customers' || kind === 'tickets') await recordExport(book, by)
+      if (kind === 'customers' || kind === 'tickets') await recordExport(auditLog, by)
       return {
         kind,
         entries: await (await openShelf(kind, { parts, by, importId: '' })).entries(),

@@ -9,7 +9,7 @@ import type { Decoded } from '../../../keyspace'
 import type { Actor, Entry } from '../../../terminal/book'
 import type { Uses } from '../../../terminal/uses'
 
-export type Parts = Uses<'connection' | 'replica' | 'book' | 'clock'>
+export type Parts = Uses<'connection' | 'replica' | 'auditLog' | 'clock'>
 
 export type Stored = { brought?: Brought | undefined } & Record<string, unknown>
 

@@ -21,7 +21,7 @@ export class Outdated extends Error {}
  * Open it before the shelf is read: from then on, no other import of the kind can write unnoticed.
  */
 export async function openWriter(
-  { parts: { connection, book, replica }, by }: Occasion,
+  { parts: { connection, auditLog, replica }, by }: Occasion,
   first: ImportRecord,
   action: 'rows-imported' | 'rows-taken-back',
 ) {
@@ -55,7 +55,7 @@ export async function openWriter(
     const asRead = writes.flatMap(({ held, isFresh }) =>
       isFresh ? [] : unchanged(held.key, held.modRevision),
     )
-    const done = await book.administer({
+    const done = await auditLog.administer({
       compare: [alone, ...asRead, ...compare],
       success: [...writes.flatMap(own => own.ops), put(key, keyspace.listImport.encode(next))],
       entry: { actor: by.username, subject: key, action, detail: { kind, count: writes.length } },

@@ -11,7 +11,7 @@ import type { DocumentKind } from '#shared/paper/contract'
 import { withOnePaperEach } from '#shared/seasons/card'
 import type { Connection } from '../../../cluster/model'
 import { placeIn, type Replica, withEventsNow } from '../../../replica'
-import type { Book } from '../../../terminal/book'
+import type { AuditLog } from '../../../terminal/book'
 import type { Signer } from '../../codes'
 import { type Orders, readOrder } from '../../orders'
 import { billPdf, ticketsPdf } from '../drawing/pdf'
@@ -56,7 +56,7 @@ export interface Documents extends Service<'paper', 'sheets'> {
 export function documentsOf(options: {
   connection: Connection
   replica: Replica
-  book: Pick<Book, 'version'>
+  auditLog: Pick<AuditLog, 'version'>
   signing: Signatures
   orders: Pick<Orders, 'partiesAt'>
   /** @throws Refusal `TICKET_KEY_REVOKED` */
@@ -66,7 +66,7 @@ export function documentsOf(options: {
   /** Notes that the original of the order's receipt leaves the till as a document. */
   handOut(order: Order, refund: OfRefund | undefined): Promise<void>
 }): Documents {
-  const { connection, replica, book, signing, signer, isCopy, handOut } = options
+  const { connection, replica, auditLog, signing, signer, isCopy, handOut } = options
   /** The house issues an order's papers. Only a ticket is headed by its event's venue. */
   const issuingVenueOf = (order: Order): PaperVenue => {
     const venue = paperVenue(replica.state)
@@ -93,7 +93,7 @@ export function documentsOf(options: {
         receiptPaper(asServed(replica.state, named), venue, isMoved)),
       ...(asCopy && { copy: catalogues[venue.language].drawerPaperText.copy }),
       signatures: await receiptSignatures(signing, order, venue),
-      madeWith: book.version && wordingOf(venue).text.version(book.version),
+      madeWith: auditLog.version && wordingOf(venue).text.version(auditLog.version),
     }
   }
   /** If the disk cannot note that the original is out, the customer gets a copy. */

@@ -41,13 +41,13 @@ export interface Relocations {
   ): Promise<T>
 }
 
-export interface RelocationOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'book'> {
+export interface RelocationOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'auditLog'> {
   leases: HoldLeases
   baskets: OpenBaskets
 }
 
 export function createRelocations(options: RelocationOptions): Relocations {
-  const { connection, replica, terminalId: here, clock, book, leases, baskets } = options
+  const { connection, replica, terminalId: here, clock, auditLog, leases, baskets } = options
 
   const withFound: Relocations['withFound'] = async (from, work) => {
     if (from.terminalId === here && (baskets.get(from.basketId) || baskets.isSpent(from.basketId)))
@@ -85,7 +85,7 @@ export function createRelocations(options: RelocationOptions): Relocations {
     const leaseId = await leases.forRelocation(forMs)
     const step = relocationStep(found, stored, leaseId)
     try {
-      const { succeeded, revision, results } = await book.administerInTurn({
+      const { succeeded, revision, results } = await auditLog.administerInTurn({
         ...step,
         entry: {
           actor: by.username,
@@ -132,7 +132,7 @@ export function createRelocations(options: RelocationOptions): Relocations {
   return {
     withFound,
     relocate: (from, newBasketId, decide) =>
-      book.inTurn(async () => {
+      auditLog.inTurn(async () => {
         if (from.terminalId === here && baskets.movedTo(from.basketId) === newBasketId)
           return baskets.get(newBasketId)
         // A copy of this relocation whose answer was lost may have brought it here already.

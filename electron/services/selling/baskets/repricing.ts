@@ -5,7 +5,7 @@ import { restOfSeasonTickets, seasonTicketOf } from '#shared/seasons/card'
 import { sharesOf } from '#shared/seasons/shares'
 import { get, put, unchanged } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
-import type { Book } from '../../../terminal/book'
+import type { AuditLog } from '../../../terminal/book'
 import { isUnanswered } from '../../../terminal/refusing'
 import { type Approved, approvalOf } from '../seller'
 import type { OpenBasket, OpenBaskets } from './open-basket'
@@ -26,13 +26,13 @@ export interface Repricing {
   reprice(by: Approved, input: RepriceInput): Promise<OpenBasket>
 }
 
-export function createRepricing({ book, baskets }: { book: Book; baskets: OpenBaskets }): Repricing {
+export function createRepricing({ auditLog, baskets }: { auditLog: AuditLog; baskets: OpenBaskets }): Repricing {
   return {
     async reprice(by, input) {
       const { operationId, places, priceMinor, reason } = input
       const action = actionOf(priceMinor)
       const { approvedBy = by.username } = approvalOf(by, action, {})
-      return book.inTurn(() =>
+      return auditLog.inTurn(() =>
         baskets.withBasket(input.basketId, async basket => {
           if (basket.stored.stepId === operationId) return basket
           const all = basket.stored.lines
@@ -46,7 +46,7 @@ export function createRepricing({ book, baskets }: { book: Book; baskets: OpenBa
           )
           const next = { ...basket.stored, lines, stepId: operationId }
           try {
-            const { succeeded, revision, results } = await book.administerInTurn({
+            const { succeeded, revision, results } = await auditLog.administerInTurn({
               compare: [unchanged(basket.key, basket.modRevision)],
               success: [put(basket.key, keyspace.basket.encode(next), { leaseId: basket.leaseId })],
               failure: [get(basket.key)],

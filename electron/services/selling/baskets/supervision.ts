@@ -27,18 +27,18 @@ export interface Supervision {
   ): Promise<OpenBasket>
 }
 
-interface SupervisionOptions extends Uses<'terminalId' | 'book' | 'replica'> {
+interface SupervisionOptions extends Uses<'terminalId' | 'auditLog' | 'replica'> {
   baskets: OpenBaskets
   relocations: Relocations
   holdTtlMs: () => number
 }
 
 export function createSupervision(options: SupervisionOptions): Supervision {
-  const { terminalId: here, book, baskets, relocations, holdTtlMs } = options
+  const { terminalId: here, auditLog, baskets, relocations, holdTtlMs } = options
 
   return {
     free: (supervisor, { places, ...name }) =>
-      book.inTurn(() =>
+      auditLog.inTurn(() =>
         relocations.withFound(name, async (found, own) => {
           const asked = places && new Set(places.map(claimKey))
           const freed = found.stored.lines.filter(line => !asked || asked.has(claimKey(line)))
@@ -55,7 +55,7 @@ export function createSupervision(options: SupervisionOptions): Supervision {
           }
           const whole = kept.lines.length === 0
           try {
-            const { succeeded, revision, results } = await book.administerInTurn({
+            const { succeeded, revision, results } = await auditLog.administerInTurn({
               ...freeStep(found, kept, freed),
               entry: {
                 actor: supervisor.username,

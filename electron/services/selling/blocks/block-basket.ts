@@ -11,16 +11,16 @@ import { newBlock, requireAhead } from './new-block'
 export type BlockBasket = Service<'blocks', 'blockBasket'>
 
 export function createBlockBasket(
-  options: Uses<'replica' | 'clock' | 'book'> & { baskets: OpenBaskets },
+  options: Uses<'replica' | 'clock' | 'auditLog'> & { baskets: OpenBaskets },
 ): BlockBasket {
-  const { book, baskets } = options
+  const { auditLog, baskets } = options
   return {
     async blockBasket(by, { basketId, ...terms }) {
       const { operationId, kind, reason, releaseAt } = terms
-      await book.settled()
-      if (await book.wasAdministered(operationId)) return
+      await auditLog.settled()
+      if (await auditLog.wasAdministered(operationId)) return
       requireAhead(options, releaseAt)
-      await book.inTurn(() =>
+      await auditLog.inTurn(() =>
         baskets.withBasket(basketId, async basket => {
           const { lines } = basket.stored
           const [first, ...moreEntries] = [...new Set(lines.map(line => line.eventId))].map(eventId =>
@@ -41,7 +41,7 @@ export function createBlockBasket(
             remove(lentKey(line)),
           ])
           try {
-            const { succeeded, results } = await book.administerInTurn({
+            const { succeeded, results } = await auditLog.administerInTurn({
               operationId,
               compare: [unchanged(basket.key, basket.modRevision)],
               success: [...blocks, remove(basket.key)],

@@ -181,7 +181,7 @@ describe('a block', () => {
     const both = [north.selling.blocks.unblock(by, lift), north.selling.blocks.unblock(by, lift)]
     expect(await Promise.all(both)).toEqual([{ count: 4 }, { count: 4 }])
     const entry = { actor: 'mira', action: 'till-given-up' as const, subject: 'order:o', detail: {} }
-    for (let n = 0; n < 250; n++) await north.book.administer({ compare: [], success: [], entry })
+    for (let n = 0; n < 250; n++) await north.auditLog.administer({ compare: [], success: [], entry })
     await south.selling.blocks.block(by, { ...step(range('hall', 0)), ...press })
     expect(await north.selling.blocks.unblock(by, lift)).toEqual({ count: 4 })
     expect(await claimOf(0)).toMatchObject({ state: 'block' })
@@ -193,8 +193,8 @@ describe('a block', () => {
     await north.selling.blocks.block(by, { ...step(all), ...press })
     await north.caughtUp()
     const wanted = [{ ...wantedBlock(all.last), areaId: 'floor', ticketType: 'floor' }]
-    const { administer } = north.book
-    vi.spyOn(north.book, 'administer').mockImplementationOnce(async planned => {
+    const { administer } = north.auditLog
+    vi.spyOn(north.auditLog, 'administer').mockImplementationOnce(async planned => {
       await south.selling.blocks.unblockIntoBasket(by, { ...newSale(), operationId: newId(), wanted })
       return administer(planned)
     })
@@ -206,8 +206,8 @@ describe('a block', () => {
 
   it('is not sold if it is lifted at the same moment, and then taken by somebody else', async () => {
     await north.selling.blocks.block(by, { ...step(range('hall', 0)), ...press })
-    const { administerInTurn } = north.book
-    vi.spyOn(north.book, 'administerInTurn').mockImplementationOnce(async planned => {
+    const { administerInTurn } = north.auditLog
+    vi.spyOn(north.auditLog, 'administerInTurn').mockImplementationOnce(async planned => {
       await south.selling.blocks.unblock(by, step(range('hall', 0)))
       await south.selling.hold(south.seller, { ...newSale(), wanted: seats(0) })
       return administerInTurn(planned)

@@ -23,17 +23,17 @@ export interface Blocks extends Service<'blocks', 'block' | 'change'>, Lifting {
 /** How often a step is tried when somebody else was faster. */
 const tries = 8
 
-type BlocksOptions = Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'book'>
+type BlocksOptions = Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'auditLog'>
 
 export function createBlocks(options: BlocksOptions): Blocks {
-  const { replica, book } = options
+  const { replica, auditLog } = options
   return {
     ...createLifting(options),
     change: (by, step) => change(options, by, step),
     async block(by, { ranges, ...terms }) {
       const { operationId, eventId, kind, reason, releaseAt } = terms
       requireAhead(options, releaseAt)
-      await book.settled()
+      await auditLog.settled()
       await putBackLent(options)
       for (let attempt = 1; attempt <= tries; attempt++) {
         const { places, rivals, areas, seenAt } = findPlaces(options, eventId, ranges)
@@ -41,7 +41,7 @@ export function createBlocks(options: BlocksOptions): Blocks {
         const block = newBlock(options, by, terms)
         const guarded = blockStep({ eventId, areas, places, rivals, seenAt, block })
         const detail = { operationId, kind, reason, ...until }
-        const result = await book.administer({
+        const result = await auditLog.administer({
           ...guarded,
           entry: entry(by.username, 'blocked', eventId, places, detail),
         })
@@ -60,7 +60,7 @@ export function createBlocks(options: BlocksOptions): Blocks {
 
 /** Changes blocks in parts of a hundred, each part whole. A refusal on the way says which places are changed already. */
 async function change(options: BlocksOptions, by: Actor, step: Input<'blocks', 'change'>) {
-  const { connection, book } = options
+  const { connection, auditLog } = options
   const { eventId, kind, reason, holder, stays, releaseAt } = step
   requireAhead(options, releaseAt)
   const told = { ...(kind && { kind }), ...(reason !== undefined && { reason }) }
@@ -73,7 +73,7 @@ async function change(options: BlocksOptions, by: Actor, step: Input<'blocks', '
     releaseAt: releaseAt === null ? undefined : (releaseAt ?? block.releaseAt),
   })
   const places = slotsOf(step.ranges).map(place => ({ eventId, ...place }))
-  await book.settled()
+  await auditLog.settled()
   await putBackLent(options)
   const { others: missing } = await readBlocks(connection, places)
   if (missing.length > 0) throw new Refusal('NOT_BLOCKED', { places: missing })
@@ -91,7 +91,7 @@ async function change(options: BlocksOptions, by: Actor, step: Input<'blocks', '
       }
       if (blocks.every(kv => blockIn(kv)?.operationId === operationId)) break
       const detail = { ...told, ...(releaseAt !== undefined && { releaseAt }), operationId }
-      const { succeeded } = await book.administer({
+      const { succeeded } = await auditLog.administer({
         ...changeStep(blocks, block => ({ ...changed(block), operationId })),
         entry: entry(by.username, 'block-changed', eventId, part, detail),
       })

@@ -21,26 +21,26 @@ export interface Lifting extends Service<'blocks', 'unblock'> {
   releaseByRule(eventId: string, places: readonly Place[], seenAt: number): Promise<void>
 }
 
-export function createLifting(options: Uses<'connection' | 'replica' | 'terminalId' | 'book'>): Lifting {
-  const { connection, replica, terminalId, book } = options
+export function createLifting(options: Uses<'connection' | 'replica' | 'terminalId' | 'auditLog'>): Lifting {
+  const { connection, replica, terminalId, auditLog } = options
   return {
     async unblock(by, { eventId, ranges, ...step }) {
       // Earlier releases freed in numbered parts, and a page may repeat a step of theirs.
       const operationId = `${step.operationId}.1`
       const places = slotsOf(ranges).map(place => ({ eventId, ...place }))
-      await book.settled()
+      await auditLog.settled()
       for (let attempt = 1; attempt <= editTries; attempt++) {
         await putBackLent(options)
         const seenAt = replica.state.revision
         const { blocks, others } = await readBlocks(connection, places)
         if (others.length > 0) {
-          if (await book.wasAdministered(operationId)) return { count: places.length }
+          if (await auditLog.wasAdministered(operationId)) return { count: places.length }
           // A lent place may have come back this instant, and gets its block in the next attempt.
           await caughtUp(options)
           if (attempt === 1 && replica.state.revision > seenAt) continue
           throw new Refusal('NOT_BLOCKED', { places: others })
         }
-        const { succeeded, revision } = await book.administer({
+        const { succeeded, revision } = await auditLog.administer({
           operationId,
           ...unblockStep(eventId, blocks, seenAt),
           entry: entry(by.username, 'unblocked', eventId, places, { operationId }),
@@ -57,7 +57,7 @@ export function createLifting(options: Uses<'connection' | 'replica' | 'terminal
       let released = 0
       for (const eventId of new Set(all.map(block => block.eventId))) {
         const blocks = all.filter(block => block.eventId === eventId).slice(0, blockedAtOnce)
-        const { succeeded } = await book.administer({
+        const { succeeded } = await auditLog.administer({
           ...unblockStep(eventId, blocks, seenAt),
           entry: entry(terminalId, 'block-ran-out', eventId, blocks, {}),
         })
@@ -73,7 +73,7 @@ export function createLifting(options: Uses<'connection' | 'replica' | 'terminal
       const { compare, success } = unblockStep(eventId, blocks, seenAt)
       const asSeen = (key: string): Compare => ({ key, target: 'mod', is: '<', revision: seenAt + 1 })
       const freed = blocks.map(({ key }) => placeOfClaim(key))
-      await book.administer({
+      await auditLog.administer({
         compare: [...compare, asSeen(keyspace.event.key(eventId)), asSeen(keyspace.config.holds.key())],
         success,
         entry: entry(terminalId, 'unblocked-by-rule', eventId, freed, { seenAt }),

@@ -46,7 +46,7 @@ const tries = 8
 /** The ledger and the basket, and room to nest the writes. */
 const ownCompares = 8
 
-interface UnblockIntoBasketOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'book'> {
+interface UnblockIntoBasketOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'auditLog'> {
   leases: HoldLeases
   baskets: OpenBaskets
   holdTtlMs: () => number
@@ -54,13 +54,13 @@ interface UnblockIntoBasketOptions extends Uses<'connection' | 'replica' | 'term
 }
 
 export function createUnblockIntoBasket(options: UnblockIntoBasketOptions): UnblockIntoBasket {
-  const { book, leases, baskets } = options
+  const { auditLog, leases, baskets } = options
   const blank = blankBaskets(options)
 
   return {
     // Take the ledger's turn first, then the basket's, in the same order as a sale.
     unblockIntoBasket: (by, { basketId, orderId, ...step }) =>
-      book.inTurn(() =>
+      auditLog.inTurn(() =>
         baskets.inTurn(basketId, async () => {
           baskets.refuseSpent(basketId)
           const known = baskets.get(basketId)
@@ -96,7 +96,7 @@ async function tryOnce(
   basket: OpenBasket,
   { operationId, wanted, ...only }: Unblocking,
 ): Promise<boolean> {
-  const { replica, clock, random, book, baskets } = options
+  const { replica, clock, random, auditLog, baskets } = options
   const already = basket.stored.lines
   const { lines, ticketTypes, currency } = choose(
     replica.state,
@@ -122,7 +122,7 @@ async function tryOnce(
       limit: Math.max(1, room),
     })
   const step = { basket: next, basketRevision, added: lines, blocks, rivals, ticketTypes, sellers, leaseId }
-  const result = await book.administerInTurn({
+  const result = await auditLog.administerInTurn({
     ...blocksIntoBasketStep(step),
     entry: {
       actor: by.username,

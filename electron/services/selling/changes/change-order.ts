@@ -47,14 +47,14 @@ interface OrderChangerOptions extends TerminalParts {
  * or the ledger has moved past every copy, or after a fence, which rewrites the order unchanged.
  */
 export function createOrderChanger(options: OrderChangerOptions): OrderChanger {
-  const { book, journal } = options
+  const { auditLog, journal } = options
   const running = new Map<string, Promise<Order>>()
 
   /** A retry, during or after the step, is the same step. */
   const changeAfter: OrderChanger['changeAfter'] = (step, prepare) => {
     const already = running.get(step.operationId)
     if (already) return already
-    const change = book
+    const change = auditLog
       .inTurn(async () => {
         const before = await stored(options, step.orderId)
         if (isDone(before.order, step.operationId)) {
@@ -84,7 +84,7 @@ export function createOrderChanger(options: OrderChangerOptions): OrderChanger {
     changeAfter,
     change: (by, step, plan) => changeAfter(step, work => work(by, plan)),
     settle: step =>
-      book.inTurn(async () => {
+      auditLog.inTurn(async () => {
         try {
           return await fence(options, step)
         } catch (error) {
@@ -104,7 +104,7 @@ async function once(
   plan: PlanStep,
   asRead: Stored,
 ): Promise<Order> {
-  const { journal, book, connection, clock, log } = options
+  const { journal, auditLog, connection, clock, log } = options
   const { orderId, operationId } = step
   let before = asRead
   // A copy of an earlier try, perhaps of an earlier run of this terminal, may still arrive.
@@ -121,7 +121,7 @@ async function once(
 
   try {
     for (let tries = 0; tries < planTries; tries++) {
-      const latest = await book.latest()
+      const latest = await auditLog.latest()
       let next: Awaited<ReturnType<typeof planned>>
       try {
         next = await planned(options, by, step, before, latest, plan)
@@ -131,7 +131,7 @@ async function once(
       }
       if (!begun) await begin(options, step, next.deal)
       begun = true
-      book.forget()
+      auditLog.forget()
       const doubtfulBefore = doubtful
       const sent = sendUntilAnswered(connection, clock, next.txn, resendForMs, failure => {
         doubtful = true
@@ -143,7 +143,7 @@ async function once(
       const result = await unlessFull(sent, doubtfulBefore)
       if (!result) return afterFullCluster(options, step)
       if (result.succeeded) {
-        book.written(next.sequences, result.revision)
+        auditLog.written(next.sequences, result.revision)
         await noteEnd(options, step, next.order)
         return next.order
       }
@@ -216,10 +216,10 @@ async function noteEnd(
   { operationId, orderId }: StepId,
   order: Order | undefined,
 ) {
-  const { journal, book, log } = options
+  const { journal, auditLog, log } = options
   if (!journal.openSteps.has(operationId)) return
   try {
-    await journal.endedStep(operationId, order, book.mark)
+    await journal.endedStep(operationId, order, auditLog.mark)
   } catch (error) {
     log.error(
       { 'event.action': 'journal-failed', 'order.id': orderId, err: error },

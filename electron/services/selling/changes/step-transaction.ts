@@ -31,7 +31,7 @@ import {
 } from './step-plan'
 import { vouchersFreed } from './vouchers'
 
-type Planning = Uses<'replica' | 'connection' | 'terminalId' | 'clock' | 'book'> & PostingOptions
+type Planning = Uses<'replica' | 'connection' | 'terminalId' | 'clock' | 'auditLog'> & PostingOptions
 
 /** An order as it was read, for the transaction to compare. */
 export interface Stored {
@@ -147,7 +147,7 @@ const joinsThisTill = ({ replica: { state }, clock }: Planning, { shift, method,
   !shift && method !== 'cash' && dayAt(state, Date.parse(at)) >= venueToday(state, clock)
 
 function txnOf(
-  { book }: Planning,
+  { auditLog }: Planning,
   before: Stored,
   latest: SequencesSnapshot,
   numbered: Sequences,
@@ -156,11 +156,11 @@ function txnOf(
 ) {
   const { order, others = [] } = step
   const { key, modRevision } = before.kv
-  const { ops, sequences } = book.record(numbered, entry)
+  const { ops, sequences } = auditLog.record(numbered, entry)
   const txn: Txn = packed({
     compare: [
       unchanged(key, modRevision),
-      unchanged(book.key, latest.modRevision),
+      unchanged(auditLog.key, latest.modRevision),
       ...others.map(other => unchanged(other.key, other.modRevision)),
     ],
     success: merged([
@@ -169,7 +169,7 @@ function txnOf(
       ...others.flatMap(other => other.ops),
       ...ops,
     ]),
-    failure: [get(key), get(book.key), ...others.map(other => get(other.key))],
+    failure: [get(key), get(auditLog.key), ...others.map(other => get(other.key))],
   })
   return { txn, sequences }
 }

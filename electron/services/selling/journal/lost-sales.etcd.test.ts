@@ -169,7 +169,7 @@ it('asks as little of the cluster at a start, however long the journal is', asyn
     },
   }
   const again = await venue.start('T01', { dataDir: till.dataDir, connection: () => counting })
-  await again.book.latest()
+  await again.auditLog.latest()
   const atStart = reads
   const seen = keptInMemory<string>()
   const journalPath = join(till.dataDir, journalName)

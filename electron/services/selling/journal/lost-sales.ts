@@ -20,7 +20,7 @@ interface KeepLostSalesOptions extends TerminalParts {
  * permanent record; until then, other terminals know that they are waiting for it.
  */
 export function keepLostSales(options: KeepLostSalesOptions): Duty {
-  const { connection, replica, terminalId, book, journalPath, seen, log } = options
+  const { connection, replica, terminalId, auditLog, journalPath, seen, log } = options
   const ownKey = keyspace.terminal.key(terminalId)
   let noted = Promise.resolve()
   /** A cluster that knows nothing of what was sold here, and so may be another house's. */
@@ -36,9 +36,9 @@ export function keepLostSales(options: KeepLostSalesOptions): Duty {
 
   async function compare(signal: AbortSignal): Promise<void> {
     // Rereading the ledger requests the comparison if the cluster has lost data.
-    await book.inTurn(() => {
-      book.forget()
-      return book.latest()
+    await auditLog.inTurn(() => {
+      auditLog.forget()
+      return auditLog.latest()
     })
     const kv = await connection.get(ownKey)
     const clusterId = replica.epoch

@@ -2,7 +2,7 @@ import { isRefusal } from '#shared/contract/refusals'
 import type { Connection } from '../../../cluster/model'
 import { keyspace } from '../../../keyspace'
 import type { Log } from '../../../logging/log'
-import type { Book } from '../../../terminal/book'
+import type { AuditLog } from '../../../terminal/book'
 import { type Clock, instantOf } from '../../../terminal/clock'
 import type { Journal } from '.'
 import type { Begun } from './journal-memory'
@@ -29,10 +29,10 @@ export async function unlessIllegible(log: Log, orderId: string, settle: () => P
  */
 export async function findSalesAhead(
   journal: Journal,
-  { connection, book, clock }: { connection: Connection; book: Book; clock: Clock },
+  { connection, auditLog, clock }: { connection: Connection; auditLog: AuditLog; clock: Clock },
 ): Promise<void> {
   if (journal.ahead.size === 0) return
-  await book.fenceOff()
+  await auditLog.fenceOff()
   const made: Begun[] = []
   for (const orderId of journal.ahead)
     if (await connection.get(keyspace.order.key(orderId))) made.push({ orderId, at: instantOf(clock) })

@@ -64,7 +64,7 @@ export function sellBlank(
 
 /** The audit trail says who agreed to each price that is not a listed one. */
 async function recordOtherPrice(
-  { book }: SalesOptions,
+  { auditLog }: SalesOptions,
   seller: Approved,
   orderId: string,
   { blank: { blankTicket: line }, currency }: Awaited<ReturnType<typeof bookingOf>>,
@@ -74,7 +74,7 @@ async function recordOtherPrice(
   const operationId = `${orderId}.${line.priceMinor}`
   const detail = { operationId, reason, approvedBy, places: 1, currency, fromMinor, toMinor: line.priceMinor }
   const entry = { actor: seller.username, action: 'price-changed' as const, subject: claimKey(line), detail }
-  await book.administerInTurn({ operationId, compare: [], success: [], entry })
+  await auditLog.administerInTurn({ operationId, compare: [], success: [], entry })
 }
 
 /** The ticket at the price that makes the sum which was taken. */

@@ -46,7 +46,7 @@ const resendForMs = 8_000
 /** How often a sale is planned again: others were faster, or the ledger moved. */
 const planTries = 12
 
-interface OrderMakerOptions extends Uses<'connection' | 'terminalId' | 'clock' | 'book' | 'log'> {
+interface OrderMakerOptions extends Uses<'connection' | 'terminalId' | 'clock' | 'auditLog' | 'log'> {
   journal: Journal
   /** Called before an order is made. @throws ClusterFailure while recovery is unfinished */
   requireSettled(): void
@@ -58,7 +58,7 @@ interface OrderMakerOptions extends Uses<'connection' | 'terminalId' | 'clock' |
  * message is in flight, when a compared key has changed, or after a tombstone.
  */
 export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
-  const { connection, terminalId, clock, book, journal, requireSettled, log } = options
+  const { connection, terminalId, clock, auditLog, journal, requireSettled, log } = options
   const running = new Map<string, Promise<Order>>()
   /** Orders with a message that had no answer. */
   const doubtful = new Set<string>()
@@ -78,10 +78,10 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
     { plan, refused }: Plan,
     doubtfulBefore: boolean,
   ): Promise<Order | undefined> => {
-    const latest = await book.latest()
+    const latest = await auditLog.latest()
     const planned = await plan(latest)
     // The transaction may move the ledger, so distrust the cached ledger until an answer confirms it.
-    book.forget()
+    auditLog.forget()
     const isInDoubt = doubtfulBefore || doubtful.has(orderId)
     const result = await unlessFull(send(orderId, planned.txn), isInDoubt)
     if (!result) {
@@ -92,7 +92,7 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
     }
     const made = planned.made(result)
     if (made) {
-      book.written(made.sequences, result.revision)
+      auditLog.written(made.sequences, result.revision)
       return made.order
     }
     const [orderKv, sequencesKv, ...read] = readBack(result.results)
@@ -148,7 +148,7 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
     once(orderId, make, isSame) {
       const already = running.get(orderId)
       if (already) return already
-      const sale = book
+      const sale = auditLog
         .inTurn(async () => {
           const known = await begun(options, orderId)
           if (known && !isSame(known)) throw new Refusal('ORDER_EXISTS', { orderId, number: known.number })
@@ -189,7 +189,7 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
     },
 
     settle: orderId =>
-      book.inTurn(async () => {
+      auditLog.inTurn(async () => {
         const known = journal.open.has(orderId) ? undefined : journal.sold.get(orderId)
         return known ?? bury(orderId)
       }),
@@ -209,9 +209,9 @@ async function begun(
 
 /** A failed journal write does not change the outcome: the next start settles any id left open. */
 async function noteEnd(options: OrderMakerOptions, orderId: string, how: Order | NotSold) {
-  const { journal, book, log } = options
+  const { journal, auditLog, log } = options
   try {
-    await journal.ended(orderId, how, book.mark)
+    await journal.ended(orderId, how, auditLog.mark)
   } catch (error) {
     log.error(
       { 'event.action': 'journal-failed', 'order.id': orderId, err: error },

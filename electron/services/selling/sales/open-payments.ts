@@ -16,13 +16,13 @@ export interface OpenPayments {
 /** How many orders are read at the same time. */
 const readAtOnce = 32
 
-interface OpenPaymentsOptions extends Uses<'connection' | 'replica' | 'book' | 'terminalId'> {
+interface OpenPaymentsOptions extends Uses<'connection' | 'replica' | 'auditLog' | 'terminalId'> {
   onChange: () => void
 }
 
 /** @param onChange called when the list changes */
 export function createOpenPayments(options: OpenPaymentsOptions): OpenPayments {
-  const { connection, replica, book, terminalId, onChange } = options
+  const { connection, replica, auditLog, terminalId, onChange } = options
   const open = new Map<string, Order>()
 
   const keep = (order: Order): boolean => {
@@ -56,7 +56,7 @@ export function createOpenPayments(options: OpenPaymentsOptions): OpenPayments {
       if (keep(order)) onChange()
     },
     async find() {
-      const { asked = [] } = (await book.latest()).sequences
+      const { asked = [] } = (await auditLog.latest()).sequences
       for (let from = 0; from < asked.length; from += readAtOnce)
         for (const order of await Promise.all(asked.slice(from, from + readAtOnce).map(read)))
           if (order) keep(order)

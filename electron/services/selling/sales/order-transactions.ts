@@ -9,7 +9,7 @@ import type { Collector } from '#shared/selling/collector'
 import type { Op, Txn, TxnResult } from '../../../cluster/model'
 import { absent, get, packed, put, remove, unchanged } from '../../../cluster/txn'
 import { claimsOf, keyspace, type Sequences, purchasesOf } from '../../../keyspace'
-import type { Book, SequencesSnapshot } from '../../../terminal/book'
+import type { AuditLog, SequencesSnapshot } from '../../../terminal/book'
 import { onSale, ticketTypeKey } from '../baskets/transactions'
 import { withAsked } from '../changes/asked-cards'
 import type { Other } from '../changes/step-plan'
@@ -18,7 +18,7 @@ import { type OneOf, oneOf } from '../places/best-transaction'
 import type { Choice } from '../places/choose'
 import { type PostingOptions, posted, shiftFor } from '../posting'
 
-type Booking = PostingOptions & { book: Book }
+type Booking = PostingOptions & { auditLog: AuditLog }
 
 /*
  * The transactions that make an order, as values. Each compares the order as absent, the ledger whose numbers it takes,
@@ -171,7 +171,7 @@ function saleOps(
   const hasReceipt = after.status === 'sold'
   const { order, sequences: moved, posting } = posted(options, made.sequences, { after, shift, hasReceipt })
   const key = keyspace.order.key(sale.orderId)
-  const { ops, sequences } = options.book.record(moved, {
+  const { ops, sequences } = options.auditLog.record(moved, {
     posting,
     actor: sale.seller,
     action: actionOf(sale.making),
@@ -197,18 +197,18 @@ export function commitTxn(
   sale: Sale,
   basket?: { key: string; modRevision: number },
 ): SaleTxn {
-  const { book } = options
+  const { auditLog } = options
   const { ops, ...made } = saleOps(options, latest, sale)
   const orderKey = keyspace.order.key(sale.orderId)
   const compared = basket ? [basket, ...sale.others] : sale.others
   const txn = packed({
     compare: [
       absent(orderKey),
-      unchanged(book.key, latest.modRevision),
+      unchanged(auditLog.key, latest.modRevision),
       ...compared.map(other => unchanged(other.key, other.modRevision)),
     ],
     success: basket ? [...ops, remove(basket.key)] : ops,
-    failure: [get(orderKey), get(book.key), ...compared.map(other => get(other.key))],
+    failure: [get(orderKey), get(auditLog.key), ...compared.map(other => get(other.key))],
   })
   return { txn, made: ({ succeeded }) => (succeeded ? made : undefined) }
 }
@@ -226,7 +226,7 @@ export function sellAtOnceTxn(
   sale: Omit<Sale, 'lines'>,
   { alternatives, needs, ticketTypes }: Pick<Choice, 'alternatives' | 'needs' | 'ticketTypes'>,
 ): SellOneOf {
-  const { book } = options
+  const { auditLog } = options
   const sales = alternatives.map(lines =>
     memoized(() => saleOps(options, latest, { ...sale, lines: withPartyShares(lines) })),
   )
@@ -236,13 +236,13 @@ export function sellAtOnceTxn(
     needs,
     compare: [
       absent(orderKey),
-      unchanged(book.key, latest.modRevision),
+      unchanged(auditLog.key, latest.modRevision),
       ...onSale(ticketTypes),
       ...sale.others.map(other => unchanged(other.key, other.modRevision)),
     ],
     reads: [
       orderKey,
-      book.key,
+      auditLog.key,
       ...ticketTypes.map(type => ticketTypeKey(type.value)),
       ...sale.others.map(other => other.key),
     ],

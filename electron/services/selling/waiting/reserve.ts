@@ -22,8 +22,8 @@ export function reserveOffer(
   options: TerminalParts & PostingOptions,
   { choice, until, customerPhone, ...offer }: Offer,
 ): Promise<number | undefined> {
-  const { book, connection, replica, terminalId, clock } = options
-  return book.inTurn(async () => {
+  const { auditLog, connection, replica, terminalId, clock } = options
+  return auditLog.inTurn(async () => {
     const at = instantOf(clock)
     const language = languageFor('books', settingOf(replica.state, 'venue')?.languages)
     const sale: Omit<Sale, 'lines'> = {
@@ -38,11 +38,11 @@ export function reserveOffer(
       discounts: [],
       charges: venueCharges(replica.state),
     }
-    const step = sellAtOnceTxn(options, await book.latest(), sale, choice)
-    book.forget()
+    const step = sellAtOnceTxn(options, await auditLog.latest(), sale, choice)
+    auditLog.forget()
     const result = await connection.txn(step.txn)
     const made = step.made(result)
-    if (made) book.written(made.sequences, result.revision)
+    if (made) auditLog.written(made.sequences, result.revision)
     return made && result.revision
   })
 }

@@ -41,7 +41,7 @@ beforeEach(async () => {
       kept = next
     },
   }
-  const { replica, book } = await venue.start('T01')
+  const { replica, auditLog } = await venue.start('T01')
   const { namespace, cluster } = venue
   const unasked = () => Promise.reject(new Error('not asked for'))
   invitations = createInvitations({
@@ -54,7 +54,7 @@ beforeEach(async () => {
     namespace,
     terminalId: 'T01',
     replica,
-    book,
+    auditLog,
     clock,
     log,
   })

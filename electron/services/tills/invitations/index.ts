@@ -42,7 +42,7 @@ interface Wanted {
 const farewellMs = 2_000
 
 interface InvitationsOptions
-  extends Uses<'terminalId' | 'replica' | 'book' | 'clock' | 'log'>,
+  extends Uses<'terminalId' | 'replica' | 'auditLog' | 'clock' | 'log'>,
     RecordsLater,
     Pick<Computer, 'share' | 'stepDown'> {
   home: Omit<Home, 'nodes'> & { readonly nodes?: { endpoints: readonly string[] } | undefined }

@@ -8,7 +8,7 @@ import { keptIn, lastTillFolder } from '../data-folder'
 import { mkdir } from '../platform/file-system'
 import { createReplica } from '../replica'
 import { chooseOwnDir, onAnotherVenue, openRecovery, type Recovery } from '../services/backups'
-import { answerProofs } from '../services/cluster/proof/answering'
+import { answerIntegrityChecks } from '../services/cluster/proof/answering'
 import { resumeIfRoom } from '../services/cluster/room'
 import type { Access } from '../services/tills/access'
 import { createAuditLog } from '../terminal/book'
@@ -98,7 +98,7 @@ export async function joinCluster(
     onBeat: status.beat,
   }
   running.add(await patience.untilReached(() => keepPresence(presence)))
-  running.atEnd(answerProofs(own))
+  running.atEnd(answerIntegrityChecks(own))
   await unlessAborted(replica.ready, signal)
   running.atEnd(
     onAnotherVenue(replica, () => {

@@ -36,8 +36,8 @@ it('reaches its cluster itself, whatever web proxy the computer has: to sell, re
 
   const { nodes } = await page.access.test({ access: { endpoints, namespace: 'ticketcd/' } })
   expect(nodes.map(({ problem }) => problem)).toEqual(endpoints.map(() => undefined))
-  await page.proof.begin({})
-  for await (const { running, result, failed } of await page.proof.state()) {
+  await page.integrityCheck.begin({})
+  for await (const { running, result, failed } of await page.integrityCheck.state()) {
     if (running) continue
     expect(failed).toBeUndefined()
     expect(result?.counts.orders).toBe(1)

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { slotState } from '#shared/selling/occupancy'
 import { setSlot } from '../replica/packed-claims'
-import { answerProofs } from '../services/cluster/proof/answering'
+import { answerIntegrityChecks } from '../services/cluster/proof/answering'
 import { systemClock } from '../terminal/clock'
 import { keepPresence } from '../terminal/presence'
 import { startFaultProxy } from '../testing/fault-proxy'
@@ -24,7 +24,7 @@ async function present({ connection, replica, id: terminalId }: TestTerminal) {
     log,
     onBeat: () => {},
   })
-  const stop = answerProofs({ connection, replica, terminalId, log })
+  const stop = answerIntegrityChecks({ connection, replica, terminalId, log })
   return async () => {
     stop()
     await close()

@@ -1,4 +1,4 @@
-import type { ProofResult, ProofTopic, ProofViolation } from '#shared/cluster/proof-contract'
+import type { IntegrityCheckResult, IntegrityCheckTopic, IntegrityCheckViolation } from '#shared/cluster/proof-contract'
 import { coded } from '#shared/languages/coded'
 import { fromTheNewest } from '../cluster/from-the-newest'
 import type { Connection } from '../cluster/model'
@@ -23,7 +23,7 @@ async function proveOnce(
   connection: Connection,
   log: Log,
   onProgress: (done: number, total: number) => void,
-): Promise<ProofResult> {
+): Promise<IntegrityCheckResult> {
   const everywhere = await askTerminals(connection, log)
   const at = new Date().toISOString()
   const audited = await auditKeyspace(connection, {
@@ -32,8 +32,8 @@ async function proveOnce(
     onProgress,
   })
   const { revision, seconds, kept, violations, leftOpen, isHalfFilled, ...counts } = audited
-  const found: Partial<Record<ProofTopic, number>> = {}
-  const told: ProofViolation[] = []
+  const found: Partial<Record<IntegrityCheckTopic, number>> = {}
+  const told: IntegrityCheckViolation[] = []
   for (const { rule, keys, message } of violations) {
     const topic = topics.get(rule) ?? 'values'
     found[topic] = (found[topic] ?? 0) + 1

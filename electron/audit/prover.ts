@@ -2,22 +2,22 @@
  * Runs one proof in a separate process, because parsing and cross-checking hundreds of thousands of values would slow
  * down the counter. It reports its progress, then the result.
  */
-import type { ProofResult } from '#shared/cluster/proof-contract'
+import type { IntegrityCheckResult } from '#shared/cluster/proof-contract'
 import type { ClusterAccess } from '../cluster/access/model'
 import { connect } from '../cluster/connection'
 import { log, workFor } from '../own-process/within'
 import { prove } from './prove'
 
-export interface ProofPlan extends ClusterAccess {
+export interface IntegrityCheckPlan extends ClusterAccess {
   namespace: string
 }
 
 export type FromProver =
   | { type: 'progress'; done: number; total: number }
-  | { type: 'proved'; result: ProofResult }
+  | { type: 'proved'; result: IntegrityCheckResult }
   | { type: 'failed' }
 
-async function begin(plan: ProofPlan): Promise<void> {
+async function begin(plan: IntegrityCheckPlan): Promise<void> {
   const connection = connect({ ...plan, seed: `proof-${process.pid}`, log })
   try {
     const result = await prove(connection, log, (done, total) => tell({ type: 'progress', done, total }))
@@ -30,7 +30,7 @@ async function begin(plan: ProofPlan): Promise<void> {
   }
 }
 
-const tell = workFor<ProofPlan, FromProver>(
+const tell = workFor<IntegrityCheckPlan, FromProver>(
   plan => void begin(plan),
   async () => {},
 )

@@ -1,4 +1,4 @@
-import { type ProofTopic, proofTopics } from '#shared/cluster/proof-contract'
+import { type IntegrityCheckTopic, integrityCheckTopics } from '#shared/cluster/proof-contract'
 import { rawRules, valueRules } from './rules'
 import { chargeRules } from './rules/charges'
 import { codeRules } from './rules/codes'
@@ -24,7 +24,7 @@ import { chainRules, trailRules } from './rules/trail'
 import { offerOrder } from './rules/waiting'
 
 /** The rules that answer each question of the proof. */
-const rulesOf: Record<ProofTopic, readonly { name: string }[]> = {
+const rulesOf: Record<IntegrityCheckTopic, readonly { name: string }[]> = {
   places: [...placeRules, ...ownerRules],
   orders: [ownerClaim, ...pickupRules],
   money: [
@@ -54,6 +54,6 @@ const rulesOf: Record<ProofTopic, readonly { name: string }[]> = {
 }
 
 /** Which question a rule belongs to, by the rule's name. */
-export const topics: ReadonlyMap<string, ProofTopic> = new Map(
-  proofTopics.flatMap(topic => rulesOf[topic].map(({ name }): [string, ProofTopic] => [name, topic])),
+export const topics: ReadonlyMap<string, IntegrityCheckTopic> = new Map(
+  integrityCheckTopics.flatMap(topic => rulesOf[topic].map(({ name }): [string, IntegrityCheckTopic] => [name, topic])),
 )

@@ -3,7 +3,7 @@ import { basename, join } from 'node:path'
 import { z } from 'zod'
 import { id, newId } from '#shared/base/ids'
 import { clusterEvent } from '#shared/cluster/contract'
-import { proofResult } from '#shared/cluster/proof-contract'
+import { integrityCheckResult } from '#shared/cluster/proof-contract'
 import { provisionalCount } from '#shared/drawers/contract'
 import { lastNumbers } from '#shared/drawers/last-numbers'
 import { coded } from '#shared/languages/coded'
@@ -118,7 +118,7 @@ export function keptIn(dataDir: string) {
       z.looseObject({ actor: z.string(), subject: z.string(), action: z.string() }),
     ),
     /** What the last proof found. */
-    proof: keptValue(join(dataDir, 'proof.json'), 'result', proofResult),
+    proof: keptValue(join(dataDir, 'proof.json'), 'result', integrityCheckResult),
     /** The last summary that this terminal wrote, and where. Its day is counted from 1970-01-01. */
     summary: orNothing(
       keptRecord(

@@ -250,7 +250,7 @@ const projections: Partial<Record<string, Projection>> = {
   // Snapshots omit proofs: a new picture does not know what the till showed when the proof asked.
   [keyspace.proof.name]: {
     put(_state, [proofId = ''], _value, { leaseId }, touched) {
-      if (leaseId !== undefined) touched.proofs.set(proofId, leaseId)
+      if (leaseId !== undefined) touched.integrityChecks.set(proofId, leaseId)
     },
     remove() {},
   },

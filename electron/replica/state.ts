@@ -172,7 +172,7 @@ export interface Touched {
   subscriptions: Set<string>
   presences: Set<string>
   /** Proofs that ask what is shown now, and the lease that their answers hang on. */
-  proofs: Map<string, string>
+  integrityChecks: Map<string, string>
   /** Questions for this till's log, and the leases that their answers hang on. */
   logQuestions: { question: LogQuestion; leaseId: string }[]
   /** Whether the data that a page gets before sign-in changed: people, venue, settings, terminals. */
@@ -200,7 +200,7 @@ export function nothingTouched(): Touched {
     mail: new Set(),
     subscriptions: new Set(),
     presences: new Set(),
-    proofs: new Map(),
+    integrityChecks: new Map(),
     logQuestions: [],
     welcome: false,
     halls: false,

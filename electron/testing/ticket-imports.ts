@@ -51,8 +51,8 @@ export function ticketImportsForEachTest(
   }
   const scan = async (code: string) => (await verdictOn(code))?.result
 
-  const agreesWithBookKeeper = async () =>
+  const agreesWithReportCheck = async () =>
     expect((await checkFigures(venue.foyer.keys, quietLog)).differences).toEqual([])
 
-  return { orderWith, scan, verdictOn, agreesWithBookKeeper }
+  return { orderWith, scan, verdictOn, agreesWithReportCheck }
 }

@@ -91,13 +91,13 @@ async function ofOffice(till: TerminalClient) {
 
 async function ofCluster(till: TerminalClient) {
   await till.backups.backUp({})
-  await till.proof.begin({})
+  await till.integrityCheck.begin({})
   return {
     'backups.state': await first(till.backups.state(), ({ lastVerified, task }) =>
       Boolean(lastVerified && !task),
     ),
     'backups.missing': await first(till.backups.missing()),
-    'proof.state': await first(till.proof.state(), ({ result }) => result !== undefined),
+    'integrityCheck.state': await first(till.integrityCheck.state(), ({ result }) => result !== undefined),
     'cluster.health': await first(till.cluster.health(), ({ lastBackup }) => lastBackup !== undefined),
     'cluster.history': await till.cluster.history(),
     'readiness.look': await till.readiness.look({}),

@@ -17,7 +17,7 @@ export const useHalls = whileShown(signal => terminal.halls.list(undefined, { si
 export const useVenueServer = whileShown(signal => terminal.venueServer.state(undefined, { signal }))
 export const useInvitations = whileShown(signal => terminal.invitations.state(undefined, { signal }))
 export const useOutbox = whileShown(signal => terminal.mail.outbox({}, { signal }))
-export const useProof = whileShown(signal => terminal.proof.state(undefined, { signal }))
+export const useIntegrityCheck = whileShown(signal => terminal.integrityCheck.state(undefined, { signal }))
 export const useSummaries = whileShown(signal => terminal.summaries.state(undefined, { signal }))
 
 export const useUpdates = whileShown(signal => terminal.updates.state(undefined, { signal }))

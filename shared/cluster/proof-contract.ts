@@ -5,7 +5,7 @@ import { message } from '../base/message'
 import { reads } from '../contract/procedure'
 
 /** The topics of a proof. Several audit rules check each one. */
-export const proofTopics = [
+export const integrityCheckTopics = [
   'places',
   'orders',
   'money',
@@ -16,8 +16,8 @@ export const proofTopics = [
   'values',
   'terminals',
 ] as const
-const topic = z.enum(proofTopics)
-export type ProofTopic = z.infer<typeof topic>
+const topic = z.enum(integrityCheckTopics)
+export type IntegrityCheckTopic = z.infer<typeof topic>
 
 const violation = z.looseObject({
   topic,
@@ -27,7 +27,7 @@ const violation = z.looseObject({
   keys: z.array(z.string()),
   detail: message,
 })
-export type ProofViolation = z.infer<typeof violation>
+export type IntegrityCheckViolation = z.infer<typeof violation>
 
 /** The running terminals: those that match the cluster, those that differ, and those that did not answer. */
 const comparedTerminals = z.looseObject({
@@ -37,7 +37,7 @@ const comparedTerminals = z.looseObject({
 })
 export type ComparedTerminals = z.infer<typeof comparedTerminals>
 
-export const proofResult = z.looseObject({
+export const integrityCheckResult = z.looseObject({
   /** Everything below is true at this revision of the cluster, which was reached at this instant. */
   revision: z.number().int(),
   at: z.iso.datetime(),
@@ -64,22 +64,22 @@ export const proofResult = z.looseObject({
   /** The command `populate` runs or was stopped. */
   isHalfFilled: z.boolean().optional(),
 })
-export type ProofResult = z.infer<typeof proofResult>
+export type IntegrityCheckResult = z.infer<typeof integrityCheckResult>
 
-const proofState = z.looseObject({
+const integrityCheckState = z.looseObject({
   /** How many keys the running proof has read. Once it has read all, it checks the rules. */
   running: z.looseObject({ done: z.number(), total: z.number() }).optional(),
   /** The last completed proof; it stays while the next one runs. */
-  result: proofResult.optional(),
+  result: integrityCheckResult.optional(),
   /** Why the last proof did not complete. */
   failed: z.enum(['no-answer', 'ended']).optional(),
 })
-export type ProofState = z.infer<typeof proofState>
+export type IntegrityCheckState = z.infer<typeof integrityCheckState>
 
 /** The proof that nothing was sold twice, lost, or miscounted: everything in the cluster, read at one revision. */
-export const proofContract = {
+export const integrityCheckContract = {
   /** The proof's state, now and at each change. */
-  state: reads('admin').output(eventIterator(proofState)),
+  state: reads('admin').output(eventIterator(integrityCheckState)),
   /** Starts a proof, unless one is running. Selling goes on meanwhile. */
   begin: reads('admin').input(z.strictObject({})).output(z.looseObject({})),
   /** Cancels the running proof. */

@@ -2,7 +2,7 @@ import { leftOpenIn, standingOf } from '#shared/backups/left-open'
 import { formatMoney } from '#shared/base/money'
 import type { ComparedTerminals } from '#shared/cluster/proof-contract'
 import { leftOpenText } from '#shared/languages/en/backups/left-open'
-import { proofText } from '#shared/languages/en/cluster/proof'
+import { integrityCheckText } from '#shared/languages/en/cluster/proof'
 import type { AuditResult } from '../../audit/audit-keyspace'
 import type { Violation } from '../../audit/rule'
 import { sentences } from '../../audit/rules'
@@ -19,7 +19,7 @@ export function reportLines(result: AuditResult): string[] {
     `${counted(claims, 'claim')}, ${counted(sentences.size, 'rule')}, in ${seconds.toFixed(1)} s.`
   const money = Object.entries(kept).map(([currency, minor]) => formatMoney(minor, currency))
   const read = money.length > 0 ? [checked, `All orders together come to ${money.join(' and ')}.`] : [checked]
-  const open = [...leftOpenLines(result), ...(result.isHalfFilled ? ['', proofText.halfFilled] : [])]
+  const open = [...leftOpenLines(result), ...(result.isHalfFilled ? ['', integrityCheckText.halfFilled] : [])]
   if (violations.length === 0)
     return [...read, open.length > 0 ? 'No rule is broken.' : 'Every rule holds.', ...open]
   const byRule = new Map<string, Violation[]>()

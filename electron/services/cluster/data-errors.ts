@@ -1,13 +1,13 @@
 import { isOfAnotherVenue } from '#shared/backups/backups'
 import type { BackupsState } from '#shared/backups/contract'
 import type { ClusterHealth } from '#shared/cluster/contract'
-import type { ProofResult } from '#shared/cluster/proof-contract'
+import type { IntegrityCheckResult } from '#shared/cluster/proof-contract'
 
 type Check = NonNullable<ClusterHealth['dataErrors']>
 
 /** What the latest check has found, unless another till's good backup or a restore came after it. */
 export function dataErrorsIn(
-  proof: Pick<ProofResult, 'at' | 'found'> | undefined,
+  integrityCheck: Pick<IntegrityCheckResult, 'at' | 'found'> | undefined,
   {
     backups,
     ownerId,
@@ -20,11 +20,11 @@ export function dataErrorsIn(
     .flatMap(({ takenAt: at, found }): Check[] =>
       found ? [{ by: 'backup', at, count: found.violations }] : [],
     )
-  if (proof)
+  if (integrityCheck)
     checks.push({
       by: 'proof',
-      at: proof.at,
-      count: Object.values(proof.found).reduce((sum, own) => sum + own, 0),
+      at: integrityCheck.at,
+      count: Object.values(integrityCheck.found).reduce((sum, own) => sum + own, 0),
     })
   const [latest] = checks.sort((one, other) => other.at.localeCompare(one.at))
   if (!latest?.count) return undefined

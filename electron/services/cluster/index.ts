@@ -8,7 +8,7 @@ import { statesOf } from '../../terminal/states'
 import type { Backups, Recovery } from '../backups'
 import { dataErrorsIn } from './data-errors'
 import { keepWhole } from './keep-whole'
-import { createProof } from './proof'
+import { createIntegrityCheck } from './proof'
 import { queryKeyspace } from './query-keyspace'
 import { type Checked, checkReadiness } from './readiness/all-checks'
 import { lookAtComputer } from './readiness/computer'
@@ -25,7 +25,7 @@ export const clusterCapability = capability({
     const kept = keptIn(ownDir)
     const { waitingRecords } = kept
     void recordWhatWaits({ ...terminal, waitingRecords })
-    const proof = running.add(createProof({ access: () => connection.access, kept: kept.proof, log }))
+    const integrityCheck = running.add(createIntegrityCheck({ access: () => connection.access, kept: kept.proof, log }))
     const cluster = createClusterPanel({
       ...terminal,
       health,
@@ -50,11 +50,11 @@ export const clusterCapability = capability({
         return { is, at, node: computer?.name ?? terminalId, by: replica.state.staff.get(by)?.name ?? by }
       },
       backups: backups.state,
-      dataErrors: () => dataErrorsIn(proof.state().result, backups.state()),
+      dataErrors: () => dataErrorsIn(integrityCheck.state().result, backups.state()),
       onMakingRoom: status.makingRoom,
       status: () => status.current,
     })
-    return { cluster: running.add(cluster), proof }
+    return { cluster: running.add(cluster), integrityCheck }
   },
   duties({ cluster: { clearLeftovers }, computer, connection, replica, clock, log }) {
     const { nodes } = computer.home
@@ -64,8 +64,8 @@ export const clusterCapability = capability({
       ...(nodes ? [keepWhole({ clearLeftovers, isNeeded: () => nodes.leftOut.length > 0, clock, log })] : []),
     ]
   },
-  routes(terminal): Routes<'cluster' | 'proof' | 'readiness' | 'keyspace'> {
-    const { cluster, proof, replica, connection, computer, ownDir } = terminal
+  routes(terminal): Routes<'cluster' | 'integrityCheck' | 'readiness' | 'keyspace'> {
+    const { cluster, integrityCheck, replica, connection, computer, ownDir } = terminal
     return {
       cluster: {
         ...cluster,
@@ -78,9 +78,9 @@ export const clusterCapability = capability({
           }
         },
       },
-      proof: {
-        ...proof,
-        state: (_, signal) => statesOf(proof, signal),
+      integrityCheck: {
+        ...integrityCheck,
+        state: (_, signal) => statesOf(integrityCheck, signal),
       },
       keyspace: {
         unreadable: ({ resume }, signal) => replica.unreadable.follow(resume, signal),

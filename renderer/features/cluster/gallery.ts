@@ -104,14 +104,14 @@ export const states: Record<string, State> = {
     },
     shows: ({ findingText }) => findingText['users-read-too-much'].next,
   },
-  'proof/full': { path: '/cluster/proof', shows: ({ proofText }) => proofText.well },
+  'proof/full': { path: '/cluster/proof', shows: ({ integrityCheckText }) => integrityCheckText.well },
   'proof/left-open': {
     path: '/cluster/proof',
     change(recording) {
       withoutFoyer(recording)
       const strayCash = [{ shift: 22, amountMinor: 60_00, currency: 'EUR' }]
       const leftOpen = { tills: [], sales: [], conflicts: 0, skippedZ: [{ from: 20, to: 21 }], strayCash }
-      Object.assign(recording.answers['proof.state'].result ?? {}, { leftOpen })
+      Object.assign(recording.answers['integrityCheck.state'].result ?? {}, { leftOpen })
     },
     shows: ({ leftOpenText }) => leftOpenText.waiting.title,
   },
@@ -119,19 +119,19 @@ export const states: Record<string, State> = {
     path: '/cluster/proof',
     change({ answers }) {
       const leftOpen = { tills: [], sales: [], conflicts: 0, skippedZ: [{ from: 20, to: 20 }], strayCash: [] }
-      Object.assign(answers['proof.state'].result ?? {}, { leftOpen })
+      Object.assign(answers['integrityCheck.state'].result ?? {}, { leftOpen })
     },
-    shows: ({ proofText }) => proofText.wellButGaps,
+    shows: ({ integrityCheckText }) => integrityCheckText.wellButGaps,
   },
   'proof/store-full': {
     path: '/cluster/proof',
-    change: ({ answers }) => Object.assign(answers['proof.state'].result ?? {}, { terminals: undefined }),
-    shows: ({ proofText }) => proofText.unasked,
+    change: ({ answers }) => Object.assign(answers['integrityCheck.state'].result ?? {}, { terminals: undefined }),
+    shows: ({ integrityCheckText }) => integrityCheckText.unasked,
   },
   'proof/empty': {
     path: '/cluster/proof',
-    answers: { 'proof.state': {} },
-    shows: ({ proofText }) => proofText.never,
+    answers: { 'integrityCheck.state': {} },
+    shows: ({ integrityCheckText }) => integrityCheckText.never,
   },
   'maintenance/full': {
     path: '/cluster/maintenance',

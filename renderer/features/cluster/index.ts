@@ -14,8 +14,8 @@ export const feature: Feature = {
     {
       path: '/cluster/proof',
       help: 'operating/health#prove-that-nothing-was-sold-twice',
-      entry: { place: 30, group: 'support', also: 'proof', name: words => words.clusterText.pages.proof },
-      Component: loadedLater('ProofPage', () => import('./proof/proof-page')),
+      entry: { place: 30, group: 'support', also: 'proof', name: words => words.clusterText.pages.integrityCheck },
+      Component: loadedLater('IntegrityCheckPage', () => import('./proof/proof-page')),
     },
     {
       path: '/cluster/maintenance',

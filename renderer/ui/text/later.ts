@@ -51,7 +51,7 @@ export const {
   planFilesText,
   productionText,
   programsText,
-  proofText,
+  integrityCheckText,
   readinessText,
   reportsText,
   rescueText,

@@ -12,7 +12,7 @@ import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
 import { answerOf } from '../../testing'
 
 let venue: Importing
-const { orderWith, scan, agreesWithBookKeeper } = ticketImportsForEachTest(answerOf, own => {
+const { orderWith, scan, agreesWithReportCheck } = ticketImportsForEachTest(answerOf, own => {
   venue = own
 })
 
@@ -83,7 +83,7 @@ it('hands an agency its quota, reads its lists, shows what it owes, and warns un
     { sold: 2, owesMinor: 60_00, isFinal: true },
     undefined,
   ])
-  await agreesWithBookKeeper()
+  await agreesWithReportCheck()
 })
 
 it('awaits the final list again once an earlier one is taken back, and names the agency among the tills', async () => {

@@ -15,7 +15,7 @@ import { readNow } from '../../../warehouse/read-now'
 import { answerOf } from '../../testing'
 
 let venue: Importing
-const { orderWith, agreesWithBookKeeper } = ticketImportsForEachTest(answerOf, own => {
+const { orderWith, agreesWithReportCheck } = ticketImportsForEachTest(answerOf, own => {
   venue = own
 })
 
@@ -61,7 +61,7 @@ it('lets an agency refund what it took: it owes less, and no money leaves the ho
   expect(parties.flatMap(({ money }) => money.map(part => part.method))).toEqual(['agency', 'agency'])
   const lost = await orderWith('A2')
   expect(canPayAgain(lost, lost.refunds), 'the agency’s money pays for no other date').toBe(false)
-  await agreesWithBookKeeper()
+  await agreesWithReportCheck()
   await staff.orders.paidBack({ ...stepOn(await orderWith('A3')), to: { method: 'cash' } })
   await staff.imports.agencyRefunded({ operationId: newId(), agency, eventId: 'gala' })
   expect((await orderWith('A2')).refunds).toMatchObject([{ status: 'paid', method: 'agency' }])
@@ -107,7 +107,7 @@ it('lets an agency refund what it took: it owes less, and no money leaves the ho
     { method: 'cash', net: 10_00 },
     { method: 'agency', net: 0, spent: 20_00 },
   ])
-  await agreesWithBookKeeper()
+  await agreesWithReportCheck()
 })
 
 it('lets an agency refund its part of an exchanged ticket, and takes its list’s word for that as known', async () => {
@@ -142,7 +142,7 @@ it('lets an agency refund its part of an exchanged ticket, and takes its list’
   expect((await venue.imported('m.csv', list('refunded'), '--agency', agency, '--trial')).said).toMatch(
     /Cancelled or over: they count for nothing: 2/,
   )
-  await agreesWithBookKeeper()
+  await agreesWithReportCheck()
 })
 
 it('lets an agency refund only its own price of one exchanged ticket, and offers it no cancelled performance', async () => {

@@ -14,7 +14,7 @@ import { answerOf } from '../../testing'
 /* Imports beside what the house does itself. */
 
 let venue: Importing
-const { orderWith, scan, agreesWithBookKeeper } = ticketImportsForEachTest(answerOf, own => {
+const { orderWith, scan, agreesWithReportCheck } = ticketImportsForEachTest(answerOf, own => {
   venue = own
 })
 
@@ -58,7 +58,7 @@ it('keeps a comp free on another seat, and a subscriber’s saving on another da
     })
   }
   expect([(await orderWith('C1')).totalMinor, (await orderWith('S1')).totalMinor]).toEqual([0, 36_00])
-  await agreesWithBookKeeper()
+  await agreesWithReportCheck()
 })
 
 it('gives another date to a ticket whose price type no performance has, and does not void that for cash', async () => {

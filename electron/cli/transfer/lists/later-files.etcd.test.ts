@@ -9,7 +9,7 @@ import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
 import { answerOf } from '../../testing'
 
 let venue: Importing
-const { orderWith, scan, agreesWithBookKeeper } = ticketImportsForEachTest(answerOf, own => {
+const { orderWith, scan, agreesWithReportCheck } = ticketImportsForEachTest(answerOf, own => {
   venue = own
 })
 
@@ -118,7 +118,7 @@ it('follows a later file that has another price type or day of sale', async () =
     lines: [{ priceName: 'Adult (Sold before)' }],
     settledAt: expect.stringMatching(/^2025-11-25/),
   })
-  await agreesWithBookKeeper()
+  await agreesWithReportCheck()
 })
 
 it('blocks a gift card again when the import that freed it is taken back', async () => {

@@ -17,7 +17,7 @@ import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
 import { answerOf } from '../../testing'
 
 let venue: Importing
-const { agreesWithBookKeeper } = ticketImportsForEachTest(answerOf, own => {
+const { agreesWithReportCheck } = ticketImportsForEachTest(answerOf, own => {
   venue = own
 })
 
@@ -75,6 +75,6 @@ it.each([1, 2, 3, 5, 6, 8])(
     const exported = `${shown}\n\n${await readFile(path, 'utf8')}\n${said}`
     expect(said, exported).toContain(`Here already: ${written}.`)
     expect(said, exported).not.toContain('not in this one')
-    await agreesWithBookKeeper()
+    await agreesWithReportCheck()
   },
 )

@@ -8,7 +8,7 @@ import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
 import { answerOf } from '../../testing'
 
 let venue: Importing
-const { agreesWithBookKeeper } = ticketImportsForEachTest(answerOf, own => {
+const { agreesWithReportCheck } = ticketImportsForEachTest(answerOf, own => {
   venue = own
 })
 
@@ -49,7 +49,7 @@ async function follow(
     expect(await exported(), shown).toEqual(old.valid())
     expect(await imported(), shown).toMatchObject({ ok: true, written: 0 })
   }
-  await agreesWithBookKeeper()
+  await agreesWithReportCheck()
   for (const { name, before } of steps.reverse()) {
     expect(await venue.takenBack(name)).toMatchObject({ stay: [] })
     expect(await exported(), name).toEqual(before)

@@ -11,7 +11,7 @@ import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
 import { answerOf } from '../../testing'
 
 let venue: Importing
-const { orderWith, scan, agreesWithBookKeeper } = ticketImportsForEachTest(answerOf, own => {
+const { orderWith, scan, agreesWithReportCheck } = ticketImportsForEachTest(answerOf, own => {
   venue = own
 })
 
@@ -39,7 +39,7 @@ it('takes back further tickets with each row that has a minus, and none twice', 
   expect(await imported('c.csv', 'K1,2025-12-01,770001,gig,,,5,20,Ida Varga', ...rows)).toMatchObject({
     written: 0,
   })
-  await agreesWithBookKeeper()
+  await agreesWithReportCheck()
 })
 
 it('counts a ticket that joins an order later on its own day', async () => {
@@ -139,7 +139,7 @@ it('gives an old deposit back the chosen way, and the rest as it came', async ()
     { method: 'transfer', amountMinor: 4_00, status: 'paid' },
     { method: 'cash', amountMinor: 20_00, status: 'paid' },
   ])
-  await agreesWithBookKeeper()
+  await agreesWithReportCheck()
 })
 
 it('lists a deposit under the performance that was cancelled', async () => {
@@ -152,7 +152,7 @@ it('lists a deposit under the performance that was cancelled', async () => {
   await venue.foyer.staff.events.cancel({ eventId: 'gala' })
   await expect.poll(async () => (await orderWith('K1')).refunds, { timeout: 20_000 }).toHaveLength(1)
   expect((await venue.run('report', 'due-back')).rows).toMatchObject([{ events: 'gala', due: 4_00 }])
-  await agreesWithBookKeeper()
+  await agreesWithReportCheck()
 })
 
 it('calls no order missing whose row is refused', async () => {
@@ -231,7 +231,7 @@ it('gives a later row with a minus the sense that it has beside its sale', async
   expect(await withSums('c.csv', refund(2), refund(3))).toMatchObject({ written: 0 })
   await withSums('d.csv', 'K3,770003,gig,-1,-19,Guest 3')
   expect(await pricesOf('770003')).toEqual([19_00])
-  await agreesWithBookKeeper()
+  await agreesWithReportCheck()
 })
 
 it('seats a party in the row that it names, beside the seats that other rows name', async () => {

@@ -12,7 +12,7 @@ import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
 import { answerOf } from '../../testing'
 
 let venue: Importing
-const { orderWith, scan, agreesWithBookKeeper } = ticketImportsForEachTest(answerOf, own => {
+const { orderWith, scan, agreesWithReportCheck } = ticketImportsForEachTest(answerOf, own => {
   venue = own
 })
 
@@ -83,7 +83,7 @@ it('brings sold tickets whose old barcodes open their orders and get in, and kee
     ],
   })
   await holdSingle(staff, 'gala', 6)
-  await agreesWithBookKeeper()
+  await agreesWithReportCheck()
 })
 
 it('refunds and exchanges such a ticket, and books only that', async () => {
@@ -107,7 +107,7 @@ it('refunds and exchanges such a ticket, and books only that', async () => {
     ok: true,
     proof: expect.arrayContaining([expect.objectContaining({ changedHere: { tickets: 2, minor: 42_00 } })]),
   })
-  await agreesWithBookKeeper()
+  await agreesWithReportCheck()
 
   const report = async (...args: string[]) =>
     (await venue.run('report', ...args, '--from', '2020-01-01', '--until', '2099-01-01')).rows
@@ -210,7 +210,7 @@ it('brings last season as history, whose subscribers can renew, and a large grou
   expect(await venue.imported('s.csv', season)).toMatchObject({ written: 5, totalMinor: { EUR: 734_00 } })
   expect(await venue.imported('s.csv', season)).toMatchObject({ written: 0, ok: true })
   expect(await scan('CARD1')).toBe('admitted')
-  await agreesWithBookKeeper()
+  await agreesWithReportCheck()
   const { rows } = await venue.run(
     'report',
     'by-ticket-type',
@@ -300,7 +300,7 @@ it('lets an old barcode follow a ticket that is collected alone, and keeps its p
     seller: (await orderWith('71')).seller,
     sellerName: 'Sold before',
   })
-  await agreesWithBookKeeper()
+  await agreesWithReportCheck()
 })
 
 it('keeps an erased buyer erased, and owes a cancelled night’s money, when the file comes again', async () => {
@@ -318,7 +318,7 @@ it('keeps an erased buyer erased, and owes a cancelled night’s money, when the
   expect(await venue.imported('a.csv', sold)).toMatchObject({ written: 0, ok: true })
   expect(JSON.stringify(await allUnder(venue.foyer.keys, keyspace.user.prefix()))).not.toContain('Varga')
   expect(await scan('0001')).toBe('admitted')
-  await agreesWithBookKeeper()
+  await agreesWithReportCheck()
 })
 
 it('keeps the price of each column, finds a cancelled order by name, and names a code that a gift card has too', async () => {

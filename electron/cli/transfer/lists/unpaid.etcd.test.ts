@@ -10,7 +10,7 @@ import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
 import { answerOf } from '../../testing'
 
 let venue: Importing
-const { orderWith, agreesWithBookKeeper } = ticketImportsForEachTest(answerOf, own => {
+const { orderWith, agreesWithReportCheck } = ticketImportsForEachTest(answerOf, own => {
   venue = own
 })
 
@@ -28,7 +28,7 @@ it('brings what was paid of a reservation as its deposit, which is used or given
   expect(restMinor(await orderWith('G1'))).toBe(60_00)
   const owed = async () => (await venue.run('report', 'owed', '--until', '2099-01-01')).rows
   expect(await owed()).toContainEqual(expect.objectContaining({ account: 'deposits', amount: 70_00 }))
-  await agreesWithBookKeeper()
+  await agreesWithReportCheck()
   const cancelled = (paid: number) =>
     venue.imported(
       'e.csv',
@@ -59,7 +59,7 @@ it('brings what was paid of a reservation as its deposit, which is used or given
   expect(await imported(40)).toMatchObject({ written: 0 })
   const { rows } = await venue.run('report', 'by-goods', '--from', '2026-01-05', '--until', '2026-01-05')
   expect(rows, 'both stay on the day that took them').toMatchObject([{ net: 70_00 }])
-  await agreesWithBookKeeper()
+  await agreesWithReportCheck()
 })
 
 it('takes the money for a past performance that is still owed, and notes a refund in part', async () => {
@@ -81,7 +81,7 @@ it('takes the money for a past performance that is still owed, and notes a refun
     payments: cash(96_00),
   })
   expect(paid.status).toBe('sold')
-  await agreesWithBookKeeper()
+  await agreesWithReportCheck()
 
   const own = join(venue.folder, 'own.csv')
   await venue.run('export', 'tickets', own)
@@ -105,7 +105,7 @@ it('counts a reservation that is paid here in the line of the house’s price of
     '2099-01-01',
   )
   expect(rows).toMatchObject([{ tickets: 2, net: 60_00 }])
-  await agreesWithBookKeeper()
+  await agreesWithReportCheck()
 })
 
 it('warns of a booking without a number that may have moved, and moves it with its deposit if told so', async () => {
@@ -125,5 +125,5 @@ it('warns of a booking without a number that may have moved, and moves it with i
   const { rows } = await venue.run('report', 'owed', '--until', '2099-01-01')
   expect(rows).toContainEqual(expect.objectContaining({ account: 'deposits', amount: 30_00 }))
   expect(await imported(4, ',later-file=all')).toMatchObject({ written: 0 })
-  await agreesWithBookKeeper()
+  await agreesWithReportCheck()
 })

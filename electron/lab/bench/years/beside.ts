@@ -39,9 +39,9 @@ const works: Record<string, Work> = {
     const { problem } = await told(backups.state({}), ({ task }) => !task)
     if (problem) throw new Error(`The backup failed: ${problem.reason}`)
   },
-  async proof({ proof }) {
-    await proof.begin({})
-    const { failed } = await told(proof.state({}), ({ running }) => !running)
+  async integrityCheck({ integrityCheck }) {
+    await integrityCheck.begin({})
+    const { failed } = await told(integrityCheck.state({}), ({ running }) => !running)
     if (failed) throw new Error(`The proof failed: ${failed}`)
   },
   audit: (_, { dataDir }) =>

@@ -9,15 +9,15 @@ import { type Replica, takenIn, unloadedUntil } from '../../../replica'
  * question's lease has ended.
  * @returns a function that stops answering
  */
-export function answerProofs(options: {
+export function answerIntegrityChecks(options: {
   connection: Pick<Connection, 'txn'>
   replica: Pick<Replica, 'onChange' | 'state'>
   terminalId: string
   log: Log
 }): () => void {
   const { connection, replica, terminalId, log } = options
-  return replica.onChange(({ proofs }) => {
-    for (const [proofId, leaseId] of proofs) {
+  return replica.onChange(({ integrityChecks }) => {
+    for (const [proofId, leaseId] of integrityChecks) {
       // Capture the state now: it may change before the answer is sent.
       const answer = keyspace.shown.encode({
         proofId,

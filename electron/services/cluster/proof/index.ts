@@ -1,13 +1,13 @@
 import { join } from 'node:path'
-import type { ProofResult, ProofState } from '#shared/cluster/proof-contract'
-import type { FromProver, ProofPlan } from '../../../audit/prover'
+import type { IntegrityCheckResult, IntegrityCheckState } from '#shared/cluster/proof-contract'
+import type { FromProver, IntegrityCheckPlan } from '../../../audit/prover'
 import type { Log } from '../../../logging/log'
 import { type OwnProcess, startProcess } from '../../../own-process'
 import { type Told, toldState } from '../../../replica'
 import type { Kept } from '../../../terminal/kept'
 
 /** Proves on request that nothing in the cluster was sold twice, lost, or miscounted. */
-export interface Proof extends Told<ProofState> {
+export interface IntegrityCheck extends Told<IntegrityCheckState> {
   /** Begins a proof, unless one is under way. */
   begin(): void
   /** Cancels the running proof. The last result stays. */
@@ -15,16 +15,16 @@ export interface Proof extends Told<ProofState> {
   close(): Promise<void>
 }
 
-export function createProof(options: {
+export function createIntegrityCheck(options: {
   /** How the cluster is reached now. */
-  access(): ProofPlan
+  access(): IntegrityCheckPlan
   /** The last result. */
-  kept: Kept<ProofResult>
+  kept: Kept<IntegrityCheckResult>
   log: Log
-}): Proof {
+}): IntegrityCheck {
   const { access, kept, log } = options
-  const { state, changed, set } = toldState<ProofState>({})
-  let prover: OwnProcess<ProofPlan> | undefined
+  const { state, changed, set } = toldState<IntegrityCheckState>({})
+  let prover: OwnProcess<IntegrityCheckPlan> | undefined
 
   const notKept = (error: unknown) => {
     log.warn({ 'event.action': 'proof-not-kept', err: error }, 'could not save what the proof found')
@@ -33,7 +33,7 @@ export function createProof(options: {
     if (result && !state().result) set({ ...state(), result })
   }, notKept)
 
-  async function end(next: Pick<ProofState, 'result' | 'failed'>): Promise<void> {
+  async function end(next: Pick<IntegrityCheckState, 'result' | 'failed'>): Promise<void> {
     const over = prover
     prover = undefined
     const { result } = state()
@@ -58,7 +58,7 @@ export function createProof(options: {
       if (prover) return
       const { result } = state()
       set({ ...(result && { result }), running: { done: 0, total: 0 } })
-      const begun = startProcess<ProofPlan, FromProver>({
+      const begun = startProcess<IntegrityCheckPlan, FromProver>({
         script: 'prover',
         source: join(import.meta.dirname, '../../../audit'),
         log,

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import type { ProofState } from '#shared/cluster/proof-contract'
+import type { IntegrityCheckState } from '#shared/cluster/proof-contract'
 import type { Connection } from '../../../cluster/model'
 import { remove } from '../../../cluster/txn'
 import { keptIn } from '../../../data-folder'
@@ -12,10 +12,10 @@ import { seatKey } from '../../../testing/corruptions/corruption'
 import { fillUp } from '../../../testing/full-store'
 import { quietLog } from '../../../testing/log'
 import { workerCluster } from '../../../testing/worker-cluster'
-import { createProof, type Proof } from '.'
+import { createIntegrityCheck, type IntegrityCheck } from '.'
 
 let connection: Connection
-let proof: Proof
+let integrityCheck: IntegrityCheck
 let dataDir: string
 let seatedKey: string
 
@@ -25,31 +25,31 @@ beforeEach(async () => {
   connection = (await copyOf(business, cluster)).connection
   seatedKey = business.seated
   dataDir = await mkdtemp(join(tmpdir(), 'box-office-proof-'))
-  proof = start()
+  integrityCheck = start()
 })
 afterEach(async () => {
-  await proof.close()
+  await integrityCheck.close()
   await rm(dataDir, { recursive: true })
 })
 
 const start = (at: Pick<Connection, 'endpoints' | 'namespace'> = connection) =>
-  createProof({
+  createIntegrityCheck({
     access: () => ({ endpoints: at.endpoints, namespace: at.namespace }),
     log: quietLog,
     kept: keptIn(dataDir).proof,
   })
 
-async function until(isSo: (state: ProofState) => boolean): Promise<ProofState> {
+async function until(isSo: (state: IntegrityCheckState) => boolean): Promise<IntegrityCheckState> {
   for (;;) {
-    const state = proof.state()
+    const state = integrityCheck.state()
     if (isSo(state)) return state
-    await proof.changed(state, undefined)
+    await integrityCheck.changed(state, undefined)
   }
 }
 
 it('says of every question how much it looked at, and keeps that while the next proof finds what is wrong', async () => {
   const { revision } = await connection.range('', '\0', { limit: 1 })
-  proof.begin()
+  integrityCheck.begin()
   const { result: before, failed } = await until(({ running }) => !running)
   expect(failed).toBeUndefined()
   expect(before).toMatchObject({
@@ -61,8 +61,8 @@ it('says of every question how much it looked at, and keeps that while the next 
   expect(before?.revision).toBeGreaterThan(revision)
 
   await connection.txn({ compare: [], success: [remove(seatKey(1))] })
-  proof.begin()
-  expect(proof.state()).toEqual({ result: before, running: { done: 0, total: 0 } })
+  integrityCheck.begin()
+  expect(integrityCheck.state()).toEqual({ result: before, running: { done: 0, total: 0 } })
   const { result } = await until(({ running }) => !running)
   expect(result).toMatchObject({
     found: { orders: 1 },
@@ -78,14 +78,14 @@ it('says of every question how much it looked at, and keeps that while the next 
 })
 
 it('can be given up, which leaves the last result', async () => {
-  proof.begin()
+  integrityCheck.begin()
   const { result } = await until(({ running }) => !running)
-  proof.begin()
-  await proof.cancel()
-  expect(proof.state()).toEqual({ result })
+  integrityCheck.begin()
+  await integrityCheck.cancel()
+  expect(integrityCheck.state()).toEqual({ result })
   // The result survives a restart of the till.
-  await proof.close()
-  proof = start()
+  await integrityCheck.close()
+  integrityCheck = start()
   expect(await until(state => state.result !== undefined)).toEqual({ result })
 })
 

@@ -1,14 +1,14 @@
-import type { ProofState } from '#shared/cluster/proof-contract'
+import type { IntegrityCheckState } from '#shared/cluster/proof-contract'
 import { classes } from '../../../ui/classes'
 import { Meter } from '../../../ui/meter'
-import { proofText as text } from '../../../ui/text/later'
+import { integrityCheckText as text } from '../../../ui/text/later'
 
 /** The progress of the running proof. */
 export function Progress({
   done,
   total,
   className,
-}: NonNullable<ProofState['running']> & { className?: string }) {
+}: NonNullable<IntegrityCheckState['running']> & { className?: string }) {
   const doing = total === 0 ? text.asking : done < total ? text.reading(done, total) : text.comparing
   return (
     <div className={classes('grid gap-2', className)}>

@@ -1,23 +1,23 @@
 import { ShieldCheck } from 'lucide-react'
-import type { ProofState } from '#shared/cluster/proof-contract'
-import { useProof } from '../../../stores/shown-states'
+import type { IntegrityCheckState } from '#shared/cluster/proof-contract'
+import { useIntegrityCheck } from '../../../stores/shown-states'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Page } from '../../../ui/page'
-import { proofText as text } from '../../../ui/text/later'
+import { integrityCheckText as text } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { Progress } from './progress'
 import { Result } from './result'
 
-const begin = async () => void (await terminal.proof.begin({}))
-const cancel = async () => void (await terminal.proof.cancel({}))
+const begin = async () => void (await terminal.integrityCheck.begin({}))
+const cancel = async () => void (await terminal.integrityCheck.cancel({}))
 
 /** One button that proves, in words, that nothing was sold twice, lost or miscounted. The last result stays. */
-export function ProofPage() {
-  const now = useProof()
+export function IntegrityCheckPage() {
+  const now = useIntegrityCheck()
   const beginning = useAction(begin)
   const stopping = useAction(cancel)
   const failed = now?.failed && text.failed[now.failed]
@@ -50,7 +50,7 @@ export function ProofPage() {
   )
 }
 
-function NeverProved({ running }: Pick<ProofState, 'running'>) {
+function NeverProved({ running }: Pick<IntegrityCheckState, 'running'>) {
   return (
     <Card className="min-h-0 grow place-content-center p-8 text-center">
       <span className="mb-1.5 grid justify-items-center text-ink-off">

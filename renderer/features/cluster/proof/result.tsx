@@ -1,23 +1,23 @@
-import { type ProofResult, type ProofState, proofTopics } from '#shared/cluster/proof-contract'
+import { type IntegrityCheckResult, type IntegrityCheckState, integrityCheckTopics } from '#shared/cluster/proof-contract'
 import { useTimeZone } from '../../../stores/terminal'
 import { useUndecided } from '../../../stores/use-undecided'
 import { Card } from '../../../ui/card'
 import { classes } from '../../../ui/classes'
 import { clockTime, shortDay } from '../../../ui/dates'
 import { LeftOpenList } from '../../../ui/left-open-list'
-import { proofText as text } from '../../../ui/text/later'
+import { integrityCheckText as text } from '../../../ui/text/later'
 import { Progress } from './progress'
 import { Tills } from './tills'
 import { TopicRow } from './topic-row'
 import { verdictOf } from './verdict'
 
 /** A proof's result in plain statements: the verdict, each topic with its figures, and each till's result. */
-export function Result({ result, running }: { result: ProofResult; running: ProofState['running'] }) {
+export function Result({ result, running }: { result: IntegrityCheckResult; running: IntegrityCheckState['running'] }) {
   const timeZone = useTimeZone()
   // The last proof may be older than the restore.
   const leftOpen = { skippedZ: [], strayCash: [], ...result.leftOpen, ...useUndecided() }
   const { says, box, ink, Icon } = verdictOf({ ...result, leftOpen })
-  const checked = proofTopics.filter(topic => topic !== 'terminals' || result.terminals)
+  const checked = integrityCheckTopics.filter(topic => topic !== 'terminals' || result.terminals)
   // Topics with violations come first.
   const topics = checked.sort((a, b) => Number(b in result.found) - Number(a in result.found))
   const at = `${shortDay(result.at, timeZone)} ${clockTime(result.at, timeZone)}`

@@ -1,12 +1,12 @@
-import type { ProofResult } from '#shared/cluster/proof-contract'
+import type { IntegrityCheckResult } from '#shared/cluster/proof-contract'
 import { Card } from '../../../ui/card'
 import { Tag } from '../../../ui/chip'
-import { proofText as text } from '../../../ui/text/later'
+import { integrityCheckText as text } from '../../../ui/text/later'
 
 const tones = { same: 'ok', differ: 'danger', silent: 'warn' } as const
 
 /** Whether each running till showed what the cluster had. */
-export function Tills({ terminals }: Pick<ProofResult, 'terminals'>) {
+export function Tills({ terminals }: Pick<IntegrityCheckResult, 'terminals'>) {
   if (!terminals)
     return (
       <Card title={text.tills} className="min-h-0">

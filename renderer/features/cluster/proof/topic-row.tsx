@@ -1,12 +1,12 @@
 import { Check, X } from 'lucide-react'
 import { Link } from 'wouter'
-import type { ProofResult, ProofTopic, ProofViolation } from '#shared/cluster/proof-contract'
+import type { IntegrityCheckResult, IntegrityCheckTopic, IntegrityCheckViolation } from '#shared/cluster/proof-contract'
 import { keyPath, orderPath } from '../../../ui/paths'
 import { worded } from '../../../ui/text'
-import { proofText as text } from '../../../ui/text/later'
+import { integrityCheckText as text } from '../../../ui/text/later'
 
 /** One topic of a proof: its figures if it holds; otherwise the violations, their keys and what to do. */
-export function TopicRow({ topic, result }: { topic: ProofTopic; result: ProofResult }) {
+export function TopicRow({ topic, result }: { topic: IntegrityCheckTopic; result: IntegrityCheckResult }) {
   const { holds, wrong, next } = text.topics[topic]
   const found = result.found[topic] ?? 0
   if (found === 0)
@@ -38,7 +38,7 @@ export function TopicRow({ topic, result }: { topic: ProofTopic; result: ProofRe
 
 const orderPrefix = 'order:'
 
-function Violation({ violation: { sentence, keys, detail } }: { violation: ProofViolation }) {
+function Violation({ violation: { sentence, keys, detail } }: { violation: IntegrityCheckViolation }) {
   const orderId = keys.find(key => key.startsWith(orderPrefix))?.slice(orderPrefix.length)
   return (
     <li className="rounded-control bg-sunken px-3 py-2 text-meta">

@@ -15,10 +15,10 @@ it('is not that everything is in order while a till did not say what it shows', 
 })
 
 it('warns while a restore waits for somebody, and only names the gaps that stay for good', () => {
-  const proof = { found: {}, terminals: { same: ['T01'], differ: [], silent: [] } }
+  const integrityCheck = { found: {}, terminals: { same: ['T01'], differ: [], silent: [] } }
   const gaps = { tills: [], sales: [], conflicts: 0, skippedZ: [{ from: 6, to: 6 }], strayCash: [] }
-  expect(verdictOf({ ...proof, leftOpen: { ...gaps, conflicts: 1 } }).ink).toBe('text-warn')
-  expect(verdictOf({ ...proof, leftOpen: gaps })).toMatchObject({
+  expect(verdictOf({ ...integrityCheck, leftOpen: { ...gaps, conflicts: 1 } }).ink).toBe('text-warn')
+  expect(verdictOf({ ...integrityCheck, leftOpen: gaps })).toMatchObject({
     says: 'In order, apart from the gaps of a restore',
     ink: 'text-ok',
   })

@@ -1,7 +1,7 @@
 import { CircleAlert, CircleCheck, TriangleAlert } from 'lucide-react'
 import { standingOf } from '#shared/backups/left-open'
-import type { ProofResult } from '#shared/cluster/proof-contract'
-import { leftOpenText, proofText as text } from '../../../ui/text/later'
+import type { IntegrityCheckResult } from '#shared/cluster/proof-contract'
+import { leftOpenText, integrityCheckText as text } from '../../../ui/text/later'
 
 const looks = {
   ok: { box: 'border-ok-line bg-ok-soft', ink: 'text-ok', Icon: CircleCheck },
@@ -14,7 +14,7 @@ export function verdictOf({
   found,
   terminals,
   leftOpen,
-}: Pick<ProofResult, 'leftOpen' | 'found' | 'terminals'>) {
+}: Pick<IntegrityCheckResult, 'leftOpen' | 'found' | 'terminals'>) {
   const wrong = Object.values(found).reduce((sum, own) => sum + own, 0)
   if (wrong > 0) return { says: text.wrong(wrong), ...looks.danger }
   const standing = standingOf(leftOpen)

@@ -1,7 +1,7 @@
 import type { Catalogue } from '../..'
 import { count, counted, decimal, formatMoney, listOf } from '../format'
 
-export const proofText: Catalogue['proofText'] = {
+export const integrityCheckText: Catalogue['integrityCheckText'] = {
   title: 'Prüfung',
   intro: 'Prüft alle Daten im Cluster: kein Platz doppelt verkauft, kein Verkauf verloren.',
   begin: 'Jetzt prüfen',

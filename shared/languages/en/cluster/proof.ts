@@ -1,20 +1,20 @@
-import type { ProofResult, ProofState, ProofTopic } from '../../../cluster/proof-contract'
+import type { IntegrityCheckResult, IntegrityCheckState, IntegrityCheckTopic } from '../../../cluster/proof-contract'
 import { count, counted, formatMoney } from '../format'
 
-const moneyText = (kept: ProofResult['kept']) =>
+const moneyText = (kept: IntegrityCheckResult['kept']) =>
   Object.entries(kept)
     .map(([currency, minor]) => formatMoney(minor, currency))
     .join(' and ')
 
 export interface TopicText {
   /** What is true when nothing is wrong. */
-  holds(result: ProofResult): string
+  holds(result: IntegrityCheckResult): string
   wrong(found: number): string
   /** What to do about a violation. */
   next: string
 }
 
-const topics: Record<ProofTopic, TopicText> = {
+const topics: Record<IntegrityCheckTopic, TopicText> = {
   places: {
     holds: ({ counts }) => `${counted(counts.claims, 'place is', 'places are')} taken, each with one owner`,
     wrong: found => `${counted(found, 'taken place is', 'taken places are')} not in order`,
@@ -71,7 +71,7 @@ const topics: Record<ProofTopic, TopicText> = {
   },
 }
 
-export const proofText = {
+export const integrityCheckText = {
   title: 'Proof',
   intro: 'Checks all data in the cluster: no place sold twice, no sale lost.',
   begin: 'Check now',
@@ -86,7 +86,7 @@ export const proofText = {
   wrong: (found: number) => `${counted(found, 'thing is', 'things are')} not in order`,
   halfFilled:
     'The command “populate” has not finished, so its last orders are half written. Let it finish or run it again, then check again.',
-  when: (at: string, { revision, seconds, counts }: ProofResult) =>
+  when: (at: string, { revision, seconds, counts }: IntegrityCheckResult) =>
     `${at} · revision ${revision} · ${counted(counts.keys, 'key')} in ${seconds.toFixed(1)} s`,
   asking: 'Asking every till what it shows',
   reading: (done: number, total: number) => `Reading ${count(done)} of ${count(total)} keys`,
@@ -100,7 +100,7 @@ export const proofText = {
       title: 'The check was interrupted',
       next: 'Try again. If it happens twice, this computer is short of memory: use another till.',
     },
-  } satisfies Record<NonNullable<ProofState['failed']>, { title: string; next: string }>,
+  } satisfies Record<NonNullable<IntegrityCheckState['failed']>, { title: string; next: string }>,
   checked: 'What was checked',
   topics,
   next: 'What to do',

@@ -14,7 +14,7 @@ const patiently = { timeout: 60_000 }
 const open = (page: Page, name: string) => page.getByRole('link', { name, exact: true }).first().click()
 
 /** The background processes that run a till's node. */
-function keepersOf(till: Till): number[] {
+function nodeAgentsOf(till: Till): number[] {
   const folder = join(till.dataDir, 'computers')
   const runs = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(
     path => basename(path) === 'run.json',
@@ -23,7 +23,7 @@ function keepersOf(till: Till): number[] {
 }
 
 async function cutPower(till: Till): Promise<void> {
-  for (const pid of keepersOf(till)) process.kill(pid, 'SIGKILL')
+  for (const pid of nodeAgentsOf(till)) process.kill(pid, 'SIGKILL')
   await till.kill()
 }
 
@@ -146,9 +146,9 @@ test(
 
     await test.step('closing the desktop application leaves the node running', async () => {
       await copy.stop()
-      if (test.info().project.name === 'desktop') expect(keepersOf(copy)).toHaveLength(1)
-      for (const pid of keepersOf(copy)) process.kill(pid, 'SIGTERM')
-      await expect.poll(() => keepersOf(copy)).toEqual([])
+      if (test.info().project.name === 'desktop') expect(nodeAgentsOf(copy)).toHaveLength(1)
+      for (const pid of nodeAgentsOf(copy)) process.kill(pid, 'SIGTERM')
+      await expect.poll(() => nodeAgentsOf(copy)).toEqual([])
     })
   },
 )

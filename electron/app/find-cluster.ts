@@ -1,7 +1,7 @@
 import { coded } from '#shared/languages/coded'
 import { obtainEtcd, startLocalCluster, startRestartable } from '../cluster/local'
 import { defaultCacheDir, hadVenue } from '../data-folder'
-import { followKeeper } from '../keeper'
+import { followNodeAgent } from '../keeper'
 import type { Home } from '../terminal/home'
 import type { Running } from '../terminal/running'
 import type { StatusBoard } from '../terminal/status'
@@ -25,11 +25,11 @@ export async function findCluster(
 ): Promise<FoundCluster> {
   const { dataDir, endpoints, hosts, nodes: count = 3, log, onNode = () => {} } = options
   if (options.keeper) {
-    const keeper = running.add(
-      await followKeeper({ ...options, keeper: options.keeper, stays: options.hasWindow }),
+    const nodeAgent = running.add(
+      await followNodeAgent({ ...options, keeper: options.keeper, stays: options.hasWindow }),
     )
     onNode()
-    return { runBy: 'computers', keeper, endpoints: keeper.state().endpoints, nameOf: bare }
+    return { runBy: 'computers', nodeAgent, endpoints: nodeAgent.state().endpoints, nameOf: bare }
   }
   if (endpoints && endpoints.length > 0)
     return { runBy: hosts ? 'inviting-till' : 'others', endpoints, nameOf: bare }

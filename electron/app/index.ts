@@ -149,4 +149,4 @@ export function createApp(options: AppOptions): App {
   }
 }
 
-const unsaid = { namespace: undefined, credentials: undefined, hosts: undefined, keeper: undefined }
+const unsaid = { namespace: undefined, credentials: undefined, hosts: undefined, nodeAgent: undefined }

@@ -43,11 +43,11 @@ export async function joinCluster(
 ): Promise<Terminal & { recovery: Recovery }> {
   const { cluster, access, clock, status, log, signal } = options
   const patience = patient(options)
-  const { keeper } = cluster
-  if (keeper) {
+  const { nodeAgent } = cluster
+  if (nodeAgent) {
     status.starting(coded.start.waiting())
-    void followVoters(keeper, options)
-    await unlessAborted(untilSelling(keeper, signal), signal)
+    void followVoters(nodeAgent, options)
+    await unlessAborted(untilSelling(nodeAgent, signal), signal)
   } else if (!cluster.nodes) {
     const { untilAdmitted } = await import('../terminal/admission')
     const { inUse, lookForInviter } = access
@@ -61,12 +61,12 @@ export async function joinCluster(
   const connection = running.add(connect({ ...way, seed, log }))
   const move = (to: ClusterAccess) => connection.moveTo({ ...to, isInOrder: to.keeper !== undefined })
   access.onMoved(move)
-  if (keeper) move(way)
-  const computers = () => cluster.keeper?.state().house.computers ?? []
+  if (nodeAgent) move(way)
+  const computers = () => cluster.nodeAgent?.state().house.computers ?? []
   if (cluster.nodes || computers().some(({ isThis, role }) => isThis && role === 'voter'))
     await unlessAborted(backUpBeforeUpdate(connection, options), signal)
   // A computer that gets a vote later has not been updated by that.
-  else if (keeper)
+  else if (nodeAgent)
     await keptIn(options.dataDir)
       .lastVersion.write(options.version)
       .catch(() => {})
@@ -88,7 +88,7 @@ export async function joinCluster(
     }),
   )
   const own = { connection, replica, terminalId, folder, clock, log }
-  await keeper?.ask('describe', { till: terminalId })
+  await nodeAgent?.ask('describe', { till: terminalId })
   const presence = {
     ...own,
     runsNodes: () => cluster.nodes !== undefined,

@@ -61,7 +61,7 @@ export function beginLife(options: AppOptions & Pick<Computer, 'restart' | 'star
     openAccess(
       options,
       () => services,
-      () => home?.keeper,
+      () => home?.nodeAgent,
     ),
   )
   const standstill = openStandstill(options, {

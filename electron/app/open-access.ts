@@ -2,7 +2,7 @@ import { hostname } from 'node:os'
 import { join } from 'node:path'
 import type { Services } from '../capabilities'
 import { fileSecrets, keptIn, readAccess, removeAccess, writeAccess } from '../data-folder'
-import type { Keeper } from '../keeper'
+import type { NodeAgent } from '../keeper'
 import { defaultNamespace } from '../keyspace'
 import { type Access, createAccess } from '../services/tills/access'
 import type { AppOptions } from './options'
@@ -14,7 +14,7 @@ import type { AppOptions } from './options'
 export function openAccess(
   options: AppOptions,
   services: () => Services | undefined,
-  ownKeeper = (): Keeper | undefined => undefined,
+  ownNodeAgent = (): NodeAgent | undefined => undefined,
 ): Access {
   const { dataDir, folder = '', secrets = fileSecrets, log } = options
   const { endpoints = [], namespace = defaultNamespace, credentials, hosts, keeper } = options
@@ -25,7 +25,7 @@ export function openAccess(
     inUse: { endpoints, namespace, credentials, hosts, keeper },
     dataDir,
     folder,
-    ownKeeper,
+    ownNodeAgent,
     log,
     clusterId: async () => services()?.replica.epoch ?? clusterSeen.read(),
     name: `${hostname()}:${dataDir}`,

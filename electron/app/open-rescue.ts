@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { obtainEtcd } from '../cluster/local'
 import { defaultCacheDir, lastTillFolder, putAccessAside, putVenueAside } from '../data-folder'
-import type { Keeper } from '../keeper'
+import type { NodeAgent } from '../keeper'
 import { defaultNamespace } from '../keyspace'
 import { createRescue, type Rescue, type RescueOptions } from '../services/backups/rescue'
 import { journalName, lastSalesIn } from '../services/selling/journal'
@@ -28,14 +28,14 @@ export function openRescue(options: AppOptions, clock: Clock, more: Partial<Resc
 export async function openRestorer(
   options: AppOptions,
   clock: Clock,
-  keeper: () => Keeper | undefined,
+  nodeAgent: () => NodeAgent | undefined,
 ): Promise<Rescue> {
   const { dataDir, folder } = options
   const defaultFolder = join(dataDir, await lastTillFolder(dataDir, folder), 'backups')
   return openRescue(options, clock, {
     folder,
     defaultFolder,
-    keeper,
+    nodeAgent,
     onPrepared: () => putAccessAside(dataDir),
   })
 }

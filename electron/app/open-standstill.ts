@@ -24,7 +24,7 @@ export function openStandstill(
   options: AppOptions,
   { home, services, status, clock, running }: Parts,
 ): Standstill {
-  const keeper = () => home()?.keeper
+  const nodeAgent = () => home()?.nodeAgent
   let restorer: Promise<Restorer> | undefined
   let check: Promise<Standstill['checkManager']> | undefined
 
@@ -44,9 +44,9 @@ export function openStandstill(
   }
 
   return {
-    keeper,
+    nodeAgent,
     packs: async () => (await import('../services/packs')).savedPacksIn(options.dataDir),
-    topology: () => topologyOf(keeper()?.state().house, services()?.replica.state, whereabouts()),
+    topology: () => topologyOf(nodeAgent()?.state().house, services()?.replica.state, whereabouts()),
     async checkManager(given) {
       check ??= import('../services/computers/managers').then(({ checkingManagers }) =>
         checkingManagers(keptIn(options.dataDir).managers, clock),
@@ -55,11 +55,11 @@ export function openStandstill(
     },
     async takeOver(by) {
       const { takeOver } = await import('../services/computers/take-over')
-      await takeOver(keeper(), { by, seen: services()?.replica.state.revision, clock })
+      await takeOver(nodeAgent(), { by, seen: services()?.replica.state.revision, clock })
     },
     restorer() {
       restorer ??= import('./open-rescue').then(async ({ openRestorer }) =>
-        running.add(await openRestorer(options, clock, keeper)),
+        running.add(await openRestorer(options, clock, nodeAgent)),
       )
       return restorer
     },

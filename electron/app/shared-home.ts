@@ -1,5 +1,5 @@
 import { resizeCluster } from '../cluster/local'
-import { followKeeper, foundVenue, type Joined, type Keeper } from '../keeper'
+import { followNodeAgent, foundVenue, type Joined, type NodeAgent } from '../keeper'
 import type { Access } from '../services/tills/access'
 import type { Terminal } from '../terminal/capability'
 import { instantOf } from '../terminal/clock'
@@ -14,34 +14,34 @@ type Options = AppOptions & { cluster: FoundCluster; access: Access; signal: Abo
 /** The first computer's node is back long before this. */
 const sellsWithinMs = 30_000
 
-export async function untilSelling(keeper: Keeper, signal: AbortSignal): Promise<void> {
-  for await (const { house: topology } of statesOf(keeper, signal)) if (topology.canSell) return
+export async function untilSelling(nodeAgent: NodeAgent, signal: AbortSignal): Promise<void> {
+  for await (const { house: topology } of statesOf(nodeAgent, signal)) if (topology.canSell) return
 }
 
 /** Keeps the till's endpoints those of the voters, with the leader's first. */
-export async function followVoters(keeper: Keeper, { access, signal }: Options): Promise<void> {
-  for await (const { endpoints } of statesOf(keeper, signal)) access.followVoters(endpoints)
+export async function followVoters(nodeAgent: NodeAgent, { access, signal }: Options): Promise<void> {
+  for await (const { endpoints } of statesOf(nodeAgent, signal)) access.followVoters(endpoints)
 }
 
 /** Makes a till that sells one of its house's computers. Its pages, sessions and baskets stay. */
-export async function moveIn(joined: Joined, options: Options, running: Running): Promise<Keeper> {
+export async function moveIn(joined: Joined, options: Options, running: Running): Promise<NodeAgent> {
   const { cluster, access } = options
-  const keeper = await access.share(joined, async () => {
-    const keeper = await followKeeper({ ...options, keeper: joined.keeper, stays: options.hasWindow })
+  const nodeAgent = await access.share(joined, async () => {
+    const nodeAgent = await followNodeAgent({ ...options, keeper: joined.keeper, stays: options.hasWindow })
     // It ends after the terminal, which needs it to sign off.
-    running.atLast(keeper.close)
+    running.atLast(nodeAgent.close)
     const { nodes } = cluster
-    Object.assign(cluster, { keeper, nodes: undefined, runBy: 'computers' } satisfies Partial<FoundCluster>)
+    Object.assign(cluster, { nodeAgent, nodes: undefined, runBy: 'computers' } satisfies Partial<FoundCluster>)
     await nodes?.stop()
-    await untilSelling(keeper, AbortSignal.timeout(sellsWithinMs))
-    return keeper
+    await untilSelling(nodeAgent, AbortSignal.timeout(sellsWithinMs))
+    return nodeAgent
   })
-  void followVoters(keeper, options)
-  return keeper
+  void followVoters(nodeAgent, options)
+  return nodeAgent
 }
 
 /** Shrinks this computer's nodes to one, and hands that to a keeper. @throws Refusal `CLUSTER_BUSY` */
-export async function shareVenue(username: string, terminal: Terminal, options: Options): Promise<Keeper> {
+export async function shareVenue(username: string, terminal: Terminal, options: Options): Promise<NodeAgent> {
   const { connection, replica, terminalId, clock, running } = terminal
   const { nodes } = options.cluster
   if (!nodes) throw new Error('Only the computer that runs the nodes can share them.')

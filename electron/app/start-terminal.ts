@@ -23,7 +23,7 @@ export async function startTerminal(
   const terminal = await joinCluster(options, running)
   const { connection, replica, terminalId } = terminal
   const health = running.add(
-    watchHealth({ connection, nameOf: home.nameOf, computers: () => home.keeper?.state().names }),
+    watchHealth({ connection, nameOf: home.nameOf, computers: () => home.nodeAgent?.state().names }),
   )
   const fillsDemo = options.demo ?? false
   const computer: Computer = {

@@ -19,12 +19,12 @@ import {
   readAccess,
   readRunning,
 } from '../data-folder'
-import { requireKeeper } from '../keeper'
+import { requireNodeAgent } from '../keeper'
 import { defaultNamespace } from '../keyspace'
 import type { Log } from '../logging/log'
 import { journaledCommand } from '../services/backups/recovery/of-commands'
 import { CommandFailure, type Invocation } from './command'
-import { hasStarted, topologyWhen, stopSentence, withKeeper } from './computers/with-keeper'
+import { hasStarted, topologyWhen, stopSentence, withNodeAgent } from './computers/with-keeper'
 import { untilDemoLoaded } from './demo-wait'
 
 /** How long to wait for a starting application to publish its cluster's endpoints. */
@@ -72,11 +72,11 @@ export async function withCluster<T>(
   const running = await readRunning(dataDir)
   const record = isOwn ? undefined : await readAccess(dataDir)
   if (record?.keeper)
-    return withKeeper(dataDir, async found => {
-      const keeper = requireKeeper(found)
-      const { stop } = await topologyWhen(keeper, hasStarted)
+    return withNodeAgent(dataDir, async found => {
+      const nodeAgent = requireNodeAgent(found)
+      const { stop } = await topologyWhen(nodeAgent, hasStarted)
       if (stop) throw new CommandFailure(stopSentence(stop))
-      return onCluster(keeper.state().endpoints, await accessInUse(dataDir, flags))
+      return onCluster(nodeAgent.state().endpoints, await accessInUse(dataDir, flags))
     })
   const saved = record?.endpoints
   // Use the saved access, unless the application was started with other endpoints. Then its credentials came from its

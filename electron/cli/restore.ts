@@ -27,7 +27,7 @@ import { systemClock } from '../terminal/clock'
 import { reportBackup } from './audit/report'
 import { withCluster } from './cluster-access'
 import { type Command, CommandFailure, type Invocation } from './command'
-import { hasStarted, topologyWhen, withKeeper } from './computers/with-keeper'
+import { hasStarted, topologyWhen, withNodeAgent } from './computers/with-keeper'
 import { fileOf } from './file-argument'
 import { progressLines } from './progress'
 
@@ -127,11 +127,11 @@ async function prepare(path: string, { flags, io }: Pick<Invocation, 'flags' | '
     const { revision } = checked
     const owed = (aside?: string) =>
       restoredStep({ at: at.toISOString(), takenAt, aside }, { name: basename(path), revision })
-    const aside = await withKeeper(dataDir, async keeper => {
-      if (!keeper) return prepareReplacement(path, { dataDir, binary, revision, at, log, owed })
+    const aside = await withNodeAgent(dataDir, async nodeAgent => {
+      if (!nodeAgent) return prepareReplacement(path, { dataDir, binary, revision, at, log, owed })
       // It must have heard the house's generation, to begin a later one.
-      await topologyWhen(keeper, hasStarted)
-      await restoreAt(keeper, { path: resolve(path), owed: owed() })
+      await topologyWhen(nodeAgent, hasStarted)
+      await restoreAt(nodeAgent, { path: resolve(path), owed: owed() })
       return undefined
     })
     if (aside) io.err(`The previous data is kept in ${aside}`)

@@ -95,7 +95,7 @@ describe.skipIf(!mayMakeNetworks())(
       await foyer.switchOn()
       await untilCopy(foyer)
       await foyer.sell()
-      const nodes = await foyer.inKeepersFolder('etcd')
+      const nodes = await foyer.inNodeAgentsFolder('etcd')
       const logs = () => readdirSync(nodes).map(name => readFileSync(nodeLogPath(join(nodes, name)), 'utf8'))
       await expect.poll(() => logs().join().includes('"applied snapshot"'), patiently).toBe(true)
       office.cutPower()
@@ -115,7 +115,7 @@ describe.skipIf(!mayMakeNetworks())(
       // The power fails at each step of the take-over.
       for (const made of ['next/snapshot.db', 'next/node', undefined]) {
         foyer.command('take-over').catch(() => {})
-        const isThere = async () => made && existsSync(await foyer.inKeepersFolder(made))
+        const isThere = async () => made && existsSync(await foyer.inNodeAgentsFolder(made))
         const isDone = async () => (await foyer.generation())?.number === 2
         await until(`it has made ${made}`, async () => (await isThere()) || isDone(), 5)
         foyer.cutPower()

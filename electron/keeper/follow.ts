@@ -15,7 +15,7 @@ import type { Orders } from './orders'
 import { refused } from './refuse'
 
 /** A data folder's keeper, as the application or a command has it. */
-export interface Keeper extends Told<News> {
+export interface NodeAgent extends Told<News> {
   /** @throws Refusal */
   ask: Ask<Orders>
   /** Ends the keeper and its node, unless it is to stay or has other followers. */
@@ -38,7 +38,7 @@ const startAgainMs = 1_000
  * Follows the keeper of a data folder. It is started if none runs, if it dies, or if it is of an older version.
  * @throws DataFolderFailure
  */
-export async function followKeeper(options: FollowOptions): Promise<Keeper> {
+export async function followNodeAgent(options: FollowOptions): Promise<NodeAgent> {
   let onNews = (_: News) => {}
   let line = await reach(options, news => onNews(news))
   const { set, ...told } = toldState(line.lastNews())
@@ -79,11 +79,11 @@ export async function followKeeper(options: FollowOptions): Promise<Keeper> {
 
 async function reach(options: FollowOptions, onNews: (news: News) => void) {
   const folder = join(options.dataDir, options.keeper)
-  let started: ReturnType<typeof startKeeper> | undefined
+  let started: ReturnType<typeof startNodeAgent> | undefined
   for (const giveUpAt = performance.now() + startsWithinMs; performance.now() < giveUpAt; await pause(25)) {
     if (started?.status()) throw dataFolderFailure(folder, new Error(started.complaint()))
     const running = await readRunning(folder).catch(() => undefined)
-    if (!running && started?.status() !== null) started = startKeeper(options)
+    if (!running && started?.status() !== null) started = startNodeAgent(options)
     const line = running?.control && (await hear(running.control, onNews).catch(() => undefined))
     if (!line) continue
     if (!isNewer(manifest.version, line.lastNews().version)) {
@@ -108,7 +108,7 @@ async function hear(address: string, onNews: (news: News) => void) {
   return first && { ...line, lastNews: () => heard.state() ?? first }
 }
 
-function startKeeper({ dataDir, keeper }: FollowOptions) {
+function startNodeAgent({ dataDir, keeper }: FollowOptions) {
   const child = spawnApart([...childCommand('keeper', import.meta.dirname), resolve(dataDir), keeper])
   let complaint = ''
   const stderr = child.stderr as Socket
@@ -123,7 +123,7 @@ function startKeeper({ dataDir, keeper }: FollowOptions) {
 }
 
 /** @throws Refusal `COMPUTERS_REFUSED` in a house whose computers are not the cluster */
-export function requireKeeper(keeper: Keeper | undefined): Keeper {
-  if (!keeper) throw refused('not-shared')
-  return keeper
+export function requireNodeAgent(nodeAgent: NodeAgent | undefined): NodeAgent {
+  if (!nodeAgent) throw refused('not-shared')
+  return nodeAgent
 }

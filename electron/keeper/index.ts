@@ -1,6 +1,6 @@
 /** The keeper as the rest of the application sees it. */
 
-export { followKeeper, type Keeper, requireKeeper } from './follow'
+export { followNodeAgent, type NodeAgent, requireNodeAgent } from './follow'
 export { foundVenue } from './joining/found'
 export { expectFreeToLeave, type Joined, joinVenue } from './joining/join'
 export { refused } from './refuse'

@@ -13,7 +13,7 @@ import { platform } from '../platform'
 import { byItself, startAtBoot } from './at-boot'
 import type { News } from './news'
 import type { Orders } from './orders'
-import { runKeeper } from './run'
+import { runNodeAgent } from './run'
 
 /** The process that has started it gets this long to call. */
 const calledWithinMs = 30_000
@@ -51,11 +51,11 @@ async function keep(): Promise<void> {
   })
   platform.session.onEnd(() => end(true))
   let tell: (news: News) => void = () => {}
-  const keeper = await runKeeper({ dataDir, folder, version, log, onNews: news => tell(news) })
+  const nodeAgent = await runNodeAgent({ dataDir, folder, version, log, onNews: news => tell(news) })
 
-  const stays = () => isToStay && keeper.keepsData()
+  const stays = () => isToStay && nodeAgent.keepsData()
   const orders: Orders = {
-    ...keeper.orders,
+    ...nodeAgent.orders,
     stay() {
       isToStay = true
     },
@@ -84,10 +84,10 @@ async function keep(): Promise<void> {
     if (isToStay || performance.now() > calledWithinMs) await endIfAlone()
   }, lookEveryMs)
   tell = control.tell
-  tell(keeper.news())
+  tell(nodeAgent.news())
   await claim.folder.publish({ control: control.address })
 
-  await keeper.end(await ended)
+  await nodeAgent.end(await ended)
   await claim.folder.release()
   await close()
 }

@@ -32,15 +32,15 @@ describeOnWindows('a primary and its standby on Windows', windows => {
     await until('the standby has all data', () => hasStandby(standby))
     await standby.signIn()
     await standby.sell(1)
-    const { keeper = '' } = (await readAccess(windows.path(office))) ?? {}
-    const folder = join(windows.path(office), keeper)
+    const { keeper: nodeAgent = '' } = (await readAccess(windows.path(office))) ?? {}
+    const folder = join(windows.path(office), nodeAgent)
     expect(await logIn(folder)).toContain('"staying-awake"')
 
     await windows.endSession()
     expect(await logIn(windows.path(office))).toContain('"app-closed"')
 
     // Without a till, the node's own process has to notice the logoff.
-    windows.start(windows.node(`${windows.packageFolder}\\out\\main\\keeper.js`, office, keeper, byItself))
+    windows.start(windows.node(`${windows.packageFolder}\\out\\main\\keeper.js`, office, nodeAgent, byItself))
     await until('the node runs', async () => (await readRecord(folder))?.lastRun?.isClean === false)
     await until('etcd runs', () => readFile(join(folder, 'processes.json')))
     await windows.endSession()

@@ -29,10 +29,10 @@ import { stayAwake } from './stay-awake'
 /** How long a keeper that has just started does not yet call the others silent. */
 const looksAroundMs = 2_500
 
-export type RunningKeeper = Awaited<ReturnType<typeof runKeeper>>
+export type RunningNodeAgent = Awaited<ReturnType<typeof runNodeAgent>>
 
 /** Puts a keeper together, and starts its work. */
-export async function runKeeper(options: Folders & { version: string; log: Log; onNews(news: News): void }) {
+export async function runNodeAgent(options: Folders & { version: string; log: Log; onNews(news: News): void }) {
   const { folder, version, log } = options
   const record = await readRecord(folder)
   const identity = await identityIn(folder)

@@ -3,7 +3,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Prepared } from '#shared/training/contract'
 import type { Sheet } from '#shared/training/sheet'
 import type { Outposts, Services, TrainingServices } from '../capabilities'
-import type { Keeper } from '../keeper'
+import type { NodeAgent } from '../keeper'
 import type { Log } from '../logging/log'
 import type { Told } from '../replica'
 import type { Rescue, Restorer } from '../services/backups/rescue'
@@ -28,7 +28,7 @@ export interface Training {
 
 /** What works while the house's other computers do not answer, and nobody can sign in. */
 export interface Standstill {
-  keeper(): Keeper | undefined
+  nodeAgent(): NodeAgent | undefined
   topology(): Topology
   /** @throws Refusal `COMPUTERS_REFUSED`, `SIGN_IN_PAUSED` */
   checkManager(given: { username: string; password: string }): Promise<void>

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Topology } from '#shared/computers/house'
 import { Refusal } from '#shared/contract/refusals'
 import { isDown } from '#shared/packs/pack'
-import { requireKeeper } from '../keeper'
+import { requireNodeAgent } from '../keeper'
 import { type Base, type Implemented, signedInAs } from './base'
 import type { Page } from './page'
 import type { RouterOptions } from './services'
@@ -20,7 +20,7 @@ export const isUnlocked = (page: Page, { standstill }: RouterOptions): boolean =
   managerAt(page) !== undefined && standstill.topology().stop !== undefined
 
 export function standstillRoutes(base: Base, options: RouterOptions): Implemented<'standstill'> {
-  const keeper = () => requireKeeper(options.standstill.keeper())
+  const nodeAgent = () => requireNodeAgent(options.standstill.nodeAgent())
   const packsFor = (context: Parameters<typeof signedInAs>[0]) => {
     if (!isDown(options.status.current, options.standstill.topology())) signedInAs(context, 'cashier')
     return options.standstill.packs()
@@ -42,16 +42,16 @@ export function standstillRoutes(base: Base, options: RouterOptions): Implemente
       }
     }),
     sellHere: base.standstill.sellHere.handler(async () => {
-      await keeper().ask('sellHere')
+      await nodeAgent().ask('sellHere')
       return {}
     }),
     lookAt: base.standstill.lookAt.handler(async ({ input }) => {
-      await keeper().ask('lookAt', input.host)
+      await nodeAgent().ask('lookAt', input.host)
       return {}
     }),
     unlock: base.standstill.unlock.handler(async ({ input, context }) => {
       // A till that is never stopped by another computer remembers no manager.
-      if (!options.standstill.topology().stop) keeper()
+      if (!options.standstill.topology().stop) nodeAgent()
       await options.standstill.checkManager(input)
       context.session.unlocked = { username: input.username, until: performance.now() + unlockedForMs }
       return {}

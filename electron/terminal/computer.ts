@@ -1,5 +1,5 @@
 import type { HealthWatch } from '../cluster/health'
-import type { Keeper } from '../keeper'
+import type { NodeAgent } from '../keeper'
 import type { Home } from './home'
 import type { StatusBoard } from './status'
 
@@ -9,7 +9,7 @@ export interface Computer {
   version: string
   home: Home
   /** Makes the house's computers the cluster, beginning with this one, which runs the nodes. */
-  share(by: string): Promise<Keeper>
+  share(by: string): Promise<NodeAgent>
   /** Leaves this computer's nodes for the same house on another computer, and starts the terminal again. */
   stepDown(code: string): Promise<void>
   /** Its pages are the audience's window. */

@@ -1,6 +1,6 @@
 import type { RunBy } from '#shared/cluster/run-by'
 import type { RestartableCluster } from '../cluster/local'
-import type { Keeper } from '../keeper'
+import type { NodeAgent } from '../keeper'
 
 /** Where the house's data lives. It changes while a till sells, when the computers become the cluster: read it each time. */
 export interface Home {
@@ -8,5 +8,5 @@ export interface Home {
   /** The nodes, if this application runs them. */
   readonly nodes?: RestartableCluster | undefined
   /** This computer's keeper, if the house's computers are the cluster. */
-  readonly keeper?: Keeper | undefined
+  readonly nodeAgent?: NodeAgent | undefined
 }

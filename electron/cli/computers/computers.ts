@@ -2,14 +2,14 @@ import { join } from 'node:path'
 import type { Topology } from '#shared/computers/house'
 import { ClusterFailure, type Connection } from '../../cluster/model'
 import { keptIn, lastTillFolder, readAccess } from '../../data-folder'
-import { type Keeper, refused } from '../../keeper'
+import { type NodeAgent, refused } from '../../keeper'
 import { keyspace } from '../../keyspace'
 import { topologyOf, type Tills } from '../../services/computers/house'
 import { withCluster } from '../cluster-access'
 import { type Command, CommandFailure, type Invocation } from '../command'
 import { commandActor, commandAuditLog, trailId } from '../trail'
 import { ownFolder } from './own-folder'
-import { hasStarted, topologyWhen, stopSentence, withKeeper } from './with-keeper'
+import { hasStarted, topologyWhen, stopSentence, withNodeAgent } from './with-keeper'
 
 /** Enough to copy some gigabytes twice. */
 const changesWithinMs = 10 * 60_000
@@ -28,12 +28,12 @@ It ends when the change is done. With --json the last line is {"canSell","mayFai
   async run(invocation) {
     const { flags, values, io } = invocation
     const votes = votesIn(values.votes)
-    const topology = await withKeeper(ownFolder('computers', invocation), async keeper => {
-      if (!keeper && votes === 3) throw refused('too-few')
-      if (keeper) await topologyWhen(keeper, hasStarted)
-      if (keeper && values['sell-here']) await sellHere(keeper)
-      if (keeper && votes) await setVotes(keeper, votes, invocation)
-      return look(keeper, invocation)
+    const topology = await withNodeAgent(ownFolder('computers', invocation), async nodeAgent => {
+      if (!nodeAgent && votes === 3) throw refused('too-few')
+      if (nodeAgent) await topologyWhen(nodeAgent, hasStarted)
+      if (nodeAgent && values['sell-here']) await sellHere(nodeAgent)
+      if (nodeAgent && votes) await setVotes(nodeAgent, votes, invocation)
+      return look(nodeAgent, invocation)
     })
     const { canSell, mayFail } = topology
     const computers = topology.computers.map(({ till = null, role, isOn }) => ({ till, role, isOn }))
@@ -49,26 +49,26 @@ function votesIn(given: string | boolean | undefined): 1 | 3 | undefined {
   throw new CommandFailure(`--votes takes 1 or 3, not "${given}".`, 2)
 }
 
-async function sellHere(keeper: Keeper): Promise<void> {
-  await keeper.ask('sellHere')
-  const { stop } = await topologyWhen(keeper, topology => hasStarted(topology) && topology.stop?.is !== 'asking')
+async function sellHere(nodeAgent: NodeAgent): Promise<void> {
+  await nodeAgent.ask('sellHere')
+  const { stop } = await topologyWhen(nodeAgent, topology => hasStarted(topology) && topology.stop?.is !== 'asking')
   if (stop) throw new CommandFailure(stopSentence(stop))
 }
 
-async function setVotes(keeper: Keeper, votes: 1 | 3, invocation: Invocation): Promise<void> {
+async function setVotes(nodeAgent: NodeAgent, votes: 1 | 3, invocation: Invocation): Promise<void> {
   // A script gets here right after the third computer's start.
   await topologyWhen(
-    keeper,
+    nodeAgent,
     ({ computers }) => computers.filter(one => one.keepsData && one.isOn).length >= votes,
     5_000,
   )
-  await keeper.ask('setVotes', { votes })
+  await nodeAgent.ask('setVotes', { votes })
   invocation.io.err('The computers change their votes. Selling goes on.')
   const isDone = ({ computers, isChanging }: Topology) =>
     !isChanging &&
     computers.some(({ node }) => node === 'leads') &&
     computers.filter(({ role }) => role === 'voter').length === votes
-  if (!isDone(await topologyWhen(keeper, isDone, changesWithinMs)))
+  if (!isDone(await topologyWhen(nodeAgent, isDone, changesWithinMs)))
     throw new CommandFailure('The change is not done yet. It goes on by itself while the computers are on.')
   const entry = {
     actor: commandActor().username,
@@ -84,16 +84,16 @@ async function setVotes(keeper: Keeper, votes: 1 | 3, invocation: Invocation): P
 /** A house with the alarm that keeps its nodes from saving, if there is one. */
 type Seen = Topology & { alarm: string | undefined }
 
-async function look(keeper: Keeper | undefined, invocation: Invocation): Promise<Seen> {
+async function look(nodeAgent: NodeAgent | undefined, invocation: Invocation): Promise<Seen> {
   const { dataDir } = invocation.flags
   const saved = await readAccess(dataDir)
-  const tills = keeper?.state().house.stop
+  const tills = nodeAgent?.state().house.stop
     ? undefined
     : await withCluster(invocation, readTills).catch((error: unknown) => {
-        if (!keeper && !(error instanceof ClusterFailure)) throw error
+        if (!nodeAgent && !(error instanceof ClusterFailure)) throw error
         return undefined
       })
-  const topology = topologyOf(keeper?.state().house, tills, {
+  const topology = topologyOf(nodeAgent?.state().house, tills, {
     runBy: saved ? (saved.hosts ? 'inviting-till' : 'others') : 'this-till',
     canSell: tills !== undefined,
     isSilent: tills === undefined,

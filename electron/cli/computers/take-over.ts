@@ -3,7 +3,7 @@ import { systemClock } from '../../terminal/clock'
 import type { Command } from '../command'
 import { commandActor } from '../trail'
 import { ownFolder } from './own-folder'
-import { hasStarted, topologyWhen, withKeeper } from './with-keeper'
+import { hasStarted, topologyWhen, withNodeAgent } from './with-keeper'
 
 export const takeOverCommand: Command = {
   usage: '',
@@ -16,9 +16,9 @@ With --json the last line is {"ok"}.`,
 
   async run(invocation) {
     const { flags, io } = invocation
-    await withKeeper(ownFolder('take-over', invocation), async keeper => {
-      if (keeper) await topologyWhen(keeper, hasStarted)
-      await takeOver(keeper, { by: commandActor().username, clock: systemClock })
+    await withNodeAgent(ownFolder('take-over', invocation), async nodeAgent => {
+      if (nodeAgent) await topologyWhen(nodeAgent, hasStarted)
+      await takeOver(nodeAgent, { by: commandActor().username, clock: systemClock })
     })
     io.out(
       flags.json

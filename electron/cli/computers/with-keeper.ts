@@ -1,28 +1,28 @@
 import pino from 'pino'
 import type { Topology, Stop } from '#shared/computers/house'
 import { readAccess } from '../../data-folder'
-import { followKeeper, type Keeper } from '../../keeper'
+import { followNodeAgent, type NodeAgent } from '../../keeper'
 import { statesOf } from '../../terminal/states'
 
 /** Runs `work` with the data folder's keeper, which is started for it if need be; or with none, if the folder has none. */
-export async function withKeeper<T>(
+export async function withNodeAgent<T>(
   dataDir: string,
-  work: (keeper: Keeper | undefined) => Promise<T>,
+  work: (nodeAgent: NodeAgent | undefined) => Promise<T>,
 ): Promise<T> {
   const { keeper: folder } = (await readAccess(dataDir)) ?? {}
   const log = pino({ level: 'error' }, pino.destination(2))
-  const keeper = folder === undefined ? undefined : await followKeeper({ dataDir, keeper: folder, log })
-  return work(keeper).finally(keeper?.close)
+  const nodeAgent = folder === undefined ? undefined : await followNodeAgent({ dataDir, keeper: folder, log })
+  return work(nodeAgent).finally(nodeAgent?.close)
 }
 
 /** @returns the house as soon as it is as wanted, or as it is when the time is up */
 export async function topologyWhen(
-  keeper: Keeper,
+  nodeAgent: NodeAgent,
   isWanted: (topology: Topology) => boolean,
   withinMs = 20_000,
 ): Promise<Topology> {
-  for await (const { house: topology } of statesOf(keeper, AbortSignal.timeout(withinMs))) if (isWanted(topology)) break
-  return keeper.state().house
+  for await (const { house: topology } of statesOf(nodeAgent, AbortSignal.timeout(withinMs))) if (isWanted(topology)) break
+  return nodeAgent.state().house
 }
 
 export const hasStarted = ({ stop }: Topology): boolean => stop?.is !== 'starting'

@@ -11,7 +11,7 @@ import { prepareReplacement } from '../../cluster/backup/replace-cluster'
 import type { EtcdBinary, RestartableCluster } from '../../cluster/local'
 import { ClusterFailure, needsMending, type Op } from '../../cluster/model'
 import { untilAnswered } from '../../cluster/until-answered'
-import { requireKeeper } from '../../keeper'
+import { requireNodeAgent } from '../../keeper'
 import { keyspace } from '../../keyspace'
 import { settingOf } from '../../replica'
 import type { Entry } from '../../terminal/book'
@@ -77,7 +77,7 @@ export function createActs(options: ActsOptions) {
     const at = Math.floor(clock.now() / 1_000) * 1_000
     const name = nameOf(at, taker)
     // A computer with a node backs up that one, which spares the network.
-    const own = home.keeper?.state().ownEndpoint
+    const own = home.nodeAgent?.state().ownEndpoint
     const access = { ...connection.access, ...(own && { endpoints: [own] }) }
     const toSave = { folder, mountPoint, name, taker, access, patienceMs }
     const onProgress = (share: number) => onStep('saving', share)
@@ -195,10 +195,10 @@ export function createActs(options: ActsOptions) {
           ...ownerStays(replica, backup),
         ])
       }
-      const { nodes: cluster, keeper } = home
+      const { nodes: cluster, nodeAgent } = home
       if (!cluster) {
         onStep('replacing')
-        await restoreAt(requireKeeper(keeper), {
+        await restoreAt(requireNodeAgent(nodeAgent), {
           path: join(folder, name),
           owed: owed(undefined),
           seen: replica.state.revision,

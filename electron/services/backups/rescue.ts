@@ -11,7 +11,7 @@ import { prepareReplacement } from '../../cluster/backup/replace-cluster'
 import { temporaryFolder } from '../../cluster/backup/throw-away'
 import { type EtcdBinary, nodeCopies } from '../../cluster/local'
 import { nodeDataPath } from '../../cluster/local/node-arguments'
-import type { Keeper } from '../../keeper'
+import type { NodeAgent } from '../../keeper'
 import type { Log } from '../../logging/log'
 import { rm } from '../../platform/file-system'
 import { type Clock, instantOf } from '../../terminal/clock'
@@ -57,7 +57,7 @@ export interface RescueOptions {
   /** The subfolder that the till's access names. */
   folder?: string | undefined
   /** Where the house's computers are the cluster, the keeper restores at once. */
-  keeper?(): Keeper | undefined
+  nodeAgent?(): NodeAgent | undefined
   /** Called when the next start would run the restored house on this computer's own nodes. */
   onPrepared?(): Promise<unknown>
   defaultFolder: string
@@ -116,8 +116,8 @@ export function createRescue(options: RescueOptions): Rescue {
   const prepare = async ({ path, name, takenAt, revision }: Source, restoreId?: string): Promise<void> => {
     const owed = (aside?: string) =>
       restoredStep({ at: instantOf(clock), takenAt, aside, restoreId, recovers: true }, { name, revision })
-    const keeper = options.keeper?.()
-    if (keeper) return restoreAt(keeper, { path, owed: owed() })
+    const nodeAgent = options.nodeAgent?.()
+    if (nodeAgent) return restoreAt(nodeAgent, { path, owed: owed() })
     await prepareReplacement(path, {
       dataDir,
       binary: await binary(path),

@@ -98,7 +98,7 @@ export function createBackups(
     return businessDays(timeZone, businessDayStartsAt)(at).day
   }
   const isForeign = (backup: Backup) => isOfAnotherVenue(backup, knownOwnerId(replica))
-  const hasNode = () => (home.nodes ?? home.keeper?.state().ownEndpoint) !== undefined
+  const hasNode = () => (home.nodes ?? home.nodeAgent?.state().ownEndpoint) !== undefined
   const backsUpUnasked = () => hasNode() || (home.runBy !== 'others' && !options.isInFoyer)
   const nextAt = () => {
     if (!backsUpUnasked() && wanted === undefined) return undefined
@@ -204,7 +204,7 @@ export function createBackups(
   const stopListening = replica.onChange(touched => {
     if (touched.welcome || touched.lostSales || touched.anew) tell()
     // A command may have told the keeper to take over.
-    if (touched.anew && home.keeper) finishRestore()
+    if (touched.anew && home.nodeAgent) finishRestore()
   })
   const stopWatching = health.onChange(() => {
     if (told.state().isForbidden === health.mayMaintain || told.state().runBy !== home.runBy) tell()
@@ -269,7 +269,7 @@ export function createBackups(
           'could not finish a restore; the next start will',
         )
     })
-  if (home.nodes || home.keeper) finishRestore()
+  if (home.nodes || home.nodeAgent) finishRestore()
   look().catch(fail)
   // A check that a power cut ended has left a copy of the house. The next check tries again.
   removeLeftCopies().catch(() => {})
@@ -281,7 +281,7 @@ export function createBackups(
   }
 
   const expectOwn = () => {
-    if (!home.nodes && !home.keeper) throw new Refusal('NOT_OWN_CLUSTER', { runBy: home.runBy })
+    if (!home.nodes && !home.nodeAgent) throw new Refusal('NOT_OWN_CLUSTER', { runBy: home.runBy })
   }
   const check = checkingOnce(path => acts.tryOut(path, closing.signal))
 

@@ -45,7 +45,7 @@ export const clusterCapability = capability({
         const restored = settingOf(replica.state, 'restored')
         if (!restored) return undefined
         const { at, by, terminalId } = restored
-        const computer = home.keeper?.state().house.computers.find(({ till }) => till === terminalId)
+        const computer = home.nodeAgent?.state().house.computers.find(({ till }) => till === terminalId)
         const is = restored.isTakeOver ? 'took-over' : 'restored'
         return { is, at, node: computer?.name ?? terminalId, by: replica.state.staff.get(by)?.name ?? by }
       },

@@ -27,14 +27,14 @@ export function enlargeQuota(options: WorkOptions): Work {
   const { connection, health, home } = options
 
   function restarterOf({ name }: Node): (() => Promise<void>) | undefined {
-    const { nodes, keeper } = home
+    const { nodes, nodeAgent } = home
     if (nodes)
       return () => {
         nodes.stopNode(name)
         return nodes.startNode(name)
       }
-    const computer = keeper?.state().house.computers.find(own => own.name === name)
-    return keeper && computer && (() => keeper.ask('restartNode', computer.id))
+    const computer = nodeAgent?.state().house.computers.find(own => own.name === name)
+    return nodeAgent && computer && (() => nodeAgent.ask('restartNode', computer.id))
   }
 
   /** The node's status and quota, once it answers with a larger quota than it had before. */

@@ -87,7 +87,7 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
       { ...picture, pausing: pausingIn(task), isLeaving: task?.step?.is === 'leaving' },
       now,
     )
-    const topology = options.home.keeper?.state().house
+    const topology = options.home.nodeAgent?.state().house
     if (!topology) return ofNodes
     return [...computerChanges.since(topology, now), ...ofNodes.filter(event => addsToComputers(event, topology))]
   }

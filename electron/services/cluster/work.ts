@@ -9,7 +9,7 @@ import type { Home } from '../../terminal/home'
 export interface WorkOptions {
   connection: Connection
   health: HealthWatch
-  home: Pick<Home, 'runBy' | 'keeper'> & { readonly nodes?: LocalCluster | undefined }
+  home: Pick<Home, 'runBy' | 'nodeAgent'> & { readonly nodes?: LocalCluster | undefined }
   backups?(): { task?: Pick<BackupTask, 'step'> | undefined }
   /** Whether this till sells, as its screens say. */
   status?(): Pick<TerminalStatus, 'phase' | 'since'>

@@ -22,9 +22,9 @@ export const computersCapability = capability({
         everyMs: 2_000,
         atOnce: true,
         async work() {
-          const { keeper, runBy } = computer.home
-          await keeper?.ask('describe', { till, name: replica.state.terminals.get(till)?.name ?? till })
-          if (keeper || runBy === 'inviting-till') await rememberManagers()
+          const { nodeAgent, runBy } = computer.home
+          await nodeAgent?.ask('describe', { till, name: replica.state.terminals.get(till)?.name ?? till })
+          if (nodeAgent || runBy === 'inviting-till') await rememberManagers()
         },
       }),
     ]

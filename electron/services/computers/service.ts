@@ -4,7 +4,7 @@ import type { Action } from '#shared/contract/actions'
 import type { Service } from '#shared/contract/service'
 import { untilAnswered } from '../../cluster/until-answered'
 import { keptIn } from '../../data-folder'
-import { refused, requireKeeper } from '../../keeper'
+import { refused, requireNodeAgent } from '../../keeper'
 import { keyspace } from '../../keyspace'
 import type { Terminal } from '../../terminal/capability'
 import { instantOf } from '../../terminal/clock'
@@ -24,7 +24,7 @@ export function createComputers(
   home: Home,
 ): Service<'computers', 'setVotes' | 'setKeepsData' | 'replace' | 'reportStolen' | 'drill'> {
   const { connection, replica, terminalId, invitations, clock, signal } = terminal
-  const keeper = () => requireKeeper(home.keeper)
+  const nodeAgent = () => requireNodeAgent(home.nodeAgent)
   const { waitingRecords } = keptIn(terminal.ownDir)
   const record = ({ username }: { username: string }, done: Action) =>
     recordLater(
@@ -33,7 +33,7 @@ export function createComputers(
     )
 
   function known(id: string): VenueComputer {
-    const computer = keeper()
+    const computer = nodeAgent()
       .state()
       .house.computers.find(one => one.id === id)
     if (!computer) throw refused('unknown')
@@ -41,32 +41,32 @@ export function createComputers(
   }
 
   async function untilServing(id: string, wanted: boolean): Promise<void> {
-    for await (const _ of statesOf(keeper(), AbortSignal.timeout(drillsWithinMs)))
+    for await (const _ of statesOf(nodeAgent(), AbortSignal.timeout(drillsWithinMs)))
       if (['leads', 'follows'].includes(known(id).node ?? '') === wanted) return
     throw refused('silent', known(id).name)
   }
 
   return {
     async setVotes(by, wish) {
-      await keeper().ask('setVotes', wish)
+      await nodeAgent().ask('setVotes', wish)
       record(by, { action: 'votes-chosen', detail: { votes: wish.votes } })
     },
 
     async setKeepsData(by, { id, keepsData }) {
-      await keeper().ask('setKeepsData', { id, keepsData })
+      await nodeAgent().ask('setKeepsData', { id, keepsData })
       record(by, { action: 'computer-changed', detail: { name: known(id).name, keepsData } })
     },
 
     async replace(by, { id }) {
       const { name, keepsData, address } = known(id)
-      await keeper().ask('strike', { id, isStolen: false })
+      await nodeAgent().ask('strike', { id, isStolen: false })
       record(by, { action: 'computer-replaced', detail: { name } })
       await invitations.invite(by, { address: addressNear(address), keepsData })
     },
 
     async reportStolen(by, { id }) {
       const { name, till } = known(id)
-      await keeper().ask('strike', { id, isStolen: true })
+      await nodeAgent().ask('strike', { id, isStolen: true })
       record(by, { action: 'computer-stolen', detail: { name } })
       for (const { terminalId, hostedBy = terminalId, ticketKeys = [] } of [
         ...replica.state.terminals.values(),
@@ -88,7 +88,7 @@ export function createComputers(
       const over = new AbortController()
       const measured = longestPause(connection, over.signal)
       try {
-        await keeper().ask('drill', id)
+        await nodeAgent().ask('drill', id)
         await untilServing(id, false)
         await untilServing(id, true)
       } finally {

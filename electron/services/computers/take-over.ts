@@ -1,4 +1,4 @@
-import { type Keeper, requireKeeper } from '../../keeper'
+import { type NodeAgent, requireNodeAgent } from '../../keeper'
 import { type Clock, instantOf } from '../../terminal/clock'
 import { restoredStep } from '../backups'
 
@@ -8,13 +8,13 @@ import { restoredStep } from '../backups'
  * @throws Refusal `COMPUTERS_REFUSED`
  */
 export async function takeOver(
-  of: Keeper | undefined,
+  of: NodeAgent | undefined,
   { by, seen, clock }: { by: string; seen?: number | undefined; clock: Clock },
 ): Promise<void> {
-  const keeper = requireKeeper(of)
-  const { heir, computers } = keeper.state().house
+  const nodeAgent = requireNodeAgent(of)
+  const { heir, computers } = nodeAgent.state().house
   const at = instantOf(clock)
   const restored = { at, by, takenAt: heir?.until ?? at, recovers: true, isTakeOver: true }
   const name = computers.find(({ isThis }) => isThis)?.name ?? by
-  await keeper.ask('takeOver', { seen, owed: restoredStep(restored, { name, revision: seen ?? 0 }) })
+  await nodeAgent.ask('takeOver', { seen, owed: restoredStep(restored, { name, revision: seen ?? 0 }) })
 }

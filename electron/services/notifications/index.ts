@@ -41,7 +41,7 @@ export const notificationsCapability = capability({
   }),
 })
 
-const shutOutAt = (computer: Computer) => () => computer.home.keeper?.state().house.shutOut
+const shutOutAt = (computer: Computer) => () => computer.home.nodeAgent?.state().house.shutOut
 
 /** Finds what people are to be told. A training tells nobody. */
 export const notifierCapability = capability({

@@ -34,7 +34,7 @@ export const tillsCapability = capability({
         version,
         source: kept.updateSource,
         versionsDir: isPacked() ? versionsDir : undefined,
-        restartStops: () => restartStops(home.nodes !== undefined, home.keeper?.state().house),
+        restartStops: () => restartStops(home.nodes !== undefined, home.nodeAgent?.state().house),
         restart,
         onNewer: status.newerVersion,
       }),

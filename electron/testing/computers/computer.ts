@@ -153,13 +153,13 @@ export class Computer {
     if (code !== 0) throw new Error(said)
   }
 
-  async inKeepersFolder(name: string): Promise<string> {
+  async inNodeAgentsFolder(name: string): Promise<string> {
     return join(this.dataDir, (await readAccess(this.dataDir))?.keeper ?? '', name)
   }
 
   /** The generation, as its disk has it. */
   async generation() {
-    return (await readRecord(await this.inKeepersFolder('')))?.roll.generation
+    return (await readRecord(await this.inNodeAgentsFolder('')))?.roll.generation
   }
 
   /** Starts what the system starts before anybody logs in. */
@@ -170,12 +170,12 @@ export class Computer {
   }
 
   async wipeNode(): Promise<void> {
-    await rm(await this.inKeepersFolder('etcd'), { recursive: true })
+    await rm(await this.inNodeAgentsFolder('etcd'), { recursive: true })
   }
 
   /** Makes a computer that is off believe that it has been off for this long. */
   async stayOffFor(hours: number): Promise<void> {
-    const path = await this.inKeepersFolder('house.json')
+    const path = await this.inNodeAgentsFolder('house.json')
     const record = JSON.parse(await readFile(path, 'utf8'))
     record.lastRun.at -= hours * 3_600_000
     await writeFile(path, JSON.stringify(record))

@@ -1,10 +1,10 @@
 /** Run in a computer's network namespace: has its keeper restart the node of the computer with this id. */
 import { readAccess } from '../../data-folder'
-import { followKeeper } from '../../keeper'
+import { followNodeAgent } from '../../keeper'
 import { quietLog } from '../log'
 
 const [dataDir = '', id = ''] = process.argv.slice(2)
 const { keeper = '' } = (await readAccess(dataDir)) ?? {}
-const following = await followKeeper({ dataDir, keeper, log: quietLog })
+const following = await followNodeAgent({ dataDir, keeper, log: quietLog })
 await following.ask('restartNode', id)
 await following.close()

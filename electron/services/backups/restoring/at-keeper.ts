@@ -1,14 +1,14 @@
 import { isRefusal } from '#shared/contract/refusals'
 import { coded } from '#shared/languages/coded'
 import { BackupFailure } from '../../../cluster/backup/failure'
-import type { Keeper } from '../../../keeper'
+import type { NodeAgent } from '../../../keeper'
 
 /** Restores a backup in a house whose computers are the cluster. This one becomes the main one. @throws BackupFailure */
 export const restoreAt = (
-  keeper: Keeper,
+  nodeAgent: NodeAgent,
   backup: { path: string; owed: unknown; seen?: number },
 ): Promise<void> =>
-  keeper.ask('restore', backup).catch((cause: unknown) => {
+  nodeAgent.ask('restore', backup).catch((cause: unknown) => {
     const why = isRefusal(cause, 'COMPUTERS_REFUSED') ? cause.data.detail || cause.data.reason : String(cause)
     throw new BackupFailure('failed', coded.backup.notRestored(why), { cause })
   })

@@ -36,7 +36,7 @@ export function checkReadiness(
         connection,
         status: () => status.current,
         health: cluster.state,
-        computers: terminal.computer.home.keeper?.state().house.computers,
+        computers: terminal.computer.home.nodeAgent?.state().house.computers,
         lookAtDisk: () => diskFault.then(status.disk),
         clock,
       }),

@@ -8,7 +8,7 @@ import { readCode } from '#shared/tills/invitation-code'
 import type { ClusterAccess } from '../../../cluster/access/model'
 import { isAdmitted, testConnection } from '../../../cluster/connection-test'
 import { clusterFolder } from '../../../data-folder'
-import { expectFreeToLeave, type Joined, joinVenue, type Keeper } from '../../../keeper'
+import { expectFreeToLeave, type Joined, joinVenue, type NodeAgent } from '../../../keeper'
 import type { Log } from '../../../logging/log'
 import { acceptInvitation } from './accept-invitation'
 import { completed } from './kept-credentials'
@@ -45,7 +45,7 @@ export function createAccess(options: {
   /** How to reach the cluster in use. No endpoints: the embedded cluster, which starts and stops with the terminal. */
   inUse: Reached
   dataDir: string
-  ownKeeper(): Keeper | undefined
+  ownNodeAgent(): NodeAgent | undefined
   /** The folder that holds the terminal's state for the cluster in use. */
   folder: string
   /** The id of the cluster in use, if this terminal knows it. */
@@ -63,7 +63,7 @@ export function createAccess(options: {
 }) {
   const { folder, clusterId, name, folderId, till, ownCode, store, log } = options
   const isOwn = () => inUse.endpoints.length === 0
-  const topology = () => options.ownKeeper()?.state().house
+  const topology = () => options.ownNodeAgent()?.state().house
   const queue = bulkhead(1, Number.MAX_SAFE_INTEGER)
   const closing = new AbortController()
   let inUse = options.inUse
@@ -140,7 +140,7 @@ export function createAccess(options: {
     if (!('invitation' in read)) return undefined
     const joined = await joinVenue(read.invitation, { ...options, keeper: inUse.keeper, topology: topology() })
     if (joined && joined.keeper === inUse.keeper)
-      await options.ownKeeper()?.ask('lookAt', read.invitation.address)
+      await options.ownNodeAgent()?.ask('lookAt', read.invitation.address)
     return joined
   }
   const joinInviter = async (code: string) =>

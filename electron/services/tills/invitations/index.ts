@@ -58,8 +58,8 @@ interface InvitationsOptions
  */
 export function createInvitations(options: InvitationsOptions): Invitations {
   const { home, dataDir, store, namespace, terminalId, replica, clock, log } = options
-  const nodes = () => home.nodes?.endpoints ?? home.keeper?.state().endpoints.toSorted() ?? []
-  const canInvite = () => (home.nodes ?? home.keeper) !== undefined
+  const nodes = () => home.nodes?.endpoints ?? home.nodeAgent?.state().endpoints.toSorted() ?? []
+  const canInvite = () => (home.nodes ?? home.nodeAgent) !== undefined
   const queue = bulkhead(1, Number.MAX_SAFE_INTEGER)
   const inTurn = <T>(work: () => Promise<T>): Promise<T> => queue.execute(work)
   const vouch = vouching(clock)
@@ -90,7 +90,7 @@ export function createInvitations(options: InvitationsOptions): Invitations {
     },
     ...(canInvite() && { addresses: ownAddresses() }),
     ...(home.nodes && { anotherTill: anotherTill(dataDir, { endpoints: nodes(), namespace }) }),
-    ...(home.keeper?.state().inviting ?? inviting.state()),
+    ...(home.nodeAgent?.state().inviting ?? inviting.state()),
   })
   const { set, ...told } = toldState(look())
   const tell = () => {
@@ -123,12 +123,12 @@ export function createInvitations(options: InvitationsOptions): Invitations {
         async inviterAnswer(shown, question) {
           const answer = await answers.status(address, shown, question)
           if (!answer) return undefined
-          const { keeper } = home
-          if (question.goesOnWith && !keeper) await options.stepDown(question.goesOnWith)
+          const { nodeAgent } = home
+          if (question.goesOnWith && !nodeAgent) await options.stepDown(question.goesOnWith)
           const code = question.wantsCode
-            ? await keeper?.ask('invite', { address, keepsData: false, isShown: false })
+            ? await nodeAgent?.ask('invite', { address, keepsData: false, isShown: false })
             : undefined
-          return { ...answer, isShared: keeper !== undefined, code }
+          return { ...answer, isShared: nodeAgent !== undefined, code }
         },
       })
     },
@@ -162,9 +162,9 @@ export function createInvitations(options: InvitationsOptions): Invitations {
       if (!canInvite()) throw new Refusal('NOT_OWN_CLUSTER', { runBy: home.runBy })
       if (!isOwnAddress(address)) throw new Refusal('ADDRESS_UNUSABLE', { address })
       await started
-      if (!keepsData && !home.keeper) return inviting.invite(by, address)
+      if (!keepsData && !home.nodeAgent) return inviting.invite(by, address)
       if (isShown) await inviting.end()
-      const code = await (home.keeper ?? (await options.share(by))).ask('invite', {
+      const code = await (home.nodeAgent ?? (await options.share(by))).ask('invite', {
         address,
         keepsData,
         isShown,
@@ -176,7 +176,7 @@ export function createInvitations(options: InvitationsOptions): Invitations {
 
   /** A till that has become one of the house's computers must not get in with its old certificate. */
   async function forgetMoved(): Promise<void> {
-    const moved = home.keeper?.state().house.computers.map(({ till }) => till) ?? []
+    const moved = home.nodeAgent?.state().house.computers.map(({ till }) => till) ?? []
     for (const till of told.state().tills) {
       if (!till.invited || !till.terminalId || !moved.includes(till.terminalId)) continue
       await invited.remove(till.invited.id)
@@ -191,7 +191,7 @@ export function createInvitations(options: InvitationsOptions): Invitations {
       does: 'follow the invitations of the keeper',
       everyMs: 1_000,
       async work() {
-        if (!home.keeper) return
+        if (!home.nodeAgent) return
         tell()
         await inTurn(forgetMoved)
       },
@@ -202,7 +202,7 @@ export function createInvitations(options: InvitationsOptions): Invitations {
     withdraw: () =>
       inTurn(async () => {
         await inviting.end()
-        await home.keeper?.ask('withdraw')
+        await home.nodeAgent?.ask('withdraw')
       }),
 
     renew: ({ username }, { id }) =>

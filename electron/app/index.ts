@@ -116,7 +116,7 @@ export function createApp(options: AppOptions): App {
         return life.standstill
       },
       services: () => life.services(),
-      outposts: () => life.outposts.open(),
+      offlineServices: () => life.offlineServices.open(),
       rescue: () => life.rescue(),
       end: () => wantEnd('end'),
       startAgain: () => startAgain(asSaved),

@@ -1,39 +1,39 @@
 import { join } from 'node:path'
 import { Refusal } from '#shared/contract/refusals'
-import type { Outposts } from '../capabilities'
+import type { OfflineServices } from '../capabilities'
 import { lastTillFolder } from '../data-folder'
 import type { DoorOptions } from '../services/door'
 import type { Clock } from '../terminal/clock'
 import { Running } from '../terminal/running'
 import type { AppOptions } from './options'
 
-export interface KeptOutposts {
+export interface KeptOfflineServices {
   /**
    * Opens them at the first call, in the folder of the till's last start.
    * @param ownDir the till's folder, once the cluster has said which house it has
    * @throws Refusal `STARTING` after the end
    */
-  open(ownDir?: string): Promise<Outposts>
+  open(ownDir?: string): Promise<OfflineServices>
   close(): Promise<void>
 }
 
-export function keepOutposts(options: AppOptions, clock: Clock): KeptOutposts {
+export function keepOfflineServices(options: AppOptions, clock: Clock): KeptOfflineServices {
   const { dataDir, folder, files, log } = options
   const running = new Running()
-  let opened: { ownDir: string; outposts: Outposts } | undefined
+  let opened: { ownDir: string; offlineServices: OfflineServices } | undefined
   let turn: Promise<unknown> = Promise.resolve()
   let isClosed = false
   const servePhones: NonNullable<DoorOptions['servePhones']> = async (...wanted) =>
     (await import('../house-server/phone-site')).servingPhones(files, log)(...wanted)
 
-  async function open(wanted = opened?.ownDir): Promise<Outposts> {
+  async function open(wanted = opened?.ownDir): Promise<OfflineServices> {
     if (isClosed) throw new Refusal('STARTING', {})
     const ownDir = wanted ?? join(dataDir, await lastTillFolder(dataDir, folder))
-    if (opened?.ownDir === ownDir) return opened.outposts
+    if (opened?.ownDir === ownDir) return opened.offlineServices
     await running.close()
-    const { openOutposts } = await import('../capabilities')
-    opened = { ownDir, outposts: await openOutposts({ ownDir, clock, log, running, servePhones }) }
-    return opened.outposts
+    const { openOfflineServices } = await import('../capabilities')
+    opened = { ownDir, offlineServices: await openOfflineServices({ ownDir, clock, log, running, servePhones }) }
+    return opened.offlineServices
   }
 
   return {

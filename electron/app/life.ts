@@ -12,7 +12,7 @@ import { unlessAborted } from '../terminal/patience'
 import { Running } from '../terminal/running'
 import { createStatusBoard, type StatusBoard } from '../terminal/status'
 import { findCluster, loadClient } from './find-cluster'
-import { type KeptOutposts, keepOutposts } from './keep-outposts'
+import { type KeptOfflineServices, keepOfflineServices } from './keep-outposts'
 import { openAccess } from './open-access'
 import { openStandstill } from './open-standstill'
 import type { AppOptions } from './options'
@@ -24,7 +24,7 @@ export interface Life {
   readonly access: Access
   readonly training: Training
   readonly standstill: Standstill
-  readonly outposts: KeptOutposts
+  readonly offlineServices: KeptOfflineServices
   /** Undefined while the terminal starts. */
   services(): Services | undefined
   /** Defined only if this computer's nodes did not start and a person is there to decide what to do. */
@@ -72,7 +72,7 @@ export function beginLife(options: AppOptions & Pick<Computer, 'restart' | 'star
     running,
   })
   const training = createTraining(options)
-  const outposts = running.add(keepOutposts(options, clock))
+  const offlineServices = running.add(keepOfflineServices(options, clock))
 
   access.onMoved(onCluster)
   const cluster = findCluster({ ...options, onNode: loadAhead }, status, running).catch(
@@ -96,7 +96,7 @@ export function beginLife(options: AppOptions & Pick<Computer, 'restart' | 'star
   endpoints.then(known => onCluster({ ...access.inUse(), endpoints: known })).catch(() => {})
   const ready = cluster.then(async found => {
     home = found
-    const parts = { clock, status, access, outposts, cluster: found, signal: closing.signal }
+    const parts = { clock, status, access, offlineServices, cluster: found, signal: closing.signal }
     const { startTerminal } = await loadTerminal()
     services = await startTerminal({ ...options, ...parts }, running)
   })
@@ -112,7 +112,7 @@ export function beginLife(options: AppOptions & Pick<Computer, 'restart' | 'star
     access,
     training,
     standstill,
-    outposts,
+    offlineServices,
     endpoints,
     ready,
     services: () => services,

@@ -9,13 +9,13 @@ import type { Running } from '../terminal/running'
 import { startCapabilities } from '../terminal/start'
 import { statesOf } from '../terminal/states'
 import { joinCluster, type TerminalOptions } from './join-cluster'
-import type { KeptOutposts } from './keep-outposts'
+import type { KeptOfflineServices } from './keep-outposts'
 import { openSites } from './open-sites'
 import { moveIn, shareVenue } from './shared-home'
 
 /** Starts the counter with all capabilities, and adds the parts that it starts to `running`. */
 export async function startTerminal(
-  options: TerminalOptions & Pick<Computer, 'restart' | 'startAgain'> & { outposts: KeptOutposts },
+  options: TerminalOptions & Pick<Computer, 'restart' | 'startAgain'> & { offlineServices: KeptOfflineServices },
   running: Running,
 ): Promise<Services> {
   const { dataDir, version, status, access, printers, secrets, restart, startAgain } = options
@@ -40,8 +40,8 @@ export async function startTerminal(
     startAgain,
   }
   const sites: OpenSites = async settings => openSites(settings, await starting, options)
-  const outposts = await options.outposts.open(terminal.ownDir)
-  const counter = { ...terminal, ...outposts, computer, printers, secrets, openSites: sites }
+  const offlineServices = await options.offlineServices.open(terminal.ownDir)
+  const counter = { ...terminal, ...offlineServices, computer, printers, secrets, openSites: sites }
   const starting: Promise<Services> = startCapabilities(floors, 'counter', counter)
   const services = await starting
 

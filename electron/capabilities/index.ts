@@ -81,11 +81,11 @@ export const floors = [
 ] as const
 
 /** The parts of capabilities that work before the cluster has answered, each under the name of the domain that it serves. */
-export const openOutposts = async (till: DoorOptions) => ({ door: await openDoor(till) })
-export type Outposts = Awaited<ReturnType<typeof openOutposts>>
+export const openOfflineServices = async (till: DoorOptions) => ({ door: await openDoor(till) })
+export type OfflineServices = Awaited<ReturnType<typeof openOfflineServices>>
 
 /** What the application adds to its own terminal. */
-export interface Counter extends Terminal, Outposts {
+export interface Counter extends Terminal, OfflineServices {
   computer: Computer
   recovery: Recovery
   printers: SystemPrinters | undefined

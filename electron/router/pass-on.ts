@@ -6,7 +6,7 @@ import type { Domain } from '#shared/contract/service'
 import { mayCall } from '#shared/users/roles'
 import type { SessionUser } from '#shared/users/session-contract'
 import type { StepName } from '#shared/users/yes'
-import type { Outposts } from '../capabilities'
+import type { OfflineServices } from '../capabilities'
 import type { Approvals } from '../services/users/approvals'
 import { isAboveLevel } from '../terminal/house-level'
 import type { Caller, Routes } from '../terminal/routes'
@@ -33,7 +33,7 @@ type Methods = ByName<(...given: unknown[]) => unknown>
 export function withCapabilities<Own extends Partial<Record<Domain, unknown>>>(
   own: Own,
   { base, options }: { base: Base; options: RouterOptions },
-  routes: () => Routes<Exclude<Domain, keyof Own | keyof Outposts>>,
+  routes: () => Routes<Exclude<Domain, keyof Own | keyof OfflineServices>>,
 ): { [D in Domain]: Implemented<D> } {
   const implement = (domain: Domain) => {
     const procedures: Record<string, AnyContractProcedure> = contract[domain]
@@ -41,9 +41,9 @@ export function withCapabilities<Own extends Partial<Record<Domain, unknown>>>(
     const served = Object.entries(procedures).map(([name, procedure]) => {
       const serve = async (call: Call) => {
         const training = call.context.session.practice?.services
-        if (procedure['~orpc'].meta.isOfOutpost && !training) {
-          const outposts = (await options.outposts()) as unknown as ByName<{ routes: Methods }>
-          return (await outposts[domain]?.routes[name]?.(call.input, call.context.user, call.signal)) ?? {}
+        if (procedure['~orpc'].meta.isOfOfflineService && !training) {
+          const offlineServices = (await options.offlineServices()) as unknown as ByName<{ routes: Methods }>
+          return (await offlineServices[domain]?.routes[name]?.(call.input, call.context.user, call.signal)) ?? {}
         }
         const methods = ((training?.routes ?? routes()) as ByName<Methods>)[domain]
         // A training has only the capabilities of a counter.

@@ -2,7 +2,7 @@ import type { Topology } from '#shared/computers/house'
 import { Refusal } from '#shared/contract/refusals'
 import type { Prepared } from '#shared/training/contract'
 import type { Sheet } from '#shared/training/sheet'
-import type { Outposts, Services, TrainingServices } from '../capabilities'
+import type { OfflineServices, Services, TrainingServices } from '../capabilities'
 import type { NodeAgent } from '../keeper'
 import type { Log } from '../logging/log'
 import type { Told } from '../replica'
@@ -44,7 +44,7 @@ export interface RouterOptions {
   readonly access: Access
   /** Undefined while the terminal is coming up: most procedures then refuse with `STARTING`. */
   services(): Services | undefined
-  outposts(): Promise<Outposts>
+  offlineServices(): Promise<OfflineServices>
   /** Defined only if this till's own nodes did not start. */
   rescue(): Rescue | undefined
   /** Ends the terminal and starts it with what is saved in its folder now. Returns at once. */

@@ -9,7 +9,7 @@ import type { Terminal } from './capability'
 export type OwnFiles = Pick<Terminal, 'ownDir' | 'clock' | 'log' | 'running'>
 
 /** A method for each `withoutCluster` procedure of a domain. It decides itself whom it serves. */
-export type OutpostRoutes<D extends Domain> = {
+export type OfflineServiceRoutes<D extends Domain> = {
   [Name in ProcedureName<D>]: Service<D, Name>[Name] extends (input: infer Input) => Promise<infer Said>
     ? (
         input: Input,

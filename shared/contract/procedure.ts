@@ -11,7 +11,7 @@ export interface ProcedureMeta {
   /** The step that a supervisor's `approval` in its input must have been given for. */
   step?: StepName
   /** An outpost serves it, also while the terminal is not up. */
-  isOfOutpost?: true
+  isOfOfflineService?: true
 }
 
 const base = oc
@@ -39,7 +39,7 @@ export const writes = (needs: RequiredRole) =>
     .errors(refusing('OUTCOME_UNKNOWN', 'STORAGE_FULL', 'UPDATE_NEEDED', 'HOUSE_NOT_RAISED'))
 
 /** A procedure that works from the till's own files. Nobody can sign in without the cluster, so it names no role. */
-export const withoutCluster = base.meta({ needs: 'anyone', writes: false, isOfOutpost: true })
+export const withoutCluster = base.meta({ needs: 'anyone', writes: false, isOfOfflineService: true })
 
 /** A cashier's step that may need a supervisor's approval. */
 export const writesStep = (step: StepName) => writes('cashier').meta({ needs: 'cashier', writes: true, step })

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { duty } from '../../terminal/duty'
-import type { OutpostRoutes, OwnFiles } from '../../terminal/outpost'
+import type { OfflineServiceRoutes, OwnFiles } from '../../terminal/outpost'
 import { decide, type Link } from './decide'
 import { DoorList } from './list'
 import { readList, writeList } from './list/file'
@@ -11,7 +11,7 @@ import { type DoorParts, doorRoutes } from './routes'
 
 /** This till's door. It opens from the disk, and uses the cluster while there is one. */
 export interface Door extends DoorParts {
-  routes: OutpostRoutes<'door'>
+  routes: OfflineServiceRoutes<'door'>
   connect(link: Link | undefined): void
   /** Writes the list to the disk. A failure goes to the log. */
   save(): Promise<void>

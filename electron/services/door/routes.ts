@@ -4,7 +4,7 @@ import { ticketsWithCode } from '#shared/orders/elsewhere'
 import { mayCall } from '#shared/users/roles'
 import type { SessionUser } from '#shared/users/session-contract'
 import { found } from '../../terminal/edit-record'
-import type { OutpostRoutes } from '../../terminal/outpost'
+import type { OfflineServiceRoutes } from '../../terminal/outpost'
 import { byCode, byName, type Comers, isOldCode } from './comers'
 import type { Knowledge, Wish } from './judge'
 import type { Performance } from './list/house'
@@ -20,7 +20,7 @@ export interface DoorParts extends Knowledge {
   decide(wish: Wish, comers: Comers): Promise<Verdict[]>
 }
 
-export function doorRoutes(parts: DoorParts): OutpostRoutes<'door'> {
+export function doorRoutes(parts: DoorParts): OfflineServiceRoutes<'door'> {
   const { list, own, post, looks, isAlone, decide } = parts
 
   function requireOpen() {

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { capability, type Terminal } from '../terminal/capability'
-import type { Duty } from '../terminal/duty'
+import type { BackgroundJob } from '../terminal/duty'
 import { impatient } from '../terminal/patience'
 import { Running } from '../terminal/running'
 import { startCapabilities } from '../terminal/start'
@@ -14,11 +14,11 @@ it('starts a floor, lets it recover and begins its duties before the next, and l
   const noting = (name: string) => ({
     start: (_: Terminal) => ({ [name]: steps.push(`${name} starts`) }),
     recover: async () => void steps.push(`${name} recovers`),
-    duties: () => [
+    backgroundJobs: () => [
       {
         begin: () => steps.push(`${name} begins`),
         close: () => void steps.push(`${name} ends`),
-      } as unknown as Duty,
+      } as unknown as BackgroundJob,
     ],
   })
   const inTraining = (name: string) => capability({ alsoIn: ['training'], ...noting(name) })

@@ -6,7 +6,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Log } from '../logging/log'
 import { sendLine } from '../own-process/lines'
 import { systemClock } from '../terminal/clock'
-import { duty } from '../terminal/duty'
+import { backgroundJob } from '../terminal/duty'
 import { decisions } from './decisions'
 import { type Invite, keepInvitations } from './joining/invitations'
 import { openDoor } from './network/door'
@@ -159,7 +159,7 @@ export async function runNodeAgent(options: Folders & { version: string; log: Lo
       door = { host, close }
     })
 
-  const duties = [
+  const backgroundJobs = [
     { does: 'listen for other computers', everyMs: 1_000, work: listen },
     { does: 'look for other computers', everyMs: 1_000, work: finding.byAddress },
     { does: 'look up other computers', everyMs: 15_000, work: finding.byName, atOnce: false },
@@ -169,14 +169,14 @@ export async function runNodeAgent(options: Folders & { version: string; log: Lo
     { does: 'keep the computer awake', everyMs: 1_000, work: stayAwake(parts) },
     { does: 'save what it knows', everyMs: 10_000, work: memory.save },
   ].map(({ work, ...plan }) =>
-    duty({ clock: systemClock, log }, { name: 'keeper', atOnce: true, ...plan, work: async () => work() }),
+    backgroundJob({ clock: systemClock, log }, { name: 'keeper', atOnce: true, ...plan, work: async () => work() }),
   )
   memory.onRoll(() => {
     memory.save().catch(() => {})
     spread()
   })
   describe({ host: hostname(), version })
-  for (const each of duties) each.begin()
+  for (const each of backgroundJobs) each.begin()
 
   return {
     news,
@@ -201,7 +201,7 @@ export async function runNodeAgent(options: Folders & { version: string; log: Lo
     },
     /** @param isClean somebody ended it in order. Its node then starts unasked for a week. */
     async end(isClean: boolean): Promise<void> {
-      for (const each of duties) void each.close()
+      for (const each of backgroundJobs) void each.close()
       await node.whileStopped(async (_, hasRun) => {
         if (hasRun) memory.set({ lastRun: { at: Date.now(), isClean } })
         speak()

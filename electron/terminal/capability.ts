@@ -1,4 +1,4 @@
-import type { Duty } from './duty'
+import type { BackgroundJob } from './duty'
 import type { Patience } from './patience'
 import type { Running } from './running'
 import type { TerminalParts } from './uses'
@@ -32,7 +32,7 @@ export interface Capability<Needs, Gives, Routes, Kind extends TerminalKind> {
   /** Settles what an earlier run left open. It is called again if the cluster does not answer. */
   recover?(terminal: Terminal & NoInfer<Needs & Gives>): Promise<void>
   /** They begin when the capability's floor has recovered, and end with the terminal. */
-  duties?(terminal: Terminal & NoInfer<Needs & Gives>): readonly Duty[]
+  backgroundJobs?(terminal: Terminal & NoInfer<Needs & Gives>): readonly BackgroundJob[]
   routes?(terminal: Terminal & NoInfer<Needs & Gives>): Routes
 }
 

@@ -2,24 +2,24 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { ClusterFailure } from '../cluster/model'
 import type { Log } from '../logging/log'
 import { systemClock } from './clock'
-import { type DutyPlan, duty } from './duty'
+import { type BackgroundJobPlan, backgroundJob } from './duty'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
-function dutyWith(plan: Partial<DutyPlan> & Pick<DutyPlan, 'work'>) {
+function backgroundJobWith(plan: Partial<BackgroundJobPlan> & Pick<BackgroundJobPlan, 'work'>) {
   const told: string[] = []
   const at = (level: string) => (_: unknown, sentence: string) => told.push(`${level}: ${sentence}`)
   const log = { info: at('info'), error: at('error') } as unknown as Log
   return {
     told,
-    ...duty({ clock: systemClock, log }, { name: 'sweep', does: 'sweep', everyMs: 100, ...plan }),
+    ...backgroundJob({ clock: systemClock, log }, { name: 'sweep', does: 'sweep', everyMs: 100, ...plan }),
   }
 }
 
 it('looks only between its beginning and its end, with a pause after each look', async () => {
   const work = vi.fn(() => new Promise<void>(resolve => setTimeout(resolve, 50)))
-  const sweep = dutyWith({ work })
+  const sweep = backgroundJobWith({ work })
   sweep.soon()
   sweep.soon(10)
   await vi.advanceTimersByTimeAsync(500)
@@ -34,7 +34,7 @@ it('looks only between its beginning and its end, with a pause after each look',
 
 it('gives all who ask during a look one further look, after it', async () => {
   const steps: string[] = []
-  const sweep = dutyWith({
+  const sweep = backgroundJobWith({
     async work() {
       steps.push('begins')
       await new Promise(resolve => setTimeout(resolve, 10))
@@ -49,7 +49,7 @@ it('gives all who ask during a look one further look, after it', async () => {
 
 it('sleeps as long as its work says, and wakes for the earliest wish', async () => {
   const work = vi.fn(async () => Number.POSITIVE_INFINITY)
-  const sweep = dutyWith({ work, atOnce: true })
+  const sweep = backgroundJobWith({ work, atOnce: true })
   sweep.begin()
   await vi.advanceTimersByTimeAsync(10_000)
   expect(work).toHaveBeenCalledTimes(1)
@@ -63,7 +63,7 @@ it('sleeps as long as its work says, and wakes for the earliest wish', async () 
 it('goes on after a failure, logs each one once, and calls only a bug an error', async () => {
   const silent = new ClusterFailure('unavailable', 'no answer')
   const failures = [silent, silent, new TypeError('a bug')]
-  const sweep = dutyWith({
+  const sweep = backgroundJobWith({
     againMs: 10,
     atOnce: true,
     async work() {

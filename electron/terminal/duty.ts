@@ -3,7 +3,7 @@ import { ClusterFailure } from '../cluster/model'
 import type { Uses } from './uses'
 
 /** Work that a terminal does again and again by itself. Two looks never overlap. */
-export interface Duty {
+export interface BackgroundJob {
   /** Starts the timer. The terminal calls it when the duty's capability has recovered. */
   begin(): void
   /** Looks once, after a look that is under way. A failure goes to the log, and the duty goes on. */
@@ -13,7 +13,7 @@ export interface Duty {
   close(): void | Promise<void>
 }
 
-export interface DutyPlan {
+export interface BackgroundJobPlan {
   /** The log names a failure `<name>-failed`. */
   name: string
   /** Completes the log's sentence "could not …". */
@@ -34,7 +34,7 @@ export interface DutyPlan {
   onClose?(): void | Promise<void>
 }
 
-export function duty({ clock, log }: Uses<'clock' | 'log'>, plan: DutyPlan): Duty {
+export function backgroundJob({ clock, log }: Uses<'clock' | 'log'>, plan: BackgroundJobPlan): BackgroundJob {
   const { name, does, everyMs } = plan
   const closing = new AbortController()
   const { signal } = closing

@@ -4,7 +4,7 @@ import type { DiskPhase } from '#shared/base/stopped-phases'
 import type { Log } from '../logging/log'
 import { open, rm } from '../platform/file-system'
 import { systemClock } from './clock'
-import { type Duty, duty } from './duty'
+import { type BackgroundJob, backgroundJob } from './duty'
 
 /** As much as a large sale writes. Random, because a file system may store zeros in no space at all. */
 const trial = randomBytes(16_384)
@@ -37,9 +37,9 @@ export async function tryDisk(folder: string): Promise<DiskPhase | undefined> {
 }
 
 /** Every sale goes to the till's journal first, so a cluster that confirms writes is not enough to sell. */
-export function watchDisk(folder: string, log: Log, tell: (fault: DiskPhase | undefined) => void): Duty {
+export function watchDisk(folder: string, log: Log, tell: (fault: DiskPhase | undefined) => void): BackgroundJob {
   let trying = Promise.resolve()
-  return duty(
+  return backgroundJob(
     { clock: systemClock, log },
     {
       name: 'own-disk',

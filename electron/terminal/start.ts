@@ -1,5 +1,5 @@
 import type { Capability, Terminal, TerminalKind } from './capability'
-import type { Duty } from './duty'
+import type { BackgroundJob } from './duty'
 
 type AnyCapability = Capability<unknown, unknown, unknown, TerminalKind>
 export type Floors = readonly (readonly AnyCapability[])[]
@@ -23,7 +23,7 @@ type Add<List, Kind, Has> = List extends readonly [
 export type Started<List extends Floors, Kind extends TerminalKind, Base extends Terminal> = Add<
   Flat<List>,
   Kind,
-  Base & { duties: readonly Duty[] }
+  Base & { backgroundJobs: readonly BackgroundJob[] }
 >
 
 /**
@@ -35,18 +35,18 @@ export async function startCapabilities<
   Kind extends TerminalKind,
   Base extends Terminal,
 >(floors: List, kind: Kind, base: Base): Promise<Started<List, Kind, Base>> {
-  const terminal = { ...base, routes: {}, duties: [] as Duty[] }
+  const terminal = { ...base, routes: {}, backgroundJobs: [] as BackgroundJob[] }
   for (const floor of floors) {
     const own = floor.filter(({ alsoIn }) => kind === 'counter' || alsoIn?.includes(kind))
     for (const { start } of own) Object.assign(terminal, await start(terminal))
     await base.patience.untilReachedOrMended(async () => {
       for (const { recover } of own) await recover?.(terminal)
     })
-    for (const { duties, routes } of own) {
+    for (const { backgroundJobs, routes } of own) {
       Object.assign(terminal.routes, routes?.(terminal))
-      for (const duty of duties?.(terminal) ?? []) {
-        terminal.duties.push(base.running.add(duty))
-        duty.begin()
+      for (const backgroundJob of backgroundJobs?.(terminal) ?? []) {
+        terminal.backgroundJobs.push(base.running.add(backgroundJob))
+        backgroundJob.begin()
       }
     }
   }

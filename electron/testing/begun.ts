@@ -1,7 +1,7 @@
-import type { Duty } from '../terminal/duty'
+import type { BackgroundJob } from '../terminal/duty'
 
 /** Begins a duty that a test has made by itself, as its terminal would. */
-export function begun<Own extends Duty>(duty: Own): Own {
-  duty.begin()
-  return duty
+export function begun<Own extends BackgroundJob>(backgroundJob: Own): Own {
+  backgroundJob.begin()
+  return backgroundJob
 }

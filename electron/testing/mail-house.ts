@@ -113,10 +113,10 @@ export async function openMailVenue() {
         ...(attachments && { attachments }),
       })),
     )
-    for (const duty of mail.duties) duty.begin()
+    for (const backgroundJob of mail.backgroundJobs) backgroundJob.begin()
     const close = async () => {
       ending.abort()
-      await Promise.all(mail.duties.map(duty => duty.close()))
+      await Promise.all(mail.backgroundJobs.map(backgroundJob => backgroundJob.close()))
     }
     /** From now on the till reaches the cluster no more. */
     const die = () => {

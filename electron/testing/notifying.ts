@@ -13,7 +13,7 @@ import { createNotifications } from '../services/notifications/service'
 import type { SilentTillsOptions } from '../services/notifications/silent-tills'
 import type { Printing } from '../services/notifications/troubles'
 import { type Clock, systemClock } from '../terminal/clock'
-import type { Duty } from '../terminal/duty'
+import type { BackgroundJob } from '../terminal/duty'
 import { smallVenue } from './house'
 import { venueForEachTest } from './house-for-each-test'
 import { quietLog as log } from './log'
@@ -64,7 +64,7 @@ export function notifyingVenue() {
     await write(person('ada'), person('ben', { language: 'de' }), ...staff)
   })
 
-  const notifierOf = (till: TestTerminal, wish: NotifierWish = {}): Duty => {
+  const notifierOf = (till: TestTerminal, wish: NotifierWish = {}): BackgroundJob => {
     const { connection = till.connection, hasTimers = false } = wish
     const { paper = { desk: { current: { printer: noPrinter, jobs: [] } }, look: async () => noPrinter } } =
       wish
@@ -116,7 +116,7 @@ export function notifyingVenue() {
         to: { method: 'cash' },
       }),
     /** Lets these notifiers look at the same moment. */
-    async look(...notifiers: Duty[]) {
+    async look(...notifiers: BackgroundJob[]) {
       await caughtUp()
       await Promise.all(notifiers.map(notifier => notifier.look()))
     },

@@ -91,7 +91,7 @@ export async function startTerminal(
     seller: { username: `seller-${id}`, name: `Seller ${id}`, approvedBy: `seller-${id}` },
     crash() {
       crashed = true
-      for (const duty of terminal.duties) void duty.close()
+      for (const backgroundJob of terminal.backgroundJobs) void backgroundJob.close()
       void terminal.drawers.stop()
       terminal.customers.close()
       replica.close()

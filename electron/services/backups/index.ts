@@ -38,7 +38,7 @@ export const backupsCapability = capability({
     })
     return { backups: terminal.running.add(backups) }
   },
-  duties: ({ backups, recovery }) => [backups.schedule, backups.recovering, ...recovery.duties],
+  backgroundJobs: ({ backups, recovery }) => [backups.schedule, backups.recovering, ...recovery.backgroundJobs],
   routes: ({ backups, settings }): Routes<'backups'> => ({
     backups: {
       ...backups,

@@ -5,7 +5,7 @@ import { isRefusal } from '#shared/contract/refusals'
 import { ClusterFailure } from '../../cluster/model'
 import { keyspace } from '../../keyspace'
 import { conflictsIn, eraIn, lostSalesIn, settingOf } from '../../replica'
-import { type Duty, duty } from '../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
 import type { Uses } from '../../terminal/uses'
 import { buyerNamed } from '../customers'
 import { described } from './lost/described'
@@ -25,7 +25,7 @@ const pauseForEachMs = 200
  * Finds out what keeps each lost sale and step from coming back, again whenever that may have changed. After a rescue or
  * a replay of the journals it recovers those that can. Every till does so for all tills, and the first one wins.
  */
-export function recoverLost(options: RecoverOptions): Duty {
+export function recoverLost(options: RecoverOptions): BackgroundJob {
   const { connection, replica, bringBack, onReview, log } = options
   let last: Review | undefined
   let left = 0
@@ -71,7 +71,7 @@ export function recoverLost(options: RecoverOptions): Duty {
     if (anew || lostSales) looking.soon()
     else if (left > 0 && mayFitNow) looking.soon(left * pauseForEachMs)
   })
-  const looking = duty(options, {
+  const looking = backgroundJob(options, {
     name: 'lost-orders',
     does: 'look which lost sales can come back',
     everyMs: 60_000,

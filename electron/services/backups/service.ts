@@ -16,7 +16,7 @@ import { readTypedPath } from '../../platform/typed-path'
 import { conflictsIn, eraIn, lostSalesIn, settingOf, type Told, toldState } from '../../replica'
 import { instantOf } from '../../terminal/clock'
 import { takeTurn } from '../../terminal/cluster-turn'
-import { type Duty, duty } from '../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
 import type { Kept } from '../../terminal/kept'
 import { type ActsOptions, createActs, type ToRestore, type Way } from './acts'
 import { restoreCommands } from './commands'
@@ -42,9 +42,9 @@ export interface Backups extends Told<BackupsState>, LostSales, Service<'backups
   /** The lost sales, shown to every cashier. */
   readonly missing: Told<MissingSales>
   /** Takes the backups that are due. */
-  readonly schedule: Duty
+  readonly schedule: BackgroundJob
   /** Recovers lost sales and steps, and finds out why the others cannot come back. */
-  readonly recovering: Duty
+  readonly recovering: BackgroundJob
   /** Takes and verifies a backup. Also resolves on failure; the state then has the reason. */
   backUp(by: string): Promise<void>
   /** @param by undefined in a house without staff. @throws Refusal `NOT_OWN_CLUSTER` */
@@ -248,7 +248,7 @@ export function createBackups(
     return path
   }
 
-  const schedule = duty(options, {
+  const schedule = backgroundJob(options, {
     name: 'backup-schedule',
     does: 'take a backup that is due, or tell the other tills of the last one',
     everyMs: 10_000,

@@ -56,7 +56,7 @@ export const clusterCapability = capability({
     })
     return { cluster: running.add(cluster), integrityCheck }
   },
-  duties({ cluster: { clearLeftovers }, computer, connection, replica, clock, log }) {
+  backgroundJobs({ cluster: { clearLeftovers }, computer, connection, replica, clock, log }) {
     const { nodes } = computer.home
     return [
       keepShelf({ connection, replica, clock, log }),

@@ -1,4 +1,4 @@
-import { type Duty, duty } from '../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
 import type { Uses } from '../../terminal/uses'
 
 /**
@@ -8,9 +8,9 @@ import type { Uses } from '../../terminal/uses'
  */
 export function keepWhole(
   options: Uses<'clock' | 'log'> & { clearLeftovers(): Promise<void>; isNeeded(): boolean },
-): Duty {
+): BackgroundJob {
   let isDue = true
-  return duty(options, {
+  return backgroundJob(options, {
     name: 'keep-whole',
     does: 'make the cluster whole',
     everyMs: 2_000,

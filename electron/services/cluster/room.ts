@@ -1,6 +1,6 @@
 import type { HealthWatch, Node } from '../../cluster/health'
 import type { Connection } from '../../cluster/model'
-import { type Duty, duty } from '../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
 import type { Uses } from '../../terminal/uses'
 import { quotaAt } from './larger-quota'
 
@@ -42,9 +42,9 @@ export function resumeWithRoom(
   options: Uses<'connection' | 'clock' | 'log'> & {
     health: Pick<HealthWatch, 'nodes' | 'mayMaintain' | 'refresh'>
   },
-): Duty {
+): BackgroundJob {
   const { connection, health, log } = options
-  return duty(options, {
+  return backgroundJob(options, {
     name: 'resume-with-room',
     does: 'look whether the full cluster has room again',
     everyMs: 2_000,

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { put, remove, unchanged } from '../../cluster/txn'
 import { keyspace, levels, prefixEnd } from '../../keyspace'
 import { type EventInventory, type ReplicaState, type Shelf, settingOf, shelvedBy } from '../../replica'
-import { type Duty, duty } from '../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
 import { slowestClockMs } from '../../terminal/house-clock'
 import { reaches } from '../../terminal/house-level'
 import type { Uses } from '../../terminal/uses'
@@ -84,9 +84,9 @@ export async function shelve(
 }
 
 /** Looks soon after the start, then each hour, and at once if something in a shelved event has come to wait for a till. */
-export function keepShelf(options: Uses<'connection' | 'replica' | 'clock' | 'log'>): Duty {
+export function keepShelf(options: Uses<'connection' | 'replica' | 'clock' | 'log'>): BackgroundJob {
   const { replica, clock } = options
-  const keeping = duty(options, {
+  const keeping = backgroundJob(options, {
     name: 'shelving',
     does: 'shelve the events that are long over',
     everyMs: { least: 20_000, most: 40_000 },

@@ -1,7 +1,7 @@
 import { keptIn } from '../../data-folder'
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Computer } from '../../terminal/computer'
-import { duty } from '../../terminal/duty'
+import { backgroundJob } from '../../terminal/duty'
 import type { Routes } from '../../terminal/routes'
 import type { Invitations } from '../tills'
 import { rememberingManagers } from './managers'
@@ -12,11 +12,11 @@ export const computersCapability = capability({
   start: (terminal: Terminal & { computer: Computer; invitations: Invitations }) => ({
     computers: createComputers(terminal, terminal.computer.home),
   }),
-  duties(terminal) {
+  backgroundJobs(terminal) {
     const { terminalId: till, replica, computer } = terminal
     const rememberManagers = rememberingManagers(terminal, keptIn(computer.dataDir).managers)
     return [
-      duty(terminal, {
+      backgroundJob(terminal, {
         name: 'standstill-notes',
         does: 'note what this computer must know when the others are silent',
         everyMs: 2_000,

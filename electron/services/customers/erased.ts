@@ -3,7 +3,7 @@ import { allUnder } from '../../cluster/all-under'
 import type { Connection } from '../../cluster/model'
 import { readKeys } from '../../cluster/read-keys'
 import { keyspace } from '../../keyspace'
-import { type Duty, duty } from '../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
 import type { Kept } from '../../terminal/kept'
 import type { Uses } from '../../terminal/uses'
 import { orderKey, readOrders } from '../orders'
@@ -105,7 +105,7 @@ export function afterErasures(
   parts: Uses<'connection' | 'replica' | 'clock' | 'log'>,
   done: Kept<number>,
   forget: (revision: number) => Promise<void>,
-): Duty {
+): BackgroundJob {
   const { connection, replica } = parts
   const key = keyspace.config.erased.key()
   let known = replica.state.settings.get(key)
@@ -116,7 +116,7 @@ export function afterErasures(
     // A day's sweep erases many people in a row.
     forgetting.soon(500)
   })
-  const forgetting = duty(parts, {
+  const forgetting = backgroundJob(parts, {
     name: 'journal-erasure',
     does: 'take erased people out of a journal',
     everyMs: Number.POSITIVE_INFINITY,

@@ -1,5 +1,5 @@
 import { capability, type Terminal } from '../../terminal/capability'
-import { duty } from '../../terminal/duty'
+import { backgroundJob } from '../../terminal/duty'
 import type { Routes } from '../../terminal/routes'
 import type { Orders } from '../orders'
 import { createPasswordKeeper } from '../users'
@@ -30,8 +30,8 @@ export const customersCapability = capability({
     terminal.orders.askForBuyers(customers)
     return { customers }
   },
-  duties: ({ customers, terminalId, connection, replica, clock, log }) => [
-    duty(
+  backgroundJobs: ({ customers, terminalId, connection, replica, clock, log }) => [
+    backgroundJob(
       { clock, log },
       {
         name: 'merges',
@@ -42,7 +42,7 @@ export const customersCapability = capability({
         work: () => finishMerges({ connection, replica }),
       },
     ),
-    duty(
+    backgroundJob(
       { clock, log },
       {
         name: 'retention',

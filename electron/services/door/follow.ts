@@ -4,7 +4,7 @@ import { type ListedOrder, listedOrder } from '#shared/door/listed-order'
 import { type Mirror, mirror } from '../../cluster/watch'
 import { keyspace } from '../../keyspace'
 import { settingOf, type Touched } from '../../replica'
-import { type Duty, duty } from '../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
 import { venueClockMs } from '../../terminal/house-clock'
 import type { Uses } from '../../terminal/uses'
 import { allOrders, type Orders, orderIdIn, orderIdsOf } from '../orders'
@@ -25,7 +25,7 @@ const sameClockMs = 60_000
 const ordersAtOnce = 200
 
 /** Keeps the door's list as the cluster has it, at every till: any of them may be the door when the network fails. */
-export function followCluster(options: FollowOptions): Duty {
+export function followCluster(options: FollowOptions): BackgroundJob {
   const { connection, replica, terminalId, log, orders, door } = options
   const { list, own } = door
   const changed = new Set<string>()
@@ -182,7 +182,7 @@ export function followCluster(options: FollowOptions): Duty {
   takeClock()
   takeVenue()
   const stopListening = replica.onChange(take)
-  return duty(options, {
+  return backgroundJob(options, {
     name: 'door-list',
     does: 'renew the door’s list',
     everyMs: 1_000,

@@ -22,8 +22,8 @@ export const doorCapability = capability({
         log.error({ 'event.action': 'sale-not-admitted', err }, 'could not count a sale as in'),
       )
     })
-    return { doorDuties: [followCluster(terminal), link.handingIn] }
+    return { doorBackgroundJobs: [followCluster(terminal), link.handingIn] }
   },
-  duties: ({ doorDuties }) => doorDuties,
+  backgroundJobs: ({ doorBackgroundJobs }) => doorBackgroundJobs,
   routes: (terminal): Routes<'entries'> => ({ entries: entriesRoutes(terminal) }),
 })

@@ -4,7 +4,7 @@ import { nameOn } from '#shared/orders/order-rules'
 import { readKeys } from '../../cluster/read-keys'
 import { get, put, unchanged, valueAt } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
-import { type Duty, duty } from '../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
 import type { Uses } from '../../terminal/uses'
 import { orderIn, orderKey, ordersWithOldCode } from '../orders'
 import { type Link, type Read, scansAtOnce } from './decide'
@@ -19,7 +19,7 @@ const silentAfterMs = 5_000
 export function createLink(
   terminal: Uses<'connection' | 'replica' | 'clock' | 'log'>,
   { list, own }: Knowledge,
-): Link & { handingIn: Duty } {
+): Link & { handingIn: BackgroundJob } {
   const { connection, replica } = terminal
 
   async function refresh(orderIds: readonly string[], keys: readonly string[]): Promise<Read> {
@@ -86,7 +86,7 @@ export function createLink(
     }
   }
 
-  const handingIn = duty(terminal, {
+  const handingIn = backgroundJob(terminal, {
     name: 'door-scans',
     does: 'hand in the door’s scans',
     everyMs: 1_000,

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { duty } from '../../terminal/duty'
+import { backgroundJob } from '../../terminal/duty'
 import type { OfflineServiceRoutes, OwnFiles } from '../../terminal/outpost'
 import { decide, type Link } from './decide'
 import { DoorList } from './list'
@@ -80,7 +80,7 @@ export async function openDoor(options: DoorOptions): Promise<Door> {
   const saveIfDue = () =>
     list.whole && (list.isChanged || list.whole.atMs - savedAtMs > saveAtLeastEveryMs) ? save() : saving
 
-  const upkeep = duty(options, {
+  const upkeep = backgroundJob(options, {
     name: 'door',
     does: 'serve the door’s phones',
     everyMs: saveEveryMs,

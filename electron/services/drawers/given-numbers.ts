@@ -3,7 +3,7 @@ import { highest, type LastNumbers, noNumbers } from '#shared/drawers/last-numbe
 import { unchanged } from '../../cluster/txn'
 import { keyspace, noSeries, seriesKey } from '../../keyspace'
 import { keptOf } from '../../replica'
-import { type Duty, duty } from '../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
 import type { Kept } from '../../terminal/kept'
 import type { TerminalParts } from '../../terminal/uses'
 import { skipping } from './skipping'
@@ -23,7 +23,7 @@ export interface GivenNumbers {
    */
   skipLost(): Promise<void>
   /** Notes what other tills give, and skips what is lost. It must begin after the book knows the till's journal. */
-  follow(): Duty
+  follow(): BackgroundJob
 }
 
 const isAhead = (one: LastNumbers, other: LastNumbers) =>
@@ -61,7 +61,7 @@ export async function openGivenNumbers(options: TerminalParts, kept: Kept<LastNu
       const stopListening = replica.onChange(
         ({ anew, kinds }) => (anew || kinds.has(keyspace.series.name)) && following.soon(),
       )
-      const following = duty(options, {
+      const following = backgroundJob(options, {
         name: 'numbers',
         does: 'skip lost numbers',
         everyMs: Number.POSITIVE_INFINITY,

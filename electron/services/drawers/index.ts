@@ -25,6 +25,6 @@ export const drawersCapability = capability({
     terminal.running.atEnd(drawers.stop)
     return { drawers }
   },
-  duties: ({ drawers }) => [drawers.forSteps.given.follow()],
+  backgroundJobs: ({ drawers }) => [drawers.forSteps.given.follow()],
   routes: drawerRoutes,
 })

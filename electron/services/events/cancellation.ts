@@ -4,7 +4,7 @@ import type { Event } from '#shared/events/event'
 import type { KeyValue, Op } from '../../cluster/model'
 import { packed, put, remove, unchanged } from '../../cluster/txn'
 import { keyspace, slotPart } from '../../keyspace'
-import { type Duty, duty } from '../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
 import { editTries } from '../../terminal/edit-record'
 import type { TerminalParts } from '../../terminal/uses'
 import { orderIdsToRefund } from '../orders'
@@ -19,7 +19,7 @@ export type RefundEvent = (
  * Completes every cancellation that is this terminal's, or whose terminal is gone: frees baskets, refunds order by
  * order, and marks the cancellation as done.
  */
-export interface Cancellations extends Duty {
+export interface Cancellations extends BackgroundJob {
   /** Frees every basket that has a place of this event, including its other places. */
   freeBaskets(eventId: string): Promise<void>
 }
@@ -91,7 +91,7 @@ export function createCancellations(options: CancellationsOptions): Cancellation
 
   const everyMs = { least: 2_000, most: 5_000 }
   return {
-    ...duty(options, { name: 'cancellation', does: 'refund a cancelled event', everyMs, work }),
+    ...backgroundJob(options, { name: 'cancellation', does: 'refund a cancelled event', everyMs, work }),
     freeBaskets,
   }
 }

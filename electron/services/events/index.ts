@@ -20,6 +20,6 @@ export const eventsCapability = capability({
   start: (terminal: Terminal & { selling: Selling; settings: Settings }) => ({
     events: createEvents({ ...terminal, refundEvent: terminal.selling.refundEvent }),
   }),
-  duties: ({ events }) => [events.cancellations],
+  backgroundJobs: ({ events }) => [events.cancellations],
   routes: eventRoutes,
 })

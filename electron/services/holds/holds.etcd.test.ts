@@ -58,8 +58,8 @@ type Taken = Awaited<ReturnType<typeof take>>
 
 async function look() {
   await Promise.all([north.caughtUp(), south.caughtUp()])
-  for (const duty of ['expiry', 'expiry', 'holdReleases'] as const)
-    await Promise.all([north[duty].look(), south[duty].look()])
+  for (const backgroundJob of ['expiry', 'expiry', 'holdReleases'] as const)
+    await Promise.all([north[backgroundJob].look(), south[backgroundJob].look()])
   await north.caughtUp()
 }
 

@@ -16,7 +16,7 @@ export const holdsCapability = capability({
     holds: { ...createRules(terminal), ...createRuns(terminal), ...createGuestLists(terminal) },
     holdReleases: releaseByRules(terminal),
   }),
-  duties: ({ holdReleases }) => [holdReleases],
+  backgroundJobs: ({ holdReleases }) => [holdReleases],
   // An older till would neither keep the rules nor erase whose guest somebody was.
   routes: ({ holds, settings }): Routes<'holds'> => ({
     holds: {

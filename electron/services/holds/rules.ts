@@ -8,7 +8,7 @@ import { coded } from '#shared/languages/coded'
 import { rangesOf } from '#shared/selling/block'
 import { keyspace } from '../../keyspace'
 import { holdRulesOf, loadedEvents } from '../../replica'
-import { type Duty, duty } from '../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
 import { editRecord, found } from '../../terminal/edit-record'
 import { venueClockMs } from '../../terminal/house-clock'
 import type { TerminalParts } from '../../terminal/uses'
@@ -59,7 +59,7 @@ export function createRules(options: TerminalParts): Service<'holds', 'list' | '
 }
 
 /** Releases the holds that are due, of the kinds that go by themselves. Every till tries, and one succeeds. */
-export function releaseByRules(options: TerminalParts & { selling: Selling }): Duty {
+export function releaseByRules(options: TerminalParts & { selling: Selling }): BackgroundJob {
   const { replica, clock, selling } = options
   async function work() {
     if (!Object.values(holdRulesOf(replica.state)).some(rule => rule.goesByItself)) return
@@ -77,5 +77,5 @@ export function releaseByRules(options: TerminalParts & { selling: Selling }): D
     }
   }
   const everyMs = { least: 2_000, most: 5_000 }
-  return duty(options, { name: 'hold-release', does: 'release house seats', everyMs, work })
+  return backgroundJob(options, { name: 'hold-release', does: 'release house seats', everyMs, work })
 }

@@ -1,6 +1,6 @@
 import type { MailHost, MailProblem } from '#shared/mail/mail'
 import { settingOf } from '../../replica'
-import { duty } from '../../terminal/duty'
+import { backgroundJob } from '../../terminal/duty'
 import { keyIn, tokenIn } from './compose'
 import type { Courier } from './deliver'
 import { type Failure, oneLine, problemOf, type Server, trustOf } from './failures'
@@ -107,7 +107,7 @@ export function watchMailbox(options: Omit<Courier, 'signal' | 'smtp'> & { passw
       (failure: Failure) => problemOf(failure),
     )
 
-  const reading = duty(
+  const reading = backgroundJob(
     { clock, log },
     {
       name: 'mailbox',

@@ -31,7 +31,7 @@ export const mailCapability = capability({
       subscribe(mailChangedOrders(terminal))
     return { mail: createMail({ ...terminal, pdf: terminal.paper.pdf }) }
   },
-  duties: ({ mail }) => mail.duties,
+  backgroundJobs: ({ mail }) => mail.backgroundJobs,
   routes: ({ mail }): Routes<'mail'> => ({ mail }),
 })
 export { keyIn } from './compose'

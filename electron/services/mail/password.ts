@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { keepsPassword, type MailServer } from '#shared/mail/mail'
 import { fileSecrets, keptIn, type SecretKeeper } from '../../data-folder'
 import { houseLevel, settingOf } from '../../replica'
-import { duty } from '../../terminal/duty'
+import { backgroundJob } from '../../terminal/duty'
 import type { TerminalParts } from '../../terminal/uses'
 import type { Server } from './failures'
 import { changeMailing, readSetup } from './mailing'
@@ -43,7 +43,7 @@ export function keepPassword(options: PasswordOptions) {
     houseLevel(replica.state),
   ]
   let known = watched()
-  const telling = duty(options, {
+  const telling = backgroundJob(options, {
     name: 'mail-password',
     does: 'look after the mail server’s password',
     everyMs: Number.POSITIVE_INFINITY,

@@ -21,7 +21,7 @@ const sent = { state: 'sent' }
 /** Lets a till do all that it would do now. */
 async function settle({ mail, caughtUp }: { mail: Mail; caughtUp(): Promise<unknown> }) {
   await caughtUp()
-  for (const duty of mail.duties) await duty.look()
+  for (const backgroundJob of mail.backgroundJobs) await backgroundJob.look()
 }
 
 describe('a provider', () => {

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Shelf, StoredMail } from '../../keyspace'
 import { settingOf } from '../../replica'
-import { duty } from '../../terminal/duty'
+import { backgroundJob } from '../../terminal/duty'
 import { slowestClockMs } from '../../terminal/house-clock'
 import { doubtRestored } from './after-restore'
 import { type Courier, deliver } from './deliver'
@@ -129,7 +129,7 @@ export function keepSending(options: Options, onSent: () => void) {
   const stopListening = replica.onChange(({ anew, mail, kinds }) => {
     if (anew || kinds.has('config') || mail.size > 0) sending.soon()
   })
-  const sending = duty(options, {
+  const sending = backgroundJob(options, {
     name: 'outbox',
     does: 'work on the outbox',
     everyMs: restMs,

@@ -2,7 +2,7 @@ import type { Service } from '#shared/contract/service'
 import type { MailList } from '#shared/mail/contract'
 import type { MailStop } from '#shared/mail/mail'
 import { mailKey } from '../../keyspace'
-import type { Duty } from '../../terminal/duty'
+import type { BackgroundJob } from '../../terminal/duty'
 import { found } from '../../terminal/edit-record'
 import { sendAgain, sendAllAgain } from './again'
 import { watchMailbox } from './bounces'
@@ -37,7 +37,7 @@ export interface Mail
   /** The messages of these orders and users, each with the time at which it goes out. */
   outlook(abouts: readonly string[]): Promise<Outlook[]>
   /** Looking after the password, reading the mailbox, and sending. */
-  readonly duties: readonly Duty[]
+  readonly backgroundJobs: readonly BackgroundJob[]
 }
 
 export interface MailOptions extends PasswordOptions, OrderSources {
@@ -97,6 +97,6 @@ export function createMail(given: MailOptions): Mail {
     onUnsubscribe: mailbox.onUnsubscribe,
     stop: () => readStop(options),
     outlook: abouts => readOutlook(options, abouts),
-    duties: [options.password, mailbox, sender],
+    backgroundJobs: [options.password, mailbox, sender],
   }
 }

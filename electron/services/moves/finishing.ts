@@ -4,14 +4,14 @@ import { type Slot, slotKey } from '#shared/moves/seating'
 import { ClusterFailure } from '../../cluster/model'
 import { put, remove, unchanged } from '../../cluster/txn'
 import { keyspace, seatLeftFor } from '../../keyspace'
-import { type Duty, duty } from '../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
 import { editTries } from '../../terminal/edit-record'
 import type { TerminalParts } from '../../terminal/uses'
 import { fitTogether, type Limits, type OrderMove, orderMoves } from './order-steps'
 import { type Claimed, ownerOf, type Performance, readOwners, readPerformance } from './reading'
 
 /** Completes the moves that had too many orders for one transaction: this terminal's, and those of one that is gone. */
-export interface Finishing extends Duty {
+export interface Finishing extends BackgroundJob {
   /** Moves the parties that are left, and closes the event's move. What it cannot do now, a later `look` does. */
   finish(eventId: string): Promise<void>
 }
@@ -60,7 +60,7 @@ export function createFinishing(options: FinishingOptions): Finishing {
     closed = true
   }
   const everyMs = { least: 2_000, most: 5_000 }
-  return { ...duty(options, { name: 'move', does: 'move guests', everyMs, work, onClose }), finish }
+  return { ...backgroundJob(options, { name: 'move', does: 'move guests', everyMs, work, onClose }), finish }
 }
 
 /**

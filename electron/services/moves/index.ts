@@ -9,6 +9,6 @@ export const movesCapability = capability({
   start: (terminal: Terminal & Limits & { customers: Customers }) => ({
     moves: createMoves({ ...terminal, buyers: terminal.customers }),
   }),
-  duties: ({ moves }) => [moves.finishing],
+  backgroundJobs: ({ moves }) => [moves.finishing],
   routes: ({ moves }): Routes<'moves'> => ({ moves }),
 })

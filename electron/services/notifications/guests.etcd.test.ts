@@ -159,7 +159,7 @@ it('keeps a typed address for months while its ticket is to come, and forgets it
   await postpone(100)
   await mailed()
   const order = await walkUp(0)
-  const { duties } = createMail({
+  const { backgroundJobs } = createMail({
     ...tills.north,
     clock,
     log,
@@ -170,7 +170,7 @@ it('keeps a typed address for months while its ticket is to come, and forgets it
   const months = async (count: number) => {
     for (let month = 0; month < count; month++) {
       pass(31 * dayMs)
-      await look(...duties)
+      await look(...backgroundJobs)
     }
   }
   await months(3)
@@ -183,7 +183,7 @@ it('keeps a typed address for months while its ticket is to come, and forgets it
   await months(3)
   expect(await addressOfOrder(tills.north, order)).toBeUndefined()
   expect(JSON.stringify(await venue.all(keyspace.mail.prefix()))).not.toContain('walk@')
-  await Promise.all(duties.map(duty => duty.close()))
+  await Promise.all(backgroundJobs.map(backgroundJob => backgroundJob.close()))
 })
 
 it('tells a typed address what a till of 0.10.0 has told only the customers', async () => {

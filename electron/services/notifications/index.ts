@@ -66,5 +66,5 @@ export const notifierCapability = capability({
     terminal.cancelling.askForMailTimes(mailTimesBy(terminal))
     return {}
   },
-  duties: terminal => [createNotifier({ ...terminal, shutOut: shutOutAt(terminal.computer) })],
+  backgroundJobs: terminal => [createNotifier({ ...terminal, shutOut: shutOutAt(terminal.computer) })],
 })

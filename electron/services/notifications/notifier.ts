@@ -1,6 +1,6 @@
 import { keyspace, levels } from '../../keyspace'
 import { type ReplicaState, settingOf } from '../../replica'
-import { type Duty, duty } from '../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
 import { venueClockMs } from '../../terminal/house-clock'
 import { dayAt } from '../../terminal/house-day'
 import type { Uses } from '../../terminal/uses'
@@ -35,7 +35,7 @@ function isOnDuty(state: ReplicaState, terminalId: string): boolean {
 }
 
 /** Finds what people are to be told, and tells them. */
-export function createNotifier(options: NotifierOptions): Duty {
+export function createNotifier(options: NotifierOptions): BackgroundJob {
   const { replica, clock, terminalId, paper } = options
   const deliver = createDeliver(options)
   const tell = createTell(options, deliver)
@@ -67,7 +67,7 @@ export function createNotifier(options: NotifierOptions): Duty {
     await own?.refunds.look(nowMs)
   }
 
-  const notifier = duty(options, {
+  const notifier = backgroundJob(options, {
     name: 'notifications',
     does: 'deliver notifications',
     everyMs: roundEveryMs,

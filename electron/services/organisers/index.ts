@@ -32,7 +32,7 @@ export const organisersCapability = capability({
       ownEvents: createOwnEvents(terminal),
     }
   },
-  duties: ({ organiserPages }) => [organiserPages],
+  backgroundJobs: ({ organiserPages }) => [organiserPages],
   routes: ({ organisers, ownEvents }): Routes<'organisers' | 'ownEvents'> => ({
     organisers,
     ownEvents: {

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { id } from '#shared/base/ids'
-import { type Duty, duty } from '../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
 import { venueClockMs } from '../../terminal/house-clock'
 import { dayAt } from '../../terminal/house-day'
 import type { Uses } from '../../terminal/uses'
@@ -15,7 +15,7 @@ import { eventsOf, presenterOf } from './right'
 const organiserPage = mailKind('organiser-page', z.object({ day: z.iso.date(), eventId: id.optional() }))
 
 /** Queues the organisers' e-mails. Every till does, and the outbox takes each message once. */
-export interface OrganiserPages extends Duty {
+export interface OrganiserPages extends BackgroundJob {
   /** Only the till that sends a page reads its figures, so only that one opens its reporting copy. */
   writer: Writer
 }
@@ -49,7 +49,7 @@ export function keepOrganiserPages(
 
   const onClose = () => closing.abort()
   return {
-    ...duty(options, {
+    ...backgroundJob(options, {
       name: 'organiser-pages',
       does: 'queue an organiser’s page',
       everyMs: 60_000,

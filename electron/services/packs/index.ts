@@ -9,7 +9,7 @@ export { type SavedPacks, savedPacksIn } from './files'
 
 export const packsCapability = capability({
   start: (terminal: Terminal & Needs) => ({ packs: { ...createPacks(terminal), ...createBlanks(terminal) } }),
-  duties: ({ packs }) => [packs.keeping, packs.striking],
+  backgroundJobs: ({ packs }) => [packs.keeping, packs.striking],
   routes: ({ packs, settings }): Routes<'packs'> => ({
     packs: { ...packs, enter: onceSwitchedOn(settings, packs.enter) },
   }),

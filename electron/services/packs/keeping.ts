@@ -1,7 +1,7 @@
 import { type Event, salesEndMs } from '#shared/events/event'
 import { keyspace } from '../../keyspace'
 import { listedEvent, loadedEvents } from '../../replica'
-import { type Duty, duty } from '../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
 import { venueClockMs } from '../../terminal/house-clock'
 import { readDivision } from './division'
 import type { SavedPacks } from './files'
@@ -24,7 +24,7 @@ export function keepPacks(
   parts: Parts,
   files: SavedPacks,
   save: (eventId: string, isDue: boolean) => Promise<void>,
-): Duty {
+): BackgroundJob {
   const { replica, clock } = parts
   /** The packs after whose saving nothing has changed, and whether they were due then. */
   let fresh = new Map<string, boolean>()
@@ -45,7 +45,7 @@ export function keepPacks(
   const hasShare = async ({ eventId, start }: Event, nowMs: number) =>
     Date.parse(start) <= nowMs && (await readDivision(parts, eventId))?.windows.includes(parts.terminalId)
 
-  const keeping = duty(parts, {
+  const keeping = backgroundJob(parts, {
     name: 'packs',
     does: 'save the emergency packs',
     everyMs,

@@ -1,12 +1,12 @@
 import { loadedEvents } from '../../replica'
-import { type Duty, duty } from '../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
 import { restFactor } from './keeping'
 import type { Parts } from './parts'
 
 const pause = { leastMs: 1_000, mostMs: 5_000 }
 
 /** Writes a pack again soon after its seats change, so that it offers none that were sold just before the system went down. */
-export function strikeSoldSeats(parts: Parts, rewrite: (eventId: string) => Promise<void>): Duty {
+export function strikeSoldSeats(parts: Parts, rewrite: (eventId: string) => Promise<void>): BackgroundJob {
   const { replica, clock } = parts
   const changed = new Set<string>()
   let pauseMs = pause.leastMs
@@ -15,7 +15,7 @@ export function strikeSoldSeats(parts: Parts, rewrite: (eventId: string) => Prom
       changed.add(eventId)
     if (changed.size > 0) striking.soon(pauseMs)
   })
-  const striking = duty(parts, {
+  const striking = backgroundJob(parts, {
     name: 'pack-seats',
     does: 'strike sold seats from the emergency packs',
     everyMs: Number.POSITIVE_INFINITY,

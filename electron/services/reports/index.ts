@@ -52,6 +52,6 @@ export const reportsCapability = capability({
       }),
     }
   },
-  duties: ({ summaries }) => [summaries],
+  backgroundJobs: ({ summaries }) => [summaries],
   routes: reportRoutes,
 })

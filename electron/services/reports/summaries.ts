@@ -4,7 +4,7 @@ import type { Welcome } from '#shared/base/system-contract'
 import type { SummariesState, SummaryProblem } from '#shared/reports/summaries-contract'
 import type { Connection } from '../../cluster/model'
 import { type Told, toldState } from '../../replica'
-import { type Duty, duty } from '../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
 import type { Kept } from '../../terminal/kept'
 import type { Uses } from '../../terminal/uses'
 import type { Warehouse } from '../../warehouse'
@@ -17,7 +17,7 @@ export interface Written {
 }
 
 /** Writes a workbook of each business day that is over into this till's folder, if it has one. */
-export interface Summaries extends Told<SummariesState>, Duty {
+export interface Summaries extends Told<SummariesState>, BackgroundJob {
   /** Sets the folder for summaries; undefined turns them off. */
   writeTo(folder: string | undefined): void
 }
@@ -94,7 +94,7 @@ export function keepSummaries(options: KeepSummariesOptions): Summaries {
 
   return {
     ...told,
-    ...duty(options, { name: 'summaries', does: 'write the daily summaries', everyMs: 2_000, work }),
+    ...backgroundJob(options, { name: 'summaries', does: 'write the daily summaries', everyMs: 2_000, work }),
     writeTo(next) {
       folder = next
       notBefore = 0

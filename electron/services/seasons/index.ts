@@ -12,7 +12,7 @@ export const seasonsCapability = capability({
     renewalEnds: endRenewals(terminal),
   }),
   alsoIn: ['training'],
-  duties: ({ renewalEnds }) => [renewalEnds],
+  backgroundJobs: ({ renewalEnds }) => [renewalEnds],
   // Without a package, nothing else can happen that an older till would misread.
   routes: ({ seasons, settings }): Routes<'seasons'> => ({
     seasons: { ...seasons, set: onceSwitchedOn(settings, seasons.set) },

@@ -9,7 +9,7 @@ import type { NotRenewed } from '#shared/seasons/contract'
 import type { Package } from '#shared/seasons/package'
 import { keyspace } from '../../keyspace'
 import { settingOf } from '../../replica'
-import { type Duty, duty } from '../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
 import { editRecord, found } from '../../terminal/edit-record'
 import { sendOrders } from '../mail'
 import type { Approved } from '../selling'
@@ -204,7 +204,7 @@ async function writeTo(parts: Parts, by: Approved, orders: readonly Order[]) {
 }
 
 /** Puts on sale what nobody has renewed. Other overdue reservations stay until a till needs their places. */
-export function endRenewals(parts: Parts): Duty {
+export function endRenewals(parts: Parts): BackgroundJob {
   const { replica, selling, terminalId } = parts
   async function work() {
     if (!packagesIn(replica.state).some(({ renewsUntil }) => renewsUntil)) return
@@ -212,7 +212,7 @@ export function endRenewals(parts: Parts): Duty {
       if (order.lines.some(({ season }) => season?.isRenewal))
         await selling.overdue.release({ username: terminalId, name: terminalId }, order)
   }
-  return duty(parts, {
+  return backgroundJob(parts, {
     name: 'renewals',
     does: 'release what was not renewed',
     everyMs: { least: 2_000, most: 5_000 },

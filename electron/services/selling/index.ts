@@ -57,14 +57,14 @@ export const sellingCapability = capability({
 export const expiryCapability = capability({
   alsoIn: ['training'],
   start: (terminal: Terminal & { selling: Selling }) => ({ expiry: keepTime(terminal) }),
-  duties: ({ expiry }) => [expiry],
+  backgroundJobs: ({ expiry }) => [expiry],
 })
 
 /** A training's cluster is never restored, so it loses no sales. */
 export const lostSalesCapability = capability({
   alsoIn: ['hosted'],
   start: (_: Terminal & { selling: Selling }) => ({}),
-  duties: terminal => [
+  backgroundJobs: terminal => [
     keepLostSales({
       ...terminal,
       journalPath: join(terminal.ownDir, journalName),

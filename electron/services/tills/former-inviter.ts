@@ -3,7 +3,7 @@ import { askInviter } from '../../cluster/gateway/inviter'
 import { accessBeforeRestore, lastTillFolder } from '../../data-folder'
 import type { Terminal } from '../../terminal/capability'
 import type { Computer } from '../../terminal/computer'
-import { type Duty, duty } from '../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
 import type { Invitations } from './invitations'
 import { addressNear } from './invitations/own-addresses'
 
@@ -13,9 +13,9 @@ import { addressNear } from './invitations/own-addresses'
  */
 export function callFormerInviter(
   terminal: Terminal & { computer: Computer; invitations: Invitations },
-): Duty {
+): BackgroundJob {
   const { computer, invitations, ownDir, terminalId } = terminal
-  return duty(terminal, {
+  return backgroundJob(terminal, {
     name: 'former-inviter',
     does: 'tell the computer that had the house that it goes on here',
     everyMs: 2_000,

@@ -40,7 +40,7 @@ export const tillsCapability = capability({
       }),
     }
   },
-  duties: terminal => [terminal.updates, terminal.invitations.following, callFormerInviter(terminal)],
+  backgroundJobs: terminal => [terminal.updates, terminal.invitations.following, callFormerInviter(terminal)],
   routes: ({ invitations, updates }): Routes<'invitations' | 'updates'> => ({
     invitations: { ...invitations, state: (_, signal) => statesOf(invitations, signal) },
     updates: { ...updates, state: (_, signal) => statesOf(updates, signal) },

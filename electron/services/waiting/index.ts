@@ -22,7 +22,7 @@ export const waitingCapability = capability({
     terminal.selling.onDone(noteBuyers(terminal))
     return { waiting, offering: keepOffering(terminal) }
   },
-  duties: ({ offering }) => [offering],
+  backgroundJobs: ({ offering }) => [offering],
   routes: (terminal): Routes<'waiting'> => ({
     waiting: {
       ...terminal.waiting,

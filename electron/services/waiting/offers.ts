@@ -7,7 +7,7 @@ import { put, remove, unchanged } from '../../cluster/txn'
 import { keyspace, type StoredWish } from '../../keyspace'
 import { keptOf, settingOf, venueOf } from '../../replica'
 import { instantOf } from '../../terminal/clock'
-import { type Duty, duty } from '../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
 import { slowestClockMs } from '../../terminal/house-clock'
 import { isHoldGoing, wouldStayHeld } from '../holds'
 import { bypassAt, choose, dueAt, wishesAt } from '../selling'
@@ -17,7 +17,7 @@ import { offerMail, offerMailId } from './letter'
 import { venueTimeNow, listedEvents, offerMinutesOf, type Parts } from './parts'
 
 /** Makes the offers that are due, and ends what is over. Every till does so, and the transactions let one succeed. */
-export function keepOffering(parts: Parts): Duty {
+export function keepOffering(parts: Parts): BackgroundJob {
   const { replica } = parts
   /** The lists in which nobody stands twice, since a customer last changed. */
   let checked = new Set<string>()
@@ -35,7 +35,7 @@ export function keepOffering(parts: Parts): Duty {
     await shortenOffers(parts, event)
     starts.set(eventId, event.start)
   }
-  const offering = duty(parts, {
+  const offering = backgroundJob(parts, {
     name: 'waiting-list',
     does: 'serve a waiting list',
     everyMs: { least: 2_000, most: 4_000 },

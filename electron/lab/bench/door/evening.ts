@@ -10,7 +10,7 @@ import { exceptionsAt } from '../../../services/door/views'
 import { openBooks, saleEntries } from '../../../services/orders'
 import { createOrders } from '../../../services/orders/service'
 import { systemClock as clock } from '../../../terminal/clock'
-import { duty } from '../../../terminal/duty'
+import { backgroundJob } from '../../../terminal/duty'
 import type { Running } from '../../../terminal/running'
 import type { TestCluster } from '../../../testing/cluster'
 import { bringToTonight, enrolSigner, startDoor, type TestDoor } from '../../../testing/door'
@@ -84,7 +84,7 @@ export async function openEvening(cluster: TestCluster, tickets: number, running
     const work = async () =>
       void (await connection.txn({ compare: [], success: [get(keyspace.event.key(eventId))] }))
     const heartbeat = running.add(
-      duty(terminal, { name: 'beat', does: 'beat', everyMs: 2_000, againMs: 500, work }),
+      backgroundJob(terminal, { name: 'beat', does: 'beat', everyMs: 2_000, againMs: 500, work }),
     )
     for (const one of [heartbeat, door.following, door.link.handingIn]) one.begin()
     return { ...door, cables }

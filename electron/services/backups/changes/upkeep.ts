@@ -1,7 +1,7 @@
 import { ClusterFailure } from '../../../cluster/model'
 import { keptIn } from '../../../data-folder'
 import { eraIn, settingOf } from '../../../replica'
-import { type Duty, duty } from '../../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../../terminal/duty'
 import type { Uses } from '../../../terminal/uses'
 import { afterErasures } from '../../customers'
 import { keptForMs } from '../rotation'
@@ -16,7 +16,7 @@ interface UpkeepOptions extends Uses<'connection' | 'replica' | 'clock' | 'log'>
 }
 
 /** Keeps erased people out of the journal of changes, and drops what every kept backup has. */
-export function journalUpkeep(options: UpkeepOptions): Duty[] {
+export function journalUpkeep(options: UpkeepOptions): BackgroundJob[] {
   const { replica, clock, ownDir, journal, witness } = options
   return [
     afterErasures(options, keptIn(ownDir).erasedFrom('changes'), async revision => {
@@ -27,7 +27,7 @@ export function journalUpkeep(options: UpkeepOptions): Duty[] {
       const forgotten = await forgottenIn(options, era, journal.lines())
       await journal.rewrite(line => withoutForgotten(line, forgotten))
     }),
-    duty(options, {
+    backgroundJob(options, {
       name: 'journal-age',
       does: 'drop the old days of the journal of changes',
       everyMs: 3_600_000,

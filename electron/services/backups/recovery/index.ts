@@ -2,7 +2,7 @@ import { ClusterFailure, type Connection, needsMending } from '../../../cluster/
 import { type Era, keyspace, levels } from '../../../keyspace'
 import { eraIn, type Told, toldState } from '../../../replica'
 import { systemClock } from '../../../terminal/clock'
-import { type Duty, duty } from '../../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../../terminal/duty'
 import { reaches } from '../../../terminal/house-level'
 import { type ChangeJournal, openChangeJournal } from '../changes/journal'
 import { noting } from '../changes/noting'
@@ -23,7 +23,7 @@ export interface Recovery {
   readonly isUnderWay: Told<boolean>
   /** Resolves when the till has looked at the era, and no recovery is under way or can go on. */
   untilOver(onUnderWay?: () => void): Promise<void>
-  readonly duties: readonly Duty[]
+  readonly backgroundJobs: readonly BackgroundJob[]
   close(): Promise<void>
 }
 
@@ -78,7 +78,7 @@ export async function openRecovery(
     }
   }
 
-  const looking = duty(
+  const looking = backgroundJob(
     { clock: systemClock, log },
     {
       name: 'recovery',
@@ -131,7 +131,7 @@ export async function openRecovery(
     connection: guarded,
     journal,
     isUnderWay: underWay,
-    duties: journalUpkeep({ ...options, connection: guarded, journal, witness }),
+    backgroundJobs: journalUpkeep({ ...options, connection: guarded, journal, witness }),
     async untilOver(onUnderWay) {
       const over = new AbortController()
       void underWay.changed(false, over.signal).then(() => underWay.state() && onUnderWay?.())

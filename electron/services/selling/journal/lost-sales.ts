@@ -1,6 +1,6 @@
 import { put, unchanged } from '../../../cluster/txn'
 import { keyspace, type StoredLostSale } from '../../../keyspace'
-import { type Duty, duty } from '../../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../../terminal/duty'
 import type { Kept } from '../../../terminal/kept'
 import type { TerminalParts, Uses } from '../../../terminal/uses'
 import { keepingTxn, keptFor } from '../lost-places'
@@ -19,7 +19,7 @@ interface KeepLostSalesOptions extends TerminalParts {
  * ones in the cluster and blocks their places until somebody decides about them. Finally it notes the comparison in its
  * permanent record; until then, other terminals know that they are waiting for it.
  */
-export function keepLostSales(options: KeepLostSalesOptions): Duty {
+export function keepLostSales(options: KeepLostSalesOptions): BackgroundJob {
   const { connection, replica, terminalId, auditLog, journalPath, seen, log } = options
   const ownKey = keyspace.terminal.key(terminalId)
   let noted = Promise.resolve()
@@ -83,7 +83,7 @@ export function keepLostSales(options: KeepLostSalesOptions): Duty {
     if (isDue) stranger = undefined
     if (isDue || lostSales) comparing.soon()
   })
-  const comparing = duty(options, {
+  const comparing = backgroundJob(options, {
     name: 'lost-sales',
     does: 'compare the journal with the cluster',
     // A running watch can miss that the cluster was rolled back. The ledger shows it, so read that regularly.

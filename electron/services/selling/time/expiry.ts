@@ -1,6 +1,6 @@
 import { isRefusal } from '#shared/contract/refusals'
 import { isListed } from '#shared/events/event'
-import { type Duty, duty } from '../../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../../terminal/duty'
 import { slowestClockMs } from '../../../terminal/house-clock'
 import type { Uses } from '../../../terminal/uses'
 import type { Blocks } from '../blocks'
@@ -19,7 +19,7 @@ interface KeepTimeOptions extends Uses<'connection' | 'replica' | 'clock' | 'ter
  * places (`overdue.ts`). Any terminal may do so, and only one succeeds: `selling` compares the revision of the block or
  * the order, and refuses if it has changed.
  */
-export function keepTime(options: KeepTimeOptions): Duty {
+export function keepTime(options: KeepTimeOptions): BackgroundJob {
   const { replica, clock, terminalId, selling } = options
   let seenReturning: string[] = []
   async function work() {
@@ -42,7 +42,7 @@ export function keepTime(options: KeepTimeOptions): Duty {
         await selling.overdue.release({ username: terminalId, name: terminalId }, order)
   }
   const everyMs = { least: 1_000, most: 3_000 }
-  return duty(options, { name: 'expiry', does: 'release what has expired', everyMs, work })
+  return backgroundJob(options, { name: 'expiry', does: 'release what has expired', everyMs, work })
 }
 
 /** Another till was faster, or the block has changed. The next look sees its current state. */

@@ -7,7 +7,7 @@ import type { InvitedRecord } from '../../../cluster/gateway/invited-record'
 import { releaseLevel } from '../../../keyspace'
 import { houseLevel, type Told, toldState } from '../../../replica'
 import type { Computer } from '../../../terminal/computer'
-import { type Duty, duty } from '../../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../../terminal/duty'
 import type { Home } from '../../../terminal/home'
 import { olderTills } from '../../../terminal/house-level'
 import type { Kept } from '../../../terminal/kept'
@@ -29,7 +29,7 @@ export interface Invitations
   /** Invites for a program. @returns the code */
   codeFor(by: string, wanted: Wanted): Promise<string>
   /** Follows the keeper, once the computer has one. */
-  readonly following: Duty
+  readonly following: BackgroundJob
   close(): Promise<void>
 }
 
@@ -186,7 +186,7 @@ export function createInvitations(options: InvitationsOptions): Invitations {
 
   return {
     ...told,
-    following: duty(options, {
+    following: backgroundJob(options, {
       name: 'invitations',
       does: 'follow the invitations of the keeper',
       everyMs: 1_000,

@@ -4,7 +4,7 @@ import { isNewer } from '../../../installation/versions'
 import { buildTarget } from '../../../platform'
 import { type Told, toldState } from '../../../replica'
 import { instantOf } from '../../../terminal/clock'
-import { type Duty, duty } from '../../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../../terminal/duty'
 import type { Kept } from '../../../terminal/kept'
 import type { Uses } from '../../../terminal/uses'
 import { installUpdate, type Update } from './install'
@@ -12,7 +12,7 @@ import { whyNotNow } from './quiet-time'
 import type { restartStops } from './restart-stops'
 import { readRelease, readTypedSource } from './source'
 
-export interface Updates extends Told<UpdatesState>, Service<'updates', 'lookIn' | 'install'>, Duty {}
+export interface Updates extends Told<UpdatesState>, Service<'updates', 'lookIn' | 'install'>, BackgroundJob {}
 
 interface UpdatesOptions extends Uses<'replica' | 'terminalId' | 'clock' | 'log'> {
   version: string
@@ -47,7 +47,7 @@ export async function createUpdates(options: UpdatesOptions): Promise<Updates> {
       problem: typeof found === 'string' ? found : undefined,
     })
   }
-  const looking = duty(options, {
+  const looking = backgroundJob(options, {
     name: 'updates',
     does: 'look for updates',
     everyMs: 3_600_000,

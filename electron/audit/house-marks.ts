@@ -1,9 +1,9 @@
 import { allUnder } from '../cluster/all-under'
 import type { Connection } from '../cluster/model'
-import { type Decoded, eraKey, keyspace, type StoredTerminal } from '../keyspace'
+import { type Decoded, restoreEpochKey, keyspace, type StoredTerminal } from '../keyspace'
 import { auditPart } from '../keyspace/audit-chain'
 
-const { era, terminal, event, ledger: sequences, audit, venue, config } = keyspace
+const { era: restoreEpoch, terminal, event, ledger: sequences, audit, venue, config } = keyspace
 
 /** What tells one house from another, in a cluster or in a backup. */
 export interface VenueMarks {
@@ -36,13 +36,13 @@ function readable<Value>(kind: { decode(text: string): Decoded<Value> }, kv?: { 
 }
 
 export async function readVenueMarks(connection: Connection): Promise<VenueMarks> {
-  const [ofEra, tills, events] = await Promise.all([
-    connection.get(eraKey),
+  const [ofRestoreEpoch, tills, events] = await Promise.all([
+    connection.get(restoreEpochKey),
     allUnder(connection, terminal.prefix()),
     allUnder(connection, event.prefix(), { keysOnly: true }),
   ])
   return {
-    houseId: readable(era, ofEra)?.houseId,
+    houseId: readable(restoreEpoch, ofRestoreEpoch)?.houseId,
     tills: tills.flatMap(kv => readable(terminal, kv) ?? []),
     eventIds: events.flatMap(({ key }) => event.parts(key) ?? []),
   }

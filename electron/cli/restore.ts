@@ -17,7 +17,7 @@ import {
   putAccessAside,
   readAccess,
 } from '../data-folder'
-import { defaultNamespace, eraKey } from '../keyspace'
+import { defaultNamespace, restoreEpochKey } from '../keyspace'
 import { restoredStep, tellRestored } from '../services/backups/restored-step'
 import { restoreAt } from '../services/backups/restoring/at-keeper'
 import { belongsTo, chooseOwnDir } from '../services/backups/restoring/identity'
@@ -76,7 +76,7 @@ With --json the last line is {"ok","revision","keys","bytes"}, of the backup.`,
       ).terminalId.read()
       io.err(`In the restored house this computer is ${terminalId ?? 'a new till'}.`)
       // Where journals bring changes back, the till's trail must first go on as it did. Its start records the restore.
-      if (terminalId && !(await connection.get(eraKey)))
+      if (terminalId && !(await connection.get(restoreEpochKey)))
         await tellRestored(dataDir, createAuditLog({ connection, terminalId, clock: systemClock }), terminalId)
       return auditKeyspace(connection)
     })

@@ -46,7 +46,7 @@ export type { Division } from './packs'
 export { passwordMark, presenterIn, type User } from './people'
 export type { Envelope } from './pick-ups'
 export { printable } from './printable'
-export { type Era, eraKey } from './recovery'
+export { type RestoreEpoch, restoreEpochKey } from './recovery'
 export type { StoredSigner } from './signing'
 export type {
   AuditRecord,

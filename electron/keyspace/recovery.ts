@@ -35,8 +35,8 @@ export const era = aggregate(
   }),
   { ...common, kept: true, person: 'nobody', comesBack: 'never' },
 )
-export type Era = ReturnType<typeof era.read>
-export const eraKey = era.key('house')
+export type RestoreEpoch = ReturnType<typeof era.read>
+export const restoreEpochKey = era.key('house')
 
 /** A change that a till has handed in, deflated and in base64. The transaction that deals with it deletes it. */
 export const handed = aggregate('handed', ['changeId'], z.looseObject({ packedChange: z.string() }), {

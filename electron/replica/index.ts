@@ -28,7 +28,7 @@ export {
   settingOf,
 } from './house-settings'
 export { codeKeysOf, locksIn } from './locks'
-export { conflictsIn, eraIn, lostSalesIn, missingSalesIn } from './missing-sales'
+export { conflictsIn, restoreEpochIn, lostSalesIn, missingSalesIn } from './missing-sales'
 export { notOffered } from './not-offered'
 export { hasFreePlace, placesLeftOf, priceFromMinor } from './on-offer'
 export { freeSlots, stateOf } from './packed-claims'

@@ -1,8 +1,8 @@
 import { isAwaited } from '#shared/backups/awaited'
 import type { Input } from '#shared/contract/service'
 import { put, unchanged } from '../cluster/txn'
-import { type Era, keyspace, prefixEnd, type StoredTerminal } from '../keyspace'
-import { eraIn } from '../replica'
+import { type RestoreEpoch, keyspace, prefixEnd, type StoredTerminal } from '../keyspace'
+import { restoreEpochIn } from '../replica'
 import type { Actor } from './book'
 import { editTill } from './till-record'
 import type { Uses } from './uses'
@@ -10,10 +10,10 @@ import type { Uses } from './uses'
 /** The cluster since it last went back. */
 interface Since {
   clusterId: string
-  era: Era | undefined
+  era: RestoreEpoch | undefined
 }
 
-const idOf = ({ clusterId, era }: Since) => era?.eraId ?? clusterId
+const idOf = ({ clusterId, era: restoreEpoch }: Since) => restoreEpoch?.eraId ?? clusterId
 
 /** Whether a till may have given numbers that only its papers tell. A host knows those of its hosted terminals. */
 function needsPaper(till: StoredTerminal, since: Since): boolean {
@@ -27,11 +27,11 @@ function needsPaper(till: StoredTerminal, since: Since): boolean {
  * `isDue`: their last numbers have yet to be read from paper.
  */
 export function absentTills({ replica: { state, epoch }, terminalId }: Uses<'replica' | 'terminalId'>) {
-  const era = eraIn(state)
-  if (era && (era.round || era.clusterId !== epoch)) return []
+  const restoreEpoch = restoreEpochIn(state)
+  if (restoreEpoch && (restoreEpoch.round || restoreEpoch.clusterId !== epoch)) return []
   return [...state.terminals.values()]
-    .filter(till => till.terminalId !== terminalId && !era?.handedIn.includes(till.terminalId))
-    .map(till => ({ ...till, isDue: needsPaper(till, { era, clusterId: epoch }) }))
+    .filter(till => till.terminalId !== terminalId && !restoreEpoch?.handedIn.includes(till.terminalId))
+    .map(till => ({ ...till, isDue: needsPaper(till, { era: restoreEpoch, clusterId: epoch }) }))
     .filter(({ isDue, gap, comparedWith }) => isDue || (gap && comparedWith !== epoch))
 }
 
@@ -47,7 +47,7 @@ async function readTills({ connection, replica }: Uses<'connection' | 'replica'>
     })
     return { till: decoded.value, changed }
   })
-  return { tills, since: { clusterId, era: eraIn(replica.state) } }
+  return { tills, since: { clusterId, era: restoreEpochIn(replica.state) } }
 }
 
 /** For each other till whose numbers must be read from paper: what a transaction needs to note that they were. */

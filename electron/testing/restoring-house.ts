@@ -12,7 +12,7 @@ import { saveSnapshot } from '../cluster/backup/snapshot-file'
 import { connect } from '../cluster/connection'
 import { obtainEtcd, startLocalCluster, startRestartable } from '../cluster/local'
 import { defaultCacheDir } from '../data-folder'
-import { readEra } from '../services/backups/recovery/era'
+import { readRestoreEpoch } from '../services/backups/recovery/era'
 import { type Clock, systemClock } from '../terminal/clock'
 import { startApp, type TestApp } from './app'
 import { openSmallVenue } from './house'
@@ -78,14 +78,14 @@ export async function startRestoringVenue(floor?: number) {
     },
     /** Resolves when the node answers again, which is before the recovery. */
     async replaceBy(path: string): Promise<void> {
-      const { revision: seen } = await readEra(keys)
+      const { revision: seen } = await readRestoreEpoch(keys)
       // The folder that is put aside is named by its second.
       const at = new Date(Date.now() + 1_000 * restores++)
       await prepareReplacement(path, { dataDir: nodesDir, binary, revision: 0, seen, at, log })
       await nodes.restart()
     },
     async recovered(): Promise<void> {
-      const isOver = () => readEra(keys).then(({ era, wentBack }) => !wentBack && !era?.round)
+      const isOver = () => readRestoreEpoch(keys).then(({ era: restoreEpoch, wentBack }) => !wentBack && !restoreEpoch?.round)
       await expect.poll(isOver, untilRecovered).toBe(true)
     },
     restore: (path: string): Promise<void> => venue.replaceBy(path).then(venue.recovered),

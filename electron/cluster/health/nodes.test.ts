@@ -5,8 +5,8 @@ const names = ['a', 'b', 'c']
 const endpointOf = (name: string) => `http://127.0.0.1/${name}`
 
 it('counts each node once when a restore has given them new ids', async () => {
-  let era = 'old'
-  const idOf = (name: string) => `${era}-${name}`
+  let restoreEpoch = 'old'
+  const idOf = (name: string) => `${restoreEpoch}-${name}`
   const connection = {
     members: async () =>
       names.map(name => ({
@@ -26,7 +26,7 @@ it('counts each node once when a restore has given them new ids', async () => {
   await book.askMore()
   expect(book.isOutdated).toBe(false)
 
-  era = 'new'
+  restoreEpoch = 'new'
   await book.askStatus()
   expect(book.all.map(({ name }) => name)).toEqual(names)
   expect(book.isOutdated).toBe(true)

@@ -3,7 +3,7 @@ import { bulkhead } from 'cockatiel'
 import type { Order } from '#shared/orders/order'
 import { readEach } from '../../cluster/read-keys'
 import { keyspace, prefixEnd } from '../../keyspace'
-import { eraIn } from '../../replica'
+import { restoreEpochIn } from '../../replica'
 import type { Uses } from '../../terminal/uses'
 import { allOrders, type OrderRecord, orderIn } from '../orders'
 import { shopsOf } from './own-orders'
@@ -56,10 +56,10 @@ export function createOrderIndex({ connection, replica }: Uses<'connection' | 'r
 
   async function update(clusterRevision: number): Promise<Indexed> {
     const { revision } = replica.state
-    const era = hash('sha256', `${replica.epoch} ${eraIn(replica.state)?.eraId}`).slice(0, 12)
-    const before = known?.era === era ? known : undefined
+    const restoreEpoch = hash('sha256', `${replica.epoch} ${restoreEpochIn(replica.state)?.eraId}`).slice(0, 12)
+    const before = known?.era === restoreEpoch ? known : undefined
     const entries = before?.entries ?? new Map<string, Entry>()
-    known = { era, entries, changed: new Set() }
+    known = { era: restoreEpoch, entries, changed: new Set() }
     try {
       if (!before)
         for await (const record of allOrders(connection)) entries.set(record.kv.key, entryOf(record))
@@ -72,7 +72,7 @@ export function createOrderIndex({ connection, replica }: Uses<'connection' | 'r
       known = undefined
       throw error
     }
-    return { era, revision, clusterRevision, entries: [...entries.values()] }
+    return { era: restoreEpoch, revision, clusterRevision, entries: [...entries.values()] }
   }
 
   return {

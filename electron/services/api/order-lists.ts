@@ -71,9 +71,9 @@ export function createOrderLists(options: Uses<'connection' | 'replica'>) {
 
     /** By their last change, the earliest first. A position from before a restore leads to the beginning. */
     async changed(key: ApiKey, after: string | undefined) {
-      const [givenEra, given, orderId = ''] = after ? readPosition(after, /^([\da-f]{12})\.(\d+)\.(.+)$/) : []
-      const { era, revision, clusterRevision, entries } = await index.read()
-      const isFromStart = givenEra !== era || Number(given) > clusterRevision
+      const [givenRestoreEpoch, given, orderId = ''] = after ? readPosition(after, /^([\da-f]{12})\.(\d+)\.(.+)$/) : []
+      const { era: restoreEpoch, revision, clusterRevision, entries } = await index.read()
+      const isFromStart = givenRestoreEpoch !== restoreEpoch || Number(given) > clusterRevision
       const from: Place = isFromStart ? [0, ''] : [Number(given), orderId]
       const { page, next } = firstAfter(
         entries.filter(entry => maySee(key, entry.shops) && changedAt(entry) <= revision),
@@ -85,7 +85,7 @@ export function createOrderLists(options: Uses<'connection' | 'replica'>) {
       const end = next ?? (from[0] > revision ? from : [revision, lastId])
       // An order that has just changed again comes with the next call.
       const orders = (await read(page)).flatMap(({ order, kv }) => (kv.modRevision > revision ? [] : order))
-      return { orders, position: [era, ...end].join('.'), hasMore: next !== undefined, isFromStart }
+      return { orders, position: [restoreEpoch, ...end].join('.'), hasMore: next !== undefined, isFromStart }
     },
     close: index.close,
   }

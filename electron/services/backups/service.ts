@@ -13,7 +13,7 @@ import { revisionsToSkip } from '../../cluster/backup/revisions-to-skip'
 import { removeLeftCopies } from '../../cluster/backup/throw-away'
 import type { HealthWatch } from '../../cluster/health'
 import { readTypedPath } from '../../platform/typed-path'
-import { conflictsIn, eraIn, lostSalesIn, settingOf, type Told, toldState } from '../../replica'
+import { conflictsIn, restoreEpochIn, lostSalesIn, settingOf, type Told, toldState } from '../../replica'
 import { instantOf } from '../../terminal/clock'
 import { takeTurn } from '../../terminal/cluster-turn'
 import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
@@ -145,7 +145,7 @@ export function createBackups(
       lostSales: lostSalesIn(replica.state),
       review,
       conflicts: conflictsIn(replica.state),
-      recovered: eraIn(replica.state)?.outcome,
+      recovered: restoreEpochIn(replica.state)?.outcome,
     }
   }
   const { set: setState, ...told } = toldState(describe())

@@ -62,17 +62,17 @@ export const leftAlone = 'all tills but one killed'
 export const courses: Record<Restore, (stage: Stage) => Promise<void>> = {
   async 'all tills on'(stage) {
     const { cluster, tills, shop, strike, until } = stage
-    const era = () => stored(stage, 'era')[0]?.value as { round?: { replayer?: string }; outcome?: unknown }
+    const restoreEpoch = () => stored(stage, 'era')[0]?.value as { round?: { replayer?: string }; outcome?: unknown }
     await cluster.restore('all tills on', () => strike('restore with all tills on'))
     await until({ 'a replay': () => stored(stage, 'recovered').length >= stage.orders })
-    const replayer = tills.find(({ id }) => id === era().round?.replayer)
+    const replayer = tills.find(({ id }) => id === restoreEpoch().round?.replayer)
     const fault = 'till killed in its replay'
     if (replayer && (stage.faults?.includes(fault) ?? true)) {
       strike(fault)
       await replayer.kill()
       await switchOn(replayer)
     }
-    await until({ 'the end of the recovery': () => era().outcome !== undefined })
+    await until({ 'the end of the recovery': () => restoreEpoch().outcome !== undefined })
     await shop.repeatAnswered()
     await sell(stage)
   },

@@ -1,12 +1,12 @@
 import { hash } from 'node:crypto'
 import type { Order } from '#shared/orders/order'
 import type { Written } from '../../../cluster/model'
-import { type Era, keyspace, kindOf, type Traits } from '../../../keyspace'
+import { type RestoreEpoch, keyspace, kindOf, type Traits } from '../../../keyspace'
 import { chainHash } from '../../../keyspace/audit-chain'
 import { orderIdIn, orderIn } from '../../orders'
 
 /** A confirmed transaction, as far as it comes back after a restore. */
-export interface Change extends Pick<Era, 'houseId' | 'eraId' | 'past'> {
+export interface Change extends Pick<RestoreEpoch, 'houseId' | 'eraId' | 'past'> {
   revision: number
   /** When the till heard of it. */
   at: string
@@ -34,8 +34,8 @@ export function positionOf(changeId: string): Position {
 }
 
 /** Whether a change is a part of the history that led to this era, or of the era itself. */
-export const isPartOf = (era: Pick<Era, 'eraId' | 'past'>, { eraId, revision }: Position): boolean =>
-  eraId === era.eraId || revision <= (era.past[eraId] ?? 0)
+export const isPartOf = (restoreEpoch: Pick<RestoreEpoch, 'eraId' | 'past'>, { eraId, revision }: Position): boolean =>
+  eraId === restoreEpoch.eraId || revision <= (restoreEpoch.past[eraId] ?? 0)
 
 /** A later release's kind comes back only in the safest way. */
 export const comesBack = (key: string): Traits['comesBack'] => kindOf(key)?.traits.comesBack ?? 'with-trail'
@@ -67,7 +67,7 @@ function hashWithoutNames(value: string): string | undefined {
 
 /** @returns undefined for a transaction that has changed nothing lasting */
 export function changeOf(
-  era: Era,
+  restoreEpoch: RestoreEpoch,
   revision: number,
   at: string,
   written: readonly Written[],
@@ -82,7 +82,7 @@ export function changeOf(
     .filter(({ key }) => !erased.has(key))
     .map(({ key, former, value }): Write => ({ key, value, was: fingerprint(key, former) }))
     .concat(erasing)
-  const { houseId, eraId, past } = era
+  const { houseId, eraId, past } = restoreEpoch
   return { houseId, eraId, past, revision, at, writes }
 }
 

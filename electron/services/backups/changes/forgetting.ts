@@ -1,6 +1,6 @@
 import type { Order } from '#shared/orders/order'
 import { readKeys } from '../../../cluster/read-keys'
-import { type Era, keyspace, kindAndParts } from '../../../keyspace'
+import { type RestoreEpoch, keyspace, kindAndParts } from '../../../keyspace'
 import type { Uses } from '../../../terminal/uses'
 import { type Erased, erasedAmong, isNamed, withoutErasedNames } from '../../customers'
 import {
@@ -42,7 +42,7 @@ const isUpTo = (change: Change, end: End): boolean =>
 
 export async function forgottenIn(
   parts: Uses<'connection' | 'clock'>,
-  era: Era,
+  restoreEpoch: RestoreEpoch,
   changes: AsyncIterable<Change> | Iterable<Change>,
 ): Promise<Forgotten> {
   const among = { usernames: new Set<string>(), orderIds: new Set<string>() }
@@ -59,7 +59,7 @@ export async function forgottenIn(
       if (one.buyer) among.usernames.add(one.buyer)
     }
     for (const { username, role } of valuesOf(change, user))
-      if (role === 'customer' && isPartOf(era, change)) had.set(username, endAt(change))
+      if (role === 'customer' && isPartOf(restoreEpoch, change)) had.set(username, endAt(change))
     const isErasure = valuesOf(change, audit).some(({ action }) => action === 'customer-erased')
     for (const { key, value, erases } of change.writes) {
       const owner = ownerOf(key)

@@ -6,7 +6,7 @@ import { smallVenue } from '../../../testing/house'
 import { venueForEachTest } from '../../../testing/house-for-each-test'
 import { cash, newSale, standing } from '../../../testing/terminal'
 import { openRecovery } from '../recovery'
-import { readEra } from '../recovery/era'
+import { readRestoreEpoch } from '../recovery/era'
 import { ordersOf } from './change'
 
 const venue = venueForEachTest()
@@ -74,6 +74,6 @@ it('notices nodes that have come back with the data of an earlier era', async ()
   await recovery.close()
   const [{ eraId = '' } = {}] = (await venue.all('era:')).map(keyspace.era.read)
   const wentBack = async (past: Record<string, number>) =>
-    (await readEra(venue.keys, { eraId: 'another', past, revision: 1 })).wentBack
+    (await readRestoreEpoch(venue.keys, { eraId: 'another', past, revision: 1 })).wentBack
   expect([await wentBack({ [eraId]: 1 }), await wentBack({})]).toEqual([true, false])
 })

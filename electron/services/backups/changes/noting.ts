@@ -1,6 +1,6 @@
 import type { Connection, Txn, Written } from '../../../cluster/model'
 import { fits, put, writesIn } from '../../../cluster/txn'
-import { type Era, keyspace } from '../../../keyspace'
+import { type RestoreEpoch, keyspace } from '../../../keyspace'
 import { comesBack } from './change'
 
 const { audit, importRun, stamp } = keyspace
@@ -28,17 +28,17 @@ function stamped(txn: Txn): Txn {
  */
 export function noting(
   connection: Connection,
-  eraNow: () => Era | undefined,
-  note: (era: Era, revision: number, written: readonly Written[]) => void,
+  restoreEpochNow: () => RestoreEpoch | undefined,
+  note: (restoreEpoch: RestoreEpoch, revision: number, written: readonly Written[]) => void,
 ): Connection {
   const txn: Connection['txn'] = async (wanted, options) => {
-    const era = eraNow()
-    if (!era) return connection.txn(wanted, options)
+    const restoreEpoch = restoreEpochNow()
+    if (!restoreEpoch) return connection.txn(wanted, options)
     const { written = [], ...result } = await connection.txn(stamped(wanted), {
       ...options,
       withFormer: true,
     })
-    note(era, result.revision, written)
+    note(restoreEpoch, result.revision, written)
     return result.succeeded ? { ...result, results: result.results.slice(0, wanted.success.length) } : result
   }
   return Object.create(connection, { txn: { value: txn } })

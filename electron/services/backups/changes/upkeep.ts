@@ -1,6 +1,6 @@
 import { ClusterFailure } from '../../../cluster/model'
 import { keptIn } from '../../../data-folder'
-import { eraIn, settingOf } from '../../../replica'
+import { restoreEpochIn, settingOf } from '../../../replica'
 import { type BackgroundJob, backgroundJob } from '../../../terminal/duty'
 import type { Uses } from '../../../terminal/uses'
 import { afterErasures } from '../../customers'
@@ -20,11 +20,11 @@ export function journalUpkeep(options: UpkeepOptions): BackgroundJob[] {
   const { replica, clock, ownDir, journal, witness } = options
   return [
     afterErasures(options, keptIn(ownDir).erasedFrom('changes'), async revision => {
-      const era = eraIn(replica.state)
-      if (!era) return
+      const restoreEpoch = restoreEpochIn(replica.state)
+      if (!restoreEpoch) return
       if (witness.watched < revision)
         throw new ClusterFailure('unavailable', 'The journal is still catching up')
-      const forgotten = await forgottenIn(options, era, journal.lines())
+      const forgotten = await forgottenIn(options, restoreEpoch, journal.lines())
       await journal.rewrite(line => withoutForgotten(line, forgotten))
     }),
     backgroundJob(options, {

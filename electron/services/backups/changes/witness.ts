@@ -1,6 +1,6 @@
 import type { Change as KeyChange, Written } from '../../../cluster/model'
 import { byRevision, oldestKept, watchOnce } from '../../../cluster/watch'
-import { type Era, eraKey, keyspace } from '../../../keyspace'
+import { type RestoreEpoch, restoreEpochKey, keyspace } from '../../../keyspace'
 import { instantOf } from '../../../terminal/clock'
 import type { Uses } from '../../../terminal/uses'
 import { changeOf, type Write } from './change'
@@ -23,9 +23,9 @@ export interface Witness {
   readonly watched: number
   /** While the watch stands, the cluster cannot have been replaced. */
   readonly isLive: boolean
-  note(era: Era, revision: number, written: readonly Written[]): void
+  note(restoreEpoch: RestoreEpoch, revision: number, written: readonly Written[]): void
   /** Watches this era, unless it does already. @param newest the cluster's revision */
-  follow(era: Era, newest: number): Promise<void>
+  follow(restoreEpoch: RestoreEpoch, newest: number): Promise<void>
   stop(): void
 }
 
@@ -52,11 +52,11 @@ export async function openWitness({ connection, clock, journal, onDoubt }: Witne
     watched = { eraId: line.eraId, revision: line.watched ?? 0 }
   }
 
-  function note(era: Era, revision: number, written: readonly Written[]): void {
-    const change = changeOf(era, revision, instantOf(clock), written)
+  function note(restoreEpoch: RestoreEpoch, revision: number, written: readonly Written[]): void {
+    const change = changeOf(restoreEpoch, revision, instantOf(clock), written)
     if (!change) return
     see(change)
-    journal.note({ ...change, watched: watched.eraId === era.eraId ? watched.revision : undefined })
+    journal.note({ ...change, watched: watched.eraId === restoreEpoch.eraId ? watched.revision : undefined })
   }
 
   function stop(): void {
@@ -64,7 +64,7 @@ export async function openWitness({ connection, clock, journal, onDoubt }: Witne
     watch = undefined
   }
 
-  function take(era: Era, all: readonly KeyChange[]): void {
+  function take(restoreEpoch: RestoreEpoch, all: readonly KeyChange[]): void {
     for (const [revision, changes] of byRevision(all)) {
       if (revision <= watched.revision) continue
       const written = changes.map(one => ({
@@ -72,13 +72,13 @@ export async function openWitness({ connection, clock, journal, onDoubt }: Witne
         former: one.former,
         now: 'kv' in one ? one.kv : undefined,
       }))
-      const ofEra = written.find(({ key }) => key === eraKey)
-      const next = ofEra?.now && keyspace.era.decode(ofEra.now.value)
-      if (ofEra && !(next?.ok && next.value.eraId === era.eraId)) stop()
-      if (ofEra) onDoubt()
+      const ofRestoreEpoch = written.find(({ key }) => key === restoreEpochKey)
+      const next = ofRestoreEpoch?.now && keyspace.era.decode(ofRestoreEpoch.now.value)
+      if (ofRestoreEpoch && !(next?.ok && next.value.eraId === restoreEpoch.eraId)) stop()
+      if (ofRestoreEpoch) onDoubt()
       if (!watch) return
       watched.revision = revision
-      if (written.some(({ key, now }) => now && isOurMark(key))) note(era, revision, written)
+      if (written.some(({ key, now }) => now && isOurMark(key))) note(restoreEpoch, revision, written)
     }
   }
 
@@ -94,11 +94,11 @@ export async function openWitness({ connection, clock, journal, onDoubt }: Witne
     },
     note,
     stop,
-    async follow(era, newest) {
-      const { eraId, clusterId } = era
+    async follow(restoreEpoch, newest) {
+      const { eraId, clusterId } = restoreEpoch
       if (watch && watched.eraId === eraId) return
       stop()
-      const wanted = Math.max(era.from, watched.eraId === eraId ? watched.revision : 0)
+      const wanted = Math.max(restoreEpoch.from, watched.eraId === eraId ? watched.revision : 0)
       watched = { eraId, revision: await oldestKept(connection, wanted, newest) }
       const own = { ending: new AbortController(), isLive: false }
       watch = own
@@ -113,7 +113,7 @@ export async function openWitness({ connection, clock, journal, onDoubt }: Witne
         onOpen() {},
         onResponse({ changes }) {
           own.isLive = true
-          take(era, changes)
+          take(restoreEpoch, changes)
         },
       })
         .catch(() => undefined)

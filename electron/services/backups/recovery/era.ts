@@ -2,13 +2,13 @@ import { v7 } from 'uuid'
 import { limits } from '../../../cluster/connection/limits'
 import type { Connection, Txn } from '../../../cluster/model'
 import { put, remove, unchanged } from '../../../cluster/txn'
-import { type Era, eraKey, keyspace } from '../../../keyspace'
+import { type RestoreEpoch, restoreEpochKey, keyspace } from '../../../keyspace'
 import { comesBack } from '../changes/change'
 import type { Seen } from '../changes/witness'
 
 /** The era's key as the cluster has it now. */
 export interface Reading {
-  era: Era | undefined
+  era: RestoreEpoch | undefined
   modRevision: number
   clusterId: string
   revision: number
@@ -16,38 +16,38 @@ export interface Reading {
   wentBack: boolean
 }
 
-export async function readEra(connection: Connection, seen?: Seen): Promise<Reading> {
+export async function readRestoreEpoch(connection: Connection, seen?: Seen): Promise<Reading> {
   const deadlineMs = limits.deadlineMs.read
   const {
     kvs: [kv],
     clusterId,
     revision,
-  } = await connection.range(eraKey, `${eraKey}\0`, { deadlineMs })
+  } = await connection.range(restoreEpochKey, `${restoreEpochKey}\0`, { deadlineMs })
   const decoded = kv && keyspace.era.decode(kv.value)
-  const era = decoded?.ok ? decoded.value : undefined
+  const restoreEpoch = decoded?.ok ? decoded.value : undefined
   async function lacks({ eraId, record, ...last }: Seen): Promise<boolean> {
-    if (eraId !== era?.eraId) return (era?.eraId ?? '') in last.past
+    if (eraId !== restoreEpoch?.eraId) return (restoreEpoch?.eraId ?? '') in last.past
     if (revision < last.revision) return true
     return record !== undefined && (await connection.get(record.key))?.value !== record.value
   }
-  const wentBack = era !== undefined && (era.clusterId !== clusterId || (!!seen && (await lacks(seen))))
-  return { era, modRevision: kv?.modRevision ?? 0, clusterId, revision, wentBack }
+  const wentBack = restoreEpoch !== undefined && (restoreEpoch.clusterId !== clusterId || (!!seen && (await lacks(seen))))
+  return { era: restoreEpoch, modRevision: kv?.modRevision ?? 0, clusterId, revision, wentBack }
 }
 
 /** Writes the era's key, or deletes it, unless somebody else was faster. The caller reads it again in either case. */
-export async function writeEra(
+export async function writeRestoreEpoch(
   connection: Connection,
   { modRevision }: Reading,
-  era: Era | undefined,
+  restoreEpoch: RestoreEpoch | undefined,
   more: Txn = { compare: [], success: [] },
 ): Promise<void> {
   await connection.txn({
-    compare: [unchanged(eraKey, modRevision), ...more.compare],
-    success: [era ? put(eraKey, keyspace.era.encode(era)) : remove(eraKey), ...more.success],
+    compare: [unchanged(restoreEpochKey, modRevision), ...more.compare],
+    success: [restoreEpoch ? put(restoreEpochKey, keyspace.era.encode(restoreEpoch)) : remove(restoreEpochKey), ...more.success],
   })
 }
 
-export function firstEra({ clusterId, revision }: Reading): Era {
+export function firstRestoreEpoch({ clusterId, revision }: Reading): RestoreEpoch {
   const eraId = v7()
   return { eraId, houseId: eraId, clusterId, from: revision, past: {}, handedIn: [] }
 }
@@ -60,12 +60,12 @@ const unwatchedAtMost = 100_000
  * @param watched where the watch of a till ended that ran through the restore. It tells the backup's keys from those
  * of a late message, which has reached the restored cluster.
  */
-export async function nextEra(
+export async function nextRestoreEpoch(
   connection: Connection,
-  before: Era,
+  before: RestoreEpoch,
   { clusterId, revision }: Reading,
   watched = Number.POSITIVE_INFINITY,
-): Promise<Era> {
+): Promise<RestoreEpoch> {
   let last = before.from
   for await (const { kvs } of connection.pages('', { keysOnly: true }))
     for (const { key, modRevision, leaseId } of kvs) {
@@ -87,5 +87,5 @@ export async function nextEra(
 }
 
 /** Whether a till must still compare its journal with this era. */
-export const owesJournal = ({ past, handedIn }: Era, terminalId: string): boolean =>
+export const owesJournal = ({ past, handedIn }: RestoreEpoch, terminalId: string): boolean =>
   Object.keys(past).length > 0 && !handedIn.includes(terminalId)

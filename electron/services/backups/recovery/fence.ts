@@ -1,9 +1,9 @@
 import { ClusterFailure, type Connection } from '../../../cluster/model'
 import { fits, unchanged } from '../../../cluster/txn'
-import { eraKey } from '../../../keyspace'
+import { restoreEpochKey } from '../../../keyspace'
 import type { Reading } from './era'
 
-export class EraChanged extends ClusterFailure {
+export class RestoreEpochChanged extends ClusterFailure {
   constructor() {
     super('unavailable', 'The era has changed', 'recovering')
   }
@@ -14,15 +14,15 @@ export class EraChanged extends ClusterFailure {
  * replay that a second restore overtakes neither judges a change by the new cluster, nor writes into it.
  */
 export function fenced(connection: Connection, { modRevision }: Reading): Connection {
-  async function requireEra(): Promise<void> {
-    if ((await connection.get(eraKey))?.modRevision !== modRevision) throw new EraChanged()
+  async function requireRestoreEpoch(): Promise<void> {
+    if ((await connection.get(restoreEpochKey))?.modRevision !== modRevision) throw new RestoreEpochChanged()
   }
   const txn: Connection['txn'] = async (wanted, options) => {
-    const longer = { ...wanted, compare: [...wanted.compare, unchanged(eraKey, modRevision)] }
+    const longer = { ...wanted, compare: [...wanted.compare, unchanged(restoreEpochKey, modRevision)] }
     const hasRoom = fits(longer)
-    if (!hasRoom) await requireEra()
+    if (!hasRoom) await requireRestoreEpoch()
     const result = await connection.txn(hasRoom ? longer : wanted, options)
-    if (!result.succeeded) await requireEra()
+    if (!result.succeeded) await requireRestoreEpoch()
     return result
   }
   return Object.create(connection, { txn: { value: txn } })

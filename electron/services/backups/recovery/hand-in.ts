@@ -4,7 +4,7 @@ import { batchesOf } from '../../../cluster/bulk/batches'
 import { limits } from '../../../cluster/connection/limits'
 import type { Connection } from '../../../cluster/model'
 import { maxOps, put, unchanged } from '../../../cluster/txn'
-import { type Era, eraKey, keyspace } from '../../../keyspace'
+import { type RestoreEpoch, restoreEpochKey, keyspace } from '../../../keyspace'
 import { type Change, idOf, isPartOf } from '../changes/change'
 import type { ChangeJournal } from '../changes/journal'
 import type { Reading } from './era'
@@ -15,7 +15,7 @@ const { handed, recovered, conflict } = keyspace
  * The changes of a journal that the cluster lacks. Those that are listed as open conflicts are among them, because
  * another till's journal may bring what they needed. `isNews`: some are not listed yet.
  */
-export async function lackedBy(connection: Connection, era: Era, journal: ChangeJournal) {
+export async function lackedBy(connection: Connection, restoreEpoch: RestoreEpoch, journal: ChangeJournal) {
   const dealtWith = new Set<string | undefined>()
   const listed = new Set<string>()
   for (const { key } of await allUnder(connection, recovered.prefix(), { keysOnly: true }))
@@ -26,7 +26,7 @@ export async function lackedBy(connection: Connection, era: Era, journal: Change
   }
   const changes = new Map<string, Change>()
   for await (const line of journal.lines())
-    if (line.houseId === era.houseId && !isPartOf(era, line) && !dealtWith.has(idOf(line)))
+    if (line.houseId === restoreEpoch.houseId && !isPartOf(restoreEpoch, line) && !dealtWith.has(idOf(line)))
       changes.set(idOf(line), line)
   return { changes: [...changes.values()], isNews: [...changes.keys()].some(id => !listed.has(id)) }
 }
@@ -61,7 +61,7 @@ export async function handIn(
   }
   for (const batch of batchesOf(entries(), maxOps)) {
     const success = batch.map(({ key, value }) => put(key, value))
-    const txn = { compare: [unchanged(eraKey, modRevision)], success }
+    const txn = { compare: [unchanged(restoreEpochKey, modRevision)], success }
     if (!(await connection.txn(txn, { deadlineMs: limits.deadlineMs.bulk })).succeeded) return
   }
 }

@@ -1,6 +1,6 @@
 import { ClusterFailure, type Connection, needsMending } from '../../../cluster/model'
-import { type Era, keyspace, levels } from '../../../keyspace'
-import { eraIn, type Told, toldState } from '../../../replica'
+import { type RestoreEpoch, keyspace, levels } from '../../../keyspace'
+import { restoreEpochIn, type Told, toldState } from '../../../replica'
 import { systemClock } from '../../../terminal/clock'
 import { type BackgroundJob, backgroundJob } from '../../../terminal/duty'
 import { reaches } from '../../../terminal/house-level'
@@ -8,7 +8,7 @@ import { type ChangeJournal, openChangeJournal } from '../changes/journal'
 import { noting } from '../changes/noting'
 import { journalUpkeep } from '../changes/upkeep'
 import { openWitness } from '../changes/witness'
-import { owesJournal, type Reading, readEra } from './era'
+import { owesJournal, type Reading, readRestoreEpoch } from './era'
 import { type Gate, gated } from './gate'
 import { withLocks } from './locks'
 import type { ReplayOptions } from './replay'
@@ -40,14 +40,14 @@ export async function openRecovery(
   const underWay = toldState(false)
   /** `shut` also before the first look. A failure: the cluster takes no writes, and an admin must get in to mend it. */
   const door = toldState<'open' | 'shut' | ClusterFailure>('shut')
-  let era: Era | undefined
+  let restoreEpoch: RestoreEpoch | undefined
   let alarms = 0
   let before: { watched: number; running: string[] } | undefined
-  const noted = noting(connection, () => era, witness.note)
+  const noted = noting(connection, () => restoreEpoch, witness.note)
   const step = createRounds({ ...options, connection: noted, journal, before: () => before })
 
-  const isDue = ({ era, wentBack }: Pick<Reading, 'era' | 'wentBack'>) =>
-    era !== undefined && (wentBack || era.round !== undefined || owesJournal(era, terminalId))
+  const isDue = ({ era: restoreEpoch, wentBack }: Pick<Reading, 'era' | 'wentBack'>) =>
+    restoreEpoch !== undefined && (wentBack || restoreEpoch.round !== undefined || owesJournal(restoreEpoch, terminalId))
 
   function shut(): void {
     if (door.state() === 'open') door.set('shut')
@@ -64,11 +64,11 @@ export async function openRecovery(
   async function look(signal: AbortSignal): Promise<boolean> {
     for (;;) {
       const heard = alarms
-      const reading = await readEra(connection, witness.seen)
+      const reading = await readRestoreEpoch(connection, witness.seen)
       signal.throwIfAborted()
       if (isDue(reading)) shut()
-      era = reading.era
-      if (era && !reading.wentBack) await witness.follow(era, reading.revision)
+      restoreEpoch = reading.era
+      if (restoreEpoch && !reading.wentBack) await witness.follow(restoreEpoch, reading.revision)
       else witness.stop()
       if (replica.epoch !== reading.clusterId) return false
       await replica.reached(reading.modRevision)
@@ -100,14 +100,14 @@ export async function openRecovery(
   )
 
   const stops = [
-    connection.onClusterChanged(() => era && alarm()),
+    connection.onClusterChanged(() => restoreEpoch && alarm()),
     replica.onChange(({ anew, kinds, presences, welcome }) => {
       const { state, epoch } = replica
       if (anew || kinds.has(keyspace.era.name)) {
-        const shown = eraIn(state)
+        const shown = restoreEpochIn(state)
         if (isDue({ era: shown, wentBack: shown?.clusterId !== epoch })) alarm()
         else looking.soon()
-      } else if (!era && welcome && reaches(state, levels.changes)) looking.soon()
+      } else if (!restoreEpoch && welcome && reaches(state, levels.changes)) looking.soon()
       if (witness.isLive && (presences.size > 0 || !before))
         before = { watched: state.revision, running: [...state.presences.keys()] }
     }),
@@ -116,8 +116,8 @@ export async function openRecovery(
   const gate: Gate = {
     isClosed: () => door.state() === 'shut',
     async pass(call) {
-      const isUnsure = call === 'write' && era && !witness.isLive && door.state() === 'open'
-      if (isUnsure && isDue(await readEra(connection, witness.seen))) alarm()
+      const isUnsure = call === 'write' && restoreEpoch && !witness.isLive && door.state() === 'open'
+      if (isUnsure && isDue(await readRestoreEpoch(connection, witness.seen))) alarm()
       if (door.state() === 'shut') await door.changed('shut', AbortSignal.timeout(callsWaitMs))
       const now = door.state()
       if (now === 'shut') throw new ClusterFailure('unavailable', 'Changes are coming back', 'recovering')

@@ -19,7 +19,7 @@ import {
 } from '../../../testing/restoring-house'
 import { cash } from '../../../testing/terminal'
 import { readNow } from '../../../warehouse/read-now'
-import { readEra } from './era'
+import { readRestoreEpoch } from './era'
 
 const byCard = { payments: [{ method: 'card' as const, amountMinor: 40_00 }] }
 const missing = (till: RestoringTill) => expect.poll(() => missingAt(till), untilRecovered)
@@ -44,7 +44,7 @@ it('books a gift card that comes back without its record, and not a cancellation
 
   async function expectBooked() {
     await missing(till).toMatchObject({ conflicts: [{ name: 'SPENT' }], tills: [] })
-    const { issuedGifts } = await storedAt(venue.keys, (await readEra(venue.keys)).revision)
+    const { issuedGifts } = await storedAt(venue.keys, (await readRestoreEpoch(venue.keys)).revision)
     expect(issuedGifts.map(({ amountMinor }) => amountMinor)).toEqual([40_00, 25_00])
     expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
   }

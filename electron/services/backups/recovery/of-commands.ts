@@ -1,11 +1,11 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Connection } from '../../../cluster/model'
-import type { Era } from '../../../keyspace'
+import type { RestoreEpoch } from '../../../keyspace'
 import type { Log } from '../../../logging/log'
 import { changeOf } from '../changes/change'
 import { openChangeJournal } from '../changes/journal'
 import { noting } from '../changes/noting'
-import { nextEra, readEra, writeEra } from './era'
+import { nextRestoreEpoch, readRestoreEpoch, writeRestoreEpoch } from './era'
 import { gated } from './gate'
 
 /** How long a command's first write waits for tills that are bringing changes back. */
@@ -18,23 +18,23 @@ const waitsAtMostMs = 30_000
  */
 export function journaledCommand(connection: Connection, ownDir: string | undefined, log: Log) {
   const journal = ownDir === undefined ? undefined : openChangeJournal(ownDir, 'command', log)
-  let era: Era | undefined
+  let restoreEpoch: RestoreEpoch | undefined
   let looked: Promise<void> | undefined
 
   async function look(): Promise<void> {
     for (const giveUpAt = performance.now() + waitsAtMostMs; ; ) {
-      const reading = await readEra(connection)
-      era = reading.era
-      if (era && reading.wentBack)
-        await writeEra(connection, reading, await nextEra(connection, era, reading))
-      else if (era?.round && era.handedIn.length > 0 && performance.now() < giveUpAt) await pause(200)
+      const reading = await readRestoreEpoch(connection)
+      restoreEpoch = reading.era
+      if (restoreEpoch && reading.wentBack)
+        await writeRestoreEpoch(connection, reading, await nextRestoreEpoch(connection, restoreEpoch, reading))
+      else if (restoreEpoch?.round && restoreEpoch.handedIn.length > 0 && performance.now() < giveUpAt) await pause(200)
       else return
     }
   }
 
   const noted = noting(
     connection,
-    () => era,
+    () => restoreEpoch,
     (within, revision, written) => {
       const change = changeOf(within, revision, new Date().toISOString(), written)
       if (change) journal?.note(change)

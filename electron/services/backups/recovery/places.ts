@@ -1,5 +1,5 @@
 import { readKeys } from '../../../cluster/read-keys'
-import { claimKey, type Era, keyspace } from '../../../keyspace'
+import { claimKey, type RestoreEpoch, keyspace } from '../../../keyspace'
 import { placeAt, rivalsOf } from '../../../replica'
 import type { Uses } from '../../../terminal/uses'
 import type { Change } from '../changes/change'
@@ -14,7 +14,7 @@ const { claim, area, audit } = keyspace
 export async function hasPlaces(
   { connection, replica }: Uses<'connection' | 'replica'>,
   { writes }: Change,
-  era: Era,
+  restoreEpoch: RestoreEpoch,
   revision: number,
 ): Promise<boolean> {
   const written = new Set(writes.map(({ key }) => key))
@@ -26,9 +26,9 @@ export async function hasPlaces(
   if (places.length === 0 || writes.filter(({ key }) => audit.parts(key)).length !== 1) return true
   const inventoryOf = (eventId: string) => replica.state.inventories.get(eventId)
   const haveAreas = () => places.every(({ eventId, areaId }) => inventoryOf(eventId)?.areas.get(areaId)?.area)
-  if (era.outcome || !haveAreas()) await replica.reached(revision)
+  if (restoreEpoch.outcome || !haveAreas()) await replica.reached(revision)
   // Before the first round has ended, nobody can have changed an event.
-  if (!era.outcome) return haveAreas()
+  if (!restoreEpoch.outcome) return haveAreas()
   const onSale = places.flatMap(place => {
     const inventory = inventoryOf(place.eventId)
     const found = inventory && inventory.event?.value.status !== 'cancelled' && placeAt(replica.state, inventory, place)

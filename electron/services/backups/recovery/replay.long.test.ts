@@ -8,7 +8,7 @@ import { quietLog as log } from '../../../testing/log'
 import { booksOf, sellSeat } from '../../../testing/restored-trade'
 import { startRestoringVenue } from '../../../testing/restoring-house'
 import { openChangeJournal } from '../changes/journal'
-import { nextEra, readEra, writeEra } from './era'
+import { nextRestoreEpoch, readRestoreEpoch, writeRestoreEpoch } from './era'
 import { gated } from './gate'
 import { handIn, lackedBy } from './hand-in'
 import { replay } from './replay'
@@ -23,12 +23,12 @@ it('writes nothing into a cluster that was restored again between two changes', 
   const sold = await booksOf(venue)
   await till.stop()
   await venue.replaceBy(backup)
-  const restored = await readEra(keys)
-  const era = await nextEra(keys, restored.era ?? expect.unreachable(), restored)
-  await writeEra(keys, restored, era)
-  const reading = { ...(await readEra(keys)), era }
+  const restored = await readRestoreEpoch(keys)
+  const restoreEpoch = await nextRestoreEpoch(keys, restored.era ?? expect.unreachable(), restored)
+  await writeRestoreEpoch(keys, restored, restoreEpoch)
+  const reading = { ...(await readRestoreEpoch(keys)), era: restoreEpoch }
   const journal = openChangeJournal(till.dataDir, 'command', log)
-  await handIn(keys, reading, (await lackedBy(keys, era, journal)).changes)
+  await handIn(keys, reading, (await lackedBy(keys, restoreEpoch, journal)).changes)
   const replica = createReplica({ connection: keys, log, now: clock.now })
   onTestFinished(() => replica.close())
 
@@ -39,7 +39,7 @@ it('writes nothing into a cluster that was restored again between two changes', 
   }
   const connection = Object.create(keys, { txn: { value: txn } })
   const isDone = await replay({ connection, replica, clock, log }, reading, ({ action }) => {
-    if (action === 'sale') restoring ??= venue.replaceBy(backup).then(() => readEra(keys))
+    if (action === 'sale') restoring ??= venue.replaceBy(backup).then(() => readRestoreEpoch(keys))
   })
   expect([isDone, await booksOf(venue)]).toEqual([false, ofBackup])
   await venue.start('north')

@@ -4,7 +4,7 @@ import { limits } from '../../../cluster/connection/limits'
 import { ClusterFailure, type Compare, type KeyValue, type Op } from '../../../cluster/model'
 import { readKeys } from '../../../cluster/read-keys'
 import { packed, put, remove, unchanged } from '../../../cluster/txn'
-import { type AuditRecord, type Era, eraKey, keyspace, kindOf, rememberedForMs } from '../../../keyspace'
+import { type AuditRecord, type RestoreEpoch, restoreEpochKey, keyspace, kindOf, rememberedForMs } from '../../../keyspace'
 import type { Uses } from '../../../terminal/uses'
 import { eraseDoubles, erasedMark, finishErasures, removal } from '../../customers'
 import {
@@ -20,7 +20,7 @@ import { forgottenIn, someAddress, withoutForgotten } from '../changes/forgettin
 import { stamping } from '../changes/noting'
 import { listing } from './conflicts'
 import type { Reading } from './era'
-import { EraChanged, fenced } from './fence'
+import { RestoreEpochChanged, fenced } from './fence'
 import { handedChanges } from './hand-in'
 import { hasPlaces } from './places'
 import { type Verdict, verdictOn } from './verdict'
@@ -37,23 +37,23 @@ export type ReplayOptions = Uses<'connection' | 'replica' | 'clock' | 'log'>
  */
 export async function replay(
   options: ReplayOptions,
-  reading: Reading & { era: Era },
+  reading: Reading & { era: RestoreEpoch },
   onBack: (record: AuditRecord) => void,
 ): Promise<boolean> {
   try {
     await replayAll({ ...options, connection: fenced(options.connection, reading) }, reading, onBack)
     return true
   } catch (error) {
-    if (error instanceof EraChanged) return false
+    if (error instanceof RestoreEpochChanged) return false
     throw error
   }
 }
 
 async function replayAll(...[options, reading, onBack]: Parameters<typeof replay>): Promise<void> {
   const { connection, clock, log } = options
-  const { era } = reading
+  const { era: restoreEpoch } = reading
   const changes = inReplayOrder(await handedChanges(connection))
-  const forgotten = await forgottenIn(options, era, changes)
+  const forgotten = await forgottenIn(options, restoreEpoch, changes)
   let { revision } = reading
   let leaseId: string | undefined
 
@@ -85,7 +85,7 @@ async function replayAll(...[options, reading, onBack]: Parameters<typeof replay
       conflict.key(id),
       ...change.writes.map(({ key }) => key),
     ])
-    const found = { era, keys, hasPlaces: await hasPlaces(options, change, era, revision) }
+    const found = { era: restoreEpoch, keys, hasPlaces: await hasPlaces(options, change, restoreEpoch, revision) }
     const verdict: Verdict = isUnfit ? { is: 'conflict', writes: [] } : verdictOn(change, found)
     if (await endHoldsOn(options, verdict.writes, keys)) return false
     const marks =
@@ -95,7 +95,7 @@ async function replayAll(...[options, reading, onBack]: Parameters<typeof replay
     if (verdict.is !== 'there' && !isUnfit) marks.push(...stampOfErasure(journaled))
     const txn = packed({
       // A packed transaction may leave no room for the fence's compare.
-      compare: [unchanged(eraKey, reading.modRevision), ...asRead(verdict.writes, keys, revision)],
+      compare: [unchanged(restoreEpochKey, reading.modRevision), ...asRead(verdict.writes, keys, revision)],
       success: [...(await opsOf(change, verdict.writes, keys)), ...marks, remove(handed.key(id))],
     })
     const result = await connection.txn(txn, { deadlineMs: limits.deadlineMs.bulk })
@@ -119,10 +119,10 @@ async function replayAll(...[options, reading, onBack]: Parameters<typeof replay
 
   for (const whole of changes) {
     const change = withoutForgotten(whole, forgotten)
-    if (!era.outcome) await endBasketsOf(options, change)
+    if (!restoreEpoch.outcome) await endBasketsOf(options, change)
     while (!(await tryOrList(change)));
   }
-  const doubles = era.outcome ? await eraseDoubles(connection, forgotten.left, forgotten.moment) : []
+  const doubles = restoreEpoch.outcome ? await eraseDoubles(connection, forgotten.left, forgotten.moment) : []
   for (const username of doubles) forgotten.usernames.add(username)
   await finishErasures(connection, forgotten)
   // The last stamp may have an erased username.
@@ -130,7 +130,7 @@ async function replayAll(...[options, reading, onBack]: Parameters<typeof replay
   const hasErased =
     doubles.length > 0 || changes.some(change => valuesOf(change, keyspace.config.erased).length > 0)
   // A late erasure's own mark loses against a newer one, and the other tills forget only when the mark is written.
-  if (era.outcome && hasErased)
+  if (restoreEpoch.outcome && hasErased)
     await connection.txn({ compare: [], success: [erasedMark(forgotten.moment.at)] })
 }
 

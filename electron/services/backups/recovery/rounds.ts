@@ -1,11 +1,11 @@
 import { readAllSequences } from '../../../audit/house-marks'
-import { type Era, levels } from '../../../keyspace'
+import { type RestoreEpoch, levels } from '../../../keyspace'
 import { instantOf } from '../../../terminal/clock'
 import { askToCompare } from '../../../terminal/compared-journals'
 import { reaches } from '../../../terminal/house-level'
 import type { ChangeJournal } from '../changes/journal'
 import { laterOf } from '../restoring/lacks'
-import { firstEra, nextEra, owesJournal, type Reading, writeEra } from './era'
+import { firstRestoreEpoch, nextRestoreEpoch, owesJournal, type Reading, writeRestoreEpoch } from './era'
 import { handIn, lackedBy } from './hand-in'
 import { type ReplayOptions, replay } from './replay'
 
@@ -34,16 +34,16 @@ export function createRounds(options: RoundsOptions) {
   /** Counted as the preview of a restore counts them. */
   const cameBack = new Set<string>()
 
-  async function afterHandingIn(reading: Reading, era: Era): Promise<Era> {
-    const { changes, isNews } = await lackedBy(connection, era, journal)
-    const handedIn = [...era.handedIn, terminalId]
-    if (!era.round) return isNews ? { ...era, handedIn: [], round: { expected: [] } } : { ...era, handedIn }
+  async function afterHandingIn(reading: Reading, restoreEpoch: RestoreEpoch): Promise<RestoreEpoch> {
+    const { changes, isNews } = await lackedBy(connection, restoreEpoch, journal)
+    const handedIn = [...restoreEpoch.handedIn, terminalId]
+    if (!restoreEpoch.round) return isNews ? { ...restoreEpoch, handedIn: [], round: { expected: [] } } : { ...restoreEpoch, handedIn }
     await handIn(connection, reading, changes)
-    const expected = era.outcome ? [] : [...new Set([...era.round.expected, ...(before()?.running ?? [])])]
-    return { ...era, handedIn, round: { ...era.round, expected } }
+    const expected = restoreEpoch.outcome ? [] : [...new Set([...restoreEpoch.round.expected, ...(before()?.running ?? [])])]
+    return { ...restoreEpoch, handedIn, round: { ...restoreEpoch.round, expected } }
   }
 
-  function isWaiting({ eraId, handedIn, round, outcome }: Era): boolean {
+  function isWaiting({ eraId, handedIn, round, outcome }: RestoreEpoch): boolean {
     if (waiting?.eraId !== eraId) waiting = { eraId, since: performance.now() }
     const waitedMs = performance.now() - waiting.since
     const { presences, terminals } = replica.state
@@ -58,14 +58,14 @@ export function createRounds(options: RoundsOptions) {
     )
   }
 
-  async function finish(reading: Reading & { era: Era }): Promise<void> {
+  async function finish(reading: Reading & { era: RestoreEpoch }): Promise<void> {
     const allSequences = await readAllSequences(connection)
     if (!(await replay(options, reading, record => cameBack.add(laterOf({ ledgers: allSequences }, record).thing)))) return
-    const { round: _over, ...era } = reading.era
-    const outcome = { at: instantOf(clock), changes: (era.outcome?.changes ?? 0) + cameBack.size }
+    const { round: _over, ...restoreEpoch } = reading.era
+    const outcome = { at: instantOf(clock), changes: (restoreEpoch.outcome?.changes ?? 0) + cameBack.size }
     // The journals of sales reach further back, and asking for them names the tills that are off.
-    const asking = era.outcome ? undefined : await askToCompare(connection, terminalId)
-    await writeEra(connection, reading, { ...era, outcome }, asking)
+    const asking = restoreEpoch.outcome ? undefined : await askToCompare(connection, terminalId)
+    await writeRestoreEpoch(connection, reading, { ...restoreEpoch, outcome }, asking)
     log.warn(
       { 'event.action': 'changes-replayed', count: cameBack.size },
       'the tills have compared their journals with the cluster',
@@ -73,24 +73,24 @@ export function createRounds(options: RoundsOptions) {
   }
 
   return async function step(reading: Reading): Promise<'now' | 'soon' | 'never'> {
-    const { era } = reading
-    const write = (next: Era | undefined) => writeEra(connection, reading, next).then(() => 'now' as const)
+    const { era: restoreEpoch } = reading
+    const write = (next: RestoreEpoch | undefined) => writeRestoreEpoch(connection, reading, next).then(() => 'now' as const)
     // A till of 0.10.0 would sell during a round.
     const keepsJournals = reaches(replica.state, levels.changes)
-    if (!era) return keepsJournals ? write(firstEra(reading)) : 'never'
+    if (!restoreEpoch) return keepsJournals ? write(firstRestoreEpoch(reading)) : 'never'
     if (reading.wentBack)
-      return write(keepsJournals ? await nextEra(connection, era, reading, before()?.watched) : undefined)
-    if (owesJournal(era, terminalId)) return write(await afterHandingIn(reading, era))
-    const { round } = era
+      return write(keepsJournals ? await nextRestoreEpoch(connection, restoreEpoch, reading, before()?.watched) : undefined)
+    if (owesJournal(restoreEpoch, terminalId)) return write(await afterHandingIn(reading, restoreEpoch))
+    const { round } = restoreEpoch
     if (!round) {
       waiting = undefined
       cameBack.clear()
       return 'never'
     }
-    if (round.replayer === terminalId) return finish({ ...reading, era }).then(() => 'now')
-    if (round.replayer ? replica.state.presences.has(round.replayer) : isWaiting(era)) return 'soon'
+    if (round.replayer === terminalId) return finish({ ...reading, era: restoreEpoch }).then(() => 'now')
+    if (round.replayer ? replica.state.presences.has(round.replayer) : isWaiting(restoreEpoch)) return 'soon'
     // Without its own presence, this till would be taken for a dead replayer.
     if (!replica.state.presences.has(terminalId)) return 'soon'
-    return write({ ...era, round: { ...round, replayer: terminalId } })
+    return write({ ...restoreEpoch, round: { ...round, replayer: terminalId } })
   }
 }

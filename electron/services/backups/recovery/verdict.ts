@@ -1,5 +1,5 @@
 import type { KeyValue } from '../../../cluster/model'
-import { type Era, keyspace } from '../../../keyspace'
+import { type RestoreEpoch, keyspace } from '../../../keyspace'
 import {
   type Change,
   comesBack,
@@ -21,7 +21,7 @@ export interface Verdict {
 }
 
 export interface Found {
-  era: Era
+  era: RestoreEpoch
   /** The change's keys and its `recovered` mark, as far as they exist. */
   keys: ReadonlyMap<string, KeyValue>
   /** False if it claims a place that cannot be sold any more. */
@@ -30,7 +30,7 @@ export interface Found {
 
 export function verdictOn(change: Change, found: Found): Verdict {
   if (isThere(change, found)) return { is: 'there', writes: [] }
-  const { era, keys, hasPlaces } = found
+  const { era: restoreEpoch, keys, hasPlaces } = found
   const isAsFound = ({ key, was, erases }: Write) =>
     erases || fingerprint(key, lasting(key, keys.get(key))) === was
   const those = (...ways: ReturnType<typeof comesBack>[]) =>
@@ -38,7 +38,7 @@ export function verdictOn(change: Change, found: Found): Verdict {
   const trail = those('trail')
   const own = those('alone', 'with-trail')
   // In the first round nobody has worked yet, so the journal's value is the newest.
-  const newest = those('newest').filter(write => !era.outcome || isAsFound(write))
+  const newest = those('newest').filter(write => !restoreEpoch.outcome || isAsFound(write))
   const fitsTrail = trail.every(isAsFound)
   const fits = hasPlaces && own.every(isAsFound)
   const standsAlone = those('with-trail').length === 0
@@ -51,8 +51,8 @@ export function verdictOn(change: Change, found: Found): Verdict {
 }
 
 /** A change that an earlier recovery made is there if its original is. It names that by the mark that it wrote. */
-function isThere(change: Change, { era, keys }: Found): boolean {
-  const isDone = (id: string) => keys.has(recovered.key(id)) || isPartOf(era, positionOf(id))
+function isThere(change: Change, { era: restoreEpoch, keys }: Found): boolean {
+  const isDone = (id: string) => keys.has(recovered.key(id)) || isPartOf(restoreEpoch, positionOf(id))
   const isWritten = ({ key, value }: Write) => lasting(key, keys.get(key)) === value
   return (
     [idOf(change), ...originalsOf(change)].some(isDone) ||

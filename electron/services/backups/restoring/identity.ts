@@ -4,11 +4,11 @@ import { type VenueMarks, isAnotherVenue, readVenueMarks } from '../../../audit/
 import type { Connection } from '../../../cluster/model'
 import { clusterFolder, keptIn, lastTillFolder } from '../../../data-folder'
 import type { Log } from '../../../logging/log'
-import { eraIn, type Replica } from '../../../replica'
+import { restoreEpochIn, type Replica } from '../../../replica'
 import { createSigner } from '../../codes'
 import { doneIn, journalName } from '../../selling'
 import { openChangeJournal } from '../changes/journal'
-import { readEra } from '../recovery/era'
+import { readRestoreEpoch } from '../recovery/era'
 
 /** A data folder has one till for each house that it has been in, each in its own subfolder. */
 interface Folders {
@@ -78,7 +78,7 @@ export async function tillFolderFor(venue: VenueIdentity, { dataDir, folder = ''
 /** Chooses where the till keeps its files in this cluster's house, and notes that for commands. @returns the path */
 export async function chooseOwnDir(connection: Connection, folders: Folders): Promise<string> {
   const { dataDir, folder = '', log } = folders
-  const [marks, { clusterId }] = await Promise.all([readVenueMarks(connection), readEra(connection)])
+  const [marks, { clusterId }] = await Promise.all([readVenueMarks(connection), readRestoreEpoch(connection)])
   const last = await lastTillFolder(dataDir, folder)
   const chosen =
     (await tillFolderFor({ ...marks, clusterId }, folders)) ??
@@ -95,7 +95,7 @@ export async function chooseOwnDir(connection: Connection, folders: Folders): Pr
 }
 
 export const marksIn = ({ state }: Replica) => ({
-  houseId: eraIn(state)?.houseId,
+  houseId: restoreEpochIn(state)?.houseId,
   tills: [...state.terminals.values()],
 })
 

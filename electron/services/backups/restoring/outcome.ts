@@ -1,6 +1,6 @@
 import type { Review } from '#shared/backups/lost-order'
 import type { RestoreProgress } from '#shared/backups/restoring'
-import { eraIn, lostSalesIn, missingSalesIn, settingOf } from '../../../replica'
+import { restoreEpochIn, lostSalesIn, missingSalesIn, settingOf } from '../../../replica'
 import type { Uses } from '../../../terminal/uses'
 
 /**
@@ -14,12 +14,12 @@ export function outcomeOf(
 ): RestoreProgress {
   const { state, epoch } = replica
   const restored = settingOf(state, 'restored')
-  const era = eraIn(state)
+  const restoreEpoch = restoreEpochIn(state)
   const { sales, conflicts, tills } = missingSalesIn(replica)
   const tried = new Set(review?.orders.map(({ orderId }) => orderId))
   if (
     restored?.restoreId !== restoreId ||
-    era?.round ||
+    restoreEpoch?.round ||
     state.terminals.get(terminalId)?.comparedWith !== epoch ||
     sales.some(({ orderId }) => !tried.has(orderId))
   )
@@ -30,7 +30,7 @@ export function outcomeOf(
   const outbox = settingOf(state, 'outbox')
   return {
     is: 'done',
-    cameBack: (era?.outcome?.changes ?? 0) + recovered.length,
+    cameBack: (restoreEpoch?.outcome?.changes ?? 0) + recovered.length,
     toDecide: new Set(sales.map(({ orderId }) => orderId)).size + conflicts.length,
     // The terminals that this till hosts report a moment after it.
     awaited: tills.filter(till => till.terminalId !== terminalId).map(({ name }) => name),

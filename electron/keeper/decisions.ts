@@ -7,7 +7,7 @@ import {
   idsIn,
   majorityIn,
   memberOf,
-  type Roll,
+  type Roster,
   votersIn,
   withKeepsData,
   withStruck,
@@ -17,7 +17,7 @@ import { isServing, leaderIn } from './rules/word'
 
 /** What people decide about the computers. A decision goes into the roll, and the leader's keeper carries it out. */
 export function decisions({ identity, memory, sight }: Parts, links: Links, node: OwnNode) {
-  const change = (edit: (roll: Roll) => Roll) => memory.commit(({ roll }) => ({ roll: edit(roll) }))
+  const change = (edit: (roster: Roster) => Roster) => memory.commit(({ roll: roster }) => ({ roll: edit(roster) }))
 
   function nameOf(id: string): string {
     if (!links.belongs(id)) throw refused('unknown')
@@ -47,21 +47,21 @@ export function decisions({ identity, memory, sight }: Parts, links: Links, node
       const main = named ?? (voters.includes(identity.id) ? identity.id : leader)
       if (!seen.words.has(main)) throw refused('silent', nameOf(main))
       if (!able.includes(main)) throw refused('no-data', nameOf(main))
-      await change(({ generation, ...roll }) => {
+      await change(({ generation, ...roster }) => {
         const wish = {
           edition: generation.wish.edition + 1,
           votes,
           main,
           isChosen: dataKeepersIn(seen.roll).length >= 3,
         }
-        return { ...roll, generation: { ...generation, wish } }
+        return { ...roster, generation: { ...generation, wish } }
       })
     },
 
     async setKeepsData({ id, keepsData }: { id: string; keepsData: boolean }): Promise<void> {
       if (keepsData) nameOf(id)
       else expectSpare(id)
-      await change(roll => withKeepsData(roll, id, keepsData))
+      await change(roster => withKeepsData(roster, id, keepsData))
     },
 
     /** A stolen computer is shut out even if selling stops without it. */
@@ -69,7 +69,7 @@ export function decisions({ identity, memory, sight }: Parts, links: Links, node
       if (id === identity.id) throw refused('itself')
       if (isStolen) nameOf(id)
       else expectSpare(id)
-      await change(roll => withStruck(roll, id))
+      await change(roster => withStruck(roster, id))
     },
 
     async drill(id: string): Promise<void> {

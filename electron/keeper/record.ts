@@ -6,13 +6,13 @@ import { z } from 'zod'
 import type { KeyPair } from '../cluster/certificates'
 import { readJsonFile, writeJsonFile } from '../files/json-file'
 import { mkdir } from '../platform/file-system'
-import { roll } from './rules/roll'
+import { roster } from './rules/roll'
 import { reached } from './rules/word'
 
 /** `house.json`: what a computer remembers of its house. */
 const venueRecord = z.looseObject({
   v: z.literal(1),
-  roll,
+  roll: roster,
   reached,
   lastHeard: z.record(z.string(), z.object({ address: z.string(), at: z.string().optional() })),
   lastRun: z.object({ at: z.number(), isClean: z.boolean() }).optional(),

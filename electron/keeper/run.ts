@@ -60,14 +60,14 @@ export async function runNodeAgent(options: Folders & { version: string; log: Lo
   const { isUnderWay, ...successions } = succession({ ...parts, etcd }, node)
 
   function sight(): Sight {
-    const { roll, reached } = memory.now
+    const { roll: roster, reached } = memory.now
     const reaches = Object.fromEntries([...links.all].map(([id, { address }]) => [id, address]))
     const heard = [...links.all].flatMap(([id, { word }]) =>
-      word?.roll.generation.token === roll.generation.token ? [[id, word] as const] : [],
+      word?.roll.generation.token === roster.generation.token ? [[id, word] as const] : [],
     )
     return {
       me,
-      roll,
+      roll: roster,
       reached,
       words: new Map<string, Said>([[me, { node: node.report(), reaches }], ...heard]),
     }
@@ -79,11 +79,11 @@ export async function runNodeAgent(options: Folders & { version: string; log: Lo
   }
 
   function describe(facts: Partial<Entry>): void {
-    const { roll } = memory.now
-    const known = entryOf(roll, me)
+    const { roll: roster } = memory.now
+    const known = entryOf(roster, me)
     if (isDeepStrictEqual({ ...known, ...facts }, known)) return
-    const computers = { ...roll.computers, [me]: { ...known, ...facts, edition: known.edition + 1 } }
-    memory.set({ roll: { ...roll, computers } })
+    const computers = { ...roster.computers, [me]: { ...known, ...facts, edition: known.edition + 1 } }
+    memory.set({ roll: { ...roster, computers } })
   }
 
   function etcd() {
@@ -95,7 +95,7 @@ export async function runNodeAgent(options: Folders & { version: string; log: Lo
 
   function news(): News {
     const seen = sight()
-    const { roll } = seen
+    const { roll: roster } = seen
     const topology = topologyIn(
       seen,
       memory.now.lastHeard,
@@ -107,23 +107,23 @@ export async function runNodeAgent(options: Folders & { version: string; log: Lo
       version,
       house: isEarly ? { ...topology, stop: { is: 'starting' }, heir: undefined } : topology,
       // A barred till gets only its own stopped node, because another till on its machine may offer the others.
-      endpoints: (barring() ? [me] : votersIn(roll))
+      endpoints: (barring() ? [me] : votersIn(roster))
         .sort((a, b) => rankOf(b) - rankOf(a))
-        .map(id => urlOf(roll, id, 'client')),
+        .map(id => urlOf(roster, id, 'client')),
       names: Object.fromEntries(
-        Object.keys(roll.computers).map(id => [urlOf(roll, id, 'client'), nameIn(roll, id)]),
+        Object.keys(roster.computers).map(id => [urlOf(roster, id, 'client'), nameIn(roster, id)]),
       ),
-      ownEndpoint: isServing(seen, me) ? urlOf(roll, me, 'client') : undefined,
+      ownEndpoint: isServing(seen, me) ? urlOf(roster, me, 'client') : undefined,
       inviting: invitations.state(),
     }
   }
 
   function speak(): void {
     const seen = sight()
-    const { roll, reached, words } = seen
+    const { roll: roster, reached, words } = seen
     links.tellAll({
       is: 'word',
-      word: { roll, reached, reaches: {}, ...words.get(me), leader: leaderIn(seen) },
+      word: { roll: roster, reached, reaches: {}, ...words.get(me), leader: leaderIn(seen) },
     })
   }
 
@@ -141,14 +141,14 @@ export async function runNodeAgent(options: Folders & { version: string; log: Lo
   const doorQueue = bulkhead(1, Number.MAX_SAFE_INTEGER)
   const listen = () =>
     doorQueue.execute(async () => {
-      const { roll } = memory.now
-      const host = roll.isOnNetwork ? '0.0.0.0' : '127.0.0.1'
+      const { roll: roster } = memory.now
+      const host = roster.isOnNetwork ? '0.0.0.0' : '127.0.0.1'
       if (door?.host === host) return
       door?.close()
       const close = await openDoor({
         identity,
         host,
-        port: entryOf(roll, me).ports.door,
+        port: entryOf(roster, me).ports.door,
         isKnown: links.belongs,
         async onOpening(met, opening) {
           if (opening.is !== 'join') return links.answer(met, opening)

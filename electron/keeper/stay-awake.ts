@@ -1,10 +1,10 @@
 import { platform } from '../platform'
 import type { WakeLock } from '../platform/model'
 import type { Parts } from './parts'
-import { dataKeepersIn, idsIn, type Roll } from './rules/roll'
+import { dataKeepersIn, idsIn, type Roster } from './rules/roll'
 
-export const isDependedOn = (roll: Roll, id: string): boolean =>
-  dataKeepersIn(roll).includes(id) && idsIn(roll).length > 1
+export const isDependedOn = (roster: Roster, id: string): boolean =>
+  dataKeepersIn(roster).includes(id) && idsIn(roster).length > 1
 
 /** @returns a check that keeps this computer awake for as long as it holds the data of other computers' tills */
 export function stayAwake({ identity, memory, log }: Pick<Parts, 'identity' | 'memory' | 'log'>) {

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { createApp } from '../../app'
 import { defaultCacheDir } from '../../data-folder'
 import { programsIn } from '../../keeper/node/program'
-import type { Roll } from '../../keeper/rules/roll'
+import type { Roster } from '../../keeper/rules/roll'
 import { quietLog as log } from '../../testing/log'
 import { eventually } from '../../testing/patience'
 import { restoreMembers } from '../backup/restore-members'
@@ -117,13 +117,13 @@ describe.skipIf(onWindows)('an etcd that is older than the data (Windows runs no
     const folder = folderOf('3.6')
     writeEtcd(join(folder, 'programs', '3.5', 'etcd'), '3.5.30')
     const environment = { ETCD_BIN: writeEtcd(join(freshFolder(), 'etcd'), '3.6.14') }
-    const roll = {
+    const roster = {
       computers: { other: { etcd: '3.5', rank: 0 } },
       keepsData: { other: { is: true } },
       struck: [],
-    } as unknown as Roll
+    } as unknown as Roster
     const programs = programsIn(folder, { cacheDir: freshFolder(), environment, log })
-    expect(await programs.forNode(roll, () => roll)).toMatchObject({ version: '3.6.14' })
+    expect(await programs.forNode(roster, () => roster)).toMatchObject({ version: '3.6.14' })
   })
 
   it('is not started, and the till says which is needed and offers no restore', async () => {

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { drawPorts } from '../../cluster/local'
 import { readOrDrawCluster } from '../../cluster/local/cluster-file'
 import { identityIn, writeRecord } from '../record'
-import { type Entry, generationOf, type Roll } from '../rules/roll'
+import { type Entry, generationOf, type Roster } from '../rules/roll'
 import { type Joined, joinedIn } from './join'
 
 /** Writes the first roll of a house whose embedded cluster has one node. That node keeps its ports and its data. */
@@ -22,7 +22,7 @@ export async function foundVenue(
   const [door = 0] = await drawPorts(1)
   const ports = { door, client: node.clientPort, peer: node.peerPort }
   const begun = { number: 1, at: new Date().toISOString(), token: randomUUID() }
-  const roll: Roll = {
+  const roster: Roster = {
     houseId,
     namespace,
     isOnNetwork: false,
@@ -31,6 +31,6 @@ export async function foundVenue(
     struck: [],
     generation: generationOf(begun, { computer: id, memberId: node.memberId }),
   }
-  await writeRecord(folder, { v: 1, roll, reached: {}, lastHeard: {}, adopts: node.name })
-  return joinedIn(keeper, roll)
+  await writeRecord(folder, { v: 1, roll: roster, reached: {}, lastHeard: {}, adopts: node.name })
+  return joinedIn(keeper, roster)
 }

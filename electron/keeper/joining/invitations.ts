@@ -54,13 +54,13 @@ export function keepInvitations({ identity, memory, sight, log }: Parts) {
 
     /** @returns the code */
     invite(wanted: Invite): string {
-      const { roll } = memory.now
+      const { roll: roster } = memory.now
       const isOnNetwork = !wanted.address.startsWith('127.')
-      if (isOnNetwork) memory.set({ roll: { ...roll, isOnNetwork } })
+      if (isOnNetwork) memory.set({ roll: { ...roster, isOnNetwork } })
       if (wanted.isShown) withdraw()
       const address = isOnNetwork ? wanted.address : '127.0.0.1'
       const secret = randomBytes(4).toString('hex')
-      const port = entryOf(roll, identity.id).ports.door
+      const port = entryOf(roster, identity.id).ports.door
       const code = codeOf({ address, port, secret, fingerprint: identity.id.slice(0, 20) })
       open.set(secret, {
         ...wanted,
@@ -77,23 +77,23 @@ export function keepInvitations({ identity, memory, sight, log }: Parts) {
       { secret, host, etcd, isRunning }: Extract<Opening, { is: 'join' }>,
     ): Promise<Welcome> {
       endExpired()
-      const { roll } = memory.now
+      const { roll: roster } = memory.now
       const invitation = open.get(secret)
-      if (roll.struck.includes(id)) return { is: 'struck' }
+      if (roster.struck.includes(id)) return { is: 'struck' }
       // A power cut may have kept it from saving the first answer.
-      if (!invitation && id in roll.computers) return { is: 'joined', roll }
+      if (!invitation && id in roster.computers) return { is: 'joined', roll: roster }
       if (!invitation) {
         if (++wrongSecrets >= wrongSecretsAtMost) end(() => true, 'guessed')
         return { is: 'over' }
       }
       if (!isRunning && sight().words.has(id)) return { is: 'clone' }
-      const needed = commonEtcd(roll)
+      const needed = commonEtcd(roster)
       if (invitation.keepsData && etcd && needed && !isAtLeast(etcd, needed))
         return { is: 'older-etcd', needed }
       end(other => other === invitation, 'joined')
       const entry = await newEntry(host)
-      await memory.commit(({ roll }) => {
-        const joined = { ...roll, computers: { [id]: entry, ...roll.computers } }
+      await memory.commit(({ roll: roster }) => {
+        const joined = { ...roster, computers: { [id]: entry, ...roster.computers } }
         return { roll: invitation.keepsData ? withKeepsData(joined, id, true) : joined }
       })
       log.info({ 'event.action': 'computer-joined' }, `${host} has joined the house`)

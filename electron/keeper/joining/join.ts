@@ -13,7 +13,7 @@ import { knock, type Opening } from '../network/door'
 import { programsIn } from '../node/program'
 import { identityIn, readRecord, writeRecord } from '../record'
 import { refused } from '../refuse'
-import { merged, type Roll, urlOf, votersIn } from '../rules/roll'
+import { merged, type Roster, urlOf, votersIn } from '../rules/roll'
 import { welcome } from './welcome'
 
 const answersWithinMs = 10_000
@@ -27,11 +27,11 @@ export interface Joined {
   houseId: string
 }
 
-export const joinedIn = (keeper: string, roll: Roll): Joined => ({
+export const joinedIn = (keeper: string, roster: Roster): Joined => ({
   keeper,
-  endpoints: votersIn(roll).map(id => urlOf(roll, id, 'client')),
-  namespace: roll.namespace,
-  houseId: roll.houseId,
+  endpoints: votersIn(roster).map(id => urlOf(roster, id, 'client')),
+  namespace: roster.namespace,
+  houseId: roster.houseId,
 })
 
 interface Joining {
@@ -130,12 +130,12 @@ async function showCode(code: Invitation, keeper: string, { dataDir, log }: Join
   if (answer.is !== 'joined') return answer.is
   // A running keeper owns its record, and hears the news over its link.
   if (!isRunning) {
-    const roll = known ? merged(known.roll, answer.roll) : answer.roll
+    const roster = known ? merged(known.roll, answer.roll) : answer.roll
     await writeRecord(folder, {
       v: 1,
       reached: {},
       ...known,
-      roll,
+      roll: roster,
       lastHeard: { ...known?.lastHeard, [first.id]: { address } },
     })
   }

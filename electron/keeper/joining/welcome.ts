@@ -1,9 +1,9 @@
 import { z } from 'zod'
-import { roll } from '../rules/roll'
+import { roster } from '../rules/roll'
 
 /** The answer to a computer that shows a code. */
 export const welcome = z.discriminatedUnion('is', [
-  z.object({ is: z.literal('joined'), roll }),
+  z.object({ is: z.literal('joined'), roll: roster }),
   z.object({ is: z.literal('older-etcd'), needed: z.string() }),
   z.object({ is: z.enum(['over', 'struck', 'clone']) }),
 ])

@@ -24,8 +24,8 @@ export function findOthers({ identity, memory, log }: Parts, links: Links) {
     missing,
     /** Tries where each was last, where the others see it, and where its beacon comes from. */
     byAddress(): void {
-      const { roll, lastHeard } = memory.now
-      if (roll.isOnNetwork) sendBeacon ??= openBeacon({ id: identity.id, runId: links.runId, log }, call)
+      const { roll: roster, lastHeard } = memory.now
+      if (roster.isOnNetwork) sendBeacon ??= openBeacon({ id: identity.id, runId: links.runId, log }, call)
       sendBeacon?.()
       for (const id of missing()) {
         void call(id, lastHeard[id]?.address)
@@ -34,9 +34,9 @@ export function findOthers({ identity, memory, log }: Parts, links: Links) {
     },
     /** One name at a time, because a lookup takes one of the few threads that also write files. */
     async byName(): Promise<void> {
-      const { roll } = memory.now
-      for (const id of roll.isOnNetwork ? missing() : []) {
-        const { host } = entryOf(roll, id)
+      const { roll: roster } = memory.now
+      for (const id of roster.isOnNetwork ? missing() : []) {
+        const { host } = entryOf(roster, id)
         for (const name of [host, `${host.split('.')[0]}.local`])
           await call(id, (await lookup(name, 4).catch(() => undefined))?.address)
       }

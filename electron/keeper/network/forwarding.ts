@@ -29,12 +29,12 @@ export function forwarding({ memory, log }: Parts, links: Links): () => void {
   }
 
   return () => {
-    const { roll } = memory.now
+    const { roll: roster } = memory.now
     const wanted = new Set<number>()
     for (const [id, { isLocal, word }] of links.all) {
-      if (isLocal || word?.roll.generation.token !== roll.generation.token) continue
+      if (isLocal || word?.roll.generation.token !== roster.generation.token) continue
       for (const side of ['client', 'peer'] as const) {
-        const port = entryOf(roll, id).ports[side]
+        const port = entryOf(roster, id).ports[side]
         wanted.add(port)
         if (!servers.has(port)) open(port, id, side)
       }

@@ -90,9 +90,9 @@ export class Link {
   }
 
   #toOwnNode({ side, token }: Way): Socket | undefined {
-    const { roll } = this.own.memory.now
-    if (token !== roll.generation.token) return undefined
-    const port = entryOf(roll, this.own.identity.id).ports[side]
+    const { roll: roster } = this.own.memory.now
+    if (token !== roster.generation.token) return undefined
+    const port = entryOf(roster, this.own.identity.id).ports[side]
     return this.#keep(connect({ host: '127.0.0.1', port, noDelay: true }))
   }
 

@@ -34,11 +34,11 @@ export function keepLinks(
   function hear(id: string, link: Link, word: Word): void {
     const { roll: own, reached, lastHeard } = memory.now
     if (word.roll.houseId !== own.houseId) return
-    const roll = merged(own, word.roll)
+    const roster = merged(own, word.roll)
     link.word = word
     memory.set({
-      roll,
-      reached: furthestOfBoth(roll, reached, word.reached),
+      roll: roster,
+      reached: furthestOfBoth(roster, reached, word.reached),
       lastHeard: { ...lastHeard, [id]: { address: link.address, at: new Date().toISOString() } },
     })
     on.change()

@@ -11,14 +11,14 @@ import { supervise } from '../../cluster/local/supervision'
 import { mkdir } from '../../platform/file-system'
 import { identifySelf } from '../../platform/processes'
 import type { Parts } from '../parts'
-import { entryOf, membersIn, type Roll } from '../rules/roll'
+import { entryOf, membersIn, type Roster } from '../rules/roll'
 import { nameIn } from '../rules/view'
 
 /** etcd's default, which holds on a Wi-Fi that loses packets. */
 const electionMs = 1_000
 
-export function nodeAt(roll: Roll, id: string, name = id): ClusterNode {
-  const { client, peer } = entryOf(roll, id).ports
+export function nodeAt(roster: Roster, id: string, name = id): ClusterNode {
+  const { client, peer } = entryOf(roster, id).ports
   return { name, clientPort: client, peerPort: peer }
 }
 
@@ -30,16 +30,16 @@ export type NodeProcess = Awaited<ReturnType<typeof startNode>>
 /** Starts this computer's node once, in `home`. It ends with the keeper. @throws LocalClusterFailure */
 export async function startNode(
   { identity, folder, log }: Parts,
-  roll: Roll,
+  roster: Roster,
   home: string,
   binary: EtcdBinary,
 ) {
   // etcd reads its list of members like the query of a URL.
-  const own = nodeAt(roll, identity.id, nameIn(roll, identity.id).replaceAll(/[=,&;%+]/g, ' '))
-  const nodes = membersIn(roll).map(({ computer }) =>
-    computer === identity.id ? own : nodeAt(roll, computer),
+  const own = nodeAt(roster, identity.id, nameIn(roster, identity.id).replaceAll(/[=,&;%+]/g, ' '))
+  const nodes = membersIn(roster).map(({ computer }) =>
+    computer === identity.id ? own : nodeAt(roster, computer),
   )
-  const cluster = { v: 1, token: roll.generation.token, nodes } as const
+  const cluster = { v: 1, token: roster.generation.token, nodes } as const
   const owner = await identifySelf()
   await mkdir(home, { recursive: true, mode: 0o700 })
   await refuseTakenPorts([own.clientPort, own.peerPort])
@@ -68,7 +68,7 @@ export async function startNode(
   const kill = () => supervision.stop(own.name)
   supervision.begin({ owner, recordPath: join(folder, 'processes.json'), nodes: [plan] })
   const endpoints = [clientUrl(own)]
-  const connection = connect({ endpoints, namespace: roll.namespace, seed: identity.id, log })
+  const connection = connect({ endpoints, namespace: roster.namespace, seed: identity.id, log })
   connection.moveTo({ endpoints, isInOrder: true })
   log.info({ 'event.action': 'node-started', 'file.path': home }, 'started this computer’s node')
   return {

@@ -129,13 +129,13 @@ export function tendNode(
   }
 
   async function look(): Promise<void> {
-    const { roll, owes } = memory.now
+    const { roll: roster, owes } = memory.now
     if (owes) {
-      await owe(parts.dataDir, roll.generation.token, owes)
+      await owe(parts.dataDir, roster.generation.token, owes)
       await memory.commit(() => ({ owes: undefined }))
     }
-    const member = parts.isBarred() ? undefined : memberOf(roll, identity.id)
-    const home = member && nodeFolder(folder, roll.generation.token, member.memberId)
+    const member = parts.isBarred() ? undefined : memberOf(roster, identity.id)
+    const home = member && nodeFolder(folder, roster.generation.token, member.memberId)
     if (node?.home !== home) {
       node?.running?.process.kill()
       await stop()

@@ -12,7 +12,7 @@ import { keepInvitations } from '../joining/invitations'
 import { joinVenue } from '../joining/join'
 import { openDoor } from '../network/door'
 import { identityIn, remember } from '../record'
-import { entryOf, generationOf, type Roll } from '../rules/roll'
+import { entryOf, generationOf, type Roster } from '../rules/roll'
 import { commonEtcd, programsIn } from './program'
 
 // They start processes, and a machine may be busy.
@@ -25,7 +25,7 @@ beforeEach(() => {
 afterEach(() => rmSync(home, { recursive: true, force: true }))
 
 /** A venue whose computers all keep data, and have these minor versions of etcd. */
-function venueOf(etcds: Record<string, string | undefined>, door = 1): Roll {
+function venueOf(etcds: Record<string, string | undefined>, door = 1): Roster {
   const each = <T>(make: (id: string) => T) =>
     Object.fromEntries(Object.keys(etcds).map(id => [id, make(id)]))
   const [computer = ''] = Object.keys(etcds)
@@ -59,11 +59,11 @@ describe.skipIf(process.platform === 'win32')(
     const cacheDir = () => join(home, 'cache')
 
     /** Asks as the keeper does before each start of its node. */
-    async function nodeOf(roll: Roll, options: Omit<Parameters<typeof programsIn>[1], 'log'>) {
+    async function nodeOf(roster: Roster, options: Omit<Parameters<typeof programsIn>[1], 'log'>) {
       const programs = programsIn(join(home, 'keeper'), { log, cacheDir: cacheDir(), ...options })
-      const { version } = await programs.forNode(roll, minor => {
-        entryOf(roll, 'new').etcd = minor
-        return roll
+      const { version } = await programs.forNode(roster, minor => {
+        entryOf(roster, 'new').etcd = minor
+        return roster
       })
       return version
     }
@@ -74,26 +74,26 @@ describe.skipIf(process.platform === 'win32')(
     ])('is the venue’s $venue, fetched once, when its own is $own', async ({ own, venue, fetched }) => {
       const { release, content } = packRelease(home, fetched)
       await using mirror = await serveReleases((_path, response) => response.end(content))
-      const roll = venueOf({ office: venue, new: undefined })
+      const roster = venueOf({ office: venue, new: undefined })
       const options = { environment: environmentWith(own, mirror.url), release }
-      expect(await nodeOf(roll, options)).toBe(fetched)
+      expect(await nodeOf(roster, options)).toBe(fetched)
       rmSync(cacheDir(), { recursive: true })
-      expect(await nodeOf(roll, options)).toBe(fetched)
-      expect([mirror.requests.length, commonEtcd(roll)]).toEqual([1, venue])
+      expect(await nodeOf(roster, options)).toBe(fetched)
+      expect([mirror.requests.length, commonEtcd(roster)]).toEqual([1, venue])
     })
 
     it('is never a newer one, even if the venue’s cannot be fetched', async () => {
       await using mirror = await serveReleases((_path, response) => response.writeHead(404).end())
       writeEtcd(join(cacheDir(), 'etcd', '3.6.14', 'etcd'), '3.6.14')
-      const roll = venueOf({ office: '3.5', new: undefined })
+      const roster = venueOf({ office: '3.5', new: undefined })
       const options = { environment: environmentWith('3.6.14', mirror.url) }
-      await expect(nodeOf(roll, options)).rejects.toThrow(
+      await expect(nodeOf(roster, options)).rejects.toThrow(
         /^The venue runs etcd 3\.5, which this computer could not get\..*ETCD_BIN: etcd 3\.6\.14 is not the venue’s/,
       )
       expect(mirror.requests.filter(path => !path.startsWith('/v3.5.'))).toEqual([])
 
       writeEtcd(join(cacheDir(), 'etcd', '3.5.30', 'etcd'), '3.5.30')
-      expect(await nodeOf(roll, options)).toBe('3.5.30')
+      expect(await nodeOf(roster, options)).toBe('3.5.30')
     })
 
     it('must be as new as the venue’s before the code is used up', async () => {
@@ -119,9 +119,9 @@ async function invitationTo(etcd: string) {
   const folder = join(home, 'office')
   const identity = await identityIn(folder)
   const [port = 0] = await drawPorts(1)
-  const roll = venueOf({ [identity.id]: etcd }, port)
-  const memory = remember(folder, { v: 1, roll, reached: {}, lastHeard: {} })
-  const sight = () => ({ me: identity.id, roll, reached: {}, words: new Map() })
+  const roster = venueOf({ [identity.id]: etcd }, port)
+  const memory = remember(folder, { v: 1, roll: roster, reached: {}, lastHeard: {} })
+  const sight = () => ({ me: identity.id, roll: roster, reached: {}, words: new Map() })
   const invitations = keepInvitations({ dataDir: home, folder, identity, memory, sight, log })
   const close = await openDoor({
     identity,

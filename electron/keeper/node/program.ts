@@ -10,14 +10,14 @@ import { compareVersions, isAtLeast, minorOf } from '../../cluster/local/obtain/
 import { defaultCacheDir } from '../../data-folder'
 import { platform } from '../../platform'
 import { copyFile, mkdir, rename, rm } from '../../platform/file-system'
-import { dataKeepersIn, entryOf, type Roll } from '../rules/roll'
+import { dataKeepersIn, entryOf, type Roster } from '../rules/roll'
 
 const programName = platform.locations.programFile('etcd')
 
 /** The newest minor version of etcd that every computer with data has. */
-export const commonEtcd = (roll: Roll): string | undefined =>
-  dataKeepersIn(roll)
-    .flatMap(id => entryOf(roll, id).etcd ?? [])
+export const commonEtcd = (roster: Roster): string | undefined =>
+  dataKeepersIn(roster)
+    .flatMap(id => entryOf(roster, id).etcd ?? [])
     .sort(compareVersions)[0]
 
 const laterOf = (one: string, other = one) => (isAtLeast(one, other) ? one : other)
@@ -55,11 +55,11 @@ export function programsIn(
      * @param announce records this computer's minor version, and returns the roll with it
      * @throws LocalClusterFailure
      */
-    async forNode(roll: Roll, announce: (minor: string) => Roll): Promise<EtcdBinary> {
+    async forNode(roster: Roster, announce: (minor: string) => Roster): Promise<EtcdBinary> {
       const [binary, data] = await Promise.all([own(), versionOfData(folder)])
       const minor = minorOf(binary.version)
       // A computer without data adapts to the venue, instead of holding the others back.
-      const common = commonEtcd(announce(data ? minor : laterOf(minor, commonEtcd(roll))))
+      const common = commonEtcd(announce(data ? minor : laterOf(minor, commonEtcd(roster))))
       const wanted = laterOf(common ?? minor, data)
       if (wanted === minor) return binary
       // If this node has never run the wanted version, its own has written its data.

@@ -15,24 +15,24 @@ export function steering({ identity, memory, sight, log }: Parts, node: OwnNode)
   let comparedIn: string | undefined
 
   async function publish(connection: Connection): Promise<void> {
-    const { roll } = memory.now
+    const { roll: roster } = memory.now
     const members = await connection.care.members({ agreed: true })
     // This write puts the commit of the last change on the disks. Only then may a removed node learn of it.
     await connection.confirm()
     const [status] = await connection.members()
     const isStillLeading =
-      status?.answers && status.leader && status.memberId === memberOf(roll, identity.id)?.memberId
+      status?.answers && status.leader && status.memberId === memberOf(roster, identity.id)?.memberId
     const edition = isStillLeading && status.raftIndex
     if (!edition) throw new Error('The node does not lead any more.')
     const list = members.map(({ memberId, peerUrls, learner }) => {
-      const computer = Object.keys(roll.computers).find(id => peerUrls.includes(urlOf(roll, id, 'peer')))
+      const computer = Object.keys(roster.computers).find(id => peerUrls.includes(urlOf(roster, id, 'peer')))
       if (!computer) throw new Error(`No known computer has the member at ${peerUrls}.`)
-      const { since = edition } = membersIn(roll).find(known => known.memberId === memberId) ?? {}
+      const { since = edition } = membersIn(roster).find(known => known.memberId === memberId) ?? {}
       return { computer, memberId, votes: !learner, since }
     })
-    if (isDeepStrictEqual(list, membersIn(roll))) return
-    const generation = { ...roll.generation, members: { edition, list } }
-    await memory.commit(now => ({ roll: merged(now.roll, { ...roll, generation }) }))
+    if (isDeepStrictEqual(list, membersIn(roster))) return
+    const generation = { ...roster.generation, members: { edition, list } }
+    await memory.commit(now => ({ roll: merged(now.roll, { ...roster, generation }) }))
   }
 
   return async () => {

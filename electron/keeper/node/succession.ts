@@ -74,8 +74,8 @@ export function succession(parts: Parts & { etcd(): Promise<EtcdBinary> }, node:
       await moveIn(folder, made, nodeFolder(folder, token, memberId))
       const begun = { number: memory.now.roll.generation.number + 1, at: new Date().toISOString(), token }
       const generation = generationOf(begun, { computer: identity.id, memberId }, wish)
-      await memory.commit(({ roll }) => ({
-        roll: merged(roll, { ...withKeepsData(roll, identity.id, true), generation }),
+      await memory.commit(({ roll: roster }) => ({
+        roll: merged(roster, { ...withKeepsData(roster, identity.id, true), generation }),
         owes: owed,
       }))
       log.warn({ 'event.action': 'generation-begun' }, `began generation ${begun.number} of the house`)
@@ -127,9 +127,9 @@ export function succession(parts: Parts & { etcd(): Promise<EtcdBinary> }, node:
             return snapshotDatabase(data, snapshot)
           })
           const begin = await prepare(snapshot, occasion)
-          const { roll } = memory.now
-          const rival = roll.generation.token === token ? anyLeaderIn(sight()) : roll.generation.wish.main
-          if (rival) throw refused('sells', nameIn(roll, rival))
+          const { roll: roster } = memory.now
+          const rival = roster.generation.token === token ? anyLeaderIn(sight()) : roster.generation.wish.main
+          if (rival) throw refused('sells', nameIn(roster, rival))
           await begin()
         })
       }),

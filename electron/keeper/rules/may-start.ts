@@ -20,8 +20,8 @@ export function isWhole({ reached }: Sight, { memberId, votes }: Member, index: 
 }
 
 /** The computers with a node that do not answer. Somebody may have taken over at one of them. */
-export const silentMembers = ({ roll, words }: Sight): string[] =>
-  idsIn(roll).filter(id => memberOf(roll, id) && !words.has(id))
+export const silentMembers = ({ roll: roster, words }: Sight): string[] =>
+  idsIn(roster).filter(id => memberOf(roster, id) && !words.has(id))
 
 /** Whether this computer's whole node starts without a person's word. */
 export function startsUnasked(sight: Sight, last: LastRun | undefined, now: number): boolean {

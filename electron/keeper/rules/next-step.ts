@@ -12,9 +12,9 @@ export interface Step {
  * allows one copy at a time.
  */
 export function nextStep(sight: Sight, leader: string): Step | undefined {
-  const { roll } = sight
-  const voters = votersIn(roll)
-  const copy = membersIn(roll).find(({ votes }) => !votes)?.computer
+  const { roll: roster } = sight
+  const voters = votersIn(roster)
+  const copy = membersIn(roster).find(({ votes }) => !votes)?.computer
   const wanted = wantedIn(sight, leader, copy)
   const whenReady = (is: Step['is'], computer: string): Step => ({
     is: isServing(sight, computer) ? is : 'wait',
@@ -22,9 +22,9 @@ export function nextStep(sight: Sight, leader: string): Step | undefined {
   })
 
   // A dead voter goes before its successor comes: a fourth member would raise the majority.
-  const gone = membersIn(roll).find(
+  const gone = membersIn(roster).find(
     ({ computer }) =>
-      computer !== leader && (roll.struck.includes(computer) || nodeOf(sight, computer)?.state === 'lost'),
+      computer !== leader && (roster.struck.includes(computer) || nodeOf(sight, computer)?.state === 'lost'),
   )
   if (gone) return { is: 'remove', computer: gone.computer }
 
@@ -47,10 +47,10 @@ export function nextStep(sight: Sight, leader: string): Step | undefined {
 }
 
 /** A member stays one while its computer is off. Only a computer that is on gets a node or a vote. */
-function wantedIn({ roll, words }: Sight, leader: string, copy: string | undefined) {
-  const { votes, main } = roll.generation.wish
-  const keepers = dataKeepersIn(roll)
-  const voting = votersIn(roll).filter(id => keepers.includes(id))
+function wantedIn({ roll: roster, words }: Sight, leader: string, copy: string | undefined) {
+  const { votes, main } = roster.generation.wish
+  const keepers = dataKeepersIn(roster)
+  const voting = votersIn(roster).filter(id => keepers.includes(id))
   const copyFirst = [...keepers.filter(id => id === copy), ...keepers.filter(id => id !== copy)]
   const able = [...new Set([...voting, ...copyFirst.filter(id => words.has(id))])]
   // Two votes are worse than one, so a house leaves one vote only when it can reach three.

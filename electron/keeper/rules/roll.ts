@@ -42,7 +42,7 @@ const generation = z.looseObject({
 export type Generation = z.infer<typeof generation>
 
 /** The computers of a house, by the fingerprints of their keys. Each has the roll on disk, and tells it to the others. */
-export const roll = z.looseObject({
+export const roster = z.looseObject({
   houseId: z.string(),
   namespace: z.string(),
   /** False while all were invited on loopback: then nothing listens to the network, or broadcasts. */
@@ -53,10 +53,10 @@ export const roll = z.looseObject({
   struck: z.array(z.string()),
   generation,
 })
-export type Roll = z.infer<typeof roll>
+export type Roster = z.infer<typeof roster>
 
 /** All computers end up with the same roll, in whatever order they hear each other. */
-export const merged = (own: Roll, heard: Roll): Roll => ({
+export const merged = (own: Roster, heard: Roster): Roster => ({
   ...heard,
   ...own,
   isOnNetwork: own.isOnNetwork || heard.isOnNetwork,
@@ -88,40 +88,40 @@ function newestOfEach<Fact extends { edition: number }>(
 }
 
 /** The computers that belong to the house, in the order in which they joined. */
-export const idsIn = ({ computers, struck }: Roll): string[] =>
+export const idsIn = ({ computers, struck }: Roster): string[] =>
   Object.entries(computers)
     .filter(([id]) => !struck.includes(id))
     .sort(([a, one], [b, other]) => one.rank - other.rank || a.localeCompare(b))
     .map(([id]) => id)
 
-export const dataKeepersIn = (roll: Roll): string[] => idsIn(roll).filter(id => roll.keepsData[id]?.is)
+export const dataKeepersIn = (roster: Roster): string[] => idsIn(roster).filter(id => roster.keepsData[id]?.is)
 
-export const membersIn = (roll: Roll): Member[] => roll.generation.members.list
+export const membersIn = (roster: Roster): Member[] => roster.generation.members.list
 
-export const memberOf = (roll: Roll, id: string): Member | undefined =>
-  membersIn(roll).find(({ computer }) => computer === id)
+export const memberOf = (roster: Roster, id: string): Member | undefined =>
+  membersIn(roster).find(({ computer }) => computer === id)
 
-export const votersIn = (roll: Roll): string[] =>
-  membersIn(roll).flatMap(({ computer, votes }) => (votes ? computer : []))
+export const votersIn = (roster: Roster): string[] =>
+  membersIn(roster).flatMap(({ computer, votes }) => (votes ? computer : []))
 
-export const majorityIn = (roll: Roll): number => Math.floor(votersIn(roll).length / 2) + 1
+export const majorityIn = (roster: Roster): number => Math.floor(votersIn(roster).length / 2) + 1
 
 /** Nothing ever leaves the roll, so every id that it names has an entry. */
-export function entryOf({ computers }: Roll, id: string): Entry {
+export function entryOf({ computers }: Roster, id: string): Entry {
   const found = computers[id]
   if (!found) throw new Error(`The roll has no computer ${id}.`)
   return found
 }
 
-export const urlOf = (roll: Roll, id: string, side: 'client' | 'peer'): string =>
-  `http://127.0.0.1:${entryOf(roll, id).ports[side]}`
+export const urlOf = (roster: Roster, id: string, side: 'client' | 'peer'): string =>
+  `http://127.0.0.1:${entryOf(roster, id).ports[side]}`
 
-export const withKeepsData = (roll: Roll, id: string, is: boolean): Roll => ({
-  ...roll,
-  keepsData: { ...roll.keepsData, [id]: { edition: (roll.keepsData[id]?.edition ?? 0) + 1, is } },
+export const withKeepsData = (roster: Roster, id: string, is: boolean): Roster => ({
+  ...roster,
+  keepsData: { ...roster.keepsData, [id]: { edition: (roster.keepsData[id]?.edition ?? 0) + 1, is } },
 })
 
-export const withStruck = (roll: Roll, id: string): Roll => merged(roll, { ...roll, struck: [id] })
+export const withStruck = (roster: Roster, id: string): Roster => merged(roster, { ...roster, struck: [id] })
 
 /** The generation that begins with one computer's node. */
 export const generationOf = (

@@ -5,7 +5,7 @@ import { isDependedOn } from '../stay-awake'
 import { heirIn } from './heir'
 import { isWhole, startsUnasked } from './may-start'
 import { nextStep } from './next-step'
-import { merged, type Roll, withKeepsData, withStruck } from './roll'
+import { merged, type Roster, withKeepsData, withStruck } from './roll'
 import type { Sight } from './word'
 
 const each = <T>(make: (rank: number) => T) =>
@@ -21,7 +21,7 @@ function sight(
   main = 'a',
 ): Sight {
   const list = [...voters, ...copy].map(id => member(id, id !== copy))
-  const roll: Roll = {
+  const roster: Roster = {
     houseId: 'house',
     namespace: '',
     isOnNetwork: true,
@@ -46,14 +46,14 @@ function sight(
     ([memberId, [state, index = 9]]) =>
       [memberId, { reaches: {}, node: { memberId, state, index, earlierIndex: index, term: 1 } }] as const,
   )
-  return { me: 'a', roll, reached: { a: 9 }, words: new Map(words) }
+  return { me: 'a', roll: roster, reached: { a: 9 }, words: new Map(words) }
 }
 
 it('keeps a computer awake only while it holds the data of other computers', () => {
-  const { roll } = sight('a', 'b', {})
-  expect(isDependedOn(roll, 'a')).toBe(true)
-  expect(isDependedOn(withKeepsData(roll, 'c', false), 'c')).toBe(false)
-  expect(isDependedOn([...'bcd'].reduce(withStruck, roll), 'a')).toBe(false)
+  const { roll: roster } = sight('a', 'b', {})
+  expect(isDependedOn(roster, 'a')).toBe(true)
+  expect(isDependedOn(withKeepsData(roster, 'c', false), 'c')).toBe(false)
+  expect(isDependedOn([...'bcd'].reduce(withStruck, roster), 'a')).toBe(false)
 })
 
 describe('the leader', () => {
@@ -107,10 +107,10 @@ it('offers a take-over where the log goes furthest, and only while nobody leads'
 })
 
 it('lets the higher generation win, and of two equal ones the later, whoever hears first', () => {
-  const { roll } = sight('a', 'b', {})
+  const { roll: roster } = sight('a', 'b', {})
   const begun = (number: number, at: string) => ({
-    ...roll,
-    generation: { ...roll.generation, number, at, token: at },
+    ...roster,
+    generation: { ...roster.generation, number, at, token: at },
   })
   for (const [loser, winner] of [
     [begun(2, '20:00'), begun(3, '19:00')],

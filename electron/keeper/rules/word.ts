@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { nodeState } from '#shared/computers/house'
-import { memberOf, type Roll, roll } from './roll'
+import { memberOf, type Roster, roster } from './roll'
 
 const nodeReport = z.looseObject({
   memberId: z.string(),
@@ -23,7 +23,7 @@ export type Reached = z.infer<typeof reached>
 
 /** What a computer tells the others twice a second. */
 export const word = z.looseObject({
-  roll,
+  roll: roster,
   reached,
   node: nodeReport.optional(),
   /** The addresses of the computers that it has a link to. */
@@ -37,16 +37,16 @@ export type Said = Pick<Word, 'node' | 'reaches' | 'leader'>
 /** What one computer knows now. Every rule decides on this alone. */
 export interface Sight {
   me: string
-  roll: Roll
+  roll: Roster
   reached: Reached
   /** The last word of each computer that answers, and this one's own. */
   words: ReadonlyMap<string, Said>
 }
 
 /** A report about a node that the computer had earlier counts as none. */
-export function nodeOf({ roll, words }: Sight, id: string): NodeReport | undefined {
+export function nodeOf({ roll: roster, words }: Sight, id: string): NodeReport | undefined {
   const node = words.get(id)?.node
-  return node?.memberId === memberOf(roll, id)?.memberId ? node : undefined
+  return node?.memberId === memberOf(roster, id)?.memberId ? node : undefined
 }
 
 export const isServing = (sight: Sight, id: string): boolean =>
@@ -62,9 +62,9 @@ export function leaderIn(sight: Sight): string | undefined {
   return leading.sort((a, b) => termOf(b) - termOf(a))[0]
 }
 
-export function furthestOfBoth(roll: Roll, own: Reached, heard: Reached): Reached {
+export function furthestOfBoth(roster: Roster, own: Reached, heard: Reached): Reached {
   const furthest = (memberId: string) => Math.max(own[memberId] ?? 0, heard[memberId] ?? 0)
   return Object.fromEntries(
-    roll.generation.members.list.map(({ memberId }) => [memberId, furthest(memberId)]),
+    roster.generation.members.list.map(({ memberId }) => [memberId, furthest(memberId)]),
   )
 }

@@ -3,11 +3,11 @@ import { newId } from '#shared/base/ids'
 import { auditKeyspace } from '../audit/audit-keyspace'
 import type { Connection } from '../cluster/model'
 import { nested, put, remove } from '../cluster/txn'
-import { keyspace, prefixEnd, releaseLevel, versionOf } from '../keyspace'
+import { keyspace, prefixEnd, releaseFormatVersion, versionOf } from '../keyspace'
 import { createAuditLog } from '../terminal/book'
 import { systemClock as clock } from '../terminal/clock'
-import { readLevel, withinLevel } from '../terminal/house-level'
-import { raiseLevel } from '../terminal/raise-level'
+import { readFormatVersion, withinFormatVersion } from '../terminal/house-level'
+import { raiseFormatVersion } from '../terminal/raise-level'
 import { startApp } from '../testing/app'
 import { venueForEachTest } from '../testing/house-for-each-test'
 import { admin, sellSeats } from '../testing/printing-till'
@@ -35,18 +35,18 @@ it('writes version 1 until the house is raised; then every till has the new one,
   expect([await versionsOf('terminal:'), await versionsOf('ledger:')].flat()).toEqual([1, 1, 1, 1])
 
   await olderTillStarts()
-  await expect(one.settings.raiseLevel({})).rejects.toMatchObject({
+  await expect(one.settings.raiseFormatVersion({})).rejects.toMatchObject({
     code: 'OLDER_TILLS',
     data: { terminalIds: ['T09'] },
   })
   await venue.keys.txn({ compare: [], success: [remove('presence:T09')] })
-  await Promise.all([one.settings.raiseLevel({}), one.settings.raiseLevel({}), sellSeats(two, 1)])
+  await Promise.all([one.settings.raiseFormatVersion({}), one.settings.raiseFormatVersion({}), sellSeats(two, 1)])
 
   await sellSeats(one, 2)
   expect((await sellSeats(two, 3)).order.number).toBe('T02-000003')
-  expect(await versionsOf('ledger:')).toEqual([releaseLevel, releaseLevel])
+  expect(await versionsOf('ledger:')).toEqual([releaseFormatVersion, releaseFormatVersion])
   await using _third = await startTill()
-  expect(await versionsOf('terminal:')).toEqual([releaseLevel, releaseLevel, releaseLevel])
+  expect(await versionsOf('terminal:')).toEqual([releaseFormatVersion, releaseFormatVersion, releaseFormatVersion])
   expect(await auditKeyspace(venue.keys)).toMatchObject({ orders: 4, violations: [] })
 
   const sale = newSale()
@@ -65,26 +65,26 @@ it('writes version 1 until the house is raised; then every till has the new one,
 it('starts a new house at this release’s level', async () => {
   await using till = await startTill()
   await till.page().session.setUp({ ...admin, operationId: newId() })
-  expect(await readLevel(venue.keys)).toBe(releaseLevel)
+  expect(await readFormatVersion(venue.keys)).toBe(releaseFormatVersion)
 })
 
 it('does not raise the house when an older till starts between the look and the step', async () => {
   const txn: Connection['txn'] = sent => olderTillStarts().then(() => venue.keys.txn(sent))
   const connection = { ...venue.keys, txn }
   const auditLog = createAuditLog({ connection, terminalId: 'T01', clock })
-  await expect(raiseLevel({ connection, auditLog }, admin)).rejects.toMatchObject({ code: 'OLDER_TILLS' })
-  expect(await readLevel(venue.keys)).toBe(1)
+  await expect(raiseFormatVersion({ connection, auditLog }, admin)).rejects.toMatchObject({ code: 'OLDER_TILLS' })
+  expect(await readFormatVersion(venue.keys)).toBe(1)
 })
 
 it('sends no value above the level of the house', async () => {
   const till = await venue.start()
-  const guarded = withinLevel(till.connection, till.replica)
+  const guarded = withinFormatVersion(till.connection, till.replica)
   const txn = {
     compare: [],
     success: [nested({ compare: [], success: [put('gift:A', '{"v":2,"new":true}')] })],
   }
   await expect(guarded.txn(txn)).rejects.toMatchObject({ reason: 'house-older' })
-  await raiseLevel(till, admin)
+  await raiseFormatVersion(till, admin)
   await till.caughtUp()
   expect(await guarded.txn(txn)).toMatchObject({ succeeded: true })
 })
@@ -93,8 +93,8 @@ it('neither starts nor holds a seat in a house that a later release has raised',
   await using running = await startTill()
   const page = running.page()
   await page.session.setUp({ ...admin, operationId: newId() })
-  await write(level.key(), level.encode({ level: releaseLevel + 1 }))
-  for await (const state of await page.invitations.state()) if (state.level.house > releaseLevel) break
+  await write(level.key(), level.encode({ level: releaseFormatVersion + 1 }))
+  for await (const state of await page.invitations.state()) if (state.level.house > releaseFormatVersion) break
 
   await expect(sellSeats(page, 0)).rejects.toMatchObject({ code: 'UPDATE_NEEDED' })
   await expect(startTill()).rejects.toThrow(/needs a newer version.*Keep the data folder/)

@@ -15,7 +15,7 @@ import { createAuditLog } from '../terminal/book'
 import type { Terminal } from '../terminal/capability'
 import type { Clock } from '../terminal/clock'
 import { enrol, stayEnrolled } from '../terminal/enrol'
-import { withinLevel } from '../terminal/house-level'
+import { withinFormatVersion } from '../terminal/house-level'
 import { patient, unlessAborted } from '../terminal/patience'
 import { keepPresence } from '../terminal/presence'
 import type { Running } from '../terminal/running'
@@ -112,7 +112,7 @@ export async function joinCluster(
   const recovery = running.add(await openRecovery({ ...own, ownDir, isOff }))
   const onRecovering = () => status.starting(coded.start.recovering())
   await unlessAborted(recovery.untilOver(onRecovering), signal)
-  const guarded = withinLevel(recovery.connection, replica)
+  const guarded = withinFormatVersion(recovery.connection, replica)
   const auditLog = createAuditLog({ connection: guarded, terminalId, clock, version: options.version })
   return {
     terminalId,

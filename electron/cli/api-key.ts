@@ -1,7 +1,7 @@
 import { apiKeyWish, apiTasks, callsPerMinute, unpaidShare } from '#shared/api/api-keys'
 import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
-import { levels } from '../keyspace'
+import { formatVersions } from '../keyspace'
 import { makeApiKey } from '../services/api/keys'
 import { systemClock } from '../terminal/clock'
 import { reachesNow } from '../terminal/house-level'
@@ -38,7 +38,7 @@ export const apiKeyCommand: Command = {
     if (wish.sharePercent && wish.task !== 'sell')
       throw new CommandFailure('--share goes only with --task sell.', 2)
     const { secret } = await withCluster(invocation, async connection => {
-      if (wish.task === 'sell' && (await reachesNow(connection, levels.changes)))
+      if (wish.task === 'sell' && (await reachesNow(connection, formatVersions.changes)))
         wish.sharePercent ??= unpaidShare.usually
       return makeApiKey(
         { connection, auditLog: commandAuditLog(connection), clock: systemClock },

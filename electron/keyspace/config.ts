@@ -19,7 +19,7 @@ import { targets } from '#shared/reports/targets'
 import { chargesByProduction, fee, tax } from '#shared/selling/charges'
 import { offerMinutes } from '#shared/waiting/wish'
 import { type Aggregate, aggregate, type Format } from './aggregate'
-import { levels } from './level'
+import { formatVersions } from './level'
 import { mailing } from './mail'
 import type { Traits } from './traits'
 
@@ -130,7 +130,7 @@ export const config = {
     training: 'all',
     comesBack: 'alone',
     since: '0.11.0',
-    version: levels.changes,
+    version: formatVersions.changes,
   }),
   /** Absent in a house that has updated, until a manager sets it. */
   drawers: setting('drawers', drawerRules.loose(), {
@@ -200,7 +200,7 @@ export const config = {
   }),
   /** What the audience's window allows. Absent until a manager changes it. */
   audience: setting('audience', storedAudienceRules.loose(), {
-    version: levels.changes,
+    version: formatVersions.changes,
     downgrade: ({ reserveLaterForMs, ...older }) => (reserveLaterForMs ? undefined : older),
     secrets: [],
     training: 'none',

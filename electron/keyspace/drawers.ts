@@ -10,7 +10,7 @@ import type { ShiftMark } from '#shared/drawers/shift-mark'
 import { isPlainShare } from '#shared/drawers/terms'
 import { aggregate } from './aggregate'
 import { auditPart, chainHash } from './audit-chain'
-import { levels } from './level'
+import { formatVersions } from './level'
 
 const format = { since: '0.9.0' }
 
@@ -61,7 +61,7 @@ export const settlement = aggregate('settlement', ['number', 'supplement'], sett
   comesBack: 'with-trail',
   digits: 10,
   ...format,
-  version: levels.changes,
+  version: formatVersions.changes,
   downgrade: stored => (isPlainShare(stored) ? stored : undefined),
 })
 export const settlementKey = ({ number, supplement }: { number: number; supplement: number }) =>

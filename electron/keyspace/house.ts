@@ -3,12 +3,12 @@ import * as domain from '#shared/events/event'
 import * as halls from '#shared/halls/halls'
 import * as place from '#shared/halls/venue'
 import { aggregate, type Format } from './aggregate'
-import { levels } from './level'
+import { formatVersions } from './level'
 
 /** For a kind whose values older tills sell correctly, unless `needsLevel` says otherwise. */
-const ofOwnHalls = <Value>(needsLevel: (value: Value) => boolean): Format<Value> => ({
-  version: levels.ownHalls,
-  downgrade: stored => (needsLevel(stored as Value) ? undefined : stored),
+const ofOwnHalls = <Value>(needsFormatVersion: (value: Value) => boolean): Format<Value> => ({
+  version: formatVersions.ownHalls,
+  downgrade: stored => (needsFormatVersion(stored as Value) ? undefined : stored),
 })
 
 export const venue = aggregate('venue', ['venueId'], place.venue, {

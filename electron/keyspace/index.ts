@@ -36,7 +36,7 @@ export {
   prefixEnd,
   problemWith,
 } from './kinds'
-export { levels, releaseLevel } from './level'
+export { formatVersions, releaseFormatVersion } from './level'
 export { type LogQuestion, logsSince } from './logs'
 export { mailKey, outboxKey, type Shelf, type StoredMail } from './mail'
 export type { ClosedMonth } from './months'

@@ -18,7 +18,7 @@ import { entered } from '#shared/selling/baskets-contract'
 import { blockWhy } from '#shared/selling/block'
 import { aggregate } from './aggregate'
 import { packLines, packPlaces, storedLines, storedPlaces } from './group-lines'
-import { levels, risesWithVenue } from './level'
+import { formatVersions, risesWithVenue } from './level'
 
 /** Digits of a slot in its key, so that keys sort as numbers do. */
 const slotDigits = 6
@@ -158,7 +158,7 @@ export const basket = aggregate(
     training: 'none',
     comesBack: 'never',
     onLease: true,
-    version: levels.changes,
+    version: formatVersions.changes,
     downgrade: stored => (hasDonationOrSeason(stored) ? undefined : stored),
     shorten: value => ({ ...value, lines: packLines(value.lines) }),
   },
@@ -204,9 +204,9 @@ export const order = aggregate(
     repeats: ['orderId'],
     training: 'none',
     comesBack: 'with-trail',
-    version: levels.changes,
+    version: formatVersions.changes,
     downgrade: (stored, to) =>
-      'elsewhere' in stored || (to < levels.goods ? hasGoodsOrDeposits : hasDonationOrSeason)(stored)
+      'elsewhere' in stored || (to < formatVersions.goods ? hasGoodsOrDeposits : hasDonationOrSeason)(stored)
         ? undefined
         : stored,
     shorten: value => (value.status === 'abandoned' ? value : shortOrder(value)),

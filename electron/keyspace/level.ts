@@ -4,7 +4,7 @@ import type { Format } from './aggregate'
  * What each level of a house allows. A release that stores something which the release before would misread adds a
  * level here, and gives its number to the kinds concerned as their `version` (docs/reference/formats.md).
  */
-export const levels = {
+export const formatVersions = {
   first: 1,
   /** The audit trail identifies people by username only. */
   trailWithoutNames: 2,
@@ -17,7 +17,7 @@ export const levels = {
 }
 
 /** The highest level that this release knows. */
-export const releaseLevel = Math.max(...Object.values(levels))
+export const releaseFormatVersion = Math.max(...Object.values(formatVersions))
 
 /** For a till's record and ledger: the shape stays, but `v` rises with the house's level, which stops older tills. */
-export const risesWithVenue: Format<unknown> = { version: releaseLevel, downgrade: stored => stored }
+export const risesWithVenue: Format<unknown> = { version: releaseFormatVersion, downgrade: stored => stored }

@@ -5,7 +5,7 @@ import { instant } from '#shared/events/event'
 import { month } from '#shared/reports/months'
 import { value } from '#shared/reports/value'
 import { aggregate } from './aggregate'
-import { levels } from './level'
+import { formatVersions } from './level'
 
 const book = z.looseObject({
   report: z.enum(['bookings', 'journal']),
@@ -37,7 +37,7 @@ export const closedMonth = aggregate(
     training: 'none',
     comesBack: 'alone',
     since: '0.11.0',
-    version: levels.changes,
+    version: formatVersions.changes,
     shorten: closed => ({ ...closed, books: gzipSync(JSON.stringify(closed.books)).toString('base64') }),
   },
 )

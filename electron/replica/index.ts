@@ -23,7 +23,7 @@ export {
   holdRulesOf,
   venueCharges,
   venueCurrency,
-  houseLevel,
+  venueFormatVersion,
   publicLink,
   settingOf,
 } from './house-settings'

@@ -237,12 +237,12 @@ const projections: Partial<Record<string, Projection>> = {
   },
   [keyspace.presence.name]: record(
     (s, [terminalId = '']) => ({ map: s.presences, at: terminalId }),
-    ({ clock, beat, runsNodes, version, level, notifies }: StoredPresence) => ({
+    ({ clock, beat, runsNodes, version, level: formatVersion, notifies }: StoredPresence) => ({
       clock,
       beat,
       runsNodes,
       version,
-      level,
+      level: formatVersion,
       notifies,
     }),
     (_, [terminalId = ''], touched) => touched.presences.add(terminalId),

@@ -8,7 +8,7 @@ import type { SessionUser } from '#shared/users/session-contract'
 import type { StepName } from '#shared/users/yes'
 import type { OfflineServices } from '../capabilities'
 import type { Approvals } from '../services/users/approvals'
-import { isAboveLevel } from '../terminal/house-level'
+import { needsNewerFormat } from '../terminal/house-level'
 import type { Caller, Routes } from '../terminal/routes'
 import { type Base, type Implemented, signedIn } from './base'
 import type { Page } from './page'
@@ -54,7 +54,7 @@ export function withCapabilities<Own extends Partial<Record<Domain, unknown>>>(
           (await methods[name]?.(...given, call.signal, () => signedIn(call.context))) ?? {}
         return pass().catch(async failure => {
           // A price or a plan shows only in its transaction that it needs a level. A house that may rise by itself does so now.
-          const mayRise = !training && isAboveLevel(failure)
+          const mayRise = !training && needsNewerFormat(failure)
           if (mayRise && (await running(options).settings.raiseFor(signedIn(call.context), 'ownHalls')))
             return pass()
           throw failure

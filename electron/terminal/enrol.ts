@@ -4,9 +4,9 @@ import { coded, MessageError } from '#shared/languages/coded'
 import { type Connection, type KeyValue, needsMending } from '../cluster/model'
 import { absent, put, unchanged } from '../cluster/txn'
 import { untilAnswered } from '../cluster/until-answered'
-import { keyspace, prefixEnd, releaseLevel, type StoredPresence, type StoredTerminal } from '../keyspace'
+import { keyspace, prefixEnd, releaseFormatVersion, type StoredPresence, type StoredTerminal } from '../keyspace'
 import { type Clock, instantOf } from './clock'
-import { readLevel } from './house-level'
+import { readFormatVersion } from './house-level'
 import type { Kept } from './kept'
 import { isUnanswered } from './refusing'
 import type { Uses } from './uses'
@@ -34,8 +34,8 @@ export async function enrol(
   { id, ...folder }: TerminalFolder,
   clock: Clock,
 ): Promise<string> {
-  const v = await readLevel(connection)
-  if (v > releaseLevel) throw new EnrolmentFailure(coded.start.venueIsNewer())
+  const v = await readFormatVersion(connection)
+  if (v > releaseFormatVersion) throw new EnrolmentFailure(coded.start.venueIsNewer())
   const known = await id.read()
   if (known) {
     await ensureEnrolled(connection, { ...newTerminal(known, folder, clock), v })
@@ -106,7 +106,7 @@ const newTerminal = (terminalId: string, folder: DataFolder, clock: Clock): Stor
   name: terminalId,
   ...folder,
   enrolledAt: instantOf(clock),
-  firstLevel: releaseLevel,
+  firstLevel: releaseFormatVersion,
 })
 
 /** Makes the terminal's key where it is absent. @returns whether the key is this folder's. */

@@ -1,37 +1,37 @@
 import { ClusterFailure, type Connection, type Op, type Txn } from '../cluster/model'
-import { keyspace, levels, releaseLevel, type StoredPresence, versionOf } from '../keyspace'
-import { houseLevel, type Replica, type ReplicaState } from '../replica'
+import { keyspace, formatVersions, releaseFormatVersion, type StoredPresence, versionOf } from '../keyspace'
+import { venueFormatVersion, type Replica, type ReplicaState } from '../replica'
 
 /** The house's level as the cluster has it now. */
-export async function readLevel(connection: Connection): Promise<number> {
+export async function readFormatVersion(connection: Connection): Promise<number> {
   const kv = await connection.get(keyspace.config.level.key())
   const decoded = kv && keyspace.config.level.decode(kv.value)
-  return decoded?.ok ? decoded.value.level : levels.first
+  return decoded?.ok ? decoded.value.level : formatVersions.first
 }
 
 /** The ids of the running tills that do not know this level. */
 export const olderTills = (
   presences: Iterable<readonly [string, Pick<StoredPresence, 'level'>]>,
-  wanted = releaseLevel,
+  wanted = releaseFormatVersion,
 ): string[] =>
   [...presences]
-    .flatMap(([terminalId, { level = levels.first }]) => (level < wanted ? terminalId : []))
+    .flatMap(([terminalId, { level: formatVersion = formatVersions.first }]) => (formatVersion < wanted ? terminalId : []))
     .sort()
 
 /** The level that all tills have known from their first day. Raising the house so far stops none of them. */
-export const nativeLevel = ({ terminals }: Pick<ReplicaState, 'terminals'>): number =>
-  Math.min(releaseLevel, ...[...terminals.values()].map(({ firstLevel = levels.first }) => firstLevel))
+export const nativeFormatVersion = ({ terminals }: Pick<ReplicaState, 'terminals'>): number =>
+  Math.min(releaseFormatVersion, ...[...terminals.values()].map(({ firstLevel = formatVersions.first }) => firstLevel))
 
 /** Whether the house is at this level, or rises to it by itself when it first needs it. */
-export const reaches = (state: ReplicaState, level: number): boolean =>
-  Math.max(houseLevel(state), nativeLevel(state)) >= level
+export const reaches = (state: ReplicaState, formatVersion: number): boolean =>
+  Math.max(venueFormatVersion(state), nativeFormatVersion(state)) >= formatVersion
 
 /** The same as the cluster has it now, for a command, which has no replica. */
-export async function reachesNow(connection: Connection, level: number): Promise<boolean> {
+export async function reachesNow(connection: Connection, formatVersion: number): Promise<boolean> {
   const terminals: ReplicaState['terminals'] = new Map()
   for await (const { kvs } of connection.pages(keyspace.terminal.prefix()))
     for (const kv of kvs) terminals.set(kv.key, keyspace.terminal.read(kv))
-  return Math.max(await readLevel(connection), nativeLevel({ terminals })) >= level
+  return Math.max(await readFormatVersion(connection), nativeFormatVersion({ terminals })) >= formatVersion
 }
 
 /**
@@ -39,31 +39,31 @@ export async function reachesNow(connection: Connection, level: number): Promise
  * this release. So a till that was cut off while the house was raised holds no seat and writes no tombstone when it is
  * back.
  */
-export function withinLevel(connection: Connection, replica: Replica): Connection {
+export function withinFormatVersion(connection: Connection, replica: Replica): Connection {
   const txn: Connection['txn'] = async (sent, options) => {
-    const level = houseLevel(replica.state)
-    if (level > releaseLevel)
-      throw new ClusterFailure('refused', `The house is at level ${level}`, 'house-newer')
-    if (isAbove(sent, level))
-      throw new ClusterFailure('refused', `The house is at level ${level}`, 'house-older')
+    const formatVersion = venueFormatVersion(replica.state)
+    if (formatVersion > releaseFormatVersion)
+      throw new ClusterFailure('refused', `The house is at level ${formatVersion}`, 'house-newer')
+    if (isAbove(sent, formatVersion))
+      throw new ClusterFailure('refused', `The house is at level ${formatVersion}`, 'house-older')
     return connection.txn(sent, options)
   }
   return Object.create(connection, { txn: { value: txn } })
 }
 
 /** Whether this failure, or its cause, is that `withinLevel` did not send a value. */
-export const isAboveLevel = (failure: unknown): boolean =>
+export const needsNewerFormat = (failure: unknown): boolean =>
   failure instanceof ClusterFailure
     ? failure.reason === 'house-older'
-    : failure instanceof Error && isAboveLevel(failure.cause)
+    : failure instanceof Error && needsNewerFormat(failure.cause)
 
 /** The step that raises the house writes these at the new level. */
 const rising = [keyspace.terminal.prefix(), keyspace.ledger.prefix()]
 
-function isAbove({ success, failure = [] }: Txn, level: number): boolean {
+function isAbove({ success, failure = [] }: Txn, formatVersion: number): boolean {
   const writesAbove = (op: Op) =>
     op.op === 'txn'
-      ? isAbove(op.txn, level)
-      : op.op === 'put' && versionOf(op.value) > level && !rising.some(prefix => op.key.startsWith(prefix))
+      ? isAbove(op.txn, formatVersion)
+      : op.op === 'put' && versionOf(op.value) > formatVersion && !rising.some(prefix => op.key.startsWith(prefix))
   return success.some(writesAbove) || failure.some(writesAbove)
 }

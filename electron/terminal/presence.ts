@@ -2,7 +2,7 @@ import { newId } from '#shared/base/ids'
 import { type KeptLease, keepLease } from '../cluster/lease'
 import { ClusterFailure, needsMending } from '../cluster/model'
 import { put, unchanged } from '../cluster/txn'
-import { keyspace, releaseLevel } from '../keyspace'
+import { keyspace, releaseFormatVersion } from '../keyspace'
 import { instantOf } from './clock'
 import { claimPresence, untilNobodyElse } from './enrol'
 import type { Kept } from './kept'
@@ -48,7 +48,7 @@ export async function keepPresence(options: KeepPresenceOptions): Promise<Presen
     folder,
     runsNodes: runsNodes?.(),
     version: options.version,
-    level: releaseLevel,
+    level: releaseFormatVersion,
     notifies: true,
   })
   const lives = { now: life, last: await lastLife.read() }

@@ -2,11 +2,11 @@ import { Refusal } from '#shared/contract/refusals'
 import { coded } from '#shared/languages/coded'
 import type { Compare, Connection } from '../cluster/model'
 import { put } from '../cluster/txn'
-import { keyspace, prefixEnd, releaseLevel } from '../keyspace'
-import { houseLevel } from '../replica'
+import { keyspace, prefixEnd, releaseFormatVersion } from '../keyspace'
+import { venueFormatVersion } from '../replica'
 import { type Actor, type AdministrativeStep, emptySequences } from './book'
 import { type EditOptions, editTries } from './edit-record'
-import { nativeLevel, olderTills, readLevel } from './house-level'
+import { nativeFormatVersion, olderTills, readFormatVersion } from './house-level'
 import type { Uses } from './uses'
 
 const { presence, terminal, ledger: sequences, config } = keyspace
@@ -17,10 +17,10 @@ const { presence, terminal, ledger: sequences, config } = keyspace
  * of an older till that was only cut off.
  * @throws Refusal `OLDER_TILLS`, `EDITED_MEANWHILE`
  */
-export function raiseLevel(options: EditOptions, by: Actor, to = releaseLevel): Promise<void> {
+export function raiseFormatVersion(options: EditOptions, by: Actor, to = releaseFormatVersion): Promise<void> {
   return options.auditLog.inTurn(async () => {
     for (let tries = 0; tries < editTries; tries++) {
-      const from = await readLevel(options.connection)
+      const from = await readFormatVersion(options.connection)
       if (from >= to) return
       const { succeeded } = await options.auditLog.administerInTurn({
         ...(await raising(options, to)),
@@ -45,13 +45,13 @@ export function raiseLevel(options: EditOptions, by: Actor, to = releaseLevel): 
 export async function raiseFor(
   options: EditOptions & Uses<'replica'>,
   by: Actor,
-  level: number,
+  formatVersion: number,
 ): Promise<boolean> {
   const { connection, replica } = options
-  if (houseLevel(replica.state) >= level) return true
-  const native = nativeLevel(replica.state)
-  if (native < level) return false
-  await raiseLevel(options, by, native)
+  if (venueFormatVersion(replica.state) >= formatVersion) return true
+  const native = nativeFormatVersion(replica.state)
+  if (native < formatVersion) return false
+  await raiseFormatVersion(options, by, native)
   const raised = await connection.get(config.level.key())
   if (raised) await replica.reached(raised.modRevision)
   return true

@@ -61,7 +61,7 @@ export async function openBooks({ needsShifts = false } = {}): Promise<BooksVenu
   await schedule('encore', 5)
   const days = Array.from({ length: 10 }, (_, n) => venue.day(n))
   const { manager: page } = await venue.start()
-  await page.settings.raiseLevel({})
+  await page.settings.raiseFormatVersion({})
   const { rules } = await drawersWhen(page, () => true)
   await page.drawers.setRules({ seen: rules, wanted: { ...rules, isRequired: needsShifts } })
   await drawersWhen(page, now => now.rules.isRequired === needsShifts)

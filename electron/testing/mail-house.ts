@@ -13,7 +13,7 @@ import { type Letter, mailKind, type NewMail } from '../services/mail/outbox'
 import { createMail } from '../services/mail/service'
 import { createAuditLog } from '../terminal/book'
 import { type Clock, instantOf } from '../terminal/clock'
-import { raiseLevel } from '../terminal/raise-level'
+import { raiseFormatVersion } from '../terminal/raise-level'
 import { caughtUp } from './caught-up'
 import { quietLog } from './log'
 import { account } from './mail-server'
@@ -129,7 +129,7 @@ export async function openMailVenue() {
       close,
       die,
       ownDir,
-      raise: () => raiseLevel({ connection, auditLog }, admin),
+      raise: () => raiseFormatVersion({ connection, auditLog }, admin),
       caughtUp: () => caughtUp(connection, replica),
       async use(server: MailServer, password = account.password) {
         await mail.setServer(admin, { operationId: newId(), server, password })

@@ -11,7 +11,7 @@ import {
 } from '#shared/orders/order-rules'
 import { put } from '../cluster/txn'
 import { keyspace } from '../keyspace'
-import { levels } from '../keyspace/level'
+import { formatVersions } from '../keyspace/level'
 import type { Random } from '../services/demonstration/house/random'
 import type { Tender } from '../services/selling/changes'
 import { placeOf } from '../services/selling/changes/refunds'
@@ -84,7 +84,7 @@ export function tradingVenue(random: Random) {
       ...[0, 1, 2].flatMap(n => eventOps(currency, currency + n)),
       put(gift.key(currency), gift.encode({ balanceMinor: 1e8, issuedMinor: 1e8, currency })),
     ]),
-    put(config.level.key(), config.level.encode({ level: levels.goods })),
+    put(config.level.key(), config.level.encode({ level: formatVersions.goods })),
     put(config.articles.key(), config.articles.encode({ articles })),
     ...Object.entries(vouchers).map(([name, terms]) =>
       put(voucher.key(name), voucher.encode({ name, uses: 0, ...terms })),

@@ -98,7 +98,7 @@ export const settingsContract = {
     .output(z.looseObject({}))
     .errors(refusing('EDITED_MEANWHILE', 'NOT_FOUND')),
   /** Raises the house to the level of this release, for good: no older till starts or sells in it afterwards. */
-  raiseLevel: writes('admin')
+  raiseFormatVersion: writes('admin')
     .input(z.strictObject({}))
     .output(z.looseObject({}))
     .errors(refusing('OLDER_TILLS', 'EDITED_MEANWHILE')),

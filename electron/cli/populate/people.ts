@@ -2,7 +2,7 @@ import { hash } from 'node:crypto'
 import type { Faker } from '@faker-js/faker'
 import type { Role } from '#shared/users/roles'
 import type { Entry } from '../../cluster/bulk'
-import { keyspace, releaseLevel } from '../../keyspace'
+import { keyspace, releaseFormatVersion } from '../../keyspace'
 import type { Settings } from './settings'
 
 /** How many first names, and how many last names, are combined into people's names. */
@@ -74,7 +74,7 @@ export function createPeople(settings: Settings, faker: Faker, passwordHash: str
           terminalId,
           name: `Populated till of ${seller.name}`,
           enrolledAt,
-          firstLevel: releaseLevel,
+          firstLevel: releaseFormatVersion,
           folder: `populate ${hash('sha256', JSON.stringify(settings))}`,
         }
         yield { key: keyspace.terminal.key(terminalId), value: keyspace.terminal.encode(terminal) }

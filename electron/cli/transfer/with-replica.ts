@@ -4,7 +4,7 @@ import { allInEnglish } from '#shared/languages/coded'
 import type { Sentence } from '#shared/languages/sentence'
 import { createReplica, venueOf } from '../../replica'
 import { systemClock } from '../../terminal/clock'
-import { withinLevel } from '../../terminal/house-level'
+import { withinFormatVersion } from '../../terminal/house-level'
 import type { Uses } from '../../terminal/uses'
 import { type Access, withCluster } from '../cluster-access'
 import { CommandFailure } from '../command'
@@ -22,7 +22,7 @@ export function withReplica<T>(access: Access, work: (parts: Parts) => Promise<T
     const replica = createReplica({ connection, log, now: systemClock.now })
     try {
       await replica.ready
-      const guarded = withinLevel(connection, replica)
+      const guarded = withinFormatVersion(connection, replica)
       return await work({
         connection: guarded,
         replica,

@@ -7,7 +7,7 @@ import type { Section } from '#shared/halls/venue'
 import type { Package } from '#shared/seasons/package'
 import type { Connection, Op } from '../../cluster/model'
 import { put } from '../../cluster/txn'
-import { keyspace, planKey, releaseLevel } from '../../keyspace'
+import { keyspace, planKey, releaseFormatVersion } from '../../keyspace'
 
 const weekMs = 7 * 86_400_000
 const seatsPerRow = 40
@@ -54,7 +54,7 @@ const giftMinor = 200_00
 export const pricesMinor = [15_00, 16_00, 20_00, 40_00] as const
 
 /** Puts the house on sale, with room for about `orders` orders, at the format level `level`. */
-export async function openVenue(connection: Connection, orders: number, level = releaseLevel): Promise<void> {
+export async function openVenue(connection: Connection, orders: number, formatVersion = releaseFormatVersion): Promise<void> {
   const seats = Math.min(4_000, Math.max(400, 2 * orders))
   const standing = Math.max(3_000, 5 * orders)
   const rows = Array.from({ length: Math.ceil(seats / seatsPerRow) }, (_, row) => ({
@@ -115,7 +115,7 @@ export async function openVenue(connection: Connection, orders: number, level = 
       voucher(lastThree, { maxUses: 3, discount: { kind: 'amount', amountMinor: 5_00 } }),
       voucher(tenth, { discount: { kind: 'percentage', basisPoints: 1_000 } }),
       ...venue.gifts.map(gift),
-      put(config.level.key(), config.level.encode({ level })),
+      put(config.level.key(), config.level.encode({ level: formatVersion })),
       put(config.articles.key(), config.articles.encode({ articles: [venue.programme] })),
       put(keyspace.package.key(venue.season.packageId), keyspace.package.encode(venue.season)),
       put(

@@ -2,13 +2,13 @@ import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdtemp, rm, symlink } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { levels } from '../../keyspace'
+import { formatVersions } from '../../keyspace'
 import { bundled } from '../bench/bundled'
 
 const root = join(import.meta.dirname, '..', '..', '..')
 
 /** The release before this one in docs/reference/formats.md, and the highest level that it knows. */
-export const previousRelease = { commit: '66e3a99d', level: levels.changes }
+export const previousRelease = { commit: '66e3a99d', level: formatVersions.changes }
 
 /** Whether `commit` is the previous release or a later commit. False in a clone without its history. */
 export const canRunBeside = (commit: string): boolean =>

@@ -4,7 +4,7 @@ import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { NewCustomer } from '#shared/customers/contract'
 import type { Profile } from '#shared/customers/profile'
 import type { Order } from '#shared/orders/order'
-import { levels, passwordMark } from '../../keyspace'
+import { formatVersions, passwordMark } from '../../keyspace'
 import { settingOf } from '../../replica'
 import type { Actor } from '../../terminal/book'
 import { instantOf } from '../../terminal/clock'
@@ -66,7 +66,7 @@ export function createAccounts(options: AccountsOptions): Accounts {
   const newAddresses = createSignInPauses(clock)
 
   const sendsCodes = () =>
-    settingOf(replica.state, 'mail') !== undefined && reaches(replica.state, levels.changes)
+    settingOf(replica.state, 'mail') !== undefined && reaches(replica.state, formatVersions.changes)
   const switchOn = async () => sendsCodes() && (await settings.raiseFor({ username: terminalId }, 'changes'))
 
   async function requirePassword(username: string, password: string) {

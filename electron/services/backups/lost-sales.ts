@@ -4,7 +4,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Input, Service } from '#shared/contract/service'
 import type { OrderStep } from '#shared/orders/order'
 import { put, remove, unchanged } from '../../cluster/txn'
-import { keyspace, levels } from '../../keyspace'
+import { keyspace, formatVersions } from '../../keyspace'
 import { instantOf } from '../../terminal/clock'
 import { reaches } from '../../terminal/house-level'
 import type { Uses } from '../../terminal/uses'
@@ -92,7 +92,7 @@ async function carryOut(
     : [...payments, ...refunds].flatMap(({ shift, receipt }) => (shift && receipt) ?? [])
   const settled = { at, by, broughtBack: true, ...(unbooked.length > 0 && { isUnbooked: true }) }
   // The audit of an older till would ask for the records of the lost steps, and would name another seller.
-  const isRaised = reaches(replica.state, levels.changes)
+  const isRaised = reaches(replica.state, formatVersions.changes)
   const cards = isRaised ? lostCards(replica.state, plan) : []
   const decisions = plan.records.map((own, n) =>
     decided(own, { ...settled, ...(n === 0 && cards.length > 0 && { cards }) }),

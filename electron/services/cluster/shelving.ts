@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { put, remove, unchanged } from '../../cluster/txn'
-import { keyspace, levels, prefixEnd } from '../../keyspace'
+import { keyspace, formatVersions, prefixEnd } from '../../keyspace'
 import { type EventInventory, type ReplicaState, type Shelf, settingOf, shelvedBy } from '../../replica'
 import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
 import { slowestClockMs } from '../../terminal/house-clock'
@@ -73,7 +73,7 @@ export async function shelve(
   if (state.revision < (kv?.modRevision ?? 0) || replica.isOpening()) return false
   const write = async (op: ReturnType<typeof put>) =>
     (await connection.txn({ compare: [unchanged(key, kv?.modRevision ?? 0)], success: [op] })).succeeded
-  if (!reaches(state, levels.changes)) return !kv || write(remove(key))
+  if (!reaches(state, formatVersions.changes)) return !kv || write(remove(key))
 
   const nowMs = slowestClockMs(state.presences, clockMs)
   const next = shelfFor(state, nowMs)
@@ -96,7 +96,7 @@ export function keepShelf(options: Uses<'connection' | 'replica' | 'clock' | 'lo
       const { state } = replica
       const shelf = settingOf(state, 'shelf')
       if (!shelf) return
-      if (kinds.has(keyspace.terminal.name) && !reaches(state, levels.changes)) return keeping.soon()
+      if (kinds.has(keyspace.terminal.name) && !reaches(state, formatVersions.changes)) return keeping.soon()
       const isShelved = shelvedBy(shelf, clock.now())
       // Another till may have moved the shelf past an event that has a new reservation.
       const concerned = kinds.has(config.shelf.name) ? eventsAtWork(state) : events

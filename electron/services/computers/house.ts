@@ -1,7 +1,7 @@
 import type { RunBy } from '#shared/cluster/run-by'
 import type { Topology, VenueComputer } from '#shared/computers/house'
 import { computerName } from '#shared/computers/name'
-import { levels } from '../../keyspace'
+import { formatVersions } from '../../keyspace'
 import type { ReplicaState } from '../../replica'
 
 export type Tills = Pick<ReplicaState, 'terminals' | 'presences'>
@@ -27,7 +27,7 @@ export function topologyOf(shared: Topology | undefined, tills: Tills | undefine
     // A till of this release that the keeper does not list was shut out, and its sign of life is about to end.
     const isApart = ({ id, isOn }: VenueComputer) =>
       isOn &&
-      (tills?.presences.get(id)?.level ?? 0) < levels.changes &&
+      (tills?.presences.get(id)?.level ?? 0) < formatVersions.changes &&
       !shared.computers.some(({ till }) => till === id)
     const apart = tills && shared.canSell ? tillsOf(tills, at, undefined).filter(isApart) : []
     // The keeper knows only where it has heard the others.

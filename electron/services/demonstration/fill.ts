@@ -1,8 +1,8 @@
 import { usualAudienceRules } from '#shared/audience/audience'
 import { Refusal } from '#shared/contract/refusals'
 import { absent, put } from '../../cluster/txn'
-import { keyspace, levels, releaseLevel } from '../../keyspace'
-import { houseLevel, settingOf } from '../../replica'
+import { keyspace, formatVersions, releaseFormatVersion } from '../../keyspace'
+import { venueFormatVersion, settingOf } from '../../replica'
 import { raiseFor } from '../../terminal/raise-level'
 import type { StatusBoard } from '../../terminal/status'
 import type { TerminalParts } from '../../terminal/uses'
@@ -24,14 +24,14 @@ export async function fillWithDemo(terminal: TerminalParts, status: StatusBoard)
   const marked = await connection.get(keyspace.config.demo.key())
   if (marked) await replica.reached(marked.modRevision)
   // Like every new house, it starts at this release's level.
-  await raiseFor(terminal, demoAdmin, releaseLevel)
+  await raiseFor(terminal, demoAdmin, releaseFormatVersion)
   await keepLaterReservations(terminal)
   return loaded.outcome === 'loaded' ? loaded.users : 0
 }
 
 /** This rule needs the raised level, so it cannot come with the rest of the house. */
 async function keepLaterReservations({ connection, replica }: TerminalParts) {
-  if (houseLevel(replica.state) < levels.changes) return
+  if (venueFormatVersion(replica.state) < formatVersions.changes) return
   const { audience } = keyspace.config
   const rules = audience.encode({ ...usualAudienceRules, reserveLaterForMs: 48 * 3_600_000 })
   await connection.txn({ compare: [absent(audience.key())], success: [put(audience.key(), rules)] })

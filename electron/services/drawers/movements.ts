@@ -15,7 +15,7 @@ import { coded } from '#shared/languages/coded'
 import { mayCall } from '#shared/users/roles'
 import type { Connection } from '../../cluster/model'
 import { put } from '../../cluster/txn'
-import { aloneKey, closingKey, drawerKey, keyspace, levels } from '../../keyspace'
+import { aloneKey, closingKey, drawerKey, keyspace, formatVersions } from '../../keyspace'
 import { auditPart } from '../../keyspace/audit-chain'
 import { drawerRulesOf } from '../../replica'
 import type { Actor } from '../../terminal/book'
@@ -63,7 +63,7 @@ export function createMovements(
         !witness &&
         !mayCall('manager', by.role) &&
         isAboveCashOutLimit(moved, rules) &&
-        reaches(replica.state, levels.changes)
+        reaches(replica.state, formatVersions.changes)
       if (lacksYes && !(isAlone && rules.goesOnAlone)) throw new Refusal('APPROVAL_NEEDED', {})
       // A second try must not stumble over the cash that its first try has taken.
       if (unlessShort && way.from !== 'outside' && !(await connection.get(keyspace.step.key(operationId))))

@@ -2,7 +2,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import { markOf, type Shift, safe, tillOf } from '#shared/drawers/shift'
 import { mayCall } from '#shared/users/roles'
-import { levels } from '../../keyspace'
+import { formatVersions } from '../../keyspace'
 import { reaches } from '../../terminal/house-level'
 import { carryOut } from './carry-out'
 import { type CashBook, shiftIs } from './cash-book'
@@ -71,7 +71,7 @@ export function createShifts(
       carryOut<DrawerDone | undefined>(options, by, step.operationId, cash => {
         const shift = cash.shift(step.shift)
         const detail = { ...markOf(shift), from: shift.cashier }
-        if (shift.cashier !== by.username && reaches(replica.state, levels.changes))
+        if (shift.cashier !== by.username && reaches(replica.state, formatVersions.changes))
           shift.openedBy ??= shift.cashier
         shift.cashier = by.username
         const sells = maySell(cash, shift)

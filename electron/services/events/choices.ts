@@ -4,7 +4,7 @@ import type { EventChoices, PlanChoice, Scheduled } from '#shared/events/make-ev
 import type { PlanVersion } from '#shared/halls/halls'
 import { seatCountOf } from '#shared/halls/plan'
 import type { Seat, Section } from '#shared/halls/venue'
-import { keyspace, levels, planKey } from '../../keyspace'
+import { keyspace, formatVersions, planKey } from '../../keyspace'
 import { venueCurrency, type ReplicaState, venueOf } from '../../replica'
 import { reaches } from '../../terminal/house-level'
 import { knownEvents, openEvents } from './known-events'
@@ -29,7 +29,7 @@ export function eventChoices(state: ReplicaState, nowMs: number): EventChoices {
       ...kind,
     })),
     schedule: scheduleOf(state, nowMs),
-    hasAllPrices: reaches(state, levels.ownHalls),
+    hasAllPrices: reaches(state, formatVersions.ownHalls),
     plans: venue ? planChoices(state, venue.venueId, events) : [],
     sections: loose.map(section => ({
       sectionId: section.sectionId,

@@ -10,7 +10,7 @@ import { dueFromAgency } from '#shared/orders/elsewhere'
 import type { Order, Refund } from '#shared/orders/order'
 import { agencyOf, blockedAtOnce, rangesOf } from '#shared/selling/block'
 import { remove } from '../../cluster/txn'
-import { keyspace, levels } from '../../keyspace'
+import { keyspace, formatVersions } from '../../keyspace'
 import { keptOf, type ReplicaState, typesSelling } from '../../replica'
 import type { Actor } from '../../terminal/book'
 import { caughtUp } from '../../terminal/caught-up'
@@ -61,7 +61,7 @@ export function createQuotas(
 
   /** Without `isFinal` it only notes that the agency has had a quota. */
   async function note(by: Actor, eventId: string, agency: string, isFinal?: boolean): Promise<void> {
-    if (!(await raiseFor(parts, by, levels.changes))) throw new Refusal('HOUSE_NOT_RAISED', {})
+    if (!(await raiseFor(parts, by, formatVersions.changes))) throw new Refusal('HOUSE_NOT_RAISED', {})
     const kind = keyspace.agencyList
     await editRecord(parts, { kind, key: kind.key(eventId, agency), by, what: agency }, had => {
       const value = { ...had, eventId, agency, isFinal: isFinal ?? had?.isFinal ?? false }

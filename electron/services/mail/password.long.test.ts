@@ -41,7 +41,7 @@ it('leaves the mail password in one file of a house that is raised, and in no jo
   }
 
   await save()
-  await page.settings.raiseLevel({})
+  await page.settings.raiseFormatVersion({})
   await expect.poll(() => page.mail.server({})).toMatchObject({ passwordAt: { length: 1 } })
   const isJournal = expect.stringContaining('.till.ndjson')
   await expect.poll(() => save().then(() => filesWith('mail-server-set'))).toContainEqual(isJournal)

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { keepsPassword, type MailServer } from '#shared/mail/mail'
 import { fileSecrets, keptIn, type SecretKeeper } from '../../data-folder'
-import { houseLevel, settingOf } from '../../replica'
+import { venueFormatVersion, settingOf } from '../../replica'
 import { backgroundJob } from '../../terminal/duty'
 import type { TerminalParts } from '../../terminal/uses'
 import type { Server } from './failures'
@@ -40,7 +40,7 @@ export function keepPassword(options: PasswordOptions) {
   const watched = () => [
     settingOf(replica.state, 'mail'),
     settingOf(replica.state, 'mailing')?.passwordAt,
-    houseLevel(replica.state),
+    venueFormatVersion(replica.state),
   ]
   let known = watched()
   const telling = backgroundJob(options, {

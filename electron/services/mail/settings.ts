@@ -4,7 +4,7 @@ import { catalogues } from '#shared/languages/all'
 import { coded } from '#shared/languages/coded'
 import { keepsPassword, mailServer } from '#shared/mail/mail'
 import { unchanged } from '../../cluster/txn'
-import { keyspace, levels } from '../../keyspace'
+import { keyspace, formatVersions } from '../../keyspace'
 import { editRecord, found } from '../../terminal/edit-record'
 import { raiseFor } from '../../terminal/raise-level'
 import type { TerminalParts } from '../../terminal/uses'
@@ -39,7 +39,7 @@ export function serverSettings(
     },
 
     async setServer(by, { operationId, server, password: typed }) {
-      if (server?.user) await raiseFor(options, by, levels.changes)
+      if (server?.user) await raiseFor(options, by, formatVersions.changes)
       // A password that the tills have shared until now must leave the history too, before its setting is replaced.
       await password.look()
       await editRecord(
@@ -49,7 +49,7 @@ export function serverSettings(
           const isSameAccount = server !== null && keepsPassword(before, server)
           if (server?.user && !typed && !isSameAccount) throw new Refusal('MAIL_PASSWORD_NEEDED', {})
           const raised = await connection.get(level.key())
-          const isShared = !raised || level.read(raised).level < levels.changes
+          const isShared = !raised || level.read(raised).level < formatVersions.changes
           const mailPassword = server?.user && isShared ? (typed ?? before?.mailPassword) : undefined
           return {
             value: server ? { ...server, mailPassword } : undefined,

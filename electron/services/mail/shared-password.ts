@@ -1,9 +1,9 @@
 import { ClusterFailure } from '../../cluster/model'
 import { put } from '../../cluster/txn'
-import { keyspace, levels } from '../../keyspace'
+import { keyspace, formatVersions } from '../../keyspace'
 import { auditPart } from '../../keyspace/audit-chain'
 import { instantOf } from '../../terminal/clock'
-import { readLevel } from '../../terminal/house-level'
+import { readFormatVersion } from '../../terminal/house-level'
 import type { Uses } from '../../terminal/uses'
 import { erasedMark } from '../customers'
 import { changeMailing, putMailing, readSetup } from './mailing'
@@ -40,7 +40,7 @@ export async function removeSharedPassword({
   clock,
 }: Uses<'connection' | 'clock'>): Promise<number> {
   const { server, mailing, unchanged } = await readSetup(connection)
-  if (server?.mailPassword && (await readLevel(connection)) >= levels.changes) {
+  if (server?.mailPassword && (await readFormatVersion(connection)) >= formatVersions.changes) {
     const at = instantOf(clock)
     await connection.txn({
       compare: unchanged,

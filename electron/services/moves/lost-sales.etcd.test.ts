@@ -4,7 +4,7 @@ import { newId } from '#shared/base/ids'
 import { scannedPaper } from '#shared/moves/moved-tickets'
 import { auditKeyspace } from '../../audit/audit-keyspace'
 import { put } from '../../cluster/txn'
-import { keyspace, levels } from '../../keyspace'
+import { keyspace, formatVersions } from '../../keyspace'
 import { systemClock as clock } from '../../terminal/clock'
 import { begun } from '../../testing/begun'
 import { forgetfulFromNow } from '../../testing/forgetting'
@@ -72,7 +72,7 @@ describe('a sale that the cluster has lost', () => {
     const { level } = keyspace.config
     await venue.keys.txn({
       compare: [],
-      success: [put(level.key(), level.encode({ level: levels.changes }))],
+      success: [put(level.key(), level.encode({ level: formatVersions.changes }))],
     })
     await report()
     await bringBack()

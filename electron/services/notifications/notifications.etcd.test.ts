@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Connection } from '../../cluster/model'
 import { put } from '../../cluster/txn'
-import { keyspace, releaseLevel } from '../../keyspace'
+import { keyspace, releaseFormatVersion } from '../../keyspace'
 import { hallTicket, openHall } from '../../testing/hall'
 import { smallVenue } from '../../testing/house'
 import { notifyingVenue } from '../../testing/notifying'
@@ -249,7 +249,7 @@ it('asks the cluster nothing while nothing changes, and nothing at all while ano
     clock: fromNow(0),
     beat: 1,
     notifies: true,
-    level: releaseLevel,
+    level: releaseFormatVersion,
   }
   const leaseId = await venue.keys.leases.grant(60)
   await write(put(keyspace.presence.key('T01'), keyspace.presence.encode(beat), { leaseId }))

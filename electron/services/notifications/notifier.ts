@@ -1,4 +1,4 @@
-import { keyspace, levels } from '../../keyspace'
+import { keyspace, formatVersions } from '../../keyspace'
 import { type ReplicaState, settingOf } from '../../replica'
 import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
 import { venueClockMs } from '../../terminal/house-clock'
@@ -30,7 +30,7 @@ function isOnDuty(state: ReplicaState, terminalId: string): boolean {
   if (settingOf(state, 'populate') || settingOf(state, 'demo')?.users.length === 0) return false
   // A till of 0.10.0 knows only a part of the news.
   return ![...state.presences].some(
-    ([other, { notifies, level = 0 }]) => notifies && level >= levels.changes && other < terminalId,
+    ([other, { notifies, level: formatVersion = 0 }]) => notifies && formatVersion >= formatVersions.changes && other < terminalId,
   )
 }
 

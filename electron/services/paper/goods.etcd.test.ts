@@ -10,7 +10,7 @@ const textsOf = ({ printer }: PrintingTill) => printer.sheets.map(({ lines }) =>
 
 async function startRaised(printing: Partial<PrinterSettings> = {}) {
   const till = await startPrintingTill(printing)
-  await till.page.settings.raiseLevel({})
+  await till.page.settings.raiseFormatVersion({})
   await expect.poll(async () => (await till.page.system.welcome()).goods?.isRaised).toBe(true)
   return till
 }

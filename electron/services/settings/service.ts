@@ -7,13 +7,13 @@ import { coded } from '#shared/languages/coded'
 import type { VenueSettings, SellingSettings } from '#shared/settings/contract'
 import { put, unchanged } from '../../cluster/txn'
 import { requireWritable } from '../../files/writable-folder'
-import { keyspace, levels } from '../../keyspace'
+import { keyspace, formatVersions } from '../../keyspace'
 import { venueCurrency, type ReplicaState, venueOf } from '../../replica'
 import { confirmReentry, giveUpTill } from '../../terminal/absent-tills'
 import type { Actor } from '../../terminal/book'
 import { withChangedFields } from '../../terminal/changed-fields'
 import { editRecord } from '../../terminal/edit-record'
-import { raiseFor, raiseLevel } from '../../terminal/raise-level'
+import { raiseFor, raiseFormatVersion } from '../../terminal/raise-level'
 import { editTill } from '../../terminal/till-record'
 import type { Uses } from '../../terminal/uses'
 import { changeLimits } from './change-limits'
@@ -24,7 +24,7 @@ import { setCharges } from './production-charges'
 /** The settings of the house. Every till follows them, so a change holds at all of them at once. */
 export interface Settings extends Service<'settings'>, Service<'backups', 'giveUpTill' | 'confirmReentry'> {
   /** Raises a house that may rise by itself. @returns whether it is at that level now */
-  raiseFor(by: Actor, level: keyof typeof levels): Promise<boolean>
+  raiseFor(by: Actor, formatVersion: keyof typeof formatVersions): Promise<boolean>
   setSummaryFolder: Service<'summaries'>['setFolder']
   setBackupFolder: Service<'backups'>['setFolder']
 }
@@ -53,8 +53,8 @@ export function createSettings(options: SettingsOptions): Settings {
   })
 
   return {
-    raiseLevel: by => raiseLevel(options, by),
-    raiseFor: (by, level) => raiseFor(options, by, levels[level]),
+    raiseFormatVersion: by => raiseFormatVersion(options, by),
+    raiseFor: (by, formatVersion) => raiseFor(options, by, formatVersions[formatVersion]),
     setCharges: (by, step) => setCharges(options, by, step),
     async setCardDevice(by, { operationId, kind }) {
       await editTill(options, by, { operationId, terminalId }, till => ({
@@ -98,7 +98,7 @@ export function createSettings(options: SettingsOptions): Settings {
 
     async setHouse(by, { seen, wanted }) {
       // An older till would print the address without it.
-      if (wanted.postalCode && !(await raiseFor(options, by, levels.changes)))
+      if (wanted.postalCode && !(await raiseFor(options, by, formatVersions.changes)))
         throw new Refusal('HOUSE_NOT_RAISED', {})
       const { venueId } = await chosenVenue(options)
       const edit = { kind: venueKind, key: venueKind.key(venueId), by, what: wanted.name }

@@ -1,7 +1,7 @@
 import type { Welcome } from '#shared/base/system-contract'
 import { cardDeviceOf } from '#shared/cards/card-device'
 import { cliCommand } from '../../installation'
-import { levels, releaseLevel } from '../../keyspace'
+import { formatVersions, releaseFormatVersion } from '../../keyspace'
 import { venueCharges, settingOf, venueOf } from '../../replica'
 import { reaches } from '../../terminal/house-level'
 import type { Uses } from '../../terminal/uses'
@@ -24,12 +24,12 @@ export function welcomeOf({
     languages: settingOf(state, 'venue')?.languages,
     charges: venueCharges(state),
     goods: {
-      isRaised: reaches(state, levels.goods),
-      takesDonations: reaches(state, levels.changes),
+      isRaised: reaches(state, formatVersions.goods),
+      takesDonations: reaches(state, formatVersions.changes),
       currency: settingOf(state, 'venue')?.currency ?? 'EUR',
       articles: settingOf(state, 'articles')?.articles ?? [],
     },
-    isSwitchedOn: reaches(state, releaseLevel),
+    isSwitchedOn: reaches(state, releaseFormatVersion),
     cardDevice: cardDeviceOf(state.terminals.get(terminalId)),
     empty: state.staff.size === 0,
     demoUsers: (demo?.users ?? []).flatMap(({ username, password }) => {

@@ -3,7 +3,7 @@ import { slotState } from '#shared/selling/occupancy'
 import type { Offered } from '#shared/training/exercises'
 import { allUnder } from '../../cluster/all-under'
 import type { Entry } from '../../cluster/bulk'
-import { allKinds, type Claim, keyspace, releaseLevel, type Traits } from '../../keyspace'
+import { allKinds, type Claim, keyspace, releaseFormatVersion, type Traits } from '../../keyspace'
 import { type AreaState, type EventInventory, type ReplicaState, stateOf } from '../../replica'
 import { instantOf } from '../../terminal/clock'
 import type { Uses } from '../../terminal/uses'
@@ -68,7 +68,7 @@ export async function copyOfVenue(
   })
   return [
     { key: config.training.key(), value: config.training.encode({ copiedAt: now }) },
-    { key: config.level.key(), value: config.level.encode({ level: releaseLevel }) },
+    { key: config.level.key(), value: config.level.encode({ level: releaseFormatVersion }) },
     { key: terminal.key(trainingTill), value: till },
     ...asTheyAre.flat().map(({ key, value }) => ({ key, value })),
     // The real tills finish a move or a cancellation, and the copy has no orders for either.

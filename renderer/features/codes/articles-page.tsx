@@ -9,7 +9,7 @@ import { Table } from '../../ui/table'
 import { codesText } from '../../ui/text/later'
 import { useVenueCurrency } from '../settings/parts/use-house-currency'
 import { ArticleForm } from './article-form'
-import { GoodsLevel } from './goods-level'
+import { GoodsFormatNotice } from './goods-level'
 
 const text = codesText.articles
 
@@ -20,7 +20,7 @@ export function ArticlesPage() {
   const [edited, setEdited] = useState<Article>()
   return (
     <Page title={text.title} intro={text.intro}>
-      <GoodsLevel />
+      <GoodsFormatNotice />
       <div className="grid min-h-0 grow grid-cols-[minmax(0,1fr)_--spacing(80)] items-start gap-3">
         <Card title={text.listTitle} className="max-h-full min-h-0 overflow-hidden">
           <Table<Article>

@@ -14,7 +14,7 @@ import { useLatest } from '../../ui/use-latest'
 import { useVenueCurrency } from '../settings/parts/use-house-currency'
 import { GiftForm } from './gift-form'
 import { GiftUndoing } from './gift-undoing'
-import { GoodsLevel } from './goods-level'
+import { GoodsFormatNotice } from './goods-level'
 import { ListCard } from './list-card'
 import { LockedTag } from './locked-tag'
 import { useCodeList } from './use-code-list'
@@ -38,7 +38,7 @@ export function GiftsPage() {
   const sums = Object.entries(owed?.owedMinor ?? {}).map(([code, minor]) => formatMoney(minor, code))
   return (
     <Page title={text.title} intro={text.intro}>
-      <GoodsLevel />
+      <GoodsFormatNotice />
       {sums.length > 0 && <p className="text-label">{text.owed(listOf(sums))}</p>}
       <div className="grid min-h-0 grow grid-cols-[minmax(0,1fr)_--spacing(80)] items-start gap-3">
         <ListCard

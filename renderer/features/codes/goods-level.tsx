@@ -1,9 +1,9 @@
 import { useTerminal } from '../../stores/terminal'
 import { codesText } from '../../ui/text/later'
-import { LevelCallout } from '../settings/parts/level-callout'
+import { FormatVersionCallout } from '../settings/parts/level-callout'
 
 /** Says that the counter sells no goods until the house's level is raised. */
-export function GoodsLevel() {
+export function GoodsFormatNotice() {
   const isRaised = useTerminal(state => state.welcome?.goods?.isRaised)
-  return isRaised === false && <LevelCallout why={codesText.needsLevel} />
+  return isRaised === false && <FormatVersionCallout why={codesText.needsFormatVersion} />
 }

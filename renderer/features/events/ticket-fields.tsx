@@ -6,7 +6,7 @@ import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { Select } from '../../ui/select'
 import { eventsText } from '../../ui/text/later'
-import { LevelCallout } from '../settings/parts/level-callout'
+import { FormatVersionCallout } from '../settings/parts/level-callout'
 import { blankTicket, type TicketDraft } from './draft'
 import { NewPriceKind } from './new-price-kind'
 import { unsoldIn, withTicketsFor } from './on-plan'
@@ -61,7 +61,7 @@ export function TicketFields(props: TicketFieldsProps) {
         {isNaming && <NewPriceKind known={[...columns, ...others]} onDone={addColumn} />}
         <PriceGrid {...props} />
         <p className="text-ink-faint text-meta">{text.intro}</p>
-        {mustRaise && <LevelCallout why={eventsText.priceTypes.notRaisedWhy} />}
+        {mustRaise && <FormatVersionCallout why={eventsText.priceTypes.notRaisedWhy} />}
         {unsold.length > 0 && <p className="text-warn">{text.unsold(unsold.map(({ name }) => name))}</p>}
         <div className="flex flex-wrap gap-2">
           {unsold.length > 0 && (

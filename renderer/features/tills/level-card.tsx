@@ -9,10 +9,10 @@ import { tillsText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 
 const text = tillsText.level
-const raise = async () => void (await terminal.settings.raiseLevel({}))
+const raise = async () => void (await terminal.settings.raiseFormatVersion({}))
 
 /** Raises the level of an updated house once every till is updated. A house that waits for nothing does not see it. */
-export function LevelCard({ state: { level, tills } }: { state: InvitationsState }) {
+export function FormatVersionCard({ state: { level, tills } }: { state: InvitationsState }) {
   const [isAsking, setAsking] = useState(false)
   const { state, busy, run } = useAction(raise)
   const { house: venue, release, olderTills } = level

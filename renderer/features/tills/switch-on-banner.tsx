@@ -14,7 +14,7 @@ export function SwitchOnBanner() {
   const version = useTerminal(({ welcome }) => welcome?.version)
   const storageName = `ticketcd.asked-to-switch-on.${version}`
   const [isAnswered, setAnswered] = useState(localStorage.getItem(storageName) !== null)
-  const { state, busy, run } = useAction(async () => void (await terminal.settings.raiseLevel({})))
+  const { state, busy, run } = useAction(async () => void (await terminal.settings.raiseFormatVersion({})))
   const later = () => {
     localStorage.setItem(storageName, '')
     setAnswered(true)

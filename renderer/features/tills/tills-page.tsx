@@ -6,7 +6,7 @@ import { tillsText as text } from '../../ui/text/later'
 import { VotesQuestion } from '../computers/votes-question'
 import { AnotherTillCard } from './another-till-card'
 import { InviteCard } from './invite-card'
-import { LevelCard } from './level-card'
+import { FormatVersionCard } from './level-card'
 import { TillRow } from './till-row'
 import { UpdatesCard } from './updates-card'
 
@@ -31,7 +31,7 @@ export function TillsPage() {
           <div className="grid max-h-full gap-2.5 overflow-auto">
             <InviteCard state={now} />
             {updates && <UpdatesCard state={updates} />}
-            <LevelCard state={now} />
+            <FormatVersionCard state={now} />
             {now.anotherTill && <AnotherTillCard command={now.anotherTill} />}
           </div>
         </div>

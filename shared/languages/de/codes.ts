@@ -85,7 +85,7 @@ export const codesText: Catalogue['codesText'] = {
     reallyCancel: 'Karte stornieren',
     keep: 'Behalten',
   },
-  needsLevel:
+  needsFormatVersion:
     'Ältere Kassen würden Aufträge mit Artikeln, Geschenkkarten oder Anzahlung falsch lesen. Bis ein Admin sie einschaltet, nimmt die Kasse nichts davon an.',
   articles: {
     title: 'Waren',

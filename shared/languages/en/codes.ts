@@ -89,7 +89,7 @@ export const codesText = {
     keep: 'Keep',
   },
 
-  needsLevel:
+  needsFormatVersion:
     'Older tills would misread an order with articles, gift cards or a deposit. Until an admin switches them on, the counter takes none of them.',
 
   articles: {

@@ -79,15 +79,15 @@ async function importInto(
   const obstacles = obstaclesOf(trial, target.licensedCapacity ?? undefined, flags.allowsRejected)
   if (!venue.isSetUp) obstacles.push(notSetUp)
   const publishes = obstacles.length === 0 && !flags.isDraft
-  const { version, isAboveLevel } = await store(venue, target, trial.plan, {
+  const { version, needsNewerFormat } = await store(venue, target, trial.plan, {
     publishes,
     takeOver: flags.takeOver,
   })
-  if (isAboveLevel)
+  if (needsNewerFormat)
     obstacles.push(
       'Older tills would sell this plan wrongly. Update all tills, and raise the house’s level under Cluster → Tills.',
     )
-  const state = publishes && !isAboveLevel ? 'published' : 'draft'
+  const state = publishes && !needsNewerFormat ? 'published' : 'draft'
   const { hallId, layoutId, name, layoutName } = target
   const sentence = `Version ${version} of ${name}, ${layoutName} is ${state === 'draft' ? 'a draft. Open it under Manage → Halls' : state}.`
   return reportOf(trial, obstacles, {

@@ -56,7 +56,7 @@ export async function store(
   { before: _, ...target }: Target,
   plan: HallPlan,
   { publishes, takeOver }: { publishes: boolean; takeOver: boolean },
-): Promise<{ version: number; isAboveLevel?: boolean }> {
+): Promise<{ version: number; needsNewerFormat?: boolean }> {
   const by = commandActor()
   const { hallId, layoutId, name, layoutName, licensedCapacity } = target
   const editorId = newId()
@@ -74,7 +74,7 @@ export async function store(
     if (!publishes) return { version }
     return await halls.publish(by, { ...to, textId }).catch(error => {
       if (!(error instanceof ClusterFailure && error.reason === 'house-older')) throw error
-      return { version, isAboveLevel: true }
+      return { version, needsNewerFormat: true }
     })
   } finally {
     await halls.close(by, { hallId, editorId })

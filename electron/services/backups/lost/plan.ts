@@ -3,7 +3,7 @@ import type { Order, OrderStep } from '#shared/orders/order'
 import { openCard } from '#shared/orders/order-rules'
 import type { Compare, Connection, Op } from '../../../cluster/model'
 import { remove, unchanged } from '../../../cluster/txn'
-import { levels } from '../../../keyspace'
+import { formatVersions } from '../../../keyspace'
 import { reaches } from '../../../terminal/house-level'
 import type { Uses } from '../../../terminal/uses'
 import { orderKey } from '../../orders'
@@ -47,10 +47,10 @@ export async function planned(parts: Uses<'connection' | 'replica'>, loss: Loss)
   if (before && !isThere && hasChanged(before, after)) throw obstacle('changed')
   if (!isThere && openCard(after)) throw obstacle('card')
   // The audit of an older till would count the order's sale twice.
-  if (before && !reaches(replica.state, levels.changes)) throw obstacle('level')
+  if (before && !reaches(replica.state, formatVersions.changes)) throw obstacle('level')
   if (isThere)
     return { before, after: before, records, behind: [], compare, success: kept.map(key => remove(key)) }
-  const mayMove = reaches(replica.state, levels.changes)
+  const mayMove = reaches(replica.state, formatVersions.changes)
   await replica.open(after.lines.map(({ eventId }) => eventId))
   const states = {
     before,

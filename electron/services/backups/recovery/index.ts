@@ -1,5 +1,5 @@
 import { ClusterFailure, type Connection, needsMending } from '../../../cluster/model'
-import { type RestoreEpoch, keyspace, levels } from '../../../keyspace'
+import { type RestoreEpoch, keyspace, formatVersions } from '../../../keyspace'
 import { restoreEpochIn, type Told, toldState } from '../../../replica'
 import { systemClock } from '../../../terminal/clock'
 import { type BackgroundJob, backgroundJob } from '../../../terminal/duty'
@@ -107,7 +107,7 @@ export async function openRecovery(
         const shown = restoreEpochIn(state)
         if (isDue({ era: shown, wentBack: shown?.clusterId !== epoch })) alarm()
         else looking.soon()
-      } else if (!restoreEpoch && welcome && reaches(state, levels.changes)) looking.soon()
+      } else if (!restoreEpoch && welcome && reaches(state, formatVersions.changes)) looking.soon()
       if (witness.isLive && (presences.size > 0 || !before))
         before = { watched: state.revision, running: [...state.presences.keys()] }
     }),

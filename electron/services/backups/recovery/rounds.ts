@@ -1,5 +1,5 @@
 import { readAllSequences } from '../../../audit/house-marks'
-import { type RestoreEpoch, levels } from '../../../keyspace'
+import { type RestoreEpoch, formatVersions } from '../../../keyspace'
 import { instantOf } from '../../../terminal/clock'
 import { askToCompare } from '../../../terminal/compared-journals'
 import { reaches } from '../../../terminal/house-level'
@@ -76,7 +76,7 @@ export function createRounds(options: RoundsOptions) {
     const { era: restoreEpoch } = reading
     const write = (next: RestoreEpoch | undefined) => writeRestoreEpoch(connection, reading, next).then(() => 'now' as const)
     // A till of 0.10.0 would sell during a round.
-    const keepsJournals = reaches(replica.state, levels.changes)
+    const keepsJournals = reaches(replica.state, formatVersions.changes)
     if (!restoreEpoch) return keepsJournals ? write(firstRestoreEpoch(reading)) : 'never'
     if (reading.wentBack)
       return write(keepsJournals ? await nextRestoreEpoch(connection, restoreEpoch, reading, before()?.watched) : undefined)

@@ -4,7 +4,7 @@ import type { Section, Venue } from '#shared/halls/venue'
 import { targetKey } from '#shared/reports/targets'
 import translatedNames from '../../../../resources/demo/names.json' with { type: 'json' }
 import type { Entry } from '../../../cluster/bulk'
-import { keyspace, releaseLevel, slotPart } from '../../../keyspace'
+import { keyspace, releaseFormatVersion, slotPart } from '../../../keyspace'
 import { demoCustomers, demoVenue, managersTill } from './content'
 import { buyersAt, customerEntry, drawCustomers } from './customers'
 import { doorEntries } from './door'
@@ -71,7 +71,7 @@ export async function buildDemo({ seed, now }: { seed: number; now: string }): P
         terminalId,
         name,
         enrolledAt,
-        firstLevel: releaseLevel,
+        firstLevel: releaseFormatVersion,
         folder: 'demonstration',
       }),
     })),

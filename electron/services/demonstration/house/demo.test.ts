@@ -6,7 +6,7 @@ import type { Area, Event, TicketType } from '#shared/events/event'
 import type { Section } from '#shared/halls/venue'
 import type { Order } from '#shared/orders/order'
 import type { Entry } from '../../../cluster/bulk'
-import { type AuditRecord, levels, problemWith, type User, versionOf } from '../../../keyspace'
+import { type AuditRecord, formatVersions, problemWith, type User, versionOf } from '../../../keyspace'
 import { buildDemo } from './build'
 
 const friday = '2026-11-20T16:45:00.000Z'
@@ -48,7 +48,7 @@ describe('the demonstration', () => {
   }, 120_000)
 
   it('writes each key once, and only values that the tills of every release can read', () => {
-    expect(demo.filter(({ value }) => versionOf(value) > levels.first).map(({ key }) => key)).toEqual([])
+    expect(demo.filter(({ value }) => versionOf(value) > formatVersions.first).map(({ key }) => key)).toEqual([])
     expect(new Set(demo.map(({ key }) => key)).size).toBe(demo.length)
     expect(demo.filter(({ key, value }) => problemWith(key, value))).toEqual([])
   })

@@ -3,7 +3,7 @@ import type { ListChange, ListName } from '#shared/events/house-lists'
 import { venueListsContract } from '#shared/events/lists-contract'
 import { gridPlan } from '#shared/testing/grid-plan'
 import { put } from '../../../cluster/txn'
-import { keyspace, levels } from '../../../keyspace'
+import { keyspace, formatVersions } from '../../../keyspace'
 import { publishPlan } from '../../../testing/halls'
 import { smallVenue } from '../../../testing/house'
 import { venueForEachTest } from '../../../testing/house-for-each-test'
@@ -89,7 +89,7 @@ describe('the lists of a house', () => {
   })
 
   it('get the new price types of a new event, with their rules', async () => {
-    const level = config.level.encode({ level: levels.ownHalls })
+    const level = config.level.encode({ level: formatVersions.ownHalls })
     await venue.keys.txn({ compare: [], success: [put(config.level.key(), level)] })
     await using till = await venue.start()
     const plan = await publishPlan(till.halls, gridPlan({ rows: 1, seats: 5 }))

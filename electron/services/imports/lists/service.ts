@@ -5,7 +5,7 @@ import type { Entries, Entry, Kind } from '#shared/imports/entries'
 import { traitsOf } from '#shared/imports/fates'
 import { goesOnAfter, noVerdicts } from '#shared/imports/in-parts'
 import { allUnder } from '../../../cluster/all-under'
-import { keyspace, levels } from '../../../keyspace'
+import { keyspace, formatVersions } from '../../../keyspace'
 import type { Actor } from '../../../terminal/book'
 import { caughtUp } from '../../../terminal/caught-up'
 import { instantOf } from '../../../terminal/clock'
@@ -65,8 +65,8 @@ export function createImports(parts: Parts): Imports {
   ) {
     const { kind, entries } = part
     const isRaised = isTrial
-      ? reaches(replica.state, levels.changes)
-      : await raiseFor(parts, by, levels.changes)
+      ? reaches(replica.state, formatVersions.changes)
+      : await raiseFor(parts, by, formatVersions.changes)
     if (!isRaised) throw new Refusal('HOUSE_NOT_RAISED', {})
     const occasion = { parts, by, importId }
     const record: ImportRecord = {

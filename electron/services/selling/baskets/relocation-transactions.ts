@@ -1,8 +1,8 @@
 import type { Place } from '#shared/orders/order'
 import type { Op } from '../../../cluster/model'
 import { absent, get, put, remove, unchanged } from '../../../cluster/txn'
-import { claimKey, claimTextsOf, keyspace, levels, type StoredBasket } from '../../../keyspace'
-import { houseLevel, type Replica } from '../../../replica'
+import { claimKey, claimTextsOf, keyspace, formatVersions, type StoredBasket } from '../../../keyspace'
+import { venueFormatVersion, type Replica } from '../../../replica'
 import type { AdministrativeStep } from '../../../terminal/book'
 
 /** A step on a basket without its audit record, which `administer` puts beside it in the same transaction. */
@@ -53,5 +53,5 @@ export function freeStep(from: Found, kept: StoredBasket, freed: readonly Place[
 
 /** Adds the user's name to the audit record of a relocation or a freeing, for older tills that cannot look it up. */
 export const nameForOlderTills = ({ state }: Replica, { name }: { name: string }) => ({
-  byName: houseLevel(state) < levels.trailWithoutNames ? name : undefined,
+  byName: venueFormatVersion(state) < formatVersions.trailWithoutNames ? name : undefined,
 })

@@ -106,9 +106,9 @@ function offerable(size: { compares: number; reads: number; writes: number; plac
   let readBack = size.reads
   for (const [n, places] of size.places.entries()) {
     readBack += places
-    const level = Math.max(places, size.writes)
-    if (used + Math.max(level, readBack) > maxOps) return n
-    used += level
+    const formatVersion = Math.max(places, size.writes)
+    if (used + Math.max(formatVersion, readBack) > maxOps) return n
+    used += formatVersion
   }
   return size.places.length
 }

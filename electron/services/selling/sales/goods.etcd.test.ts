@@ -4,8 +4,8 @@ import type { WantedPiece } from '#shared/codes/goods-contract'
 import type { TerminalClient } from '#shared/contract/index'
 import { goodsMinor, openCard } from '#shared/orders/order-rules'
 import { taxesIn } from '#shared/orders/taxes'
-import { keyspace, releaseLevel, versionOf } from '../../../keyspace'
-import { readLevel } from '../../../terminal/house-level'
+import { keyspace, releaseFormatVersion, versionOf } from '../../../keyspace'
+import { readFormatVersion } from '../../../terminal/house-level'
 import { closeWith, drawersWhen, openShift, sellFor } from '../../../testing/drawer-house'
 import {
   aGift,
@@ -149,9 +149,9 @@ it('raises a house without older tills with its first goods, at a cashier’s ti
   await using venue = await startGoodsVenue({ isRaised: false })
   expect((await venue.cashier.system.welcome()).goods?.isRaised).toBe(true)
   await sellFor(venue.cashier, 'cash')
-  expect(await readLevel(venue.keys)).toBe(1)
+  expect(await readFormatVersion(venue.keys)).toBe(1)
   await sell(venue.cashier, [aProgramme])
-  expect(await readLevel(venue.keys)).toBe(releaseLevel)
+  expect(await readFormatVersion(venue.keys)).toBe(releaseFormatVersion)
 })
 
 it('raises a house without older tills with the first goods that are put aside, and not with a basket of tickets alone', async () => {
@@ -161,9 +161,9 @@ it('raises a house without older tills with the first goods that are put aside, 
     await venue.cashier.baskets.putAside({ basketId, newBasketId: newId(), customerName: 'Ada', ...more })
   }
   await putAside(0)
-  expect(await readLevel(venue.keys)).toBe(1)
+  expect(await readFormatVersion(venue.keys)).toBe(1)
   await putAside(1, { goods: [aGift('G1', 5_00)] })
-  expect(await readLevel(venue.keys)).toBe(releaseLevel)
+  expect(await readFormatVersion(venue.keys)).toBe(releaseFormatVersion)
 })
 
 it('keeps the goods of a basket that is put aside, for whichever till recalls it', async () => {
@@ -218,7 +218,7 @@ it('sells no goods beside an older till until the house is raised, and stores pl
   await enrolOlderTill(venue.keys)
   await expect.poll(async () => (await page.system.welcome()).goods?.isRaised).toBe(false)
   await refused(sell(page, [aGift('G1', 5_00)]), 'HOUSE_NOT_RAISED')
-  await page.settings.raiseLevel({})
+  await page.settings.raiseFormatVersion({})
   await expect.poll(async () => (await page.system.welcome()).goods?.isRaised).toBe(true)
   const orders = [await sellFor(page, 'cash'), await sell(page, [aGift('G1', 5_00)])]
   const stored = await Promise.all(orders.map(({ orderId }) => venue.keys.get(keyspace.order.key(orderId))))

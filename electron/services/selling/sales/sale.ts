@@ -2,7 +2,7 @@ import type { Order } from '#shared/orders/order'
 import { owedMinor, type Priced } from '#shared/orders/order-rules'
 import { charged } from '#shared/selling/charges'
 import { compsIn } from '#shared/users/yes'
-import { levels } from '../../../keyspace'
+import { formatVersions } from '../../../keyspace'
 import { venueCharges } from '../../../replica'
 import { instantOf } from '../../../terminal/clock'
 import { venueClockMs } from '../../../terminal/house-clock'
@@ -55,7 +55,7 @@ export function saleOf(
     ...what,
     // A till of 0.10.0 would not keep that entry up to date, and its audit would object to it.
     isListedWithoutEvent:
-      what.lines.length === 0 && what.buyer !== undefined && reaches(replica.state, levels.changes),
+      what.lines.length === 0 && what.buyer !== undefined && reaches(replica.state, formatVersions.changes),
   }
 }
 

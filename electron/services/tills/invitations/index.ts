@@ -4,8 +4,8 @@ import type { Service } from '#shared/contract/service'
 import type { InvitationsState } from '#shared/tills/invitations-contract'
 import { openGateway } from '../../../cluster/gateway'
 import type { InvitedRecord } from '../../../cluster/gateway/invited-record'
-import { releaseLevel } from '../../../keyspace'
-import { houseLevel, type Told, toldState } from '../../../replica'
+import { releaseFormatVersion } from '../../../keyspace'
+import { venueFormatVersion, type Told, toldState } from '../../../replica'
 import type { Computer } from '../../../terminal/computer'
 import { type BackgroundJob, backgroundJob } from '../../../terminal/duty'
 import type { Home } from '../../../terminal/home'
@@ -84,8 +84,8 @@ export function createInvitations(options: InvitationsOptions): Invitations {
       isOwn: isOwnAddress,
     }),
     level: {
-      house: houseLevel(replica.state),
-      release: releaseLevel,
+      house: venueFormatVersion(replica.state),
+      release: releaseFormatVersion,
       olderTills: olderTills(replica.state.presences),
     },
     ...(canInvite() && { addresses: ownAddresses() }),

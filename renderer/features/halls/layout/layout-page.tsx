@@ -4,7 +4,7 @@ import { isRefusal } from '#shared/contract/refusals'
 import type { HallPlan } from '#shared/halls/plan'
 import { hallsText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
-import { LevelCallout } from '../../settings/parts/level-callout'
+import { FormatVersionCallout } from '../../settings/parts/level-callout'
 import { HallEditor } from '../editor/hall-editor'
 import { ExportMenu } from '../files/export-menu'
 import { ImportView } from '../files/import-view'
@@ -94,7 +94,7 @@ function Layout(found: FoundLayout) {
           {other && <OtherEditor hallId={hallId} editorId={editing.editorId} other={other} />}
           {isRefusal(failure, 'HOUSE_NOT_RAISED') ? (
             <div className="p-2">
-              <LevelCallout why={text.notRaised} onRaised={publishing.run} />
+              <FormatVersionCallout why={text.notRaised} onRaised={publishing.run} />
             </div>
           ) : (
             <FailureBanner failure={failure} isKept={isUnsaved(state)} />

@@ -9,10 +9,10 @@ import { eventsText, tillsText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 
 const text = eventsText.priceTypes
-const raise = async () => void (await terminal.settings.raiseLevel({}))
+const raise = async () => void (await terminal.settings.raiseFormatVersion({}))
 
 /** Says `why` a price or a plan needs a higher level of the house. An admin can raise it without leaving the page. */
-export function LevelCallout({ why, onRaised }: { why: string; onRaised?(): unknown }) {
+export function FormatVersionCallout({ why, onRaised }: { why: string; onRaised?(): unknown }) {
   const isAdmin = mayCall('admin', useUser()?.role)
   const [isAsking, setAsking] = useState(false)
   const { state, busy, run } = useAction(raise)

@@ -10,7 +10,7 @@ import { invoiceTo } from '../orders/invoices'
 import { order, ticketLine } from '../orders/order'
 import { approval } from '../users/approvals-contract'
 import { collector } from './collector'
-import { deal } from './deal'
+import { saleSummary } from './deal'
 import { tender } from './tender'
 import { wantedBest } from './wanted-best'
 
@@ -134,7 +134,7 @@ const cutShort = z.looseObject({
   /** When it was begun. */
   at: z.string(),
   isDone: z.boolean(),
-  deal: deal.optional(),
+  deal: saleSummary.optional(),
 })
 export type CutShort = z.infer<typeof cutShort>
 

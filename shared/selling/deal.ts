@@ -8,13 +8,13 @@ const part = z.looseObject({
   amountMinor,
   tenderedMinor: amountMinor.optional(),
 })
-export type DealPart = z.infer<typeof part>
+export type SaleSummaryPart = z.infer<typeof part>
 
 /**
  * The tickets and money that change hands in a sale or in a step on an order. A cashier needs to know them if the
  * terminal stops in the middle.
  */
-export const deal = z.looseObject({
+export const saleSummary = z.looseObject({
   /** As the audit trail calls it: `sale`, `reservation`, `refund`… */
   action: z.string(),
   /** The number of the order that a step changes. An order that is still being created has no final number. */
@@ -29,4 +29,4 @@ export const deal = z.looseObject({
   /** What the customer gets back. */
   back: z.array(part),
 })
-export type Deal = z.infer<typeof deal>
+export type SaleSummary = z.infer<typeof saleSummary>

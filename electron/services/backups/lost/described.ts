@@ -49,7 +49,7 @@ export async function described(
     exists: before !== undefined,
     happened: happened.length > 0 ? happened : listed,
     customer: contact.flatMap(part => part || []),
-    ...(after ? dealOf({ before, after }) : { money: [], goods: [] }),
+    ...(after ? summaryOf({ before, after }) : { money: [], goods: [] }),
     keptPlaces: (await keptForAll(connection, records)).length,
     codes: [...new Set(after && codeKeysOf(after))].map(lockOn),
   }
@@ -58,7 +58,7 @@ export async function described(
 /** It is worked out at the decision, because the order may change afterwards. Cashiers read it, so it has no codes. */
 export function leftBy({ before, after }: Loss): LeftOver | undefined {
   if (!after) return undefined
-  const { money, askedMinor } = dealOf({ before, after })
+  const { money, askedMinor } = summaryOf({ before, after })
   const actions = lostSteps({ before, after }).map(({ action }) => action)
   return { money: money.map(({ code: _code, ...part }) => part), askedMinor, actions }
 }
@@ -69,7 +69,7 @@ function beginningOf({ orderId, invoice, payments, status, startedAt, terminalId
   return { action, at: paid?.at ?? startedAt, terminalId, byName: sellerName }
 }
 
-function dealOf(
+function summaryOf(
   states: OrderStates,
 ): Pick<LostOrder, 'money' | 'goods' | 'places' | 'starts' | 'tickets' | 'askedMinor'> {
   const { before, after } = states

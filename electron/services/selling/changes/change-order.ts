@@ -1,6 +1,6 @@
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Order, StepId } from '#shared/orders/order'
-import type { Deal } from '#shared/selling/deal'
+import type { SaleSummary } from '#shared/selling/deal'
 import { ClusterFailure, type KeyValue, type Txn } from '../../../cluster/model'
 import { put, unchanged } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
@@ -228,10 +228,10 @@ async function noteEnd(
   }
 }
 
-async function begin(options: OrderChangerOptions, { orderId, operationId }: StepId, deal: Deal | undefined) {
+async function begin(options: OrderChangerOptions, { orderId, operationId }: StepId, saleSummary: SaleSummary | undefined) {
   const { journal, clock, log } = options
   try {
-    await journal.beginStep({ orderId, operationId, at: instantOf(clock), deal })
+    await journal.beginStep({ orderId, operationId, at: instantOf(clock), deal: saleSummary })
   } catch (error) {
     log.error(
       { 'event.action': 'journal-failed', 'order.id': orderId, err: error },

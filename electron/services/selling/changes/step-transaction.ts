@@ -14,7 +14,7 @@ import type { Entry, SequencesSnapshot } from '../../../terminal/book'
 import { instantOf } from '../../../terminal/clock'
 import { dayAt, venueToday } from '../../../terminal/house-day'
 import type { Uses } from '../../../terminal/uses'
-import { dealOfStep } from '../journal/deals'
+import { summaryOfStep } from '../journal/deals'
 import { begunIn, joinShift, type PostingOptions, pausedShiftFor, posted, shiftFor } from '../posting'
 import { type Approved, approvalOf } from '../seller'
 import { withAsked } from './asked-cards'
@@ -107,11 +107,11 @@ export async function planned(
     )
   }
   sequences = withAsked(booked.sequences, terminalId, order)
-  const deal = step.isUnattended
+  const saleSummary = step.isUnattended
     ? undefined
-    : dealOfStep(withEventsNow(options.replica.state, before.order), order, step.action)
+    : summaryOfStep(withEventsNow(options.replica.state, before.order), order, step.action)
   const made = txnOf(options, before, latest, sequences, { ...entry, posting }, { order, others })
-  return { order, deal, others, ...made }
+  return { order, deal: saleSummary, others, ...made }
 }
 
 /** An imported reservation has no seller in the house, until one takes its money. It goes on naming who made it. */

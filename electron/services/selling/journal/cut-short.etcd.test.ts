@@ -78,7 +78,7 @@ it('tells of a sale that was not made what the customer had paid, at every start
   await dieIn(commit, 'lost')
 
   const paid = [{ method: 'cash', amountMinor: 40_00, tenderedMinor: 50_00 }]
-  const deal = {
+  const saleSummary = {
     action: 'sale',
     eventNames: ['A Recital'],
     eventStarts: [expect.any(String)],
@@ -87,7 +87,7 @@ it('tells of a sale that was not made what the customer had paid, at every start
     paid,
     back: [],
   }
-  const cutShort = [{ id: orderId, orderId, isDone: false, deal }]
+  const cutShort = [{ id: orderId, orderId, isDone: false, deal: saleSummary }]
   const second = await startAgain()
   expect(await told(second)).toMatchObject({ recovered: [], cutShort })
   second.crash()
@@ -131,9 +131,9 @@ it.each([
   const refund = { orderId, operationId: id, places, amountMinor: 40_00, to: { method: 'cash' as const } }
   await dieIn(() => till.selling.refund(till.seller, refund), is)
 
-  const deal = { action: 'refund', number, paid: [], back: [{ method: 'cash', amountMinor: 40_00 }] }
+  const saleSummary = { action: 'refund', number, paid: [], back: [{ method: 'cash', amountMinor: 40_00 }] }
   expect(await told(await startAgain())).toMatchObject({
-    cutShort: [{ id, orderId, isDone: is === 'unanswered', deal }],
+    cutShort: [{ id, orderId, isDone: is === 'unanswered', deal: saleSummary }],
   })
 })
 

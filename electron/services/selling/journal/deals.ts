@@ -1,14 +1,14 @@
 import type { Order, TicketLine } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { handedMinor, movedMinor } from '#shared/selling/cash'
-import type { Deal, DealPart } from '#shared/selling/deal'
+import type { SaleSummary, SaleSummaryPart } from '#shared/selling/deal'
 import { actionOf, type Making } from '../sales/order-transactions'
 
 /** What changes hands when these tickets become an order. */
-export function dealOfSale(
+export function summaryOfSale(
   lines: readonly TicketLine[],
   { currency, making }: { currency: string; making: Making },
-): Deal {
+): SaleSummary {
   const paid = making.status === 'reserved' ? [] : making.payments.map(partOf)
   return { action: actionOf(making), ...ticketsOf(lines), currency, paid, back: [] }
 }
@@ -17,7 +17,7 @@ export function dealOfSale(
  * What changes hands when a step turns `before` into `after`.
  * @returns undefined if no money moves
  */
-export function dealOfStep(before: Order, after: Order, action: string): Deal | undefined {
+export function summaryOfStep(before: Order, after: Order, action: string): SaleSummary | undefined {
   const { number, currency } = before
   const known = new Set(before.payments.map(({ paymentId }) => paymentId))
   const paid = after.payments.filter(({ paymentId }) => !known.has(paymentId)).map(partOf)
@@ -31,7 +31,7 @@ export function dealOfStep(before: Order, after: Order, action: string): Deal | 
   return { action, number, ...ticketsOf(keptLines(before)), currency, paid, back }
 }
 
-export const movesCash = ({ paid, back }: Deal): boolean =>
+export const movesCash = ({ paid, back }: SaleSummary): boolean =>
   [...paid, ...back].some(({ method }) => method === 'cash')
 
 function ticketsOf(lines: readonly TicketLine[]) {
@@ -43,7 +43,7 @@ function ticketsOf(lines: readonly TicketLine[]) {
   }
 }
 
-function partOf(part: DealPart & { roundingMinor?: number | undefined }): DealPart {
+function partOf(part: SaleSummaryPart & { roundingMinor?: number | undefined }): SaleSummaryPart {
   return {
     method: part.method,
     amountMinor: movedMinor(part),

@@ -130,9 +130,9 @@ export async function openJournal(path: string, log: Log): Promise<Journal> {
     },
     async endedStep(operationId, order, mark) {
       // A step that moves no money needs no notice.
-      const deal = memory.openSteps.get(operationId)?.deal
-      const untold = deal && untoldOf(operationId, order)
-      const unseen = deal && order && movesCash(deal) && !openCard(order) && { unseen: true }
+      const saleSummary = memory.openSteps.get(operationId)?.deal
+      const untold = saleSummary && untoldOf(operationId, order)
+      const unseen = saleSummary && order && movesCash(saleSummary) && !openCard(order) && { unseen: true }
       append(
         order
           ? { t: 'step-done', operationId, order, mark, ...untold, ...unseen }

@@ -1,6 +1,6 @@
 import { keepNewest } from '#shared/base/keep-newest'
 import type { Order } from '#shared/orders/order'
-import type { Deal } from '#shared/selling/deal'
+import type { SaleSummary } from '#shared/selling/deal'
 import type { LastNumbers, TrailMark } from '../../../terminal/book'
 
 /**
@@ -45,7 +45,7 @@ export type NotSold = 'tombstone' | 'refused'
 export interface Begun {
   orderId: string
   at: string
-  deal?: Deal | undefined
+  deal?: SaleSummary | undefined
 }
 
 /** A step on an order that was begun. */

@@ -153,14 +153,14 @@ it('remembers how far the audit trail had come with the last sale that says so',
 })
 
 describe('what an earlier life was in the middle of', () => {
-  const deal = { action: 'sale', eventNames: ['X'], tickets: 2, currency: 'EUR', paid: [], back: [] }
+  const saleSummary = { action: 'sale', eventNames: ['X'], tickets: 2, currency: 'EUR', paid: [], back: [] }
   const step = { orderId: 'a', at: '' }
 
   it('is untold once its end is found, through any further start, until a cashier was told', async () => {
     const first = await openJournal(path, quietLog)
-    for (const id of ['made', 'buried', 'seen']) await first.begin({ orderId: id, at: 'noon', deal })
+    for (const id of ['made', 'buried', 'seen']) await first.begin({ orderId: id, at: 'noon', deal: saleSummary })
     await first.ended('seen', 'refused')
-    await first.beginStep({ ...step, operationId: 'refund', deal })
+    await first.beginStep({ ...step, operationId: 'refund', deal: saleSummary })
     await first.beginStep({ ...step, operationId: 'reprint' })
     await first.close()
 
@@ -173,9 +173,9 @@ describe('what an earlier life was in the middle of', () => {
     await second.begin({ orderId: 'new', at: '' })
     await second.ended('new', 'refused')
     const untold = [
-      ['made', { orderId: 'made', at: 'noon', deal, isDone: true }],
-      ['buried', { orderId: 'buried', at: 'noon', deal, isDone: false }],
-      ['refund', { ...step, operationId: 'refund', deal, isDone: false }],
+      ['made', { orderId: 'made', at: 'noon', deal: saleSummary, isDone: true }],
+      ['buried', { orderId: 'buried', at: 'noon', deal: saleSummary, isDone: false }],
+      ['refund', { ...step, operationId: 'refund', deal: saleSummary, isDone: false }],
     ]
     expect([...second.untold]).toEqual(untold)
     await second.close()
@@ -220,7 +220,7 @@ describe('what an earlier life was in the middle of', () => {
 
   it('is not told of an order that waits for a card: the cashier is asked about that', async () => {
     const first = await openJournal(path, quietLog)
-    await first.begin({ orderId: 'a', at: '', deal })
+    await first.begin({ orderId: 'a', at: '', deal: saleSummary })
     await first.close()
     const second = await openJournal(path, quietLog)
     const card = { paymentId: 'p', method: 'card', status: 'pending', amountMinor: 1, at: '' } as const

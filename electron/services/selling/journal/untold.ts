@@ -5,10 +5,10 @@ import type { Journal } from './index'
 /** The notices about this till's earlier run: completed sales, and all other interrupted sales and steps. */
 export function untoldIn({ untold, sold }: Journal): Pick<Till, 'recovered' | 'cutShort'> {
   const told: Pick<Till, 'recovered' | 'cutShort'> = { recovered: [], cutShort: [] }
-  for (const [id, { orderId, at, deal, isDone }] of untold) {
+  for (const [id, { orderId, at, deal: saleSummary, isDone }] of untold) {
     const order = id === orderId && isDone ? sold.get(orderId) : undefined
     if (order) told.recovered.push(receiptOf(order))
-    else told.cutShort.push({ id, orderId, at, deal, isDone })
+    else told.cutShort.push({ id, orderId, at, deal: saleSummary, isDone })
   }
   return told
 }

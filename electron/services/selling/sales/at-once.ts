@@ -9,7 +9,7 @@ import type { NeededFree } from '../../../replica'
 import { instantOf } from '../../../terminal/clock'
 import type { Other } from '../changes/step-plan'
 import { requirePaid, type Tender } from '../changes/tenders'
-import { dealOfSale } from '../journal/deals'
+import { summaryOfSale } from '../journal/deals'
 import { createSpread } from '../places/best'
 import { takenPlaces } from '../places/conflicts'
 import { isPictureWhole, withOthersBaskets } from '../places/sold-out'
@@ -53,7 +53,7 @@ export function createSellAtOnce(options: SalesOptions, orders: OrderMaker) {
           throw new Refusal('PRICE_CHANGED', { expectedMinor, actualMinor, currency })
         requirePaid(payments, actualMinor, currency)
         return {
-          deal: dealOfSale(lines, { currency, making }),
+          deal: summaryOfSale(lines, { currency, making }),
           async plan(page) {
             others ??= await spend(options, making, currency)
             const what = { lines, currency, startedAt, language, making, discounts: [], charges, others }

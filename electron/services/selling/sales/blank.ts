@@ -8,7 +8,7 @@ import { rivalsOf } from '../../../replica'
 import { instantOf } from '../../../terminal/clock'
 import { ticketTypeKey } from '../baskets/transactions'
 import type { Other } from '../changes/step-plan'
-import { dealOfSale } from '../journal/deals'
+import { summaryOfSale } from '../journal/deals'
 import { ticketAt } from '../places/choose'
 import { type Approved, approvalOf } from '../seller'
 import type { OrderMaker } from './make-order'
@@ -50,7 +50,7 @@ export function sellBlank(
     let what = await bookingOf(options, seller, sale)
     await recordOtherPrice(options, seller, orderId, what)
     return orders.make(orderId, () => ({
-      deal: dealOfSale(what.lines, what),
+      deal: summaryOfSale(what.lines, what),
       plan: page => commitTxn(options, page, saleOf(options, seller, orderId, what)),
       async refused(read) {
         await options.replica.reached(Math.max(0, ...read.map(kv => kv?.modRevision ?? 0)))

@@ -10,7 +10,7 @@ import { requireUnlocked } from '../../../terminal/require-unlocked'
 import { requireAhead } from '../changes/reservations'
 import { requirePaid, type Tender } from '../changes/tenders'
 import { discounted } from '../changes/vouchers'
-import { dealOfSale } from '../journal/deals'
+import { summaryOfSale } from '../journal/deals'
 import { type Approved, approvalOf } from '../seller'
 import { createSellAtOnce } from './at-once'
 import { type BlankSale, sellBlank } from './blank'
@@ -98,7 +98,7 @@ export function createSales(options: SalesOptions): Sales {
               what.buyer = await seller.recordGuest()
             }
             const order = await orders.make(orderId, () => ({
-              deal: dealOfSale(lines, what),
+              deal: summaryOfSale(lines, what),
               plan: page =>
                 commitTxn(options, page, saleOf(options, seller, orderId, { ...what, ...beside }), basket),
               async refused([basketKv]) {
@@ -137,7 +137,7 @@ export function createSales(options: SalesOptions): Sales {
     const make = async () => {
       let beside = await besides(input, what)
       return orders.make(orderId, () => ({
-        deal: dealOfSale([], what),
+        deal: summaryOfSale([], what),
         plan: page => commitTxn(options, page, saleOf(options, seller, orderId, { ...what, ...beside })),
         async refused() {
           beside = await besides(input, what)

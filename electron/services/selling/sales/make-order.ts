@@ -1,6 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Order } from '#shared/orders/order'
-import type { Deal } from '#shared/selling/deal'
+import type { SaleSummary } from '#shared/selling/deal'
 import type { KeyValue } from '../../../cluster/model'
 import { keyspace } from '../../../keyspace'
 import type { SequencesSnapshot } from '../../../terminal/book'
@@ -16,7 +16,7 @@ import { type SaleTxn, tombstoneTxn } from './order-transactions'
 /** One way of making an order: its transaction on the latest ledger, and what its refusal means. */
 export interface Plan {
   /** What changes hands. The cashier sees this if the sale is interrupted. */
-  deal: Deal
+  deal: SaleSummary
   plan(latest: SequencesSnapshot): SaleTxn | Promise<SaleTxn>
   /**
    * Looks at what the refused transaction read after order and ledger. Returns undefined to plan again.
@@ -220,10 +220,10 @@ async function noteEnd(options: OrderMakerOptions, orderId: string, how: Order |
   }
 }
 
-async function begin(options: OrderMakerOptions, orderId: string, deal: Deal) {
+async function begin(options: OrderMakerOptions, orderId: string, saleSummary: SaleSummary) {
   const { journal, clock, log } = options
   try {
-    await journal.begin({ orderId, at: instantOf(clock), deal })
+    await journal.begin({ orderId, at: instantOf(clock), deal: saleSummary })
   } catch (error) {
     log.error(
       { 'event.action': 'journal-failed', 'order.id': orderId, err: error },

@@ -11,7 +11,7 @@ import { instantOf } from '../../../terminal/clock'
 import { requireNoInvoice } from '../changes/invoices'
 import { requireKept, requireStatus } from '../changes/refunds'
 import { opsOf } from '../changes/step-plan'
-import { dealOfSale } from '../journal/deals'
+import { summaryOfSale } from '../journal/deals'
 import type { Approved } from '../seller'
 import type { OrderMaker } from './make-order'
 import { commitTxn, type Sale } from './order-transactions'
@@ -55,7 +55,7 @@ export function splitReservation(
       const making = { status: 'reserved', until, customerName, customerPhone, keeps } as const
       const { currency, buyer, language } = whole
       return {
-        deal: dealOfSale(lines, { currency, making }),
+        deal: summaryOfSale(lines, { currency, making }),
         plan(latest) {
           const at = instantOf(clock)
           const record = latest.sequences.lastAudit + 1

@@ -31,9 +31,9 @@ export function CutShortStrips({ isBrief }: { isBrief: boolean }) {
 
 function Strip({ cutShort, isBrief }: { cutShort: CutShort; isBrief: boolean }) {
   const timeZone = useTimeZone()
-  const { id, orderId, at, isDone, deal } = cutShort
+  const { id, orderId, at, isDone, deal: saleSummary } = cutShort
   const { about, giveBack, notes } = tellingOf(cutShort, timeZone)
-  const title = text.title(deal?.action ?? 'sale', isDone)
+  const title = text.title(saleSummary?.action ?? 'sale', isDone)
   const details = [timeOfDay(at, timeZone), ...about].join(' · ')
   const look = isDone ? 'border-warn-line bg-warn-soft' : 'border-danger-line bg-danger-soft'
   const Icon = isDone ? Check : CircleAlert
@@ -50,7 +50,7 @@ function Strip({ cutShort, isBrief }: { cutShort: CutShort; isBrief: boolean }) 
           <Icon size={16} aria-hidden className="shrink-0" />
           {title}
         </h2>
-        {deal?.number ? (
+        {saleSummary?.number ? (
           <Link
             href={orderPath(orderId)}
             className="block truncate text-ink-soft text-meta underline underline-offset-2 hover:text-ink"

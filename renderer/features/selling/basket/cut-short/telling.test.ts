@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import type { Deal } from '#shared/selling/deal'
+import type { SaleSummary } from '#shared/selling/deal'
 import { onTheDay } from '../../../../testing/on-the-day'
 import { tellingOf } from './telling'
 
-const sale: Deal = {
+const sale: SaleSummary = {
   action: 'sale',
   eventNames: ['The Big Céilí'],
   tickets: 2,
@@ -11,9 +11,9 @@ const sale: Deal = {
   paid: [{ method: 'cash', amountMinor: 28_00, tenderedMinor: 30_00 }],
   back: [],
 }
-const ofSale = (deal?: Deal) => tellingOf({ id: 'order', orderId: 'order', isDone: false, deal }, 'UTC')
-const ofStep = (isDone: boolean, deal: Partial<Deal>) =>
-  tellingOf({ id: 'step', orderId: 'order', isDone, deal: { ...sale, number: 'T02-000123', ...deal } }, 'UTC')
+const ofSale = (saleSummary?: SaleSummary) => tellingOf({ id: 'order', orderId: 'order', isDone: false, deal: saleSummary }, 'UTC')
+const ofStep = (isDone: boolean, saleSummary: Partial<SaleSummary>) =>
+  tellingOf({ id: 'step', orderId: 'order', isDone, deal: { ...sale, number: 'T02-000123', ...saleSummary } }, 'UTC')
 const again = 'The order is as it was: do it again there.'
 
 onTheDay('2026-11-20')

@@ -1,5 +1,5 @@
 import type { CutShort } from '#shared/selling/contract'
-import type { Deal, DealPart } from '#shared/selling/deal'
+import type { SaleSummary, SaleSummaryPart } from '#shared/selling/deal'
 import { performanceName } from '../../../../ui/dates'
 import { counterText, cutShortText as text } from '../../../../ui/text'
 import { moneyBackText } from '../money-back'
@@ -16,39 +16,39 @@ export interface Telling {
 
 /** Works out which money the customer is owed after an interrupted sale or step, and what else to do. */
 export function tellingOf(
-  { id, orderId, isDone, deal }: Pick<CutShort, 'id' | 'orderId' | 'isDone' | 'deal'>,
+  { id, orderId, isDone, deal: saleSummary }: Pick<CutShort, 'id' | 'orderId' | 'isDone' | 'deal'>,
   timeZone: string,
 ): Telling {
-  if (!deal) return { about: [], giveBack: [], notes: [text.unknown] }
-  const { number, tickets, eventNames, eventStarts } = deal
+  if (!saleSummary) return { about: [], giveBack: [], notes: [text.unknown] }
+  const { number, tickets, eventNames, eventStarts } = saleSummary
   const events = eventNames.map((eventName, n) =>
     performanceName({ eventName, eventStart: eventStarts?.[n] }, timeZone),
   )
-  const back = isDone ? owed(deal) : handedOver(deal)
+  const back = isDone ? owed(saleSummary) : handedOver(saleSummary)
   // The screen may have shown the answer in the moment before the till stopped.
   const ifDone = back.length > 0 ? [text.unlessGiven] : []
   return {
     about: [number ?? text.tickets(tickets), ...events],
-    giveBack: back.map(part => giveBack(part, deal.currency)),
-    notes: isDone ? ifDone : [...untouched(deal), ...(id === orderId ? [] : [text.again])],
+    giveBack: back.map(part => giveBack(part, saleSummary.currency)),
+    notes: isDone ? ifDone : [...untouched(saleSummary), ...(id === orderId ? [] : [text.again])],
   }
 }
 
-function giveBack({ method, amountMinor }: DealPart, currency: string): string {
+function giveBack({ method, amountMinor }: SaleSummaryPart, currency: string): string {
   return method === 'cash'
     ? counterText.giveBack(amountMinor, currency)
     : moneyBackText(method, amountMinor, currency)
 }
 
 /** The cash that the customer handed over for a deal that was not made. */
-function handedOver({ paid }: Deal): DealPart[] {
+function handedOver({ paid }: SaleSummary): SaleSummaryPart[] {
   return paid.flatMap(({ method, amountMinor, tenderedMinor = amountMinor }) =>
     method === 'cash' ? [{ method, amountMinor: tenderedMinor }] : [],
   )
 }
 
 /** The money owed to the customer after a completed step: refunds and cash change. */
-function owed({ paid, back }: Deal): DealPart[] {
+function owed({ paid, back }: SaleSummary): SaleSummaryPart[] {
   const changeMinor = paid.reduce(
     (sum, { amountMinor, tenderedMinor = amountMinor }) => sum + tenderedMinor - amountMinor,
     0,
@@ -57,7 +57,7 @@ function owed({ paid, back }: Deal): DealPart[] {
 }
 
 /** Notes on the cards and gift cards of a deal that was not made. */
-function untouched({ action, paid }: Deal): string[] {
+function untouched({ action, paid }: SaleSummary): string[] {
   const methods = new Set(paid.map(({ method }) => method))
   return [
     // An exchange charges the card first, so the order is still waiting for the result of that charge.

@@ -77,14 +77,14 @@ function argumentsOf(
   const user = signedIn(context)
   if (!step) return [user, input]
   const { approval: _spent, ...wish } = input
-  return [{ ...user, ...whoseYes(user, step, input, approvals) }, wish]
+  return [{ ...user, ...approverOf(user, step, input, approvals) }, wish]
 }
 
 /**
  * Who approves the step: the user, if their role is high enough, else the supervisor behind `input.approval`. The
  * service decides whether the step needs approval.
  */
-function whoseYes(
+function approverOf(
   user: SessionUser,
   step: StepName,
   input: Call['input'],

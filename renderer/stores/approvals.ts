@@ -3,7 +3,7 @@ import { create } from 'zustand'
 import type { Approver } from '#shared/users/approvals-contract'
 import { pin } from '#shared/users/pin'
 import { mayCall } from '#shared/users/roles'
-import { type Given, nobody, type StepName, stepsAlone, takesYes } from '#shared/users/yes'
+import { type Given, nobody, type StepName, stepsAlone, takesApproval } from '#shared/users/yes'
 import { terminal } from '../transport'
 import { untilAnswered } from '../transport/until-answered'
 import { useDrawers } from './drawers'
@@ -14,10 +14,10 @@ import { useSession, useUser } from './session'
 const useApprovers = create<{ approvers?: readonly Approver[]; last?: string }>(() => ({}))
 
 /** Whether the signed-in user needs a supervisor's approval for `step`. */
-export function needsYes(step: StepName, given?: Given): boolean {
+export function needsApproval(step: StepName, given?: Given): boolean {
   const session = useSession.getState()
   const role = session.status === 'signed-in' ? session.user.role : undefined
-  return takesYes(step, given) && !mayCall('manager', role)
+  return takesApproval(step, given) && !mayCall('manager', role)
 }
 
 /**
@@ -29,7 +29,7 @@ export function needsYes(step: StepName, given?: Given): boolean {
  */
 export function useSupervisor(step: StepName, given?: Given) {
   const user = useUser()
-  const isNeeded = takesYes(step, given) && !mayCall('manager', user?.role)
+  const isNeeded = takesApproval(step, given) && !mayCall('manager', user?.role)
   const { approvers, last } = useApprovers()
   const [typed, setTyped] = useState<{ username: string; pin: string; reason?: string }>({
     username: '',

@@ -1,5 +1,5 @@
 import type { TerminalClient } from '#shared/contract/index'
-import { needsYes } from '../stores/approvals'
+import { needsApproval } from '../stores/approvals'
 import type { OpenBasket } from '../stores/baskets'
 import { useBaskets } from '../stores/baskets'
 import { noteCardRefund } from '../stores/card-refunds'
@@ -69,7 +69,7 @@ export function createTill({ selling, baskets, orders, cardTerminal }: TerminalC
       ...parts,
       exchanges,
       extend: basketActs.extend,
-      needsYes: given => needsYes('exchange', given),
+      needsApproval: given => needsApproval('exchange', given),
     }),
   }
   return {

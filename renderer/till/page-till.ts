@@ -17,9 +17,9 @@ import { notHeld } from './rules/notices'
  */
 export const pageTill = createTill(terminal, sessionStorage)
 
-export const { useTill, useExchange, useNotice, useAskedYes, currentBill, currentBasket } = pageTill
+export const { useTill, useExchange, useNotice, useApprovalRequest, currentBill, currentBasket } = pageTill
 export const { places, basketActs, quoting, repricing, payments, cardDevice, devicePayments } = pageTill
-export const { undoing, exchanging, outcomes, notify, askYes, resumeTill } = pageTill
+export const { undoing, exchanging, outcomes, notify, askApproval, resumeTill } = pageTill
 
 // A notice of a stop ends with the stop, whichever screen is open then.
 onSellingAgain(() => {

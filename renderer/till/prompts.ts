@@ -4,7 +4,7 @@ import type { StepName } from '#shared/users/yes'
 import type { Notice } from './rules/notices'
 
 /** A request that waits for a supervisor's approval, such as a sale with free tickets, or a refund. */
-export interface AskedYes {
+export interface ApprovalRequest {
   step: StepName
   /** The order that the step changes or creates. */
   about: string
@@ -17,11 +17,11 @@ export interface AskedYes {
 /** A till's prompts: a notice, or the request for a supervisor's approval. */
 export function createPrompts() {
   const useNotice = create<{ notice: Notice | undefined }>(() => ({ notice: undefined }))
-  const useAskedYes = create<{ asked: AskedYes | undefined }>(() => ({ asked: undefined }))
+  const useApprovalRequest = create<{ asked: ApprovalRequest | undefined }>(() => ({ asked: undefined }))
   return {
     useNotice,
-    useAskedYes,
+    useApprovalRequest,
     notify: (notice: Notice | undefined): void => useNotice.setState({ notice }),
-    askYes: (asked: AskedYes | undefined): void => useAskedYes.setState({ asked }),
+    askApproval: (asked: ApprovalRequest | undefined): void => useApprovalRequest.setState({ asked }),
   }
 }

@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest'
-import { compsIn, givenBetween, isComp, takesYes } from './yes'
+import { compsIn, givenBetween, isComp, takesApproval } from './yes'
 
 const line = (priceMinor: number, more: object = {}) => ({ priceMinor, ...more }) as never
 const comp = line(0, { isComp: true })
 
 describe('a supervisor’s yes', () => {
   it('is for money that goes back and tickets that are given away, not for an evening’s ordinary work', () => {
-    expect(takesYes('refund')).toBe(true)
-    expect(takesYes('invoice-cancelled')).toBe(true)
-    expect(takesYes('void')).toBe(false)
-    expect(takesYes('void', { isLate: true })).toBe(true)
-    expect(takesYes('sale')).toBe(false)
-    expect(takesYes('sale', { comps: 1 })).toBe(true)
-    expect(takesYes('exchange')).toBe(false)
-    expect(takesYes('exchange', { backMinor: 1 })).toBe(true)
-    expect(takesYes('exchange', { comps: 1 })).toBe(true)
+    expect(takesApproval('refund')).toBe(true)
+    expect(takesApproval('invoice-cancelled')).toBe(true)
+    expect(takesApproval('void')).toBe(false)
+    expect(takesApproval('void', { isLate: true })).toBe(true)
+    expect(takesApproval('sale')).toBe(false)
+    expect(takesApproval('sale', { comps: 1 })).toBe(true)
+    expect(takesApproval('exchange')).toBe(false)
+    expect(takesApproval('exchange', { backMinor: 1 })).toBe(true)
+    expect(takesApproval('exchange', { comps: 1 })).toBe(true)
     // Cancelling the event was the approval.
-    expect(takesYes('paid-back', { backMinor: 95_00 })).toBe(false)
+    expect(takesApproval('paid-back', { backMinor: 95_00 })).toBe(false)
   })
 
   it('is for comps that are new: a free ticket moves to another seat without it', () => {

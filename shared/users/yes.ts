@@ -8,14 +8,14 @@ import { returnedMinor } from '../orders/order-rules'
  * `comps`: when the step gives tickets away; `gives`: when it gives tickets away or returns money; `other-way`: when
  * money goes back by another method than it was due by.
  */
-type YesWhen = 'never' | 'always' | 'late' | 'comps' | 'gives' | 'other-way'
+type ApprovalRule = 'never' | 'always' | 'late' | 'comps' | 'gives' | 'other-way'
 
 /**
  * Every step that moves money or gives something away, by its audit action, and when it needs a supervisor's approval.
  * A step that is not listed cannot be written. The terminal checks this table before it carries out a step, and the
  * screens before they request one.
  */
-const yesTo = {
+const approvalOf = {
   // A basket becomes an order, or a reserved order is paid.
   sale: 'comps',
   'payment-begun': 'comps',
@@ -64,11 +64,11 @@ const yesTo = {
   'reservation-expired': 'never',
   'reservation-cancelled': 'never',
   'reservation-lessened': 'never',
-} as const satisfies Record<string, YesWhen>
+} as const satisfies Record<string, ApprovalRule>
 
 /** A step that moves money or gives something away. */
-export type StepName = keyof typeof yesTo
-export const stepNames = Object.keys(yesTo) as [StepName, ...StepName[]]
+export type StepName = keyof typeof approvalOf
+export const stepNames = Object.keys(approvalOf) as [StepName, ...StepName[]]
 
 /** The steps that a house may let a cashier approve herself when she works alone. */
 export const stepsAlone = [
@@ -94,11 +94,11 @@ export interface Given {
 }
 
 /** Whether `step` needs a supervisor's approval. */
-export function takesYes(
+export function takesApproval(
   step: StepName,
   { comps = 0, backMinor = 0, isLate = false, isOtherWay = false }: Given = {},
 ): boolean {
-  switch (yesTo[step]) {
+  switch (approvalOf[step]) {
     case 'never':
       return false
     case 'always':

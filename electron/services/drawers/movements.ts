@@ -59,12 +59,12 @@ export function createMovements(
       const way = movementWays[kind]
       await requireWitness(options, by, amountMinor, witness)
       const rules = drawerRulesOf(replica.state)
-      const lacksYes =
+      const lacksApproval =
         !witness &&
         !mayCall('manager', by.role) &&
         isAboveCashOutLimit(moved, rules) &&
         reaches(replica.state, formatVersions.changes)
-      if (lacksYes && !(isAlone && rules.goesOnAlone)) throw new Refusal('APPROVAL_NEEDED', {})
+      if (lacksApproval && !(isAlone && rules.goesOnAlone)) throw new Refusal('APPROVAL_NEEDED', {})
       // A second try must not stumble over the cash that its first try has taken.
       if (unlessShort && way.from !== 'outside' && !(await connection.get(keyspace.step.key(operationId))))
         await requireHeld(connection, way.from === 'drawer' ? (mark?.drawer ?? safe) : safe, moved)
@@ -89,7 +89,7 @@ export function createMovements(
           action: 'cash-moved',
           drawer,
           detail: movementDetail(movement),
-          also: lacksYes ? [awaitingApproval(operationId, movement)] : [],
+          also: lacksApproval ? [awaitingApproval(operationId, movement)] : [],
           result: { is: 'moved' as const, movement, isHere },
         }
       })

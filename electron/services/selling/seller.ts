@@ -1,5 +1,5 @@
 import { Refusal } from '#shared/contract/refusals'
-import { type Given, type StepName, takesYes } from '#shared/users/yes'
+import { type Given, type StepName, takesApproval } from '#shared/users/yes'
 
 /** Who is selling. */
 export interface Seller {
@@ -25,7 +25,7 @@ export interface Approved extends Seller {
  * @throws Refusal `APPROVAL_NEEDED`
  */
 export function approvalOf({ approvedBy }: Approved, step: StepName, given: Given): { approvedBy?: string } {
-  if (!takesYes(step, given)) return {}
+  if (!takesApproval(step, given)) return {}
   if (approvedBy === undefined) throw new Refusal('APPROVAL_NEEDED', {})
   return { approvedBy }
 }

@@ -68,7 +68,7 @@ export function MovementForm(props: MovementProps) {
   const witnesses = approvers.filter(({ username }) => username !== own)
   const minorOf = (amount: string) => typedMinor(amount.trim(), currency) ?? 0
   const needsWitness = (amount: string) => witnessFromMinor !== null && minorOf(amount) >= witnessFromMinor
-  const needsYes = ({ kind, amount }: { kind: MadeKind; amount: string }) =>
+  const needsApproval = ({ kind, amount }: { kind: MadeKind; amount: string }) =>
     isSwitchedOn &&
     !mayCall('manager', role) &&
     isAboveCashOutLimit({ kind, amountMinor: minorOf(amount) }, venue.rules)
@@ -79,7 +79,7 @@ export function MovementForm(props: MovementProps) {
   })
   /** Who stands behind the movement: a supervisor, the cashier alone, or nobody in particular. */
   const backingOf = (typed: { kind: MadeKind; amount: string; witness: Witness }) => {
-    if (!needsWitness(typed.amount) && !needsYes(typed)) return {}
+    if (!needsWitness(typed.amount) && !needsApproval(typed)) return {}
     const witness = witnessOf(typed)
     return witness.username === nobody && mayBeAlone(typed.amount) ? { isAlone: true } : { witness }
   }
@@ -186,14 +186,14 @@ export function MovementForm(props: MovementProps) {
         maxLength={300}
         dir="auto"
       />
-      {(needsWitness(draft.amount) || needsYes(draft)) && (
+      {(needsWitness(draft.amount) || needsApproval(draft)) && (
         <>
           <p className="text-ink-soft">
             {needsWitness(draft.amount)
               ? witnesses.length > 0
                 ? text.witness
                 : text.noWitness
-              : text.needsYes}
+              : text.needsApproval}
           </p>
           {(witnesses.length > 0 || !needsWitness(draft.amount)) && (
             <ApprovalFields

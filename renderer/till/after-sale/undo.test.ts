@@ -4,7 +4,7 @@ import { memoryStorage } from '../../testing/memory'
 import { receiptOf, withOutcomes } from '../../testing/scripted-selling'
 import { Disconnected } from '../../transport/failures'
 import { handedBack, lastSaleOf } from '../payment/sale'
-import type { AskedYes } from '../prompts'
+import type { ApprovalRequest } from '../prompts'
 import { createTillStore } from '../till-store'
 import { createUndoing } from './undo'
 
@@ -20,7 +20,7 @@ function start(memory = memoryStorage()) {
   const till = createTillStore(memory)
   const asked: string[] = []
   const refused: unknown[] = []
-  const wanted: AskedYes[] = []
+  const wanted: ApprovalRequest[] = []
   const script: { send?: () => unknown; settle?: () => unknown } = {}
   const call = (name: string, answer: () => unknown) => async () => {
     asked.push(name)
@@ -34,7 +34,7 @@ function start(memory = memoryStorage()) {
         releaseReservation: call('release', () => ({ ...order, status: 'released' })),
         settleStep: call('settle', () => script.settle?.() ?? { outcome: 'done', order: voided }),
       } as never,
-      askYes: one => wanted.push(one),
+      askApproval: one => wanted.push(one),
       onRefused: failure => refused.push(failure),
     }),
   )

@@ -4,7 +4,7 @@ import { isRefusal } from '#shared/contract/refusals'
 import { askForShift } from '../../stores/drawers'
 import { lacksShift, type Outcomes, type StepEnd } from '../outcomes'
 import { canBeUndone, handedBack } from '../payment/sale'
-import type { AskedYes } from '../prompts'
+import type { ApprovalRequest } from '../prompts'
 import type { TillStore } from '../till-store'
 import type { Undo } from './undone'
 
@@ -13,13 +13,13 @@ export interface UndoingOptions {
   orders: Pick<TerminalClient['orders'], 'void' | 'releaseReservation'>
   outcomes: Outcomes
   /** Asks for a supervisor's approval when the time limit for an undo has passed. */
-  askYes: (asked: AskedYes) => void
+  askApproval: (asked: ApprovalRequest) => void
   /** Reports why the undo was refused. */
   onRefused(failure: unknown): void
 }
 
 /** Undoes this page's last sale. */
-export function createUndoing({ till, orders, outcomes, askYes, onRefused }: UndoingOptions) {
+export function createUndoing({ till, orders, outcomes, askApproval, onRefused }: UndoingOptions) {
   function ended(undo: Undo, end: StepEnd, approved?: string) {
     if (end.how === 'done') {
       till.setState({
@@ -30,7 +30,7 @@ export function createUndoing({ till, orders, outcomes, askYes, onRefused }: Und
     }
     if (isRefusal(end.refused, 'APPROVAL_NEEDED')) {
       till.setState({ undo: { ...undo, is: 'asking' } })
-      askYes({ step: 'void', about: undo.orderId, go: approval => void confirm(approval) })
+      askApproval({ step: 'void', about: undo.orderId, go: approval => void confirm(approval) })
       return
     }
     if (lacksShift(end)) {

@@ -4,7 +4,7 @@ import type { Order } from '#shared/orders/order'
 import { memoryStorage } from '../../testing/memory'
 import { withOutcomes } from '../../testing/scripted-selling'
 import { Disconnected } from '../../transport/failures'
-import type { AskedYes } from '../prompts'
+import type { ApprovalRequest } from '../prompts'
 import type { Notice } from '../rules/notices'
 import { createTillStore } from '../till-store'
 import type { Exchange, ExchangeState } from './exchange-store'
@@ -58,11 +58,11 @@ function counter(answers: Answer[], settled: Settled[] = [], stands: Exchange['s
   const askCard = vi.fn((_: { amountMinor: number }) => Promise.resolve(waiting))
   const settlePayment = vi.fn((_: { outcome: string }) => Promise.resolve({} as Order))
   const notices: (Notice | undefined)[] = []
-  const asked: AskedYes[] = []
+  const asked: ApprovalRequest[] = []
   const exchanging = createExchanging(
     withOutcomes({
-      needsYes: ({ comps = 0 }) => comps > 0,
-      askYes: one => asked.push(one),
+      needsApproval: ({ comps = 0 }) => comps > 0,
+      askApproval: one => asked.push(one),
       till,
       exchanges,
       now: () => 0,

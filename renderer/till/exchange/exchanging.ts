@@ -10,7 +10,7 @@ import { tillText } from '../../ui/text'
 import { lacksShift, type StepEnd } from '../outcomes'
 import type { Slip } from '../payment/device'
 import { handedBack, openSale } from '../payment/sale'
-import type { AskedYes } from '../prompts'
+import type { ApprovalRequest } from '../prompts'
 import { noticeOf } from '../rules/notices'
 import { placeOf } from '../rules/places'
 import { type Exchange, type Exchanged, mayLeave, type Settlement, stop } from './exchange-store'
@@ -28,11 +28,11 @@ const shortMs = 180_000
  * After a lost answer, queries the terminal until the outcome is certain.
  */
 export function createExchanging(options: ExchangingOptions) {
-  const { till, exchanges, orders, basket, extend, notify, askYes, now, outcomes } = options
+  const { till, exchanges, orders, basket, extend, notify, askApproval, now, outcomes } = options
   const { current, stand, takeTill, backToChoosing, held, givesAway } = exchangeMoves(options)
 
-  const askForYes = (orderId: string, { to }: Settlement, go: AskedYes['go']) =>
-    askYes({
+  const askForApproval = (orderId: string, { to }: Settlement, go: ApprovalRequest['go']) =>
+    askApproval({
       step: current()?.isReserved ? 'reservation-changed' : 'exchange',
       about: orderId,
       backBy: to?.method,
@@ -75,7 +75,7 @@ export function createExchanging(options: ExchangingOptions) {
       else backToChoosing()
       const again = (yes?: string) => void (isCharged ? charged({}, yes) : settle(settlement, yes))
       if (lacksShift(end)) void askForShift().then(hasShift => hasShift && again(approval))
-      else askForYes(exchange.orderId, settlement, again)
+      else askForApproval(exchange.orderId, settlement, again)
       return
     }
     // No refusal: a check found the step not done. No delayed copy can take effect now, and a retry needs a new id.
@@ -146,7 +146,7 @@ export function createExchanging(options: ExchangingOptions) {
     // Get the approval before charging, too.
     if (approval === undefined && givesAway()) {
       backToChoosing()
-      askForYes(orderId, settlement, yes => void settle(settlement, yes))
+      askForApproval(orderId, settlement, yes => void settle(settlement, yes))
       return
     }
     approvedBefore = approval

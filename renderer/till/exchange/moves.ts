@@ -5,7 +5,7 @@ import type { OpenBasket } from '../../stores/baskets'
 import { holdPicked, type WhenHeld } from '../basket/hold-picked'
 import type { Outcomes } from '../outcomes'
 import { openSale } from '../payment/sale'
-import type { AskedYes } from '../prompts'
+import type { ApprovalRequest } from '../prompts'
 import type { Notice } from '../rules/notices'
 import { wantedOf } from '../rules/picks'
 import { saleIds, type TillStore } from '../till-store'
@@ -28,8 +28,8 @@ export interface ExchangingOptions {
   extend: () => Promise<unknown>
   notify: (notice: Notice | undefined) => void
   /** Whether the user needs a supervisor's approval for an exchange that gives this away. */
-  needsYes: (given: Given) => boolean
-  askYes: (asked: AskedYes) => void
+  needsApproval: (given: Given) => boolean
+  askApproval: (asked: ApprovalRequest) => void
   /** Epoch milliseconds. */
   now: () => number
   outcomes: Outcomes
@@ -43,7 +43,7 @@ export function exchangeMoves({
   basket,
   whenHeld,
   notify,
-  needsYes,
+  needsApproval,
 }: ExchangingOptions) {
   const current = () => exchanges.getState().exchange
   const stand = (stands: ExchangeStands, more: Partial<Exchange> = {}) => {
@@ -81,7 +81,7 @@ export function exchangeMoves({
     if (!order) return false
     const kept = order.lines.filter(line => !places.some(place => isSamePlace(place, line)))
     const lines = [...kept, ...(basket()?.lines ?? [])]
-    return needsYes(givenBetween(order, { ...order, lines }))
+    return needsApproval(givenBetween(order, { ...order, lines }))
   }
 
   return { current, stand, takeTill, backToChoosing, held, givesAway }

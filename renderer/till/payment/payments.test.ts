@@ -6,7 +6,7 @@ import { memoryStorage } from '../../testing/memory'
 import { basketWith, receiptOf, scriptedSelling, settled, withOutcomes } from '../../testing/scripted-selling'
 import { heldSeat, picked } from '../../testing/tickets'
 import { Disconnected, TerminalFault } from '../../transport/failures'
-import type { AskedYes } from '../prompts'
+import type { ApprovalRequest } from '../prompts'
 import type { Notice } from '../rules/notices'
 import { createTillStore } from '../till-store'
 import type { DevicePayment } from './device-payment'
@@ -18,7 +18,7 @@ function start(options: { basket?: Basket; memory?: ReturnType<typeof memoryStor
   const terminal = scriptedSelling()
   const notices: (Notice | undefined)[] = []
   const delays: number[] = []
-  const asked: AskedYes[] = []
+  const asked: ApprovalRequest[] = []
   const atDevice: { payment: DevicePayment; found: boolean }[] = []
   const parts = withOutcomes<PaymentsOptions>(
     {
@@ -26,7 +26,7 @@ function start(options: { basket?: Basket; memory?: ReturnType<typeof memoryStor
       selling: terminal.selling,
       basket: () => options.basket,
       notify: notice => notices.push(notice),
-      askYes: one => asked.push(one),
+      askApproval: one => asked.push(one),
       whenHeld: (_, act) => {
         act()
         return { shown: () => Promise.resolve(), stop: () => {} }

@@ -9,7 +9,7 @@ import { inCash } from '../../stores/terminal'
 import { tillText } from '../../ui/text'
 import { holdPicked, type WhenHeld } from '../basket/hold-picked'
 import type { Outcomes } from '../outcomes'
-import type { AskedYes } from '../prompts'
+import type { ApprovalRequest } from '../prompts'
 import { billOf, labelOf, type Pricing } from '../rules/bill'
 import { wantedGoodsOf } from '../rules/goods'
 import { type Notice, noticeOf } from '../rules/notices'
@@ -44,7 +44,7 @@ export interface PaymentsOptions {
   whenHeld: WhenHeld
   notify: (notice: Notice | undefined) => void
   /** Asks for a supervisor's approval before tickets are given away. */
-  askYes: (asked: AskedYes) => void
+  askApproval: (asked: ApprovalRequest) => void
   /** The ticket types on the screen, at the prices they have now. */
   ticketTypes: () => readonly TicketType[]
   /** The order now waits for the device. `found`: a check found it waiting, so the device's result is unknown. */
@@ -56,7 +56,7 @@ export interface PaymentsOptions {
 
 /** Takes payments, one sale at a time. After a lost answer, queries the terminal until the outcome is certain. */
 export function createPayments(options: PaymentsOptions) {
-  const { till, selling, basket, pricing, whenHeld, notify, askYes, ticketTypes, onAtDevice, now, outcomes } =
+  const { till, selling, basket, pricing, whenHeld, notify, askApproval, ticketTypes, onAtDevice, now, outcomes } =
     options
   const happened = (event: SaleEvent) => till.setState(({ sale }) => ({ sale: advance(sale, event) }))
 
@@ -95,7 +95,7 @@ export function createPayments(options: PaymentsOptions) {
     const { basketId } = till.getState()
     if (basketId === attempt.basketId && !basket()) till.setState({ basketId: undefined })
     if (isRefusal(outcome.refused, 'APPROVAL_NEEDED')) {
-      askYes({ step: 'sale', about: attempt.orderId, go: yes => void take(ask, agreedMinor, yes) })
+      askApproval({ step: 'sale', about: attempt.orderId, go: yes => void take(ask, agreedMinor, yes) })
       return
     }
     if (isRefusal(outcome.refused, 'NO_SHIFT')) {

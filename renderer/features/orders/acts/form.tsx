@@ -44,9 +44,9 @@ export function Form(props: {
   const form = useRef<HTMLFormElement>(null)
   const enter = useMeantEnter()
   const [isTried, setTried] = useState(false)
-  const asksYes = supervisor?.isNeeded === true
+  const asksApproval = supervisor?.isNeeded === true
   useEffect(() => {
-    const first = asksYes
+    const first = asksApproval
       ? 'input[type=password], input[name=alone]'
       : `input:not(${besideChosen}), button[type=submit]`
     // The button that opened the form must not keep the next Enter.
@@ -55,7 +55,7 @@ export function Form(props: {
       form.current?.querySelector<HTMLElement>('[data-comes-first]') ??
       form.current?.querySelector<HTMLElement>(first)
     field?.focus()
-  }, [asksYes])
+  }, [asksApproval])
 
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
@@ -104,7 +104,7 @@ export function Form(props: {
       {children}
       {supervisor?.isNeeded && (
         <div className="grid gap-1.5">
-          <p className="text-ink-soft">{ordersText.needsYes}</p>
+          <p className="text-ink-soft">{ordersText.needsApproval}</p>
           <ApprovalFields
             {...supervisor.fields}
             error={isTried && supervisor.missing ? approvalText.missing[supervisor.missing] : undefined}

@@ -3,7 +3,7 @@ import { hasDonation } from '#shared/codes/goods'
 import { useDrawerQuestion } from '../../../stores/drawers'
 import { addsGoods, useBasketTool } from '../../../till/basket-tool'
 import {
-  useAskedYes,
+  useApprovalRequest,
   useAsking,
   useBill,
   useCurrentBasket,
@@ -47,7 +47,7 @@ import { UndoStrip } from './undo-strip'
 
 const RecallList = loadedBeside('RecallList', () => import('./recall-list'))
 
-const YesForm = loadedBeside('YesForm', () => import('./yes-form'))
+const ApprovalForm = loadedBeside('ApprovalForm', () => import('./yes-form'))
 const GoodsList = loadedBeside('GoodsList', () => import('../goods/goods-list'))
 const CashCorrection = loadedBeside('CashCorrection', () => import('./cash-correction'))
 const MailLine = loadedBeside('MailLine', () => import('../paper/mail-line'))
@@ -65,7 +65,7 @@ export function BasketPanel() {
   // An exchange with its old and its new tickets needs the room.
   const toldSale = exchange && whole.itemCount > 0 ? undefined : lastSale
   const done = useExchange(state => state.done)
-  const asked = useAskedYes(state => state.asked)
+  const asked = useApprovalRequest(state => state.asked)
   const isDrawerAsking = useDrawerQuestion(state => state.question !== undefined)
   const corrected = useCorrecting(state => state.orderId)
   const mailed = useMailing(state => state.orderId)
@@ -146,7 +146,7 @@ export function BasketPanel() {
       {addsGoods(tool) && <GoodsList />}
       <TrainingStrip />
       <DrawerQuestion />
-      {asked ? <YesForm asked={asked} /> : !isDrawerAsking && <Tender bill={bill} />}
+      {asked ? <ApprovalForm asked={asked} /> : !isDrawerAsking && <Tender bill={bill} />}
     </aside>
   )
 }

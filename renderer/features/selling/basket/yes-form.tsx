@@ -1,7 +1,7 @@
 import { type FormEvent, useEffect, useRef, useState } from 'react'
 import { useSupervisor } from '../../../stores/approvals'
-import { askYes, useBill } from '../../../till/page-till'
-import type { AskedYes } from '../../../till/prompts'
+import { askApproval, useBill } from '../../../till/page-till'
+import type { ApprovalRequest } from '../../../till/prompts'
 import { ApprovalFields } from '../../../ui/approval-fields'
 import { Button } from '../../../ui/button'
 import { FormFoot } from '../../../ui/form-foot'
@@ -12,13 +12,13 @@ import { useOwnKeys } from '../../../ui/use-own-keys'
 import { wayBackOf } from '../exchange/words'
 
 const text = basketText.yes
-const leave = () => askYes(undefined)
+const leave = () => askApproval(undefined)
 
 /**
  * Asks for a supervisor's PIN. Replaces the ways to pay, so the cashier can do nothing else with the basket meanwhile.
  * With the PIN, the till sends the same request again. A change to the basket closes the form.
  */
-export function YesForm({ asked }: { asked: AskedYes }) {
+export function ApprovalForm({ asked }: { asked: ApprovalRequest }) {
   const supervisor = useSupervisor(asked.step, { comps: 1, backMinor: 1, isLate: true })
   const [checked, setChecked] = useState(false)
   const bill = useBill()

@@ -2,7 +2,7 @@ import { markOf, type Shift } from '#shared/drawers/shift'
 import { askAtCounter, type DrawerQuestion, useDrawerQuestion, useDrawers } from '../../../stores/drawers'
 import { useSession } from '../../../stores/session'
 import { createTryIds } from '../../../stores/try-ids'
-import { askYes, currentBill, notify } from '../../../till/page-till'
+import { askApproval, currentBill, notify } from '../../../till/page-till'
 import { noticeOf } from '../../../till/rules/notices'
 import { terminal } from '../../../transport'
 import { isCallFailure } from '../../../transport/failures'
@@ -35,7 +35,7 @@ export function shiftToResume(): Shift | undefined {
 export function toggleQuestion(is: DrawerQuestion['is']): void {
   closeTool()
   showPanel('notes')
-  askYes(undefined)
+  askApproval(undefined)
   askAtCounter(useDrawerQuestion.getState().question?.is === is ? undefined : { is })
 }
 

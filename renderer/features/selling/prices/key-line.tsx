@@ -5,7 +5,7 @@ import { useEvent } from '../../../stores/events'
 import { type InventoryFacts, useInventory } from '../../../stores/house'
 import { inCash } from '../../../stores/terminal'
 import { useStaleSince } from '../../../stores/use-selling'
-import { useAskedYes, useBill, useCurrentBasket, useNotice, useTill } from '../../../till/page-till'
+import { useApprovalRequest, useBill, useCurrentBasket, useNotice, useTill } from '../../../till/page-till'
 import { eventStanding } from '../../../till/rules/availability'
 import type { Bill } from '../../../till/rules/bill'
 import { unmetNotice } from '../../../till/rules/notices'
@@ -62,7 +62,7 @@ function WhatEnterDoes({ inventory }: { inventory: InventoryFacts }): ReactNode 
   const { typed, isWalking, line } = useDesk()
   const sale = useTill(state => state.sale)
   const bill = useBill()
-  const isAsking = useAskedYes(state => state.asked !== undefined)
+  const isAsking = useApprovalRequest(state => state.asked !== undefined)
   const isForm = useIsEnterTaken()
   const { keys } = counterText
   if (sale.step === 'checking') return counterText.locked.checking

@@ -100,7 +100,7 @@ export const drawerText: Catalogue['drawerText'] = {
     noAmount: 'Geben Sie einen Betrag über null ein, etwa 1000 oder 12,50.',
     witness: 'Diesen Betrag muss eine Aufsicht bezeugen.',
     noWitness: 'Dieser Betrag braucht einen Zeugen, aber keine andere Aufsicht hat eine PIN.',
-    needsYes: 'Einer so hohen Entnahme muss eine Aufsicht zustimmen.',
+    needsApproval: 'Einer so hohen Entnahme muss eine Aufsicht zustimmen.',
     reverse: 'Zurückbuchen',
     reverseNamed: number => `Zurückbuchen: Bewegung ${number}`,
     managerReverses: 'Die Leitung kann das unter Berichte → Tagesabschluss zurückbuchen.',

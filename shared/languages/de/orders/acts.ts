@@ -140,7 +140,7 @@ export const actsText = {
   voidOfBlank:
     'Das nimmt nur die Eingabe zurück. Zahlen Sie nichts aus, und erfassen Sie das Blankoticket neu.',
   voidWay: 'Jede Zahlung geht auf ihrem Weg zurück:',
-  needsYes: 'Eine Aufsicht muss zustimmen.',
+  needsApproval: 'Eine Aufsicht muss zustimmen.',
   exchangeThese: tickets => `${tickets} umtauschen…`,
   actFirst: 'Diese Taste hat nichts bewirkt. Wählen Sie zuerst eine Aktion.',
   dueFromShop: shop => `„${shop}“ hat dieses Geld eingenommen und soll es zurückzahlen.`,

@@ -92,7 +92,7 @@ export const drawerText = {
     optional: 'Optional',
     witness: 'This amount needs a supervisor as its witness.',
     noWitness: 'This amount needs a witness, but no other supervisor has a PIN.',
-    needsYes: 'A supervisor must approve this much cash out.',
+    needsApproval: 'A supervisor must approve this much cash out.',
     reverse: 'Reverse',
     reverseNamed: (number: number) => `Reverse movement ${number}`,
     managerReverses: 'A manager can reverse it under Reports → The day.',

@@ -141,7 +141,7 @@ export const actsText = {
   },
   voidOfBlank: 'This takes back only what was typed in. Hand no money back, and type the blank again.',
   voidWay: 'Each payment goes back the way it came:',
-  needsYes: 'A supervisor must approve this.',
+  needsApproval: 'A supervisor must approve this.',
   exchangeThese: (tickets: string) => `Exchange ${tickets}…`,
   actFirst: 'That key did nothing. Choose an action first.',
   dueFromShop: (shop: string) => `“${shop}” took this money, and is to give it back.`,

@@ -128,7 +128,7 @@ export function createAuditLog(options: {
   /** The last confirmed end of the trail. Only this terminal writes the trail, so a missing record means data loss. */
   let reached: TrailMark | undefined
   /** The ledger revision that an unanswered administrative message compares. A copy of it may still succeed. */
-  let doubtful: number | undefined
+  let outcomeUnknown: number | undefined
 
   const auditLog: AuditLog = {
     key,
@@ -186,10 +186,10 @@ export function createAuditLog(options: {
       (await connection.get(keyspace.step.key(operationId))) !== undefined,
     settled: () =>
       auditLog.inTurn(async () => {
-        if (doubtful === undefined) return
+        if (outcomeUnknown === undefined) return
         const latest = await auditLog.latest()
-        if (doubtful === latest.modRevision && !(await fence(latest))) auditLog.forget()
-        doubtful = undefined
+        if (outcomeUnknown === latest.modRevision && !(await fence(latest))) auditLog.forget()
+        outcomeUnknown = undefined
       }),
     fenceOff: () =>
       auditLog.inTurn(async () => {
@@ -226,13 +226,13 @@ export function createAuditLog(options: {
             return { succeeded: true, revision: done.modRevision, results: [], repeated: true }
           }
           const movedTo = seen?.op === 'get' ? (seen.kvs[0]?.modRevision ?? 0) : 0
-          if (movedTo === latest.modRevision && (doubtful !== movedTo || (await fence(latest))))
+          if (movedTo === latest.modRevision && (outcomeUnknown !== movedTo || (await fence(latest))))
             return { ...result, results: rest }
           auditLog.forget()
         } catch (error) {
           if (isUnanswered(error)) {
             lost = error
-            doubtful = sent?.latest.modRevision
+            outcomeUnknown = sent?.latest.modRevision
           }
           if (!lost || !(error instanceof ClusterFailure)) throw error
           if (++unanswered < sendTries) continue

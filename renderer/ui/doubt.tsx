@@ -7,27 +7,27 @@ import { hearKeys, isModifier } from './heard-keys'
 import { reveal } from './reveal'
 import { commonText } from './text'
 
-const yesKey = 'Alt+Y'
+const confirmKey = 'Alt+Y'
 const sumField = 'input[inputmode="decimal"]'
 
-const useDoubt = create<{
-  doubt?: { question: string; act(): unknown; onNo?: (() => void) | undefined } | undefined
+const usePrompt = create<{
+  prompt?: { question: string; act(): unknown; onNo?: (() => void) | undefined } | undefined
 }>(() => ({}))
-const forget = () => useDoubt.setState({ doubt: undefined })
+const forget = () => usePrompt.setState({ prompt: undefined })
 
 /** The questions that have a place of their own on the page. No other place shows them. */
 const placed = new Set<string>()
 
 /** Whether a question is open, and has this key for its yes. */
-export const useIsAnswerKey = (key: string) => useDoubt(({ doubt }) => doubt !== undefined && key === yesKey)
+export const useIsAnswerKey = (key: string) => usePrompt(({ prompt }) => prompt !== undefined && key === confirmKey)
 
 /** Acts at once, unless there is a question. Then `Doubt` shows that, and only its own key acts. `onNo` clears the wrong input; without it, the form's sum is selected. */
-export function unlessDoubtful(
+export function confirmIfNeeded(
   question: string | false | undefined,
   act: () => unknown,
   onNo?: () => void,
 ): void {
-  if (question) useDoubt.setState({ doubt: { question, act, onNo } })
+  if (question) usePrompt.setState({ prompt: { question, act, onNo } })
   else act()
 }
 
@@ -35,15 +35,15 @@ export function unlessDoubtful(
  * The place of the question in a form. Enter does not answer it, and any other input withdraws it.
  * @param only its own question, on a page with several such places
  */
-export function Doubt({
+export function ConfirmPrompt({
   answers = commonText.doubt,
   only,
 }: {
   answers?: { yes: string; no: string }
   only?: string
 }) {
-  const doubt = useDoubt(({ doubt }) =>
-    doubt && (only === undefined ? !placed.has(doubt.question) : only === doubt.question) ? doubt : undefined,
+  const prompt = usePrompt(({ prompt }) =>
+    prompt && (only === undefined ? !placed.has(prompt.question) : only === prompt.question) ? prompt : undefined,
   )
   useLayoutEffect(() => {
     if (only === undefined) return
@@ -53,12 +53,12 @@ export function Doubt({
   const root = useRef<HTMLDivElement>(null)
   const yes = () => {
     forget()
-    doubt?.act()
+    prompt?.act()
   }
   /** What is typed next must replace the wrong sum, and not lengthen it. */
   const no = (sum?: HTMLInputElement | null) => {
     forget()
-    if (doubt?.onNo) return doubt.onNo()
+    if (prompt?.onNo) return prompt.onNo()
     sum?.focus()
     sum?.select()
   }
@@ -66,30 +66,30 @@ export function Doubt({
   const correct = () =>
     no(focusedSum() ?? root.current?.closest('form')?.querySelector<HTMLInputElement>(sumField))
   useLayoutEffect(() => forget, [])
-  useLayoutEffect(() => doubt && reveal(root.current), [doubt])
+  useLayoutEffect(() => prompt && reveal(root.current), [prompt])
   useLayoutEffect(() => {
-    if (!doubt || !root.current?.checkVisibility()) return
+    if (!prompt || !root.current?.checkVisibility()) return
     const elsewhere = ({ target }: Event) => root.current?.contains(target as Node) || forget()
     window.addEventListener('pointerdown', elsewhere, { capture: true })
     const stopHearing = hearKeys('question', event => {
       const chord = chordOf(event)
-      if (chord === yesKey) yes()
+      if (chord === confirmKey) yes()
       else if (chord === 'Backspace') forget()
       else if (chord === 'Escape') correct()
       else if (chord !== 'Enter' && !isModifier(event)) no(focusedSum())
-      return [yesKey, 'Enter', 'Escape'].includes(chord)
+      return [confirmKey, 'Enter', 'Escape'].includes(chord)
     })
     return () => {
       stopHearing()
       window.removeEventListener('pointerdown', elsewhere, { capture: true })
     }
   })
-  if (!doubt) return null
+  if (!prompt) return null
   return (
     <div ref={root}>
-      <Callout tone="warn" title={doubt.question}>
+      <Callout tone="warn" title={prompt.question}>
         <span className="mt-1.5 flex flex-wrap gap-1.5">
-          <Button keys={yesKey} onClick={yes}>
+          <Button keys={confirmKey} onClick={yes}>
             {answers.yes}
           </Button>
           <Button keys="Escape" onClick={correct}>

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Button } from './button'
-import { Doubt } from './doubt'
+import { ConfirmPrompt } from './doubt'
 import { basketText, counterText } from './text'
 import type { failureSentence } from './text/failures'
 
@@ -22,7 +22,7 @@ export function FormFoot({ failure, onLeave, isDone, children }: FormFootProps) 
           {failure.what} {failure.next}
         </p>
       )}
-      <Doubt />
+      <ConfirmPrompt />
       <div className="flex justify-end gap-1.5">
         <Button kind="quiet" size="touch" keys={counterText.keys.escape} onClick={onLeave}>
           {isDone ? basketText.close : basketText.cancel}

@@ -48,8 +48,8 @@ export async function sendUntilAnswered(
  * flight, so a read shows the outcome.
  * @param isInDoubt a copy of an earlier try may still arrive, so that a read would prove nothing
  */
-export const unlessFull = (sent: Promise<TxnResult>, isInDoubt: boolean): Promise<TxnResult | undefined> =>
+export const unlessFull = (sent: Promise<TxnResult>, isOutcomeUnknown: boolean): Promise<TxnResult | undefined> =>
   sent.catch((error: unknown) => {
-    if (!isInDoubt && isFull(error)) return undefined
+    if (!isOutcomeUnknown && isFull(error)) return undefined
     throw error
   })

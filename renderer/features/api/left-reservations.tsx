@@ -3,7 +3,7 @@ import type { KeyReservations } from '#shared/api/keys-contract'
 import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
-import { Doubt, unlessDoubtful } from '../../ui/doubt'
+import { ConfirmPrompt, confirmIfNeeded } from '../../ui/doubt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { programsText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
@@ -29,14 +29,14 @@ export function LeftReservations({
           <span className="mt-1.5 flex">
             <Button
               busy={release.busy}
-              onClick={() => unlessDoubtful(text.question(name), () => release.run(name))}
+              onClick={() => confirmIfNeeded(text.question(name), () => release.run(name))}
             >
               {text.release}
             </Button>
           </span>
         </Callout>
       ))}
-      <Doubt answers={text.answers} />
+      <ConfirmPrompt answers={text.answers} />
       <FailureCallout state={release.state} />
       {released && <Callout tone="ok" title={text.released(released.places)} />}
     </>

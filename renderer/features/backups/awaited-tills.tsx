@@ -5,7 +5,7 @@ import { createTryIds } from '../../stores/try-ids'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
-import { Doubt, unlessDoubtful } from '../../ui/doubt'
+import { ConfirmPrompt, confirmIfNeeded } from '../../ui/doubt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { backupsText, leftOpenText } from '../../ui/text/later'
 import { tillName } from '../../ui/text/lost-sales'
@@ -66,14 +66,14 @@ function TillsCard({ tills, step, words, children }: TillsCardProps) {
             <span className="text-label">{tillName(till)}</span>
             <Button
               size="small"
-              onClick={() => unlessDoubtful(words.doubt(tillName(till)), () => run(till.terminalId))}
+              onClick={() => confirmIfNeeded(words.doubt(tillName(till)), () => run(till.terminalId))}
             >
               {words.done}
             </Button>
           </li>
         ))}
       </ul>
-      <Doubt answers={words.answers} />
+      <ConfirmPrompt answers={words.answers} />
     </Card>
   )
 }

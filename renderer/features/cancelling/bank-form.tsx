@@ -7,7 +7,7 @@ import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { CheckBox } from '../../ui/check-box'
-import { Doubt, unlessDoubtful } from '../../ui/doubt'
+import { ConfirmPrompt, confirmIfNeeded } from '../../ui/doubt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
 import { reveal } from '../../ui/reveal'
@@ -95,7 +95,7 @@ export function BankForm({
         const question = [text.ask(chosen.length, sum), hidden > 0 && text.hidden(hidden)]
           .filter(Boolean)
           .join(' ')
-        if (!isMissing) unlessDoubtful(question, booking.run)
+        if (!isMissing) confirmIfNeeded(question, booking.run)
         else
           submit.currentTarget
             .querySelector<HTMLElement>(ticked.length > 0 ? '[name=reference]' : 'input')
@@ -124,7 +124,7 @@ export function BankForm({
           </Button>
         </div>
       )}
-      <Doubt answers={text.answers} />
+      <ConfirmPrompt answers={text.answers} />
       <FailureCallout state={booking.state} />
       {done && (
         <div key={JSON.stringify(done)} ref={reveal}>

@@ -4,7 +4,7 @@ import type { Topology, VenueComputer } from '#shared/computers/house'
 import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
-import { Doubt, unlessDoubtful } from '../../ui/doubt'
+import { ConfirmPrompt, confirmIfNeeded } from '../../ui/doubt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { reveal } from '../../ui/reveal'
 import { computersText, tillsText } from '../../ui/text/later'
@@ -33,7 +33,7 @@ export function ComputerActs({ topology, computer }: { topology: Topology; compu
     setAsked(act)
     setPauseMs(undefined)
     const warning = act === 'stolen' && isNeeded(topology, computer) ? `${text.stopsSelling} ` : ''
-    unlessDoubtful(warning + text.acts[act].asks(name), () => run(act))
+    confirmIfNeeded(warning + text.acts[act].asks(name), () => run(act))
   }
   return (
     <section aria-label={name} className="grid gap-2 px-4 py-3">
@@ -65,7 +65,7 @@ export function ComputerActs({ topology, computer }: { topology: Topology; compu
           </Button>
         ))}
       </div>
-      <Doubt answers={{ yes: asked ? text.acts[asked].yes : '', no: text.cancel }} />
+      <ConfirmPrompt answers={{ yes: asked ? text.acts[asked].yes : '', no: text.cancel }} />
       <div key={`${asked} ${state.status}`} ref={reveal}>
         <FailureCallout state={state} />
         {busy && asked === 'drill' && <Callout tone="warn" title={text.drilling} />}

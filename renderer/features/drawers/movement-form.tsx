@@ -22,7 +22,7 @@ import { createTryIds } from '../../stores/try-ids'
 import { terminal } from '../../transport'
 import { ApprovalFields } from '../../ui/approval-fields'
 import { Button } from '../../ui/button'
-import { unlessDoubtful } from '../../ui/doubt'
+import { confirmIfNeeded } from '../../ui/doubt'
 import { TextField } from '../../ui/field'
 import { FormFoot } from '../../ui/form-foot'
 import { useHelpTopic } from '../../ui/help-topic'
@@ -50,7 +50,7 @@ interface MovementProps {
   /** Default: that of the drawer's shift. */
   currency?: string
   /** The question that an unlikely movement gets before it is recorded. */
-  doubtOf?(kind: MadeKind, amountMinor: number): string | false
+  warningOf?(kind: MadeKind, amountMinor: number): string | false
   onLeave(): void
   onDone(moved: Moved): void
 }
@@ -58,7 +58,7 @@ interface MovementProps {
 /** Records cash that goes into or out of a drawer without a sale. The arrows choose the kind. */
 export function MovementForm(props: MovementProps) {
   useHelpTopic('counter/drawer#move-cash')
-  const { title = text.title, venue, drawer, kinds, corrects, doubtOf, onLeave, onDone } = props
+  const { title = text.title, venue, drawer, kinds, corrects, warningOf, onLeave, onDone } = props
   const { number, shift } = drawer
   const currency = props.currency ?? shift?.currency ?? venue.currency
   const { witnessFromMinor } = venue.rules
@@ -130,7 +130,7 @@ export function MovementForm(props: MovementProps) {
   const isShort = isRefusal(failure, 'HOLDS_LESS')
   const askAgain = useEffectEvent(() => {
     const { what, next } = failureSentence(failure)
-    unlessDoubtful(`${what} ${next}`, () => {
+    confirmIfNeeded(`${what} ${next}`, () => {
       sureOf.current = `${draft.kind} ${draft.amount}`
       root.current?.requestSubmit()
     })
@@ -143,9 +143,9 @@ export function MovementForm(props: MovementProps) {
   function submitUnlessOdd(event: FormEvent<HTMLFormElement>) {
     event.preventDefault()
     const isAsked = sureOf.current !== `${draft.kind} ${draft.amount}` && !lacksReason(draft)
-    const doubt = isAsked && doubtOf?.(draft.kind, minorOf(draft.amount))
+    const doubt = isAsked && warningOf?.(draft.kind, minorOf(draft.amount))
     if (!doubt) return submit(event)
-    unlessDoubtful(doubt, () => {
+    confirmIfNeeded(doubt, () => {
       sureOf.current = `${draft.kind} ${draft.amount}`
       root.current?.requestSubmit()
     })

@@ -7,7 +7,7 @@ import { useUser } from '../../stores/session'
 import { createTryIds } from '../../stores/try-ids'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
-import { unlessDoubtful } from '../../ui/doubt'
+import { confirmIfNeeded } from '../../ui/doubt'
 import { FormFoot } from '../../ui/form-foot'
 import { useHelpTopic } from '../../ui/help-topic'
 import { MoneyField } from '../../ui/money-field'
@@ -68,7 +68,7 @@ function TrayForm({ venue, trays, waiting, onLeave, onDone }: OpeningProps) {
   })
   const { problems, submit } = useChecked(
     () => (tray.shift || floatMinor !== undefined ? {} : { float: text.noFloat }),
-    () => unlessDoubtful(!tray.shift && doubtOf(floatMinor ?? 0, usualMinor, currency), run),
+    () => confirmIfNeeded(!tray.shift && warningOf(floatMinor ?? 0, usualMinor, currency), run),
   )
   const step = (by: number) => setNumber((trays[trays.indexOf(tray) + by] ?? tray).number)
   const root = useOwnKeys<HTMLFormElement>(
@@ -140,7 +140,7 @@ function TrayForm({ venue, trays, waiting, onLeave, onDone }: OpeningProps) {
   )
 }
 
-function doubtOf(floatMinor: number, usualMinor: number | undefined, currency: string): string | false {
+function warningOf(floatMinor: number, usualMinor: number | undefined, currency: string): string | false {
   const usual = usualMinor ? formatMoney(usualMinor, currency) : undefined
   return isOddFloat(floatMinor, usualMinor, currency) && text.doubt(formatMoney(floatMinor, currency), usual)
 }

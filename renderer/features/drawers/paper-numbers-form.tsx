@@ -15,7 +15,7 @@ import { createTryIds } from '../../stores/try-ids'
 import { useSelling } from '../../stores/use-selling'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
-import { Doubt, unlessDoubtful } from '../../ui/doubt'
+import { ConfirmPrompt, confirmIfNeeded } from '../../ui/doubt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
 import { useHelpTopic } from '../../ui/help-topic'
@@ -57,7 +57,7 @@ export function PaperNumbersForm({ tills, takesFocus, onLeave }: FormProps & { t
   })
   const { problems, submit } = useChecked(
     (): Problems => (known ? problemsOf(known, { ...known, ...numbers }) : {}),
-    () => known && unlessDoubtful(named.length > 0 ? text.higher(named) : text.noneHigher, run),
+    () => known && confirmIfNeeded(named.length > 0 ? text.higher(named) : text.noneHigher, run),
   )
   const root = useOwnKeys<HTMLFormElement>(
     { Escape: onLeave, Enter: () => root.current?.requestSubmit() },
@@ -111,7 +111,7 @@ export function PaperNumbersForm({ tills, takesFocus, onLeave }: FormProps & { t
       )}
       <FailureCallout state={known ? state : reading} />
       <div data-doubt className="contents">
-        <Doubt answers={text.answers} />
+        <ConfirmPrompt answers={text.answers} />
       </div>
       {/* The basket has no room for the last question beside these. */}
       <div className="flex justify-end gap-1.5 group-has-[[data-doubt]>*]:hidden">

@@ -5,7 +5,7 @@ import { mayCall } from '#shared/users/roles'
 import { useUser } from '../../stores/session'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
-import { unlessDoubtful } from '../../ui/doubt'
+import { confirmIfNeeded } from '../../ui/doubt'
 import { failureSentence } from '../../ui/text/failures'
 import { drawerText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
@@ -17,19 +17,19 @@ interface ReverseProps {
   movement: Pick<Movement, 'day' | 'number' | 'witness'> & { kind: MadeKind }
   hasKey?: boolean
   /** The question to ask first, if there is one. The page shows it with `Doubt`. */
-  doubtOf?(): Promise<string | undefined>
+  warningOf?(): Promise<string | undefined>
   onDone?(): void
 }
 
 /** Takes a wrong movement back, in one step. Whoever may not is told who can. */
-export function ReverseButton({ movement, hasKey = false, doubtOf, onDone }: ReverseProps) {
+export function ReverseButton({ movement, hasKey = false, warningOf, onDone }: ReverseProps) {
   const { day, number } = movement
   const isAllowed = mayCall(roleToReverse(movement), useUser()?.role)
   const [operationId] = useState(newId)
   const [isDone, setDone] = useState(false)
   const { state, busy, run } = useAction(async (isSure: boolean): Promise<void> => {
-    const question = !isSure && (await doubtOf?.())
-    if (question) return unlessDoubtful(question, () => run(true))
+    const question = !isSure && (await warningOf?.())
+    if (question) return confirmIfNeeded(question, () => run(true))
     await terminal.drawers.reverse({ operationId, day, number })
     setDone(true)
     onDone?.()

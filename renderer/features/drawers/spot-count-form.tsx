@@ -6,7 +6,7 @@ import { createTryIds } from '../../stores/try-ids'
 import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
-import { unlessDoubtful } from '../../ui/doubt'
+import { confirmIfNeeded } from '../../ui/doubt'
 import { FormFoot } from '../../ui/form-foot'
 import { MoneyField } from '../../ui/money-field'
 import { counterText, formatMoney } from '../../ui/text'
@@ -36,7 +36,7 @@ export function SpotCountForm({ shift, onLeave }: { shift: Shift; onLeave(): voi
     const question =
       isOddFloat(minor, undefined, currency) && text.opening.doubt(formatMoney(minor, currency))
     const { currentTarget } = event
-    unlessDoubtful(question, () => submit({ ...event, currentTarget, preventDefault() {} }))
+    confirmIfNeeded(question, () => submit({ ...event, currentTarget, preventDefault() {} }))
   }
   const offMinor = made?.differenceMinor ?? 0
   const off = formatMoney(Math.abs(offMinor), currency)

@@ -6,7 +6,7 @@ import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { CheckBox } from '../../ui/check-box'
-import { Doubt, unlessDoubtful } from '../../ui/doubt'
+import { ConfirmPrompt, confirmIfNeeded } from '../../ui/doubt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { Meter } from '../../ui/meter'
 import { cancellingPath, circularPath } from '../../ui/paths'
@@ -93,12 +93,12 @@ export function SaleCard({ inventory }: { inventory: PlannedInventory }) {
               kind="danger"
               icon={<Trash2 size={16} aria-hidden />}
               busy={remove.busy}
-              onClick={() => unlessDoubtful(text.removeDoubt, remove.run)}
+              onClick={() => confirmIfNeeded(text.removeDoubt, remove.run)}
             >
               {text.remove}
             </Button>
           )}
-          <Doubt only={text.removeDoubt} answers={text.removeAnswers} />
+          <ConfirmPrompt only={text.removeDoubt} answers={text.removeAnswers} />
           <FailureCallout state={remove.state} />
           {status !== 'draft' && (
             <Button icon={<Mail size={16} aria-hidden />} onClick={() => navigate(circularPath(eventId))}>

@@ -16,7 +16,7 @@ import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
 import { IconButton } from '../../ui/button'
 import { Card } from '../../ui/card'
-import { Doubt, unlessDoubtful } from '../../ui/doubt'
+import { ConfirmPrompt, confirmIfNeeded } from '../../ui/doubt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
 import { orderPath } from '../../ui/paths'
@@ -75,7 +75,7 @@ export function GuestsPage({ event }: { event: EventSummary }) {
     return held > 0 ? text.askStrikeInPart(guest.name, held) : text.askStrikeForSale(guest.name)
   }
   const strike = (guest: Guest) =>
-    unlessDoubtful(
+    confirmIfNeeded(
       [
         questionOf(guest),
         text.struck(placesOf(guest).length, placesBySection(placesOf(guest))),
@@ -100,7 +100,7 @@ export function GuestsPage({ event }: { event: EventSummary }) {
         />
         <FailureCallout state={state.status === 'failed' ? state : striking.state} />
         {reminder && <Callout tone="warn" title={reminder} />}
-        <Doubt answers={laterText.holdsText.answers} />
+        <ConfirmPrompt answers={laterText.holdsText.answers} />
       </div>
       <Table<Guest>
         caption={text.title}

@@ -17,7 +17,7 @@ import { createTryIds } from '../../stores/try-ids'
 import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
 import { Card } from '../../ui/card'
-import { Doubt, unlessDoubtful } from '../../ui/doubt'
+import { ConfirmPrompt, confirmIfNeeded } from '../../ui/doubt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { KeyedButton } from '../../ui/keyed-button'
 import { KeysWait } from '../../ui/next-screen'
@@ -140,13 +140,13 @@ function EventHouseSeats({ inventory, revision }: { inventory: PlannedInventory;
                 keys="Alt+R"
                 busy={releasing.busy}
                 onPress={() =>
-                  unlessDoubtful(releaseQuestion(eventId, due.length), () => releasing.run(rangesOf(due)))
+                  confirmIfNeeded(releaseQuestion(eventId, due.length), () => releasing.run(rangesOf(due)))
                 }
               >
                 {text.releaseDue(due.length)}
               </KeyedButton>
             )}
-            <Doubt answers={text.answers} />
+            <ConfirmPrompt answers={text.answers} />
           </div>
           {list && <HoldList {...{ inventory, list }} onSelect={hold => onSelect(hold, { isFromList: true })} />}
         </Card>

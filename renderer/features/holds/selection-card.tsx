@@ -12,7 +12,7 @@ import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
-import { Doubt, unlessDoubtful } from '../../ui/doubt'
+import { ConfirmPrompt, confirmIfNeeded } from '../../ui/doubt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { Kbd } from '../../ui/kbd'
 import { KeyedButton } from '../../ui/keyed-button'
@@ -108,7 +108,7 @@ export function SelectionCard({
     })
   const runQuestion = isWhole ? text.askReleaseHoldInRun : text.askReleaseInRun(count + elsewhere.length)
   const release = (isInRun: boolean) =>
-    unlessDoubtful(isInRun ? runQuestion : releaseQuestion(eventId, count), () =>
+    confirmIfNeeded(isInRun ? runQuestion : releaseQuestion(eventId, count), () =>
       run(async () => {
         await tries.send(terminal.blocks.unblock, step)
         const more =
@@ -186,7 +186,7 @@ export function SelectionCard({
           </div>
         )}
         {like && tickets.length !== count && <p className="text-ink-soft text-meta">{whyNotSold()}</p>}
-        <Doubt answers={text.answers} />
+        <ConfirmPrompt answers={text.answers} />
         <FailureCallout state={state} />
         {isManager && (
           <>
@@ -199,7 +199,7 @@ export function SelectionCard({
               {...{ rules, event, busy }}
               before={like}
               hasFocus={false}
-              onHold={(wanted, isInRun) => unlessDoubtful(askChange(wanted), () => hold(wanted, isInRun))}
+              onHold={(wanted, isInRun) => confirmIfNeeded(askChange(wanted), () => hold(wanted, isInRun))}
             />
           </>
         )}

@@ -8,7 +8,7 @@ import { Card } from '../../ui/card'
 import { CheckBox } from '../../ui/check-box'
 import { fullMoment } from '../../ui/dates'
 import { saveFile } from '../../ui/documents'
-import { Doubt, unlessDoubtful } from '../../ui/doubt'
+import { ConfirmPrompt, confirmIfNeeded } from '../../ui/doubt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { namePartOf } from '../../ui/name-part'
 import { formatMoney } from '../../ui/text'
@@ -71,10 +71,10 @@ export function AgenciesCard({ venue, version }: { venue: VenueTerms; version: s
                 )}
               </div>
               {[...new Set(own.map(({ held }) => text.ask(held, agency)))].map(question => (
-                <Doubt key={question} only={question} answers={importsText.earlier.answers} />
+                <ConfirmPrompt key={question} only={question} answers={importsText.earlier.answers} />
               ))}
               {[...new Set(own.filter(row => row.dueMinor).map(askRefunded))].map(question => (
-                <Doubt key={question} only={question} answers={text.refunded.answers} />
+                <ConfirmPrompt key={question} only={question} answers={text.refunded.answers} />
               ))}
               <ul>
                 {own.map(row => (
@@ -92,7 +92,7 @@ export function AgenciesCard({ venue, version }: { venue: VenueTerms; version: s
                         size="small"
                         busy={step.busy}
                         onClick={() =>
-                          unlessDoubtful(askRefunded(row), () =>
+                          confirmIfNeeded(askRefunded(row), () =>
                             step.run(() => terminal.imports.agencyRefunded(of(row))),
                           )
                         }
@@ -105,7 +105,7 @@ export function AgenciesCard({ venue, version }: { venue: VenueTerms; version: s
                         size="small"
                         busy={step.busy}
                         onClick={() =>
-                          unlessDoubtful(text.ask(row.held, agency), () =>
+                          confirmIfNeeded(text.ask(row.held, agency), () =>
                             step.run(() => terminal.imports.takeQuotaBack(of(row))),
                           )
                         }

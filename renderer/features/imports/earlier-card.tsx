@@ -8,7 +8,7 @@ import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { fullMoment } from '../../ui/dates'
-import { unlessDoubtful } from '../../ui/doubt'
+import { confirmIfNeeded } from '../../ui/doubt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { importsText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
@@ -58,7 +58,7 @@ export function EarlierCard({ imports, shops, onChanged }: EarlierCardProps) {
       return `${text.stay[why]}: ${[...names.slice(0, namesAsked), ...more].join('; ')}.`
     })
     const wouldGo = tried ? text.wouldGo(tried, areTickets(importId)) : ''
-    unlessDoubtful(text.ask(fileName, wouldGo, staying.join(' ')), () => takeBack.run(importId))
+    confirmIfNeeded(text.ask(fileName, wouldGo, staying.join(' ')), () => takeBack.run(importId))
   })
   const all = [
     ...imports.map(own => ({

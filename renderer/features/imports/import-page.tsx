@@ -5,7 +5,7 @@ import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { classes } from '../../ui/classes'
-import { Doubt } from '../../ui/doubt'
+import { ConfirmPrompt } from '../../ui/doubt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { Kbd } from '../../ui/kbd'
 import { Page } from '../../ui/page'
@@ -96,7 +96,7 @@ export function ImportPage() {
           </div>
           {answer && (
             <>
-              <Doubt answers={text.earlier.answers} />
+              <ConfirmPrompt answers={text.earlier.answers} />
               <EarlierCard imports={answer.imports} shops={answer.shops ?? []} onChanged={() => leave()} />
               <AgenciesCard venue={answer.house} version={JSON.stringify(answer.imports)} />
               <ExportCard venue={answer.house} />

@@ -6,7 +6,7 @@ import { useTimeZone } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
-import { Doubt, unlessDoubtful } from '../../ui/doubt'
+import { ConfirmPrompt, confirmIfNeeded } from '../../ui/doubt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
 import { KeysWait } from '../../ui/next-screen'
@@ -74,7 +74,7 @@ function Writing({ readership, onSent }: { readership: Readership; onSent(): Pro
   })
   const { problems, submit } = useChecked(
     () => problemsOf(draft),
-    () => unlessDoubtful(text.ask(addresses), sending.run),
+    () => confirmIfNeeded(text.ask(addresses), sending.run),
   )
   const field = (name: keyof Draft) => ({
     name,
@@ -98,7 +98,7 @@ function Writing({ readership, onSent }: { readership: Readership; onSent(): Pro
         <form noValidate onSubmit={submit} className="grid gap-3">
           <TextField {...field('subject')} autoFocus />
           <TextArea {...field('text')} rows={7} hint={text.hint} />
-          <Doubt answers={text.answers} />
+          <ConfirmPrompt answers={text.answers} />
           <FailureCallout state={sending.state} />
           {isSent && (
             <Callout tone="ok" title={text.sent}>

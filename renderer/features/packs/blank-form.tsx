@@ -8,7 +8,7 @@ import { useTerminal } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
-import { Doubt, unlessDoubtful } from '../../ui/doubt'
+import { ConfirmPrompt, confirmIfNeeded } from '../../ui/doubt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
 import { keysWaitFor } from '../../ui/next-screen'
@@ -79,7 +79,7 @@ export function BlankForm({
       const sumMinor = typedMinor(draft.typedPrice, currency)
       if (!offer && usual && sumMinor && isManager) {
         const listed = `${named(usual.priceName)}, ${formatMoney(usual.totalMinor, currency)}`
-        return unlessDoubtful(text.askSum(formatMoney(sumMinor, currency), listed), () =>
+        return confirmIfNeeded(text.askSum(formatMoney(sumMinor, currency), listed), () =>
           run(method, sumMinor),
         )
       }
@@ -93,7 +93,7 @@ export function BlankForm({
       const blank = Number(number)
       const other = otherWindowOf(blank)
       if (other && !trusted.has(other))
-        return unlessDoubtful(
+        return confirmIfNeeded(
           text.askOtherWindow(blank, other),
           () => trusted.add(other) && run(method, paidMinor),
         )
@@ -101,7 +101,7 @@ export function BlankForm({
       const voided = entered.find(own => own.blank === blank && own.state === 'void')
       const sum = formatMoney(offer.totalMinor, currency)
       if (voided && paidMinor === undefined && voided.totalMinor !== offer.totalMinor && !isSumMeant)
-        return unlessDoubtful(text.askOtherSum(blank, formatMoney(voided.totalMinor, currency), sum), () =>
+        return confirmIfNeeded(text.askOtherSum(blank, formatMoney(voided.totalMinor, currency), sum), () =>
           run(method, undefined, true),
         )
       const orderId = unanswered.get(blank) ?? newId()
@@ -197,7 +197,7 @@ export function BlankForm({
         </Button>
         {standing?.offers[0] && <span className="text-ink-faint text-meta">{text.hint}</span>}
       </div>
-      <Doubt answers={text.answers} />
+      <ConfirmPrompt answers={text.answers} />
       {said && <Callout {...said} />}
       <FailureCallout state={state} />
     </div>

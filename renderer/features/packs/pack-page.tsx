@@ -4,7 +4,7 @@ import { usePaper } from '../../stores/paper'
 import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
 import { Card } from '../../ui/card'
-import { Doubt, unlessDoubtful } from '../../ui/doubt'
+import { ConfirmPrompt, confirmIfNeeded } from '../../ui/doubt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { KeyedButton } from '../../ui/keyed-button'
 import { type Column, Table } from '../../ui/table'
@@ -83,12 +83,12 @@ function SavedCard({
             {text.save}
           </KeyedButton>
           {saved && isManager && (
-            <KeyedButton keys="Alt+N" onPress={() => unlessDoubtful(text.divideDoubt, () => run('divide'))}>
+            <KeyedButton keys="Alt+N" onPress={() => confirmIfNeeded(text.divideDoubt, () => run('divide'))}>
               {text.divide}
             </KeyedButton>
           )}
         </div>
-        <Doubt answers={{ yes: text.divide, no: text.keep }} only={text.divideDoubt} />
+        <ConfirmPrompt answers={{ yes: text.divide, no: text.keep }} only={text.divideDoubt} />
         <FailureCallout state={state} />
         {leftOut.length > 0 && (
           <Callout tone="warn" title={text.leftOut(leftOut)}>

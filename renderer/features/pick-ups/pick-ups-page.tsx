@@ -10,7 +10,7 @@ import type { PickUpList } from '#shared/pick-ups/contract'
 import { isAwaited, isOverdue, isToHandOut, isToPay, type PickUp } from '#shared/pick-ups/pick-up'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
-import { Doubt, unlessDoubtful, useIsAnswerKey } from '../../ui/doubt'
+import { ConfirmPrompt, confirmIfNeeded, useIsAnswerKey } from '../../ui/doubt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
 import { KeyedButton } from '../../ui/keyed-button'
@@ -176,7 +176,7 @@ function List({ event, list }: { event: EventSummary; list: PickUpList }) {
           <p className="px-4 py-6 text-ink-soft">{text.nobody}</p>
         )}
       </Card>
-      <Doubt answers={chosen?.wish ? waitingText.answers : { yes: text.acts.release, no: text.keep }} />
+      <ConfirmPrompt answers={chosen?.wish ? waitingText.answers : { yes: text.acts.release, no: text.keep }} />
       {acts.outcome}
       <div className="flex min-h-8 shrink-0 flex-wrap gap-2">
         {chosen && <RowActs row={chosen} event={event} serve={serve} run={run} />}
@@ -203,10 +203,10 @@ function RowActs({
       .filter(Boolean)
       .join(' ') || false
   const isWanted = useFigures(({ lists }) => lists?.some(own => own.eventId === eventId && own.waiting > 0))
-  const releaseDoubt =
+  const releaseWarning =
     doubt || (isWanted && !row.isOfHold && !isOverdue(row, Date.now()) && text.othersWait(nameOf(row)))
   const passOn = () =>
-    unlessDoubtful(doubt || waitingText.askPassOn(row.name ?? row.number), () => run(() => release(row)))
+    confirmIfNeeded(doubt || waitingText.askPassOn(row.name ?? row.number), () => run(() => release(row)))
   // It is the key that releases any other reservation.
   usePageKeys({ 'Alt+L': wish && passOn }, { keepsFocus: true })
   return (
@@ -229,7 +229,7 @@ function RowActs({
           <KeyedButton
             keys="Alt+U"
             onPress={() =>
-              unlessDoubtful(row.answer === 'coming' && waitingText.askNotComing(nameOf(row)), () =>
+              confirmIfNeeded(row.answer === 'coming' && waitingText.askNotComing(nameOf(row)), () =>
                 run(() => noteAnswer(wish, 'no-answer')),
               )
             }
@@ -254,7 +254,7 @@ function RowActs({
           <KeyedButton
             kind="danger"
             keys="Alt+L"
-            onPress={() => unlessDoubtful(releaseDoubt, () => run(() => release(row)))}
+            onPress={() => confirmIfNeeded(releaseWarning, () => run(() => release(row)))}
           >
             {text.acts.release}
           </KeyedButton>

@@ -21,9 +21,9 @@ import { type Offer, offerForZone, priceFor } from '../../till/rules/offers'
 import { listedPrice, mostAtOnce, pickedCount, pickedOf } from '../../till/rules/picks'
 import { type PlaceId, placeOf } from '../../till/rules/places'
 import { isTillInUse } from '../../till/till-store'
-import { unlessDoubtful } from '../../ui/doubt'
+import { confirmIfNeeded } from '../../ui/doubt'
 import { focusPlace } from '../../ui/focus-place'
-import { changeDoubt } from '../../ui/odd-change'
+import { changeWarning } from '../../ui/odd-change'
 import { answersQuestion } from '../../ui/one-press'
 import { originOfLent } from '../../ui/order-origin'
 import { isStrayEnter } from '../../ui/stray-enter'
@@ -274,8 +274,8 @@ export function payCash(tenderedMinor: number): void {
   if (!canChange() || !checkTerms() || goesOnWithParts()) return
   const { totalMinor, currency = '' } = currentBill()
   const changeMinor = tenderedMinor - inCash(totalMinor, currency)
-  unlessDoubtful(
-    changeDoubt(changeMinor, currency),
+  confirmIfNeeded(
+    changeWarning(changeMinor, currency),
     () => {
       if (exchangeNow()) return exchangeForCash(tenderedMinor)
       // The total may have grown since the press. Then the amount stays typed, and the screen shows what is missing.

@@ -8,7 +8,7 @@ import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
 import { Card } from '../../ui/card'
 import type { Chord } from '../../ui/chord'
-import { Doubt, unlessDoubtful } from '../../ui/doubt'
+import { ConfirmPrompt, confirmIfNeeded } from '../../ui/doubt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { KeyedButton } from '../../ui/keyed-button'
 import { keysWaitFor } from '../../ui/next-screen'
@@ -49,7 +49,7 @@ export function WishActs(props: {
     <KeyedButton
       keys={keys}
       className="justify-between!"
-      onPress={() => unlessDoubtful(question, () => keysWaitFor(run(call)))}
+      onPress={() => confirmIfNeeded(question, () => keysWaitFor(run(call)))}
     >
       {label}
     </KeyedButton>
@@ -65,7 +65,7 @@ export function WishActs(props: {
         )}
         {offer?.takenFrom && <p className="text-meta text-warn">{text.takenFrom(offer.takenFrom)}</p>}
         {offer && isAmendRefused && <Callout tone="warn" title={text.hasOffer} />}
-        <Doubt answers={text.answers} />
+        <ConfirmPrompt answers={text.answers} />
         <FailureCallout state={state} />
         {orderId &&
           offer &&

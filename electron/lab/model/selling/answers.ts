@@ -53,7 +53,7 @@ function basketAnswered(
   const { after, opens } = how.purpose
   if (how.succeeded) {
     if (!after) return letGo(state, by, how.keeps)
-    return withTill(state, by, { basket: { ...after, revision: state.revision, inDoubt: false } })
+    return withTill(state, by, { basket: { ...after, revision: state.revision, outcomeUnknown: false } })
   }
   const mine = state.tills[by].basket ?? (opens ? after : undefined)
   return withTill(state, by, { basket: mine && asStored(state, mine) })
@@ -66,8 +66,8 @@ function basketAnswered(
 function letGo(state: State, by: TerminalName, keeps: Keeps): State {
   const { basket, dropped } = state.tills[by]
   if (!basket) return state
-  const isDoubtful = dropped.includes(basket.lease) && state.leases.includes(basket.lease)
-  const free = isDoubtful && keeps('letGoEndsLease') ? endLease(state, basket.lease) : state
+  const isOutcomeUnknown = dropped.includes(basket.lease) && state.leases.includes(basket.lease)
+  const free = isOutcomeUnknown && keeps('letGoEndsLease') ? endLease(state, basket.lease) : state
   return told(withTill(free, by, { basket: undefined }), by, key.basket(basket.id), 'let go')
 }
 
@@ -77,7 +77,7 @@ function asStored(state: State, basket: Basket): Basket | undefined {
   const stored = read(state, 'basket', name)
   if (!stored) return undefined
   const { lines, price } = stored
-  return { ...basket, lines, price, revision: revisionOf(state, name), inDoubt: false }
+  return { ...basket, lines, price, revision: revisionOf(state, name), outcomeUnknown: false }
 }
 
 function saleAnswered(
@@ -95,7 +95,7 @@ function saleAnswered(
     const going = succeeded && next ? withTill(ended, by, { waiting: next }) : ended
     return succeeded && asksDevice ? withDeviceAsked(going, matter.order, order.lines) : going
   }
-  const isInDoubt = till.unsettled.some(other => idOf(other) === idOf(matter))
+  const isOutcomeUnknown = till.unsettled.some(other => idOf(other) === idOf(matter))
   // Every copy of every try compares the ledger; only the tries that sell a basket compare the basket.
   const says = keeps('deadByOwnCompare') ? /^ledger:/ : /^(ledger|basket):/
   const copiesAreDead =
@@ -105,7 +105,7 @@ function saleAnswered(
     )
   const basket = till.basket && asStored(state, till.basket)
   const seen = withTill(state, by, { basket })
-  if (isInDoubt && !copiesAreDead && keeps('resendClearsNothing')) return seen
+  if (isOutcomeUnknown && !copiesAreDead && keeps('resendClearsNothing')) return seen
   return told(seen, by, idOf(matter), 'not made')
 }
 
@@ -202,14 +202,14 @@ function basketUnanswered(
   keeps: Keeps,
 ): State {
   const { basket, lease, dropped } = state.tills[by]
-  const doubtful = (opens ? after : basket)?.lease ?? 0
+  const outcomeUnknown = (opens ? after : basket)?.lease ?? 0
   // Only an opening is sent again; any other change is fenced.
   const change: Partial<Till> = opens ? {} : { unanswered: undefined }
   // A basket id whose opening is in doubt is not reused; a late copy's keys are deleted with its lease.
-  if (basket && !opens) change.basket = { ...basket, inDoubt: true }
+  if (basket && !opens) change.basket = { ...basket, outcomeUnknown: true }
   if (keeps('doubtfulLeaseDropped')) {
-    change.dropped = dropped.includes(doubtful) ? dropped : [...dropped, doubtful]
-    change.lease = lease === doubtful ? 0 : lease
+    change.dropped = dropped.includes(outcomeUnknown) ? dropped : [...dropped, outcomeUnknown]
+    change.lease = lease === outcomeUnknown ? 0 : lease
   }
   return withTill(state, by, change)
 }

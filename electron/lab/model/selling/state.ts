@@ -101,7 +101,7 @@ export interface Basket {
   revision: number
   lease: number
   /** A message about it had no answer. */
-  inDoubt: boolean
+  outcomeUnknown: boolean
 }
 
 export type Word = 'asked' | 'made' | 'not made' | 'done' | 'not done' | 'let go'

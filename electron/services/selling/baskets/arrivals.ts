@@ -63,6 +63,6 @@ export async function adopt(
     modRevision: kv.modRevision,
     leaseId: kv.leaseId,
     deadline: clock.monotonic() + Math.max(0, leftMs),
-    inDoubt: false,
+    outcomeUnknown: false,
   })
 }

@@ -35,7 +35,7 @@ export function blankBaskets(options: {
       modRevision: 0,
       leaseId,
       deadline: clock.monotonic() + ttl,
-      inDoubt: false,
+      outcomeUnknown: false,
     }
   }
 }

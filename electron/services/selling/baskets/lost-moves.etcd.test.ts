@@ -119,7 +119,7 @@ describe('an extension whose lease had a message without an answer', () => {
     await held(north, 1)
     proxy.dropNextAnswer()
     const grown = north.selling.hold(north.seller, { basketId, orderId: newId(), wanted: seats(2) })
-    await expect.poll(() => basket.inDoubt).toBe(true)
+    await expect.poll(() => basket.outcomeUnknown).toBe(true)
     await proxy.resume()
     await grown
     const newBasketId = newId()

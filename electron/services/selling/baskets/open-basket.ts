@@ -14,7 +14,7 @@ export interface OpenBasket {
   /** On the terminal's monotonic clock. */
   deadline: number
   /** A message about it had no answer: it is fenced before anything else is done with it. */
-  inDoubt: boolean
+  outcomeUnknown: boolean
 }
 
 /** The baskets of this terminal: one operation at a time on each, and each let go at its deadline. */

@@ -61,7 +61,7 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
       }),
 
     async makeCertain(basket) {
-      if (!basket.inDoubt) return
+      if (!basket.outcomeUnknown) return
       const { stored, modRevision, leaseId } = basket
       const { result } = await baskets.send(basket, fenceTxn(stored, modRevision, leaseId))
       if (result.succeeded) baskets.changed(basket, stored, result.revision)
@@ -72,7 +72,7 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
       let unanswered = false
       const result = await sendUntilAnswered(connection, clock, txn, resendForMs, () => {
         unanswered = true
-        basket.inDoubt = basket.modRevision > 0
+        basket.outcomeUnknown = basket.modRevision > 0
         leases.distrust(basket.leaseId)
       })
       return { result, unanswered }
@@ -81,7 +81,7 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
     changed(basket, stored, revision) {
       basket.stored = stored
       basket.modRevision = revision
-      basket.inDoubt = false
+      basket.outcomeUnknown = false
       onChange()
     },
 

@@ -106,13 +106,13 @@ export function createRelocations(options: RelocationOptions): Relocations {
         modRevision: revision,
         leaseId,
         deadline: startedAt + forMs,
-        inDoubt: false,
+        outcomeUnknown: false,
       }
       baskets.add(basket)
       return basket
     } catch (error) {
       if (isUnanswered(error)) {
-        if (own) own.inDoubt = true
+        if (own) own.outcomeUnknown = true
         // The relocation certainly failed, so nothing will ever use the new lease.
       } else if (error instanceof ClusterFailure) leases.revoke(leaseId)
       throw error

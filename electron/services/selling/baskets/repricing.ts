@@ -71,7 +71,7 @@ export function createRepricing({ auditLog, baskets }: { auditLog: AuditLog; bas
               throw baskets.adopt(basket, now)
             }
           } catch (error) {
-            if (isUnanswered(error)) basket.inDoubt = true
+            if (isUnanswered(error)) basket.outcomeUnknown = true
             throw error
           }
           return basket

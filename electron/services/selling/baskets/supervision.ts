@@ -71,7 +71,7 @@ export function createSupervision(options: SupervisionOptions): Supervision {
             if (own && whole) baskets.ended(own, 'released')
             else if (own) baskets.changed(own, kept, revision)
           } catch (error) {
-            if (own && isUnanswered(error)) own.inDoubt = true
+            if (own && isUnanswered(error)) own.outcomeUnknown = true
             throw error
           }
         }),

@@ -52,7 +52,7 @@ export function createBlockBasket(
             if (!succeeded) throw baskets.adopt(basket, readBack(results)[0])
             baskets.ended(basket, 'released')
           } catch (error) {
-            if (isUnanswered(error)) basket.inDoubt = true
+            if (isUnanswered(error)) basket.outcomeUnknown = true
             throw error
           }
         }),

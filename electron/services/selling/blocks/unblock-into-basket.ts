@@ -76,7 +76,7 @@ export function createUnblockIntoBasket(options: UnblockIntoBasketOptions): Unbl
             if (isUnanswered(error)) {
               leases.distrust(basket.leaseId)
               // A basket that may or may not exist is never reopened under this id. Its lease is left to end.
-              if (known) known.inDoubt = true
+              if (known) known.outcomeUnknown = true
               else baskets.spend(basketId)
             }
             throw error

@@ -108,12 +108,12 @@ async function once(
   const { orderId, operationId } = step
   let before = asRead
   // A copy of an earlier try, perhaps of an earlier run of this terminal, may still arrive.
-  let doubtful = journal.openSteps.has(operationId)
-  let begun = doubtful
+  let outcomeUnknown = journal.openSteps.has(operationId)
+  let begun = outcomeUnknown
 
   /** Throws the refusal, once no copy of the step can still succeed. */
   const deny = async (refusal: unknown): Promise<Order> => {
-    const made = doubtful ? await fence(options, step) : undefined
+    const made = outcomeUnknown ? await fence(options, step) : undefined
     if (made) return made
     await noteEnd(options, step, undefined)
     throw refusal
@@ -132,15 +132,15 @@ async function once(
       if (!begun) await begin(options, step, next.deal)
       begun = true
       auditLog.forget()
-      const doubtfulBefore = doubtful
+      const outcomeWasUnknown = outcomeUnknown
       const sent = sendUntilAnswered(connection, clock, next.txn, resendForMs, failure => {
-        doubtful = true
+        outcomeUnknown = true
         log.warn(
           { 'event.action': 'step-unanswered', 'order.id': orderId, err: failure },
           'the answer to a change of an order was lost; asking what became of it',
         )
       })
-      const result = await unlessFull(sent, doubtfulBefore)
+      const result = await unlessFull(sent, outcomeWasUnknown)
       if (!result) return afterFullCluster(options, step)
       if (result.succeeded) {
         auditLog.written(next.sequences, result.revision)
@@ -159,13 +159,13 @@ async function once(
       before = { kv: orderKv, order: now }
       if (orderMoved || sequencesMoved) {
         // Every copy so far compares an outdated revision.
-        doubtful = false
+        outcomeUnknown = false
         continue
       }
       // Another key changed, so no copy of this plan can succeed, unless the key was absent: it may become absent
       // again. Copies of an earlier plan may still succeed.
       if (next.others.some((other, n) => other.modRevision > 0 && isMoved(other, others[n])))
-        doubtful = doubtfulBefore
+        outcomeUnknown = outcomeWasUnknown
       const refusal = next.others
         .map((other, n) => isMoved(other, others[n]) && other.refused?.(others[n]))
         .find(Boolean)
@@ -174,7 +174,7 @@ async function once(
     return deny(new Refusal('EDITED_MEANWHILE', { what: orderId }))
   } catch (error) {
     // No copy is out that could still be carried out.
-    if (error instanceof ClusterFailure && !isUnanswered(error) && !doubtful)
+    if (error instanceof ClusterFailure && !isUnanswered(error) && !outcomeUnknown)
       await noteEnd(options, step, undefined)
     throw error
   }

@@ -68,11 +68,11 @@ export function createSellAtOnce(options: SalesOptions, orders: OrderMaker) {
               },
             }
           },
-          async refused(read, doubtful) {
+          async refused(read, outcomeUnknown) {
             const claims = read.slice(ticketTypes.length + (others?.length ?? 0))
             others = undefined
             const taken = takenPlaces(asked, claims)
-            if (doubtful || (taken.length > 0 && !choice.random))
+            if (outcomeUnknown || (taken.length > 0 && !choice.random))
               return { refusal: new Refusal('SEAT_TAKEN', { taken }), copiesAreDead: false }
             avoid.push(...taken)
             // A ticket type may have been edited. Let the replica catch up before answering.

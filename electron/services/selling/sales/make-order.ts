@@ -25,7 +25,7 @@ export interface Plan {
    */
   refused(
     read: (KeyValue | undefined)[],
-    doubtful: boolean,
+    outcomeUnknown: boolean,
   ): Promise<{ refusal: Refusal; copiesAreDead: boolean } | undefined>
 }
 
@@ -61,11 +61,11 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
   const { connection, terminalId, clock, auditLog, journal, requireSettled, log } = options
   const running = new Map<string, Promise<Order>>()
   /** Orders with a message that had no answer. */
-  const doubtful = new Set<string>()
+  const outcomeUnknown = new Set<string>()
 
   const send = (orderId: string, txn: SaleTxn['txn']) =>
     sendUntilAnswered(connection, clock, txn, resendForMs, failure => {
-      doubtful.add(orderId)
+      outcomeUnknown.add(orderId)
       log.warn(
         { 'event.action': 'sale-unanswered', 'order.id': orderId, err: failure },
         'the answer to a sale was lost; asking what became of it',
@@ -76,17 +76,17 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
   const attempt = async (
     orderId: string,
     { plan, refused }: Plan,
-    doubtfulBefore: boolean,
+    outcomeWasUnknown: boolean,
   ): Promise<Order | undefined> => {
     const latest = await auditLog.latest()
     const planned = await plan(latest)
     // The transaction may move the ledger, so distrust the cached ledger until an answer confirms it.
     auditLog.forget()
-    const isInDoubt = doubtfulBefore || doubtful.has(orderId)
-    const result = await unlessFull(send(orderId, planned.txn), isInDoubt)
+    const isOutcomeUnknown = outcomeWasUnknown || outcomeUnknown.has(orderId)
+    const result = await unlessFull(send(orderId, planned.txn), isOutcomeUnknown)
     if (!result) {
       const order = await begun(options, orderId)
-      doubtful.delete(orderId)
+      outcomeUnknown.delete(orderId)
       if (order) return order
       throw new Refusal('STORAGE_FULL', {})
     }
@@ -99,18 +99,18 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
     if (orderKv) {
       const order = keyspace.order.read(orderKv)
       if (order.status !== 'abandoned') return order
-      doubtful.delete(orderId)
+      outcomeUnknown.delete(orderId)
       throw new Refusal('ORDER_ABANDONED', { orderId })
     }
     if ((sequencesKv?.modRevision ?? 0) !== latest.modRevision) {
       // Every copy of this plan compares the ledger as it was: none can be carried out any more.
-      doubtful.delete(orderId)
+      outcomeUnknown.delete(orderId)
       return undefined
     }
-    const end = await refused(read, doubtful.has(orderId))
+    const end = await refused(read, outcomeUnknown.has(orderId))
     if (!end) return undefined
-    if (doubtfulBefore) doubtful.add(orderId)
-    else if (end.copiesAreDead) doubtful.delete(orderId)
+    if (outcomeWasUnknown) outcomeUnknown.add(orderId)
+    else if (end.copiesAreDead) outcomeUnknown.delete(orderId)
     throw end.refusal
   }
 
@@ -121,7 +121,7 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
     const result = await sendUntilAnswered(connection, clock, txn, resendForMs)
     const [kv] = result.succeeded ? [] : readBack(result.results)
     const found = kv && keyspace.order.read(kv)
-    doubtful.delete(orderId)
+    outcomeUnknown.delete(orderId)
     if (found && found.status !== 'abandoned') {
       await noteEnd(options, orderId, found)
       return found
@@ -165,20 +165,20 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
 
     async make(orderId, plan) {
       // A copy of an earlier try did not compare what this one compares.
-      const doubtfulBefore = doubtful.has(orderId) || journal.open.has(orderId)
+      const outcomeWasUnknown = outcomeUnknown.has(orderId) || journal.open.has(orderId)
       try {
         for (let tries = 0; tries < planTries; tries++) {
           const next = plan()
           if (tries === 0) await begin(options, orderId, next.deal)
-          const order = await attempt(orderId, next, doubtfulBefore)
+          const order = await attempt(orderId, next, outcomeWasUnknown)
           if (!order) continue
-          doubtful.delete(orderId)
+          outcomeUnknown.delete(orderId)
           await noteEnd(options, orderId, order)
           return order
         }
         throw new Refusal('SEAT_TAKEN', { taken: [] })
       } catch (error) {
-        if (!doubtful.has(orderId)) {
+        if (!outcomeUnknown.has(orderId)) {
           if (journal.open.has(orderId)) await noteEnd(options, orderId, 'refused')
           throw error
         }

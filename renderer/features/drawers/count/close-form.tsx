@@ -6,7 +6,7 @@ import { createTryIds } from '../../../stores/try-ids'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
-import { Doubt, unlessDoubtful } from '../../../ui/doubt'
+import { ConfirmPrompt, confirmIfNeeded } from '../../../ui/doubt'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { MoneyField } from '../../../ui/money-field'
@@ -42,7 +42,7 @@ export function CloseForm({ shift, isRight, onAgain }: { shift: Shift; isRight: 
   })
   const { problems, submit } = useChecked(
     () => (isRestGood ? {} : { rest: text.badRest(formatMoney(cashMinor, currency)) }),
-    () => unlessDoubtful(!isRight && !note.trim() && text.withoutNote, run),
+    () => confirmIfNeeded(!isRight && !note.trim() && text.withoutNote, run),
   )
   const root = useOwnKeys<HTMLFormElement>({
     F2: onAgain,
@@ -81,7 +81,7 @@ export function CloseForm({ shift, isRight, onAgain }: { shift: Shift; isRight: 
           onValue={note => change(before => ({ ...before, note }))}
         />
         <p className="text-ink-soft">{text.forGood}</p>
-        <Doubt />
+        <ConfirmPrompt />
         <FailureCallout state={state} />
         <div className="flex flex-wrap justify-end gap-1.5">
           <Button size="touch" keys="F2" onClick={onAgain}>

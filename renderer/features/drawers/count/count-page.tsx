@@ -12,7 +12,7 @@ import { useSelling } from '../../../stores/use-selling'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { CardTerminalDay } from '../../../ui/card-terminal-day'
-import { Doubt, unlessDoubtful } from '../../../ui/doubt'
+import { ConfirmPrompt, confirmIfNeeded } from '../../../ui/doubt'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { LockedCallout } from '../../../ui/locked-callout'
 import { formatMoney } from '../../../ui/text'
@@ -88,7 +88,7 @@ export function CountPage({ venue, shift }: { venue: DrawersState; shift: Shift 
   const provisional = venue.provisional.find(count => count.shift.number === shift.number)
   const isCardOpen = toCount.openPayments.length > 0 && shift.state !== 'counting'
   const isRefundOpen = isReminded || (canSell && toCount.openRefunds !== undefined)
-  function doubtOf({ cash }: Counted) {
+  function warningOf({ cash }: Counted) {
     const minor = cash[shift.currency] ?? 0
     const isOdd = shift.drawer !== safe && isOddFloat(minor, undefined, shift.currency)
     return [
@@ -126,9 +126,9 @@ export function CountPage({ venue, shift }: { venue: DrawersState; shift: Shift 
           draft={draft}
           busy={busy}
           onType={onType}
-          onCounted={counted => unlessDoubtful(doubtOf(counted), () => send(counted))}
+          onCounted={counted => confirmIfNeeded(warningOf(counted), () => send(counted))}
         >
-          <Doubt {...((isCardOpen || isRefundOpen) && { answers: drawerText.stillOpen.answers })} />
+          <ConfirmPrompt {...((isCardOpen || isRefundOpen) && { answers: drawerText.stillOpen.answers })} />
           {isOld && <Callout tone="warn" title={text.wentOn} />}
           {canSell && !isReminded && <p className="text-ink-soft">{text.endsSelling}</p>}
           <FailureCallout state={state} />

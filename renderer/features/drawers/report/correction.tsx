@@ -28,7 +28,7 @@ export function Correction(props: {
   const { answer: since } = useSinceClosing(closing, venue.today)
   const section = sectionOf(closing, currency)
   const leftMinor = since?.leftMinor ?? (section ? differenceMinor(closing.shift, section) : 0)
-  function doubtOf(kind: MadeKind, amountMinor: number) {
+  function warningOf(kind: MadeKind, amountMinor: number) {
     const afterMinor = leftMinor + (kind === 'correction-in' ? amountMinor : -amountMinor)
     const sum = formatMoney(Math.abs(afterMinor), currency)
     return Math.abs(afterMinor) > Math.abs(leftMinor) && drawerText.movement.widens(sum, afterMinor < 0)
@@ -50,7 +50,7 @@ export function Correction(props: {
             kinds={leftMinor > 0 ? ['correction-out', 'correction-in'] : ['correction-in', 'correction-out']}
             corrects={markOf(closing.shift)}
             currency={currency}
-            doubtOf={doubtOf}
+            warningOf={warningOf}
             onLeave={onLeave}
             onDone={done => {
               setMoved(done)

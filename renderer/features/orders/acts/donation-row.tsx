@@ -4,7 +4,7 @@ import { amountText, typedMinor } from '#shared/base/money'
 import { isOddChange, isOddKeptChange } from '#shared/drawers/plausible'
 import { useTerminal } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
-import { unlessDoubtful } from '../../../ui/doubt'
+import { confirmIfNeeded } from '../../../ui/doubt'
 import { MoneyField } from '../../../ui/money-field'
 import { basketText, formatMoney } from '../../../ui/text'
 import { usePageKeys } from '../../../ui/use-page-keys'
@@ -46,7 +46,7 @@ export function DonationRow({ currency, dueMinor, donationMinor, onDonation }: D
   }
   function take(minor: number) {
     setTyped(undefined)
-    unlessDoubtful(
+    confirmIfNeeded(
       !isUsual(minor) && text.largeDonation(formatMoney(minor, currency)),
       () => onDonation(minor),
       () => setTyped(''),
@@ -65,7 +65,7 @@ export function DonationRow({ currency, dueMinor, donationMinor, onDonation }: D
     onDonation(namedMinor)
     if (changeMinor <= 0) return setTyped(namedMinor > 0 ? amountText(namedMinor, currency) : '')
     setTyped(undefined)
-    unlessDoubtful(
+    confirmIfNeeded(
       isOddKeptChange(changeMinor, cashMinor, currency) &&
         text.largeDonation(formatMoney(changeMinor, currency)),
       () => {

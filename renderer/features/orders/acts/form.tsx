@@ -10,7 +10,7 @@ import type { useSupervisor } from '../../../stores/approvals'
 import { ApprovalFields } from '../../../ui/approval-fields'
 import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
-import { Doubt, unlessDoubtful } from '../../../ui/doubt'
+import { ConfirmPrompt, confirmIfNeeded } from '../../../ui/doubt'
 import { Kbd } from '../../../ui/kbd'
 import { approvalText } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
@@ -78,7 +78,7 @@ export function Form(props: {
 
   function submit(event: FormEvent) {
     event.preventDefault()
-    if (!disabled && !busy && enter.isMeant()) unlessDoubtful(props.question, onConfirm)
+    if (!disabled && !busy && enter.isMeant()) confirmIfNeeded(props.question, onConfirm)
   }
 
   function onKeyDown(event: FormKey) {
@@ -111,7 +111,7 @@ export function Form(props: {
           />
         </div>
       )}
-      {props.question ? <Doubt answers={{ yes: confirm, no: ordersText.leave }} /> : <Doubt />}
+      {props.question ? <ConfirmPrompt answers={{ yes: confirm, no: ordersText.leave }} /> : <ConfirmPrompt />}
       {enter.refusal}
       <div className="flex flex-wrap gap-1.5">
         <Button

@@ -5,7 +5,7 @@ import { usualNoTaxName } from '#shared/reports/book-files'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
-import { Doubt, unlessDoubtful, useIsAnswerKey } from '../../../ui/doubt'
+import { ConfirmPrompt, confirmIfNeeded, useIsAnswerKey } from '../../../ui/doubt'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { accountsText as text } from '../../../ui/text/later'
@@ -75,7 +75,7 @@ function Fields({ chart, currency, onSaved }: Props) {
       Object.fromEntries(
         accountNames.filter(name => !numbers[name].trim()).map(name => [name, text.form.empty]),
       ),
-    () => unlessDoubtful(question, saving.run),
+    () => confirmIfNeeded(question, saving.run),
   )
   return (
     <form noValidate onSubmit={form.submit} className="grid gap-3 px-4 pt-4 [&_input]:scroll-mb-16">
@@ -118,7 +118,7 @@ function Fields({ chart, currency, onSaved }: Props) {
         onValue={noTaxName => set({ noTaxName })}
       />
       <div className="-bottom-4 -mx-4 sticky grid gap-2 border-line border-t bg-surface px-4 py-2.5">
-        <Doubt answers={text.form.answers} only={question} />
+        <ConfirmPrompt answers={text.form.answers} only={question} />
         <FailureCallout state={saving.state} />
         <div className="flex items-center justify-end gap-3">
           {unsaved && <p className="text-warn">{text.form.unsaved}</p>}

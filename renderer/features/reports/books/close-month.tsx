@@ -7,7 +7,7 @@ import { useDrawers } from '../../../stores/drawers'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
-import { Doubt, unlessDoubtful } from '../../../ui/doubt'
+import { ConfirmPrompt, confirmIfNeeded } from '../../../ui/doubt'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { accountsText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
@@ -75,11 +75,11 @@ export function CloseMonth({
         className="justify-self-start"
         disabled={!answer && state.status !== 'failed'}
         busy={close.busy}
-        onClick={() => unlessDoubtful(question, close.run)}
+        onClick={() => confirmIfNeeded(question, close.run)}
       >
         {text.close(month)}
       </Button>
-      <Doubt answers={text.answers} only={question} />
+      <ConfirmPrompt answers={text.answers} only={question} />
       <FailureCallout state={close.state} />
     </>
   )

@@ -7,7 +7,7 @@ import { useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { saveFile } from '../../../ui/documents'
-import { Doubt, unlessDoubtful } from '../../../ui/doubt'
+import { ConfirmPrompt, confirmIfNeeded } from '../../../ui/doubt'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Select } from '../../../ui/select'
 import { catalogueOf } from '../../../ui/text/language'
@@ -63,7 +63,7 @@ function SaveFile({ books: { page, filter, isOld }, chart, layout }: SaveProps &
   const [unsaved] = useUnsavedAccounts()
   const notes = useRef<HTMLDivElement>(null)
   const saveOrAsk = () => {
-    unlessDoubtful(unsaved && text.form.notInFile, save.run)
+    confirmIfNeeded(unsaved && text.form.notInFile, save.run)
     // The key also works far down in the form, from where the question is out of sight.
     if (unsaved) notes.current?.parentElement?.scrollIntoView({ block: 'center' })
   }
@@ -81,7 +81,7 @@ function SaveFile({ books: { page, filter, isOld }, chart, layout }: SaveProps &
         {text.save}
       </Button>
       <div ref={notes} className="w-full empty:hidden">
-        <Doubt answers={text.form.fileAnswers} only={text.form.notInFile} />
+        <ConfirmPrompt answers={text.form.fileAnswers} only={text.form.notInFile} />
         {fileCount > 1 && <p role="status">{text.severalFiles(fileCount)}</p>}
         {fileCount > 0 && filter.until > closingIn(page).closedUntil && (
           <p role="status" className="text-warn">

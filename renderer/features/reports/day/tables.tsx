@@ -3,7 +3,7 @@ import { markOf, safe } from '#shared/drawers/shift'
 import type { Taken } from '#shared/drawers/since-closing'
 import { valueInWords } from '#shared/reports/reports'
 import { terminal } from '../../../transport'
-import { Doubt } from '../../../ui/doubt'
+import { ConfirmPrompt } from '../../../ui/doubt'
 import {
   accountsText,
   booksText,
@@ -85,7 +85,7 @@ export function WithoutShiftCard({ day }: { day: Day }) {
 }
 
 /** The corrected Z report may be of any day, so it is read. */
-async function doubtOfReversing({ corrects, amountMinor, currency }: Movement) {
+async function reversalWarning({ corrects, amountMinor, currency }: Movement) {
   const closing = corrects && (await terminal.drawers.closing({ shift: markOf(corrects) }))
   return closing?.approved && text.movements.doubt(closing.z, moneyText(amountMinor, currency))
 }
@@ -122,7 +122,7 @@ export function MovementsCard({
   const reverse = (row: Movement) =>
     isOpen(row) &&
     isReversible(row, day.movements) && (
-      <ReverseButton movement={row} doubtOf={() => doubtOfReversing(row)} onDone={onReversed} />
+      <ReverseButton movement={row} warningOf={() => reversalWarning(row)} onDone={onReversed} />
     )
   return (
     <div>
@@ -147,7 +147,7 @@ export function MovementsCard({
         empty={text.movements.none}
       />
       <div className="sticky bottom-0 pt-2 empty:hidden print:hidden">
-        <Doubt answers={text.movements.answers} />
+        <ConfirmPrompt answers={text.movements.answers} />
       </div>
     </div>
   )

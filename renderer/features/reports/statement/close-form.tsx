@@ -10,7 +10,7 @@ import { ApprovalFields } from '../../../ui/approval-fields'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { CheckBox } from '../../../ui/check-box'
-import { Doubt, unlessDoubtful } from '../../../ui/doubt'
+import { ConfirmPrompt, confirmIfNeeded } from '../../../ui/doubt'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { LockedCallout } from '../../../ui/locked-callout'
 import { statementText as text } from '../../../ui/text/later'
@@ -61,7 +61,7 @@ export function CloseForm({ draft, before, dates, eventIds, way, onWay, onClosed
       })
     } catch (failure) {
       if (!isRefusal(failure, 'HOLDS_LESS')) throw failure
-      return unlessDoubtful(text.safeIsShort, () => run(false))
+      return confirmIfNeeded(text.safeIsShort, () => run(false))
     }
     ids.done()
     onClosed(draft)
@@ -74,7 +74,7 @@ export function CloseForm({ draft, before, dates, eventIds, way, onWay, onClosed
   const promoters = promotersOf(draft.lines)
   // A change of the figures takes the tick away.
   const isChecked = checked === figures && !isLocked
-  const close = () => unlessDoubtful(promoters.length > 1 && text.askAsOne(promoters.length), () => run(true))
+  const close = () => confirmIfNeeded(promoters.length > 1 && text.askAsOne(promoters.length), () => run(true))
   usePageKeys({ 'Ctrl+Enter': isChecked && !busy && close })
   if (isLocked) return <LockedCallout kind="settlement" />
   return (
@@ -97,7 +97,7 @@ export function CloseForm({ draft, before, dates, eventIds, way, onWay, onClosed
       )}
       {isWitnessed && <ApprovalFields approvers={others} value={witness} onValue={setTyped} />}
       <FailureCallout state={state} />
-      <Doubt key={`${figures} ${paidBy}`} />
+      <ConfirmPrompt key={`${figures} ${paidBy}`} />
       <div className="flex items-end justify-between gap-4">
         <CheckBox label={text.isRight} checked={isChecked} onChecked={is => setChecked(is ? figures : '')} />
 

@@ -10,7 +10,7 @@ import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { CheckBox } from '../../../ui/check-box'
-import { Doubt, unlessDoubtful } from '../../../ui/doubt'
+import { ConfirmPrompt, confirmIfNeeded } from '../../../ui/doubt'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { MoneyField } from '../../../ui/money-field'
@@ -107,7 +107,7 @@ export function PackageForm({
       <form
         onSubmit={event => {
           event.preventDefault()
-          unlessDoubtful(
+          confirmIfNeeded(
             dearer &&
               text.dearer(
                 `${named(dearer.zone)}, ${named(dearer.priceName)}`,
@@ -170,7 +170,7 @@ export function PackageForm({
             })}
           </div>
         </Card>
-        <Doubt />
+        <ConfirmPrompt />
         <FailureCallout state={action.state.status === 'failed' ? action.state : common.state} />
         <div className="flex shrink-0 items-center justify-between pb-1">
           <CheckBox label={text.onSale} checked={draft.isOnSale} onChecked={isOnSale => set({ isOnSale })} />

@@ -12,7 +12,7 @@ import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { DateTimeField } from '../../../ui/date-time-field'
 import { fullMoment } from '../../../ui/dates'
-import { Doubt, unlessDoubtful } from '../../../ui/doubt'
+import { ConfirmPrompt, confirmIfNeeded } from '../../../ui/doubt'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { orderPath } from '../../../ui/paths'
 import { named } from '../../../ui/text'
@@ -70,7 +70,7 @@ export function RenewalCard({
       const until = problemOfDeadline()
       return until ? { until } : {}
     },
-    () => unlessDoubtful(ask(fullMoment(untilMs, timeZone)), renew.run),
+    () => confirmIfNeeded(ask(fullMoment(untilMs, timeZone)), renew.run),
   )
   return (
     <Card title={text.title} className="shrink-0 print:hidden">
@@ -93,7 +93,7 @@ export function RenewalCard({
             {text.begin}
           </Button>
         </div>
-        <Doubt answers={{ ...text.answers, ...(ask !== text.ask && { yes: text.setDeadline }) }} />
+        <ConfirmPrompt answers={{ ...text.answers, ...(ask !== text.ask && { yes: text.setDeadline }) }} />
         {isCutOff ? <Callout tone="danger" title={text.cutOff} /> : <FailureCallout state={renew.state} />}
         {done && (
           <>

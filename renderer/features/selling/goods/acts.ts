@@ -7,7 +7,7 @@ import { currentBill, notify, useTill } from '../../../till/page-till'
 import type { Bill } from '../../../till/rules/bill'
 import type { Piece } from '../../../till/rules/goods'
 import { noticeOf } from '../../../till/rules/notices'
-import { unlessDoubtful } from '../../../ui/doubt'
+import { confirmIfNeeded } from '../../../ui/doubt'
 import { basketText, formatMoney } from '../../../ui/text'
 import { canChange } from '../acts'
 import { closeTool, toggleTool } from '../basket/basket-tool'
@@ -25,7 +25,7 @@ export function addArticle(article: Omit<Piece, 'kind'>): void {
 export function donate(piece: Piece, correct = () => toggleTool('donation')): void {
   const { priceMinor, currency, changeOfMinor = priceMinor } = piece
   closeTool()
-  unlessDoubtful(
+  confirmIfNeeded(
     isOddKeptChange(priceMinor, changeOfMinor, currency) &&
       basketText.goods.largeDonation(formatMoney(priceMinor, currency)),
     () => addGoods([piece]),

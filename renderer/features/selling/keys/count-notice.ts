@@ -2,14 +2,14 @@ import { typedMinor } from '#shared/base/money'
 import type { Adding, Notice } from '../../../till/rules/notices'
 import { mostAtOnce } from '../../../till/rules/picks'
 import { counterText, formatMoney, named } from '../../../ui/text'
-import type { DoubtfulCount } from './typed-count'
+import type { CountWarning } from './typed-count'
 
 /**
  * The notice for doubtful digits before a price key: says why they are no valid count, or asks whether they are a
  * count. Enter adds one ticket and treats the digits as cash, so nobody holds half a house out of habit.
  */
 export function countNotice(
-  meant: DoubtfulCount,
+  meant: CountWarning,
   typed: string,
   { priceName, ...wish }: Omit<Adding, 'count'> & { priceName: string },
   currency = '',

@@ -5,10 +5,10 @@ import { mostAtOnce } from '../../../till/rules/picks'
  * The meaning of digits typed before a price key: a ticket count, or the cash received. `ask`: they could be either, or
  * the count is too large to hold without confirmation.
  */
-export type TypedCount = { means: 'count'; count: number } | { means: 'cash' } | DoubtfulCount
+export type TypedCount = { means: 'count'; count: number } | { means: 'cash' } | CountWarning
 
 /** Digits that cannot simply be used as a count. */
-export type DoubtfulCount = { means: 'ask'; count: number } | { means: 'none' } | { means: 'too-many' }
+export type CountWarning = { means: 'ask'; count: number } | { means: 'none' } | { means: 'too-many' }
 
 /** Beside something to pay, a larger count needs confirmation. */
 export const mostUnasked = 10

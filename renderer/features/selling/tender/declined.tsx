@@ -3,9 +3,9 @@ import type { ReactNode } from 'react'
 import { inCash } from '../../../stores/terminal'
 import { pageTill } from '../../../till/page-till'
 import { Button } from '../../../ui/button'
-import { unlessDoubtful } from '../../../ui/doubt'
+import { confirmIfNeeded } from '../../../ui/doubt'
 import { loadedLater, Nothing } from '../../../ui/loaded-later'
-import { changeDoubt } from '../../../ui/odd-change'
+import { changeWarning } from '../../../ui/odd-change'
 import { formatMoney, tenderText } from '../../../ui/text'
 import { useOwnKeys } from '../../../ui/use-own-keys'
 import { clearDigits, useDesk } from '../desk'
@@ -95,8 +95,8 @@ export function Instead({
   const payCash = () => {
     if (tender.says !== 'enough' || !cash.isMeant()) return
     const { tenderedMinor, changeMinor } = tender
-    unlessDoubtful(
-      changeDoubt(changeMinor, currency),
+    confirmIfNeeded(
+      changeWarning(changeMinor, currency),
       () => {
         clearDigits()
         onCash({ method: 'cash', amountMinor: cardMinor, tenderedMinor })

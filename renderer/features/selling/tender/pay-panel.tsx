@@ -4,8 +4,8 @@ import { inCash } from '../../../stores/terminal'
 import { useTill } from '../../../till/page-till'
 import type { PayPanelProps } from '../../../till/payment/pay-panel'
 import { Button } from '../../../ui/button'
-import { Doubt, unlessDoubtful } from '../../../ui/doubt'
-import { changeDoubt } from '../../../ui/odd-change'
+import { ConfirmPrompt, confirmIfNeeded } from '../../../ui/doubt'
+import { changeWarning } from '../../../ui/odd-change'
 import { QuickNotes } from '../../../ui/quick-notes'
 import { counterText, formatMoney, tenderText } from '../../../ui/text'
 import { useOwnKeys } from '../../../ui/use-own-keys'
@@ -49,8 +49,8 @@ export function PayPanel({ about, totalMinor, currency, isBusy, isOff = false, o
     if (await onPay(tenders, cashOf(parts, currency).changeMinor)) useTender.end()
   }
   const payCash = (tenderedMinor: number) =>
-    unlessDoubtful(
-      changeDoubt(tenderedMinor - inCash(totalMinor, currency), currency),
+    confirmIfNeeded(
+      changeWarning(tenderedMinor - inCash(totalMinor, currency), currency),
       () => pay([{ method: 'cash', amountMinor: totalMinor, tenderedMinor }]),
       clearDigits,
     )
@@ -83,7 +83,7 @@ export function PayPanel({ about, totalMinor, currency, isBusy, isOff = false, o
   const root = useOwnKeys(isLocked ? {} : { ...cash.keys, ...(panel === 'notes' && ways) })
   return (
     <section ref={root} aria-label={counterText.tender} className="grid grid-cols-1 gap-1.5">
-      <Doubt />
+      <ConfirmPrompt />
       {cash.refusal}
       <Problem>{problem}</Problem>
       {totalMinor === 0 && !isOff && typed === '' && panel === 'notes' ? (
@@ -127,7 +127,7 @@ export function PayPanel({ about, totalMinor, currency, isBusy, isOff = false, o
           isBusy={isLocked}
           takesTransfer
           confirm={tenderText.split.take}
-          onPay={parts => unlessDoubtful(oldDoubt(), () => pay(parts))}
+          onPay={parts => confirmIfNeeded(oldDoubt(), () => pay(parts))}
         />
       )}
     </section>

@@ -2,9 +2,9 @@ import { Banknote, CreditCard, Gift, Landmark, X } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
 import { typedMinor } from '#shared/base/money'
 import { Button, IconButton } from '../../../ui/button'
-import { unlessDoubtful } from '../../../ui/doubt'
+import { confirmIfNeeded } from '../../../ui/doubt'
 import { useHelpTopic } from '../../../ui/help-topic'
-import { changeDoubt } from '../../../ui/odd-change'
+import { changeWarning } from '../../../ui/odd-change'
 import { isStrayEnter } from '../../../ui/stray-enter'
 import { counterText, formatMoney, tenderText } from '../../../ui/text'
 import { clearDigits, useDesk } from '../desk'
@@ -83,8 +83,8 @@ export function SplitPanel(props: {
   }
   const sell = () => {
     if (!isPaid || !withHanded || isBusy) return
-    unlessDoubtful(
-      changeDoubt(paying.changeMinor, currency),
+    confirmIfNeeded(
+      changeWarning(paying.changeMinor, currency),
       () => {
         clearDigits()
         onPay(paying.parts)

@@ -3,7 +3,7 @@ import { useSelling } from '../../../stores/use-selling'
 import { addsGoods, useBasketTool } from '../../../till/basket-tool'
 import { useExchange, useTill } from '../../../till/page-till'
 import type { Bill } from '../../../till/rules/bill'
-import { Doubt } from '../../../ui/doubt'
+import { ConfirmPrompt } from '../../../ui/doubt'
 import { counterText, formatMoney, tenderText } from '../../../ui/text'
 import { useDesk } from '../desk'
 import { ExchangeSums, ExchangeTender } from '../exchange/parts'
@@ -69,7 +69,7 @@ export function Tender({ bill }: { bill: Bill }) {
           {formatMoney(Math.abs(totalMinor), currency)}
         </output>
       </div>
-      <Doubt />
+      <ConfirmPrompt />
       {isAtDevice ? (
         <CardPanel sale={sale} />
       ) : bill.exchange && (isExchangeAtCard || isDeclined || (totalMinor <= 0 && !hasParts)) ? (

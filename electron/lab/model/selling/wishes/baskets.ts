@@ -18,7 +18,7 @@ function newBasket(state: State, by: TerminalName, keeps: Keeps): { state: State
   const id = `${by}${keeps('basketIdOnce') ? opened : 1}`
   return {
     state: withTill(leased.state, by, { opened }),
-    basket: { id, lines: [], price: 0, revision: 0, lease: leased.lease, inDoubt: false },
+    basket: { id, lines: [], price: 0, revision: 0, lease: leased.lease, outcomeUnknown: false },
   }
 }
 

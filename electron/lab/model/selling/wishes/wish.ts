@@ -31,7 +31,7 @@ export const isIdle = (state: State, by: TerminalName) =>
 /** The terminal's basket, if the terminal is idle and the basket is not in doubt. */
 export const certainBasket = (state: State, by: TerminalName): Basket | undefined => {
   const { basket } = state.tills[by]
-  return isIdle(state, by) && basket && !basket.inDoubt ? basket : undefined
+  return isIdle(state, by) && basket && !basket.outcomeUnknown ? basket : undefined
 }
 
 export const typeOf = (state: State) => read(state, 'type', key.type)

@@ -41,7 +41,7 @@ const newCustomer = async (name: string) =>
   (await page.customers.create({ username: newId(), name, phone: '020 912 0000' })).username
 /** For more places than the hall has, so that no offer is made. */
 const wish = (username: string) => page.waiting.enter({ ...step(), eventId, username, count: 20 })
-const typeBlank = () =>
+const typeManualTicket = () =>
   page.packs.enter({ eventId, orderId: newId(), blank: 101, choice: ticket(slots.blank), method: 'cash' })
 const block = (slot: number) => page.blocks.block({ ...step(), eventId, ranges: rangeOf(slot), ...press })
 const invite = () =>
@@ -107,7 +107,7 @@ beforeEach(async () => {
 
   await sell(slots.envelope, { customerName: name })
   entered = await sell(slots.entry)
-  await typeBlank()
+  await typeManualTicket()
   await block(slots.guest)
   await invite()
   soldHolds = [await sellHeld(slots.frontHold), await sellHeld(slots.backHold)]
@@ -137,7 +137,7 @@ it('has the whole evening again after a restore of the morning’s backup', asyn
   expect(await booksOf(venue)).toEqual(books)
   await expect.poll(lists).toEqual(shown)
   await expectNothingTwice()
-  await expect(typeBlank()).rejects.toMatchObject({ code: 'BLANK_ENTERED' })
+  await expect(typeManualTicket()).rejects.toMatchObject({ code: 'BLANK_ENTERED' })
   await expectBackOnHold(slots.frontHold, slots.backHold)
 })
 

@@ -67,13 +67,13 @@ export function twoWindowsForEachTest(take: (windows: TwoWindows) => void, clock
 }
 
 /** Types a blank in, at the seat's usual price. */
-export async function enterBlank(
+export async function enterManualTicket(
   page: TerminalClient,
-  blank: number,
+  manualTicket: number,
   seat: string,
   method: 'cash' | 'card' = 'cash',
   orderId = newId(),
 ) {
   const { choice } = found((await page.packs.offers({ eventId, seat })).offers[0], 'place', seat)
-  return { orderId, ...(await page.packs.enter({ eventId, orderId, blank, choice, method })) }
+  return { orderId, ...(await page.packs.enter({ eventId, orderId, blank: manualTicket, choice, method })) }
 }

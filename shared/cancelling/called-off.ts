@@ -29,7 +29,7 @@ export const dueCalledOff = (order: Order): Refund[] =>
   order.refunds.filter(own => own.status === 'due' && isCalledOff(order, own))
 
 /** Whether the order is a blank whose money is all due back, and none has left. A void can then still correct its typing. */
-export const isBlankDueBack = (order: Order): boolean =>
+export const isManualTicketDueBack = (order: Order): boolean =>
   order.blank !== undefined && order.refunds.length > 0 && dueCalledOff(order).length === order.refunds.length
 
 /** Whether such money is due to this card. Booking the payment as cash would let it leave the drawer. */
@@ -43,14 +43,14 @@ export const calledOffMinor = (order: Order, lines: readonly TicketLine[]): numb
     : Math.min(refundableMinor(order, lines) + feesBorneMinor(order, lines), leftForTicketsMinor(order))
 
 /** Whether the order is a paid blank of this performance that got no place, and has not been given back. */
-export const isClashAt = (order: Order, eventId: string): boolean =>
+export const isDoubleSaleAt = (order: Order, eventId: string): boolean =>
   order.blankOf === eventId && keptGoods(order).length > 0
 
 /** Whether the order is a blank whose guest has not given it back. Calling the performance off sends nobody home. */
-export const isBlankInUse = (order: Order): boolean =>
+export const isManualTicketInUse = (order: Order): boolean =>
   order.blankOf !== undefined &&
   hasValidTickets(order) &&
-  (isClashAt(order, order.blankOf) ||
+  (isDoubleSaleAt(order, order.blankOf) ||
     keptLines(order).some(({ eventId }) => eventId === order.blankOf) ||
     order.refunds.some(own => isCalledOff(order, own)))
 
@@ -61,7 +61,7 @@ export const unplaced = ({ lines, blankTicket }: Order): TicketLine[] =>
 /** The tickets that the guests have paid for or reserved, with the one that a clash still owes its guest. */
 const ticketsOwed = (order: Order): TicketLine[] => [
   ...keptLines(order),
-  ...unplaced(order).filter(line => isClashAt(order, line.eventId)),
+  ...unplaced(order).filter(line => isDoubleSaleAt(order, line.eventId)),
 ]
 
 /** The tickets that one step took from an order because their performance was called off, and their money. */
@@ -122,7 +122,7 @@ export function mayGiveUp(order: Order, event: Event, nowMs: number): TicketLine
     own => own.method === 'cash' && own.corrected?.[0]?.method === 'card',
   )
   if (order.status !== 'sold' || isCardAsCash) return []
-  if (isClashAt(order, event.eventId))
+  if (isDoubleSaleAt(order, event.eventId))
     return !event.cancellation && nowMs < salesEndMs(event) ? unplaced(order) : []
   return isOpen ? forOldDate(order, event) : []
 }

@@ -1,4 +1,4 @@
-import { isBlankInUse, lostToCancellation } from '../cancelling/called-off'
+import { isManualTicketInUse, lostToCancellation } from '../cancelling/called-off'
 import type { TicketCode } from '../codes/ticket-code'
 import { movesOf, scannedPaper } from '../moves/moved-tickets'
 import { oldPapersOf } from '../orders/elsewhere'
@@ -104,7 +104,7 @@ export function listedOrder(order: Order, name: string | undefined): ListedOrder
         eventId: blankOf,
         soldFor: order.blankTicket?.eventStart,
         isWithoutPlace: goods.some(one => !one.returnedIn),
-        isInUse: isBlankInUse(order),
+        isInUse: isManualTicketInUse(order),
         isVoid: order.status === 'void',
         goesOnIn: order.rebooked?.at(-1)?.orderId,
       },
@@ -191,8 +191,8 @@ export function ticketOn(
 }
 
 /** A blank without a place has no ticket. This one stands for its guest, so that a door can let them out and in again. */
-export function standIn({ blank, tickets }: ListedOrder): ListedTicket[] {
-  if (!blank || tickets.length > 0) return []
+export function standIn({ blank: manualTicket, tickets }: ListedOrder): ListedTicket[] {
+  if (!manualTicket || tickets.length > 0) return []
   const nameless = { areaName: '', placeLabel: '', ticketType: '', priceType: '', priceName: '' }
-  return [{ ...nameless, eventId: blank.eventId, ticketId: 'blank', papers: [], issue: 1 }]
+  return [{ ...nameless, eventId: manualTicket.eventId, ticketId: 'blank', papers: [], issue: 1 }]
 }

@@ -33,7 +33,7 @@ const packState = z.looseObject({
 export type PackState = z.infer<typeof packState>
 
 /** A blank ticket that was typed in. With `clash`, its place could not be had. `back`: its order was taken back. `void`: it was typed wrongly. */
-const enteredBlank = z.looseObject({
+const enteredManualTicket = z.looseObject({
   blank: z.number(),
   orderId: z.string(),
   number: z.string(),
@@ -45,7 +45,7 @@ const enteredBlank = z.looseObject({
   /** The order that had the seat. */
   takenBy: z.looseObject({ orderId: z.string(), number: z.string() }).optional(),
 })
-export type EnteredBlank = z.infer<typeof enteredBlank>
+export type EnteredManualTicket = z.infer<typeof enteredManualTicket>
 
 /** A place with one of its prices. A standing place has no `slot`. */
 const choice = z.strictObject({
@@ -61,7 +61,7 @@ const offer = z.looseObject({
   priceName: z.string(),
   totalMinor: z.number(),
 })
-export type BlankOffer = z.infer<typeof offer>
+export type ManualTicketOffer = z.infer<typeof offer>
 
 export const packsContract = {
   state: reads('cashier').input(ofEvent).output(eventIterator(packState)),
@@ -79,7 +79,7 @@ export const packsContract = {
   /** The blanks that were typed in, by number, live. */
   blanks: reads('cashier')
     .input(ofEvent)
-    .output(eventIterator(z.looseObject({ blanks: z.array(enteredBlank) }))),
+    .output(eventIterator(z.looseObject({ blanks: z.array(enteredManualTicket) }))),
   /** What a blank with this seat, such as `F 12`, may have been sold as. No seat means a standing place. */
   offers: reads('cashier')
     .input(ofEvent.extend({ seat: z.string().max(40) }))

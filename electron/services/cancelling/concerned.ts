@@ -2,7 +2,7 @@ import { keyNameOf } from '#shared/api/api-keys'
 import {
   calledOffMinor,
   forOldDate,
-  isClashAt,
+  isDoubleSaleAt,
   type Loss,
   lossesAt,
   unplaced,
@@ -21,7 +21,7 @@ import { allUnder } from '../../cluster/all-under'
 import { keyspace } from '../../keyspace'
 import { settingOf } from '../../replica'
 import { shopToPay } from '../../terminal/shops'
-import { allOrders, asFirstPaid, blankOrderIds, orderIdsOf, type Party, readOrders } from '../orders'
+import { allOrders, asFirstPaid, manualTicketOrderIds, orderIdsOf, type Party, readOrders } from '../orders'
 import { wishesAt } from '../selling'
 import { rungAt } from './calls'
 import { isToldInTime, nightMs } from './notice'
@@ -63,8 +63,8 @@ export function createConcerned(
     const seated = await orderIdsOf(connection, eventId)
     const earlier = event.cancellation || event.postponement ? await everAt(event) : []
     // A blank may be typed in after the search.
-    const blanks = await blankOrderIds(connection, eventId)
-    const parties = await orders.partiesAt(eventId, new Set([...seated, ...earlier, ...blanks]))
+    const manualTickets = await manualTicketOrderIds(connection, eventId)
+    const parties = await orders.partiesAt(eventId, new Set([...seated, ...earlier, ...manualTickets]))
     const rebookedIn = parties.flatMap(({ order }) => order.rebooked?.map(own => own.orderId) ?? [])
     const ended = (await readOrders(connection, rebookedIn)).filter(
       ({ order }) => keptLines(order).length === 0,
@@ -156,16 +156,16 @@ function rowOf(
   const { order, lines, name, phone, email } = party
   const losses = lossesAt(order, event)
   // A blank without a place counts as one ticket.
-  const isClash = isClashAt(order, event.eventId)
+  const isDoubleSale = isDoubleSaleAt(order, event.eventId)
   // After a cancellation no blank gets its seat, though its guest had it.
   const isTypedLate = event.cancellation !== undefined && order.startedAt >= event.cancellation.at
-  const keptTickets = isClash ? 1 : lines.length
+  const keptTickets = isDoubleSale ? 1 : lines.length
   // Beside money that is due, a row does not count the tickets that were settled before.
   const open = losses.filter(loss => loss.refunds.some(own => own.status === 'due'))
   const counted = keptTickets === 0 && open.length > 0 ? open : losses
   const lost = (some: Loss[]) => sum(some.map(loss => Math.max(1, loss.lines.length)))
   const money = [
-    ...waysOwed(order, isClash ? order.totalMinor : wouldGetMinor(party), lines).map(
+    ...waysOwed(order, isDoubleSale ? order.totalMinor : wouldGetMinor(party), lines).map(
       ({ to, amountMinor, cameBefore }): MoneyPart => ({
         method: dueWay({ method: to.method, cameBefore }) ?? 'before',
         amountMinor,
@@ -208,7 +208,7 @@ function rowOf(
         placeLabel,
       })),
     givenUpTickets: lost(counted.filter(loss => loss.refunds[0]?.postponedEventId)),
-    state: isClash ? 'no-place' : stateOf(party, losses, money, endedIds),
+    state: isDoubleSale ? 'no-place' : stateOf(party, losses, money, endedIds),
     knowsDate:
       (hasChosen(losses.at(-1)) && (keptTickets === 0 || isPostponedOnce(party, event))) ||
       (event.postponement !== undefined && !event.cancellation && forOldDate(order, event).length === 0),

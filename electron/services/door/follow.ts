@@ -18,7 +18,7 @@ export interface FollowOptions extends Uses<'connection' | 'replica' | 'terminal
   door: Door
 }
 
-const { blank, entry, event, ticketType, terminal, venue, reentry, doorQuestion } = keyspace
+const { blank: manualTicket, entry, event, ticketType, terminal, venue, reentry, doorQuestion } = keyspace
 const kindsOfVenue = [event, ticketType, terminal, venue, reentry, doorQuestion].map(({ name }) => name)
 /** Heartbeats are seconds old, so they cannot show a smaller difference between clocks. */
 const sameClockMs = 60_000
@@ -93,8 +93,8 @@ export function followCluster(options: FollowOptions): BackgroundJob {
         // Whoever came in stays on the list after a refund.
         for await (const { kvs } of connection.pages(entry.prefix(eventId)))
           for (const { key } of kvs) orderIds.add(entry.parts(key)?.[2] ?? noOrder)
-        for await (const { kvs } of connection.pages(blank.prefix(eventId)))
-          for (const decoded of kvs.map(({ value }) => blank.decode(value)))
+        for await (const { kvs } of connection.pages(manualTicket.prefix(eventId)))
+          for (const decoded of kvs.map(({ value }) => manualTicket.decode(value)))
             if (decoded.ok) orderIds.add(decoded.value.orderId)
       }
     const next = new Map<string, ListedOrder>()

@@ -56,7 +56,7 @@ export function tallyOf({ list, own }: Knowledge, performances: readonly Perform
 }
 
 /** A blank is voided in order to be typed again, and its guest then counts with the new order. */
-const isVoidedBlank = (order: ListedOrder | undefined): boolean => order?.blank?.isVoid === true
+const isVoidedManualTicket = (order: ListedOrder | undefined): boolean => order?.blank?.isVoid === true
 
 /** The people in the house: all who were let in today, whatever their tickets were, and have not gone out. */
 export function headsAt({ list, own }: Knowledge, performances: readonly Performance[]): number {
@@ -68,7 +68,7 @@ export function headsAt({ list, own }: Knowledge, performances: readonly Perform
     for (const key of own.entryKeys())
       if (
         key.startsWith(prefix) &&
-        !isVoidedBlank(list.orders.get(keyspace.entry.parts(key)?.[2] ?? noOrder))
+        !isVoidedManualTicket(list.orders.get(keyspace.entry.parts(key)?.[2] ?? noOrder))
       )
         heads += headsIn(own.passagesOf(key))
     for (const order of list.orders.values()) {
@@ -132,7 +132,7 @@ export function findParties(
     )
   const found = performances.flatMap(performance =>
     [...list.orders.values()].flatMap(order => {
-      if (isVoidedBlank(order) || (!isNamed(order) && !order.tickets.some(isSeat))) return []
+      if (isVoidedManualTicket(order) || (!isNamed(order) && !order.tickets.some(isSeat))) return []
       const all = ticketsOf(order, performance)
       const tickets = isNamed(order) ? all : all.filter(isSeat)
       const isClash =
@@ -166,8 +166,8 @@ export function findParties(
     // A cancellation has taken the tickets back.
     const isFor = (ticket: ListedTicket) =>
       ticket.eventId === eventId && (isCancelled ? ticket.gone !== 'replaced' : !ticket.gone)
-    const isClash = ({ blank, tickets }: ListedOrder) =>
-      blank?.eventId === eventId && blank.isInUse && !blank.goesOnIn && tickets.length === 0
+    const isClash = ({ blank: manualTicket, tickets }: ListedOrder) =>
+      manualTicket?.eventId === eventId && manualTicket.isInUse && !manualTicket.goesOnIn && tickets.length === 0
     return [...list.orders.values()]
       .filter(order => (order.tickets.some(isFor) || isClash(order)) && isNamed(order))
       .map(

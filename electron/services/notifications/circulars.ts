@@ -26,7 +26,7 @@ export function createCirculars(options: CircularOptions): Circulars {
   const eventNow = async (eventId: string) =>
     found((await caughtUp(options)).inventories.get(eventId)?.event?.value, 'event', eventId)
 
-  async function blankLetter({ eventId, name, start }: Event) {
+  async function manualTicketLetter({ eventId, name, start }: Event) {
     const reader = await readerOf(options, {})
     const told = { is: 'circular', eventId, name, start, circularId: 'unwritten' } as const
     const subject = wordingIn(replica.state, reader.language).subject(told)
@@ -50,7 +50,7 @@ export function createCirculars(options: CircularOptions): Circulars {
         unreached: (await options.orders.partiesAt(eventId, others))
           .map(({ order: { orderId, number }, name, phone }) => ({ orderId, number, name, phone }))
           .sort((a, b) => Number(!a.phone) - Number(!b.phone)),
-        blank: await blankLetter(event),
+        blank: await manualTicketLetter(event),
         earlier: [...keptOf(replica.state, keyspace.circular).values()]
           .filter(own => own.eventId === eventId)
           .sort((a, b) => b.at.localeCompare(a.at)),

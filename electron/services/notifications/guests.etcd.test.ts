@@ -269,9 +269,9 @@ it('sends a manager’s letter as previewed to those who were counted, and lists
     until: fromNow(3 * dayMs),
   })
   await service.subscribe({ username: 'ben', eventId })
-  const { addresses, unreached, blank } = await service.readership({ eventId })
+  const { addresses, unreached, blank: manualTicket } = await service.readership({ eventId })
   expect(unreached).toMatchObject([{ name: 'Ruth', phone: '0875550102' }, { number: nameless.number }])
-  expect(blank.body).toContain('')
+  expect(manualTicket.body).toContain('')
 
   const letter = {
     operationId: newId(),
@@ -281,7 +281,7 @@ it('sends a manager’s letter as previewed to those who were counted, and lists
   }
   await service.writeToGuests(seller, letter)
   await service.writeToGuests(seller, letter)
-  const sent = { subject: `Bridge${blank.subject}`, text: expect.stringContaining(letter.text) }
+  const sent = { subject: `Bridge${manualTicket.subject}`, text: expect.stringContaining(letter.text) }
   expect([addresses, await mailed()]).toMatchObject([2, [sent, sent]])
   expect((await service.readership({ eventId })).earlier).toMatchObject([{ subject: 'Bridge' }])
   await expect(service.writeToGuests(seller, { ...letter, eventId: 'none' })).rejects.toMatchObject({

@@ -1,4 +1,4 @@
-import { cancellingStep, isClashAt } from '#shared/cancelling/called-off'
+import { cancellingStep, isDoubleSaleAt } from '#shared/cancelling/called-off'
 import type { Event } from '#shared/events/event'
 import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
@@ -18,7 +18,7 @@ export type Guest = { orders: Order[] } & (
 /** Whether an order has a place of the event, or had one when it was cancelled. */
 export const isGuestAt = (order: Order, { eventId, cancellation }: Event): boolean =>
   keptLines(order).some(line => line.eventId === eventId) ||
-  isClashAt(order, eventId) ||
+  isDoubleSaleAt(order, eventId) ||
   (cancellation !== undefined && order.operations.includes(cancellingStep(cancellation, order.orderId)))
 
 /** Those of these orders that can be read. */

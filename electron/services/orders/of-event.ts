@@ -1,4 +1,4 @@
-import { isClashAt } from '#shared/cancelling/called-off'
+import { isDoubleSaleAt } from '#shared/cancelling/called-off'
 import { bySurname } from '#shared/customers/surname'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { keptLines, nameOn } from '#shared/orders/order-rules'
@@ -32,18 +32,18 @@ export async function orderIdsOf(connection: Connection, eventId: string): Promi
 }
 
 /** The orders of the blanks that were typed in for the event. */
-export async function blankOrderIds(connection: Connection, eventId: string): Promise<string[]> {
-  const blanks = await allUnder(connection, keyspace.blank.prefix(eventId))
-  return blanks.map(kv => keyspace.blank.read(kv).orderId)
+export async function manualTicketOrderIds(connection: Connection, eventId: string): Promise<string[]> {
+  const manualTickets = await allUnder(connection, keyspace.blank.prefix(eventId))
+  return manualTickets.map(kv => keyspace.blank.read(kv).orderId)
 }
 
 /** The orders that a cancellation must refund: those with a place, and the blanks that got none. */
 export async function orderIdsToRefund(connection: Connection, eventId: string): Promise<Set<string>> {
   const orderIds = await orderIdsOf(connection, eventId)
-  const keys = (await blankOrderIds(connection, eventId)).map(orderKey)
+  const keys = (await manualTicketOrderIds(connection, eventId)).map(orderKey)
   for await (const [, kv] of readEach(connection, keys)) {
     const order = orderIn(kv)
-    if (order && isClashAt(order, eventId)) orderIds.add(order.orderId)
+    if (order && isDoubleSaleAt(order, eventId)) orderIds.add(order.orderId)
   }
   return orderIds
 }

@@ -13,7 +13,7 @@ import { quietLog } from '../../testing/log'
 import { admin, type PrintingTill, seatMinor, sellSeats } from '../../testing/printing-till'
 import { cash, newSale, seats } from '../../testing/terminal'
 import { told } from '../../testing/told'
-import { enterBlank, twoWindowsForEachTest } from '../../testing/two-windows'
+import { enterManualTicket, twoWindowsForEachTest } from '../../testing/two-windows'
 import { readNow } from '../../warehouse/read-now'
 
 const { eventId } = smallVenue
@@ -35,8 +35,8 @@ it('counts a head for each blank, and a door that admits sales admits neither a 
   const sale = newSale()
   await page.selling.hold({ ...sale, wanted: seats(0) })
   await page.selling.commit({ ...sale, payments: cash(seatMinor), collector: { customerName: 'Young' } })
-  const clash = await enterBlank(page, 101, 'A 1')
-  await enterBlank(page, 102, 'hal: row A, seat 2')
+  const doubleSale = await enterManualTicket(page, 101, 'A 1')
+  await enterManualTicket(page, 102, 'hal: row A, seat 2')
   const { order } = await sellSeats(page, 5)
   const entered = async () => (await allUnder(keys, keyspace.entry.prefix())).map(({ key }) => key)
   await expect.poll(entered, { timeout: 20_000 }).toEqual([expect.stringContaining(order.orderId)])
@@ -58,12 +58,12 @@ it('counts a head for each blank, and a door that admits sales admits neither a 
 
   await page.entries.setReentry({ eventId, isAllowed: true })
   await told(page.door.state(), ({ scansOut }) => scansOut)
-  const who = { orderId: clash.orderId, eventId, ticketIds: ['blank'] }
+  const who = { orderId: doubleSale.orderId, eventId, ticketIds: ['blank'] }
   await page.door.admit({ ...who, scanId: newId(), way: 'out' })
   expect(await told(page.door.state())).toMatchObject({ heads: 2, tally: { came: 3, inside: 2 } })
 
   // The clash gets a seat: its guest is still one person, and comes in again with it.
-  const loss = { orderId: clash.orderId, eventId }
+  const loss = { orderId: doubleSale.orderId, eventId }
   const lostIn = newId()
   await page.cancelling.giveUp({
     ...loss,
@@ -79,7 +79,7 @@ it('counts a head for each blank, and a door that admits sales admits neither a 
   expect([3, 4, 7].map(at => reseated.reports[0]?.rows[0]?.[at])).toEqual([4, 3, 3])
 
   await page.events.cancel({ eventId })
-  await told(page.packs.blanks({ eventId }), ({ blanks }) => blanks.every(({ state }) => state === 'due'))
+  await told(page.packs.blanks({ eventId }), ({ blanks: manualTickets }) => manualTickets.every(({ state }) => state === 'due'))
   const { parties } = await page.cancelling.concerned({ eventId })
   expect(
     parties.find(own => own.orderId === order.orderId),
@@ -93,13 +93,13 @@ it('counts a head for each blank, and a door that admits sales admits neither a 
 it('lets a postponed night’s blanks choose, seated or not, typed in before or after, and counts none as come', async () => {
   const { page } = till
   await startIn(30)
-  const blanks = [await enterBlank(page, 101, 'A 1'), await enterBlank(page, 102, 'A 1')]
+  const manualTickets = [await enterManualTicket(page, 101, 'A 1'), await enterManualTicket(page, 102, 'A 1')]
   const concerned = () => page.cancelling.concerned({ eventId })
   const start = new Date(Date.now() + 3 * 86_400_000).toISOString()
   const sooner = { ...(await concerned()).event, eventId: 'sooner' }
   await keys.txn({ compare: [], success: [put(keyspace.event.key('sooner'), keyspace.event.encode(sooner))] })
   await page.cancelling.postpone({ eventId, seenStart: (await concerned()).event.start, start })
-  blanks.push(await enterBlank(page, 103, 'A 2'), await enterBlank(page, 104, 'A 2'))
+  manualTickets.push(await enterManualTicket(page, 103, 'A 2'), await enterManualTicket(page, 104, 'A 2'))
   await page.door.open({ admitsSales: false })
   await expect
     .poll(async () => (await page.door.find({ text: 'blank 102' })).calledOff, { timeout: 20_000 })
@@ -112,7 +112,7 @@ it('lets a postponed night’s blanks choose, seated or not, typed in before or 
     { name: 'Blank 103' },
   ])
 
-  for (const [n, { orderId, hasPlace }] of [...blanks.entries()].reverse()) {
+  for (const [n, { orderId, hasPlace }] of [...manualTickets.entries()].reverse()) {
     expect(await viewOf(orderId)).toMatchObject({ postponed: [{ lines: [0] }] })
     const [lostIn, places] = [newId(), [{ eventId, areaId: 'hall', slot: Math.floor(n / 2) }]]
     const given = await page.cancelling.giveUp({ orderId, operationId: lostIn, eventId, places })
@@ -142,11 +142,11 @@ it('lets a postponed night’s blanks choose, seated or not, typed in before or 
 it('keeps a corrected blank on the night that it was sold for', async () => {
   const { page } = till
   await startIn(30)
-  const { orderId } = await enterBlank(page, 101, 'A 1')
+  const { orderId } = await enterManualTicket(page, 101, 'A 1')
   const soldFor = (await page.orders.get({ orderId })).blankTicket?.eventStart
   await startIn(60)
   await page.orders.void({ orderId, operationId: newId() })
-  const again = await page.orders.get({ orderId: (await enterBlank(page, 101, 'A 2')).orderId })
+  const again = await page.orders.get({ orderId: (await enterManualTicket(page, 101, 'A 2')).orderId })
   expect(again.blankTicket?.eventStart).toBe(soldFor)
 })
 
@@ -164,33 +164,33 @@ it('books the sum that was taken for a blank, with a manager’s name on that pr
 
 it('books the same blank once, also at two tills at once, unless its order is voided', async () => {
   const { page } = till
-  const first = await enterBlank(page, 101, 'A 1')
-  expect(await enterBlank(page, 101, 'A 1', 'cash', first.orderId)).toEqual(first)
-  await expect(enterBlank(other, 101, 'A 2')).rejects.toMatchObject({
+  const first = await enterManualTicket(page, 101, 'A 1')
+  expect(await enterManualTicket(page, 101, 'A 1', 'cash', first.orderId)).toEqual(first)
+  await expect(enterManualTicket(other, 101, 'A 2')).rejects.toMatchObject({
     code: 'BLANK_ENTERED',
     data: { number: first.number },
   })
-  const race = await Promise.allSettled([enterBlank(page, 102, 'B 1'), enterBlank(other, 102, 'B 2')])
+  const race = await Promise.allSettled([enterManualTicket(page, 102, 'B 1'), enterManualTicket(other, 102, 'B 2')])
   expect(race.filter(({ status }) => status === 'rejected')).toMatchObject([
     { reason: { code: 'BLANK_ENTERED' } },
   ])
   await page.orders.void({ orderId: first.orderId, operationId: newId() })
-  expect(await enterBlank(other, 101, 'A 2')).toMatchObject({ hasPlace: true })
+  expect(await enterManualTicket(other, 101, 'A 2')).toMatchObject({ hasPlace: true })
 })
 
 it('refunds no card when a blank is voided, and books no blank whose seat is in a basket', async () => {
   const { page } = till
-  const { orderId } = await enterBlank(page, 101, 'A 2', 'card')
+  const { orderId } = await enterManualTicket(page, 101, 'A 2', 'card')
   await page.orders.void({ orderId, operationId: newId() })
   expect(dueBackMinor(await page.orders.get({ orderId }))).toBe(0)
   await page.selling.hold({ ...newSale(), wanted: seats(0) })
-  await expect(enterBlank(page, 101, 'A 1')).rejects.toMatchObject({ code: 'BLANK_IN_BASKET' })
+  await expect(enterManualTicket(page, 101, 'A 1')).rejects.toMatchObject({ code: 'BLANK_IN_BASKET' })
 })
 
 it('owes the money of a cancelled night’s blanks, also of a clash and of one that is typed in later', async () => {
   const { page } = till
-  await enterBlank(page, 101, 'A 1')
-  const { orderId } = await enterBlank(page, 102, 'A 1')
+  await enterManualTicket(page, 101, 'A 1')
+  const { orderId } = await enterManualTicket(page, 102, 'A 1')
   const listed = async () =>
     (await page.cancelling.concerned({ eventId })).parties.map(({ tickets, money: [part] }) => [
       tickets,
@@ -200,7 +200,7 @@ it('owes the money of a cancelled night’s blanks, also of a clash and of one t
   expect(await listed()).toEqual(Array(2).fill([1, 'taken', 40_00]))
   await page.events.cancel({ eventId })
   await expect.poll(listed).toEqual(Array(2).fill([1, 'due', 40_00]))
-  const late = await enterBlank(page, 103, 'B 1')
+  const late = await enterManualTicket(page, 103, 'B 1')
   expect(late.isDueBack).toBe(true)
   expect((await page.cancelling.concerned({ eventId })).parties.map(own => own.seats?.length)).toEqual([
     1, 0, 1,
@@ -220,12 +220,12 @@ it('corrects a blank of a cancelled night, until its money has left', async () =
   const { page } = till
   const step = ({ orderId }: { orderId: string }) => ({ orderId, operationId: newId() })
   const owed = async () => (await page.cancelling.concerned({ eventId })).parties.flatMap(own => own.money)
-  const seated = await enterBlank(page, 101, 'A 1', 'card')
+  const seated = await enterManualTicket(page, 101, 'A 1', 'card')
   await page.events.cancel({ eventId })
   await expect.poll(owed).toMatchObject([{ state: 'due' }])
   await page.orders.void(step(seated))
-  await page.orders.void(step(await enterBlank(page, 101, 'A 2')))
-  const right = await enterBlank(page, 101, '')
+  await page.orders.void(step(await enterManualTicket(page, 101, 'A 2')))
+  const right = await enterManualTicket(page, 101, '')
   expect(await owed()).toMatchObject([{ state: 'due', method: 'cash', amountMinor: 15_00 }])
   await page.orders.paidBack(step(right))
   await expect(page.orders.void(step(right))).rejects.toMatchObject({ code: 'ORDER_IS' })
@@ -249,13 +249,13 @@ it('counts one head for a blank that went out and in again, and was then correct
   await expect.poll(() => page.door.open({ eventId, admitsSales: false })).toEqual({})
   await page.entries.setReentry({ eventId, isAllowed: true })
   await told(page.door.state(), ({ scansOut }) => scansOut)
-  const { orderId } = await enterBlank(page, 101, 'A 1')
+  const { orderId } = await enterManualTicket(page, 101, 'A 1')
   const found = async () => (await page.door.find({ text: 'blank' })).parties.map(own => own.orderId)
   await expect.poll(found).toEqual([orderId])
   for (const way of ['out', 'in'] as const)
     await page.door.admit({ orderId, eventId, ticketIds: ['hall.0'], scanId: newId(), way })
   await page.orders.void({ orderId, operationId: newId() })
-  const again = await enterBlank(page, 101, 'A 2')
+  const again = await enterManualTicket(page, 101, 'A 2')
   await expect.poll(found).toEqual([again.orderId])
   expect(await told(page.door.state())).toMatchObject({ heads: 1 })
 })

@@ -5,7 +5,7 @@ import type { Input } from '#shared/contract/service'
 import { catalogues } from '#shared/languages/all'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
-import type { EnteredBlank } from '#shared/packs/contract'
+import type { EnteredManualTicket } from '#shared/packs/contract'
 import { allUnder } from '../../cluster/all-under'
 import { put } from '../../cluster/txn'
 import { claimKey, keyspace } from '../../keyspace'
@@ -14,7 +14,7 @@ import { readingAgain } from '../../terminal/read-again'
 import { orderKey, readOrder, readOrders } from '../orders'
 import { paperVenue, wordingOf } from '../paper'
 import type { Approved } from '../selling'
-import { blanksOf, readDivision } from './division'
+import { manualTicketsOf, readDivision } from './division'
 import { offersFor } from './offers'
 import { type Parts, performanceOf, rulesOf, tillName } from './parts'
 
@@ -23,7 +23,7 @@ type Typed = Input<'packs', 'enter'>
 /** Where a blank's guest is now. An exchange or another date has changed the place that was typed in. */
 const correctionMs = 3_600_000
 
-function standingOf(order: Order, eventId: string): Pick<EnteredBlank, 'state'> & Partial<EnteredBlank> {
+function standingOf(order: Order, eventId: string): Pick<EnteredManualTicket, 'state'> & Partial<EnteredManualTicket> {
   const [line] = keptLines(order)
   if (order.status === 'void') return { state: order.blank === undefined ? 'back' : 'void' }
   if (!line && keptGoods(order).length > 0) return { state: 'clash' }
@@ -41,19 +41,19 @@ async function lastOrderOf(connection: Parts['connection'], order: Order): Promi
   return next ? lastOrderOf(connection, next.order) : order
 }
 
-export async function readBlanks({ connection }: Parts, eventId: string): Promise<EnteredBlank[]> {
+export async function readManualTickets({ connection }: Parts, eventId: string): Promise<EnteredManualTicket[]> {
   const stored = (await allUnder(connection, keyspace.blank.prefix(eventId))).map(keyspace.blank.read)
   const records = await readOrders(
     connection,
     stored.flatMap(({ orderId, takenBy = orderId }) => [orderId, takenBy]),
   )
   const orders = new Map(records.map(({ order }) => [order.orderId, order]))
-  const blanks: EnteredBlank[] = []
+  const manualTickets: EnteredManualTicket[] = []
   for (const { orderId, areaName, placeLabel, takenBy = '' } of stored) {
     const [order, other] = [orders.get(orderId), orders.get(takenBy)]
     if (!order) continue
     const last = await lastOrderOf(connection, order)
-    blanks.push({
+    manualTickets.push({
       blank: order.blank ?? 0,
       orderId: last.orderId,
       number: last.number,
@@ -65,11 +65,11 @@ export async function readBlanks({ connection }: Parts, eventId: string): Promis
       ...standingOf(last, eventId),
     })
   }
-  return blanks.sort((one, other) => one.blank - other.blank)
+  return manualTickets.sort((one, other) => one.blank - other.blank)
 }
 
 /** Types in the blank tickets that were sold while the system was down. */
-export function createBlanks(parts: Parts) {
+export function createManualTickets(parts: Parts) {
   const { connection, replica, selling } = parts
   const { follow } = readingAgain(parts)
 
@@ -90,8 +90,8 @@ export function createBlanks(parts: Parts) {
   }
 
   /** A blank that was voided in order to be corrected is still the same paper. */
-  async function correctedStartOf({ eventId, blank }: Typed): Promise<string | undefined> {
-    const kv = await connection.get(keyspace.blank.key(eventId, String(blank)))
+  async function correctedStartOf({ eventId, blank: manualTicket }: Typed): Promise<string | undefined> {
+    const kv = await connection.get(keyspace.blank.key(eventId, String(manualTicket)))
     const before = kv && (await readOrder(connection, keyspace.blank.edit(kv).orderId))
     const voidedAt = before?.status === 'void' ? before.steps?.at(-1)?.at : undefined
     const isJustVoided = voidedAt && parts.clock.now() - Date.parse(voidedAt) < correctionMs
@@ -99,12 +99,12 @@ export function createBlanks(parts: Parts) {
   }
 
   /** Only a void frees a blank's number: a refunded blank was really sold. */
-  async function mark({ eventId, blank, orderId, choice }: Typed, line: TicketLine) {
-    const key = keyspace.blank.key(eventId, String(blank))
+  async function mark({ eventId, blank: manualTicket, orderId, choice }: Typed, line: TicketLine) {
+    const key = keyspace.blank.key(eventId, String(manualTicket))
     const [kv, claimKv] = await Promise.all([connection.get(key), connection.get(claimKey(line))])
     const before = kv && (await readOrder(connection, keyspace.blank.edit(kv).orderId))
     if (before && before.status !== 'void')
-      throw new Refusal('BLANK_ENTERED', { blank, number: before.number })
+      throw new Refusal('BLANK_ENTERED', { blank: manualTicket, number: before.number })
     const claim = claimKv && choice.slot !== undefined ? keyspace.claim.read(claimKv) : undefined
     // That is often the very sale that the outage interrupted.
     if (claim?.state === 'hold')
@@ -121,16 +121,16 @@ export function createBlanks(parts: Parts) {
 
   return {
     blanks({ eventId }: { eventId: string }, signal: AbortSignal | undefined) {
-      let blanks: EnteredBlank[] = []
+      let manualTickets: EnteredManualTicket[] = []
       // Any new order may be the one that takes over from a blank that was given back.
       const concerns = ({ kinds, orders }: Touched) =>
         kinds.has(keyspace.blank.name) ||
-        blanks.some(({ orderId, state }) =>
+        manualTickets.some(({ orderId, state }) =>
           state === 'back' || state === 'due' ? orders.size > 0 : orders.has(orderKey(orderId)),
         )
       const read = async () => {
-        blanks = await readBlanks(parts, eventId)
-        return { blanks }
+        manualTickets = await readManualTickets(parts, eventId)
+        return { blanks: manualTickets }
       }
       return follow(read, concerns, signal)
     },
@@ -139,26 +139,26 @@ export function createBlanks(parts: Parts) {
       return { offers: inventory ? offersFor(replica.state, inventory, seat) : [] }
     },
     async enter(by: Approved, typed: Typed) {
-      const { eventId, orderId, blank, choice, method } = typed
+      const { eventId, orderId, blank: manualTicket, choice, method } = typed
       // A restore may have lost the division. The paper is then all there is.
       const division = await readDivision(parts, eventId)
-      if (division?.series.every(till => !blanksOf(division, till).includes(blank)))
-        throw new Refusal('BLANK_UNKNOWN', { blank })
+      if (division?.series.every(till => !manualTicketsOf(division, till).includes(manualTicket)))
+        throw new Refusal('BLANK_UNKNOWN', { blank: manualTicket })
       const venue = paperVenue(replica.state)
       const text = catalogues[venue.language].packsText
       const { named, shortDate, timeOfDay } = wordingOf(venue)
-      const { order } = await selling.sellBlank(by, {
+      const { order } = await selling.sellManualTicket(by, {
         orderId,
-        blank,
+        blank: manualTicket,
         method,
         paid:
           typed.paidMinor === undefined
             ? undefined
             : { minor: typed.paidMinor, reason: text.blanks.otherSum },
-        name: text.paper.blank(blank),
+        name: text.paper.blank(manualTicket),
         soldFor: (await correctedStartOf(typed)) ?? oldStartOf(eventId),
-        clashName: text.clashArticle,
-        clashNote: ({ eventName, eventStart: start, placeLabel }) =>
+        clashName: text.doubleSaleArticle,
+        doubleSaleNote: ({ eventName, eventStart: start, placeLabel }) =>
           `${named(eventName)}, ${shortDate(start)} ${timeOfDay(start)}: ${named(placeLabel)}`,
         wanted: () => ({ pick: 'slot', eventId, ...choice, slot: slotOf(typed) }),
         mark: line => mark(typed, line),

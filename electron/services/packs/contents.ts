@@ -9,8 +9,8 @@ import { type AreaState, placeIn, shownState } from '../../replica'
 import { instantOf } from '../../terminal/clock'
 import { type Bundle, locatedAt, paperVenue, whereabouts, wordingOf } from '../paper'
 import { standingsOf } from '../pick-ups'
-import { readBlanks } from './blanks'
-import { blanksOf, isFree, shareOf, windowOf } from './division'
+import { readManualTickets } from './blanks'
+import { manualTicketsOf, isFree, shareOf, windowOf } from './division'
 import { offersAt } from './offers'
 import { type Parts, performanceOf, tillName } from './parts'
 
@@ -20,19 +20,19 @@ const gap = '______'
 export async function readRecords(parts: Parts, eventId: string, division: Division) {
   const at = instantOf(parts.clock)
   const parties = await standingsOf(parts, await parts.orders.partiesAt(eventId))
-  return { eventId, at, division, parties, entered: await readBlanks(parts, eventId) }
+  return { eventId, at, division, parties, entered: await readManualTickets(parts, eventId) }
 }
 export type Records = Awaited<ReturnType<typeof readRecords>>
 
 function gathered(parts: Parts, { eventId, division, parties, entered }: Records) {
-  const used = new Set(entered.map(({ blank }) => blank))
-  const clashes = entered.filter(({ state }) => state === 'clash')
+  const used = new Set(entered.map(({ blank: manualTicket }) => manualTicket))
+  const doubleSales = entered.filter(({ state }) => state === 'clash')
   const { event, inventory } = performanceOf(parts, eventId)
   const issuer = paperVenue(parts.replica.state, event.venueId)
   const isWindow = division.windows.includes(parts.terminalId)
-  const blanks = isWindow ? blanksOf(division, parts.terminalId).filter(blank => !used.has(blank)) : []
+  const manualTickets = isWindow ? manualTicketsOf(division, parts.terminalId).filter(manualTicket => !used.has(manualTicket)) : []
   const words = { ...wordingOf(issuer), text: catalogues[issuer.language].packsText.paper }
-  return { parts, division, parties, clashes, event, inventory, issuer, isWindow, blanks, words }
+  return { parts, division, parties, clashes: doubleSales, event, inventory, issuer, isWindow, blanks: manualTickets, words }
 }
 type Gathered = ReturnType<typeof gathered>
 
@@ -40,7 +40,7 @@ type Gathered = ReturnType<typeof gathered>
 export function packOf(parts: Parts, records: Records): Bundle {
   const { at, division } = records
   const all = gathered(parts, records)
-  const { event, issuer: venue, blanks, isWindow } = all
+  const { event, issuer: venue, blanks: manualTickets, isWindow } = all
   const { text, named, shortDate, longDate, timeOfDay } = all.words
   const moment = (instant: string) => `${shortDate(instant)} ${timeOfDay(instant)}`
   const [title, till] = [`${named(event.name)}, ${moment(event.start)}`, tillName(parts, parts.terminalId)]
@@ -50,8 +50,8 @@ export function packOf(parts: Parts, records: Records): Bundle {
   ]
   const head = { venue, issuer: [], number: till, facts, signers: [], keepsSize: true }
   const labels = catalogues[venue.language].packsText.blanks
-  const record = blanks.map(blank => ({
-    title: text.blank(blank),
+  const record = manualTickets.map(manualTicket => ({
+    title: text.blank(manualTicket),
     lines: text.record.map(label => ({ label })),
   }))
   const selling = [
@@ -75,10 +75,10 @@ export function packOf(parts: Parts, records: Records): Bundle {
       { ...head, title: text.seats, remarks: [title], sections: seatsByRow(all) },
       ...(isWindow ? selling : []),
     ],
-    tickets: blanks.map(blank => ({
+    tickets: manualTickets.map(manualTicket => ({
       ...locatedAt(placeIn(parts.replica.state, event), { ...venue, note: text.byEye }),
       eventName: named(event.name),
-      byline: text.blank(blank),
+      byline: text.blank(manualTicket),
       date: longDate(event.start),
       shortDate: moment(event.start),
       time: timeOfDay(event.start),
@@ -86,17 +86,17 @@ export function packOf(parts: Parts, records: Records): Bundle {
       areaName: `${labels.area} ${gap}${gap}`,
       seat: { row: '___', seat: '___' },
       placeLabel: '',
-      ticketName: text.blank(blank),
+      ticketName: text.blank(manualTicket),
       priceName: `${labels.price} ${gap}`,
       price: gap,
-      orderNumber: String(blank),
+      orderNumber: String(manualTicket),
       issue: 1,
       code: '',
     })),
   }
 }
 
-function guests({ parties, clashes, issuer, words: { text, formatMoney } }: Gathered): PaperSection[] {
+function guests({ parties, clashes: doubleSales, issuer, words: { text, formatMoney } }: Gathered): PaperSection[] {
   const named = parties.filter(({ name, row }) => name || isToPay(row) || isToHandOut(row))
   const lines = named.flatMap(({ name, lines: own, order, row }): PaperLine[] => [
     {
@@ -121,8 +121,8 @@ function guests({ parties, clashes, issuer, words: { text, formatMoney } }: Gath
     { label: text.nameless, value: String(ticketsOf(parties) - ticketsOf(named)) },
     { label: text.total, value: String(ticketsOf(parties)), look: 'sum' },
   ]
-  const placeless = clashes.map(({ blank, number }) => ({
-    label: `[ ] ${text.blank(blank)} · ${number}`,
+  const placeless = doubleSales.map(({ blank: manualTicket, number }) => ({
+    label: `[ ] ${text.blank(manualTicket)} · ${number}`,
     value: text.paid,
   }))
   return [

@@ -14,7 +14,7 @@ export async function readDivision({ connection }: Parts, eventId: string): Prom
 
 /** Divides the performance among the windows that are running. A window keeps the numbers of its blanks. */
 export function nextDivision(parts: Parts, eventId: string, before?: Division): Division {
-  const { notWindows, blanks } = rulesOf(parts)
+  const { notWindows, blanks: manualTickets } = rulesOf(parts)
   const running = [...new Set([parts.terminalId, ...parts.replica.state.presences.keys()])].sort()
   const selling = running.filter(terminalId => !notWindows.includes(terminalId))
   const windows = (selling.length > 0 ? selling : running).slice(0, radix)
@@ -22,7 +22,7 @@ export function nextDivision(parts: Parts, eventId: string, before?: Division): 
     edition: (before?.edition ?? 0) + 1,
     windows,
     series: [...new Set([...(before?.series ?? []), ...windows])],
-    blanks: Math.max(blanks, before?.blanks ?? 0),
+    blanks: Math.max(manualTickets, before?.blanks ?? 0),
     seats: dealtSeats(performanceOf(parts, eventId).inventory, windows.length),
   }
 }
@@ -79,7 +79,7 @@ export function shareOf(division: Division, area: AreaState, terminalId: string)
   return slots.filter(slot => isFree(area, slot) && windowOf(division, areaId, slot) === terminalId)
 }
 
-export function blanksOf({ series, blanks }: Division, terminalId: string): number[] {
+export function manualTicketsOf({ series, blanks: manualTickets }: Division, terminalId: string): number[] {
   const hundreds = series.indexOf(terminalId) + 1
-  return hundreds === 0 ? [] : Array.from({ length: blanks }, (_, n) => hundreds * 100 + n + 1)
+  return hundreds === 0 ? [] : Array.from({ length: manualTickets }, (_, n) => hundreds * 100 + n + 1)
 }

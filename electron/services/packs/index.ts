@@ -1,14 +1,14 @@
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Routes } from '../../terminal/routes'
 import { onceSwitchedOn } from '../settings'
-import { createBlanks } from './blanks'
+import { createManualTickets } from './blanks'
 import type { Needs } from './parts'
 import { createPacks } from './service'
 
 export { type SavedPacks, savedPacksIn } from './files'
 
 export const packsCapability = capability({
-  start: (terminal: Terminal & Needs) => ({ packs: { ...createPacks(terminal), ...createBlanks(terminal) } }),
+  start: (terminal: Terminal & Needs) => ({ packs: { ...createPacks(terminal), ...createManualTickets(terminal) } }),
   backgroundJobs: ({ packs }) => [packs.keeping, packs.striking],
   routes: ({ packs, settings }): Routes<'packs'> => ({
     packs: { ...packs, enter: onceSwitchedOn(settings, packs.enter) },

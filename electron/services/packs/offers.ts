@@ -2,7 +2,7 @@ import { answersTo, joined } from '#shared/base/folded'
 import { isForOne } from '#shared/events/price-terms'
 import { seatLabel } from '#shared/halls/place-label'
 import { seeksSeat } from '#shared/halls/typed-seat'
-import type { BlankOffer } from '#shared/packs/contract'
+import type { ManualTicketOffer } from '#shared/packs/contract'
 import { feeIn, withFeeMinor } from '#shared/selling/charges'
 import { isComp } from '#shared/users/yes'
 import { type EventInventory, venueCharges, type ReplicaState } from '../../replica'
@@ -13,7 +13,7 @@ export function offersAt(
   state: ReplicaState,
   inventory: EventInventory,
   { areaId, slot, zone }: { areaId: string; slot?: number; zone?: string },
-): BlankOffer[] {
+): ManualTicketOffer[] {
   const feeMinor = inventory.event ? feeIn(inventory.event.value, venueCharges(state)) : 0
   const areaName = inventory.areas.get(areaId)?.area?.value.name ?? ''
   return [...inventory.ticketTypes.values()]
@@ -43,7 +43,7 @@ function isNamed(typed: string, row: string, seat: string): boolean {
 }
 
 /** The offers for a typed seat in every section that has it or that is typed before it, or without a seat those of the standing areas that the text names. */
-export function offersFor(state: ReplicaState, inventory: EventInventory, typed: string): BlankOffer[] {
+export function offersFor(state: ReplicaState, inventory: EventInventory, typed: string): ManualTicketOffer[] {
   // A blank has one seat, so a range names none.
   const isSought = seeksSeat(/\d ?[-–] ?\d/.test(typed) ? '' : typed)
   return [...inventory.areas].flatMap(([areaId, { area, section }]) => {

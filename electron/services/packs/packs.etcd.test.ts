@@ -15,7 +15,7 @@ import { quietLog } from '../../testing/log'
 import { admin, type PrintingTill, seatMinor, seatOn, sellSeats } from '../../testing/printing-till'
 import { cash, newSale, seats } from '../../testing/terminal'
 import { told } from '../../testing/told'
-import { enterBlank, twoWindowsForEachTest } from '../../testing/two-windows'
+import { enterManualTicket, twoWindowsForEachTest } from '../../testing/two-windows'
 import { workerCluster } from '../../testing/worker-cluster'
 import { savedPacksIn } from '.'
 
@@ -139,9 +139,9 @@ it('gives a blank its seat after sales have ended, and books only its money if t
   const { order } = await sellSeats(other, 0)
   await page.packs.save({ eventId })
   await startIn(-120)
-  await enterBlank(page, 101, 'a2')
-  const clash = await enterBlank(page, 102, 'A 1', 'card')
-  await Promise.all([enterBlank(page, 103, ''), enterBlank(other, 104, '')])
+  await enterManualTicket(page, 101, 'a2')
+  const doubleSale = await enterManualTicket(page, 102, 'A 1', 'card')
+  await Promise.all([enterManualTicket(page, 103, ''), enterManualTicket(other, 104, '')])
   expect((await told(page.packs.blanks({ eventId }))).blanks).toMatchObject([
     { blank: 101, state: 'seated', placeLabel: 'Row A, seat 2', totalMinor: 40_00 },
     { blank: 102, state: 'clash', method: 'card', totalMinor: 40_00, takenBy: { number: order.number } },
@@ -150,23 +150,23 @@ it('gives a blank its seat after sales have ended, and books only its money if t
   ])
   await page.packs.save({ eventId })
   expect((await packAt(till)).html).toMatch(/Guests without a place.*Blank 102/s)
-  expect(await page.orders.get({ orderId: clash.orderId })).toMatchObject({
+  expect(await page.orders.get({ orderId: doubleSale.orderId })).toMatchObject({
     customerName: 'Blank 102',
     note: expect.stringContaining('Row A, seat 1'),
     lines: [],
     payments: [{ method: 'card', status: 'captured', amountMinor: 40_00 }],
   })
   const { rows } = await other.orders.find({ of: { by: 'text', text: 'Blank 102' } })
-  expect(rows).toMatchObject([{ orderId: clash.orderId }])
-  const race = await Promise.all([enterBlank(page, 105, 'B 5'), enterBlank(other, 201, 'B 5')])
+  expect(rows).toMatchObject([{ orderId: doubleSale.orderId }])
+  const race = await Promise.all([enterManualTicket(page, 105, 'B 5'), enterManualTicket(other, 201, 'B 5')])
   expect(race.map(({ hasPlace }) => hasPlace).sort()).toEqual([false, true])
   expect((await told(page.paper.jobs({}))).value.jobs).toEqual([])
-  await expect(enterBlank(page, 121, 'B 1')).rejects.toMatchObject({ code: 'BLANK_UNKNOWN' })
+  await expect(enterManualTicket(page, 121, 'B 1')).rejects.toMatchObject({ code: 'BLANK_UNKNOWN' })
 })
 
 it('drops a typed blank from the pack, and a cancelled night’s pack from the disk, at once', async () => {
   await till.page.packs.save({ eventId })
-  await enterBlank(till.page, 101, 'A 1')
+  await enterManualTicket(till.page, 101, 'A 1')
   await expect.poll(async () => (await packAt(till)).blanks[0], { timeout: 20_000 }).toBe('102')
   await till.page.events.cancel({ eventId })
   await expect.poll(packCounts, { timeout: 20_000 }).toEqual([0, 0])

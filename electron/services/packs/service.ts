@@ -8,7 +8,7 @@ import type { Actor } from '../../terminal/book'
 import { editRecord, found } from '../../terminal/edit-record'
 import { readingAgain } from '../../terminal/read-again'
 import { packOf, type Records, readRecords } from './contents'
-import { blanksOf, nextDivision, shareOf } from './division'
+import { manualTicketsOf, nextDivision, shareOf } from './division'
 import { type SavedPack, savedPacksIn } from './files'
 import { keepPacks } from './keeping'
 import { type Parts, performanceOf, rulesOf, tillName } from './parts'
@@ -35,7 +35,7 @@ export function createPacks(parts: Parts) {
 
   const windowsOf = (eventId: string, division: Division) =>
     division.windows.map(till => {
-      const blanks = blanksOf(division, till)
+      const manualTickets = manualTicketsOf(division, till)
       const free = [...performanceOf(parts, eventId).inventory.areas.values()].flatMap(area =>
         shareOf(division, area, till),
       )
@@ -43,8 +43,8 @@ export function createPacks(parts: Parts) {
         terminalId: till,
         name: tillName(parts, till),
         free: free.length,
-        firstBlank: Math.min(...blanks),
-        lastBlank: Math.max(...blanks),
+        firstBlank: Math.min(...manualTickets),
+        lastBlank: Math.max(...manualTickets),
       }
     })
 

@@ -23,7 +23,7 @@ export function webPageOf({ title, lists, tickets }: Bundle): string {
     ...list.sections.flatMap(section => [tag('h2', section.title), ...section.lines.map(line)]),
     '</main></section>',
   ])
-  const blanks = tickets.flatMap(({ venue, byline, areaName, priceName, price }) => [
+  const manualTickets = tickets.flatMap(({ venue, byline, areaName, priceName, price }) => [
     '<article>',
     line({ label: `${venue.name} · ${title}`, value: byline, look: 'head' }),
     line({
@@ -33,5 +33,5 @@ export function webPageOf({ title, lists, tickets }: Bundle): string {
     `${tag('small', venue.note)}</article>`,
   ])
   const head = `<!doctype html><meta charset="utf-8">${tag('title', title)}<style>${style}</style>`
-  return [head, ...pages, ...blanks].join('\n')
+  return [head, ...pages, ...manualTickets].join('\n')
 }

@@ -1,4 +1,4 @@
-import { isBlankInUse } from '#shared/cancelling/called-off'
+import { isManualTicketInUse } from '#shared/cancelling/called-off'
 import { asListed } from '#shared/orders/elsewhere'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { dueBackMinor, goodsMinor, keptLines, nameOn } from '#shared/orders/order-rules'
@@ -105,7 +105,7 @@ function orderRow(order: Order, ticketCount: number, momentOf: MomentOf): OrderR
     mischarged_minor: dueBackMinor({ payments: order.payments, refunds: [] }),
     invoice: order.invoice?.number,
     blank_of: order.blankOf,
-    is_blank_in_use: isBlankInUse(order),
+    is_blank_in_use: isManualTicketInUse(order),
     rebooked_in: order.rebooked?.at(-1)?.orderId,
     blank_day: order.blankTicket && momentOf(Date.parse(order.blankTicket.eventStart)).day,
   }

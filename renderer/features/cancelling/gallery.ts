@@ -83,7 +83,7 @@ function notReached({ answers }: Recording) {
   for (const event of answers['events.feed'].value.events) event.status = 'cancelled'
 }
 
-function postponedClash({ answers }: Recording) {
+function postponedDoubleSale({ answers }: Recording) {
   const view = answers['orders.view'].value
   const { order } = view
   const [blankTicket] = order.lines.splice(0)
@@ -144,7 +144,7 @@ export const states: Record<string, State> = {
   },
   'cancelling/clash': {
     path: '/orders/:order',
-    change: postponedClash,
+    change: postponedDoubleSale,
     keys: ['Alt+l'],
     shows: ({ cancellingText }) => cancellingText.window.thenPlace,
   },

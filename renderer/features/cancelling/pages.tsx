@@ -82,7 +82,7 @@ function Standing({
   const left = parties.filter(({ state }) =>
     ['has-tickets', 'no-place', 'reserved', 'paying'].includes(state),
   )
-  const clashes = parties.filter(({ state }) => state === 'no-place').length
+  const doubleSales = parties.filter(({ state }) => state === 'no-place').length
   if (cancellation)
     return (
       <Callout tone="warn" title={cancellation.done ? standing.done : standing.going(left.length)}>
@@ -96,7 +96,7 @@ function Standing({
       title={standing.postponed(whenOf({ start: postponement.from }, timeZone), whenOf(event, timeZone))}
     >
       {Date.now() < Date.parse(event.doors ?? event.start) ? standing.stayValid : standing.tooLate}{' '}
-      {clashes > 0 && <strong>{standing.clashes(clashes)}</strong>}{' '}
+      {doubleSales > 0 && <strong>{standing.clashes(doubleSales)}</strong>}{' '}
       {isManager && event.plan && (
         <Link href={performancePath(event.eventId)} className="text-accent underline">
           {standing.otherPlan}

@@ -1,19 +1,19 @@
 import { folded, searchText, seeker } from '#shared/base/folded'
 import { typedMinor } from '#shared/base/money'
-import type { BlankOffer } from '#shared/packs/contract'
+import type { ManualTicketOffer } from '#shared/packs/contract'
 import { named } from '../../ui/text'
 
 export const empty = { number: '', seat: '', area: '', typedArea: '', price: '', typedPrice: '' }
 type Draft = typeof empty
 
-export const keyOf = ({ choice }: BlankOffer) => `${choice.areaId} ${choice.ticketType} ${choice.priceType}`
+export const keyOf = ({ choice }: ManualTicketOffer) => `${choice.areaId} ${choice.ticketType} ${choice.priceType}`
 
 /** Section and price belong to the seat that they were chosen for. */
 export const withSeat = ({ number }: Draft, seat: string): Draft => ({ ...empty, number, seat })
 
 /** The areas that have the typed place, the prices in the chosen or only one, and the typed, chosen or first of these. */
 export function narrowed(
-  offers: readonly BlankOffer[],
+  offers: readonly ManualTicketOffer[],
   currency: string,
   { area, typedArea, price, typedPrice }: Draft,
 ) {
@@ -23,7 +23,7 @@ export function narrowed(
   const typed = fitting.find(([, name]) => fitting.length === 1 || folded(named(name)) === folded(typedArea))
   const areaId = typedArea ? typed?.[0] : area
   const prices = offers.filter(own => (areas.size === 1 && !typedArea) || own.choice.areaId === areaId)
-  const isTyped = (own: BlankOffer) =>
+  const isTyped = (own: ManualTicketOffer) =>
     own.totalMinor === typedMinor(typedPrice, currency) ||
     (folded(typedPrice) !== '' && folded(named(own.priceName)).startsWith(folded(typedPrice)))
   const meant = typedPrice ? prices.find(isTyped) : (prices.find(own => keyOf(own) === price) ?? prices[0])

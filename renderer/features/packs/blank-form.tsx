@@ -3,7 +3,7 @@ import { newId } from '#shared/base/ids'
 import { typedMinor } from '#shared/base/money'
 import { isRefusal } from '#shared/contract/refusals'
 import type { EventSummary } from '#shared/events/contract'
-import type { EnteredBlank } from '#shared/packs/contract'
+import type { EnteredManualTicket } from '#shared/packs/contract'
 import { useTerminal } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
@@ -24,12 +24,12 @@ import { usePackState } from './use-pack'
 
 const text = laterText.packsText.blanks
 
-export function BlankForm({
+export function ManualTicketForm({
   event: { eventId, currency },
   entered,
 }: {
   event: Pick<EventSummary, 'eventId' | 'currency'>
-  entered: readonly EnteredBlank[]
+  entered: readonly EnteredManualTicket[]
 }) {
   const [draft, setDraft] = useState(empty)
   const { number, seat } = draft
@@ -45,8 +45,8 @@ export function BlankForm({
   const unanswered = useRef(new Map<number, string>()).current
   const windows = usePackState(eventId)?.windows ?? []
   const terminalId = useTerminal(state => state.welcome?.terminalId)
-  const otherWindowOf = (blank: number) =>
-    windows.find(own => own.terminalId !== terminalId && own.firstBlank <= blank && blank <= own.lastBlank)
+  const otherWindowOf = (manualTicket: number) =>
+    windows.find(own => own.terminalId !== terminalId && own.firstBlank <= manualTicket && manualTicket <= own.lastBlank)
       ?.name
   /** The other windows whose blanks the user has chosen to type in here. */
   const trusted = useRef(new Set<string>()).current
@@ -90,36 +90,36 @@ export function BlankForm({
         return tell('warn', seat.trim() ? text.whichArea : text.whichStanding, 'area')
       if (!offer)
         return tell('warn', /\p{L}.*\d ?[-–,+&] ?\d/u.test(seat) ? text.oneSeat : text.noSeat, 'seat')
-      const blank = Number(number)
-      const other = otherWindowOf(blank)
+      const manualTicket = Number(number)
+      const other = otherWindowOf(manualTicket)
       if (other && !trusted.has(other))
         return confirmIfNeeded(
-          text.askOtherWindow(blank, other),
+          text.askOtherWindow(manualTicket, other),
           () => trusted.add(other) && run(method, paidMinor),
         )
       // A void has handed no money back, so the drawer still has the first sum.
-      const voided = entered.find(own => own.blank === blank && own.state === 'void')
+      const voided = entered.find(own => own.blank === manualTicket && own.state === 'void')
       const sum = formatMoney(offer.totalMinor, currency)
       if (voided && paidMinor === undefined && voided.totalMinor !== offer.totalMinor && !isSumMeant)
-        return confirmIfNeeded(text.askOtherSum(blank, formatMoney(voided.totalMinor, currency), sum), () =>
+        return confirmIfNeeded(text.askOtherSum(manualTicket, formatMoney(voided.totalMinor, currency), sum), () =>
           run(method, undefined, true),
         )
-      const orderId = unanswered.get(blank) ?? newId()
-      unanswered.set(blank, orderId)
+      const orderId = unanswered.get(manualTicket) ?? newId()
+      unanswered.set(manualTicket, orderId)
       const made = await terminal.packs
-        .enter({ eventId, orderId, blank, choice: offer.choice, method, paidMinor })
+        .enter({ eventId, orderId, blank: manualTicket, choice: offer.choice, method, paidMinor })
         .catch((failure: unknown) => {
-          if (isRefusal(failure) && failure.code !== 'OUTCOME_UNKNOWN') unanswered.delete(blank)
+          if (isRefusal(failure) && failure.code !== 'OUTCOME_UNKNOWN') unanswered.delete(manualTicket)
           // What is typed next is another blank.
           if (isRefusal(failure, 'BLANK_ENTERED')) setDraft({ ...empty, number })
           root.current?.querySelector('input')?.select()
           throw failure
         })
-      unanswered.delete(blank)
+      unanswered.delete(manualTicket)
       setDraft(empty)
       const outcome = made.isDueBack ? text.dueBack : made.hasPlace ? text.seated : text.clashed
       const paid = `${named(offer.priceName)}, ${formatMoney(paidMinor ?? offer.totalMinor, currency)}.`
-      tell(made.hasPlace ? 'ok' : 'warn', `${outcome(blank, made.number)} ${paid}`, 'number')
+      tell(made.hasPlace ? 'ok' : 'warn', `${outcome(manualTicket, made.number)} ${paid}`, 'number')
     },
   )
   const book = (method: 'cash' | 'card') => keysWaitFor(run(method))

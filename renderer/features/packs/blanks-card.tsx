@@ -1,7 +1,7 @@
 import { Link } from 'wouter'
 import type { EventSummary } from '#shared/events/contract'
 import { sum } from '#shared/orders/worth'
-import type { EnteredBlank } from '#shared/packs/contract'
+import type { EnteredManualTicket } from '#shared/packs/contract'
 import { Card } from '../../ui/card'
 import { Tag } from '../../ui/chip'
 import { FailureCallout } from '../../ui/failure-callout'
@@ -9,8 +9,8 @@ import { orderPath } from '../../ui/paths'
 import { type Column, Table } from '../../ui/table'
 import { formatMoney, named } from '../../ui/text'
 import { laterText } from '../../ui/text/later'
-import { BlankForm } from './blank-form'
-import { useBlanks } from './use-pack'
+import { ManualTicketForm } from './blank-form'
+import { useManualTickets } from './use-pack'
 
 const text = laterText.packsText.blanks
 const tones = {
@@ -22,13 +22,13 @@ const tones = {
   void: 'neutral',
 } as const
 
-const link = ({ orderId, number }: Pick<EnteredBlank, 'orderId' | 'number'>) => (
+const link = ({ orderId, number }: Pick<EnteredManualTicket, 'orderId' | 'number'>) => (
   <Link href={orderPath(orderId)} className="whitespace-nowrap text-accent underline">
     {number}
   </Link>
 )
 
-const columnsIn = (currency: string): Column<EnteredBlank>[] => [
+const columnsIn = (currency: string): Column<EnteredManualTicket>[] => [
   { id: 'blank', title: text.blank, cell: own => own.blank },
   {
     id: 'place',
@@ -46,8 +46,8 @@ const columnsIn = (currency: string): Column<EnteredBlank>[] => [
 ]
 
 /** The form for blanks, over those that are typed in. Clashes come first. */
-export function BlanksCard({ event }: { event: Pick<EventSummary, 'eventId' | 'currency'> }) {
-  const { value, failure } = useBlanks(event.eventId)
+export function ManualTicketsCard({ event }: { event: Pick<EventSummary, 'eventId' | 'currency'> }) {
+  const { value, failure } = useManualTickets(event.eventId)
   const rows =
     value?.blanks.toSorted((one, other) => Number(other.state === 'clash') - Number(one.state === 'clash')) ??
     []
@@ -58,7 +58,7 @@ export function BlanksCard({ event }: { event: Pick<EventSummary, 'eventId' | 'c
       className="min-h-0 overflow-hidden"
       aside={paid.length > 0 && text.sum(paid.length, formatMoney(sum(paid), event.currency))}
     >
-      <BlankForm event={event} entered={rows} />
+      <ManualTicketForm event={event} entered={rows} />
       {failure !== undefined && <FailureCallout state={{ status: 'failed', failure }} />}
       <Table
         caption={laterText.packsText.windows.blanks}

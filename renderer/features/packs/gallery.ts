@@ -10,7 +10,7 @@ const windows = usual.tills.map((till, n) => ({
   lastBlank: n * 100 + 120,
 }))
 const saved = { at: '2026-03-12T08:58:00.000Z', edition: 1, path: '/srv/till/packs/the-salt-road.html' }
-const blanks = ['seated', 'clash', 'back'].map((state, n) => ({
+const manualTickets = ['seated', 'clash', 'back'].map((state, n) => ({
   blank: 101 + n,
   orderId: `order-${n}`,
   number: `T01-00014${n}`,
@@ -33,12 +33,12 @@ const offers = Object.entries({ Adult: 38_00, Student: 19_00 }).map(([priceName,
 export const states: Record<string, State> = {
   'pack/full': {
     path,
-    answers: { 'packs.state': { ...usual, windows, saved, leftOut: ['T04'] }, 'packs.blanks': { blanks } },
+    answers: { 'packs.state': { ...usual, windows, saved, leftOut: ['T04'] }, 'packs.blanks': { blanks: manualTickets } },
     shows: ({ packsText }) => packsText.blanks.states.clash,
   },
   'pack/on-tonight': {
     path: '/tonight/:seated',
-    answers: { 'packs.state': { ...usual, windows, saved, leftOut: ['T04'] }, 'packs.blanks': { blanks } },
+    answers: { 'packs.state': { ...usual, windows, saved, leftOut: ['T04'] }, 'packs.blanks': { blanks: manualTickets } },
     shows: ({ packsText }) => packsText.leftOut(['T04']),
   },
   'pack/empty': { path: '/manage/blanks/:seated', shows: ({ packsText }) => packsText.blanks.none },

@@ -8,7 +8,7 @@ export const feature: Feature = {
       path: '/manage/blanks/:eventId',
       partOf: '/manage/events',
       help: 'counter/emergency-pack#type-in-the-blanks',
-      Component: loadedLater('LateBlanksPage', () => import('./late-blanks-page')),
+      Component: loadedLater('LateManualTicketsPage', () => import('./late-blanks-page')),
     },
   ],
   evening: [

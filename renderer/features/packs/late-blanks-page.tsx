@@ -7,10 +7,10 @@ import { Page } from '../../ui/page'
 import { decodedPart } from '../../ui/paths'
 import { eventsText } from '../../ui/text/later'
 import { BackLink } from '../settings/parts/back-link'
-import { BlanksCard } from './blanks-card'
+import { ManualTicketsCard } from './blanks-card'
 
 /** The blanks of a performance that is no longer on Tonight. */
-export function LateBlanksPage() {
+export function LateManualTicketsPage() {
   const eventId = decodedPart(useParams<{ eventId: string }>().eventId)
   const inventory = useInventory()
   const timeZone = useTimeZone()
@@ -22,7 +22,7 @@ export function LateBlanksPage() {
       intro={event && dayAndTime(event.start, Date.now(), timeZone)}
       before={<BackLink href="/manage/events" label={eventsText.back} />}
     >
-      {event && <BlanksCard event={event} />}
+      {event && <ManualTicketsCard event={event} />}
     </Page>
   )
 }

@@ -12,7 +12,7 @@ import { count } from '../../ui/text'
 import { laterText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 import { useIsManager } from '../customers/use-is-manager'
-import { BlanksCard } from './blanks-card'
+import { ManualTicketsCard } from './blanks-card'
 import { RulesCard } from './rules-card'
 import { openPack } from './saved-packs'
 import { usePack } from './use-pack'
@@ -42,7 +42,7 @@ export function PackPage({ event }: { event: EventSummary }) {
         )}
         {pack && isManager && <RulesCard pack={pack} />}
       </div>
-      <BlanksCard event={event} />
+      <ManualTicketsCard event={event} />
     </div>
   )
 }

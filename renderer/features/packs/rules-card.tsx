@@ -14,7 +14,7 @@ const optionsOf = (numbers: number[], label: (n: number) => string) =>
 
 /** The house's rules for packs. Each change is saved at once. */
 export function RulesCard({ pack: { rules, tills } }: { pack: PackState }) {
-  const { minutesBefore, blanks, prints, notWindows } = rules
+  const { minutesBefore, blanks: manualTickets, prints, notWindows } = rules
   const { state, run } = useAction(
     async (wanted: Partial<PackRules>) => void (await terminal.packs.setRules(wanted)),
   )
@@ -30,8 +30,8 @@ export function RulesCard({ pack: { rules, tills } }: { pack: PackState }) {
           />
           <Select
             label={text.blanks}
-            value={String(blanks)}
-            options={optionsOf([10, 20, 40, 60, 99, blanks], String)}
+            value={String(manualTickets)}
+            options={optionsOf([10, 20, 40, 60, 99, manualTickets], String)}
             onValue={value => run({ blanks: Number(value) })}
           />
         </div>

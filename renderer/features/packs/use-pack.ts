@@ -9,9 +9,9 @@ import { useNow } from '../../ui/use-now'
 
 const text = laterText.packsText
 const openState = (eventId: string, signal: AbortSignal) => terminal.packs.state({ eventId }, { signal })
-const openBlanks = (eventId: string, signal: AbortSignal) => terminal.packs.blanks({ eventId }, { signal })
+const openManualTickets = (eventId: string, signal: AbortSignal) => terminal.packs.blanks({ eventId }, { signal })
 
-export const useBlanks = (eventId: string) => useStates(openBlanks, eventId)
+export const useManualTickets = (eventId: string) => useStates(openManualTickets, eventId)
 
 export const usePackState = (eventId: string) => useStates(openState, eventId).value
 

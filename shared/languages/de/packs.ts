@@ -52,10 +52,10 @@ export const packsText: Catalogue['packsText'] = {
     noPrice: typed =>
       `Für diesen Platz gibt es keinen Preis „${typed}“. Wählen Sie einen aus der Liste. Einen anderen Betrag bucht nur die Leitung.`,
     askSum: (sum, usual) => `Kein Preis dieses Platzes ist ${sum}. ${sum} statt ${usual} buchen?`,
-    askOtherSum: (blank, before, now) =>
-      `Blankoticket ${blank} war zuvor mit ${before} gebucht. Hat der Gast ${now} bezahlt?`,
-    askOtherWindow: (blank, till) =>
-      `Blankoticket ${blank} gehört zu ${till}. Liegt das Geld in Ihrer Kassenlade?`,
+    askOtherSum: (manualTicket, before, now) =>
+      `Blankoticket ${manualTicket} war zuvor mit ${before} gebucht. Hat der Gast ${now} bezahlt?`,
+    askOtherWindow: (manualTicket, till) =>
+      `Blankoticket ${manualTicket} gehört zu ${till}. Liegt das Geld in Ihrer Kassenlade?`,
     answers: { yes: 'Buchen', no: 'Korrigieren' },
     otherSum: 'Wie auf dem Blankoticket notiert',
     noArea: typed =>
@@ -63,11 +63,11 @@ export const packsText: Catalogue['packsText'] = {
     whichStanding: 'Geben Sie einen Platz ein, oder wählen Sie den Stehbereich vom Ticket.',
     oneSeat: 'Ein Blankoticket hat einen Platz. Erfassen Sie jedes einzeln.',
     whichArea: 'Diesen Platz gibt es in mehreren Bereichen. Wählen Sie den, der auf dem Ticket steht.',
-    seated: (blank, order) => `Blankoticket ${blank} hat seinen Platz, als ${order}.`,
-    clashed: (blank, order) =>
-      `Blankoticket ${blank} ist ohne Platz gebucht, als ${order}: Er war nicht frei.`,
-    dueBack: (blank, order) =>
-      `Blankoticket ${blank} ist als ${order} gebucht. Die Vorstellung fällt aus, also ist das Geld zurückzuzahlen.`,
+    seated: (manualTicket, order) => `Blankoticket ${manualTicket} hat seinen Platz, als ${order}.`,
+    clashed: (manualTicket, order) =>
+      `Blankoticket ${manualTicket} ist ohne Platz gebucht, als ${order}: Er war nicht frei.`,
+    dueBack: (manualTicket, order) =>
+      `Blankoticket ${manualTicket} ist als ${order} gebucht. Die Vorstellung fällt aus, also ist das Geld zurückzuzahlen.`,
     states: {
       seated: 'Hat den Platz',
       'other-date': 'Anderer Termin',
@@ -81,7 +81,7 @@ export const packsText: Catalogue['packsText'] = {
     typed: 'erfasst',
     clashes: n => counted(n, 'Konflikt', 'Konflikte'),
   },
-  clashArticle: 'Blankoticket ohne Platz',
+  doubleSaleArticle: 'Blankoticket ohne Platz',
   paper: {
     guests: 'Gäste nach Namen',
     seats: 'Plätze nach Reihen',

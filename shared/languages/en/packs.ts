@@ -51,21 +51,21 @@ export const packsText = {
       `This place has no price “${typed}”. Choose one from the list. Only a manager books another sum.`,
     askSum: (sum: string, usual: string) =>
       `No price of this place is ${sum}. Book ${sum} instead of ${usual}?`,
-    askOtherSum: (blank: number, before: string, now: string) =>
-      `Blank ${blank} was booked at ${before} before. Did its guest pay ${now}?`,
-    askOtherWindow: (blank: number, till: string) =>
-      `Blank ${blank} belongs to ${till}. Is its money in your drawer?`,
+    askOtherSum: (manualTicket: number, before: string, now: string) =>
+      `Blank ${manualTicket} was booked at ${before} before. Did its guest pay ${now}?`,
+    askOtherWindow: (manualTicket: number, till: string) =>
+      `Blank ${manualTicket} belongs to ${till}. Is its money in your drawer?`,
     answers: { yes: 'Book it', no: 'Correct it' },
     otherSum: 'As written on the blank',
     noArea: (typed: string) => `“${typed}” is not this place’s section. Choose the section, then the price.`,
     whichStanding: 'Type a seat, or choose the standing area that is on the blank.',
     oneSeat: 'A blank has one seat. Type each guest’s blank by itself.',
     whichArea: 'Several sections have this place. Choose the one on the blank.',
-    seated: (blank: number, order: string) => `Blank ${blank} has its place, as ${order}.`,
-    clashed: (blank: number, order: string) =>
-      `Blank ${blank} is booked without a place, as ${order}: it was not free.`,
-    dueBack: (blank: number, order: string) =>
-      `Blank ${blank} is booked as ${order}. The performance is cancelled, so its money is due back.`,
+    seated: (manualTicket: number, order: string) => `Blank ${manualTicket} has its place, as ${order}.`,
+    clashed: (manualTicket: number, order: string) =>
+      `Blank ${manualTicket} is booked without a place, as ${order}: it was not free.`,
+    dueBack: (manualTicket: number, order: string) =>
+      `Blank ${manualTicket} is booked as ${order}. The performance is cancelled, so its money is due back.`,
     states: {
       seated: 'Has its place',
       'other-date': 'Another date',
@@ -79,7 +79,7 @@ export const packsText = {
     typed: 'typed in',
     clashes: (n: number) => counted(n, 'clash', 'clashes'),
   },
-  clashArticle: 'Blank ticket without a place',
+  doubleSaleArticle: 'Blank ticket without a place',
   paper: {
     guests: 'Guests by name',
     seats: 'Seats by row',

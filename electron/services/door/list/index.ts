@@ -124,26 +124,26 @@ export class DoorList {
 
   /** The blank whose guest the order stands for. A clash passes its guest on to the order that gives them a place. */
   private blankOf(order: ListedOrder): ListedOrder['blank'] {
-    const seats = (next: ListedOrder | undefined, blank: ListedOrder['blank']) =>
-      next?.tickets.some(({ eventId }) => eventId === blank?.eventId)
+    const seats = (next: ListedOrder | undefined, manualTicket: ListedOrder['blank']) =>
+      next?.tickets.some(({ eventId }) => eventId === manualTicket?.eventId)
     if (order.blank)
       return seats(this.orders.get(order.blank.goesOnIn ?? ''), order.blank) ? undefined : order.blank
-    const blanks =
+    const manualTickets =
       this.takenOver.get(this.orders) ??
       new Map(
-        [...this.orders.values()].flatMap(({ blank }) => (blank ? [[blank.goesOnIn, blank] as const] : [])),
+        [...this.orders.values()].flatMap(({ blank: manualTicket }) => (manualTicket ? [[manualTicket.goesOnIn, manualTicket] as const] : [])),
       )
-    this.takenOver.set(this.orders, blanks)
-    const blank = blanks.get(order.orderId)
-    return blank && seats(order, blank) ? blank : undefined
+    this.takenOver.set(this.orders, manualTickets)
+    const manualTicket = manualTickets.get(order.orderId)
+    return manualTicket && seats(order, manualTicket) ? manualTicket : undefined
   }
 
   /** Whether the order is a blank whose guest came in without a scan, on that day. */
   cameUnscanned(order: ListedOrder, own: Performance): boolean {
-    const blank = this.blankOf(order)
-    if (!blank?.isInUse || blank.eventId !== own.eventId) return false
+    const manualTicket = this.blankOf(order)
+    if (!manualTicket?.isInUse || manualTicket.eventId !== own.eventId) return false
     const day = this.hasLeftToday(own) ? this.today() : this.dayAt(own.start)
-    return this.dayAt(blank.soldFor ?? own.start) === day
+    return this.dayAt(manualTicket.soldFor ?? own.start) === day
   }
 
   /** A postponed performance admits nobody before its new day, so that no ticket is used up on the old one. */
@@ -152,8 +152,8 @@ export class DoorList {
 
   /** A blank counts as in on the day that it was sold for. On a new date its guest has yet to come. */
   needsNoScan(order: ListedOrder, { eventId, start }: Pick<Performance, 'eventId' | 'start'>): boolean {
-    const blank = this.blankOf(order)
-    return blank?.eventId === eventId && this.dayAt(blank.soldFor ?? start) === this.dayAt(start)
+    const manualTicket = this.blankOf(order)
+    return manualTicket?.eventId === eventId && this.dayAt(manualTicket.soldFor ?? start) === this.dayAt(start)
   }
 
   /** Whether an entry is of the performance as it is dated now, and not of a night that was given up. */

@@ -6,7 +6,7 @@ import type { HoldLeases } from './hold-lease'
 import type { OpenBasket } from './open-basket'
 
 /** Makes empty baskets, each with a lease. The first step on a basket writes it to the cluster. */
-export function blankBaskets(options: {
+export function manualTicketBaskets(options: {
   terminalId: string
   clock: Clock
   leases: HoldLeases

@@ -16,7 +16,7 @@ import { readBack, takenPlaces } from '../places/conflicts'
 import { isPictureWhole, withOthersBaskets } from '../places/sold-out'
 import type { Seller } from '../seller'
 import { catchUpForWaiting, chooseAfterWaiting } from '../waiting/guard'
-import { blankBaskets } from './blank-basket'
+import { manualTicketBaskets } from './blank-basket'
 import type { HoldLeases } from './hold-lease'
 import type { OpenBasket, OpenBaskets } from './open-basket'
 import { dropTxn } from './transactions'
@@ -69,7 +69,7 @@ interface HoldingOptions extends Uses<'connection' | 'replica' | 'terminalId' | 
 export function createHolding(options: HoldingOptions): Holding {
   const { replica, terminalId, clock, leases, baskets, holdTtlMs, random } = options
 
-  const blank = blankBaskets({ terminalId, clock, leases, holdTtlMs })
+  const manualTicket = manualTicketBaskets({ terminalId, clock, leases, holdTtlMs })
   const spread = createSpread()
 
   /** One try. @returns whether the places are held; if not, a retry may succeed. */
@@ -173,7 +173,7 @@ export function createHolding(options: HoldingOptions): Holding {
     const known = baskets.get(basketId)
     if (known) await baskets.makeCertain(known)
     baskets.refuseSpent(basketId)
-    const basket = known ?? (await blank(seller, basketId, orderId))
+    const basket = known ?? (await manualTicket(seller, basketId, orderId))
     try {
       await holdInto(basket, wish)
       if (!known) baskets.add(basket)

@@ -14,7 +14,7 @@ import { holdRulesOf, rivalsOf, typesSelling } from '../../../replica'
 import { venueClockMs } from '../../../terminal/house-clock'
 import { isUnanswered } from '../../../terminal/refusing'
 import type { Uses } from '../../../terminal/uses'
-import { blankBaskets } from '../baskets/blank-basket'
+import { manualTicketBaskets } from '../baskets/blank-basket'
 import type { HoldLeases } from '../baskets/hold-lease'
 import type { OpenBasket, OpenBaskets } from '../baskets/open-basket'
 import { ticketTypeKey } from '../baskets/transactions'
@@ -55,7 +55,7 @@ interface UnblockIntoBasketOptions extends Uses<'connection' | 'replica' | 'term
 
 export function createUnblockIntoBasket(options: UnblockIntoBasketOptions): UnblockIntoBasket {
   const { auditLog, leases, baskets } = options
-  const blank = blankBaskets(options)
+  const manualTicket = manualTicketBaskets(options)
 
   return {
     // Take the ledger's turn first, then the basket's, in the same order as a sale.
@@ -67,7 +67,7 @@ export function createUnblockIntoBasket(options: UnblockIntoBasketOptions): Unbl
           if (known) await baskets.makeCertain(known)
           baskets.refuseSpent(basketId)
           if (known?.stored.stepId === step.operationId) return known
-          const basket = known ?? (await blank(by, basketId, orderId))
+          const basket = known ?? (await manualTicket(by, basketId, orderId))
           try {
             for (let attempt = 1; !(await tryOnce(options, by, basket, step)); attempt++)
               if (attempt >= tries) throw new Refusal('EDITED_MEANWHILE', { what: basketId })

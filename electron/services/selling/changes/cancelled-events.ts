@@ -1,4 +1,4 @@
-import { calledOffMinor, isClashAt, mayGiveUp } from '#shared/cancelling/called-off'
+import { calledOffMinor, isDoubleSaleAt, mayGiveUp } from '#shared/cancelling/called-off'
 import { Refusal } from '#shared/contract/refusals'
 import type { Event } from '#shared/events/event'
 import type { Order, Place, Refund, TicketLine } from '#shared/orders/order'
@@ -27,7 +27,7 @@ export function cancelledEventPlan(
   const { operationId, eventId } = step
   return async (order, numbers) => {
     requireStatus(order, 'sold', 'reserved')
-    if (isClashAt(order, eventId))
+    if (isDoubleSaleAt(order, eventId))
       return takenBack(connection, by, order, numbers, { eventId, lines: [], why: { reason } })
     const kept = keptLines(order)
     const lines = kept.filter(line => line.eventId === eventId)
@@ -67,7 +67,7 @@ export function giveUpPlan(
   const { eventId } = event
   return (order, numbers) => {
     requireStatus(order, 'sold')
-    const lines = isClashAt(order, eventId) ? [] : requireKept(order, places)
+    const lines = isDoubleSaleAt(order, eventId) ? [] : requireKept(order, places)
     const covered = mayGiveUp(order, event, Date.parse(numbers.at))
     if (covered.length === 0 || !lines.every(line => covered.includes(line)))
       throw new Refusal('APPROVAL_NEEDED', {})
@@ -95,9 +95,9 @@ async function takenBack(
     why: Pick<Refund, 'reason' | 'postponedEventId'>
   },
 ): Promise<StepPlan> {
-  const isClash = isClashAt(before, eventId)
-  const order = isClash ? withReturned(before, before.goods ?? [], numbers.operationId) : before
-  const amountMinor = isClash ? order.totalMinor : calledOffMinor(order, lines)
+  const isDoubleSale = isDoubleSaleAt(before, eventId)
+  const order = isDoubleSale ? withReturned(before, before.goods ?? [], numbers.operationId) : before
+  const amountMinor = isDoubleSale ? order.totalMinor : calledOffMinor(order, lines)
   const due = await dueBack(connection, by, await asFirstPaid(connection, order), amountMinor, numbers, lines)
   const refunds = due.refunds.map((own, n) => ({ ...own, lines: n === 0 ? lines.map(placeOf) : [], ...why }))
   return {

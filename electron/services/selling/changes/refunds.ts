@@ -1,4 +1,4 @@
-import { isBlankDueBack } from '#shared/cancelling/called-off'
+import { isManualTicketDueBack } from '#shared/cancelling/called-off'
 import { keptGoods, leftForTicketsMinor } from '#shared/codes/goods'
 import { Refusal } from '#shared/contract/refusals'
 import { depositedMinor } from '#shared/orders/deposits'
@@ -115,7 +115,7 @@ export function voidPlan(
   const { operationId, agoMs, voidWithinMs, reason } = step
   return async (order, numbers): Promise<StepPlan> => {
     requireStatus(order, 'sold')
-    const isDueBack = isBlankDueBack(order)
+    const isDueBack = isManualTicketDueBack(order)
     const { payments } = await asFirstPaid(connection, order)
     if ((order.refunds.length > 0 && !isDueBack) || order.exchanges || wasPaidElsewhere({ payments }))
       throw notPlain(order)

@@ -16,7 +16,7 @@ import { commitTxn, type Making } from './order-transactions'
 import { priced, type SalesOptions, saleOf } from './sale'
 
 /** A ticket that was sold on paper. Its functions are called again after each conflict. */
-export interface BlankSale {
+export interface ManualTicketSale {
   orderId: string
   blank: number
   method: 'cash' | 'card'
@@ -29,7 +29,7 @@ export interface BlankSale {
   /** What the books call the money if the place cannot be had. */
   clashName: string
   /** The order's note then, because no ticket names the performance and the seat. */
-  clashNote?(line: TicketLine): string
+  doubleSaleNote?(line: TicketLine): string
   wanted(): Wanted & { pick: 'slot' }
   /** The key that keeps the blank from being booked twice. It may refuse. */
   mark(line: TicketLine): Promise<Other>
@@ -39,13 +39,13 @@ export interface BlankSale {
  * The sale has happened, so the end of sales does not stop it. It takes its place if that is free and the event is not
  * cancelled. Otherwise the order has the same money as an article, and no ticket.
  */
-export function sellBlank(
+export function sellManualTicket(
   options: SalesOptions,
   orders: OrderMaker,
   seller: Approved,
-  sale: BlankSale,
+  sale: ManualTicketSale,
 ): Promise<Order> {
-  const { orderId, blank } = sale
+  const { orderId, blank: manualTicket } = sale
   const make = async () => {
     let what = await bookingOf(options, seller, sale)
     await recordOtherPrice(options, seller, orderId, what)
@@ -59,7 +59,7 @@ export function sellBlank(
       },
     }))
   }
-  return orders.once(orderId, make, order => order.blank === blank)
+  return orders.once(orderId, make, order => order.blank === manualTicket)
 }
 
 /** The audit trail says who agreed to each price that is not a listed one. */
@@ -83,7 +83,7 @@ function atPaidSum(
   seller: Approved,
   line: TicketLine,
   currency: string,
-  paid: BlankSale['paid'],
+  paid: ManualTicketSale['paid'],
 ): TicketLine {
   if (!paid) return line
   const { approvedBy = seller.username } = approvalOf(seller, 'price-changed', {})
@@ -92,7 +92,7 @@ function atPaidSum(
   return { ...line, priceMinor: Math.max(0, paid.minor - feeMinor), repriced }
 }
 
-async function bookingOf(options: SalesOptions, seller: Approved, sale: BlankSale) {
+async function bookingOf(options: SalesOptions, seller: Approved, sale: ManualTicketSale) {
   const { connection, replica, clock } = options
   const { event, type, line: offered } = ticketAt(replica.state, sale.wanted())
   const listed = { ...offered, eventStart: sale.soldFor ?? offered.eventStart }
@@ -111,7 +111,7 @@ async function bookingOf(options: SalesOptions, seller: Approved, sale: BlankSal
   const tenderedMinor = inCoins(amountMinor, coinOf(currency, charges))
   const making: Making = {
     status: 'sold',
-    guest: { customerName: sale.name, ...(!isFree && { note: sale.clashNote?.(line) }) },
+    guest: { customerName: sale.name, ...(!isFree && { note: sale.doubleSaleNote?.(line) }) },
     payments: [
       sale.method === 'cash'
         ? { method: 'cash', amountMinor, tenderedMinor }

@@ -13,7 +13,7 @@ import { discounted } from '../changes/vouchers'
 import { summaryOfSale } from '../journal/deals'
 import { type Approved, approvalOf } from '../seller'
 import { createSellAtOnce } from './at-once'
-import { type BlankSale, sellBlank } from './blank'
+import { type ManualTicketSale, sellManualTicket } from './blank'
 import { goodsOf } from './goods'
 import { createOrderMaker } from './make-order'
 import { actionOf, commitTxn, type Making, type Sale } from './order-transactions'
@@ -42,7 +42,7 @@ export interface Sales
     input: { basketId: string; orderId: string; name: string; host: string },
   ): Promise<SaleReceipt>
   /** Books a ticket that was sold on paper. */
-  sellBlank(seller: Approved, sale: BlankSale): Promise<SaleReceipt>
+  sellManualTicket(seller: Approved, sale: ManualTicketSale): Promise<SaleReceipt>
   /** A sale's definite outcome: the order, or undefined once it can never be made. */
   settle(orderId: string): Promise<SaleReceipt | undefined>
 }
@@ -178,7 +178,7 @@ export function createSales(options: SalesOptions): Sales {
 
     sellAtOnce: (seller, input) => sellAtOnce(seller, input).then(made),
     sellGoods,
-    sellBlank: (seller, sale) => sellBlank(options, orders, seller, sale).then(made),
+    sellManualTicket: (seller, sale) => sellManualTicket(options, orders, seller, sale).then(made),
     splitReservation: (seller, input) =>
       splitReservation(options, orders, seller, input).then(order => made(order).order),
 

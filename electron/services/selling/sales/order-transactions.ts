@@ -86,7 +86,7 @@ export const saleDetail = ({
   lines,
   invoice,
   isForCollection,
-  blank,
+  blank: manualTicket,
 }: Order) => ({
   number,
   totalMinor,
@@ -94,7 +94,7 @@ export const saleDetail = ({
   tickets: lines.length,
   ...(invoice && { invoice: invoice.number }),
   ...(isForCollection && { isForCollection }),
-  ...(blank && { blank }),
+  ...(manualTicket && { blank: manualTicket }),
 })
 
 /** The order that `sale` becomes with the next numbers of the ledger, and the ledger after it. */

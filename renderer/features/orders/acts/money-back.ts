@@ -8,8 +8,8 @@ import { ordersText } from '../../../ui/text/later'
 
 /** What has become of the money that a step gave back, or what the cashier must do for it. All cash is one sum. */
 export function moneyBackOf(order: Order, operationId: string): string[] {
-  const { refunds, currency, blank, status } = order
-  if (blank !== undefined && status === 'void') return [ordersText.voidOfBlank]
+  const { refunds, currency, blank: manualTicket, status } = order
+  if (manualTicket !== undefined && status === 'void') return [ordersText.voidOfManualTicket]
   const parts = refunds.filter(own => own.operationId === operationId && own.amountMinor > 0)
   const cash = parts.filter(({ method, status }) => method === 'cash' && status !== 'due')
   return [

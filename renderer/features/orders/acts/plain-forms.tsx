@@ -67,7 +67,7 @@ export function VoidForm(props: ActFormProps) {
         </Callout>
       )}
       <p className="text-ink-soft">
-        {order.blank === undefined ? ordersText.voidWay : ordersText.voidOfBlank}
+        {order.blank === undefined ? ordersText.voidWay : ordersText.voidOfManualTicket}
       </p>
       <Parts parts={parts} currency={currency} />
     </Form>

@@ -16,7 +16,7 @@ const text = laterText.cancellingText.window
 export function CalledOffCallouts({ view: { order, losses, postponed } }: { view: OrderView }) {
   const timeZone = useTimeZone()
   const when = (start: string) => `${shortDay(start, timeZone)} ${timeOfDay(start, timeZone)}`
-  const isClash = unplaced(order).length > 0
+  const isDoubleSale = unplaced(order).length > 0
   const wasGivenUp = (lostIn: string) =>
     order.refunds.some(own => own.operationId === lostIn && own.postponedEventId)
   // A cancellation goes order by order, and may not have reached this one.
@@ -34,7 +34,7 @@ export function CalledOffCallouts({ view: { order, losses, postponed } }: { view
         <Callout
           key={lostIn}
           tone="warn"
-          title={text[isCancelled && !wasGivenUp(lostIn) ? 'cancelled' : isClash ? 'clash' : 'gaveUp'](
+          title={text[isCancelled && !wasGivenUp(lostIn) ? 'cancelled' : isDoubleSale ? 'clash' : 'gaveUp'](
             name,
             when(start),
           )}
@@ -57,7 +57,7 @@ export function CalledOffCallouts({ view: { order, losses, postponed } }: { view
         </Callout>
       ))}
       {postponed?.map(({ eventId, name, start }) => (
-        <Callout key={eventId} tone="warn" title={text[isClash ? 'clash' : 'postponed'](name, when(start))}>
+        <Callout key={eventId} tone="warn" title={text[isDoubleSale ? 'clash' : 'postponed'](name, when(start))}>
           {order.status === 'reserved'
             ? text.staysReserved
             : order.lines.length > 0

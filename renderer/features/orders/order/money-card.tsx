@@ -122,9 +122,9 @@ function PaymentRow({ payment, currency }: { payment: Payment; currency: string 
 }
 
 function RefundRow({ refund, order }: { refund: Refund; order: Order }) {
-  const { currency, blank, status: orderStatus } = order
+  const { currency, blank: manualTicket, status: orderStatus } = order
   // The void of a blank only corrects its typing.
-  const done = blank !== undefined && orderStatus === 'void' ? ordersText.unbooked : ordersText.givenBack
+  const done = manualTicket !== undefined && orderStatus === 'void' ? ordersText.unbooked : ordersText.givenBack
   const { method, status, amountMinor, reference, receipt, reason } = refund
   const way = status === 'due' ? dueWay(refund) : method
   const parts = [reference, receipt, status === 'due' && ordersText.refundDue, reason]

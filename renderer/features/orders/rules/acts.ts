@@ -1,4 +1,4 @@
-import { dueCalledOff, isBlankDueBack } from '#shared/cancelling/called-off'
+import { dueCalledOff, isManualTicketDueBack } from '#shared/cancelling/called-off'
 import { keptGoods } from '#shared/codes/goods'
 import { depositedMinor } from '#shared/orders/deposits'
 import { dueFromAgency, wasPaidElsewhere } from '#shared/orders/elsewhere'
@@ -144,7 +144,7 @@ function namesFor(order: Order, firstPayments: Order['payments']): ActName[] {
         ...(isKept ? (['exchange', 'refund', 'reprint'] as const) : []),
         ...(isKept && !wasPaidElsewhere({ payments: firstPayments }) ? (['void'] as const) : []),
         ...(!isKept && keptGoods(order).length > 0 ? (['refund', 'void'] as const) : []),
-        ...(isBlankDueBack(order) ? (['void'] as const) : []),
+        ...(isManualTicketDueBack(order) ? (['void'] as const) : []),
         ...tendered,
         ...correct,
         ...(hasSeats(order) ? (['swap'] as const) : []),
@@ -181,7 +181,7 @@ function whyNow(name: ActName, order: Order, limits: OrderView['limits'], nowMs:
     return { why: 'due-first' }
   if (name === 'part' && !canBeSplit(order)) return { why: 'only-whole' }
   if (name === 'void' && order.exchanges) return { why: 'exchanged' }
-  if (name === 'void' && order.refunds.length > 0 && !isBlankDueBack(order)) return { why: 'not-plain' }
+  if (name === 'void' && order.refunds.length > 0 && !isManualTicketDueBack(order)) return { why: 'not-plain' }
   if (name === 'correct' || name === 'tendered') {
     const meant = name === 'correct' ? correctable(order) : tenderedOf(order)
     if (inTime(meant, limits, nowMs).length === 0) return { why: 'too-late', limitMs: limits.correctWithinMs }

@@ -137,7 +137,7 @@ export const actsText = {
       `Auch die Anzahlung von ${formatMoney(minor, currency)} wird ausgezahlt.`,
     ask: 'Den ganzen Auftrag beenden?',
   },
-  voidOfBlank:
+  voidOfManualTicket:
     'Das nimmt nur die Eingabe zurück. Zahlen Sie nichts aus, und erfassen Sie das Blankoticket neu.',
   voidWay: 'Jede Zahlung geht auf ihrem Weg zurück:',
   needsApproval: 'Eine Aufsicht muss zustimmen.',

@@ -139,7 +139,7 @@ export const actsText = {
       `The deposit of ${formatMoney(minor, currency)} is paid back too.`,
     ask: 'End the whole order?',
   },
-  voidOfBlank: 'This takes back only what was typed in. Hand no money back, and type the blank again.',
+  voidOfManualTicket: 'This takes back only what was typed in. Hand no money back, and type the blank again.',
   voidWay: 'Each payment goes back the way it came:',
   needsApproval: 'A supervisor must approve this.',
   exchangeThese: (tickets: string) => `Exchange ${tickets}…`,

@@ -6,7 +6,7 @@ import type { Operation } from './operation'
 import { noteSale } from './sales'
 
 /** A blank asks for a seat that all windows want, so it often clashes. */
-export const blankOperations: readonly Operation[] = [
+export const manualTicketOperations: readonly Operation[] = [
   {
     name: 'type in a blank',
     weight: 1,
@@ -31,7 +31,7 @@ export const blankOperations: readonly Operation[] = [
       } as const
       const enter = async () => {
         const told = await recorder.attempt('type in a blank', { does: 'make-order', orderId }, () =>
-          terminal.selling.sellBlank(terminal.seller, sale),
+          terminal.selling.sellManualTicket(terminal.seller, sale),
         )
         noteSale(window, orderId, told, enter)
       }

@@ -1,6 +1,6 @@
 import { afterwardOperations } from './afterwards'
 import { basketOperations } from './baskets'
-import { blankOperations } from './blanks'
+import { manualTicketOperations } from './blanks'
 import { blockOperations } from './blocks'
 import { customerOperations } from './customers'
 import { doorOperations } from './door'
@@ -21,7 +21,7 @@ export const operations: readonly Operation[] = [
   ...basketOperations,
   ...moveOperations,
   ...saleOperations,
-  ...blankOperations,
+  ...manualTicketOperations,
   ...orderOperations,
   ...afterwardOperations,
   ...customerOperations,

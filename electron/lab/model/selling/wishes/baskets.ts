@@ -31,15 +31,15 @@ export function hold(by: TerminalName, ...slots: number[]): Wish {
       if (!isIdle(state, by) || (state.tills[by].basket && !known) || !type || type.cancelled)
         return undefined
       if (known && slots.some(slot => known.lines.includes(slot))) return undefined
-      const blank = known ? { state, basket: known } : newBasket(state, by, keeps)
-      const leased = known && !keeps('basketKeepsLease') ? grantLease(blank.state) : undefined
+      const manualTicket = known ? { state, basket: known } : newBasket(state, by, keeps)
+      const leased = known && !keeps('basketKeepsLease') ? grantLease(manualTicket.state) : undefined
       const after: Basket = {
-        ...blank.basket,
+        ...manualTicket.basket,
         ...(leased && { lease: leased.lease }),
-        lines: [...blank.basket.lines, ...slots],
+        lines: [...manualTicket.basket.lines, ...slots],
         price: type.price,
       }
-      const from = leased?.state ?? blank.state
+      const from = leased?.state ?? manualTicket.state
       return send(from, by, {
         says: this.says,
         txn: holdTxn(keeps, from, after, slots),

@@ -56,7 +56,7 @@ async function runOwned(flags: Flags, launched: Launch): Promise<void> {
   const open = showPage(PAGE_URL, isOfPage, flags, log)
   lastWindowClosed = () => afterLastWindow(terminal, flags.window, open)
   onUsersQuit(() => quitByClosing(terminal, flags.window, open))
-  void terminal.endWanted.then(wish => end(wish === 'restart' ? restartStatus : 0))
+  void terminal.endWanted.then(request => end(request === 'restart' ? restartStatus : 0))
   await terminal.ready
 }
 

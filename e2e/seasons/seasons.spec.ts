@@ -157,8 +157,8 @@ test('a manager makes next season’s package and renews, and a cashier takes th
   const wanted = { name: 'Old', currency: 'EUR', eventIds: old, prices, isOnSale: true }
   await terminal.seasons.set({ operationId: newId(), packageId: 'old', wanted })
   const sale = { basketId: newId(), orderId: newId() }
-  const wish = { packageId: 'old', eventIds: old, priceTypes: ['adult'], isOnCard: true }
-  const { totalMinor: amountMinor } = await terminal.seasons.hold({ ...sale, ...wish })
+  const request = { packageId: 'old', eventIds: old, priceTypes: ['adult'], isOnCard: true }
+  const { totalMinor: amountMinor } = await terminal.seasons.hold({ ...sale, ...request })
   const payments = [{ method: 'cash' as const, amountMinor, tenderedMinor: amountMinor }]
   await terminal.selling.commit({ ...sale, buyer: 'maura', payments })
   await close()

@@ -40,7 +40,7 @@ let soldHolds: string[]
 const newCustomer = async (name: string) =>
   (await page.customers.create({ username: newId(), name, phone: '020 912 0000' })).username
 /** For more places than the hall has, so that no offer is made. */
-const wish = (username: string) => page.waiting.enter({ ...step(), eventId, username, count: 20 })
+const request = (username: string) => page.waiting.enter({ ...step(), eventId, username, count: 20 })
 const typeManualTicket = () =>
   page.packs.enter({ eventId, orderId: newId(), blank: 101, choice: ticket(slots.blank), method: 'cash' })
 const block = (slot: number) => page.blocks.block({ ...step(), eventId, ranges: rangeOf(slot), ...press })
@@ -82,7 +82,7 @@ const lists = async () => ({
 async function expectNothingTwice() {
   expect(await admit()).toMatchObject({ result: 'already-in' })
   expect(await invite()).toMatchObject({ added: 0, known: 1 })
-  await expect(wish(buyer)).rejects.toMatchObject({ code: 'WAITING_REFUSED' })
+  await expect(request(buyer)).rejects.toMatchObject({ code: 'WAITING_REFUSED' })
 }
 
 async function expectBackOnHold(...held: number[]) {
@@ -111,7 +111,7 @@ beforeEach(async () => {
   await block(slots.guest)
   await invite()
   soldHolds = [await sellHeld(slots.frontHold), await sellHeld(slots.backHold)]
-  await wish(buyer)
+  await request(buyer)
   const { envelopes } = await page.pickUps.document({ eventId })
   await page.pickUps.markPrinted({ envelopes })
   await page.packs.save({ eventId })

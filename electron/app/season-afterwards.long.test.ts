@@ -48,7 +48,7 @@ it('has imported orders, season tickets, renewals and donations again after a re
   })
   const { username: buyer } = await page.customers.create({ username: newId(), name: 'Ada Quill' })
   const last = await openPackage(page, 'old', old)
-  await last.sell(last.wishOf(8), { buyer, isOnCard: true })
+  await last.sell(last.requestOf(8), { buyer, isOnCard: true })
   await openPackage(page, 'next', next, { follows: 'old' })
   const renew = () =>
     page.seasons.renew({ packageId: 'next', until: new Date(venue.clock.now() + dayMs).toISOString() })

@@ -1,4 +1,4 @@
-import { apiKeyWish, apiTasks, callsPerMinute, unpaidShare } from '#shared/api/api-keys'
+import { apiKeyRequest, apiTasks, callsPerMinute, unpaidShare } from '#shared/api/api-keys'
 import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
 import { formatVersions } from '../keyspace'
@@ -27,28 +27,28 @@ export const apiKeyCommand: Command = {
 
   async run(invocation) {
     const { positionals, values, flags, io } = invocation
-    const { data: wish, error } = apiKeyWish.safeParse({
+    const { data: request, error } = apiKeyRequest.safeParse({
       keyId: newId(),
       name: positionals.length === 1 ? positionals[0] : undefined,
       task: values.task,
       perMinute: Number(values['per-minute'] ?? callsPerMinute.usually),
       ...(values.share !== undefined && { sharePercent: Number(values.share) }),
     })
-    if (!wish) throw new CommandFailure(problems[String(error.issues[0]?.path[0])] ?? error.message, 2)
-    if (wish.sharePercent && wish.task !== 'sell')
+    if (!request) throw new CommandFailure(problems[String(error.issues[0]?.path[0])] ?? error.message, 2)
+    if (request.sharePercent && request.task !== 'sell')
       throw new CommandFailure('--share goes only with --task sell.', 2)
     const { secret } = await withCluster(invocation, async connection => {
-      if (wish.task === 'sell' && (await reachesNow(connection, formatVersions.changes)))
-        wish.sharePercent ??= unpaidShare.usually
+      if (request.task === 'sell' && (await reachesNow(connection, formatVersions.changes)))
+        request.sharePercent ??= unpaidShare.usually
       return makeApiKey(
         { connection, auditLog: commandAuditLog(connection), clock: systemClock },
         commandActor(),
-        wish,
+        request,
       )
     }).catch((failure: unknown) => {
-      if (!isRefusal(failure, 'EDITED_MEANWHILE') || failure.data.what !== wish.name) throw failure
+      if (!isRefusal(failure, 'EDITED_MEANWHILE') || failure.data.what !== request.name) throw failure
       throw new CommandFailure(
-        `There is a key called "${wish.name}". Choose another name, or revoke it under Admin → Other programs.`,
+        `There is a key called "${request.name}". Choose another name, or revoke it under Admin → Other programs.`,
       )
     })
     io.out(flags.json ? JSON.stringify({ key: secret, ok: true }) : secret)

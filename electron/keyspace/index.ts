@@ -58,4 +58,4 @@ export type {
   StoredTerminal,
 } from './terminals'
 export type { Traits } from './traits'
-export type { StoredWish } from './waiting'
+export type { WaitingListEntry } from './waiting'

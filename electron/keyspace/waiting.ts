@@ -36,7 +36,7 @@ export const wish = aggregate(
     since: '0.11.0',
   },
 )
-export type StoredWish = ReturnType<typeof wish.read>
+export type WaitingListEntry = ReturnType<typeof wish.read>
 
 /** A supervisor lets one till sell past a performance's waiting list. */
 export const bypass = aggregate(

@@ -76,8 +76,8 @@ function argumentsOf(
   if (!writes) return [input]
   const user = signedIn(context)
   if (!step) return [user, input]
-  const { approval: _spent, ...wish } = input
-  return [{ ...user, ...approverOf(user, step, input, approvals) }, wish]
+  const { approval: _spent, ...request } = input
+  return [{ ...user, ...approverOf(user, step, input, approvals) }, request]
 }
 
 /**

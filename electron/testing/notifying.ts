@@ -21,7 +21,7 @@ import { cash, newSale, seats, type TestTerminal } from './terminal'
 
 const noPrinter = { state: 'none', system: 'linux', paperLow: false } as const
 
-interface NotifierWish extends Pick<SilentTillsOptions, 'shutOut'> {
+interface NotifierRequest extends Pick<SilentTillsOptions, 'shutOut'> {
   connection?: Connection
   paper?: Printing
   /** Default: it looks only when the test says so. */
@@ -64,12 +64,12 @@ export function notifyingVenue() {
     await write(person('ada'), person('ben', { language: 'de' }), ...staff)
   })
 
-  const notifierOf = (till: TestTerminal, wish: NotifierWish = {}): BackgroundJob => {
-    const { connection = till.connection, hasTimers = false } = wish
+  const notifierOf = (till: TestTerminal, request: NotifierRequest = {}): BackgroundJob => {
+    const { connection = till.connection, hasTimers = false } = request
     const { paper = { desk: { current: { printer: noPrinter, jobs: [] } }, look: async () => noPrinter } } =
-      wish
+      request
     const notifier = createNotifier({
-      ...wish,
+      ...request,
       connection,
       replica: till.replica,
       terminalId: till.id,
@@ -121,7 +121,7 @@ export function notifyingVenue() {
       await Promise.all(notifiers.map(notifier => notifier.look()))
     },
     /** A notifier whose till dies at its first delivery: just before it is sent, or before its answer. */
-    dying(till: TestTerminal, when: 'before' | 'after', wish: NotifierWish = {}) {
+    dying(till: TestTerminal, when: 'before' | 'after', request: NotifierRequest = {}) {
       const death = { hasDied: false }
       let lastWrite: Promise<unknown> | undefined
       const txn: Connection['txn'] = async sent => {
@@ -133,7 +133,7 @@ export function notifyingVenue() {
         await lastWrite
         throw new ClusterFailure('outcome-unknown', 'the till has died')
       }
-      return Object.assign(death, notifierOf(till, { ...wish, connection: { ...till.connection, txn } }))
+      return Object.assign(death, notifierOf(till, { ...request, connection: { ...till.connection, txn } }))
     },
     /** The e-mails of notifications as they would go out now, by address. */
     async letters() {

@@ -1,7 +1,7 @@
 import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
 import type { Order } from '#shared/orders/order'
-import type { SeasonWish } from '#shared/seasons/contract'
+import type { SeasonRequest } from '#shared/seasons/contract'
 import type { PackageTerms } from '#shared/seasons/package'
 import type { Connection } from '../cluster/model'
 import { hallTicket, openHall } from './hall'
@@ -35,7 +35,7 @@ export async function openPackage(
 ) {
   const terms = { name: packageId, currency: 'EUR', eventIds, prices: packagePrices, isOnSale: true, ...more }
   await page.seasons.set({ operationId: newId(), packageId, wanted: terms })
-  const wishOf = (slot?: number, priceTypes = ['adult']): SeasonWish => ({
+  const requestOf = (slot?: number, priceTypes = ['adult']): SeasonRequest => ({
     packageId,
     eventIds,
     priceTypes,
@@ -43,20 +43,20 @@ export async function openPackage(
   })
   return {
     terms,
-    wishOf,
-    async invoice(wish: SeasonWish, buyer: string): Promise<Order> {
+    requestOf,
+    async invoice(request: SeasonRequest, buyer: string): Promise<Order> {
       const sale = newSale()
-      await page.seasons.hold({ ...wish, ...sale, isOnCard: false })
+      await page.seasons.hold({ ...request, ...sale, isOnCard: false })
       const to = { name: buyer, street: 'Rua Nova 1', postalCode: '1000-001', city: 'Lisbon', country: 'PT' }
       const dueAt = new Date(Date.now() + 86_400_000).toISOString()
       return (await page.selling.invoice({ ...sale, buyer, to, dueAt })).order
     },
     async sell(
-      wish: SeasonWish,
+      request: SeasonRequest,
       { buyer, isOnCard = false }: { buyer?: string; isOnCard?: boolean } = {},
     ): Promise<Order> {
       const sale = newSale()
-      const { totalMinor } = await page.seasons.hold({ ...wish, ...sale, isOnCard })
+      const { totalMinor } = await page.seasons.hold({ ...request, ...sale, isOnCard })
       return (await page.selling.commit({ ...sale, buyer, payments: cash(totalMinor) })).order
     },
   }

@@ -65,9 +65,9 @@ export function soldOutNight(take: (till: TestTerminal) => void) {
     night.floorOrderId = (await sellStanding(till, 30)).order.orderId
   })
 
-  async function enter(name: string, wish: Partial<Input<'waiting', 'enter'>> = {}, at = till) {
-    const username = wish.username ?? (await newCustomerAt(at, { name, phone: '020 912 0000' }))
-    await at.waiting.enter(at.seller, { ...stepOn(username), count: 1, ...wish })
+  async function enter(name: string, entry: Partial<Input<'waiting', 'enter'>> = {}, at = till) {
+    const username = entry.username ?? (await newCustomerAt(at, { name, phone: '020 912 0000' }))
+    await at.waiting.enter(at.seller, { ...stepOn(username), count: 1, ...entry })
     return username
   }
 

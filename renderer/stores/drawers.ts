@@ -47,6 +47,6 @@ export function askForShift(): Promise<boolean> {
 }
 
 /** An act that the palette has asked for. The page of the user's drawer begins it when it opens. */
-export const useDrawerWish = create<{
+export const useDrawerRequest = create<{
   act?: 'open' | 'count' | 'spot' | 'cashIn' | 'cashOut' | 'interim' | undefined
 }>(() => ({}))

@@ -18,11 +18,11 @@ export function createTryIds() {
       last = undefined
     },
     /** Sends `wish` under its id as `operationId`. */
-    async send<Wish extends object, Answer>(
-      call: (step: Wish & { operationId: string }) => Promise<Answer>,
-      wish: Wish,
+    async send<TicketRequest extends object, Answer>(
+      call: (step: TicketRequest & { operationId: string }) => Promise<Answer>,
+      request: TicketRequest,
     ): Promise<Answer> {
-      const answer = await call({ operationId: ids.idFor(wish), ...wish })
+      const answer = await call({ operationId: ids.idFor(request), ...request })
       ids.done()
       return answer
     },

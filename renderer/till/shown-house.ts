@@ -7,7 +7,7 @@ import { areFewLeft } from './rules/availability'
 import { nearestSeats } from './rules/nearest-seats'
 import { offersOf, placesOf } from './rules/offers'
 import { type Picked, pickedCount } from './rules/picks'
-import { wishOf } from './rules/wishes'
+import { requestOf } from './rules/wishes'
 
 function currentInventory() {
   const state = useInventory.getState()
@@ -28,10 +28,10 @@ export const shownInventory: Pick<
   areFewLeft: picks => picks.some(own => areFewLeft(placesFor(own), pickedCount(picks))),
   async elsewhere(wanted, own) {
     const inventory = currentInventory()
-    const wish = wishOf(wanted)
-    if (!inventory || wish?.eventId !== inventory.event.eventId) return []
+    const request = requestOf(wanted)
+    if (!inventory || request?.eventId !== inventory.event.eventId) return []
     const { elsewhere } = await import('./rules/elsewhere')
-    return elsewhere({ inventory, offers: offersOf(inventory, Date.now(), timeZoneNow()) }, wish, own)
+    return elsewhere({ inventory, offers: offersOf(inventory, Date.now(), timeZoneNow()) }, request, own)
   },
 }
 

@@ -27,9 +27,9 @@ export const askedForm = <Form extends Parameters<typeof withForm>[0]>(...forms:
   forms.find(form => form === history.state?.form)
 
 /** Navigating to a waiting list with these options chooses this customer. */
-export const withWishOf = (username: string) => ({ state: { wishOf: username } })
+export const withWaitingEntryOf = (username: string) => ({ state: { requestOf: username } })
 
-export const askedWish = (): string | undefined => history.state?.wishOf
+export const askedWaitingEntry = (): string | undefined => history.state?.requestOf
 
 /** The address of an order that was found for `text`. Given a ticket's code, the page says what that paper is worth. */
 export const foundOrderPath = (row: { orderId: string; matched: string }, text: string) =>

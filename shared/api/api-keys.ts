@@ -14,7 +14,7 @@ export const unpaidShare = { usually: 25, placesAtLeast: 10 }
 export const sharePercent = z.number().int().min(1).max(100)
 export const isLimited = (key: Pick<ApiKey, 'sharePercent'>): boolean => (key.sharePercent ?? 100) < 100
 
-export const apiKeyWish = z.object({
+export const apiKeyRequest = z.object({
   keyId: id,
   name: z.string().trim().max(60).pipe(nameId),
   task: z.enum(apiTasks),
@@ -25,7 +25,7 @@ export const apiKeyWish = z.object({
 })
 
 /** A key without its secret. `other` is a task of a later release, and allows nothing here. */
-export const apiKey = apiKeyWish.extend({
+export const apiKey = apiKeyRequest.extend({
   task: z.enum([...apiTasks, 'other']),
   madeAt: instant,
   madeBy: nameId,

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { id } from '../base/ids'
 import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
-import { apiKey, apiKeyWish, sharePercent } from './api-keys'
+import { apiKey, apiKeyRequest, sharePercent } from './api-keys'
 
 /** The unpaid reservations that were made under a key's name. */
 const reservations = z.looseObject({ name: z.string(), orders: z.number(), places: z.number() })
@@ -24,7 +24,7 @@ export const apiKeysContract = {
    * replaces the secret, whose answer was lost. A name that another key has is `EDITED_MEANWHILE`.
    */
   create: writes('admin')
-    .input(apiKeyWish.strict())
+    .input(apiKeyRequest.strict())
     .output(z.looseObject({ key: apiKey, secret: z.string() }))
     .errors(refusing('EDITED_MEANWHILE', 'LIMIT_EXCEEDED')),
   setShare: writes('admin')
@@ -33,7 +33,7 @@ export const apiKeysContract = {
     .errors(refusing('EDITED_MEANWHILE', 'NOT_FOUND')),
   /** Releases the reservations of this name on which nothing was paid, and answers with what it has released. */
   releaseUnpaid: writes('admin')
-    .input(apiKeyWish.pick({ name: true }).strict())
+    .input(apiKeyRequest.pick({ name: true }).strict())
     .output(reservations),
   /** What revoking the key would end, or leave to the house. */
   unfinished: reads('admin')

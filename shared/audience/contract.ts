@@ -143,7 +143,7 @@ const served = z.discriminatedUnion('is', [
 export type Served = z.infer<typeof served>
 
 /** A turn on a waiting list. `position` counts from 1. */
-const wish = z.object({
+const entry = z.object({
   eventId: z.string(),
   count: z.number(),
   position: z.number(),
@@ -152,7 +152,7 @@ const wish = z.object({
   until: z.string().optional(),
   isAccepted: z.boolean().optional(),
 })
-export type GuestWish = z.infer<typeof wish>
+export type CustomerWaitingListEntry = z.infer<typeof entry>
 
 const subscription = z.object({
   eventId: z.string(),
@@ -327,7 +327,7 @@ export const audienceContract = {
     .input(z.strictObject({ present: presentPassword, password: newPassword }))
     .output(done)
     .errors(refusing('PASSWORD_WRONG', 'SIGN_IN_PAUSED', 'EDITED_MEANWHILE')),
-  wishes: looks.input(nothing).output(z.object({ wishes: z.array(wish) })),
+  wishes: looks.input(nothing).output(z.object({ wishes: z.array(entry) })),
   /** For an event that has fewer places left than `count`, until its doors open. */
   joinWaitingList: acts
     .input(z.strictObject({ eventId: id, count: wished.shape.count }))

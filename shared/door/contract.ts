@@ -114,7 +114,7 @@ const doorNotice = z.object({
 export type DoorNotice = z.infer<typeof doorNotice>
 
 /** The page draws `scanId`; asking again with it records nothing twice. `despite` is the result that the usher overrules. */
-const wish = z.strictObject({ scanId: id.max(100), way, despite: doorResult.optional() })
+const request = z.strictObject({ scanId: id.max(100), way, despite: doorResult.optional() })
 const verdicts = z.looseObject({ verdicts: z.array(verdict) })
 const nothing = z.looseObject({})
 
@@ -124,7 +124,7 @@ export const ushersContract = {
   state: withoutCluster.output(eventIterator(doorState)),
   /** `readings` are the ways in which the scanner's keys can be read. */
   scan: withoutCluster
-    .input(wish.extend({ readings: z.array(z.string().max(400)).min(1).max(6) }))
+    .input(request.extend({ readings: z.array(z.string().max(400)).min(1).max(6) }))
     .output(verdicts),
   /** By three letters of a name, an order's number, or a seat. A seat gives its ticket alone. `calledOff` have come in vain. */
   find: withoutCluster.input(z.strictObject({ text: z.string().max(80) })).output(
@@ -141,12 +141,12 @@ export const ushersContract = {
   /** Lets some of a party through without a scan. */
   admit: withoutCluster
     .input(
-      wish.extend({ orderId: id, eventId: id, ticketIds: z.array(z.string().max(200)).min(1).max(2_000) }),
+      request.extend({ orderId: id, eventId: id, ticketIds: z.array(z.string().max(200)).min(1).max(2_000) }),
     )
     .output(verdicts),
   /** Takes back all that this door recorded under a `scanId`. Asking again changes nothing. */
   takeBack: withoutCluster
-    .input(wish.pick({ scanId: true }))
+    .input(request.pick({ scanId: true }))
     .output(z.looseObject({ isOvertaken: z.boolean().optional() }))
     .errors(refusing('NOT_FOUND')),
 }

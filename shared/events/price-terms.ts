@@ -86,14 +86,14 @@ export function withSharesOf<Line extends Ticket>(
   return taken.map((line, n) => {
     if (line.repriced || line.season) return line
     const hasOwn = (old: Ticket) => taken.slice(n + 1).some(later => later.priceType === old.priceType)
-    const wishes = [
+    const requests = [
       (old: Ticket) => old.priceType === line.priceType,
       (old: Ticket) => !hasOwn(old),
       () => true,
     ]
     // Each person keeps their own: first on the same date, and first by their price.
     const [fitting] = [(old: Ticket) => old.eventId === line.eventId, () => true].flatMap(isOnDate =>
-      wishes.flatMap(fits => left.filter(old => old.season && isOnDate(old) && fits(old))),
+      requests.flatMap(fits => left.filter(old => old.season && isOnDate(old) && fits(old))),
     )
     const subscribed = line.party ? undefined : replaced(old => old === fitting)
     if (subscribed?.season) {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { besideOf } from '../selling/beside'
-import { type BestWish, bestGroups, leftOf, type SeatedPart } from '../selling/best-available'
+import { type BestRequest, bestGroups, leftOf, type SeatedPart } from '../selling/best-available'
 import { freeOfRivals } from '../selling/rivals'
 import { blocksOf, type Point } from './seating-blocks'
 import type { Seat, Section, Stage } from './venue'
@@ -30,8 +30,8 @@ function partOf(section: Section, taken: number[] = [], stage?: Stage): SeatedPa
   return { areaId: 's', section, stage, isFree: freeOfRivals(section, slot => !taken.includes(slot)) }
 }
 
-function best(part: SeatedPart, wish: Partial<BestWish>) {
-  const [group] = bestGroups([part], { count: 1, zones: ['a'], most: 1, ...wish })
+function best(part: SeatedPart, request: Partial<BestRequest>) {
+  const [group] = bestGroups([part], { count: 1, zones: ['a'], most: 1, ...request })
   return { slots: group?.seats.map(({ seat }) => seat.slot), pieces: group?.pieces, patches: group?.patches }
 }
 

@@ -12,7 +12,7 @@ const eventIds = z.array(id).min(1).max(packageLimits.listed)
 const forDates = ofPackage.extend({ eventIds })
 
 /** Who wants the package, and where they want to sit. Without a wish, they get the best seats. */
-const seasonWish = forDates.extend({
+const seasonRequest = forDates.extend({
   /** One for each person. */
   priceTypes: z.array(id).min(1).max(packageLimits.people),
   zone: z.string().max(80).optional(),
@@ -21,7 +21,7 @@ const seasonWish = forDates.extend({
     .strictObject({ areaId: id, slot: z.number().int().min(0), name: z.string().max(200).optional() })
     .optional(),
 })
-export type SeasonWish = z.infer<typeof seasonWish>
+export type SeasonRequest = z.infer<typeof seasonRequest>
 
 const seat = z.looseObject({
   areaId: z.string(),
@@ -159,13 +159,13 @@ export const seasonsContract = {
     .input(forDates)
     .output(z.looseObject({ eventId: z.string(), areas: z.record(z.string(), z.string()) }))
     .errors(cannotSeat),
-  propose: reads('cashier').input(seasonWish).output(proposal).errors(cannotSeat),
+  propose: reads('cashier').input(seasonRequest).output(proposal).errors(cannotSeat),
   /**
    * Takes all tickets of a proposal into a basket, or none. The package's dates need not be on general sale yet.
    * Refused with `SEAT_TAKEN` unless the places are those of `seen`.
    */
   hold: writes('cashier')
-    .input(seasonWish.extend({ basketId: id, orderId: id, isOnCard: z.boolean(), seen: proposal.optional() }))
+    .input(seasonRequest.extend({ basketId: id, orderId: id, isOnCard: z.boolean(), seen: proposal.optional() }))
     .output(basket)
     .errors({
       ...cannotSeat,

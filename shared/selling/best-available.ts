@@ -6,7 +6,7 @@ import { splitRuns } from './split-group'
 export type { SeatedPart } from './free-seats'
 export type { BestGroup } from './seat-group'
 
-export interface BestWish {
+export interface BestRequest {
   count: number
   /** The price zones that may be given. */
   zones: readonly string[]
@@ -36,10 +36,10 @@ const splitsAtMost = (count: number) => (count > 20 ? 3 : 8)
  * The search visits the best blocks first, and stops when no remaining block can be better.
  * @returns fewer than `most` groups, or none, when the seats run out
  */
-export function bestGroups(parts: readonly SeatedPart[], wish: BestWish): BestGroup[] {
-  const { count, most, wheelchairs = 0 } = wish
-  const blocks = freeBlocks(parts, wish.zones, (part, slot) => wheelchairs > 0 && part.isFree(slot))
-  const { runs: together, looked } = sideBySide(blocks, wish)
+export function bestGroups(parts: readonly SeatedPart[], request: BestRequest): BestGroup[] {
+  const { count, most, wheelchairs = 0 } = request
+  const blocks = freeBlocks(parts, request.zones, (part, slot) => wheelchairs > 0 && part.isFree(slot))
+  const { runs: together, looked } = sideBySide(blocks, request)
   const groups = together.map(run => groupOf([run]))
   while (groups.length < Math.min(most, splitsAtMost(count))) {
     const runs = splitRuns(looked, count, wheelchairs)
@@ -82,7 +82,7 @@ export function leftOf(
 /** `looked`: the blocks that were looked at; all of them when fewer than `most` runs were found. */
 function sideBySide(
   blocks: Iterator<FreeBlock>,
-  { count, most, wheelchairs = 0 }: BestWish,
+  { count, most, wheelchairs = 0 }: BestRequest,
 ): { runs: Run[]; looked: FreeBlock[] } {
   const runs: Run[] = []
   const looked: FreeBlock[] = []

@@ -114,8 +114,8 @@ describe('in a hall of 2,000 seats that groups of one to eight fill to 70 %', ()
       const random = chance(seed)
       let groupsSeated = 0
       filled(section, seed, (taken, count) => {
-        const wish = { count, zones: ['A'], most: 32 }
-        const few = aboutAsGood(bestGroups([part(section, taken)], wish))
+        const request = { count, zones: ['A'], most: 32 }
+        const few = aboutAsGood(bestGroups([part(section, taken)], request))
         const slots = slotsOf(few[Math.floor(random() * few.length)])
         const most = ++groupsSeated % 10 === 0 ? optimum(section, taken, count) : undefined
         if (most !== undefined) {

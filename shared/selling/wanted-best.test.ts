@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { wantedBest } from './wanted-best'
 
-const wish = { pick: 'best', eventId: 'recital', count: 2, ticketType: 'hall' }
-const accepted = (more: object) => wantedBest.safeParse({ ...wish, ...more }).success
+const request = { pick: 'best', eventId: 'recital', count: 2, ticketType: 'hall' }
+const accepted = (more: object) => wantedBest.safeParse({ ...request, ...more }).success
 
 describe('a wish for the best seats', () => {
   it.each([

@@ -12,7 +12,7 @@ import { callOutcome, offerMinutes, wished } from './wish'
 const standing = z.enum(['waiting', 'to-call', 'mailed', ...callOutcome.options, 'bought', 'lapsed'])
 export type Standing = z.infer<typeof standing>
 
-const wishRow = z.looseObject({
+const waitingListRow = z.looseObject({
   ...wished.shape,
   username: z.string(),
   name: z.string(),
@@ -43,13 +43,13 @@ const wishRow = z.looseObject({
     })
     .optional(),
 })
-export type WishRow = z.infer<typeof wishRow>
+export type WaitingListRow = z.infer<typeof waitingListRow>
 
 const bypass = z.looseObject({ terminalId: z.string(), until: instant })
 
 const waitingList = z.looseObject({
   /** The first in line first. */
-  wishes: z.array(wishRow),
+  wishes: z.array(waitingListRow),
   doorsAt: instant,
   /** How many free places are for wheelchairs and companions. */
   accessibleLeft: z.number().optional(),
@@ -77,7 +77,7 @@ const listFigures = z.looseObject({
 export type ListFigures = z.infer<typeof listFigures>
 
 const ofEvent = z.strictObject({ eventId: id })
-const ofWish = ofEvent.extend({ operationId: id, username: nameId })
+const ofEntry = ofEvent.extend({ operationId: id, username: nameId })
 const done = z.looseObject({})
 const cannotEdit = refusing('WAITING_REFUSED', 'NOT_FOUND', 'EDITED_MEANWHILE', 'LIMIT_EXCEEDED')
 const cannotChangeOffer = { ...cannotEdit, ...refusing('APPROVAL_NEEDED', 'ORDER_IS', 'DISK_FAILED') }
@@ -90,28 +90,28 @@ export const waitingContract = {
 
   /** Puts a customer at the end of the list, also after an offer that is over. `phone` goes before the record's. */
   enter: writes('cashier')
-    .input(ofWish.extend({ ...wished.shape, phone: phoneNumber.optional(), isHere: z.boolean().optional() }))
+    .input(ofEntry.extend({ ...wished.shape, phone: phoneNumber.optional(), isHere: z.boolean().optional() }))
     .output(done)
     .errors(cannotEdit),
   /** Changes a wish without an open offer. It keeps its turn. */
   amend: writes('cashier')
-    .input(ofWish.extend({ ...wished.shape, phone: phoneNumber.optional() }))
+    .input(ofEntry.extend({ ...wished.shape, phone: phoneNumber.optional() }))
     .output(done)
     .errors(cannotEdit),
   /** Notes who stands in the foyer. Somebody whose offer has lapsed gets their old turn back by coming. */
   setHere: writes('cashier')
-    .input(ofWish.extend({ isHere: z.boolean() }))
+    .input(ofEntry.extend({ isHere: z.boolean() }))
     .output(done)
     .errors({ ...cannotChangeOffer, ...refusing('IN_THE_PAST') }),
   /** Notes a call about an open offer. For somebody who is coming, the reservation is extended. */
   noteCall: writes('cashier')
-    .input(ofWish.extend({ outcome: callOutcome }))
+    .input(ofEntry.extend({ outcome: callOutcome }))
     .output(done)
     .errors({ ...cannotChangeOffer, ...refusing('IN_THE_PAST') }),
   /** Ends an open offer now, so that its places go to the next in line. */
-  passOn: writes('cashier').input(ofWish).output(done).errors(cannotChangeOffer),
+  passOn: writes('cashier').input(ofEntry).output(done).errors(cannotChangeOffer),
   /** Takes a wish without an open offer off the list. */
-  remove: writes('cashier').input(ofWish).output(done).errors(cannotEdit),
+  remove: writes('cashier').input(ofEntry).output(done).errors(cannotEdit),
 
   /**
    * Lets this till sell past the list, for one sale or some minutes. No offers are made meanwhile. The approval is

@@ -82,7 +82,7 @@ export async function certifyTill(
   validity: Validity,
 ): Promise<string> {
   const bytes = createPublicKey(publicKey).export({ type: 'spki', format: 'der' })
-  const wish = {
+  const request = {
     name: username,
     validity,
     authority,
@@ -90,7 +90,7 @@ export async function certifyTill(
     extensions: [isFor(clientAuth)],
   }
   return certify(
-    wish,
+    request,
     await subtle.importKey('spki', bytes, algorithm, true, ['verify']),
     await keyOf(authority),
   )
@@ -104,7 +104,7 @@ const digitalSignature = 0x80
 const keyCertSign = 0x04
 const crlSign = 0x02
 
-interface Wish {
+interface CertificateRequest {
   name: string
   validity: Validity
   /** Default: self-signed. */
@@ -117,11 +117,11 @@ interface Wish {
 const algorithm = { name: 'ECDSA', namedCurve: 'P-256' }
 const { subtle } = webcrypto
 
-async function make(wish: Wish): Promise<KeyPair> {
+async function make(request: CertificateRequest): Promise<KeyPair> {
   const keys = await subtle.generateKey(algorithm, true, ['sign', 'verify'])
-  const signer = wish.authority ? await keyOf(wish.authority) : keys.privateKey
+  const signer = request.authority ? await keyOf(request.authority) : keys.privateKey
   return {
-    certificate: await certify(wish, keys.publicKey, signer),
+    certificate: await certify(request, keys.publicKey, signer),
     key: KeyObject.from(keys.privateKey).export({ type: 'pkcs8', format: 'pem' }).toString(),
   }
 }
@@ -130,7 +130,7 @@ type Key = webcrypto.CryptoKey
 
 /** @returns the certificate of `publicKey`, PEM */
 async function certify(
-  { name, validity, authority, usage, extensions }: Wish,
+  { name, validity, authority, usage, extensions }: CertificateRequest,
   publicKey: Key,
   signer: Key,
 ): Promise<string> {

@@ -4,6 +4,6 @@ import { scanForProgram } from '../../services/door'
 import type { Serving } from './serving'
 
 export const entries: Serving<typeof entryOperations> = ({ door }) => ({
-  createEntry: ({ code, ...wish }, { key, callId }) =>
-    scanForProgram(door, code, { ...wish, scanId: callId, by: actorOf(key).username }),
+  createEntry: ({ code, ...request }, { key, callId }) =>
+    scanForProgram(door, code, { ...request, scanId: callId, by: actorOf(key).username }),
 })

@@ -34,8 +34,8 @@ export const people: Serving<typeof peopleOperations> = (
       await notifications.markRead(await usernameOf(customerId), notificationIds)
       return {}
     },
-    subscribe: async ({ customerId, ...wish }) =>
-      notifications.subscribe({ ...wish, username: await usernameOf(customerId) }),
+    subscribe: async ({ customerId, ...request }) =>
+      notifications.subscribe({ ...request, username: await usernameOf(customerId) }),
     async unsubscribe({ customerId, eventId }) {
       await notifications.unsubscribe({ eventId, username: await usernameOf(customerId) })
       return {}
@@ -44,23 +44,23 @@ export const people: Serving<typeof peopleOperations> = (
     signUp: (person, { key, callId }) =>
       accounts.register(actorOf(key), { ...person, username: callId }).then(admit(key)),
     signIn: ({ email, password }, { key }) => customers.signIn(email, password, admit(key)),
-    async sendAddressCode({ session, ...wish }, { key }) {
-      await accounts.sendAddressCode(await sessions.whose(key, session), wish)
+    async sendAddressCode({ session, ...request }, { key }) {
+      await accounts.sendAddressCode(await sessions.whose(key, session), request)
       return {}
     },
     async confirmAddress({ session, ...proof }, { key }) {
       await accounts.confirmAddress(await sessions.whose(key, session), proof)
       return {}
     },
-    async sendPasswordCode(wish) {
-      await accounts.sendPasswordCode(wish)
+    async sendPasswordCode(request) {
+      await accounts.sendPasswordCode(request)
       return {}
     },
     resetPassword: (proof, { key }) => accounts.resetPassword(proof).then(admit(key)),
-    async changePassword({ session, ...wish }, { key }) {
+    async changePassword({ session, ...request }, { key }) {
       const username = await sessions.whose(key, session)
-      await accounts.changePassword(username, wish)
-      return customers.signIn(username, wish.password, admit(key))
+      await accounts.changePassword(username, request)
+      return customers.signIn(username, request.password, admit(key))
     },
     async signOut({ session }, { key }) {
       await sessions.end(key, session)

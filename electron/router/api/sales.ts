@@ -65,15 +65,15 @@ export const sales: Serving<typeof salesOperations> = (
 
   return {
     async createHold({ tickets }, { key, callId }) {
-      const [terminal, wish] = [await unattended(), { holdId: callId, tickets }]
-      return heldEvents.note(key, await withinShare(terminal, key, wish, () => hold(terminal, key, wish)))
+      const [terminal, request] = [await unattended(), { holdId: callId, tickets }]
+      return heldEvents.note(key, await withinShare(terminal, key, request, () => hold(terminal, key, request)))
     },
     getHold: ({ holdId }, { key }) => readHold(replica.state, key, holdId),
-    async changeHold(wish, { key }) {
+    async changeHold(request, { key }) {
       const terminal = await unattended()
       return heldEvents.note(
         key,
-        await withinShare(terminal, key, wish, () => changeHold(terminal, key, wish)),
+        await withinShare(terminal, key, request, () => changeHold(terminal, key, request)),
       )
     },
     extendHold: async ({ holdId }, { key }) => extendHold(await unattended(), key, holdId),
@@ -82,9 +82,9 @@ export const sales: Serving<typeof salesOperations> = (
       return {}
     },
 
-    async createOrder(wish, call) {
-      const buyer = () => buyerOf(call.key, wish)
-      return makeOrder(await unattended(), call.key, call, { ...wish, buyer, withinShare }).then(
+    async createOrder(request, call) {
+      const buyer = () => buyerOf(call.key, request)
+      return makeOrder(await unattended(), call.key, call, { ...request, buyer, withinShare }).then(
         shownTo(call.key),
       )
     },
@@ -105,13 +105,13 @@ export const sales: Serving<typeof salesOperations> = (
     },
     getOrder: (which, { key }) => own(key, which).then(shownTo(key)),
     cancelOrder: async (which, call) => (await steps(which, call)).cancel().then(shownTo(call.key)),
-    giveUpTickets: async (wish, call) => (await steps(wish, call)).giveUp(wish).then(shownTo(call.key)),
+    giveUpTickets: async (request, call) => (await steps(request, call)).giveUp(request).then(shownTo(call.key)),
 
-    createPayment: async (wish, call) => (await steps(wish, call)).pay(wish).then(shownTo(call.key)),
+    createPayment: async (request, call) => (await steps(request, call)).pay(request).then(shownTo(call.key)),
     listPayments: (which, { key }) => own(key, which).then(shownTo(key)),
-    createRefund: async (wish, call) => (await steps(wish, call)).payBack(wish).then(shownTo(call.key)),
+    createRefund: async (request, call) => (await steps(request, call)).payBack(request).then(shownTo(call.key)),
 
-    mailOrder: async (wish, call) => (await steps(wish, call)).mail(wish),
+    mailOrder: async (request, call) => (await steps(request, call)).mail(request),
     listTickets: async (which, { key }) => ({ tickets: paper.codedTickets(await own(key, which)) }),
     async getTicketsPdf(which, { key }) {
       const { orderId } = await own(key, which)

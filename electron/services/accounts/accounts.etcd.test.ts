@@ -244,7 +244,7 @@ it('lets confirmed visitors wait for a sold-out night, and passes an offer on wh
   const email = 'second@example.test'
   const [first, second] = [await confirmed('first@example.test'), await registered(email)]
   const join = ({ window }: Guest, count = 2) => refusalOf(window.joinWaitingList({ eventId, count }))
-  const wishesOf = async ({ window }: Guest) => (await window.wishes({})).wishes
+  const entriesOf = async ({ window }: Guest) => (await window.wishes({})).wishes
   expect(await join(first)).toEqual({ code: 'WAITING_REFUSED', reason: 'changed' })
   const { orderId } = await sold({}, 2)
   for (const type of ['floor', 'hall'] as const) {
@@ -256,20 +256,20 @@ it('lets confirmed visitors wait for a sold-out night, and passes an offer on wh
   expect(await join(first, 7)).toMatchObject({ code: 'TOO_MANY_PLACES' })
   expect([await join(first), await join(second)]).toEqual(['answered', 'answered'])
   expect(await join(first)).toMatchObject({ reason: 'listed' })
-  expect(await wishesOf(second)).toEqual([{ eventId, count: 2, position: 2, isOffered: false }])
+  expect(await entriesOf(second)).toEqual([{ eventId, count: 2, position: 2, isOffered: false }])
   expect(await refusalOf(second.window.acceptOffer({ eventId }))).toMatchObject({ reason: 'changed' })
 
   expect((await shop(`POST /orders/${orderId}/cancel`, {})).status).toBe(200)
-  await expect.poll(() => wishesOf(first)).toMatchObject([{ isOffered: true }])
+  await expect.poll(() => entriesOf(first)).toMatchObject([{ isOffered: true }])
   await first.window.leaveWaitingList({ eventId })
-  expect(await wishesOf(first)).toEqual([])
-  await expect.poll(() => wishesOf(second)).toMatchObject([{ isOffered: true }])
+  expect(await entriesOf(first)).toEqual([])
+  await expect.poll(() => entriesOf(second)).toMatchObject([{ isOffered: true }])
   expect(await lettersTo(email)).toContainEqual(expect.objectContaining({ kind: 'offer' }))
 
-  const [offered] = await wishesOf(second)
+  const [offered] = await entriesOf(second)
   await second.window.acceptOffer({ eventId })
   await second.window.acceptOffer({ eventId })
-  const [accepted] = await wishesOf(second)
+  const [accepted] = await entriesOf(second)
   expect([offered?.isAccepted, accepted?.isAccepted]).toEqual([false, true])
   expect(Date.parse(accepted?.until ?? '')).toBeGreaterThan(Date.parse(offered?.until ?? ''))
 })

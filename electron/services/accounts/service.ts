@@ -31,11 +31,11 @@ export interface Accounts {
    * The first code for another address than the account's needs its password.
    * @throws Refusal `NO_MAIL_CODES`, `MAIL_CODE_PAUSED`, `EMAIL_UNCONFIRMED`, and as `requirePassword`
    */
-  sendAddressCode(username: string, wish: { email: string; password?: string | undefined }): Promise<void>
+  sendAddressCode(username: string, request: { email: string; password?: string | undefined }): Promise<void>
   /** @throws Refusal `MAIL_CODE_WRONG`, `MAIL_CODE_OVER`, `EMAIL_UNCONFIRMED`, and as `customers.takeAddress` */
   confirmAddress(username: string, proof: { email: string; code: string }): Promise<Profile>
   /** An address that no customer has gets the same answer, and no mail. @throws Refusal `NO_MAIL_CODES`, `MAIL_CODE_PAUSED` */
-  sendPasswordCode(wish: { email: string; language?: string | undefined }): Promise<void>
+  sendPasswordCode(request: { email: string; language?: string | undefined }): Promise<void>
   /** @throws Refusal `MAIL_CODE_WRONG`, `MAIL_CODE_OVER`, and as `customers.claimAddress` */
   resetPassword(proof: {
     email: string
@@ -51,7 +51,7 @@ export interface Accounts {
    */
   changePassword(
     username: string,
-    wish: { present: string; password: string },
+    request: { present: string; password: string },
     beforeWrite?: (hash: string) => void,
   ): Promise<void>
   /** Tells which of its record's orders an account may see: until it is confirmed, only those that it made. */

@@ -37,31 +37,31 @@ function shown(state: ReplicaState, basket: StoredBasket): Hold {
 export const readHold = (state: ReplicaState, key: ApiKey, holdId: string): Hold =>
   shown(state, requireBasket(state, key, holdId))
 
-export interface HoldWish {
+export interface HoldRequest {
   holdId: string
   tickets: WantedTickets
 }
 
 /** Holds all places or none. A hold that has this id already is the answer. */
-export async function hold(terminal: Unattended, key: ApiKey, { holdId, tickets }: HoldWish): Promise<Hold> {
+export async function hold(terminal: Unattended, key: ApiKey, { holdId, tickets }: HoldRequest): Promise<Hold> {
   const { selling, replica } = terminal
   const known = basketOf(replica.state, key, holdId)
   if (known) return shown(replica.state, known)
-  const wish = { basketId: newId(), orderId: holdId, wanted: wantedOf(replica.state, tickets) }
-  return unlessRevoked(terminal, key, await selling.hold(actorOf(key), wish))
+  const request = { basketId: newId(), orderId: holdId, wanted: wantedOf(replica.state, tickets) }
+  return unlessRevoked(terminal, key, await selling.hold(actorOf(key), request))
 }
 
 /** Replaces a hold's places in one transaction, so a refusal leaves it as it was. Its end stays. */
 export async function changeHold(
   terminal: Unattended,
   key: ApiKey,
-  { holdId, tickets }: HoldWish,
+  { holdId, tickets }: HoldRequest,
 ): Promise<Hold> {
   const { selling, replica } = terminal
   const wanted = wantedOf(replica.state, tickets)
   const basketId = await fetchHold(terminal, key, holdId)
-  const wish = { basketId, orderId: holdId, wanted, instead: 'all' as const }
-  return unlessRevoked(terminal, key, await selling.hold(actorOf(key), wish))
+  const request = { basketId, orderId: holdId, wanted, instead: 'all' as const }
+  return unlessRevoked(terminal, key, await selling.hold(actorOf(key), request))
 }
 
 /** @throws Refusal `HELD_LONG_ENOUGH` */

@@ -47,14 +47,14 @@ const record = { kind, key: kind.key(), what: kind.key() }
 export async function makeApiKey(
   options: Uses<'connection' | 'auditLog' | 'clock'>,
   by: { username: string },
-  wish: Input<'apiKeys', 'create'>,
+  request: Input<'apiKeys', 'create'>,
   onWritten = async (_revision: number) => {},
 ) {
   // Beside a task that it does not know, an older till could revoke no key. A share it would ignore.
-  if ((wish.task === 'door' || isLimited(wish)) && !(await reachesNow(options.connection, formatVersions.changes)))
+  if ((request.task === 'door' || isLimited(request)) && !(await reachesNow(options.connection, formatVersions.changes)))
     throw new Refusal('HOUSE_NOT_RAISED', {})
   const secret = `tcd_${randomBytes(32).toString('base64url')}`
-  const key = { ...wish, madeAt: instantOf(options.clock), madeBy: by.username }
+  const key = { ...request, madeAt: instantOf(options.clock), madeBy: by.username }
   await editRecord(options, { ...record, by }, now => {
     const others = (now?.keys ?? []).filter(({ keyId }) => keyId !== key.keyId)
     if (others.some(({ name }) => name === key.name))
@@ -101,9 +101,9 @@ export function createApiKeys(options: ApiKeysOptions): ApiKeys {
       }
     },
 
-    async create(by, wish) {
-      if (isLimited(wish)) await settings.raiseFor(by, 'changes')
-      return makeApiKey(options, by, wish, onWritten)
+    async create(by, request) {
+      if (isLimited(request)) await settings.raiseFor(by, 'changes')
+      return makeApiKey(options, by, request, onWritten)
     },
 
     async setShare(by, { keyId, sharePercent }) {

@@ -14,23 +14,23 @@ import { publishedInventory } from './programme'
 import type { WithinShare } from './share'
 
 /** `buyer` is asked only for an order that is not made yet: a repetition may come after its customer has left. */
-type Wish = NewOrder & { buyer(): Promise<string | undefined>; withinShare: WithinShare }
+type OrderRequest = NewOrder & { buyer(): Promise<string | undefined>; withinShare: WithinShare }
 
 /** Sells or reserves the places of a hold. With `tickets` it holds them first, and frees them if it is refused. */
 export async function makeOrder(
   terminal: Unattended,
   key: ApiKey,
   { callId }: Attempt,
-  wish: Wish,
+  request: OrderRequest,
 ): Promise<Order> {
-  const { holdId: orderId = callId, tickets } = wish
+  const { holdId: orderId = callId, tickets } = request
   const made = await orderFor(terminal, key, orderId)
   if (made) return requireMadeBy(callId, made)
-  const order = () => orderHold(terminal, key, { orderId, callId }, wish)
+  const order = () => orderHold(terminal, key, { orderId, callId }, request)
   if (!tickets) return requireMadeBy(callId, await order())
   const wanted = { holdId: orderId, tickets }
   const take = () => hold(terminal, key, wanted)
-  await (wish.payments ? take() : wish.withinShare(terminal, key, wanted, take))
+  await (request.payments ? take() : request.withinShare(terminal, key, wanted, take))
   return order().catch(async (error: unknown) => {
     if (error instanceof Refusal) await release(terminal, key, orderId)
     throw error
@@ -47,14 +47,14 @@ async function orderHold(
   terminal: Unattended,
   key: ApiKey,
   { orderId, callId }: Attempt & { orderId: string },
-  wish: Wish,
+  request: OrderRequest,
 ): Promise<Order> {
   const { selling, replica } = terminal
-  const { reserveMinutes, vouchers, language, guest } = wish
-  const payments = wish.payments && (await withStoredCodes(terminal, wish.payments))
-  const by = { ...unapproved(key), callId, recordGuest: guest && wish.buyer }
+  const { reserveMinutes, vouchers, language, guest } = request
+  const payments = request.payments && (await withStoredCodes(terminal, request.payments))
+  const by = { ...unapproved(key), callId, recordGuest: guest && request.buyer }
   const { tickets } = readHold(replica.state, key, orderId)
-  const buyer = guest ? undefined : await wish.buyer()
+  const buyer = guest ? undefined : await request.buyer()
   const sale = { orderId, basketId: await fetchHold(terminal, key, orderId), buyer, vouchers, language }
   if (payments) return (await selling.commitPaid(by, { ...sale, payments })).order
   return (await selling.reserve(by, { ...sale, until: reservedUntil(terminal, tickets, reserveMinutes) }))

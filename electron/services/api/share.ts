@@ -5,7 +5,7 @@ import type { Place } from '#shared/orders/order'
 import { capacityOf } from '../../replica'
 import type { Uses } from '../../terminal/uses'
 import type { Unattended } from '../selling'
-import type { HoldWish } from './holds'
+import type { HoldRequest } from './holds'
 import { basketsOf } from './keys'
 import { followReservations } from './reservations'
 
@@ -13,7 +13,7 @@ import { followReservations } from './reservations'
 export type WithinShare = <Held>(
   terminal: Unattended,
   key: ApiKey,
-  wish: HoldWish,
+  request: HoldRequest,
   take: () => Promise<Held>,
 ) => Promise<Held>
 
@@ -33,7 +33,7 @@ export function createShares(options: Uses<'connection' | 'replica'>): WithinSha
   const turns = new Map<string, BulkheadPolicy>()
 
   /** The events in which a wish would pass the key's share. A hold can always shrink, and `take` refuses an unknown event. */
-  function overrun(key: ApiKey, { holdId, tickets }: HoldWish, all: readonly Unpaid[]) {
+  function overrun(key: ApiKey, { holdId, tickets }: HoldRequest, all: readonly Unpaid[]) {
     return [...new Set(tickets.map(ticket => ticket.eventId))].flatMap(eventId => {
       const wanted = tickets
         .filter(ticket => ticket.eventId === eventId)
@@ -51,27 +51,27 @@ export function createShares(options: Uses<'connection' | 'replica'>): WithinSha
     })
   }
 
-  async function requireRoom({ selling }: Unattended, key: ApiKey, wish: HoldWish) {
+  async function requireRoom({ selling }: Unattended, key: ApiKey, request: HoldRequest) {
     // In this order: a hold that becomes a reservation meanwhile must not be missed.
     const baskets = basketsOf(replica.state, key)
     let unpaid: readonly Unpaid[] = [...baskets, ...((await reservations()).get(key.name) ?? [])]
     const without = (gone: readonly Unpaid[]) =>
       unpaid.filter(({ orderId }) => !gone.some(order => order.orderId === orderId))
     // Reservations that nobody came for must not close the shop for good. None goes unless that makes room.
-    const overdue = overrun(key, wish, unpaid).length > 0 ? await selling.overdue.noShows() : []
-    for (const order of overrun(key, wish, without(overdue)).length === 0 ? overdue : []) {
+    const overdue = overrun(key, request, unpaid).length > 0 ? await selling.overdue.noShows() : []
+    for (const order of overrun(key, request, without(overdue)).length === 0 ? overdue : []) {
       const own = unpaid.filter(({ orderId }) => orderId === order.orderId)
-      const helps = overrun(key, wish, unpaid).some(({ eventId }) => placesAt(eventId, own) > 0)
+      const helps = overrun(key, request, unpaid).some(({ eventId }) => placesAt(eventId, own) > 0)
       if (helps && (await selling.overdue.release(actorOf(key), order))) unpaid = without(own)
     }
-    const [usedUp] = overrun(key, wish, unpaid)
+    const [usedUp] = overrun(key, request, unpaid)
     if (usedUp) throw apiError('SHARE_USED_UP', usedUp)
   }
 
-  return (terminal, key, wish, take) => {
+  return (terminal, key, request, take) => {
     if (!isLimited(key)) return take()
     const turn = turns.get(key.keyId) ?? bulkhead(1, Number.MAX_SAFE_INTEGER)
     turns.set(key.keyId, turn)
-    return turn.execute(() => requireRoom(terminal, key, wish).then(take))
+    return turn.execute(() => requireRoom(terminal, key, request).then(take))
   }
 }

@@ -101,8 +101,8 @@ export function createAccounts(parts: AudienceParts, visit: Visit) {
       await customers.setFavourite(username, eventId, is)
     },
     subscriptions: async () => ({ subscriptions: await notifications.subscriptionsOf(me()) }),
-    subscribe: async (wish: Input<'audience', 'subscribe'>) =>
-      void (await notifications.subscribe({ ...wish, username: me() })),
+    subscribe: async (request: Input<'audience', 'subscribe'>) =>
+      void (await notifications.subscribe({ ...request, username: me() })),
     unsubscribe: async ({ eventId }: Input<'audience', 'unsubscribe'>) =>
       notifications.unsubscribe({ username: me(), eventId }),
     async inbox() {

@@ -32,9 +32,9 @@ export function createCredentials(parts: AudienceParts, visit: Visit) {
         slowed(parts, visit, { counts: 'refused', of: 'sign-in' }, () => enter(email, password)),
       ),
 
-    sendPasswordCode: (wish: Input<'audience', 'sendPasswordCode'>) =>
-      visit.inTurn(JSON.stringify(['password code', wish]), () =>
-        slowed(parts, visit, { counts: 'all', of: 'password code' }, () => accounts.sendPasswordCode(wish)),
+    sendPasswordCode: (request: Input<'audience', 'sendPasswordCode'>) =>
+      visit.inTurn(JSON.stringify(['password code', request]), () =>
+        slowed(parts, visit, { counts: 'all', of: 'password code' }, () => accounts.sendPasswordCode(request)),
       ),
     resetPassword: (proof: Input<'audience', 'resetPassword'>) =>
       visit.inTurn(JSON.stringify(['reset', proof]), () =>
@@ -43,8 +43,8 @@ export function createCredentials(parts: AudienceParts, visit: Visit) {
         ),
       ),
 
-    sendAddressCode: (wish: Input<'audience', 'sendAddressCode'>) =>
-      visit.inTurn(JSON.stringify(['address code', wish]), () => accounts.sendAddressCode(me(), wish)),
+    sendAddressCode: (request: Input<'audience', 'sendAddressCode'>) =>
+      visit.inTurn(JSON.stringify(['address code', request]), () => accounts.sendAddressCode(me(), request)),
     confirmAddress: (proof: Input<'audience', 'confirmAddress'>) =>
       visit.inTurn(JSON.stringify(['confirm', proof]), async () => {
         const profile = await accounts.confirmAddress(me(), proof)

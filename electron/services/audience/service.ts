@@ -13,7 +13,7 @@ import { createServing } from './serving'
 import { shownBasket } from './shown'
 import type { Origin, Visit } from './visit'
 import { createVisits } from './visits'
-import { createWishes } from './wishes'
+import { createWaitingList } from './wishes'
 
 export { clearUp } from './pickup'
 export type { Origin } from './visit'
@@ -97,7 +97,7 @@ export function createAudience(parts: AudienceParts) {
   const methodsOf = (visit: Visit) => ({
     ...createAccounts(parts, visit),
     ...createCredentials(parts, visit),
-    ...createWishes(parts, visit),
+    ...createWaitingList(parts, visit),
     ...createBoxOffice(parts, visit, shop),
     welcome: () => welcome(visit),
     events: (_: unknown, signal: Signal) => programme.events(signal),

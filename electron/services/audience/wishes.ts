@@ -1,4 +1,4 @@
-import type { GuestWish } from '#shared/audience/contract'
+import type { CustomerWaitingListEntry } from '#shared/audience/contract'
 import { newId } from '#shared/base/ids'
 import { Refusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
@@ -6,7 +6,7 @@ import { acceptedEndMs, doorsMs } from '#shared/waiting/times'
 import { keyspace } from '../../keyspace'
 import { audienceRulesOf, eventRow, keptOf } from '../../replica'
 import { readOrders } from '../orders'
-import { wishesAt } from '../selling'
+import { waitingListAt } from '../selling'
 import { onceSwitchedOn } from '../settings'
 import { customerOf } from './accounts'
 import { askAtCounter, isPlainReservation } from './orders'
@@ -16,24 +16,24 @@ import { sellerOf } from './seller'
 import type { Visit } from './visit'
 
 /** A customer's own turns on the counter's waiting lists. Offers go by e-mail, so the address must be confirmed. */
-export function createWishes(parts: AudienceParts, visit: Visit) {
+export function createWaitingList(parts: AudienceParts, visit: Visit) {
   const { connection, replica, clock, accounts, customers, waiting, settings } = parts
   const me = () => customers.profile(customerOf(visit).username)
 
   /** Those that wait, or have an open offer. */
-  async function openWishes() {
+  async function openEntries() {
     const { username, unconfirmed } = await me()
     const usernames = unconfirmed ? [] : await customers.usernamesOf(username)
-    const own = [...keptOf(replica.state, keyspace.wish).values()].filter(wish =>
-      usernames.includes(wish.username),
+    const own = [...keptOf(replica.state, keyspace.wish).values()].filter(entry =>
+      usernames.includes(entry.username),
     )
     const offers = await readOrders(
       connection,
       own.flatMap(({ orderId }) => orderId ?? []),
     )
     return own
-      .map(wish => ({ wish, offer: offers.find(({ order }) => order.orderId === wish.orderId)?.order }))
-      .filter(({ wish, offer }) => !wish.orderId || offer?.status === 'reserved')
+      .map(entry => ({ wish: entry, offer: offers.find(({ order }) => order.orderId === entry.orderId)?.order }))
+      .filter(({ wish: entry, offer }) => !entry.orderId || offer?.status === 'reserved')
   }
 
   function requireOpenList(eventId: string, count: number) {
@@ -50,8 +50,8 @@ export function createWishes(parts: AudienceParts, visit: Visit) {
 
   return {
     wishes: async () => ({
-      wishes: (await openWishes()).map(({ wish: { eventId, count, turn, call }, offer }): GuestWish => {
-        const ahead = wishesAt(replica.state, eventId).filter(other => !other.orderId && other.turn < turn)
+      wishes: (await openEntries()).map(({ wish: { eventId, count, turn, call }, offer }): CustomerWaitingListEntry => {
+        const ahead = waitingListAt(replica.state, eventId).filter(other => !other.orderId && other.turn < turn)
         const shown = { eventId, count, position: ahead.length + 1, isOffered: offer !== undefined }
         const event = replica.state.inventories.get(eventId)?.event?.value
         const until = offer?.reservedUntil
@@ -77,7 +77,7 @@ export function createWishes(parts: AudienceParts, visit: Visit) {
 
     acceptOffer: ({ eventId }: Input<'audience', 'acceptOffer'>) =>
       visit.inTurn(`accept ${eventId}`, async () => {
-        const offered = (await openWishes()).find(({ wish, offer }) => offer && wish.eventId === eventId)
+        const offered = (await openEntries()).find(({ wish: entry, offer }) => offer && entry.eventId === eventId)
         if (!offered) throw new Refusal('WAITING_REFUSED', { reason: 'changed' })
         const step = { operationId: newId(), eventId, username: offered.wish.username }
         await waiting.noteCall(sellerOf(parts), { ...step, outcome: 'coming' })
@@ -85,10 +85,10 @@ export function createWishes(parts: AudienceParts, visit: Visit) {
 
     leaveWaitingList: ({ eventId }: Input<'audience', 'leaveWaitingList'>) =>
       visit.inTurn(`stop waiting ${eventId}`, async () => {
-        for (const { wish, offer } of await openWishes()) {
-          if (wish.eventId !== eventId) continue
+        for (const { wish: entry, offer } of await openEntries()) {
+          if (entry.eventId !== eventId) continue
           if (offer && !isPlainReservation(offer)) throw askAtCounter('staff-only', offer)
-          const step = { operationId: newId(), eventId, username: wish.username }
+          const step = { operationId: newId(), eventId, username: entry.username }
           await waiting.passOn(sellerOf(parts), step)
           await waiting.remove(sellerOf(parts), step)
         }

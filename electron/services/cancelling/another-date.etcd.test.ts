@@ -27,8 +27,8 @@ describe('another date', () => {
       ...on(await reserved([0, 1])),
       payments: cash(60_00),
     })
-    const wish = await cancelled()
-    const made = await till.cancelling.rebook(cashier, wish(order, 'NEW'))
+    const request = await cancelled()
+    const made = await till.cancelling.rebook(cashier, request(order, 'NEW'))
     expect(made).toMatchObject({
       status: 'sold',
       customerName: 'Ruth Tansey',
@@ -36,7 +36,7 @@ describe('another date', () => {
       lines: [{ eventId: toEventId, slot: 0 }, { slot: 1 }],
     })
     expect(await giftBalance('NEW')).toBe(0)
-    expect((await till.cancelling.rebook(cashier, wish(order))).orderId).toBe(made.orderId)
+    expect((await till.cancelling.rebook(cashier, request(order))).orderId).toBe(made.orderId)
     await refusedWith('ORDER_IS', till.selling.paidBack(cashier, on(order)))
     expect(await rowOf(order)).toMatchObject({ state: 'other-date' })
     await till.selling.void(till.seller, on(made))
@@ -83,9 +83,9 @@ describe('another date', () => {
   it('on another plan has other seats, and leaves on a gift card what it costs less', async () => {
     await otherDate({ rows: 4, blocks: [3] }, 25_00)
     const order = await sold('card', [2, 3])
-    const wish = await cancelled()
-    const { dates } = await till.cancelling.otherDates(wish(order))
-    const { lines } = await till.cancelling.rebook(cashier, wish(order, 'NEW'))
+    const request = await cancelled()
+    const { dates } = await till.cancelling.otherDates(request(order))
+    const { lines } = await till.cancelling.rebook(cashier, request(order, 'NEW'))
     const seats = lines.map(({ placeLabel }) => ({ placeLabel }))
     expect(dates).toMatchObject([{ eventId: toEventId, places: 'other', seats }])
     expect(new Set(lines.map(line => Math.floor(line.slot / 3))).size).toBe(1)
@@ -99,11 +99,11 @@ describe('another date', () => {
       seat.slot === at ? { kind: 'wheelchair' as const } : {}
     await openHall(venue.keys, { eventId, rows: 2, blocks: [6], change: wheelchairAt(0) })
     await otherDate({ change: wheelchairAt(11) })
-    const wish = (await cancelled())(order)
-    expect((await till.cancelling.otherDates(wish)).dates).toMatchObject([
+    const request = (await cancelled())(order)
+    expect((await till.cancelling.otherDates(request)).dates).toMatchObject([
       { seats: [{ isWheelchair: true }] },
     ])
-    const { lines } = await till.cancelling.rebook(cashier, wish)
+    const { lines } = await till.cancelling.rebook(cashier, request)
     expect(lines).toMatchObject([{ slot: 11, seatKind: 'wheelchair' }])
   })
 
@@ -148,8 +148,8 @@ describe('another date', () => {
     const payments = [{ method: 'card' as const, amountMinor: 40_00, cardLastFour: '4242' }, ...cash(20_00)]
     const { order } = await till.selling.commit(till.seller, { ...(await held([0, 1])), payments })
     const second = await till.cancelling.rebook(cashier, (await cancelled())(order, 'FIRST'))
-    const wish = (await cancelled(toEventId))(second, 'SECOND')
-    const third = await till.cancelling.rebook(cashier, { ...wish, toEventId: 'sunday' })
+    const request = (await cancelled(toEventId))(second, 'SECOND')
+    const third = await till.cancelling.rebook(cashier, { ...request, toEventId: 'sunday' })
     await cancelled('sunday')
     expect((await till.cancelling.concerned({ eventId: 'sunday' })).parties[0]?.money).toMatchObject([
       { state: 'due', method: 'card', amountMinor: 40_00, cardLastFour: '4242' },
@@ -181,7 +181,7 @@ describe('another date', () => {
       await sold('cash', [2]),
       await sold('gift', [3]),
     ]
-    const wish = await cancelled()
+    const request = await cancelled()
     await till.selling.paidBack(cashier, on(paid))
     await sold('gift', [0], toEventId)
     for (const [code, order] of [
@@ -190,7 +190,7 @@ describe('another date', () => {
       ['GIFT_TOO_LOW', spent],
     ] as const) {
       await till.caughtUp()
-      await refusedWith(code, till.cancelling.rebook(cashier, wish(order)))
+      await refusedWith(code, till.cancelling.rebook(cashier, request(order)))
       expect((await stored(order)).rebooked).toBeUndefined()
     }
     expect(await venue.all(`claim:${toEventId}`)).toHaveLength(1)
@@ -199,16 +199,16 @@ describe('another date', () => {
   it('is given once when a till stops halfway, and another goes on', async () => {
     await otherDate()
     const order = await sold('cash', [0])
-    const wish = (await cancelled())(order, 'FIRST')
+    const request = (await cancelled())(order, 'FIRST')
     const sale = await held([5], toEventId)
-    const begun = { ...wish, newOrderId: sale.orderId, insteadOf: undefined, costsMinor: priceMinor }
+    const begun = { ...request, newOrderId: sale.orderId, insteadOf: undefined, costsMinor: priceMinor }
     await till.selling.beginRebooking(cashier, { ...begun, ...on(order) })
     const other = await venue.start('T02')
     await refusedWith(
       'EDITED_MEANWHILE',
       other.selling.beginRebooking(cashier, { ...begun, ...on(order), newOrderId: newId() }),
     )
-    expect(await other.cancelling.rebook(cashier, { ...wish, code: 'SECOND' })).toMatchObject({
+    expect(await other.cancelling.rebook(cashier, { ...request, code: 'SECOND' })).toMatchObject({
       payments: [{ reference: 'FIRST' }],
     })
     await refusedWith(

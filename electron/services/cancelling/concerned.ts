@@ -22,7 +22,7 @@ import { keyspace } from '../../keyspace'
 import { settingOf } from '../../replica'
 import { shopToPay } from '../../terminal/shops'
 import { allOrders, asFirstPaid, manualTicketOrderIds, orderIdsOf, type Party, readOrders } from '../orders'
-import { wishesAt } from '../selling'
+import { waitingListAt } from '../selling'
 import { rungAt } from './calls'
 import { isToldInTime, nightMs } from './notice'
 import { type Parts, readEvent } from './parts'
@@ -132,9 +132,9 @@ function withMail(
 }
 
 async function waitingAt({ replica, customers }: Parts, eventId: string): Promise<Concerned['waiting']> {
-  const wishes = wishesAt(replica.state, eventId).filter(wish => !wish.orderId)
-  const people = await customers.named(wishes.map(wish => wish.username))
-  return wishes.map(({ username, count, phone, turn }) => {
+  const entries = waitingListAt(replica.state, eventId).filter(entry => !entry.orderId)
+  const people = await customers.named(entries.map(entry => entry.username))
+  return entries.map(({ username, count, phone, turn }) => {
     const person = people.get(username)
     return {
       partyId: `wish-${turn}`,

@@ -9,7 +9,7 @@ import { venueOf } from '../../replica'
 import { caughtUp } from '../../terminal/caught-up'
 import { movingWith, openEvents, postponeEvent } from '../events'
 import { heldPlaces } from '../holds'
-import { type Approved, wishesAt } from '../selling'
+import { type Approved, waitingListAt } from '../selling'
 import { type Parts, readEvent } from './parts'
 
 /** A reservation or a hold that ends within this time before the start was meant to last until the night. */
@@ -63,7 +63,7 @@ export async function shiftDeadlines(parts: Parts, by: Approved, event: Event, f
     log.info({ 'event.action': 'deadline-not-postponed', err }, 'could not move a deadline with its event')
   }
   const { eventId } = event
-  const offers = new Set(wishesAt(replica.state, eventId).map(wish => wish.orderId))
+  const offers = new Set(waitingListAt(replica.state, eventId).map(entry => entry.orderId))
   for (const { order, lines } of await orders.partiesAt(eventId)) {
     const { orderId, status, reservedUntil: until } = order
     if (status !== 'reserved' || !until || !isOnTheNight(until) || lines.length < order.lines.length) continue

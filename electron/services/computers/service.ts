@@ -47,9 +47,9 @@ export function createComputers(
   }
 
   return {
-    async setVotes(by, wish) {
-      await nodeAgent().ask('setVotes', wish)
-      record(by, { action: 'votes-chosen', detail: { votes: wish.votes } })
+    async setVotes(by, request) {
+      await nodeAgent().ask('setVotes', request)
+      record(by, { action: 'votes-chosen', detail: { votes: request.votes } })
     },
 
     async setKeepsData(by, { id, keepsData }) {

@@ -54,7 +54,7 @@ export interface Accounts extends Service<'customers', 'create'> {
    */
   setPassword(
     by: Actor,
-    wish: { username: string; password: string | undefined },
+    request: { username: string; password: string | undefined },
     beforeWrite?: (before: string | undefined, after: string | undefined) => void,
   ): Promise<void>
 }

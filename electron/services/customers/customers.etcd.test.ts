@@ -171,13 +171,13 @@ it('frees an e-mail address that was changed, and tells a guest nothing about it
 })
 
 it('keeps the date and source of a consent until the answer changes', async () => {
-  const wish = { username: await newCustomerAt(till, { name: 'Zoë Quist' }), purpose: 'post' } as const
-  const { consents } = await customers.setConsent(by, { ...wish, isGiven: true, source: 'letter' })
+  const request = { username: await newCustomerAt(till, { name: 'Zoë Quist' }), purpose: 'post' } as const
+  const { consents } = await customers.setConsent(by, { ...request, isGiven: true, source: 'letter' })
   expect(consents).toEqual({ post: { isGiven: true, source: 'letter', at: expect.any(String) } })
-  expect((await customers.setConsent(by, { ...wish, isGiven: true, source: 'counter' })).consents).toEqual(
+  expect((await customers.setConsent(by, { ...request, isGiven: true, source: 'counter' })).consents).toEqual(
     consents,
   )
-  const taken = await customers.setConsent(by, { ...wish, isGiven: false, source: 'telephone' })
+  const taken = await customers.setConsent(by, { ...request, isGiven: false, source: 'telephone' })
   expect(taken.consents?.post).toMatchObject({ isGiven: false, source: 'telephone' })
 })
 

@@ -49,9 +49,9 @@ export function createLinks(parts: Parts): Links {
   ]
 
   return {
-    joinHousehold: (by, wish) =>
+    joinHousehold: (by, request) =>
       writeRecords(parts, async () => {
-        const [person, other] = await Promise.all([housed(wish.username), housed(wish.with)])
+        const [person, other] = await Promise.all([housed(request.username), housed(request.with)])
         const own = await householdOf(person)
         if (own.some(({ kv }) => kv.key === other.kv.key)) return undefined
         const read = [...own, ...(await householdOf(other))]
@@ -78,16 +78,16 @@ export function createLinks(parts: Parts): Links {
         }
       }),
 
-    merge: (by, wish) =>
+    merge: (by, request) =>
       writeRecords(parts, async () => {
         const [double, person] = await Promise.all([
-          livingPerson(connection, wish.username),
-          livingPerson(connection, wish.into),
+          livingPerson(connection, request.username),
+          livingPerson(connection, request.into),
         ])
         if (double.kv.key === person.kv.key) return undefined
         const read = [...(await withDoubles(connection, double)), ...(await withDoubles(connection, person))]
         requireFew(read)
-        if (!wish.isConfirmed) requireNoAccount(person, double)
+        if (!request.isConfirmed) requireNoAccount(person, double)
         const { username } = double.user
         const [given, filled] = withDetailsGiven(double.user, person.user)
         return {

@@ -29,7 +29,7 @@ export interface Profiles extends Service<'customerRecords', 'read' | 'change' |
   /** It has the staff's `notes`. @throws Refusal `NOT_FOUND`, also for somebody who was erased */
   profile(username: string): Promise<Profile>
   /** Makes a customer the organiser of a presenter, or with `undefined` an ordinary customer again. */
-  setPresenter(by: Actor, wish: { username: string; presenter: string | undefined }): Promise<Profile>
+  setPresenter(by: Actor, request: { username: string; presenter: string | undefined }): Promise<Profile>
 }
 
 function checkedAddress(fields: AddressFields) {

@@ -34,8 +34,8 @@ export function nextCustomer(
     .flatMap(inventory => {
       const row = summarise(inventory, nowMs)
       const count = row ? Math.min(size, row.left - Math.max(leftAtLeast, Math.ceil(row.capacity / 10))) : 0
-      const wishes = count > 0 ? wishesFor(inventory, count, nowMs, venueOf(state)?.timeZone) : []
-      return row && wishes.length > 0 ? { ...row, wishes } : []
+      const entries = count > 0 ? entriesFor(inventory, count, nowMs, venueOf(state)?.timeZone) : []
+      return row && entries.length > 0 ? { ...row, wishes: entries } : []
     })
     .sort((one, other) => one.start.localeCompare(other.start))
   const watched = open.filter(({ eventId }) => inView.includes(eventId))
@@ -44,7 +44,7 @@ export function nextCustomer(
 }
 
 /** Up to `most` places of each ticket type that is on sale, at its first price that is paid and needs no party. */
-function wishesFor(inventory: EventInventory, most: number, nowMs: number, timeZone?: string): Customer[] {
+function entriesFor(inventory: EventInventory, most: number, nowMs: number, timeZone?: string): Customer[] {
   const event = inventory.event?.value
   return [...inventory.ticketTypes.values()].flatMap(({ value: type }): Customer[] => {
     const price = type.prices.find(isPaidByOne)
@@ -53,13 +53,13 @@ function wishesFor(inventory: EventInventory, most: number, nowMs: number, timeZ
     if (count < 1) return []
     const isStanding =
       type.sells.by === 'area' && inventory.areas.get(type.sells.areaId)?.area?.value.kind !== 'seated'
-    const wish = { eventId: event.eventId, ticketType: type.type, priceType: price.priceType, count }
+    const entry = { eventId: event.eventId, ticketType: type.type, priceType: price.priceType, count }
     return [
       {
         eventName: event.name,
         eventStart: event.start,
         count,
-        wanted: { ...wish, pick: isStanding ? 'any' : 'best' },
+        wanted: { ...entry, pick: isStanding ? 'any' : 'best' },
       },
     ]
   })

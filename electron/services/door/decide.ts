@@ -1,7 +1,7 @@
 import type { Verdict } from '#shared/door/contract'
 import type { KeyValue } from '../../cluster/model'
 import type { Comers } from './comers'
-import { judge, type Knowledge, type Wish } from './judge'
+import { judge, type Knowledge, type ScanRequest } from './judge'
 import type { Scan } from './own-scans'
 
 /** The entries as they were read, by key. */
@@ -30,13 +30,13 @@ export const scansAtOnce = 100
 export async function decide(
   knowledge: Knowledge,
   { link, waitMs }: { link: Link | undefined; waitMs: number },
-  wish: Wish,
+  request: ScanRequest,
   comers: Comers,
 ): Promise<Verdict[]> {
   const { own } = knowledge
   const judgeAll = (isFresh: boolean) =>
     comers(isFresh).map((comer, n) =>
-      judge(knowledge, { ...wish, scanId: `${wish.scanId}.${n}` }, comer, isFresh),
+      judge(knowledge, { ...request, scanId: `${request.scanId}.${n}` }, comer, isFresh),
     )
   let timer: NodeJS.Timeout | undefined
   const late = new Promise<undefined>(resolve => {

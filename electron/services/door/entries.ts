@@ -11,7 +11,7 @@ import type { Orders } from '../orders'
 import type { DoneStep } from '../selling'
 import { byCode, byName } from './comers'
 import { readEarlierExceptions } from './earlier-nights'
-import type { Wish } from './judge'
+import type { ScanRequest } from './judge'
 import { readNoShows } from './no-shows'
 import type { Door } from './outpost'
 import { exceptionsAt, headsAt, tallyOf, ticketsAt } from './views'
@@ -115,12 +115,12 @@ export async function admitSale(
 export async function scanForProgram(
   { list, decide }: Door,
   code: string,
-  wish: Omit<Wish, 'how'>,
+  request: Omit<ScanRequest, 'how'>,
 ): Promise<Verdict> {
-  if (wish.eventId) found(list.performance(wish.eventId), 'event', wish.eventId)
+  if (request.eventId) found(list.performance(request.eventId), 'event', request.eventId)
   const [verdict = { result: 'unreadable' }] = await decide(
-    { ...wish, how: 'program' },
-    byCode(list, [code], wish.eventId),
+    { ...request, how: 'program' },
+    byCode(list, [code], request.eventId),
   )
   return verdict
 }

@@ -10,7 +10,7 @@ import type { Performance } from './list/house'
 import { keyOf, type OwnScans, type Scan } from './own-scans'
 
 /** What is asked of a door, and how that door is set. */
-export interface Wish extends Pick<DoorChoice, 'eventId' | 'door'> {
+export interface ScanRequest extends Pick<DoorChoice, 'eventId' | 'door'> {
   scanId: string
   way: Way
   how: 'scan' | 'name' | 'sale' | 'program'
@@ -32,8 +32,8 @@ export interface Judged {
 }
 
 /** Decides about one person by what the door knows now. Changes nothing. */
-export function judge({ list, own }: Knowledge, wish: Wish, comer: Comer, isFresh: boolean): Judged {
-  const { scanId, way, how, by, door } = wish
+export function judge({ list, own }: Knowledge, request: ScanRequest, comer: Comer, isFresh: boolean): Judged {
+  const { scanId, way, how, by, door } = request
   const { orderId = noOrder, holds, ticket, isUnlisted, isWithdrawn } = comer
   const { number, name, wasNeverPaid } = list.orders.get(orderId) ?? {}
   const about: Omit<Verdict, 'result'> = {
@@ -45,7 +45,7 @@ export function judge({ list, own }: Knowledge, wish: Wish, comer: Comer, isFres
     ...(wasNeverPaid && comer.flaw === 'refunded' && !isWithdrawn && { isReleased: true }),
     ...(way === 'in' && isSoldAgain(list, comer) && { isSeatSoldAgain: true }),
   }
-  const served = way === 'in' ? list.admitting(wish.eventId) : list.hosting(wish.eventId)
+  const served = way === 'in' ? list.admitting(request.eventId) : list.hosting(request.eventId)
   const performance = served.find(({ eventId }) => eventId === holds?.eventId)
   const entered = performance ?? served[0]
   if (!entered) return { verdict: { ...about, ...notForHere(list, comer), isFinal: true } }
@@ -70,12 +70,12 @@ export function judge({ list, own }: Knowledge, wish: Wish, comer: Comer, isFres
   const objectionTo = way === 'in' ? objectionToEntering : objectionToLeaving
   const isStrayLeaving = way === 'out' && isInsideOn(passages, false)
   const objection = performance
-    ? objectionTo({ list, wish, comer, performance, passages, isFresh })
+    ? objectionTo({ list, request, comer, performance, passages, isFresh })
     : isStrayLeaving
       ? undefined
       : notForHere(list, comer)
   // The usher overrules what the screen said, and not something that has happened since.
-  if (objection && (way === 'out' || objection.result !== wish.despite))
+  if (objection && (way === 'out' || objection.result !== request.despite))
     return { verdict: { ...about, ...objection }, key }
   const at = new Date(Math.max(list.now(), ...passages.map(one => Date.parse(one.at) + 1))).toISOString()
   const passage = {
@@ -138,7 +138,7 @@ function notForHere(list: DoorList, { orderId = noOrder, holds, ticket, flaw }: 
 
 interface Case {
   list: DoorList
-  wish: Wish
+  request: ScanRequest
   comer: Comer
   performance: Performance
   passages: readonly Passage[]
@@ -161,7 +161,7 @@ function objectionToLeaving({ list, comer, performance, passages, isFresh }: Cas
 /** The gravest reason not to let somebody in who has a ticket for this performance. */
 function objectionToEntering({
   list,
-  wish,
+  request,
   comer,
   performance,
   passages,
@@ -181,13 +181,13 @@ function objectionToEntering({
   }
   if (!list.dayOf(performance, ticket?.ticketType).isValid) return { result: 'other-day' }
   if (doubt) return { result: 'ask', doubt }
-  if (wish.how === 'sale') return undefined
+  if (request.how === 'sale') return undefined
   // Somebody came in with the paper that this one replaces, and may sit there. A turnstile can ask nobody.
   const last = passages.at(-1)
-  if (last?.way === 'in' && wish.how !== 'program')
+  if (last?.way === 'in' && request.how !== 'program')
     return { result: 'ask', doubt: 'old-paper', used: list.passed(last) }
   const asked = list.house.questions.find(({ priceType }) => priceType === ticket?.priceType)
   const question = passages.length === 0 ? asked?.question : undefined
-  if (wish.door && ticket?.door && ticket.door !== wish.door) return { result: 'other-door', question }
+  if (request.door && ticket?.door && ticket.door !== request.door) return { result: 'other-door', question }
   return question ? { result: 'ask', question } : undefined
 }

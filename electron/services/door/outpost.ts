@@ -61,12 +61,12 @@ export async function openDoor(options: DoorOptions): Promise<Door> {
     post,
     looks,
     isAlone,
-    decide(wish, comers) {
-      const isWatched = wish.how === 'scan' || wish.how === 'name'
+    decide(request, comers) {
+      const isWatched = request.how === 'scan' || request.how === 'name'
       const way = isWatched
         ? { link: isAlone() ? undefined : link, waitMs }
         : { link, waitMs: unwatchedWaitMs }
-      return decide(parts, way, wish, comers)
+      return decide(parts, way, request, comers)
     },
   }
   const routes: Door['routes'] = doorRoutes(parts)

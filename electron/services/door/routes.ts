@@ -6,7 +6,7 @@ import type { SessionUser } from '#shared/users/session-contract'
 import { found } from '../../terminal/edit-record'
 import type { OfflineServiceRoutes } from '../../terminal/outpost'
 import { byCode, byName, type Comers, isOldCode } from './comers'
-import type { Knowledge, Wish } from './judge'
+import type { Knowledge, ScanRequest } from './judge'
 import type { Performance } from './list/house'
 import type { Looks } from './looks'
 import type { KeptPost } from './post'
@@ -17,7 +17,7 @@ export interface DoorParts extends Knowledge {
   post: KeptPost
   looks: Looks
   isAlone(): boolean
-  decide(wish: Wish, comers: Comers): Promise<Verdict[]>
+  decide(request: ScanRequest, comers: Comers): Promise<Verdict[]>
 }
 
 export function doorRoutes(parts: DoorParts): OfflineServiceRoutes<'door'> {
@@ -35,7 +35,7 @@ export function doorRoutes(parts: DoorParts): OfflineServiceRoutes<'door'> {
   }
 
   async function ask(
-    asked: Pick<Wish, 'scanId' | 'way' | 'despite' | 'how'>,
+    asked: Pick<ScanRequest, 'scanId' | 'way' | 'despite' | 'how'>,
     user: SessionUser | undefined,
     comers: Comers,
   ) {

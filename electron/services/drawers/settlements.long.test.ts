@@ -26,14 +26,14 @@ it('settles an event once, pays out of the safe, and puts what comes later on su
   const stale = await settlementAt(one, 3, terms)
   await sellFor(one, 'card')
 
-  const [wish, rival] = await Promise.all([settlementAt(one, 4, terms), settlementAt(other, 4, terms)])
+  const [request, rival] = await Promise.all([settlementAt(one, 4, terms), settlementAt(other, 4, terms)])
   await expect(one.reports.settle(stale)).rejects.toMatchObject(changed)
-  const miscounted = { ...wish, seen: { ...wish.seen, dueMinor: 99_00 } }
+  const miscounted = { ...request, seen: { ...request.seen, dueMinor: 99_00 } }
   await expect(one.reports.settle(miscounted)).rejects.toMatchObject(changed)
-  await expect(cashier.reports.settle(wish)).rejects.toMatchObject({ code: 'FORBIDDEN' })
-  const raced = await Promise.allSettled([one.reports.settle(wish), other.reports.settle(rival)])
+  await expect(cashier.reports.settle(request)).rejects.toMatchObject({ code: 'FORBIDDEN' })
+  const raced = await Promise.allSettled([one.reports.settle(request), other.reports.settle(rival)])
   expect(raced.map(({ status }) => status).sort()).toEqual(['fulfilled', 'rejected'])
-  await one.reports.settle(raced[0].status === 'fulfilled' ? wish : rival)
+  await one.reports.settle(raced[0].status === 'fulfilled' ? request : rival)
   const [first] = await closed()
   expect(first).toMatchObject({
     v: 1,
@@ -123,10 +123,10 @@ it('stores sales by price, holds and each term, once no older till could misread
   })
   const costs = [{ what: '=SUM(A1)', amountMinor: 70_00 }]
   const terms = { guaranteeMinor: 20_00, commissionBasisPoints: 2_50, royaltyBasisPoints: 10_00, costs }
-  const wish = await settlementAt(manager, 4, { ...terms, shareBasisPoints: 50_00 })
-  await expect(manager.reports.settle(wish)).rejects.toMatchObject({ code: 'HOUSE_NOT_RAISED' })
+  const request = await settlementAt(manager, 4, { ...terms, shareBasisPoints: 50_00 })
+  await expect(manager.reports.settle(request)).rejects.toMatchObject({ code: 'HOUSE_NOT_RAISED' })
   await venue.keys.txn({ compare: [], success: [remove(olderTill)] })
-  await expect.poll(() => manager.reports.settle(wish), { timeout: 20_000 }).toEqual({})
+  await expect.poll(() => manager.reports.settle(request), { timeout: 20_000 }).toEqual({})
 
   const { settlements, letterhead } = await manager.reports.settlements({})
   const sales = {

@@ -167,9 +167,9 @@ describe('a held seat', () => {
 
   it('is made from a basket once, and then forgets the hold that it came from', async () => {
     await block({ kind: 'house', reason: '' }, 0)
-    const wish = { ...band, operationId: newId(), basketId: (await take(0)).basketId }
-    await north.selling.blocks.blockBasket(north.seller, wish)
-    await north.selling.blocks.blockBasket(north.seller, wish)
+    const request = { ...band, operationId: newId(), basketId: (await take(0)).basketId }
+    await north.selling.blocks.blockBasket(north.seller, request)
+    await north.selling.blocks.blockBasket(north.seller, request)
     expect(await venue.claimOf(0)).toMatchObject({ ...band, leaseId: undefined })
     await north.selling.blocks.unblock(north.seller, step(0))
     expect(await holdsAt()).toEqual([])
@@ -237,10 +237,10 @@ it('holds and releases in the rest of a run, and says where a seat was sold', as
     eventIds: ['first', 'second', 'third'],
   })
   await north.selling.sellAtOnce(north.seller, saleOf('third', [1]))
-  const wish = { ...step(0, 2, 's1', 'first'), ...band }
+  const request = { ...step(0, 2, 's1', 'first'), ...band }
   const reached = { dates: [{ count: 3 }, { count: 2, missing: [expect.stringMatching(/seat 2$/)] }] }
-  expect(await north.holds.blockInRun(north.seller, wish)).toMatchObject(reached)
-  expect(await north.holds.blockInRun(north.seller, wish)).toMatchObject(reached)
+  expect(await north.holds.blockInRun(north.seller, request)).toMatchObject(reached)
+  expect(await north.holds.blockInRun(north.seller, request)).toMatchObject(reached)
   await block({ kind: 'press', reason: '' }, 3, 3, 's1', 'second')
   expect(
     await north.holds.unblockInRun(north.seller, { ...step(0, 3, 's1', 'first'), like: band }),

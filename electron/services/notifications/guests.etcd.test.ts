@@ -37,8 +37,8 @@ const { eventId, hall } = smallVenue
 const dayMs = 24 * hourMs
 const shop = () => ({ ...tills.north.seller, username: 'api:shop', callId: newId() })
 async function giveShopKey() {
-  const wish = { keyId: newId(), name: 'shop', task: 'sell' as const, perMinute: 600 }
-  await makeApiKey(tills.north, tills.north.seller, wish, async revision => {
+  const request = { keyId: newId(), name: 'shop', task: 'sell' as const, perMinute: 600 }
+  await makeApiKey(tills.north, tills.north.seller, request, async revision => {
     await Promise.all([tills.north, tills.south].map(({ replica }) => replica.reached(revision)))
   })
 }

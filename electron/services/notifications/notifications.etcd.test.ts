@@ -114,11 +114,11 @@ describe('a subscription', () => {
     pass(6.5 * dayMs)
     await look(notifier)
     expect(await told()).toEqual(nothing)
-    for (const wish of [
+    for (const request of [
       { username: 'nobody', eventId },
       { username: 'ada', eventId: 'none' },
     ])
-      await expect(service.subscribe(wish)).rejects.toMatchObject({ code: 'NOT_FOUND' })
+      await expect(service.subscribe(request)).rejects.toMatchObject({ code: 'NOT_FOUND' })
   })
 })
 
@@ -164,8 +164,8 @@ it('puts five reservations into one e-mail, which leaves out one that has ended 
   const { selling, seller } = tills.north
   const orders = []
   for (const slot of [0, 1, 2, 3, 4]) {
-    const wish = { ...(await hold(slot)), buyer: 'ben', until: fromNow(3 * dayMs + slot * hourMs) }
-    orders.push((await selling.reserve(seller, wish)).order)
+    const request = { ...(await hold(slot)), buyer: 'ben', until: fromNow(3 * dayMs + slot * hourMs) }
+    orders.push((await selling.reserve(seller, request)).order)
   }
   const notifier = notifierOf(tills.north)
   for (const ms of [2 * dayMs, 5 * hourMs]) {

@@ -258,9 +258,9 @@ it.each(triggers.map(trigger => [trigger.title, trigger] as const))(
   '%s, once, whichever till dies',
   async (_title, { kind, hears = both, mailed = hears, paper, before, cause }) => {
     // Only a till's own printer is known to it, so there the same till starts again and again.
-    const [north, south, wish] = [tills.north, paper ? tills.north : tills.south, { ...(paper && { paper }) }]
-    const deaths = [dying(north, 'before', wish), dying(south, 'after', wish)]
-    const survivors = [notifierOf(north, wish), notifierOf(south, wish)]
+    const [north, south, request] = [tills.north, paper ? tills.north : tills.south, { ...(paper && { paper }) }]
+    const deaths = [dying(north, 'before', request), dying(south, 'after', request)]
+    const survivors = [notifierOf(north, request), notifierOf(south, request)]
     await before()
     await look(...survivors)
     expect(await told()).toEqual({ inbox: [], mails: [] })
@@ -276,7 +276,7 @@ it.each(triggers.map(trigger => [trigger.title, trigger] as const))(
     expect((await told()).inbox).toHaveLength(1)
 
     await look(...survivors)
-    await look(...survivors, notifierOf(north, wish))
+    await look(...survivors, notifierOf(north, request))
     expect(await told()).toEqual({ inbox: hears.map(username => `${username} ${kind}`), mails: mailed })
     expect((await letters()).map(({ mail }) => mail.username)).toEqual(mailed)
   },

@@ -7,7 +7,7 @@ import { eventRow, type ReplicaState } from '../../replica'
 import { editTries, found } from '../../terminal/edit-record'
 import { venueClockMs } from '../../terminal/house-clock'
 import type { Uses } from '../../terminal/uses'
-import { wishesAt } from '../selling'
+import { waitingListAt } from '../selling'
 import { linkedRecords, linkedUsernames } from './linked'
 
 const keysAtOnce = 100
@@ -24,7 +24,7 @@ export interface Subscriptions {
    * already counts only after more places have been free. If the event is sold out, they hear when places come back.
    * @throws Refusal `NOT_FOUND` for a person who is not active, or an event that is a draft or over; `EDITED_MEANWHILE`
    */
-  subscribe(wish: Whose & { limit?: number | undefined }): Promise<Subscription>
+  subscribe(request: Whose & { limit?: number | undefined }): Promise<Subscription>
   unsubscribe(whose: Whose): Promise<void>
   unsubscribeAll(username: string): Promise<void>
   /** Those to events that are not over, the next event first. */
@@ -41,7 +41,7 @@ export function placesLeft(state: ReplicaState, eventId: string): number {
 /** Whether places are free that the waiting list will not take. */
 export function hasPlacesForAll(state: ReplicaState, eventId: string): boolean {
   let left = placesLeft(state, eventId)
-  for (const { count, orderId } of wishesAt(state, eventId)) if (!orderId && count <= left) left -= count
+  for (const { count, orderId } of waitingListAt(state, eventId)) if (!orderId && count <= left) left -= count
   return left > 0
 }
 

@@ -8,8 +8,8 @@ interface AppointingOptions extends Uses<'connection' | 'replica'> {
   /** All refuse anybody who is not a customer, so no manager sets a colleague's password this way. */
   customers: {
     profile(username: string): Promise<{ presenter?: string | undefined }>
-    setPresenter(by: Actor, wish: { username: string; presenter: string | undefined }): Promise<unknown>
-    setPassword(by: Actor, wish: { username: string; password: string | undefined }): Promise<void>
+    setPresenter(by: Actor, request: { username: string; presenter: string | undefined }): Promise<unknown>
+    setPassword(by: Actor, request: { username: string; password: string | undefined }): Promise<void>
   }
 }
 

@@ -97,10 +97,10 @@ it('row 35: an organiser sees the sales, pace and statement of their events, and
   const total = { tickets: 3, comps: 1, keptMinor: 40_00 }
   expect(await organiser.ownEvents.list()).toMatchObject([{ eventId: 'own', total, capacity: 50, left: 42 }])
 
-  const wish = sale('own', 10, 11)
-  const order = await organiser.ownEvents.sell(wish)
+  const request = sale('own', 10, 11)
+  const order = await organiser.ownEvents.sell(request)
   expect(order).toMatchObject({ status: 'reserved', totalMinor: 40_00, number: 'T02-000001' })
-  expect(await organiser.ownEvents.sell(wish)).toEqual(order)
+  expect(await organiser.ownEvents.sell(request)).toEqual(order)
 
   const detail = await organiser.ownEvents.read({ eventId: 'own' })
   expect(detail).toMatchObject({
@@ -117,7 +117,7 @@ it('row 35: an organiser sees the sales, pace and statement of their events, and
 })
 
 it('sells nothing but the quota, at its listed price and never as a comp', async () => {
-  const refused = (wish: ReturnType<typeof sale>) => codeOf(organiser.ownEvents.sell(wish))
+  const refused = (request: ReturnType<typeof sale>) => codeOf(organiser.ownEvents.sell(request))
   expect(await refused(sale('own', 13, 14))).toBe('NOT_BLOCKED')
   expect(await refused(sale('own', 10))).toBe('NOT_BLOCKED')
   expect(await refused({ ...sale('own', 13), priceMinor: 1 })).toBe('PRICE_CHANGED')
@@ -199,8 +199,8 @@ it('tells an organiser of somebody else’s event only what a poster says, also 
 })
 
 it('makes no member of the staff an organiser, and leaves their password alone', async () => {
-  const wish = { username: 'ines', presenter: 'Northlight', password: 'another one' }
-  expect(await codeOf(admin.organisers.appoint(wish))).toBe('NOT_FOUND')
+  const request = { username: 'ines', presenter: 'Northlight', password: 'another one' }
+  expect(await codeOf(admin.organisers.appoint(request))).toBe('NOT_FOUND')
 })
 
 it('queues the morning’s page once, whichever tills look, and writes it with the day before', async () => {
@@ -269,16 +269,16 @@ it.each([
 ] as const)('puts places back into the quota when %s', async (_, slot, text, fault, times) => {
   await using unlucky = await startUnluckyTerminal(keys.namespace)
   const event = found(unlucky.parts.replica.state.inventories.get('other')?.event, 'event', 'other').value
-  const wish = sale('other', slot)
+  const request = sale('other', slot)
   unlucky.fail(text, fault, times)
-  await expect(sellFromQuota(unlucky.parts, olga, event, wish)).rejects.toHaveProperty('kind')
+  await expect(sellFromQuota(unlucky.parts, olga, event, request)).rejects.toHaveProperty('kind')
   const claim = async () => {
-    const kv = (await keys.get(claimKey({ ...wish, slot }))) ?? (await keys.get(lentKey({ ...wish, slot })))
+    const kv = (await keys.get(claimKey({ ...request, slot }))) ?? (await keys.get(lentKey({ ...request, slot })))
     return kv && keyspace.claim.read(kv)
   }
   await expect.poll(claim).toMatchObject({ state: 'block', kind: 'quota' })
-  await expect.poll(() => keys.get(keyspace.order.key(wish.orderId))).toBeDefined()
-  await expect(sellFromQuota(unlucky.parts, olga, event, wish)).rejects.toMatchObject({
+  await expect.poll(() => keys.get(keyspace.order.key(request.orderId))).toBeDefined()
+  await expect(sellFromQuota(unlucky.parts, olga, event, request)).rejects.toMatchObject({
     code: 'ORDER_ABANDONED',
   })
 })

@@ -26,7 +26,7 @@ it('corrects an invoice when one of its dates is cancelled, and mails it with th
   await staff.mail.setServer({ operationId: newId(), server: provider.settings, password: account.password })
   await staff.customers.create({ username: 'otto', name: 'Otto', email: 'otto@example.test' })
   const pack = await openPackage(staff, 'autumn', dates)
-  const { orderId, invoice } = await pack.invoice(pack.wishOf(0), 'otto')
+  const { orderId, invoice } = await pack.invoice(pack.requestOf(0), 'otto')
   await staff.events.cancel({ eventId: 'autumn-3' })
 
   const letters = () =>

@@ -16,7 +16,7 @@ import { wasHandedOut } from '../audience'
 import { wouldStayHeld } from '../holds'
 import { cameOf, type Entered, type Orders, type Party, readEarlierEntries, readEntries } from '../orders'
 import type { Paper } from '../paper'
-import { isHere, wishesAt } from '../selling'
+import { isHere, waitingListAt } from '../selling'
 
 export type Needs = { orders: Orders; paper: Paper }
 export type Parts = Terminal & Needs
@@ -113,9 +113,9 @@ function rowOf(
   state: PickUp['state'],
 ): PickUp {
   const { orderId, number, note, guestOf, currency, reservedUntil } = order
-  const wishes = state === 'reserved' && lines[0] ? wishesAt(replica.state, lines[0].eventId) : []
-  const wish = wishes.find(own => own.orderId === orderId)
-  const event = replica.state.inventories.get(wish?.eventId ?? '')?.event?.value
+  const entries = state === 'reserved' && lines[0] ? waitingListAt(replica.state, lines[0].eventId) : []
+  const entry = entries.find(own => own.orderId === orderId)
+  const event = replica.state.inventories.get(entry?.eventId ?? '')?.event?.value
   const told = (deed: Envelope['called']) =>
     deed && { at: deed.at, byName: replica.state.staff.get(deed.by)?.name ?? deed.by }
   return {
@@ -135,9 +135,9 @@ function rowOf(
     ...(state === 'reserved' &&
       lines.some(line => wouldStayHeld(replica.state, line, clock.now())) && { isOfHold: true }),
     called: told(envelope?.called),
-    wish: wish && { eventId: wish.eventId, username: wish.username },
-    answer: wish?.call,
-    ...(wish && event && isHere(wish, event) && { isHere: true }),
+    wish: entry && { eventId: entry.eventId, username: entry.username },
+    answer: entry?.call,
+    ...(entry && event && isHere(entry, event) && { isHere: true }),
     collected: told(envelope?.collected),
   }
 }

@@ -24,18 +24,18 @@ it('reserves last season’s seats for their owners, and puts on sale what nobod
       name,
       ...(name !== 'ben' && { email: `${name}@example.test` }),
     })
-  await last.sell(last.wishOf(0, ['adult', 'child']), { buyer: 'ada', isOnCard: true })
-  await last.sell(last.wishOf(2), { buyer: 'ben' })
-  await last.sell(last.wishOf(3), { buyer: 'double' })
-  await last.sell(last.wishOf(4), { buyer: 'dora' })
-  await last.sell(last.wishOf(5))
-  await last.sell(last.wishOf(12), { buyer: 'eve' })
+  await last.sell(last.requestOf(0, ['adult', 'child']), { buyer: 'ada', isOnCard: true })
+  await last.sell(last.requestOf(2), { buyer: 'ben' })
+  await last.sell(last.requestOf(3), { buyer: 'double' })
+  await last.sell(last.requestOf(4), { buyer: 'dora' })
+  await last.sell(last.requestOf(5))
+  await last.sell(last.requestOf(12), { buyer: 'eve' })
   await staff.customerRecords.merge({ username: 'double', into: 'cleo' })
   await staff.customerRecords.erase({ operationId: newId(), username: 'dora' })
   await staff.mail.setServer({ operationId: newId(), server: provider.settings, password: account.password })
   const now = await openPackage(staff, 'next', next, { follows: 'old' })
   // A newcomer has Eve's seat, and Ben's is taken on one night.
-  await now.sell(now.wishOf(12), { buyer: 'fay' })
+  await now.sell(now.requestOf(12), { buyer: 'fay' })
   await holdSingle(staff, 'next-2', 2)
 
   const renew = () => staff.seasons.renew({ packageId: 'next', until: inAnHour() })
@@ -113,7 +113,7 @@ it('keeps a subscriber’s own seat and the counts through a cancelled date, an 
   const last = await openPackage(staff, 'old', old)
   for (const [slot, name] of ['ada', 'dan', 'daniel'].entries()) {
     await staff.customers.create({ username: name, name })
-    await last.sell(last.wishOf(slot), { buyer: name })
+    await last.sell(last.requestOf(slot), { buyer: name })
   }
   await staff.customerRecords.merge({ username: 'daniel', into: 'dan' })
   await openPackage(staff, 'next', next, { follows: 'old' })
@@ -144,10 +144,10 @@ it('lists who has bought fewer by herself, and names the seat that a subscriber 
   const last = await openPackage(staff, 'old', old)
   for (const [n, name] of ['ada', 'carl'].entries()) {
     await staff.customers.create({ username: name, name })
-    await last.sell(last.wishOf(6 * n, ['adult', 'adult']), { buyer: name })
+    await last.sell(last.requestOf(6 * n, ['adult', 'adult']), { buyer: name })
   }
   const now = await openPackage(staff, 'next', next, { follows: 'old' })
-  await now.sell(now.wishOf(15), { buyer: 'carl' })
+  await now.sell(now.requestOf(15), { buyer: 'carl' })
   expect((await staff.seasons.renew({ packageId: 'next', until: inAnHour() })).notRenewed).toMatchObject([
     { name: 'carl', why: 'bought' },
   ])
@@ -175,10 +175,10 @@ it('offers the missed seat again to a subscriber who has paid for her other one 
   const { staff } = foyer
   const last = await openPackage(staff, 'old', old)
   for (const name of ['ada', 'ben', 'cleo', 'dora']) await staff.customers.create({ username: name, name })
-  await last.sell(last.wishOf(0, ['adult', 'adult']), { buyer: 'ada' })
-  await last.sell(last.wishOf(8), { buyer: 'cleo', isOnCard: true })
-  await last.sell(last.wishOf(9), { buyer: 'dora' })
-  await last.sell(last.wishOf(6), { buyer: 'ben' })
+  await last.sell(last.requestOf(0, ['adult', 'adult']), { buyer: 'ada' })
+  await last.sell(last.requestOf(8), { buyer: 'cleo', isOnCard: true })
+  await last.sell(last.requestOf(9), { buyer: 'dora' })
+  await last.sell(last.requestOf(6), { buyer: 'ben' })
   await openPackage(staff, 'next', next, { follows: 'old' })
   await staff.seasons.renew({ packageId: 'next', until: inAnHour() })
   const read = () => staff.seasons.subscribers({ packageId: 'next' })
@@ -205,11 +205,11 @@ it('renews a season ticket that is on an invoice or was bought since, and names 
   const { staff } = foyer
   const last = await openPackage(staff, 'old', old)
   await last.invoice(
-    last.wishOf(0),
+    last.requestOf(0),
     (await staff.customers.create({ username: 'otto', name: 'Otto' })).username,
   )
   const sale = newSale()
-  await staff.seasons.hold({ ...last.wishOf(1), ...sale, isOnCard: false })
+  await staff.seasons.hold({ ...last.requestOf(1), ...sale, isOnCard: false })
   await staff.selling.reserve({ ...sale, customerName: 'Petra', until: inAnHour() })
   await openPackage(staff, 'next', next, { follows: 'old' })
   expect(await staff.seasons.renew({ packageId: 'next', until: inAnHour() })).toMatchObject({
@@ -217,7 +217,7 @@ it('renews a season ticket that is on an invoice or was bought since, and names 
     unwritten: [{ name: 'Otto' }],
     notRenewed: [{ name: 'Petra', why: 'unpaid' }],
   })
-  await last.sell(last.wishOf(8), { buyer: 'otto' })
+  await last.sell(last.requestOf(8), { buyer: 'otto' })
   expect((await staff.seasons.subscribers({ packageId: 'next' })).subscribers).toMatchObject([
     { state: 'waiting' },
     { state: 'lost', offer: 'not-made' },
@@ -230,8 +230,8 @@ it('renews the seat of a double who had no reservation, after a merge into a sub
   const { staff } = foyer
   const last = await openPackage(staff, 'old', old)
   for (const name of ['brid', 'double']) await staff.customers.create({ username: name, name })
-  await last.sell(last.wishOf(0), { buyer: 'brid' })
-  await last.sell(last.wishOf(8, ['child']), { buyer: 'double' })
+  await last.sell(last.requestOf(0), { buyer: 'brid' })
+  await last.sell(last.requestOf(8, ['child']), { buyer: 'double' })
   const { terms } = await openPackage(staff, 'next', next, {
     follows: 'old',
     prices: packagePrices.slice(0, 1),

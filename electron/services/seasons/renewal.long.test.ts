@@ -19,7 +19,7 @@ it('renews 400 subscriptions of six dates into their own seats, and prints how l
   for (let slot = 0; slot < subscribers; slot++) {
     const buyer = `guest-${slot}`
     await staff.customers.create({ username: buyer, name: `Guest ${slot}`, email: `${buyer}@example.test` })
-    await last.sell(last.wishOf(slot), { buyer })
+    await last.sell(last.requestOf(slot), { buyer })
   }
   await openPackage(staff, 'next', next, { follows: 'old' })
   await staff.mail.setServer({ operationId: newId(), server: provider.settings, password: account.password })

@@ -37,8 +37,8 @@ const placeOf = ({ eventId, areaId, slot }: TicketLine) => ({ eventId, areaId, s
 const claims = async () => (await foyer.keys.range('claim:', 'claim:~')).kvs.length
 
 it('sells one seat on all dates, also before their sale opens, and shares the price by the single prices', async () => {
-  const { sell, wishOf } = await openPackage(foyer.staff, 'spring', dates)
-  const order = await sell(wishOf(7, ['adult', 'child']))
+  const { sell, requestOf } = await openPackage(foyer.staff, 'spring', dates)
+  const order = await sell(requestOf(7, ['adult', 'child']))
   expect(order.lines.map(line => [line.eventId, line.slot, line.priceMinor])).toEqual([
     [first, 7, 20_00],
     [first, 8, 8_00],
@@ -54,20 +54,20 @@ it('sells one seat on all dates, also before their sale opens, and shares the pr
   await foyer.staff.events.cancel({ eventId: second })
   const refunds = async () => (await foyer.staff.orders.get({ orderId: order.orderId })).refunds
   await expect.poll(refunds).toMatchObject([{ status: 'due', amountMinor: 28_00 }])
-  expect(await refusalOf(sell(wishOf(0)))).toMatchObject({ code: 'NOT_ON_SALE', reason: 'cancelled' })
+  expect(await refusalOf(sell(requestOf(0)))).toMatchObject({ code: 'NOT_ON_SALE', reason: 'cancelled' })
   expect((await checkFigures(foyer.keys, quietLog)).differences).toEqual([])
 })
 
 it('finds a seat by its name on another plan, and proposes the nearest seats for an odd night', async () => {
   const { staff } = foyer
-  const { wishOf, sell } = await openPackage(staff, 'mixed', [first, second, 'wide'])
+  const { requestOf, sell } = await openPackage(staff, 'mixed', [first, second, 'wide'])
   await holdSingle(staff, second, 7)
   await expect
-    .poll(async () => (await staff.seasons.map(datesFor(wishOf()))).areas.stalls)
+    .poll(async () => (await staff.seasons.map(datesFor(requestOf()))).areas.stalls)
     .toBe('aaaaaaamaaaaaaaaaa')
-  const best = await staff.seasons.propose(wishOf(undefined, ['adult', 'adult']))
+  const best = await staff.seasons.propose(requestOf(undefined, ['adult', 'adult']))
   expect(best.people.flatMap(own => own.oddNights)).toEqual([])
-  const { lines } = await sell(wishOf(7))
+  const { lines } = await sell(requestOf(7))
   expect(lines.map(line => line.placeLabel)).toEqual([
     lines[0]?.placeLabel,
     expect.stringMatching(/^Row 2, seat [13]$/),
@@ -82,10 +82,10 @@ const datesFor = ({ packageId, eventIds }: { packageId: string; eventIds: string
 
 it('holds all dates or none, when one is sold out or another sale takes the seat', async () => {
   const { staff } = foyer
-  const { wishOf } = await openPackage(staff, 'spring', dates)
-  const seen = await staff.seasons.propose(wishOf(3))
+  const { requestOf } = await openPackage(staff, 'spring', dates)
+  const seen = await staff.seasons.propose(requestOf(3))
   const [asPackage, single] = await Promise.allSettled([
-    staff.seasons.hold({ ...wishOf(3), ...newSale(), isOnCard: false, seen }),
+    staff.seasons.hold({ ...requestOf(3), ...newSale(), isOnCard: false, seen }),
     holdSingle(staff, second, 3),
   ])
   expect([asPackage.status, single.status].sort()).toEqual(['fulfilled', 'rejected'])
@@ -94,18 +94,18 @@ it('holds all dates or none, when one is sold out or another sale takes the seat
 
   for (let slot = 0; slot < 18; slot++) if (slot !== 3) await holdSingle(staff, second, slot)
   await expect
-    .poll(() => refusalOf(staff.seasons.hold({ ...wishOf(), ...newSale(), isOnCard: false })))
+    .poll(() => refusalOf(staff.seasons.hold({ ...requestOf(), ...newSale(), isOnCard: false })))
     .toMatchObject({ code: 'SEASON_REFUSED', reason: 'sold-out' })
   expect(await claims()).toBe(before + 17)
 })
 
 it('sells any two of three dates, but neither more nor a part of them', async () => {
   const { staff } = foyer
-  const { wishOf } = await openPackage(staff, 'pick', dates, { choose: 2 })
-  expect(await refusalOf(staff.seasons.propose(wishOf()))).toMatchObject({ reason: 'dates' })
+  const { requestOf } = await openPackage(staff, 'pick', dates, { choose: 2 })
+  expect(await refusalOf(staff.seasons.propose(requestOf()))).toMatchObject({ reason: 'dates' })
   const sale = newSale()
   const { lines } = await staff.seasons.hold({
-    ...wishOf(),
+    ...requestOf(),
     ...sale,
     eventIds: [third, first],
     isOnCard: false,
@@ -127,8 +127,8 @@ it('sells any two of three dates, but neither more nor a part of them', async ()
 
 it('keeps a date’s saving through an exchange', async () => {
   const { staff } = foyer
-  const { sell, wishOf } = await openPackage(staff, 'spring', dates)
-  const order = await sell(wishOf(0))
+  const { sell, requestOf } = await openPackage(staff, 'spring', dates)
+  const order = await sell(requestOf(0))
   const { basketId } = await holdSingle(staff, 'wide', 5)
   const changed = await staff.orders.exchange({
     ...stepOn(order),
@@ -155,9 +155,9 @@ it('keeps a date’s saving through an exchange', async () => {
 
 it('splits a reservation between season tickets, and never within one', async () => {
   const { staff } = foyer
-  const { wishOf } = await openPackage(staff, 'spring', dates)
+  const { requestOf } = await openPackage(staff, 'spring', dates)
   const sale = newSale()
-  const { lines } = await staff.seasons.hold({ ...wishOf(0, ['adult', 'child']), ...sale, isOnCard: false })
+  const { lines } = await staff.seasons.hold({ ...requestOf(0, ['adult', 'child']), ...sale, isOnCard: false })
   await staff.selling.reserve({
     ...sale,
     customerName: 'Ada',
@@ -187,9 +187,9 @@ async function startSoon(eventId: string, inMs = 20 * 60_000) {
 
 it('names the subscriber on the card, and the donor on the receipt', async () => {
   const { staff } = foyer
-  const { sell, wishOf } = await openPackage(staff, 'spring', dates)
+  const { sell, requestOf } = await openPackage(staff, 'spring', dates)
   await staff.customers.create({ username: 'ada', name: 'Ada Byrne' })
-  const order = await sell(wishOf(0), { isOnCard: true, buyer: 'ada' })
+  const order = await sell(requestOf(0), { isOnCard: true, buyer: 'ada' })
   const goods = [{ kind: 'donation' as const, priceMinor: 5_00 }]
   const places = order.lines.slice(0, 1).map(placeOf)
   await staff.orders.refund({
@@ -213,12 +213,12 @@ it('names the subscriber on the card, and the donor on the receipt', async () =>
 })
 
 it('has one item on the receipt for a season ticket, also with another seat on one date', async () => {
-  const { sell, wishOf } = await openPackage(foyer.staff, 'spring', dates)
+  const { sell, requestOf } = await openPackage(foyer.staff, 'spring', dates)
   await holdSingle(foyer.staff, second, 0)
   await expect
-    .poll(async () => (await foyer.staff.seasons.propose(wishOf(0))).people[0]?.oddNights)
+    .poll(async () => (await foyer.staff.seasons.propose(requestOf(0))).people[0]?.oddNights)
     .toHaveLength(1)
-  const { orderId } = await sell(wishOf(0))
+  const { orderId } = await sell(requestOf(0))
   const { base64 } = await foyer.staff.paper.pdf({ orderId, what: 'receipt' })
   const [page] = await printedPages(Buffer.from(base64, 'base64'))
   expect(page?.text).toMatch(/row1:1.*:Stalls,row\d:\d/)
@@ -226,9 +226,9 @@ it('has one item on the receipt for a season ticket, also with another seat on o
 })
 
 it('gives another price to a whole season ticket', async () => {
-  const { wishOf } = await openPackage(foyer.staff, 'spring', dates)
+  const { requestOf } = await openPackage(foyer.staff, 'spring', dates)
   const sale = newSale()
-  const { lines } = await foyer.staff.seasons.hold({ ...wishOf(0), ...sale, isOnCard: false })
+  const { lines } = await foyer.staff.seasons.hold({ ...requestOf(0), ...sale, isOnCard: false })
   const step = {
     operationId: newId(),
     basketId: sale.basketId,
@@ -243,8 +243,8 @@ it('gives another price to a whole season ticket', async () => {
 
 it('prints one card that opens the door on each date once, until it is printed again', async () => {
   const { staff } = foyer
-  const { sell, wishOf } = await openPackage(staff, 'spring', dates)
-  const order = await sell(wishOf(0), { isOnCard: true })
+  const { sell, requestOf } = await openPackage(staff, 'spring', dates)
+  const order = await sell(requestOf(0), { isOnCard: true })
   for (const eventId of [...dates, 'wide']) await startSoon(eventId)
   const cardOf = async () => {
     const { base64 } = await staff.paper.pdf({ orderId: order.orderId, what: 'tickets' })
@@ -270,9 +270,9 @@ it('prints one card that opens the door on each date once, until it is printed a
 
 it('keeps a chosen seat when the dates change, and takes an unpaid donation off', async () => {
   const { staff } = foyer
-  const { wishOf } = await openPackage(staff, 'any', [first, second, 'wide'], { choose: 2 })
+  const { requestOf } = await openPackage(staff, 'any', [first, second, 'wide'], { choose: 2 })
   const at = { areaId: 'stalls', slot: 9, name: 'stalls\nrow 2, seat 2' }
-  const { people } = await staff.seasons.propose({ ...wishOf(), eventIds: [first, second], at })
+  const { people } = await staff.seasons.propose({ ...requestOf(), eventIds: [first, second], at })
   expect(people[0]?.seat).toMatchObject({ slot: 7 })
 
   const goods = [{ kind: 'donation' as const, priceMinor: 50_00 }]
@@ -292,10 +292,10 @@ it('keeps a chosen seat when the dates change, and takes an unpaid donation off'
 
 it('gives a reserved season ticket another price type of its package, and only as a whole', async () => {
   const { staff } = foyer
-  const { wishOf } = await openPackage(staff, 'spring', dates)
+  const { requestOf } = await openPackage(staff, 'spring', dates)
   const { basketId, orderId } = newSale()
   const { lines } = await staff.seasons.hold({
-    ...wishOf(0, ['adult', 'adult']),
+    ...requestOf(0, ['adult', 'adult']),
     basketId,
     orderId,
     isOnCard: true,
@@ -353,10 +353,10 @@ it('keeps a donation out of the tax on the receipt, and on the paper of a donate
 
 it('gives a reservation’s second seat on one date a ticket beside the card', async () => {
   const { staff } = foyer
-  const { wishOf } = await openPackage(staff, 'spring', dates)
+  const { requestOf } = await openPackage(staff, 'spring', dates)
   const sale = newSale()
   const { orderId } = sale
-  const { lines } = await staff.seasons.hold({ ...wishOf(0), ...sale, isOnCard: true })
+  const { lines } = await staff.seasons.hold({ ...requestOf(0), ...sale, isOnCard: true })
   await staff.selling.reserve({
     ...sale,
     customerName: 'Ada',
@@ -375,9 +375,9 @@ it('gives a reservation’s second seat on one date a ticket beside the card', a
 
 it('names the date that a package got after a season ticket was sold, until its owner has a ticket for it', async () => {
   const { staff } = foyer
-  const { sell, wishOf, terms } = await openPackage(staff, 'spring', dates.slice(1))
+  const { sell, requestOf, terms } = await openPackage(staff, 'spring', dates.slice(1))
   const { username: buyer } = await staff.customers.create({ username: 'ada', name: 'Ada Byrne' })
-  await sell(wishOf(0), { buyer })
+  await sell(requestOf(0), { buyer })
   await staff.seasons.set({
     operationId: newId(),
     packageId: 'spring',

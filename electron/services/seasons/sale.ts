@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
-import type { SeasonWish } from '#shared/seasons/contract'
+import type { SeasonRequest } from '#shared/seasons/contract'
 import { venueClockMs } from '../../terminal/house-clock'
 import type { Approved } from '../selling'
 import { nightsOf, typeNamed } from './nights'
@@ -15,7 +15,7 @@ export function createSale({
   clock,
   selling,
 }: Parts): Service<'seasons', 'map' | 'propose' | 'hold', Approved> {
-  function onSale({ packageId, eventIds }: Pick<SeasonWish, 'packageId' | 'eventIds'>) {
+  function onSale({ packageId, eventIds }: Pick<SeasonRequest, 'packageId' | 'eventIds'>) {
     const pack = packageOf(replica.state, packageId)
     if (!pack.isOnSale) throw new Refusal('SEASON_REFUSED', { reason: 'closed' })
     return {
@@ -24,12 +24,12 @@ export function createSale({
     }
   }
 
-  function ticketsOf(wish: SeasonWish) {
-    const { pack, nights } = onSale(wish)
+  function ticketsOf(request: SeasonRequest) {
+    const { pack, nights } = onSale(request)
     const [first] = nights
-    const { zone = first.parts.length === 0 ? pack.prices[0]?.zone : undefined, at, priceTypes } = wish
+    const { zone = first.parts.length === 0 ? pack.prices[0]?.zone : undefined, at, priceTypes } = request
     const isStanding = !at && zone !== undefined && typeNamed(first, zone)?.sells.by === 'area'
-    const seats = isStanding ? [] : ownSeats(pack, nights, wish)
+    const seats = isStanding ? [] : ownSeats(pack, nights, request)
     const people = priceTypes.map(
       (priceType, n): Person => (seats[n] ? { priceType, own: seats[n] } : { priceType, zone: zone ?? '' }),
     )
@@ -37,13 +37,13 @@ export function createSale({
   }
 
   return {
-    async map(wish) {
-      const { pack, nights } = onSale(wish)
+    async map(request) {
+      const { pack, nights } = onSale(request)
       return { eventId: nights[0].event.eventId, areas: mapOf(pack, nights) }
     },
-    propose: async wish => proposalOf(ticketsOf(wish).tickets),
-    async hold(by, { basketId, orderId, isOnCard, seen, ...wish }) {
-      const { pack, tickets } = ticketsOf(wish)
+    propose: async request => proposalOf(ticketsOf(request).tickets),
+    async hold(by, { basketId, orderId, isOnCard, seen, ...request }) {
+      const { pack, tickets } = ticketsOf(request)
       // The guest has agreed to these seats, and to no others.
       if (seen && !isDeepStrictEqual(seen, proposalOf(tickets)))
         throw new Refusal('SEAT_TAKEN', { taken: [] })

@@ -1,6 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import { isSameName } from '#shared/events/house-lists'
-import { type SeasonWish, seatStates } from '#shared/seasons/contract'
+import { type SeasonRequest, seatStates } from '#shared/seasons/contract'
 import type { Package } from '#shared/seasons/package'
 import { bestGroups } from '#shared/selling/best-available'
 import type { Night, NightSeat } from './nights'
@@ -60,7 +60,7 @@ function zonesByPrice(seats: readonly NightSeat[], priceOf: (seat: NightSeat) =>
  * The party's own seats, on the first date's plan: around the one that was clicked, or else the best that are free on the
  * most dates, in the dearest zone that has them side by side. @throws Refusal `SEASON_REFUSED`
  */
-export function ownSeats(pack: Package, nights: Nights, { priceTypes, zone, at }: SeasonWish): NightSeat[] {
+export function ownSeats(pack: Package, nights: Nights, { priceTypes, zone, at }: SeasonRequest): NightSeat[] {
   const [first] = nights
   const seats = first.seats()
   const count = priceTypes.length

@@ -28,7 +28,7 @@ export { actionOf, type Making, numbered, saleDetail } from './sales/order-trans
 export type { Selling } from './service'
 export type { Approved, OnHostedDone, Unattended } from './unattended'
 export { dueAt, typesFor } from './waiting/due'
-export { bypassAt, isHere, wishesAt } from './waiting/line'
+export { bypassAt, isHere, waitingListAt } from './waiting/line'
 
 type Needs = {
   settings: Settings

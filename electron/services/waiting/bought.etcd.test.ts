@@ -4,7 +4,7 @@ import { smallVenue } from '../../testing/house'
 import { patient, soldOutNight, stepOn } from '../../testing/sold-out-night'
 import { cash, newSale, standing, type TestTerminal } from '../../testing/terminal'
 import { readOrder } from '../orders'
-import { wishesAt } from '../selling'
+import { waitingListAt } from '../selling'
 import { noteBought } from './bought'
 
 let till: TestTerminal
@@ -36,7 +36,7 @@ it('offers the place to the next in line when an offer was paid and then voided'
   await enter('Ben')
   await refund('floor', [0])
   await served()
-  const orderId = wishesAt(till.replica.state, smallVenue.eventId)[0]?.orderId ?? ''
+  const orderId = waitingListAt(till.replica.state, smallVenue.eventId)[0]?.orderId ?? ''
   const payments = cash(smallVenue.floor.adultMinor)
   await till.selling.collect(till.seller, { orderId, operationId: newId(), payments })
   expect(await served()).toEqual(['Ada bought', 'Ben waiting'])

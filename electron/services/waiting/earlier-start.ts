@@ -1,21 +1,21 @@
 import type { Event } from '#shared/events/event'
 import { acceptedEndMs, doorsMs, foyerMinutes } from '#shared/waiting/times'
-import { wishesAt } from '../selling'
+import { waitingListAt } from '../selling'
 import { venueTimeNow, offerOf, type Parts } from './parts'
 
 /** Shortens the offers that were made for a later start, so that the foyer can still have their places. */
 export async function shortenOffers(parts: Parts, event: Event): Promise<void> {
   const { replica, selling, terminalId } = parts
   const startMs = Date.parse(event.start)
-  for (const wish of wishesAt(replica.state, event.eventId)) {
-    const order = await offerOf(parts, wish)
+  for (const entry of waitingListAt(replica.state, event.eventId)) {
+    const order = await offerOf(parts, entry)
     if (order?.status !== 'reserved' || order.invoice) continue
     const { orderId, lines, reservedUntil = '' } = order
     const wasLater = lines.every(
       ({ eventId, eventStart }) => eventId === event.eventId && Date.parse(eventStart) > startMs,
     )
     const endMs = Math.max(
-      wish.call === 'coming' ? acceptedEndMs(event) : doorsMs(event),
+      entry.call === 'coming' ? acceptedEndMs(event) : doorsMs(event),
       venueTimeNow(parts) + foyerMinutes * 60_000,
     )
     if (wasLater && Date.parse(reservedUntil) > endMs)

@@ -3,7 +3,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Event } from '#shared/events/event'
 import type { Compare, Op } from '../../cluster/model'
 import { put, remove, unchanged } from '../../cluster/txn'
-import { keyspace, type StoredWish } from '../../keyspace'
+import { keyspace, type WaitingListEntry } from '../../keyspace'
 import type { Actor } from '../../terminal/book'
 import { editTries, found } from '../../terminal/edit-record'
 import { readTypes, rewritten } from '../events'
@@ -42,25 +42,25 @@ export async function editList(
   }
 }
 
-export type WishStep = ListStep & { username: string }
+export type WaitingListStep = ListStep & { username: string }
 
 /** `editList` for one customer's wish. A change without a `wish` removes it. */
-export const editWish = (
+export const editEntry = (
   parts: Parts,
   by: Actor,
-  step: WishStep,
+  step: WaitingListStep,
   change: (
-    now: StoredWish | undefined,
+    now: WaitingListEntry | undefined,
     event: Event,
-  ) => Promise<Action & { wish?: StoredWish; compare?: Compare[] }>,
+  ) => Promise<Action & { entry?: WaitingListEntry; compare?: Compare[] }>,
 ) =>
   editList(parts, by, step, async event => {
     const key = keyspace.wish.key(step.username, step.eventId)
     const kv = await parts.connection.get(key)
-    const { wish, compare = [], ...action } = await change(kv && keyspace.wish.edit(kv), event)
+    const { entry, compare = [], ...action } = await change(kv && keyspace.wish.edit(kv), event)
     return {
       ...action,
       compare: [unchanged(key, kv?.modRevision ?? 0), ...compare],
-      success: [wish ? put(key, keyspace.wish.encode(wish)) : remove(key)],
+      success: [entry ? put(key, keyspace.wish.encode(entry)) : remove(key)],
     }
   })

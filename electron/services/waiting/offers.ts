@@ -4,14 +4,14 @@ import { isListed } from '#shared/events/event'
 import type { Order } from '#shared/orders/order'
 import { doorsMs, offerEnd } from '#shared/waiting/times'
 import { put, remove, unchanged } from '../../cluster/txn'
-import { keyspace, type StoredWish } from '../../keyspace'
+import { keyspace, type WaitingListEntry } from '../../keyspace'
 import { keptOf, settingOf, venueOf } from '../../replica'
 import { instantOf } from '../../terminal/clock'
 import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
 import { slowestClockMs } from '../../terminal/house-clock'
 import { isHoldGoing, wouldStayHeld } from '../holds'
-import { bypassAt, choose, dueAt, wishesAt } from '../selling'
-import { dropSpareWishes } from './doubles'
+import { bypassAt, choose, dueAt, waitingListAt } from '../selling'
+import { dropSpareEntries } from './doubles'
 import { shortenOffers } from './earlier-start'
 import { offerMail, offerMailId } from './letter'
 import { venueTimeNow, listedEvents, offerMinutesOf, type Parts } from './parts'
@@ -25,7 +25,7 @@ export function keepOffering(parts: Parts): BackgroundJob {
   const starts = new Map<string, string>()
   async function serve(eventId: string, signal: AbortSignal): Promise<void> {
     const before = checked
-    if (!before.has(eventId)) await dropSpareWishes(parts, eventId)
+    if (!before.has(eventId)) await dropSpareEntries(parts, eventId)
     before.add(eventId)
     let hasOffered = true
     while (hasOffered && !signal.aborted) hasOffered = await offerNext(parts, eventId)
@@ -64,18 +64,18 @@ async function offerNext(parts: Parts, eventId: string): Promise<boolean> {
   const event = state.inventories.get(eventId)?.event?.value
   const [due] = bypassAt(state, eventId, nowMs) ? [] : dueAt(state, eventId, nowMs)
   if (!event || !due) return false
-  const { wish, tickets } = due
+  const { entry, tickets } = due
   // Before anything is awaited: the revisions of the ticket types vouch for the list as it was just read.
   const choice = choose(state, tickets, { nowMs, taken: [], already: [], random: Math.random })
-  const kv = await connection.get(keyspace.wish.key(wish.username, eventId))
-  if (!kv || !isDeepStrictEqual(keyspace.wish.edit(kv), wish)) return false
+  const kv = await connection.get(keyspace.wish.key(entry.username, eventId))
+  if (!kv || !isDeepStrictEqual(keyspace.wish.edit(kv), entry)) return false
 
-  const customer = (await customers.named([wish.username])).get(wish.username)
-  const { username = wish.username, language, email } = customer ?? {}
+  const customer = (await customers.named([entry.username])).get(entry.username)
+  const { username = entry.username, language, email } = customer ?? {}
   const orderId = newId()
   const { timeZone = 'UTC' } = venueOf(state) ?? {}
   const until = offerEnd(event, { nowMs, timeZone, minutes: offerMinutesOf(state) })
-  const ops = [put(kv.key, keyspace.wish.encode({ ...wish, orderId }))]
+  const ops = [put(kv.key, keyspace.wish.encode({ ...entry, orderId }))]
   if (email && settingOf(state, 'mail') && nowMs < doorsMs(event))
     ops.push(
       offerMail.queue({
@@ -95,7 +95,7 @@ async function offerNext(parts: Parts, eventId: string): Promise<boolean> {
     until,
     buyer: username,
     language,
-    customerPhone: wish.phone,
+    customerPhone: entry.phone,
     others,
   })
   if (revision !== undefined) await replica.reached(revision)
@@ -112,7 +112,7 @@ async function releaseOverdue(parts: Parts, eventId: string): Promise<void> {
   const { state } = replica
   const nowMs = venueTimeNow(parts)
   const offers = new Set(
-    wishesAt(state, eventId).flatMap(({ orderId, call }) => (call === 'coming' ? [] : orderId)),
+    waitingListAt(state, eventId).flatMap(({ orderId, call }) => (call === 'coming' ? [] : orderId)),
   )
   const lapsed = overdue.filter(({ orderId }) => offers.has(orderId))
   const nextWith = (orders: readonly Order[]) =>
@@ -121,7 +121,7 @@ async function releaseOverdue(parts: Parts, eventId: string): Promise<void> {
       eventId,
       nowMs,
       orders.flatMap(({ lines }) => lines).filter(line => !wouldStayHeld(state, line, nowMs)),
-    )[0]?.wish
+    )[0]?.entry
   // Places that are free, or about to be, are dealt out first.
   const next =
     lapsed.length > 0 || isHoldGoing(state, eventId, nowMs) || nextWith([]) ? undefined : nextWith(overdue)
@@ -142,12 +142,12 @@ async function releaseOverdue(parts: Parts, eventId: string): Promise<void> {
 }
 
 /** Lets the list say whose places an offer has. It is written first, because any till may make the offer afterwards. */
-async function noteNeeded({ connection }: Parts, { username, eventId }: StoredWish, orderIds: string[]) {
+async function noteNeeded({ connection }: Parts, { username, eventId }: WaitingListEntry, orderIds: string[]) {
   const kv = await connection.get(keyspace.wish.key(username, eventId))
-  const wish = kv && keyspace.wish.edit(kv)
-  if (!kv || !wish || wish.orderId || orderIds.every(id => wish.needed?.includes(id))) return
-  const needed = [...new Set([...(wish.needed ?? []), ...orderIds])]
-  const success = [put(kv.key, keyspace.wish.encode({ ...wish, needed }))]
+  const entry = kv && keyspace.wish.edit(kv)
+  if (!kv || !entry || entry.orderId || orderIds.every(id => entry.needed?.includes(id))) return
+  const needed = [...new Set([...(entry.needed ?? []), ...orderIds])]
+  const success = [put(kv.key, keyspace.wish.encode({ ...entry, needed }))]
   await connection.txn({ compare: [unchanged(kv.key, kv.modRevision)], success })
 }
 

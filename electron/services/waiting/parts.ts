@@ -5,7 +5,7 @@ import { stateOf } from '#shared/orders/order-states'
 import type { WaitingReason } from '#shared/waiting/refusals'
 import { usualOfferMinutes } from '#shared/waiting/times'
 import { placesAtMost } from '#shared/waiting/wish'
-import { keyspace, type StoredWish } from '../../keyspace'
+import { keyspace, type WaitingListEntry } from '../../keyspace'
 import { keptOf, type ReplicaState, settingOf } from '../../replica'
 import { venueClockMs } from '../../terminal/house-clock'
 import type { TerminalParts } from '../../terminal/uses'
@@ -31,20 +31,20 @@ export const listedEvents = (state: ReplicaState): string[] =>
     eventId => state.inventories.get(eventId)?.event?.value.status !== 'cancelled',
   )
 
-export const offerOf = async ({ connection }: Parts, wish: StoredWish | undefined) =>
-  wish?.orderId ? (await readOrders(connection, [wish.orderId]))[0]?.order : undefined
+export const offerOf = async ({ connection }: Parts, entry: WaitingListEntry | undefined) =>
+  entry?.orderId ? (await readOrders(connection, [entry.orderId]))[0]?.order : undefined
 
 /** How many places a guest wants. A change to the offer's reservation goes before what was entered. */
-export const countOf = ({ eventId, count }: StoredWish, offer: Order | undefined): number =>
+export const countOf = ({ eventId, count }: WaitingListEntry, offer: Order | undefined): number =>
   Math.min(offer?.lines.filter(line => line.eventId === eventId).length || count, placesAtMost)
 
 /** Whether the order that met a wish leaves its guest without a place: it was released, or its tickets went back. */
-export const isLapsed = ({ eventId }: StoredWish, order: Order): boolean =>
+export const isLapsed = ({ eventId }: WaitingListEntry, order: Order): boolean =>
   order.status === 'released' || !keptLines(order).some(line => line.eventId === eventId)
 
-export async function hasOpenOffer(parts: Parts, wish: StoredWish): Promise<boolean> {
-  const order = await offerOf(parts, wish)
-  return order !== undefined && stateOf(order).owes && !isLapsed(wish, order)
+export async function hasOpenOffer(parts: Parts, entry: WaitingListEntry): Promise<boolean> {
+  const order = await offerOf(parts, entry)
+  return order !== undefined && stateOf(order).owes && !isLapsed(entry, order)
 }
 
 export const endOffer = ({ selling }: Parts, by: Pick<Approved, 'username' | 'name'>, { orderId }: Order) =>

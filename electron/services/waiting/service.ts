@@ -4,12 +4,12 @@ import type { Event } from '#shared/events/event'
 import type { Order } from '#shared/orders/order'
 import { arrivedEndMs, bypassEnd, comingEndMs, unansweredEndMs } from '#shared/waiting/times'
 import { put, remove, unchanged } from '../../cluster/txn'
-import { keyspace, type StoredWish } from '../../keyspace'
+import { keyspace, type WaitingListEntry } from '../../keyspace'
 import { instantOf } from '../../terminal/clock'
 import { editRecord, found } from '../../terminal/edit-record'
 import { reachable } from '../customers'
-import { type Approved, isHere as isInFoyer, typesFor, wishesAt } from '../selling'
-import { editList, editWish, type WishStep } from './edit-list'
+import { type Approved, isHere as isInFoyer, typesFor, waitingListAt } from '../selling'
+import { editList, editEntry, type WaitingListStep } from './edit-list'
 import {
   countOf,
   endOffer,
@@ -33,14 +33,14 @@ export interface Waiting
 export function createWaiting(parts: Parts): Waiting {
   const { connection, replica, selling, terminalId, clock } = parts
 
-  async function wishOf({ username, eventId }: WishStep) {
+  async function entryOf({ username, eventId }: WaitingListStep) {
     const kv = await connection.get(keyspace.wish.key(username, eventId))
     return kv && keyspace.wish.read(kv)
   }
 
-  const offerTo = async (step: WishStep) => offerOf(parts, await wishOf(step))
+  const offerTo = async (step: WaitingListStep) => offerOf(parts, await entryOf(step))
 
-  async function release(by: Staff, step: WishStep): Promise<void> {
+  async function release(by: Staff, step: WaitingListStep): Promise<void> {
     const order = await offerTo(step)
     if (!order || order.status === 'released') return
     if (order.status !== 'reserved') throw refused('changed')
@@ -49,64 +49,64 @@ export function createWaiting(parts: Parts): Waiting {
 
   const change = (
     by: Pick<Staff, 'username'>,
-    step: WishStep,
-    fields: (wish: StoredWish, event: Event) => Promise<Partial<StoredWish>>,
+    step: WaitingListStep,
+    fields: (entry: WaitingListEntry, event: Event) => Promise<Partial<WaitingListEntry>>,
   ) =>
-    editWish(parts, by, step, async (wish, event) => {
-      if (!wish) throw refused('changed')
+    editEntry(parts, by, step, async (entry, event) => {
+      if (!entry) throw refused('changed')
       return {
-        wish: { ...wish, ...(await fields(wish, event)) },
+        entry: { ...entry, ...(await fields(entry, event)) },
         action: 'wish-changed',
-        detail: { turn: wish.turn },
+        detail: { turn: entry.turn },
       }
     })
 
-  async function againIfLapsed(wish: StoredWish) {
-    const offer = await offerOf(parts, wish)
-    return offer && isLapsed(wish, offer) ? { ...waitingAgain, count: countOf(wish, offer) } : {}
+  async function againIfLapsed(entry: WaitingListEntry) {
+    const offer = await offerOf(parts, entry)
+    return offer && isLapsed(entry, offer) ? { ...waitingAgain, count: countOf(entry, offer) } : {}
   }
 
   /** A wish stays with its record when that is merged into another. */
-  async function wishesOfDoubles({ username, eventId }: WishStep): Promise<StoredWish[]> {
+  async function entriesOfDoubles({ username, eventId }: WaitingListStep): Promise<WaitingListEntry[]> {
     const kv = await connection.get(keyspace.user.key(username))
     const user = kv && keyspace.user.read(kv)
     if (!user?.doubles?.length && !user?.mergedInto) return []
-    const others = wishesAt(replica.state, eventId).filter(wish => wish.username !== username)
-    const people = await parts.customers.named([username, ...others.map(wish => wish.username)])
-    return others.filter(wish => people.get(wish.username)?.username === people.get(username)?.username)
+    const others = waitingListAt(replica.state, eventId).filter(entry => entry.username !== username)
+    const people = await parts.customers.named([username, ...others.map(entry => entry.username)])
+    return others.filter(entry => people.get(entry.username)?.username === people.get(username)?.username)
   }
 
   const enter: Waiting['enter'] = (by, step) =>
-    editWish(parts, by, step, async (before, event) => {
-      const { operationId: _, isHere, ...wish } = step
-      for (const earlier of [before, ...(await wishesOfDoubles(wish))])
+    editEntry(parts, by, step, async (before, event) => {
+      const { operationId: _, isHere, ...entry } = step
+      for (const earlier of [before, ...(await entriesOfDoubles(entry))])
         if (earlier && (!earlier.orderId || (await hasOpenOffer(parts, earlier)))) throw refused('listed')
-      if (typesFor(replica.state, wish, venueTimeNow(parts)).length === 0) throw refused('no-ticket')
-      const kv = found(await connection.get(keyspace.user.key(wish.username)), 'customer', wish.username)
+      if (typesFor(replica.state, entry, venueTimeNow(parts)).length === 0) throw refused('no-ticket')
+      const kv = found(await connection.get(keyspace.user.key(entry.username)), 'customer', entry.username)
       const { erasedAt, phone, email } = await reachable(connection, { kv, user: keyspace.user.read(kv) })
-      if (erasedAt) throw new Refusal('NOT_FOUND', { what: 'customer', id: wish.username })
-      if (!(isHere || wish.phone || phone || email)) throw refused('unreachable')
-      const turn = (wishesAt(replica.state, wish.eventId).at(-1)?.turn ?? 0) + 1
+      if (erasedAt) throw new Refusal('NOT_FOUND', { what: 'customer', id: entry.username })
+      if (!(isHere || entry.phone || phone || email)) throw refused('unreachable')
+      const turn = (waitingListAt(replica.state, entry.eventId).at(-1)?.turn ?? 0) + 1
       return {
-        wish: { ...wish, turn, at: instantOf(clock), ...(isHere && { hereFor: event.start }) },
+        entry: { ...entry, turn, at: instantOf(clock), ...(isHere && { hereFor: event.start }) },
         compare: [unchanged(kv.key, kv.modRevision)],
         action: 'wish-entered',
-        detail: { turn, count: wish.count },
+        detail: { turn, count: entry.count },
       }
     })
 
   const noteCall: Waiting['noteCall'] = async (by, step) => {
-    const wish = await wishOf(step)
-    const order = await offerOf(parts, wish)
+    const entry = await entryOf(step)
+    const order = await offerOf(parts, entry)
     const event = replica.state.inventories.get(step.eventId)?.event?.value
-    if (!wish || !event || order?.status !== 'reserved') throw refused('changed')
+    if (!entry || !event || order?.status !== 'reserved') throw refused('changed')
     const { orderId, reservedUntil = '' } = order
     const nowMs = venueTimeNow(parts)
-    const offeredUntil = (wish.call === 'coming' && wish.offeredUntil) || reservedUntil
+    const offeredUntil = (entry.call === 'coming' && entry.offeredUntil) || reservedUntil
     const keptMs = Date.parse(reservedUntil)
     const endMs =
       step.outcome === 'coming'
-        ? Math.max(keptMs, isInFoyer(wish, event) ? arrivedEndMs(event, nowMs) : comingEndMs(event, nowMs))
+        ? Math.max(keptMs, isInFoyer(entry, event) ? arrivedEndMs(event, nowMs) : comingEndMs(event, nowMs))
         : Math.min(keptMs, unansweredEndMs(offeredUntil, nowMs))
     if (endMs !== keptMs)
       await selling.extendReservation(
@@ -119,7 +119,7 @@ export function createWaiting(parts: Parts): Waiting {
   /** Whoever leaves the foyer loses the time that coming had given them. */
   async function endAsAccepted(
     by: Staff,
-    { eventId, operationId }: WishStep & { operationId: string },
+    { eventId, operationId }: WaitingListStep & { operationId: string },
     offer: Order,
   ) {
     const event = replica.state.inventories.get(eventId)?.event?.value
@@ -137,9 +137,9 @@ export function createWaiting(parts: Parts): Waiting {
     enter,
 
     amend: (by, step) =>
-      change(by, step, async wish => {
-        const { count, ticketType, hasWheelchair, maySitApart, phone = wish.phone } = step
-        if (await hasOpenOffer(parts, wish)) throw refused('changed')
+      change(by, step, async entry => {
+        const { count, ticketType, hasWheelchair, maySitApart, phone = entry.phone } = step
+        if (await hasOpenOffer(parts, entry)) throw refused('changed')
         if (typesFor(replica.state, step, venueTimeNow(parts)).length === 0) throw refused('no-ticket')
         return { count, ticketType, hasWheelchair, maySitApart, phone }
       }),
@@ -147,8 +147,8 @@ export function createWaiting(parts: Parts): Waiting {
     async setHere(by, step) {
       const offer = await offerTo(step)
       const hasOffer = offer?.status === 'reserved'
-      await change(by, step, async (wish, { start }) =>
-        step.isHere ? { hereFor: start, ...(await againIfLapsed(wish)) } : { hereFor: undefined },
+      await change(by, step, async (entry, { start }) =>
+        step.isHere ? { hereFor: start, ...(await againIfLapsed(entry)) } : { hereFor: undefined },
       )
       if (step.isHere && hasOffer)
         await noteCall(by, { ...step, operationId: `${step.operationId}.here`, outcome: 'coming' })
@@ -160,9 +160,9 @@ export function createWaiting(parts: Parts): Waiting {
     passOn: release,
 
     remove: (by, step) =>
-      editWish(parts, by, step, async wish => {
-        if (!wish || (await hasOpenOffer(parts, wish))) throw refused('changed')
-        return { action: 'wish-removed', detail: { turn: wish.turn } }
+      editEntry(parts, by, step, async entry => {
+        if (!entry || (await hasOpenOffer(parts, entry))) throw refused('changed')
+        return { action: 'wish-removed', detail: { turn: entry.turn } }
       }),
 
     async bypass(by, { eventId, operationId, takeFrom: username }) {

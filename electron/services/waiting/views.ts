@@ -3,33 +3,33 @@ import { depositedMinor } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
 import { stateOf } from '#shared/orders/order-states'
 import { slotState } from '#shared/selling/occupancy'
-import type { ListFigures, Standing, WaitingList, WishRow } from '#shared/waiting/contract'
+import type { ListFigures, Standing, WaitingList, WaitingListRow } from '#shared/waiting/contract'
 import { doorsMs } from '#shared/waiting/times'
 import { wished } from '#shared/waiting/wish'
 import { readKeys } from '../../cluster/read-keys'
-import { keyspace, type StoredWish } from '../../keyspace'
+import { keyspace, type WaitingListEntry } from '../../keyspace'
 import { type AreaState, keptOf, shownState, type Touched, toldState } from '../../replica'
 import { found } from '../../terminal/edit-record'
 import { statesOf } from '../../terminal/states'
 import { orderIn, orderKey, readOrders } from '../orders'
-import { bypassAt, isHere, typesFor, wishesAt } from '../selling'
+import { bypassAt, isHere, typesFor, waitingListAt } from '../selling'
 import { offerMailId } from './letter'
 import { countOf, venueTimeNow, isLapsed, listedEvents, offerMinutesOf, type Parts } from './parts'
 
 type Unanswered = 'mailed' | 'to-call'
 
-function standingOf(wish: StoredWish, order: Order | undefined, unanswered: Unanswered): Standing {
-  const { orderId, call } = wish
+function standingOf(entry: WaitingListEntry, order: Order | undefined, unanswered: Unanswered): Standing {
+  const { orderId, call } = entry
   if (!orderId) return 'waiting'
-  if (!order || isLapsed(wish, order)) return 'lapsed'
+  if (!order || isLapsed(entry, order)) return 'lapsed'
   if (!stateOf(order).owes) return 'bought'
   return order.payments.length > 0 ? 'coming' : (call ?? unanswered)
 }
 
-function lapseOf(wish: StoredWish, order: Order | undefined, unanswered: Unanswered): WishRow['lapse'] {
-  const { call } = wish
+function lapseOf(entry: WaitingListEntry, order: Order | undefined, unanswered: Unanswered): WaitingListRow['lapse'] {
+  const { call } = entry
   const lastAt = order?.steps?.at(-1)?.at
-  if (lastAt && order.status !== 'released' && isLapsed(wish, order)) return { at: lastAt, why: 'gave-back' }
+  if (lastAt && order.status !== 'released' && isLapsed(entry, order)) return { at: lastAt, why: 'gave-back' }
   const step = order?.steps?.find(
     ({ action }) => isAction(action, 'reservation-expired') || isAction(action, 'reservation-let-go'),
   )
@@ -40,20 +40,20 @@ function lapseOf(wish: StoredWish, order: Order | undefined, unanswered: Unanswe
 
 /** An event's wishes, each with what has come of it, and with its reservation while that is open. */
 async function standingsAt({ connection, replica }: Parts, eventId: string) {
-  const wishes = wishesAt(replica.state, eventId)
-  const keysOf = ({ orderId }: StoredWish) =>
+  const entries = waitingListAt(replica.state, eventId)
+  const keysOf = ({ orderId }: WaitingListEntry) =>
     orderId ? [orderKey(orderId), keyspace.mail.key(orderId, offerMailId)] : []
-  const kvs = await readKeys(connection, wishes.flatMap(keysOf))
-  return wishes.map(wish => {
-    const [orderKv, mailKv] = keysOf(wish).map(key => kvs.get(key))
+  const kvs = await readKeys(connection, entries.flatMap(keysOf))
+  return entries.map(entry => {
+    const [orderKv, mailKv] = keysOf(entry).map(key => kvs.get(key))
     const order = orderIn(orderKv)
     const mail = mailKv && keyspace.mail.decode(mailKv.value)
     const unanswered = mail?.ok && mail.value.state === 'sent' ? 'mailed' : 'to-call'
-    const standing = standingOf(wish, order, unanswered)
+    const standing = standingOf(entry, order, unanswered)
     return {
-      wish: { ...wish, count: countOf(wish, order) },
+      entry: { ...entry, count: countOf(entry, order) },
       standing,
-      lapse: lapseOf(wish, order, unanswered),
+      lapse: lapseOf(entry, order, unanswered),
       open: order && stateOf(order).owes && standing !== 'lapsed' ? order : undefined,
     }
   })
@@ -76,17 +76,17 @@ export async function readList(parts: Parts, eventId: string): Promise<WaitingLi
   const standings = await standingsAt(parts, eventId)
   const needed = await readOrders(
     parts.connection,
-    standings.flatMap(({ wish, open }) => (open && wish.needed) || []),
+    standings.flatMap(({ entry, open }) => (open && entry.needed) || []),
   )
   const people = await parts.customers.named([
-    ...standings.map(({ wish }) => wish.username),
+    ...standings.map(({ entry }) => entry.username),
     ...needed.flatMap(({ order }) => order.buyer ?? []),
   ])
-  const wishes = standings.map(({ wish, standing, lapse, open }): WishRow => {
-    const { username, orderId } = wish
+  const entries = standings.map(({ entry, standing, lapse, open }): WaitingListRow => {
+    const { username, orderId } = entry
     const { name = '', phone, email } = people.get(username) ?? {}
     const takenFrom = needed
-      .filter(({ order }) => order.status === 'released' && wish.needed?.includes(order.orderId))
+      .filter(({ order }) => order.status === 'released' && entry.needed?.includes(order.orderId))
       .map(({ order }) => order.customerName ?? people.get(order.buyer ?? '')?.name ?? order.number)
     const offer = open && {
       ...(takenFrom.length > 0 && { takenFrom }),
@@ -94,12 +94,12 @@ export async function readList(parts: Parts, eventId: string): Promise<WaitingLi
       places: open.lines.map(({ areaName, placeLabel }) => ({ areaName, placeLabel })),
       totalMinor: open.totalMinor,
     }
-    const person = { username, name, phone: wish.phone ?? phone, email, isHere: isHere(wish, event) }
-    return { ...wished.parse(wish), ...person, standing, orderId, lapse, offer }
+    const person = { username, name, phone: entry.phone ?? phone, email, isHere: isHere(entry, event) }
+    return { ...wished.parse(entry), ...person, standing, orderId, lapse, offer }
   })
   const types = typesFor(state, { eventId, count: 1 }, venueTimeNow(parts))
   return {
-    wishes,
+    wishes: entries,
     accessibleLeft: accessibleLeftIn(state.inventories.get(eventId)?.areas.values() ?? []),
     doorsAt: new Date(doorsMs(event)).toISOString(),
     offerMinutes: offerMinutesOf(state),
@@ -108,7 +108,7 @@ export async function readList(parts: Parts, eventId: string): Promise<WaitingLi
   }
 }
 
-const placesOf = (some: { wish: StoredWish }[]) => some.reduce((sum, { wish }) => sum + wish.count, 0)
+const placesOf = (some: { entry: WaitingListEntry }[]) => some.reduce((sum, { entry }) => sum + entry.count, 0)
 
 export async function readFigures(parts: Parts): Promise<{ lists: ListFigures[] }> {
   const { state } = parts.replica
@@ -117,19 +117,19 @@ export async function readFigures(parts: Parts): Promise<{ lists: ListFigures[] 
     const event = state.inventories.get(eventId)?.event?.value
     const waiting = all.filter(({ standing }) => standing === 'waiting')
     const untold = all.filter(({ standing }) => standing === 'to-call')
-    const toCallOut = untold.filter(({ wish }) => event && isHere(wish, event)).length
+    const toCallOut = untold.filter(({ entry }) => event && isHere(entry, event)).length
     return {
       eventId,
       waiting: waiting.length,
       places: placesOf(waiting),
       foyer: event && {
         from: new Date(doorsMs(event)).toISOString(),
-        places: placesOf(waiting.filter(({ wish }) => isHere(wish, event))),
+        places: placesOf(waiting.filter(({ entry }) => isHere(entry, event))),
       },
       offered: all.filter(({ open }) => open).length,
       toCall: untold.length - toCallOut,
       toCallOut,
-      missedInFoyer: all.filter(({ wish, lapse }) => lapse?.why === 'to-call' && event && isHere(wish, event))
+      missedInFoyer: all.filter(({ entry, lapse }) => lapse?.why === 'to-call' && event && isHere(entry, event))
         .length,
       bypass: bypassAt(state, eventId, venueTimeNow(parts)),
     }

@@ -280,7 +280,7 @@ it('takes a repeated step once, and refuses a second wish, a hopeless one, and s
   const username = await enter('Ada', { operationId })
   await enter('Ada', { username, operationId })
   await changeTicketType(venue.keys, 'hall', { limits: { perOrder: 4 } })
-  const why = (wish: Parameters<typeof enter>[1]) => enter('Ben', wish).catch(({ data }) => data.reason)
+  const why = (entry: Parameters<typeof enter>[1]) => enter('Ben', entry).catch(({ data }) => data.reason)
   expect(await why({ username })).toBe('listed')
   expect(await why({ ticketType: 'hall', count: 5 })).toBe('no-ticket')
   expect(await why({ username: await newCustomerAt(till, { name: 'Cleo' }) })).toBe('unreachable')

@@ -115,9 +115,9 @@ export const corruptOrders: NamedCorruption[] = [
   [
     'an offer from a waiting list whose reservation does not exist',
     () => {
-      const wish = { username: 'ada', eventId: 'recital', turn: 1, count: 2, at: '2026-01-01T00:00:00.000Z' }
+      const request = { username: 'ada', eventId: 'recital', turn: 1, count: 2, at: '2026-01-01T00:00:00.000Z' }
       return {
-        plant: [put('wish:ada:recital', keyspace.wish.encode({ ...wish, orderId: 'none' }))],
+        plant: [put('wish:ada:recital', keyspace.wish.encode({ ...request, orderId: 'none' }))],
         found: ['offer-order wish:ada:recital'],
       }
     },

@@ -31,8 +31,8 @@ export async function sellSeason(app: App, page: TerminalClient, keys: Connectio
   await page.customers.create({ username, name: 'Cora', email: 'cora@example.org' })
   await openDates(keys, eventIds)
   await until('the till knows the dates', () => page.seasons.zones({ eventIds }))
-  const { sell, wishOf } = await openPackage(page, packageId, eventIds)
-  const { orderId } = await sell(wishOf(0), { buyer: username, isOnCard: true })
+  const { sell, requestOf } = await openPackage(page, packageId, eventIds)
+  const { orderId } = await sell(requestOf(0), { buyer: username, isOnCard: true })
   await page.orders.setNote({ operationId: newId(), orderId, note: 'Comes by taxi', seen: '' })
   // The hall is smaller than this party, so no offer changes the wish.
   await page.waiting.enter({ operationId: newId(), eventId, username, count: 20 })

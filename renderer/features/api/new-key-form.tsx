@@ -2,7 +2,7 @@ import { useState } from 'react'
 import {
   type ApiKey,
   type ApiTask,
-  apiKeyWish,
+  apiKeyRequest,
   apiTasks,
   callsPerMinute,
   unpaidShare,
@@ -21,7 +21,7 @@ import { useForm } from '../../ui/use-form'
 import { ShareField, shareProblems } from './share-field'
 
 const text = programsText.keys
-const { shape } = apiKeyWish
+const { shape } = apiKeyRequest
 
 export interface MadeKey {
   key: ApiKey
@@ -53,12 +53,12 @@ export function NewKeyForm({ keys, made, onMade }: NewKeyFormProps) {
       }),
     }),
     async send({ share, ...typed }) {
-      const wish = {
+      const request = {
         ...typed,
         perMinute: Number(typed.perMinute),
         ...(typed.task === 'sell' && { sharePercent: Number(share) }),
       }
-      onMade(await terminal.apiKeys.create({ ...wish, keyId: tries.idFor(wish) }))
+      onMade(await terminal.apiKeys.create({ ...request, keyId: tries.idFor(request) }))
       tries.done()
     },
   })

@@ -3,7 +3,7 @@ import { useLocation } from 'wouter'
 import type { DrawersState, Interim } from '#shared/drawers/contract'
 import { type Drawer, markOf, safe, tillOf } from '#shared/drawers/shift'
 import type { SessionUser } from '#shared/users/session-contract'
-import { useDrawerWish } from '../../stores/drawers'
+import { useDrawerRequest } from '../../stores/drawers'
 import { useIsLocked } from '../../stores/missing'
 import { createTryIds } from '../../stores/try-ids'
 import { terminal } from '../../transport'
@@ -85,9 +85,9 @@ export function DrawerPage({
   const isLocked = useIsLocked('drawer', drawer.number)
   const acts = (Object.keys(keys) as Act[]).filter(act => allowed[act] && !isLocked)
   useOwnKeys(Object.fromEntries(acts.map(act => [keys[act], () => void run(act)])))
-  const wished = useDrawerWish(wish => wish.act)
+  const wished = useDrawerRequest(request => request.act)
   const beginWished = useEffectEvent((act: Act) => {
-    useDrawerWish.setState({ act: undefined })
+    useDrawerRequest.setState({ act: undefined })
     if (acts.includes(act)) void run(act)
   })
   useEffect(() => wished && beginWished(wished), [wished])

@@ -1,7 +1,7 @@
 import { Redirect, Route, Switch } from 'wouter'
 import type { DrawersState } from '#shared/drawers/contract'
 import { drawerNumber, type ShiftMark, shiftMark } from '#shared/drawers/shift-mark'
-import { useDrawers, useDrawerWish } from '../../stores/drawers'
+import { useDrawers, useDrawerRequest } from '../../stores/drawers'
 import { useUser } from '../../stores/session'
 import { useTerminal } from '../../stores/terminal'
 import { KeysWait } from '../../ui/next-screen'
@@ -22,7 +22,7 @@ export function DrawerScreen() {
   const venue = useDrawers()
   const user = useUser()
   const terminalId = useTerminal(state => state.welcome?.terminalId ?? '')
-  const wantsNew = useDrawerWish(({ act }) => act === 'open')
+  const wantsNew = useDrawerRequest(({ act }) => act === 'open')
   if (!venue || !user) return <KeysWait />
   const own = venue.drawers.find(({ number, shift }) => number > 0 && shift?.cashier === user.username)
   const left = wantsNew ? undefined : trayLeftAt(venue, terminalId)

@@ -1,5 +1,5 @@
 import type { Feature } from '../../declared/feature'
-import { followDrawers, useDrawerWish } from '../../stores/drawers'
+import { followDrawers, useDrawerRequest } from '../../stores/drawers'
 import { loadedLater } from '../../ui/loaded-later'
 import { appText } from '../../ui/text'
 
@@ -34,6 +34,6 @@ export const feature: Feature = {
   actions: (['open', 'count', 'spot', 'cashIn', 'cashOut', 'interim'] as const).map(act => ({
     name: words => words.actionsText.drawer[act],
     path: '/drawer',
-    prepare: () => useDrawerWish.setState({ act }),
+    prepare: () => useDrawerRequest.setState({ act }),
   })),
 }

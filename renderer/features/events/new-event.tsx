@@ -22,7 +22,7 @@ import { DatesCard } from './production/dates-card'
 import { OverlapQuestion } from './production/overlap-question'
 import { kinOf } from './production/placing'
 import { isDay, type Series, withFirstDay } from './production/series'
-import { useCreation, type Wish } from './production/use-creation'
+import { useCreation, type CreationRequest } from './production/use-creation'
 import { useDates } from './production/use-dates'
 import { totalsOf } from './totals'
 import { isTime, withTimesMoved } from './use-postponing'
@@ -92,7 +92,7 @@ export function NewEvent({ origin, choices, first, original, isSeries, onFailed 
   const blocked = original ? totalsOf(original).blocked : 0
   const blocksOf = keepsBlocks && blocked > 0 ? original?.event.eventId : undefined
 
-  const send = async (wish: Wish, isAnswered = false) => (await creation.run(wish, isAnswered)) || onFailed()
+  const send = async (request: CreationRequest, isAnswered = false) => (await creation.run(request, isAnswered)) || onFailed()
   const onSeries = (next: Series) => change({ pattern: next })
   const onSeveral = (isOn: boolean) => {
     const day = draft.details.start.slice(0, 10)
@@ -178,7 +178,7 @@ export function NewEvent({ origin, choices, first, original, isSeries, onFailed 
                     {productionText.overlap.drop(question.overlaps.length)}
                   </Button>
                 )}
-                <Button size="small" onClick={() => void send({ ...question.wish, blocksOf }, true)}>
+                <Button size="small" onClick={() => void send({ ...question.request, blocksOf }, true)}>
                   {productionText.overlap.create}
                 </Button>
               </OverlapQuestion>

@@ -18,7 +18,7 @@ import { TextArea } from '../../ui/text-area'
 import { useForm } from '../../ui/use-form'
 import { useRead } from '../../ui/use-latest'
 import { usePageKeys } from '../../ui/use-page-keys'
-import { useWishes } from '../waiting/use-wishes'
+import { useWaitingList } from '../waiting/use-wishes'
 import { holdName } from './hold-name'
 import { ReadGuests } from './read-guests'
 
@@ -83,7 +83,7 @@ export function GuestForm({
   const { lines, guests, wrong } = read(draft.lines, draft.host)
   const listed = listedByName(guestsSoFar)
   const waiting = new Set(
-    useWishes(eventId).flatMap(wish => (wish.standing === 'waiting' || wish.offer ? guestKey(wish) : [])),
+    useWaitingList(eventId).flatMap(request => (request.standing === 'waiting' || request.offer ? guestKey(request) : [])),
   )
   const stillWaiting = guestsSoFar.filter(guest => waiting.has(guestKey(guest))).map(({ name }) => name)
   const lacking = (guest: ListedGuest) => guest.count - (listed.get(guestKey(guest))?.places.length ?? 0)

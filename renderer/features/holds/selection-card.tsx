@@ -95,10 +95,10 @@ export function SelectionCard({
     text.askChange(heldAs, holdName(whyOf(wanted)))
   const hold = (wanted: BlockTerms, isInRun: boolean) =>
     run(async () => {
-      const wish = { ...step, ...wanted }
+      const request = { ...step, ...wanted }
       await (like
-        ? tries.send(terminal.blocks.change, { releaseAt: null, ...wish })
-        : tries.send(terminal.blocks.block, wish))
+        ? tries.send(terminal.blocks.change, { releaseAt: null, ...request })
+        : tries.send(terminal.blocks.block, request))
       const inRest = () =>
         like
           ? tries.send(terminal.holds.changeInRun, { ...wanted, ...inRun, like: [...terms], isWhole })

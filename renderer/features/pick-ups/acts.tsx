@@ -68,14 +68,14 @@ export async function markCall({ orderId, called }: PickUp): Promise<undefined> 
 }
 
 export async function noteAnswer(
-  wish: NonNullable<PickUp['wish']>,
+  entry: NonNullable<PickUp['wish']>,
   outcome: NonNullable<PickUp['answer']>,
 ): Promise<undefined> {
-  await terminal.waiting.noteCall({ ...wish, outcome, operationId: newId() })
+  await terminal.waiting.noteCall({ ...entry, outcome, operationId: newId() })
 }
 
-export async function markHere(wish: NonNullable<PickUp['wish']>, name: string): Promise<Said> {
-  await terminal.waiting.setHere({ ...wish, operationId: newId(), isHere: true })
+export async function markHere(entry: NonNullable<PickUp['wish']>, name: string): Promise<Said> {
+  await terminal.waiting.setHere({ ...entry, operationId: newId(), isHere: true })
   return { tone: 'ok', title: `${laterText.waitingText.isHere}: ${name}` }
 }
 

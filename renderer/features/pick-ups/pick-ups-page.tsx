@@ -96,7 +96,7 @@ function List({ event, list }: { event: EventSummary; list: PickUpList }) {
   const chosen =
     chosenId === undefined && typed.trim() && !second
       ? first
-      : rows.find(({ orderId, wish }) => orderId === chosenId || (wish && wish.username === chosenId))
+      : rows.find(({ orderId, wish: entry }) => orderId === chosenId || (entry && entry.username === chosenId))
 
   function type(next: string) {
     const found = next.trim() ? rowsFor(list.rows, next) : []
@@ -197,7 +197,7 @@ function RowActs({
   run(act: Act): void
 }) {
   const [, navigate] = useLocation()
-  const { wish } = row
+  const { wish: entry } = row
   const doubt =
     [row.came && text.areIn, row.otherTickets && text.releaseAll(row.otherTickets)]
       .filter(Boolean)
@@ -208,7 +208,7 @@ function RowActs({
   const passOn = () =>
     confirmIfNeeded(doubt || waitingText.askPassOn(row.name ?? row.number), () => run(() => release(row)))
   // It is the key that releases any other reservation.
-  usePageKeys({ 'Alt+L': wish && passOn }, { keepsFocus: true })
+  usePageKeys({ 'Alt+L': entry && passOn }, { keepsFocus: true })
   return (
     <>
       {isAwaited(row) && (
@@ -216,13 +216,13 @@ function RowActs({
           {isToPay(row) ? text.acts.pay : text.acts.handOut}
         </Button>
       )}
-      {wish && (
+      {entry && (
         <>
-          <KeyedButton keys="Alt+C" onPress={() => run(() => noteAnswer(wish, 'coming'))}>
+          <KeyedButton keys="Alt+C" onPress={() => run(() => noteAnswer(entry, 'coming'))}>
             {waitingText.standing.coming}
           </KeyedButton>
           {!row.isHere && (
-            <KeyedButton keys="Alt+H" onPress={() => run(() => markHere(wish, nameOf(row)))}>
+            <KeyedButton keys="Alt+H" onPress={() => run(() => markHere(entry, nameOf(row)))}>
               {waitingText.isHere}
             </KeyedButton>
           )}
@@ -230,7 +230,7 @@ function RowActs({
             keys="Alt+U"
             onPress={() =>
               confirmIfNeeded(row.answer === 'coming' && waitingText.askNotComing(nameOf(row)), () =>
-                run(() => noteAnswer(wish, 'no-answer')),
+                run(() => noteAnswer(entry, 'no-answer')),
               )
             }
           >
@@ -241,12 +241,12 @@ function RowActs({
           </KeyedButton>
         </>
       )}
-      {isAwaited(row) && !wish && (
+      {isAwaited(row) && !entry && (
         <KeyedButton keys="Alt+C" onPress={() => run(() => markCall(row))}>
           {row.called ? text.acts.uncall : text.acts.call}
         </KeyedButton>
       )}
-      {row.state === 'reserved' && !wish && (
+      {row.state === 'reserved' && !entry && (
         <>
           <KeyedButton keys="Alt+U" onPress={() => run(() => extend(row, start))}>
             {text.acts.extend}

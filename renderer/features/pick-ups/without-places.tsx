@@ -3,10 +3,10 @@ import { useTimeZone } from '../../stores/terminal'
 import { Callout } from '../../ui/banner'
 import { dayAndTime } from '../../ui/dates'
 import { KeyedButton } from '../../ui/keyed-button'
-import { tonightPath, withWishOf } from '../../ui/paths'
+import { tonightPath, withWaitingEntryOf } from '../../ui/paths'
 import { laterText } from '../../ui/text/later'
-import { useWishes } from '../waiting/use-wishes'
-import { standingInWords, wishesFor } from '../waiting/wish-list'
+import { useWaitingList } from '../waiting/use-wishes'
+import { standingInWords, entriesFor } from '../waiting/wish-list'
 import { type Act, markHere } from './acts'
 
 const text = laterText.waitingText
@@ -24,7 +24,7 @@ export function WithoutPlaces({
   onChoose(username: string): void
 }) {
   const timeZone = useTimeZone()
-  const found = wishesFor(useWishes(eventId), typed).filter(
+  const found = entriesFor(useWaitingList(eventId), typed).filter(
     ({ standing }) => standing === 'waiting' || standing === 'lapsed',
   )
   const [first, second] = found
@@ -33,19 +33,19 @@ export function WithoutPlaces({
     <Callout tone="warn" title={text.title}>
       <div className="flex items-start justify-between gap-3">
         <div className="grid max-h-20 overflow-y-auto">
-          {found.map(wish => (
+          {found.map(entry => (
             <Link
-              key={wish.username}
+              key={entry.username}
               data-found
               href={tonightPath(eventId, 'waiting')}
-              {...withWishOf(wish.username)}
+              {...withWaitingEntryOf(entry.username)}
               className="hover:underline"
             >
               {[
-                wish.name,
-                standingInWords(wish),
-                wish.lapse && dayAndTime(wish.lapse.at, Date.now(), timeZone),
-                wish.isHere && text.isHere,
+                entry.name,
+                standingInWords(entry),
+                entry.lapse && dayAndTime(entry.lapse.at, Date.now(), timeZone),
+                entry.isHere && text.isHere,
               ]
                 .filter(Boolean)
                 .join(' · ')}

@@ -79,7 +79,7 @@ export function pressPrice(index: number, away: boolean): void {
 }
 
 /** Adds as many tickets as the typed digits say. Asks first if the digits could be a cash amount. */
-function addAsTyped(wish: Omit<Adding, 'count'> & { priceName: string }) {
+function addAsTyped(request: Omit<Adding, 'count'> & { priceName: string }) {
   const { typed } = useDesk.getState()
   const { notice } = useNotice.getState()
   // The cashier must first answer the open question about a count, or those tickets would be lost.
@@ -88,11 +88,11 @@ function addAsTyped(wish: Omit<Adding, 'count'> & { priceName: string }) {
   const meant = typedCount(typed, { totalMinor, currency })
   if (meant.means === 'count' || meant.means === 'cash') {
     if (meant.means === 'count') clearDigits()
-    add({ ...wish, count: meant.means === 'count' ? meant.count : 1 })
+    add({ ...request, count: meant.means === 'count' ? meant.count : 1 })
     return
   }
   clearDigits()
-  notify(countNotice(meant, typed, wish, currentChoice()?.inventory.event.currency))
+  notify(countNotice(meant, typed, request, currentChoice()?.inventory.event.currency))
 }
 
 /** Adds the tickets that `count` presses of the price's key would add. */
@@ -310,7 +310,7 @@ export function remedy(offered: Remedy): void {
       offered.settle()
       break
     case 'take-elsewhere':
-      takeElsewhere(offered.wish)
+      takeElsewhere(offered.request)
       break
     case 'hold-seat':
       void places.toggleSeat(offered.seat)
@@ -347,17 +347,17 @@ export function takeOther(at: number): void {
 }
 
 /** Also switches the price keys to that ticket type, so that further tickets are for the same zone. */
-function takeElsewhere(wish: Elsewhere) {
-  useDesk.setState({ ticketType: wish.ticketType })
+function takeElsewhere(request: Elsewhere) {
+  useDesk.setState({ ticketType: request.ticketType })
   const choice = currentChoice()
   const { chosen } = choice ?? {}
-  if (!choice || chosen?.type.type !== wish.ticketType) return
-  if (chosen.type.sells.by === 'zones' && wish.is !== 'rest') {
-    moveGroup(choice, wish)
+  if (!choice || chosen?.type.type !== request.ticketType) return
+  if (chosen.type.sells.by === 'zones' && request.is !== 'rest') {
+    moveGroup(choice, request)
     return
   }
-  for (const priceType of new Set(wish.priceTypes)) {
-    const count = wish.priceTypes.filter(own => own === priceType).length
+  for (const priceType of new Set(request.priceTypes)) {
+    const count = request.priceTypes.filter(own => own === priceType).length
     if (chosen.type.sells.by === 'zones') addSeats(choice, priceType, count)
     else addTickets(chosen, priceType, count)
   }

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import { useLocation } from 'wouter'
 import { newId } from '#shared/base/ids'
-import type { WishRow } from '#shared/waiting/contract'
+import type { WaitingListRow } from '#shared/waiting/contract'
 import { bypassMinutes } from '#shared/waiting/times'
 import { useSupervisor } from '../../stores/approvals'
 import { terminal } from '../../transport'
@@ -21,7 +21,7 @@ import { useOwnKeys } from '../../ui/use-own-keys'
 const text = laterText.waitingText.bypass
 
 /** Gets a supervisor's yes to one sale past the list, and leads to the counter. */
-export function BypassForm(props: { eventId: string; chosen: WishRow | undefined; onLeave(): void }) {
+export function BypassForm(props: { eventId: string; chosen: WaitingListRow | undefined; onLeave(): void }) {
   const { eventId, chosen, onLeave } = props
   const [, navigate] = useLocation()
   const supervisor = useSupervisor('list-bypassed')

@@ -1,7 +1,7 @@
-import type { WaitingList, WishRow } from '#shared/waiting/contract'
+import type { WaitingList, WaitingListRow } from '#shared/waiting/contract'
 
 const until = '2026-03-18T19:00:00.000Z'
-const wish = (name: string, more: Partial<WishRow>): WishRow => ({
+const entry = (name: string, more: Partial<WaitingListRow>): WaitingListRow => ({
   username: name,
   name,
   phone: '020 912 4417',
@@ -18,15 +18,15 @@ export const exampleList: WaitingList = {
   offerMinutes: 120,
   ticketTypes: [{ type: 'stalls', name: 'Stalls', isSeated: true }],
   wishes: [
-    wish('Maeve Brennan', { standing: 'lapsed', orderId: 'order', lapse: { at: until, why: 'coming' } }),
-    wish('Tomás Whelan', {
+    entry('Maeve Brennan', { standing: 'lapsed', orderId: 'order', lapse: { at: until, why: 'coming' } }),
+    entry('Tomás Whelan', {
       standing: 'to-call',
       ...offered,
       offer: { ...offered.offer, takenFrom: ['Ruth Tansey'] },
     }),
-    wish('Ines Duarte', { standing: 'mailed', phone: undefined, email: 'ines@example.org', ...offered }),
-    wish('Piotr Nowak', { count: 4, ticketType: 'stalls', maySitApart: true }),
-    wish('Oona Hartigan', { hasWheelchair: true, isHere: true }),
+    entry('Ines Duarte', { standing: 'mailed', phone: undefined, email: 'ines@example.org', ...offered }),
+    entry('Piotr Nowak', { count: 4, ticketType: 'stalls', maySitApart: true }),
+    entry('Oona Hartigan', { hasWheelchair: true, isHere: true }),
   ],
 }
 

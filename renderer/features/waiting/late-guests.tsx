@@ -1,4 +1,4 @@
-import type { WishRow } from '#shared/waiting/contract'
+import type { WaitingListRow } from '#shared/waiting/contract'
 import { foyerMinutes } from '#shared/waiting/times'
 import { useTimeZone } from '../../stores/terminal'
 import { Callout } from '../../ui/banner'
@@ -9,9 +9,9 @@ const text = laterText.waitingText.late
 const nearMs = foyerMinutes * 60_000
 
 /** Names those who said that they are coming, and are about to lose their places or have just lost them. */
-export function LateGuests({ wishes, now }: { wishes: readonly WishRow[]; now: number }) {
+export function LateGuests({ entries, now }: { entries: readonly WaitingListRow[]; now: number }) {
   const timeZone = useTimeZone()
-  const said = wishes.flatMap(({ name, standing, offer, lapse, isHere }) => {
+  const said = entries.flatMap(({ name, standing, offer, lapse, isHere }) => {
     if (lapse?.why === 'coming' && now - Date.parse(lapse.at) < nearMs)
       return text.hasLost(name, dayAndTime(lapse.at, now, timeZone))
     const until = standing === 'coming' && !isHere && offer?.until

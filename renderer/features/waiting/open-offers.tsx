@@ -16,9 +16,9 @@ export function OpenOffers({ eventId }: { eventId: string }) {
   return (
     <Callout tone="warn" title={`${text.title}: ${text.offered(offered.length)}`}>
       <Link href={tonightPath(eventId, 'waiting')} className="grid max-h-28 overflow-y-auto hover:underline">
-        {offered.map(wish => (
-          <span key={wish.username}>
-            {[wish.name, text.places(wish.count), standingInWords(wish), !wish.isHere && wish.phone]
+        {offered.map(entry => (
+          <span key={entry.username}>
+            {[entry.name, text.places(entry.count), standingInWords(entry), !entry.isHere && entry.phone]
               .filter(Boolean)
               .join(' · ')}
           </span>

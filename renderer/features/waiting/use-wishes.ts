@@ -1,8 +1,8 @@
-import type { WishRow } from '#shared/waiting/contract'
+import type { WaitingListRow } from '#shared/waiting/contract'
 import { useStates } from '../../stores/use-states'
 import { terminal } from '../../transport'
 
 const open = (eventId: string, signal: AbortSignal) => terminal.waiting.list({ eventId }, { signal })
 
 /** A performance's waiting list, for pages that only mention its people. It is empty until it is known. */
-export const useWishes = (eventId: string): readonly WishRow[] => useStates(open, eventId).value?.wishes ?? []
+export const useWaitingList = (eventId: string): readonly WaitingListRow[] => useStates(open, eventId).value?.wishes ?? []

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 import type { EventSummary } from '#shared/events/contract'
 import { salesEndMs } from '#shared/events/event'
-import type { WaitingList, WishRow } from '#shared/waiting/contract'
+import type { WaitingList, WaitingListRow } from '#shared/waiting/contract'
 import { followStates } from '../../stores/follow-states'
 import { useTimeZone } from '../../stores/terminal'
 import { terminal } from '../../transport'
@@ -13,7 +13,7 @@ import { TextField } from '../../ui/field'
 import { KeyedButton } from '../../ui/keyed-button'
 import { KeysWait } from '../../ui/next-screen'
 import { orderOrigin } from '../../ui/order-origin'
-import { askedForm, askedWish } from '../../ui/paths'
+import { askedForm, askedWaitingEntry } from '../../ui/paths'
 import { laterText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 import { useNow } from '../../ui/use-now'
@@ -21,9 +21,9 @@ import { useOwnKeys } from '../../ui/use-own-keys'
 import { BypassForm } from './bypass-form'
 import { LateGuests } from './late-guests'
 import { OfferTime } from './offer-time'
-import { WishActs } from './wish-acts'
-import { WishForm } from './wish-form'
-import { WishList, wishesFor } from './wish-list'
+import { EntryActions } from './wish-acts'
+import { WaitingListForm } from './wish-form'
+import { WaitingListEntries, entriesFor } from './wish-list'
 
 const text = laterText.waitingText
 
@@ -36,22 +36,22 @@ export function WaitingPage({ event }: { event: EventSummary }) {
 
 function Shown({ event, list }: { event: EventSummary; list: WaitingList }) {
   const { eventId, currency, left } = event
-  const { wishes, bypass, doorsAt } = list
+  const { wishes: entries, bypass, doorsAt } = list
   const timeZone = useTimeZone()
   const now = useNow(10_000)
   const areDoorsOpen = Date.parse(doorsAt) <= now
   const isOver = event.status === 'cancelled' || salesEndMs(event) <= now
   const served = areDoorsOpen ? text.doorsOpen : text.doorsAhead(dayAndTime(doorsAt, now, timeZone))
-  const [form, setForm] = useState<'wish' | WishRow | 'bypass' | undefined>(askedForm('wish'))
+  const [form, setForm] = useState<'wish' | WaitingListRow | 'bypass' | undefined>(askedForm('wish'))
   // The choice never follows the list: a new offer must not change whom the next key is about.
   const [username, choose] = useState(
-    askedWish() ??
+    askedWaitingEntry() ??
       orderOrigin()?.chosen ??
-      (wishes.find(({ standing }) => standing === 'to-call') ?? wishes.find(({ offer }) => offer))?.username,
+      (entries.find(({ standing }) => standing === 'to-call') ?? entries.find(({ offer }) => offer))?.username,
   )
   const [typed, setTyped] = useState('')
-  const rows = wishesFor(wishes, typed)
-  const chosen = rows.find(wish => wish.username === username) ?? (typed && rows[1] ? undefined : rows[0])
+  const rows = entriesFor(entries, typed)
+  const chosen = rows.find(entry => entry.username === username) ?? (typed && rows[1] ? undefined : rows[0])
   const move = (step: number) => choose((rows[chosen ? rows.indexOf(chosen) + step : 0] ?? chosen)?.username)
   const root = useOwnKeys<HTMLDivElement>(
     form ? {} : { ArrowDown: () => move(1), ArrowUp: () => move(-1), Escape: () => setTyped('') },
@@ -88,9 +88,9 @@ function Shown({ event, list }: { event: EventSummary; list: WaitingList }) {
             title={text.bypass.running(bypass.terminalId, timeOfDay(bypass.until, timeZone))}
           />
         )}
-        {!isOver && <LateGuests wishes={wishes} now={now} />}
+        {!isOver && <LateGuests entries={entries} now={now} />}
         <Card className="min-h-0 grow overflow-hidden">
-          <WishList {...{ list, rows, now, chosen }} onChoose={choose} />
+          <WaitingListEntries {...{ list, rows, now, chosen }} onChoose={choose} />
         </Card>
         <div className="flex items-center justify-between gap-3 text-ink-soft text-meta">
           <p>
@@ -105,7 +105,7 @@ function Shown({ event, list }: { event: EventSummary; list: WaitingList }) {
       </div>
       <div className="-m-1 grid grid-cols-1 content-start gap-2 overflow-y-auto p-1">
         {form && form !== 'bypass' && (
-          <WishForm
+          <WaitingListForm
             eventId={eventId}
             list={list}
             areDoorsOpen={areDoorsOpen}
@@ -121,11 +121,11 @@ function Shown({ event, list }: { event: EventSummary; list: WaitingList }) {
               {text.acts.add}
             </KeyedButton>
             {chosen && (
-              <WishActs
+              <EntryActions
                 key={chosen.username}
                 eventId={eventId}
                 currency={currency}
-                wish={chosen}
+                entry={chosen}
                 onAct={() => field.current?.select()}
                 onAmend={() => setForm(chosen)}
               />

@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { useLocation } from 'wouter'
 import { newId } from '#shared/base/ids'
 import { readableAddress } from '#shared/base/readable-address'
-import type { WishRow } from '#shared/waiting/contract'
+import type { WaitingListRow } from '#shared/waiting/contract'
 import { placesBySection } from '../../till/rules/row-seats'
 import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
@@ -22,16 +22,16 @@ import { usePageKeys } from '../../ui/use-page-keys'
 const text = laterText.waitingText
 
 /** Somebody on the list: what to tell them, and what can be done for them. */
-export function WishActs(props: {
+export function EntryActions(props: {
   eventId: string
   currency: string
-  wish: WishRow
+  entry: WaitingListRow
   onAct(): void
   onAmend(): void
 }) {
-  const { eventId, currency, wish, onAct, onAmend } = props
-  const { username, name, phone, email, standing, offer, orderId, isHere } = wish
-  const { count, ticketType, hasWheelchair, maySitApart } = wish
+  const { eventId, currency, entry, onAct, onAmend } = props
+  const { username, name, phone, email, standing, offer, orderId, isHere } = entry
+  const { count, ticketType, hasWheelchair, maySitApart } = entry
   const { waiting } = terminal
   const [, navigate] = useLocation()
   const { state, run } = useAction(async (call: () => Promise<unknown>) => {

@@ -5,7 +5,7 @@ import { nationalNumber } from '#shared/base/national-number'
 import { readableAddress } from '#shared/base/readable-address'
 import { phoneNumber } from '#shared/customers/phone-number'
 import type { BuyerName } from '#shared/orders/find-orders'
-import type { WaitingList, WishRow } from '#shared/waiting/contract'
+import type { WaitingList, WaitingListRow } from '#shared/waiting/contract'
 import { placesAtMost, wished } from '#shared/waiting/wish'
 import { useLikelyDoubles } from '../../stores/likely-doubles'
 import { createTryIds } from '../../stores/try-ids'
@@ -40,7 +40,7 @@ const blank = {
 }
 type Draft = typeof blank
 
-function draftOf(wish: WishRow): Draft {
+function draftOf(entry: WaitingListRow): Draft {
   const {
     name,
     phone = '',
@@ -49,12 +49,12 @@ function draftOf(wish: WishRow): Draft {
     maySitApart = false,
     hasWheelchair = false,
     isHere,
-  } = wish
+  } = entry
   return {
     name,
     phone,
     email: readableAddress(email),
-    count: String(wish.count),
+    count: String(entry.count),
     ticketType,
     maySitApart,
     hasWheelchair,
@@ -64,11 +64,11 @@ function draftOf(wish: WishRow): Draft {
 
 const filled = (typed: string) => typed.trim() || undefined
 
-function problemsOf(draft: Draft, wishes: readonly WishRow[], isKnown: boolean): Problems {
+function problemsOf(draft: Draft, entries: readonly WaitingListRow[], isKnown: boolean): Problems {
   const [phone, email] = [filled(draft.phone), filled(draft.email)]
   const whoIs = (one: { name: string; phone?: string | undefined }) =>
     joined(one.name + nationalNumber(one.phone ?? ''))
-  const isListed = wishes.some(
+  const isListed = entries.some(
     own => !['bought', 'lapsed'].includes(own.standing) && whoIs(own) === whoIs(draft),
   )
   return {
@@ -85,12 +85,12 @@ function problemsOf(draft: Draft, wishes: readonly WishRow[], isKnown: boolean):
 }
 
 /** Takes a wish. Somebody whom the house does not know yet becomes a customer. */
-export function WishForm(props: {
+export function WaitingListForm(props: {
   eventId: string
   list: WaitingList
   areDoorsOpen: boolean
   /** The wish to change. */
-  before: WishRow | undefined
+  before: WaitingListRow | undefined
   onEntered(username: string): void
   onLeave(): void
 }) {
@@ -99,7 +99,7 @@ export function WishForm(props: {
   const set = (part: Partial<Draft>) => setDraft(now => ({ ...now, ...part }))
   const [picked, pick] = useState<BuyerName | undefined>(before)
   const known = picked?.name === draft.name.trim() ? picked : undefined
-  const [ids] = useState(() => ({ customer: createTryIds(), wish: createTryIds() }))
+  const [ids] = useState(() => ({ customer: createTryIds(), entry: createTryIds() }))
   const { doubles, areAllShown } = useLikelyDoubles(draft)
   const isSeated = list.ticketTypes.some(own => own.isSeated && ['', own.type].includes(draft.ticketType))
 
@@ -109,7 +109,7 @@ export function WishForm(props: {
     const customer =
       known ?? (await terminal.customers.create({ username: ids.customer.idFor(person), ...person }))
     pick(customer)
-    const wish = {
+    const entry = {
       eventId,
       username: customer.username,
       phone: person.phone === customer.phone ? undefined : person.phone,
@@ -118,7 +118,7 @@ export function WishForm(props: {
       ...(!before && { isHere: draft.isHere }),
       ...(isSeated && { maySitApart: draft.maySitApart, hasWheelchair: draft.hasWheelchair }),
     }
-    await ids.wish.send(step => (before ? terminal.waiting.amend(step) : terminal.waiting.enter(step)), wish)
+    await ids.entry.send(step => (before ? terminal.waiting.amend(step) : terminal.waiting.enter(step)), entry)
     onEntered(customer.username)
     onLeave()
   })

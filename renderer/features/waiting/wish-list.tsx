@@ -1,6 +1,6 @@
 import { searchText, seeker } from '#shared/base/folded'
 import { readableAddress } from '#shared/base/readable-address'
-import type { Standing, WaitingList, WishRow } from '#shared/waiting/contract'
+import type { Standing, WaitingList, WaitingListRow } from '#shared/waiting/contract'
 import { useTimeZone } from '../../stores/terminal'
 import { Tag, type Tone } from '../../ui/chip'
 import { classes } from '../../ui/classes'
@@ -20,39 +20,39 @@ const tones: Record<Standing, Tone> = {
   lapsed: 'neutral',
 }
 
-export function standingInWords({ standing, isHere, lapse }: WishRow): string {
+export function standingInWords({ standing, isHere, lapse }: WaitingListRow): string {
   if (lapse) return text.lapsed[lapse.why]
   const inFoyer: Partial<Record<Standing, string>> = { 'to-call': text.callOut, coming: text.toPay }
   return (isHere && inFoyer[standing]) || text.standing[standing]
 }
 
 /** The wishes whose name or telephone number fits what was typed. Those who have bought come last. */
-export function wishesFor(wishes: readonly WishRow[], typed: string): readonly WishRow[] {
+export function entriesFor(entries: readonly WaitingListRow[], typed: string): readonly WaitingListRow[] {
   const fits = seeker(typed)
-  return wishes
+  return entries
     .filter(({ name, phone }) => !typed.trim() || fits(searchText(name, { phone })))
     .sort((one, other) => Number(one.standing === 'bought') - Number(other.standing === 'bought'))
 }
 
-function wishInWords(wish: WishRow, { ticketTypes }: WaitingList): string {
-  const type = ticketTypes.find(({ type }) => type === wish.ticketType)
+function entryInWords(entry: WaitingListRow, { ticketTypes }: WaitingList): string {
+  const type = ticketTypes.find(({ type }) => type === entry.ticketType)
   return [
-    text.places(wish.count),
-    type ? named(type.name) : wish.ticketType && text.goneTicket,
-    wish.hasWheelchair && text.hasWheelchair,
-    wish.maySitApart && text.maySitApart,
-    wish.phone ?? readableAddress(wish.email),
+    text.places(entry.count),
+    type ? named(type.name) : entry.ticketType && text.goneTicket,
+    entry.hasWheelchair && text.hasWheelchair,
+    entry.maySitApart && text.maySitApart,
+    entry.phone ?? readableAddress(entry.email),
   ]
     .filter(Boolean)
     .join(' · ')
 }
 
 /** The line, as a group of radio buttons. Those who still wait have numbers. */
-export function WishList(props: {
+export function WaitingListEntries(props: {
   list: WaitingList
-  rows: readonly WishRow[]
+  rows: readonly WaitingListRow[]
   now: number
-  chosen: WishRow | undefined
+  chosen: WaitingListRow | undefined
   onChoose(username: string): void
 }) {
   const { list, rows, now, chosen, onChoose } = props
@@ -66,34 +66,34 @@ export function WishList(props: {
   const line = list.wishes.filter(({ standing }) => standing === 'waiting')
   return (
     <div role="radiogroup" aria-label={text.title} className="overflow-y-auto">
-      {rows.map(wish => (
+      {rows.map(entry => (
         <label
-          key={wish.username}
+          key={entry.username}
           className={classes(
             'relative flex items-center gap-3 border-line border-b px-3 py-1.5',
-            wish === chosen ? 'bg-accent-soft' : 'hover:bg-hover',
+            entry === chosen ? 'bg-accent-soft' : 'hover:bg-hover',
           )}
         >
           <input
             type="radio"
             name="wish"
-            ref={wish === chosen ? reveal : undefined}
-            checked={wish === chosen}
-            onChange={() => onChoose(wish.username)}
+            ref={entry === chosen ? reveal : undefined}
+            checked={entry === chosen}
+            onChange={() => onChoose(entry.username)}
             className="absolute inset-0 size-full appearance-none -outline-offset-2"
           />
-          <span className="figures w-6 shrink-0 text-right text-panel">{line.indexOf(wish) + 1 || ''}</span>
+          <span className="figures w-6 shrink-0 text-right text-panel">{line.indexOf(entry) + 1 || ''}</span>
           <span className="grid min-w-0 grow">
-            <bdi className="truncate text-label">{wish.name}</bdi>
-            <span className="truncate text-ink-soft text-meta">{wishInWords(wish, list)}</span>
+            <bdi className="truncate text-label">{entry.name}</bdi>
+            <span className="truncate text-ink-soft text-meta">{entryInWords(entry, list)}</span>
           </span>
-          {wish.isHere && <Tag tone="accent">{text.isHere}</Tag>}
+          {entry.isHere && <Tag tone="accent">{text.isHere}</Tag>}
           <span className="grid shrink-0 justify-items-end text-ink-soft text-meta">
-            <Tag tone={tones[wish.standing]}>{standingInWords(wish)}</Tag>
-            {wish.lapse && dayAndTime(wish.lapse.at, now, timeZone)}
-            {wish.offer?.until &&
-              (Date.parse(wish.offer.until) > now ? text.until : laterText.pickUpsText.ranOut)(
-                dayAndTime(wish.offer.until, now, timeZone),
+            <Tag tone={tones[entry.standing]}>{standingInWords(entry)}</Tag>
+            {entry.lapse && dayAndTime(entry.lapse.at, now, timeZone)}
+            {entry.offer?.until &&
+              (Date.parse(entry.offer.until) > now ? text.until : laterText.pickUpsText.ranOut)(
+                dayAndTime(entry.offer.until, now, timeZone),
               )}
           </span>
         </label>

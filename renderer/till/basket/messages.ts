@@ -92,7 +92,7 @@ export function createMessages(options: PlacesOptions) {
     onHeld: (basket: Basket) => unknown = shown,
     ask = selling.hold,
     /** The tickets to find alternatives for, if too few places are left. */
-    wish = wanted,
+    request = wanted,
   ) {
     const askedAtMs = performance.now()
     const asked = wanted.flatMap(want =>
@@ -130,10 +130,10 @@ export function createMessages(options: PlacesOptions) {
         const seat = soleSeat(wanted)
         const own = lines().filter(line => instead?.some(place => isSamePlace(place, line)))
         return {
-          asked: wish[0]?.pick === 'any' ? wish[0] : undefined,
+          asked: request[0]?.pick === 'any' ? request[0] : undefined,
           nearest: seat ? insteadOf(seat) : [],
           elsewhere: isRefusal(failure, 'SOLD_OUT')
-            ? await elsewhere(withRefused(wish, own, askedAtMs), instead ?? [])
+            ? await elsewhere(withRefused(request, own, askedAtMs), instead ?? [])
             : [],
         }
       },

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Wanted } from '#shared/selling/contract'
-import { wishOf } from '../rules/wishes'
+import { requestOf } from '../rules/wishes'
 import { refusedPresses } from './refused-presses'
 
 const best = (ticketType: string, ...priceTypes: string[]): Wanted[] => [
@@ -10,7 +10,7 @@ const best = (ticketType: string, ...priceTypes: string[]): Wanted[] => [
 it('adds up quick presses for one zone, and counts the seats in the basket once', () => {
   const withRefused = refusedPresses(() => 1000)
   const own = [{ priceType: 'adult' }]
-  const party = (wanted: Wanted[], atMs: number) => wishOf(withRefused(wanted, own, atMs))?.priceTypes
+  const party = (wanted: Wanted[], atMs: number) => requestOf(withRefused(wanted, own, atMs))?.priceTypes
   expect(party(best('a', 'adult', 'adult'), 900)).toEqual(['adult', 'adult'])
   expect(party(best('a', 'adult', 'child'), 950)).toEqual(['adult', 'child', 'adult'])
   expect(party(best('a', 'adult', 'child'), 1300)).toEqual(['adult', 'child', 'adult', 'child'])

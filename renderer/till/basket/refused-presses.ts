@@ -1,5 +1,5 @@
 import type { Wanted } from '#shared/selling/contract'
-import { wishOf } from '../rules/wishes'
+import { requestOf } from '../rules/wishes'
 
 /** A key that comes sooner after a refusal was pressed before the cashier had read it. */
 const readsWithinMs = 1200
@@ -12,14 +12,14 @@ const readsWithinMs = 1200
 export function refusedPresses(now = () => performance.now()) {
   let last = { more: [] as Extract<Wanted, { pick: 'any' }>[], atMs: 0 }
   return (wanted: readonly Wanted[], own: readonly { priceType: string }[], askedAtMs: number): Wanted[] => {
-    const wish = wishOf(wanted)
-    if (!wish) return [...wanted]
-    const { eventId, ticketType } = wish
+    const request = requestOf(wanted)
+    if (!request) return [...wanted]
+    const { eventId, ticketType } = request
     const earlier = last.more.filter(
       one =>
         one.eventId === eventId && one.ticketType === ticketType && askedAtMs < last.atMs + readsWithinMs,
     )
-    const pressed = [...wish.priceTypes]
+    const pressed = [...request.priceTypes]
     for (const { priceType } of own) pressed.splice(Math.max(0, pressed.indexOf(priceType)), 1)
     const more = pressed.map(priceType => ({
       pick: 'any' as const,

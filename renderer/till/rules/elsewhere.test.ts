@@ -6,7 +6,7 @@ import { planOfInventory } from '../../seat-plan/plan'
 import { hallArea, hallSection } from '../../testing/hall'
 import { elsewhere } from './elsewhere'
 import type { Offer } from './offers'
-import { wishOf } from './wishes'
+import { requestOf } from './wishes'
 
 const event = { eventId: 'event' } as Event
 const adult = { priceType: 'adult', name: 'Adult', priceMinor: 10_00 }
@@ -52,7 +52,7 @@ function choiceOf(areas: Inventory['areas'], offers: Offer[]) {
 }
 
 const own = (slot: number) => ({ eventId: 'event', areaId: 'A', slot })
-const wish = (count: number, accessible = 0) => ({
+const request = (count: number, accessible = 0) => ({
   ticketType: 'A',
   priceTypes: Array<string>(count).fill('adult'),
   accessible,
@@ -66,7 +66,7 @@ describe('elsewhere', () => {
       [zone('A', 0, '....'), zone('B', 5, 'w..w'), zone('C', 9, 'ww..ww'), zone('D', 13, '....')],
       ['A', 'B', 'C', 'D'].map(type => offerOf(type)),
     )
-    expect(words(elsewhere(choice, wish(1, 1), []))).toEqual([
+    expect(words(elsewhere(choice, request(1, 1), []))).toEqual([
       ['B', 'all', 2, 1],
       ['C', 'all', 4, 1],
     ])
@@ -77,7 +77,7 @@ describe('elsewhere', () => {
       [zone('A', 0, 'ss..'), zone('B', 5, '.....'), floor],
       [offerOf('A'), offerOf('B'), offerOf('floor', { sells: { by: 'area', areaId: 'floor' } })],
     )
-    expect(words(elsewhere(choice, wish(3), []))).toEqual([
+    expect(words(elsewhere(choice, request(3), []))).toEqual([
       ['B', 'all', 5, 3],
       ['floor', 'rest', 4, 3],
       ['A', 'fewer', 2, 2],
@@ -86,12 +86,12 @@ describe('elsewhere', () => {
 
   it('offers only who comes late a seat elsewhere where nobody has room for all', () => {
     const choice = choiceOf([zone('A', 0, 'shhh'), zone('B', 5, 's..s')], [offerOf('A'), offerOf('B')])
-    expect(words(elsewhere(choice, wish(4), [own(1), own(2), own(3)]))).toEqual([['B', 'rest', 2, 1]])
+    expect(words(elsewhere(choice, request(4), [own(1), own(2), own(3)]))).toEqual([['B', 'rest', 2, 1]])
   })
 
   it('offers the largest number together where a party is larger than any zone', () => {
     const choice = choiceOf([zone('A', 0, 'ss'), zone('B', 5, '...')], [offerOf('A'), offerOf('B')])
-    expect(words(elsewhere(choice, wish(9), []))).toEqual([['B', 'fewer', 3, 3]])
+    expect(words(elsewhere(choice, request(9), []))).toEqual([['B', 'fewer', 3, 3]])
   })
 
   it('offers nothing that is not on sale or has no such price', () => {
@@ -99,7 +99,7 @@ describe('elsewhere', () => {
       [zone('A', 0, 'ss'), zone('B', 5, '...'), zone('C', 9, '...')],
       [offerOf('A'), { ...offerOf('B'), whyNot: 'closed' }, offerOf('C', { prices: [child] })],
     )
-    expect(elsewhere(choice, wish(1), [])).toEqual([])
+    expect(elsewhere(choice, request(1), [])).toEqual([])
   })
 })
 
@@ -111,12 +111,12 @@ it('reads the wish for one type of ticket, and none from seats that were named',
     count: 2,
     priceTypes: ['adult', 'child'],
   }
-  expect(wishOf([{ ...best, accessible: 1 }])).toMatchObject({
+  expect(requestOf([{ ...best, accessible: 1 }])).toMatchObject({
     priceTypes: ['adult', 'child'],
     accessible: 1,
   })
   const any = { pick: 'any' as const, eventId: 'event', ticketType: 'A', count: 2, priceType: 'child' }
-  expect(wishOf([any, any])?.priceTypes).toHaveLength(4)
-  expect(wishOf([{ ...own(1), pick: 'slot', ticketType: 'A', priceType: 'adult' }])).toBeUndefined()
-  expect(wishOf([any, { ...any, ticketType: 'B' }])).toBeUndefined()
+  expect(requestOf([any, any])?.priceTypes).toHaveLength(4)
+  expect(requestOf([{ ...own(1), pick: 'slot', ticketType: 'A', priceType: 'adult' }])).toBeUndefined()
+  expect(requestOf([any, { ...any, ticketType: 'B' }])).toBeUndefined()
 })

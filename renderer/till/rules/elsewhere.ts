@@ -5,10 +5,10 @@ import { named } from '../../ui/text'
 import { type Offer, placesOf } from './offers'
 import type { PlaceId } from './places'
 import { seatedParts } from './seat-parts'
-import type { Wish } from './wishes'
+import type { TicketRequest } from './wishes'
 
 /** An alternative to a wish that cannot be met. */
-export interface Elsewhere extends Wish {
+export interface Elsewhere extends TicketRequest {
   ticketName: string
   /** How many such places there are. */
   left: number
@@ -27,11 +27,11 @@ const mostOffered = 3
  */
 export function elsewhere(
   { inventory, offers }: { inventory: PlannedInventory; offers: readonly Offer[] },
-  wish: Wish,
+  request: TicketRequest,
   own: readonly PlaceId[],
   together = false,
 ): Elsewhere[] {
-  const { priceTypes, accessible } = wish
+  const { priceTypes, accessible } = request
   const parts = seatedParts(inventory, own)
   const rest = priceTypes.slice(own.length)
   const leftOfType = (type: TicketType): number => {
@@ -43,7 +43,7 @@ export function elsewhere(
   const onSale = offers
     .filter(({ type, whyNot }) => !whyNot && sellsAll(type, priceTypes))
     .map(({ type }) => ({ type, left: leftOfType(type) }))
-  const others = onSale.filter(({ type }) => type.type !== wish.ticketType)
+  const others = onSale.filter(({ type }) => type.type !== request.ticketType)
   const seated = others.filter(({ type }) => type.sells.by === 'zones')
   const standing = others.filter(({ type, left }) => type.sells.by === 'area' && left >= rest.length)
   const hasRoom = ({ type: { sells } }: { type: TicketType }, count: number, wheelchairs: number) => {
@@ -60,7 +60,7 @@ export function elsewhere(
       .map(other => ({ ...other, is: 'rest' as const, tickets: rest })),
     ...(accessible > 0 ? [] : standing).map(other => ({ ...other, is: 'rest' as const, tickets: rest })),
   ]
-  const here = onSale.find(({ type }) => type.type === wish.ticketType)
+  const here = onSale.find(({ type }) => type.type === request.ticketType)
   const most = found.length > 0 ? here : [...onSale].sort((a, b) => b.left - a.left)[0]
   const fewer = [...new Set([here, most])].flatMap(part => {
     const hasMore = part && part.left > own.length && part.left < priceTypes.length

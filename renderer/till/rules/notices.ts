@@ -36,7 +36,7 @@ export type Remedy =
   | { does: 'retype'; seat: SeatChoice }
   | { does: 'sell-blocked'; sell: () => void }
   | { does: 'unblock'; places: readonly PlaceId[] }
-  | { does: 'take-elsewhere'; wish: Elsewhere }
+  | { does: 'take-elsewhere'; request: Elsewhere }
   | { does: 'settle-exchange'; settle: () => void }
   | { does: 'sell-at'; totalMinor: number; tenderedMinor: number; currency: string }
 
@@ -250,10 +250,10 @@ function withElsewhere(notice: Notice, elsewhere: readonly Elsewhere[]): Notice 
 }
 
 function elsewhereOffers(elsewhere: readonly Elsewhere[]) {
-  return elsewhere.map(wish => ({
+  return elsewhere.map(request => ({
     does: 'take-elsewhere' as const,
-    wish,
-    label: wish.is === 'fewer' ? tillText.takeFewer(wish) : tillText.takeElsewhere(wish),
+    request,
+    label: request.is === 'fewer' ? tillText.takeFewer(request) : tillText.takeElsewhere(request),
   }))
 }
 

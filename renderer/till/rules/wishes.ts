@@ -1,14 +1,14 @@
 import type { Wanted } from '#shared/selling/contract'
 
 /** Tickets of one type that go together: the price of each, and how many of them are for wheelchair places. */
-export interface Wish {
+export interface TicketRequest {
   ticketType: string
   priceTypes: readonly string[]
   accessible: number
 }
 
 /** Derives the wish from a hold request; undefined if the request names seats or mixes ticket types. */
-export function wishOf(wanted: readonly Wanted[]): (Wish & { eventId: string }) | undefined {
+export function requestOf(wanted: readonly Wanted[]): (TicketRequest & { eventId: string }) | undefined {
   const [first] = wanted
   if (!first || first.pick === 'slot') return undefined
   const priceTypes: string[] = []

@@ -87,7 +87,7 @@ const newOrder = z
   .refine(({ holdId, tickets }) => !holdId !== !tickets, 'either holdId or tickets')
   .refine(({ customerId, session: given }) => !customerId || !given, 'either customerId or session')
   .refine(
-    wish => !wish.guest || (wish.customerId ?? wish.session) === undefined,
+    request => !request.guest || (request.customerId ?? request.session) === undefined,
     'a guest has no customerId or session',
   )
 export type NewOrder = z.infer<typeof newOrder>

@@ -21,8 +21,8 @@ const imported = (name: string, ...rows: string[]) =>
 /** Lets a guest in anyway. Until the door's list has the ticket, the verdict may be another one, and nobody gets in. */
 async function overrule(code: string, despite: DoorResult): Promise<void> {
   const result = async () => {
-    const wish = { scanId: newId(), way: 'in', despite } as const
-    return (await venue.foyer.staff.door.scan({ ...wish, readings: [code] })).verdicts[0]?.result
+    const request = { scanId: newId(), way: 'in', despite } as const
+    return (await venue.foyer.staff.door.scan({ ...request, readings: [code] })).verdicts[0]?.result
   }
   await expect.poll(result).toBe('admitted')
 }

@@ -55,9 +55,9 @@ function depthOf(results: readonly OpResult[], depth = 0): number | undefined {
 async function sellOrder(till: TestTerminal, eventId: string, choosing: Choosing): Promise<boolean> {
   const { selling, seller } = till
   const sale = newSale()
-  const wish = choosing === 'best' ? [bestOf(eventId, ticketsPerOrder)] : wanted(eventId)
+  const request = choosing === 'best' ? [bestOf(eventId, ticketsPerOrder)] : wanted(eventId)
   try {
-    await selling.hold(seller, { ...sale, wanted: wish })
+    await selling.hold(seller, { ...sale, wanted: request })
   } catch (error) {
     if (isRefusal(error, 'SOLD_OUT')) return false
     // The till lost so many races that it gave up: the customer asks again.

@@ -12,8 +12,8 @@ export class WaitingLine {
   violations({ revision, changes }: Step, before: World, after: World): Violation[] {
     const violations: Violation[] = []
     const [first = ''] = this.#line
-    const wishes = changes.filter(({ key }) => isKind('wish', key))
-    for (const { key } of wishes) {
+    const entries = changes.filter(({ key }) => isKind('wish', key))
+    for (const { key } of entries) {
       const [was, is] = [before.get(key)?.value, after.get(key)?.value]
       if (is?.orderId && is.orderId !== was?.orderId && key !== first)
         violations.push({
@@ -25,7 +25,7 @@ export class WaitingLine {
       if (is && !is.orderId) this.#line.add(key)
       else this.#line.delete(key)
     }
-    if (!first || wishes.length > 0) return violations
+    if (!first || entries.length > 0) return violations
     const awaited = `claim:${before.get(first)?.value.eventId}:`
     for (const { key } of changes)
       if (key.startsWith(awaited) && !before.has(key) && freeBeside(key, after) < this.#line.size)

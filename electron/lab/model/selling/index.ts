@@ -20,10 +20,10 @@ function asModelScenario(scenario: Scenario): ModelScenario {
   return { title, needs, worldOf: (keeps, more = 0) => worldOf(scenario, keeps, more) }
 }
 
-function worldOf({ wishes, faults = {}, given = {} }: Scenario, keeps: Keeps, more: number): World<State> {
+function worldOf({ requests, faults = {}, given = {} }: Scenario, keeps: Keeps, more: number): World<State> {
   const { silences = 0, resends = 0, leaseEnds = 0, crashes = 0 } = faults
   const left = {
-    wishes: wishes.map(() => 1),
+    requests: requests.map(() => 1),
     silences: silences + more,
     resends: resends + more,
     leaseEnds: leaseEnds + more,
@@ -31,7 +31,7 @@ function worldOf({ wishes, faults = {}, given = {} }: Scenario, keeps: Keeps, mo
   }
   return {
     first: firstState(left, given),
-    stepsFrom: state => stepsFrom(state, wishes, keeps),
+    stepsFrom: state => stepsFrom(state, requests, keeps),
     whatIsWrong,
     nameOf: createNaming(),
   }

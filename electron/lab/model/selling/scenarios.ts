@@ -7,9 +7,9 @@ export interface Scenario {
   title: string
   needs: readonly RuleName[]
   /** Each happens at most once, in any order in which it can. */
-  wishes: readonly w.Wish[]
+  requests: readonly w.ModelRequest[]
   /** How many faults of each kind may occur. Default: none. */
-  faults?: Partial<Omit<Left, 'wishes'>>
+  faults?: Partial<Omit<Left, 'requests'>>
   /** What is there from the beginning. */
   given?: Readonly<Record<string, Value>>
 }
@@ -42,7 +42,7 @@ export const scenarios: readonly Scenario[] = [
   {
     title: 'two tills want one seat',
     needs: ['claimAbsent'],
-    wishes: [
+    requests: [
       w.hold('A', 1),
       w.hold('A', 2),
       w.commit('A', 'anna'),
@@ -55,13 +55,13 @@ export const scenarios: readonly Scenario[] = [
   {
     title: 'a seat is dropped, and the answer is lost',
     needs: ['ownerCompared', 'ownerWritten'],
-    wishes: [w.hold('A', 1, 2), w.drop('A', 2), w.commit('A', 'anna'), w.sellAtOnce('B', 'bert', 2)],
+    requests: [w.hold('A', 1, 2), w.drop('A', 2), w.commit('A', 'anna'), w.sellAtOnce('B', 'bert', 2)],
     faults: { silences: 2 },
   },
   {
     title: 'a basket grows while leases end',
     needs: ['basketKeepsLease', 'basketIdOnce', 'doubtfulLeaseDropped'],
-    wishes: [
+    requests: [
       w.hold('A', 1),
       w.hold('A', 2),
       w.hold('A', 3),
@@ -73,13 +73,13 @@ export const scenarios: readonly Scenario[] = [
   {
     title: 'a basket is let go',
     needs: ['letGoEndsLease'],
-    wishes: [w.hold('A', 1), w.drop('A', 1), w.hold('A', 2), w.sellAtOnce('B', 'bert', 1)],
+    requests: [w.hold('A', 1), w.drop('A', 1), w.hold('A', 2), w.sellAtOnce('B', 'bert', 1)],
     faults: { silences: 2, resends: 1, leaseEnds: 1 },
   },
   {
     title: 'a supervisor frees a seat of a basket',
     needs: ['supervisorKeepsLease'],
-    wishes: [
+    requests: [
       w.hold('A', 1, 2),
       w.hold('A', 3),
       w.freeOne('B', 'A1', 2),
@@ -91,7 +91,7 @@ export const scenarios: readonly Scenario[] = [
   {
     title: 'a basket is taken over',
     needs: ['moveDeletesOldBasket', 'moveOnNewLease'],
-    wishes: [
+    requests: [
       w.hold('A', 1),
       w.hold('A', 2),
       w.takeOver('B', 'A1'),
@@ -103,13 +103,13 @@ export const scenarios: readonly Scenario[] = [
   {
     title: 'a sale without an answer',
     needs: ['tombstone', 'resendClearsNothing', 'orderAbsent', 'journalFirst', 'recoverySettles'],
-    wishes: [w.sellAtOnce('A', 'anna', 1), w.sellAtOnce('A', 'anna', 1), w.hold('B', 1), w.drop('B', 1)],
+    requests: [w.sellAtOnce('A', 'anna', 1), w.sellAtOnce('A', 'anna', 1), w.hold('B', 1), w.drop('B', 1)],
     faults: { silences: 1, resends: 1, crashes: 1 },
   },
   {
     title: 'a basket paid without an answer',
     needs: ['saleOffLease'],
-    wishes: [
+    requests: [
       w.hold('A', 1),
       w.commit('A', 'anna'),
       w.drop('A', 1),
@@ -121,7 +121,7 @@ export const scenarios: readonly Scenario[] = [
   {
     title: 'a sale is tried again with a basket',
     needs: ['deadByOwnCompare'],
-    wishes: [
+    requests: [
       w.sellAtOnce('A', 'anna', 1),
       w.hold('A', 2),
       w.commit('A', 'anna'),
@@ -133,7 +133,7 @@ export const scenarios: readonly Scenario[] = [
   {
     title: 'a customer is served again',
     needs: ['oneIdForASale', 'tellsTheOrder', 'ledgerCompared'],
-    wishes: [
+    requests: [
       w.sellAtOnce('A', 'anna', 1),
       w.sellAtOnce('A', 'anna', 2),
       w.sellAtOnce('A', 'carl', 3),
@@ -145,7 +145,7 @@ export const scenarios: readonly Scenario[] = [
     title: 'one ticket of two is refunded, at two tills',
     needs: ['orderCompared', 'fence', 'operationOnce'],
     given: given('anna', orderOf([1, 2])),
-    wishes: [
+    requests: [
       w.refundOne('A', 'anna'),
       w.refundOne('A', 'anna'),
       w.refundOne('B', 'anna'),
@@ -157,7 +157,7 @@ export const scenarios: readonly Scenario[] = [
     title: 'a reservation is collected at two tills, or runs out',
     needs: ['orderCompared', 'doneById'],
     given: given('anna', orderOf([1], { status: 'reserved' })),
-    wishes: [
+    requests: [
       w.collect('A', 'anna'),
       w.collect('B', 'anna'),
       w.clockPasses('A'),
@@ -170,7 +170,7 @@ export const scenarios: readonly Scenario[] = [
   {
     title: 'a card is charged',
     needs: ['payingOffLease', 'payingWaits'],
-    wishes: [
+    requests: [
       w.hold('A', 1),
       w.commit('A', 'anna', { status: 'paying' }),
       w.settlePayment('A', 'anna'),
@@ -183,7 +183,7 @@ export const scenarios: readonly Scenario[] = [
     title: 'two friends collect a reservation, half by card each',
     needs: ['wordNamesCard'],
     given: given('anna', orderOf([1], { status: 'reserved' })),
-    wishes: [
+    requests: [
       w.collectByCards('A', 'anna'),
       w.askDevice('A', 'anna'),
       w.askDevice('A', 'anna'),
@@ -196,7 +196,7 @@ export const scenarios: readonly Scenario[] = [
   {
     title: 'the price goes up',
     needs: ['holdComparesType', 'saleComparesType'],
-    wishes: [
+    requests: [
       w.hold('A', 1),
       w.hold('A', 2),
       w.commit('A', 'anna'),
@@ -208,7 +208,7 @@ export const scenarios: readonly Scenario[] = [
   {
     title: 'the event is cancelled',
     needs: ['cancelDeletesBaskets'],
-    wishes: [
+    requests: [
       w.hold('A', 1),
       w.hold('A', 2),
       w.commit('A', 'anna'),
@@ -221,7 +221,7 @@ export const scenarios: readonly Scenario[] = [
   {
     title: 'a voucher for one use',
     needs: ['voucherCompared', 'voucherInCommit'],
-    wishes: [
+    requests: [
       w.hold('A', 1),
       w.commit('A', 'anna', { voucher: true }),
       w.hold('B', 2),
@@ -234,7 +234,7 @@ export const scenarios: readonly Scenario[] = [
     title: 'a voucher is given back',
     needs: ['voucherBackInRefund'],
     given: { ...given('anna', orderOf([1], { voucher: true })), [key.voucher]: { is: 'voucher', uses: 1 } },
-    wishes: [
+    requests: [
       w.refundOne('A', 'anna'),
       w.hold('A', 2),
       w.commit('A', 'carl', { voucher: true }),
@@ -247,7 +247,7 @@ export const scenarios: readonly Scenario[] = [
     title: 'a block is lifted twice',
     needs: ['blockCompared'],
     given: blocked(1, 'house'),
-    wishes: [
+    requests: [
       w.unblock('A', 1),
       w.unblock('B', 1),
       w.block('A', 1),
@@ -260,7 +260,7 @@ export const scenarios: readonly Scenario[] = [
     title: 'a timed block ends, and one clock is ahead',
     needs: ['releaseOnAllClocks'],
     given: blocked(1, timedBlock),
-    wishes: [
+    requests: [
       w.clockPasses('A'),
       w.clockPasses('B'),
       w.releaseBlock('A', 1),
@@ -273,7 +273,7 @@ export const scenarios: readonly Scenario[] = [
     title: 'a seat is exchanged',
     needs: ['exchangeComparesBasket', 'exchangeInOne'],
     given: given('anna', orderOf([1])),
-    wishes: [
+    requests: [
       w.hold('A', 2),
       w.exchange('A', 'anna'),
       w.refundOne('B', 'anna'),
@@ -285,7 +285,7 @@ export const scenarios: readonly Scenario[] = [
   {
     title: 'a group is held in steps',
     needs: ['groupInOne'],
-    wishes: [
+    requests: [
       w.hold('A', 1),
       w.hold('A', 2),
       w.hold('A', 3),
@@ -301,7 +301,7 @@ export const wholeDay: Scenario = {
   title: 'a whole day',
   needs: [],
   given: { ...given('anna', orderOf([1], { voucher: true })), [key.voucher]: { is: 'voucher', uses: 1 } },
-  wishes: [
+  requests: [
     ...[w.hold('A', 2), w.hold('A', 3), w.drop('A', 3), w.commit('A', 'carl'), w.hold('A', 3)],
     ...[w.commit('A', 'cleo', { voucher: true }), w.sellAtOnce('A', 'dora', 1), w.sellAtOnce('A', 'dora', 2)],
     ...[w.refundOne('A', 'anna'), w.refundOne('B', 'anna'), w.exchange('A', 'anna'), w.exchange('B', 'anna')],

@@ -153,7 +153,7 @@ export interface State {
 }
 
 export interface Left {
-  wishes: readonly number[]
+  requests: readonly number[]
   silences: number
   resends: number
   leaseEnds: number

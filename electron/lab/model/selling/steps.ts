@@ -16,18 +16,18 @@ import {
   withTill,
 } from './state'
 import { fenceBasketTxn, fenceOrderTxn, tombstoneTxn } from './transactions'
-import type { Wish } from './wishes/wish'
+import type { ModelRequest } from './wishes/wish'
 
 /** Everything that can happen next. */
-export function stepsFrom(state: State, wishes: readonly Wish[], keeps: Keeps): Step<State>[] {
+export function stepsFrom(state: State, requests: readonly ModelRequest[], keeps: Keeps): Step<State>[] {
   const steps: Step<State>[] = []
   const add = (says: string, after: State | undefined, spent?: Left) => {
     if (after) steps.push({ says, after: normalForm(spent ? { ...after, left: spent } : after) })
   }
-  wishes.forEach((wish, n) => {
-    if ((state.left.wishes[n] ?? 0) === 0) return
-    const left = { ...state.left, wishes: state.left.wishes.with(n, (state.left.wishes[n] ?? 0) - 1) }
-    add(wish.says, wish.begin(state, keeps), left)
+  requests.forEach((request, n) => {
+    if ((state.left.requests[n] ?? 0) === 0) return
+    const left = { ...state.left, requests: state.left.requests.with(n, (state.left.requests[n] ?? 0) - 1) }
+    add(request.says, request.begin(state, keeps), left)
   })
   for (const by of terminalNames) stepsOfTerminal(state, by, keeps, add)
   stepsOfTheWorld(state, add)

@@ -79,7 +79,7 @@ export async function buildDemo({ seed, now }: { seed: number; now: string }): P
     ...(await office.entries()),
     ...doorEntries(pastShows, office.orders.values()),
     ...packageEntries,
-    ...wishes(shows, enrolledAt),
+    ...entries(shows, enrolledAt),
     ...waitingList(customers, new Date(nowMs).toISOString()),
     ...customers.map(own => customerEntry(own, firstCame.get(own.username) ?? enrolledAt, random)),
   ]
@@ -190,7 +190,7 @@ function houseBlocks({ event, performance, sections }: Show): Happening[] {
 }
 
 /** What the customers follow: evenings they like, and the one they want to hear about before it is gone. */
-function wishes(shows: readonly Show[], at: string): Entry[] {
+function entries(shows: readonly Show[], at: string): Entry[] {
   return demoVenue.wishes.flatMap(({ username, productions, notifyAt }) =>
     shows
       .filter(({ production }) => productions.includes(production.id))

@@ -3,7 +3,7 @@ import type { KeyValue } from '../../../cluster/model'
 import { keyspace } from '../../../keyspace'
 import { draftUnit, withStatus } from './events'
 import { orderUnits } from './orders'
-import { peopleUnits, wishUnits } from './people'
+import { peopleUnits, requestUnits } from './people'
 import type { Run } from './run'
 import type { Missing } from './survey'
 
@@ -16,7 +16,7 @@ export async function bringIn(run: Run, missing: Missing, hashesFully: boolean):
   await run.write(missing.events.map(event => draftUnit(event, terms)))
   const sequences = await connection.get(keyspace.ledger.key(importId))
   await run.write(orderUnits(missing.sales, run.record, sequences && keyspace.ledger.edit(sequences)))
-  await run.write(wishUnits(missing, Date.now()))
+  await run.write(requestUnits(missing, Date.now()))
   const isOurDraft = (kv: KeyValue) =>
     run.wroteAt(kv.modRevision) && keyspace.event.read(kv).status === 'draft'
   const events = await allUnder(connection, keyspace.event.prefix())

@@ -50,7 +50,7 @@ function personUnit(
  * Favourites keep their order by their times. In TickETCD a notification is `active` once it has been given; here,
  * while it waits. None is armed, so a limit that was reached before the import sends no mail.
  */
-export function* wishUnits(
+export function* requestUnits(
   { favourites, notifications }: Pick<Shop, 'favourites' | 'notifications'>,
   nowMs: number,
 ): Generator<Unit> {

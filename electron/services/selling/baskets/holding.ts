@@ -73,8 +73,8 @@ export function createHolding(options: HoldingOptions): Holding {
   const spread = createSpread()
 
   /** One try. @returns whether the places are held; if not, a retry may succeed. */
-  const tryHold = async (basket: OpenBasket, wish: Wish, avoid: Place[]): Promise<boolean> => {
-    const { wanted, instead: named = [], asPackage } = wish
+  const tryHold = async (basket: OpenBasket, request: HoldingRequest, avoid: Place[]): Promise<boolean> => {
+    const { wanted, instead: named = [], asPackage } = request
     const before = basket.stored.lines
     const instead = before.filter(line => named === 'all' || named.some(place => isSamePlace(place, line)))
     if (instead.some(line => line.season)) throw new Refusal('SEASON_REFUSED', { reason: 'whole' })
@@ -136,24 +136,24 @@ export function createHolding(options: HoldingOptions): Holding {
   /** Reports "sold out" only after checking the replica against the cluster's count of claims. */
   const tryOrLookAgain = async (
     basket: OpenBasket,
-    wish: Wish,
+    request: HoldingRequest,
     avoid: Place[],
     attempt: number,
   ): Promise<boolean> => {
     try {
-      return await tryHold(basket, wish, avoid)
+      return await tryHold(basket, request, avoid)
     } catch (error) {
       const isLast = attempt >= conflictTries
-      if (!isRefusal(error, 'SOLD_OUT') || isLast || (await isPictureWhole(options, wish.wanted)))
-        throw withOthersBaskets(options, wish.wanted, error)
+      if (!isRefusal(error, 'SOLD_OUT') || isLast || (await isPictureWhole(options, request.wanted)))
+        throw withOthersBaskets(options, request.wanted, error)
       return false
     }
   }
 
-  const holdInto = async (basket: OpenBasket, wish: Wish) => {
+  const holdInto = async (basket: OpenBasket, request: HoldingRequest) => {
     const avoid: Place[] = []
-    await catchUpForWaiting(options, wish.wanted)
-    for (let attempt = 1; !(await tryOrLookAgain(basket, wish, avoid, attempt)); attempt++)
+    await catchUpForWaiting(options, request.wanted)
+    for (let attempt = 1; !(await tryOrLookAgain(basket, request, avoid, attempt)); attempt++)
       if (attempt >= conflictTries) throw new Refusal('SEAT_TAKEN', { taken: [] })
   }
 
@@ -168,14 +168,14 @@ export function createHolding(options: HoldingOptions): Holding {
     }
   }
 
-  const holdOnce: Holding['hold'] = async (seller, { basketId, orderId, ...wish }) => {
+  const holdOnce: Holding['hold'] = async (seller, { basketId, orderId, ...request }) => {
     baskets.refuseSpent(basketId)
     const known = baskets.get(basketId)
     if (known) await baskets.makeCertain(known)
     baskets.refuseSpent(basketId)
     const basket = known ?? (await manualTicket(seller, basketId, orderId))
     try {
-      await holdInto(basket, wish)
+      await holdInto(basket, request)
       if (!known) baskets.add(basket)
     } catch (error) {
       // The opening had no answer. Retire the basket's id; any late write ends with the lease.
@@ -244,7 +244,7 @@ async function makeHarmless({ baskets }: HoldingOptions, basket: OpenBasket) {
   throw new Refusal('OUTCOME_UNKNOWN', {})
 }
 
-type Wish = Pick<HoldInput, 'wanted' | 'instead' | 'asPackage'>
+type HoldingRequest = Pick<HoldInput, 'wanted' | 'instead' | 'asPackage'>
 
 const placeOf = ({ eventId, areaId, slot }: Place) => ({ eventId, areaId, slot })
 

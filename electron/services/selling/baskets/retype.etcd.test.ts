@@ -171,8 +171,8 @@ describe('a group', () => {
     await north.caughtUp()
     const sale = newSale()
     const two = await north.selling.hold(north.seller, { ...sale, wanted: best('adult', 'adult') })
-    const wish = { ...sale, wanted: best('adult', 'adult', 'adult'), instead: slotsOf(two).map(place) }
-    const three = await north.selling.hold(north.seller, wish)
+    const request = { ...sale, wanted: best('adult', 'adult', 'adult'), instead: slotsOf(two).map(place) }
+    const three = await north.selling.hold(north.seller, request)
     expect(slotsOf(three)).toEqual([17, 18, 19])
     const four = {
       ...sale,

@@ -127,8 +127,8 @@ describe('asking for the best', () => {
   it('prices each seat by itself', async () => {
     await open()
     const till = await start(1)
-    const { priceType: _, ...wish } = bestOf(eventId, 2)
-    const wanted = [{ ...wish, priceTypes: ['adult', 'child'] }]
+    const { priceType: _, ...request } = bestOf(eventId, 2)
+    const wanted = [{ ...request, priceTypes: ['adult', 'child'] }]
     const basket = await till.selling.hold(till.seller, { ...newSale(), wanted })
     expect(basket.stored.lines.map(line => line.priceMinor)).toEqual([30_00, 15_00])
   })

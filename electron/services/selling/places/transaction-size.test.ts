@@ -31,7 +31,7 @@ const seatsOf = (count: number) =>
   fc.uniqueArray(fc.integer({ min: 0, max: 400 }), { minLength: count, maxLength: count })
 
 /** The first set keeps what the basket has, as one adult more beside the others does; the rest are anywhere. */
-const wishes = fc
+const requests = fc
   .record({
     count: fc.integer({ min: 1, max: 40 }),
     kept: fc.integer({ min: 0, max: 40 }),
@@ -48,7 +48,7 @@ const wishes = fc
 
 it('never asks etcd for more than it takes, whatever the basket and its alternatives', () => {
   fc.assert(
-    fc.property(wishes, ({ first, held, rest, others }) =>
+    fc.property(requests, ({ first, held, rest, others }) =>
       fits(holdOf([first, ...rest], first.slice(0, held), others).txn),
     ),
     { numRuns: 1_000 },

@@ -6,7 +6,7 @@ import { isSamePlace } from '#shared/orders/order-rules'
 import { bestGroups } from '#shared/selling/best-available'
 import type { Wanted } from '#shared/selling/contract'
 import type { Wished } from '#shared/waiting/wish'
-import type { StoredWish } from '../../../keyspace'
+import type { WaitingListEntry } from '../../../keyspace'
 import { freeSlots, type ReplicaState, venueOf } from '../../../replica'
 import { seatedParts } from '../places/best'
 import { lineAt } from './line'
@@ -15,7 +15,7 @@ type Ticket = Extract<Wanted, { pick: 'slot' }>
 
 /** Free places that belong to somebody on the waiting list. */
 interface Due {
-  wish: StoredWish
+  entry: WaitingListEntry
   tickets: Ticket[]
 }
 
@@ -37,11 +37,11 @@ export function dueAt(
   const taken: Place[] = []
   /** A long list has few different wishes, and each search goes through the whole house. */
   const unmet = new Set<string>()
-  for (const wish of lineAt(state, eventId, nowMs)) {
-    const shape = [wish.count, wish.ticketType, wish.hasWheelchair, wish.maySitApart].join()
+  for (const entry of lineAt(state, eventId, nowMs)) {
+    const shape = [entry.count, entry.ticketType, entry.hasWheelchair, entry.maySitApart].join()
     if (unmet.has(shape)) continue
-    const tickets = fitting(state, typesFor(state, wish, nowMs), wish, { taken, own: alsoFree })
-    if (tickets.length > 0) due.push({ wish, tickets })
+    const tickets = fitting(state, typesFor(state, entry, nowMs), entry, { taken, own: alsoFree })
+    if (tickets.length > 0) due.push({ entry, tickets })
     else unmet.add(shape)
     taken.push(...tickets)
   }
@@ -54,18 +54,18 @@ const priceOf = (type: TicketType) => pricesForGuests(type).find(isForOne)
 /** The ticket types on sale that could meet a wish, in the counter's order. */
 export function typesFor(
   state: ReplicaState,
-  wish: Wished & { eventId: string },
+  entry: Wished & { eventId: string },
   nowMs: number,
 ): TicketType[] {
-  const { event, ticketTypes } = state.inventories.get(wish.eventId) ?? {}
+  const { event, ticketTypes } = state.inventories.get(entry.eventId) ?? {}
   if (!event || !ticketTypes) return []
   return [...ticketTypes.values()]
     .map(({ value }) => value)
     .filter(
       type =>
-        (wish.ticketType ?? type.type) === type.type &&
-        wish.count <= (type.limits.perOrder ?? wish.count) &&
-        (type.sells.by === 'zones' || !wish.hasWheelchair) &&
+        (entry.ticketType ?? type.type) === type.type &&
+        entry.count <= (type.limits.perOrder ?? entry.count) &&
+        (type.sells.by === 'zones' || !entry.hasWheelchair) &&
         priceOf(type) &&
         !whyNotOnSale(event.value, type, nowMs, venueOf(state)?.timeZone),
     )
@@ -76,18 +76,18 @@ export function typesFor(
 function fitting(
   state: ReplicaState,
   types: readonly TicketType[],
-  wish: Wished,
+  entry: Wished,
   besides: Besides,
 ): Ticket[] {
   for (const type of types) {
-    const tickets = ofOneType(state, type, wish, besides)
-    if (tickets.length === wish.count) return tickets
+    const tickets = ofOneType(state, type, entry, besides)
+    if (tickets.length === entry.count) return tickets
   }
-  if (!wish.maySitApart || wish.hasWheelchair) return []
+  if (!entry.maySitApart || entry.hasWheelchair) return []
   // People who sit apart anyway may sit in different zones.
   const seated = types.filter(({ sells }) => sells.by === 'zones')
   const singles: Ticket[] = []
-  while (singles.length < wish.count) {
+  while (singles.length < entry.count) {
     const [next] = fitting(state, seated, { count: 1 }, { ...besides, taken: [...besides.taken, ...singles] })
     if (!next) return []
     singles.push(next)
@@ -95,9 +95,9 @@ function fitting(
   return singles
 }
 
-function ofOneType(state: ReplicaState, type: TicketType, wish: Wished, besides: Besides): Ticket[] {
+function ofOneType(state: ReplicaState, type: TicketType, entry: Wished, besides: Besides): Ticket[] {
   const { eventId, sells, type: ticketType } = type
-  const { count } = wish
+  const { count } = entry
   const inventory = state.inventories.get(eventId)
   const priceType = priceOf(type)?.priceType
   if (!inventory || !priceType) return []
@@ -110,9 +110,9 @@ function ofOneType(state: ReplicaState, type: TicketType, wish: Wished, besides:
     priceType,
   })
   if (sells.by === 'zones') {
-    const wanted = { count, zones: sells.zones, wheelchairs: wish.hasWheelchair ? 1 : 0, most: 1 }
+    const wanted = { count, zones: sells.zones, wheelchairs: entry.hasWheelchair ? 1 : 0, most: 1 }
     const [group] = bestGroups(seatedParts(state, inventory, { eventId }, besides), wanted)
-    if (!group || (group.pieces > 1 && !wish.maySitApart)) return []
+    if (!group || (group.pieces > 1 && !entry.maySitApart)) return []
     return group.seats.map(({ areaId, seat }) => ticket(areaId, seat.slot))
   }
   const { area, claims } = inventory.areas.get(sells.areaId) ?? {}

@@ -45,7 +45,7 @@ export async function catchUpForWaiting(
   parts: Uses<'connection' | 'replica' | 'clock'>,
   wanted: readonly Wanted[],
 ): Promise<void> {
-  const wishes = [...keptOf(parts.replica.state, keyspace.wish).values()]
-  const awaited = wanted.filter(want => wishes.some(wish => wish.eventId === want.eventId && !wish.orderId))
+  const entries = [...keptOf(parts.replica.state, keyspace.wish).values()]
+  const awaited = wanted.filter(want => entries.some(entry => entry.eventId === want.eventId && !entry.orderId))
   if (awaited.length > 0) await isPictureWhole(parts, awaited)
 }

@@ -1,22 +1,22 @@
 import type { Event } from '#shared/events/event'
 import { doorsMs } from '#shared/waiting/times'
-import { keyspace, type StoredWish } from '../../../keyspace'
+import { keyspace, type WaitingListEntry } from '../../../keyspace'
 import { keptOf, type ReplicaState } from '../../../replica'
 
 /** All wishes for an event, the first in line first. */
-export const wishesAt = (state: ReplicaState, eventId: string): StoredWish[] =>
+export const waitingListAt = (state: ReplicaState, eventId: string): WaitingListEntry[] =>
   [...keptOf(state, keyspace.wish).values()]
-    .filter(wish => wish.eventId === eventId)
+    .filter(entry => entry.eventId === eventId)
     // Only a restore can give two wishes one turn.
     .sort((a, b) => a.turn - b.turn || (a.at + a.username < b.at + b.username ? -1 : 1))
 
-export const isHere = ({ hereFor }: StoredWish, { start }: Event): boolean => hereFor === start
+export const isHere = ({ hereFor }: WaitingListEntry, { start }: Event): boolean => hereFor === start
 
 /** The wishes that can get an offer now. Once the doors are open, those are the people in the foyer. */
-export function lineAt(state: ReplicaState, eventId: string, nowMs: number): StoredWish[] {
+export function lineAt(state: ReplicaState, eventId: string, nowMs: number): WaitingListEntry[] {
   const event = state.inventories.get(eventId)?.event?.value
-  return wishesAt(state, eventId).filter(
-    wish => event && !wish.orderId && (nowMs < doorsMs(event) || isHere(wish, event)),
+  return waitingListAt(state, eventId).filter(
+    entry => event && !entry.orderId && (nowMs < doorsMs(event) || isHere(entry, event)),
   )
 }
 

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { GuestWish } from '#shared/audience/contract'
+import type { CustomerWaitingListEntry } from '#shared/audience/contract'
 import { placesAtMost } from '#shared/waiting/wish'
 import { classes } from '../../../ui/classes'
 import { confirmOwnAddress } from '../account/steps'
@@ -15,13 +15,13 @@ const look = classes(cardLook, 'grid max-w-[75ch] gap-3 p-4')
 export function WaitingList({ eventId }: { eventId: string }) {
   const { sendsCodes, rules } = useWelcome()
   const event = useEvents(state => state.events?.get(eventId))
-  const wish = useLists(state => state.wishes.find(own => own.eventId === eventId))
+  const entry = useLists(state => state.wishes.find(own => own.eventId === eventId))
   const most = sendsCodes ? Math.min(rules.reservedAtMost, placesAtMost) : 0
-  if (event?.status !== 'on-sale' || (!wish && (event.left > 0 || most === 0))) return null
+  if (event?.status !== 'on-sale' || (!entry && (event.left > 0 || most === 0))) return null
   return (
     <section aria-label={text.waitingList.title} aria-live="polite" className={look}>
       <h2 className="text-title">{text.waitingList.title}</h2>
-      {wish ? <Turn wish={wish} isAtEvent /> : <Join eventId={eventId} most={most} />}
+      {entry ? <Turn entry={entry} isAtEvent /> : <Join eventId={eventId} most={most} />}
     </section>
   )
 }
@@ -29,18 +29,18 @@ export function WaitingList({ eventId }: { eventId: string }) {
 /** In the account: a card for each list that the guest is on. */
 export function OwnTurns({ onlyOffers }: { onlyOffers?: boolean }) {
   const events = useEvents(state => state.events)
-  return useLists(state => state.wishes).map(wish => {
-    const event = events?.get(wish.eventId)
+  return useLists(state => state.wishes).map(entry => {
+    const event = events?.get(entry.eventId)
     return (
       event &&
-      (wish.isOffered || !onlyOffers) &&
+      (entry.isOffered || !onlyOffers) &&
       event.status !== 'cancelled' && (
-        <section key={wish.eventId} className={look}>
+        <section key={entry.eventId} className={look}>
           <h2 className="text-title">{text.waitingList.title}</h2>
           <p>
             <bdi className="font-semibold">{named(event.name)}</bdi> {momentOf(event.start)}
           </p>
-          <Turn wish={wish} />
+          <Turn entry={entry} />
         </section>
       )
     )
@@ -75,8 +75,8 @@ function Join({ eventId, most }: { eventId: string; most: number }) {
 }
 
 /** Leaving loses the turn for good, so it asks first. */
-function Turn({ wish, isAtEvent }: { wish: GuestWish; isAtEvent?: boolean }) {
-  const { eventId, count, position, isOffered, isAccepted, until } = wish
+function Turn({ entry, isAtEvent }: { entry: CustomerWaitingListEntry; isAtEvent?: boolean }) {
+  const { eventId, count, position, isOffered, isAccepted, until } = entry
   const [isAsking, setAsking] = useState(false)
   const say = text.waitingList
   const [standing, leave] = isOffered

@@ -14,14 +14,14 @@ export const chosen = (): Promise<void> => last
  * Changes the basket. Wishes are sent one after another, and each is made from the basket that the one before has left,
  * so quick touches add up.
  */
-export function choose(wish: (lines: readonly GuestTicket[]) => Wanted[]): void {
+export function choose(request: (lines: readonly GuestTicket[]) => Wanted[]): void {
   const { guests } = useWindow.getState()
   const isStillHere = () => useWindow.getState().guests === guests
   waiting++
   last = last.then(async () => {
     try {
       if (!isStillHere()) return
-      const { basket } = await boxOffice.choose({ wanted: wish(useVisit.getState().basket?.lines ?? []) })
+      const { basket } = await boxOffice.choose({ wanted: request(useVisit.getState().basket?.lines ?? []) })
       if (!isStillHere()) return
       showBasket(basket)
       tell(undefined)

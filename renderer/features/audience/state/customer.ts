@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { GuestMessage, GuestWish } from '#shared/audience/contract'
+import type { GuestMessage, CustomerWaitingListEntry } from '#shared/audience/contract'
 import { connected } from '../../../stores/follow-feed'
 import { Disconnected } from '../../../transport/failures'
 import { useRefresh } from './refresh'
@@ -9,7 +9,7 @@ interface Lists {
   favourites: string[]
   subscriptions: { eventId: string; limit?: number | undefined; waitsForPlaces?: boolean | undefined }[]
   messages: GuestMessage[]
-  wishes: GuestWish[]
+  wishes: CustomerWaitingListEntry[]
 }
 
 const empty: Lists = { favourites: [], subscriptions: [], messages: [], wishes: [] }
@@ -45,11 +45,11 @@ export function followCustomer(): void {
 
 /** The lists that change without the customer. */
 async function readNews() {
-  const [{ messages }, { wishes }] = await Promise.all([
+  const [{ messages }, { wishes: entries }] = await Promise.all([
     boxOffice.inbox({}),
     useWindow.getState().welcome?.sendsCodes ? boxOffice.wishes({}) : empty,
   ])
-  return { messages, wishes }
+  return { messages, wishes: entries }
 }
 
 export async function readLists(): Promise<void> {

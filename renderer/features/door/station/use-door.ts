@@ -69,9 +69,9 @@ export function useAnswers(eventId: string | undefined) {
   async function send({ scanId, way, who }: Question, despite?: DoorResult): Promise<Verdict | undefined> {
     const turn = ++asked.current
     setAnswer(undefined)
-    const wish = { scanId, way, despite }
+    const request = { scanId, way, despite }
     const call =
-      'readings' in who ? terminal.door.scan({ ...wish, ...who }) : terminal.door.admit({ ...wish, ...who })
+      'readings' in who ? terminal.door.scan({ ...request, ...who }) : terminal.door.admit({ ...request, ...who })
     const said = await inTime(call)
     if (said) unanswered.current.delete(JSON.stringify([way, who]))
     else unanswered.current.set(JSON.stringify([way, who]), scanId)

@@ -14,7 +14,7 @@ import type { Overlap } from './overlap-question'
 import { bookingOf, hasStart, type Kin, kinOf, kinWith } from './placing'
 
 /** What a new event's form asks for: a draft for each date. */
-export interface Wish {
+export interface CreationRequest {
   drafts: EventDraft[]
   /** They are performances of a production. Otherwise there is one draft. */
   isProduction: boolean
@@ -32,11 +32,11 @@ export function useCreation(onMade: () => void) {
   /** Kept from try to try: the ids, and for each start the draft that an earlier try may have saved. */
   const [tried] = useState(() => ({ operationId: newId(), id: '', drafts: new Map<string, EventDraft>() }))
   const [done, setDone] = useState<{ made: number; of: number }>()
-  const [question, setQuestion] = useState<{ overlaps: Overlap[]; wish: Wish }>()
+  const [question, setQuestion] = useState<{ overlaps: Overlap[]; request: CreationRequest }>()
 
-  const overlapsIn = (wish: Wish, schedule: readonly Scheduled[], kin: Kin) => {
-    const wanted = wish.drafts.flatMap(draft => bookingOf(draft, timeZone))
-    const fresh = wish.isProduction ? wanted.filter(one => !hasStart(kin, one)) : wanted
+  const overlapsIn = (request: CreationRequest, schedule: readonly Scheduled[], kin: Kin) => {
+    const wanted = request.drafts.flatMap(draft => bookingOf(draft, timeZone))
+    const fresh = request.isProduction ? wanted.filter(one => !hasStart(kin, one)) : wanted
     return overlapsOf(
       fresh,
       schedule.filter(({ eventId }) => eventId !== tried.id),
@@ -49,7 +49,7 @@ export function useCreation(onMade: () => void) {
     tried.drafts.set(key, sent)
     return eventId
   }
-  const makePerformances = async ({ drafts, status, blocksOf }: Wish, kin: Kin) => {
+  const makePerformances = async ({ drafts, status, blocksOf }: CreationRequest, kin: Kin) => {
     const productionId = kin.productionId ?? tried.id
     await terminal.events.joinProduction({ productionId, eventIds: kin.loners })
     const eventIds: string[] = []
@@ -60,23 +60,23 @@ export function useCreation(onMade: () => void) {
     return eventIds[0]
   }
 
-  const action = useAction(async (wish: Wish, isAnswered: boolean) => {
+  const action = useAction(async (request: CreationRequest, isAnswered: boolean) => {
     const {
       drafts: [first],
       status,
       blocksOf,
-    } = wish
+    } = request
     if (!first) return
     setQuestion(undefined)
     const { schedule } = await terminal.events.choices()
-    const kin = wish.isApart
+    const kin = request.isApart
       ? kinWith(tried.id || undefined, schedule)
-      : kinOf(first, schedule, wish.original)
-    const overlaps = isAnswered ? [] : overlapsIn(wish, schedule, kin)
-    if (overlaps.length > 0) return setQuestion({ overlaps, wish })
+      : kinOf(first, schedule, request.original)
+    const overlaps = isAnswered ? [] : overlapsIn(request, schedule, kin)
+    if (overlaps.length > 0) return setQuestion({ overlaps, request })
     tried.id ||= readableId(first.details.name)
-    const eventId = wish.isProduction
-      ? await makePerformances(wish, kin)
+    const eventId = request.isProduction
+      ? await makePerformances(request, kin)
       : await make('', first, { operationId: tried.operationId, eventId: tried.id, status, blocksOf })
     navigate(`/manage/events/${eventId}`)
     onMade()

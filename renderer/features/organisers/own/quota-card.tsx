@@ -67,10 +67,10 @@ export function QuotaCard({ onChanged, ...detail }: EventInDetail & { onChanged(
     if (!offer) return
     const { areaId, ticketType, priceType, priceMinor } = offer
     const slots = places.map(({ slot }) => slot)
-    const wish = { eventId, areaId, ticketType, priceType, priceMinor, slots, to: invoiceTo(address) }
+    const request = { eventId, areaId, ticketType, priceType, priceMinor, slots, to: invoiceTo(address) }
     setMade(undefined)
     try {
-      setMade(await terminal.ownEvents.sell({ ...wish, orderId: ids.idFor(wish) }))
+      setMade(await terminal.ownEvents.sell({ ...request, orderId: ids.idFor(request) }))
       setTyped('')
     } catch (failure) {
       // Until the cluster answers, the form keeps its places and its id, so that Enter retries the same sale.

@@ -50,12 +50,12 @@ export function CloseForm({ draft, before, dates, eventIds, way, onWay, onClosed
   const figures = JSON.stringify(draft)
   const { state, busy, run } = useAction(async (unlessShort: boolean): Promise<void> => {
     if (!paidBy) return
-    const wish = { seen: draft, paidBy }
+    const request = { seen: draft, paidBy }
     try {
       await terminal.reports.settle({
-        ...wish,
+        ...request,
         eventIds: [...eventIds],
-        operationId: ids.idFor(wish),
+        operationId: ids.idFor(request),
         unlessShort,
         ...(isWitnessed && { witness }),
       })

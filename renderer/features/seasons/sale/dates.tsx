@@ -7,23 +7,23 @@ import { Kbd } from '../../../ui/kbd'
 import { seasonsText } from '../../../ui/text/later'
 import { usePageKeys } from '../../../ui/use-page-keys'
 import { dateName } from '../words'
-import type { Wish } from './use-wish'
+import type { SeasonTicketDraft } from './use-wish'
 
 const text = seasonsText.sale
 
 /** A package's dates that are still to come. Where the guest chooses, each has a box. */
 export function Dates({
   pack: { eventIds, choose },
-  wish,
+  request,
   setDates,
   refuse,
-}: Pick<Wish, 'wish' | 'setDates' | 'refuse'> & { pack: Package }) {
+}: Pick<SeasonTicketDraft, 'request' | 'setDates' | 'refuse'> & { pack: Package }) {
   const timeZone = useTimeZone()
   const byId = useEvents(state => state.byId)
   const events = eventIds
     .flatMap(eventId => byId.get(eventId) ?? [])
     .sort((a, b) => a.start.localeCompare(b.start))
-  const chosen = wish.eventIds
+  const chosen = request.eventIds
   const keys = new Map(
     events
       .filter(({ status }) => choose && status === 'on-sale')

@@ -23,14 +23,14 @@ import { useAction } from '../../../ui/use-action'
 import { usePageKeys } from '../../../ui/use-page-keys'
 import { toggleTool } from '../../selling/basket/basket-tool'
 import { Prices } from './prices'
-import type { Wish } from './use-wish'
+import type { SeasonTicketDraft } from './use-wish'
 
 const text = seasonsText.sale
 const priceKeys = ['F1', 'F2', 'F3', 'F4', 'F5', 'F6', 'F7', 'F8'] as const
 
 /** Who subscribes, where they sit and what they pay. From here the tickets go into the counter's basket. */
-export function Party({ pack, wished, listed }: { pack: Package; wished: Wish; listed: string[] }) {
-  const { wish, shown, isCurrent, failed, hasDates, refused, refuse, removeAt, setZone, times, setTimes } =
+export function Party({ pack, wished, listed }: { pack: Package; wished: SeasonTicketDraft; listed: string[] }) {
+  const { request, shown, isCurrent, failed, hasDates, refused, refuse, removeAt, setZone, times, setTimes } =
     wished
   const [, navigate] = useLocation()
   const [isOnCard, setOnCard] = useState(false)
@@ -46,12 +46,12 @@ export function Party({ pack, wished, listed }: { pack: Package; wished: Wish; l
   const keyOf = (priceType: string) => priceKeys[inKeyOrder.indexOf(priceType)]
   const zones = [...new Set(pack.prices.map(({ zone }) => zone))]
   function nextZone(by: number) {
-    const at = zones.indexOf(wish.zone ?? shown?.people[0]?.zone ?? '')
+    const at = zones.indexOf(request.zone ?? shown?.people[0]?.zone ?? '')
     setZone(zones.at((at + by) % zones.length) ?? '')
   }
   const hold = useAction(async () => {
     const basket = await basketActs
-      .add(ids => terminal.seasons.hold({ ...wish, ...ids, isOnCard, seen: shown }))
+      .add(ids => terminal.seasons.hold({ ...request, ...ids, isOnCard, seen: shown }))
       .catch((failure: unknown) => wished.again().then(() => Promise.reject(failure)))
     const eventId = basket?.lines.findLast(line => line.season)?.eventId
     if (!eventId) return
@@ -61,7 +61,7 @@ export function Party({ pack, wished, listed }: { pack: Package; wished: Wish; l
     // Renewals go by the buyer.
     if (!useTill.getState().buyer) toggleTool('buyer')
   })
-  const canHold = hasDates && wish.priceTypes.length > 0 && !failed
+  const canHold = hasDates && request.priceTypes.length > 0 && !failed
   useEffect(() => {
     if (!isWanted || (canHold && !isCurrent)) return
     setWanted(false)
@@ -76,7 +76,7 @@ export function Party({ pack, wished, listed }: { pack: Package; wished: Wish; l
         .filter(([priceType]) => keyOf(priceType))
         .flatMap(([priceType]) => [
           [keyOf(priceType), () => add(priceType)],
-          [`Shift+${keyOf(priceType)}`, () => removeAt(wish.priceTypes.lastIndexOf(priceType))],
+          [`Shift+${keyOf(priceType)}`, () => removeAt(request.priceTypes.lastIndexOf(priceType))],
         ]),
     ),
     ...Object.fromEntries(
@@ -107,9 +107,9 @@ export function Party({ pack, wished, listed }: { pack: Package; wished: Wish; l
           <Select
             label={text.zone}
             labelShown={false}
-            value={wish.zone ?? ''}
+            value={request.zone ?? ''}
             options={[
-              { value: '', label: wish.at ? text.seats.chosen : text.anyZone },
+              { value: '', label: request.at ? text.seats.chosen : text.anyZone },
               ...zones.map(value => ({ value, label: named(value) })),
             ]}
             onValue={setZone}
@@ -120,13 +120,13 @@ export function Party({ pack, wished, listed }: { pack: Package; wished: Wish; l
       </div>
       <ul className="min-h-0 grow divide-y divide-line overflow-y-auto border-line border-t">
         {!hasDates && <li className="p-3 font-semibold">{text.chooseDates(datesIn(pack))}</li>}
-        {wish.priceTypes.length === 0 && (
+        {request.priceTypes.length === 0 && (
           <li className="grid gap-2 p-3 text-ink-soft">
             {text.addPeople}
             <Prices pack={pack} />
           </li>
         )}
-        {[...wish.priceTypes.entries()].map(([n, priceType]) => (
+        {[...request.priceTypes.entries()].map(([n, priceType]) => (
           <Person
             key={n}
             name={named(new Map(kinds).get(priceType) ?? '')}

@@ -8,7 +8,7 @@ import { seasonsText } from '../../../ui/text/later'
 import { seatName } from '../../reports/seats/describe'
 import { SalesMap } from '../../reports/seats/sales-map'
 import { kindMarks, type SeatLook, seasonDrawing, seatLooks } from './drawing'
-import type { Wish } from './use-wish'
+import type { SeasonTicketDraft } from './use-wish'
 
 const text = seasonsText.sale
 
@@ -16,9 +16,9 @@ const text = seasonsText.sale
 export function SeasonMap({
   map: { eventId, areas },
   shown,
-  wish: { at },
+  request: { at },
   sitAt,
-}: Pick<Wish, 'shown' | 'wish' | 'sitAt'> & { map: NonNullable<Wish['map']> }) {
+}: Pick<SeasonTicketDraft, 'shown' | 'request' | 'sitAt'> & { map: NonNullable<SeasonTicketDraft['map']> }) {
   useEffect(() => showInventory(eventId), [eventId])
   const isThere = useInventory(state => state.status === 'shown' && state.eventId === eventId)
   const plan = useSeatPlan()

@@ -17,7 +17,7 @@ import { Dates } from './dates'
 import { Party } from './party'
 import { SeasonMap } from './season-map'
 import { SeatField } from './seat-field'
-import { useWish } from './use-wish'
+import { useRequest } from './use-wish'
 
 const text = seasonsText.sale
 
@@ -88,7 +88,7 @@ export function SeasonScreen() {
 }
 
 function Sale({ pack, list, listed }: { pack: Package; list: ReactNode; listed: string[] }) {
-  const wished = useWish(pack)
+  const wished = useRequest(pack)
   return (
     <div className="grid h-full min-h-0 grid-cols-[17rem_minmax(0,1fr)_21rem] narrow:grid-cols-[14rem_minmax(0,1fr)_18rem]">
       <div className="overflow-y-auto border-line border-r bg-surface">

@@ -10,12 +10,12 @@ import { controlLook } from '../../../ui/field'
 import { seasonsText } from '../../../ui/text/later'
 import { isWriting } from '../../../ui/use-field-takes-typing'
 import { seatName } from '../../reports/seats/describe'
-import type { Wish } from './use-wish'
+import type { SeasonTicketDraft } from './use-wish'
 
 const text = seasonsText.sale
 
 /** Takes a seat by its name. A letter that is typed anywhere begins it; digits count people. */
-export function SeatField({ map, sitAt, refuse, times, setTimes }: Wish) {
+export function SeatField({ map, sitAt, refuse, times, setTimes }: SeasonTicketDraft) {
   const plan = useSeatPlan()
   const [typed, setTyped] = useState('')
   /** The seats of that name, if several sections have one. */

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { isRefusal } from '#shared/contract/refusals'
 import { seatName } from '#shared/seasons/card'
-import type { SeasonWish } from '#shared/seasons/contract'
+import type { SeasonRequest } from '#shared/seasons/contract'
 import { datesIn, type Package, packageLimits } from '#shared/seasons/package'
 import { useEvents } from '../../../stores/events'
 import { terminal } from '../../../transport'
@@ -10,10 +10,10 @@ import { useRead } from '../../../ui/use-latest'
 
 const text = seasonsText.sale
 
-type Choice = Pick<SeasonWish, 'eventIds' | 'zone' | 'at'>
+type Choice = Pick<SeasonRequest, 'eventIds' | 'zone' | 'at'>
 
 /** What the guest wants of a package, with the seats and the map that the till finds for it. They follow other sales. */
-export function useWish(pack: Package) {
+export function useRequest(pack: Package) {
   const { packageId } = pack
   // The people, and what was chosen of each package, stay while the guest asks about another one.
   const [priceTypes, setPeople] = useState<string[]>([])
@@ -28,15 +28,15 @@ export function useWish(pack: Package) {
   const placesLeft = useEvents(({ byId }) =>
     eventIds.map(eventId => `${byId.get(eventId)?.left} ${byId.get(eventId)?.status}`).join(),
   )
-  const wish = { ...choice, priceTypes, packageId }
-  const asked = JSON.stringify(wish)
+  const request = { ...choice, priceTypes, packageId }
+  const asked = JSON.stringify(request)
   const map = useRead(
     async () => (hasDates ? terminal.seasons.map({ packageId, eventIds }) : undefined),
     `${packageId} ${eventIds} ${placesLeft}`,
   )
   const proposal = useRead(
     async () =>
-      hasDates && priceTypes.length > 0 ? { asked, seen: await terminal.seasons.propose(wish) } : undefined,
+      hasDates && priceTypes.length > 0 ? { asked, seen: await terminal.seasons.propose(request) } : undefined,
     asked + placesLeft,
   )
   const failed = [map.state, proposal.state].find(({ status }) => status === 'failed')
@@ -45,9 +45,9 @@ export function useWish(pack: Package) {
     setChoices(before => ({ ...before, [packageId]: { ...choice, ...before[packageId], ...changed } }))
   }
   /** A seat that cannot be had leaves the proposal as it is. */
-  async function sitAt(at: SeasonWish['at']) {
+  async function sitAt(at: SeasonRequest['at']) {
     const asked = {
-      ...wish,
+      ...request,
       at,
       zone: undefined,
       priceTypes: priceTypes[0] ? priceTypes : pack.prices.slice(0, 1).map(own => own.priceType),
@@ -62,7 +62,7 @@ export function useWish(pack: Package) {
     change({ at: at && { ...at, name: seat && seatName(seat) }, zone: undefined })
   }
   return {
-    wish,
+    request,
     hasDates,
     map: hasDates && map.state.status !== 'failed' ? map.answer : undefined,
     /** Stays while the next one is on its way, so that nothing flickers. */
@@ -90,4 +90,4 @@ export function useWish(pack: Package) {
     setTimes,
   }
 }
-export type Wish = ReturnType<typeof useWish>
+export type SeasonTicketDraft = ReturnType<typeof useRequest>

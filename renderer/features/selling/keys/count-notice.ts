@@ -11,7 +11,7 @@ import type { CountWarning } from './typed-count'
 export function countNotice(
   meant: CountWarning,
   typed: string,
-  { priceName, ...wish }: Omit<Adding, 'count'> & { priceName: string },
+  { priceName, ...request }: Omit<Adding, 'count'> & { priceName: string },
   currency = '',
 ): Notice {
   const text = counterText.counts
@@ -19,13 +19,13 @@ export function countNotice(
   const cashMinor = typedMinor(typed, currency) ?? 0
   const one = {
     does: 'add' as const,
-    ...wish,
+    ...request,
     count: 1,
     typed,
     label: text.one(named(priceName), formatMoney(cashMinor, currency, 'short')),
   }
   if (meant.means === 'too-many') return { tone: 'warn', ...counterText.atMost(mostAtOnce), remedy: one }
   const { count } = meant
-  const all = { does: 'add' as const, ...wish, count, label: text.all(count, named(priceName)) }
+  const all = { does: 'add' as const, ...request, count, label: text.all(count, named(priceName)) }
   return { tone: 'warn', ...text.ask(count, named(priceName)), isCount: true, remedy: one, others: [all] }
 }

@@ -29,9 +29,9 @@ export function nextSeats(
   { places, accessible, passed }: Party,
   zones: readonly string[],
 ): OtherSeats | undefined {
-  const wish = { count: places.length, zones, wheelchairs: accessible, most: 1 }
-  const [best] = bestGroups(seatedParts(inventory, places), wish)
-  const [next] = bestGroups(seatedParts(inventory, [], [...places, ...passed.flat()]), wish)
+  const request = { count: places.length, zones, wheelchairs: accessible, most: 1 }
+  const [best] = bestGroups(seatedParts(inventory, places), request)
+  const [next] = bestGroups(seatedParts(inventory, [], [...places, ...passed.flat()]), request)
   const isChoice = next !== undefined && best !== undefined && next.patches <= best.patches
   if (isChoice) return { places: placesOf(inventory, next), passed: [...passed, places] }
   const first = best ? placesOf(inventory, best) : places

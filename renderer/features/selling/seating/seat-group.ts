@@ -83,7 +83,7 @@ export async function seatsBeside(
 }
 
 /** Whether two wishes are for the same event and ticket type, and so can be merged. */
-export function sameWish(
+export function sameRequest(
   a: Pick<Gathering, 'eventId' | 'ticketType'>,
   b: Pick<Gathering, 'eventId' | 'ticketType'>,
 ) {

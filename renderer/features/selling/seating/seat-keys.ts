@@ -11,14 +11,14 @@ import { isNumbered } from '../../../till/rules/bill'
 import { offerForZone, priceFor } from '../../../till/rules/offers'
 import { listedPrice } from '../../../till/rules/picks'
 import { type PlaceId, placeOf } from '../../../till/rules/places'
-import type { Wish } from '../../../till/rules/wishes'
+import type { TicketRequest } from '../../../till/rules/wishes'
 import { isTillInUse } from '../../../till/till-store'
 import { type Choice, currentChoice } from '../choice'
 import { clearChoice, type Gathering, type Group, useDesk } from '../desk'
 import { exchangeNow } from '../exchange'
 import { finder } from './find-seats'
 import { givenBack } from './give-back'
-import { chosenByHand, groupLines, groupOf, sameWish, seatingIn, seatsBeside } from './seat-group'
+import { chosenByHand, groupLines, groupOf, sameRequest, seatingIn, seatsBeside } from './seat-group'
 import { warnOfNoOther, warnOfSeats } from './seat-warnings'
 import { sharedOut } from './shared-out'
 
@@ -57,7 +57,7 @@ export function addSeats({ inventory, chosen }: Choice, priceType: string, count
   const kind = { eventId: inventory.event.eventId, ticketType: chosen.type.type }
   const { gathering } = useDesk.getState()
   const { notice } = useNotice.getState()
-  if (gathering && !sameWish(gathering, kind)) holdNow()
+  if (gathering && !sameRequest(gathering, kind)) holdNow()
   const lacking = accessible > 0 ? undefined : notice?.lacking
   notify(undefined)
   useDesk.setState(({ gathering: own }) => ({
@@ -86,14 +86,14 @@ export function takeSeatAway({ inventory }: Choice, priceType: string): void {
 }
 
 /** Moves the whole group to the chosen zone, with the same tickets or with those of `wish`. */
-export function moveGroup({ inventory, chosen }: Choice, wish?: Wish): void {
+export function moveGroup({ inventory, chosen }: Choice, request?: TicketRequest): void {
   holdNow()
   queue = queue.then(async () => {
     const group = groupIn(inventory.event.eventId)
     const lines = groupLines(group)
-    if (!chosen || (lines.length === 0 && !wish)) return
+    if (!chosen || (lines.length === 0 && !request)) return
     const { type } = chosen
-    const { priceTypes, accessible } = wish ?? {
+    const { priceTypes, accessible } = request ?? {
       priceTypes: lines.map(line => priceFor(type, line.priceType).priceType),
       accessible: group?.accessible ?? 0,
     }
@@ -210,7 +210,7 @@ async function hold(gathering: Gathering, asked: Choice | undefined) {
     await warnOfSeats(choice, { byHand, beside: joined.beside, count: joined.wanted.length })
     return
   }
-  const before = group && sameWish(group, gathering) ? groupLines(group) : []
+  const before = group && sameRequest(group, gathering) ? groupLines(group) : []
   await holdBest(
     choice.inventory,
     {
@@ -237,13 +237,13 @@ async function clicksShown(): Promise<void> {
 
 async function holdBest(
   inventory: PlannedInventory,
-  wish: Gathering,
+  request: Gathering,
   instead: readonly TicketLine[],
   isShown: (basket: Basket) => Promise<void> = basketShown,
 ) {
-  const { eventId, ticketType, priceTypes, accessible } = wish
+  const { eventId, ticketType, priceTypes, accessible } = request
   const kept = (currentBasket()?.lines ?? []).filter(line => !instead.some(own => isSamePlace(own, line)))
-  const hasParty = priceTypes.some(priceType => listedPrice({ ...wish, priceType }, inventory.ticketTypes)?.party)
+  const hasParty = priceTypes.some(priceType => listedPrice({ ...request, priceType }, inventory.ticketTypes)?.party)
   const want: Wanted = {
     pick: 'best',
     eventId,

@@ -37,15 +37,15 @@ export async function warnOfSeats(
   const lines = groupLines(group)
   if (!group || lines.length === 0) return
   const { ticketType, accessible, seating } = group
-  const wish = { ticketType, accessible, priceTypes: pricesOf(lines) }
+  const request = { ticketType, accessible, priceTypes: pricesOf(lines) }
   const isLacking = lacking > 0 && accessible === 0
   if (!isLacking && seating.patches === 1) return
   const { elsewhere } = await finder()
   if (isLacking) {
     const wheelchairs = Math.min(lacking, lines.length)
-    notify(ordinarySeatsNotice(lacking, elsewhere(choice, { ...wish, accessible: wheelchairs }, lines)))
+    notify(ordinarySeatsNotice(lacking, elsewhere(choice, { ...request, accessible: wheelchairs }, lines)))
   } else {
-    const together = elsewhere(choice, wish, lines, true)
+    const together = elsewhere(choice, request, lines, true)
     notify(partedNotice(lines.length, seating.patches, together))
   }
 }
@@ -60,8 +60,8 @@ export async function warnOfNoOther(choice: Choice, by: 1 | -1): Promise<void> {
     return
   }
   const { elsewhere } = await finder()
-  const wish = { ticketType: group.ticketType, accessible: group.accessible, priceTypes: pricesOf(lines) }
-  notify(noOtherSeatsNotice(lines, elsewhere(choice, wish, lines, true)))
+  const request = { ticketType: group.ticketType, accessible: group.accessible, priceTypes: pricesOf(lines) }
+  notify(noOtherSeatsNotice(lines, elsewhere(choice, request, lines, true)))
 }
 
 const pricesOf = (lines: readonly TicketLine[]) => lines.map(line => line.priceType)

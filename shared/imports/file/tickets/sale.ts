@@ -30,7 +30,7 @@ import {
   type sumFinder,
 } from './sums'
 import { wholeRowsIn } from './whole-rows'
-import { needsOf, rowWished, wishIn } from './wishes'
+import { needsOf, rowWished, requestIn } from './wishes'
 
 type Sold = Entry<'tickets'>
 type TicketRow = Row<'tickets'>
@@ -200,9 +200,9 @@ export function saleReader(
     const sections = meant.areas.filter(
       own => own.sectionId && own.areaId === (anywhere.areaId ?? own.areaId),
     )
-    const hasWish = !seats[0] && !isVoid && sections.length > 0
-    if (hasWish && wishIn(row, meant.areas)) addNote(order, wishIn(row, meant.areas), state === 'unpaid')
-    const inRow = hasWish ? rowWished(row, sections, reading.venue) : undefined
+    const hasRequest = !seats[0] && !isVoid && sections.length > 0
+    if (hasRequest && requestIn(row, meant.areas)) addNote(order, requestIn(row, meant.areas), state === 'unpaid')
+    const inRow = hasRequest ? rowWished(row, sections, reading.venue) : undefined
     const found = isOnPlan ? seatsOnPlan(reading, meant.areas, seats) : []
     const listed = partyPricesOf(row, sale.currency)
     const weights =
@@ -211,7 +211,7 @@ export function saleReader(
     const isScanned = !isVoid && isTonight && wasScanned(row)
     const tickets = sharesOf(sale.minor, weights).map((priceMinor, n) => ({
       ...(found[n] ?? (inAreas[n] ? { areaId: inAreas[n] } : (inRow ?? anywhere))),
-      ...(hasWish && needsOf(row, n) && { needs: needsOf(row, n) }),
+      ...(hasRequest && needsOf(row, n) && { needs: needsOf(row, n) }),
       code: codes[n],
       ...(hasOneCode && (n === 0 ? { isCodeShared: true } : { partyCode: codes[0] })),
       ...(isScanned && n < scannedCount(row) && { wasScanned: true }),

@@ -9,7 +9,7 @@ const saysNothing =
   /^(|any(where|seats?)?|tb[ac]|ga|generaladmission|unreserved|unallocated|na|none|freieplatzwahl)$/
 
 /** What the row says beyond the name of an area. The order keeps it, because the till may not heed it. */
-export const wishIn = (row: Row<'tickets'>, areas: readonly VenueArea[]): string =>
+export const requestIn = (row: Row<'tickets'>, areas: readonly VenueArea[]): string =>
   [...row.headed('row'), ...row.headed('seat')]
     .filter(
       ({ cell }) => !saysNothing.test(joined(cell)) && areas.every(own => joined(own.name) !== joined(cell)),

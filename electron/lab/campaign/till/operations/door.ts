@@ -32,11 +32,11 @@ export const doorOperations: readonly Operation[] = [
       if (!guest) return
       const scanId = newId()
       const despite = random.next() < 0.3 ? 'already-in' : undefined
-      const wish = { scanId, eventId: guest.eventId, way: 'in', how: 'name', by: 'usher', despite } as const
+      const request = { scanId, eventId: guest.eventId, way: 'in', how: 'name', by: 'usher', despite } as const
       await recorder.attempt(
         'let a guest in',
         { does: 'admit', scanId: `${scanId}.0` },
-        () => door.decide(wish, byName(door.list, guest)),
+        () => door.decide(request, byName(door.list, guest)),
         ([verdict]) => verdict?.result,
       )
     },

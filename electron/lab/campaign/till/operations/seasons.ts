@@ -14,7 +14,7 @@ export const seasonOperations: readonly Operation[] = [
     async run(window) {
       const { terminal, random } = window
       const ids = newIds()
-      const wish = {
+      const request = {
         packageId,
         eventIds: random.shuffled(eventIds).slice(0, choose),
         zone: venue.floor.ticketType,
@@ -22,7 +22,7 @@ export const seasonOperations: readonly Operation[] = [
         isOnCard: false,
       }
       const told = await openBasket(window, 'hold a season ticket', ids, () =>
-        terminal.seasons.hold(terminal.seller, { ...ids, ...wish }),
+        terminal.seasons.hold(terminal.seller, { ...ids, ...request }),
       )
       if (told.outcome !== 'ok') return
       const basket = { ...ids, lines: told.value.lines }

@@ -1,6 +1,6 @@
 import { newId } from '#shared/base/ids'
 import { keyspace } from '../../../../keyspace'
-import { wishesAt } from '../../../../services/selling'
+import { waitingListAt } from '../../../../services/selling'
 import { venue } from '../../house'
 import type { Window } from '../window'
 import type { Operation } from './operation'
@@ -9,9 +9,9 @@ const { eventId, floor } = venue.soldOut
 /** The checker judges these by the keys that they write. */
 const unjudged = { does: 'nothing-checked' } as const
 
-const wishes = ({ terminal }: Window) => wishesAt(terminal.replica.state, eventId)
+const entries = ({ terminal }: Window) => waitingListAt(terminal.replica.state, eventId)
 const openOffers = (window: Window) =>
-  wishes(window).filter(
+  entries(window).filter(
     ({ orderId }) => orderId && window.terminal.replica.state.reservations.has(keyspace.order.key(orderId)),
   )
 
@@ -20,7 +20,7 @@ export const waitingOperations: readonly Operation[] = [
   {
     name: 'join the waiting list',
     weight: 0.8,
-    can: window => wishes(window).filter(({ orderId }) => !orderId).length < 2,
+    can: window => entries(window).filter(({ orderId }) => !orderId).length < 2,
     async run({ terminal: { customers, waiting, seller }, recorder }) {
       await recorder.attempt('join the waiting list', unjudged, async () => {
         const { username } = await customers.create(seller, {

@@ -2,7 +2,7 @@ import { grantLease } from '../etcd'
 import type { Keeps } from '../rules'
 import { type Basket, key, type State, type TerminalName, withTill } from '../state'
 import { dropTxn, freeTxn, holdTxn, moveTxn } from '../transactions'
-import { certainBasket, isIdle, plain, seats, send, typeOf, type Wish } from './wish'
+import { certainBasket, isIdle, plain, seats, send, typeOf, type ModelRequest } from './wish'
 
 /** The lease for a basket that is about to be opened. */
 function leaseForNewBasket(state: State, by: TerminalName): { state: State; lease: number } {
@@ -22,7 +22,7 @@ function newBasket(state: State, by: TerminalName, keeps: Keeps): { state: State
   }
 }
 
-export function hold(by: TerminalName, ...slots: number[]): Wish {
+export function hold(by: TerminalName, ...slots: number[]): ModelRequest {
   return {
     says: `${by} holds ${seats(slots)}`,
     begin(state, keeps) {
@@ -50,7 +50,7 @@ export function hold(by: TerminalName, ...slots: number[]): Wish {
 }
 
 /** Removes slots from the terminal's basket. Removing all slots releases the basket. */
-export function drop(by: TerminalName, ...slots: number[]): Wish {
+export function drop(by: TerminalName, ...slots: number[]): ModelRequest {
   return {
     says: `${by} drops ${seats(slots)}`,
     begin(state, keeps) {
@@ -67,7 +67,7 @@ export function drop(by: TerminalName, ...slots: number[]): Wish {
 }
 
 /** A supervisor, or a recall, moves the other terminal's basket to this one. */
-export function takeOver(by: TerminalName, from: string): Wish {
+export function takeOver(by: TerminalName, from: string): ModelRequest {
   return {
     says: `${by} takes basket ${from} over`,
     begin(state, keeps) {
@@ -86,7 +86,7 @@ export function takeOver(by: TerminalName, from: string): Wish {
   }
 }
 
-export const freeOne = (by: TerminalName, basket: string, slot: number): Wish =>
+export const freeOne = (by: TerminalName, basket: string, slot: number): ModelRequest =>
   plain(by, `frees seat ${slot} of basket ${basket}, as a supervisor`, (state, keeps) => {
     const entry = state.keys[key.basket(basket)]
     return entry?.value.is === 'basket' && entry.value.lines.includes(slot)

@@ -3,7 +3,7 @@ import type { Keeps } from '../rules'
 import { type Basket, key, type Matter, type Order, read, type State, type TerminalName } from '../state'
 import { exchangeTxn, looseVoucherTxn, operationTxn } from '../transactions'
 import { commit } from './sales'
-import { begun, certainBasket, isIdle, notice, send, timeIsOver, type Wish } from './wish'
+import { begun, certainBasket, isIdle, notice, send, timeIsOver, type ModelRequest } from './wish'
 
 /** Computes the order after an operation; undefined if the operation does not apply. */
 type Change = (
@@ -13,7 +13,7 @@ type Change = (
 ) => { after: Order; freed?: readonly number[]; basket?: Basket; voucherBack?: boolean } | undefined
 
 /** A wish that changes an order. The same wish again carries the same operation id. */
-function operation(by: TerminalName, name: string, order: string, says: string, change: Change): Wish {
+function operation(by: TerminalName, name: string, order: string, says: string, change: Change): ModelRequest {
   const matter: Matter = { order, operation: `${name} of ${order} by ${by}` }
   const { operation: id = '' } = matter
   return {
@@ -43,7 +43,7 @@ function operation(by: TerminalName, name: string, order: string, says: string, 
 }
 
 /** Gives the money of one ticket back, and frees its seat. */
-export const refundOne = (by: TerminalName, order: string): Wish =>
+export const refundOne = (by: TerminalName, order: string): ModelRequest =>
   operation(by, 'refund', order, `${by} refunds one ticket of ${order}`, before => {
     const [slot, ...lines] = before.lines
     if (slot === undefined || before.status !== 'sold') return undefined
@@ -51,13 +51,13 @@ export const refundOne = (by: TerminalName, order: string): Wish =>
     return { after: { ...before, lines, refunded }, freed: [slot], voucherBack: before.voucher }
   })
 
-export const collect = (by: TerminalName, order: string): Wish =>
+export const collect = (by: TerminalName, order: string): ModelRequest =>
   operation(by, 'collect', order, `${by} collects the reservation ${order}`, before =>
     before.status === 'reserved' ? { after: { ...before, status: 'sold' } } : undefined,
   )
 
 /** Lets a reservation go whose time is over. */
-export const expire = (by: TerminalName, order: string): Wish =>
+export const expire = (by: TerminalName, order: string): ModelRequest =>
   operation(
     by,
     'expiry',
@@ -70,7 +70,7 @@ export const expire = (by: TerminalName, order: string): Wish =>
   )
 
 /** Settles a card payment according to the device's result. */
-export function settlePayment(by: TerminalName, order: string): Wish {
+export function settlePayment(by: TerminalName, order: string): ModelRequest {
   const says = `${by} settles the payment of ${order}`
   const onOrder = operation(by, 'settlement', order, says, (before, state, keeps) => {
     if (before.status !== 'paying') return undefined
@@ -93,13 +93,13 @@ export function settlePayment(by: TerminalName, order: string): Wish {
 export const cardsOf = (order: string) => [order, `${order}, second card`] as const
 
 /** Collects a reservation with two cards: from now on the order waits for the cards and does not expire. */
-export const collectByCards = (by: TerminalName, order: string): Wish =>
+export const collectByCards = (by: TerminalName, order: string): ModelRequest =>
   operation(by, 'collection', order, `${by} collects the reservation ${order} with two cards`, before =>
     before.status === 'reserved' ? { after: { ...before, status: 'paying', charged: 0 } } : undefined,
   )
 
 /** Asks the device for the card that is open. */
-export const askDevice = (by: TerminalName, order: string): Wish => ({
+export const askDevice = (by: TerminalName, order: string): ModelRequest => ({
   says: `${by} asks the device for the open card of ${order}`,
   begin(state) {
     const stored = read(state, 'order', key.order(order))
@@ -114,7 +114,7 @@ export const askDevice = (by: TerminalName, order: string): Wish => ({
 })
 
 /** The cashier reads off the device that it charged one of the two cards, and records that. */
-export const sayCharged = (by: TerminalName, order: string, card: 'first' | 'second'): Wish =>
+export const sayCharged = (by: TerminalName, order: string, card: 'first' | 'second'): ModelRequest =>
   operation(
     by,
     `${card}-word`,
@@ -130,7 +130,7 @@ export const sayCharged = (by: TerminalName, order: string, card: 'first' | 'sec
   )
 
 /** Replaces an order's seats with the basket's seats. */
-export const exchange = (by: TerminalName, order: string): Wish =>
+export const exchange = (by: TerminalName, order: string): ModelRequest =>
   operation(
     by,
     'exchange',

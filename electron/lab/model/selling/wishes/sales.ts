@@ -1,9 +1,9 @@
 import type { Keeps } from '../rules'
 import { type Basket, key, type Message, read, type State, type TerminalName, type Txn } from '../state'
 import { commitTxn, looseVoucherTxn, restOfGroupTxn, type Sale, sellAtOnceTxn } from '../transactions'
-import { begun, certainBasket, isIdle, notice, seats, send, typeOf, type Wish } from './wish'
+import { begun, certainBasket, isIdle, notice, seats, send, typeOf, type ModelRequest } from './wish'
 
-interface SaleWish {
+interface SaleRequest {
   voucher?: boolean
   status?: Sale['status']
 }
@@ -17,8 +17,8 @@ function saleId(state: State, by: TerminalName, customer: string, keeps: Keeps):
 }
 
 /** Pays for the basket. */
-export function commit(by: TerminalName, customer: string, wish: SaleWish = {}): Wish {
-  const { voucher = false, status = 'sold' } = wish
+export function commit(by: TerminalName, customer: string, request: SaleRequest = {}): ModelRequest {
+  const { voucher = false, status = 'sold' } = request
   const how = { sold: 'sells', reserved: 'reserves', paying: 'asks the card device for' }[status]
   return {
     says: `${by} ${how} its basket to ${customer}${voucher ? ' with the voucher' : ''}`,
@@ -77,7 +77,7 @@ function looseRest(sale: Sale, first: Txn, basket: Basket): Message | undefined 
     : undefined
 }
 
-export function sellAtOnce(by: TerminalName, customer: string, ...slots: number[]): Wish {
+export function sellAtOnce(by: TerminalName, customer: string, ...slots: number[]): ModelRequest {
   return {
     says: `${by} sells ${seats(slots)} at once to ${customer}`,
     begin(state, keeps) {

@@ -14,7 +14,7 @@ import {
 } from '../state'
 
 /** A person's one-time action at a terminal. `begin` sends its message if the state allows the action. */
-export interface Wish {
+export interface ModelRequest {
   says: string
   begin(state: State, keeps: Keeps): State | undefined
 }
@@ -63,7 +63,7 @@ export function plain(
   says: string,
   txn: (state: State, keeps: Keeps) => Txn | undefined,
   tells?: (keeps: Keeps) => string | undefined,
-): Wish {
+): ModelRequest {
   return {
     says: `${by} ${says}`,
     begin(state, keeps) {

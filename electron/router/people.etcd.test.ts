@@ -3,7 +3,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
 import type { StaffRecord } from '#shared/users/contract'
-import type { Standing } from '#shared/users/session-contract'
+import type { SessionStatus } from '#shared/users/session-contract'
 import { type AuditRecord, keyspace } from '../keyspace'
 import { startApp, type TestApp } from '../testing/app'
 import type { TestCluster } from '../testing/cluster'
@@ -57,8 +57,8 @@ async function refusal(asked: Promise<unknown>): Promise<string | undefined> {
 }
 
 /** Collects a page's session states until the session ends or `isEnough` returns true. */
-async function told(page: TerminalClient, isEnough = (_: Standing) => false): Promise<Standing[]> {
-  const states: Standing[] = []
+async function told(page: TerminalClient, isEnough = (_: SessionStatus) => false): Promise<SessionStatus[]> {
+  const states: SessionStatus[] = []
   for await (const state of await page.session.standing()) {
     states.push(state)
     if (state.is === 'over' || isEnough(state)) break

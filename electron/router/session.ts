@@ -1,6 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import { asTrainee } from '#shared/training/trainee'
-import type { Standing } from '#shared/users/session-contract'
+import type { SessionStatus } from '#shared/users/session-contract'
 import { statesOf } from '../terminal/states'
 import { type Base, type Implemented, signedIn } from './base'
 import { type RouterOptions, running } from './services'
@@ -59,6 +59,6 @@ export const sessionRoutes = (base: Base, options: RouterOptions): Implemented<'
     setUpDemo: base.session.setUpDemo.handler(async () => ({ users: await running(options).setUpDemo() })),
   })
 
-async function* ofTrainee(standings: AsyncIterable<Standing>): AsyncGenerator<Standing, void, void> {
+async function* ofTrainee(standings: AsyncIterable<SessionStatus>): AsyncGenerator<SessionStatus, void, void> {
   for await (const now of standings) yield now.is === 'open' ? { ...now, user: asTrainee(now.user) } : now
 }

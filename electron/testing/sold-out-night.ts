@@ -91,7 +91,7 @@ export function soldOutNight(take: (till: TestTerminal) => void) {
     const offering = keepOffering(at)
     for (let looks = 0; looks < 2; looks++) await at.caughtUp().then(offering.look)
     await offering.close()
-    return (await rows()).map(({ name, standing }) => `${name} ${standing}`)
+    return (await rows()).map(({ name, standing: status }) => `${name} ${status}`)
   }
 
   return { venue, night, clock, inMinutes, start, enter, refund, walkIn, rows, served }

@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import type { TerminalClient } from '#shared/contract/index'
 import type { Refusal } from '#shared/contract/refusals'
-import type { SessionEnd, SessionUser, Standing } from '#shared/users/session-contract'
+import type { SessionEnd, SessionUser, SessionStatus } from '#shared/users/session-contract'
 import { Disconnected, terminal } from '../transport'
 import { createTryIds } from './try-ids'
 
@@ -76,7 +76,7 @@ function forgetSession(why?: SessionEnd): void {
 }
 
 /** Applies the terminal's update on the session: the user's current data, or why the session ended. */
-export function sessionStands(standing: Standing): void {
+export function sessionStands(standing: SessionStatus): void {
   if (standing.is === 'over') forgetSession(standing.why)
   else useSession.setState({ status: 'signed-in', user: standing.user }, true)
 }

@@ -31,7 +31,7 @@ function followForUser(feedsFor: FeedsFor) {
     if (now === who) return
     who = now
     for (const stop of stops) stop()
-    stops = user ? [followStanding(), ...feedsFor(user.role)] : []
+    stops = user ? [followSessionStatus(), ...feedsFor(user.role)] : []
   })
 }
 
@@ -53,5 +53,5 @@ function followWelcome() {
 }
 
 /** Follows the session's validity and role, which an admin can change from any till. */
-const followStanding = (): (() => void) =>
+const followSessionStatus = (): (() => void) =>
   followStates(signal => terminal.session.standing(undefined, { signal }), sessionStands)

@@ -1,11 +1,11 @@
-import { type LeftOpen, leftOpenIn, standingOf } from '#shared/backups/left-open'
+import { type LeftOpen, leftOpenIn, statusOf } from '#shared/backups/left-open'
 import { formatMoney } from './text'
 import { leftOpenText as text } from './text/later'
 
 /** What a restore has left open, and what to do about it. */
 export function LeftOpenList({ open }: { open: LeftOpen | undefined }) {
-  const standing = standingOf(open)
-  if (!open || !standing) return null
+  const status = statusOf(open)
+  if (!open || !status) return null
   return (
     <>
       <ul className="my-1 list-inside list-disc">
@@ -13,7 +13,7 @@ export function LeftOpenList({ open }: { open: LeftOpen | undefined }) {
           <li key={sentence}>{sentence}</li>
         ))}
       </ul>
-      <p className="print:hidden">{text[standing].next}</p>
+      <p className="print:hidden">{text[status].next}</p>
     </>
   )
 }

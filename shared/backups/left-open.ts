@@ -59,7 +59,7 @@ export function leftOpenIn(
 }
 
 /** `waiting` ends when the tills are started and an admin has decided. `gaps` stay for good. */
-export function standingOf(open: LeftOpen | undefined): 'waiting' | 'gaps' | undefined {
+export function statusOf(open: LeftOpen | undefined): 'waiting' | 'gaps' | undefined {
   if (!open) return undefined
   if (open.tills.length + open.sales.length + open.conflicts > 0) return 'waiting'
   const gaps = [open.lostTills, open.skippedZ, open.skippedMovements, open.skippedPapers, open.strayCash]

@@ -42,12 +42,12 @@ export const pickUp = z.looseObject({
 })
 export type PickUp = z.infer<typeof pickUp>
 
-type Standing = Pick<PickUp, 'state'>
+type CollectionStatus = Pick<PickUp, 'state'>
 
-export const isToPay = ({ state }: Standing): boolean => state === 'reserved' || state === 'unpaid'
-export const isToPrint = ({ state }: Standing): boolean => state === 'unprinted' || state === 'outdated'
-export const isToHandOut = (row: Standing): boolean => isToPrint(row) || row.state === 'printed'
-export const isAwaited = (row: Standing): boolean => isToPay(row) || isToHandOut(row)
+export const isToPay = ({ state }: CollectionStatus): boolean => state === 'reserved' || state === 'unpaid'
+export const isToPrint = ({ state }: CollectionStatus): boolean => state === 'unprinted' || state === 'outdated'
+export const isToHandOut = (row: CollectionStatus): boolean => isToPrint(row) || row.state === 'printed'
+export const isAwaited = (row: CollectionStatus): boolean => isToPay(row) || isToHandOut(row)
 
 export const isOverdue = ({ state, reservedUntil = '' }: PickUp, nowMs: number): boolean =>
   state === 'reserved' && Date.parse(reservedUntil) <= nowMs

@@ -37,11 +37,11 @@ export const sessionEnd = z.enum(['disabled', 'password-changed', 'signed-out'])
 export type SessionEnd = z.infer<typeof sessionEnd>
 
 /** A session's state: its user's current record, or why it is over. */
-export const standing = z.discriminatedUnion('is', [
+export const status = z.discriminatedUnion('is', [
   z.looseObject({ is: z.literal('open'), user: sessionUser }),
   z.looseObject({ is: z.literal('over'), why: sessionEnd }),
 ])
-export type Standing = z.infer<typeof standing>
+export type SessionStatus = z.infer<typeof status>
 
 /** Signing in and out at a terminal. */
 export const sessionContract = {
@@ -61,7 +61,7 @@ export const sessionContract = {
     .output(session),
   signOut: reads('signed-in').output(z.looseObject({})),
   /** The state of this page's session. Open to anyone, because its last item goes to a user who is signed out. */
-  standing: reads('anyone').output(eventIterator(standing)),
+  standing: reads('anyone').output(eventIterator(status)),
   /** Changes the user's own password, and ends all their other sessions. */
   changePassword: writes('signed-in')
     .input(z.strictObject({ operationId: id, present: presentPassword, password: newPassword }))

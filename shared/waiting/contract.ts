@@ -9,8 +9,8 @@ import { approval } from '../users/approvals-contract'
 import { callOutcome, offerMinutes, wished } from './wish'
 
 /** An offer is `to-call` until the mail server has taken its e-mail, or a cashier has noted a call. */
-const standing = z.enum(['waiting', 'to-call', 'mailed', ...callOutcome.options, 'bought', 'lapsed'])
-export type Standing = z.infer<typeof standing>
+const status = z.enum(['waiting', 'to-call', 'mailed', ...callOutcome.options, 'bought', 'lapsed'])
+export type WaitingStatus = z.infer<typeof status>
 
 const waitingListRow = z.looseObject({
   ...wished.shape,
@@ -19,7 +19,7 @@ const waitingListRow = z.looseObject({
   phone: z.string().optional(),
   email: z.string().optional(),
   isHere: z.boolean(),
-  standing,
+  standing: status,
   /** The reservation that was made for the wish. */
   orderId: z.string().optional(),
   /**

@@ -1,4 +1,4 @@
-import { leftOpenIn, standingOf } from '#shared/backups/left-open'
+import { leftOpenIn, statusOf } from '#shared/backups/left-open'
 import { formatMoney } from '#shared/base/money'
 import type { ComparedTerminals } from '#shared/cluster/proof-contract'
 import { leftOpenText } from '#shared/languages/en/backups/left-open'
@@ -55,9 +55,9 @@ export function reportBackup(
 }
 
 function leftOpenLines({ leftOpen }: AuditResult): string[] {
-  const standing = standingOf(leftOpen)
-  if (!leftOpen || !standing) return []
-  const { title, next } = leftOpenText[standing]
+  const status = statusOf(leftOpen)
+  if (!leftOpen || !status) return []
+  const { title, next } = leftOpenText[status]
   return ['', `${title}:`, ...leftOpenIn(leftOpen, leftOpenText, formatMoney).map(line => `  ${line}`), next]
 }
 

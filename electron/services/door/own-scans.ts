@@ -23,8 +23,8 @@ export const keyOf = ({ eventId, day, orderId, ticketId }: Omit<Scan, 'passage'>
   keyspace.entry.key(eventId, day, orderId, ticketId)
 
 /** `deciding`: the usher has not seen its colour yet, so it can still be `withdrawn`. */
-type Standing = 'deciding' | 'waiting' | 'handed-in' | 'withdrawn'
-type Line = { v: 1; scan: Scan; is: Standing }
+type ScanStatus = 'deciding' | 'waiting' | 'handed-in' | 'withdrawn'
+type Line = { v: 1; scan: Scan; is: ScanStatus }
 
 const keptForMs = 3 * 86_400_000
 
@@ -62,7 +62,7 @@ export async function openOwnScans(path: string, list: DoorList, { log }: Uses<'
 
   return {
     /** Counts at once. @returns when the journal has it, and for new scans when the disk has */
-    async note(scans: readonly Scan[], is: Standing): Promise<void> {
+    async note(scans: readonly Scan[], is: ScanStatus): Promise<void> {
       const noted = scans.map((scan): Line => ({ v: 1, scan, is }))
       if (noted.length === 0) return
       noted.forEach(remember)
@@ -78,7 +78,7 @@ export async function openOwnScans(path: string, list: DoorList, { log }: Uses<'
         complain(error)
       }
     },
-    that: (are: Standing): Scan[] =>
+    that: (are: ScanStatus): Scan[] =>
       [...lines.values()].filter(({ is }) => is === are).map(({ scan }) => scan),
     /** An entry's passages that count: those on the list, and this door's own. */
     passagesOf(key: string): Passage[] {

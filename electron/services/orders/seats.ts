@@ -38,8 +38,8 @@ export function seatsNamed(
           found.cancelled.push({ eventId, areaId, slot: seat.slot })
           continue
         }
-        const standing = shownState(kept, seat.slot)
-        if (standing === slotState.sold || standing === slotState.reserved)
+        const status = shownState(kept, seat.slot)
+        if (status === slotState.sold || status === slotState.reserved)
           found.sold.push({ eventId, areaId, slot: seat.slot })
         else
           found.notSold.push({
@@ -47,7 +47,7 @@ export function seatsNamed(
             eventName: name,
             eventStart: start,
             placeLabel: `${area.value.name}, row ${row.label}, seat ${seat.label}`,
-            state: notSold[standing],
+            state: notSold[status],
             agency: agencyHolding(state, { eventId, areaId, slot: seat.slot }),
           })
       }

@@ -23,7 +23,7 @@ type Typed = Input<'packs', 'enter'>
 /** Where a blank's guest is now. An exchange or another date has changed the place that was typed in. */
 const correctionMs = 3_600_000
 
-function standingOf(order: Order, eventId: string): Pick<EnteredManualTicket, 'state'> & Partial<EnteredManualTicket> {
+function statusOf(order: Order, eventId: string): Pick<EnteredManualTicket, 'state'> & Partial<EnteredManualTicket> {
   const [line] = keptLines(order)
   if (order.status === 'void') return { state: order.blank === undefined ? 'back' : 'void' }
   if (!line && keptGoods(order).length > 0) return { state: 'clash' }
@@ -62,7 +62,7 @@ export async function readManualTickets({ connection }: Parts, eventId: string):
       placeLabel,
       totalMinor: order.totalMinor,
       takenBy: other && { orderId: takenBy, number: other.number },
-      ...standingOf(last, eventId),
+      ...statusOf(last, eventId),
     })
   }
   return manualTickets.sort((one, other) => one.blank - other.blank)

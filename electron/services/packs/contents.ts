@@ -8,7 +8,7 @@ import { claimKey, type Division } from '../../keyspace'
 import { type AreaState, placeIn, shownState } from '../../replica'
 import { instantOf } from '../../terminal/clock'
 import { type Bundle, locatedAt, paperVenue, whereabouts, wordingOf } from '../paper'
-import { standingsOf } from '../pick-ups'
+import { statusesOf } from '../pick-ups'
 import { readManualTickets } from './blanks'
 import { manualTicketsOf, isFree, shareOf, windowOf } from './division'
 import { offersAt } from './offers'
@@ -19,7 +19,7 @@ const gap = '______'
 /** What a pack needs from the cluster. The rest, and so which seats are free, comes from the replica. */
 export async function readRecords(parts: Parts, eventId: string, division: Division) {
   const at = instantOf(parts.clock)
-  const parties = await standingsOf(parts, await parts.orders.partiesAt(eventId))
+  const parties = await statusesOf(parts, await parts.orders.partiesAt(eventId))
   return { eventId, at, division, parties, entered: await readManualTickets(parts, eventId) }
 }
 export type Records = Awaited<ReturnType<typeof readRecords>>

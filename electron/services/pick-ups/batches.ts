@@ -7,7 +7,7 @@ import { keyspace } from '../../keyspace'
 import type { Actor } from '../../terminal/book'
 import { readOrder } from '../orders'
 import { closeToOutsiders, editEnvelope, jobIdOf, noteOnEnvelope } from './envelopes'
-import { mayBeListed, type Parts, standingsOf, stateOf, ticketsHash } from './standing'
+import { mayBeListed, type Parts, statusesOf, stateOf, ticketsHash } from './standing'
 
 interface Batches extends Service<'pickUps', 'print' | 'stopPrinting' | 'document' | 'markPrinted'> {
   isPrinting(eventId: string): boolean
@@ -18,8 +18,8 @@ export function createBatches(parts: Parts, onChange: () => void): Batches {
   const { connection, replica, terminalId, orders, paper, signal, log } = parts
   const running = new Map<string, { isStopped: boolean }>()
 
-  const standingsAt = async (eventId: string) =>
-    standingsOf(parts, (await orders.partiesAt(eventId)).filter(mayBeListed))
+  const statusesAt = async (eventId: string) =>
+    statusesOf(parts, (await orders.partiesAt(eventId)).filter(mayBeListed))
 
   async function markPrinted(by: Actor, order: Order, printed: string) {
     await noteOnEnvelope(parts, by, order, { printed, printingAt: undefined })
@@ -67,7 +67,7 @@ export function createBatches(parts: Parts, onChange: () => void): Batches {
     isPrinting: eventId => running.get(eventId)?.isStopped === false,
     async print(by, { eventId }) {
       if (!paper.printsTickets()) throw new Refusal('NO_PRINTER', {})
-      const missing = (await standingsAt(eventId)).flatMap(({ row }) => (isToPrint(row) ? row.orderId : []))
+      const missing = (await statusesAt(eventId)).flatMap(({ row }) => (isToPrint(row) ? row.orderId : []))
       const batch = running.get(eventId)
       if (!batch) return void run(by, eventId, missing)
       batch.isStopped = false
@@ -79,7 +79,7 @@ export function createBatches(parts: Parts, onChange: () => void): Batches {
       onChange()
     },
     async document(_by, { eventId }) {
-      const waiting = (await standingsAt(eventId)).filter(({ row }) => isToHandOut(row))
+      const waiting = (await statusesAt(eventId)).filter(({ row }) => isToHandOut(row))
       const missing = waiting.filter(({ row }) => isToPrint(row))
       if (waiting.length === 0) throw new Refusal('NOT_FOUND', { what: 'order', id: eventId })
       const envelopes = missing.map(({ order, name }) => ({

@@ -3,9 +3,9 @@ import type { Routes } from '../../terminal/routes'
 import { createBatches } from './batches'
 import { createDesk } from './desk'
 import { createLists } from './lists'
-import { type Needs, standingsOf } from './standing'
+import { type Needs, statusesOf } from './standing'
 
-export { standingsOf }
+export { statusesOf }
 
 export const pickUpsCapability = capability({
   alsoIn: ['training'],

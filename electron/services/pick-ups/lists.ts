@@ -6,7 +6,7 @@ import { keyspace } from '../../keyspace'
 import type { Touched } from '../../replica'
 import { readingAgain } from '../../terminal/read-again'
 import { orderIdIn, orderKey, readOrders } from '../orders'
-import { mayBeListed, type Parts, standingsOf } from './standing'
+import { mayBeListed, type Parts, statusesOf } from './standing'
 
 /** Beside the order, a row follows from these. */
 const kinds = [
@@ -41,7 +41,7 @@ export function createLists(parts: Parts, isPrinting: (eventId: string) => boole
         changed = []
         const parties = (await orders.partiesAt(eventId, orderIds)).filter(mayBeListed)
         named = new Set(parties.map(({ order }) => order.orderId))
-        const rows = (await standingsOf(parts, parties)).map(({ row }) => row)
+        const rows = (await statusesOf(parts, parties)).map(({ row }) => row)
         return { rows, isPrinting: isPrinting(eventId) }
       }
       function concerns(touched: Touched) {
@@ -59,7 +59,7 @@ export function createLists(parts: Parts, isPrinting: (eventId: string) => boole
         const [line] = lines
         if (!line) return { hasSpareEnvelope: await liesPrinted(orderId) }
         const parties = await orders.partiesAt(line.eventId, [orderId])
-        const row = (await standingsOf(parts, parties.filter(mayBeListed)))[0]?.row
+        const row = (await statusesOf(parts, parties.filter(mayBeListed)))[0]?.row
         // Nobody leaves tickets for a performance that is over.
         return { row: row?.state === 'delivered' && lines.every(isOver) ? undefined : row }
       }

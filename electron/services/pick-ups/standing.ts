@@ -33,7 +33,7 @@ export function ticketsHash({ replica }: Parts, order: Order): string {
 }
 
 /** Each party with its row of the list. */
-export async function standingsOf(
+export async function statusesOf(
   parts: Parts,
   parties: readonly Party[],
 ): Promise<(Party & { row: PickUp })[]> {

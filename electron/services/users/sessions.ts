@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
-import type { SessionEnd, SessionUser, Standing } from '#shared/users/session-contract'
+import type { SessionEnd, SessionUser, SessionStatus } from '#shared/users/session-contract'
 import { passwordMark, presenterIn, type User } from '../../keyspace'
 import { type Replica, type Told, toldState } from '../../replica'
 
@@ -10,7 +10,7 @@ export interface Sessions {
   open(user: User, revision: number): { token: string; user: SessionUser }
   whoIs(token: string): SessionUser | undefined
   /** The session's state, until it ends; undefined if there is no such session. */
-  standing(token: string): Told<Standing> | undefined
+  standing(token: string): Told<SessionStatus> | undefined
   /** Lets this session continue when its user's password changes to this hash. */
   outlive(token: string, passwordHash: string): void
   signOut(token: string): void
@@ -21,7 +21,7 @@ interface Session {
   since: number
   /** Marks of the passwords for which the session is valid. */
   passwords: Set<string>
-  told: ReturnType<typeof toldState<Standing>>
+  told: ReturnType<typeof toldState<SessionStatus>>
 }
 
 /** @param read a user's record as the cluster has it now */
@@ -80,7 +80,7 @@ export function createSessions(
       const session: Session = {
         since: revision,
         passwords: new Set([passwordMark(passwordHash)]),
-        told: toldState<Standing>({ is: 'open', user }),
+        told: toldState<SessionStatus>({ is: 'open', user }),
       }
       sessions.set(token, session)
       lookAt(token, session)

@@ -3,7 +3,7 @@ import { depositedMinor } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
 import { stateOf } from '#shared/orders/order-states'
 import { slotState } from '#shared/selling/occupancy'
-import type { ListFigures, Standing, WaitingList, WaitingListRow } from '#shared/waiting/contract'
+import type { ListFigures, WaitingStatus, WaitingList, WaitingListRow } from '#shared/waiting/contract'
 import { doorsMs } from '#shared/waiting/times'
 import { wished } from '#shared/waiting/wish'
 import { readKeys } from '../../cluster/read-keys'
@@ -18,7 +18,7 @@ import { countOf, venueTimeNow, isLapsed, listedEvents, offerMinutesOf, type Par
 
 type Unanswered = 'mailed' | 'to-call'
 
-function standingOf(entry: WaitingListEntry, order: Order | undefined, unanswered: Unanswered): Standing {
+function statusOf(entry: WaitingListEntry, order: Order | undefined, unanswered: Unanswered): WaitingStatus {
   const { orderId, call } = entry
   if (!orderId) return 'waiting'
   if (!order || isLapsed(entry, order)) return 'lapsed'
@@ -39,7 +39,7 @@ function lapseOf(entry: WaitingListEntry, order: Order | undefined, unanswered: 
 }
 
 /** An event's wishes, each with what has come of it, and with its reservation while that is open. */
-async function standingsAt({ connection, replica }: Parts, eventId: string) {
+async function statusesAt({ connection, replica }: Parts, eventId: string) {
   const entries = waitingListAt(replica.state, eventId)
   const keysOf = ({ orderId }: WaitingListEntry) =>
     orderId ? [orderKey(orderId), keyspace.mail.key(orderId, offerMailId)] : []
@@ -49,12 +49,12 @@ async function standingsAt({ connection, replica }: Parts, eventId: string) {
     const order = orderIn(orderKv)
     const mail = mailKv && keyspace.mail.decode(mailKv.value)
     const unanswered = mail?.ok && mail.value.state === 'sent' ? 'mailed' : 'to-call'
-    const standing = standingOf(entry, order, unanswered)
+    const status = statusOf(entry, order, unanswered)
     return {
       entry: { ...entry, count: countOf(entry, order) },
-      standing,
+      standing: status,
       lapse: lapseOf(entry, order, unanswered),
-      open: order && stateOf(order).owes && standing !== 'lapsed' ? order : undefined,
+      open: order && stateOf(order).owes && status !== 'lapsed' ? order : undefined,
     }
   })
 }
@@ -73,7 +73,7 @@ const accessibleLeftIn = (areas: Iterable<AreaState>): number =>
 export async function readList(parts: Parts, eventId: string): Promise<WaitingList> {
   const { state } = parts.replica
   const event = found(state.inventories.get(eventId)?.event?.value, 'event', eventId)
-  const standings = await standingsAt(parts, eventId)
+  const standings = await statusesAt(parts, eventId)
   const needed = await readOrders(
     parts.connection,
     standings.flatMap(({ entry, open }) => (open && entry.needed) || []),
@@ -82,7 +82,7 @@ export async function readList(parts: Parts, eventId: string): Promise<WaitingLi
     ...standings.map(({ entry }) => entry.username),
     ...needed.flatMap(({ order }) => order.buyer ?? []),
   ])
-  const entries = standings.map(({ entry, standing, lapse, open }): WaitingListRow => {
+  const entries = standings.map(({ entry, standing: status, lapse, open }): WaitingListRow => {
     const { username, orderId } = entry
     const { name = '', phone, email } = people.get(username) ?? {}
     const takenFrom = needed
@@ -95,7 +95,7 @@ export async function readList(parts: Parts, eventId: string): Promise<WaitingLi
       totalMinor: open.totalMinor,
     }
     const person = { username, name, phone: entry.phone ?? phone, email, isHere: isHere(entry, event) }
-    return { ...wished.parse(entry), ...person, standing, orderId, lapse, offer }
+    return { ...wished.parse(entry), ...person, standing: status, orderId, lapse, offer }
   })
   const types = typesFor(state, { eventId, count: 1 }, venueTimeNow(parts))
   return {
@@ -113,10 +113,10 @@ const placesOf = (some: { entry: WaitingListEntry }[]) => some.reduce((sum, { en
 export async function readFigures(parts: Parts): Promise<{ lists: ListFigures[] }> {
   const { state } = parts.replica
   const lists = listedEvents(state).map(async eventId => {
-    const all = await standingsAt(parts, eventId)
+    const all = await statusesAt(parts, eventId)
     const event = state.inventories.get(eventId)?.event?.value
-    const waiting = all.filter(({ standing }) => standing === 'waiting')
-    const untold = all.filter(({ standing }) => standing === 'to-call')
+    const waiting = all.filter(({ standing: status }) => status === 'waiting')
+    const untold = all.filter(({ standing: status }) => status === 'to-call')
     const toCallOut = untold.filter(({ entry }) => event && isHere(entry, event)).length
     return {
       eventId,

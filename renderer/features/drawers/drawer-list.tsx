@@ -11,7 +11,7 @@ import { closedShiftPath, drawerPath } from '../../ui/paths'
 import { drawerText as text } from '../../ui/text/later'
 import { useOwnKeys } from '../../ui/use-own-keys'
 import { drawerAt, newNumber } from './rules/trays'
-import { StandingTag } from './standing-tag'
+import { DrawerStatusTag } from './standing-tag'
 import { useAnswer } from './use-answer'
 import { dayInWords, drawerName, personName } from './words'
 
@@ -41,7 +41,7 @@ export function DrawerList({ venue, user }: { venue: DrawersState; user: Session
             name={number === fresh ? text.newDrawer : drawerName(number)}
             more={number === safe ? undefined : drawer.shift && personName(venue, drawer.shift.cashier)}
           >
-            {number !== fresh && number !== safe && <StandingTag drawer={drawer} venue={venue} />}
+            {number !== fresh && number !== safe && <DrawerStatusTag drawer={drawer} venue={venue} />}
           </Entry>
         )
       })}

@@ -29,7 +29,7 @@ import { type Act, allowedWith, bringsCash, movementKinds } from './rules/allowe
 import { ScrollingPage } from './scrolling-page'
 import { ShiftActivity } from './shift-activity'
 import { SpotCountForm } from './spot-count-form'
-import { StandingTag } from './standing-tag'
+import { DrawerStatusTag } from './standing-tag'
 import { useStart } from './started'
 import { drawerName } from './words'
 
@@ -118,7 +118,7 @@ export function DrawerPage({
   return (
     <ScrollingPage
       title={drawerName(drawer.number)}
-      actions={!isNew && <StandingTag drawer={drawer} venue={venue} />}
+      actions={!isNew && <DrawerStatusTag drawer={drawer} venue={venue} />}
     >
       {isNew ? (
         <p className="text-ink-soft">{text.facts.isNew}</p>

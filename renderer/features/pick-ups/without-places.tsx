@@ -6,7 +6,7 @@ import { KeyedButton } from '../../ui/keyed-button'
 import { tonightPath, withWaitingEntryOf } from '../../ui/paths'
 import { laterText } from '../../ui/text/later'
 import { useWaitingList } from '../waiting/use-wishes'
-import { standingInWords, entriesFor } from '../waiting/wish-list'
+import { statusInWords, entriesFor } from '../waiting/wish-list'
 import { type Act, markHere } from './acts'
 
 const text = laterText.waitingText
@@ -25,7 +25,7 @@ export function WithoutPlaces({
 }) {
   const timeZone = useTimeZone()
   const found = entriesFor(useWaitingList(eventId), typed).filter(
-    ({ standing }) => standing === 'waiting' || standing === 'lapsed',
+    ({ standing: status }) => status === 'waiting' || status === 'lapsed',
   )
   const [first, second] = found
   if (!first) return null
@@ -43,7 +43,7 @@ export function WithoutPlaces({
             >
               {[
                 entry.name,
-                standingInWords(entry),
+                statusInWords(entry),
                 entry.lapse && dayAndTime(entry.lapse.at, Date.now(), timeZone),
                 entry.isHere && text.isHere,
               ]

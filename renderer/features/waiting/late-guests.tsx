@@ -11,10 +11,10 @@ const nearMs = foyerMinutes * 60_000
 /** Names those who said that they are coming, and are about to lose their places or have just lost them. */
 export function LateGuests({ entries, now }: { entries: readonly WaitingListRow[]; now: number }) {
   const timeZone = useTimeZone()
-  const said = entries.flatMap(({ name, standing, offer, lapse, isHere }) => {
+  const said = entries.flatMap(({ name, standing: status, offer, lapse, isHere }) => {
     if (lapse?.why === 'coming' && now - Date.parse(lapse.at) < nearMs)
       return text.hasLost(name, dayAndTime(lapse.at, now, timeZone))
-    const until = standing === 'coming' && !isHere && offer?.until
+    const until = status === 'coming' && !isHere && offer?.until
     if (!until || Date.parse(until) - now >= nearMs) return []
     return (Date.parse(until) > now ? text.mayLose : text.isLate)(name, dayAndTime(until, now, timeZone))
   })

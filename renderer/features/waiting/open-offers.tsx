@@ -4,7 +4,7 @@ import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
 import { tonightPath } from '../../ui/paths'
 import { laterText } from '../../ui/text/later'
-import { standingInWords } from './wish-list'
+import { statusInWords } from './wish-list'
 
 const text = laterText.waitingText
 const open = (eventId: string, signal: AbortSignal) => terminal.waiting.list({ eventId }, { signal })
@@ -18,7 +18,7 @@ export function OpenOffers({ eventId }: { eventId: string }) {
       <Link href={tonightPath(eventId, 'waiting')} className="grid max-h-28 overflow-y-auto hover:underline">
         {offered.map(entry => (
           <span key={entry.username}>
-            {[entry.name, text.places(entry.count), standingInWords(entry), !entry.isHere && entry.phone]
+            {[entry.name, text.places(entry.count), statusInWords(entry), !entry.isHere && entry.phone]
               .filter(Boolean)
               .join(' · ')}
           </span>

@@ -47,7 +47,7 @@ function Shown({ event, list }: { event: EventSummary; list: WaitingList }) {
   const [username, choose] = useState(
     askedWaitingEntry() ??
       orderOrigin()?.chosen ??
-      (entries.find(({ standing }) => standing === 'to-call') ?? entries.find(({ offer }) => offer))?.username,
+      (entries.find(({ standing: status }) => status === 'to-call') ?? entries.find(({ offer }) => offer))?.username,
   )
   const [typed, setTyped] = useState('')
   const rows = entriesFor(entries, typed)

@@ -30,7 +30,7 @@ export function EntryActions(props: {
   onAmend(): void
 }) {
   const { eventId, currency, entry, onAct, onAmend } = props
-  const { username, name, phone, email, standing, offer, orderId, isHere } = entry
+  const { username, name, phone, email, standing: status, offer, orderId, isHere } = entry
   const { count, ticketType, hasWheelchair, maySitApart } = entry
   const { waiting } = terminal
   const [, navigate] = useLocation()
@@ -71,7 +71,7 @@ export function EntryActions(props: {
           offer &&
           act('Alt+B', laterText.pickUpsText.acts.pay, () => openOrder(orderId, withForm('collect')))}
         {orderId && act('Alt+O', text.acts.open, () => openOrder(orderId))}
-        {standing !== 'bought' &&
+        {status !== 'bought' &&
           act(
             'Alt+H',
             isHere ? text.acts.left : text.isHere,
@@ -85,16 +85,16 @@ export function EntryActions(props: {
               'Alt+U',
               text.standing['no-answer'],
               () => waiting.noteCall({ ...step(), outcome: 'no-answer' }),
-              standing === 'coming' && text.askNotComing(name),
+              status === 'coming' && text.askNotComing(name),
             )}
             {act('Alt+X', text.acts.passOn, () => waiting.passOn(step()), text.askPassOn(name))}
           </>
         ) : (
           <>
-            {standing === 'waiting' && act('Alt+W', text.acts.amend, async () => onAmend())}
-            {(standing === 'lapsed' || standing === 'bought') &&
+            {status === 'waiting' && act('Alt+W', text.acts.amend, async () => onAmend())}
+            {(status === 'lapsed' || status === 'bought') &&
               act('Alt+W', text.acts.again, () =>
-                isHere && standing === 'lapsed'
+                isHere && status === 'lapsed'
                   ? waiting.setHere({ ...step(), isHere })
                   : waiting.enter({
                       ...step(),

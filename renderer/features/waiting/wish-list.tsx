@@ -1,6 +1,6 @@
 import { searchText, seeker } from '#shared/base/folded'
 import { readableAddress } from '#shared/base/readable-address'
-import type { Standing, WaitingList, WaitingListRow } from '#shared/waiting/contract'
+import type { WaitingStatus, WaitingList, WaitingListRow } from '#shared/waiting/contract'
 import { useTimeZone } from '../../stores/terminal'
 import { Tag, type Tone } from '../../ui/chip'
 import { classes } from '../../ui/classes'
@@ -10,7 +10,7 @@ import { named } from '../../ui/text'
 import { laterText } from '../../ui/text/later'
 
 const text = laterText.waitingText
-const tones: Record<Standing, Tone> = {
+const tones: Record<WaitingStatus, Tone> = {
   waiting: 'neutral',
   'to-call': 'warn',
   mailed: 'accent',
@@ -20,10 +20,10 @@ const tones: Record<Standing, Tone> = {
   lapsed: 'neutral',
 }
 
-export function standingInWords({ standing, isHere, lapse }: WaitingListRow): string {
+export function statusInWords({ standing: status, isHere, lapse }: WaitingListRow): string {
   if (lapse) return text.lapsed[lapse.why]
-  const inFoyer: Partial<Record<Standing, string>> = { 'to-call': text.callOut, coming: text.toPay }
-  return (isHere && inFoyer[standing]) || text.standing[standing]
+  const inFoyer: Partial<Record<WaitingStatus, string>> = { 'to-call': text.callOut, coming: text.toPay }
+  return (isHere && inFoyer[status]) || text.standing[status]
 }
 
 /** The wishes whose name or telephone number fits what was typed. Those who have bought come last. */
@@ -63,7 +63,7 @@ export function WaitingListEntries(props: {
         {list.wishes.length === 0 ? text.empty : text.noMatch}
       </p>
     )
-  const line = list.wishes.filter(({ standing }) => standing === 'waiting')
+  const line = list.wishes.filter(({ standing: status }) => status === 'waiting')
   return (
     <div role="radiogroup" aria-label={text.title} className="overflow-y-auto">
       {rows.map(entry => (
@@ -89,7 +89,7 @@ export function WaitingListEntries(props: {
           </span>
           {entry.isHere && <Tag tone="accent">{text.isHere}</Tag>}
           <span className="grid shrink-0 justify-items-end text-ink-soft text-meta">
-            <Tag tone={tones[entry.standing]}>{standingInWords(entry)}</Tag>
+            <Tag tone={tones[entry.standing]}>{statusInWords(entry)}</Tag>
             {entry.lapse && dayAndTime(entry.lapse.at, now, timeZone)}
             {entry.offer?.until &&
               (Date.parse(entry.offer.until) > now ? text.until : laterText.pickUpsText.ranOut)(

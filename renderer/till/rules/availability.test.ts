@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { eventStanding, fullness, placesStanding } from './availability'
+import { eventAvailability, fullness, placesAvailability } from './availability'
 
 describe('placesStanding', () => {
   it.each([
@@ -9,17 +9,17 @@ describe('placesStanding', () => {
     [60, 13, 'plenty'],
     [600, 0, 'sold-out'],
     [0, 0, 'sold-out'],
-  ] as const)('of %i places %i left is %s', (capacity, left, standing) => {
-    expect(placesStanding({ capacity, left })).toBe(standing)
+  ] as const)('of %i places %i left is %s', (capacity, left, status) => {
+    expect(placesAvailability({ capacity, left })).toBe(status)
   })
 })
 
 describe('eventStanding', () => {
   it('says closed and cancelled before it counts places', () => {
-    expect(eventStanding({ status: 'cancelled', capacity: 10, left: 0 })).toBe('cancelled')
-    expect(eventStanding({ status: 'closed', capacity: 10, left: 5 })).toBe('closed')
-    expect(eventStanding({ status: 'draft', capacity: 10, left: 10 })).toBe('closed')
-    expect(eventStanding({ status: 'on-sale', capacity: 100, left: 50 })).toBe('plenty')
+    expect(eventAvailability({ status: 'cancelled', capacity: 10, left: 0 })).toBe('cancelled')
+    expect(eventAvailability({ status: 'closed', capacity: 10, left: 5 })).toBe('closed')
+    expect(eventAvailability({ status: 'draft', capacity: 10, left: 10 })).toBe('closed')
+    expect(eventAvailability({ status: 'on-sale', capacity: 100, left: 50 })).toBe('plenty')
   })
 })
 

@@ -1,7 +1,7 @@
 import type { EventStatus } from '#shared/events/event'
 
 /** The availability of an event or a ticket type. */
-export type Standing = 'plenty' | 'low' | 'sold-out' | 'closed' | 'cancelled'
+export type AvailabilityStatus = 'plenty' | 'low' | 'sold-out' | 'closed' | 'cancelled'
 
 interface Places {
   capacity: number
@@ -12,7 +12,7 @@ interface Places {
 const lowShare = 1 / 8
 const lowCount = 12
 
-export function placesStanding({ capacity, left }: Places): Exclude<Standing, 'closed' | 'cancelled'> {
+export function placesAvailability({ capacity, left }: Places): Exclude<AvailabilityStatus, 'closed' | 'cancelled'> {
   if (left <= 0) return 'sold-out'
   return left <= lowCount || left <= capacity * lowShare ? 'low' : 'plenty'
 }
@@ -22,13 +22,13 @@ export function placesStanding({ capacity, left }: Places): Exclude<Standing, 'c
  * them too. The threshold is the one at which the screen turns amber.
  */
 export function areFewLeft({ capacity, left }: Places, count: number): boolean {
-  return placesStanding({ capacity, left: left - count }) !== 'plenty'
+  return placesAvailability({ capacity, left: left - count }) !== 'plenty'
 }
 
 /** `placesStanding`, unless the event is not on sale at all. */
-export function eventStanding(event: Places & { status: EventStatus }): Standing {
+export function eventAvailability(event: Places & { status: EventStatus }): AvailabilityStatus {
   if (event.status === 'cancelled') return 'cancelled'
-  return event.status === 'on-sale' ? placesStanding(event) : 'closed'
+  return event.status === 'on-sale' ? placesAvailability(event) : 'closed'
 }
 
 /** The part of the house that is gone, from 0 to 1. */

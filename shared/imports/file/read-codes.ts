@@ -31,19 +31,19 @@ function isWithdrawn(row: CodeRow, reading: Reading): boolean {
   return withdrawn.test(joined(about)) || isMeantSo(about)
 }
 
-interface Standing {
+interface CodeStatus {
   until?: string | undefined
   isCancelled?: true
   isLeftOut?: true
 }
 
 /** Whether a code is withdrawn or has ended. What has ended comes in only to be used, and so loses its end. */
-function standingOf(
+function statusOf(
   row: CodeRow,
   code: string,
-  { until, isCancelled }: Standing,
+  { until, isCancelled }: CodeStatus,
   reading: Reading,
-): Standing {
+): CodeStatus {
   if (isCancelled) return {}
   const { nowMs } = reading.venue
   const isCalledEnded = /^(expired|abgelaufen)$/.test(stateOf(row)) && !row.cancellation().isCertain
@@ -62,7 +62,7 @@ function standingOf(
 }
 
 /** @param read gives the entry of a row, without its code */
-function withCodes<R extends CodeRow, Rest extends Standing>(
+function withCodes<R extends CodeRow, Rest extends CodeStatus>(
   reading: Reading,
   rows: readonly R[],
   read: (row: R, code: string) => Rest,
@@ -97,7 +97,7 @@ function withCodes<R extends CodeRow, Rest extends Standing>(
     if (counts === 'none') throw new Rejection('other-values', code)
     if (earlier && counts !== 'last') return void reading.ask('twice', code)
     for (const field of Object.keys(earlier ?? {})) Reflect.deleteProperty(earlier ?? {}, field)
-    const entry = Object.assign(earlier ?? {}, { code, ...rest, ...standingOf(row, code, rest, reading) })
+    const entry = Object.assign(earlier ?? {}, { code, ...rest, ...statusOf(row, code, rest, reading) })
     seen.set(joined(code), entry)
     return earlier ? undefined : entry
   }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { nextEnding, type Standing } from './patience'
+import { nextEnding, type IdleStatus } from './patience'
 
-const after = (change: Partial<Standing>) =>
+const after = (change: Partial<IdleStatus>) =>
   nextEnding({
     isShared: true,
     idleMs: 180_000,
@@ -21,7 +21,7 @@ it('asks before a basket, a sign-in or a form is lost, and clears the programme 
 })
 
 it('hides an order on the foyer’s screen after 20 seconds, and leaves 20 more to ask for time', () => {
-  const showsOrder: Partial<Standing>[] = [
+  const showsOrder: Partial<IdleStatus>[] = [
     { service: 'reserved' },
     { service: 'at-counter' },
     { view: 'collect' },

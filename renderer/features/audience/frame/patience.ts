@@ -8,7 +8,7 @@ const afterPaperMs = 15_000
 /** Whoever reads an order's code or number can ask for its tickets, so a shared screen shows them only briefly. */
 const besideOrderMs = 40_000
 
-export interface Standing {
+export interface IdleStatus {
   isShared: boolean
   idleMs: number
   touchedAt: number | undefined
@@ -23,8 +23,8 @@ export interface Standing {
 /** What ends next by itself, and when. Without `askAt`, nothing is lost by it. All times are of one clock. */
 export type Ending = { of: 'visit' | 'basket'; at: number; askAt?: number }
 
-export function nextEnding(standing: Standing): Ending | undefined {
-  const { isShared, idleMs, touchedAt, deadlineAt, hasBegun, view, service } = standing
+export function nextEnding(status: IdleStatus): Ending | undefined {
+  const { isShared, idleMs, touchedAt, deadlineAt, hasBegun, view, service } = status
   const ofBasket: Ending | undefined =
     deadlineAt === undefined || service
       ? undefined

@@ -10,7 +10,7 @@ import { cardLook } from './controls'
 import { Performance } from './performance'
 
 /** In a few words, where the order stands. */
-function standingOf({ status, reservedUntil, hasRunOut, performances, lines, dueBack }: GuestOrder): string {
+function statusOf({ status, reservedUntil, hasRunOut, performances, lines, dueBack }: GuestOrder): string {
   const say = text.order
   if (performances.length === 0) return say.states[status]
   if (performances.every(({ state }) => state === 'cancelled')) return text.whyNot.cancelled
@@ -45,7 +45,7 @@ export function OrderCard({ order, isForCounter = false, children }: OrderCardPr
   return (
     <article aria-label={text.order.title(number)} className={classes(cardLook, 'grid gap-3 p-4 text-left')}>
       <p className="flex flex-wrap justify-between gap-x-3">
-        <strong className={classes('text-tender', isOpen && 'text-accent')}>{standingOf(order)}</strong>
+        <strong className={classes('text-tender', isOpen && 'text-accent')}>{statusOf(order)}</strong>
         {!isForCounter && <span className="text-ink-soft">{text.order.title(number)}</span>}
       </p>
       {dueBack.map(({ way, amountMinor }) => (

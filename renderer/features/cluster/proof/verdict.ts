@@ -1,5 +1,5 @@
 import { CircleAlert, CircleCheck, TriangleAlert } from 'lucide-react'
-import { standingOf } from '#shared/backups/left-open'
+import { statusOf } from '#shared/backups/left-open'
 import type { IntegrityCheckResult } from '#shared/cluster/proof-contract'
 import { leftOpenText, integrityCheckText as text } from '../../../ui/text/later'
 
@@ -17,11 +17,11 @@ export function verdictOf({
 }: Pick<IntegrityCheckResult, 'leftOpen' | 'found' | 'terminals'>) {
   const wrong = Object.values(found).reduce((sum, own) => sum + own, 0)
   if (wrong > 0) return { says: text.wrong(wrong), ...looks.danger }
-  const standing = standingOf(leftOpen)
-  if (standing === 'waiting') return { says: leftOpenText.waiting.title, ...looks.warn }
+  const status = statusOf(leftOpen)
+  if (status === 'waiting') return { says: leftOpenText.waiting.title, ...looks.warn }
   if (!terminals) return { says: text.unasked, ...looks.warn }
   const unheard = terminals.silent.length
   if (unheard > 0) return { says: text.unheard(unheard), ...looks.warn }
   // Nobody can close a gap, and a warning that never ends would hide the next one.
-  return { says: standing ? text.wellButGaps : text.well, ...looks.ok }
+  return { says: status ? text.wellButGaps : text.well, ...looks.ok }
 }

@@ -38,7 +38,7 @@ const typingMs = 60
 const seatsShown = 6
 
 /** Whoever was let in unpaid is in all the same. */
-function standingOf({ isPaid, needsNoScan, tickets }: DoorParty): string {
+function statusOf({ isPaid, needsNoScan, tickets }: DoorParty): string {
   const inside = tickets.filter(({ used }) => used).length
   const howMany = tickets.length > 0 && text.find.inside(inside, tickets.length)
   if (!isPaid) return dotted(text.results.unpaid, inside > 0 && howMany)
@@ -152,7 +152,7 @@ export function PartySearch({
               <span className="text-panel">{one.name ?? dotted(text.find.noName, one.number)}</span>
               <span className="text-ink-soft">
                 {dotted(
-                  standingOf(one),
+                  statusOf(one),
                   one.tickets[0]?.placeLabel ? placesBySection(one.tickets, seatsShown) : text.find.noPlace,
                 )}
               </span>

@@ -3,7 +3,7 @@ import { type MadeKind, madeKind, movementWays } from '#shared/drawers/movement'
 import { type Drawer, safe, tillOf } from '#shared/drawers/shift'
 import { mayCall } from '#shared/users/roles'
 import type { SessionUser } from '#shared/users/session-contract'
-import { standingOf } from './trays'
+import { statusOf } from './trays'
 
 type User = Pick<SessionUser, 'username' | 'role'>
 
@@ -29,21 +29,21 @@ export const bringsCash = (kind: MadeKind, { number }: Drawer): boolean =>
 /** What a user at this till may do with a drawer. The terminal checks it again. */
 export function allowedWith(drawer: Drawer, venue: DrawersState, user: User) {
   const { number, shift } = drawer
-  const standing = standingOf(drawer, venue)
+  const status = statusOf(drawer, venue)
   const isManager = mayCall('manager', user.role)
   const isTray = number !== safe
   const isInTill = tillOf(shift) !== undefined
   const isAtHand = isManager || (isTray && (!isInTill || venue.here === number))
-  const isLive = shift !== undefined && standing !== 'provisional' && isAtHand
-  const kinds = standing === 'provisional' ? [] : movementKinds(drawer, venue, user)
+  const isLive = shift !== undefined && status !== 'provisional' && isAtHand
+  const kinds = status === 'provisional' ? [] : movementKinds(drawer, venue, user)
   return {
-    open: isTray && standing === 'closed',
-    putIn: standing === 'paused',
+    open: isTray && status === 'closed',
+    putIn: status === 'paused',
     takeOut: isLive && isInTill,
     takeOver: isLive && isTray && isManager && shift.cashier !== user.username,
     cashIn: kinds.some(kind => bringsCash(kind, drawer)),
     cashOut: kinds.some(kind => !bringsCash(kind, drawer)),
-    spot: isLive && isTray && standing !== 'counting',
+    spot: isLive && isTray && status !== 'counting',
     noSale: venue.here === number,
     interim: isLive,
     count: isLive,

@@ -4,9 +4,9 @@ import { type Drawer, lastStint, type Shift, safe } from '#shared/drawers/shift'
 type DrawerContext = Pick<DrawersState, 'drawers' | 'today' | 'here' | 'currency' | 'provisional'>
 
 /** `over`: its business day has ended. `provisional`: its count waits for the cluster. `closed`: it has no shift. */
-export type Standing = Shift['state'] | 'over' | 'provisional' | 'closed'
+export type DrawerStatus = Shift['state'] | 'over' | 'provisional' | 'closed'
 
-export function standingOf({ number, shift }: Drawer, { today, provisional }: DrawerContext): Standing {
+export function statusOf({ number, shift }: Drawer, { today, provisional }: DrawerContext): DrawerStatus {
   if (!shift) return 'closed'
   if (provisional.some(count => count.shift.number === shift.number)) return 'provisional'
   return number !== safe && shift.state !== 'counting' && shift.day < today ? 'over' : shift.state
@@ -32,12 +32,12 @@ export function trayLeftAt({ drawers }: DrawerContext, terminalId: string): Draw
 /** The shift that this till's cash goes into now. */
 export function sellingShift(venue: DrawerContext): Shift | undefined {
   const tray = trayHere(venue)
-  return tray && standingOf(tray, venue) === 'open' ? tray.shift : undefined
+  return tray && statusOf(tray, venue) === 'open' ? tray.shift : undefined
 }
 
 /** Today's paused shifts. */
 export const pausedShifts = (venue: DrawerContext): Shift[] =>
-  venue.drawers.flatMap(own => (own.shift && standingOf(own, venue) === 'paused' ? [own.shift] : []))
+  venue.drawers.flatMap(own => (own.shift && statusOf(own, venue) === 'paused' ? [own.shift] : []))
 
 /** The lowest number that no tray has yet. */
 export function newNumber({ drawers }: DrawerContext): number {

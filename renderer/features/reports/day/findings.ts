@@ -1,4 +1,4 @@
-import { standingOf } from '#shared/backups/left-open'
+import { statusOf } from '#shared/backups/left-open'
 import { amountOf } from '#shared/drawers/figures'
 import { takenIn } from '#shared/drawers/loose-cash'
 import { safe } from '#shared/drawers/shift'
@@ -66,7 +66,7 @@ export function findingsOf(day: Day): Finding[] {
   if (day.dueMinor) found.push({ is: 'due', minor: day.dueMinor })
   for (const of of day.openCards ?? []) found.push({ is: 'card', of })
   const isSettled = found.every(({ is }) => explanations.includes(is))
-  if (isSettled && !standingOf(day.leftOpen))
+  if (isSettled && !statusOf(day.leftOpen))
     found.push({
       is: day.taken.length + day.closings.length + day.movements.length === 0 ? 'empty' : 'right',
     })
@@ -116,7 +116,7 @@ function ofClosings(day: Day): Finding[] {
     return own
   })
   const waiting = day.closings.filter(({ approved }) => !approved).length
-  const addsUp = !standingOf(day.leftOpen) && !found.some(own => own.is === 'accepted' || own.is === 'raised')
+  const addsUp = !statusOf(day.leftOpen) && !found.some(own => own.is === 'accepted' || own.is === 'raised')
   const is = addsUp ? 'unapproved' : 'waiting'
   return waiting > 0 ? [...found, { is, of: waiting }] : found
 }

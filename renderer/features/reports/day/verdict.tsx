@@ -1,5 +1,5 @@
 import { Link } from 'wouter'
-import { standingOf } from '#shared/backups/left-open'
+import { statusOf } from '#shared/backups/left-open'
 import { Callout } from '../../../ui/banner'
 import { LeftOpenList } from '../../../ui/left-open-list'
 import { drawerPath } from '../../../ui/paths'
@@ -10,15 +10,15 @@ import { type Finding, findingsOf, tones } from './findings'
 
 /** What a restore has left open comes first, since every figure of the day depends on it. */
 export function Verdict({ day }: { day: Day }) {
-  const standing = standingOf(day.leftOpen)
+  const status = statusOf(day.leftOpen)
   return (
     <>
-      {standing && (
-        <Callout tone="warn" title={leftOpenText[standing].title}>
+      {status && (
+        <Callout tone="warn" title={leftOpenText[status].title}>
           <LeftOpenList open={day.leftOpen} />
         </Callout>
       )}
-      <Findings day={day} isComplete={!standing} />
+      <Findings day={day} isComplete={!status} />
     </>
   )
 }

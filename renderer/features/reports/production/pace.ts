@@ -26,11 +26,11 @@ const totalBy = (rows: Paced['rows'], figure: PaceFigure, days: number): number 
   Number(rows.findLast(row => Number(row[daysAt]) >= days)?.[columnOf('run-pace', figure).at] ?? 0)
 
 /** Judges a run against another by the share sold, because a longer run is nearly always ahead in money and tickets. */
-export function standingOn(days: number, own: Paced['rows'], other: Paced['rows']): string {
+export function paceStatusOn(days: number, own: Paced['rows'], other: Paced['rows']): string {
   const [now, then] = [totalBy(own, 'full', days), totalBy(other, 'full', days)]
   const [nowText, thenText] = [shareText(now), shareText(then)]
-  const standing = nowText === thenText ? 'even' : now > then ? 'ahead' : 'behind'
-  return `${runsText.pace.point(days)}: ${runsText.pace.standing[standing](nowText, thenText)}.`
+  const status = nowText === thenText ? 'even' : now > then ? 'ahead' : 'behind'
+  return `${runsText.pace.point(days)}: ${runsText.pace.standing[status](nowText, thenText)}.`
 }
 
 /** A day without a sale repeats the total. Days that are still to come have none. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { columnOf } from '../rules/table'
-import { pacePoints, standingOn } from './pace'
+import { pacePoints, paceStatusOn } from './pace'
 import { mostAlike, type Run, runOf, runsBefore, usualRun } from './runs'
 
 const run = (productionId: string, firstNight: string, more?: Partial<Run>): Run => ({
@@ -82,5 +82,5 @@ it('calls a larger run behind when it took more but is emptier', () => {
   const rows = (sold: number, full: number) => [
     Object.assign(['', '', 2, sold, sold, sold], { [columnOf('run-pace', 'full').at]: full }),
   ]
-  expect(standingOn(2, rows(1_650, 0.55), rows(590, 0.59))).toContain('behind, with 55% sold against 59%')
+  expect(paceStatusOn(2, rows(1_650, 0.55), rows(590, 0.59))).toContain('behind, with 55% sold against 59%')
 })

@@ -5,7 +5,7 @@ import { columnOf } from '../rules/table'
 import { rowsOf } from '../use-reports'
 import { figureChart } from './figure-chart'
 import { figureName } from './figure-field'
-import { type PaceFigure, paceFigures, pacePoints, standingOn } from './pace'
+import { type PaceFigure, paceFigures, pacePoints, paceStatusOn } from './pace'
 import type { Run } from './runs'
 import type { ChosenRun } from './use-run'
 
@@ -37,7 +37,7 @@ export function usePace({ run, today, told }: ChosenRun, other: Run | undefined,
   if (latest && other) {
     const [now, then] = [chart.exact(latest.value ?? 0), chart.exact(latest.before ?? 0)]
     if (figure !== 'full') sentences.unshift(text.totals(figureName('run-pace', figure), now, then))
-    sentences.unshift(standingOn(latest.days, rowsOf(pages?.[0], 'run-pace'), rowsOf(pages?.[1], 'run-pace')))
+    sentences.unshift(paceStatusOn(latest.days, rowsOf(pages?.[0], 'run-pace'), rowsOf(pages?.[1], 'run-pace')))
   }
   return { chart, sentences, field: { figures, value: figure, onValue } }
 }

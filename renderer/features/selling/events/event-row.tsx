@@ -2,7 +2,7 @@ import { memo } from 'react'
 import { statusAt } from '#shared/events/event'
 import { useEvent } from '../../../stores/events'
 import { useTimeZone } from '../../../stores/terminal'
-import { eventStanding, fullness } from '../../../till/rules/availability'
+import { eventAvailability, fullness } from '../../../till/rules/availability'
 import { classes } from '../../../ui/classes'
 import { shortDay, timeOfDay } from '../../../ui/dates'
 import { Meter } from '../../../ui/meter'
@@ -27,10 +27,10 @@ export const EventRow = memo(function EventRow({ eventId, isChosen, isActive, on
   const now = useNow(60_000)
   if (!stored) return null
   const event = { ...stored, status: statusAt(stored, now) }
-  const standing = eventStanding(event)
+  const status = eventAvailability(event)
   const time = timeOfDay(event.start, timeZone)
   const left = leftText(event)
-  const isOver = standing === 'sold-out' || standing === 'closed' || standing === 'cancelled'
+  const isOver = status === 'sold-out' || status === 'closed' || status === 'cancelled'
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the list, which has the focus, takes the keys for its options.
     <div
@@ -55,7 +55,7 @@ export const EventRow = memo(function EventRow({ eventId, isChosen, isActive, on
         </time>
         <Meter
           share={fullness(event)}
-          tone={standing === 'low' ? 'warn' : isChosen ? 'accent' : 'calm'}
+          tone={status === 'low' ? 'warn' : isChosen ? 'accent' : 'calm'}
           className="mb-1.75 w-9.5"
         />
       </div>
@@ -66,7 +66,7 @@ export const EventRow = memo(function EventRow({ eventId, isChosen, isActive, on
           <span
             className={classes(
               'min-w-14 shrink-0 whitespace-nowrap text-right',
-              standing === 'low' ? 'font-semibold text-warn' : isOver ? 'text-ink-faint' : 'text-ink-soft',
+              status === 'low' ? 'font-semibold text-warn' : isOver ? 'text-ink-faint' : 'text-ink-soft',
             )}
           >
             {left}

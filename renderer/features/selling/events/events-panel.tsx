@@ -4,7 +4,7 @@ import { isListed } from '#shared/events/event'
 import { useEvents } from '../../../stores/events'
 import { useTimeZone } from '../../../stores/terminal'
 import { useExchange, useTill } from '../../../till/page-till'
-import { eventStanding } from '../../../till/rules/availability'
+import { eventAvailability } from '../../../till/rules/availability'
 import { Chip } from '../../../ui/chip'
 import { counterText, named } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
@@ -157,8 +157,8 @@ function useIdsWithSeats(wanted: boolean): ReadonlySet<string> | undefined {
     if (!wanted) return undefined
     const open = state.ids.filter(id => {
       const event = state.byId.get(id)
-      const standing = event && eventStanding(event)
-      return standing === 'plenty' || standing === 'low'
+      const status = event && eventAvailability(event)
+      return status === 'plenty' || status === 'low'
     })
     return open.join(' ')
   })

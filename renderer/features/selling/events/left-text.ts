@@ -1,11 +1,11 @@
-import { eventStanding } from '../../../till/rules/availability'
+import { eventAvailability } from '../../../till/rules/availability'
 import { counterText } from '../../../ui/text'
 
 /** How many places of an event can be bought, or why none can. */
 export function leftText(
-  event: Parameters<typeof eventStanding>[0] & { isOnlyAccessLeft?: boolean | undefined },
+  event: Parameters<typeof eventAvailability>[0] & { isOnlyAccessLeft?: boolean | undefined },
 ): string {
-  const standing = eventStanding(event)
-  if (standing !== 'plenty' && standing !== 'low') return counterText.standing[standing]
+  const status = eventAvailability(event)
+  if (status !== 'plenty' && status !== 'low') return counterText.standing[status]
   return (event.isOnlyAccessLeft ? counterText.accessLeft : counterText.left)(event.left)
 }

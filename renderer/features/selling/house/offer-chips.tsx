@@ -4,7 +4,7 @@ import { toggleFilter } from '../../../seat-map/occupancy/filter'
 import { useBoard } from '../../../seat-map/occupancy/use-board'
 import { zoneColour } from '../../../seat-map/palette'
 import type { InventoryFacts } from '../../../stores/house'
-import { placesStanding } from '../../../till/rules/availability'
+import { placesAvailability } from '../../../till/rules/availability'
 import { type Offer, priceFor } from '../../../till/rules/offers'
 import { classes } from '../../../ui/classes'
 import { LiveText } from '../../../ui/live-text'
@@ -81,7 +81,7 @@ function SeatsChip(props: {
     const sum = (of: 'capacity' | 'left') => all.reduce((total, places) => total + places[of], 0)
     return { capacity: sum('capacity'), left: sum('left') }
   }, [board, zones])
-  const standing = useBoard(board, () => placesStanding(now()))
+  const status = useBoard(board, () => placesAvailability(now()))
   // Until the board has its seats, it counts none as left.
   const text = useCallback(
     () => (board.views.some(Boolean) ? counterText.left(now().left) : ''),
@@ -91,7 +91,7 @@ function SeatsChip(props: {
     <OfferChip
       {...own}
       zones={zones}
-      standing={standing}
+      standing={status}
       left={<LiveText follow={board.onChange} text={text} />}
     />
   )
@@ -102,21 +102,21 @@ function PlacesChip({ choice, offer }: { choice: Choice<InventoryFacts>; offer: 
   const places = usePlacesOf(offer.type)
   if (!places) return null
   const left = counterText.left(places.left)
-  return <OfferChip choice={choice} offer={offer} standing={placesStanding(places)} left={left} />
+  return <OfferChip choice={choice} offer={offer} standing={placesAvailability(places)} left={left} />
 }
 
 function OfferChip({
   choice: { inventory, chosen },
   offer,
   swatch,
-  standing,
+  standing: status,
   left,
   zones,
 }: {
   choice: Choice<InventoryFacts>
   offer: Offer
   swatch?: string | undefined
-  standing: ReturnType<typeof placesStanding>
+  standing: ReturnType<typeof placesAvailability>
   /** How many places are left, in words. */
   left: ReactNode
   /** For numbered seats: the zones that a click highlights on the map. */
@@ -124,7 +124,7 @@ function OfferChip({
 }) {
   const price = priceFor(offer.type)
   const isPressed = chosen?.type.type === offer.type.type
-  const isLow = standing === 'low'
+  const isLow = status === 'low'
   const chip = useRef<HTMLButtonElement>(null)
   // A house with many zones shows only a few rows of them.
   useEffect(() => {

@@ -1,7 +1,7 @@
 import type { TicketType } from '#shared/events/event'
 import type { InventoryFacts } from '../../../stores/house'
 import { timeZoneNow, useTimeZone } from '../../../stores/terminal'
-import { fullness, placesStanding } from '../../../till/rules/availability'
+import { fullness, placesAvailability } from '../../../till/rules/availability'
 import type { Offer } from '../../../till/rules/offers'
 import { classes } from '../../../ui/classes'
 import { shortDay, timeOfDay } from '../../../ui/dates'
@@ -26,7 +26,7 @@ export interface TicketTypeCardProps {
 export function TicketTypeCard({ inventory, offer, isChosen }: TicketTypeCardProps) {
   const { type, whyNot } = offer
   const places = usePlacesOf(type)
-  const standing = places && placesStanding(places)
+  const status = places && placesAvailability(places)
   if (whyNot) return <ClosedCard offer={offer} isChosen={isChosen} />
   return (
     <li
@@ -52,21 +52,21 @@ export function TicketTypeCard({ inventory, offer, isChosen }: TicketTypeCardPro
         {!isChosen && <Prices type={type} currency={inventory.event.currency} />}
         {places && (
           <span className="w-26 shrink-0 text-right">
-            {standing === 'sold-out' ? (
+            {status === 'sold-out' ? (
               <span className="block text-ink-soft text-panel">{counterText.standing['sold-out']}</span>
             ) : (
-              <span className={classes('block text-figure', standing === 'low' && 'text-warn')}>
+              <span className={classes('block text-figure', status === 'low' && 'text-warn')}>
                 {count(places.left)}
               </span>
             )}
             <span className="block text-ink-faint text-meta">
-              {standing === 'sold-out'
+              {status === 'sold-out'
                 ? counterText.placesInAll(places.capacity)
                 : counterText.ofLeft(places.capacity)}
             </span>
             <Meter
               share={fullness(places)}
-              tone={standing === 'low' ? 'warn' : isChosen ? 'accent' : 'calm'}
+              tone={status === 'low' ? 'warn' : isChosen ? 'accent' : 'calm'}
               className="mt-1"
             />
           </span>

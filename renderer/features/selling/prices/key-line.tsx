@@ -6,7 +6,7 @@ import { type InventoryFacts, useInventory } from '../../../stores/house'
 import { inCash } from '../../../stores/terminal'
 import { useStaleSince } from '../../../stores/use-selling'
 import { useApprovalRequest, useBill, useCurrentBasket, useNotice, useTill } from '../../../till/page-till'
-import { eventStanding } from '../../../till/rules/availability'
+import { eventAvailability } from '../../../till/rules/availability'
 import type { Bill } from '../../../till/rules/bill'
 import { unmetNotice } from '../../../till/rules/notices'
 import { hasFreePlace, priceFor, priceKeyCount } from '../../../till/rules/offers'
@@ -156,7 +156,7 @@ function FirstStep({ inventory }: { inventory: InventoryFacts }): ReactNode {
   const isGone = useInventory(
     state => state.status === 'shown' && chosen && !hasFreePlace(state.inventory, chosen.type),
   )
-  if (event && eventStanding(event) === 'sold-out')
+  if (event && eventAvailability(event) === 'sold-out')
     return (
       <>
         <Button size="small" keys={keyOf('waiting')} onClick={openWaitingList}>

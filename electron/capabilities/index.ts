@@ -21,7 +21,7 @@ import { mailCapability } from '../services/mail'
 import { movesCapability } from '../services/moves'
 import { notificationsCapability, notifierCapability } from '../services/notifications'
 import { ordersCapability } from '../services/orders'
-import { organisersCapability } from '../services/organisers'
+import { promotersCapability } from '../services/organisers'
 import { packsCapability } from '../services/packs'
 import { paperCapability, type SystemPrinters } from '../services/paper'
 import { pickUpsCapability } from '../services/pick-ups'
@@ -76,7 +76,7 @@ export const floors = [
   [reportsCapability, mailCapability, notificationsCapability, notifierCapability],
   [backupsCapability, clusterCapability, tillsCapability, computersCapability, logsCapability],
   [waitingCapability, waitingFromOutsideCapability, accountsCapability],
-  [organisersCapability, leftOrdersCapability, audienceCapability, apiCapability],
+  [promotersCapability, leftOrdersCapability, audienceCapability, apiCapability],
   [pickUpsCapability, packsCapability, seasonsCapability, importsCapability],
 ] as const
 

@@ -311,12 +311,12 @@ const shownAs: Record<Claim['state'], ClaimState> = {
 }
 
 function forgetUser(
-  { staff, organisers, passwords, pins, unfinishedMerges }: ReplicaState,
+  { staff, organisers: promoters, passwords, pins, unfinishedMerges }: ReplicaState,
   username: string,
 ): void {
   unfinishedMerges.delete(username)
   staff.delete(username)
-  organisers.delete(username)
+  promoters.delete(username)
   passwords.delete(username)
   pins.delete(username)
 }

@@ -4,7 +4,7 @@ import {
   lowestFullMinor,
   needsProof,
   pricesForGuests,
-  pricesForOrganisers,
+  pricesForPromoters,
   pricesForPrograms,
 } from './outsider-prices'
 
@@ -16,7 +16,7 @@ const comp = { priceType: 'comp', name: 'Comp', priceMinor: 0 }
 const offered = (...prices: Price[]) => ({
   programs: pricesForPrograms({ prices }, ['Carer']),
   guests: pricesForGuests({ prices }),
-  organisers: pricesForOrganisers({ prices }),
+  organisers: pricesForPromoters({ prices }),
 })
 
 it('offers nobody a comp, only programs a carer’s ticket, and no organiser a family’s price', () => {

@@ -14,7 +14,7 @@ export const pricesForPrograms = ({ prices }: Priced, freeToAll: readonly string
 export const pricesForGuests = (type: Priced): Price[] => pricesForPrograms(type, [])
 
 /** An organiser sells nothing free, and no party's or group's price, which needs the counter's checks. */
-export const pricesForOrganisers = ({ prices }: Priced): Price[] => prices.filter(isPaidByOne)
+export const pricesForPromoters = ({ prices }: Priced): Price[] => prices.filter(isPaidByOne)
 
 /** The reduced price types that every house starts with. */
 const isReduction = ({ priceType }: Price) => priceType === 'child' || priceType === 'concession'

@@ -11,14 +11,14 @@ import { orderState } from '../orders/order-states'
 import { blockedAtOnce } from '../selling/block'
 import { newPassword } from '../users/session-contract'
 
-const organiser = z.looseObject({
+const promoter = z.looseObject({
   username: z.string(),
   name: z.string(),
   email: z.string().optional(),
   presenter: z.string(),
   hasPassword: z.boolean(),
 })
-export type Organiser = z.infer<typeof organiser>
+export type Promoter = z.infer<typeof promoter>
 
 /** Tickets sold, how many of them were comps, and the money that was kept. */
 const sales = z.looseObject({ tickets: z.number(), comps: z.number(), keptMinor: z.number() })
@@ -89,10 +89,10 @@ const quotaRow = z.looseObject({
 export type QuotaRow = z.infer<typeof quotaRow>
 
 /** How managers make people organisers, and give them quotas. */
-export const organisersContract = {
+export const promotersContract = {
   /** `presenters`: every name under *Organiser*. */
   list: reads('manager').output(
-    z.looseObject({ organisers: z.array(organiser), presenters: z.array(z.string()) }),
+    z.looseObject({ organisers: z.array(promoter), presenters: z.array(z.string()) }),
   ),
   /** Makes a customer the organiser of a presenter's events, instead of any other's. A `password` replaces theirs. */
   appoint: writes('manager')

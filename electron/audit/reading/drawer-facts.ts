@@ -46,7 +46,7 @@ export interface DrawerFacts {
   shifts: Shift[]
   zReports: ZReport[]
   /** `text` is what its audit record must say, if it has one of its own. `toOrganiser` is like `-500 EUR`. */
-  movements: { key: string; number: number; text: string | undefined; toOrganiser: string | undefined }[]
+  movements: { key: string; number: number; text: string | undefined; toPromoter: string | undefined }[]
   /** The shift that each ledger names, as `markText`; by terminal. */
   trays: Map<string, string>
   /** The running total of each terminal's last posting, by terminal and currency. */

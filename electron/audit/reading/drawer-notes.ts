@@ -101,8 +101,8 @@ export const drawerNotes: NamedNote[] = [
     // The records of opening and closing stand for the movements that the till adds by itself.
     const isRecorded = !['float', 'takings', 'other'].includes(kind)
     const text = isRecorded ? movementText({ ...value, from: from?.number, to: to?.number }) : undefined
-    const toOrganiser = kind === 'promoter' ? `${from ? '' : '-'}${value.amountMinor} ${currency}` : undefined
-    drawers.movements.push({ key, number, text, toOrganiser })
+    const toPromoter = kind === 'promoter' ? `${from ? '' : '-'}${value.amountMinor} ${currency}` : undefined
+    drawers.movements.push({ key, number, text, toPromoter })
     for (const [shift, amountMinor] of [
       [from, -value.amountMinor],
       [to, value.amountMinor],

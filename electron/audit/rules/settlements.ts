@@ -74,7 +74,7 @@ function pricesFit({ sales }: Settlement, papers: readonly Settlement[]): boolea
 const settlementSums: Rule<Facts> = {
   name: 'settlement-sums',
   *findings({ drawers: { settlements, movements } }) {
-    const paidOut = new Map(movements.map(({ number, toOrganiser }) => [number, toOrganiser]))
+    const paidOut = new Map(movements.map(({ number, toPromoter }) => [number, toPromoter]))
     let papers: Settlement[] = []
     for (const { key, value } of settlements) {
       const { number, currency, dueMinor } = value

@@ -207,14 +207,14 @@ it('keeps an invoice’s address until the day that the erasure names, out of th
 it('lets names go by themselves only by the house’s rule, once, and never with an open order or a ticket to come', async () => {
   const south = await venue.start('T02')
   const names = ['Never came', 'Has a ticket', 'Has reserved', 'Owes an invoice', 'Organises']
-  const [, ticket = '', reserved = '', invoiced = '', organiser = ''] = await Promise.all(
+  const [, ticket = '', reserved = '', invoiced = '', promoter = ''] = await Promise.all(
     names.map(name => newCustomerAt(till, { name })),
   )
   await buying.sell(1, ticket)
   await buying.reserve(2, { buyer: reserved })
   await buying.invoice(3, invoiced, 'A School')
   await buying.pay(await buying.reserve(4, { customerName: 'Only typed' }))
-  await till.customers.setPresenter(by, { username: organiser, presenter: 'Choir' })
+  await till.customers.setPresenter(by, { username: promoter, presenter: 'Choir' })
   // The performance is put off, so the tickets have an earlier date than it has.
   for (const kv of await venue.all(keyspace.event.prefix())) {
     const later = keyspace.event.encode({ ...keyspace.event.edit(kv), start: inDays(300) })

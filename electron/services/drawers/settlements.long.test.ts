@@ -103,7 +103,7 @@ it('stores sales by price, holds and each term, once no older till could misread
   const { manager } = await venue.start()
   const olderTill = await enrolOlderTill(venue.keys)
   const { eventId, floor } = smallVenue
-  await manager.organisers.setQuota({
+  await manager.promoters.setQuota({
     operationId: newId(),
     eventId,
     ticketType: floor.ticketType,

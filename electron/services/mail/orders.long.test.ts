@@ -24,7 +24,7 @@ import { admin, seatMinor } from '../../testing/printing-till'
 import { cash, newSale, seats } from '../../testing/terminal'
 import { workerCluster } from '../../testing/worker-cluster'
 import { createWarehouse } from '../../warehouse'
-import { keepOrganiserPages } from '../organisers/pages'
+import { keepPromoterPages } from '../organisers/pages'
 import { forgotten, mailAbout } from './store'
 
 interface Customer {
@@ -48,7 +48,7 @@ const filesOf = (message: Email | undefined) =>
 async function queuePages(connection: Connection): Promise<void> {
   const replica = createReplica({ connection, log, now: Date.now })
   const warehouse = createWarehouse(() => ({ file: ':memory:', ...connection.access }), log)
-  const pages = keepOrganiserPages({ connection, replica, warehouse, clock: systemClock, log })
+  const pages = keepPromoterPages({ connection, replica, warehouse, clock: systemClock, log })
   await replica.ready
   await pages.look()
   void pages.close()
@@ -137,7 +137,7 @@ describe.skipIf(!hasMailServers)(`a house’s e-mail ${needsMailServers}`, () =>
   })
 
   it('brings a guest with five orders one notification, and an organiser one page, in their language', async () => {
-    const [guest, organiser] = [german('five@example.test'), german('olga@example.test')]
+    const [guest, promoter] = [german('five@example.test'), german('olga@example.test')]
     const [buyer, eventId, presenter] = [await known(guest), 'hamlet', 'Northlight']
     const { details, ...event } = newPerformance(eventId, {
       areas: [{ kind: 'general-admission', areaId: 'floor', name: 'Floor', capacity: 50 }],
@@ -155,7 +155,7 @@ describe.skipIf(!hasMailServers)(`a house’s e-mail ${needsMailServers}`, () =>
     await page.selling.hold({ ...walkUp, wanted })
     await page.selling.commit({ ...walkUp, payments: cash(20_00) })
     await send(walkUp.orderId, 'walk@example.test')
-    await page.organisers.appoint({ username: await known(organiser), presenter })
+    await page.promoters.appoint({ username: await known(promoter), presenter })
     await page.events.edit({ eventId, seen, wanted: { ...seen, start: inDays(4) } })
     const [news] = await arrived(guest.email)
     expect(news?.subject).toMatch(/^Neuer Termin: Hamlet, \d\d\./)
@@ -164,7 +164,7 @@ describe.skipIf(!hasMailServers)(`a house’s e-mail ${needsMailServers}`, () =>
     await expect.poll(() => server.taken('walk@example.test'), { timeout: 60_000 }).toBe(2)
 
     await queuePages(keys)
-    const [sales] = await arrived(organiser.email)
+    const [sales] = await arrived(promoter.email)
     expect(sales?.subject).toMatch(/^Northlight: Verkäufe vom /)
     expect(sales?.html).toMatch(/Hamlet.+120,00/s)
     expect(sales?.text).toContain('weil die Kasse Sie als Veranstalter')
@@ -174,7 +174,7 @@ describe.skipIf(!hasMailServers)(`a house’s e-mail ${needsMailServers}`, () =>
     const later = await sell(german('later@example.test'))
     await send(later)
     await shown(later, 'sent')
-    expect([await server.taken(guest.email), await server.taken(organiser.email)]).toEqual([1, 1])
+    expect([await server.taken(guest.email), await server.taken(promoter.email)]).toEqual([1, 1])
   })
 
   it('asks for an address where there is no buyer, and sends there again', async () => {

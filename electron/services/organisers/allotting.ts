@@ -34,7 +34,7 @@ function placesOf(state: ReplicaState, inventory: EventInventory, type: TicketTy
 }
 
 /** Lets a manager say how many places an organiser may sell. */
-export function createAllotting(options: AllottingOptions): Service<'organisers', 'quotas' | 'setQuota'> {
+export function createAllotting(options: AllottingOptions): Service<'promoters', 'quotas' | 'setQuota'> {
   const { clock, blocks } = options
   return {
     async quotas({ presenter }) {

@@ -16,15 +16,15 @@ interface AppointingOptions extends Uses<'connection' | 'replica'> {
 /** Gives customers the right to see a presenter's events, and takes it away. */
 export function createAppointing(
   options: AppointingOptions,
-): Service<'organisers', 'list' | 'appoint' | 'dismiss'> {
+): Service<'promoters', 'list' | 'appoint' | 'dismiss'> {
   const { customers } = options
   return {
     async list() {
       // The page reads the list right after it has changed it.
-      const { organisers, passwords, inventories } = await caughtUp(options)
+      const { organisers: promoters, passwords, inventories } = await caughtUp(options)
       const presenters = new Set([...inventories.values()].flatMap(({ event }) => event?.value.presenter || []))
       return {
-        organisers: [...organisers.values()]
+        organisers: [...promoters.values()]
           .map(({ username, name, email, presenter }) => {
             const hasPassword = passwords.get(username) !== passwordMark()
             return { username, name, email, presenter, hasPassword }

@@ -8,7 +8,7 @@ import type { Selling, Unattended } from '../selling'
 import { createAllotting } from './allotting'
 import { createAppointing } from './appointing'
 import { createOwnEvents } from './own-events'
-import { keepOrganiserPages } from './pages'
+import { keepPromoterPages } from './pages'
 
 type Needs = {
   customers: Customers
@@ -19,12 +19,12 @@ type Needs = {
   mail: Mail
 }
 
-export const organisersCapability = capability({
+export const promotersCapability = capability({
   start(terminal: Terminal & Needs) {
-    const organiserPages = keepOrganiserPages(terminal)
-    terminal.mail.addWriter(organiserPages.writer)
+    const promoterPages = keepPromoterPages(terminal)
+    terminal.mail.addWriter(promoterPages.writer)
     return {
-      organiserPages,
+      promoterPages,
       organisers: {
         ...createAppointing(terminal),
         ...createAllotting({ ...terminal, blocks: terminal.selling.blocks }),
@@ -32,9 +32,9 @@ export const organisersCapability = capability({
       ownEvents: createOwnEvents(terminal),
     }
   },
-  backgroundJobs: ({ organiserPages }) => [organiserPages],
-  routes: ({ organisers, ownEvents }): Routes<'organisers' | 'ownEvents'> => ({
-    organisers,
+  backgroundJobs: ({ promoterPages }) => [promoterPages],
+  routes: ({ organisers: promoters, ownEvents }): Routes<'promoters' | 'ownEvents'> => ({
+    organisers: promoters,
     ownEvents: {
       list: (_, _signal, asker) => ownEvents.list(asker()),
       read: (input, _signal, asker) => ownEvents.read(asker(), input),

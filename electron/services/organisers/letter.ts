@@ -16,7 +16,7 @@ const dayForm = { weekday: 'short', day: 'numeric', month: 'short' } as const
 /** An organiser's page: a small table for each event. */
 export function letterOf(page: Page, { language, timeZone }: Reader): Letter {
   const { presenter, day, events, isAfterPerformance } = page
-  const { organiserText: text, booksText, format } = catalogues[language]
+  const { promoterText: text, booksText, format } = catalogues[language]
   const { headings } = booksText
   const [onDay = '', dayBefore = ''] = [day, dayText(dayNumber(day) - 1)].map(one =>
     format.date(one, 'UTC', dayForm),

@@ -21,7 +21,7 @@ import { startUnluckyTerminal } from '../../testing/unlucky-terminal'
 import { workerCluster } from '../../testing/worker-cluster'
 import { createWarehouse } from '../../warehouse'
 import { settlementsOf } from './own-events'
-import { keepOrganiserPages } from './pages'
+import { keepPromoterPages } from './pages'
 import { sellFromQuota } from './quota'
 
 /*
@@ -41,7 +41,7 @@ let soldAtMs: number
 let till: TestApp
 let keys: Connection
 let admin: TerminalClient
-let organiser: TerminalClient
+let promoter: TerminalClient
 
 async function putOnSale(eventId: string, presenter: string) {
   const prices = [adultPrice, { priceType: 'comp', name: 'Comp', priceMinor: 0 }]
@@ -84,25 +84,25 @@ beforeAll(async () => {
   soldAtMs = await putOnSale('own', 'Northlight')
   await putOnSale('other', 'Southwind')
   await admin.customers.create(olga)
-  await admin.organisers.appoint({ username: olga.username, presenter: 'Northlight', password })
-  await admin.organisers.list()
+  await admin.promoters.appoint({ username: olga.username, presenter: 'Northlight', password })
+  await admin.promoters.list()
   for await (const { phase } of await admin.reports.state()) if (phase === 'live') break
-  organiser = till.page()
-  await organiser.session.signIn({ username: 'Olga@Northlight.example', password })
+  promoter = till.page()
+  await promoter.session.signIn({ username: 'Olga@Northlight.example', password })
 })
 
 afterAll(() => till[Symbol.asyncDispose]())
 
 it('row 35: an organiser sees the sales, pace and statement of their events, and sells from their quota', async () => {
   const total = { tickets: 3, comps: 1, keptMinor: 40_00 }
-  expect(await organiser.ownEvents.list()).toMatchObject([{ eventId: 'own', total, capacity: 50, left: 42 }])
+  expect(await promoter.ownEvents.list()).toMatchObject([{ eventId: 'own', total, capacity: 50, left: 42 }])
 
   const request = sale('own', 10, 11)
-  const order = await organiser.ownEvents.sell(request)
+  const order = await promoter.ownEvents.sell(request)
   expect(order).toMatchObject({ status: 'reserved', totalMinor: 40_00, number: 'T02-000001' })
-  expect(await organiser.ownEvents.sell(request)).toEqual(order)
+  expect(await promoter.ownEvents.sell(request)).toEqual(order)
 
-  const detail = await organiser.ownEvents.read({ eventId: 'own' })
+  const detail = await promoter.ownEvents.read({ eventId: 'own' })
   expect(detail).toMatchObject({
     prices: [
       { price: 'Adult', tickets: 2, net: 40_00 },
@@ -117,18 +117,18 @@ it('row 35: an organiser sees the sales, pace and statement of their events, and
 })
 
 it('sells nothing but the quota, at its listed price and never as a comp', async () => {
-  const refused = (request: ReturnType<typeof sale>) => codeOf(organiser.ownEvents.sell(request))
+  const refused = (request: ReturnType<typeof sale>) => codeOf(promoter.ownEvents.sell(request))
   expect(await refused(sale('own', 13, 14))).toBe('NOT_BLOCKED')
   expect(await refused(sale('own', 10))).toBe('NOT_BLOCKED')
   expect(await refused({ ...sale('own', 13), priceMinor: 1 })).toBe('PRICE_CHANGED')
   expect(await refused({ ...sale('own', 13), priceType: 'comp', priceMinor: 0 })).toBe('NOT_FOUND')
-  expect((await organiser.ownEvents.read({ eventId: 'own' })).quota[0]?.places).toHaveLength(2)
+  expect((await promoter.ownEvents.read({ eventId: 'own' })).quota[0]?.places).toHaveLength(2)
 })
 
 it('lets a manager raise and lower a quota, within what is free', async () => {
   const set = (places: number) =>
-    admin.organisers.setQuota({ operationId: newId(), eventId: 'own', ticketType: 'front', places })
-  const quotas = () => admin.organisers.quotas({ presenter: 'Northlight' })
+    admin.promoters.setQuota({ operationId: newId(), eventId: 'own', ticketType: 'front', places })
+  const quotas = () => admin.promoters.quotas({ presenter: 'Northlight' })
   await set(12)
   expect(await quotas()).toMatchObject([{ eventId: 'own', places: 12, free: 32 }])
   expect(await codeOf(set(45))).toBe('SOLD_OUT')
@@ -147,7 +147,7 @@ it('shows an organiser a settlement only if all its events are theirs', async ()
   const seen = draftOf([], choice, { shareBasisPoints: 5_000 })
   if (!seen) throw new Error('There is nothing to settle')
   await admin.reports.settle({ operationId: newId(), eventIds: choice.eventIds, seen, paidBy: 'transfer' })
-  expect((await organiser.ownEvents.read({ eventId: 'own' })).settlements).toEqual([])
+  expect((await promoter.ownEvents.read({ eventId: 'own' })).settlements).toEqual([])
   const { settlements } = await admin.reports.settlements({})
   expect(settlementsOf(settlements, choice.eventIds, 'own')).toMatchObject([{ number: 1, dueMinor: 40_00 }])
 })
@@ -158,7 +158,7 @@ it('refuses an organiser every procedure but those of their session, and every e
     for (const [name, procedure] of Object.entries(routes)) {
       // roles.etcd.test.ts lists what needs no sign-in.
       if ((procedure['~orpc'].meta as ProcedureMeta).needs === 'anyone' || name === 'signOut') continue
-      const client = organiser[domain as keyof TerminalClient] as unknown as Record<string, Call>
+      const client = promoter[domain as keyof TerminalClient] as unknown as Record<string, Call>
       if ((await codeOf(client[name]?.({ eventId: 'other' }) ?? Promise.reject())) !== 'FORBIDDEN')
         open.push(`${domain}.${name}`)
     }
@@ -170,8 +170,8 @@ it('refuses an organiser every procedure but those of their session, and every e
     'session.setLanguage',
   ])
   for (const eventId of ['other', 'recital', 'none']) {
-    expect(await codeOf(organiser.ownEvents.read({ eventId }))).toBe('NOT_FOUND')
-    expect(await codeOf(organiser.ownEvents.sell(sale(eventId, 10)))).toBe('NOT_FOUND')
+    expect(await codeOf(promoter.ownEvents.read({ eventId }))).toBe('NOT_FOUND')
+    expect(await codeOf(promoter.ownEvents.sell(sale(eventId, 10)))).toBe('NOT_FOUND')
   }
   expect(await codeOf(admin.ownEvents.list())).toBe('FORBIDDEN')
 })
@@ -185,7 +185,7 @@ it('tells an organiser of somebody else’s event only what a poster says, also 
     start: expect.any(String),
     status: 'on-sale',
   }
-  const feed = await organiser.events.programme({})
+  const feed = await promoter.events.programme({})
   const events = expect.arrayContaining([{ ...poster, left: 42 }])
   expect((await feed.next()).value).toHaveProperty('value', { events })
 
@@ -200,14 +200,14 @@ it('tells an organiser of somebody else’s event only what a poster says, also 
 
 it('makes no member of the staff an organiser, and leaves their password alone', async () => {
   const request = { username: 'ines', presenter: 'Northlight', password: 'another one' }
-  expect(await codeOf(admin.organisers.appoint(request))).toBe('NOT_FOUND')
+  expect(await codeOf(admin.promoters.appoint(request))).toBe('NOT_FOUND')
 })
 
 it('queues the morning’s page once, whichever tills look, and writes it with the day before', async () => {
   const replica = createReplica({ connection: keys, log, now: Date.now })
   const warehouse = createWarehouse(() => ({ file: ':memory:', ...keys.access }), log)
   const tills = [1, 2].map(() =>
-    keepOrganiserPages({ connection: keys, replica, warehouse, clock: systemClock, log }),
+    keepPromoterPages({ connection: keys, replica, warehouse, clock: systemClock, log }),
   )
   try {
     await replica.ready
@@ -239,22 +239,22 @@ it('shows no places as left on a cancelled date', async () => {
   await putOnSale('off', 'Northlight')
   await admin.events.cancel({ eventId: 'off' })
   await expect
-    .poll(async () => (await organiser.ownEvents.list()).find(({ eventId }) => eventId === 'off'))
+    .poll(async () => (await promoter.ownEvents.list()).find(({ eventId }) => eventId === 'off'))
     .toMatchObject({ status: 'cancelled', left: 0 })
 })
 
 it('ends an organiser’s session and rights when a manager takes them away', async () => {
-  await admin.organisers.dismiss({ username: olga.username })
-  expect(await codeOf(organiser.ownEvents.list())).toMatch(/FORBIDDEN|NOT_SIGNED_IN/)
-  expect((await admin.organisers.list()).organisers).toEqual([])
-  expect(await codeOf(organiser.ownEvents.list())).toBe('NOT_SIGNED_IN')
-  await organiser.session.signIn({ username: olga.username, password })
-  expect(await codeOf(organiser.ownEvents.read({ eventId: 'own' }))).toBe('FORBIDDEN')
+  await admin.promoters.dismiss({ username: olga.username })
+  expect(await codeOf(promoter.ownEvents.list())).toMatch(/FORBIDDEN|NOT_SIGNED_IN/)
+  expect((await admin.promoters.list()).organisers).toEqual([])
+  expect(await codeOf(promoter.ownEvents.list())).toBe('NOT_SIGNED_IN')
+  await promoter.session.signIn({ username: olga.username, password })
+  expect(await codeOf(promoter.ownEvents.read({ eventId: 'own' }))).toBe('FORBIDDEN')
 })
 
 it('does not let a new organiser keep the password that they had as a customer', async () => {
   const appoint = (presenter: string, more = {}) =>
-    admin.organisers.appoint({ username: olga.username, presenter, ...more })
+    admin.promoters.appoint({ username: olga.username, presenter, ...more })
   const signIn = () => codeOf(till.page().session.signIn({ username: olga.username, password }))
   await appoint('Northlight')
   expect(await signIn()).toBe('SIGN_IN_FAILED')

@@ -12,17 +12,17 @@ import { letterOf } from './letter'
 import { currentOn, pagesDue } from './pages-due'
 import { eventsOf, presenterOf } from './right'
 
-const organiserPage = mailKind('organiser-page', z.object({ day: z.iso.date(), eventId: id.optional() }))
+const promoterPage = mailKind('organiser-page', z.object({ day: z.iso.date(), eventId: id.optional() }))
 
 /** Queues the organisers' e-mails. Every till does, and the outbox takes each message once. */
-export interface OrganiserPages extends BackgroundJob {
+export interface PromoterPages extends BackgroundJob {
   /** Only the till that sends a page reads its figures, so only that one opens its reporting copy. */
   writer: Writer
 }
 
-export function keepOrganiserPages(
+export function keepPromoterPages(
   options: FiguresOptions & Uses<'connection' | 'clock' | 'log'>,
-): OrganiserPages {
+): PromoterPages {
   const { connection, replica, clock } = options
   const closing = new AbortController()
   /** The pages that are due, and that this till has seen into the outbox. */
@@ -40,7 +40,7 @@ export function keepOrganiserPages(
         due.add(name)
         if (queued.has(name) || !(await getsSalesMail(connection, username))) continue
         const notAfter = new Date(nowMs + goodForMs).toISOString()
-        const success = [organiserPage.queue({ ...page, to: { username }, at, notAfter, neededBy: notAfter })]
+        const success = [promoterPage.queue({ ...page, to: { username }, at, notAfter, neededBy: notAfter })]
         await connection.txn({ compare: [], success })
       }
     }
@@ -56,7 +56,7 @@ export function keepOrganiserPages(
       work,
       onClose,
     }),
-    writer: organiserPage.writer(async ({ day, eventId }, reader) => {
+    writer: promoterPage.writer(async ({ day, eventId }, reader) => {
       const { username } = reader
       const presenter =
         username && (await getsSalesMail(connection, username)) && (await presenterOf(connection, username))

@@ -1,7 +1,7 @@
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
 import type { Event } from '#shared/events/event'
-import { pricesForOrganisers } from '#shared/events/outsider-prices'
+import { pricesForPromoters } from '#shared/events/outsider-prices'
 import { isSoldBy } from '#shared/events/sold-by'
 import type { Order } from '#shared/orders/order'
 import type { QuotaOrder, QuotaPart } from '#shared/organisers/contract'
@@ -38,7 +38,7 @@ export function quotaOf(state: ReplicaState, eventId: string): QuotaPart[] {
       .flatMap(([slot, why]) => (isPromoters(why, inventory) && placeAt(state, inventory, { areaId, slot })) || [])
       .sort((one, other) => one.slot - other.slot)
     return types.flatMap(type => {
-      const [own, prices] = [blocked.filter(place => isSoldBy(type, place)), pricesForOrganisers(type)]
+      const [own, prices] = [blocked.filter(place => isSoldBy(type, place)), pricesForPromoters(type)]
       if (!own[0] || prices.length === 0) return []
       const places = own.map(({ slot, placeLabel }) => ({ slot, placeLabel }))
       return {
@@ -141,7 +141,7 @@ function requirePrice(
   seen: { ticketType: string; priceType: string; priceMinor: number },
 ): void {
   const type = found(inventories.get(eventId)?.ticketTypes.get(seen.ticketType), 'ticket type', seen.ticketType)
-  const price = pricesForOrganisers(type.value).find(({ priceType }) => priceType === seen.priceType)
+  const price = pricesForPromoters(type.value).find(({ priceType }) => priceType === seen.priceType)
   const { priceMinor: actualMinor } = found(price, 'price', seen.priceType)
   if (actualMinor !== seen.priceMinor)
     throw new Refusal('PRICE_CHANGED', { expectedMinor: seen.priceMinor, actualMinor, currency })

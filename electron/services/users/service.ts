@@ -155,10 +155,10 @@ export function createUsers(options: Uses<'connection' | 'replica' | 'auditLog' 
 }
 
 /** An organiser's username is a generated id, so they sign in with their e-mail address. */
-function usernameOf({ staff, organisers }: ReplicaState, login: string): string {
+function usernameOf({ staff, organisers: promoters }: ReplicaState, login: string): string {
   const address = login.trim().toLowerCase()
-  const organiser = [...organisers.values()].find(({ email }) => email?.toLowerCase() === address)
-  return organiser && !staff.has(login) ? organiser.username : login
+  const promoter = [...promoters.values()].find(({ email }) => email?.toLowerCase() === address)
+  return promoter && !staff.has(login) ? promoter.username : login
 }
 
 async function read({ connection }: Uses<'connection' | 'replica' | 'auditLog' | 'clock'>, username: string) {

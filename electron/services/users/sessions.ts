@@ -50,8 +50,8 @@ export function createSessions(
     const before = told.state()
     if (before.is === 'over' || replica.state.revision < since) return
     const { username, role, presenter } = before.user
-    const organiser = replica.state.organisers.get(username)
-    const now = replica.state.staff.get(username) ?? organiser
+    const promoter = replica.state.organisers.get(username)
+    const now = replica.state.staff.get(username) ?? promoter
     if (!now && role === 'customer' && presenter === undefined)
       return lookAtCustomer(token, username, passwords)
     if (now?.state !== 'active') return end(token, 'disabled')
@@ -61,7 +61,7 @@ export function createSessions(
       name: now.name,
       role: now.role,
       language: now.language,
-      ...(organiser && { presenter: organiser.presenter }),
+      ...(promoter && { presenter: promoter.presenter }),
     }
     if (!isDeepStrictEqual(user, before.user)) told.set({ is: 'open', user })
   }

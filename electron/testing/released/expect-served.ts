@@ -13,7 +13,7 @@ export async function expectServed(app: App, page: TerminalClient, served: Serve
   await expectCustomers(page, served)
   await expectGuests(app, served)
   await expectProgram(page, served)
-  await expectOrganiser(app, served)
+  await expectPromoter(app, served)
 }
 
 async function expectCustomers(page: TerminalClient, { customer, erased }: Served) {
@@ -51,7 +51,7 @@ async function expectProgram(page: TerminalClient, { program }: Served) {
   })
 }
 
-async function expectOrganiser(app: App, { organiser: { account, eventId } }: Served) {
+async function expectPromoter(app: App, { organiser: { account, eventId } }: Served) {
   const own: TerminalClient = createRouterClient(app.router, { context: app.openPage() })
   await own.session.signIn(account)
   expect(await own.ownEvents.read({ eventId })).toMatchObject({

@@ -115,15 +115,15 @@ async function sellAsProgram(page: TerminalClient) {
 }
 
 /** An organiser sells one of the two places of their quota. */
-async function sellAsOrganiser(app: App, page: TerminalClient) {
+async function sellAsPromoter(app: App, page: TerminalClient) {
   const [presenter, offer] = ['Northlight', { eventId: 'guest', ticketType: 'front' }]
   const areas = [{ kind: 'general-admission' as const, areaId: 'floor', name: 'Floor', capacity: 10 }]
   const ticketTypes = [{ ...frontTicket([adultPrice]), sells: { by: 'area' as const, areaId: 'floor' } }]
   const event = newPerformance(offer.eventId, { areas, ticketTypes }, inDays(7))
   await page.events.create({ ...event, details: { ...event.details, presenter } })
   const { username, email } = await newCustomer(page, 'Olga')
-  await page.organisers.appoint({ username, presenter, password })
-  await page.organisers.setQuota({ ...offer, operationId: newId(), places: 2 })
+  await page.promoters.appoint({ username, presenter, password })
+  await page.promoters.setQuota({ ...offer, operationId: newId(), places: 2 })
   const own: TerminalClient = createRouterClient(app.router, { context: app.openPage() })
   const account = { username: email, password }
   await own.session.signIn(account)
@@ -163,7 +163,7 @@ export const serveAudience = async (app: App, page: TerminalClient) => ({
   customer: await lookAfterCustomer(page),
   erased: await eraseCustomer(page),
   program: await sellAsProgram(page),
-  organiser: await sellAsOrganiser(app, page),
+  organiser: await sellAsPromoter(app, page),
   imported: await importShop(app),
   // The packed folders have it under this name.
   visitor: await reserveAsGuest(app),

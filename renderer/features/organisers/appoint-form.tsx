@@ -8,7 +8,7 @@ import { Card } from '../../ui/card'
 import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
 import { Select } from '../../ui/select'
-import { booksText, organisersText as text } from '../../ui/text/later'
+import { booksText, promotersText as text } from '../../ui/text/later'
 import { useForm } from '../../ui/use-form'
 
 const blank = () => ({ search: '', username: '', presenter: '', password: '' })
@@ -23,7 +23,7 @@ export function AppointForm({ presenters, onDone }: { presenters: readonly strin
       ...(password && passwordProblem(password) && { password: passwordProblem(password) }),
     }),
     async send({ username, presenter, password }) {
-      await terminal.organisers.appoint({ username, presenter, ...(password && { password }) })
+      await terminal.promoters.appoint({ username, presenter, ...(password && { password }) })
       onDone()
       return presenter
     },

@@ -3,7 +3,7 @@ import type { State } from '../../gallery/state'
 
 const presenter = 'Nordlicht'
 const user = { username: 'olga', name: 'Olga Berg', role: 'customer', presenter }
-const asOrganiser = { 'session.resume': { token: 'gallery', user }, 'session.standing': { is: 'open', user } }
+const asPromoter = { 'session.resume': { token: 'gallery', user }, 'session.standing': { is: 'open', user } }
 
 const event: OwnEvent = {
   eventId: 'gala',
@@ -48,11 +48,11 @@ export const states: Record<string, State> = {
   'organisers/full': {
     path: '/manage/organisers',
     answers: {
-      'organisers.list': {
+      'promoters.list': {
         organisers: [{ ...user, email: 'olga@nordlicht.example', hasPassword: true }],
         presenters: [presenter],
       },
-      'organisers.quotas': [
+      'promoters.quotas': [
         {
           eventId: event.eventId,
           eventName: event.name,
@@ -67,12 +67,12 @@ export const states: Record<string, State> = {
   },
   'own-events/full': {
     path: '/organiser',
-    answers: { ...asOrganiser, 'ownEvents.list': [event] },
+    answers: { ...asPromoter, 'ownEvents.list': [event] },
     shows: () => event.name,
   },
   'own-event/full': {
     path: '/organiser/gala',
-    answers: { ...asOrganiser, 'ownEvents.read': detail },
-    shows: ({ organiserText }) => organiserText.quota.terms,
+    answers: { ...asPromoter, 'ownEvents.read': detail },
+    shows: ({ promoterText }) => promoterText.quota.terms,
   },
 }

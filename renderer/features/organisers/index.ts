@@ -10,15 +10,15 @@ export const feature: Feature = {
       help: 'office/organisers',
       name: appText.screens.organiser,
       needs: 'organiser',
-      Component: loadedLater('OrganiserScreen', () => import('./own/organiser-screen')),
+      Component: loadedLater('PromoterScreen', () => import('./own/organiser-screen')),
     },
   ],
   pages: [
     {
       path: '/manage/organisers',
       help: 'office/organisers',
-      entry: { place: 35, group: 'programme', also: 'organisers', name: words => words.organisersText.title },
-      Component: loadedLater('OrganisersPage', () => import('./organisers-page')),
+      entry: { place: 35, group: 'programme', also: 'organisers', name: words => words.promotersText.title },
+      Component: loadedLater('PromotersPage', () => import('./organisers-page')),
     },
   ],
 }

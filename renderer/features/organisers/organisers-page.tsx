@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { readableAddress } from '#shared/base/readable-address'
-import type { Organiser } from '#shared/organisers/contract'
+import type { Promoter } from '#shared/organisers/contract'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
@@ -8,17 +8,17 @@ import { Tag } from '../../ui/chip'
 import { FailureCallout } from '../../ui/failure-callout'
 import { Page } from '../../ui/page'
 import { Table } from '../../ui/table'
-import { booksText, organisersText as text } from '../../ui/text/later'
+import { booksText, promotersText as text } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 import { useRead } from '../../ui/use-latest'
 import { AppointForm } from './appoint-form'
 import { QuotasCard } from './quotas-card'
 
 /** Who may see whose events, the quotas of the chosen presenter, and a form that adds somebody. */
-export function OrganisersPage() {
-  const { state, answer, run: read } = useRead(() => terminal.organisers.list())
+export function PromotersPage() {
+  const { state, answer, run: read } = useRead(() => terminal.promoters.list())
   const dismissal = useAction(async (username: string) => {
-    await terminal.organisers.dismiss({ username })
+    await terminal.promoters.dismiss({ username })
     await read()
   })
   const [chosen, setChosen] = useState<string>()
@@ -30,7 +30,7 @@ export function OrganisersPage() {
       <div className="grid min-h-0 grow grid-cols-[minmax(0,1fr)_--spacing(80)] narrow:grid-cols-[minmax(0,1fr)_--spacing(72)] items-start gap-3">
         <div className="flex max-h-full min-h-0 flex-col gap-3">
           <Card className="max-h-64 shrink-0 overflow-hidden">
-            <Table<Organiser>
+            <Table<Promoter>
               caption={text.title}
               rows={answer?.organisers ?? []}
               rowKey={({ username }) => username}
@@ -86,7 +86,7 @@ export function OrganisersPage() {
   )
 }
 
-function Person({ name, email, hasPassword }: Organiser) {
+function Person({ name, email, hasPassword }: Promoter) {
   return (
     <>
       <p>{name}</p>

@@ -10,21 +10,21 @@ import { FailureCallout } from '../../ui/failure-callout'
 import { NumberField, typedCount } from '../../ui/number-field'
 import { Table } from '../../ui/table'
 import { count } from '../../ui/text'
-import { booksText, organisersText } from '../../ui/text/later'
+import { booksText, promotersText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 import { useChecked } from '../../ui/use-form'
 import { useRead } from '../../ui/use-latest'
 import { unsavedDrafts } from '../../ui/use-unsaved'
 
-const text = organisersText.quotas
+const text = promotersText.quotas
 const { headings } = booksText
 
 /** How many places of each of a presenter's coming events their organisers may sell. */
 export function QuotasCard({ presenter }: { presenter: string }) {
-  const { state, answer, run: read } = useRead(() => terminal.organisers.quotas({ presenter }))
+  const { state, answer, run: read } = useRead(() => terminal.promoters.quotas({ presenter }))
   const timeZone = useTimeZone()
   const saving = useAction(async ({ eventId, ticketType }: QuotaRow, places: number) => {
-    await terminal.organisers.setQuota({ operationId: newId(), eventId, ticketType, places }).finally(read)
+    await terminal.promoters.setQuota({ operationId: newId(), eventId, ticketType, places }).finally(read)
   })
   return (
     <Card title={text.title(presenter)} className="min-h-40 overflow-hidden">

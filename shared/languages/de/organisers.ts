@@ -1,7 +1,7 @@
 import type { Catalogue } from '..'
 import { count, counted } from './format'
 
-export const organisersText: Catalogue['organisersText'] = {
+export const promotersText: Catalogue['promotersText'] = {
   title: 'Veranstalter',
   intro: 'Sie erhalten ihre Verkäufe per E-Mail und sehen nach der Anmeldung ihre Veranstaltungen.',
   none: 'Noch ist niemand Veranstalter.',
@@ -32,7 +32,7 @@ export const organisersText: Catalogue['organisersText'] = {
   },
 }
 
-export const organiserText: Catalogue['organiserText'] = {
+export const promoterText: Catalogue['promoterText'] = {
   title: 'Meine Veranstaltungen',
   meaning: 'Verkauft enthält Freikarten. Erlös ist das Gezahlte mit Gebühren und Steuer, ohne Erstattetes.',
   noEvents: 'Noch ist keine Ihrer Veranstaltungen im Verkauf.',

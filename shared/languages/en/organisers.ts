@@ -1,7 +1,7 @@
 import { count, counted } from './format'
 
 /** The managers' page. */
-export const organisersText = {
+export const promotersText = {
   title: 'Promoters',
   intro: 'They get their sales by e-mail, and can sign in to see their own events.',
   none: 'Nobody is a promoter yet.',
@@ -33,7 +33,7 @@ export const organisersText = {
 }
 
 /** What a promoter reads, on the screen and by e-mail. */
-export const organiserText = {
+export const promoterText = {
   title: 'My events',
   meaning: 'Sold includes comps. Net sales are what people paid, with fees and tax, less refunds.',
   noEvents: 'None of your events is on sale yet.',

@@ -9,7 +9,7 @@ import { Money } from '../../../ui/money'
 import { Page } from '../../../ui/page'
 import { type Column, Table } from '../../../ui/table'
 import { count, named } from '../../../ui/text'
-import { booksText, organiserText as text } from '../../../ui/text/later'
+import { booksText, promoterText as text } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
 import { RefreshButton, whenOf } from './parts'
 

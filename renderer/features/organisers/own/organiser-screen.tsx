@@ -3,7 +3,7 @@ import { EventPage } from './event-page'
 import { EventsPage } from './events-page'
 
 /** The one screen of an organiser: their events, and one of them in detail. */
-export function OrganiserScreen() {
+export function PromoterScreen() {
   return (
     <div className="grid h-full">
       <Switch>

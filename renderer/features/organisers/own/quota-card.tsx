@@ -13,13 +13,13 @@ import { emptyInvoice, type InvoiceForm, invoiceTo } from '../../../ui/invoice/i
 import { NumberField, typedCount } from '../../../ui/number-field'
 import { Select } from '../../../ui/select'
 import { formatMoney, named } from '../../../ui/text'
-import { booksText, organiserText } from '../../../ui/text/later'
+import { booksText, promoterText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useChecked } from '../../../ui/use-form'
 import { AddressFields, addressProblems } from './address-fields'
 import { placesText } from './parts'
 
-const text = organiserText.quota
+const text = promoterText.quota
 
 /** Every price at which a part of the quota can be sold. */
 const offersOf = ({ quota, event }: EventInDetail) =>

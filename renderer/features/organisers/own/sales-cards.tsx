@@ -3,7 +3,7 @@ import { Card } from '../../../ui/card'
 import { Meter } from '../../../ui/meter'
 import { Table } from '../../../ui/table'
 import { count, formatMoney } from '../../../ui/text'
-import { booksText, organiserText as text } from '../../../ui/text/later'
+import { booksText, promoterText as text } from '../../../ui/text/later'
 
 const { headings } = booksText
 

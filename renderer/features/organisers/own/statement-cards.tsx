@@ -7,7 +7,7 @@ import { dayAndYear } from '../../../ui/dates'
 import { Money } from '../../../ui/money'
 import { type Column, Table } from '../../../ui/table'
 import { count, formatMoney, named } from '../../../ui/text'
-import { booksText, organiserText as text } from '../../../ui/text/later'
+import { booksText, promoterText as text } from '../../../ui/text/later'
 import { Sums } from '../../reports/statement/sums'
 import { placesText } from './parts'
 

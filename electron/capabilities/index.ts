@@ -14,7 +14,7 @@ import { type DoorOptions, doorCapability, openDoor } from '../services/door'
 import { drawersCapability } from '../services/drawers'
 import { eventsCapability } from '../services/events'
 import { hallsCapability } from '../services/halls'
-import { holdsCapability } from '../services/holds'
+import { houseSeatsCapability } from '../services/holds'
 import { importsCapability } from '../services/imports'
 import { logsCapability } from '../services/logs'
 import { mailCapability } from '../services/mail'
@@ -68,7 +68,7 @@ export const floors = [
     doorCapability,
     eventsCapability,
     movesCapability,
-    holdsCapability,
+    houseSeatsCapability,
     cancellingCapability,
     hosting(terminal => startCapabilities(lowerFloors, 'hosted', terminal)),
     demonstrationCapability,

@@ -3,7 +3,7 @@ import { usualAccounts } from '#shared/reports/accounts'
 import type { ReportQuestion } from '#shared/reports/contract'
 import { topologyOf, leader } from '../features/computers/example-houses'
 import { doorAnswers } from '../features/door/example-answers'
-import { holdsAnswers } from '../features/holds/examples'
+import { houseSeatsAnswers } from '../features/holds/examples'
 import { packAnswers } from '../features/packs/examples'
 import { pickUpAnswers } from '../features/pick-ups/examples'
 import { exampleFigures } from '../features/waiting/example-lists'
@@ -48,7 +48,7 @@ export function answersIn(state: State): Record<string, unknown> {
     'reports.settlements': { settlements: [], letterhead: ['Hafenweg 12, Kiel'] },
     'reports.accounts': { numbers: usualAccounts, titles: {}, noTaxName: '' },
     'standstill.topology': topologyOf('one', [{ ...leader, name: 'T01' }]),
-    ...holdsAnswers(seated.value),
+    ...houseSeatsAnswers(seated.value),
     'reports.targets': { months: { 'EUR 2026-02': 80_000_00, 'EUR 2026-03': 90_000_00 } },
     'backups.drives': { drives: [] },
     'mail.server': { server: null },

@@ -22,7 +22,7 @@ export { doorContract as door, entriesContract as entries } from '../door/contra
 export { drawersContract as drawers } from '../drawers/contract'
 export { eventsContract as events } from '../events/contract'
 export { hallsContract as halls } from '../halls/contract'
-export { holdsContract as holds } from '../holds/contract'
+export { houseSeatsContract as holds } from '../holds/contract'
 export { importsContract as imports } from '../imports/contract'
 export { logsContract as logs } from '../logs/contract'
 export { mailContract as mail } from '../mail/contract'

@@ -15,7 +15,7 @@ import { holdRules } from './rules-shape'
 const hold = z.looseObject({ why: blockWhy, ranges: z.array(slotRange), due: z.array(slotRange) })
 export type Hold = z.infer<typeof hold>
 
-const holdsOfEvent = z.looseObject({
+const houseSeatsOfEvent = z.looseObject({
   holds: z.array(hold),
   rules: holdRules,
   /** How many other performances of its run are still to come. */
@@ -23,7 +23,7 @@ const holdsOfEvent = z.looseObject({
   /** The agencies whose final list is not in. */
   awaited: z.array(z.string()).optional(),
 })
-export type HoldsOfEvent = z.infer<typeof holdsOfEvent>
+export type HouseSeatsOfEvent = z.infer<typeof houseSeatsOfEvent>
 
 /** For each other performance of a run: how many of the places the step has reached. */
 const inRun = z.looseObject({
@@ -65,8 +65,8 @@ const name = z.string().trim().max(longestName)
 const ofEvent = z.strictObject({ eventId: id })
 
 /** House seats and guest lists. Single blocks are made, sold and lifted through `blocks`. */
-export const holdsContract = {
-  list: reads('cashier').input(ofEvent).output(holdsOfEvent).errors(refusing('NOT_FOUND')),
+export const houseSeatsContract = {
+  list: reads('cashier').input(ofEvent).output(houseSeatsOfEvent).errors(refusing('NOT_FOUND')),
   setRules: writes('manager')
     .input(
       z.strictObject({

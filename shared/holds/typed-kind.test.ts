@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { holdsText } from '../languages/de/holds'
+import { houseSeatsText } from '../languages/de/holds'
 import { usualHoldRules } from './rules'
 import { typedKind } from './typed-kind'
 
@@ -15,5 +15,5 @@ it.each([
   ['m', undefined],
   ['', undefined],
 ])('reads %j as %s', (typed, kind) => {
-  expect(typedKind(typed, usualHoldRules, holdsText.kinds)).toBe(kind)
+  expect(typedKind(typed, usualHoldRules, houseSeatsText.kinds)).toBe(kind)
 })

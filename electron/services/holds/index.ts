@@ -10,7 +10,7 @@ import { createRuns } from './runs'
 export { agenciesAt } from './agencies'
 export { heldPlaces, isHoldGoing, wouldStayHeld } from './held-places'
 
-export const holdsCapability = capability({
+export const houseSeatsCapability = capability({
   alsoIn: ['training'],
   start: (terminal: Terminal & { selling: Selling; orders: Orders; settings: Settings }) => ({
     holds: { ...createRules(terminal), ...createRuns(terminal), ...createGuestLists(terminal) },

@@ -19,7 +19,7 @@ export function AreaChoice(props: {
     <div className="flex flex-wrap gap-1.5 empty:hidden">
       {parts.map(({ area, own }) => (
         <Button key={area.areaId} size="small" onClick={() => onSelect(own)}>
-          {laterText.holdsText.onlyArea(named(area.name))}
+          {laterText.houseSeatsText.onlyArea(named(area.name))}
         </Button>
       ))}
     </div>

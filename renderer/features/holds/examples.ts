@@ -1,5 +1,5 @@
 import type { Inventory } from '#shared/events/contract'
-import type { Guest, HoldsOfEvent } from '#shared/holds/contract'
+import type { Guest, HouseSeatsOfEvent } from '#shared/holds/contract'
 import { usualHoldRules } from '#shared/holds/rules'
 import { rangesOf } from '#shared/selling/block'
 
@@ -18,14 +18,14 @@ const guests: Guest[] = ['Ada Lovelace', 'Jonas Öztürk', 'Mira Weiß'].map((na
 }))
 
 /** What the gallery answers about a recorded house's holds and guests. */
-export function holdsAnswers({ areas }: Inventory) {
+export function houseSeatsAnswers({ areas }: Inventory) {
   const holds = areas.flatMap(({ area: { areaId }, blocks = {} }) => {
     const [why] = Object.values(blocks)
     const ranges = rangesOf(Object.keys(blocks).map(slot => ({ areaId, slot: Number(slot) })))
     return why ? { why, ranges, due: ranges } : []
   })
   return {
-    'holds.list': { holds, rules: usualHoldRules, otherDates: 3 } satisfies HoldsOfEvent,
+    'holds.list': { holds, rules: usualHoldRules, otherDates: 3 } satisfies HouseSeatsOfEvent,
     'holds.guests': { guests },
   }
 }

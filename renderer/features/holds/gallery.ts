@@ -8,18 +8,18 @@ const path = '/tonight/:seated/holds'
 const answers = { 'waiting.list': exampleList }
 
 export const states: Record<string, State> = {
-  'house-seats/full': { path, names, shows: ({ holdsText }) => holdsText.list },
+  'house-seats/full': { path, names, shows: ({ houseSeatsText }) => houseSeatsText.list },
   'house-seats/empty': {
     path: '/tonight/:standing/holds',
     answers: { 'holds.list': { holds: [], rules: usualHoldRules, otherDates: 0 } },
-    shows: ({ holdsText }) => holdsText.none,
+    shows: ({ houseSeatsText }) => houseSeatsText.none,
   },
-  'house-seats/kinds': { path, keys: ['Alt+k'], shows: ({ holdsText }) => holdsText.rules.about },
+  'house-seats/kinds': { path, keys: ['Alt+k'], shows: ({ houseSeatsText }) => houseSeatsText.rules.about },
   'house-seats/at-the-counter': {
     path: '/counter/:seated',
     hasBasket: true,
     keys: ['Ctrl+h'],
-    shows: ({ holdsText }) => holdsText.form.until,
+    shows: ({ houseSeatsText }) => houseSeatsText.form.until,
   },
   'guest-lists/full': { names, answers, path: '/tonight/:seated/guests', shows: () => 'Lovelace, Ada' },
   'guest-lists/pasted': {

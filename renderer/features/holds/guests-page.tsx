@@ -100,7 +100,7 @@ export function GuestsPage({ event }: { event: EventSummary }) {
         />
         <FailureCallout state={state.status === 'failed' ? state : striking.state} />
         {reminder && <Callout tone="warn" title={reminder} />}
-        <ConfirmPrompt answers={laterText.holdsText.answers} />
+        <ConfirmPrompt answers={laterText.houseSeatsText.answers} />
       </div>
       <Table<Guest>
         caption={text.title}
@@ -150,7 +150,7 @@ export function GuestsPage({ event }: { event: EventSummary }) {
               <>
                 {guest.came
                   ? laterText.doorText.find.inside(guest.came, guest.places.length)
-                  : laterText.holdsText.places(guest.places.length)}
+                  : laterText.houseSeatsText.places(guest.places.length)}
                 <p className="text-ink-faint text-meta">{placesBySection(guest.places)}</p>
               </>
             ),

@@ -1,4 +1,4 @@
-import type { HoldsOfEvent } from '#shared/holds/contract'
+import type { HouseSeatsOfEvent } from '#shared/holds/contract'
 import { goesAfterStart, ruleOf } from '#shared/holds/rules'
 import { slotCount, slotsOf } from '#shared/selling/block'
 import type { AreaPlace } from '../../seat-map/occupancy/looks'
@@ -10,12 +10,12 @@ import { endInWords } from '../selling/seat-map/hold-end'
 import { holdName } from './hold-name'
 import { placesInWords } from './selection'
 
-const text = laterText.holdsText
+const text = laterText.houseSeatsText
 
 /** A performance's holds. Choosing one selects its places. */
 export function HoldList(props: {
   inventory: PlannedInventory
-  list: HoldsOfEvent
+  list: HouseSeatsOfEvent
   onSelect(places: readonly AreaPlace[]): void
 }) {
   const {

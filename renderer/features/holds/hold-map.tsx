@@ -64,7 +64,7 @@ export function HoldMap(props: {
           { board, offers, zones, currency: event.currency, terminalId: undefined, untilOf },
           index,
         ),
-        ...(isSelected(index) && { state: laterText.holdsText.selectedSeat }),
+        ...(isSelected(index) && { state: laterText.houseSeatsText.selectedSeat }),
       })}
       onToggle={index =>
         isSelected(index) ? onSelect(selected.filter(place => seatAt(plan, place) !== index)) : add([index])

@@ -2,7 +2,7 @@ import { ruledKindOf } from '#shared/holds/rules'
 import type { BlockWhy } from '#shared/selling/block'
 import { laterText } from '../../ui/text/later'
 
-const text = laterText.holdsText
+const text = laterText.houseSeatsText
 
 /** `Press · Evening Post · First night` */
 export function holdName(why: BlockWhy): string {

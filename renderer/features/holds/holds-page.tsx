@@ -36,7 +36,7 @@ import { partOf, whyAt } from './selection'
 import { type Outcome, SelectionCard } from './selection-card'
 import { Selectors } from './selectors'
 
-const text = laterText.holdsText
+const text = laterText.houseSeatsText
 const tries = createTryIds()
 interface Selection {
   places: readonly AreaPlace[]
@@ -49,7 +49,7 @@ interface Selection {
 const nothing: Selection = { places: [], leftOut: [], terms: [], isFromList: false, part: '' }
 
 /** A performance's house seats: the map on the left, and the holds or the selection on the right. */
-export function HoldsPage({ event: { eventId } }: { event: EventSummary }) {
+export function HouseSeatsPage({ event: { eventId } }: { event: EventSummary }) {
   useEffect(() => showInventory(eventId), [eventId])
   const shown = useInventory()
   const isShown = shown.status === 'shown' && shown.eventId === eventId

@@ -6,13 +6,13 @@ export const feature: Feature = {
     {
       place: 10,
       path: 'holds',
-      name: words => words.holdsText.title,
+      name: words => words.houseSeatsText.title,
       help: 'counter/house-seats',
       needs: 'cashier',
       keys: 'Alt+R',
       endsWithCancellation: true,
-      Summary: loadedLater('HoldsSummary', () => import('./summaries')),
-      Component: loadedLater('HoldsPage', () => import('./holds-page')),
+      Summary: loadedLater('HouseSeatsSummary', () => import('./summaries')),
+      Component: loadedLater('HouseSeatsPage', () => import('./holds-page')),
     },
     {
       place: 20,

@@ -1,7 +1,7 @@
 import { laterText } from '../../ui/text/later'
 import { useFigures } from '../waiting/figures'
 
-const text = laterText.holdsText
+const text = laterText.houseSeatsText
 
 /** Asks before a release, and says who gets the places. */
 export function releaseQuestion(eventId: string, count: number): string {

@@ -24,7 +24,7 @@ import { useAction } from '../../ui/use-action'
 import { useChecked } from '../../ui/use-form'
 import { HoldLetter } from '../selling/house-seats/hold-letter'
 
-const { rules: text, kinds } = laterText.holdsText
+const { rules: text, kinds } = laterText.houseSeatsText
 const tries = createTryIds()
 const columns = ['letter', 'colour', 'soldBy', 'minutesBefore', 'whenSoldOut', 'goesByItself'] as const
 

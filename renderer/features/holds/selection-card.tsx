@@ -31,7 +31,7 @@ import { holdName } from './hold-name'
 import { releaseQuestion } from './release-question'
 import { placesInWords, ticketsFor } from './selection'
 
-const text = laterText.holdsText
+const text = laterText.houseSeatsText
 const tries = createTryIds()
 
 export interface Outcome {

@@ -11,7 +11,7 @@ import { useChecked } from '../../ui/use-form'
 import { rowOfTyped, typedRows, typedSeats } from '../selling/seat-map/seat-list'
 import { isFree, placeOfSeat, placesInWords, whyAt, withPlaces } from './selection'
 
-const text = laterText.holdsText
+const text = laterText.houseSeatsText
 
 interface SelectorsProps {
   inventory: PlannedInventory

@@ -4,7 +4,7 @@ import { planText } from './halls/plan'
 
 const names = (n: number) => counted(n, 'Name', 'Namen')
 
-export const holdsText: Catalogue['holdsText'] = {
+export const houseSeatsText: Catalogue['houseSeatsText'] = {
   title: 'Hausplätze',
   kinds: { ...planText.holds, group: 'Gruppe' },
   places: seats,

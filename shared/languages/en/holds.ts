@@ -4,7 +4,7 @@ import { planText } from './halls/plan'
 const places = (n: number) => counted(n, 'place')
 
 /** House seats. */
-export const holdsText = {
+export const houseSeatsText = {
   title: 'House seats',
   kinds: { ...planText.holds, group: 'Group' },
   places,

@@ -16,7 +16,7 @@ import { useChecked } from '../../../ui/use-form'
 import { endInWords } from '../seat-map/hold-end'
 import { HoldLetter } from './hold-letter'
 
-const { form: text, kinds } = laterText.holdsText
+const { form: text, kinds } = laterText.houseSeatsText
 
 interface HoldFormProps {
   ref: Ref<HTMLFormElement>

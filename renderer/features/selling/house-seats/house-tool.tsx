@@ -15,7 +15,7 @@ import { closeTool } from '../basket/basket-tool'
 import { HoldForm } from './hold-form'
 import { toldOfRun } from './in-run'
 
-const text = laterText.holdsText
+const text = laterText.houseSeatsText
 
 /** Holds the basket's places for the house. */
 export function HouseTool() {

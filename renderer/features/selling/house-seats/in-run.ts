@@ -5,7 +5,7 @@ import { shortDay, timeOfDay } from '../../../ui/dates'
 import { failureSentence } from '../../../ui/text/failures'
 import { laterText } from '../../../ui/text/later'
 
-const text = laterText.holdsText
+const text = laterText.houseSeatsText
 const seatsNamed = 12
 
 /**

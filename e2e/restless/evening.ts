@@ -37,7 +37,7 @@ const habitsOfWalk = 12
 const shortenMs = 120_000
 
 /** Runs walk after walk on separate tills, until the time is over or a rule is broken. */
-export async function restlessEvening(options: EveningOptions): Promise<Evening> {
+export async function monkeyEvening(options: EveningOptions): Promise<Evening> {
   const { tills, seed, lastsMs, kills = false, only, fault, say } = options
   const venue = await prepareVenue(options)
   const evening: Evening = { walks: 0, presses: 0, found: undefined, once: [] }

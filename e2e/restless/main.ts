@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util'
 import { launchLightBrowser } from '../drivers/browser-host'
-import { type Evening, restlessEvening } from './evening'
+import { type Evening, monkeyEvening } from './evening'
 import { buildWith, type Fault, faults } from './faults'
 import { pressesOf } from './press'
 
@@ -30,7 +30,7 @@ const seed = Number(values.seed)
 async function evening(faulty?: { fault: Fault; hostScript: string }): Promise<Evening> {
   const browser = await launchLightBrowser()
   try {
-    return await restlessEvening({
+    return await monkeyEvening({
       browser,
       seed,
       lastsMs: Number(values.minutes) * 60_000,

@@ -1,6 +1,6 @@
 import { expect, test } from '../fixtures'
 import { inSoak, onlyIn } from '../hosts'
-import { restlessEvening } from './evening'
+import { monkeyEvening } from './evening'
 
 /** No walk begins later than this. */
 const lastsMs = 120_000
@@ -17,7 +17,7 @@ for (const { name, seed, tills } of [
       if (!engine) throw new Error('the walks need a browser')
       const said: string[] = []
       const say = (line: string) => void said.push(line)
-      const { found, walks } = await restlessEvening({ browser: engine, seed, lastsMs, tills, say })
+      const { found, walks } = await monkeyEvening({ browser: engine, seed, lastsMs, tills, say })
       const again = `npm run restless -- --seed ${seed} --tills ${tills}`
       expect(
         found && `${found.rule}: ${found.how}\n${found.words}\n${again}`,

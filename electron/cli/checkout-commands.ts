@@ -9,6 +9,6 @@ export const checkoutCommands: Commands = {
   },
   campaign: {
     summary: 'sells while faults strike, and checks the result',
-    load: async () => (await import('../lab/campaign')).campaignCommand,
+    load: async () => (await import('../lab/campaign')).chaosCommand,
   },
 }

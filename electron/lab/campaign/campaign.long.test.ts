@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { answerOf } from '../../cli/testing'
 import { seed, soaking } from '../../testing/seed'
-import { runCampaign } from './campaign'
+import { runChaosTest } from './campaign'
 import { hunt } from './hunt'
 import { mutants } from './mutants'
-import type { CampaignOptions } from './options'
+import type { ChaosOptions } from './options'
 import { canRunBeside, previousRelease } from './other-release'
 import { restoreRun, wholeRun } from './profile'
 import { reportLines } from './report'
@@ -25,9 +25,9 @@ const mostRuns = 3
 const patiently = { timeout: mostRuns * 2 * shortMs }
 
 /** The first violation fails the test. Only a void run, in which too little happened, is repeated with another seed. */
-async function expectNoViolation(options: Omit<CampaignOptions, 'seed'>): Promise<void> {
+async function expectNoViolation(options: Omit<ChaosOptions, 'seed'>): Promise<void> {
   for (let run = 1; ; run++) {
-    const result = await runCampaign({ ...options, seed: seed + (run - 1) * 1_000_000 })
+    const result = await runChaosTest({ ...options, seed: seed + (run - 1) * 1_000_000 })
     const report = reportLines(result).join('\n')
     console.log(report)
     expect(result.violations, report).toEqual([])
@@ -82,7 +82,7 @@ describe('cli campaign', () => {
   })
 
   it('says void, and is not ok, where too little happened', { timeout: shortMs }, async () => {
-    const result = await runCampaign({
+    const result = await runChaosTest({
       ...short,
       seed: 1,
       orders: 5,

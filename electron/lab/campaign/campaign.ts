@@ -5,18 +5,18 @@ import { audit, quiet } from './aftermath'
 import { Belongings } from './belongings'
 import { check, type Violation } from './checker'
 import { trailOf } from './checker/trail'
-import { startCampaignCluster } from './cluster'
+import { startChaosCluster } from './cluster'
 import type { Arena } from './faults/fault'
 import type { Attempt } from './history'
 import { openVenue, requireShifts } from './house'
 import { observe } from './observer'
-import type { CampaignOptions } from './options'
+import type { ChaosOptions } from './options'
 import { previousRelease, unpackRelease } from './other-release'
 import { copyViolations } from './reporting-copy'
 import { runRestores } from './restore'
-import { type CampaignResult, countMet, resultOf } from './result'
+import { type ChaosResult, countMet, resultOf } from './result'
 import { strike, withTimeLimit } from './strike'
-import { type CampaignTerminal, createTerminal, type TerminalSettings } from './terminals'
+import { type ChaosTerminal, createTerminal, type TerminalSettings } from './terminals'
 import type { LateMessage } from './till/network'
 
 const windowsPerTerminal = 3
@@ -33,7 +33,7 @@ const sellingShare = 0.35
 const copyWithinMs = 30_000
 
 /** Sells under faults, and checks the history. @throws Error when the campaign itself could not run. */
-export async function runCampaign(options: CampaignOptions): Promise<CampaignResult> {
+export async function runChaosTest(options: ChaosOptions): Promise<ChaosResult> {
   if (options.restores) return runRestores(options, options.restores)
   const { orders, seed, signal, onProgress = () => {} } = options
   const namespace = `campaign-${randomUUID()}/`
@@ -41,7 +41,7 @@ export async function runCampaign(options: CampaignOptions): Promise<CampaignRes
   await using stack = new Belongings()
   const quotaBytes = 32 * 1024 ** 2 + orders * 16 * 1024
   const { nodes, mutant } = options
-  const cluster = stack.use(await startCampaignCluster({ nodes, quotaBytes, namespace, mutant }))
+  const cluster = stack.use(await startChaosCluster({ nodes, quotaBytes, namespace, mutant }))
   const { direct } = cluster
   const { revision: before } = await direct.range('', '\0', { limit: 1 })
   const made = new Set<string>()
@@ -153,7 +153,7 @@ function keepLate(direct: Arena['cluster']['direct']) {
 }
 
 async function startTerminals(
-  options: CampaignOptions,
+  options: ChaosOptions,
   stack: Belongings,
   way: Pick<TerminalSettings, 'namespace' | 'nodes' | 'onLate'>,
 ) {
@@ -164,7 +164,7 @@ async function startTerminals(
     options.thinkMs ??
     Math.max(0, (windows * sellingShare * options.leastMs) / (orders * operationsPerOrder) - operationMs)
   const other = options.beside === undefined ? undefined : stack.use(await unpackRelease(options.beside))
-  const terminals: CampaignTerminal[] = []
+  const terminals: ChaosTerminal[] = []
   for (let n = 1; n <= options.terminals; n++) {
     const id = `T${String(n).padStart(2, '0')}`
     const { operations } = options

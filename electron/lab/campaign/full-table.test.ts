@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { type Run, rowOf, tableHead, totalOf } from './full-table'
-import type { CampaignResult } from './result'
+import type { ChaosResult } from './result'
 
-const run = (more: Partial<CampaignResult> = {}): Run => ({
+const run = (more: Partial<ChaosResult> = {}): Run => ({
   held: true,
   result: {
     orders: 250,

@@ -1,8 +1,8 @@
-import type { CampaignResult } from './result'
+import type { ChaosResult } from './result'
 
 /** A run of the full campaign: its result, or why it broke off. */
 export type Run =
-  | { held: true; result: CampaignResult }
+  | { held: true; result: ChaosResult }
   | { held: false; seed: number; nodes: number; problem: string }
 
 /** The full campaign's totals. Void runs are left out, except that a broken promise counts in any run. */
@@ -52,7 +52,7 @@ export function rowOf(run: Run): string {
   return line([seed, nodes, ...counts, says(run.result), Math.round(seconds)])
 }
 
-const says = ({ ok, violations, voidBecause }: CampaignResult) =>
+const says = ({ ok, violations, voidBecause }: ChaosResult) =>
   violations.length > 0 ? '**broken**' : ok ? 'kept' : `void: ${voidBecause.join('; ')}`
 
 /** @param wanted the minimum numbers of counted runs, orders and ambiguous operations */
@@ -62,7 +62,7 @@ export function totalOf(
 ): Total {
   const results = runs.flatMap(run => (run.held ? [run.result] : []))
   const counted = results.filter(result => !result.void)
-  const sum = (count: (result: CampaignResult) => number, of = counted) =>
+  const sum = (count: (result: ChaosResult) => number, of = counted) =>
     of.reduce((all, each) => all + count(each), 0)
   const [orders, ambiguous] = [sum(result => result.orders), sum(result => result.ambiguous)]
   const isVoid = counted.length < wanted.runs || orders < wanted.orders || ambiguous < wanted.ambiguous

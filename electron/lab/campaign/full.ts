@@ -1,9 +1,9 @@
 import { availableParallelism, cpus } from 'node:os'
 import type { Invocation } from '../../cli/command'
 import { countOf } from '../bench/flags'
-import { runCampaign } from './campaign'
+import { runChaosTest } from './campaign'
 import { type Run, rowOf, tableHead, totalLines, totalOf } from './full-table'
-import { fullCampaign, fullRun } from './profile'
+import { fullChaosTest, fullRun } from './profile'
 import { reportLines } from './report'
 
 /** Added to the seed of a repeated run; large enough not to collide with the regular seeds. */
@@ -22,7 +22,7 @@ export async function runFull({ values, flags, io, signal }: Invocation): Promis
   const runOnce = async (nodes: 3 | 5, seed: number): Promise<boolean> => {
     const onProgress = (sentence: string) => io.err(sentence)
     const mostMs = fullRun.mostMs + orders * fullRun.mostMsPerOrder
-    const run = await runCampaign({
+    const run = await runChaosTest({
       ...fullRun,
       mostMs,
       orders,
@@ -47,10 +47,10 @@ export async function runFull({ values, flags, io, signal }: Invocation): Promis
 
   for (const line of tableHead) io.out(line)
   for (const nodes of [3, 5] as const)
-    for (let seed = first; seed < first + fullCampaign.seeds && !signal.aborted; seed++)
+    for (let seed = first; seed < first + fullChaosTest.seeds && !signal.aborted; seed++)
       if (!(await runOnce(nodes, seed)) && !signal.aborted) await runOnce(nodes, seed + otherSeed)
 
-  const wanted = { runs: 2 * fullCampaign.seeds, ambiguous: fullCampaign.leastAmbiguous }
+  const wanted = { runs: 2 * fullChaosTest.seeds, ambiguous: fullChaosTest.leastAmbiguous }
   const total = totalOf(runs, { ...wanted, orders: wanted.runs * orders })
   const cores = availableParallelism()
   for (const line of totalLines(total, `One machine with ${cores} cores (${cpus()[0]?.model}).`)) io.out(line)

@@ -1,7 +1,7 @@
-import { runCampaign } from './campaign'
+import { runChaosTest } from './campaign'
 import { mutants } from './mutants'
-import type { CampaignOptions } from './options'
-import type { CampaignResult } from './result'
+import type { ChaosOptions } from './options'
+import type { ChaosResult } from './result'
 
 /** The default campaign for a mutant: just large enough to expose it. */
 const hunting = {
@@ -17,7 +17,7 @@ const hunting = {
     ...['messages late', 'answers lost', 'answers delayed', 'connections cut', 'lease ended'],
     ...['terminal killed in bad weather', 'leader frozen', 'compacted past every cursor'],
   ],
-} satisfies Omit<CampaignOptions, 'seed'>
+} satisfies Omit<ChaosOptions, 'seed'>
 
 /** How many runs a mutant gets before it counts as not caught. */
 const tries = 3
@@ -38,11 +38,11 @@ export interface Hunt {
 export async function hunt(
   mutant: string,
   seed: number,
-  options: Pick<CampaignOptions, 'signal' | 'onProgress'> & Partial<CampaignOptions> = {},
+  options: Pick<ChaosOptions, 'signal' | 'onProgress'> & Partial<ChaosOptions> = {},
 ): Promise<Hunt> {
   const began = performance.now()
   for (let runs = 1; ; runs++) {
-    const result = await runCampaign({
+    const result = await runChaosTest({
       ...hunting,
       ...mutants[mutant]?.hunting,
       ...options,
@@ -69,7 +69,7 @@ export interface Control {
 export async function huntEach(
   hunted: readonly string[],
   seed: number,
-  options: Pick<CampaignOptions, 'signal'> & { onHunt(hunt: Hunt): void; onControl(control: Control): void },
+  options: Pick<ChaosOptions, 'signal'> & { onHunt(hunt: Hunt): void; onControl(control: Control): void },
 ): Promise<{ hunts: Hunt[]; controls: Control[] }> {
   const { signal, onHunt, onControl } = options
   const hunts: Hunt[] = []
@@ -77,7 +77,7 @@ export async function huntEach(
   const schedules = new Set(hunted.map(name => mutants[name]?.hunting))
   for (const schedule of schedules) {
     const names = hunted.filter(name => mutants[name]?.hunting === schedule)
-    const result = await runCampaign({ ...hunting, ...schedule, seed, signal })
+    const result = await runChaosTest({ ...hunting, ...schedule, seed, signal })
     const { violations, seconds } = result
     const control = { mutants: names, kept: violations.length === 0, seconds, rules: rulesOf(result) }
     controls.push(control)
@@ -91,7 +91,7 @@ export async function huntEach(
   return { hunts, controls }
 }
 
-function rulesOf({ violations }: CampaignResult): Record<string, number> {
+function rulesOf({ violations }: ChaosResult): Record<string, number> {
   const rules: Record<string, number> = {}
   for (const { rule } of violations) rules[rule] = (rules[rule] ?? 0) + 1
   return rules

@@ -1,7 +1,7 @@
 import { type Command, CommandFailure, type Invocation } from '../../cli/command'
 import { mayMakeNetworks } from '../../testing/computers/network'
 import { countOf } from '../bench/flags'
-import { runCampaign } from './campaign'
+import { runChaosTest } from './campaign'
 import { runFull } from './full'
 import { controlRow, huntEach, huntRow } from './hunt'
 import { mutants } from './mutants'
@@ -10,7 +10,7 @@ import { restoreRun, wholeRun } from './profile'
 import { reportLines } from './report'
 
 /** `cli campaign`: sells under faults, and checks the history. */
-export const campaignCommand: Command = {
+export const chaosCommand: Command = {
   usage:
     '[--orders N] [--nodes 3|5] [--terminals N] [--seed N] [--beside COMMIT | --restore | --computers] [--mutant NAME] [--full]',
   help: `Terminals, each a process of its own, sell at random on real etcd nodes through a network that loses, cuts and
@@ -68,7 +68,7 @@ With --json the last line is {"orders","faults","ambiguous","oversold","lost","d
         `--beside needs a commit of this repository from ${previousRelease.commit} on, not ${beside}.`,
         2,
       )
-    const result = await runCampaign({
+    const result = await runChaosTest({
       beside,
       ...(values.restore ? restoreRun : wholeRun),
       seed,

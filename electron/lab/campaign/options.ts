@@ -2,7 +2,7 @@
 export type Restore = 'all tills on' | 'one till away'
 
 /** What a campaign is made of: how large, how long, under which faults, with which operations. */
-export interface CampaignOptions {
+export interface ChaosOptions {
   /** How many orders are made at least. */
   orders: number
   /** One is enough only where no node fails. */

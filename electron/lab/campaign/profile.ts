@@ -20,4 +20,4 @@ export const fullRun = {
 } as const
 
 /** The conditions for the full campaign to count. */
-export const fullCampaign = { seeds: 20, leastAmbiguous: 200 } as const
+export const fullChaosTest = { seeds: 20, leastAmbiguous: 200 } as const

@@ -1,4 +1,4 @@
-import type { CampaignResult } from './result'
+import type { ChaosResult } from './result'
 
 /** How many violations are printed individually. */
 const toldAtMost = 20
@@ -10,7 +10,7 @@ const counted = (tally: Record<string, number>) =>
     .join(', ')
 
 /** A campaign's result for a person. */
-export function reportLines(result: CampaignResult): string[] {
+export function reportLines(result: ChaosResult): string[] {
   const { orders, faults, ambiguous, violations, voidBecause } = result
   const more = violations.length - toldAtMost
   return [

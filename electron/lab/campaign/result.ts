@@ -1,10 +1,10 @@
 import type { Violation } from './checker'
 import type { Attempt } from './history'
-import type { CampaignOptions } from './options'
+import type { ChaosOptions } from './options'
 import type { Struck } from './strike'
 
 /** A campaign's result. */
-export interface CampaignResult {
+export interface ChaosResult {
   orders: number
   faults: number
   ambiguous: number
@@ -31,15 +31,15 @@ export interface CampaignResult {
 }
 
 interface Run
-  extends Pick<CampaignResult, 'orders' | 'seconds' | 'revisions' | 'voidBecause' | 'violations'> {
+  extends Pick<ChaosResult, 'orders' | 'seconds' | 'revisions' | 'voidBecause' | 'violations'> {
   struck: readonly Struck[]
   attempts: readonly Attempt[]
 }
 
 export function resultOf(
-  { seed, nodes, terminals, mutant }: CampaignOptions,
+  { seed, nodes, terminals, mutant }: ChaosOptions,
   { struck, attempts, ...run }: Run,
-): CampaignResult {
+): ChaosResult {
   const { orders, seconds, revisions, violations, voidBecause } = run
   const counted = (kind: Violation['counts']) => violations.filter(({ counts }) => counts === kind).length
   return {

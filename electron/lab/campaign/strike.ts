@@ -3,7 +3,7 @@ import { type Random, seededRandom } from '../../services/demonstration/house/ra
 import { sharedNow } from '../bench/clock'
 import { series } from './faults'
 import type { Arena, Fault } from './faults/fault'
-import type { CampaignOptions } from './options'
+import type { ChaosOptions } from './options'
 
 export interface Struck {
   name: string
@@ -16,7 +16,7 @@ const healWithinMs = 90_000
 
 /** Runs every series of faults until enough has happened. */
 export async function strike(
-  options: CampaignOptions,
+  options: ChaosOptions,
   arena: Omit<Arena, 'random' | 'strike'>,
   made: ReadonlySet<string>,
   elapsed: () => number,

@@ -11,7 +11,7 @@ import { readAttempts } from './till/recorder'
 import type { StartInput, TerminalTasks } from './till/terminal-process'
 
 /** The campaign's handle on a terminal, which outlives restarts of its process. */
-export interface CampaignTerminal extends AsyncDisposable {
+export interface ChaosTerminal extends AsyncDisposable {
   readonly id: string
   /** One proxy in front of each node. */
   readonly proxies: readonly FaultProxy[]
@@ -46,7 +46,7 @@ function ownScript(): Promise<string> {
   return bundle
 }
 
-export async function createTerminal(id: string, settings: TerminalSettings): Promise<CampaignTerminal> {
+export async function createTerminal(id: string, settings: TerminalSettings): Promise<ChaosTerminal> {
   const { nodes, onLate, tillScript, ...rest } = settings
   const script = tillScript ?? (await ownScript())
   const dataDir = await mkdtemp(join(tmpdir(), `box-office-campaign-${id}-`))

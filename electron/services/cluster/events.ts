@@ -29,7 +29,7 @@ const saysFull = ({ findings }: ClusterNode) => findings.some(({ is }) => is ===
 /** The other findings are about the whole cluster, though every node reports them. */
 const isOwn = ({ is }: Finding) => is !== 'full' && is !== 'restless'
 
-const restlessIn = ({ nodes }: Picture): Happened[] =>
+const monkeyIn = ({ nodes }: Picture): Happened[] =>
   nodes.flatMap(({ name: node, findings }) =>
     findings.filter(({ is }) => is === 'restless').map(finding => ({ is: 'found', node, finding })),
   )
@@ -64,7 +64,7 @@ export class Changes {
     const happened = [
       ...this.#quorum(before, picture, now),
       ...this.#recovery(before, picture, now),
-      ...(restlessIn(before).length > 0 ? [] : restlessIn(picture).slice(0, 1)),
+      ...(monkeyIn(before).length > 0 ? [] : monkeyIn(picture).slice(0, 1)),
       ...(leader && led && leader !== led ? [{ is: 'leader', node: leader } as const] : []),
       // A short pause may fall between two looks, so the task tells of it.
       ...(pausing && pausing !== before.pausing && !picture.isLeaving

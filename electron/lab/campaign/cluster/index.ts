@@ -15,7 +15,7 @@ import type { NodeAddress, NodeTasks } from './nodes-process'
 const catchUpMs = 60_000
 
 /** A cluster that a campaign may do anything to. */
-export interface CampaignCluster extends AsyncDisposable {
+export interface ChaosCluster extends AsyncDisposable {
   readonly nodes: readonly NodeAddress[]
   readonly endpoints: string[]
   readonly quotaBytes: number
@@ -45,12 +45,12 @@ export interface CampaignCluster extends AsyncDisposable {
   whole(withinMs?: number): Promise<void>
 }
 
-export async function startCampaignCluster(options: {
+export async function startChaosCluster(options: {
   nodes: 1 | 3 | 5
   quotaBytes: number
   namespace: string
   mutant?: string | undefined
-}): Promise<CampaignCluster> {
+}): Promise<ChaosCluster> {
   const { namespace, ...rest } = options
   const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), log: quietLog })
   const dataDir = await mkdtemp(join(tmpdir(), 'box-office-campaign-'))

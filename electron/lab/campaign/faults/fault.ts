@@ -1,12 +1,12 @@
 import type { Random } from '../../../services/demonstration/house/random'
-import type { CampaignCluster } from '../cluster'
+import type { ChaosCluster } from '../cluster'
 import type { Observer } from '../observer'
-import type { CampaignTerminal } from '../terminals'
+import type { ChaosTerminal } from '../terminals'
 
 /** What a fault works on. */
 export interface Arena {
-  cluster: CampaignCluster
-  terminals: readonly CampaignTerminal[]
+  cluster: ChaosCluster
+  terminals: readonly ChaosTerminal[]
   observer: Observer
   random: Random
   /** Records that the fault strikes now; until then the fault only prepares. */

@@ -1,10 +1,10 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { patiently } from '../patiently'
-import type { CampaignTerminal } from '../terminals'
+import type { ChaosTerminal } from '../terminals'
 import type { Weather } from '../till/network'
 import type { Arena, Fault } from './fault'
 
-const aTill = ({ terminals, random }: Arena): CampaignTerminal => random.pick(terminals)
+const aTill = ({ terminals, random }: Arena): ChaosTerminal => random.pick(terminals)
 const some = ({ terminals, random }: Arena) =>
   random.shuffled(terminals).slice(0, 1 + random.below(terminals.length))
 
@@ -12,7 +12,7 @@ const some = ({ terminals, random }: Arena) =>
 async function spoil(
   arena: Arena,
   forMs: number,
-  how: (proxy: CampaignTerminal['proxies'][number]) => void,
+  how: (proxy: ChaosTerminal['proxies'][number]) => void,
 ): Promise<void> {
   const tills = some(arena)
   arena.strike()
@@ -30,7 +30,7 @@ async function weather(arena: Arena, kind: Exclude<Weather, 'fair'>, forMs: numb
   await Promise.all(tills.map(till => till.weather('fair').catch(() => undefined)))
 }
 
-async function killAndStart(arena: Arena, till: CampaignTerminal): Promise<void> {
+async function killAndStart(arena: Arena, till: ChaosTerminal): Promise<void> {
   arena.strike()
   await till.kill()
   await pause(arena.random.below(1_000))

@@ -1,9 +1,9 @@
-import type { CampaignOptions } from '../options'
+import type { ChaosOptions } from '../options'
 
 /** The campaign options that a mutant overrides. */
 export type Hunting = Partial<
   Pick<
-    CampaignOptions,
+    ChaosOptions,
     | 'faults'
     | 'operations'
     | 'terminals'

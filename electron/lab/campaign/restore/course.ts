@@ -1,11 +1,11 @@
 import { isKind, type Stored } from '../checker/world'
-import type { CampaignOptions, Restore } from '../options'
+import type { ChaosOptions, Restore } from '../options'
 import type { RestoredCluster } from './cluster'
 import type { Shop } from './shop'
 import type { Till } from './tills'
 
 /** What a restore works on. */
-export interface Stage extends Pick<CampaignOptions, 'faults'> {
+export interface Stage extends Pick<ChaosOptions, 'faults'> {
   cluster: RestoredCluster
   tills: readonly [Till, ...Till[]]
   shop: Shop

@@ -7,8 +7,8 @@ import { sharedNow } from '../../bench/clock'
 import { audit } from '../aftermath'
 import { Belongings } from '../belongings'
 import { openVenue, requireShifts } from '../house'
-import type { CampaignOptions, Restore } from '../options'
-import { type CampaignResult, resultOf } from '../result'
+import type { ChaosOptions, Restore } from '../options'
+import { type ChaosResult, resultOf } from '../result'
 import type { Struck } from '../strike'
 import { checkRestores } from './checker'
 import { erasedIn, journalViolations } from './checker/people'
@@ -28,9 +28,9 @@ const forgetsWithinMs = 90_000
 
 /** Restores a backup while tills sell, and checks the history. @throws Error when the campaign itself could not run. */
 export async function runRestores(
-  options: CampaignOptions,
+  options: ChaosOptions,
   restores: readonly Restore[],
-): Promise<CampaignResult> {
+): Promise<ChaosResult> {
   const { seed, mutant, signal, windows = 3, thinkMs = 150, onProgress } = options
   const began = performance.now()
   const seconds = () => (performance.now() - began) / 1_000

@@ -4,10 +4,10 @@ import { followCluster } from '../../../services/door/follow'
 import { createLink } from '../../../services/door/link'
 import type { TestTerminal } from '../../../testing/terminal'
 
-export type CampaignDoor = Awaited<ReturnType<typeof openCampaignDoor>>
+export type ChaosDoor = Awaited<ReturnType<typeof openChaosDoor>>
 
 /** A terminal's door, whose scans outlast a kill. The events are a week away, so its ushers fill its list themselves. */
-export async function openCampaignDoor(terminal: TestTerminal) {
+export async function openChaosDoor(terminal: TestTerminal) {
   const door = await openDoor(terminal)
   const link = createLink(terminal, door)
   followCluster({ ...terminal, door })

@@ -16,7 +16,7 @@ import { serveTasks } from '../../bench/processes'
 import type { Picture, Subject } from '../history'
 import { mutants } from '../mutants'
 import type { Life } from '../mutants/mutant'
-import { type CampaignDoor, openCampaignDoor } from './door'
+import { type ChaosDoor, openChaosDoor } from './door'
 import { throughWeather, type Weather } from './network'
 import { operations } from './operations'
 import { openRecorder, type Recorder } from './recorder'
@@ -49,7 +49,7 @@ let weather: Weather = 'fair'
 let working = true
 let terminal: TestTerminal | undefined
 let presence: Presence | undefined
-let door: CampaignDoor | undefined
+let door: ChaosDoor | undefined
 let recorder: Recorder
 let work: Promise<void>[] = []
 
@@ -131,7 +131,7 @@ const tasks = {
     const open = await journalled(input.dataDir)
     const started = await startUntilReady(input, seededRandom(seed, id, life, 'network'))
     terminal = started
-    door = await openCampaignDoor(started)
+    door = await openChaosDoor(started)
     await recordRecovery(open, input.dataDir)
     const known = operations.filter(({ name }) => input.operations?.includes(name) ?? true)
     work = Array.from({ length: windows }, (_, n) => {

@@ -7,7 +7,7 @@ import type { Random } from '../../../services/demonstration/house/random'
 import type { Clock } from '../../../terminal/clock'
 import type { TestTerminal } from '../../../testing/terminal'
 import { venue } from '../house'
-import type { CampaignDoor } from './door'
+import type { ChaosDoor } from './door'
 import type { Recorder } from './recorder'
 
 /** A basket as the cashier at a window knows it. */
@@ -35,7 +35,7 @@ export interface Window {
     | 'cancelling'
   >
   /** A run with restores has none. */
-  door?: CampaignDoor | undefined
+  door?: ChaosDoor | undefined
   /** The terminal's clock, which may be wrong. */
   clock: Pick<Clock, 'now'>
   random: Random

@@ -9,7 +9,7 @@ import { clusterCapability } from '../services/cluster'
 import { codesCapability } from '../services/codes'
 import { computersCapability } from '../services/computers'
 import { customersCapability } from '../services/customers'
-import { demonstrationCapability } from '../services/demonstration'
+import { demoCapability } from '../services/demonstration'
 import { type DoorOptions, doorCapability, openDoor } from '../services/door'
 import { drawersCapability } from '../services/drawers'
 import { eventsCapability } from '../services/events'
@@ -71,7 +71,7 @@ export const floors = [
     houseSeatsCapability,
     cancellingCapability,
     hosting(terminal => startCapabilities(lowerFloors, 'hosted', terminal)),
-    demonstrationCapability,
+    demoCapability,
   ],
   [reportsCapability, mailCapability, notificationsCapability, notifierCapability],
   [backupsCapability, clusterCapability, tillsCapability, computersCapability, logsCapability],

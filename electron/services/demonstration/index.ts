@@ -6,7 +6,7 @@ import type { Desk } from './desk'
 import { fillWithDemo } from './fill'
 import { createSecondCashier } from './second-cashier'
 
-export const demonstrationCapability = capability({
+export const demoCapability = capability({
   async start(terminal: Terminal & { computer: Computer; secondDesk(): Promise<Desk> }) {
     const { computer, patience, running } = terminal
     const setUpDemo = () => fillWithDemo(terminal, computer.status)

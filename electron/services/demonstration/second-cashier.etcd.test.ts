@@ -17,7 +17,7 @@ const venue = venueForEachTest({ floor: 30 })
 const nora = { username: 'nora' }
 const quick = { decidingMs: 0, betweenMs: 0, customers: 200 }
 
-async function markAsDemonstration() {
+async function markAsDemo() {
   const { demo } = keyspace.config
   const value = demo.encode({ seed: 1, asOf: new Date().toISOString(), users: [] })
   await venue.keys.txn({ compare: [], success: [put(demo.key(), value)] })
@@ -47,7 +47,7 @@ it('is refused in a real house, and writes nothing there', async () => {
 })
 
 it('sells beside an open basket and tray, leaves the last places, and closes her shift without a difference', async () => {
-  await markAsDemonstration()
+  await markAsDemo()
   const counter = await venue.start('T01')
   await counter.drawers.open(
     { ...nora, role: 'cashier' },
@@ -77,7 +77,7 @@ it('sells beside an open basket and tray, leaves the last places, and closes her
 })
 
 it('gives back what she holds when she is switched off, and is off after a start, which closes her shift', async () => {
-  await markAsDemonstration()
+  await markAsDemo()
   const { start, row } = await atSecondTill()
   const slow = start({ ...quick, decidingMs: 600_000 })
   await slow.turn(nora, { isOn: true })

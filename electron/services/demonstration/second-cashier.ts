@@ -34,7 +34,7 @@ export function createSecondCashier(options: Options): SecondCashier {
   let switchedOff = new AbortController()
   let turn = Promise.resolve()
 
-  const requireDemonstration = () => {
+  const requireDemo = () => {
     if (!settingOf(replica.state, 'demo')) throw new Refusal('DEMONSTRATION_ONLY', {})
   }
   const stop = (stopped?: StoppedBecause) => {
@@ -80,13 +80,13 @@ export function createSecondCashier(options: Options): SecondCashier {
 
   return {
     async turn(by, { isOn }) {
-      requireDemonstration()
+      requireDemo()
       if (!isOn) return stop()
       await employ(options, by)
       if (!state.state().isOn) start()
     },
     watch(eventId, left) {
-      requireDemonstration()
+      requireDemo()
       if (eventId !== undefined && left && !left.aborted) {
         const view = { eventId }
         inView.add(view)

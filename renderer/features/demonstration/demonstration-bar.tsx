@@ -12,7 +12,7 @@ import { classes } from '../../ui/classes'
 import { signInText } from '../../ui/text'
 import { failureSentence } from '../../ui/text/failures'
 import { chooseForComputer, computerLanguage, language } from '../../ui/text/language'
-import { demonstrationText as text } from '../../ui/text/later'
+import { demoText as text } from '../../ui/text/later'
 import { type DemoUser, type Tour, toursOf } from '../../ui/tours'
 import { useAction } from '../../ui/use-action'
 import { eventOfSale } from '../selling/events/event-of-sale'
@@ -24,7 +24,7 @@ const dropFocus = ({ detail, target }: MouseEvent) =>
   detail > 0 && target instanceof Element && target.closest('button')?.blur()
 
 /** Stands above every screen of the demonstration: one click changes the role, and a switch lets a second cashier sell. */
-export function DemonstrationBar({ user, users }: { user: SessionUser; users: readonly DemoUser[] }) {
+export function DemoBar({ user, users }: { user: SessionUser; users: readonly DemoUser[] }) {
   return (
     <section
       aria-label={text.name}

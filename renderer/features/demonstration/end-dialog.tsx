@@ -4,10 +4,10 @@ import { Button } from '../../ui/button'
 import { FailureCallout } from '../../ui/failure-callout'
 import { closeOverlay } from '../../ui/overlay'
 import { OverlayDialog } from '../../ui/overlay-dialog'
-import { demonstrationText } from '../../ui/text/later'
+import { demoText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 
-const text = demonstrationText.end
+const text = demoText.end
 
 /** Asks before the demo makes way for a real venue. */
 export function EndDemoDialog() {

@@ -22,19 +22,19 @@ export const states: Record<string, State> = {
     path: '/counter/:seated',
     role: 'cashier',
     ...withBar({ isOn: true }),
-    shows: ({ demonstrationText }) => demonstrationText.sold(name, 'T02', 2, last.eventName),
+    shows: ({ demoText }) => demoText.sold(name, 'T02', 2, last.eventName),
   },
   'demonstration/stopped': {
     path: '/reports/overview',
     role: 'manager',
     ...withBar({ isOn: false, stopped: 'few-left' }),
-    shows: ({ demonstrationText }) => demonstrationText.stopped['few-left'](name),
+    shows: ({ demoText }) => demoText.stopped['few-left'](name),
   },
   'demonstration/ending': {
     path: '/counter/:seated',
     role: 'cashier',
     change: () => useOverlay.setState({ open: 'end-demo' }),
-    shows: ({ demonstrationText }) => demonstrationText.end.body,
+    shows: ({ demoText }) => demoText.end.body,
   },
   'health/drill': {
     path: '/cluster/health',

@@ -15,7 +15,7 @@ export const feature: Feature = {
     {
       place: 60,
       needs: 'signed-in',
-      label: appText.menu.demonstrationBar,
+      label: appText.menu.demoBar,
       Icon: PanelTop,
       useIsShown() {
         const isDemo = useIsDemo()

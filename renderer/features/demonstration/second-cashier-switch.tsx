@@ -6,7 +6,7 @@ import { timeZoneNow } from '../../stores/terminal'
 import { classes } from '../../ui/classes'
 import { performanceName } from '../../ui/dates'
 import { failureSentence } from '../../ui/text/failures'
-import { demonstrationText as text } from '../../ui/text/later'
+import { demoText as text } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 
 /** Switches the second cashier on and off, and says what she does. */

@@ -28,7 +28,7 @@ export function ImportPage() {
   const { answer, state, run } = useRead(() => terminal.imports.list({}))
   const { brought, bring, isOver, forget } = useBroughtFile(opened, text.pasted)
   const [outcome, setOutcome] = useState<Outcome>()
-  const isDemonstration = useTerminal(({ welcome }) => Boolean(welcome?.demoUsers.length))
+  const isDemo = useTerminal(({ welcome }) => Boolean(welcome?.demoUsers.length))
   const input = useRef<HTMLInputElement>(null)
   const choose = () => input.current?.click()
   usePageKeys({ 'Ctrl+O': choose })
@@ -88,7 +88,7 @@ export function ImportPage() {
             >
               {text.choose}
             </Button>
-            {isDemonstration && answer && (
+            {isDemo && answer && (
               <Button kind="quiet" onClick={() => void bring(exampleFile(answer.house))}>
                 {text.example}
               </Button>

@@ -20,7 +20,7 @@ export const {
   computersText,
   connectionText,
   dayPageText,
-  demonstrationText,
+  demoText,
   documentsText,
   drawerPaperText,
   drawerText,

@@ -194,7 +194,7 @@ export const appText: Catalogue['appText'] = {
     password: 'Passwort ändern',
     pin: 'Ihre PIN',
     training: 'Übung (Training)',
-    demonstrationBar: 'Leiste des Beispielhauses zeigen',
+    demoBar: 'Leiste des Beispielhauses zeigen',
     endDemo: 'Beispielhaus beenden',
     signOut: 'Abmelden',
   },

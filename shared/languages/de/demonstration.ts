@@ -3,7 +3,7 @@ import { count, isOne } from './format'
 
 const tickets = (howMany: number) => `${count(howMany)} ${isOne(howMany) ? 'Karte' : 'Karten'}`
 
-export const demonstrationText: Catalogue['demonstrationText'] = {
+export const demoText: Catalogue['demoText'] = {
   name: 'Beispielhaus',
   hide: 'Diese Leiste ausblenden',
   end: {

@@ -208,7 +208,7 @@ export const appText = {
     password: 'Change password',
     pin: 'Your PIN',
     training: 'Training',
-    demonstrationBar: 'Show the demonstration’s bar',
+    demoBar: 'Show the demonstration’s bar',
     endDemo: 'End the demo',
     signOut: 'Sign out',
   },

@@ -3,7 +3,7 @@ import { counted } from './format'
 
 const tickets = (howMany: number) => counted(howMany, 'ticket')
 
-export const demonstrationText = {
+export const demoText = {
   name: 'Demonstration',
   hide: 'Hide this bar',
   end: {

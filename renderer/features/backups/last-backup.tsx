@@ -68,7 +68,7 @@ export function LastBackup({ now }: { now: BackupsState }) {
           <Callout tone="danger" title={text.hasErrors(errors)}>
             {text.whichErrors}{' '}
             <Link href="/cluster/proof" className="underline">
-              {clusterText.pages.integrityCheck}
+              {clusterText.pages.integrity}
             </Link>
           </Callout>
         )}

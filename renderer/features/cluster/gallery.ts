@@ -104,9 +104,9 @@ export const states: Record<string, State> = {
     },
     shows: ({ findingText }) => findingText['users-read-too-much'].next,
   },
-  'proof/full': { path: '/cluster/proof', shows: ({ integrityCheckText }) => integrityCheckText.well },
+  'proof/full': { path: '/cluster/integrity', shows: ({ integrityCheckText }) => integrityCheckText.well },
   'proof/left-open': {
-    path: '/cluster/proof',
+    path: '/cluster/integrity',
     change(recording) {
       withoutFoyer(recording)
       const strayCash = [{ shift: 22, amountMinor: 60_00, currency: 'EUR' }]
@@ -116,7 +116,7 @@ export const states: Record<string, State> = {
     shows: ({ leftOpenText }) => leftOpenText.waiting.title,
   },
   'proof/gaps': {
-    path: '/cluster/proof',
+    path: '/cluster/integrity',
     change({ answers }) {
       const leftOpen = { tills: [], sales: [], conflicts: 0, skippedZ: [{ from: 20, to: 20 }], strayCash: [] }
       Object.assign(answers['integrityCheck.state'].result ?? {}, { leftOpen })
@@ -124,12 +124,12 @@ export const states: Record<string, State> = {
     shows: ({ integrityCheckText }) => integrityCheckText.wellButGaps,
   },
   'proof/store-full': {
-    path: '/cluster/proof',
+    path: '/cluster/integrity',
     change: ({ answers }) => Object.assign(answers['integrityCheck.state'].result ?? {}, { terminals: undefined }),
     shows: ({ integrityCheckText }) => integrityCheckText.unasked,
   },
   'proof/empty': {
-    path: '/cluster/proof',
+    path: '/cluster/integrity',
     answers: { 'integrityCheck.state': {} },
     shows: ({ integrityCheckText }) => integrityCheckText.never,
   },

@@ -12,9 +12,9 @@ export const feature: Feature = {
       Component: loadedLater('HealthPage', () => import('./health/health-page')),
     },
     {
-      path: '/cluster/proof',
+      path: '/cluster/integrity',
       help: 'operating/health#prove-that-nothing-was-sold-twice',
-      entry: { place: 30, group: 'support', also: 'proof', name: words => words.clusterText.pages.integrityCheck },
+      entry: { place: 30, group: 'support', also: 'proof', name: words => words.clusterText.pages.integrity },
       Component: loadedLater('IntegrityCheckPage', () => import('./proof/proof-page')),
     },
     {

@@ -34,7 +34,7 @@ export interface ToDo {
   /** The task that fixes it with one press, if any. */
   task?: ClusterTask
   /** Otherwise, the page with more details. */
-  page?: 'maintenance' | 'backups' | 'integrityCheck'
+  page?: 'maintenance' | 'backups' | 'integrity'
 }
 
 /** With less free disk space, a node may have no room for its next file. */
@@ -151,7 +151,7 @@ function atData({ dataErrors }: ClusterHealth): ToDo[] {
   if (!dataErrors) return []
   const { says, next } = healthText.dataErrors
   return [
-    { is: 'errors', says: says(dataErrors.count), next: next[dataErrors.by], isUrgent: true, page: 'integrityCheck' },
+    { is: 'errors', says: says(dataErrors.count), next: next[dataErrors.by], isUrgent: true, page: 'integrity' },
   ]
 }
 

@@ -5,7 +5,7 @@ export const clusterText: Catalogue['clusterText'] = {
   pages: {
     health: 'Zustand',
     backups: 'Sicherungen',
-    integrityCheck: 'Prüfung',
+    integrity: 'Prüfung',
     maintenance: 'Wartung',
     tills: 'Kassen und Updates',
     access: 'Zugang',

@@ -3,7 +3,7 @@ export const clusterText = {
   pages: {
     health: 'Health',
     backups: 'Backups',
-    integrityCheck: 'Proof',
+    integrity: 'Proof',
     maintenance: 'Maintenance',
     tills: 'Tills and updates',
     access: 'Access',

@@ -348,6 +348,12 @@ module.exports = {
       to: { dependencyTypes: ['core'] },
     },
     {
+      name: 'exports take no words from screens',
+      severity: 'error',
+      from: { path: '^shared/languages/\\w+/exports/' },
+      to: { path: '^shared/languages/\\w+/(?!exports/)' },
+    },
+    {
       name: 'only the gallery’s states import the gallery',
       severity: 'error',
       from: { path: '^renderer/features/', pathNot: '/gallery\\.ts$' },

@@ -3,6 +3,9 @@ import type * as english from './en'
 /** All words of one language. English defines the shape, so the compiler names each word that another language lacks. */
 export type Catalogue = AnyWords<typeof english>
 
+/** The only words that an export may use, so that rewording a screen cannot change a file. */
+export type ExportWords = Pick<Catalogue, 'exportText' | 'format'>
+
 type AnyWords<T> = T extends string
   ? string
   : T extends (...given: infer Given) => infer Said

@@ -1,6 +1,5 @@
 import { csvFile, csvLines, csvText } from '../base/csv'
 import { amountText } from '../base/money'
-import type { Catalogue } from '../languages'
 import { bookingsCsv, bookingsOf, rateText } from './bookings'
 import { journalOf, type Keeping } from './journal'
 import { type Posted, postedFiles } from './journal-parts'
@@ -11,7 +10,7 @@ export const layouts = ['journal', 'xero', 'quickbooks', 'simple'] as const
 export type Layout = (typeof layouts)[number]
 
 type Rows = readonly (readonly ReportValue[])[]
-type Writer = (rows: Rows, keeping: Keeping<Catalogue>) => string[]
+type Writer = (rows: Rows, keeping: Keeping) => string[]
 
 /** The report whose rows a layout needs. */
 export const reportOf = (layout: Layout) => (layout === 'simple' ? 'bookings' : 'journal')
@@ -35,7 +34,8 @@ const writers: Record<Layout, Writer> = {
   ],
   journal(rows, keeping) {
     const { currency, books } = keeping
-    const { journal, date, account, accountName, text, rate, net, tax, gross } = books.accountsText.columns
+    const { journal, date, account, accountName, text, rate, net, tax, gross } =
+      books.exportText.bookings.columns
     const amounts = [net, tax, gross].map(heading => `${heading} (${currency})`)
     const lines = journalOf(rows, keeping).map(line => [
       line.journal,
@@ -52,7 +52,7 @@ const writers: Record<Layout, Writer> = {
     300,
     '*Narration,*Date,Description,*AccountCode,*TaxRate,*Amount',
     ({ journal, day, text, account, netMinor }, { chart, currency, books }) => [
-      books.accountsText.narration(journal),
+      books.exportText.bookings.narration(journal),
       // With the month's name, no region takes the day for the month.
       `${day.slice(8)} ${monthNames[Number(day.slice(5, 7)) - 1]} ${day.slice(0, 4)}`,
       // Xero adds the tax of a line's rate, and the tax has its own lines already.
@@ -78,12 +78,12 @@ const writers: Record<Layout, Writer> = {
 export function bookFiles(
   layout: Layout,
   rows: Rows,
-  keeping: Keeping<Catalogue>,
+  keeping: Keeping,
   period?: Record<'from' | 'until', string>,
 ) {
   const days = new Set(period ? [period.from, period.until] : [rows[0]?.[0], rows.at(-1)?.[0]])
   const words = [
-    keeping.books.accountsText.fileName,
+    keeping.books.exportText.bookings.fileName,
     ...days,
     keeping.currency,
     layout !== 'simple' && layout,

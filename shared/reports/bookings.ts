@@ -1,5 +1,5 @@
 import { csvFile, csvText } from '../base/csv'
-import type { Catalogue } from '../languages'
+import type { ExportWords } from '../languages'
 import type { Account, Accounts } from './accounts'
 import { exportedDay } from './report-sheet'
 import type { ReportValue } from './value'
@@ -16,11 +16,9 @@ interface Booking {
   text: string
 }
 
-export type BookWords = Pick<Catalogue, 'accountsText' | 'booksText'>
-
 /** Returns a function that words what a line is about. */
-export function lineTexts(books: BookWords) {
-  const { accounts, movements, occasions } = books.accountsText
+export function lineTexts(books: ExportWords) {
+  const { accounts, movements, occasions } = books.exportText.bookings
   const texts: Record<string, string> = { ...accounts, ...movements, ...occasions }
   // The line of a performance ends with its day.
   const dated = (detail: string) => detail.replace(/(?<=, )\d{4}-\d\d-\d\d$/, day => exportedDay(day, books))
@@ -32,7 +30,7 @@ export function lineTexts(books: BookWords) {
 export function bookingsOf(
   rows: readonly (readonly ReportValue[])[],
   accounts: Accounts,
-  books: BookWords,
+  books: ExportWords,
 ): Booking[] {
   const textOf = lineTexts(books)
   return rows.map(([day, account, basisPoints, amountMinor, what, detail]) => ({
@@ -45,13 +43,13 @@ export function bookingsOf(
 }
 
 /** `8.1`, as a number of percent in the language's writing; empty where tax does not apply. */
-export const rateText = (basisPoints: number | null, { decimalMark }: Catalogue['format']): string =>
+export const rateText = (basisPoints: number | null, { decimalMark }: ExportWords['format']): string =>
   basisPoints === null ? '' : String(basisPoints / 100).replace('.', decimalMark)
 
 /** The file for the accountant, in the language of the house's books. */
-export function bookingsCsv(bookings: readonly Booking[], currency: string, books: Catalogue): string {
-  const { format, accountsText } = books
-  const { date, account, rate, amount, text } = accountsText.columns
+export function bookingsCsv(bookings: readonly Booking[], currency: string, books: ExportWords): string {
+  const { format, exportText } = books
+  const { date, account, rate, amount, text } = exportText.bookings.columns
   const lines = bookings.map(own => [
     exportedDay(own.day, books),
     csvText(own.account),

@@ -1,4 +1,3 @@
-import type { Catalogue } from '../languages'
 import { rateText } from './bookings'
 import { accountIn, type JournalLine, type Keeping } from './journal'
 
@@ -6,11 +5,7 @@ import { accountIn, type JournalLine, type Keeping } from './journal'
 export type Posted = Omit<JournalLine, 'basisPoints' | 'taxMinor' | 'amountMinor'>
 
 /** Net lines with their tax on lines of its own, in files of at most `most` lines. No journal spans two files. */
-export function postedFiles(
-  lines: readonly JournalLine[],
-  most: number,
-  keeping: Keeping<Catalogue>,
-): Posted[][] {
+export function postedFiles(lines: readonly JournalLine[], most: number, keeping: Keeping): Posted[][] {
   const journals = new Map<string, JournalLine[]>()
   for (const line of lines) {
     if (!journals.has(line.journal)) journals.set(line.journal, [])
@@ -26,14 +21,14 @@ export function postedFiles(
   return files
 }
 
-function withTaxApart(journal: readonly JournalLine[], keeping: Keeping<Catalogue>): Posted[] {
-  const { accountsText, format } = keeping.books
+function withTaxApart(journal: readonly JournalLine[], keeping: Keeping): Posted[] {
+  const { exportText, format } = keeping.books
   const taxes = new Map<number | null, Posted>()
   for (const line of journal)
     taxes.set(line.basisPoints, {
       ...line,
       ...accountIn('tax', keeping),
-      text: accountsText.taxAt(rateText(line.basisPoints, format)),
+      text: exportText.bookings.taxAt(rateText(line.basisPoints, format)),
       netMinor: (taxes.get(line.basisPoints)?.netMinor ?? 0) + line.taxMinor,
     })
   // The programs' files have no column for the rate.
@@ -59,7 +54,7 @@ function inParts(journal: Posted[], most: number, keeping: Keeping): Posted[][] 
   return Array.from({ length: Math.ceil(journal.length / size) }, (_, n) => {
     const part = journal.slice(n * size, (n + 1) * size)
     const netMinor = -part.reduce((sum, line) => sum + line.netMinor, 0)
-    const text = keeping.books.accountsText.carried
+    const text = keeping.books.exportText.bookings.carried
     if (netMinor !== 0) part.push({ ...first, ...accountIn('deposits', keeping), text, netMinor })
     return part.map(line => ({ ...line, journal: `${line.journal}-${n + 1}` }))
   })

@@ -1,5 +1,6 @@
+import type { ExportWords } from '../languages'
 import { type Account, accountNames, type ChartOfAccounts } from './accounts'
-import { type BookWords, lineTexts } from './bookings'
+import { lineTexts } from './bookings'
 import { exportedDay } from './report-sheet'
 import type { ReportValue } from './value'
 
@@ -19,15 +20,15 @@ export interface JournalLine {
 }
 
 /** How one house writes the books of one currency. */
-export interface Keeping<Words extends BookWords = BookWords> {
+export interface Keeping {
   chart: ChartOfAccounts
   currency: string
-  books: Words
+  books: ExportWords
 }
 
 export const accountIn = (account: Account, { chart, books }: Keeping) => ({
   account: chart.numbers[account],
-  accountName: chart.titles[account] || books.accountsText.accounts[account],
+  accountName: chart.titles[account] || books.exportText.bookings.accounts[account],
 })
 
 /** The rows of the report `journal`, with the house's accounts and in the words of one language. */
@@ -39,7 +40,7 @@ export function journalOf(rows: readonly (readonly ReportValue[])[], keeping: Ke
     day: String(day),
     ...accountIn(account as Account, keeping),
     text: corrects
-      ? books.accountsText.corrects(exportedDay(String(corrects), books), textOf(what, detail))
+      ? books.exportText.bookings.corrects(exportedDay(String(corrects), books), textOf(what, detail))
       : textOf(what, detail),
     basisPoints: basisPoints === null ? null : Number(basisPoints),
     netMinor: Number(amount) - Number(tax),

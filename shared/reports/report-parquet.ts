@@ -42,7 +42,7 @@ export async function parquetOf(report: ToldReport): Promise<ArrayBuffer> {
   if (columnsOf(name).some(({ kind }) => kind === 'money'))
     columns.push({ name: 'currency', type: text.type, data: rows.map(() => currency) })
   const about = {
-    question: report.books.booksText.reports[name].question,
+    question: report.books.exportText.tables.reports[name].question,
     when,
     revision: String(revision),
     at,

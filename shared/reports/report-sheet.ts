@@ -2,7 +2,7 @@ import type { CellObject, Sheet } from 'write-excel-file/universal'
 import { currencyDigits } from '../base/currencies'
 import { localAt } from '../base/local-time'
 import { currencySymbol } from '../base/money'
-import type { Catalogue } from '../languages'
+import type { ExportWords } from '../languages'
 import type { ReportColumnKind } from './column'
 import {
   columnsOf,
@@ -21,7 +21,7 @@ export interface ToldReport {
   isCancelled?(row: readonly ReportValue[]): boolean
   currency: string
   /** The language of the house's books. */
-  books: Catalogue
+  books: ExportWords
   /** The time zone of its times. */
   timeZone: string
   /** The period that it covers, in words. */
@@ -63,7 +63,7 @@ const longestName = 48
  */
 export function sheetOf(told: ToldReport): Sheet<never> {
   const { columns, rows: values } = withCancelled(shownColumnsOf(told.name), told)
-  const { booksText: text } = told.books
+  const text = told.books.exportText.tables
   const { sheet, question, about } = text.reports[told.name]
   const read = exportedDay(localAt(Date.parse(told.at), told.timeZone), told.books)
   const above: CellObject[][] = [
@@ -97,7 +97,7 @@ const isText = (kind: ReportColumnKind) => kind === 'text' || kind === 'weekday'
 /** Numbers and times are stored with their type, not as text, so that they can be added up and sorted. */
 function cellOf(value: ReportValue, kind: ReportColumnKind, told: ToldReport): CellObject | null {
   if (value === null) return null
-  const { booksText: text } = told.books
+  const text = told.books.exportText.tables
   switch (kind) {
     case 'text':
       return textCell(valueInWords(value, text))
@@ -147,7 +147,7 @@ function widthOf({ at, kind }: TableColumn, title: string, rows: ToldReport['row
 }
 
 /** `2026-12-26` or `2026-12-26T19:00`, as the house's books write it. */
-export function exportedDay(local: string, { booksText }: Pick<Catalogue, 'booksText'>): string {
+export function exportedDay(local: string, { exportText }: ExportWords): string {
   const [yyyy = '', mm = '', dd = '', time = ''] = local.split(/[-T]/)
-  return `${booksText.dayPattern.replace('yyyy', yyyy).replace('mm', mm).replace('dd', dd)} ${time}`.trim()
+  return `${exportText.tables.dayPattern.replace('yyyy', yyyy).replace('mm', mm).replace('dd', dd)} ${time}`.trim()
 }

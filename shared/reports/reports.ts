@@ -63,7 +63,10 @@ export function totalRow(
 }
 
 /** A text of a report for people: the catalogue's word for an id, or else the name itself. */
-export function valueInWords(value: ReportValue, { values, blockedFor }: Catalogue['booksText']): string {
+export function valueInWords(
+  value: ReportValue,
+  { values, blockedFor }: Catalogue['exportText']['tables'],
+): string {
   const text = String(value)
   if (Object.hasOwn(values, text)) return values[text] ?? text
   const blocks = text.split(', ').map(part => /^(\d+) (.+)$/.exec(part) ?? [])

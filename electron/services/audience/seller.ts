@@ -8,5 +8,9 @@ import type { Approved } from '../selling'
 /** Nobody approves anything for the window, so selling refuses it whatever needs a supervisor. */
 export function sellerOf({ replica }: Uses<'replica'>): Approved {
   const language = languageFor('books', settingOf(replica.state, 'venue')?.languages)
-  return { username: windowSeller, name: catalogues[language].paperText.selfService, approvedBy: undefined }
+  return {
+    username: windowSeller,
+    name: catalogues[language].exportText.stored.selfService,
+    approvedBy: undefined,
+  }
 }

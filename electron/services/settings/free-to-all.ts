@@ -10,7 +10,7 @@ const usually = ['Carer', 'Child', 'Infant']
 
 /** Names of the price types whose free tickets are not comps: from `config:selling`, or the defaults. */
 export function freeToAll({ settings }: Pick<ReplicaState, 'settings'>): string[] {
-  const { carer, child, infant } = firstNames({ settings })
+  const { carer, child, infant } = firstNames({ settings }).priceTypes
   return settingOf({ settings }, 'selling')?.freeToAll ?? [...new Set([carer, child, infant, ...usually])]
 }
 

@@ -91,7 +91,7 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
   const save = async () =>
     saveFile(
       listAsCsv(list, concerned, await booksWords(), timeZone),
-      `${text.lists[list]} ${event.slug.replace(/-\d{4}-\d\d-\d\d$/, '')} ${localAt(Date.parse(event.start), timeZone).slice(0, 10)}.csv`,
+      `${laterText.exportText.cancelling.fileNames[list]} ${event.slug.replace(/-\d{4}-\d\d-\d\d$/, '')} ${localAt(Date.parse(event.start), timeZone).slice(0, 10)}.csv`,
     )
   return (
     <>

@@ -4,7 +4,7 @@ import { localAt } from '#shared/base/local-time'
 import type { Concerned, ConcernedParty, MoneyPart } from '#shared/cancelling/contract'
 import { amountOf } from '#shared/drawers/figures'
 import { seeksSeat } from '#shared/halls/typed-seat'
-import type { Catalogue } from '#shared/languages/index'
+import type { ExportWords } from '#shared/languages/index'
 import { isElsewhere } from '#shared/orders/elsewhere'
 import { isTypedNumber } from '#shared/orders/numbers'
 import { sum } from '#shared/orders/worth'
@@ -109,27 +109,28 @@ export function sumsOf({ event, parties }: Concerned) {
 }
 
 /** A list as a file. The bank's has a line for each sum, with what identifies its payment. */
-export function listAsCsv(list: ListName, concerned: Concerned, words: Catalogue, timeZone: string): string {
-  const {
-    cancellingText: { columns, states },
-    methodWords,
-    format,
-  } = words
+export function listAsCsv(
+  list: ListName,
+  concerned: Concerned,
+  words: ExportWords,
+  timeZone: string,
+): string {
+  const { exportText, format } = words
+  const { headings, bankHeadings, ticketHeadings, states } = exportText.cancelling
   const { currency } = concerned.event
   const listed = rowsOn(list, concerned)
   const who = ({ number, name = '', phone = '', email = '' }: ConcernedParty) =>
     [number, name, phone, email].map(csvText)
-  const head = [columns.number, columns.name, columns.phone, columns.email, columns.amount, columns.currency]
   const money = (minor: number) => [format.amountText(minor, currency), currency]
   const lines =
     list === 'bank'
       ? [
-          [...head, columns.method, columns.paidAt, columns.card, columns.reference],
+          [...headings, ...bankHeadings],
           ...listed.flatMap(party =>
             dueByBank(party).map(({ amountMinor, method, paidAt, cardLastFour = '', reference = '' }) => [
               ...who(party),
               ...money(amountMinor),
-              methodWords[method],
+              exportText.tables.values[method] ?? method,
               paidAt ? localAt(Date.parse(paidAt), timeZone).replace('T', ' ') : '',
               cardLastFour,
               csvText(reference),
@@ -137,7 +138,7 @@ export function listAsCsv(list: ListName, concerned: Concerned, words: Catalogue
           ),
         ]
       : [
-          [...head, columns.tickets, columns.state],
+          [...headings, ...ticketHeadings],
           ...listed.map(party => [
             ...who(party),
             ...money(amountOf(moneyShown(party))),

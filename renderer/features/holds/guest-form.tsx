@@ -13,7 +13,7 @@ import { Card } from '../../ui/card'
 import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
 import { Select } from '../../ui/select'
-import { laterText } from '../../ui/text/later'
+import { exportText, laterText } from '../../ui/text/later'
 import { TextArea } from '../../ui/text-area'
 import { useForm } from '../../ui/use-form'
 import { useRead } from '../../ui/use-latest'
@@ -73,7 +73,9 @@ export function GuestForm({
       setSent(lines)
       lastUsed.set(eventId, keyOf(hold))
       const { guests } = read(lines, host)
-      return terminal.holds.addGuests({ eventId, from: why, reason: text.reason, guests }).finally(onDone)
+      return terminal.holds
+        .addGuests({ eventId, from: why, reason: exportText.stored.guestList, guests })
+        .finally(onDone)
     },
   })
   const hasFailed = action.state.status === 'failed' && sent === draft.lines

@@ -8,16 +8,21 @@ import { Card } from '../../ui/card'
 import { saveFile } from '../../ui/documents'
 import { FailureCallout } from '../../ui/failure-callout'
 import { namePartOf } from '../../ui/name-part'
-import { importsText } from '../../ui/text/later'
+import { exportText, importsText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 
 const text = importsText.out
+const { fileNames } = exportText
 const all = (kind: Kind) => terminal.imports.all({ kind })
 
 export function ExportCard({ venue }: { venue: VenueTerms }) {
   const save = useAction(async (kind?: Kind) => {
-    if (kind) saveFile(csvOf(await all(kind), venue), `${namePartOf(importsText.kinds[kind]).join('')}.csv`)
-    else saveFile(new Uint8Array(archiveOf(await Promise.all(kinds.map(all)), venue)), `${text.fileName}.zip`)
+    if (kind) saveFile(csvOf(await all(kind), venue), `${namePartOf(fileNames.lists[kind]).join('')}.csv`)
+    else
+      saveFile(
+        new Uint8Array(archiveOf(await Promise.all(kinds.map(all)), venue)),
+        `${fileNames.allLists}.zip`,
+      )
   })
   return (
     <Card title={text.title} className="shrink-0">

@@ -6,7 +6,7 @@ import { Button } from '../../ui/button'
 import { classes } from '../../ui/classes'
 import { saveFile } from '../../ui/documents'
 import { count, formatMoney } from '../../ui/text'
-import { importsText } from '../../ui/text/later'
+import { exportText, importsText } from '../../ui/text/later'
 
 const text = importsText.proof
 
@@ -20,11 +20,11 @@ const lacksTickets = ({ old, new: now, changedHere }: ProofRow) =>
 export function ProofSheet({ rows }: { rows: readonly ProofRow[] }) {
   if (rows.length === 0) return null
   function save() {
-    const cells = proofTable(rows, importsText, amountText).map(([name = '', ...figures]) => [
+    const cells = proofTable(rows, exportText, amountText).map(([name = '', ...figures]) => [
       csvText(name),
       ...figures,
     ])
-    saveFile(csvFile(cells, { decimalMark: '.' }), `${text.fileName}.csv`)
+    saveFile(csvFile(cells, { decimalMark: '.' }), `${exportText.proof.fileName}.csv`)
   }
   const [name, , old, , now, , difference] = text.headings
   return (

@@ -6,9 +6,9 @@ import { totalsOf } from '#shared/imports/statement'
 import { terminal } from '../../transport'
 import { saveFile } from '../../ui/documents'
 import { namePartOf } from '../../ui/name-part'
-import { importsText } from '../../ui/text/later'
+import { exportText } from '../../ui/text/later'
 
-const text = importsText.agencies.statement
+const text = exportText.agencyStatement
 
 /** Saves what an agency owes, order by order, so that the manager can lay it beside the agency's own. */
 export async function saveStatement(agency: string, { performances, timeZone }: VenueTerms): Promise<void> {

@@ -26,6 +26,7 @@ export const {
   drawerText,
   editorText,
   eventsText,
+  exportText,
   findingSentence,
   findingText,
   firstStartText,

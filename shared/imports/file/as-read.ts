@@ -217,7 +217,11 @@ export const rejectionText = ({ reason, value, buyers = ['', ''] }: Rejection, w
   words.rejected[reason](value, buyers[0] || words.nobody, buyers[1] || words.nobody)
 
 /** The proof as a table under its headings. */
-export function proofTable(rows: readonly ProofRow[], words: Words, money: Money): string[][] {
+export function proofTable(
+  rows: readonly ProofRow[],
+  words: Pick<Catalogue['exportText'], 'proof'>,
+  money: Money,
+): string[][] {
   const hasChanges = rows.some(({ changedHere }) => changedHere.tickets > 0 || changedHere.minor !== 0)
   return [
     [...words.proof.headings, ...(hasChanges ? words.proof.changedHeadings : [])],

@@ -1,5 +1,6 @@
 import type { Undone } from '../../imports/contract'
 import type { Catalogue } from '..'
+import { exportText } from './exports'
 import { bytes, count, counted, formatMoney } from './format'
 import { fates } from './import-fates'
 import { rejected } from './import-rejections'
@@ -28,8 +29,6 @@ const asList = 'Speichern Sie die Liste als CSV, XLSX oder ODS.'
 export const importsText: Catalogue['importsText'] = {
   title: 'Import und Export',
   intro: 'Übernehmen Sie Ihre Listen aus einem anderen System. Zuerst sehen Sie eine Probe.',
-  usualType: 'Veranstaltung',
-  soldBefore: 'Vorher verkauft',
   oldOrder: number => `Alter Auftrag ${number}`,
   agencyOrder: (agency, number) => `Auftrag ${number} bei ${agency}`,
   paidAtAgency: (minor, currency) =>
@@ -269,23 +268,12 @@ export const importsText: Catalogue['importsText'] = {
   onPlan: 'Klicken Sie im Plan auf die Reihe.',
   proof: {
     title: 'Alte und neue Summen',
-    headings: [
-      'Vorstellung',
-      'Tickets alt',
-      'Summe alt',
-      'Tickets neu',
-      'Summe neu',
-      'Tickets, Differenz',
-      'Differenz',
-    ],
-    total: 'Summe',
-    changedHeadings: ['Hier geänderte Tickets', 'Hier geändert'],
+    ...exportText.proof,
     changedHere: (n, sum) =>
       `Von der Differenz hier umgetauscht, erstattet oder geändert: ${count(n)} · ${sum}`,
     agrees: 'Das Haus hat jedes gültige Ticket der Datei.',
     differs: 'Zeilen der Datei wurden nicht übernommen, oder das Haus hat ihre Tickets seither geändert.',
     save: 'Als CSV speichern',
-    fileName: 'Abgleich',
   },
   agencies: {
     title: 'Vorverkaufsstellen',
@@ -294,19 +282,6 @@ export const importsText: Catalogue['importsText'] = {
     owes: sums => `schuldet ${sums}`,
     statement: {
       save: 'Abrechnung speichern',
-      fileName: 'abrechnung',
-      headings: [
-        'Vorstellung',
-        'Auftrag der Vorverkaufsstelle',
-        'Unser Auftrag',
-        'Strichcodes',
-        'Tickets laut Listen',
-        'Davon von uns erstattet',
-        'Verkauft für',
-        'Von der Vorverkaufsstelle erstattet',
-        'Geschuldet',
-        'Währung',
-      ],
     },
     cancelled: 'Die Vorstellung ist abgesagt',
     handOut: 'Kontingent exportieren',
@@ -363,6 +338,5 @@ export const importsText: Catalogue['importsText'] = {
     title: 'Exportieren',
     about: 'Jede Datei hat die Form, die der Import liest.',
     everything: 'Alles exportieren',
-    fileName: 'export',
   },
 }

@@ -5,6 +5,7 @@ import type { Fate } from '../../imports/fates'
 import type { Field } from '../../imports/file/fields'
 import type { WhyStays } from '../../imports/staying'
 import type { ShopQuestion } from '../../imports/ticketcd'
+import { exportText } from './exports'
 import { bytes, count, counted, formatMoney } from './format'
 import { fates } from './import-fates'
 import { rejected } from './import-rejections'
@@ -45,10 +46,6 @@ const unreadable: Partial<Record<Unreadable, (figure: number) => string>> = {
 export const importsText = {
   title: 'Import and export',
   intro: 'Bring your lists from another system. You see a trial before anything changes.',
-  /** The type of a performance whose file names none. */
-  usualType: 'Event',
-  /** Stands for the seller of what the house’s earlier system sold. */
-  soldBefore: 'Sold before',
   /** Begins the note of an imported order. */
   oldOrder: (number: string) => `Old order ${number}`,
   agencyOrder: (agency: string, number: string) => `Order ${number} at ${agency}`,
@@ -273,23 +270,12 @@ export const importsText = {
   onPlan: 'Click the row on the plan.',
   proof: {
     title: 'Old and new totals',
-    headings: [
-      'Performance',
-      'Old tickets',
-      'Old total',
-      'New tickets',
-      'New total',
-      'Tickets, difference',
-      'Difference',
-    ],
-    total: 'Total',
-    changedHeadings: ['Tickets changed here', 'Changed here'],
+    ...exportText.proof,
     changedHere: (n: number, sum: string) =>
       `Of the difference, exchanged, refunded or changed here: ${count(n)} · ${sum}`,
     agrees: 'The house has every valid ticket of the file.',
     differs: 'Rows of the file have stayed out, or the house has changed their tickets since.',
     save: 'Save as CSV',
-    fileName: 'proof',
   },
   agencies: {
     title: 'Agencies',
@@ -298,19 +284,6 @@ export const importsText = {
     owes: (sums: string) => `owes ${sums}`,
     statement: {
       save: 'Save a statement',
-      fileName: 'statement',
-      headings: [
-        'Performance',
-        'Its order',
-        'Our order',
-        'Barcodes',
-        'Tickets in its lists',
-        'Of these, refunded by us',
-        'Sold for',
-        'Refunded by it',
-        'Owed',
-        'Currency',
-      ],
     },
     cancelled: 'The performance is cancelled',
     handOut: 'Export the quota',
@@ -365,6 +338,5 @@ export const importsText = {
     title: 'Export',
     about: 'Each file has the shape that the import reads.',
     everything: 'Export everything',
-    fileName: 'export',
   },
 }

@@ -66,7 +66,7 @@ export function entriesOf(
 const usualPriceTypes = (state: ReplicaState): ListEntry[] =>
   (['adult', 'child', 'concession'] as const).map(priceType => ({
     priceType,
-    name: firstNames(state)[priceType],
+    name: firstNames(state).priceTypes[priceType],
   }))
 
 /** How many events that are not over use each entry of a list, by its key. */

@@ -44,7 +44,7 @@ export function termsOf(state: ReplicaState, given: Partial<Locale>): Terms {
     currency: given.currency ?? venueCurrency(state),
     ...(given.dates && { dates: given.dates }),
     priceType: usual?.priceType ?? 'adult',
-    priceName: usual?.name ?? firstNames(state).adult,
+    priceName: usual?.name ?? firstNames(state).priceTypes.adult,
   }
 }
 

@@ -100,7 +100,7 @@ export async function eventShelf({
     const run = index
       .get(`=${production}`)
       ?.find(({ value }) => Math.abs(Date.parse(value.start) - Date.parse(start)) < breakAtMostMs)
-    const words = catalogues[languageFor('books', settingOf(state, 'venue')?.languages)].importsText
+    const words = catalogues[languageFor('books', settingOf(state, 'venue')?.languages)].exportText.stored
     const event = {
       v: 1,
       eventId: newId(),

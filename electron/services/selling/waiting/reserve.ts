@@ -30,7 +30,7 @@ export function reserveOffer(
       ...offer,
       terminalId,
       seller: terminalId,
-      sellerName: catalogues[language].waitingText.title,
+      sellerName: catalogues[language].exportText.stored.waitingList,
       startedAt: at,
       at,
       currency: choice.currency,

@@ -5,7 +5,7 @@ import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { Kbd } from '../../../ui/kbd'
 import { format, type Sentence } from '../../../ui/text'
-import { planFilesText as text } from '../../../ui/text/later'
+import { exportText, planFilesText as text } from '../../../ui/text/later'
 import { savePlanFile } from './save'
 
 const kinds = [
@@ -27,7 +27,11 @@ interface InvitationProps {
 }
 
 const saveTemplate = () =>
-  savePlanFile(text.templateName, 'csv', csvText(text.templateLines, format.decimalMark))
+  savePlanFile(
+    exportText.planTemplate.fileName,
+    'csv',
+    csvText(exportText.planTemplate.lines, format.decimalMark),
+  )
 
 /** Asks for a file, and says which files can be read. */
 export function Invitation({ name, refusal, isReading, isOver, onChoose, onCancel }: InvitationProps) {

@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { Card } from '../../../ui/card'
 import { count } from '../../../ui/text'
-import { visitorsText as text } from '../../../ui/text/later'
+import { booksText, visitorsText as text } from '../../../ui/text/later'
 import { Chart } from '../charts/chart'
 import { chartOf } from '../charts/chart-data'
 import { moneyText } from '../rules/value-text'
@@ -25,13 +25,13 @@ export function BestCustomers() {
     sums.total === 0
       ? []
       : [
-          [text.headings.customers, count(sums.total)],
+          [booksText.headings.customers, count(sums.total)],
           [text.averageSpend, moneyText(Math.round(sums.spent / sums.total), told.currency)],
-          [text.headings.cameOnce, count(sums.once)],
-          [text.headings.cameAgain, count(sums.returned)],
+          [booksText.headings.cameOnce, count(sums.once)],
+          [booksText.headings.cameAgain, count(sums.returned)],
         ]
   return (
-    <ListPage list={list} chart={chart} {...text.reports.audience}>
+    <ListPage list={list} chart={chart} {...booksText.reports.audience}>
       <div className="grid shrink-0 grid-cols-[2fr_3fr] gap-3">
         <Card className="justify-center p-4 print:shadow-none">
           <dl className="grid grid-cols-2 gap-x-3 gap-y-5">
@@ -45,7 +45,7 @@ export function BestCustomers() {
           {notYet > 0 && <p className="mt-2 text-ink-soft text-meta">{text.noVisitYet(notYet)}</p>}
         </Card>
         <Card className="min-w-0 px-4 py-3 print:shadow-none">
-          <h2 className="text-label">{text.headings.spent}</h2>
+          <h2 className="text-label">{booksText.headings.spent}</h2>
           {chart && <Chart data={chart} height={bars * 23} />}
         </Card>
       </div>

@@ -1,9 +1,10 @@
 import { purposes } from '#shared/customers/profile'
 import type { CustomerFilter } from '#shared/reports/audience'
-import { customersText, visitorsText } from '../../../ui/text/later'
+import { booksText, customersText, visitorsText } from '../../../ui/text/later'
 import { moneyText } from '../rules/value-text'
 
-const { filter: text, headings } = visitorsText
+const text = visitorsText.filter
+const { headings } = booksText
 const months = [1, 3, 6, 12, 18, 24, 36]
 
 /** A field of the list: each of its options sets some `parts` of the filter, and clears the others. */

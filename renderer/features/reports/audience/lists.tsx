@@ -1,5 +1,5 @@
 import { MoneyField } from '../../../ui/money-field'
-import { visitorsText as text } from '../../../ui/text/later'
+import { booksText, visitorsText as text } from '../../../ui/text/later'
 import { ConditionField, useSpendField } from './condition-fields'
 import { byAbsence, byConsent, byLastVisit, byVisits, type Condition, conditionsText } from './conditions'
 import { ListPage } from './list-page'
@@ -8,7 +8,7 @@ import { type List, useList } from './use-list'
 
 /** All customers, to be narrowed to those who shall get a mailing. */
 export function Lists() {
-  return <MailingList list={useList({})} lastVisit={byLastVisit} {...text.reports.customers} />
+  return <MailingList list={useList({})} lastVisit={byLastVisit} {...booksText.reports.customers} />
 }
 
 export function NotBack() {

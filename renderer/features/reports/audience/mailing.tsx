@@ -8,7 +8,7 @@ import { FailureCallout } from '../../../ui/failure-callout'
 import { KeyedButton } from '../../../ui/keyed-button'
 import { namePartOf } from '../../../ui/name-part'
 import { format } from '../../../ui/text'
-import { customersText, visitorsText } from '../../../ui/text/later'
+import { customersText, exportText, visitorsText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useChoices } from '../filter/use-choices'
 import { chosenIn } from '../rules/choices'
@@ -38,7 +38,9 @@ export function Mailing({ list, takeTyped }: MailingProps) {
     const listed = rowsOf(page, 'customers').map(([username]) => String(username))
     const { recipients } = await terminal.customerRecords.consenting({ purpose })
     const { csv, count } = mailingFile({ listed, consenting: recipients, purpose }, format)
-    const name = [text.fileName[purpose], ...namePartOf(production?.name), list.today].join('-')
+    const name = [exportText.fileNames.mailing[purpose], ...namePartOf(production?.name), list.today].join(
+      '-',
+    )
     if (count > 0) saveFile(csv, `${name}.csv`)
     const words = count > 0 ? text.saved(count, listed.length) : text.nobody
     setOutcome({ filter: JSON.stringify(filter), words })

@@ -4,7 +4,7 @@ import { terminal } from '../../../transport'
 import { FailureCallout } from '../../../ui/failure-callout'
 import type { Column } from '../../../ui/table'
 import { format } from '../../../ui/text'
-import { laterText, accountsText as text } from '../../../ui/text/later'
+import { exportText, accountsText as text } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
 import { dayText } from '../rules/value-text'
 import { moneyColumn, TableCard } from '../table/table-card'
@@ -42,9 +42,11 @@ export function BookingsPage() {
                 <TableCard
                   title={rows.length > mostShown ? text.firstLines(mostShown, rows.length) : text.lines}
                   columns={columnsIn(currency)}
-                  rows={journalOf(rows.slice(0, mostShown), { chart, currency, books: laterText }).map(
-                    (line, n, all) => ({ ...line, n, isFirst: line.journal !== all[n - 1]?.journal }),
-                  )}
+                  rows={journalOf(rows.slice(0, mostShown), {
+                    chart,
+                    currency,
+                    books: { exportText, format },
+                  }).map((line, n, all) => ({ ...line, n, isFirst: line.journal !== all[n - 1]?.journal }))}
                   rowKey={({ n }) => String(n)}
                   empty={text.none}
                 />

@@ -24,8 +24,15 @@ export function TaxPage() {
   async function save() {
     if (!page || isOff) return
     const words = await catalogueOf(language)
-    const table = taxTable(rows, words, minor => words.format.amountText(minor, page.currency))
-    const name = [words.accountsText.columns.tax.toLowerCase(), filter.from, filter.until, page.currency]
+    const table = taxTable(rows, words.exportText.tables, words.format, minor =>
+      words.format.amountText(minor, page.currency),
+    )
+    const name = [
+      words.exportText.bookings.columns.tax.toLowerCase(),
+      filter.from,
+      filter.until,
+      page.currency,
+    ]
     saveFile(csvFile(table, words.format), `${name.join('_')}.csv`)
   }
   usePageKeys({ 'Alt+S': save })
@@ -42,7 +49,7 @@ export function TaxPage() {
   return (
     <BooksFrame books={books} tools={button}>
       {({ currency }) => {
-        const [headings = [], ...lines] = taxTable(rows, { format, booksText, accountsText: text }, minor =>
+        const [headings = [], ...lines] = taxTable(rows, booksText, format, minor =>
           moneyText(minor, currency),
         )
         return (

@@ -1,14 +1,15 @@
 import { sumOf } from '#shared/drawers/settlement'
 import type { ChartOfAccounts } from '#shared/reports/accounts'
 import { totalsByAccount } from '#shared/reports/journal'
-import { laterText, accountsText as text } from '../../../ui/text/later'
+import { format } from '../../../ui/text'
+import { exportText, accountsText as text } from '../../../ui/text/later'
 import type { ReportRow } from '../rules/table'
 import { moneyColumn, TableCard } from '../table/table-card'
 
 /** What a period has booked on each account. @param props.rows of the report `journal` */
 export function TotalsCard(props: { rows: readonly ReportRow[]; chart: ChartOfAccounts; currency: string }) {
   const { rows, chart, currency } = props
-  const totals = totalsByAccount(rows, { chart, currency, books: laterText })
+  const totals = totalsByAccount(rows, { chart, currency, books: { exportText, format } })
   const total = {
     key: 'total',
     account: '',

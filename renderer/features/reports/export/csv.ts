@@ -7,7 +7,7 @@ import type { ReportRow } from '../rules/table'
 
 /** A table as CSV: column names, rows and sums, with amounts without a currency sign. */
 export function csvOf(name: ReportName, rows: readonly ReportRow[], told: Context): string {
-  const { booksText: text, format } = told.books
+  const text = told.books.exportText.tables
   const { columns, rows: values } = withCancelled(columnsOf(name), { ...told, name, rows })
   const head = columns.map(
     ({ heading, kind }) => text.headings[heading] + (kind === 'money' ? ` (${told.currency})` : ''),
@@ -16,7 +16,7 @@ export function csvOf(name: ReportName, rows: readonly ReportRow[], told: Contex
   const total = totalRow(columns, rows, text.total)
   if (total)
     lines.push(columns.map((column, n) => (n === 0 ? text.total : field(total[n] ?? null, column, told))))
-  return csvFile([head, ...lines], format)
+  return csvFile([head, ...lines], told.books.format)
 }
 
 type Context = Pick<ToldReport, 'currency' | 'timeZone' | 'books' | 'isCancelled'>
@@ -31,9 +31,9 @@ function field(value: ReportValue, { kind }: TableColumn, { currency, timeZone, 
     case 'instant':
       return exportedDay(localAt(Date.parse(String(value)), timeZone), books)
     case 'weekday':
-      return books.booksText.weekdays[Number(value) - 1] ?? ''
+      return books.exportText.tables.weekdays[Number(value) - 1] ?? ''
     case 'text':
-      return csvText(valueInWords(value, books.booksText))
+      return csvText(valueInWords(value, books.exportText.tables))
     case 'share':
       return String(Number(Number(value).toFixed(4))).replace('.', books.format.decimalMark)
     default:

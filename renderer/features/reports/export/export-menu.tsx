@@ -12,7 +12,7 @@ import {
 import { useState } from 'react'
 import { languageFor } from '#shared/base/house-languages'
 import type { FileEnding } from '#shared/base/saved-files'
-import type { Catalogue } from '#shared/languages/index'
+import type { ExportWords } from '#shared/languages/index'
 import type { ReportPage } from '#shared/reports/contract'
 import { parquetOf } from '#shared/reports/report-parquet'
 import { exportedDay } from '#shared/reports/report-sheet'
@@ -23,7 +23,7 @@ import { dayAndYear, dayKey } from '../../../ui/dates'
 import { saveFile } from '../../../ui/documents'
 import { MenuPanel, menuItemLook } from '../../../ui/menu'
 import { catalogueOf, language } from '../../../ui/text/language'
-import { booksText, reportsText } from '../../../ui/text/later'
+import { booksText, exportText, reportsText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { type ChartData, cutOf } from '../charts/chart-data'
 import type { LegendProps } from '../charts/legend'
@@ -92,7 +92,9 @@ export function ExportMenu(props: ExportMenuProps) {
       when: booksLanguage === language ? when : subjectIn(books, asked, days, event),
     }
   }
-  const about = [event, asked.eventType, ...narrowedTo(asked)].filter(Boolean).join(' ')
+  const about = [event, asked.eventType, ...narrowedTo(asked, exportText.filters.narrowed)]
+    .filter(Boolean)
+    .join(' ')
   const { state, run: save } = useAction(async (ending: FileEnding, content: BlobPart | Promise<BlobPart>) =>
     saveFile(
       await content,
@@ -159,14 +161,14 @@ function Item({ icon: Icon, label, onPick }: { icon: LucideIcon; label: string; 
 
 /** The report's filter in another language than the screen's. */
 function subjectIn(
-  books: Catalogue,
+  books: ExportWords,
   asked: Asked,
   days: Days | undefined,
   event: string | undefined,
 ): string {
-  const { filter } = books.reportsText
+  const { filters } = books.exportText
   const period = days
     ? `${exportedDay(days.from, books)} – ${exportedDay(days.until, books)}`
-    : filter.asItStands
-  return [event, asked.eventType, ...narrowedTo(asked, filter.narrowed), period].filter(Boolean).join(' · ')
+    : filters.asItStands
+  return [event, asked.eventType, ...narrowedTo(asked, filters.narrowed), period].filter(Boolean).join(' · ')
 }

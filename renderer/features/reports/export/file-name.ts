@@ -1,8 +1,10 @@
 import type { FileEnding, FileName } from '#shared/base/saved-files'
 import type { ReportName } from '#shared/reports/reports'
 import { namePartOf } from '../../../ui/name-part'
-import { booksText } from '../../../ui/text/later'
+import { exportText } from '../../../ui/text/later'
 import { type Days, firstDay } from '../rules/days'
+
+const text = exportText.tables
 
 interface Told {
   name: ReportName
@@ -19,12 +21,12 @@ interface Told {
  * `report-who-sells-how-much_2026-11-14_2026-11-20.csv`.
  */
 export function fileNameOf({ name, event, days, readOn }: Told, ending: FileEnding): FileName {
-  const question = booksText.reports[name].question
+  const question = text.reports[name].question
     .toLowerCase()
     .replace(/\P{L}+/gu, '-')
     .replace(/^-|-$/g, '')
   const when = days
-    ? [...new Set([days.from === firstDay ? booksText.fileOfAll : days.from, days.until])]
+    ? [...new Set([days.from === firstDay ? text.fileOfAll : days.from, days.until])]
     : [readOn]
-  return `${[`${booksText.fileName}-${question}`, ...namePartOf(event), ...when].join('_')}.${ending}`
+  return `${[`${text.fileName}-${question}`, ...namePartOf(event), ...when].join('_')}.${ending}`
 }

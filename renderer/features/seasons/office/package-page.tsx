@@ -18,7 +18,7 @@ import { Page } from '../../../ui/page'
 import { orderPath } from '../../../ui/paths'
 import { Table } from '../../../ui/table'
 import { count, format, formatMoney, named } from '../../../ui/text'
-import { seasonsText } from '../../../ui/text/later'
+import { exportText, seasonsText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useRead } from '../../../ui/use-latest'
 import { BackLink } from '../../settings/parts/back-link'
@@ -146,7 +146,7 @@ export function PackagePage({
               {
                 id: 'state',
                 title: text.state,
-                cell: stateText,
+                cell: own => stateText(own, { ...text, oddNight: seasonsText.sale.oddNight }),
               },
             ]}
           />
@@ -164,25 +164,21 @@ function figureText(figures: SeasonFigures, name: keyof typeof text.figures, cur
   return count(figures[name]) + open
 }
 
+const file = exportText.subscribers
+
 /** A subscriber's state, and what a manager may have to do about it. */
-const stateText = ({
-  state,
-  email,
-  otherSeats = [],
-  lacks = [],
-  offer,
-  hasBounced,
-  hasDeposit,
-  seatsOf,
-}: Subscriber) =>
+const stateText = (
+  { state, email, otherSeats = [], lacks = [], offer, hasBounced, hasDeposit, seatsOf }: Subscriber,
+  words: Pick<typeof file, 'figures' | 'offers' | 'marks' | 'oddNight'>,
+) =>
   [
-    text.figures[state],
-    offer && text.offers[offer],
-    hasDeposit && text.marks.deposit,
-    hasBounced && text.marks.bounced,
-    state === 'waiting' && !email && text.marks.noEmail,
+    words.figures[state],
+    offer && words.offers[offer],
+    hasDeposit && words.marks.deposit,
+    hasBounced && words.marks.bounced,
+    state === 'waiting' && !email && words.marks.noEmail,
     ...[...new Set(otherSeats.map(own => own.eventStart).sort())].map(start =>
-      seasonsText.sale.oddNight(
+      words.oddNight(
         shortDay(start, timeZoneNow()),
         otherSeats
           .flatMap(({ eventStart, seat, zone }) =>
@@ -193,8 +189,8 @@ const stateText = ({
     ),
     ...lacks
       .flatMap(eventId => useEvents.getState().byId.get(eventId) ?? [])
-      .map(date => text.marks.lacks(dateName(date, timeZoneNow()))),
-    seatsOf && text.marks.seatsOf(seatsOf),
+      .map(date => words.marks.lacks(dateName(date, timeZoneNow()))),
+    seatsOf && words.marks.seatsOf(seatsOf),
   ]
     .filter(Boolean)
     .join(' · ')
@@ -204,18 +200,15 @@ const seatsText = ({ seats }: Subscriber) => seats.map(named).join('; ')
 function save({ name }: Package, subscribers: readonly Subscriber[]): void {
   const rows = subscribers.map(own =>
     [
-      own.name ?? text.noName,
+      own.name ?? file.noName,
       String(own.seats.length),
       seatsText(own),
-      stateText(own),
+      stateText(own, file),
       own.email ?? '',
       own.phone ?? '',
       own.number ?? '',
     ].map(csvText),
   )
-  const lines = [
-    [text.name, text.figures.sold, text.seats, text.state, text.email, text.phone, text.order],
-    ...rows,
-  ]
-  saveFile(csvFile(lines, format), `${[text.fileName, ...namePartOf(name)].join('_')}.csv`)
+  const lines = [file.headings, ...rows]
+  saveFile(csvFile(lines, format), `${[file.fileName, ...namePartOf(name)].join('_')}.csv`)
 }

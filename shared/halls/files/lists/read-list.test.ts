@@ -166,8 +166,8 @@ describe('a list with a line for each row or block', () => {
 
   it.each(Object.entries(catalogues))(
     'reads the template in %s without a fault',
-    (_, { planFilesText, format }) => {
-      const trial = tried(csvText(planFilesText.templateLines, format.decimalMark))
+    (_, { exportText, format }) => {
+      const trial = tried(csvText(exportText.planTemplate.lines, format.decimalMark))
       expect(trial).toMatchObject({ seats: 148, rejected: [], plan: { standing: [{ capacity: 40 }] } })
       expect(problemsIn(trial)).toEqual([])
       expect([...seatsIn(trial.plan)].filter(({ seat }) => seat.companionOf)).toHaveLength(1)

@@ -1,5 +1,6 @@
 import type { Catalogue } from '../..'
 import { drawerPaperText } from '../drawers/papers'
+import { bookings } from '../exports/bookings'
 import { count, counted, listOf } from '../format'
 
 export const dayPageText: Catalogue['dayPageText'] = {
@@ -203,60 +204,9 @@ export const dayPageText: Catalogue['dayPageText'] = {
 }
 
 export const accountsText: Catalogue['accountsText'] = {
-  accounts: {
-    cash: 'Bargeld der Kassenladen',
-    safe: 'Tresor',
-    bank: 'Überweisungen',
-    card: 'Kartenzahlungen',
-    transit: 'Geldtransit',
-    agencies: 'Forderungen an Vorverkaufsstellen',
-    otherMoney: 'Sonstige Zahlungen',
-    ticketsOwed: 'Tickets für spätere Vorstellungen',
-    giftsOwed: 'Geschenkkarten',
-    deposits: 'Anzahlungen',
-    dueBack: 'Offene Erstattungen',
-    promoters: 'Veranstalter',
-    tax: 'Umsatzsteuer',
-    tickets: 'Erlöse aus Tickets',
-    fees: 'Gebühren',
-    donations: 'Spenden',
-    articles: 'Artikel',
-    giftsIssued: 'Geschenkkarten ohne Verkauf',
-    pettyCash: 'Barauslagen',
-    rounding: 'Barrundung',
-    differences: 'Kassendifferenzen',
-  },
+  accounts: bookings.accounts,
   movements: drawerPaperText.movements,
-  occasions: {
-    performed: 'Vorverkauf, jetzt gespielt',
-    'gift-cards': 'Verkaufte Geschenkkarten',
-    reversal: drawerPaperText.reversal,
-    sale: 'Verkauf',
-    refund: 'Erstattung',
-    void: 'Storno',
-    exchange: 'Umtausch',
-    cancellation: 'Absage',
-    postponement: 'Erstattung nach Verlegung',
-    mischarged: 'Karte irrtümlich belastet',
-    late: 'Korrektur abgeschlossener Monate',
-  },
-  columns: {
-    date: 'Datum',
-    account: 'Konto',
-    rate: 'Steuersatz (%)',
-    journal: 'Beleg',
-    accountName: 'Kontoname',
-    net: 'Netto',
-    tax: 'Steuer',
-    gross: 'Brutto',
-    amount: 'Betrag',
-    text: 'Buchungstext',
-  },
-  fileName: 'buchungen',
-  corrects: (day, text) => `Korrektur zum ${day}. ${text}`,
-  taxAt: rate => `Steuer zu ${rate} %`,
-  carried: 'Übertrag zwischen den Teilen dieses Belegs',
-  narration: journal => `Kartenkasse ${journal}`,
+  columns: bookings.columns,
   layout: 'Aufbau der Datei',
   layouts: {
     journal: 'Mit Netto und Steuer',

@@ -1,7 +1,7 @@
 import type { Catalogue } from '../..'
+import { filters } from '../exports/tables'
 import { count } from '../format'
 import { booksText } from './books'
-import { runBooks } from './run-books'
 
 const hourText = (weekday: number, hour: number) =>
   `${booksText.weekdays[weekday - 1]} ${hour}–${(hour + 1) % 24}`
@@ -136,20 +136,8 @@ export const reportsText: Catalogue['reportsText'] = {
       beforeFirst: day => `Der ${day} liegt vor dem ersten Tag.`,
       stillShown: day => `Die Seite zeigt weiter den ${day}.`,
     },
-    asItStands: 'Aktueller Stand',
-    narrowed: {
-      zone: (zone: string) => (zone === 'no-zone' ? runBooks.values[zone] : zone),
-      playsOn: (weekday: number) => `Vorstellungen am ${booksText.weekdays[weekday - 1]}`,
-      seat: 'Ein Platz',
-      seller: username => `Verkauft von ${username}`,
-      terminal: id => `Kasse ${id}`,
-      method: method => `Zahlart ${booksText.values[method] ?? method}`,
-      extra: what => booksText.values[what] ?? what,
-      price: 'Ein Preis',
-      hour: (weekday, hour) =>
-        weekday === undefined ? `${hour}–${(hour + 1) % 24}` : hourText(weekday, hour),
-      clear: 'Wieder alle zeigen',
-    },
+    asItStands: filters.asItStands,
+    narrowed: { ...filters.narrowed, clear: 'Wieder alle zeigen' },
   },
   houseSoldNow: '„Auslastung“ ist der heutige Stand. Sie zählt auch Verkäufe vor und nach diesem Zeitraum.',
   onlyLatest: n =>

@@ -1,35 +1,9 @@
 import type { Catalogue } from '../..'
 import { count, counted } from '../format'
 
-const about =
-  'Tickets und Beträge folgen dem Filter, mit Gebühren und nach den Erstattungen des Zeitraums. Besuche zählen seit Beginn.'
 const customers = (n: number) => counted(n, 'Kunde', 'Kunden')
 
 export const visitorsText: Catalogue['visitorsText'] = {
-  reports: {
-    customers: { sheet: 'Kunden', question: 'Wen wollen wir erreichen?', about },
-    audience: { sheet: 'Publikum', question: 'Wer sind unsere besten Kunden?', about },
-    'first-visits': {
-      sheet: 'Erstbesuche',
-      question: 'Wer kam zum ersten Mal?',
-      about: 'Kunden mit Ticket für eine Vorstellung, die begonnen hat. Verkäufe ohne Kunden zählen nicht.',
-    },
-  },
-  headings: {
-    customerId: 'Kundenkennung',
-    customer: 'Kunde',
-    customers: 'Kunden',
-    firstVisit: 'Erster Besuch',
-    lastVisit: 'Letzter Besuch',
-    visits: 'Besuche',
-    spent: 'Ausgegeben',
-    cameOnce: 'Kamen einmal',
-    cameAgain: 'Kamen wieder',
-    saidYes: 'Eingewilligt',
-    playedFrom: 'Gespielt ab',
-    firstVisits: 'Erstbesuche',
-    shareNew: 'Neu bei uns',
-  },
   meanings: {
     visits: 'Begonnene Vorstellungen, für die der Kunde ein Ticket behalten hat. Abgesagte zählen nicht.',
     spent: 'Für Tickets bezahlt, mit Gebühren und Steuer, abzüglich gezahlter und offener Erstattungen.',
@@ -70,7 +44,6 @@ export const visitorsText: Catalogue['visitorsText'] = {
       telephone: 'Datei für Anrufe',
       presenters: 'Datei für den Veranstalter',
     },
-    fileName: { newsletter: 'verteiler', post: 'briefe', telephone: 'anrufe', presenters: 'veranstalter' },
     onlyYes: (yes, all, purpose) =>
       `Eingewilligt in „${purpose}“: ${count(yes)} von ${count(all)} Kunden. In die Datei kommt, wer davon so erreichbar ist.`,
     saved: (saved, all) =>

@@ -1,5 +1,5 @@
-import type { Account } from '../../../reports/accounts'
 import { drawerPaperText } from '../drawers/papers'
+import { bookings } from '../exports/bookings'
 import { count, counted, listOf } from '../format'
 
 /** What a finding is about. `sum` has no sign: `isLess` says that something is missing. */
@@ -210,60 +210,9 @@ export const dayPageText = {
 
 /** The booking lines, on screens and in the accountant's file. */
 export const accountsText = {
-  accounts: {
-    cash: 'Cash in the drawers',
-    safe: 'Safe',
-    bank: 'Bank transfers',
-    card: 'Card payments',
-    transit: 'Cash to and from the bank',
-    agencies: 'Owed by agencies',
-    otherMoney: 'Other payments',
-    ticketsOwed: 'Tickets for later performances',
-    giftsOwed: 'Gift cards',
-    deposits: 'Deposits',
-    dueBack: 'Money due back',
-    promoters: 'Promoters',
-    tax: 'Tax owed',
-    tickets: 'Tickets earned',
-    fees: 'Fees',
-    donations: 'Donations',
-    articles: 'Articles',
-    giftsIssued: 'Gift cards issued without a sale',
-    pettyCash: 'Petty cash',
-    rounding: 'Cash rounding',
-    differences: 'Cash differences',
-  } satisfies Record<Account, string>,
+  accounts: bookings.accounts,
   movements: drawerPaperText.movements,
-  occasions: {
-    performed: 'Sold ahead, now performed',
-    'gift-cards': 'Gift cards sold',
-    reversal: drawerPaperText.reversal,
-    sale: 'Sale',
-    refund: 'Refund',
-    void: 'Voided sale',
-    exchange: 'Exchange',
-    cancellation: 'Cancellation',
-    postponement: 'Refund after postponement',
-    mischarged: 'Card charged in error',
-    late: 'Correction of closed months',
-  },
-  columns: {
-    date: 'Date',
-    account: 'Account',
-    rate: 'Tax rate (%)',
-    journal: 'Journal',
-    accountName: 'Account name',
-    net: 'Net',
-    tax: 'Tax',
-    gross: 'Gross',
-    amount: 'Amount',
-    text: 'Text',
-  },
-  fileName: 'bookings',
-  corrects: (day: string, text: string) => `Correction of ${day}. ${text}`,
-  taxAt: (rate: string) => `Tax at ${rate} %`,
-  carried: 'Carried between the parts of this journal',
-  narration: (journal: string) => `Box office ${journal}`,
+  columns: bookings.columns,
   layout: 'Layout of the file',
   layouts: {
     journal: 'Journal with net and tax',

@@ -1,6 +1,6 @@
+import { filters } from '../exports/tables'
 import { count } from '../format'
 import { booksText } from './books'
-import { runBooks } from './run-books'
 
 /** `Fri 18–19`: 1 is Monday. */
 const hourText = (weekday: number, hour: number) =>
@@ -136,20 +136,8 @@ export const reportsText = {
       beforeFirst: (day: string) => `${day} is before the first day.`,
       stillShown: (day: string) => `The page still shows ${day}.`,
     },
-    asItStands: 'As it stands now',
-    narrowed: {
-      zone: (zone: string) => (zone === 'no-zone' ? runBooks.values[zone] : zone),
-      playsOn: (weekday: number) => `Performances on ${booksText.weekdays[weekday - 1]}`,
-      seat: 'One seat',
-      seller: (username: string) => `Seller ${username}`,
-      terminal: (id: string) => `Till ${id}`,
-      method: (method: string) => `Method: ${booksText.values[method] ?? method}`,
-      extra: (what: string) => booksText.values[what] ?? what,
-      price: 'One price',
-      hour: (weekday: number | undefined, hour: number) =>
-        weekday === undefined ? `${hour}–${(hour + 1) % 24}` : hourText(weekday, hour),
-      clear: 'Show all again',
-    },
+    asItStands: filters.asItStands,
+    narrowed: { ...filters.narrowed, clear: 'Show all again' },
   },
 
   houseSoldNow: '“House sold” is as of now. It also counts tickets sold before and after this period.',

@@ -1,36 +1,9 @@
 import { count, counted } from '../format'
 
-const about =
-  'Tickets and spend follow the filter, with fees and after the period’s refunds. Visits are those of all time.'
 const customers = (n: number) => counted(n, 'customer')
 
-/** The report page *Who comes?* `booksText` takes its reports, headings and meanings from here. */
+/** The report page *Who comes?* `booksText` takes its meanings from here. */
 export const visitorsText = {
-  reports: {
-    customers: { sheet: 'Customers', question: 'Whom do we want to reach?', about },
-    audience: { sheet: 'Audience', question: 'Who are our best customers?', about },
-    'first-visits': {
-      sheet: 'First visits',
-      question: 'Who came for the first time?',
-      about:
-        'Customers with a ticket for a performance that has begun. Sales without a customer do not count.',
-    },
-  },
-  headings: {
-    customerId: 'Customer id',
-    customer: 'Customer',
-    customers: 'Customers',
-    firstVisit: 'First visit',
-    lastVisit: 'Last visit',
-    visits: 'Visits',
-    spent: 'Spend',
-    cameOnce: 'Came once',
-    cameAgain: 'Came again',
-    saidYes: 'Said yes',
-    playedFrom: 'Played from',
-    firstVisits: 'First visits',
-    shareNew: 'New to us',
-  },
   meanings: {
     visits:
       'Performances that have begun, for which the customer kept a ticket. Cancelled ones do not count.',
@@ -68,7 +41,6 @@ export const visitorsText = {
       telephone: 'File for calls',
       presenters: 'File for the promoter',
     },
-    fileName: { newsletter: 'newsletter', post: 'letters', telephone: 'calls', presenters: 'promoter' },
     onlyYes: (yes: number, all: number, purpose: string) =>
       `${count(yes)} of ${customers(all)} said yes to “${purpose}”. The file takes those of them who can be reached this way.`,
     saved: (saved: number, all: number) =>

@@ -11,6 +11,7 @@ import { seatName } from '#shared/seasons/card'
 import { charged, ticketCharges } from '#shared/selling/charges'
 import { venueCharges, placeAt, type ReplicaState, settingOf, typesSelling } from '../../../../replica'
 import { found } from '../../../../terminal/edit-record'
+import { firstNames } from '../../../settings'
 import { termsOf } from '../../house/terms'
 import { priceTypeOf } from '../price-types'
 
@@ -89,7 +90,7 @@ export function orderOf(
   nowMs: number,
 ): Order {
   const { orderId, currency, elsewhere } = said
-  const seller = elsewhere.agency ?? wordsOf(state).soldBefore
+  const seller = elsewhere.agency ?? firstNames(state).soldBefore
   const { tax, productions } = venueCharges(state)
   const valid = elsewhere.tickets.filter(own => !own.isCancelled)
   const lines = withSeasons(

@@ -1,11 +1,15 @@
-import type { Catalogue } from '../..'
-import { runBooks } from './run-books'
-import { visitorsText } from './visitors'
+// These words are a file format: see index.ts before you change one.
 
+import type { Catalogue } from '../..'
+
+const runAbout = 'Die ganze Laufzeit bis jetzt. Beträge mit Steuer, ohne Gebühren, nach Erstattungen.'
+const pricesAbout = `${runAbout} Durchschnitte ohne Gratistickets.`
+const visitorsAbout =
+  'Tickets und Beträge folgen dem Filter, mit Gebühren und nach den Erstattungen des Zeitraums. Besuche zählen seit Beginn.'
 const takenAbout =
   'Mit Gebühren und Steuer; ein Verkauf zählt an seinem Tag, eine Erstattung bei Zahlung oder Fälligkeit.'
 
-export const reportTitles: Catalogue['booksText']['reports'] = {
+export const reportTitles: Catalogue['exportText']['tables']['reports'] = {
   overview: {
     sheet: 'Überblick',
     question: 'Wie stehen wir da?',
@@ -144,7 +148,13 @@ export const reportTitles: Catalogue['booksText']['reports'] = {
     question: 'Wie voll wird das Haus?',
     about: 'Jede noch nicht begonnene Veranstaltung nach aktuellem Stand, unabhängig vom Verkaufstag.',
   },
-  ...visitorsText.reports,
+  customers: { sheet: 'Kunden', question: 'Wen wollen wir erreichen?', about: visitorsAbout },
+  audience: { sheet: 'Publikum', question: 'Wer sind unsere besten Kunden?', about: visitorsAbout },
+  'first-visits': {
+    sheet: 'Erstbesuche',
+    question: 'Wer kam zum ersten Mal?',
+    about: 'Kunden mit Ticket für eine Vorstellung, die begonnen hat. Verkäufe ohne Kunden zählen nicht.',
+  },
   attendance: {
     sheet: 'Besuch',
     question: 'Wer kam, und wer nicht?',
@@ -261,7 +271,29 @@ export const reportTitles: Catalogue['booksText']['reports'] = {
     about: 'Am Ende des letzten Tages.',
   },
   safe: { sheet: 'Tresor', question: 'Was ist im Tresor?', about: 'Nach seinen Bewegungen und Zählungen.' },
-  ...runBooks.reports,
+  runs: { sheet: 'Laufzeiten', question: 'Wann läuft welche Produktion?', about: 'Die späteste zuerst.' },
+  'run-dates': { sheet: 'Termine', question: 'Wie verkauft sich diese Produktion?', about: runAbout },
+  'run-pace': {
+    sheet: 'Laufende Summen',
+    question: 'Wie viel war bis zu jedem Tag verkauft?',
+    about: runAbout,
+  },
+  'run-zones': {
+    sheet: 'Preiszonen',
+    question: 'Welcher Preis sollte sich ändern?',
+    about: `${pricesAbout} Ein Platz zählt in seiner heutigen Zone.`,
+  },
+  'run-prices': { sheet: 'Preisarten', question: 'Welche Preisarten verkaufen sich?', about: pricesAbout },
+  'run-weekdays': {
+    sheet: 'Wochentage',
+    question: 'Welche Wochentage füllen das Haus?',
+    about: pricesAbout,
+  },
+  'run-seats': {
+    sheet: 'Plätze der Laufzeit',
+    question: 'Welche Plätze verkaufen sich?',
+    about: pricesAbout,
+  },
   pace: {
     sheet: 'Verkaufstempo',
     question: 'Läuft der Verkauf so schnell wie beim letzten Mal?',

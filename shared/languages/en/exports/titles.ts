@@ -1,6 +1,9 @@
-import { runBooks } from './run-books'
-import { visitorsText } from './visitors'
+// These words are a file format: see index.ts before you change one.
 
+const runAbout = 'The whole run up to now. Amounts include tax, leave out fees, and are net of refunds.'
+const pricesAbout = `${runAbout} Averages leave out free tickets.`
+const visitorsAbout =
+  'Tickets and spend follow the filter, with fees and after the period’s refunds. Visits are those of all time.'
 const takenAbout =
   'Fees and tax included; a sale counts on the day it was made, a refund on the day it was paid or became due.'
 
@@ -140,7 +143,13 @@ export const reportTitles = {
     question: 'How full will each house be?',
     about: 'Every event that has not begun, as it stands now, no matter when its tickets were sold.',
   },
-  ...visitorsText.reports,
+  customers: { sheet: 'Customers', question: 'Whom do we want to reach?', about: visitorsAbout },
+  audience: { sheet: 'Audience', question: 'Who are our best customers?', about: visitorsAbout },
+  'first-visits': {
+    sheet: 'First visits',
+    question: 'Who came for the first time?',
+    about: 'Customers with a ticket for a performance that has begun. Sales without a customer do not count.',
+  },
   attendance: {
     sheet: 'Attendance',
     question: 'Who came, and who did not?',
@@ -256,7 +265,21 @@ export const reportTitles = {
     about: 'At the end of the last day.',
   },
   safe: { sheet: 'Safe', question: 'What is in the safe?', about: 'By its movements and counts.' },
-  ...runBooks.reports,
+  runs: { sheet: 'Runs', question: 'When does each production run?', about: 'The latest first.' },
+  'run-dates': { sheet: 'Dates', question: 'How is this production selling?', about: runAbout },
+  'run-pace': {
+    sheet: 'Running totals',
+    question: 'How much had this production sold by each day?',
+    about: runAbout,
+  },
+  'run-zones': {
+    sheet: 'Zones',
+    question: 'Which price should change?',
+    about: `${pricesAbout} A seat counts in the zone that it has today.`,
+  },
+  'run-prices': { sheet: 'Price types', question: 'Which price types sell?', about: pricesAbout },
+  'run-weekdays': { sheet: 'Weekdays', question: 'Which weekdays fill the house?', about: pricesAbout },
+  'run-seats': { sheet: 'Seats of the run', question: 'Which seats sell?', about: pricesAbout },
   pace: {
     sheet: 'Pace',
     question: 'Is it selling as fast as the last one?',

@@ -5,7 +5,7 @@ export const feature: Feature = {
   pages: [
     {
       path: '/admin/programs',
-      help: 'operating/programs',
+      help: 'operating/integrations',
       entry: { place: 20, group: 'people', also: 'programs', name: words => words.programsText.title },
       Component: loadedLater('ProgramsPage', () => import('./programs-page')),
     },

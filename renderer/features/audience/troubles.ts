@@ -5,7 +5,7 @@ import { Disconnected } from '../../transport/failures'
 import { catalogue, worded } from '../../ui/text/language'
 import { named, text } from './words'
 
-/** What a guest is told. With a `code`, the staff has something to do: docs/office/audience.md says what. */
+/** What a guest is told. With a `code`, the staff has something to do: docs/office/kiosk.md says what. */
 export interface Trouble extends Sentence {
   code?: string
 }

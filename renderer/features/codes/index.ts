@@ -6,19 +6,19 @@ export const feature: Feature = {
   pages: [
     {
       path: '/manage/vouchers',
-      help: 'office/codes',
+      help: 'office/vouchers',
       entry: { place: 40, group: 'offers', also: 'vouchers', name: words => words.manageText.pages.vouchers },
       Component: loadedLater('VouchersPage', () => import('./vouchers-page')),
     },
     {
       path: '/manage/gifts',
-      help: 'office/codes#give-a-gift-card-away',
+      help: 'office/vouchers#give-a-gift-card-away',
       entry: { place: 50, group: 'offers', also: 'gifts', name: words => words.manageText.pages.gifts },
       Component: loadedLater('GiftsPage', () => import('./gifts-page')),
     },
     {
       path: '/manage/articles',
-      help: 'office/codes#add-an-article',
+      help: 'office/vouchers#add-an-article',
       entry: { place: 60, group: 'offers', also: 'articles', name: words => words.manageText.pages.articles },
       Component: loadedLater('ArticlesPage', () => import('./articles-page')),
     },

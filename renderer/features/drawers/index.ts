@@ -8,11 +8,11 @@ export const feature: Feature = {
     {
       place: 40,
       path: '/drawer',
-      help: 'counter/drawer',
+      help: 'counter/cash-drawer',
       helpAt: {
-        '/drawer/count': 'counter/drawer#cash-up-count-and-close',
-        '/drawer/closed': 'counter/drawer#the-z-report-and-the-safe',
-        '/drawer/0': 'counter/drawer#the-z-report-and-the-safe',
+        '/drawer/count': 'counter/cash-drawer#cash-up-count-and-close',
+        '/drawer/closed': 'counter/cash-drawer#the-z-report-and-the-safe',
+        '/drawer/0': 'counter/cash-drawer#the-z-report-and-the-safe',
       },
       name: appText.screens.drawer,
       also: 'drawer',

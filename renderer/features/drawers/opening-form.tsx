@@ -37,7 +37,7 @@ interface OpeningProps {
 
 /** Puts a tray into this till: a paused one as it is, any other with its float. The arrows choose another tray. */
 export function OpeningForm(props: OpeningProps) {
-  useHelpTopic('counter/drawer#start-a-shift')
+  useHelpTopic('counter/cash-drawer#start-a-shift')
   const form = <TrayForm {...props} />
   // A paused shift has its number.
   if (props.trays[0].shift) return form

@@ -22,7 +22,7 @@ it('has the page and the heading that each screen, each form and each everyday q
 })
 
 it('links to its own pages only, and shows its own pictures', () => {
-  const html = pageAsHtml('office/accounts')
+  const html = pageAsHtml('office/reconciliation')
   expect(html).toContain(
     'data-page="operating/health#prove-that-nothing-was-sold-twice">run the proof</button>',
   )

@@ -5,7 +5,7 @@ export const feature: Feature = {
   pages: [
     {
       path: '/manage/import',
-      help: 'office/moving-in',
+      help: 'office/importing',
       entry: { place: 38, group: 'programme', also: 'imports', name: words => words.importsText.title },
       Component: loadedLater('ImportPage', () => import('./import-page')),
     },

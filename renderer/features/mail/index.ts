@@ -6,7 +6,7 @@ export const feature: Feature = {
   pages: [
     {
       path: outboxPath,
-      help: 'office/mail#check-the-outbox',
+      help: 'office/email#check-the-outbox',
       entry: { place: 100, group: 'settings', also: 'outbox', name: words => words.mailText.outbox.title },
       Component: loadedLater('OutboxPage', () => import('./outbox-page')),
     },

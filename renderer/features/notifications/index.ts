@@ -18,7 +18,7 @@ export const feature: Feature = {
   pages: [
     {
       path: '/manage/events/write/:eventId',
-      help: 'office/news',
+      help: 'office/notifications',
       Component: loadedLater('CircularPage', () => import('./circular-page')),
     },
   ],

@@ -7,7 +7,7 @@ export const feature: Feature = {
     {
       place: 90,
       path: '/organiser',
-      help: 'office/organisers',
+      help: 'office/promoters',
       name: appText.screens.organiser,
       needs: 'organiser',
       Component: loadedLater('PromoterScreen', () => import('./own/organiser-screen')),
@@ -16,7 +16,7 @@ export const feature: Feature = {
   pages: [
     {
       path: '/manage/organisers',
-      help: 'office/organisers',
+      help: 'office/promoters',
       entry: { place: 35, group: 'programme', also: 'organisers', name: words => words.promotersText.title },
       Component: loadedLater('PromotersPage', () => import('./organisers-page')),
     },

@@ -7,7 +7,7 @@ export const feature: Feature = {
     {
       path: '/manage/blanks/:eventId',
       partOf: '/manage/events',
-      help: 'counter/emergency-pack#type-in-the-blanks',
+      help: 'counter/offline-pack#type-in-the-blanks',
       Component: loadedLater('LateManualTicketsPage', () => import('./late-blanks-page')),
     },
   ],
@@ -16,7 +16,7 @@ export const feature: Feature = {
       place: 60,
       path: 'pack',
       name: words => words.packsText.title,
-      help: 'counter/emergency-pack',
+      help: 'counter/offline-pack',
       needs: 'cashier',
       Summary: trainingId
         ? loadedLater('NoPack', () => import('./summary'))

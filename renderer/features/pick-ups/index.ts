@@ -8,7 +8,7 @@ export const feature: Feature = {
       place: 30,
       path: 'pick-ups',
       name: words => words.pickUpsText.title,
-      help: 'counter/pick-ups',
+      help: 'counter/collections',
       needs: 'cashier',
       endsWithCancellation: true,
       Summary: loadedLater('PickUpsSummary', () => import('./summary')),

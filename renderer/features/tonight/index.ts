@@ -7,7 +7,7 @@ export const feature: Feature = {
     {
       place: 15,
       path: '/tonight',
-      help: 'counter/tonight',
+      help: 'counter/front-of-house',
       name: appText.screens.tonight,
       also: 'tonight',
       needs: 'cashier',

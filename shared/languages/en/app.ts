@@ -1,57 +1,57 @@
 import type { TerminalStatus } from '../../base/system-contract'
 import { count, duration, isOne } from './format'
 
-/** What the shell around the screens says. */
+/** Text for the application shell around the screens. */
 export const appText = {
   help: 'Help',
   newerVersion: (version: string) => `Version ${version} is available`,
   screens: {
     organiser: 'My events',
     counter: 'Counter',
-    seasons: 'Season ticket',
-    tonight: 'Tonight',
+    seasons: 'Season tickets',
+    tonight: 'Front of house',
     orders: 'Orders',
     customers: 'Customers',
-    drawer: 'Drawer',
+    drawer: 'Cash drawer',
     reports: 'Reports',
     manage: 'Manage',
     cluster: 'Cluster',
     admin: 'Admin',
   },
   navigation: 'Screens',
-  findOrDo: 'Find or do…',
+  findOrDo: 'Search…',
   keySheet: {
-    title: 'Keys',
-    close: 'Close the list of keys',
+    title: 'Keyboard shortcuts',
+    close: 'Close keyboard shortcuts',
     or: 'or',
-    map: 'On the map, Shift and a click takes all seats from the last one on; Shift and a drag takes a rectangle of seats.',
-    scanner: 'A barcode scanner needs no key: a code scanned on any screen opens its order.',
-    help: 'The manual is under Help, in the menu with your name.',
+    map: 'On the seating plan, Shift+click selects a range of seats and Shift+drag selects a block.',
+    scanner: 'Scan a barcode on any screen to open its order.',
+    help: 'For the manual, choose Help from the user menu.',
   },
   scans: {
     severalOrders: (code: string) =>
-      `Several orders have ${code} as their number or barcode. Press Ctrl+K and type it, to choose one.`,
+      `More than one order matches ${code}. Press Ctrl+K and search for it to choose the right one.`,
     opensNothing: (code: string) =>
-      `The code ${code} is not known here. Scan a ticket, a receipt or a gift card from this venue, or find the order with Ctrl+K.`,
-    noCard: (code: string) => `No gift card or voucher here has the code ${code}.`,
-    part: 'The code is not known here, or only a part of it arrived. Scan it again.',
-    several: 'Several codes arrived at once. Cover the others, and scan one.',
+      `The code ${code} was not recognised. Scan a ticket, a receipt or a gift card from this venue, or find the order with Ctrl+K.`,
+    noCard: (code: string) => `There is no gift card or voucher with the code ${code}.`,
+    part: 'The code was not recognised, or was only partly read. Scan it again.',
+    several: 'Several codes were scanned at once. Cover the others and scan just one.',
     product: (code: string) =>
-      `${code} looks like the barcode of a product, and is not known here. If it is a ticket, find its order with Ctrl+K.`,
+      `${code} was not recognised and looks like a product barcode. If it is a ticket, find its order with Ctrl+K.`,
     gift: (sum: string) => `This gift card has ${sum} left. To pay with it, scan it during the sale.`,
     voucher: (code: string) => `${code} is a voucher. To use it, scan it during the sale.`,
     test: 'This is the test ticket. The scanner works.',
     failed: (code: string, what: string) => `The code ${code} could not be looked up. ${what}`,
     tookLong: 'The screen took too long to open.',
-    keysForgotten: 'Keys pressed since then did nothing.',
+    keysForgotten: 'Any keys you pressed in the meantime were ignored.',
     dismiss: 'Dismiss',
   },
-  skipToScreen: 'Skip to the screen',
+  skipToScreen: 'Skip to main content',
   terminal: 'This till',
 
   phase: {
     starting: 'Starting',
-    'kept-out': 'Shut out',
+    'kept-out': 'Access revoked',
     selling: 'Ready to sell',
     electing: 'One moment',
     'no-quorum': 'Stopped',
@@ -59,7 +59,7 @@ export const appText = {
     corrupt: 'Stopped',
     refused: 'Not allowed',
     'disk-full': 'Disk full',
-    'disk-failed': 'Disk fails',
+    'disk-failed': 'Disk error',
     recovering: 'Recovering',
     stale: 'Catching up',
   } satisfies Record<TerminalStatus['phase'], string>,
@@ -67,139 +67,140 @@ export const appText = {
     computers: (answering: number, all: number) => `${answering} of ${all} computers`,
     disconnected: 'Not connected',
     tell: 'Tell an admin',
-    label: 'Whether this house can sell',
+    label: 'Sales status',
   },
-  /** What sellers see instead of the list of nodes. */
+  /** What cashiers see instead of the list of nodes. */
   well: {
     title: 'This till',
-    well: 'Everything works.',
-    warned: 'You can go on selling. Something behind the scenes needs an admin: tell them when you can.',
-    stopped: 'It cannot sell at the moment. The line above says why, and it goes on by itself.',
+    well: 'Everything is working.',
+    warned: 'You can keep selling, but something needs attention. Tell an admin when you can.',
+    stopped:
+      'This till cannot sell at the moment. The banner above explains why. Sales will resume automatically.',
   },
   nodes: {
-    title: 'Nodes of the cluster',
-    computers: 'Computers that keep the data',
+    title: 'Cluster nodes',
+    computers: 'Computers that store the data',
     leader: 'leader',
-    answers: 'answers',
-    silent: 'does not answer',
-    confirmation: 'Confirmation of a write',
+    answers: 'reachable',
+    silent: 'unreachable',
+    confirmation: 'Write latency',
     milliseconds: (ms: number) => `${milliseconds(ms)}`,
     confirmationNone: 'not measured yet',
     revision: 'Revision',
     synced: 'Last updated',
-    warnings: 'An admin should check',
-    none: 'No nodes known yet.',
+    warnings: 'Needs an admin’s attention',
+    none: 'No nodes found yet.',
   },
 
   clocks: {
-    /** @param aheadMs below zero: it is behind */
+    /** @param aheadMs negative if the clock is slow */
     wrong: (terminalId: string, aheadMs: number) =>
       aheadMs < 0
-        ? `The clock of ${terminalId} is ${duration(-aheadMs)} behind. It releases expired reservations that much later.`
-        : `The clock of ${terminalId} is ${duration(aheadMs)} ahead.`,
+        ? `The clock on ${terminalId} is ${duration(-aheadMs)} slow, so it releases expired reservations late.`
+        : `The clock on ${terminalId} is ${duration(aheadMs)} fast.`,
     differ: (terminalId: string, aheadMs: number) =>
-      `The clocks of this till and ${terminalId} differ by ${duration(Math.abs(aheadMs))}`,
+      `The clocks on this till and ${terminalId} differ by ${duration(Math.abs(aheadMs))}`,
     own: (aheadMs: number) =>
-      `This till’s clock is ${duration(Math.abs(aheadMs))} ${aheadMs < 0 ? 'behind' : 'ahead'}`,
+      `This till’s clock is ${duration(Math.abs(aheadMs))} ${aheadMs < 0 ? 'slow' : 'fast'}`,
     ownNext:
-      'You can keep selling, but its sales are recorded at the wrong time. Set the time in this computer’s settings, or call an admin.',
+      'You can keep selling, but sales will be recorded with the wrong time. Set the time in this computer’s settings, or call an admin.',
     differNext:
-      'You can keep selling, but one of the two records its sales at the wrong time. Compare both with a phone, and set the wrong one right.',
+      'You can keep selling, but one of the tills is recording the wrong time. Check both clocks against a phone and correct the one that is wrong.',
   },
 
   alerts: {
     title: 'Box office',
-    stopped: 'Selling has stopped.',
+    stopped: 'Sales have stopped.',
     goesOn: 'You can sell again.',
     silent: (node: string, sells: boolean) =>
-      `${node} does not answer.${sells ? ' You can keep selling.' : ''}`,
-    back: (node: string) => `${node} answers again.`,
+      `${node} is unreachable.${sells ? ' You can keep selling.' : ''}`,
+    back: (node: string) => `${node} is back online.`,
     dismiss: 'Dismiss',
   },
 
   disconnected: {
     title: 'Not connected to the till',
-    body: (since: string) => `Since ${since}. Reconnecting; what you see may be out of date.`,
-    hint: 'If the application was closed, start it again. If it does not start, look for emergency packs in its data folder, under “packs”.',
+    body: (since: string) => `Since ${since}. Trying to reconnect. This screen may be out of date.`,
+    hint: 'If the application was closed, start it again. If it will not start, you can find offline packs in the “packs” folder inside its data folder.',
   },
   noQuorum: {
     title: (answering: number, all: number) =>
       answering === 0
-        ? 'Selling is stopped: no node answers'
-        : `Selling is stopped: only ${count(answering)} of ${count(all)} nodes ${isOne(answering) ? 'answers' : 'answer'}`,
-    unreachable: 'Selling is stopped: the house’s data cannot be reached',
+        ? 'Sales have stopped: no nodes are reachable'
+        : `Sales have stopped: only ${count(answering)} of ${count(all)} nodes ${isOne(answering) ? 'is' : 'are'} reachable`,
+    unreachable: 'Sales have stopped: the venue’s data cannot be reached',
     /** Enough nodes answer health checks, but no write is confirmed. */
-    titleUnconfirmed: 'Selling is stopped: sales are not confirmed in time',
+    titleUnconfirmed: 'Sales have stopped: saving is taking too long',
     since: (at: string) => `Since ${at}.`,
     missing: 'Missing:',
     needed: (needed: number) =>
       `${isOne(needed) ? 'One is' : `${numerals[needed] ?? count(needed)} are`} needed.`,
-    resumes: 'Selling then resumes by itself.',
-    promise: 'Nothing sold is lost, and selling resumes by itself.',
-    closed: (terminalId: string) => `Selling is stopped: ${terminalId} was closed`,
+    resumes: 'Sales will then resume automatically.',
+    promise: 'Completed sales are safe, and selling will resume automatically.',
+    closed: (terminalId: string) => `Sales have stopped: ${terminalId} was closed`,
     startAgain: (terminalId: string) =>
-      `All tills sell through the application on ${terminalId}: start it there again.`,
+      `All tills depend on the application on ${terminalId}. Restart it on that computer.`,
     runsAt: (terminalId: string) =>
-      `All tills sell through the application on ${terminalId}: check that it is open there, and that this computer is connected.`,
+      `All tills depend on the application on ${terminalId}. Check that it is running there and that this computer is connected.`,
   },
   shutOut: {
-    title: 'Selling is stopped: an admin shut this till out',
+    title: 'Sales have stopped: this till’s access has been revoked',
     body: (since: string) =>
-      `Since ${since}. What it sold stays sold. An admin can let it in again with a new code from the main computer, under Cluster → Tills.`,
+      `Since ${since}. Completed sales are not affected. An admin can restore access with a new code from the primary computer, under Cluster → Tills and updates.`,
     enter: 'Enter a code',
   },
   /** Follows "since". */
   atLeast: (time: string) => `at least ${time}`,
   'making-room': {
-    title: 'One moment: an admin is making room in the storage',
+    title: 'One moment: an admin is reclaiming storage space',
     body: (since: string) =>
-      `Selling has waited since ${since}, and resumes by itself. Leave the till running.`,
+      `Sales have been paused since ${since} and will resume automatically. Leave the till running.`,
   },
   full: {
-    title: 'Selling is stopped: the house’s storage is full',
+    title: 'Sales have stopped: the venue’s storage is full',
     body: (since: string) =>
-      `Since ${since}. No sale was lost. An admin presses “Make room now” under Cluster → Health. Once there is room, selling resumes by itself.`,
+      `Since ${since}. No sales have been lost. Ask an admin to choose “Reclaim space now” under Cluster → Health. Sales will then resume automatically.`,
   },
   corrupt: {
-    title: 'Selling is stopped: stored data is damaged',
+    title: 'Sales have stopped: stored data is damaged',
     body: (since: string) =>
-      `Since ${since}. Everything sold is safe. An admin replaces the damaged part under Cluster → Maintenance.`,
+      `Since ${since}. Completed sales are safe. Ask an admin to repair the data under Cluster → Maintenance.`,
   },
   refused: {
-    title: 'Selling is stopped: this till is not allowed to save',
+    title: 'Sales have stopped: this till is not allowed to save',
     body: (since: string) =>
-      `Since ${since}. Its account or certificate is no longer accepted. An admin fixes that under Cluster → Access; selling then resumes by itself.`,
+      `Since ${since}. Its account or certificate is no longer accepted. Ask an admin to fix this under Cluster → Cluster connection. Sales will then resume automatically.`,
   },
   'disk-full': {
-    title: 'Selling is stopped: this computer’s disk is full',
+    title: 'Sales have stopped: this computer’s disk is full',
     body: (since: string) =>
-      `Since ${since}. Delete or move files on this computer; selling then resumes by itself.`,
+      `Since ${since}. Delete or move some files to free up space. Sales will then resume automatically.`,
   },
   'disk-failed': {
-    title: 'Selling is stopped: this computer’s disk saves nothing',
+    title: 'Sales have stopped: this computer cannot write to its disk',
     body: (since: string) =>
-      `Since ${since}. It is read-only or damaged. Restart the computer, and have its disk checked.`,
+      `Since ${since}. The disk is read-only or damaged. Restart the computer and have its disk checked.`,
   },
   recovering: {
-    title: 'One moment: the house is recovering',
+    title: 'One moment: the system is recovering',
     body: (since: string) =>
-      `Since ${since}. The tills are bringing back the latest changes. Selling resumes by itself.`,
+      `Since ${since}. The tills are recovering the latest changes. Sales will resume automatically.`,
   },
   stale: {
-    title: 'What you see may be out of date',
+    title: 'This screen may be out of date',
     body: (at: string) =>
-      `Last updated at ${at}, reloading now. Every sale is still checked before it goes through.`,
+      `Last updated at ${at}. Reloading now. Every sale is still checked before it goes through.`,
     bodyUnknown: 'Reloading now. Every sale is still checked before it goes through.',
   },
 
   notifications: { title: 'Notifications', markRead: 'Mark as read' },
   cashierChange: {
-    title: 'Change cashier',
+    title: 'Switch cashier',
     who: 'Cashier (↑ ↓)',
     confirm: 'Take over',
     nobody:
-      'No other cashier has a PIN yet. Each sets one under her name, at “Your PIN”. Managers sign in with their password.',
-    pinUse: 'With it you take a till over from a colleague, without your password.',
+      'No other cashier has a PIN yet. Cashiers can set one under “Your PIN” in the user menu. Managers sign in with their password.',
+    pinUse: 'Your PIN lets you take over a till from a colleague without entering your password.',
   },
   menu: {
     label: (name: string) => `${name}: appearance and sign-out`,
@@ -208,7 +209,7 @@ export const appText = {
     password: 'Change password',
     pin: 'Your PIN',
     training: 'Training',
-    demoBar: 'Show the demonstration’s bar',
+    demoBar: 'Show the demo bar',
     endDemo: 'End the demo',
     signOut: 'Sign out',
   },
@@ -217,26 +218,26 @@ export const appText = {
     title: 'This screen has stopped working',
     body: 'The rest of the application still works, and no sale is affected.',
     details: 'Details',
-    again: 'Open it again',
+    again: 'Reopen screen',
   },
   noKey: {
     title: 'This page needs its full address',
-    body: 'The address contains a key, so that nobody else can sell on this till.',
+    body: 'The full address includes an access key, which stops other people from selling on this till.',
   },
   foreignKey: {
-    title: 'This address does not open this till',
-    body: 'Its key is an old one, or another till’s. If a sale was under way on this page, its till’s own window says what became of it.',
+    title: 'This address is not valid for this till',
+    body: 'The access key is out of date or belongs to another till. If a sale was in progress here, check its status in that till’s own window.',
   },
   rightAddress:
     'Use the window that the application opened, or copy the whole address it printed, including everything after the question mark.',
   noScreens: {
-    title: (role: string) => `There is nothing here for the role ${role}`,
-    body: 'This screen is for staff and promoters. Customers sign in at the audience’s window.',
+    title: (role: string) => `No screens are available for the ${role} role`,
+    body: 'This screen is for staff and promoters. Customers sign in at the kiosk.',
   },
   connecting: { title: 'Connecting to the till' },
 }
 
-/** A sentence does not begin with a figure. */
+/** Numbers are spelt out at the start of a sentence. */
 const numerals: Record<number, string> = { 2: 'Two', 3: 'Three', 4: 'Four', 5: 'Five' }
 
 function milliseconds(ms: number): string {

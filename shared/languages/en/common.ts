@@ -15,33 +15,33 @@ export const commonText = {
   placesLeft: (left: number) => (left === 0 ? 'Sold out' : `${count(left)} left`),
   loading: 'Loading',
   close: 'Close',
-  notCopied: 'Not copied. Select the text and press Ctrl+C.',
+  notCopied: 'Could not copy. Select the text and press Ctrl+C.',
   localNetwork:
-    'For devices on the network, this Mac must also allow TickETCD Box Office under System Settings → Privacy & Security → Local Network.',
+    'To use network devices on this Mac, also allow TickETCD Box Office under System Settings → Privacy & Security → Local Network.',
   calendar: 'Calendar',
-  dayAndTime: 'Day and time',
+  dayAndTime: 'Date and time',
   whichHalf: (early: string, late: string) => `${early} or ${late}? Add am or pm.`,
   whichDay: (day: string) => `That date is ${day}. Which day do you mean?`,
-  whichTime: 'At what time? Add it, such as 19:30.',
+  whichTime: 'Add a time, such as 19:30.',
   soEarly: (time: string) => `Does it really start at ${time} in the morning?`,
   clockOf: (city: string) => `${city} time`,
-  noDate: 'This is no date and time. Type it like 26 Dec 19:00.',
-  skippedTime: 'This time does not exist: the clocks go forward. Choose one an hour later.',
+  noDate: 'Enter a date and time, such as 26 Dec 19:00.',
+  skippedTime: 'This time does not exist because the clocks go forward. Choose a time one hour later.',
   today: 'Today',
   tomorrow: 'Tomorrow',
-  /** What can be typed for this moment. */
+  /** Words that can be typed to mean the current time. */
   nowWords: ['now'],
   /** A label as it is written in the middle of a sentence. */
   inSentence: (noun: string) => noun.toLowerCase(),
-  /** What a keyboard of this language has printed on these keys. */
-  /** About a sum that can hardly be true. */
+  /** The prompt to confirm an implausible amount. */
   doubt: {
-    yes: 'Yes, it is right',
+    yes: 'Yes, that’s right',
     no: 'Correct it',
-    change: (sum: string) => `That makes ${sum} in change. Is the cash received right?`,
+    change: (sum: string) => `The change would be ${sum}. Is the cash amount correct?`,
   },
+  /** The key labels on a keyboard for this language. */
   keyCaps: { Ctrl: 'Ctrl', Shift: 'Shift', Delete: 'Delete', Page: 'Page' },
-  /** The names that a new house is offered for its price types, first area and first ticket. */
+  /** The default names for a new venue’s price types, first area and first ticket. */
   firstNames: {
     adult: 'Adult',
     child: 'Child',
@@ -59,7 +59,7 @@ export const methodWords = {
   voucher: 'Voucher',
   gift: 'Gift card',
   invoice: 'Invoice',
-  before: 'Sold before',
+  before: 'Imported',
   agency: 'Agency',
   donation: 'Donation',
   transfer: 'Transfer',
@@ -77,17 +77,17 @@ export const stateWords = {
 
 export const failureText = {
   brokeAfterSending: {
-    what: 'The connection to the till broke before the answer came: it may have been done, or not.',
-    next: 'Wait until it is back and look at what the screen shows before doing it again.',
+    what: 'The connection to the till was lost, so this may or may not have gone through.',
+    next: 'Wait for it to reconnect, and check the screen before you try again.',
   },
   notConnected: {
     what: 'There is no connection to the till.',
-    next: 'Nothing was sent. It reconnects by itself; then do it again.',
+    next: 'Nothing was sent. Wait for the till to reconnect, then try again.',
   },
-  notRead: 'What you see may be out of date. It reconnects by itself; then look again.',
+  notRead: 'This screen may be out of date. Check it again once the till has reconnected.',
   bug: {
-    what: 'Something went wrong inside the till.',
-    next: 'Try it once more. If it happens again, call an admin: the log of this till says what it was.',
+    what: 'Something went wrong on this till.',
+    next: 'Try again. If it keeps happening, call an admin, who can find the details in this till’s log.',
   },
   callAdmin: 'Call an admin.',
 }

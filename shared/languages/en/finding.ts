@@ -1,11 +1,11 @@
 import { counted } from './format'
 
-/** The actions that only the palette names. */
+/** Actions that appear only in the command palette. */
 export const actionsText = {
   drawer: {
-    open: 'Start shift, with a float',
+    open: 'Start shift with a float',
     count: 'Count and close the shift',
-    spot: 'Spot count',
+    spot: 'Spot check',
     cashIn: 'Cash in',
     cashOut: 'Cash out',
     interim: 'X report',
@@ -13,14 +13,14 @@ export const actionsText = {
   refund: 'Refund or exchange: find the order',
   newCustomer: 'New customer',
   moreDates: (n: number) => `and ${counted(n, 'more date')}`,
-  menu: 'Your menu',
-  retention: 'Retention of customers’ data',
+  menu: 'User menu',
+  retention: 'Customer data retention',
 }
 
-/** What else people type when they look for a page, a setting or an action. The likeliest comes first. No screen shows these words. */
+/** Search synonyms for pages, settings and actions, most likely first. They are never displayed. */
 export const otherWordsText = {
   counter: 'sell, sale, basket',
-  tonight: 'today, front of house, admission, will call',
+  tonight: 'today, tonight, admission, will call',
   orders: 'bookings, reservations, invoice, receipt, reprint',
   customers: 'people, patrons, mailing list, newsletter, consent, duplicates, merge, erase',
   drawer: 'cash up, Z report, safe, petty cash, shift',
@@ -38,7 +38,7 @@ export const otherWordsText = {
   imports: 'move in, migrate, upload, CSV, Excel, old system',
   packages: 'season tickets, subscriptions, subscribers, renewal, flex',
   articles: 'articles, programmes, drinks, products, extras',
-  outbox: 'sent e-mails, messages, bounced',
+  outbox: 'sent emails, e-mails, messages, bounced',
   pin: 'supervisor, approval',
   settings: 'settings, preferences, options',
   house: 'company, letterhead',
@@ -55,13 +55,13 @@ export const otherWordsText = {
   cardDevice: 'card terminal, card reader, card machine, PDQ, ZVT',
   signing: 'fiscal, TSE',
   summaries: 'Excel, workbook, automatic export',
-  mailServer: 'e-mail, SMTP, IMAP, Gmail, Microsoft 365',
+  mailServer: 'email, e-mail, SMTP, IMAP, Gmail, Microsoft 365',
   mailLinks: 'URL, domain, unsubscribe',
   health: 'system, status, computers, spare, failure',
-  backups: 'back up, restore, recover, USB stick',
+  backups: 'back up, restore, recover, USB drive, USB stick',
   tills: 'invite, add, second till, rename, version, upgrade',
-  proof: 'audit, sold twice',
-  maintenance: 'make room, disk space, repair',
+  proof: 'audit, sold twice, proof',
+  maintenance: 'reclaim space, make room, disk space, repair',
   access: 'certificate, connection',
   users: 'staff, cashiers, roles, add, new user, reset password',
   programs: 'API key, website, web shop, integration',
@@ -73,7 +73,7 @@ export const otherWordsText = {
   signOut: 'log out, log off',
 }
 
-/** Other words for single fields of the house's card. */
+/** Search synonyms for individual fields in the venue settings. */
 export const venueFieldsText = {
   address: 'address',
   postalCode: 'zip',

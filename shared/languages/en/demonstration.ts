@@ -4,7 +4,7 @@ import { counted } from './format'
 const tickets = (howMany: number) => counted(howMany, 'ticket')
 
 export const demoText = {
-  name: 'Demonstration',
+  name: 'Demo',
   hide: 'Hide this bar',
   end: {
     title: 'End the demo?',
@@ -19,7 +19,7 @@ export const demoText = {
   soldInAll: (name: string, howMany: number) => `${name} sold ${tickets(howMany)} in her shift.`,
   stopped: {
     enough: name => `${name} has served her queue and closed her till.`,
-    'few-left': name => `${name} leaves the last places to you.`,
-    failed: name => `${name} could not go on selling. Switch her on to try again.`,
+    'few-left': name => `${name} has left the last seats for you.`,
+    failed: name => `${name} had to stop selling. Turn on Second cashier to try again.`,
   } satisfies Record<StoppedBecause, (name: string) => string>,
 }

@@ -3,21 +3,21 @@ export const accountText = {
   password: 'Password',
   own: {
     name: 'Your name',
-    usernameHint: 'You sign in with it.',
+    usernameHint: 'You will use this to sign in.',
     passwordHint: 'At least 8 characters.',
   },
   another: {
     name: 'Name',
     usernameHint: undefined,
-    passwordHint: 'At least 8 characters. They sign in with it.',
+    passwordHint: 'At least 8 characters. They will use this to sign in.',
   },
   problems: {
-    nameMissing: 'Type the name.',
+    nameMissing: 'Enter a name.',
     usernameMissing: 'Choose a username.',
     missing: 'Please fill this in.',
-    tooLong: (atMost: number) => `Use at most ${atMost} characters.`,
+    tooLong: (atMost: number) => `Use no more than ${atMost} characters.`,
     passwordShort: 'Use at least 8 characters.',
-    passwordLong: 'Use at most 200 characters.',
+    passwordLong: 'Use no more than 200 characters.',
   },
 }
 
@@ -25,12 +25,12 @@ export const accountText = {
 export const approvalText = {
   by: 'Supervisor',
   pin: 'PIN',
-  missing: { pin: 'Type four to eight digits.', reason: 'Say why, in a few words.' },
-  alone: 'Nobody is here',
-  why: 'Why you go on alone',
-  aloneHint: 'A manager approves it afterwards.',
-  ofDemo: (pin: string) => `In the demonstration, the PIN is ${pin}.`,
-  nobody: 'Nobody who could approve this has a PIN yet. A manager signs in and sets one under “Your PIN”.',
+  missing: { pin: 'Enter four to eight digits.', reason: 'Enter a short reason.' },
+  alone: 'No supervisor here',
+  why: 'Reason for continuing without approval',
+  aloneHint: 'A manager will review this later.',
+  ofDemo: (pin: string) => `In the demo, the PIN is ${pin}.`,
+  nobody: 'No supervisor has a PIN yet. A manager can sign in and set one under “Your PIN”.',
 }
 
 /** The strings about cash handed over, for every form that takes cash. */
@@ -43,16 +43,16 @@ export const cashText = {
 
 /** The strings that ask users for their current password before a change to their account. */
 export const ownPasswordText = {
-  present: 'Your present password',
-  missing: 'Type the password you sign in with.',
-  ofDemo: (password: string) => `In the demonstration it is “${password}”, unless you have changed it.`,
+  present: 'Current password',
+  missing: 'Enter your current password.',
+  ofDemo: (password: string) => `In the demo it is “${password}”, unless you have changed it.`,
 }
 
 /** The strings for a new PIN, for every form that sets one. */
 export const pinText = {
   pin: 'PIN',
-  pinHint: 'Four to eight digits. Five wrong tries lock it; a new PIN unlocks it.',
-  wrong: 'Type four to eight digits.',
+  pinHint: 'Four to eight digits. After five wrong attempts, the PIN is locked until a new one is set.',
+  wrong: 'Enter four to eight digits.',
 }
 
 export const pathText = {

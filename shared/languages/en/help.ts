@@ -1,6 +1,6 @@
 export const helpText = {
   search: 'Search the manual',
-  nothing: 'No page has these words. Try fewer, or open Contents.',
+  nothing: 'No results. Try fewer words, or browse the contents.',
   back: 'Back',
   contents: 'Contents',
   close: 'Close',

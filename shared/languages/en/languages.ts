@@ -6,10 +6,10 @@ export const languagesText = {
   title: 'Languages',
   books: 'Receipts, invoices and exports',
   tickets: 'Tickets',
-  hint: 'Everybody chooses the language of their own screen. At the counter, Alt+Y changes the language of one customer’s tickets.',
-  names: (language: string) => `Your own words: ${language}`,
-  namesHint: 'One a line, such as Stalls = Parkett',
+  hint: 'Each user chooses their own screen language. At the counter, press Alt+Y to change the language of a customer’s tickets.',
+  names: (language: string) => `Your translations: ${language}`,
+  namesHint: 'One per line, such as Stalls = Parkett',
   wrongLine: (line: number) =>
-    `Line ${line}: write the name, =, and its translation, each up to 200 characters.`,
-  tooMany: (most: number) => `At most ${count(most)} names.`,
+    `Line ${line} must have the form name = translation, with up to 200 characters on each side.`,
+  tooMany: (most: number) => `You can translate up to ${count(most)} names.`,
 }

@@ -1,17 +1,17 @@
 import { count } from './format'
 
-/** The screen Tonight. Each of its topics has words of its own. */
+/** Text for the Front of house screen. Each of its tabs has its own file. */
 export const tonightText = {
   day: 'Day',
-  choosing: '← and → choose a performance, and a digit opens its list.',
+  choosing: 'Use ← and → to choose a performance, and a number key to open one of its lists.',
   nothing: 'Nothing is on today.',
   next: (day: string) => `Go to ${day}`,
-  toGuests: 'Its guests, and those who were waiting, are under Call off.',
+  toGuests: 'See Cancel or postpone for its ticket holders and waiting list.',
   postponedTo: (start: string) => `Postponed to ${start}`,
   sold: 'Sold',
   ofCapacity: (capacity: number, left: number, reserved: number, isOnlyAccess: boolean) =>
-    `of ${count(capacity)}, ${left > 0 ? count(left) : 'none'} free${isOnlyAccess ? ' for wheelchairs and companions' : ''}${reserved > 0 ? `, ${count(reserved)} reserved` : ''}`,
-  cancelled: 'The performance is cancelled',
-  back: 'All performances of this day',
-  topics: 'Lists of this performance',
+    `of ${count(capacity)}, ${left > 0 ? count(left) : 'none'} available${isOnlyAccess ? ' for wheelchairs and companions' : ''}${reserved > 0 ? `, ${count(reserved)} reserved` : ''}`,
+  cancelled: 'This performance has been cancelled',
+  back: 'All performances on this day',
+  topics: 'Lists for this performance',
 }

@@ -3,16 +3,16 @@ import type { Sentences } from '../../sentence'
 
 export const callSentences: Sentences<typeof callRefusals> = {
   BAD_REQUEST: ({ issues }) => ({
-    what: ['Some of this is not valid.', ...issues.slice(0, 3).map(issueText)].join(' '),
-    next: 'Correct it and try again.',
+    what: ['Some details are not valid.', ...issues.slice(0, 3).map(issueText)].join(' '),
+    next: 'Correct them and try again.',
   }),
   NOT_FOUND: ({ what, id }) => ({
     what: `There is no ${what} “${id}”.`,
     next: 'It may have just been removed. Choose another one.',
   }),
   EDITED_MEANWHILE: ({ what }) => ({
-    what: `Somebody else changed “${what}” at the same time.`,
-    next: 'Check it as it is now, then try again.',
+    what: `Someone else changed “${what}” at the same time.`,
+    next: 'Check the latest version, then try again.',
   }),
   STARTING: () => ({
     what: 'This till is still starting.',
@@ -21,49 +21,49 @@ export const callSentences: Sentences<typeof callRefusals> = {
   LOCKED_AFTER_RESTORE: ({ kind }) => ({
     what: {
       order:
-        'This order is locked: a payment, refund or other change is missing since the restore or take-over.',
-      gift: 'This gift card is locked: its balance may be wrong since the restore or take-over.',
-      voucher: 'This voucher is locked: a use of it is missing since the restore or take-over.',
+        'This order is locked because a payment, refund or other change was lost in a restore or failover.',
+      gift: 'This gift card is locked because its balance may be wrong after a restore or failover.',
+      voucher: 'This voucher is locked because a redemption was lost in a restore or failover.',
       drawer:
-        'This shift is locked: cash that moved, or its Z report, is missing since the restore or take-over.',
-      settlement: 'Settlements are locked: one that was made is missing since the restore or take-over.',
+        'This shift is locked because a cash movement or its Z report was lost in a restore or failover.',
+      settlement: 'Settlements are locked because one of them was lost in a restore or failover.',
     }[kind],
-    next: `${kind === 'gift' || kind === 'voucher' ? 'Go on without it.' : 'Take and pay out no money for it.'} An admin unlocks it under Cluster → Backups.`,
+    next: `${kind === 'gift' || kind === 'voucher' ? 'Continue without it.' : 'Do not take or pay out any money for it.'} An admin can unlock it under Cluster → Backups.`,
   }),
   NO_QUORUM: ({ isRecovering }) =>
     isRecovering
       ? {
-          what: 'The tills are bringing back the latest changes, after a restore or a take-over.',
+          what: 'The tills are recovering the latest changes after a restore or failover.',
           next: 'Nothing was changed. Try again in half a minute.',
         }
       : {
-          what: 'The house’s data could not be reached.',
-          next: 'Nothing was changed. Try again, or do what a red strip at the top says.',
+          what: 'The venue’s data could not be reached.',
+          next: 'Nothing was changed. Try again, or follow the instructions in the red banner if there is one.',
         },
   OUTCOME_UNKNOWN: () => ({
-    what: 'The answer was lost: it may or may not have gone through.',
-    next: 'Check what the screen shows before you try again.',
+    what: 'No confirmation was received, so this may or may not have gone through.',
+    next: 'Check the screen before you try again.',
   }),
   STORAGE_FULL: () => ({
-    what: 'The house’s storage is full, so nothing can be saved.',
+    what: 'The venue’s storage is full, so nothing can be saved.',
     next: 'Nothing was changed. Call an admin.',
   }),
   CLUSTER_REFUSED: ({ why }) => ({
     what:
       why === 'not-allowed' ? 'This till’s account is not allowed to do this.' : 'This could not be saved.',
-    next: 'Nothing was changed. If it works at another till, sell there, and call an admin: this till’s log has the details.',
+    next: 'Nothing was changed. Try another till and call an admin. The details are in this till’s log.',
   }),
   UPDATE_NEEDED: ({ key }) => ({
     what: `“${key}” was saved by a newer version of this application.`,
     next: 'Update this till, or use one that is up to date.',
   }),
   HOUSE_NOT_RAISED: () => ({
-    what: 'This is new, and not switched on yet, so it was not saved.',
-    next: 'When all tills are updated, an admin switches it on under Cluster → Tills.',
+    what: 'This feature has not been enabled yet, so nothing was saved.',
+    next: 'Once all tills are updated, an admin can enable new features under Cluster → Tills and updates.',
   }),
   UNREADABLE: ({ key }) => ({
     what: `The value of “${key}” cannot be read.`,
-    next: 'Nothing was changed. Call an admin: the Admin page shows what is wrong with it.',
+    next: 'Nothing was changed. Call an admin, who can find the details on the Admin screen.',
   }),
 }
 

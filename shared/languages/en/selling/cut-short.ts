@@ -11,27 +11,27 @@ const ends: Record<string, readonly [notDone: string, done: string]> = {
   exchange: ['Not exchanged', 'Exchanged'],
   refund: ['Not refunded', 'Refunded'],
   void: ['Not undone', 'Undone'],
-  'paid-back': ['Not saved as paid back', 'Paid back'],
+  'paid-back': ['Refund not recorded', 'Refund recorded'],
 }
 
 /** The strings for sales and steps that were interrupted when the till stopped. */
 export const cutShortText = {
   title: (action: string, isDone: boolean) =>
-    `${(ends[action] ?? ['Not changed', 'Changed'])[isDone ? 1 : 0]}: the till stopped`,
+    `${(ends[action] ?? ['Not changed', 'Changed'])[isDone ? 1 : 0]}: the till was interrupted`,
   tickets,
-  unknown: 'If the customer paid, give the money back.',
-  unlessGiven: 'Only if you have not given it already.',
-  again: 'The order is as it was: do it again there.',
+  unknown: 'If the customer paid, return their money.',
+  unlessGiven: 'Skip this if you have already handed it over.',
+  again: 'The order has not changed. Open it and try again.',
   noCard: 'The card was not charged.',
-  askedCard: 'If the card was charged, answer the open card payment.',
+  askedCard: 'If the card was charged, resolve the pending card payment.',
   noGift: 'Nothing was taken from the gift card.',
   left: {
-    title: 'Left to the counter by the audience’s window',
-    why: { 'not-printed': 'Foyer: paid, not printed', 'card-unknown': 'Foyer: check the card payment' },
+    title: 'Kiosk orders that need attention',
+    why: { 'not-printed': 'Kiosk: paid, not printed', 'card-unknown': 'Kiosk: check the card payment' },
     print: 'Print',
-    settle: 'Settle',
+    settle: 'Resolve',
     at: (till: string) => `at ${till}`,
   },
-  given: 'Given back',
+  given: 'Money returned',
   read: 'OK',
 }

@@ -7,5 +7,5 @@ export const passwordText = {
   save: 'Change password',
   cancel: 'Cancel',
   done: 'Your new password works at every till.',
-  doneHint: 'You were signed out everywhere but here.',
+  doneHint: 'You have been signed out everywhere else.',
 }

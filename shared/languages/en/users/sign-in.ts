@@ -11,15 +11,15 @@ export const signInText = {
   notOnSale: 'Not on sale',
 
   who: 'What would you like to try?',
-  demo: 'This is a demonstration house. Nothing here is real.',
+  demo: 'This is a demo venue. Nothing here is real.',
   tours: {
-    cashier: { title: 'Sell tickets', says: 'Choose the places and take the money, in three clicks.' },
-    manager: { title: 'See revenue', says: 'What was sold today and this season, in live charts.' },
-    admin: { title: 'Check the cluster', says: 'See its health, its backups, and what may fail.' },
+    cashier: { title: 'Sell tickets', says: 'Choose seats and take payment in three clicks.' },
+    manager: { title: 'See revenue', says: 'See live charts of sales for today and this season.' },
+    admin: { title: 'Check the cluster', says: 'Review its health, backups and fault tolerance.' },
   },
   /** For a demonstration user whose password was changed. */
   typeIt: (name: string) => `${name}’s password was changed.`,
-  typeItNext: 'Type it on the right.',
+  typeItNext: 'Enter it on the right.',
   signInAs: (name: string) => `Sign in as ${name}`,
 
   title: 'Sign in',
@@ -29,25 +29,25 @@ export const signInText = {
   capsLock: 'Caps Lock is on.',
   submit: 'Sign in',
   paused: (seconds: number) => `Try again in ${count(seconds)} s`,
-  usernameMissing: 'Type your username.',
-  passwordMissing: 'Type your password.',
+  usernameMissing: 'Enter your username.',
+  passwordMissing: 'Enter your password.',
   forgotten: 'Forgotten your password?',
-  forgottenHelp: 'An admin can give you a new one, under Admin → Users.',
+  forgottenHelp: 'An admin can reset it under Admin → Users.',
   /** Before and after the command. */
   forgottenByAll: [
-    'If no admin can sign in, the owner of this computer runs',
+    'If no admin can sign in, the owner of this computer can run',
     'in the application’s folder.',
   ],
 
   /** Why the terminal ended the last session. */
   over: {
     disabled: {
-      title: 'You were signed out: this account is disabled.',
-      next: 'Ask an admin to enable it. A basket that was open stays at this till.',
+      title: 'You were signed out because this account has been disabled.',
+      next: 'Ask an admin to enable it. Any open basket is kept at this till.',
     },
     'password-changed': {
-      title: 'You were signed out: your password was changed.',
-      next: 'Sign in with the new one. A basket that was open stays at this till.',
+      title: 'You were signed out because your password was changed.',
+      next: 'Sign in with the new password. Any open basket is kept at this till.',
     },
   } satisfies Record<Exclude<SessionEnd, 'signed-out'>, { title: string; next: string }>,
 

@@ -53,7 +53,7 @@ export const cardTerminalText = {
   statuses,
   problems,
   code: (code: string) => `(Code ${code})`,
-  abort: 'Cancel payment',
+  abort: 'Cancel transaction',
 
   paying: (amount: string) => `${amount} at the card terminal`,
   payingWhy: 'The sale will complete automatically.',

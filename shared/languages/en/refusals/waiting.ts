@@ -2,13 +2,16 @@ import type { WaitingReason, waitingRefusals } from '../../../waiting/refusals'
 import type { Sentence, Sentences } from '../../sentence'
 
 const reasons: Record<WaitingReason, Sentence> = {
-  listed: { what: 'This customer is on the list already.', next: 'For another wish, take them off first.' },
-  unreachable: { what: 'We could not reach this customer.', next: 'Ask for a telephone number.' },
-  'no-ticket': {
-    what: 'No ticket on sale can meet this wish.',
-    next: 'Choose another ticket, or fewer places.',
+  listed: {
+    what: 'This customer is already on the list.',
+    next: 'To add a different request, remove them from the list first.',
   },
-  changed: { what: 'The entry has changed, or its offer is being paid.', next: 'Look at the list again.' },
+  unreachable: { what: 'There is no way to contact this customer.', next: 'Ask for a phone number.' },
+  'no-ticket': {
+    what: 'None of the tickets on sale matches this request.',
+    next: 'Choose another ticket or a smaller quantity.',
+  },
+  changed: { what: 'This entry has changed, or its offer is being paid for.', next: 'Check the list again.' },
 }
 
 export const waitingSentences: Sentences<typeof waitingRefusals> = {

@@ -4,22 +4,23 @@ const { listOf } = format
 
 export const logsText = {
   title: 'Logs',
-  intro: 'What the tills have logged, the newest first. Secrets and customers’ names are left out.',
+  intro: 'Log entries from the tills, newest first. Secrets and customer names are removed.',
   till: 'Till',
   allTills: 'All tills',
   level: 'Level',
-  levels: { info: 'Note', warn: 'Warning', error: 'Error' },
-  fromLevel: { info: 'Everything', warn: 'Warnings and errors', error: 'Errors only' },
-  words: 'With these words',
-  read: 'Read',
+  levels: { info: 'Info', warn: 'Warning', error: 'Error' },
+  fromLevel: { info: 'All levels', warn: 'Warnings and errors', error: 'Errors only' },
+  words: 'Containing',
+  read: 'Show logs',
   time: 'Time',
   message: 'Message',
-  none: 'No line matches.',
+  none: 'No matching entries.',
   newest: (lines: number) =>
-    `These are the newest ${count(lines)} lines. Narrow the filter to see older ones.`,
+    `Showing the latest ${count(lines)} entries. Narrow the filter to see older ones.`,
   missing: {
-    off: (tills: string[]) => `Not shown, because not running: ${listOf(tills)}.`,
-    older: (tills: string[]) => `Not shown until updated: ${listOf(tills)}.`,
-    silent: (tills: string[]) => `No answer from ${listOf(tills)}. Read again.`,
+    off: (tills: string[]) =>
+      `Logs from these tills are unavailable because they are not running: ${listOf(tills)}.`,
+    older: (tills: string[]) => `Update these tills to see their logs: ${listOf(tills)}.`,
+    silent: (tills: string[]) => `There was no response from ${listOf(tills)}. Try again.`,
   },
 }

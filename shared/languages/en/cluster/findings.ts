@@ -7,62 +7,63 @@ export interface FindingText {
   next: string
 }
 
-const share = (value: number) => `${Math.round(value * 100)} %`
+const share = (value: number) => `${Math.round(value * 100)}%`
 
-/** What can be wrong with a node, the most urgent first, and what to do. */
+/** Node problems and their remedies, most urgent first. */
 export const findingText: Record<Finding['is'], FindingText> = {
   full: {
     says: (nodes, _, isSingle) =>
       `${nodes || 'The cluster'} ${isSingle || !nodes ? 'has' : 'have'} no space left`,
-    next: 'Nothing can be sold until there is room. Making room raises the limit or frees space, and deletes no sale.',
+    next: 'Nothing can be sold until you reclaim space. This raises the quota or frees up space without deleting any sales.',
   },
   silent: {
-    says: (nodes, _, isSingle) => `${nodes} ${isSingle ? 'does' : 'do'} not answer`,
-    next: 'Check that its computer is running, and the network to it.',
+    says: (nodes, _, isSingle) => `${nodes} ${isSingle ? 'is' : 'are'} unreachable`,
+    next: 'Check that the computer is running and connected to the network.',
   },
   certificate: {
-    says: nodes => `The certificate of ${nodes} is not valid`,
-    next: 'It may have expired: renew it on that computer. Also check the date and time there and here.',
+    says: nodes => `The certificate for ${nodes} is not valid`,
+    next: 'If it has expired, renew it on that computer. Also check the date and time on both computers.',
   },
   corrupt: {
-    says: nodes => `The data of ${nodes} differs from the others’`,
-    next: 'Replace it with an empty node, which copies everything from the others.',
+    says: nodes => `The data on ${nodes} does not match the other nodes`,
+    next: 'Replace the node. The new one will copy all data from the others.',
   },
   'little-space': {
-    says: (nodes, value) => `The database of ${nodes} has used ${share(value)} of its space`,
-    next: 'Make room before it is full, or selling will stop.',
+    says: (nodes, value) => `The database on ${nodes} has reached ${share(value)} of its quota`,
+    next: 'Reclaim space before the database is full, or sales will stop.',
   },
   'slow-disk': {
-    says: (nodes, value) => `The disk of ${nodes} takes ${duration(value)} for a write`,
-    next: 'Sales wait for it. Close what else writes to that disk.',
+    says: (nodes, value) => `Disk writes on ${nodes} are taking ${duration(value)}`,
+    next: 'This slows down sales. Close any other programs that write to that disk.',
   },
   'slow-commit': {
-    says: (nodes, value) => `The disk of ${nodes} takes ${duration(value)} for a batch of changes`,
-    next: 'Sales wait for it. Close what else writes to that disk.',
+    says: (nodes, value) => `Database commits on ${nodes} are taking ${duration(value)}`,
+    next: 'This slows down sales. Close any other programs that write to that disk.',
   },
   'slow-peers': {
-    says: (nodes, value) => `Messages from ${nodes} to the others take ${duration(value)}`,
-    next: 'Look at the network between the computers.',
+    says: (nodes, value) => `Network latency from ${nodes} to the other nodes is ${duration(value)}`,
+    next: 'Check the network between the computers.',
   },
   restless: {
-    says: (_, value) => `The nodes chose a new leader ${count(value)} times in 15 min`,
-    next: 'Sales pause each time. Unless somebody stopped nodes, look for a slow disk or a slow network.',
+    says: (_, value) => `The leader has changed ${count(value)} times in 15 min`,
+    next: 'Sales pause during each election. If no nodes were stopped on purpose, check for a slow disk or network.',
   },
   failing: {
-    says: (nodes, value) => `${count(value)} changes failed at ${nodes} in 15 min`,
-    next: 'The tills retry them. Look for a slow disk or a slow network.',
+    says: (nodes, value) => `${count(value)} writes failed on ${nodes} in 15 min`,
+    next: 'The tills retry failed writes. Check for a slow disk or network.',
   },
   'old-version': {
-    says: (nodes, _, isSingle) => `${nodes} ${isSingle ? 'runs' : 'run'} an etcd with known faults`,
-    next: 'Update it: this version is no longer supported.',
+    says: (nodes, _, isSingle) =>
+      `${nodes} ${isSingle ? 'is' : 'are'} running an etcd version with known bugs`,
+    next: 'This version is no longer supported. Update etcd.',
   },
   'users-read-too-much': {
-    says: nodes => `The etcd of ${nodes} lets its users read more than they may`,
-    next: `Update it to ${floorsWithUsers.join(', ')} or newer. You can keep selling.`,
+    says: nodes => `The etcd version on ${nodes} lets users read data without permission`,
+    next: `Update etcd to ${floorsWithUsers.join(', ')} or later. You can keep selling.`,
   },
   'much-unused': {
-    says: (nodes, value) => `Only ${share(value)} of the database of ${nodes} is in use`,
-    next: 'Make room when nobody is selling.',
+    says: (nodes, value) => `Only ${share(value)} of the database file on ${nodes} is in use`,
+    next: 'Reclaim space at a quiet time.',
   },
 }
 

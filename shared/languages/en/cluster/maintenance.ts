@@ -1,7 +1,7 @@
 import type { ClusterTask, TaskStep } from '../../../cluster/contract'
 import { bytes, counted, duration } from '../format'
 
-/** What each task is called, what it does to selling, and how it ended. */
+/** A task's name, description, button label and success message. */
 export interface TaskWords {
   name: string
   says: string
@@ -11,17 +11,17 @@ export interface TaskWords {
 
 export const maintenanceText = {
   title: 'Maintenance',
-  intro: 'Each task that finishes or fails is recorded in the audit trail, as soon as the storage takes it.',
-  closed: 'This till may only sell',
+  intro:
+    'Completed and failed tasks are recorded in the audit trail as soon as the cluster can accept writes.',
+  closed: 'This till cannot run maintenance tasks',
   closedWhy:
-    'In a cluster with users, only root can do maintenance. Ask whoever runs the cluster to do it with etcdctl.',
+    'When etcd authentication is enabled, only root can run maintenance tasks. Ask your cluster administrator to run them with etcdctl.',
   atInviter:
-    'The nodes run on the till that invited this one. Go there to change their number, or to replace, stop or start one.',
-  groups: { practice: 'Drill and space', nodes: 'Manage nodes', advanced: 'Advanced' },
+    'The nodes run on the till that invited this one. Use that till to resize the cluster or to replace, stop or start a node.',
+  groups: { practice: 'Drills and storage', nodes: 'Manage nodes', advanced: 'Advanced' },
   selling: (baskets: number) => `${counted(baskets, 'sale is', 'sales are')} in progress`,
-  sellingWaits:
-    'The tills may pause for some seconds at each node. It is better to wait until nobody is selling.',
-  noneFits: 'No node can be chosen for this right now.',
+  sellingWaits: 'Tills may pause for a few seconds for each node. If possible, wait for a quiet time.',
+  noneFits: 'No node is available for this task right now.',
   node: 'Node',
   size: 'Nodes',
   cancel: 'Not now',
@@ -29,104 +29,104 @@ export const maintenanceText = {
   running: (name: string) => `${name}: in progress`,
   failed: (name: string) => `${name}: failed`,
   room: (freed: number, used: number, quota: number | undefined, isRaised = false) =>
-    `${[isRaised && 'It raised the limit.', freed > 0 && `It freed ${bytes(freed)}.`].filter(Boolean).join(' ') || 'There was nothing to free.'} The house’s data takes ${bytes(used)}${quota ? ` of ${bytes(quota)}` : ''}.`,
+    `${[isRaised && 'The quota was raised.', freed > 0 && `${bytes(freed)} was freed.`].filter(Boolean).join(' ') || 'There was no space to free.'} The venue’s data now uses ${bytes(used)}${quota ? ` of ${bytes(quota)}` : ''}.`,
   pause: (ms: number, wentOn: boolean) =>
-    `The longest time without a confirmed write was ${duration(ms)}. ${
+    `The longest pause in writes was ${duration(ms)}. ${
       wentOn
-        ? 'Selling went on, and the node is back.'
-        : 'That stopped selling: another node failed too, or the computer is too slow. The node is back.'
+        ? 'Sales continued, and the node is back online.'
+        : 'Sales stopped, either because another node also failed or because the computer is too slow. The node is back online.'
     }`,
-  peerUrl: 'Address for the other nodes',
-  peerUrlHint: 'Such as http://10.0.0.4:2380',
-  sizes: { '1': '1 (none may fail)', '3': '3 (one may fail)', '5': '5 (two may fail)' },
+  peerUrl: 'Peer URL',
+  peerUrlHint: 'For example, http://10.0.0.4:2380',
+  sizes: { '1': '1 (no fault tolerance)', '3': '3 (tolerates 1 failure)', '5': '5 (tolerates 2 failures)' },
   steps: {
-    'backing-up': () => 'Waiting until the backup is written…',
-    compacting: () => 'Dropping outdated copies…',
-    defragmenting: node => `${node} is freeing disk space…`,
-    enlarging: node => `${node} is starting again with more space…`,
-    disarming: () => 'Clearing any alarm…',
-    leading: node => `${node} is taking the lead…`,
-    down: node => `${node} is down. Selling continues on the others…`,
-    starting: node => `${node} is starting again…`,
+    'backing-up': () => 'Waiting for the backup to finish…',
+    compacting: () => 'Compacting old revisions…',
+    defragmenting: node => `Defragmenting ${node}…`,
+    enlarging: node => `Restarting ${node} with a larger quota…`,
+    disarming: () => 'Clearing alarms…',
+    leading: node => `Transferring leadership to ${node}…`,
+    down: node => `${node} is down. Sales are continuing on the other nodes…`,
+    starting: node => `Restarting ${node}…`,
     joining: node => `${node} is joining…`,
-    'catching-up': node => `${node} is copying everything from the others…`,
+    'catching-up': node => `${node} is copying data from the other nodes…`,
     leaving: node => `${node} is leaving…`,
     awaited: (node, version) =>
-      `Now start ${version ? `etcd ${version}` : 'etcd'} on ${node} with this command. It counts as soon as it has caught up.`,
+      `Now start ${version ? `etcd ${version}` : 'etcd'} on ${node} with this command. It will become a voting node once it has caught up.`,
   } satisfies Record<TaskStep['is'], (node: string, version?: string) => string>,
 
   tasks: {
     drill: {
-      name: 'Drill: fail a node now',
-      says: 'Stops a node for ten seconds and measures the pause at the tills. Customers may wait a second or two.',
-      begin: 'Fail it now',
-      done: 'The drill is over',
+      name: 'Run a failure drill',
+      says: 'Stops a node for ten seconds and measures the pause at the tills. Sales may be delayed by a second or two.',
+      begin: 'Start drill',
+      done: 'The drill is complete',
     },
     resize: {
       name: 'Change the number of nodes',
-      says: 'You can keep selling. Several nodes on one computer protect against a crashed process, not against losing the computer.',
+      says: 'You can keep selling during the change. Running several nodes on one computer protects against a process crash, but not against the computer failing.',
       begin: 'Change',
-      done: 'The cluster has its new size',
+      done: 'The cluster has been resized',
     },
     replace: {
       name: 'Replace a node',
-      says: 'For a node with damaged data: an empty one takes its place and copies everything from the others. You can keep selling.',
-      begin: 'Replace it',
-      done: 'The node was replaced',
+      says: 'Replaces a corrupt node with a new one, which copies all data from the other nodes. You can keep selling.',
+      begin: 'Replace node',
+      done: 'The node has been replaced',
     },
     'add-member': {
       name: 'Add a node',
-      says: 'On another computer: you get the command that starts it there. You can keep selling.',
-      begin: 'Add it',
-      done: 'The new node is part of the cluster',
+      says: 'Adds a node on another computer and gives you the command to start it there. You can keep selling.',
+      begin: 'Add node',
+      done: 'The new node has joined the cluster',
     },
     'remove-member': {
       name: 'Remove a node',
-      says: 'Permanently: it cannot come back with its old data. Remove a dead node before you add a new one.',
-      begin: 'Remove it',
-      done: 'The node is removed',
+      says: 'Removes a node permanently. It cannot rejoin with its old data. Always remove a failed node before adding a new one.',
+      begin: 'Remove node',
+      done: 'The node has been removed',
     },
     'make-room': {
-      name: 'Make room',
-      says: 'Frees the space of outdated copies of the data. No sale is deleted, and a large house needs some minutes. If more than half is still in use, the application’s own nodes double their limit; with an etcd of your own, its operator raises it. On a full storage, the limit is raised first, and that may be all. Each node in turn is busy for a while; with a single node, selling pauses.',
-      begin: 'Make room now',
-      done: 'Making room is finished',
+      name: 'Reclaim space',
+      says: 'Frees the space used by old revisions without deleting any sales. This can take a few minutes. Built-in nodes also double their quota if more than half is still in use, or straight away if the database is full. On an external cluster, your etcd administrator sets the quota. Nodes pause one at a time, so sales pause if you have only one.',
+      begin: 'Reclaim space now',
+      done: 'Finished reclaiming space',
     },
     compact: {
       name: 'Compact',
-      says: 'Drops outdated copies of the data, but no sale. The cluster does this every hour by itself.',
+      says: 'Discards old revisions without deleting any sales. The cluster does this automatically every hour.',
       begin: 'Compact',
-      done: 'Outdated copies are dropped',
+      done: 'Compaction is complete',
     },
     defragment: {
       name: 'Defragment',
-      says: 'Frees disk space on one node after another, the leader last. Best when nobody is selling.',
+      says: 'Frees disk space on each node in turn, finishing with the leader. It is best to run this at a quiet time.',
       begin: 'Defragment',
-      done: 'All nodes are defragmented',
+      done: 'All nodes have been defragmented',
     },
     disarm: {
       name: 'Clear alarms',
-      says: 'Lets the cluster save changes again after it was full and room was made.',
-      begin: 'Clear them',
-      done: 'The alarms are cleared',
+      says: 'Lets a cluster that ran out of space accept writes again once space has been freed.',
+      begin: 'Clear now',
+      done: 'The alarms have been cleared',
     },
     'move-leader': {
-      name: 'Move the leader',
+      name: 'Transfer leadership',
       says: 'Makes another node the leader. Sales pause for less than a second.',
-      begin: 'Make it the leader',
-      done: 'Another node is the leader',
+      begin: 'Make leader',
+      done: 'Leadership has been transferred',
     },
     stop: {
       name: 'Stop a node',
-      says: 'It stays down until somebody starts it here, or restarts the application. One more failure may then stop selling.',
-      begin: 'Stop it',
-      done: 'The node is down',
+      says: 'The node stays down until you start it here or restart the application. Until then, another failure could stop sales.',
+      begin: 'Stop node',
+      done: 'The node has been stopped',
     },
     start: {
       name: 'Start a node',
-      says: 'It catches up on what it missed, and counts again.',
-      begin: 'Start it',
-      done: 'The node answers',
+      says: 'The node catches up on the changes it missed and counts towards the quorum again.',
+      begin: 'Start node',
+      done: 'The node is running',
     },
   } satisfies Record<ClusterTask['task'], TaskWords>,
 }

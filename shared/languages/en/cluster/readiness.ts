@@ -14,7 +14,7 @@ export interface CheckText {
 
 const listed = ({ names = [], isNameless }: ReadinessFinding) =>
   isNameless
-    ? `${counted(names.length, 'copy', 'copies')} of the house’s data`
+    ? `${counted(names.length, 'copy', 'copies')} of the venue’s data`
     : names.length > 3
       ? `${names.slice(0, 3).join(', ')} and ${count(names.length - 3)} more`
       : names.join(', ')
@@ -23,14 +23,14 @@ const gigabytes = ({ figure = 0 }: ReadinessFinding) =>
 const namesOne = ({ names = [] }: ReadinessFinding) => names.length === 1
 
 const printerStates: Record<string, string> = {
-  off: 'The printer is off, or its cable is out',
-  'no-printer': 'What answers at the printer’s address is not a receipt printer',
-  'out-of-paper': 'The printer has no paper',
-  'cover-open': 'The printer’s cover is open',
-  gone: 'The computer no longer lists the printer',
+  off: 'The printer is switched off or unplugged',
+  'no-printer': 'The device at the printer’s address is not a receipt printer',
+  'out-of-paper': 'The printer is out of paper',
+  'cover-open': 'The printer cover is open',
+  gone: 'The printer is no longer installed on this computer',
   stopped: 'The printer is paused in the computer’s settings',
-  refused: 'The printer takes no jobs',
-  'needs-desktop': 'Only the desktop application prints on this till’s printer',
+  refused: 'The printer is not accepting jobs',
+  'needs-desktop': 'This till’s printer only works with the desktop application',
   'paper-low': 'The printer is almost out of paper',
 }
 
@@ -38,36 +38,36 @@ const diskStates: Record<string, { says: string; next: string }> = healthText.ow
 
 const stoppedStates: Record<string, { says: string; next: string }> = {
   'kept-out': {
-    says: 'Nothing can be sold here: this till was shut out',
-    next: 'An admin creates a new code on the main computer.',
+    says: 'This till cannot sell because its access has been revoked',
+    next: 'Ask an admin to create a new invitation code on the primary computer.',
   },
   'no-quorum': {
-    says: 'Nothing can be sold: sales are not confirmed',
-    next: 'An admin finds out what is wrong, and what helps, under Cluster → Health.',
+    says: 'Sales have stopped because they cannot be confirmed',
+    next: 'Ask an admin to check Cluster → Health.',
   },
   full: {
-    says: 'Nothing can be sold: the house’s storage is full',
-    next: 'An admin presses “Make room now” under Cluster → Health.',
+    says: 'Sales have stopped because the venue’s storage is full',
+    next: 'Ask an admin to press “Reclaim space now” under Cluster → Health.',
   },
   corrupt: {
-    says: 'Nothing can be sold: stored data is damaged',
-    next: 'An admin replaces it under Cluster → Maintenance.',
+    says: 'Sales have stopped because stored data is damaged',
+    next: 'Ask an admin to replace the damaged copy under Cluster → Maintenance.',
   },
   'disk-full': {
-    says: 'Nothing can be sold here: this computer’s disk is full',
+    says: 'This till cannot sell because its disk is full',
     next: healthText.ownDisk['disk-full'].next,
   },
   'disk-failed': {
-    says: 'Nothing can be sold here: this computer’s disk saves nothing',
+    says: 'This till cannot sell because it cannot write to its disk',
     next: healthText.ownDisk['disk-failed'].next,
   },
   recovering: {
-    says: 'Nothing can be sold for a moment: the house is recovering',
+    says: 'Sales are paused while the system recovers',
     next: healthText.canSell.recovering,
   },
   refused: {
-    says: 'Nothing can be sold: this till is not allowed to save',
-    next: 'An admin checks its account and certificate under Cluster → Access.',
+    says: 'This till cannot sell because it does not have permission to save sales',
+    next: 'Ask an admin to check the till’s account and certificate under Cluster connection.',
   },
 }
 
@@ -75,91 +75,92 @@ const checks: Record<ReadinessCheck, CheckText> = {
   selling: {
     // There is no measurement until the first heartbeat has returned.
     ready: ({ figure = 0 }) =>
-      figure === 0 ? 'Sales are confirmed' : `A sale is confirmed in ${count(figure)} ms`,
+      figure === 0 ? 'Sales are going through' : `Sales are confirmed in ${count(figure)} ms`,
     wrong: ({ figure = 0, state = '' }) =>
       stoppedStates[state]?.says ?? `It takes ${count(figure)} ms to confirm a sale`,
     next: ({ state = '' }) =>
-      stoppedStates[state]?.next ?? 'An admin finds out what slows it down under Cluster → Health.',
-    unanswered: 'The house’s data cannot be reached: nothing can be sold',
+      stoppedStates[state]?.next ?? 'Ask an admin to look for the cause under Cluster → Health.',
+    unanswered: 'Sales have stopped because the venue’s data cannot be reached',
   },
   nodes: {
     ready: ({ figure = 0 }) =>
-      isOne(figure) ? 'The house’s data can be reached' : `Every sale is saved ${count(figure)} times`,
+      isOne(figure) ? 'The venue’s data is accessible' : `${count(figure)} copies of every sale are saved`,
     wrong: finding =>
       finding.state === 'two'
-        ? 'Only two computers have a vote, and both must be on'
+        ? 'Sales depend on two computers, and both must stay on'
         : finding.state === 'no-address'
           ? `This till has no address for ${listed(finding)}`
-          : `${listed(finding)} ${namesOne(finding) ? 'does' : 'do'} not answer`,
+          : `${listed(finding)} ${namesOne(finding) ? 'is' : 'are'} not responding`,
     next: ({ state }) =>
       ({
-        'no-address': 'An admin adds it under Cluster → Access. Until then, this till depends on the others.',
-        copy: 'Switch it on. Until then, new sales are only on the main computer.',
-        two: 'An admin invites a third under Cluster → Health, or makes one of them the main computer.',
+        'no-address':
+          'Ask an admin to add the address under Cluster connection. Until then, this till relies on the other copies of the data.',
+        copy: 'Switch that computer on. Until then, new sales are saved only on the primary computer.',
+        two: 'Ask an admin to invite a third computer under Cluster → Health, or to make one of the two the primary.',
       })[state ?? ''] ??
-      'If its computer is off, switch it on. Otherwise let an admin look under Cluster → Health: the next failure may stop selling.',
-    unanswered: 'Whether the house’s data can be reached is not known',
+      'If that computer is off, switch it on. Otherwise, ask an admin to check Cluster → Health. Another failure could stop sales.',
+    unanswered: 'The connection to the venue’s data could not be checked',
   },
   disks: {
     ready: ({ figure = 0, state }) =>
       state === 'unknown'
-        ? 'How fast the disks are is not known to this till'
-        : `The disks save a change in ${duration(figure)} or less`,
+        ? 'This till cannot measure disk speed'
+        : `Changes are saved to disk in ${duration(figure)} or less`,
     wrong: finding =>
-      `The ${namesOne(finding) ? 'disk' : 'disks'} of ${listed(finding)} took up to ${duration(finding.figure ?? 0)} to save a change`,
-    next: 'Sales wait for it. Stop whatever else writes to that disk, such as an update or a copy.',
+      `The ${namesOne(finding) ? 'disk' : 'disks'} for ${listed(finding)} took up to ${duration(finding.figure ?? 0)} to save a change`,
+    next: 'This slows down sales. Stop anything else that is using the disk, such as an update or a file transfer.',
     unanswered: 'The disks could not be checked',
   },
   space: {
     ready: ({ figure = 0, state }) =>
       state === 'unknown'
-        ? 'How much storage the house has left is not known to this till'
-        : `${Math.floor((1 - figure) * 100)} % of the house’s storage is free`,
+        ? 'This till cannot see how much storage is left'
+        : `${Math.floor((1 - figure) * 100)}% of the venue’s storage is free`,
     wrong: ({ figure = 0, state }) =>
       state === 'disk'
-        ? 'This computer’s disk leaves too little space for sales'
+        ? 'This computer is running out of disk space for sales'
         : state === 'ends'
           ? healthText.spaceEnds.says(figure)
           : figure >= 1
-            ? 'The house’s storage is full'
+            ? 'The venue’s storage is full'
             : healthText.spaceEnds.little(1 - figure),
     next: ({ figure = 0, state }) =>
       state === 'disk'
         ? healthText.disk.next
         : state === 'ends' || figure >= 1
-          ? 'An admin sees what to do under Cluster → Health.'
-          : 'An admin makes room under Cluster → Maintenance. Selling stops when it is full.',
-    unanswered: 'The house’s storage could not be checked',
+          ? 'Ask an admin to check Cluster → Health.'
+          : 'Ask an admin to reclaim space under Cluster → Maintenance. Sales will stop if the storage fills up.',
+    unanswered: 'The venue’s storage could not be checked',
   },
   picture: {
-    ready: () => 'This till shows every change at once',
-    wrong: () => 'What this till shows is out of date',
+    ready: () => 'This till is up to date',
+    wrong: () => 'This till is showing out-of-date information',
     next: ({ is }) =>
       is === 'unanswered'
-        ? 'It catches up by itself when the connection is back.'
+        ? 'It will update automatically when the connection is restored.'
         : 'Check its network cable. If this lasts longer than a minute, restart the till.',
-    unanswered: 'What this till shows may be out of date',
+    unanswered: 'This till may be showing out-of-date information',
   },
   clocks: {
-    ready: () => 'The clocks of all tills agree',
+    ready: () => 'All tills have the same time',
     wrong: finding =>
-      `The ${namesOne(finding) ? 'clock of' : 'clocks of'} ${listed(finding)} ${namesOne(finding) ? 'differs' : 'differ'} from the others`,
-    next: 'Turn on automatic time in the computers’ system settings.',
+      `The ${namesOne(finding) ? 'clock on' : 'clocks on'} ${listed(finding)} ${namesOne(finding) ? 'differs' : 'differ'} from the others`,
+    next: 'Set each computer to update its clock automatically.',
     unanswered: 'The clocks could not be compared',
   },
   backups: {
     ready: ({ figure = 0 }) => `The last verified backup is ${duration(figure)} old`,
     wrong: ({ figure = 0, state }) =>
       state === 'failing'
-        ? 'The last backup or its check failed'
+        ? 'The last backup failed or could not be verified'
         : state === 'none'
           ? 'There is no verified backup'
           : `The last verified backup is ${duration(figure)} old`,
-    next: 'An admin takes one under Cluster → Backups. This does not stop selling.',
+    next: 'Ask an admin to take a backup under Cluster → Backups. You can keep selling.',
     unanswered: 'The backups could not be checked',
   },
   missing: {
-    ready: () => 'No sale that the tills know of is missing',
+    ready: () => 'No sales are known to be missing',
     wrong: finding =>
       [
         finding.names?.length && `${listed(finding)} ${namesOne(finding) ? 'is' : 'are'} missing`,
@@ -169,25 +170,26 @@ const checks: Record<ReadinessCheck, CheckText> = {
         .join('. '),
     next: ({ figure }) =>
       figure
-        ? 'An admin decides under Cluster → Backups.'
-        : 'The customers keep their places. An admin recovers the sales under Cluster → Backups.',
-    unanswered: 'Whether sales are missing could not be checked',
+        ? 'Ask an admin to resolve this under Cluster → Backups.'
+        : 'The customers keep their seats. Ask an admin to recover the sales under Cluster → Backups.',
+    unanswered: 'The check for missing sales could not be completed',
   },
   tills: {
-    ready: () => 'No till is awaited after a restore',
-    wrong: finding => `Places sold at ${listed(finding)} may look free`,
+    ready: () => 'No tills are waiting to be reconnected after a restore',
+    wrong: finding => `Seats sold at ${listed(finding)} may appear to be available`,
     next: finding =>
       finding.state === 'given-up'
-        ? 'Enter those sales again from paper. Cluster → Backups has the steps.'
-        : `Sales may be missing. Only ${namesOne(finding) ? 'that till knows' : 'those tills know'} what was sold. Cluster → Backups says how they come back.`,
-    unanswered: 'Whether other tills lost sales could not be checked',
+        ? 'Re-enter those sales from your paper records. The steps are under Cluster → Backups.'
+        : `Some sales may be recorded only on ${namesOne(finding) ? 'that till' : 'those tills'}. See Cluster → Backups for how to recover them.`,
+    unanswered: 'The other tills could not be checked for lost sales',
   },
   events: {
     ready: ({ figure = 0 }) =>
       figure === 0
-        ? 'No event begins within 24 hours'
-        : `Sales are open for ${isOne(figure) ? 'the event' : `all ${count(figure)} events`} of the next 24 hours`,
-    wrong: finding => `${listed(finding)} ${namesOne(finding) ? 'begins' : 'begin'} soon and cannot be sold`,
+        ? 'There are no events in the next 24 hours'
+        : `Sales are open for ${isOne(figure) ? 'the event' : `all ${count(figure)} events`} in the next 24 hours`,
+    wrong: finding =>
+      `${listed(finding)} ${namesOne(finding) ? 'starts soon but is' : 'start soon but are'} not on sale`,
     next: 'Open sales under Manage → Events.',
     unanswered: 'The events could not be checked',
   },
@@ -198,64 +200,68 @@ const checks: Record<ReadinessCheck, CheckText> = {
       state === 'numbers'
         ? paperNumbersText.due.says
         : state === 'none'
-          ? 'This till has no open shift, and takes no cash'
-          : `The shift of drawer ${figure} is over`,
-    next: ({ state }) => (state === 'numbers' ? paperNumbersText.due.next : 'Open a shift under Drawer.'),
+          ? 'This till cannot take cash because no shift is open'
+          : `The shift for drawer ${figure} has ended`,
+    next: ({ state }) =>
+      state === 'numbers' ? paperNumbersText.due.next : 'Start a shift under Cash drawer.',
     unanswered: 'This till’s shift could not be checked',
   },
   unclosed: {
-    ready: () => 'Every shift of earlier days is closed',
-    wrong: finding => `An earlier day’s shift is not closed: drawer ${listed(finding)}`,
-    next: 'Count and close it under Drawer. This does not stop selling.',
-    unanswered: 'The earlier shifts could not be checked',
+    ready: () => 'All shifts from previous days are closed',
+    wrong: finding => `A shift from a previous day has not been closed (drawer ${listed(finding)})`,
+    next: 'Count and close it under Cash drawer. You can keep selling.',
+    unanswered: 'Previous shifts could not be checked',
   },
   printer: {
     ready: ({ state }) =>
-      state === 'none' ? 'This till has no printer: tickets open as documents' : 'The printer is ready',
-    wrong: ({ state = '' }) => printerStates[state] ?? 'The printer does not print',
-    next: 'Fix it, then print a test page under Manage → This till.',
-    unanswered: 'The printer does not answer',
+      state === 'none' ? 'This till has no printer, so tickets open on screen' : 'The printer is ready',
+    wrong: ({ state = '' }) => printerStates[state] ?? 'The printer is not working',
+    next: 'Fix the problem, then print a test page under Manage → This till.',
+    unanswered: 'The printer is not responding',
   },
   cards: {
     ready: () => 'Card payments are taken on the card terminal',
-    wrong: () => 'Card payments are only simulated: no money moves',
-    next: 'Choose the real card terminal under Manage → This till before you take the first card.',
+    wrong: () => 'Card payments are simulated, so no cards will be charged',
+    next: 'Select your real card terminal under Manage → This till before taking any card payments.',
     unanswered: 'The card terminal could not be checked',
   },
   disk: {
-    ready: finding => `${gigabytes(finding)} are free on this computer`,
+    ready: finding => `${gigabytes(finding)} is free on this computer`,
     wrong: finding =>
-      diskStates[finding.state ?? '']?.says ?? `Only ${gigabytes(finding)} are free on this computer`,
-    next: ({ state = '' }) => diskStates[state]?.next ?? 'Delete or move files: a full disk stops the till.',
-    unanswered: 'This computer’s disk does not answer',
+      diskStates[finding.state ?? '']?.says ?? `Only ${gigabytes(finding)} is free on this computer`,
+    next: ({ state = '' }) =>
+      diskStates[state]?.next ?? 'Delete or move some files. The till will stop if the disk fills up.',
+    unanswered: 'This computer’s disk is not responding',
   },
   values: {
-    ready: () => 'Everything that is stored can be read',
+    ready: () => 'All stored data is readable',
     wrong: ({ figure = 0, state }) =>
-      state === 'errors' ? healthText.dataErrors.says(figure) : `${counted(figure, 'value')} cannot be read`,
+      state === 'errors'
+        ? healthText.dataErrors.says(figure)
+        : `${counted(figure, 'stored value')} cannot be read`,
     next: ({ state }) =>
-      `An admin finds them under ${state === 'errors' ? 'Cluster → Proof' : 'Admin → Unreadable values'}.`,
-    unanswered: 'The values could not be checked',
+      `An admin can see the details under ${state === 'errors' ? 'Cluster → Integrity check' : 'Admin → Unreadable values'}.`,
+    unanswered: 'The stored data could not be checked',
   },
   mail: {
-    ready: ({ state }) => (state === 'none' ? 'The house sends no e-mail' : 'E-mails go out'),
+    ready: ({ state }) => (state === 'none' ? 'Email is not set up' : 'Emails are being sent'),
     wrong: ({ state }) =>
-      state === 'no-till' ? 'No till that sends e-mail is running' : 'E-mails have to wait',
-    next: 'Manage → Outbox says what helps. This does not stop selling.',
+      state === 'no-till' ? 'None of the tills that send email are running' : 'Emails are delayed',
+    next: 'See Manage → Outbox for details. You can keep selling.',
     unanswered: 'The outbox could not be checked',
   },
   reports: {
-    ready: () => 'The reports are available',
-    wrong: () => 'The reports cannot be read',
-    next: 'Open Reports and rebuild them there. Selling does not depend on them.',
-    unanswered: 'The reports do not answer',
+    ready: () => 'Reports are available',
+    wrong: () => 'Reports cannot be loaded',
+    next: 'Open Reports to rebuild them. Sales are not affected.',
+    unanswered: 'Reports are not responding',
   },
 }
 
 export const readinessText = {
   ask: 'Ready to open the doors?',
-  looking: 'Checking everything',
-  yes: 'Yes, the doors can open',
+  looking: 'Running checks',
+  yes: 'Yes, you can open the doors',
   mind: 'Yes, but check this',
   no: 'Not yet',
   again: 'Check again',

@@ -1,11 +1,11 @@
 export const clusterText = {
-  navigation: 'The cluster',
+  navigation: 'Cluster pages',
   pages: {
     health: 'Health',
     backups: 'Backups',
-    integrity: 'Proof',
+    integrity: 'Integrity check',
     maintenance: 'Maintenance',
     tills: 'Tills and updates',
-    access: 'Access',
+    access: 'Cluster connection',
   },
 }

@@ -3,61 +3,63 @@ import { isOne, listOf } from '../format'
 type Names = readonly string[]
 type When = string | undefined
 
-/** What staff read and decide while too few computers are on. */
+/** Text shown to staff when too few computers are running to sell. */
 export const standstillText = {
-  stopped: 'Selling is stopped.',
-  starting: 'The computers are finding each other. Selling then starts by itself.',
-  switchOn: (names: Names) => `Switch on ${listOf(names)}. Selling then starts by itself.`,
+  stopped: 'Sales have stopped.',
+  starting: 'The computers are connecting to each other. Sales will start automatically.',
+  switchOn: (names: Names) => `Switch on ${listOf(names)}. Sales will then start automatically.`,
   switchOnSome: (names: Names, needed: number) =>
-    `Switch on ${names.join(' or ')}. ${isOne(needed) ? 'One is' : `${needed} are`} enough.`,
-  ifOn: 'If that computer is on, check its network cable, and open the box office there.',
-  onlyCopy: 'The only copy of the data is there.',
+    `Switch on ${names.join(' or ')}. Only ${isOne(needed) ? 'one is' : `${needed} are`} needed.`,
+  ifOn: 'If that computer is already on, check its network cable and open the box office application on it.',
+  onlyCopy: 'It has the only copy of the data.',
   asking: (names: Names, since: When) =>
-    `${listOf(names)} ${isOne(names.length) ? 'does' : 'do'} not answer. Has anybody gone on there without this computer${since ? ` since ${since}` : ''}?`,
-  askingWhy: 'If you are not sure, wait: a wrong answer sells seats twice.',
+    `${listOf(names)} ${isOne(names.length) ? 'is' : 'are'} not responding. Has anyone failed over or restored a backup there${since ? ` since ${since}` : ''}?`,
+  askingWhy: 'If you are not sure, wait. A wrong answer could lead to seats being sold twice.',
   wait: (names: Names) => `Wait for ${listOf(names)}`,
-  askAgain: 'Answer again',
-  sellHere: 'No: sell here',
-  damaged: (names: Names) => `The data on ${listOf(names)} is lost or damaged.`,
-  damagedNext: 'A manager must take over, or restore a backup.',
-  takingOver: 'This computer is becoming the main one. Leave it on.',
-  'shut-out': 'An admin shut this computer out.',
+  askAgain: 'Change answer',
+  sellHere: 'No, sell here',
+  damaged: (names: Names) => `The data on ${listOf(names)} is missing or damaged.`,
+  damagedNext: 'A manager needs to fail over to another computer or restore a backup.',
+  takingOver: 'This computer is becoming the primary. Leave it switched on.',
+  'shut-out': 'An admin has revoked this computer’s access.',
   clone: 'This computer’s disk is a copy of another computer’s.',
-  needsCode: 'It needs a new code, which an admin creates at another computer.',
+  needsCode: 'Ask an admin to create a new invitation code on another computer.',
   enterCode: 'Enter a code…',
-  broken: (names: Names) => `${listOf(names)} ${isOne(names.length) ? 'is' : 'are'} broken or gone…`,
-  stuck: 'A computer is broken or gone…',
-  title: 'Get the house selling again',
+  broken: (names: Names) => `${listOf(names)} ${isOne(names.length) ? 'is' : 'are'} broken or missing…`,
+  stuck: 'A computer is broken or missing…',
+  title: 'Get sales running again',
   back: 'Back',
   unlock: {
-    title: 'A manager decides',
-    about: 'Taking over, restoring a backup and entering a new code need a manager’s or an admin’s password.',
-    submit: 'Show what can be done',
+    title: 'Manager sign-in required',
+    about: 'You need a manager or admin password to fail over, restore a backup or enter a new code.',
+    submit: 'Show options',
   },
   takeOver: {
-    title: 'Take over',
+    title: 'Fail over to this computer',
     look: (names: Names) =>
       isOne(names.length)
-        ? `Go and look. Is ${listOf(names)} switched off, and its network cable out?`
-        : `Go and look. Are ${listOf(names)} switched off, and their network cables out?`,
+        ? `Check in person that ${listOf(names)} is switched off and its network cable is unplugged.`
+        : `Check in person that ${listOf(names)} are switched off and their network cables are unplugged.`,
     twice: (names: Names) =>
-      `If ${isOne(names.length) ? 'it still runs' : 'they still run'}, seats will be sold twice.`,
-    has: (until: When) => `This computer has everything until ${until ?? 'it last heard the others'}.`,
+      `If ${isOne(names.length) ? 'it is' : 'they are'} still running, seats will be sold twice.`,
+    has: (until: When) => `This computer has all data up to ${until ?? 'its last contact with the others'}.`,
     missing: (names: Names) =>
-      `What ${listOf(names)} sold alone after that is missing until ${isOne(names.length) ? `${listOf(names)} is` : 'they are'} back.`,
-    go: (names: Names) => `${listOf(names)} ${isOne(names.length) ? 'is' : 'are'} off: go on here`,
-    goOn: 'Go on here',
+      `Any later sales saved only on ${listOf(names)} will be missing until ${isOne(names.length) ? `${listOf(names)} is` : 'they are'} reconnected.`,
+    go: (names: Names) => `${listOf(names)} ${isOne(names.length) ? 'is' : 'are'} off – fail over`,
+    goOn: 'Fail over',
     there: (name: string) =>
-      `Take over at ${name}: it has the newest data. This till then follows by itself.`,
-    nobody: 'No computer that is on has a copy of the data. Switch on one that has, or restore a backup.',
+      `${name} has the most recent data, so start the failover on that computer. This till will then reconnect automatically.`,
+    nobody:
+      'None of the running computers has a copy of the data. Switch on one that does, or restore a backup.',
   },
   restore: {
     title: 'Restore a backup',
     about:
-      'For when no computer has the data any more. This one becomes the main computer. Keep the old one switched off, or seats will be sold twice.',
+      'Use this if none of your computers has the data any more. This computer will become the primary. Keep the old one switched off, or seats will be sold twice.',
     go: 'Choose a backup…',
   },
-  addressHint: 'That computer shows it on this page. Cluster → Health shows it when you choose the computer.',
+  addressHint:
+    'You can find the address on this page on the other computer, or by selecting that computer under Cluster → Health.',
   ownAddress: (address: string) => `This computer’s address is ${address}.`,
-  found: 'That computer answers.',
+  found: 'The computer was found.',
 }

@@ -7,13 +7,13 @@ import { isOne } from '../format'
 
 const unusableInvitation: Record<RefusalData<'INVITATION_UNUSABLE'>['reason'], Sentence> = {
   mistyped: {
-    what: 'This code is not complete or not correct.',
-    next: 'Compare it with the other till, group by group.',
+    what: 'This code is incomplete or incorrect.',
+    next: 'Check each group of characters against the code on the other till.',
   },
   own: { what: 'This code was created on this till.', next: 'Enter it on the other computer.' },
   silent: {
-    what: 'The computer that created this code does not answer.',
-    next: 'Check that the application is open there, that both computers are on the same network, and that no firewall blocks the connection.',
+    what: 'The computer that created this code is not responding.',
+    next: 'Check that the application is open there, that both computers are on the same network, and that a firewall is not blocking the connection.',
   },
   over: {
     what: 'This code has already been used or has expired.',
@@ -24,18 +24,18 @@ const unusableInvitation: Record<RefusalData<'INVITATION_UNUSABLE'>['reason'], S
     next: 'Ask an admin to create a new code on the other till, under Cluster → Tills.',
   },
   stranger: {
-    what: 'A different computer answered than the one that created this code. No information was sent to it.',
-    next: 'Create a new code on the other till. If this happens again, somebody may be intercepting this network.',
+    what: 'The computer that responded is not the one that created this code. No information was sent to it.',
+    next: 'Create a new code on the other till. If this happens again, someone may be intercepting traffic on this network.',
   },
 }
 
 const taskWords: Partial<Record<string, string>> = {
-  'make-room': 'making room',
-  compact: 'compacting it',
-  defragment: 'defragmenting it',
-  disarm: 'clearing its alarms',
-  'move-leader': 'moving its leader',
-  drill: 'a drill',
+  'make-room': 'reclaiming space',
+  compact: 'compacting',
+  defragment: 'defragmenting',
+  disarm: 'clearing alarms',
+  'move-leader': 'transferring leadership',
+  drill: 'running a drill',
   stop: 'stopping a node',
   start: 'starting a node',
   replace: 'replacing a node',
@@ -46,11 +46,11 @@ const taskWords: Partial<Record<string, string>> = {
 } satisfies Record<ClusterTask['task'] | 'restore', string>
 
 /** The name of another admin's cluster task. A newer till may run tasks that this one does not know. */
-const clusterTaskText = (task: string): string => taskWords[task] ?? 'another task'
+const clusterTaskText = (task: string): string => taskWords[task] ?? 'running another task'
 
 export const clusterSentences: Sentences<typeof clusterRefusals> = {
   RESCUE_FAILED: ({ detail }) => ({
-    what: 'This did not work. Nothing was changed.',
+    what: 'The operation failed. Nothing was changed.',
     next: detail,
   }),
   NOT_OWN_CLUSTER: ({ runBy }) => ({
@@ -59,12 +59,12 @@ export const clusterSentences: Sentences<typeof clusterRefusals> = {
       runBy === 'inviting-till'
         ? 'Nothing was changed. Do this on the till that invited this one.'
         : runBy === 'computers'
-          ? 'Nothing was changed. The house’s computers run it together: change them under Cluster → Health.'
-          : 'Nothing was changed. Do this at the till that runs it, or on the computers of its nodes.',
+          ? 'Nothing was changed. The cluster runs on several of the venue’s computers. You can manage them under Cluster → Health.'
+          : 'Nothing was changed. Do this on the till or the computers that run the nodes.',
   }),
   NOT_BROUGHT_BACK: () => ({
-    what: 'This cannot be recovered as things are now.',
-    next: 'Nothing was changed. Its entry under Cluster → Backups says why, and what to do.',
+    what: 'This cannot be recovered at the moment.',
+    next: 'Nothing was changed. See its entry under Cluster → Backups for the reason and what to do.',
   }),
   CLUSTER_BUSY: ({ other }) =>
     other
@@ -74,15 +74,15 @@ export const clusterSentences: Sentences<typeof clusterRefusals> = {
         }
       : {
           what: 'The cluster is busy with another task.',
-          next: 'Wait until it is finished: Cluster → Health shows its progress.',
+          next: 'Wait for it to finish. You can follow its progress under Cluster → Health.',
         },
   NODE_SILENT: ({ node }) => ({
-    what: `Selling could stop: ${node} does not answer, and the others would each be away for a while.`,
-    next: `Nothing was done. Try again when ${node} answers.`,
+    what: `This could stop sales, because ${node} is unreachable and each of the other nodes would have to pause in turn.`,
+    next: `Nothing was changed. Try again when ${node} is reachable.`,
   }),
   NODE_EXISTS: ({ node, peerUrl }) => ({
-    what: `${node} already belongs to the cluster, at ${peerUrl}.`,
-    next: `Nothing was changed. Check the address of the new computer; if it replaces ${node}, remove that one first.`,
+    what: `${node} is already a member of the cluster at ${peerUrl}.`,
+    next: `Nothing was changed. Check the new computer’s address. If it is replacing ${node}, remove that node first.`,
   }),
   BAD_PATH: ({ path, problem, system }) => ({
     what: {
@@ -94,25 +94,25 @@ export const clusterSentences: Sentences<typeof clusterRefusals> = {
   }),
   FOLDER_UNWRITABLE: ({ folder, missing }) => ({
     what: missing ? `The folder ${missing} does not exist.` : `This computer cannot write to ${folder}.`,
-    next: `Nothing was changed. Connect the drive, or ${missing ? 'check the spelling' : 'name another folder'}.`,
+    next: `Nothing was changed. Connect the drive, or ${missing ? 'check the spelling' : 'choose another folder'}.`,
   }),
   ADDRESS_UNUSABLE: ({ address }) => ({
-    what: `This computer cannot accept connections at ${address}: it does not have that address now, or another program is using the port.`,
+    what: `This computer cannot accept connections at ${address}. Either it no longer has that address, or another program is using the port.`,
     next: 'Check its network connection, or choose another address.',
   }),
   INVITATION_UNUSABLE: ({ reason }) => unusableInvitation[reason],
   QUORUM_AT_RISK: ({ answering, needed }) =>
     answering === 0 && needed === 1
       ? {
-          what: 'This would stop selling: the cluster has only this one node.',
+          what: 'This would stop sales, because it is the only node in the cluster.',
           next: 'Nothing was changed. Add two more nodes first.',
         }
       : {
-          what: `This would stop selling: only ${isOne(answering) ? 'one node answers' : `${answering} nodes answer`}, and ${needed} are needed.`,
-          next: 'Nothing was changed. First bring back the nodes that do not answer, or add new ones.',
+          what: `This would stop sales. Only ${isOne(answering) ? 'one node is' : `${answering} nodes are`} reachable, and a quorum needs ${needed}.`,
+          next: 'Nothing was changed. Bring the unreachable nodes back online or add new ones first.',
         },
   OLDER_TILLS: ({ terminalIds }) => ({
-    what: `An older version is still running at ${terminalIds.join(', ')}.`,
-    next: 'Update or close it there, then try again.',
+    what: `An older version is still running on ${terminalIds.join(', ')}.`,
+    next: 'Update or close the application there, then try again.',
   }),
 }

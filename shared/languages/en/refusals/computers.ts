@@ -2,35 +2,41 @@ import type { ComputersReason, computersRefusals } from '../../../computers/refu
 import type { Sentence, Sentences } from '../../sentence'
 
 const reasons = (detail: string): Record<ComputersReason, Sentence> => ({
-  'not-shared': { what: 'No other computer keeps the data yet.', next: 'Invite one under Cluster → Tills.' },
-  unknown: { what: 'This computer no longer belongs to the house.', next: 'Choose another one.' },
-  itself: { what: 'A computer cannot shut itself out.', next: 'Do this at another computer.' },
+  'not-shared': { what: 'No other computer stores the data yet.', next: 'Invite one under Cluster → Tills.' },
+  unknown: { what: 'This computer is no longer part of the venue’s system.', next: 'Choose another one.' },
+  itself: { what: 'A computer cannot revoke its own access.', next: 'Do this on another computer.' },
   needed: {
-    what: `Selling would stop without ${detail}.`,
-    next: 'First switch on the others, or make another computer the main one.',
+    what: `Sales would stop without ${detail}.`,
+    next: 'Switch on the other computers or make another one the primary first.',
   },
   'too-few': {
-    what: 'This needs three computers that keep the data and are on.',
+    what: 'This requires three running computers that store the data.',
     next: 'Switch them on, or invite another one.',
   },
-  silent: { what: `${detail} does not answer.`, next: 'Check that it is on, and on this network.' },
+  silent: {
+    what: `${detail} is not responding.`,
+    next: 'Check that it is switched on and connected to this network.',
+  },
   'no-data': { what: `${detail} has no copy of the data.`, next: 'Choose a computer that has one.' },
-  sells: { what: `${detail} answers, and is selling.`, next: 'Nobody needs to take over. Wait a moment.' },
-  further: { what: `${detail} has newer data than this computer.`, next: 'Take over there.' },
+  sells: { what: `${detail} is online and selling.`, next: 'There is no need to fail over. Wait a moment.' },
+  further: {
+    what: `${detail} has newer data than this computer.`,
+    next: 'Start the failover on that computer.',
+  },
   votes: {
-    what: 'The house needs this computer to sell.',
-    next: 'First make another one the main computer, under Cluster → Health.',
+    what: 'Sales depend on this computer.',
+    next: 'First make another computer the primary under Cluster → Health.',
   },
   'older-etcd': {
-    what: `This computer’s etcd is older than the venue’s, and etcd ${detail} could not be downloaded.`,
+    what: `This computer has an older version of etcd than the rest of the venue, and etcd ${detail} could not be downloaded.`,
     next: 'Connect this computer to the internet or update it, then enter the code again.',
   },
-  busy: { what: 'A take-over or a restore is under way.', next: 'Wait until it is finished.' },
+  busy: { what: 'A failover or restore is in progress.', next: 'Wait for it to finish.' },
   password: {
-    what: 'No manager or admin has this username and password.',
-    next: 'Check both, and try again.',
+    what: 'This username and password do not match a manager or admin account.',
+    next: 'Check them and try again.',
   },
-  failed: { what: 'This did not work.', next: detail },
+  failed: { what: 'The operation failed.', next: detail },
 })
 
 export const computersSentences: Sentences<typeof computersRefusals> = {

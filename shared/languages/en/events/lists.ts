@@ -1,9 +1,10 @@
 import type { ListName } from '../../../events/house-lists'
 import { counted } from '../format'
 
-/** What the page of the house's lists says. */
+/** Text for the pages that edit the venue's lists. */
 export const listsText = {
-  intro: 'The choices for events. Renaming one also changes the events that are not over.',
+  intro:
+    'The options offered when you set up an event. Renaming one also updates current and upcoming events.',
   names: {
     priceTypes: 'Price types',
     ticketTypes: 'Ticket types',
@@ -12,15 +13,16 @@ export const listsText = {
   } satisfies Record<ListName, string>,
   about: {
     priceTypes:
-      'The first eight have the keys F1 to F8 in every event. The cashier chooses the others from a list.',
-    ticketTypes: 'Names for what an event sells, such as Stalls or Standing.',
-    eventTypes: 'Such as Concert or Theatre. The counter and the reports find events by their type.',
+      'The first eight use the keys F1 to F8 in every event. Cashiers choose the others from a list.',
+    ticketTypes: 'The kinds of ticket an event can offer, such as Stalls or Standing.',
+    eventTypes:
+      'For example, Concert or Theatre. You can filter events by type at the counter and in reports.',
     locations:
-      'Tickets, e-mails and calendars name the location and its address. Your halls have the house’s address.',
+      'The location and its address appear on tickets, in emails and in calendars. Your own halls use the venue’s address.',
   } satisfies Record<ListName, string>,
   where: {
     label: 'Address',
-    kinds: { unsaid: 'Not given', house: 'In the house', away: 'Elsewhere' },
+    kinds: { unsaid: 'Not specified', house: 'At the venue', away: 'Elsewhere' },
     street: 'Street',
     postalCode: 'Postcode',
     city: 'Town',
@@ -29,8 +31,8 @@ export const listsText = {
   empty: 'This list is empty.',
   name: 'Name',
   save: 'Save',
-  used: (events: number) => `in ${counted(events, 'event')}`,
-  edit: (name: string) => `Change ${name}`,
+  used: (events: number) => `used in ${counted(events, 'event')}`,
+  edit: (name: string) => `Edit ${name}`,
   up: (name: string) => `Move ${name} up`,
   down: (name: string) => `Move ${name} down`,
   remove: (name: string) => `Remove ${name}`,

@@ -3,7 +3,7 @@ import { count, isOne } from '../format'
 
 const rowIn = (section: string, row: string) => (row === noRow ? section : `${section}, row ${row}`)
 
-/** Where a seat is, in words. */
+/** Describes a seat's location. */
 export const placeText = {
   row: rowIn,
   seat: (section: string, row: string, label: string) => `${rowIn(section, row)}, seat ${label}`,
@@ -14,9 +14,9 @@ export const placeText = {
   andMore: (named: string, more: number) => `${named} and ${count(more)} more`,
 }
 
-/** The strings that all seat maps share. */
+/** Text shared by all seating plans. */
 export const zoomText = {
   in: 'Zoom in',
   out: 'Zoom out',
-  wholeHouse: 'Whole house',
+  wholeHouse: 'Whole plan',
 }

@@ -10,16 +10,16 @@ type ProblemSentence = (of: { count: number; limit: number; where: string }) => 
 const have = (n: number) => (isOne(n) ? 'has' : 'have')
 const first = (of: { count: number; where: string }) => `${isOne(of.count) ? ':' : ', such as'} ${of.where}.`
 
-/** What is said about a plan wherever it is shown. */
+/** Text used wherever a seating plan is shown. */
 export const planText = {
   stage: 'Stage',
-  /** A tier that is only a number gets its noun. */
+  /** Adds “Tier” to a name that is just a number. */
   level: (name: string) => (/^-?\d+$/.test(name) ? `Tier ${name}` : name),
-  places: (n: number) => counted(n, 'place'),
+  places: (n: number) => `Capacity ${count(n)}`,
   seatAt: placeText.seat,
   kinds: {
-    seat: 'Ordinary seat',
-    wheelchair: 'Wheelchair place',
+    seat: 'Standard seat',
+    wheelchair: 'Wheelchair space',
     companion: 'Companion seat',
     'restricted-view': 'Restricted view',
   } satisfies Record<PlanSeat['kind'], string>,
@@ -29,27 +29,28 @@ export const planText = {
     press: 'Press',
     technical: 'Technical',
     access: 'Access',
-    quota: 'Another seller',
+    quota: 'Agency allocation',
   } satisfies Record<HoldKind, string>,
-  check: 'What is wrong with the plan',
-  isFine: (n: number) => `${counted(n, 'place')}. Nothing is wrong.`,
+  check: 'Problems with the plan',
+  isFine: (n: number) => `Capacity ${count(n)}. No problems found.`,
   problems: {
-    empty: () => 'The plan has no places yet.',
-    'too-many-seats': of => `The plan has ${seats(of.count)}; ${count(of.limit)} is the most.`,
-    'too-many-areas': of => `The plan has ${count(of.count)} areas; ${count(of.limit)} is the most.`,
+    empty: () => 'The plan has no seats or standing areas yet.',
+    'too-many-seats': of => `The plan has ${seats(of.count)}. The maximum is ${count(of.limit)}.`,
+    'too-many-areas': of => `The plan has ${count(of.count)} areas. The maximum is ${count(of.limit)}.`,
     'section-too-large': of =>
       `${of.where} has ${seats(of.count)}. Split it into sections of at most ${count(of.limit)}.`,
-    'doubled-id': of => `${count(of.count)} seats or areas share their ids. Import the file without its ids.`,
+    'doubled-id': of => `${count(of.count)} seats or areas have duplicate IDs. Import the file without IDs.`,
     'doubled-name': of => `${count(of.count)} areas are called ${of.where}.`,
-    'doubled-label': of => `${seats(of.count)} share their labels${first(of)}`,
-    'same-spot': of => `${seats(of.count)} stand on top of each other${first(of)}`,
+    'doubled-label': of => `${seats(of.count)} have duplicate labels${first(of)}`,
+    'same-spot': of => `${seats(of.count)} overlap${first(of)}`,
     'no-zone': of => `${seats(of.count)} ${have(of.count)} no price zone${first(of)}`,
     'no-wheelchair': of =>
-      `${counted(of.count, 'companion seat')} ${have(of.count)} no wheelchair place${first(of)}`,
-    'too-many-held': of => `${seats(of.count)} are held; ${count(of.limit)} is the most.`,
-    'held-twice': of => `Hold a wheelchair place or the seats that it replaces, not both: ${of.where}.`,
-    'over-capacity': of => `${count(of.count)} places, but the hall is licensed for ${count(of.limit)}.`,
+      `${counted(of.count, 'companion seat')} ${have(of.count)} no wheelchair space${first(of)}`,
+    'too-many-held': of => `${seats(of.count)} are held. The maximum is ${count(of.limit)}.`,
+    'held-twice': of => `Hold either a wheelchair space or the seats it replaces, but not both: ${of.where}.`,
+    'over-capacity': of =>
+      `The plan’s capacity is ${count(of.count)}, but the hall is licensed for ${count(of.limit)}.`,
     'no-companion': of =>
-      `${counted(of.count, 'wheelchair place')} ${have(of.count)} no companion seat${first(of)}`,
+      `${counted(of.count, 'wheelchair space')} ${have(of.count)} no companion seat${first(of)}`,
   } satisfies Record<ProblemKind, ProblemSentence>,
 }

@@ -1,26 +1,26 @@
 import { noRow } from '../../../halls/place-label'
 import { count, counted, isOne } from '../format'
 
-/** Typing a hall. */
+/** Creating a seating plan from a typed description. */
 export const typingText = {
-  lines: 'The hall, line by line',
+  lines: 'Description of the hall',
   take: 'Use this plan',
   cancel: 'Cancel',
-  keeps: 'A section whose lines you change is drawn anew. The others stay.',
+  keeps: 'Any section you edit here is redrawn. Other sections are not affected.',
   loses: (section: string, n: number) => `${section} would lose ${counted(n, 'seat')}.`,
   losesMarks: (section: string, n: number) =>
-    `${section}: ${counted(n, 'seat')} would lose a mark or change price zone.`,
-  typeAll: 'A section keeps only the seats that you type.',
+    `${section}: ${counted(n, 'seat')} would lose an attribute or change price zone.`,
+  typeAll: 'Only the seats you list here will remain in the section.',
   usual: { section: 'Stalls', standing: 'Standing', pillar: 'Pillar', desk: 'Sound desk' },
   help: 'What you can type',
   /** Each example is a line that can be typed, and what it does. */
   examples: [
-    ['Stalls: door 2', 'begins a section'],
+    ['Stalls: door 2', 'starts a section'],
     ['A-O 1-20 odd left, aisle in the middle', 'draws 15 rows'],
-    ['P 1-4 wheelchairs with companions', 'two pairs'],
-    ['A-E zone Front', 'gives earlier rows a price zone'],
-    ['F 1-4 house seats', 'held; also press, artists, technical, access, quota'],
-    ['O 19-20 restricted view: pillar', 'with its reason'],
+    ['P 1-4 wheelchairs with companions', 'two wheelchair and companion pairs'],
+    ['A-E zone Front', 'sets the price zone of existing rows'],
+    ['F 1-4 house seats', 'holds seats; also press, artists, technical, access, quota'],
+    ['O 19-20 restricted view: pillar', 'marks seats and gives the reason'],
     ['N no seat 5 (pillar)', 'a missing seat; also (sound desk)'],
     ['Box A: 4 seats, left', 'a box beside the first section'],
     ['Balcony: tier First floor', 'the next section'],
@@ -31,33 +31,35 @@ export const typingText = {
   ],
   placeholder: 'A-O 1-20 odd left, aisle in the middle',
   inLine: (line: number, problem: string) => `Line ${count(line)}: ${problem}`,
-  unread: (n: number) => `${counted(n, 'line')} ${isOne(n) ? 'is' : 'are'} not fully read.`,
+  unread: (n: number) => `${counted(n, 'line')} ${isOne(n) ? 'is' : 'are'} not fully understood.`,
   problems: {
     'no-effect': (words: string) => `“${words}” has no effect here.`,
-    'no-such-row': (row: string) => `row ${row} is not drawn yet.`,
-    'row-or-seat': (n: string) => `say “without row ${n}” or “without seat ${n}”.`,
-    'several-boxes': (_: string) => 'give each box a line of its own, such as Box 1: 4 seats.',
-    'name-or-count': (digits: string) => `“${digits}” may be one number or two. Type a colon after the name.`,
+    'no-such-row': (row: string) => `row ${row} has not been added yet.`,
+    'row-or-seat': (n: string) => `type “without row ${n}” or “without seat ${n}”.`,
+    'several-boxes': (_: string) => 'put each box on its own line, such as Box 1: 4 seats.',
+    'name-or-count': (digits: string) =>
+      `“${digits}” could be one number or two. Put a colon after the name.`,
     'seat-or-count': (words: string) =>
-      `“${words}” may be one seat, or so many. Name the seats, such as 1-2, or seat 2.`,
+      `“${words}” could be a seat number or a quantity. Specify the seats, such as 1-2 or seat 2.`,
     'one-door': (words: string) =>
-      `a ticket names one door, not “${words}”. Give the rows or seats theirs: A-F door 1.`,
+      `a ticket can only show one door, so “${words}” cannot be used. Set doors by row or seat, such as A-F door 1.`,
     'lone-companion': (seat: string) =>
-      `no wheelchair place beside ${seat} lacks a companion. Mark that place first.`,
+      `there is no unpaired wheelchair space next to ${seat}. Mark the wheelchair space first.`,
     'rows-in-box': (name: string) =>
-      `“${name}” has seats without a row already. Delete that number of seats, or begin a new section.`,
-    'which-seats': (row: string) => `draw ${rowOrBox(row)} first, and mark its seats in another line.`,
-    'area-twice': (name: string) => `“${name}” has its standing places already. Give this area another name.`,
-    'mark-in-name': (words: string) => `put a comma before “${words}”, or the whole name in quotation marks.`,
-    'empty-section': (name: string) => `“${name}” begins a section, but no seats follow.`,
-    unknown: (words: string) => `“${words}” is not understood.`,
-    'row-order': (rows: string) => `the rows ${rows} do not follow each other.`,
-    'no-seats': (row: string) => `say which seats ${rowOrBox(row)} has, such as 1-20.`,
+      `“${name}” already has seats without a row. Delete that seat count or start a new section.`,
+    'which-seats': (row: string) => `add ${rowOrBox(row)} first, then mark its seats on a separate line.`,
+    'area-twice': (name: string) => `“${name}” is already a standing area. Give this one a different name.`,
+    'mark-in-name': (words: string) =>
+      `put a comma before “${words}”, or put the whole name in quotation marks.`,
+    'empty-section': (name: string) => `“${name}” starts a section that has no seats.`,
+    unknown: (words: string) => `“${words}” was not recognised.`,
+    'row-order': (rows: string) => `${rows} is not a valid range of rows.`,
+    'no-seats': (row: string) => `enter the seats for ${rowOrBox(row)}, such as 1-20.`,
     'row-twice': (row: string) =>
-      `${rowOrBox(row)} is drawn already. Begin a new section, or change its seats: ${inRow(row)}no seat 5 (pillar), or ${inRow(row)}1-2 wheelchair.`,
+      `${rowOrBox(row)} already exists. Start a new section, or change its seats: ${inRow(row)}no seat 5 (pillar), or ${inRow(row)}1-2 wheelchair.`,
     'no-such-seat': (row: string) => `${rowOrBox(row)} has no such seat.`,
-    'no-rows': (_: string) => 'begin with the rows, such as A-F.',
-    'too-many': (_: string) => 'a plan cannot have this number of places.',
+    'no-rows': (_: string) => 'start with the rows, such as A-F.',
+    'too-many': (_: string) => 'this number of seats is not allowed in a plan.',
   },
   /** The phrases that can be typed, separated by `|`. English ones work in every language. */
   word: {

@@ -2,23 +2,24 @@ import { counted, listOf } from '../format'
 
 export const firstStartText = {
   title: 'Welcome to your new box office',
-  intro: 'Set up your own house, join tills that are already selling, or try a demonstration house first.',
-  replacing: 'Does this computer replace a lost one?',
+  intro: 'Set up your own venue, join existing tills, or try the demo first.',
+  replacing: 'Is this computer replacing a lost one?',
 
   barred: (countries: readonly string[]) => `This till may not be used in ${listOf(countries)}.`,
-  barredWhy: 'Their laws ask for a certified device or program. Elsewhere, ask your tax adviser.',
+  barredWhy:
+    'The law there requires a certified device or certified software. In other countries, check with your tax adviser.',
   sources: 'Sources',
 
-  own: 'Set up your house',
-  ownIntro: 'You become the first admin. Add other users later, under Admin.',
+  own: 'Set up your venue',
+  ownIntro: 'You will be the first admin. You can add other users later under Admin.',
   submit: 'Create admin and sign in',
 
-  demo: 'Look around first',
+  demo: 'Try the demo',
   demoIntro:
-    'A hall with 600 seats, a standing room, two dozen events in the coming weeks, and a cashier, a manager and an admin.',
-  demoNote: 'All of it is made up. You can end the demo from the user menu.',
-  demoSubmit: 'Load the demonstration house',
-  demoLoading: 'Loading the demonstration house',
+    'The demo includes a 600-seat hall, a standing-only hall, two dozen upcoming events, and cashier, manager and admin accounts.',
+  demoNote: 'All the data is fictional. You can end the demo from the user menu.',
+  demoSubmit: 'Load demo venue',
+  demoLoading: 'Loading the demo venue',
   demoProgress: (events: number) =>
     events === 0 ? 'Creating the hall and its seats.' : `${counted(events, 'event')} on sale so far.`,
 }

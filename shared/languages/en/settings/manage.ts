@@ -1,13 +1,13 @@
-/** What all pages of the managers' screen say. */
+/** Text shared by all pages of the Manage screen. */
 export const manageText = {
   navigation: 'Management',
-  /** The headings in the side navigations of Manage, Cluster and Admin. */
+  /** The headings in the sidebars of Manage, Cluster and Admin. */
   groups: {
     programme: 'Programme',
     offers: 'Offers',
     settings: 'Settings',
     system: 'System',
-    people: 'Who has access',
+    people: 'Users and access',
     support: 'Support',
   },
   pages: {

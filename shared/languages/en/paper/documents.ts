@@ -6,12 +6,12 @@ export const documentsText = {
   title: 'Open as PDF',
   tickets: (chosen: number) => (isOne(chosen) ? 'Ticket' : ordersText.tickets(chosen)),
   printReceipt: 'Print the receipt',
-  sheets: 'Three on a page',
+  sheets: 'Three per page',
   refund: 'Refund receipt',
   receipt: { paid: 'Receipt', reserved: 'Reservation', deposit: 'Deposit receipt' },
   gifts: 'Gift cards',
   withGifts: 'Tickets and gift cards',
   invoice: 'Invoice',
   opens: (what: DocumentKind, name: string) =>
-    what === 'sheets' ? 'Tickets, three on a page, as PDF' : `${name} as PDF`,
+    what === 'sheets' ? 'Tickets, three per page, as PDF' : `${name} as PDF`,
 }

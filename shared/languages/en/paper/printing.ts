@@ -14,26 +14,28 @@ const problems: Record<NonNullable<PaperJob['problem']>, string> &
   Partial<Record<PrinterView['state'], string>> = {
   off: 'The printer is off or not connected.',
   slow: 'The printer is slow.',
-  'out-of-paper': 'The printer is out of paper. Put paper in: it continues by itself.',
-  'cover-open': 'The printer’s cover is open. Close it: it continues by itself.',
+  'out-of-paper': 'The printer is out of paper. Load more paper and printing will resume.',
+  'cover-open': 'The printer cover is open. Close it and printing will resume.',
   fault: 'The printer reports a fault.',
-  'no-printer': 'What answers at the printer’s address is not a receipt printer. Have the address checked.',
+  'no-printer':
+    'The device at the printer’s address is not a receipt printer. Ask a manager to check the address.',
   unconfirmed: 'The printer did not confirm what it printed.',
-  'no-order': 'Its order cannot be read right now.',
-  'key-revoked': 'This till’s ticket key was revoked. An admin creates a new one in Settings; then print.',
-  gone: 'The computer no longer lists the printer. Check its cable and the computer’s print service, or have another chosen in Settings.',
-  stopped: 'The printer is paused. Resume it in the computer’s settings: it continues by itself.',
-  refused: 'The printer takes no jobs. Check it in the computer’s settings.',
-  'needs-desktop': 'Only the desktop application prints on this till’s printer.',
+  'no-order': 'The order cannot be loaded right now.',
+  'key-revoked':
+    'This till’s ticket key has been revoked. Ask an admin to create a new one in Settings, then print again.',
+  gone: 'The computer can no longer find the printer. Check the cable and the computer’s print service, or ask a manager to choose another printer in Settings.',
+  stopped: 'The printer is paused. Resume it in the computer’s settings and printing will continue.',
+  refused: 'The printer is not accepting jobs. Check it in the computer’s settings.',
+  'needs-desktop': 'Only the desktop application can use this till’s printer.',
 }
 
-const drawerPapers = { z: 'Z report', x: 'X report of shift', provisional: 'Count of shift', slip: 'Slip' }
+const drawerPapers = { z: 'Z report', x: 'X report for shift', provisional: 'Count for shift', slip: 'Slip' }
 const drawerPaperIs: Record<PaperJob['state'], string> = {
-  waiting: 'waits for the printer',
+  waiting: 'is waiting for the printer',
   printing: 'is being printed',
-  printed: 'is printed',
+  printed: 'has been printed',
   unsure: 'may be incomplete',
-  failed: 'is not printed',
+  failed: 'was not printed',
 }
 
 const documentNames: Record<LastDocument, string> = {
@@ -47,21 +49,19 @@ export const printingText = {
   label: 'Printing',
   left: 'Left for collection',
   again: 'Print',
-  leave: 'Leave it',
+  leave: 'Skip printing',
   all: (n: number) => `Print all ${count(n)}`,
-  leaveAll: 'Leave them',
-  several: (n: number) => `${count(n)} sales are not printed`,
+  leaveAll: 'Skip all',
+  several: (n: number) => `${count(n)} sales have not been printed`,
   others: (n: number) =>
-    isOne(n)
-      ? 'Another sale needs a look at the printer.'
-      : `${count(n)} other sales need a look at the printer.`,
+    isOne(n) ? 'Check the printer for one other sale.' : `Check the printer for ${count(n)} other sales.`,
   alsoWaiting: (numbers: string) => `Also waiting: ${numbers}`,
   shareUnreachable:
-    'The shared printer cannot be reached. Check its name, that the other computer is on, and that the printer is shared.',
+    'The shared printer cannot be reached. Check that its name is correct, the other computer is on and the printer is shared.',
   document: 'PDF',
-  mail: 'Send by e-mail',
+  mail: 'Send by email',
   asDocument: (what: LastDocument) => `${documentNames[what]} as PDF`,
-  ticketsOf: (number: string) => `Tickets of ${number} as PDF`,
+  ticketsOf: (number: string) => `Tickets for ${number} as PDF`,
   /** Shown when nothing was printed automatically. */
   noJob: (what: LastDocument, hasPrinter: boolean) =>
     what !== 'tickets'
@@ -77,18 +77,18 @@ export const printingText = {
     if (state === 'printing') return `Printing ${Math.min(printed + 1, all(job))} of ${all(job)} · ${number}`
     if (state === 'failed') return `Not printed: ${papers(job).toLowerCase()} · ${number}`
     const asked = isOne(sent - printed) ? 'One item' : `${sent - printed} items`
-    return `${asked} of ${number} may already be printed`
+    return `${asked} for ${number} may already have been printed`
   },
   problem: (state: PrinterView['state']): string | undefined => problems[state],
-  /** @param advice replaces the usual words for the job's problem */
+  /** @param advice replaces the default message for the job's problem */
   detail: ({ state, problem, sent, printed, drawerPaper }: PaperJob, advice?: string): string | undefined => {
     const why = state === 'printed' || !problem ? undefined : (advice ?? problems[problem])
     if (state !== 'unsure') return why
     const check = drawerPaper
-      ? 'Check the printer. Another print is marked as a copy.'
+      ? 'Check the printer. A reprint will be marked as a copy.'
       : printed > 0
-        ? `${printed} certainly came out, up to ${sent} may have. Check the printer first.`
-        : 'Check the printer: print only if nothing came out.'
+        ? `Between ${printed} and ${sent} items were printed. Check the printer first.`
+        : 'Check the printer, and print again only if nothing came out.'
     return why ? `${why}\n${check}` : check
   },
 }

@@ -6,9 +6,9 @@ const whyUnusable = {
   'used-up': 'has already been used up',
   'not-yet': 'is not valid yet',
   ended: 'is no longer valid',
-  'other-event': 'is only for other events',
-  unpaid: 'is not paid for yet',
-  cancelled: 'was cancelled',
+  'other-event': 'is only valid for other events',
+  unpaid: 'has not been paid for yet',
+  cancelled: 'has been cancelled',
   'other-currency': 'is in another currency',
 }
 
@@ -17,26 +17,26 @@ export const codeSentences: Sentences<typeof codeRefusals> = {
     reason
       ? {
           what: `The gift card “${code}” ${whyUnusable[reason]}.`,
-          next: 'No money was moved. Check the code, or choose another method.',
+          next: 'No payment or refund was made. Check the code, or choose another method.',
         }
       : {
           what:
             balanceMinor === 0
               ? 'Nothing is left on this gift card.'
               : 'There is not enough money on this gift card.',
-          next: 'No money was taken. Check its balance, and pay the rest another way.',
+          next: 'No money was taken. Check its balance and take the rest by another method.',
         },
   VOUCHER_UNUSABLE: ({ code, reason }) => ({
     what: `The voucher “${code}” ${whyUnusable[reason]}.`,
     next: 'Nothing was sold. Remove the voucher, or use another one.',
   }),
   GIFT_SPENT: ({ code }) => ({
-    what: `The gift card “${code}” has been used, so it cannot come back.`,
-    next: 'Nothing was given back. Refund the rest of the order without it.',
+    what: `The gift card “${code}” has been used, so it cannot be refunded.`,
+    next: 'Nothing was refunded. Refund the rest of the order without it.',
   }),
   GIFT_IS_SOLD: ({ code }) => ({
     what: `The gift card “${code}” was sold at a till.`,
-    next: 'Refund it in its order, so that the money goes back too.',
+    next: 'Refund it from its order so that the customer gets their money back.',
   }),
   CODE_TAKEN: ({ code }) => ({
     what: `Another card already has the code “${code}”.`,

@@ -3,38 +3,44 @@ import type { Sentences } from '../../sentence'
 
 export const drawerSentences: Sentences<typeof drawerRefusals> = {
   NO_SHIFT: ({ why }) => ({
-    what: why === 'none' ? 'No drawer is in this till.' : 'This drawer’s business day is over.',
-    next: 'Start a shift to take or give cash.',
+    what: why === 'none' ? 'There is no drawer in this till.' : 'The business day for this drawer has ended.',
+    next: 'Start a shift to take or pay out cash.',
   }),
   SHIFT_IS: ({ drawer, state, terminalId }) => ({
     what: `${drawer === 0 ? 'The safe' : `Drawer ${drawer}`} ${
       {
-        open: terminalId ? `is in till ${terminalId}` : 'is not counted',
+        open: terminalId ? `is in till ${terminalId}` : 'has not been counted',
         paused: 'has a paused shift',
         counting: 'is being counted',
-        closed: 'was closed meanwhile',
-        over: 'has an earlier day’s shift',
+        closed: 'has already been closed',
+        over: 'still has a shift from an earlier day',
       }[state]
     }.`,
-    next: 'Look at it under Drawer.',
+    next: 'Check it on the Cash drawer screen.',
   }),
   HOLDS_LESS: ({ isSafe }) => ({
-    what: `By the books, the ${isSafe ? 'safe' : 'drawer'} does not hold that much.`,
+    what: `This is more than the recorded balance of the ${isSafe ? 'safe' : 'drawer'}.`,
     next: isSafe
-      ? 'Check the amount. A manager records cash from the bank under Drawer → Safe → Cash in.'
+      ? 'Check the amount. A manager can record cash from the bank under Cash drawer → Safe → Cash in.'
       : 'Check the amount.',
   }),
   PAPER_NUMBERS_NEEDED: () => ({
-    what: 'Since the restore or take-over, the next number may already be on paper.',
-    next: 'Enter the last numbers under Drawer, then try again.',
+    what: 'The next number may have been printed before the restore or the switch to the standby computer.',
+    next: 'Enter the last numbers under Cash drawer, then try again.',
   }),
   PAPER_NUMBER_WRONG: ({ why, known }) => ({
     what: {
-      lower: `Number ${known} was already given.`,
+      lower: `Number ${known} has already been issued.`,
       absurd: `That is too far above ${known}, the last known number.`,
       'above-shifts': 'There cannot be more Z reports than shifts.',
     }[why],
-    next: why === 'lower' ? 'Keep it, unless a paper has a higher one.' : 'Look at the paper again.',
+    next:
+      why === 'lower'
+        ? 'Keep this number unless a printed document shows a higher one.'
+        : 'Check the printed document again.',
   }),
-  WITNESS_NEEDED: () => ({ what: 'This needs a witness.', next: 'Ask another supervisor for their PIN.' }),
+  WITNESS_NEEDED: () => ({
+    what: 'This needs a witness.',
+    next: 'Ask another supervisor to enter their PIN.',
+  }),
 }

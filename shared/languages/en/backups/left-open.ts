@@ -4,22 +4,22 @@ import { count, counted, isOne, listOf } from '../format'
 const firstOf = (all: readonly string[]) =>
   listOf(all.length > 4 ? [...all.slice(0, 3), `${count(all.length - 3)} more`] : all)
 
-/** What a restore has left open, for the day, the audit and the health page. */
+/** Unresolved items after a restore, shown in the daily reconciliation, the integrity check and Health. */
 export const leftOpenText = {
   waiting: {
-    title: 'The books are not complete since the restore or take-over',
-    next: 'Under Cluster → Backups, an admin sees which tills to start, and decides about the rest.',
+    title: 'Some records are missing after the restore or failover',
+    next: 'An admin can see which tills to start and resolve any conflicts under Cluster → Backups.',
   },
   gaps: {
-    title: 'A restore has left gaps in the books',
-    next: 'Keep the printed Z reports, slips, receipts and invoices with the accounts. What was entered again from them is in the figures already: do not book it twice.',
+    title: 'A restore has left gaps in the accounts',
+    next: 'Keep the printed Z reports, slips, receipts and invoices with the accounts. Anything you re-entered from them is already included in the figures, so do not record it twice.',
   },
   tills: (names: readonly string[]) =>
-    `${listOf(names)} ${isOne(names.length) ? 'has not reported what it' : 'have not reported what they'} did last.`,
+    `${listOf(names)} ${isOne(names.length) ? 'has not reported its' : 'have not reported their'} latest activity.`,
   sales: (numbers: readonly string[]) =>
-    `${isOne(numbers.length) ? 'Order' : 'Orders'} ${firstOf(numbers)} ${isOne(numbers.length) ? 'waits' : 'wait'} for a decision.`,
+    `${isOne(numbers.length) ? 'Order' : 'Orders'} ${firstOf(numbers)} ${isOne(numbers.length) ? 'is waiting' : 'are waiting'} for a decision.`,
   conflicts: (howMany: number) =>
-    `${counted(howMany, 'lost change waits', 'lost changes wait')} for a decision.`,
+    `${counted(howMany, 'lost change is waiting', 'lost changes are waiting')} for a decision.`,
   skippedZ: (from: number, to: number) =>
     from === to
       ? `Z report ${from} is missing, and its number was skipped.`
@@ -29,51 +29,53 @@ export const leftOpenText = {
       ? `Cash movement ${from} is missing, and its number was skipped.`
       : `Cash movements ${from} to ${to} are missing, and their numbers were skipped.`,
   skippedPapers: (upTo: readonly string[]) =>
-    `The numbers up to ${listOf(upTo)} were skipped. Their orders, receipts and invoices exist only on paper.`,
+    `Numbers up to ${listOf(upTo)} were skipped. The orders, receipts and invoices with those numbers exist only on paper.`,
   lostTills: (names: readonly string[]) =>
-    `The last orders, receipts and invoices of ${listOf(names)} are missing, unless another till brought them back or they were entered again.`,
+    `The latest orders, receipts and invoices from ${listOf(names)} are missing, unless they were recovered from another till or re-entered.`,
   lostOrder: (tills: readonly string[]) =>
-    `The last orders and gift cards of ${listOf(tills)} may be missing since the restore or take-over. Show the customer’s ticket or receipt to a manager: see “After a restore” in the manual.`,
+    `The latest orders and gift cards from ${listOf(tills)} may have been lost in the restore or failover. Show the customer’s ticket or receipt to a manager, who can follow “After a restore” in the manual.`,
   orderMayLack: {
     title: 'This order may be incomplete',
     next: (tills: readonly string[]) =>
-      `A later payment or refund at ${listOf(tills)} may be missing. Ask for the customer’s receipt before you take or give money.`,
+      `A later payment or refund at ${listOf(tills)} may be missing. Check the customer’s receipt before you take a payment or give a refund.`,
   },
   reentry: {
-    says: (tills: readonly string[]) => `Places sold at ${listOf(tills)} may look free`,
-    next: 'Those sales have yet to be entered again from paper.',
-    title: 'Enter what was lost',
+    says: (tills: readonly string[]) => `Seats sold at ${listOf(tills)} may show as available`,
+    next: 'Those sales still need to be re-entered from paper records.',
+    title: 'Re-enter lost transactions',
     steps: [
-      'Under Drawer, enter the last numbers on paper, if the till asks for them.',
-      'Count and close each drawer that is open again, but not the safe. On its Z report, book the difference with Correct.',
-      'In a new shift, enter each missing sale, reservation, invoice, payment, refund, gift card and petty cash. Move no money.',
-      'Book that shift’s cash as a drop to the safe, and close it.',
-      'At the safe, enter what went to or came from the bank. Then count and close the safe.',
-      'Check that the folder for backups, on this page, is on another disk.',
+      'Under Cash drawer, enter the last printed numbers if the till asks for them.',
+      'Count and close each drawer that has reopened, except the safe. On its Z report, click Correct to record the difference.',
+      'In a new shift, enter each missing sale, reservation, invoice, payment, refund, gift card and petty cash slip. Do not take or pay out any money.',
+      'Record that shift’s cash as a drop to the safe, then close the shift.',
+      'For the safe, enter any bank deposits and withdrawals. Then count and close the safe.',
+      'Check that the backup folder shown on this page is on another disk.',
     ],
     manual: '“After a restore” in the manual explains each step.',
-    done: 'Everything is entered',
+    done: 'Mark as done',
     doubt: (till: string) =>
-      `End this reminder? The counters then no longer warn that places sold at ${till} may look free.`,
-    answers: { yes: 'Yes, end it', no: 'Keep it' },
+      `Dismiss this reminder? Cashiers will no longer be warned that seats sold at ${till} may show as available.`,
+    answers: { yes: 'Yes, dismiss', no: 'Keep reminder' },
   },
   shiftAdvice:
-    'So a difference need not be anybody’s mistake. Correct the safe only if that till will not come back. “After a restore” in the manual says how, and which Z report counts.',
+    'This means that a difference may not be anyone’s mistake. Only correct the safe if that till is permanently lost. “After a restore” in the manual explains how, and which Z report to use.',
   strayCash: (shift: number, sum: string) =>
-    `${sum} in cash belongs to shift ${shift}, which is missing. No Z report here has it.`,
+    `${sum} in cash belongs to shift ${shift}, which is missing. It is not included in any Z report here.`,
   giveUpAnswers: { yes: 'Yes, stop waiting', no: 'Keep waiting' },
   giveUp: (till: string) =>
-    `Stop waiting for ${till}? What only that till knows stays missing, and places that it sold can be sold again.`,
+    `Stop waiting for ${till}? Anything recorded only on that till will remain missing, and seats that it sold could be sold again.`,
 }
 
-/** The question for the last numbers on paper. */
+/** The form that asks for the last printed document numbers. */
 export const paperNumbersText = {
-  title: 'Last numbers on paper',
-  why: (tills: readonly string[]) => `The house went on without ${listOf(tills)}.`,
-  startOrCorrect: 'Ask an admin which tills to start, or correct each number that is higher on paper.',
-  correct: 'Correct each number that is higher on paper.',
-  where: 'See “Last numbers” on the newest Z report, and later papers. Add the shifts started since.',
-  ofVenue: 'Of the whole house',
+  title: 'Last printed numbers',
+  why: (tills: readonly string[]) => `Selling has resumed without ${listOf(tills)}.`,
+  startOrCorrect:
+    'Ask an admin which tills to start, or update the numbers below if your printouts show higher ones.',
+  correct: 'Update the numbers below if your printouts show higher ones.',
+  where:
+    'Check “Last numbers” on the latest Z report and anything printed after it. Include any shifts started since then.',
+  ofVenue: 'Across all tills',
   ofTill: (terminalId: string) => `Only numbers that begin with ${terminalId}`,
   series: {
     lastZ: 'Z report',
@@ -84,13 +86,14 @@ export const paperNumbersText = {
     lastReceipt: 'Receipt',
     lastInvoice: 'Invoice',
   } satisfies Record<PaperSeries, string>,
-  noNumber: 'Type only the digits of the number. Other tills’ numbers do not count here.',
-  confirm: 'Go on',
-  answers: { yes: 'Yes, go on', no: 'Check again' },
-  noneHigher: 'Is no number higher on paper? You are asked only once.',
-  higher: (numbers: readonly string[]) => `Go on after ${listOf(numbers)}? This cannot be undone.`,
+  noNumber: 'Enter digits only. Ignore numbers from other tills.',
+  confirm: 'Continue',
+  answers: { yes: 'Yes, continue', no: 'Check again' },
+  noneHigher: 'Are you sure that no printout has a higher number? You will not be asked again.',
+  higher: (numbers: readonly string[]) =>
+    `Continue numbering after ${listOf(numbers)}? This cannot be undone.`,
   due: {
-    says: 'The last numbers on paper have not been entered yet',
-    next: 'Enter them under Drawer. Until then no shift opens or closes.',
+    says: 'The last printed numbers have not been entered yet',
+    next: 'Enter them under Cash drawer. Until then, shifts cannot be opened or closed.',
   },
 }

@@ -2,31 +2,32 @@
 export const backup = {
   missing: (path: string) => `${path} does not exist.`,
   isFolder: (path: string) => `${path} is a folder.`,
-  denied: (path: string) => `${path} cannot be accessed by this application.`,
+  denied: (path: string) => `The application does not have permission to access ${path}.`,
   readOnly: (path: string) => `${path} is on a read-only disk.`,
-  diskFull: (path: string) => `${path} does not fit: the disk is full.`,
+  diskFull: (path: string) => `${path} cannot be saved because the disk is full.`,
   unusable: (path: string, code: string) => `${path} cannot be used (${code}).`,
-  closedEarly: 'The application was closed before it was finished.',
+  closedEarly: 'The application was closed before the operation finished.',
   noTool: (tool: string, version: string, path: string) =>
-    `${tool}, which comes with etcd, is not on this computer. Put the one from etcd ${version} next to ${path}, or on the PATH.`,
+    `${tool} is not installed on this computer. Copy it from the etcd ${version} release to the same folder as ${path}, or add it to the PATH.`,
   notRestored: (why: string) => `The backup cannot be restored: ${why}`,
   noRoom: (neededMb: number, folder: string, freeMb: number) =>
     `This needs ${neededMb} MB in ${folder}, but only ${freeMb} MB are free.`,
-  connectionBroke: 'The connection to the cluster broke before the backup was complete.',
+  connectionBroke: 'The connection to the cluster was lost before the backup finished.',
   notABackup: (path: string) => `${path} is not a cluster backup.`,
   empty: (path: string) => `${path} is empty.`,
   damaged: (path: string) => `${path} is damaged. Use another backup.`,
   needsRoot:
-    'The cluster in this backup has users, and only its user “root” may read all of it. Sign in with the name and password that root had when the backup was taken.',
-  noStick: (path: string) => `${path} is on this computer’s own disk. Plug the stick in, and enter its path.`,
+    'The cluster in this backup uses authentication, and only the “root” user can read all of its data. Sign in as root with the password that was in use when the backup was taken.',
+  noStick: (path: string) =>
+    `${path} is on this computer’s internal disk. Plug in a USB drive and enter its path.`,
   holdsBackupFolder: (folder: string) =>
-    `This drive holds the automatic backups (${folder}), which are not encrypted. Leave it connected, and take another USB drive home.`,
+    `This drive holds the automatic backups (${folder}), which are not encrypted. Leave it connected and use another USB drive for off-site backups.`,
   holdsPlainBackups: (folder: string) =>
-    `${folder} contains backups that are not encrypted (files ending in .db). Move or delete them, or take another USB drive home.`,
-  disconnected: (path: string) => `The drive at ${path} was disconnected. Connect it, and try again.`,
+    `${folder} contains unencrypted backups (files ending in .db). Move or delete them, or use another USB drive.`,
+  disconnected: (path: string) => `The drive at ${path} was disconnected. Reconnect it and try again.`,
   driveFailed: (path: string) =>
-    `The drive with ${path} was disconnected or is faulty. Connect it again, or use another one.`,
-  wrongKey: () => 'This key does not open the backup. Check its thirty digits.',
-  tooSlow: (path: string) => `${path} cannot be read in time.`,
-  allNodesDamaged: 'The data of every node on this computer is damaged. Restore a backup instead.',
+    `The drive containing ${path} was disconnected or is faulty. Reconnect it or use another drive.`,
+  wrongKey: () => 'This key does not match the backup. Check all 30 digits.',
+  tooSlow: (path: string) => `Reading ${path} timed out.`,
+  allNodesDamaged: 'Every node on this computer has corrupt data. Restore a backup instead.',
 }

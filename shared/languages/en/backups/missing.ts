@@ -1,20 +1,21 @@
 import { counted, listOf } from '../format'
 
-/** The counter's strings about missing sales. */
+/** Warnings about missing sales, shown at the counter. */
 export const missingText = {
   title: 'Missing sales',
   sales: (n: number) => counted(n, 'sale is missing', 'sales are missing'),
   changes: (n: number) => counted(n, 'change is missing', 'changes are missing'),
-  kept: 'This was done before the restore or take-over, and has not come back. Take and pay out no money for it until an admin has decided.',
-  order: (number: string) => `Order ${number} is missing since the restore or take-over.`,
+  kept: 'These were made before the restore or failover and have not been recovered. Do not take payments or give refunds for them until an admin has reviewed them.',
+  order: (number: string) => `Order ${number} has been missing since the restore or failover.`,
   orderNext:
-    'It was really made. Do not sell it again, and pay nothing out. An admin decides under Cluster → Backups.',
-  givenUp: (number: string) => `Order ${number} was given up after a restore.`,
-  stepGivenUp: 'A change to this order was given up after a restore.',
+    'The order is genuine. Do not sell the tickets again or give a refund. An admin needs to review it under Cluster → Backups.',
+  givenUp: (number: string) => `Order ${number} was discarded after a restore.`,
+  stepGivenUp: 'A change to this order was discarded after a restore.',
   locked: 'Locked since the restore',
-  shiftLocked: 'This shift is locked since the restore or take-over. Call an admin.',
-  tills: (names: readonly string[]) => `Places sold at ${listOf(names)} may look free`,
-  tillsWhy: 'The last sales there may be missing. Sell on, but not the seats on those receipts.',
-  show: 'Show them',
-  decide: 'Decide',
+  shiftLocked: 'This shift has been locked since the restore or failover. Contact an admin.',
+  tills: (names: readonly string[]) => `Seats sold at ${listOf(names)} may show as available`,
+  tillsWhy:
+    'The latest sales made there may be missing. You can keep selling, but avoid the seats on those receipts.',
+  show: 'Show details',
+  decide: 'Resolve',
 }

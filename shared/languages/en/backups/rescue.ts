@@ -3,56 +3,59 @@ import { count, isOne } from '../format'
 const salesOf = (sales: number) => (isOne(sales) ? 'the last sale' : `the last ${count(sales)} sales`)
 
 export const rescueText = {
-  title: 'The nodes on this computer do not start',
+  title: 'The nodes on this computer will not start',
   /** Some nodes have lost data. */
   missing: 'Data is missing on this computer',
   /** All nodes have lost their data. */
-  gone: 'The data of this house is gone from this computer',
-  intro: 'Nothing can be sold until this is mended. Try these in order. No data is ever deleted.',
-  why: 'What the nodes say',
+  gone: 'This venue’s data is no longer on this computer',
+  intro: 'You cannot sell until this is fixed. Try these options in order. None of them deletes any data.',
+  why: 'Node error messages',
 
   nodes: {
-    title: 'What the nodes have',
+    title: 'Data on each node',
     node: 'Node',
-    has: 'Its data',
-    data: { none: 'No data', older: 'An older copy', another: 'The data of another node' },
+    has: 'Data',
+    data: { none: 'No data', older: 'An older copy', another: 'Another node’s data' },
     sales: (lacks: number | undefined) => {
       if (lacks === undefined) return 'Has data'
-      return lacks === 0 ? 'Has every sale of this till' : `Without ${salesOf(lacks)} of this till`
+      return lacks === 0 ? 'Has all of this till’s sales' : `Missing ${salesOf(lacks)} from this till`
     },
     written: (at: string) => `Last written ${at}`,
   },
 
   again: {
-    title: '1. Start again',
+    title: '1. Restart the nodes',
     about:
-      'Helps if the computer was busy, if its disk was full and has space again, or if a disk was not connected.',
-    go: 'Start again',
+      'Try this if the computer was overloaded, or if you have freed up space on a full disk or reconnected a disk.',
+    go: 'Restart nodes',
   },
 
   rebuild: {
-    title: (node: string) => `2. Go on with ${node}`,
+    title: (node: string) => `2. Rebuild from ${node}`,
     about: (lacks: number | undefined) => {
-      if (lacks === 0) return 'It has every sale of this till. The other nodes copy what it has.'
-      const lost = lacks === undefined ? 'sales that it never got' : `${salesOf(lacks)} of this till`
-      return `The other nodes copy what it has. It lacks ${lost}: the journals of the tills have them, and they are recovered, too.`
+      if (lacks === 0)
+        return 'This node has all of this till’s sales. Its data will be copied to the other nodes.'
+      const lost =
+        lacks === undefined ? 'any sales that it never received' : `${salesOf(lacks)} from this till`
+      return `This node’s data will be copied to the other nodes. The tills’ journals will then be used to recover ${lost}.`
     },
-    busy: 'Checking the data of each node. This can take some minutes.',
+    busy: 'Checking the data on each node. This can take a few minutes.',
     go: 'Rebuild the nodes',
   },
 
   restore: {
     title: (number: number) => `${number}. Restore a backup`,
-    about: 'If no node has good data. You first see what the backup lacks, and how much of that comes back.',
+    about:
+      'Use this if no node has usable data. Before restoring, you will see what is missing from the backup and how much can be recovered.',
     go: 'Choose a backup…',
   },
 
   anew: {
-    open: 'Begin an empty house instead…',
-    title: 'Begin an empty house',
+    open: 'Start a new venue instead…',
+    title: 'Start a new venue',
     about:
-      'For a computer that gets another house. Everything of the old one, its backups too, is moved to a folder of its own in the data folder.',
-    busy: 'Moving the old house aside.',
-    go: 'Begin an empty house',
+      'Use this to set up a different venue on this computer. All of the old venue’s data, including its backups, will be moved to a subfolder of the data folder.',
+    busy: 'Moving the old venue’s data.',
+    go: 'Start a new venue',
   },
 }

@@ -1,156 +1,161 @@
 import type { LackedKind } from '../../../backups/restoring'
 import { count, counted, formatMoney, listOf } from '../format'
 
-/** What the guided restore says. */
+/** Text for the restore wizard. */
 export const restoreText = {
   title: 'Restore a backup',
   open: 'Restore a backup…',
-  stages: { choose: 'Choose', preview: 'What will happen', progress: 'Restore', result: 'Result' },
-  keep: 'Keep everything as it is',
-  hide: 'Let it run in the background',
+  stages: { choose: 'Choose', preview: 'Preview', progress: 'Restore', result: 'Result' },
+  keep: 'Cancel restore',
+  hide: 'Run in the background',
   another: 'Choose another backup',
 
   choose: {
-    title: 'Which backup?',
+    title: 'Choose a backup',
     about:
-      'The newest one is usually right, also if it is not verified yet. Choosing checks it, and changes nothing.',
+      'The latest backup is usually the best choice, even if it has not been verified yet. Choosing a backup checks it without changing anything.',
     path: 'Folder or file',
-    hint: 'If the backup is on another disk or a USB stick, enter its full path.',
+    hint: 'If the backup is on another disk or a USB drive, enter its full path.',
     look: 'Show',
-    none: 'There is no backup in this folder.',
+    none: 'There are no backups in this folder.',
     from: 'Till or file',
     go: 'Choose',
-    goOf: (taken: string) => `Choose the backup of ${taken}`,
+    goOf: (taken: string) => `Choose the backup from ${taken}`,
   },
 
   preview: {
-    looking: 'Checking the backup. Nothing is changed yet.',
+    looking: 'Checking the backup. Nothing has been changed yet.',
     backup: (venue: string | undefined, orders: number, last: string | undefined) =>
       `${venue ? `Backup of “${venue}”` : 'Backup'}: ${counted(orders, 'order')}${last ? `, last change ${last}` : ''}`,
-    foreign: (venue: string | undefined) => `This backup is of another house${venue ? `: “${venue}”` : ''}`,
+    foreign: (venue: string | undefined) => `This backup is from another venue${venue ? `: “${venue}”` : ''}`,
     foreignMore: (own: string | undefined) =>
-      `It replaces ${own ? `“${own}”` : 'this house'} at every till, and takes over none of its sales, people or tills. ` +
-      'You need an admin’s password of the other house, also to go back. To go back, restore this house’s newest backup.',
+      `It will replace ${own ? `“${own}”` : 'this venue'} on every till. Your current sales, users, customers and tills will not be carried over. ` +
+      'You will need an admin password for the other venue, even to switch back. To switch back, restore this venue’s latest backup.',
     faulty: (errors: number) => `The check found ${counted(errors, 'error')} in this backup`,
     faultyMore: 'Choose an earlier one if you can.',
     newer: (taken: string) => `This folder has a newer backup: ${taken}`,
     newerMore:
-      'Choose that one if you can. What only it has is lost otherwise, and its places can be sold again.',
-    aside: (baskets: number) => `${counted(baskets, 'basket')} put aside since the backup will not come back`,
+      'Choose that one if you can. Otherwise, anything that exists only in the newer backup will be lost, and those seats could be sold again.',
+    aside: (baskets: number) => `${counted(baskets, 'basket')} parked since the backup will not be recovered`,
     asideMore: (baskets: { customerName: string; tickets: number }[]) =>
-      `${listOf(baskets.map(one => `${one.customerName} (${counted(one.tickets, 'ticket')})`))}. To keep the places, recall and reserve them first.`,
-    asideUnknown: 'Baskets put aside since the backup do not come back.',
+      `${listOf(baskets.map(one => `${one.customerName} (${counted(one.tickets, 'ticket')})`))}. To keep the seats, recall each basket and reserve it first.`,
+    asideUnknown: 'Baskets parked since the backup will not be recovered.',
     before: 'Before you start',
     noUndo: {
       changes:
-        'A restore does not undo what staff did: a wrong sale, price or import comes back from the journals, too. Correct it on its own page.',
+        'A restore does not undo mistakes. An incorrect sale, price or import will be recovered from the journals along with everything else, so correct it on the relevant page instead.',
       sales:
-        'A restore does not undo what staff sold: a wrong sale comes back from the journals, too. Refund it instead.',
+        'A restore does not undo mistakes. An incorrect sale will be recovered from the journals along with the others, so refund it instead.',
     },
     stands:
-      'No till can sell meanwhile: for a minute, or for several if thousands of changes come back. Open baskets are emptied, so finish those sales first.',
+      'Selling will stop on all tills for about a minute, or several minutes if there are thousands of changes to recover. Open baskets will be emptied, so finish those sales first.',
     oneComputer:
-      'If another computer ran the house before, keep it switched off, or both will sell the same places.',
-    wayBack: 'Nothing is deleted. If the restore fails, the present data comes back by itself.',
+      'If the venue previously ran on another computer, keep that computer switched off. Otherwise both could sell the same seats.',
+    wayBack: 'Nothing will be deleted. If the restore fails, your current data is put back automatically.',
     word: 'restore',
     confirm: (word: string) => `Type “${word}” to confirm`,
     go: 'Restore',
-    goForeign: 'Replace this house',
+    goForeign: 'Replace this venue',
   },
 
   lacks: {
-    title: 'What the backup lacks',
+    title: 'Changes since the backup',
     outlooks: {
-      complete: { what: 'The backup lacks nothing', more: 'No till has sold or changed anything since.' },
+      complete: {
+        what: 'The backup is up to date',
+        more: 'No till has sold or changed anything since it was taken.',
+      },
       all: {
-        what: 'All of it comes back by itself',
-        more: 'This till’s journal has everything that was done since.',
+        what: 'Everything will be recovered automatically',
+        more: 'This till’s journal contains every change made since the backup.',
       },
       known: {
-        what: 'What this till knows comes back by itself',
-        more: 'Its journal has what all tills did until it was last connected.',
+        what: 'Changes recorded on this till will be recovered automatically',
+        more: 'Its journal covers all tills up to the time it was last connected.',
       },
       clash: {
-        what: 'Some of it may clash with the backup',
-        more: 'The backup has sales or other changes that the house lacks now. Where both took the same place or changed the same thing, the backup wins, and the other is listed for you to decide.',
+        what: 'Some changes may conflict with the backup',
+        more: 'The backup contains sales or other changes that are not in your current data. If the same seat was sold or the same item was changed in both, the backup takes priority and the conflict is listed for you to resolve.',
       },
       part: {
-        what: 'Not all of it may come back',
-        more: 'This till’s journal has gaps. What no other till has either is lost.',
+        what: 'Some changes may not be recovered',
+        more: 'This till’s journal has gaps. The missing changes will be lost unless another till recorded them.',
       },
       sales: {
-        what: 'Only sales come back',
-        more: 'When the backup was taken, the tills noted only their sales, with refunds and other steps on orders. Everything else goes back to that time.',
+        what: 'Only sales will be recovered',
+        more: 'When this backup was taken, the tills’ journals recorded only sales, refunds and other order changes. Everything else will revert to the time of the backup.',
       },
       nothing: {
-        what: 'Nothing comes back from this computer',
-        more: 'It has no journal of the backup’s house, so it cannot tell what was done since. What no other till brings is lost.',
+        what: 'Nothing can be recovered from this computer',
+        more: 'It has no journal for the venue in this backup. Later changes will be lost unless another till recorded them.',
       },
     },
-    allButBaskets: 'All but the baskets comes back by itself',
+    allButBaskets: 'Everything except parked baskets will be recovered automatically',
     again:
-      'Afterwards, check who was erased and which keys were revoked since, and erase and revoke them again.',
+      'After the restore, check whether any customers were erased or API keys revoked since the backup, and erase or revoke them again.',
     on: (tills: string[]) => `Switched on: ${listOf(tills)}.`,
-    off: (tills: string[]) => `Switched off: ${listOf(tills)}. Switch on what you can first.`,
+    off: (tills: string[]) => `Switched off: ${listOf(tills)}. Switch on as many as you can first.`,
     elsewhere: (tills: string[]) => `Other tills in the backup: ${listOf(tills)}.`,
-    replaced: 'If this computer replaces one of them, keep that one off: it brings nothing.',
+    replaced:
+      'If this computer replaces one of them, keep the old one switched off. Nothing will be recovered from it.',
     brings: {
-      changes: 'Each till that connects again brings what its journal has.',
-      sales: 'Each till that connects again brings only its own sales.',
+      changes: 'As each till reconnects, the changes in its journal will be recovered.',
+      sales: 'As each till reconnects, only its own sales will be recovered.',
     },
-    since: 'Since the backup',
+    since: 'Type of change',
     count: 'Number',
-    money: 'Money',
-    back: 'Comes back',
+    money: 'Amount',
+    back: 'Recoverable',
     sums: (money: Record<string, number>) =>
       listOf(Object.entries(money).map(([currency, minor]) => formatMoney(minor, currency))),
     all: 'all',
-    unlessClashing: 'unless it clashes',
+    unlessClashing: 'unless in conflict',
     some: (back: number, mayGrow: boolean) =>
       `${back > 0 ? count(back) : 'none'}${mayGrow ? ' from this till' : ''}`,
     kinds: {
       orders: 'Orders',
-      steps: 'Refunds and other steps on orders',
+      steps: 'Refunds and other order changes',
       'z-reports': 'Z reports',
       shifts: 'Shifts opened',
       movements: 'Cash in and out during shifts',
       settlements: 'Settlements',
       customers: 'Customers added or changed',
       erasures: 'Customers erased',
-      keys: 'Keys made or revoked',
+      keys: 'API keys created or revoked',
       events: 'Changes to events, prices and halls',
       other: 'Other changes',
     } satisfies Record<LackedKind, string>,
   },
 
   progress: {
-    about: 'Leave this computer on. This can take some minutes.',
+    about: 'Leave this computer on. This can take a few minutes.',
     steps: {
       checking: 'Checking the backup',
-      saving: 'Keeping the present data',
+      saving: 'Saving the current data',
       preparing: 'Unpacking the backup',
-      replacing: 'Putting it in place. Selling pauses',
-      returning: 'Bringing back what was done since',
+      replacing: 'Replacing the data (selling is paused)',
+      returning: 'Recovering later changes',
     },
   },
 
   result: {
-    title: 'The backup is restored',
+    title: 'The backup has been restored',
     counts: (back: number, open: number, isWaiting: boolean) =>
-      `${counted(back, 'change')} came back${open > 0 ? `, ${count(open)} left to decide` : isWaiting ? ' so far' : ', nothing to decide'}`,
+      `${counted(back, 'change')} recovered${open > 0 ? `, ${count(open)} to resolve` : isWaiting ? ' so far' : ', no conflicts'}`,
     sell: 'All tills can sell again.',
-    locked: 'You can sell. Only what those changes touch is locked until an admin has decided.',
+    locked:
+      'You can sell again. Anything affected by the unresolved changes is locked until an admin resolves them.',
     awaited: (tills: string[]) =>
-      `Not heard from yet: ${listOf(tills)}. Places that were sold there may look free. If this computer replaces the main computer, keep the old one off, or both will sell the same places. Switch each other till on, and invite it again if this computer is new. If one is replaced or gone for good, say so in the list.`,
+      `Still waiting for ${listOf(tills)}. Seats sold there may show as available. If this computer replaces the primary, keep the old one switched off, or both could sell the same seats. Switch on all other tills, and invite them again if this computer is new. If a till has been replaced or is permanently lost, click “Stop waiting” next to it in the list.`,
     paper:
-      'If a till stays away, have the newest Z report and all later papers at hand. The form “Last numbers on paper” asks for them before the next shift, and on a new computer before the first sale.',
-    signIn: 'Next, sign in as an admin of the restored house.',
-    mail: (messages: number) => `${counted(messages, 'e-mail')} may not have gone out`,
-    mailMore: 'Nothing is sent twice by itself. Decide in the Outbox what to send again.',
+      'If a till does not reconnect, have the latest Z report and all later printouts to hand. You will need them for the “Last printed numbers” form, which appears before the next shift (or before the first sale on a new computer).',
+    signIn: 'Next, sign in as an admin of the restored venue.',
+    mail: (messages: number) => `${counted(messages, 'email')} may not have been sent`,
+    mailMore: 'Emails are not resent automatically. Choose which ones to resend in the Outbox.',
     toOutbox: 'Open the Outbox',
-    toList: 'Show what is left to do',
+    toList: 'Show remaining tasks',
     close: 'Close',
-    failed: 'The restore did not work. Everything is as it was before',
-    stopped: 'The restore did not work, and this till cannot sell. No data was deleted',
+    failed: 'The restore failed. Nothing has been changed',
+    stopped: 'The restore failed and this till cannot sell. No data was deleted',
   },
 }

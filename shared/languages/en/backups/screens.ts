@@ -2,18 +2,19 @@ import type { BackupProblem } from '../../../backups/backups'
 import type { BackupTask } from '../../../backups/contract'
 import { count, counted, bytes as size } from '../format'
 
-/** What the page of the backups says. */
+/** Text for the Backups page. */
 export const backupsText = {
   title: 'Backups',
-  intro: 'A copy of everything: events, sales, customers and settings.',
+  intro: 'Each backup contains all events, sales, customers and settings.',
   size,
 
   last: {
-    hasErrors: (n: number) => `The data in the newest backup has ${counted(n, 'error')}`,
-    whichErrors: 'It does not count as verified. Put right what the proof names, then back up again.',
+    hasErrors: (n: number) => `The data in the latest backup has ${counted(n, 'error')}`,
+    whichErrors:
+      'This backup does not count as verified. Fix the errors listed under Integrity check, then back up again.',
     title: 'Last verified backup',
     never: 'None yet',
-    neverMore: 'Take one now. It is verified by restoring it to a temporary cluster.',
+    neverMore: 'Take a backup now. It will be verified by restoring it to a temporary cluster.',
     now: 'Just now',
     ago: (minutes: number) =>
       minutes < 120
@@ -22,72 +23,72 @@ export const backupsText = {
           ? `${count(Math.floor(minutes / 60))} hours ago`
           : `${count(Math.floor(minutes / (24 * 60)))} days ago`,
     more: (taken: string, bytes: number, keys: number, terminalId: string) =>
-      `Taken ${taken} by ${terminalId}: ${size(bytes)}, ${counted(keys, 'key')}, restored as a test, no errors.`,
+      `Created ${taken} by ${terminalId} (${size(bytes)}, ${counted(keys, 'key')}). A test restore found no errors.`,
     next: (at: string) => `Next backup ${at}.`,
-    notHere: 'This till takes no automatic backups. Choose a folder to start them.',
+    notHere: 'This till does not take automatic backups. Choose a folder to turn them on.',
     backUp: 'Back up and verify now',
   },
 
   steps: {
     saving: 'Writing the backup',
     checking: 'Restoring it to a temporary cluster and checking it',
-    preparing: 'Preparing the nodes’ data',
-    replacing: 'Replacing the cluster. The tills reconnect by themselves',
+    preparing: 'Preparing the data for each node',
+    replacing: 'Replacing the cluster. The tills will reconnect automatically',
   } satisfies Record<BackupTask['step'], string>,
 
   problems: {
     missing: {
       what: 'The backup folder does not exist',
-      next: 'Connect its disk or network, or choose another folder.',
+      next: 'Connect the disk or network share, or choose another folder.',
     },
     silent: {
-      what: 'The backup folder does not respond',
-      next: 'You can keep selling. Check that its disk or network is connected, or choose another folder.',
+      what: 'The backup folder is not responding',
+      next: 'You can keep selling. Check that the disk or network share is connected, or choose another folder.',
     },
     denied: {
-      what: 'This till is not allowed to write to the backup folder',
+      what: 'This till does not have permission to write to the backup folder',
       next: 'Change the folder’s permissions, or choose another folder.',
     },
     'not-root': {
-      what: 'Only the user “root” can back up this cluster',
-      next: 'Take the backup where the nodes run, or let this till sign in as root under Cluster → Access.',
+      what: 'Only the “root” user can back up this cluster',
+      next: 'Take the backup on the computer that runs the nodes, or have this till sign in as root under Cluster → Cluster connection.',
     },
     full: {
       what: 'There is not enough disk space',
-      next: 'Free some space, or choose a folder on another disk.',
+      next: 'Free up some space, or choose a folder on another disk.',
     },
     damaged: {
       what: 'A backup is damaged',
-      next: 'Use another one, and have its disk checked.',
+      next: 'Use another backup, and have the disk checked.',
     },
-    'no-backup': { what: 'This file is not a backup', next: 'Use another one.' },
+    'no-backup': { what: 'This file is not a backup', next: 'Choose another file.' },
     'no-tool': {
       what: 'The backup was saved, but cannot be verified here',
-      next: 'Install etcdutl next to etcd, then try again.',
+      next: 'Install etcdutl in the same folder as etcd, then try again.',
     },
     undone: {
-      what: 'The restore failed: everything is as it was before',
+      what: 'The restore failed. Nothing has been changed',
       next: 'You can keep selling. Try again at a quiet time, or use another backup.',
     },
     stopped: {
-      what: 'The cluster no longer starts, and nothing can be sold',
+      what: 'The cluster will not start, so no till can sell',
       next: 'Restart the application on this till.',
     },
     'store-full': {
-      what: 'The first backup needs room in the house’s storage',
-      next: 'Make room under Cluster → Health. Until then, the command “backup” can take one.',
+      what: 'The database is too full to take the first backup',
+      next: 'Reclaim space under Cluster → Health. Until then, you can take a backup with the “backup” command.',
     },
     'no-answer': {
-      what: 'The nodes did not answer to the end',
-      next: 'Try again when Cluster → Health shows that they answer.',
+      what: 'The nodes stopped responding partway through',
+      next: 'Try again when Cluster → Health shows that they are reachable.',
     },
-    failed: { what: 'The backup failed', next: 'That does not stop selling. Try again.' },
+    failed: { what: 'The backup failed', next: 'Selling is not affected. Try again.' },
   } satisfies Record<BackupProblem, { what: string; next: string }>,
 
   list: {
     title: 'Backups in this folder',
-    caption: 'Backups, the newest first',
-    taken: 'Taken',
+    caption: 'Backups, newest first',
+    taken: 'Created',
     by: 'By',
     till: (terminalId: string, isForeign: boolean) =>
       isForeign ? `${terminalId}, another venue` : terminalId,
@@ -98,76 +99,77 @@ export const backupsText = {
     violations: (n: number) => counted(n, 'error'),
     untried: 'not checked',
     restore: 'Restore…',
-    restoreOf: (taken: string) => `Restore the backup of ${taken}`,
-    empty: 'There is no backup in this folder yet.',
-    underWay: 'A backup is listed here once it is saved and checked.',
+    restoreOf: (taken: string) => `Restore the backup from ${taken}`,
+    empty: 'There are no backups in this folder yet.',
+    underWay: 'The backup will appear here once it has been saved and checked.',
   },
 
   stick: {
-    title: 'Outside the building',
-    about: 'One fire takes all computers. Once a week, take an encrypted backup home on a USB stick.',
-    last: (at: string) => `The last stick was written ${at}.`,
-    field: 'Path of the stick',
+    title: 'Off-site backup',
+    about:
+      'A fire could destroy all your computers. Once a week, take an encrypted backup off site on a USB drive.',
+    last: (at: string) => `Last saved to a USB drive ${at}.`,
+    field: 'USB drive path',
     hint: 'You can also choose a folder on any other disk.',
     drives: {
       title: 'Removable drives',
-      none: 'No USB drive is connected. Plug one in, and it appears here.',
+      none: 'No USB drive is connected. Plug one in and it will appear here.',
       unknown: 'This computer’s drives cannot be listed. Enter the path of your USB drive.',
       unnamed: 'USB drive',
       free: (size: string) => `${size} free`,
     },
-    write: 'Write to the stick',
-    written: 'Written. Eject the stick, and take it home.',
-    key: 'Key of your sticks',
+    write: 'Save to USB drive',
+    written: 'Backup saved. Eject the USB drive and take it off site.',
+    key: 'Encryption key',
     keepKey:
-      'Write it down, and keep it outside the building, apart from the stick. Without it, nobody can restore from a stick.',
+      'Write this key down and keep it off site, separately from the USB drive. You cannot restore from the drive without it.',
     isEncrypted: 'This backup is encrypted',
-    whereKey: 'The thirty digits that the page Backups showed when the stick was written.',
+    whereKey: 'Enter the 30 digits shown on the Backups page when this backup was saved.',
     open: 'Open the backup',
   },
   folder: {
-    title: 'Where and when',
+    title: 'Automatic backups',
     field: 'Folder',
-    hint: 'Full path. Leave empty for this till’s data folder.',
-    own: 'This till runs the cluster, so it backs it up every hour and at the end of each business day.',
+    hint: 'Enter the full path, or leave empty to use this till’s data folder.',
+    own: 'This till runs the cluster and backs it up every hour and at the end of each business day.',
     named: 'This till backs up the cluster every hour and at the end of each business day.',
-    none: 'Another computer runs the cluster. Choose a folder, and this till backs it up every hour.',
+    none: 'Another computer runs the cluster. Choose a folder if you want this till to take hourly backups too.',
     restoredThere:
-      'To restore a backup, go to the till that invited this one. If that computer is broken or gone, this till offers the restore while selling is stopped.',
-    kept: 'Kept: the last 24, then one per day for 14 days, and one per week for 8 weeks.',
-    onOwnDisk: 'This folder is on this computer’s own disk',
+      'To restore a backup, go to the till that invited this one. If that computer is broken or lost, you can restore from this till once selling has stopped.',
+    kept: 'The last 24 backups are kept, plus one per day for 14 days and one per week for 8 weeks.',
+    onOwnDisk: 'This folder is on this computer’s internal disk',
     onOwnDiskNext:
-      'The backups would be lost with the computer. If you meant another drive, connect it and check the spelling.',
-    onOtherDisk: 'This folder is on another drive than the till’s data.',
-    elsewhere: 'Use another disk if you can: a backup on this computer is lost with it.',
+      'If the computer is lost, the backups will be lost too. If you meant to use another drive, connect it and check the path.',
+    onOtherDisk: 'This folder is on a different drive from the till’s data.',
+    elsewhere: 'Use another disk if you can, so that the backups survive if this computer fails.',
     save: 'Save',
   },
 
   byHand: {
-    title: (taken: string) => `Restore ${taken} by hand`,
-    why: 'This till does not run the cluster, so each node is restored on its own computer.',
-    first: 'Copy the file to each of them, and stop etcd everywhere.',
+    title: (taken: string) => `Manually restore the backup from ${taken}`,
+    why: 'This till does not run the cluster, so you need to restore each node on its own computer.',
+    first: 'Copy the backup file to each computer, and stop etcd on all of them.',
     second: 'Run the command for each node:',
-    last: 'Start each etcd with that data folder. The tills reconnect by themselves and list here what they had sold since. Start all existing tills before you add a new one, so that each keeps its number.',
+    last: 'Start each etcd node with its restored data folder. The tills will reconnect automatically and list any later sales here. Start all existing tills before you add a new one, so that they keep their numbers.',
     copy: (node: string) => `Copy the command for ${node}`,
     copied: 'Copied',
     close: 'Close',
   },
 
   restored: {
-    what: (at: string, taken: string) => `Restored ${at} from the backup of ${taken}`,
+    what: (at: string, taken: string) => `Restored ${at} from the backup taken ${taken}`,
     takenOver: (at: string, terminalId: string, until: string) =>
-      `${terminalId} took over ${at}, with everything until ${until}`,
+      `Failed over to ${terminalId} ${at}, with all data up to ${until}`,
     aside: (path: string, terminalId: string) =>
-      `What ${terminalId} had before the restore is kept in ${path}. Delete it when you no longer need it.`,
+      `The data that was on ${terminalId} before the restore is saved in ${path}. Delete it when you no longer need it.`,
   },
 
   awaited: {
-    title: 'Tills that may have lost sales',
+    title: 'Tills with possible missing sales',
     about:
-      'The cluster lost sales, and these tills have not compared what they sold: their places may look free. Keep a main computer that was replaced switched off, or it will sell the same places: press “It will not come back”. Start the others, and each lists here what is missing.',
+      'The cluster has lost some sales, and these tills have not yet reported theirs, so seats they sold may show as available. If you have replaced the primary, keep the old one switched off so that it cannot sell the same seats, and click “Stop waiting” next to it. Start the other tills, and their missing sales will be listed here.',
     aboutShared:
-      'The house went on without these tills, so places that they sold may look free. Connect each to the network, and switch it on while the main computer runs: it joins again, and brings back what it sold.',
-    giveUp: 'It will not come back',
+      'Selling resumed without these tills, so seats they sold may show as available. Connect each one to the network and switch it on while the primary is running. It will rejoin the cluster and its sales will be recovered.',
+    giveUp: 'Stop waiting',
   },
 }

@@ -1,139 +1,138 @@
 import { floorsWithUsers } from '../../../cluster/etcd-floor'
 import type { ConnectionProblem, ConnectionStep } from '../../../tills/connection-test'
 
-/** `detail` comes from the node or this computer: a name, a day, a version. */
+/** `detail` comes from the node or this computer: a name, date or version. */
 const problems: Record<ConnectionProblem['code'], { what(detail: string): string; next: string }> = {
   'name-unknown': {
-    what: name => `No computer is called ${name}.`,
-    next: 'Check how it is written, or give its address in figures.',
+    what: name => `The hostname ${name} was not found.`,
+    next: 'Check the spelling, or enter the IP address instead.',
   },
   'name-unanswered': {
-    what: name => `Nobody says where ${name} is: the name service does not answer.`,
-    next: 'Check this computer’s network, or give the address in figures.',
+    what: name => `The hostname ${name} could not be resolved because the DNS server is not responding.`,
+    next: 'Check this computer’s network connection, or enter the IP address instead.',
   },
   'port-closed': {
-    what: port => `The computer is there, and nothing listens on its port ${port}.`,
-    next: 'Start etcd there, or check the port.',
+    what: port => `The computer is reachable, but nothing is listening on port ${port}.`,
+    next: 'Start etcd on that computer, or check the port.',
   },
   'waits-for-nobody': {
-    what: () => 'That computer is on, and waits for no till.',
-    next: 'Open the application there. If it is open, an admin shut this till out, and it needs a new code.',
+    what: () => 'That computer is on, but is not accepting connections from tills.',
+    next: 'Open the application on that computer. If it is already open, an admin has revoked this till’s access and you need a new invitation code.',
   },
   silent: {
-    what: host => `${host} does not answer.`,
-    next: 'Check that it is switched on, its cable, and the firewalls on the way.',
+    what: host => `${host} is unreachable.`,
+    next: 'Check that it is switched on and connected, and that no firewall is blocking the connection.',
   },
   'speaks-plain': {
-    what: () => 'The address says https, and the node does not encrypt.',
-    next: 'Write http:// for it, or give the node a certificate.',
+    what: () => 'The address uses https, but the node does not use TLS.',
+    next: 'Change the address to http://, or install a certificate on the node.',
   },
   'speaks-tls': {
-    what: () => 'The address says http, and the node encrypts.',
-    next: 'Write https:// for it.',
+    what: () => 'The address uses http, but the node requires TLS.',
+    next: 'Change the address to https://.',
   },
   'authority-unreadable': {
-    what: () => 'What is given as the authority is not a certificate.',
-    next: 'Give it in PEM form, which begins with -----BEGIN CERTIFICATE-----.',
+    what: () => 'The CA certificate is not a valid certificate.',
+    next: 'Provide it in PEM format, beginning with -----BEGIN CERTIFICATE-----.',
   },
   'certificate-over': {
-    what: day => `The node’s certificate ended on ${day}.`,
-    next: 'Give the node a new one; it needs no restart. If that day is still to come, set this computer’s clock.',
+    what: day => `The node’s certificate expired on ${day}.`,
+    next: 'Install a new certificate on the node (no restart is needed). If that date is in the future, correct this computer’s clock.',
   },
   'certificate-early': {
-    what: day => `The node’s certificate only begins on ${day}.`,
-    next: 'Set this computer’s clock, or the clock of the one that made the certificate.',
+    what: day => `The node’s certificate is not valid until ${day}.`,
+    next: 'Check the clocks on this computer and on the computer that issued the certificate.',
   },
   'authority-unknown': {
-    what: issuer => `The node’s certificate is from ${issuer}, which this till does not trust.`,
-    next: 'Give the certificate of the authority that made it.',
+    what: issuer => `The node’s certificate was issued by ${issuer}, which this till does not trust.`,
+    next: 'Provide the issuer’s CA certificate.',
   },
   'other-name': {
     what: names => `The node’s certificate is for ${names}, not for this address.`,
-    next: 'Use one of those, or give the node a certificate with this address.',
+    next: 'Use a name listed in the certificate, or issue the node with a certificate that includes this address.',
   },
   'own-certificate-unreadable': {
-    what: () => 'What is given as this till’s certificate is not one.',
-    next: 'Give it in PEM form, which begins with -----BEGIN CERTIFICATE-----.',
+    what: () => 'This till’s client certificate is not a valid certificate.',
+    next: 'Provide it in PEM format, beginning with -----BEGIN CERTIFICATE-----.',
   },
   'own-key-unreadable': {
-    what: () =>
-      'The key of this till’s certificate is missing, or is no key, or is locked with a passphrase.',
-    next: 'Give it in PEM form, which begins with -----BEGIN PRIVATE KEY-----.',
+    what: () => 'This till’s private key is missing, invalid or protected by a passphrase.',
+    next: 'Provide it in PEM format, beginning with -----BEGIN PRIVATE KEY-----.',
   },
   'own-key-of-another': {
-    what: () => 'The key belongs to another certificate than the one that is given.',
-    next: 'Give the two that were made together.',
+    what: () => 'The private key does not match the client certificate.',
+    next: 'Provide a matching certificate and key.',
   },
   'certificate-wanted': {
-    what: () => 'The node wants to see a certificate of this till.',
-    next: 'Give one, and its key, from an authority that the node trusts.',
+    what: () => 'The node requires a client certificate.',
+    next: 'Provide a certificate and key issued by a CA that the node trusts.',
   },
   'own-certificate-over': {
-    what: day => `This till’s certificate ended on ${day}.`,
-    next: 'Give this till a new one.',
+    what: day => `This till’s certificate expired on ${day}.`,
+    next: 'Install a new certificate on this till.',
   },
   'own-certificate-refused': {
-    what: issuer => `The node does not take this till’s certificate, which is from ${issuer}.`,
-    next: 'Give one from the authority that the node trusts, and check the clocks of both.',
+    what: issuer => `The node rejected this till’s certificate, which was issued by ${issuer}.`,
+    next: 'Provide a certificate from a CA that the node trusts, and check the clocks on both computers.',
   },
   'shut-out': {
-    what: () => 'An admin shut this till out.',
-    next: 'Only a new code lets it in again: from the computer with the nodes, under Cluster → Tills.',
+    what: () => 'An admin has revoked this till’s access.',
+    next: 'To reconnect it, create a new invitation code under Cluster → Tills and updates on the computer that runs the nodes.',
   },
   'not-etcd': {
-    what: () => 'Something answers there, and it is not etcd.',
-    next: 'Check the port: etcd listens to its clients on 2379, as a rule.',
+    what: () => 'The service at this address is not etcd.',
+    next: 'Check the port. etcd normally uses 2379 for client connections.',
   },
   'no-leader': {
-    what: () => 'It is etcd, and its cluster has no leader.',
-    next: 'Start its other nodes: more than half of them must run.',
+    what: () => 'The node is reachable, but its cluster has no leader.',
+    next: 'Start the other nodes. More than half of them must be running.',
   },
   'user-wanted': {
-    what: () => 'The cluster wants to know who signs in.',
-    next: 'Give the user and the password that were made for this till.',
+    what: () => 'The cluster requires authentication.',
+    next: 'Enter the username and password created for this till.',
   },
   'user-refused': {
-    what: user => `The cluster does not know ${user} with this password.`,
-    next: 'Check both, or set the password anew with: etcdctl user passwd.',
+    what: user => `The cluster rejected the username ${user} or its password.`,
+    next: 'Check both, or reset the password with “etcdctl user passwd”.',
   },
   'nobody-signs-in': {
-    what: () => 'A user is given, and nobody signs in to this cluster.',
-    next: 'Leave the user empty, or switch it on there with: etcdctl auth enable.',
+    what: () => 'You entered a username, but authentication is not enabled on this cluster.',
+    next: 'Leave the username empty, or enable authentication with “etcdctl auth enable”.',
   },
   'may-not-read': {
-    what: namespace => `This till may not read everything that begins with ${namespace}.`,
-    next: 'Give its role the right to read and write there.',
+    what: namespace => `This till does not have read access to all keys with the prefix ${namespace}.`,
+    next: 'Grant its role read and write permission on that prefix.',
   },
   'may-not-write': {
-    what: namespace => `This till may read what begins with ${namespace}, and not write it.`,
-    next: 'Give its role the right to read and write there.',
+    what: namespace => `This till has read-only access to keys with the prefix ${namespace}.`,
+    next: 'Grant its role read and write permission on that prefix.',
   },
   'too-old-for-users': {
-    what: version => `etcd ${version} has a fault by which one user can do what only another may.`,
-    next: `Update it to ${floorsWithUsers.join(', ')} or newer, or use it without users in a network of your own.`,
+    what: version => `etcd ${version} has a bug that lets one user act with another user’s permissions.`,
+    next: `Update it to ${floorsWithUsers.join(', ')} or newer, or run it without authentication on a private network.`,
   },
   'other-cluster': {
-    what: () => 'This node belongs to another cluster than the first one.',
-    next: 'Give the addresses of one cluster only.',
+    what: () => 'This node belongs to a different cluster from the first node.',
+    next: 'Enter addresses from one cluster only.',
   },
   'own-cluster': {
-    what: () => 'This is the cluster of this computer, which ends when this till does.',
-    next: 'Give the addresses of another one.',
+    what: () => 'This is this computer’s own cluster, which stops when the till is closed.',
+    next: 'Enter the addresses of a different cluster.',
   },
 }
 
 export const connectionText = {
   steps: {
-    name: 'Its name is known',
-    route: 'It can be reached',
-    encryption: 'It speaks as its address says',
-    certificate: 'Its certificate is trusted',
-    'own-certificate': 'It takes this till’s certificate',
-    etcd: 'It is etcd, and has a leader',
-    'sign-in': 'It lets this till in',
-    rights: 'This till may read and write',
-    version: 'Its version will do',
-    cluster: 'It belongs to the same cluster',
+    name: 'Hostname resolves',
+    route: 'Node is reachable',
+    encryption: 'Protocol matches the address',
+    certificate: 'Server certificate is trusted',
+    'own-certificate': 'Client certificate is accepted',
+    etcd: 'etcd is running and has a leader',
+    'sign-in': 'Authentication succeeds',
+    rights: 'Till has read and write access',
+    version: 'Version is supported',
+    cluster: 'Node is in the same cluster',
   } satisfies Record<ConnectionStep, string>,
   problems,
 }

@@ -1,18 +1,18 @@
 import { count, isOne } from '../format'
 
 export const joinText = {
-  title: 'Join tills that are already selling',
+  title: 'Join an existing venue',
   code: 'Invitation code',
-  hint: 'An admin creates it at a computer that keeps the data, under Cluster → Tills.',
+  hint: 'An admin can create one under Cluster → Tills and updates on a computer that stores the venue’s data.',
   submit: 'Join',
   joined: 'This till has joined.',
-  restart: 'Restart it to sell with the others.',
-  starting: 'It is restarting and will then sell with the others.',
-  blocked: 'The code was accepted, but the connection to the house’s data is blocked.',
+  restart: 'Restart it to start selling.',
+  starting: 'It is restarting and will then be ready to sell.',
+  blocked: 'The code was accepted, but the connection to the venue’s data is blocked.',
   missing: (letters: number) =>
     letters > 0
-      ? `${count(letters)} more ${isOne(letters) ? 'letter' : 'letters'}: a code has eight groups of five.`
-      : `${count(-letters)} too many: a code has eight groups of five.`,
+      ? `Enter ${count(letters)} more ${isOne(letters) ? 'character' : 'characters'}. A code has eight groups of five.`
+      : `The code is too long by ${count(-letters)}. It should have eight groups of five characters.`,
   wrongGroup: (group: string, number: number) =>
-    `There is a typing mistake in group ${number}, “${group}”. Compare it with the other till.`,
+    `There is a typo in group ${number}, “${group}”. Check it against the code shown on the other till.`,
 }

@@ -1,34 +1,41 @@
 export const updatesText = {
   title: 'Updates',
-  source: 'Where to look',
-  sourceHint: 'A folder or an address with the packages and latest.json. Empty: nowhere.',
-  look: 'Look now',
-  newest: (version: string, at: string) => `Version ${version} is the newest, as of ${at}.`,
+  source: 'Update source',
+  sourceHint:
+    'A folder or URL containing the packages and latest.json. Leave empty to turn off update checks.',
+  look: 'Check now',
+  newest: (version: string, at: string) => `Version ${version} is the latest (checked ${at}).`,
   install: 'Install and restart',
-  restarts: 'This till pauses for some seconds. If it runs the nodes, all tills do.',
-  byHand: 'Install it the way this version was installed, when nobody is selling.',
+  restarts: 'This till will pause for a few seconds. If it runs the nodes, all tills will pause.',
+  byHand: 'Install the update the same way you installed this version, at a time when no one is selling.',
   problems: {
     unreachable: {
-      what: 'The folder or address does not answer',
-      next: 'Check its spelling, its disk and the network.',
+      what: 'The update source is unreachable',
+      next: 'Check the path or URL, and that the disk or network is connected.',
     },
     'no-release': {
-      what: 'There is no readable latest.json there',
-      next: 'Copy it there together with the packages.',
+      what: 'The update source has no readable latest.json',
+      next: 'Copy the file there along with the packages.',
     },
     majority: {
       what: 'Not installed: selling would stop',
-      next: 'Wait until the other two computers with a vote are running.',
+      next: 'Wait until the other two voting nodes are running.',
     },
     baskets: {
       what: 'Not installed: baskets are open',
-      next: 'Try again when nobody is selling and nothing is put aside.',
+      next: 'Try again when there are no open or parked baskets.',
     },
-    show: { what: 'Not installed: a show begins within three hours', next: 'Try again after the show.' },
-    damaged: { what: 'Not installed: the package is damaged', next: 'Copy it there again.' },
+    show: {
+      what: 'Not installed: a performance starts within three hours',
+      next: 'Try again after the performance.',
+    },
+    damaged: {
+      what: 'Not installed: the package is damaged',
+      next: 'Copy the package to the update source again.',
+    },
     failed: {
-      what: 'Not installed: the package could not be fetched or started',
-      next: 'Nothing was changed. Check the disk’s space; this till’s log has the reason.',
+      what: 'Not installed: the package could not be downloaded or started',
+      next: 'Nothing was changed. Check the free disk space, and see this till’s log for details.',
     },
   },
 }

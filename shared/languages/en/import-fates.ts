@@ -12,7 +12,7 @@ export const fates: Record<Fate, string> = {
   'same-number':
     'New, although a customer of another name has this customer number. If they are one, merge them afterwards',
   'same-address':
-    'New, but somebody else has the e-mail address, so it goes into the notes. If they are one, merge them afterwards',
+    'New, but somebody else has the email address, so it goes into the notes. If they are one, merge them afterwards',
   'shares-code':
     'New, but a gift card shares its code with a ticket or a voucher. A scan means the gift card; only outside a sale does it mean a ticket',
   'like-code':

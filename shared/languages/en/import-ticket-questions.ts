@@ -127,7 +127,7 @@ export const ticketQuestions = {
     ask: n => `For a performance that is a draft: ${rows(n)}.`,
     answers: {
       drafts:
-        'Put it on sale under Events, with places and prices if it lacks those: until then, Tonight and the doors do not list it',
+        'Put it on sale under Events, with places and prices if it lacks those: until then, Front of house and the doors do not list it',
     },
   },
   scanned: {

@@ -175,7 +175,7 @@ export const questions: Questions = {
   },
   twice: { ask: n => `In the file more than once: ${count(n)}.`, answers: { once: 'Each comes in once' } },
   'shared-address': {
-    ask: n => `With the e-mail address of an earlier row: ${count(n)}.`,
+    ask: n => `With the email address of an earlier row: ${count(n)}.`,
     answers: { first: 'The first keeps it; the others have it in their notes' },
   },
   'odd-details': {
@@ -184,7 +184,7 @@ export const questions: Questions = {
   },
   subscribed: {
     ask: n =>
-      `This looks like a newsletter’s list of ${counted(n, 'subscriber')}. Have they agreed to news by e-mail?`,
+      `This looks like a newsletter’s list of ${counted(n, 'subscriber')}. Have they agreed to news by email?`,
     answers: { yes: 'Yes, they have', unknown: 'Record no answer' },
   },
   'cut-digits': {

@@ -13,7 +13,7 @@ import { rows } from './import-ticket-questions'
 import { questions } from './import-trial'
 
 const newBuyer =
-  'If a row has another name, its order passes to that buyer, who may be made anew: if they are one, merge them. Another e-mail address goes into the buyer’s notes.'
+  'If a row has another name, its order passes to that buyer, who may be made anew: if they are one, merge them. Another email address goes into the buyer’s notes.'
 const laterConsent =
   'A consent changes only if the file’s answer is later. A no without a date, or with that of the yes, counts from its import.'
 /** One row of a programme may be several performances. */
@@ -81,7 +81,7 @@ export const importsText = {
       unreadable: 'It cannot be read, and is left out.',
       'unknown-key': 'TickETCD has no such entry. It is left out.',
       twice: 'It comes again further down, and that one counts.',
-      address: 'The e-mail address is wrong or somebody else’s. The person comes in without it.',
+      address: 'The email address is wrong or somebody else’s. The person comes in without it.',
       'unknown-user': 'Its user is not in the file. It is left out.',
       'unknown-event': 'Its event is not in the file. It is left out.',
       'unknown-type': 'Its ticket type is not in the file. It is left out.',
@@ -280,7 +280,7 @@ export const importsText = {
   agencies: {
     title: 'Agencies',
     about:
-      'A quota is a hold for “Another seller” in the agency’s name. Drop its list above, as often as one comes.',
+      'A quota is an “Agency allocation” hold in the agency’s name. Drop its list above, as often as one comes.',
     owes: (sums: string) => `owes ${sums}`,
     statement: {
       save: 'Save a statement',
@@ -324,7 +324,7 @@ export const importsText = {
       'awaits-order': 'Staying, because an order returns to them if a later import is taken back',
       'changed-here': 'Staying, because they were used or changed here',
       'has-orders': 'Staying, because they have orders, favourites or a place on a waiting list',
-      'address-taken': 'Staying, because somebody else has their earlier e-mail address',
+      'address-taken': 'Staying, because somebody else has their earlier email address',
       'has-paid': 'Staying, because they have paid for an order',
       'has-tickets': 'Staying, because they have tickets',
       'priced-here': 'Staying, because their prices were changed here',

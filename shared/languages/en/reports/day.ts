@@ -23,7 +23,7 @@ export const dayPageText = {
   print: 'Print',
   lastWithSales: 'The last day with sales before today',
   toBookings: 'Booking lines of this day',
-  toDrawers: 'Go to the drawer',
+  toDrawers: 'Go to Cash drawer',
   difference: 'Difference',
   drawer: drawerPaperText.drawerNamed,
   signatures: ['Date, prepared by', 'Date, checked by'],
@@ -34,7 +34,7 @@ export const dayPageText = {
     ),
     disagrees: finding(
       ({ of, sum, isLess }) => `The orders have ${sum} ${isLess ? 'less' : 'more'} than Z report ${of}.`,
-      'Do not sign. Ask an admin to run the proof.',
+      'Do not sign. Ask an admin to run the integrity check.',
     ),
     card: finding(
       ({ of }) => `The card payment of order ${of} still waits for its answer.`,
@@ -80,11 +80,11 @@ export const dayPageText = {
     uncounted: finding(
       ({ sum, isLess }) =>
         `On balance, ${sum} in cash was ${isLess ? 'paid out' : 'taken'} without a shift, so nobody has counted it.`,
-      'Count it by hand. To have all cash counted, ask for shifts under Manage → Money.',
+      'Count it by hand. To have all cash counted, require shifts under Manage → Tax and fees.',
     ),
     balanced: finding(
       () => 'Cash was taken and paid out without a shift, in equal sums. It is on no Z report.',
-      'To have all cash counted, ask for shifts under Manage → Money.',
+      'To have all cash counted, require shifts under Manage → Tax and fees.',
     ),
     going: finding(
       ({ of }) => `The day is not over: ${counted(Number(of), 'shift is', 'shifts are')} still to be closed.`,
@@ -196,7 +196,8 @@ export const dayPageText = {
     float: (number: number) => `Float for tomorrow in drawer ${number}`,
     atEnd: 'In the safe after this day',
     now: 'In the safe now',
-    belowZero: 'The safe gave out cash that the books never got. Record it under Drawer → Safe → Cash in.',
+    belowZero:
+      'The safe gave out cash that the books never got. Record it under Cash drawer → Safe → Cash in.',
     bag: 'Bank bag',
     amount: 'Amount',
     bagNumber: 'Number of the bag',

@@ -75,7 +75,7 @@ export const reportsText = {
     coming: { title: 'No performance is still to come', body: 'Those that have begun are under “The run”.' },
     attendance: {
       title: 'No ticket has been scanned',
-      body: 'Open the door under Tonight.',
+      body: 'Open the door under Front of house.',
     },
     doorExceptions: {
       title: 'Nobody got in twice or without a valid ticket',

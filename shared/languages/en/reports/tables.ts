@@ -302,7 +302,7 @@ export const tablesText = {
       merged_into: 'For a duplicate, the username that it was merged into.',
       is_erased: 'Whether the customer was erased.',
       agrees_to: 'What they have said yes to, with spaces between.',
-      email: 'Their e-mail address.',
+      email: 'Their email address.',
       imported_as: 'Their username in TickETCD, if they were imported.',
     },
   },

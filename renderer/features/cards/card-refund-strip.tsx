@@ -26,7 +26,7 @@ export function CardRefundStrip() {
 }
 
 function OneRefund({ refund }: { refund: CardRefund }) {
-  useHelpTopic('counter/after-the-sale#give-money-back-to-a-card')
+  useHelpTopic('counter/after-the-sale#refund-to-a-card')
   const { orderId, operationId, only, number, amountMinor, currency, isFromBefore } = refund
   const why = isFromBefore ? text.fromBefore : text.why
   const more = useCardRefunds(({ refunds }) => refunds.length - 1)

@@ -13,7 +13,7 @@ export const feature: Feature = {
     },
     {
       path: '/cluster/integrity',
-      help: 'operating/health#prove-that-nothing-was-sold-twice',
+      help: 'operating/health#run-an-integrity-check',
       entry: { place: 30, group: 'support', also: 'proof', name: words => words.clusterText.pages.integrity },
       Component: loadedLater('IntegrityCheckPage', () => import('./proof/proof-page')),
     },
@@ -30,13 +30,13 @@ export const feature: Feature = {
     },
     {
       path: '/admin/keyspace',
-      help: 'operating/health#look-at-the-stored-data',
+      help: 'operating/health#inspect-the-stored-data',
       entry: { place: 50, group: 'support', also: 'keyspace', name: words => words.adminText.pages.keyspace },
       Component: loadedLater('KeyspacePage', () => import('./keyspace/keyspace-page')),
     },
     {
       path: '/admin/unreadable',
-      help: 'operating/health#look-at-the-stored-data',
+      help: 'operating/health#inspect-the-stored-data',
       entry: {
         place: 60,
         group: 'support',

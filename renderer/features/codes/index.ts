@@ -12,13 +12,13 @@ export const feature: Feature = {
     },
     {
       path: '/manage/gifts',
-      help: 'office/vouchers#give-a-gift-card-away',
+      help: 'office/vouchers#issue-a-complimentary-gift-card',
       entry: { place: 50, group: 'offers', also: 'gifts', name: words => words.manageText.pages.gifts },
       Component: loadedLater('GiftsPage', () => import('./gifts-page')),
     },
     {
       path: '/manage/articles',
-      help: 'office/vouchers#add-an-article',
+      help: 'office/vouchers#add-merchandise',
       entry: { place: 60, group: 'offers', also: 'articles', name: words => words.manageText.pages.articles },
       Component: loadedLater('ArticlesPage', () => import('./articles-page')),
     },

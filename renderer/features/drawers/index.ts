@@ -10,9 +10,9 @@ export const feature: Feature = {
       path: '/drawer',
       help: 'counter/cash-drawer',
       helpAt: {
-        '/drawer/count': 'counter/cash-drawer#cash-up-count-and-close',
-        '/drawer/closed': 'counter/cash-drawer#the-z-report-and-the-safe',
-        '/drawer/0': 'counter/cash-drawer#the-z-report-and-the-safe',
+        '/drawer/count': 'counter/cash-drawer#cash-up-and-close-a-shift',
+        '/drawer/closed': 'counter/cash-drawer#approve-a-z-report-or-count-the-safe',
+        '/drawer/0': 'counter/cash-drawer#approve-a-z-report-or-count-the-safe',
       },
       name: appText.screens.drawer,
       also: 'drawer',

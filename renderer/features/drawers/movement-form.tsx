@@ -57,7 +57,7 @@ interface MovementProps {
 
 /** Records cash that goes into or out of a drawer without a sale. The arrows choose the kind. */
 export function MovementForm(props: MovementProps) {
-  useHelpTopic('counter/cash-drawer#move-cash')
+  useHelpTopic('counter/cash-drawer#move-cash-in-or-out')
   const { title = text.title, venue, drawer, kinds, corrects, warningOf, onLeave, onDone } = props
   const { number, shift } = drawer
   const currency = props.currency ?? shift?.currency ?? venue.currency

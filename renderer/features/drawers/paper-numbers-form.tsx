@@ -40,7 +40,7 @@ export function PaperNumbersFirst({ children, ...props }: FormProps & { children
 type Typed = Partial<Record<PaperSeries, string>>
 
 export function PaperNumbersForm({ tills, takesFocus, onLeave }: FormProps & { tills: readonly string[] }) {
-  useHelpTopic('counter/cash-drawer#enter-the-last-numbers-on-paper')
+  useHelpTopic('counter/cash-drawer#enter-the-last-printed-numbers')
   const terminalId = useTerminal(state => state.welcome?.terminalId ?? '')
   const { answer: known, state: reading } = useAnswer(() => terminal.drawers.lastNumbers({}), useSelling().is)
   const isAwaiting = useMissing(missing => missing.tills.length > 0)

@@ -13,18 +13,18 @@ export const feature: Feature = {
     {
       path: '/manage/productions/:productionId',
       partOf: '/manage/events',
-      help: 'office/events#see-a-production',
+      help: 'office/events#manage-a-production',
       Component: loadedLater('ProductionPage', () => import('./production/page/production-page')),
     },
     {
       path: '/manage/prices',
-      help: 'office/events#keep-the-lists',
+      help: 'office/events#edit-price-types-ticket-types-and-other-lists',
       entry: { place: 25, group: 'programme', also: 'prices', name: words => words.manageText.pages.prices },
       Component: loadedLater('PricesPage', () => import('./lists/lists-page')),
     },
     {
       path: '/manage/lists',
-      help: 'office/events#keep-the-lists',
+      help: 'office/events#edit-price-types-ticket-types-and-other-lists',
       entry: { place: 30, group: 'programme', also: 'lists', name: words => words.manageText.pages.lists },
       Component: loadedLater('ListsPage', () => import('./lists/lists-page')),
     },

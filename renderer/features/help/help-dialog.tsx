@@ -33,7 +33,7 @@ export function HelpDialog() {
   const [first] = useState(() =>
     spotAt(
       isStopped
-        ? 'operating/computers#when-selling-is-stopped'
+        ? 'operating/computers#resume-sales-after-an-outage'
         : ((user && (helpTopic() ?? own?.help)) ?? contents),
     ),
   )

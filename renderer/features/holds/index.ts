@@ -18,7 +18,7 @@ export const feature: Feature = {
       place: 20,
       path: 'guests',
       name: words => words.guestListsText.title,
-      help: 'counter/house-seats#guest-lists',
+      help: 'counter/house-seats#add-names-to-a-guest-list',
       needs: 'cashier',
       endsWithCancellation: true,
       Summary: loadedLater('GuestsSummary', () => import('./summaries')),

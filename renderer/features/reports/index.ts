@@ -20,7 +20,7 @@ export const feature: Feature = {
         '/reports/hall-plan': 'office/sales-and-prices',
         '/reports/day': 'office/reconciliation',
         '/reports/bookings': 'office/accounting',
-        '/reports/tax': 'office/accounting#tax-by-rate',
+        '/reports/tax': 'office/accounting#get-the-figures-for-a-tax-return',
         '/reports/statement': 'office/reconciliation#settle-with-a-promoter',
       },
       name: appText.screens.reports,
@@ -39,7 +39,7 @@ export const feature: Feature = {
   pages: [
     {
       path: '/admin/sales',
-      help: 'operating/health#look-at-the-stored-data',
+      help: 'operating/health#inspect-the-stored-data',
       entry: {
         place: 30,
         group: 'support',

@@ -18,7 +18,7 @@ export const feature: Feature = {
     },
     {
       path: '/cluster/access',
-      help: 'operating/tills#use-an-etcd-of-your-own',
+      help: 'operating/tills#connect-to-your-own-etcd-cluster',
       entry: { place: 60, group: 'support', also: 'access', name: words => words.clusterText.pages.access },
       Component: loadedLater('AccessPage', () => import('./access/access-page')),
     },

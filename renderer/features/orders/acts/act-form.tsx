@@ -16,12 +16,12 @@ import { SettleForm } from './settle-form'
 import { SwapForm } from './swap-form'
 import { TenderedForm } from './tendered-form'
 
-const finding = 'counter/after-the-sale#find-the-order'
+const finding = 'counter/after-the-sale#find-an-order'
 const collecting = 'counter/after-the-sale#collect-or-change-a-reservation'
 const exchanging = 'counter/after-the-sale#exchange-tickets'
-const refunding = 'counter/after-the-sale#refund-or-void'
-const correcting = 'counter/after-the-sale#reprint-or-correct-a-payment'
-const calledOff = 'counter/cancelling#serve-the-guests'
+const refunding = 'counter/after-the-sale#refund-or-void-an-order'
+const correcting = 'counter/after-the-sale#reprint-a-lost-ticket'
+const calledOff = 'counter/cancelling#refund-or-rebook-customers'
 
 const forms: Record<FormName, [(props: ActFormProps) => React.ReactNode, ManualPage]> = {
   collect: [CollectForm, collecting],

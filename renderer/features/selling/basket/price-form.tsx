@@ -22,7 +22,7 @@ const text = basketText.price
 
 /** Another price for the chosen seat, or for all tickets: 0 is a comp. A cashier needs a supervisor's PIN for it. */
 export function PriceForm({ currency }: { currency: string }) {
-  useHelpTopic('counter/selling#prices-and-extras')
+  useHelpTopic('counter/selling#add-discounts-comps-and-extras')
   const supervisor = useSupervisor('price-changed')
   const chosen = useDesk(({ line }) => line)
   const lines = useCurrentBasket()?.lines ?? []

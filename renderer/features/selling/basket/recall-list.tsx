@@ -17,7 +17,7 @@ import { useFoundBasket } from './found-basket'
 
 /** Baskets that were put aside at any till. Arrow keys move through them, Enter recalls one. */
 export function RecallList() {
-  useHelpTopic('counter/selling#put-a-basket-aside')
+  useHelpTopic('counter/selling#park-a-basket')
   const baskets = useAside(state => state.baskets)
   const timeZone = useTimeZone()
   const list = useRef<HTMLUListElement>(null)

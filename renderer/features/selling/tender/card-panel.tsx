@@ -19,7 +19,7 @@ const text = tenderText.card
 
 /** A card payment: instructions for the device, its result, and the next steps. */
 export function CardPanel({ sale }: { sale: Sale & { step: 'device' | 'settling' } }) {
-  useHelpTopic('counter/selling#card')
+  useHelpTopic('counter/selling#take-a-card-payment')
   const { payment } = sale
   if (sale.step === 'settling') return <Settling payment={payment} operationId={sale.word.operationId} />
   if (sale.is === 'declined') return <Declined payment={payment} />

@@ -28,7 +28,7 @@ const text = tenderText.invoice
 
 /** The form for selling on invoice. The places are kept, but no money is booked until the invoice is paid. */
 export function InvoicePanel(props: { bill: Bill; currency: string; isShown: boolean }) {
-  useHelpTopic('counter/selling#reservation-or-invoice')
+  useHelpTopic('counter/selling#reserve-tickets-or-issue-an-invoice')
   const { bill, currency, isShown } = props
   const isOpen = useTill(state => state.sale.step === 'open')
   const timeZone = useTimeZone()

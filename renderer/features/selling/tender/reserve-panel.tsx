@@ -30,7 +30,7 @@ const nameAndPhone = /^(\D*\p{L}\.?)[\s,;]+(\+?\d(?:[ /-]?\d){6,14})\s*$/u
 
 /** The form for reserving places until a set time, to be paid on collection. */
 export function ReservePanel({ bill, isShown }: { bill: Bill; isShown: boolean }) {
-  useHelpTopic('counter/selling#reservation-or-invoice')
+  useHelpTopic('counter/selling#reserve-tickets-or-issue-an-invoice')
   const timeZone = useTimeZone()
   const isOpen = useTill(state => state.sale.step === 'open')
   const buyer = useTill(state => state.buyer)

@@ -31,7 +31,7 @@ export function SplitPanel(props: {
   spareMinor?: number
   onPay(parts: readonly Part[]): void
 }) {
-  useHelpTopic('counter/selling#gift-card-or-several-ways')
+  useHelpTopic('counter/selling#take-a-gift-card-or-split-a-payment')
   const {
     useTender,
     totalMinor,

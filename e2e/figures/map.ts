@@ -105,7 +105,8 @@ async function partsBySize(browser: Browser, ofSizes: readonly number[]) {
   const measured: (MapParts & { seats: number })[] = []
   for (const seats of ofSizes) {
     const parts = await page.evaluate(
-      inventory => (window as unknown as { measureParts(inventory: Inventory): MapParts }).measureParts(inventory),
+      inventory =>
+        (window as unknown as { measureParts(inventory: Inventory): MapParts }).measureParts(inventory),
       arenaVenue(seats),
     )
     measured.push({ seats, ...parts })

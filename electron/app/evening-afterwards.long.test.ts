@@ -8,8 +8,8 @@ import { adultPrice, newPerformance, seatOf } from '../testing/performances'
 import { booksOf, filesUnder, step } from '../testing/restored-trade'
 import {
   missingAt,
-  type RestoringVenue,
   type RestoringTill,
+  type RestoringVenue,
   startRestoringVenue,
   untilRecovered,
 } from '../testing/restoring-house'

@@ -40,13 +40,21 @@ it('writes version 1 until the house is raised; then every till has the new one,
     data: { terminalIds: ['T09'] },
   })
   await venue.keys.txn({ compare: [], success: [remove('presence:T09')] })
-  await Promise.all([one.settings.raiseFormatVersion({}), one.settings.raiseFormatVersion({}), sellSeats(two, 1)])
+  await Promise.all([
+    one.settings.raiseFormatVersion({}),
+    one.settings.raiseFormatVersion({}),
+    sellSeats(two, 1),
+  ])
 
   await sellSeats(one, 2)
   expect((await sellSeats(two, 3)).order.number).toBe('T02-000003')
   expect(await versionsOf('ledger:')).toEqual([releaseFormatVersion, releaseFormatVersion])
   await using _third = await startTill()
-  expect(await versionsOf('terminal:')).toEqual([releaseFormatVersion, releaseFormatVersion, releaseFormatVersion])
+  expect(await versionsOf('terminal:')).toEqual([
+    releaseFormatVersion,
+    releaseFormatVersion,
+    releaseFormatVersion,
+  ])
   expect(await auditKeyspace(venue.keys)).toMatchObject({ orders: 4, violations: [] })
 
   const sale = newSale()
@@ -72,7 +80,9 @@ it('does not raise the house when an older till starts between the look and the 
   const txn: Connection['txn'] = sent => olderTillStarts().then(() => venue.keys.txn(sent))
   const connection = { ...venue.keys, txn }
   const auditLog = createAuditLog({ connection, terminalId: 'T01', clock })
-  await expect(raiseFormatVersion({ connection, auditLog }, admin)).rejects.toMatchObject({ code: 'OLDER_TILLS' })
+  await expect(raiseFormatVersion({ connection, auditLog }, admin)).rejects.toMatchObject({
+    code: 'OLDER_TILLS',
+  })
   expect(await readFormatVersion(venue.keys)).toBe(1)
 })
 
@@ -94,7 +104,8 @@ it('neither starts nor holds a seat in a house that a later release has raised',
   const page = running.page()
   await page.session.setUp({ ...admin, operationId: newId() })
   await write(level.key(), level.encode({ level: releaseFormatVersion + 1 }))
-  for await (const state of await page.invitations.state()) if (state.level.house > releaseFormatVersion) break
+  for await (const state of await page.invitations.state())
+    if (state.level.house > releaseFormatVersion) break
 
   await expect(sellSeats(page, 0)).rejects.toMatchObject({ code: 'UPDATE_NEEDED' })
   await expect(startTill()).rejects.toThrow(/needs a newer version.*Keep the data folder/)

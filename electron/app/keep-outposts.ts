@@ -32,7 +32,10 @@ export function keepOfflineServices(options: AppOptions, clock: Clock): KeptOffl
     if (opened?.ownDir === ownDir) return opened.offlineServices
     await running.close()
     const { openOfflineServices } = await import('../capabilities')
-    opened = { ownDir, offlineServices: await openOfflineServices({ ownDir, clock, log, running, servePhones }) }
+    opened = {
+      ownDir,
+      offlineServices: await openOfflineServices({ ownDir, clock, log, running, servePhones }),
+    }
     return opened.offlineServices
   }
 

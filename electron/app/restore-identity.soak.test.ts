@@ -11,7 +11,7 @@ import { connect } from '../cluster/connection'
 import type { Connection } from '../cluster/model'
 import { put, remove } from '../cluster/txn'
 import { lastTillFolder } from '../data-folder'
-import { restoreEpochKey, keyspace, defaultNamespace as namespace } from '../keyspace'
+import { keyspace, defaultNamespace as namespace, restoreEpochKey } from '../keyspace'
 import { closeWith, openShift } from '../testing/drawer-house'
 import { openSmallVenue } from '../testing/house'
 import { type LaunchedApp, launchApp } from '../testing/launched-app'
@@ -129,7 +129,11 @@ it('stays T02, with its sales, where it is younger than the backup and has only 
     const { terminal, config } = keyspace
     await keys.txn({
       compare: [],
-      success: [put(terminal.key('T00'), terminal.encode(old)), remove(restoreEpochKey), remove(config.level.key())],
+      success: [
+        put(terminal.key('T00'), terminal.encode(old)),
+        remove(restoreEpochKey),
+        remove(config.level.key()),
+      ],
     })
     await expect
       .poll(async () => (await keys.get(terminal.key('T01')))?.value, untilRecovered)

@@ -31,7 +31,11 @@ export async function moveIn(joined: Joined, options: Options, running: Running)
     // It ends after the terminal, which needs it to sign off.
     running.atLast(nodeAgent.close)
     const { nodes } = cluster
-    Object.assign(cluster, { nodeAgent, nodes: undefined, runBy: 'computers' } satisfies Partial<FoundCluster>)
+    Object.assign(cluster, {
+      nodeAgent,
+      nodes: undefined,
+      runBy: 'computers',
+    } satisfies Partial<FoundCluster>)
     await nodes?.stop()
     await untilSelling(nodeAgent, AbortSignal.timeout(sellsWithinMs))
     return nodeAgent

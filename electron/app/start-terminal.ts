@@ -15,7 +15,8 @@ import { moveIn, shareVenue } from './shared-home'
 
 /** Starts the counter with all capabilities, and adds the parts that it starts to `running`. */
 export async function startTerminal(
-  options: TerminalOptions & Pick<Computer, 'restart' | 'startAgain'> & { offlineServices: KeptOfflineServices },
+  options: TerminalOptions &
+    Pick<Computer, 'restart' | 'startAgain'> & { offlineServices: KeptOfflineServices },
   running: Running,
 ): Promise<Services> {
   const { dataDir, version, status, access, printers, secrets, restart, startAgain } = options

@@ -19,7 +19,13 @@ const tell = workFor<CheckQuestion, CheckAnswer>(
 async function answer({ beside, ...backup }: CheckQuestion): Promise<CheckAnswer> {
   const selling = beside && connect({ ...beside, seed: `check-${process.pid}`, log })
   try {
-    const { revision, keys, orders, violations, house: venue } = await checkBackup(backup, log, {
+    const {
+      revision,
+      keys,
+      orders,
+      violations,
+      house: venue,
+    } = await checkBackup(backup, log, {
       giveWay: selling && givingWay(selling),
     })
     return { found: { revision, keys, orders, violations: violations.length, house: venue } }

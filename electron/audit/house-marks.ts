@@ -1,6 +1,6 @@
 import { allUnder } from '../cluster/all-under'
 import type { Connection } from '../cluster/model'
-import { type Decoded, restoreEpochKey, keyspace, type StoredTerminal } from '../keyspace'
+import { type Decoded, keyspace, restoreEpochKey, type StoredTerminal } from '../keyspace'
 import { auditPart } from '../keyspace/audit-chain'
 
 const { era: restoreEpoch, terminal, event, ledger: sequences, audit, venue, config } = keyspace
@@ -61,7 +61,9 @@ export async function readAllSequences(connection: Connection): Promise<VenueInB
 export async function readVenueInBackup(copy: Connection): Promise<VenueInBackup> {
   const allSequences = await readAllSequences(copy)
   const lastRecords = await Promise.all(
-    Object.entries(allSequences).map(([till, { lastAudit }]) => copy.get(audit.key(till, auditPart(lastAudit)))),
+    Object.entries(allSequences).map(([till, { lastAudit }]) =>
+      copy.get(audit.key(till, auditPart(lastAudit))),
+    ),
   )
   // A wrong clock, or `populate`, dates records in the future.
   const times = lastRecords

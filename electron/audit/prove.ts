@@ -1,4 +1,8 @@
-import type { IntegrityCheckResult, IntegrityCheckTopic, IntegrityCheckViolation } from '#shared/cluster/proof-contract'
+import type {
+  IntegrityCheckResult,
+  IntegrityCheckTopic,
+  IntegrityCheckViolation,
+} from '#shared/cluster/proof-contract'
 import { coded } from '#shared/languages/coded'
 import { fromTheNewest } from '../cluster/from-the-newest'
 import type { Connection } from '../cluster/model'

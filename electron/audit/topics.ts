@@ -55,5 +55,7 @@ const rulesOf: Record<IntegrityCheckTopic, readonly { name: string }[]> = {
 
 /** Which question a rule belongs to, by the rule's name. */
 export const topics: ReadonlyMap<string, IntegrityCheckTopic> = new Map(
-  integrityCheckTopics.flatMap(topic => rulesOf[topic].map(({ name }): [string, IntegrityCheckTopic] => [name, topic])),
+  integrityCheckTopics.flatMap(topic =>
+    rulesOf[topic].map(({ name }): [string, IntegrityCheckTopic] => [name, topic]),
+  ),
 )

@@ -1,4 +1,4 @@
-import { type VenueMoment, remembering } from '#shared/base/business-day'
+import { remembering, type VenueMoment } from '#shared/base/business-day'
 import { asListed, tillElsewhere } from '#shared/orders/elsewhere'
 import type { Order } from '#shared/orders/order'
 import type { ReportName } from '#shared/reports/reports'

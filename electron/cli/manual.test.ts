@@ -9,7 +9,10 @@ it('the manual has a row for every command', () => {
   expect(Object.keys(checkoutCommands).filter(name => rowOf(name) === '')).toEqual([])
 })
 
-it.each(Object.entries(installedCommands))('the manual names exactly the flags of %s', async (name, { load }) => {
-  const flags = Object.keys((await load()).options).map(flag => `--${flag}`)
-  expect(new Set(rowOf(name).match(/--[a-z-]+/g))).toEqual(new Set(flags))
-})
+it.each(Object.entries(installedCommands))(
+  'the manual names exactly the flags of %s',
+  async (name, { load }) => {
+    const flags = Object.keys((await load()).options).map(flag => `--${flag}`)
+    expect(new Set(rowOf(name).match(/--[a-z-]+/g))).toEqual(new Set(flags))
+  },
+)

@@ -77,7 +77,11 @@ With --json the last line is {"ok","revision","keys","bytes"}, of the backup.`,
       io.err(`In the restored house this computer is ${terminalId ?? 'a new till'}.`)
       // Where journals bring changes back, the till's trail must first go on as it did. Its start records the restore.
       if (terminalId && !(await connection.get(restoreEpochKey)))
-        await tellRestored(dataDir, createAuditLog({ connection, terminalId, clock: systemClock }), terminalId)
+        await tellRestored(
+          dataDir,
+          createAuditLog({ connection, terminalId, clock: systemClock }),
+          terminalId,
+        )
       return auditKeyspace(connection)
     })
     return reportBackup(invocation, audited, { revision, keys, bytes })

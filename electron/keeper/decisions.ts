@@ -17,7 +17,8 @@ import { isServing, leaderIn } from './rules/word'
 
 /** What people decide about the computers. A decision goes into the roll, and the leader's keeper carries it out. */
 export function decisions({ identity, memory, sight }: Parts, links: Links, node: OwnNode) {
-  const change = (edit: (roster: Roster) => Roster) => memory.commit(({ roll: roster }) => ({ roll: edit(roster) }))
+  const change = (edit: (roster: Roster) => Roster) =>
+    memory.commit(({ roll: roster }) => ({ roll: edit(roster) }))
 
   function nameOf(id: string): string {
     if (!links.belongs(id)) throw refused('unknown')

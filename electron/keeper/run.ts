@@ -22,7 +22,7 @@ import { succession } from './node/succession'
 import type { Folders, Parts } from './parts'
 import { identityIn, readRecord, remember } from './record'
 import { type Entry, entryOf, urlOf, votersIn } from './rules/roll'
-import { topologyIn, nameIn } from './rules/view'
+import { nameIn, topologyIn } from './rules/view'
 import { isServing, leaderIn, type Said, type Sight } from './rules/word'
 import { stayAwake } from './stay-awake'
 
@@ -32,7 +32,9 @@ const looksAroundMs = 2_500
 export type RunningNodeAgent = Awaited<ReturnType<typeof runNodeAgent>>
 
 /** Puts a keeper together, and starts its work. */
-export async function runNodeAgent(options: Folders & { version: string; log: Log; onNews(news: News): void }) {
+export async function runNodeAgent(
+  options: Folders & { version: string; log: Log; onNews(news: News): void },
+) {
   const { folder, version, log } = options
   const record = await readRecord(folder)
   const identity = await identityIn(folder)
@@ -169,7 +171,10 @@ export async function runNodeAgent(options: Folders & { version: string; log: Lo
     { does: 'keep the computer awake', everyMs: 1_000, work: stayAwake(parts) },
     { does: 'save what it knows', everyMs: 10_000, work: memory.save },
   ].map(({ work, ...plan }) =>
-    backgroundJob({ clock: systemClock, log }, { name: 'keeper', atOnce: true, ...plan, work: async () => work() }),
+    backgroundJob(
+      { clock: systemClock, log },
+      { name: 'keeper', atOnce: true, ...plan, work: async () => work() },
+    ),
   )
   memory.onRoll(() => {
     memory.save().catch(() => {})

@@ -18,9 +18,9 @@ export {
 export { planKey } from './house'
 export {
   type Claim,
-  type Sequences,
   type LentBlock,
   lentKey,
+  type Sequences,
   type StoredBasket,
   type StoredOrder,
   seatLeftFor,

@@ -16,7 +16,8 @@ export function withEventsNow<Owner extends WithTickets>(
 ): Owner {
   const { lines, status, refunds = [], cancelled, exchanges } = owner
   const now = (line: TicketLine, isGivenBack: boolean) => {
-    const { name = line.eventName, start = line.eventStart } = inventories.get(line.eventId)?.event?.value ?? {}
+    const { name = line.eventName, start = line.eventStart } =
+      inventories.get(line.eventId)?.event?.value ?? {}
     const eventStart = isGivenBack ? line.eventStart : start
     const hasChanged = name !== line.eventName || eventStart !== line.eventStart
     return hasChanged ? { ...line, eventName: name, eventStart } : line

@@ -2,7 +2,7 @@ import { type AudienceRules, usualAudienceRules } from '#shared/audience/audienc
 import { type DrawerRules, usualRules } from '#shared/drawers/shift'
 import { type HoldRules, usualHoldRules } from '#shared/holds/rules'
 import type { Charges } from '#shared/selling/charges'
-import { keyspace, formatVersions } from '../keyspace'
+import { formatVersions, keyspace } from '../keyspace'
 import type { ReplicaState } from './state'
 
 type Config = typeof keyspace.config
@@ -24,7 +24,8 @@ export function venueCharges(state: Settings): Charges {
   }
 }
 
-export const venueFormatVersion = (state: Settings): number => settingOf(state, 'level')?.level ?? formatVersions.first
+export const venueFormatVersion = (state: Settings): number =>
+  settingOf(state, 'level')?.level ?? formatVersions.first
 
 export const drawerRulesOf = (state: Settings): DrawerRules => settingOf(state, 'drawers') ?? usualRules
 

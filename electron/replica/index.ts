@@ -21,14 +21,14 @@ export {
   audienceRulesOf,
   drawerRulesOf,
   holdRulesOf,
+  publicLink,
+  settingOf,
   venueCharges,
   venueCurrency,
   venueFormatVersion,
-  publicLink,
-  settingOf,
 } from './house-settings'
 export { codeKeysOf, locksIn } from './locks'
-export { conflictsIn, restoreEpochIn, lostSalesIn, missingSalesIn } from './missing-sales'
+export { conflictsIn, lostSalesIn, missingSalesIn, restoreEpochIn } from './missing-sales'
 export { notOffered } from './not-offered'
 export { hasFreePlace, placesLeftOf, priceFromMinor } from './on-offer'
 export { freeSlots, stateOf } from './packed-claims'
@@ -127,7 +127,8 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
     state = next
     epoch = clusterId
     search.clear()
-    for (const [eventId, inventory] of state.inventories) if (!inventory.unloaded) search.update(eventId, inventory)
+    for (const [eventId, inventory] of state.inventories)
+      if (!inventory.unloaded) search.update(eventId, inventory)
     events.startOver()
     unreadable.startOver()
     for (const [eventId, feed] of inventories) restartInventory(eventId, feed)

@@ -49,6 +49,12 @@ export function forgetAreaWhenEmpty(state: ReplicaState, eventId: string, areaId
 
 export function forgetWhenEmpty(state: ReplicaState, eventId: string): void {
   const inventory = state.inventories.get(eventId)
-  if (inventory && !inventory.unloaded && !inventory.event && inventory.areas.size === 0 && inventory.ticketTypes.size === 0)
+  if (
+    inventory &&
+    !inventory.unloaded &&
+    !inventory.event &&
+    inventory.areas.size === 0 &&
+    inventory.ticketTypes.size === 0
+  )
     state.inventories.delete(eventId)
 }

@@ -2,13 +2,14 @@ import { awaitedTills } from '#shared/backups/awaited'
 import { givenUpAmong } from '#shared/backups/given-up'
 import type { LostSale, MissingSales } from '#shared/backups/lost-sale'
 import type { Conflict } from '#shared/backups/recovery'
-import { type RestoreEpoch, restoreEpochKey, keyspace } from '../keyspace'
+import { keyspace, type RestoreEpoch, restoreEpochKey } from '../keyspace'
 import { settingOf } from './house-settings'
 import { isShown, locksIn } from './locks'
 import { keptOf, type ReplicaState } from './state'
 
 /** Undefined in a house whose tills keep no journal of changes, because it is below level 5. */
-export const restoreEpochIn = (state: ReplicaState): RestoreEpoch | undefined => keptOf(state, keyspace.era).get(restoreEpochKey)
+export const restoreEpochIn = (state: ReplicaState): RestoreEpoch | undefined =>
+  keptOf(state, keyspace.era).get(restoreEpochKey)
 
 /** The changes that could not come back after a restore, settled or not, newest first. */
 export const conflictsIn = (state: ReplicaState): Conflict[] =>

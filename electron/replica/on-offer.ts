@@ -40,7 +40,9 @@ export function priceFromMinor(state: ReplicaState, eventId: string, nowMs: numb
   const types = [...inventory.ticketTypes.values()].map(({ value }) => value)
   const lowest = (why?: 'not-yet') =>
     lowestFullMinor(
-      types.filter(type => whyNotOnSale(event, type, nowMs, timeZone) === why && hasFreePlace(inventory, type)),
+      types.filter(
+        type => whyNotOnSale(event, type, nowMs, timeZone) === why && hasFreePlace(inventory, type),
+      ),
     )
   return lowest() ?? lowest('not-yet')
 }

@@ -138,7 +138,8 @@ describe('the replica', () => {
     await caughtUp(connection, replica)
     expect([...replica.state.unreadable.keys()].sort()).toEqual([...broken].sort())
     expect(
-      inventoryView(replica.state, eventId)?.areas.find(({ area }) => area.areaId === floor.areaId)?.states[5],
+      inventoryView(replica.state, eventId)?.areas.find(({ area }) => area.areaId === floor.areaId)
+        ?.states[5],
     ).toBe('b')
     // The hall's 20 seats cannot be sold while their ticket type is unreadable.
     expect(summarise(replica.state.inventories.get(eventId), now())?.left).toBe(199)

@@ -13,7 +13,8 @@ import type { EventInventory, ReplicaState, Touched } from './state'
 /** The event, or undefined when it is not to be listed at `nowMs` (draft, archived, long over, unreadable). */
 export function listedEvent(inventory: EventInventory | undefined, nowMs: number): Event | undefined {
   const event = inventory?.event?.value
-  if (!event || inventory.unloaded || event.status === 'draft' || event.status === 'archived') return undefined
+  if (!event || inventory.unloaded || event.status === 'draft' || event.status === 'archived')
+    return undefined
   return isListed(event, nowMs) ? event : undefined
 }
 
@@ -58,7 +59,10 @@ export function eventRow(inventory: EventInventory | undefined): EventSummary | 
 
 /** How many places an event has. It need not be loaded. */
 export const capacityOf = (inventory: EventInventory | undefined): number =>
-  [...(inventory?.areas.values() ?? [])].reduce((sum, { area }) => sum + (area ? placeCount(area.value) : 0), 0)
+  [...(inventory?.areas.values() ?? [])].reduce(
+    (sum, { area }) => sum + (area ? placeCount(area.value) : 0),
+    0,
+  )
 
 function occupancy(inventory: EventInventory) {
   const total = { capacity: 0, sold: 0, reserved: 0, held: 0, blocked: 0, unsellable: 0 }
@@ -112,7 +116,11 @@ export function inventoryView(state: ReplicaState, eventId: string): Inventory |
 }
 
 /** The change to send to the screens that show this house; undefined if `touched` does not affect it. */
-export function inventoryChange(state: ReplicaState, eventId: string, touched: Touched): InventoryChange | undefined {
+export function inventoryChange(
+  state: ReplicaState,
+  eventId: string,
+  touched: Touched,
+): InventoryChange | undefined {
   const inventory = state.inventories.get(eventId)
   const slots = touched.slots.get(eventId)
   const edited = touched.edited.has(eventId)

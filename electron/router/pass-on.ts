@@ -43,7 +43,9 @@ export function withCapabilities<Own extends Partial<Record<Domain, unknown>>>(
         const training = call.context.session.practice?.services
         if (procedure['~orpc'].meta.isOfOfflineService && !training) {
           const offlineServices = (await options.offlineServices()) as unknown as ByName<{ routes: Methods }>
-          return (await offlineServices[domain]?.routes[name]?.(call.input, call.context.user, call.signal)) ?? {}
+          return (
+            (await offlineServices[domain]?.routes[name]?.(call.input, call.context.user, call.signal)) ?? {}
+          )
         }
         const methods = ((training?.routes ?? routes()) as ByName<Methods>)[domain]
         // A training has only the capabilities of a counter.

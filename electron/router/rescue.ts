@@ -59,7 +59,8 @@ export const rescueRoutes = (base: Base, options: RouterOptions): Implemented<'r
       (await restorer(context)).preview(input),
     ),
     restore: base.rescue.restore.handler(async ({ input: { restoreId, ...chosen }, context }) => {
-      const needsOwnNodes = options.rescue() || (isUnlocked(context, options) && !options.standstill.nodeAgent())
+      const needsOwnNodes =
+        options.rescue() || (isUnlocked(context, options) && !options.standstill.nodeAgent())
       const ended = needsOwnNodes ? options.status : undefined
       await (await restorer(context)).restore(chosen, restoreId)
       begun = { restoreId, ended }

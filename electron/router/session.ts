@@ -59,6 +59,8 @@ export const sessionRoutes = (base: Base, options: RouterOptions): Implemented<'
     setUpDemo: base.session.setUpDemo.handler(async () => ({ users: await running(options).setUpDemo() })),
   })
 
-async function* ofTrainee(standings: AsyncIterable<SessionStatus>): AsyncGenerator<SessionStatus, void, void> {
+async function* ofTrainee(
+  standings: AsyncIterable<SessionStatus>,
+): AsyncGenerator<SessionStatus, void, void> {
   for await (const now of standings) yield now.is === 'open' ? { ...now, user: asTrainee(now.user) } : now
 }

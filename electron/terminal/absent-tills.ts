@@ -1,7 +1,7 @@
 import { isAwaited } from '#shared/backups/awaited'
 import type { Input } from '#shared/contract/service'
 import { put, unchanged } from '../cluster/txn'
-import { type RestoreEpoch, keyspace, prefixEnd, type StoredTerminal } from '../keyspace'
+import { keyspace, prefixEnd, type RestoreEpoch, type StoredTerminal } from '../keyspace'
 import { restoreEpochIn } from '../replica'
 import type { Actor } from './book'
 import { editTill } from './till-record'

@@ -296,7 +296,10 @@ export function createAuditLog(options: {
    * journals. After a lost answer or a conflict, the ledger is read again.
    * @throws ClusterFailure
    */
-  async function goOn(numbers: LastNumbers, { sequences: before, modRevision }: SequencesSnapshot): Promise<void> {
+  async function goOn(
+    numbers: LastNumbers,
+    { sequences: before, modRevision }: SequencesSnapshot,
+  ): Promise<void> {
     const { ops, sequences } = auditLog.record(
       { ...before, ...numbers, ...(reached && { forgotten: reached.auditHash }) },
       { actor: terminalId, action: 'numbers-skipped', subject: key, detail: { ...numbers } },

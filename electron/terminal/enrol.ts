@@ -4,7 +4,13 @@ import { coded, MessageError } from '#shared/languages/coded'
 import { type Connection, type KeyValue, needsMending } from '../cluster/model'
 import { absent, put, unchanged } from '../cluster/txn'
 import { untilAnswered } from '../cluster/until-answered'
-import { keyspace, prefixEnd, releaseFormatVersion, type StoredPresence, type StoredTerminal } from '../keyspace'
+import {
+  keyspace,
+  prefixEnd,
+  releaseFormatVersion,
+  type StoredPresence,
+  type StoredTerminal,
+} from '../keyspace'
 import { type Clock, instantOf } from './clock'
 import { readFormatVersion } from './house-level'
 import type { Kept } from './kept'

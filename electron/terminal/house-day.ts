@@ -1,4 +1,4 @@
-import { businessDays, type VenueMoment, usualDayStart } from '#shared/base/business-day'
+import { businessDays, usualDayStart, type VenueMoment } from '#shared/base/business-day'
 import { type ReplicaState, venueOf } from '../replica'
 import type { Clock } from './clock'
 import { venueClockMs } from './house-clock'

@@ -1,6 +1,6 @@
 import { ClusterFailure, type Connection, type Op, type Txn } from '../cluster/model'
-import { keyspace, formatVersions, releaseFormatVersion, type StoredPresence, versionOf } from '../keyspace'
-import { venueFormatVersion, type Replica, type ReplicaState } from '../replica'
+import { formatVersions, keyspace, releaseFormatVersion, type StoredPresence, versionOf } from '../keyspace'
+import { type Replica, type ReplicaState, venueFormatVersion } from '../replica'
 
 /** The house's level as the cluster has it now. */
 export async function readFormatVersion(connection: Connection): Promise<number> {
@@ -15,12 +15,17 @@ export const olderTills = (
   wanted = releaseFormatVersion,
 ): string[] =>
   [...presences]
-    .flatMap(([terminalId, { level: formatVersion = formatVersions.first }]) => (formatVersion < wanted ? terminalId : []))
+    .flatMap(([terminalId, { level: formatVersion = formatVersions.first }]) =>
+      formatVersion < wanted ? terminalId : [],
+    )
     .sort()
 
 /** The level that all tills have known from their first day. Raising the house so far stops none of them. */
 export const nativeFormatVersion = ({ terminals }: Pick<ReplicaState, 'terminals'>): number =>
-  Math.min(releaseFormatVersion, ...[...terminals.values()].map(({ firstLevel = formatVersions.first }) => firstLevel))
+  Math.min(
+    releaseFormatVersion,
+    ...[...terminals.values()].map(({ firstLevel = formatVersions.first }) => firstLevel),
+  )
 
 /** Whether the house is at this level, or rises to it by itself when it first needs it. */
 export const reaches = (state: ReplicaState, formatVersion: number): boolean =>
@@ -64,6 +69,8 @@ function isAbove({ success, failure = [] }: Txn, formatVersion: number): boolean
   const writesAbove = (op: Op) =>
     op.op === 'txn'
       ? isAbove(op.txn, formatVersion)
-      : op.op === 'put' && versionOf(op.value) > formatVersion && !rising.some(prefix => op.key.startsWith(prefix))
+      : op.op === 'put' &&
+        versionOf(op.value) > formatVersion &&
+        !rising.some(prefix => op.key.startsWith(prefix))
   return success.some(writesAbove) || failure.some(writesAbove)
 }

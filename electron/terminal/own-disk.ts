@@ -37,7 +37,11 @@ export async function tryDisk(folder: string): Promise<DiskPhase | undefined> {
 }
 
 /** Every sale goes to the till's journal first, so a cluster that confirms writes is not enough to sell. */
-export function watchDisk(folder: string, log: Log, tell: (fault: DiskPhase | undefined) => void): BackgroundJob {
+export function watchDisk(
+  folder: string,
+  log: Log,
+  tell: (fault: DiskPhase | undefined) => void,
+): BackgroundJob {
   let trying = Promise.resolve()
   return backgroundJob(
     { clock: systemClock, log },

@@ -17,7 +17,11 @@ const { presence, terminal, ledger: sequences, config } = keyspace
  * of an older till that was only cut off.
  * @throws Refusal `OLDER_TILLS`, `EDITED_MEANWHILE`
  */
-export function raiseFormatVersion(options: EditOptions, by: Actor, to = releaseFormatVersion): Promise<void> {
+export function raiseFormatVersion(
+  options: EditOptions,
+  by: Actor,
+  to = releaseFormatVersion,
+): Promise<void> {
   return options.auditLog.inTurn(async () => {
     for (let tries = 0; tries < editTries; tries++) {
       const from = await readFormatVersion(options.connection)

@@ -2,7 +2,7 @@ import type { Event, PlanVersionId, Price, TicketType } from '#shared/events/eve
 import type { HallPlan } from '#shared/halls/plan'
 import type { Connection } from '../cluster/model'
 import { packed, put } from '../cluster/txn'
-import { keyspace, formatVersions } from '../keyspace'
+import { formatVersions, keyspace } from '../keyspace'
 import { planOf } from '../replica'
 import { seatedArea } from '../services/events/seated-area'
 import { publishPlan } from './halls'
@@ -16,7 +16,10 @@ const adult: Price = { priceType: 'adult', name: 'Adult', priceMinor: 20_00 }
 /** Lets a house store wheelchair places that replace seats, and prices with terms. Call it before a till starts. */
 export async function allowOwnHalls(keys: Connection): Promise<void> {
   const { level } = keyspace.config
-  await keys.txn({ compare: [], success: [put(level.key(), level.encode({ level: formatVersions.ownHalls }))] })
+  await keys.txn({
+    compare: [],
+    success: [put(level.key(), level.encode({ level: formatVersions.ownHalls }))],
+  })
 }
 
 /**

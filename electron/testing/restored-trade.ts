@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
 import { smallVenue } from './house'
-import type { RestoringVenue, RestoringTill } from './restoring-house'
+import type { RestoringTill, RestoringVenue } from './restoring-house'
 import { cash, newSale, seats } from './terminal'
 
 type More<Name extends 'commit' | 'reserve'> = Partial<Parameters<TerminalClient['selling'][Name]>[0]>

@@ -85,7 +85,8 @@ export async function startRestoringVenue(floor?: number) {
       await nodes.restart()
     },
     async recovered(): Promise<void> {
-      const isOver = () => readRestoreEpoch(keys).then(({ era: restoreEpoch, wentBack }) => !wentBack && !restoreEpoch?.round)
+      const isOver = () =>
+        readRestoreEpoch(keys).then(({ era: restoreEpoch, wentBack }) => !wentBack && !restoreEpoch?.round)
       await expect.poll(isOver, untilRecovered).toBe(true)
     },
     restore: (path: string): Promise<void> => venue.replaceBy(path).then(venue.recovered),

@@ -1,4 +1,4 @@
-import { businessDays, type VenueMoment, usualDayStart } from '#shared/base/business-day'
+import { businessDays, usualDayStart, type VenueMoment } from '#shared/base/business-day'
 import type { Connection } from '../cluster/model'
 import { keyspace, prefixEnd } from '../keyspace'
 

@@ -19,7 +19,9 @@ export async function record(till: TerminalClient) {
   const events = await snapshot(till.events.feed({}))
   const inventoryOf = (name: string) =>
     snapshot(
-      till.events.inventory({ eventId: events.value.events.find(event => event.name === name)?.eventId ?? '' }),
+      till.events.inventory({
+        eventId: events.value.events.find(event => event.name === name)?.eventId ?? '',
+      }),
     )
   const standing = await inventoryOf('Night Freight')
   const offerOf = ({ value: { event, ticketTypes } }: typeof standing) => {

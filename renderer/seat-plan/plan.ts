@@ -86,7 +86,9 @@ const turnsPerRadian = 10_000
 export const seatKinds: readonly SeatKind[] = seatKind.options
 
 /** Builds the plan of a house from the terminal's feed. Its `areas` are those with numbered seats. */
-export function planOfInventory(inventory: Pick<Inventory, 'areas' | 'stages' | 'fixtures' | 'standing'>): Plan {
+export function planOfInventory(
+  inventory: Pick<Inventory, 'areas' | 'stages' | 'fixtures' | 'standing'>,
+): Plan {
   const seated = inventory.areas.flatMap(({ area: { areaId }, sectionJson }) =>
     sectionJson === undefined ? [] : [{ areaId, section: JSON.parse(sectionJson) as Section }],
   )

@@ -100,6 +100,8 @@ describe('several changes of a house together', () => {
         ticketTypes: [ticketType('pink', 1, 3_100)],
       },
     ]
-    expect(withInventoryChange(inventory, changesTogether(changes))).toEqual(changes.reduce(withInventoryChange, inventory))
+    expect(withInventoryChange(inventory, changesTogether(changes))).toEqual(
+      changes.reduce(withInventoryChange, inventory),
+    )
   })
 })

@@ -32,11 +32,16 @@ export function withInventoryChange<H extends Inventory>(inventory: H, change: I
     ...inventory,
     event: change.event ?? inventory.event,
     areas,
-    ticketTypes: change.ticketTypes ? withTypes(inventory.ticketTypes, change.ticketTypes) : inventory.ticketTypes,
+    ticketTypes: change.ticketTypes
+      ? withTypes(inventory.ticketTypes, change.ticketTypes)
+      : inventory.ticketTypes,
   }
 }
 
-function withTypes(types: Inventory['ticketTypes'], changed: Inventory['ticketTypes']): Inventory['ticketTypes'] {
+function withTypes(
+  types: Inventory['ticketTypes'],
+  changed: Inventory['ticketTypes'],
+): Inventory['ticketTypes'] {
   const edited = new Map(changed.map(type => [type.type, type]))
   const known = new Set(types.map(type => type.type))
   return [

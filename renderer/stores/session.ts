@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import type { TerminalClient } from '#shared/contract/index'
 import type { Refusal } from '#shared/contract/refusals'
-import type { SessionEnd, SessionUser, SessionStatus } from '#shared/users/session-contract'
+import type { SessionEnd, SessionStatus, SessionUser } from '#shared/users/session-contract'
 import { Disconnected, terminal } from '../transport'
 import { createTryIds } from './try-ids'
 

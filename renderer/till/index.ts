@@ -52,7 +52,18 @@ export function createTill({ selling, baskets, orders, cardTerminal }: TerminalC
     goods: till.getState().goods,
   })
   const tell = (failure: unknown) => prompts.notify(noticeOf({ failure, lines: [] }))
-  const parts = { ...prompts, ...shownInventory, till, selling, baskets, orders, outcomes, basket, whenHeld, now }
+  const parts = {
+    ...prompts,
+    ...shownInventory,
+    till,
+    selling,
+    baskets,
+    orders,
+    outcomes,
+    basket,
+    whenHeld,
+    now,
+  }
 
   const basketActs = createBasketActs(parts)
   const drivenDevice = createDrivenDevice(cardTerminal, untilNextTry)

@@ -19,7 +19,8 @@ const forget = () => usePrompt.setState({ prompt: undefined })
 const placed = new Set<string>()
 
 /** Whether a question is open, and has this key for its yes. */
-export const useIsAnswerKey = (key: string) => usePrompt(({ prompt }) => prompt !== undefined && key === confirmKey)
+export const useIsAnswerKey = (key: string) =>
+  usePrompt(({ prompt }) => prompt !== undefined && key === confirmKey)
 
 /** Acts at once, unless there is a question. Then `Doubt` shows that, and only its own key acts. `onNo` clears the wrong input; without it, the form's sum is selected. */
 export function confirmIfNeeded(
@@ -43,7 +44,9 @@ export function ConfirmPrompt({
   only?: string
 }) {
   const prompt = usePrompt(({ prompt }) =>
-    prompt && (only === undefined ? !placed.has(prompt.question) : only === prompt.question) ? prompt : undefined,
+    prompt && (only === undefined ? !placed.has(prompt.question) : only === prompt.question)
+      ? prompt
+      : undefined,
   )
   useLayoutEffect(() => {
     if (only === undefined) return

@@ -4,8 +4,8 @@ import {
   lowestFullMinor,
   needsProof,
   pricesForGuests,
-  pricesForPromoters,
   pricesForPrograms,
+  pricesForPromoters,
 } from './outsider-prices'
 
 const adult = { priceType: 'adult', name: 'Adult', priceMinor: 20_00 }

@@ -45,7 +45,8 @@ export type PickUp = z.infer<typeof pickUp>
 type CollectionStatus = Pick<PickUp, 'state'>
 
 export const isToPay = ({ state }: CollectionStatus): boolean => state === 'reserved' || state === 'unpaid'
-export const isToPrint = ({ state }: CollectionStatus): boolean => state === 'unprinted' || state === 'outdated'
+export const isToPrint = ({ state }: CollectionStatus): boolean =>
+  state === 'unprinted' || state === 'outdated'
 export const isToHandOut = (row: CollectionStatus): boolean => isToPrint(row) || row.state === 'printed'
 export const isAwaited = (row: CollectionStatus): boolean => isToPay(row) || isToHandOut(row)
 

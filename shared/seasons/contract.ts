@@ -165,7 +165,9 @@ export const seasonsContract = {
    * Refused with `SEAT_TAKEN` unless the places are those of `seen`.
    */
   hold: writes('cashier')
-    .input(seasonRequest.extend({ basketId: id, orderId: id, isOnCard: z.boolean(), seen: proposal.optional() }))
+    .input(
+      seasonRequest.extend({ basketId: id, orderId: id, isOnCard: z.boolean(), seen: proposal.optional() }),
+    )
     .output(basket)
     .errors({
       ...cannotSeat,

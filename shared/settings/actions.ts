@@ -5,7 +5,7 @@ import { voucherSettings } from '../codes/contract'
 import { article } from '../codes/goods-contract'
 import { storedPrinter } from '../paper/printer'
 import { systemPrinterSettings } from '../paper/system-printer'
-import { venueSettings, productionCharges, sellingSettings } from './contract'
+import { productionCharges, sellingSettings, venueSettings } from './contract'
 
 const folder = z.object({ folder: text.nullable() })
 

@@ -77,7 +77,8 @@ const auditSequences: Rule<Facts> = {
       if (!sequences) yield { keys, detail: coded.finding.noLedger(terminalId) }
       else if (sequences.lastAudit !== end.n)
         yield { keys, detail: coded.finding.endDiffers(end.n, sequences.lastAudit) }
-      else if (sequences.auditHash !== end.hash) yield { keys, detail: coded.finding.otherHashThanRecord(end.n) }
+      else if (sequences.auditHash !== end.hash)
+        yield { keys, detail: coded.finding.otherHashThanRecord(end.n) }
     }
   },
 }

@@ -4,12 +4,12 @@ import { ClusterFailure, type Connection } from '../../cluster/model'
 import { keptIn, lastTillFolder, readAccess } from '../../data-folder'
 import { type NodeAgent, refused } from '../../keeper'
 import { keyspace } from '../../keyspace'
-import { topologyOf, type Tills } from '../../services/computers/house'
+import { type Tills, topologyOf } from '../../services/computers/house'
 import { withCluster } from '../cluster-access'
 import { type Command, CommandFailure, type Invocation } from '../command'
 import { commandActor, commandAuditLog, trailId } from '../trail'
 import { ownFolder } from './own-folder'
-import { hasStarted, topologyWhen, stopSentence, withNodeAgent } from './with-keeper'
+import { hasStarted, stopSentence, topologyWhen, withNodeAgent } from './with-keeper'
 
 /** Enough to copy some gigabytes twice. */
 const changesWithinMs = 10 * 60_000
@@ -51,7 +51,10 @@ function votesIn(given: string | boolean | undefined): 1 | 3 | undefined {
 
 async function sellHere(nodeAgent: NodeAgent): Promise<void> {
   await nodeAgent.ask('sellHere')
-  const { stop } = await topologyWhen(nodeAgent, topology => hasStarted(topology) && topology.stop?.is !== 'asking')
+  const { stop } = await topologyWhen(
+    nodeAgent,
+    topology => hasStarted(topology) && topology.stop?.is !== 'asking',
+  )
   if (stop) throw new CommandFailure(stopSentence(stop))
 }
 

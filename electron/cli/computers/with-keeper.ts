@@ -1,5 +1,5 @@
 import pino from 'pino'
-import type { Topology, Stop } from '#shared/computers/house'
+import type { Stop, Topology } from '#shared/computers/house'
 import { readAccess } from '../../data-folder'
 import { followNodeAgent, type NodeAgent } from '../../keeper'
 import { statesOf } from '../../terminal/states'
@@ -21,7 +21,8 @@ export async function topologyWhen(
   isWanted: (topology: Topology) => boolean,
   withinMs = 20_000,
 ): Promise<Topology> {
-  for await (const { house: topology } of statesOf(nodeAgent, AbortSignal.timeout(withinMs))) if (isWanted(topology)) break
+  for await (const { house: topology } of statesOf(nodeAgent, AbortSignal.timeout(withinMs)))
+    if (isWanted(topology)) break
   return nodeAgent.state().house
 }
 

@@ -63,7 +63,9 @@ export function drawEvent(
     salesFrom: new Date(sales.fromMs).toISOString(),
   }
   const seated = random.next() < settings.seatedProbability
-  const sale = seated ? seatedInventory(event, venue, settings, random) : standingInventory(event, settings, random)
+  const sale = seated
+    ? seatedInventory(event, venue, settings, random)
+    : standingInventory(event, settings, random)
   return { event, ...sale, popularity: 0.05 + random.next() ** 3 }
 }
 
@@ -110,7 +112,12 @@ function standingInventory({ eventId }: Event, settings: Settings, random: Rando
 }
 
 /** Uses the venue's hall, with a ticket type for each price zone. Seats sell in order, so that parties sit together. */
-function seatedInventory({ eventId }: Event, { venue, hall }: PopulatedVenue, settings: Settings, random: Random): Sale {
+function seatedInventory(
+  { eventId }: Event,
+  { venue, hall }: PopulatedVenue,
+  settings: Settings,
+  random: Random,
+): Sale {
   const seats = hall.rows.flatMap(row => row.seats.map(seat => ({ row: row.label, ...seat })))
   const { sectionId: areaId, name: areaName } = hall
   const zones = [...new Set(seats.map(({ zone }) => zone))]

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { Area } from '#shared/events/event'
 import type { Order } from '#shared/orders/order'
 import type { Entry } from '../../cluster/bulk'
-import { type AuditRecord, keyspace, type Sequences, problemWith, slotPart, type User } from '../../keyspace'
+import { type AuditRecord, keyspace, problemWith, type Sequences, slotPart, type User } from '../../keyspace'
 import { auditPart, chainHash, chainStart } from '../../keyspace/audit-chain'
 import { createPopulation } from './population'
 import { completeSettings } from './settings'
@@ -122,7 +122,11 @@ describe('what was bought', () => {
       expect(own.map(({ number }) => number)).toEqual(numbers)
       expect(own.map(({ settledAt }) => settledAt)).toEqual(own.map(({ settledAt }) => settledAt).sort())
       const sequences = JSON.parse(byKey.get(keyspace.ledger.key(terminalId)) ?? '{}') as Sequences
-      expect(sequences).toMatchObject({ lastOrder: own.length, lastReceipt: own.length, lastAudit: own.length })
+      expect(sequences).toMatchObject({
+        lastOrder: own.length,
+        lastReceipt: own.length,
+        lastAudit: own.length,
+      })
       let previousHash = chainStart
       for (let n = 1; n <= own.length; n++) {
         const text = byKey.get(keyspace.audit.key(terminalId, auditPart(n))) ?? '{}'

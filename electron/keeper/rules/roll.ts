@@ -94,7 +94,8 @@ export const idsIn = ({ computers, struck }: Roster): string[] =>
     .sort(([a, one], [b, other]) => one.rank - other.rank || a.localeCompare(b))
     .map(([id]) => id)
 
-export const dataKeepersIn = (roster: Roster): string[] => idsIn(roster).filter(id => roster.keepsData[id]?.is)
+export const dataKeepersIn = (roster: Roster): string[] =>
+  idsIn(roster).filter(id => roster.keepsData[id]?.is)
 
 export const membersIn = (roster: Roster): Member[] => roster.generation.members.list
 

@@ -1,4 +1,4 @@
-import type { Topology, VenueComputer, Stop } from '#shared/computers/house'
+import type { Stop, Topology, VenueComputer } from '#shared/computers/house'
 import { computerName } from '#shared/computers/name'
 import { heirIn } from './heir'
 import { silentMembers } from './may-start'

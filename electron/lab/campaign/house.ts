@@ -54,7 +54,11 @@ const giftMinor = 200_00
 export const pricesMinor = [15_00, 16_00, 20_00, 40_00] as const
 
 /** Puts the house on sale, with room for about `orders` orders, at the format level `level`. */
-export async function openVenue(connection: Connection, orders: number, formatVersion = releaseFormatVersion): Promise<void> {
+export async function openVenue(
+  connection: Connection,
+  orders: number,
+  formatVersion = releaseFormatVersion,
+): Promise<void> {
   const seats = Math.min(4_000, Math.max(400, 2 * orders))
   const standing = Math.max(3_000, 5 * orders)
   const rows = Array.from({ length: Math.ceil(seats / seatsPerRow) }, (_, row) => ({

@@ -30,8 +30,7 @@ export interface ChaosResult {
   violations: Violation[]
 }
 
-interface Run
-  extends Pick<ChaosResult, 'orders' | 'seconds' | 'revisions' | 'voidBecause' | 'violations'> {
+interface Run extends Pick<ChaosResult, 'orders' | 'seconds' | 'revisions' | 'voidBecause' | 'violations'> {
   struck: readonly Struck[]
   attempts: readonly Attempt[]
 }

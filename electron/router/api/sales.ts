@@ -66,7 +66,10 @@ export const sales: Serving<typeof salesOperations> = (
   return {
     async createHold({ tickets }, { key, callId }) {
       const [terminal, request] = [await unattended(), { holdId: callId, tickets }]
-      return heldEvents.note(key, await withinShare(terminal, key, request, () => hold(terminal, key, request)))
+      return heldEvents.note(
+        key,
+        await withinShare(terminal, key, request, () => hold(terminal, key, request)),
+      )
     },
     getHold: ({ holdId }, { key }) => readHold(replica.state, key, holdId),
     async changeHold(request, { key }) {
@@ -105,11 +108,13 @@ export const sales: Serving<typeof salesOperations> = (
     },
     getOrder: (which, { key }) => own(key, which).then(shownTo(key)),
     cancelOrder: async (which, call) => (await steps(which, call)).cancel().then(shownTo(call.key)),
-    giveUpTickets: async (request, call) => (await steps(request, call)).giveUp(request).then(shownTo(call.key)),
+    giveUpTickets: async (request, call) =>
+      (await steps(request, call)).giveUp(request).then(shownTo(call.key)),
 
     createPayment: async (request, call) => (await steps(request, call)).pay(request).then(shownTo(call.key)),
     listPayments: (which, { key }) => own(key, which).then(shownTo(key)),
-    createRefund: async (request, call) => (await steps(request, call)).payBack(request).then(shownTo(call.key)),
+    createRefund: async (request, call) =>
+      (await steps(request, call)).payBack(request).then(shownTo(call.key)),
 
     mailOrder: async (request, call) => (await steps(request, call)).mail(request),
     listTickets: async (which, { key }) => ({ tickets: paper.codedTickets(await own(key, which)) }),

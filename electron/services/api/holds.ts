@@ -6,7 +6,7 @@ import { Refusal } from '#shared/contract/refusals'
 import { basketSums } from '#shared/selling/charges'
 import type { Wanted } from '#shared/selling/contract'
 import type { StoredBasket } from '../../keyspace'
-import { venueCharges, type ReplicaState } from '../../replica'
+import { type ReplicaState, venueCharges } from '../../replica'
 import type { Unattended } from '../selling'
 import { basketsOf, isRevoked } from './keys'
 import { publishedInventory } from './programme'
@@ -43,7 +43,11 @@ export interface HoldRequest {
 }
 
 /** Holds all places or none. A hold that has this id already is the answer. */
-export async function hold(terminal: Unattended, key: ApiKey, { holdId, tickets }: HoldRequest): Promise<Hold> {
+export async function hold(
+  terminal: Unattended,
+  key: ApiKey,
+  { holdId, tickets }: HoldRequest,
+): Promise<Hold> {
   const { selling, replica } = terminal
   const known = basketOf(replica.state, key, holdId)
   if (known) return shown(replica.state, known)

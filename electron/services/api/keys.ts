@@ -5,7 +5,7 @@ import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Input, ProcedureName, Service } from '#shared/contract/service'
 import { coded } from '#shared/languages/coded'
 import type { Order } from '#shared/orders/order'
-import { keyspace, formatVersions } from '../../keyspace'
+import { formatVersions, keyspace } from '../../keyspace'
 import { locksIn, type ReplicaState, settingOf } from '../../replica'
 import { instantOf } from '../../terminal/clock'
 import { editRecord, found } from '../../terminal/edit-record'
@@ -51,7 +51,10 @@ export async function makeApiKey(
   onWritten = async (_revision: number) => {},
 ) {
   // Beside a task that it does not know, an older till could revoke no key. A share it would ignore.
-  if ((request.task === 'door' || isLimited(request)) && !(await reachesNow(options.connection, formatVersions.changes)))
+  if (
+    (request.task === 'door' || isLimited(request)) &&
+    !(await reachesNow(options.connection, formatVersions.changes))
+  )
     throw new Refusal('HOUSE_NOT_RAISED', {})
   const secret = `tcd_${randomBytes(32).toString('base64url')}`
   const key = { ...request, madeAt: instantOf(options.clock), madeBy: by.username }

@@ -56,7 +56,10 @@ export function createOrderIndex({ connection, replica }: Uses<'connection' | 'r
 
   async function update(clusterRevision: number): Promise<Indexed> {
     const { revision } = replica.state
-    const restoreEpoch = hash('sha256', `${replica.epoch} ${restoreEpochIn(replica.state)?.eraId}`).slice(0, 12)
+    const restoreEpoch = hash('sha256', `${replica.epoch} ${restoreEpochIn(replica.state)?.eraId}`).slice(
+      0,
+      12,
+    )
     const before = known?.era === restoreEpoch ? known : undefined
     const entries = before?.entries ?? new Map<string, Entry>()
     known = { era: restoreEpoch, entries, changed: new Set() }

@@ -71,7 +71,9 @@ export function createOrderLists(options: Uses<'connection' | 'replica'>) {
 
     /** By their last change, the earliest first. A position from before a restore leads to the beginning. */
     async changed(key: ApiKey, after: string | undefined) {
-      const [givenRestoreEpoch, given, orderId = ''] = after ? readPosition(after, /^([\da-f]{12})\.(\d+)\.(.+)$/) : []
+      const [givenRestoreEpoch, given, orderId = ''] = after
+        ? readPosition(after, /^([\da-f]{12})\.(\d+)\.(.+)$/)
+        : []
       const { era: restoreEpoch, revision, clusterRevision, entries } = await index.read()
       const isFromStart = givenRestoreEpoch !== restoreEpoch || Number(given) > clusterRevision
       const from: Place = isFromStart ? [0, ''] : [Number(given), orderId]

@@ -7,16 +7,16 @@ import { type Event, placeCount, type TicketType, whyNotOnSale } from '#shared/e
 import { needsProof, pricesForPrograms } from '#shared/events/outsider-prices'
 import { feeIn, withFeeMinor } from '#shared/selling/charges'
 import {
-  eventRow,
   type EventInventory,
+  eventRow,
   hasFreePlace,
-  venueCharges,
   listedEvent,
   placeIn,
   placesLeftOf,
   priceFromMinor,
   publicLink,
   type ReplicaState,
+  venueCharges,
   venueOf,
 } from '../../replica'
 import { venueClockMs } from '../../terminal/house-clock'
@@ -145,8 +145,9 @@ export function createProgramme(options: Uses<'replica' | 'clock'> & { freeToAll
     all: () => listed().map(announced),
     event: (eventId: string) => offered(publishedInventory(replica.state, eventId)),
     plan: (eventId: string): Answer<'getPlan'> => ({
-      areas: [...publishedInventory(replica.state, eventId).inventory.areas.values()].flatMap(({ area, section }) =>
-        area ? { ...area.value, places: placeCount(area.value), rows: section?.rows } : [],
+      areas: [...publishedInventory(replica.state, eventId).inventory.areas.values()].flatMap(
+        ({ area, section }) =>
+          area ? { ...area.value, places: placeCount(area.value), rows: section?.rows } : [],
       ),
     }),
   }

@@ -24,7 +24,11 @@ interface Counted {
   calls: Record<string, number>
 }
 
-export function createTally({ auditLog, clock, log }: Uses<'clock' | 'log'> & { auditLog(): Promise<AuditLog> }): Tally {
+export function createTally({
+  auditLog,
+  clock,
+  log,
+}: Uses<'clock' | 'log'> & { auditLog(): Promise<AuditLog> }): Tally {
   const counting = new Map<string, Counted>()
   /** Counts that the cluster has not confirmed. They are sent again under the same id. */
   const due = new Set<Counted>()

@@ -98,7 +98,12 @@ export async function openBaskets(parts: AudienceParts, terminal: Unattended, vi
         limits.toReserve(visit, visit.state.basket?.wanted ?? [])
         const venue = { ...venueOf(replica.state), rules: audienceRulesOf(replica.state) }
         const untilMs = reservedUntilMs(venue, lines, venueClockMs(replica.state.presences, clock.now()))
-        const request = { basketId, orderId, ...whose(visit, language), until: new Date(untilMs).toISOString() }
+        const request = {
+          basketId,
+          orderId,
+          ...whose(visit, language),
+          until: new Date(untilMs).toISOString(),
+        }
         const { names } = visit
         const { order } = await selling.reserve(sellerOf(parts), request).catch((error: unknown) => {
           if (isUnanswered(error)) reservations.findOut(orderId, names)

@@ -34,7 +34,9 @@ export function createCredentials(parts: AudienceParts, visit: Visit) {
 
     sendPasswordCode: (request: Input<'audience', 'sendPasswordCode'>) =>
       visit.inTurn(JSON.stringify(['password code', request]), () =>
-        slowed(parts, visit, { counts: 'all', of: 'password code' }, () => accounts.sendPasswordCode(request)),
+        slowed(parts, visit, { counts: 'all', of: 'password code' }, () =>
+          accounts.sendPasswordCode(request),
+        ),
       ),
     resetPassword: (proof: Input<'audience', 'resetPassword'>) =>
       visit.inTurn(JSON.stringify(['reset', proof]), () =>

@@ -5,10 +5,10 @@ import { feeIn } from '#shared/selling/charges'
 import {
   type Feed,
   type FeedItem,
-  venueCharges,
   listedEvent,
   priceFromMinor,
   type Replica,
+  venueCharges,
 } from '../../replica'
 import { found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'

@@ -1,7 +1,7 @@
 import type { AudienceWelcome, Visit as VisitView } from '#shared/audience/contract'
 import { newId } from '#shared/base/ids'
 import type { Input } from '#shared/contract/service'
-import { audienceRulesOf, venueCharges, settingOf, venueOf } from '../../replica'
+import { audienceRulesOf, settingOf, venueCharges, venueOf } from '../../replica'
 import { createAccounts, signOut } from './accounts'
 import { openBaskets } from './baskets'
 import { createBoxOffice, type Shop } from './box-office'
@@ -102,7 +102,8 @@ export function createAudience(parts: AudienceParts) {
     welcome: () => welcome(visit),
     events: (_: unknown, signal: Signal) => programme.events(signal),
     search: ({ text }: Input<'audience', 'search'>) => programme.search(text),
-    inventory: ({ eventId }: Input<'audience', 'inventory'>, signal: Signal) => programme.inventory(eventId, signal),
+    inventory: ({ eventId }: Input<'audience', 'inventory'>, signal: Signal) =>
+      programme.inventory(eventId, signal),
     visit: (_: unknown, signal: Signal) => follow(visit, signal),
     stay: () => visit.inTurn('stay', async () => opened?.baskets.extend(visit)),
     leave: () => leave(visit),

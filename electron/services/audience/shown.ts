@@ -32,7 +32,10 @@ const shownState = (state: SlotState): SlotState =>
 const notFree = new RegExp(`[^${slotState.free}${slotState.spare}${slotState.none}]`, 'g')
 const heldBack = /,"heldFor":"[^"]*"/g
 
-export const shownInventory = ({ holdRules: _forStaff, ...inventory }: Inventory, feeMinor: number): Inventory => ({
+export const shownInventory = (
+  { holdRules: _forStaff, ...inventory }: Inventory,
+  feeMinor: number,
+): Inventory => ({
   ...inventory,
   event: shownEvent(inventory.event, feeMinor),
   ticketTypes: inventory.ticketTypes.map(type => shownType(type, feeMinor)),
@@ -44,7 +47,10 @@ export const shownInventory = ({ holdRules: _forStaff, ...inventory }: Inventory
   })),
 })
 
-export const shownChange = ({ event, ticketTypes, slots }: InventoryChange, feeMinor: number): InventoryChange => ({
+export const shownChange = (
+  { event, ticketTypes, slots }: InventoryChange,
+  feeMinor: number,
+): InventoryChange => ({
   event: event && shownEvent(event, feeMinor),
   ticketTypes: ticketTypes?.map(type => shownType(type, feeMinor)),
   slots:

@@ -32,7 +32,10 @@ export function createWaitingList(parts: AudienceParts, visit: Visit) {
       own.flatMap(({ orderId }) => orderId ?? []),
     )
     return own
-      .map(entry => ({ wish: entry, offer: offers.find(({ order }) => order.orderId === entry.orderId)?.order }))
+      .map(entry => ({
+        wish: entry,
+        offer: offers.find(({ order }) => order.orderId === entry.orderId)?.order,
+      }))
       .filter(({ wish: entry, offer }) => !entry.orderId || offer?.status === 'reserved')
   }
 
@@ -50,15 +53,23 @@ export function createWaitingList(parts: AudienceParts, visit: Visit) {
 
   return {
     wishes: async () => ({
-      wishes: (await openEntries()).map(({ wish: { eventId, count, turn, call }, offer }): CustomerWaitingListEntry => {
-        const ahead = waitingListAt(replica.state, eventId).filter(other => !other.orderId && other.turn < turn)
-        const shown = { eventId, count, position: ahead.length + 1, isOffered: offer !== undefined }
-        const event = replica.state.inventories.get(eventId)?.event?.value
-        const until = offer?.reservedUntil
-        if (!event || !until) return shown
-        // After a postponement, the guest accepts again for the new start.
-        return { ...shown, until, isAccepted: call === 'coming' && Date.parse(until) >= acceptedEndMs(event) }
-      }),
+      wishes: (await openEntries()).map(
+        ({ wish: { eventId, count, turn, call }, offer }): CustomerWaitingListEntry => {
+          const ahead = waitingListAt(replica.state, eventId).filter(
+            other => !other.orderId && other.turn < turn,
+          )
+          const shown = { eventId, count, position: ahead.length + 1, isOffered: offer !== undefined }
+          const event = replica.state.inventories.get(eventId)?.event?.value
+          const until = offer?.reservedUntil
+          if (!event || !until) return shown
+          // After a postponement, the guest accepts again for the new start.
+          return {
+            ...shown,
+            until,
+            isAccepted: call === 'coming' && Date.parse(until) >= acceptedEndMs(event),
+          }
+        },
+      ),
     }),
 
     joinWaitingList: ({ eventId, count }: Input<'audience', 'joinWaitingList'>) =>
@@ -77,7 +88,9 @@ export function createWaitingList(parts: AudienceParts, visit: Visit) {
 
     acceptOffer: ({ eventId }: Input<'audience', 'acceptOffer'>) =>
       visit.inTurn(`accept ${eventId}`, async () => {
-        const offered = (await openEntries()).find(({ wish: entry, offer }) => offer && entry.eventId === eventId)
+        const offered = (await openEntries()).find(
+          ({ wish: entry, offer }) => offer && entry.eventId === eventId,
+        )
         if (!offered) throw new Refusal('WAITING_REFUSED', { reason: 'changed' })
         const step = { operationId: newId(), eventId, username: offered.wish.username }
         await waiting.noteCall(sellerOf(parts), { ...step, outcome: 'coming' })

@@ -38,7 +38,11 @@ export const backupsCapability = capability({
     })
     return { backups: terminal.running.add(backups) }
   },
-  backgroundJobs: ({ backups, recovery }) => [backups.schedule, backups.recovering, ...recovery.backgroundJobs],
+  backgroundJobs: ({ backups, recovery }) => [
+    backups.schedule,
+    backups.recovering,
+    ...recovery.backgroundJobs,
+  ],
   routes: ({ backups, settings }): Routes<'backups'> => ({
     backups: {
       ...backups,

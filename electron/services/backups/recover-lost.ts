@@ -4,7 +4,7 @@ import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
 import { ClusterFailure } from '../../cluster/model'
 import { keyspace } from '../../keyspace'
-import { conflictsIn, restoreEpochIn, lostSalesIn, settingOf } from '../../replica'
+import { conflictsIn, lostSalesIn, restoreEpochIn, settingOf } from '../../replica'
 import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
 import type { Uses } from '../../terminal/uses'
 import { buyerNamed } from '../customers'
@@ -29,7 +29,8 @@ export function recoverLost(options: RecoverOptions): BackgroundJob {
   const { connection, replica, bringBack, onReview, log } = options
   let last: Review | undefined
   let left = 0
-  const isWanted = () => settingOf(replica.state, 'restored')?.recovers || restoreEpochIn(replica.state)?.outcome
+  const isWanted = () =>
+    settingOf(replica.state, 'restored')?.recovers || restoreEpochIn(replica.state)?.outcome
 
   /** @returns undefined if nothing is left to decide about the order */
   async function lookAt(orderId: string): Promise<LostOrder | undefined> {

@@ -130,7 +130,9 @@ function dearerThanPaid(inventory: EventInventory, held: readonly TicketLine[], 
   const byPaid = new Map<number, TicketLine[]>()
   for (const line of held) {
     const at = left.findIndex(
-      old => likePriceType(inventory, old) === line.priceType && likeType(inventory, old)?.type === line.ticketType,
+      old =>
+        likePriceType(inventory, old) === line.priceType &&
+        likeType(inventory, old)?.type === line.ticketType,
     )
     const paidMinor = unplaced(order)[0]?.priceMinor ?? refundableMinor(order, left.splice(at, 1))
     if (line.priceMinor > paidMinor) byPaid.set(paidMinor, [...(byPaid.get(paidMinor) ?? []), line])

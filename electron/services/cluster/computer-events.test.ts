@@ -2,7 +2,10 @@ import { expect, it } from 'vitest'
 import type { Topology, VenueComputer } from '#shared/computers/house'
 import { addsToComputers, ComputerChanges } from './computer-events'
 
-const venue = (computers: Record<string, Partial<VenueComputer>>, rest: Partial<Topology> = {}): Topology => ({
+const venue = (
+  computers: Record<string, Partial<VenueComputer>>,
+  rest: Partial<Topology> = {},
+): Topology => ({
   way: 'copy',
   isShared: true,
   canSell: true,

@@ -25,7 +25,9 @@ export const clusterCapability = capability({
     const kept = keptIn(ownDir)
     const { waitingRecords } = kept
     void recordWhatWaits({ ...terminal, waitingRecords })
-    const integrityCheck = running.add(createIntegrityCheck({ access: () => connection.access, kept: kept.proof, log }))
+    const integrityCheck = running.add(
+      createIntegrityCheck({ access: () => connection.access, kept: kept.proof, log }),
+    )
     const cluster = createClusterPanel({
       ...terminal,
       health,

@@ -89,7 +89,10 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
     )
     const topology = options.home.nodeAgent?.state().house
     if (!topology) return ofNodes
-    return [...computerChanges.since(topology, now), ...ofNodes.filter(event => addsToComputers(event, topology))]
+    return [
+      ...computerChanges.since(topology, now),
+      ...ofNodes.filter(event => addsToComputers(event, topology)),
+    ]
   }
 
   const noteEvents = (picture: Picture) => {

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { put, remove, unchanged } from '../../cluster/txn'
-import { keyspace, formatVersions, prefixEnd } from '../../keyspace'
+import { formatVersions, keyspace, prefixEnd } from '../../keyspace'
 import { type EventInventory, type ReplicaState, type Shelf, settingOf, shelvedBy } from '../../replica'
 import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
 import { slowestClockMs } from '../../terminal/house-clock'
@@ -41,7 +41,9 @@ function shelfFor(state: ReplicaState, nowMs: number) {
     users: { revision: state.revision, usernames: [...new Set(usernames)].sort() },
   }
   const isOld = shelvedBy(shelf, nowMs)
-  const except = [...eventsAtWork(state)].filter(eventId => isOld(state.inventories.get(eventId)?.event?.value))
+  const except = [...eventsAtWork(state)].filter(eventId =>
+    isOld(state.inventories.get(eventId)?.event?.value),
+  )
   return { ...shelf, except: except.sort() }
 }
 
@@ -100,7 +102,9 @@ export function keepShelf(options: Uses<'connection' | 'replica' | 'clock' | 'lo
       const isShelved = shelvedBy(shelf, clock.now())
       // Another till may have moved the shelf past an event that has a new reservation.
       const concerned = kinds.has(config.shelf.name) ? eventsAtWork(state) : events
-      const shelved = [...concerned].filter(eventId => isShelved(state.inventories.get(eventId)?.event?.value))
+      const shelved = [...concerned].filter(eventId =>
+        isShelved(state.inventories.get(eventId)?.event?.value),
+      )
       if (shelved.length === 0) return
       const atWork = eventsAtWork(state)
       if (shelved.some(eventId => atWork.has(eventId))) keeping.soon()

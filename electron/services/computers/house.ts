@@ -22,7 +22,11 @@ export interface Whereabouts {
 }
 
 /** @param shared what this computer's keeper says, if it has one */
-export function topologyOf(shared: Topology | undefined, tills: Tills | undefined, at: Whereabouts): Topology {
+export function topologyOf(
+  shared: Topology | undefined,
+  tills: Tills | undefined,
+  at: Whereabouts,
+): Topology {
   if (shared) {
     // A till of this release that the keeper does not list was shut out, and its sign of life is about to end.
     const isApart = ({ id, isOn }: VenueComputer) =>

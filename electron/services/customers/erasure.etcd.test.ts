@@ -56,7 +56,13 @@ function interrupted(before: (txn: Txn) => unknown) {
 /** The customers' service of a till on a later day. */
 function onDay(day: string, { connection, auditLog } = till) {
   const clock = { ...systemClock, now: () => Date.parse(`${day}T12:00:00Z`) }
-  return createCustomers({ connection, auditLog, clock, log: quietLog, passwords: createPasswordKeeper(clock) })
+  return createCustomers({
+    connection,
+    auditLog,
+    clock,
+    log: quietLog,
+    passwords: createPasswordKeeper(clock),
+  })
 }
 
 it('row 30: a person’s data is exported, and after one erasure no later backup, export or reports’ file has a byte of it', async () => {

@@ -59,7 +59,9 @@ export function createRights(parts: Parts): Rights {
       let told: Erasure | undefined
       for (let tries = 0; tries < editTries; tries++) {
         const person = await personOf(connection, username)
-        const isDone = person ? person.user.erasedAt !== undefined : await auditLog.wasAdministered(operationId)
+        const isDone = person
+          ? person.user.erasedAt !== undefined
+          : await auditLog.wasAdministered(operationId)
         if (isDone) return told ?? nothingLeft(moment)
         const all = await dossierOf(connection, found(person, 'customer', username))
         const now = erasureOf(all, moment)

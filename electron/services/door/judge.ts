@@ -32,7 +32,12 @@ export interface Judged {
 }
 
 /** Decides about one person by what the door knows now. Changes nothing. */
-export function judge({ list, own }: Knowledge, request: ScanRequest, comer: Comer, isFresh: boolean): Judged {
+export function judge(
+  { list, own }: Knowledge,
+  request: ScanRequest,
+  comer: Comer,
+  isFresh: boolean,
+): Judged {
   const { scanId, way, how, by, door } = request
   const { orderId = noOrder, holds, ticket, isUnlisted, isWithdrawn } = comer
   const { number, name, wasNeverPaid } = list.orders.get(orderId) ?? {}

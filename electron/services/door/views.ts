@@ -167,7 +167,10 @@ export function findParties(
     const isFor = (ticket: ListedTicket) =>
       ticket.eventId === eventId && (isCancelled ? ticket.gone !== 'replaced' : !ticket.gone)
     const isClash = ({ blank: manualTicket, tickets }: ListedOrder) =>
-      manualTicket?.eventId === eventId && manualTicket.isInUse && !manualTicket.goesOnIn && tickets.length === 0
+      manualTicket?.eventId === eventId &&
+      manualTicket.isInUse &&
+      !manualTicket.goesOnIn &&
+      tickets.length === 0
     return [...list.orders.values()]
       .filter(order => (order.tickets.some(isFor) || isClash(order)) && isNamed(order))
       .map(

@@ -23,7 +23,9 @@ import type { Uses } from '../../terminal/uses'
 import { CashBook } from './cash-book'
 import type { GivenNumbers } from './given-numbers'
 
-type StepOptions = Uses<'connection' | 'replica' | 'auditLog' | 'terminalId' | 'clock'> & { given: GivenNumbers }
+type StepOptions = Uses<'connection' | 'replica' | 'auditLog' | 'terminalId' | 'clock'> & {
+  given: GivenNumbers
+}
 
 /** A step's audit record, what it writes beside the cash book, and its result. The subject defaults to the drawer. */
 export type Planned<Result> = Action & { drawer: number; subject?: string; also?: Op[]; result: Result }

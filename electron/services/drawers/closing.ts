@@ -1,6 +1,6 @@
 import { isRefusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
-import { venueSeries, type PrintedNumbers, tillSeries } from '#shared/drawers/paper-numbers'
+import { type PrintedNumbers, tillSeries, venueSeries } from '#shared/drawers/paper-numbers'
 import { type Closing, cardDaysOf, reportOf } from '#shared/drawers/report'
 import { type CashSums, lastStint, markOf, type Shift, safe } from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'

@@ -2,10 +2,10 @@ import { tillName } from '#shared/backups/awaited'
 import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import {
-  venueSeries,
   type PaperSeries,
   printedNumber,
   tillSeries,
+  venueSeries,
   wrongNumbers,
 } from '#shared/drawers/paper-numbers'
 import { coded } from '#shared/languages/coded'
@@ -84,7 +84,8 @@ export function createPaperNumbers(
             ...skipped.map(({ entry }) => entry),
           ]
           // The ledger moves with the step's first record, so that one must explain it.
-          if (skipsOwn) entries.unshift({ actor, action: 'numbers-skipped', subject: auditLog.key, detail: own })
+          if (skipsOwn)
+            entries.unshift({ actor, action: 'numbers-skipped', subject: auditLog.key, detail: own })
           const [entry, ...moreEntries] = entries
           const { succeeded } = await auditLog.administerInTurn({
             operationId,

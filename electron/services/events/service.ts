@@ -15,7 +15,15 @@ import { createEventParts } from './parts'
 import { createPriceEdits } from './prices'
 import { createProductions } from './productions'
 
-type ReadFromReplica = 'feed' | 'programme' | 'inventory' | 'search' | 'list' | 'choices' | 'lists' | 'production'
+type ReadFromReplica =
+  | 'feed'
+  | 'programme'
+  | 'inventory'
+  | 'search'
+  | 'list'
+  | 'choices'
+  | 'lists'
+  | 'production'
 
 /** Creates and edits events while selling goes on. No hold can miss an edit. */
 export interface Events extends Service<'events', Exclude<ProcedureName<'events'>, ReadFromReplica>> {

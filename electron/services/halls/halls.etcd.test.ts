@@ -86,7 +86,10 @@ it('row 37: a hall of 50,000 numbered seats in sections goes on sale, and sells 
     { areaName: 'Section 1', placeLabel: 'Row 50, seat 100', priceMinor: 20_00 },
   ])
   await till.caughtUp()
-  expect(eventRow(till.replica.state.inventories.get('final'))).toMatchObject({ capacity: 50_000, left: 49_999 })
+  expect(eventRow(till.replica.state.inventories.get('final'))).toMatchObject({
+    capacity: 50_000,
+    left: 49_999,
+  })
 })
 
 it('takes over the sections from before halls had plans, with their slots', async () => {

@@ -100,18 +100,20 @@ function areNeighbours({ inventories }: ReplicaState, eventId: string, one: Seat
 /** The places of a hold, as stretches of neighbours in a row. All of a standing area are neighbours. */
 function stretchesOf(state: ReplicaState, eventId: string, hold: BlockWhy): Place[][] {
   const held = heldPlaces(state, eventId).filter(({ why }) => isSameWhy(why, hold))
-  return [...found(state.inventories.get(eventId), 'event', eventId).areas].flatMap(([areaId, { section }]) => {
-    const slots = new Set(held.filter(place => place.areaId === areaId).map(({ slot }) => slot))
-    const rows = section?.rows.map(({ seats }) => seats.map(({ slot }) => slot)) ?? [[...slots]]
-    const stretches: Place[][] = []
-    for (const row of rows)
-      for (const [n, slot] of row.entries()) {
-        if (!slots.has(slot)) continue
-        if (!slots.has(row[n - 1] ?? -1)) stretches.push([])
-        stretches.at(-1)?.push({ eventId, areaId, slot })
-      }
-    return stretches
-  })
+  return [...found(state.inventories.get(eventId), 'event', eventId).areas].flatMap(
+    ([areaId, { section }]) => {
+      const slots = new Set(held.filter(place => place.areaId === areaId).map(({ slot }) => slot))
+      const rows = section?.rows.map(({ seats }) => seats.map(({ slot }) => slot)) ?? [[...slots]]
+      const stretches: Place[][] = []
+      for (const row of rows)
+        for (const [n, slot] of row.entries()) {
+          if (!slots.has(slot)) continue
+          if (!slots.has(row[n - 1] ?? -1)) stretches.push([])
+          stretches.at(-1)?.push({ eventId, areaId, slot })
+        }
+      return stretches
+    },
+  )
 }
 
 /** Does what a manager would at the counter: takes the places from their hold, makes them free, and ends the sale. */

@@ -10,7 +10,7 @@ import { dueFromAgency } from '#shared/orders/elsewhere'
 import type { Order, Refund } from '#shared/orders/order'
 import { agencyOf, blockedAtOnce, rangesOf } from '#shared/selling/block'
 import { remove } from '../../cluster/txn'
-import { keyspace, formatVersions } from '../../keyspace'
+import { formatVersions, keyspace } from '../../keyspace'
 import { keptOf, type ReplicaState, typesSelling } from '../../replica'
 import type { Actor } from '../../terminal/book'
 import { caughtUp } from '../../terminal/caught-up'
@@ -135,7 +135,9 @@ export function createQuotas(
     async handOutQuota(by, { agency }) {
       const state = await caughtUp(parts)
       const entries: Entry<'tickets'>[] = []
-      const events = [...state.inventories.values()].flatMap(({ event }) => event?.value ?? []).filter(isAhead)
+      const events = [...state.inventories.values()]
+        .flatMap(({ event }) => event?.value ?? [])
+        .filter(isAhead)
       for (const { eventId, currency } of events.sort((a, b) => a.start.localeCompare(b.start))) {
         const held = agenciesAt(state, eventId).find(own => own.agency === agency)?.held ?? []
         if (held.length > 0) await note(by, eventId, agency, false)

@@ -28,7 +28,13 @@ it('mails the tickets for another date once to the typed address, which the new 
     .poll(async () => (await staff.cancelling.concerned({ eventId })).event.cancellation?.done)
     .toBe(true)
 
-  const request = { orderId, eventId, toEventId, code: 'CARRIED', lostIn: cancellingStep(cancellation, orderId) }
+  const request = {
+    orderId,
+    eventId,
+    toEventId,
+    code: 'CARRIED',
+    lostIn: cancellingStep(cancellation, orderId),
+  }
   await staff.cancelling.rebook(request)
   const { orderId: made } = await staff.cancelling.rebook(request)
   expect((await firstOf(staff.mail.ofOrder({ orderId: made }))).messages).toMatchObject([

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { keepsPassword, type MailServer } from '#shared/mail/mail'
 import { fileSecrets, keptIn, type SecretKeeper } from '../../data-folder'
-import { venueFormatVersion, settingOf } from '../../replica'
+import { settingOf, venueFormatVersion } from '../../replica'
 import { backgroundJob } from '../../terminal/duty'
 import type { TerminalParts } from '../../terminal/uses'
 import type { Server } from './failures'

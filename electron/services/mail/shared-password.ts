@@ -1,6 +1,6 @@
 import { ClusterFailure } from '../../cluster/model'
 import { put } from '../../cluster/txn'
-import { keyspace, formatVersions } from '../../keyspace'
+import { formatVersions, keyspace } from '../../keyspace'
 import { auditPart } from '../../keyspace/audit-chain'
 import { instantOf } from '../../terminal/clock'
 import { readFormatVersion } from '../../terminal/house-level'

@@ -9,7 +9,10 @@ interface EventCause extends TimedCause {
 }
 
 /** What the guests and subscribers of an event are to hear, now or later, if the event stays as it is. */
-export function eventCauses({ event: kept, ticketTypes, unloaded }: EventInventory, nowMs: number): EventCause[] {
+export function eventCauses(
+  { event: kept, ticketTypes, unloaded }: EventInventory,
+  nowMs: number,
+): EventCause[] {
   const event = kept?.value
   if (!event || !(event.cancellation || (!unloaded && isListed(event, nowMs)))) return []
   const { eventId, name, start, status, cancellation, rescheduled, move } = event

@@ -1,4 +1,4 @@
-import { keyspace, formatVersions } from '../../keyspace'
+import { formatVersions, keyspace } from '../../keyspace'
 import { type ReplicaState, settingOf } from '../../replica'
 import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
 import { venueClockMs } from '../../terminal/house-clock'
@@ -10,7 +10,7 @@ import { followOpenOrders } from './open-orders'
 import { followRefunds } from './refunds'
 import { followSilentTills, type SilentTillsOptions } from './silent-tills'
 import { followSubscribers } from './subscribers'
-import { followTroubles, venueTroubles, type Printing, paperTroubles } from './troubles'
+import { followTroubles, type Printing, paperTroubles, venueTroubles } from './troubles'
 
 /** A round looks at what this till has in memory. It asks the cluster only about what has changed or is due. */
 const roundEveryMs = 10_000
@@ -30,7 +30,8 @@ function isOnDuty(state: ReplicaState, terminalId: string): boolean {
   if (settingOf(state, 'populate') || settingOf(state, 'demo')?.users.length === 0) return false
   // A till of 0.10.0 knows only a part of the news.
   return ![...state.presences].some(
-    ([other, { notifies, level: formatVersion = 0 }]) => notifies && formatVersion >= formatVersions.changes && other < terminalId,
+    ([other, { notifies, level: formatVersion = 0 }]) =>
+      notifies && formatVersion >= formatVersions.changes && other < terminalId,
   )
 }
 

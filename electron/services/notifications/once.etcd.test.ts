@@ -258,7 +258,11 @@ it.each(triggers.map(trigger => [trigger.title, trigger] as const))(
   '%s, once, whichever till dies',
   async (_title, { kind, hears = both, mailed = hears, paper, before, cause }) => {
     // Only a till's own printer is known to it, so there the same till starts again and again.
-    const [north, south, request] = [tills.north, paper ? tills.north : tills.south, { ...(paper && { paper }) }]
+    const [north, south, request] = [
+      tills.north,
+      paper ? tills.north : tills.south,
+      { ...(paper && { paper }) },
+    ]
     const deaths = [dying(north, 'before', request), dying(south, 'after', request)]
     const survivors = [notifierOf(north, request), notifierOf(south, request)]
     await before()

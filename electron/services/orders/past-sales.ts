@@ -3,7 +3,7 @@ import type { Posting } from '#shared/drawers/posting'
 import { numberText } from '#shared/orders/numbers'
 import { type Order, type TicketLine, ticketsMinor } from '#shared/orders/order'
 import type { Entry } from '../../cluster/bulk'
-import { claimsOf, keyspace, type Sequences, purchasesOf } from '../../keyspace'
+import { claimsOf, keyspace, purchasesOf, type Sequences } from '../../keyspace'
 import { auditPart, chainHash, chainStart, numbersOf } from '../../keyspace/audit-chain'
 
 /** A till's numbers and its chain of audit records, as they would have grown sale by sale. */

@@ -134,7 +134,9 @@ function peopleIn({ seller, refunds, exchanges = [], cancelled = [], steps = [],
 }
 
 function priceListsOf({ inventories }: ReplicaState, { lines }: Order): OrderView['priceLists'] {
-  const types = new Set(lines.map(line => inventories.get(line.eventId)?.ticketTypes.get(line.ticketType)?.value))
+  const types = new Set(
+    lines.map(line => inventories.get(line.eventId)?.ticketTypes.get(line.ticketType)?.value),
+  )
   return [...types].flatMap(type =>
     type ? [{ eventId: type.eventId, ticketType: type.type, prices: type.prices }] : [],
   )

@@ -20,7 +20,11 @@ interface AllottingOptions extends Uses<'connection' | 'replica' | 'clock'> {
 type Slot = { areaId: string; slot: number }
 
 /** The places of a ticket type that are in the quota, and the ordinary ones that are free, by area and number. */
-function placesOf(state: ReplicaState, inventory: EventInventory, type: TicketType): { quota: Slot[]; free: Slot[] } {
+function placesOf(
+  state: ReplicaState,
+  inventory: EventInventory,
+  type: TicketType,
+): { quota: Slot[]; free: Slot[] } {
   const [quota, free]: [Slot[], Slot[]] = [[], []]
   for (const [areaId, kept] of inventory.areas)
     for (let slot = 0; slot < (kept.area?.value.capacity ?? 0); slot++) {

@@ -22,7 +22,9 @@ export function createAppointing(
     async list() {
       // The page reads the list right after it has changed it.
       const { organisers: promoters, passwords, inventories } = await caughtUp(options)
-      const presenters = new Set([...inventories.values()].flatMap(({ event }) => event?.value.presenter || []))
+      const presenters = new Set(
+        [...inventories.values()].flatMap(({ event }) => event?.value.presenter || []),
+      )
       return {
         organisers: [...promoters.values()]
           .map(({ username, name, email, presenter }) => {

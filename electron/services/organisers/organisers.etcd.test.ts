@@ -273,7 +273,8 @@ it.each([
   unlucky.fail(text, fault, times)
   await expect(sellFromQuota(unlucky.parts, olga, event, request)).rejects.toHaveProperty('kind')
   const claim = async () => {
-    const kv = (await keys.get(claimKey({ ...request, slot }))) ?? (await keys.get(lentKey({ ...request, slot })))
+    const kv =
+      (await keys.get(claimKey({ ...request, slot }))) ?? (await keys.get(lentKey({ ...request, slot })))
     return kv && keyspace.claim.read(kv)
   }
   await expect.poll(claim).toMatchObject({ state: 'block', kind: 'quota' })

@@ -35,7 +35,9 @@ export function quotaOf(state: ReplicaState, eventId: string): QuotaPart[] {
   const types = [...inventory.ticketTypes.values()].map(({ value }) => value).sort((a, b) => a.rank - b.rank)
   return [...inventory.areas].flatMap(([areaId, { claims }]) => {
     const blocked = [...claims.blocks]
-      .flatMap(([slot, why]) => (isPromoters(why, inventory) && placeAt(state, inventory, { areaId, slot })) || [])
+      .flatMap(
+        ([slot, why]) => (isPromoters(why, inventory) && placeAt(state, inventory, { areaId, slot })) || [],
+      )
       .sort((one, other) => one.slot - other.slot)
     return types.flatMap(type => {
       const [own, prices] = [blocked.filter(place => isSoldBy(type, place)), pricesForPromoters(type)]
@@ -140,7 +142,11 @@ function requirePrice(
   { eventId, currency }: Event,
   seen: { ticketType: string; priceType: string; priceMinor: number },
 ): void {
-  const type = found(inventories.get(eventId)?.ticketTypes.get(seen.ticketType), 'ticket type', seen.ticketType)
+  const type = found(
+    inventories.get(eventId)?.ticketTypes.get(seen.ticketType),
+    'ticket type',
+    seen.ticketType,
+  )
   const price = pricesForPromoters(type.value).find(({ priceType }) => priceType === seen.priceType)
   const { priceMinor: actualMinor } = found(price, 'price', seen.priceType)
   if (actualMinor !== seen.priceMinor)

@@ -79,7 +79,9 @@ it('counts a head for each blank, and a door that admits sales admits neither a 
   expect([3, 4, 7].map(at => reseated.reports[0]?.rows[0]?.[at])).toEqual([4, 3, 3])
 
   await page.events.cancel({ eventId })
-  await told(page.packs.blanks({ eventId }), ({ blanks: manualTickets }) => manualTickets.every(({ state }) => state === 'due'))
+  await told(page.packs.blanks({ eventId }), ({ blanks: manualTickets }) =>
+    manualTickets.every(({ state }) => state === 'due'),
+  )
   const { parties } = await page.cancelling.concerned({ eventId })
   expect(
     parties.find(own => own.orderId === order.orderId),
@@ -170,7 +172,10 @@ it('books the same blank once, also at two tills at once, unless its order is vo
     code: 'BLANK_ENTERED',
     data: { number: first.number },
   })
-  const race = await Promise.allSettled([enterManualTicket(page, 102, 'B 1'), enterManualTicket(other, 102, 'B 2')])
+  const race = await Promise.allSettled([
+    enterManualTicket(page, 102, 'B 1'),
+    enterManualTicket(other, 102, 'B 2'),
+  ])
   expect(race.filter(({ status }) => status === 'rejected')).toMatchObject([
     { reason: { code: 'BLANK_ENTERED' } },
   ])

@@ -23,7 +23,10 @@ type Typed = Input<'packs', 'enter'>
 /** Where a blank's guest is now. An exchange or another date has changed the place that was typed in. */
 const correctionMs = 3_600_000
 
-function statusOf(order: Order, eventId: string): Pick<EnteredManualTicket, 'state'> & Partial<EnteredManualTicket> {
+function statusOf(
+  order: Order,
+  eventId: string,
+): Pick<EnteredManualTicket, 'state'> & Partial<EnteredManualTicket> {
   const [line] = keptLines(order)
   if (order.status === 'void') return { state: order.blank === undefined ? 'back' : 'void' }
   if (!line && keptGoods(order).length > 0) return { state: 'clash' }
@@ -41,7 +44,10 @@ async function lastOrderOf(connection: Parts['connection'], order: Order): Promi
   return next ? lastOrderOf(connection, next.order) : order
 }
 
-export async function readManualTickets({ connection }: Parts, eventId: string): Promise<EnteredManualTicket[]> {
+export async function readManualTickets(
+  { connection }: Parts,
+  eventId: string,
+): Promise<EnteredManualTicket[]> {
   const stored = (await allUnder(connection, keyspace.blank.prefix(eventId))).map(keyspace.blank.read)
   const records = await readOrders(
     connection,

@@ -10,7 +10,7 @@ import { instantOf } from '../../terminal/clock'
 import { type Bundle, locatedAt, paperVenue, whereabouts, wordingOf } from '../paper'
 import { statusesOf } from '../pick-ups'
 import { readManualTickets } from './blanks'
-import { manualTicketsOf, isFree, shareOf, windowOf } from './division'
+import { isFree, manualTicketsOf, shareOf, windowOf } from './division'
 import { offersAt } from './offers'
 import { type Parts, performanceOf, tillName } from './parts'
 
@@ -30,9 +30,22 @@ function gathered(parts: Parts, { eventId, division, parties, entered }: Records
   const { event, inventory } = performanceOf(parts, eventId)
   const issuer = paperVenue(parts.replica.state, event.venueId)
   const isWindow = division.windows.includes(parts.terminalId)
-  const manualTickets = isWindow ? manualTicketsOf(division, parts.terminalId).filter(manualTicket => !used.has(manualTicket)) : []
+  const manualTickets = isWindow
+    ? manualTicketsOf(division, parts.terminalId).filter(manualTicket => !used.has(manualTicket))
+    : []
   const words = { ...wordingOf(issuer), text: catalogues[issuer.language].packsText.paper }
-  return { parts, division, parties, clashes: doubleSales, event, inventory, issuer, isWindow, blanks: manualTickets, words }
+  return {
+    parts,
+    division,
+    parties,
+    clashes: doubleSales,
+    event,
+    inventory,
+    issuer,
+    isWindow,
+    blanks: manualTickets,
+    words,
+  }
 }
 type Gathered = ReturnType<typeof gathered>
 
@@ -96,7 +109,12 @@ export function packOf(parts: Parts, records: Records): Bundle {
   }
 }
 
-function guests({ parties, clashes: doubleSales, issuer, words: { text, formatMoney } }: Gathered): PaperSection[] {
+function guests({
+  parties,
+  clashes: doubleSales,
+  issuer,
+  words: { text, formatMoney },
+}: Gathered): PaperSection[] {
   const named = parties.filter(({ name, row }) => name || isToPay(row) || isToHandOut(row))
   const lines = named.flatMap(({ name, lines: own, order, row }): PaperLine[] => [
     {

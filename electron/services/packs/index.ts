@@ -8,7 +8,9 @@ import { createPacks } from './service'
 export { type SavedPacks, savedPacksIn } from './files'
 
 export const packsCapability = capability({
-  start: (terminal: Terminal & Needs) => ({ packs: { ...createPacks(terminal), ...createManualTickets(terminal) } }),
+  start: (terminal: Terminal & Needs) => ({
+    packs: { ...createPacks(terminal), ...createManualTickets(terminal) },
+  }),
   backgroundJobs: ({ packs }) => [packs.keeping, packs.striking],
   routes: ({ packs, settings }): Routes<'packs'> => ({
     packs: { ...packs, enter: onceSwitchedOn(settings, packs.enter) },

@@ -5,7 +5,7 @@ import { seeksSeat } from '#shared/halls/typed-seat'
 import type { ManualTicketOffer } from '#shared/packs/contract'
 import { feeIn, withFeeMinor } from '#shared/selling/charges'
 import { isComp } from '#shared/users/yes'
-import { type EventInventory, venueCharges, type ReplicaState } from '../../replica'
+import { type EventInventory, type ReplicaState, venueCharges } from '../../replica'
 import { freeToAll } from '../settings'
 
 /** The prices, with the fee, at which one person gets a place without a supervisor. A standing place has no zone. */
@@ -43,7 +43,11 @@ function isNamed(typed: string, row: string, seat: string): boolean {
 }
 
 /** The offers for a typed seat in every section that has it or that is typed before it, or without a seat those of the standing areas that the text names. */
-export function offersFor(state: ReplicaState, inventory: EventInventory, typed: string): ManualTicketOffer[] {
+export function offersFor(
+  state: ReplicaState,
+  inventory: EventInventory,
+  typed: string,
+): ManualTicketOffer[] {
   // A blank has one seat, so a range names none.
   const isSought = seeksSeat(/\d ?[-–] ?\d/.test(typed) ? '' : typed)
   return [...inventory.areas].flatMap(([areaId, { area, section }]) => {

@@ -37,7 +37,9 @@ function printingOf({ printer: stored, systemPrinter }: StoredTerminal): Printin
   )
 }
 
-export async function createSettings(options: Uses<'connection' | 'terminalId' | 'auditLog'>): Promise<Settings> {
+export async function createSettings(
+  options: Uses<'connection' | 'terminalId' | 'auditLog'>,
+): Promise<Settings> {
   const { connection, terminalId } = options
   const key = keyspace.terminal.key(terminalId)
   const kv = await connection.get(key)

@@ -7,7 +7,7 @@ import { keyspace } from '../../keyspace'
 import type { Actor } from '../../terminal/book'
 import { readOrder } from '../orders'
 import { closeToOutsiders, editEnvelope, jobIdOf, noteOnEnvelope } from './envelopes'
-import { mayBeListed, type Parts, statusesOf, stateOf, ticketsHash } from './standing'
+import { mayBeListed, type Parts, stateOf, statusesOf, ticketsHash } from './standing'
 
 interface Batches extends Service<'pickUps', 'print' | 'stopPrinting' | 'document' | 'markPrinted'> {
   isPrinting(eventId: string): boolean

@@ -157,7 +157,11 @@ it('splits a reservation between season tickets, and never within one', async ()
   const { staff } = foyer
   const { requestOf } = await openPackage(staff, 'spring', dates)
   const sale = newSale()
-  const { lines } = await staff.seasons.hold({ ...requestOf(0, ['adult', 'child']), ...sale, isOnCard: false })
+  const { lines } = await staff.seasons.hold({
+    ...requestOf(0, ['adult', 'child']),
+    ...sale,
+    isOnCard: false,
+  })
   await staff.selling.reserve({
     ...sale,
     customerName: 'Ada',

@@ -60,7 +60,11 @@ function zonesByPrice(seats: readonly NightSeat[], priceOf: (seat: NightSeat) =>
  * The party's own seats, on the first date's plan: around the one that was clicked, or else the best that are free on the
  * most dates, in the dearest zone that has them side by side. @throws Refusal `SEASON_REFUSED`
  */
-export function ownSeats(pack: Package, nights: Nights, { priceTypes, zone, at }: SeasonRequest): NightSeat[] {
+export function ownSeats(
+  pack: Package,
+  nights: Nights,
+  { priceTypes, zone, at }: SeasonRequest,
+): NightSeat[] {
   const [first] = nights
   const seats = first.seats()
   const count = priceTypes.length

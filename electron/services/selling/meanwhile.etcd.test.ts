@@ -45,7 +45,9 @@ it('frees the baskets of a cancelled event, though one of them moves each time w
   }
   await north.caughtUp()
   await north.events.cancel({ username: 'mira' }, { eventId })
-  await expect.poll(() => north.replica.state.inventories.get(eventId)?.event?.value.cancellation?.done).toBe(true)
+  await expect
+    .poll(() => north.replica.state.inventories.get(eventId)?.event?.value.cancellation?.done)
+    .toBe(true)
   expect(moves).toBeGreaterThan(2)
   expect(await basketCount()).toBe(0)
 })

@@ -48,7 +48,10 @@ export async function sendUntilAnswered(
  * flight, so a read shows the outcome.
  * @param isInDoubt a copy of an earlier try may still arrive, so that a read would prove nothing
  */
-export const unlessFull = (sent: Promise<TxnResult>, isOutcomeUnknown: boolean): Promise<TxnResult | undefined> =>
+export const unlessFull = (
+  sent: Promise<TxnResult>,
+  isOutcomeUnknown: boolean,
+): Promise<TxnResult | undefined> =>
   sent.catch((error: unknown) => {
     if (!isOutcomeUnknown && isFull(error)) return undefined
     throw error

@@ -4,11 +4,11 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import type { Venue } from '#shared/halls/venue'
 import { coded } from '#shared/languages/coded'
-import type { VenueSettings, SellingSettings } from '#shared/settings/contract'
+import type { SellingSettings, VenueSettings } from '#shared/settings/contract'
 import { put, unchanged } from '../../cluster/txn'
 import { requireWritable } from '../../files/writable-folder'
-import { keyspace, formatVersions } from '../../keyspace'
-import { venueCurrency, type ReplicaState, venueOf } from '../../replica'
+import { formatVersions, keyspace } from '../../keyspace'
+import { type ReplicaState, venueCurrency, venueOf } from '../../replica'
 import { confirmReentry, giveUpTill } from '../../terminal/absent-tills'
 import type { Actor } from '../../terminal/book'
 import { withChangedFields } from '../../terminal/changed-fields'
@@ -93,7 +93,9 @@ export function createSettings(options: SettingsOptions): Settings {
       const venue = await connection.get(venueKind.key(venueId))
       const rules = await connection.get(config.selling.key())
       const selling = sellingOf(rules ? config.selling.read(rules) : {}, inForce())
-      return venue ? { house: venueSettingsOf(venueKind.read(venue), choice, replica.state), selling } : { selling }
+      return venue
+        ? { house: venueSettingsOf(venueKind.read(venue), choice, replica.state), selling }
+        : { selling }
     },
 
     async setHouse(by, { seen, wanted }) {

@@ -2,7 +2,7 @@ import type { Welcome } from '#shared/base/system-contract'
 import { cardDeviceOf } from '#shared/cards/card-device'
 import { cliCommand } from '../../installation'
 import { formatVersions, releaseFormatVersion } from '../../keyspace'
-import { venueCharges, settingOf, venueOf } from '../../replica'
+import { settingOf, venueCharges, venueOf } from '../../replica'
 import { reaches } from '../../terminal/house-level'
 import type { Uses } from '../../terminal/uses'
 

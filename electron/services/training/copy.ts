@@ -93,9 +93,13 @@ function nameless(taken: Claim): string {
 
 /** What the performances in a copy have to sell. */
 export function offeredIn(state: ReplicaState, nowMs: number): Offered {
-  const inventories = [...state.inventories.values()].filter(inventory => typesOnSale(inventory, nowMs).length > 0)
+  const inventories = [...state.inventories.values()].filter(
+    inventory => typesOnSale(inventory, nowMs).length > 0,
+  )
   return {
-    hasTwoPrices: inventories.some(inventory => typesOnSale(inventory, nowMs).some(({ prices }) => prices.length > 1)),
+    hasTwoPrices: inventories.some(inventory =>
+      typesOnSale(inventory, nowMs).some(({ prices }) => prices.length > 1),
+    ),
     hasWheelchairPlace: inventories.some(({ areas }) => [...areas.values()].some(hasFreeWheelchairPlace)),
   }
 }

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
-import type { SessionEnd, SessionUser, SessionStatus } from '#shared/users/session-contract'
+import type { SessionEnd, SessionStatus, SessionUser } from '#shared/users/session-contract'
 import { passwordMark, presenterIn, type User } from '../../keyspace'
 import { type Replica, type Told, toldState } from '../../replica'
 

@@ -26,7 +26,9 @@ it('lets somebody wait no longer who has bought enough places in another way', a
     payments: cash(smallVenue.floor.adultMinor),
   })
   await noteBought(till, { order: { ...order, buyer: ben } })
-  await expect.poll(async () => (await rows()).map(({ standing: status }) => status)).toEqual(['bought', 'waiting'])
+  await expect
+    .poll(async () => (await rows()).map(({ standing: status }) => status))
+    .toEqual(['bought', 'waiting'])
   await till.selling.void(till.seller, { orderId: order.orderId, operationId: newId() })
   await expect.poll(async () => (await rows())[0]).toMatchObject({ name: 'Ada', standing: 'waiting' })
 })
@@ -79,5 +81,7 @@ it('knows a telephone sale’s guest by name and number together', async () => {
   await till.selling.hold(till.seller, { ...sale, wanted: standing(1) })
   const collector = { customerName: 'Penn, Ben', customerPhone: '+353 20 9120000' }
   await till.selling.commit(till.seller, { ...sale, collector, payments: cash(smallVenue.floor.adultMinor) })
-  await expect.poll(async () => (await rows()).map(({ standing: status }) => status)).toEqual(['waiting', 'bought'])
+  await expect
+    .poll(async () => (await rows()).map(({ standing: status }) => status))
+    .toEqual(['waiting', 'bought'])
 })

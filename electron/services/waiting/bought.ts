@@ -18,14 +18,16 @@ export async function noteBought(parts: Parts, { order }: DoneStep): Promise<voi
     waitingListAt(parts.replica.state, eventId),
   )
   if (order.status === 'void' && !isOffer(order))
-    for (const entry of entries) if (entry.orderId === order.orderId) await moveOn(parts, order, entry, undefined)
+    for (const entry of entries)
+      if (entry.orderId === order.orderId) await moveOn(parts, order, entry, undefined)
   if (!hasValidTickets(order)) return
   const earlier = entries.filter(({ at, orderId }) => at <= madeAt(order) && orderId !== order.orderId)
   for (const entry of await ofItsGuest(parts, order, earlier)) {
     const offer = await offerOf(parts, entry)
     const isEnough =
       keptLines(order).filter(line => line.eventId === entry.eventId).length >= countOf(entry, offer)
-    const isUnanswered = offer?.status === 'reserved' && entry.call !== 'coming' && offer.payments.length === 0
+    const isUnanswered =
+      offer?.status === 'reserved' && entry.call !== 'coming' && offer.payments.length === 0
     if (!isEnough || (offer && !isUnanswered && !isLapsed(entry, offer))) continue
     // If the till stops between these steps, the offer runs out like any reservation.
     await moveOn(parts, order, entry, order.orderId)

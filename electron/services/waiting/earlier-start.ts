@@ -1,7 +1,7 @@
 import type { Event } from '#shared/events/event'
 import { acceptedEndMs, doorsMs, foyerMinutes } from '#shared/waiting/times'
 import { waitingListAt } from '../selling'
-import { venueTimeNow, offerOf, type Parts } from './parts'
+import { offerOf, type Parts, venueTimeNow } from './parts'
 
 /** Shortens the offers that were made for a later start, so that the foyer can still have their places. */
 export async function shortenOffers(parts: Parts, event: Event): Promise<void> {

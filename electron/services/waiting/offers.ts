@@ -14,7 +14,7 @@ import { bypassAt, choose, dueAt, waitingListAt } from '../selling'
 import { dropSpareEntries } from './doubles'
 import { shortenOffers } from './earlier-start'
 import { offerMail, offerMailId } from './letter'
-import { venueTimeNow, listedEvents, offerMinutesOf, type Parts } from './parts'
+import { listedEvents, offerMinutesOf, type Parts, venueTimeNow } from './parts'
 
 /** Makes the offers that are due, and ends what is over. Every till does so, and the transactions let one succeed. */
 export function keepOffering(parts: Parts): BackgroundJob {
@@ -142,7 +142,11 @@ async function releaseOverdue(parts: Parts, eventId: string): Promise<void> {
 }
 
 /** Lets the list say whose places an offer has. It is written first, because any till may make the offer afterwards. */
-async function noteNeeded({ connection }: Parts, { username, eventId }: WaitingListEntry, orderIds: string[]) {
+async function noteNeeded(
+  { connection }: Parts,
+  { username, eventId }: WaitingListEntry,
+  orderIds: string[],
+) {
   const kv = await connection.get(keyspace.wish.key(username, eventId))
   const entry = kv && keyspace.wish.edit(kv)
   if (!kv || !entry || entry.orderId || orderIds.every(id => entry.needed?.includes(id))) return
@@ -160,7 +164,10 @@ async function forgetEnded({ connection, replica: { state }, clock }: Parts): Pr
   }
   for (const [key, { eventId }] of [...keptOf(state, keyspace.wish)]) {
     if (!isOver(eventId)) continue
-    const asShown = unchanged(keyspace.event.key(eventId), state.inventories.get(eventId)?.event?.modRevision ?? 0)
+    const asShown = unchanged(
+      keyspace.event.key(eventId),
+      state.inventories.get(eventId)?.event?.modRevision ?? 0,
+    )
     await connection.txn({ compare: [asShown], success: [remove(key)] })
   }
   for (const [key, { until }] of [...keptOf(state, keyspace.bypass)]) {

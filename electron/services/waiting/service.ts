@@ -9,16 +9,16 @@ import { instantOf } from '../../terminal/clock'
 import { editRecord, found } from '../../terminal/edit-record'
 import { reachable } from '../customers'
 import { type Approved, isHere as isInFoyer, typesFor, waitingListAt } from '../selling'
-import { editList, editEntry, type WaitingListStep } from './edit-list'
+import { editEntry, editList, type WaitingListStep } from './edit-list'
 import {
   countOf,
   endOffer,
   hasOpenOffer,
-  venueTimeNow,
   isLapsed,
   offerOf,
   type Parts,
   refused,
+  venueTimeNow,
   waitingAgain,
 } from './parts'
 

@@ -3,7 +3,7 @@ import { depositedMinor } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
 import { stateOf } from '#shared/orders/order-states'
 import { slotState } from '#shared/selling/occupancy'
-import type { ListFigures, WaitingStatus, WaitingList, WaitingListRow } from '#shared/waiting/contract'
+import type { ListFigures, WaitingList, WaitingListRow, WaitingStatus } from '#shared/waiting/contract'
 import { doorsMs } from '#shared/waiting/times'
 import { wished } from '#shared/waiting/wish'
 import { readKeys } from '../../cluster/read-keys'
@@ -14,7 +14,7 @@ import { statesOf } from '../../terminal/states'
 import { orderIn, orderKey, readOrders } from '../orders'
 import { bypassAt, isHere, typesFor, waitingListAt } from '../selling'
 import { offerMailId } from './letter'
-import { countOf, venueTimeNow, isLapsed, listedEvents, offerMinutesOf, type Parts } from './parts'
+import { countOf, isLapsed, listedEvents, offerMinutesOf, type Parts, venueTimeNow } from './parts'
 
 type Unanswered = 'mailed' | 'to-call'
 
@@ -26,7 +26,11 @@ function statusOf(entry: WaitingListEntry, order: Order | undefined, unanswered:
   return order.payments.length > 0 ? 'coming' : (call ?? unanswered)
 }
 
-function lapseOf(entry: WaitingListEntry, order: Order | undefined, unanswered: Unanswered): WaitingListRow['lapse'] {
+function lapseOf(
+  entry: WaitingListEntry,
+  order: Order | undefined,
+  unanswered: Unanswered,
+): WaitingListRow['lapse'] {
   const { call } = entry
   const lastAt = order?.steps?.at(-1)?.at
   if (lastAt && order.status !== 'released' && isLapsed(entry, order)) return { at: lastAt, why: 'gave-back' }
@@ -108,7 +112,8 @@ export async function readList(parts: Parts, eventId: string): Promise<WaitingLi
   }
 }
 
-const placesOf = (some: { entry: WaitingListEntry }[]) => some.reduce((sum, { entry }) => sum + entry.count, 0)
+const placesOf = (some: { entry: WaitingListEntry }[]) =>
+  some.reduce((sum, { entry }) => sum + entry.count, 0)
 
 export async function readFigures(parts: Parts): Promise<{ lists: ListFigures[] }> {
   const { state } = parts.replica
@@ -129,8 +134,9 @@ export async function readFigures(parts: Parts): Promise<{ lists: ListFigures[] 
       offered: all.filter(({ open }) => open).length,
       toCall: untold.length - toCallOut,
       toCallOut,
-      missedInFoyer: all.filter(({ entry, lapse }) => lapse?.why === 'to-call' && event && isHere(entry, event))
-        .length,
+      missedInFoyer: all.filter(
+        ({ entry, lapse }) => lapse?.why === 'to-call' && event && isHere(entry, event),
+      ).length,
       bypass: bypassAt(state, eventId, venueTimeNow(parts)),
     }
   })

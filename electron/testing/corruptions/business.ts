@@ -44,7 +44,8 @@ export async function openBusiness(cluster: TestCluster): Promise<Business> {
   await using terminal = await startTerminal(cluster, { namespace })
   const { selling, seller, auditLog } = terminal
   const { record } = auditLog
-  auditLog.record = (sequences, entry) => record({ ...sequences, running: undefined }, { ...entry, posting: undefined })
+  auditLog.record = (sequences, entry) =>
+    record({ ...sequences, running: undefined }, { ...entry, posting: undefined })
   const [seated, stood, last, abandoned, open] = [newSale(), newSale(), newSale(), newSale(), newSale()]
   await selling.hold(seller, { ...seated, wanted: seats(0, 1, 2) })
   await selling.drop(seated.basketId, [{ eventId, areaId: hall.areaId, slot: 2 }])

@@ -1,7 +1,7 @@
 import { put, remove } from '../../cluster/txn'
 import { chainHash } from '../../keyspace/audit-chain'
 import { edited, storedAt } from './business'
-import { sequencesKey, type NamedCorruption, notFound, recordKey } from './corruption'
+import { type NamedCorruption, notFound, recordKey, sequencesKey } from './corruption'
 
 /** Audit records that disagree with their chain, their ledger or their sale. */
 export const corruptChain: NamedCorruption[] = [

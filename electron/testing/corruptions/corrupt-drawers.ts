@@ -4,7 +4,7 @@ import { put, remove } from '../../cluster/txn'
 import { closingHash, keyspace, seriesKey, settlementKey } from '../../keyspace'
 import { chainHash } from '../../keyspace/audit-chain'
 import { edited, lastRecord, oneMoreRecord, storedAt } from './business'
-import { sequencesKey, type NamedCorruption, recordKey } from './corruption'
+import { type NamedCorruption, recordKey, sequencesKey } from './corruption'
 import type { DrawerBusiness } from './drawer-business'
 
 /** Rewrites the last Z report with `changes` and a hash that fits, as a careful forger would. */

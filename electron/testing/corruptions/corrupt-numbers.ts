@@ -1,6 +1,6 @@
 import { remove } from '../../cluster/txn'
 import { edited } from './business'
-import { apart, sequencesKey, type NamedCorruption, notFound, recordKey } from './corruption'
+import { apart, type NamedCorruption, notFound, recordKey, sequencesKey } from './corruption'
 
 /** What an order says of its invoice. */
 const invoiceOf = (number: string) => ({

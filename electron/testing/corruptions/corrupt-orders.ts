@@ -4,12 +4,12 @@ import { edited, storedAt } from './business'
 import {
   adultMinor,
   apart,
-  sequencesKey,
   type NamedCorruption,
   notFound,
   orderIdOf,
   recordKey,
   seatKey,
+  sequencesKey,
 } from './corruption'
 
 /** Orders whose money does not add up, and keys that disagree with their order. */
@@ -115,7 +115,13 @@ export const corruptOrders: NamedCorruption[] = [
   [
     'an offer from a waiting list whose reservation does not exist',
     () => {
-      const request = { username: 'ada', eventId: 'recital', turn: 1, count: 2, at: '2026-01-01T00:00:00.000Z' }
+      const request = {
+        username: 'ada',
+        eventId: 'recital',
+        turn: 1,
+        count: 2,
+        at: '2026-01-01T00:00:00.000Z',
+      }
       return {
         plant: [put('wish:ada:recital', keyspace.wish.encode({ ...request, orderId: 'none' }))],
         found: ['offer-order wish:ada:recital'],

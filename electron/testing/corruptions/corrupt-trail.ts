@@ -1,6 +1,6 @@
 import { put } from '../../cluster/txn'
 import { edited, lastRecord, oneMoreRecord } from './business'
-import { adultMinor, sequencesKey, type NamedCorruption, recordKey } from './corruption'
+import { adultMinor, type NamedCorruption, recordKey, sequencesKey } from './corruption'
 
 const pinHash = '$argon2id$v=19$m=19456,t=2,p=1$c29tZXNhbHQ$aGFzaA'
 const person = (fields: Record<string, unknown>) =>

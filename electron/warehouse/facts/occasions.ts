@@ -1,4 +1,4 @@
-import { type VenueMoment, onDay } from '#shared/base/business-day'
+import { onDay, type VenueMoment } from '#shared/base/business-day'
 import { isCalledOff, isCancellingStep } from '#shared/cancelling/called-off'
 import { isAction } from '#shared/contract/actions'
 import type { ShiftMark } from '#shared/drawers/shift-mark'

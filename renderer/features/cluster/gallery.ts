@@ -125,7 +125,8 @@ export const states: Record<string, State> = {
   },
   'proof/store-full': {
     path: '/cluster/integrity',
-    change: ({ answers }) => Object.assign(answers['integrityCheck.state'].result ?? {}, { terminals: undefined }),
+    change: ({ answers }) =>
+      Object.assign(answers['integrityCheck.state'].result ?? {}, { terminals: undefined }),
     shows: ({ integrityCheckText }) => integrityCheckText.unasked,
   },
   'proof/empty': {

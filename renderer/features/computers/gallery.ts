@@ -1,8 +1,8 @@
-import type { Topology, Stop } from '#shared/computers/house'
+import type { Stop, Topology } from '#shared/computers/house'
 import { type Recording, recordedAt } from '../../gallery/recording'
 import type { State } from '../../gallery/state'
 import { notUp, signedOut, withStatus } from '../../gallery/troubles'
-import { copy, follower, topologyOf, leader, onlyTill } from './example-houses'
+import { copy, follower, leader, onlyTill, topologyOf } from './example-houses'
 
 const main = ['Weighroom']
 const two = ['Weighroom', 'Studio']
@@ -64,7 +64,11 @@ export const states: Record<string, State> = {
   ),
   'computers/copy': at(
     health,
-    topologyOf('copy', [leader, { ...copy, behind: 3 }, { ...onlyTill, isThroughFirst: true, reaches: main }]),
+    topologyOf('copy', [
+      leader,
+      { ...copy, behind: 3 },
+      { ...onlyTill, isThroughFirst: true, reaches: main },
+    ]),
     words => words.computersText.throughFirst(['Studio']),
   ),
   'computers/copy-silent': at(health, topologyOf('copy', [leader, { role: 'copy', ...off }]), words =>

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Topology } from '#shared/computers/house'
-import { copy, follower, topologyOf, leader, onlyTill } from './example-houses'
+import { copy, follower, leader, onlyTill, topologyOf } from './example-houses'
 import { archesOver } from './picture/links'
 import { stopWords } from './standstill/stop-words'
 import { actsFor, saferSentence, waySentence } from './way'
@@ -23,7 +23,8 @@ it.each([
 })
 
 it('offers no drill that would stop selling, and no computer shuts itself out', () => {
-  const acts = (topology: Topology) => topology.computers.map(computer => actsFor(topology, computer).join(' '))
+  const acts = (topology: Topology) =>
+    topology.computers.map(computer => actsFor(topology, computer).join(' '))
   expect(acts(topologyOf('copy', [leader, copy, onlyTill]))).toEqual([
     '',
     'drill main release replace stolen',

@@ -1,4 +1,4 @@
-import { type Topology, type VenueComputer, lacksThirdVoter } from '#shared/computers/house'
+import { lacksThirdVoter, type Topology, type VenueComputer } from '#shared/computers/house'
 import { computersText } from '../../ui/text/later'
 import { missingIn } from './holders'
 

@@ -1,7 +1,7 @@
 import { Redirect, Route, Switch } from 'wouter'
 import type { DrawersState } from '#shared/drawers/contract'
 import { drawerNumber, type ShiftMark, shiftMark } from '#shared/drawers/shift-mark'
-import { useDrawers, useDrawerRequest } from '../../stores/drawers'
+import { useDrawerRequest, useDrawers } from '../../stores/drawers'
 import { useUser } from '../../stores/session'
 import { useTerminal } from '../../stores/terminal'
 import { KeysWait } from '../../ui/next-screen'

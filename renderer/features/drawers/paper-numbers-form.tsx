@@ -1,11 +1,11 @@
 import { type ReactNode, useLayoutEffect, useState } from 'react'
 import {
-  venueSeries,
   type PaperNumbers,
   type PaperSeries,
   paperSeries,
   tillSeries,
   typedNumber,
+  venueSeries,
   wrongNumbers,
 } from '#shared/drawers/paper-numbers'
 import { useDrawers } from '../../stores/drawers'

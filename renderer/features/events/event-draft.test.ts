@@ -82,7 +82,8 @@ async function callsOf(work: (events: TerminalClient['events']) => Promise<unkno
   const events = new Proxy(
     {},
     {
-      get: (_, name: string) => (input: unknown) => Promise.resolve(made.push([name, input]) && inventory.event),
+      get: (_, name: string) => (input: unknown) =>
+        Promise.resolve(made.push([name, input]) && inventory.event),
     },
   ) as TerminalClient['events']
   await work(events)

@@ -39,7 +39,8 @@ export function EventPage({ eventId }: { eventId: string }) {
   useHelpTopic('office/events#change-an-event-or-a-production')
   const inventory = useInventory()
   useEffect(() => showInventory(eventId), [eventId])
-  const shown = inventory.status === 'shown' && inventory.eventId === eventId ? inventory.inventory : undefined
+  const shown =
+    inventory.status === 'shown' && inventory.eventId === eventId ? inventory.inventory : undefined
   const { choices, state, again } = useChoices(JSON.stringify(shown?.event.plan))
   const timeZone = useTimeZone()
   const [, navigate] = useLocation()

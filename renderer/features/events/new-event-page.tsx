@@ -31,7 +31,8 @@ export function NewEventPage({ copied, isSeries = false, layout }: NewEventPageP
   const timeZone = useTimeZone()
   const inventory = useInventory()
   useEffect(() => showInventory(copied), [copied])
-  const original = inventory.status === 'shown' && inventory.eventId === copied ? inventory.inventory : undefined
+  const original =
+    inventory.status === 'shown' && inventory.eventId === copied ? inventory.inventory : undefined
   const isReady = choices && (copied === undefined || original)
   const origin = JSON.stringify([copied, isSeries, layout])
   const titleOf = isSeries ? productionText.addTitle : text.copyTitle
@@ -47,7 +48,9 @@ export function NewEventPage({ copied, isSeries = false, layout }: NewEventPageP
       before={<BackLink href="/manage/events" label={text.back} />}
     >
       <FailureCallout state={state} />
-      {copied !== undefined && inventory.status === 'not-found' && <Callout tone="warn" title={text.notFound} />}
+      {copied !== undefined && inventory.status === 'not-found' && (
+        <Callout tone="warn" title={text.notFound} />
+      )}
       {choices && choices.venueId === undefined ? (
         <Callout tone="warn" title={text.noVenue.title}>
           {text.noVenue.body}{' '}

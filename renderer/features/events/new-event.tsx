@@ -22,7 +22,7 @@ import { DatesCard } from './production/dates-card'
 import { OverlapQuestion } from './production/overlap-question'
 import { kinOf } from './production/placing'
 import { isDay, type Series, withFirstDay } from './production/series'
-import { useCreation, type CreationRequest } from './production/use-creation'
+import { type CreationRequest, useCreation } from './production/use-creation'
 import { useDates } from './production/use-dates'
 import { totalsOf } from './totals'
 import { isTime, withTimesMoved } from './use-postponing'
@@ -92,7 +92,8 @@ export function NewEvent({ origin, choices, first, original, isSeries, onFailed 
   const blocked = original ? totalsOf(original).blocked : 0
   const blocksOf = keepsBlocks && blocked > 0 ? original?.event.eventId : undefined
 
-  const send = async (request: CreationRequest, isAnswered = false) => (await creation.run(request, isAnswered)) || onFailed()
+  const send = async (request: CreationRequest, isAnswered = false) =>
+    (await creation.run(request, isAnswered)) || onFailed()
   const onSeries = (next: Series) => change({ pattern: next })
   const onSeveral = (isOn: boolean) => {
     const day = draft.details.start.slice(0, 10)

@@ -23,9 +23,7 @@ it('has the page and the heading that each screen, each form and each everyday q
 
 it('links to its own pages only, and shows its own pictures', () => {
   const html = pageAsHtml('office/reconciliation')
-  expect(html).toContain(
-    'data-page="operating/health#run-an-integrity-check">run the proof</button>',
-  )
+  expect(html).toContain('data-page="operating/health#run-an-integrity-check">run the proof</button>')
   expect(html).toMatch(/<img src="[^"]*day-full[^"]*"/)
   expect(html).toContain('https://portal.occ.pt/en/node/12748')
   expect(pageAsHtml(contents)).not.toContain('engineers')

@@ -85,7 +85,9 @@ export function GuestForm({
   const { lines, guests, wrong } = read(draft.lines, draft.host)
   const listed = listedByName(guestsSoFar)
   const waiting = new Set(
-    useWaitingList(eventId).flatMap(request => (request.standing === 'waiting' || request.offer ? guestKey(request) : [])),
+    useWaitingList(eventId).flatMap(request =>
+      request.standing === 'waiting' || request.offer ? guestKey(request) : [],
+    ),
   )
   const stillWaiting = guestsSoFar.filter(guest => waiting.has(guestKey(guest))).map(({ name }) => name)
   const lacking = (guest: ListedGuest) => guest.count - (listed.get(guestKey(guest))?.places.length ?? 0)

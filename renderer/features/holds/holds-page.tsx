@@ -148,7 +148,9 @@ function EventHouseSeats({ inventory, revision }: { inventory: PlannedInventory;
             )}
             <ConfirmPrompt answers={text.answers} />
           </div>
-          {list && <HoldList {...{ inventory, list }} onSelect={hold => onSelect(hold, { isFromList: true })} />}
+          {list && (
+            <HoldList {...{ inventory, list }} onSelect={hold => onSelect(hold, { isFromList: true })} />
+          )}
         </Card>
       )}
     </div>

@@ -16,7 +16,11 @@ const text = laterText.houseSeatsText.summary
 const placesIn = (holds: readonly Hold[]) => slotCount(holds.flatMap(({ ranges }) => ranges))
 
 /** `14 held, 6 go at 19:00, 2 have no owner` */
-export function HouseSeatsSummary({ event: { eventId, start, status, blocked, left } }: { event: EventSummary }) {
+export function HouseSeatsSummary({
+  event: { eventId, start, status, blocked, left },
+}: {
+  event: EventSummary
+}) {
   const [nowMs, timeZone] = [useNow(10_000), useTimeZone()]
   const { answer, state } = useRead(
     () => terminal.holds.list({ eventId }),

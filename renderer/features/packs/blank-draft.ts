@@ -6,7 +6,8 @@ import { named } from '../../ui/text'
 export const empty = { number: '', seat: '', area: '', typedArea: '', price: '', typedPrice: '' }
 type Draft = typeof empty
 
-export const keyOf = ({ choice }: ManualTicketOffer) => `${choice.areaId} ${choice.ticketType} ${choice.priceType}`
+export const keyOf = ({ choice }: ManualTicketOffer) =>
+  `${choice.areaId} ${choice.ticketType} ${choice.priceType}`
 
 /** Section and price belong to the seat that they were chosen for. */
 export const withSeat = ({ number }: Draft, seat: string): Draft => ({ ...empty, number, seat })

@@ -46,8 +46,9 @@ export function ManualTicketForm({
   const windows = usePackState(eventId)?.windows ?? []
   const terminalId = useTerminal(state => state.welcome?.terminalId)
   const otherWindowOf = (manualTicket: number) =>
-    windows.find(own => own.terminalId !== terminalId && own.firstBlank <= manualTicket && manualTicket <= own.lastBlank)
-      ?.name
+    windows.find(
+      own => own.terminalId !== terminalId && own.firstBlank <= manualTicket && manualTicket <= own.lastBlank,
+    )?.name
   /** The other windows whose blanks the user has chosen to type in here. */
   const trusted = useRef(new Set<string>()).current
   const edit = (field: keyof typeof empty) => (value: string) =>
@@ -101,8 +102,9 @@ export function ManualTicketForm({
       const voided = entered.find(own => own.blank === manualTicket && own.state === 'void')
       const sum = formatMoney(offer.totalMinor, currency)
       if (voided && paidMinor === undefined && voided.totalMinor !== offer.totalMinor && !isSumMeant)
-        return confirmIfNeeded(text.askOtherSum(manualTicket, formatMoney(voided.totalMinor, currency), sum), () =>
-          run(method, undefined, true),
+        return confirmIfNeeded(
+          text.askOtherSum(manualTicket, formatMoney(voided.totalMinor, currency), sum),
+          () => run(method, undefined, true),
         )
       const orderId = unanswered.get(manualTicket) ?? newId()
       unanswered.set(manualTicket, orderId)

@@ -33,12 +33,18 @@ const offers = Object.entries({ Adult: 38_00, Student: 19_00 }).map(([priceName,
 export const states: Record<string, State> = {
   'pack/full': {
     path,
-    answers: { 'packs.state': { ...usual, windows, saved, leftOut: ['T04'] }, 'packs.blanks': { blanks: manualTickets } },
+    answers: {
+      'packs.state': { ...usual, windows, saved, leftOut: ['T04'] },
+      'packs.blanks': { blanks: manualTickets },
+    },
     shows: ({ packsText }) => packsText.blanks.states.clash,
   },
   'pack/on-tonight': {
     path: '/tonight/:seated',
-    answers: { 'packs.state': { ...usual, windows, saved, leftOut: ['T04'] }, 'packs.blanks': { blanks: manualTickets } },
+    answers: {
+      'packs.state': { ...usual, windows, saved, leftOut: ['T04'] },
+      'packs.blanks': { blanks: manualTickets },
+    },
     shows: ({ packsText }) => packsText.leftOut(['T04']),
   },
   'pack/empty': { path: '/manage/blanks/:seated', shows: ({ packsText }) => packsText.blanks.none },

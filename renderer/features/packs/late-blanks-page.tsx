@@ -15,7 +15,8 @@ export function LateManualTicketsPage() {
   const inventory = useInventory()
   const timeZone = useTimeZone()
   useEffect(() => showInventory(eventId), [eventId])
-  const event = inventory.status === 'shown' && inventory.eventId === eventId ? inventory.inventory.event : undefined
+  const event =
+    inventory.status === 'shown' && inventory.eventId === eventId ? inventory.inventory.event : undefined
   return (
     <Page
       title={event?.name ?? eventsText.title}

@@ -8,7 +8,8 @@ const text = laterText.packsText
 
 export function PackSummary({ event }: { event: EventSummary }) {
   const { pack, says, isMissing } = usePack(event)
-  const manualTickets = useManualTickets(event.eventId).value?.blanks.filter(({ state }) => state !== 'void') ?? []
+  const manualTickets =
+    useManualTickets(event.eventId).value?.blanks.filter(({ state }) => state !== 'void') ?? []
   const doubleSales = manualTickets.filter(({ state }) => state === 'clash').length
   const typed = manualTickets.length > 0 && `${text.blanks.typed}, ${text.blanks.clashes(doubleSales)}`
   const isSelling = event.status !== 'cancelled' && Date.now() < salesEndMs(event)

@@ -9,7 +9,8 @@ import { useNow } from '../../ui/use-now'
 
 const text = laterText.packsText
 const openState = (eventId: string, signal: AbortSignal) => terminal.packs.state({ eventId }, { signal })
-const openManualTickets = (eventId: string, signal: AbortSignal) => terminal.packs.blanks({ eventId }, { signal })
+const openManualTickets = (eventId: string, signal: AbortSignal) =>
+  terminal.packs.blanks({ eventId }, { signal })
 
 export const useManualTickets = (eventId: string) => useStates(openManualTickets, eventId)
 

@@ -96,7 +96,9 @@ function List({ event, list }: { event: EventSummary; list: PickUpList }) {
   const chosen =
     chosenId === undefined && typed.trim() && !second
       ? first
-      : rows.find(({ orderId, wish: entry }) => orderId === chosenId || (entry && entry.username === chosenId))
+      : rows.find(
+          ({ orderId, wish: entry }) => orderId === chosenId || (entry && entry.username === chosenId),
+        )
 
   function type(next: string) {
     const found = next.trim() ? rowsFor(list.rows, next) : []
@@ -176,7 +178,9 @@ function List({ event, list }: { event: EventSummary; list: PickUpList }) {
           <p className="px-4 py-6 text-ink-soft">{text.nobody}</p>
         )}
       </Card>
-      <ConfirmPrompt answers={chosen?.wish ? waitingText.answers : { yes: text.acts.release, no: text.keep }} />
+      <ConfirmPrompt
+        answers={chosen?.wish ? waitingText.answers : { yes: text.acts.release, no: text.keep }}
+      />
       {acts.outcome}
       <div className="flex min-h-8 shrink-0 flex-wrap gap-2">
         {chosen && <RowActs row={chosen} event={event} serve={serve} run={run} />}

@@ -6,7 +6,7 @@ import { KeyedButton } from '../../ui/keyed-button'
 import { tonightPath, withWaitingEntryOf } from '../../ui/paths'
 import { laterText } from '../../ui/text/later'
 import { useWaitingList } from '../waiting/use-wishes'
-import { statusInWords, entriesFor } from '../waiting/wish-list'
+import { entriesFor, statusInWords } from '../waiting/wish-list'
 import { type Act, markHere } from './acts'
 
 const text = laterText.waitingText

@@ -30,7 +30,7 @@ import { SoldSeats } from './seats/sold-house'
 import { Stamp } from './stamp'
 import { ReportTable } from './table/report-table'
 import { useAsked } from './use-asked'
-import { useVenueMoment, useTelling } from './use-house'
+import { useTelling, useVenueMoment } from './use-house'
 import { rowsOf, useReports } from './use-reports'
 
 /** In pixels: a chart's height, and the height per bar when there are few bars. */

@@ -165,7 +165,8 @@ function addTickets({ type, whyNot }: Offer, priceType: string, count: number): 
   const choice = currentChoice()
   const price = type.prices.find(own => own.priceType === priceType)
   const { sells } = type
-  const area = sells.by === 'area' && choice?.inventory.areas.find(own => own.area.areaId === sells.areaId)?.area
+  const area =
+    sells.by === 'area' && choice?.inventory.areas.find(own => own.area.areaId === sells.areaId)?.area
   if (!choice || !price || !area || count < 1 || !canChange()) return
   const door = choice.inventory.standing?.find(own => own.areaId === area.areaId)?.door
   if (whyNot) refuseToSell(choice, type, whyNot)

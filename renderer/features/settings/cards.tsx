@@ -12,7 +12,9 @@ export { LanguagesCard } from './languages-card'
 /** The house's card, on the settings that its page has read. */
 export function VenueSection() {
   const read = use(ReadSettings)
-  return read?.settings && <VenueCard now={read.settings.house} onSaved={venue => read.keep({ house: venue })} />
+  return (
+    read?.settings && <VenueCard now={read.settings.house} onSaved={venue => read.keep({ house: venue })} />
+  )
 }
 
 const ofSelling = (Card: ComponentType<SellingCardProps>) =>

@@ -5,4 +5,5 @@ import { terminal } from '../../transport'
 const open = (eventId: string, signal: AbortSignal) => terminal.waiting.list({ eventId }, { signal })
 
 /** A performance's waiting list, for pages that only mention its people. It is empty until it is known. */
-export const useWaitingList = (eventId: string): readonly WaitingListRow[] => useStates(open, eventId).value?.wishes ?? []
+export const useWaitingList = (eventId: string): readonly WaitingListRow[] =>
+  useStates(open, eventId).value?.wishes ?? []

@@ -23,7 +23,7 @@ import { LateGuests } from './late-guests'
 import { OfferTime } from './offer-time'
 import { EntryActions } from './wish-acts'
 import { WaitingListForm } from './wish-form'
-import { WaitingListEntries, entriesFor } from './wish-list'
+import { entriesFor, WaitingListEntries } from './wish-list'
 
 const text = laterText.waitingText
 
@@ -47,7 +47,8 @@ function Shown({ event, list }: { event: EventSummary; list: WaitingList }) {
   const [username, choose] = useState(
     askedWaitingEntry() ??
       orderOrigin()?.chosen ??
-      (entries.find(({ standing: status }) => status === 'to-call') ?? entries.find(({ offer }) => offer))?.username,
+      (entries.find(({ standing: status }) => status === 'to-call') ?? entries.find(({ offer }) => offer))
+        ?.username,
   )
   const [typed, setTyped] = useState('')
   const rows = entriesFor(entries, typed)

@@ -118,7 +118,10 @@ export function WaitingListForm(props: {
       ...(!before && { isHere: draft.isHere }),
       ...(isSeated && { maySitApart: draft.maySitApart, hasWheelchair: draft.hasWheelchair }),
     }
-    await ids.entry.send(step => (before ? terminal.waiting.amend(step) : terminal.waiting.enter(step)), entry)
+    await ids.entry.send(
+      step => (before ? terminal.waiting.amend(step) : terminal.waiting.enter(step)),
+      entry,
+    )
     onEntered(customer.username)
     onLeave()
   })

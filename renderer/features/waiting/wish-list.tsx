@@ -1,6 +1,6 @@
 import { searchText, seeker } from '#shared/base/folded'
 import { readableAddress } from '#shared/base/readable-address'
-import type { WaitingStatus, WaitingList, WaitingListRow } from '#shared/waiting/contract'
+import type { WaitingList, WaitingListRow, WaitingStatus } from '#shared/waiting/contract'
 import { useTimeZone } from '../../stores/terminal'
 import { Tag, type Tone } from '../../ui/chip'
 import { classes } from '../../ui/classes'

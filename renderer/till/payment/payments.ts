@@ -56,8 +56,19 @@ export interface PaymentsOptions {
 
 /** Takes payments, one sale at a time. After a lost answer, queries the terminal until the outcome is certain. */
 export function createPayments(options: PaymentsOptions) {
-  const { till, selling, basket, pricing, whenHeld, notify, askApproval, ticketTypes, onAtDevice, now, outcomes } =
-    options
+  const {
+    till,
+    selling,
+    basket,
+    pricing,
+    whenHeld,
+    notify,
+    askApproval,
+    ticketTypes,
+    onAtDevice,
+    now,
+    outcomes,
+  } = options
   const happened = (event: SaleEvent) => till.setState(({ sale }) => ({ sale: advance(sale, event) }))
 
   /**

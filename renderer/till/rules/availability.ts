@@ -12,7 +12,10 @@ interface Places {
 const lowShare = 1 / 8
 const lowCount = 12
 
-export function placesAvailability({ capacity, left }: Places): Exclude<AvailabilityStatus, 'closed' | 'cancelled'> {
+export function placesAvailability({
+  capacity,
+  left,
+}: Places): Exclude<AvailabilityStatus, 'closed' | 'cancelled'> {
   if (left <= 0) return 'sold-out'
   return left <= lowCount || left <= capacity * lowShare ? 'low' : 'plenty'
 }

@@ -8,7 +8,11 @@ import { nearestSeats } from './nearest-seats'
 const event = { eventId: 'event' } as Event
 const stalls = hallSection({ sectionId: 'stalls', rows: [5, 5], at: [0, 0] })
 const gone = { eventId: 'event', areaId: 'stalls', slot: 2 }
-const inventoryOf = (areas: Inventory['areas']) => ({ event, areas, plan: planOfInventory({ areas, stages: [] }) })
+const inventoryOf = (areas: Inventory['areas']) => ({
+  event,
+  areas,
+  plan: planOfInventory({ areas, stages: [] }),
+})
 const labels = (states: string, more: Inventory['areas'] = []) =>
   nearestSeats(inventoryOf([hallArea(stalls, states), ...more]), gone).map(({ label }) => label)
 

@@ -38,7 +38,8 @@ export function usualOffer(
   offers: readonly Offer[],
 ): Offer | undefined {
   return (
-    offers.find(({ type, whyNot }) => !whyNot && hasFreePlace(inventory, type)) ?? chosenOffer(offers, undefined)
+    offers.find(({ type, whyNot }) => !whyNot && hasFreePlace(inventory, type)) ??
+    chosenOffer(offers, undefined)
   )
 }
 

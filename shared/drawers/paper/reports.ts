@@ -132,7 +132,10 @@ function recordLines({ openings, tills }: ShiftReport, writer: Writer): PaperLin
 }
 
 /** Named and ordered as in the form that asks for them after a restore. */
-function numberLines({ house: venue, tills }: PrintedNumbers, { text, paperNumbersText }: Writer): PaperLine[] {
+function numberLines(
+  { house: venue, tills }: PrintedNumbers,
+  { text, paperNumbersText }: Writer,
+): PaperLine[] {
   const lines = (numbers: Record<string, number>) =>
     paperSeries.options.flatMap(name => fact(paperNumbersText.series[name], numbers[name]?.toString()))
   return [

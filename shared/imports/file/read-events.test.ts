@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { venue, plan, read } from '../../testing/list-sheets'
+import { plan, read, venue } from '../../testing/list-sheets'
 import type { Entries } from '../entries'
 import { csvOf } from './write'
 

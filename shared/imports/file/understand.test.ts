@@ -1,6 +1,6 @@
 import { strToU8, zipSync } from 'fflate'
 import { expect, it } from 'vitest'
-import { venue, read } from '../../testing/list-sheets'
+import { read, venue } from '../../testing/list-sheets'
 import { noVerdicts } from '../in-parts'
 import { kindOf } from './columns'
 import { instantIn } from './dates'

@@ -63,7 +63,8 @@ export const packsText = {
     whichStanding: 'Enter a seat, or choose the standing area written on the ticket.',
     oneSeat: 'Each manual ticket is for one seat. Enter the tickets one at a time.',
     whichArea: 'This seat number exists in several sections. Choose the one written on the ticket.',
-    seated: (manualTicket: number, order: string) => `Manual ticket ${manualTicket} was recorded as order ${order}.`,
+    seated: (manualTicket: number, order: string) =>
+      `Manual ticket ${manualTicket} was recorded as order ${order}.`,
     clashed: (manualTicket: number, order: string) =>
       `Manual ticket ${manualTicket} was recorded as order ${order} without a seat, because the seat was no longer available.`,
     dueBack: (manualTicket: number, order: string) =>

@@ -3,7 +3,7 @@ import { startCluster, type TestCluster } from '../../../testing/cluster'
 import { countOf, nodesOf, pairsOf } from '../flags'
 import { interleavedPairs, type Pair } from '../measure'
 import { bestInWords, bestResult } from './report'
-import { type Figures, type BenchHall, startTills } from './sell-out'
+import { type BenchHall, type Figures, startTills } from './sell-out'
 
 /** 2,000 seats. */
 const venue: BenchHall = { rows: 40, blocks: [15, 20, 15] }

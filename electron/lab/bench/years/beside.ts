@@ -10,7 +10,7 @@ import { ensureBuilt, inBuild } from '../../../testing/built'
 import { told } from '../../../testing/told'
 import { countOf } from '../flags'
 import { besideInWords, besideResult, type Round } from './beside-report'
-import { fillVenue, type AgedVenue } from './houses'
+import { type AgedVenue, fillVenue } from './houses'
 import { openCounter, withTill } from './running-till'
 
 /** A rush at several counters. */
@@ -87,7 +87,11 @@ async function sellDuring(terminal: TerminalClient, work: () => Promise<unknown>
   return salesMs
 }
 
-export function measureBeside(venue: AgedVenue, rounds: number, say: (line: string) => void): Promise<Round[]> {
+export function measureBeside(
+  venue: AgedVenue,
+  rounds: number,
+  say: (line: string) => void,
+): Promise<Round[]> {
   return withTill(venue, async terminal => {
     const alone = () => sellDuring(terminal, () => pause(aloneMs))
     await told(terminal.reports.state({}), ({ phase }) => phase === 'live')

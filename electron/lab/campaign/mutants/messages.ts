@@ -1,6 +1,6 @@
 import type { Compare, Connection, Op, Txn } from '../../../cluster/model'
 import { put } from '../../../cluster/txn'
-import { crossedTills, editedVenue, editedSeason, houseSeats, movingPlans, quietTills } from './hunting'
+import { crossedTills, editedSeason, editedVenue, houseSeats, movingPlans, quietTills } from './hunting'
 import type { Mutant } from './mutant'
 
 /* Mutants that change what transactions compare or write. */

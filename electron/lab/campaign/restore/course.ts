@@ -62,7 +62,8 @@ export const leftAlone = 'all tills but one killed'
 export const courses: Record<Restore, (stage: Stage) => Promise<void>> = {
   async 'all tills on'(stage) {
     const { cluster, tills, shop, strike, until } = stage
-    const restoreEpoch = () => stored(stage, 'era')[0]?.value as { round?: { replayer?: string }; outcome?: unknown }
+    const restoreEpoch = () =>
+      stored(stage, 'era')[0]?.value as { round?: { replayer?: string }; outcome?: unknown }
     await cluster.restore('all tills on', () => strike('restore with all tills on'))
     await until({ 'a replay': () => stored(stage, 'recovered').length >= stage.orders })
     const replayer = tills.find(({ id }) => id === restoreEpoch().round?.replayer)

@@ -27,10 +27,7 @@ const waitsForEachOrderMs = 1_000
 const forgetsWithinMs = 90_000
 
 /** Restores a backup while tills sell, and checks the history. @throws Error when the campaign itself could not run. */
-export async function runRestores(
-  options: ChaosOptions,
-  restores: readonly Restore[],
-): Promise<ChaosResult> {
+export async function runRestores(options: ChaosOptions, restores: readonly Restore[]): Promise<ChaosResult> {
   const { seed, mutant, signal, windows = 3, thinkMs = 150, onProgress } = options
   const began = performance.now()
   const seconds = () => (performance.now() - began) / 1_000

@@ -65,7 +65,8 @@ function stepsOfTerminal(state: State, by: TerminalName, keeps: Keeps, add: Add)
     add(`${by} settles ${idOf(matter)}`, settling(state, by, matter, keeps))
   if (till.status === 'recovering' && till.unsettled.length === 0)
     add(`${by} has recovered: what it has not told was not made`, recovered(state, by))
-  if (till.basket?.outcomeUnknown) add(`${by} makes certain of its basket`, fencing(state, by, till.basket, keeps))
+  if (till.basket?.outcomeUnknown)
+    add(`${by} makes certain of its basket`, fencing(state, by, till.basket, keeps))
   for (const lease of till.dropped)
     if (till.basket?.lease !== lease && state.leases.includes(lease))
       add(`${by} revokes its lease ${lease}`, revoked(state, by, lease))
@@ -151,7 +152,8 @@ function recovered(state: State, by: TerminalName): State {
 /** Revokes a dropped lease, which the terminal believes to carry none of its own keys. */
 function revoked(state: State, by: TerminalName, lease: number): State {
   const isOthers = terminalNames.some(
-    name => name !== by && state.tills[name].basket?.lease === lease && !state.tills[name].basket?.outcomeUnknown,
+    name =>
+      name !== by && state.tills[name].basket?.lease === lease && !state.tills[name].basket?.outcomeUnknown,
   )
   return {
     ...withTill(endLease(state, lease), by, {

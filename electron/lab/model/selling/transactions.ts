@@ -235,7 +235,10 @@ export function freeTxn(keeps: Keeps, id: string, entry: Entry, lines: readonly 
   const lease = keeps('supervisorKeepsLease') ? entry.lease : 0
   return {
     compare: [{ key: name, revision: entry.revision }],
-    put: when(rest.length > 0, putBasket({ id, lines: rest, price, lease, revision: 0, outcomeUnknown: false })),
+    put: when(
+      rest.length > 0,
+      putBasket({ id, lines: rest, price, lease, revision: 0, outcomeUnknown: false }),
+    ),
     remove: [key.claim(slot), ...when(rest.length === 0, name)],
   }
 }

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto'
 import type { Order } from '#shared/orders/order'
 import type { Written } from '../../../cluster/model'
-import { type RestoreEpoch, keyspace, kindOf, type Traits } from '../../../keyspace'
+import { keyspace, kindOf, type RestoreEpoch, type Traits } from '../../../keyspace'
 import { chainHash } from '../../../keyspace/audit-chain'
 import { orderIdIn, orderIn } from '../../orders'
 
@@ -34,8 +34,10 @@ export function positionOf(changeId: string): Position {
 }
 
 /** Whether a change is a part of the history that led to this era, or of the era itself. */
-export const isPartOf = (restoreEpoch: Pick<RestoreEpoch, 'eraId' | 'past'>, { eraId, revision }: Position): boolean =>
-  eraId === restoreEpoch.eraId || revision <= (restoreEpoch.past[eraId] ?? 0)
+export const isPartOf = (
+  restoreEpoch: Pick<RestoreEpoch, 'eraId' | 'past'>,
+  { eraId, revision }: Position,
+): boolean => eraId === restoreEpoch.eraId || revision <= (restoreEpoch.past[eraId] ?? 0)
 
 /** A later release's kind comes back only in the safest way. */
 export const comesBack = (key: string): Traits['comesBack'] => kindOf(key)?.traits.comesBack ?? 'with-trail'

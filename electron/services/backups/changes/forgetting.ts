@@ -1,6 +1,6 @@
 import type { Order } from '#shared/orders/order'
 import { readKeys } from '../../../cluster/read-keys'
-import { type RestoreEpoch, keyspace, kindAndParts } from '../../../keyspace'
+import { keyspace, kindAndParts, type RestoreEpoch } from '../../../keyspace'
 import type { Uses } from '../../../terminal/uses'
 import { type Erased, erasedAmong, isNamed, withoutErasedNames } from '../../customers'
 import {

@@ -1,6 +1,6 @@
 import type { Connection, Txn, Written } from '../../../cluster/model'
 import { fits, put, writesIn } from '../../../cluster/txn'
-import { type RestoreEpoch, keyspace } from '../../../keyspace'
+import { keyspace, type RestoreEpoch } from '../../../keyspace'
 import { comesBack } from './change'
 
 const { audit, importRun, stamp } = keyspace

@@ -1,6 +1,6 @@
 import type { Change as KeyChange, Written } from '../../../cluster/model'
 import { byRevision, oldestKept, watchOnce } from '../../../cluster/watch'
-import { type RestoreEpoch, restoreEpochKey, keyspace } from '../../../keyspace'
+import { keyspace, type RestoreEpoch, restoreEpochKey } from '../../../keyspace'
 import { instantOf } from '../../../terminal/clock'
 import type { Uses } from '../../../terminal/uses'
 import { changeOf, type Write } from './change'

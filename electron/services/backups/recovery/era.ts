@@ -2,7 +2,7 @@ import { v7 } from 'uuid'
 import { limits } from '../../../cluster/connection/limits'
 import type { Connection, Txn } from '../../../cluster/model'
 import { put, remove, unchanged } from '../../../cluster/txn'
-import { type RestoreEpoch, restoreEpochKey, keyspace } from '../../../keyspace'
+import { keyspace, type RestoreEpoch, restoreEpochKey } from '../../../keyspace'
 import { comesBack } from '../changes/change'
 import type { Seen } from '../changes/witness'
 
@@ -30,7 +30,8 @@ export async function readRestoreEpoch(connection: Connection, seen?: Seen): Pro
     if (revision < last.revision) return true
     return record !== undefined && (await connection.get(record.key))?.value !== record.value
   }
-  const wentBack = restoreEpoch !== undefined && (restoreEpoch.clusterId !== clusterId || (!!seen && (await lacks(seen))))
+  const wentBack =
+    restoreEpoch !== undefined && (restoreEpoch.clusterId !== clusterId || (!!seen && (await lacks(seen))))
   return { era: restoreEpoch, modRevision: kv?.modRevision ?? 0, clusterId, revision, wentBack }
 }
 
@@ -43,7 +44,10 @@ export async function writeRestoreEpoch(
 ): Promise<void> {
   await connection.txn({
     compare: [unchanged(restoreEpochKey, modRevision), ...more.compare],
-    success: [restoreEpoch ? put(restoreEpochKey, keyspace.era.encode(restoreEpoch)) : remove(restoreEpochKey), ...more.success],
+    success: [
+      restoreEpoch ? put(restoreEpochKey, keyspace.era.encode(restoreEpoch)) : remove(restoreEpochKey),
+      ...more.success,
+    ],
   })
 }
 

@@ -5,8 +5,8 @@ import { keyspace } from '../../../keyspace'
 import { filesUnder, sellSeat, step } from '../../../testing/restored-trade'
 import {
   missingAt,
-  type RestoringVenue,
   type RestoringTill,
+  type RestoringVenue,
   startRestoringVenue,
   untilRecovered,
 } from '../../../testing/restoring-house'

@@ -1,5 +1,5 @@
 import { ClusterFailure, type Connection, needsMending } from '../../../cluster/model'
-import { type RestoreEpoch, keyspace, formatVersions } from '../../../keyspace'
+import { formatVersions, keyspace, type RestoreEpoch } from '../../../keyspace'
 import { restoreEpochIn, type Told, toldState } from '../../../replica'
 import { systemClock } from '../../../terminal/clock'
 import { type BackgroundJob, backgroundJob } from '../../../terminal/duty'
@@ -47,7 +47,8 @@ export async function openRecovery(
   const step = createRounds({ ...options, connection: noted, journal, before: () => before })
 
   const isDue = ({ era: restoreEpoch, wentBack }: Pick<Reading, 'era' | 'wentBack'>) =>
-    restoreEpoch !== undefined && (wentBack || restoreEpoch.round !== undefined || owesJournal(restoreEpoch, terminalId))
+    restoreEpoch !== undefined &&
+    (wentBack || restoreEpoch.round !== undefined || owesJournal(restoreEpoch, terminalId))
 
   function shut(): void {
     if (door.state() === 'open') door.set('shut')

@@ -12,8 +12,8 @@ import { reserveSeat, sellSeat, step } from '../../../testing/restored-trade'
 import {
   dayMs,
   missingAt,
-  type RestoringVenue,
   type RestoringTill,
+  type RestoringVenue,
   startRestoringVenue,
   untilRecovered,
 } from '../../../testing/restoring-house'

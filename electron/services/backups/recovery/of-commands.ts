@@ -26,8 +26,13 @@ export function journaledCommand(connection: Connection, ownDir: string | undefi
       const reading = await readRestoreEpoch(connection)
       restoreEpoch = reading.era
       if (restoreEpoch && reading.wentBack)
-        await writeRestoreEpoch(connection, reading, await nextRestoreEpoch(connection, restoreEpoch, reading))
-      else if (restoreEpoch?.round && restoreEpoch.handedIn.length > 0 && performance.now() < giveUpAt) await pause(200)
+        await writeRestoreEpoch(
+          connection,
+          reading,
+          await nextRestoreEpoch(connection, restoreEpoch, reading),
+        )
+      else if (restoreEpoch?.round && restoreEpoch.handedIn.length > 0 && performance.now() < giveUpAt)
+        await pause(200)
       else return
     }
   }

@@ -1,5 +1,5 @@
 import { readKeys } from '../../../cluster/read-keys'
-import { claimKey, type RestoreEpoch, keyspace } from '../../../keyspace'
+import { claimKey, keyspace, type RestoreEpoch } from '../../../keyspace'
 import { placeAt, rivalsOf } from '../../../replica'
 import type { Uses } from '../../../terminal/uses'
 import type { Change } from '../changes/change'
@@ -31,7 +31,8 @@ export async function hasPlaces(
   if (!restoreEpoch.outcome) return haveAreas()
   const onSale = places.flatMap(place => {
     const inventory = inventoryOf(place.eventId)
-    const found = inventory && inventory.event?.value.status !== 'cancelled' && placeAt(replica.state, inventory, place)
+    const found =
+      inventory && inventory.event?.value.status !== 'cancelled' && placeAt(replica.state, inventory, place)
     return found ? { ...found, ...place } : []
   })
   const rivals = onSale

@@ -4,7 +4,14 @@ import { limits } from '../../../cluster/connection/limits'
 import { ClusterFailure, type Compare, type KeyValue, type Op } from '../../../cluster/model'
 import { readKeys } from '../../../cluster/read-keys'
 import { packed, put, remove, unchanged } from '../../../cluster/txn'
-import { type AuditRecord, type RestoreEpoch, restoreEpochKey, keyspace, kindOf, rememberedForMs } from '../../../keyspace'
+import {
+  type AuditRecord,
+  keyspace,
+  kindOf,
+  type RestoreEpoch,
+  rememberedForMs,
+  restoreEpochKey,
+} from '../../../keyspace'
 import type { Uses } from '../../../terminal/uses'
 import { eraseDoubles, erasedMark, finishErasures, removal } from '../../customers'
 import {
@@ -20,7 +27,7 @@ import { forgottenIn, someAddress, withoutForgotten } from '../changes/forgettin
 import { stamping } from '../changes/noting'
 import { listing } from './conflicts'
 import type { Reading } from './era'
-import { RestoreEpochChanged, fenced } from './fence'
+import { fenced, RestoreEpochChanged } from './fence'
 import { handedChanges } from './hand-in'
 import { hasPlaces } from './places'
 import { type Verdict, verdictOn } from './verdict'
@@ -85,7 +92,11 @@ async function replayAll(...[options, reading, onBack]: Parameters<typeof replay
       conflict.key(id),
       ...change.writes.map(({ key }) => key),
     ])
-    const found = { era: restoreEpoch, keys, hasPlaces: await hasPlaces(options, change, restoreEpoch, revision) }
+    const found = {
+      era: restoreEpoch,
+      keys,
+      hasPlaces: await hasPlaces(options, change, restoreEpoch, revision),
+    }
     const verdict: Verdict = isUnfit ? { is: 'conflict', writes: [] } : verdictOn(change, found)
     if (await endHoldsOn(options, verdict.writes, keys)) return false
     const marks =

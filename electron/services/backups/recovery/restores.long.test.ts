@@ -14,8 +14,8 @@ import { booksOf, sellSeat, step } from '../../../testing/restored-trade'
 import {
   dayMs,
   missingAt,
-  type RestoringVenue,
   type RestoringTill,
+  type RestoringVenue,
   startRestoringVenue,
   untilRecovered,
 } from '../../../testing/restoring-house'

@@ -1,5 +1,5 @@
 import { readAllSequences } from '../../../audit/house-marks'
-import { type RestoreEpoch, formatVersions } from '../../../keyspace'
+import { formatVersions, type RestoreEpoch } from '../../../keyspace'
 import { instantOf } from '../../../terminal/clock'
 import { askToCompare } from '../../../terminal/compared-journals'
 import { reaches } from '../../../terminal/house-level'
@@ -37,9 +37,14 @@ export function createRounds(options: RoundsOptions) {
   async function afterHandingIn(reading: Reading, restoreEpoch: RestoreEpoch): Promise<RestoreEpoch> {
     const { changes, isNews } = await lackedBy(connection, restoreEpoch, journal)
     const handedIn = [...restoreEpoch.handedIn, terminalId]
-    if (!restoreEpoch.round) return isNews ? { ...restoreEpoch, handedIn: [], round: { expected: [] } } : { ...restoreEpoch, handedIn }
+    if (!restoreEpoch.round)
+      return isNews
+        ? { ...restoreEpoch, handedIn: [], round: { expected: [] } }
+        : { ...restoreEpoch, handedIn }
     await handIn(connection, reading, changes)
-    const expected = restoreEpoch.outcome ? [] : [...new Set([...restoreEpoch.round.expected, ...(before()?.running ?? [])])]
+    const expected = restoreEpoch.outcome
+      ? []
+      : [...new Set([...restoreEpoch.round.expected, ...(before()?.running ?? [])])]
     return { ...restoreEpoch, handedIn, round: { ...restoreEpoch.round, expected } }
   }
 
@@ -60,7 +65,12 @@ export function createRounds(options: RoundsOptions) {
 
   async function finish(reading: Reading & { era: RestoreEpoch }): Promise<void> {
     const allSequences = await readAllSequences(connection)
-    if (!(await replay(options, reading, record => cameBack.add(laterOf({ ledgers: allSequences }, record).thing)))) return
+    if (
+      !(await replay(options, reading, record =>
+        cameBack.add(laterOf({ ledgers: allSequences }, record).thing),
+      ))
+    )
+      return
     const { round: _over, ...restoreEpoch } = reading.era
     const outcome = { at: instantOf(clock), changes: (restoreEpoch.outcome?.changes ?? 0) + cameBack.size }
     // The journals of sales reach further back, and asking for them names the tills that are off.
@@ -74,12 +84,17 @@ export function createRounds(options: RoundsOptions) {
 
   return async function step(reading: Reading): Promise<'now' | 'soon' | 'never'> {
     const { era: restoreEpoch } = reading
-    const write = (next: RestoreEpoch | undefined) => writeRestoreEpoch(connection, reading, next).then(() => 'now' as const)
+    const write = (next: RestoreEpoch | undefined) =>
+      writeRestoreEpoch(connection, reading, next).then(() => 'now' as const)
     // A till of 0.10.0 would sell during a round.
     const keepsJournals = reaches(replica.state, formatVersions.changes)
     if (!restoreEpoch) return keepsJournals ? write(firstRestoreEpoch(reading)) : 'never'
     if (reading.wentBack)
-      return write(keepsJournals ? await nextRestoreEpoch(connection, restoreEpoch, reading, before()?.watched) : undefined)
+      return write(
+        keepsJournals
+          ? await nextRestoreEpoch(connection, restoreEpoch, reading, before()?.watched)
+          : undefined,
+      )
     if (owesJournal(restoreEpoch, terminalId)) return write(await afterHandingIn(reading, restoreEpoch))
     const { round } = restoreEpoch
     if (!round) {

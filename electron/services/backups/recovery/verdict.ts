@@ -1,5 +1,5 @@
 import type { KeyValue } from '../../../cluster/model'
-import { type RestoreEpoch, keyspace } from '../../../keyspace'
+import { keyspace, type RestoreEpoch } from '../../../keyspace'
 import {
   type Change,
   comesBack,

@@ -1,10 +1,10 @@
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type VenueMarks, isAnotherVenue, readVenueMarks } from '../../../audit/house-marks'
+import { isAnotherVenue, readVenueMarks, type VenueMarks } from '../../../audit/house-marks'
 import type { Connection } from '../../../cluster/model'
 import { clusterFolder, keptIn, lastTillFolder } from '../../../data-folder'
 import type { Log } from '../../../logging/log'
-import { restoreEpochIn, type Replica } from '../../../replica'
+import { type Replica, restoreEpochIn } from '../../../replica'
 import { createSigner } from '../../codes'
 import { doneIn, journalName } from '../../selling'
 import { openChangeJournal } from '../changes/journal'
@@ -25,7 +25,11 @@ type VenueIdentity = VenueMarks & { clusterId?: string }
  * Whether the till in `ownDir` belongs to a house; undefined if nothing tells. Paths and computer names prove nothing:
  * they change, and a new computer often gets those of the one that it replaces.
  */
-export async function belongsTo(venue: VenueIdentity, ownDir: string, log: Log): Promise<boolean | undefined> {
+export async function belongsTo(
+  venue: VenueIdentity,
+  ownDir: string,
+  log: Log,
+): Promise<boolean | undefined> {
   const kept = keptIn(ownDir)
   const terminalId = await kept.terminalId.read()
   if (terminalId === undefined) return undefined

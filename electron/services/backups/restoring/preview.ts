@@ -1,14 +1,14 @@
 import { join } from 'node:path'
 import type { RestorePreview } from '#shared/backups/restoring'
 import type { CheckedBackup } from '../../../audit/checker-process'
-import { type VenueInBackup, isAnotherVenue, readAllSequences } from '../../../audit/house-marks'
+import { isAnotherVenue, readAllSequences, type VenueInBackup } from '../../../audit/house-marks'
 import { ClusterFailure, type Connection } from '../../../cluster/model'
 import { keptIn, lastTillFolder } from '../../../data-folder'
 import type { Log } from '../../../logging/log'
 import { type ReplicaState, venueOf } from '../../../replica'
 import type { Uses } from '../../../terminal/uses'
 import { belongsTo, marksIn, tillFolderFor } from './identity'
-import { type Laters, laterInChanges, laterInVenue, laterInSales, tally } from './lacks'
+import { type Laters, laterInChanges, laterInSales, laterInVenue, tally } from './lacks'
 
 /**
  * What restoring a backup onto a data folder's own nodes would do.

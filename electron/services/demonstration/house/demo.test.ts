@@ -48,7 +48,9 @@ describe('the demonstration', () => {
   }, 120_000)
 
   it('writes each key once, and only values that the tills of every release can read', () => {
-    expect(demo.filter(({ value }) => versionOf(value) > formatVersions.first).map(({ key }) => key)).toEqual([])
+    expect(demo.filter(({ value }) => versionOf(value) > formatVersions.first).map(({ key }) => key)).toEqual(
+      [],
+    )
     expect(new Set(demo.map(({ key }) => key)).size).toBe(demo.length)
     expect(demo.filter(({ key, value }) => problemWith(key, value))).toEqual([])
   })
@@ -90,7 +92,9 @@ describe('the demonstration', () => {
 
   it('sells every seat of every house by exactly one ticket, at a price for every price type', () => {
     for (const type of inventory.ticketTypes) expect(type.prices.length).toBe(8)
-    const zones = inventory.sections.flatMap(({ rows }) => rows.flatMap(row => row.seats.map(({ zone }) => zone)))
+    const zones = inventory.sections.flatMap(({ rows }) =>
+      rows.flatMap(row => row.seats.map(({ zone }) => zone)),
+    )
     for (const { eventId } of inventory.events) {
       const types = inventory.ticketTypes.filter(type => type.eventId === eventId)
       const areas = inventory.areas.filter(area => area.eventId === eventId)

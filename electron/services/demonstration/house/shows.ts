@@ -4,8 +4,8 @@ import type { Section } from '#shared/halls/venue'
 import { type Calendar, programmeCalendar } from './calendar'
 import {
   type DemoVenue,
-  demoVenue,
   demoProductions,
+  demoVenue,
   lastSeason,
   type Performance,
   type Production,

@@ -131,7 +131,9 @@ export class DoorList {
     const manualTickets =
       this.takenOver.get(this.orders) ??
       new Map(
-        [...this.orders.values()].flatMap(({ blank: manualTicket }) => (manualTicket ? [[manualTicket.goesOnIn, manualTicket] as const] : [])),
+        [...this.orders.values()].flatMap(({ blank: manualTicket }) =>
+          manualTicket ? [[manualTicket.goesOnIn, manualTicket] as const] : [],
+        ),
       )
     this.takenOver.set(this.orders, manualTickets)
     const manualTicket = manualTickets.get(order.orderId)
@@ -153,7 +155,9 @@ export class DoorList {
   /** A blank counts as in on the day that it was sold for. On a new date its guest has yet to come. */
   needsNoScan(order: ListedOrder, { eventId, start }: Pick<Performance, 'eventId' | 'start'>): boolean {
     const manualTicket = this.blankOf(order)
-    return manualTicket?.eventId === eventId && this.dayAt(manualTicket.soldFor ?? start) === this.dayAt(start)
+    return (
+      manualTicket?.eventId === eventId && this.dayAt(manualTicket.soldFor ?? start) === this.dayAt(start)
+    )
   }
 
   /** Whether an entry is of the performance as it is dated now, and not of a night that was given up. */

@@ -10,7 +10,7 @@ import {
   type ListName,
 } from '#shared/events/house-lists'
 import type { Compare } from '../../../cluster/model'
-import { keyspace, formatVersions, prefixEnd } from '../../../keyspace'
+import { formatVersions, keyspace, prefixEnd } from '../../../keyspace'
 import type { Actor } from '../../../terminal/book'
 import { caughtUp } from '../../../terminal/caught-up'
 import { editRecord } from '../../../terminal/edit-record'
@@ -33,7 +33,8 @@ export async function editList(
 ): Promise<void> {
   // An older till would still send guests to the house's street.
   const isAway = 'wanted' in change && typeof change.wanted.where === 'object'
-  if (isAway && !(await raiseFor(options, by, formatVersions.changes))) throw new Refusal('HOUSE_NOT_RAISED', {})
+  if (isAway && !(await raiseFor(options, by, formatVersions.changes)))
+    throw new Refusal('HOUSE_NOT_RAISED', {})
   const kind = listSetting(list)
   const nowMs = options.clock.now()
   await editRecord(options, { kind, key: kind.key(), by, what: list }, async stored => {

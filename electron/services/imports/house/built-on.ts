@@ -14,8 +14,21 @@ export interface Holdings {
   builtOn: string[]
 }
 
-const { audit, claim, event, inbox, ledger: sequences, mail, notification, order, outbox, purchase, step, told, user } =
-  keyspace
+const {
+  audit,
+  claim,
+  event,
+  inbox,
+  ledger: sequences,
+  mail,
+  notification,
+  order,
+  outbox,
+  purchase,
+  step,
+  told,
+  user,
+} = keyspace
 const kindOf = ({ key }: KeyValue) => key.slice(0, key.indexOf(':'))
 const isOf = (kv: KeyValue, ...kinds: { name: string }[]) => kinds.some(({ name }) => name === kindOf(kv))
 

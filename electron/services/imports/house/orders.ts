@@ -18,7 +18,11 @@ const seller = 'TickETCD'
  * The sales as orders of the import's own till, in the order of their dates. The same file and record always give the
  * same orders, so those that `ledger` counts are skipped.
  */
-export function* orderUnits(sales: readonly Sale[], record: StoredImport, sequences?: Sequences): Generator<Unit> {
+export function* orderUnits(
+  sales: readonly Sale[],
+  record: StoredImport,
+  sequences?: Sequences,
+): Generator<Unit> {
   const books = openBooks(record.importId, sequences)
   let skipped = 0
   for (const sale of pastSales(sales, record)) {

@@ -16,7 +16,9 @@ type Performance = Entry<'events'>
 /** Undefined unless all its tickets have the same first price. */
 export function singlePrice({ inventories }: ReplicaState, { eventId }: Event): number | undefined {
   const prices = new Set(
-    [...(inventories.get(eventId)?.ticketTypes.values() ?? [])].map(({ value }) => value.prices[0]?.priceMinor),
+    [...(inventories.get(eventId)?.ticketTypes.values() ?? [])].map(
+      ({ value }) => value.prices[0]?.priceMinor,
+    ),
   )
   return prices.size === 1 ? [...prices][0] : undefined
 }

@@ -1,4 +1,4 @@
-import { allEnglish, type VenueLanguages, languageFor } from '#shared/base/house-languages'
+import { allEnglish, languageFor, type VenueLanguages } from '#shared/base/house-languages'
 import type { Language } from '#shared/base/language'
 import { venueAddress } from '#shared/base/postal-address'
 import { catalogues } from '#shared/languages/all'

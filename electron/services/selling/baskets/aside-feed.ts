@@ -3,7 +3,7 @@ import { seasonsIn } from '#shared/seasons/card'
 import type { StandingBasket, StandingBaskets } from '#shared/selling/baskets-contract'
 import { basketSums } from '#shared/selling/charges'
 import type { StoredBasket } from '../../../keyspace'
-import { Feed, venueCharges, type ReplicaState } from '../../../replica'
+import { Feed, type ReplicaState, venueCharges } from '../../../replica'
 import type { Uses } from '../../../terminal/uses'
 import { waitsAs } from './waiting'
 

@@ -41,7 +41,8 @@ export interface Relocations {
   ): Promise<T>
 }
 
-export interface RelocationOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'auditLog'> {
+export interface RelocationOptions
+  extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'auditLog'> {
   leases: HoldLeases
   baskets: OpenBaskets
 }

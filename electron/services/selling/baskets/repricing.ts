@@ -26,7 +26,13 @@ export interface Repricing {
   reprice(by: Approved, input: RepriceInput): Promise<OpenBasket>
 }
 
-export function createRepricing({ auditLog, baskets }: { auditLog: AuditLog; baskets: OpenBaskets }): Repricing {
+export function createRepricing({
+  auditLog,
+  baskets,
+}: {
+  auditLog: AuditLog
+  baskets: OpenBaskets
+}): Repricing {
   return {
     async reprice(by, input) {
       const { operationId, places, priceMinor, reason } = input

@@ -24,7 +24,8 @@ function stepFor(state: ReplicaState, key: string): Op[] {
   if (!place || !lent) return []
   const { eventId, areaId } = place
   const inventory = state.inventories.get(eventId)
-  const isWanted = inventory?.event && inventory.event.value.status !== 'cancelled' && placeAt(state, inventory, place)
+  const isWanted =
+    inventory?.event && inventory.event.value.status !== 'cancelled' && placeAt(state, inventory, place)
   const { since: _ofItsKind, ...block } = lent.value
   return [
     nested({

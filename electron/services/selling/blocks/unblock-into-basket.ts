@@ -46,7 +46,8 @@ const tries = 8
 /** The ledger and the basket, and room to nest the writes. */
 const ownCompares = 8
 
-interface UnblockIntoBasketOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'auditLog'> {
+interface UnblockIntoBasketOptions
+  extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'auditLog'> {
   leases: HoldLeases
   baskets: OpenBaskets
   holdTtlMs: () => number

@@ -228,7 +228,11 @@ async function noteEnd(
   }
 }
 
-async function begin(options: OrderChangerOptions, { orderId, operationId }: StepId, saleSummary: SaleSummary | undefined) {
+async function begin(
+  options: OrderChangerOptions,
+  { orderId, operationId }: StepId,
+  saleSummary: SaleSummary | undefined,
+) {
   const { journal, clock, log } = options
   try {
     await journal.beginStep({ orderId, operationId, at: instantOf(clock), deal: saleSummary })

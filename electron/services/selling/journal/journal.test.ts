@@ -158,7 +158,8 @@ describe('what an earlier life was in the middle of', () => {
 
   it('is untold once its end is found, through any further start, until a cashier was told', async () => {
     const first = await openJournal(path, quietLog)
-    for (const id of ['made', 'buried', 'seen']) await first.begin({ orderId: id, at: 'noon', deal: saleSummary })
+    for (const id of ['made', 'buried', 'seen'])
+      await first.begin({ orderId: id, at: 'noon', deal: saleSummary })
     await first.ended('seen', 'refused')
     await first.beginStep({ ...step, operationId: 'refund', deal: saleSummary })
     await first.beginStep({ ...step, operationId: 'reprint' })

@@ -12,15 +12,15 @@ import { isComp } from '#shared/users/yes'
 import { keyspace } from '../../../keyspace'
 import {
   type AreaState,
-  freeSlots,
   type EventInventory,
-  venueCharges,
+  freeSlots,
   type NeededFree,
   type PlaceFound,
   placeAt,
   type ReplicaState,
   stateOf,
   type Versioned,
+  venueCharges,
   venueOf,
 } from '../../../replica'
 import { freeToAll } from '../../settings'

@@ -90,10 +90,11 @@ export function withOthersBaskets(
   if (!isRefusal(error, 'SOLD_OUT')) return error
   const isWanted = placesWanted(replica, wanted, error)
   const { eventId = '' } = wanted[0] ?? {}
-  const inBaskets = [...(replica.state.inventories.get(eventId)?.areas ?? [])].flatMap(([areaId, { claims }]) =>
-    [...claims.holders].filter(
-      ([slot, till]) => till !== terminalId && isWanted?.({ eventId, areaId, slot }),
-    ),
+  const inBaskets = [...(replica.state.inventories.get(eventId)?.areas ?? [])].flatMap(
+    ([areaId, { claims }]) =>
+      [...claims.holders].filter(
+        ([slot, till]) => till !== terminalId && isWanted?.({ eventId, areaId, slot }),
+      ),
   ).length
   return inBaskets > 0 ? new Refusal('SOLD_OUT', { ...error.data, inBaskets }) : error
 }

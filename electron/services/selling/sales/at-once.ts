@@ -17,7 +17,7 @@ import type { Approved } from '../seller'
 import { catchUpForWaiting, chooseAfterWaiting } from '../waiting/guard'
 import type { OrderMaker } from './make-order'
 import { type Making, sellAtOnceTxn } from './order-transactions'
-import { venueTimeNow, priced, type SalesOptions, saleOf, spend } from './sale'
+import { priced, type SalesOptions, saleOf, spend, venueTimeNow } from './sale'
 
 /** How often a sale is tried while the house seems sold out. */
 const soldOutTries = 8

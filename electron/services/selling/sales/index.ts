@@ -17,7 +17,7 @@ import { type ManualTicketSale, sellManualTicket } from './blank'
 import { goodsOf } from './goods'
 import { createOrderMaker } from './make-order'
 import { actionOf, commitTxn, type Making, type Sale } from './order-transactions'
-import { venueTimeNow, priced, type SalesOptions, saleOf, spend } from './sale'
+import { priced, type SalesOptions, saleOf, spend, venueTimeNow } from './sale'
 import { splitReservation } from './split-reservation'
 
 /**

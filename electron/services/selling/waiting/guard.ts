@@ -46,6 +46,8 @@ export async function catchUpForWaiting(
   wanted: readonly Wanted[],
 ): Promise<void> {
   const entries = [...keptOf(parts.replica.state, keyspace.wish).values()]
-  const awaited = wanted.filter(want => entries.some(entry => entry.eventId === want.eventId && !entry.orderId))
+  const awaited = wanted.filter(want =>
+    entries.some(entry => entry.eventId === want.eventId && !entry.orderId),
+  )
   if (awaited.length > 0) await isPictureWhole(parts, awaited)
 }

@@ -1,6 +1,6 @@
 import { languageFor } from '#shared/base/house-languages'
 import { catalogues } from '#shared/languages/all'
-import { venueCharges, settingOf } from '../../../replica'
+import { settingOf, venueCharges } from '../../../replica'
 import { instantOf } from '../../../terminal/clock'
 import type { TerminalParts } from '../../../terminal/uses'
 import type { Choice } from '../places/choose'

@@ -138,7 +138,11 @@ export function createAccess(options: {
   async function joinComputers(code: string) {
     const read = readCode(code)
     if (!('invitation' in read)) return undefined
-    const joined = await joinVenue(read.invitation, { ...options, keeper: inUse.keeper, topology: topology() })
+    const joined = await joinVenue(read.invitation, {
+      ...options,
+      keeper: inUse.keeper,
+      topology: topology(),
+    })
     if (joined && joined.keeper === inUse.keeper)
       await options.ownNodeAgent()?.ask('lookAt', read.invitation.address)
     return joined

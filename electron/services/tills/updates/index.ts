@@ -12,7 +12,10 @@ import { whyNotNow } from './quiet-time'
 import type { restartStops } from './restart-stops'
 import { readRelease, readTypedSource } from './source'
 
-export interface Updates extends Told<UpdatesState>, Service<'updates', 'lookIn' | 'install'>, BackgroundJob {}
+export interface Updates
+  extends Told<UpdatesState>,
+    Service<'updates', 'lookIn' | 'install'>,
+    BackgroundJob {}
 
 interface UpdatesOptions extends Uses<'replica' | 'terminalId' | 'clock' | 'log'> {
   version: string

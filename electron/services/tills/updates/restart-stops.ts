@@ -1,7 +1,10 @@
 import type { Topology } from '#shared/computers/house'
 
 /** Whom a restart of this computer stops. `majority`: all tills, but only because another of the three voters is away. */
-export function restartStops(runsNodes: boolean, topology: Topology | undefined): 'itself' | 'all' | 'majority' {
+export function restartStops(
+  runsNodes: boolean,
+  topology: Topology | undefined,
+): 'itself' | 'all' | 'majority' {
   const own = topology?.computers.find(({ isThis }) => isThis)
   if (!topology || own?.role !== 'voter') return runsNodes ? 'all' : 'itself'
   if (topology.way !== 'three') return 'all'

@@ -20,7 +20,8 @@ export function useInventory(eventId: string): PlannedInventory | 'gone' | undef
       followFeed<Inventory, InventoryChange>({
         open: (resume, signal) => boxOffice.inventory({ eventId, resume }, { signal }),
         onSnapshot: now => setInventory({ ...now, plan: planOfInventory(now) }),
-        onChange: change => setInventory(now => (typeof now === 'object' ? withInventoryChange(now, change) : now)),
+        onChange: change =>
+          setInventory(now => (typeof now === 'object' ? withInventoryChange(now, change) : now)),
         onRefused: () => setInventory('gone'),
       }),
     [eventId],

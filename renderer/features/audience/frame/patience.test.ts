@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { nextEnding, type IdleStatus } from './patience'
+import { type IdleStatus, nextEnding } from './patience'
 
 const after = (change: Partial<IdleStatus>) =>
   nextEnding({

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { follower, topologyOf, leader, onlyTill } from '../../computers/example-houses'
+import { follower, leader, onlyTill, topologyOf } from '../../computers/example-houses'
 import { inComputers } from './house-answers'
 
 const fine = { question: '', value: '1 node', evidence: 'Everything is safe.', tone: 'ok' } as const

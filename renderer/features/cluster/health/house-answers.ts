@@ -24,7 +24,9 @@ export function inComputers(answers: Answers, topology: Topology | undefined, ti
         : sells,
     // A node that has failed on the only computer is the more urgent news.
     mayFail:
-      !topology.isShared && !stop && mayFail.tone !== 'neutral' ? mayFail : { ...mayFail, ...spareOf(topology) },
+      !topology.isShared && !stop && mayFail.tone !== 'neutral'
+        ? mayFail
+        : { ...mayFail, ...spareOf(topology) },
     backup:
       stop?.is === 'switch-on' && backup.tone === 'ok'
         ? { ...backup, evidence: computersText.backupThere(stop.names), tone: 'warn' }

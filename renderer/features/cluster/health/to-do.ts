@@ -151,7 +151,13 @@ function atData({ dataErrors }: ClusterHealth): ToDo[] {
   if (!dataErrors) return []
   const { says, next } = healthText.dataErrors
   return [
-    { is: 'errors', says: says(dataErrors.count), next: next[dataErrors.by], isUrgent: true, page: 'integrity' },
+    {
+      is: 'errors',
+      says: says(dataErrors.count),
+      next: next[dataErrors.by],
+      isUrgent: true,
+      page: 'integrity',
+    },
   ]
 }
 

@@ -1,4 +1,8 @@
-import { type IntegrityCheckResult, type IntegrityCheckState, integrityCheckTopics } from '#shared/cluster/proof-contract'
+import {
+  type IntegrityCheckResult,
+  type IntegrityCheckState,
+  integrityCheckTopics,
+} from '#shared/cluster/proof-contract'
 import { useTimeZone } from '../../../stores/terminal'
 import { useUndecided } from '../../../stores/use-undecided'
 import { Card } from '../../../ui/card'
@@ -12,7 +16,13 @@ import { TopicRow } from './topic-row'
 import { verdictOf } from './verdict'
 
 /** A proof's result in plain statements: the verdict, each topic with its figures, and each till's result. */
-export function Result({ result, running }: { result: IntegrityCheckResult; running: IntegrityCheckState['running'] }) {
+export function Result({
+  result,
+  running,
+}: {
+  result: IntegrityCheckResult
+  running: IntegrityCheckState['running']
+}) {
   const timeZone = useTimeZone()
   // The last proof may be older than the restore.
   const leftOpen = { skippedZ: [], strayCash: [], ...result.leftOpen, ...useUndecided() }

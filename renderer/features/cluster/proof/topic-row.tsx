@@ -1,6 +1,10 @@
 import { Check, X } from 'lucide-react'
 import { Link } from 'wouter'
-import type { IntegrityCheckResult, IntegrityCheckTopic, IntegrityCheckViolation } from '#shared/cluster/proof-contract'
+import type {
+  IntegrityCheckResult,
+  IntegrityCheckTopic,
+  IntegrityCheckViolation,
+} from '#shared/cluster/proof-contract'
 import { keyPath, orderPath } from '../../../ui/paths'
 import { worded } from '../../../ui/text'
 import { integrityCheckText as text } from '../../../ui/text/later'

@@ -71,7 +71,9 @@ export function useAnswers(eventId: string | undefined) {
     setAnswer(undefined)
     const request = { scanId, way, despite }
     const call =
-      'readings' in who ? terminal.door.scan({ ...request, ...who }) : terminal.door.admit({ ...request, ...who })
+      'readings' in who
+        ? terminal.door.scan({ ...request, ...who })
+        : terminal.door.admit({ ...request, ...who })
     const said = await inTime(call)
     if (said) unanswered.current.delete(JSON.stringify([way, who]))
     else unanswered.current.set(JSON.stringify([way, who]), scanId)

@@ -111,7 +111,11 @@ export function Form(props: {
           />
         </div>
       )}
-      {props.question ? <ConfirmPrompt answers={{ yes: confirm, no: ordersText.leave }} /> : <ConfirmPrompt />}
+      {props.question ? (
+        <ConfirmPrompt answers={{ yes: confirm, no: ordersText.leave }} />
+      ) : (
+        <ConfirmPrompt />
+      )}
       {enter.refusal}
       <div className="flex flex-wrap gap-1.5">
         <Button

@@ -57,7 +57,11 @@ export function CalledOffCallouts({ view: { order, losses, postponed } }: { view
         </Callout>
       ))}
       {postponed?.map(({ eventId, name, start }) => (
-        <Callout key={eventId} tone="warn" title={text[isDoubleSale ? 'clash' : 'postponed'](name, when(start))}>
+        <Callout
+          key={eventId}
+          tone="warn"
+          title={text[isDoubleSale ? 'clash' : 'postponed'](name, when(start))}
+        >
           {order.status === 'reserved'
             ? text.staysReserved
             : order.lines.length > 0

@@ -124,7 +124,8 @@ function PaymentRow({ payment, currency }: { payment: Payment; currency: string 
 function RefundRow({ refund, order }: { refund: Refund; order: Order }) {
   const { currency, blank: manualTicket, status: orderStatus } = order
   // The void of a blank only corrects its typing.
-  const done = manualTicket !== undefined && orderStatus === 'void' ? ordersText.unbooked : ordersText.givenBack
+  const done =
+    manualTicket !== undefined && orderStatus === 'void' ? ordersText.unbooked : ordersText.givenBack
   const { method, status, amountMinor, reference, receipt, reason } = refund
   const way = status === 'due' ? dueWay(refund) : method
   const parts = [reference, receipt, status === 'due' && ordersText.refundDue, reason]

@@ -181,7 +181,8 @@ function whyNow(name: ActName, order: Order, limits: OrderView['limits'], nowMs:
     return { why: 'due-first' }
   if (name === 'part' && !canBeSplit(order)) return { why: 'only-whole' }
   if (name === 'void' && order.exchanges) return { why: 'exchanged' }
-  if (name === 'void' && order.refunds.length > 0 && !isManualTicketDueBack(order)) return { why: 'not-plain' }
+  if (name === 'void' && order.refunds.length > 0 && !isManualTicketDueBack(order))
+    return { why: 'not-plain' }
   if (name === 'correct' || name === 'tendered') {
     const meant = name === 'correct' ? correctable(order) : tenderedOf(order)
     if (inTime(meant, limits, nowMs).length === 0) return { why: 'too-late', limitMs: limits.correctWithinMs }

@@ -2,7 +2,7 @@ import { reportsText } from '../../../ui/text/later'
 import type { Points } from '../charts/chart-data'
 import { pathOf } from '../pages'
 import { type Asked, addressOf } from '../rules/asked'
-import { type Days, eachDay, type VenueMoment, lengthOf, placeInDay } from '../rules/days'
+import { type Days, eachDay, lengthOf, placeInDay, type VenueMoment } from '../rules/days'
 import { columnOf, type ReportRow } from '../rules/table'
 import { dayText, moneyText, type Telling, valueText, wholeMoneyText } from '../rules/value-text'
 

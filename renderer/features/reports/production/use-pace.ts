@@ -37,7 +37,9 @@ export function usePace({ run, today, told }: ChosenRun, other: Run | undefined,
   if (latest && other) {
     const [now, then] = [chart.exact(latest.value ?? 0), chart.exact(latest.before ?? 0)]
     if (figure !== 'full') sentences.unshift(text.totals(figureName('run-pace', figure), now, then))
-    sentences.unshift(paceStatusOn(latest.days, rowsOf(pages?.[0], 'run-pace'), rowsOf(pages?.[1], 'run-pace')))
+    sentences.unshift(
+      paceStatusOn(latest.days, rowsOf(pages?.[0], 'run-pace'), rowsOf(pages?.[1], 'run-pace')),
+    )
   }
   return { chart, sentences, field: { figures, value: figure, onValue } }
 }

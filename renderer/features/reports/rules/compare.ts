@@ -3,13 +3,13 @@ import {
   type Days,
   daysBefore,
   daysOf,
-  type VenueDays,
-  type VenueMoment,
   lengthOf,
   monthsUntil,
   type Period,
   placeInDay,
   plusDays,
+  type VenueDays,
+  type VenueMoment,
   wholeMonthsIn,
 } from './days'
 import { columnOf, sumOf } from './table'

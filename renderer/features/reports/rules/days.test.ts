@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { daysBefore, daysOf, venueMoment, pastPeriods } from './days'
+import { daysBefore, daysOf, pastPeriods, venueMoment } from './days'
 import { monthsText } from './value-text'
 
 // Friday, the 20th of November.

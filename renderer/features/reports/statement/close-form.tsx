@@ -74,7 +74,8 @@ export function CloseForm({ draft, before, dates, eventIds, way, onWay, onClosed
   const promoters = promotersOf(draft.lines)
   // A change of the figures takes the tick away.
   const isChecked = checked === figures && !isLocked
-  const close = () => confirmIfNeeded(promoters.length > 1 && text.askAsOne(promoters.length), () => run(true))
+  const close = () =>
+    confirmIfNeeded(promoters.length > 1 && text.askAsOne(promoters.length), () => run(true))
   usePageKeys({ 'Ctrl+Enter': isChecked && !busy && close })
   if (isLocked) return <LockedCallout kind="settlement" />
   return (

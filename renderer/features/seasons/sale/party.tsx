@@ -29,7 +29,15 @@ const text = seasonsText.sale
 const priceKeys = ['F1', 'F2', 'F3', 'F4', 'F5', 'F6', 'F7', 'F8'] as const
 
 /** Who subscribes, where they sit and what they pay. From here the tickets go into the counter's basket. */
-export function Party({ pack, wished, listed }: { pack: Package; wished: SeasonTicketDraft; listed: string[] }) {
+export function Party({
+  pack,
+  wished,
+  listed,
+}: {
+  pack: Package
+  wished: SeasonTicketDraft
+  listed: string[]
+}) {
   const { request, shown, isCurrent, failed, hasDates, refused, refuse, removeAt, setZone, times, setTimes } =
     wished
   const [, navigate] = useLocation()

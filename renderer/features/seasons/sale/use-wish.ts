@@ -36,7 +36,9 @@ export function useRequest(pack: Package) {
   )
   const proposal = useRead(
     async () =>
-      hasDates && priceTypes.length > 0 ? { asked, seen: await terminal.seasons.propose(request) } : undefined,
+      hasDates && priceTypes.length > 0
+        ? { asked, seen: await terminal.seasons.propose(request) }
+        : undefined,
     asked + placesLeft,
   )
   const failed = [map.state, proposal.state].find(({ status }) => status === 'failed')

@@ -14,7 +14,15 @@ const buttonLook =
   'grid size-11 place-items-center text-ink-soft enabled:hover:bg-hover disabled:cursor-not-allowed disabled:text-ink-off -outline-offset-2'
 
 /** The count for each price, with touch-sized plus and minus buttons. A click on the price counts as plus. */
-export function PriceSteppers({ inventory, offer, left }: { inventory: InventoryFacts; offer: Offer; left: number }) {
+export function PriceSteppers({
+  inventory,
+  offer,
+  left,
+}: {
+  inventory: InventoryFacts
+  offer: Offer
+  left: number
+}) {
   const { eventId, currency } = inventory.event
   const { type } = offer
   const id = useId()

@@ -96,7 +96,10 @@ it('keeps the keys for an event that was just chosen until its places are there'
   useInventory.setState({ status: 'loading', eventId: 'salt-road' }, true)
   press('F1', 'F1', 'Enter')
   expect(done).toEqual([])
-  useInventory.setState({ status: 'shown', eventId: 'salt-road', inventory: {} as PlannedInventory, revision: 1 }, true)
+  useInventory.setState(
+    { status: 'shown', eventId: 'salt-road', inventory: {} as PlannedInventory, revision: 1 },
+    true,
+  )
   await settled()
   expect(done).toEqual(['F1', 'F1', 'Enter'])
 
@@ -118,7 +121,10 @@ it('keeps the keys after a sign-in until the list has come, and the places of th
   useInventory.setState({ status: 'loading', eventId: 'salt-road' }, true)
   await settled()
   expect(done).toEqual([])
-  useInventory.setState({ status: 'shown', eventId: 'salt-road', inventory: {} as PlannedInventory, revision: 1 }, true)
+  useInventory.setState(
+    { status: 'shown', eventId: 'salt-road', inventory: {} as PlannedInventory, revision: 1 },
+    true,
+  )
   await vi.waitFor(() => expect(done).toEqual(['F1']))
   useInventory.setState({ status: 'none' }, true)
 })

@@ -163,7 +163,8 @@ export function situationNow(): Situation {
     lineIsChosen: useDesk.getState().line !== undefined,
     hasMorePrices: keysBeyond(currentChoice()?.keys ?? []).length > 0,
     hasNext: nextPerformance(Date.now()) !== undefined,
-    inventory: inventory.status !== 'shown' ? 'none' : inventory.inventory.plan.count > 0 ? 'seated' : 'standing',
+    inventory:
+      inventory.status !== 'shown' ? 'none' : inventory.inventory.plan.count > 0 ? 'seated' : 'standing',
   }
 }
 

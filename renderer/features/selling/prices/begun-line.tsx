@@ -10,7 +10,13 @@ import { openNextPerformance } from '../keys/commands'
 import { keyOf } from '../keys/keys'
 
 /** Before the first ticket, warns that the performance has begun and offers the next. */
-export function BegunLine({ inventory: { event, ticketTypes }, now }: { inventory: InventoryFacts; now: number }) {
+export function BegunLine({
+  inventory: { event, ticketTypes },
+  now,
+}: {
+  inventory: InventoryFacts
+  now: number
+}) {
   const timeZone = useTimeZone()
   const next = nextPerformance(now)
   const { begun } = counterText

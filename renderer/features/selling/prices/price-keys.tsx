@@ -144,7 +144,8 @@ function useCounts({ inventory, chosen }: Choice<InventoryFacts>): ReadonlyMap<s
   return countByPriceType(
     basket?.lines ?? [],
     [...picks, ...[gathering, ...asking].flatMap(typedTickets)],
-    ticket => ticket.eventId === inventory.event.eventId && (sells.by === 'zones' || ticket.ticketType === type),
+    ticket =>
+      ticket.eventId === inventory.event.eventId && (sells.by === 'zones' || ticket.ticketType === type),
   )
 }
 

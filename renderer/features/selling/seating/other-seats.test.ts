@@ -46,5 +46,7 @@ it('goes back to the seats before, as long as nobody has taken one', () => {
 })
 
 it('does not part a party that sits together', () => {
-  expect(nextSeats(inventoryOf([4, 1, 1, 1, 4], 'hhs.' + 'sss' + '.sss'), party([0, 1]), ['A'])).toBeUndefined()
+  expect(
+    nextSeats(inventoryOf([4, 1, 1, 1, 4], 'hhs.' + 'sss' + '.sss'), party([0, 1]), ['A']),
+  ).toBeUndefined()
 })

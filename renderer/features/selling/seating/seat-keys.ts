@@ -52,7 +52,12 @@ export function enterEvent(eventId: string): void {
 }
 
 /** Requests `count` more seats at a price, together with the seats that the keys chose before. */
-export function addSeats({ inventory, chosen }: Choice, priceType: string, count: number, accessible = 0): void {
+export function addSeats(
+  { inventory, chosen }: Choice,
+  priceType: string,
+  count: number,
+  accessible = 0,
+): void {
   if (!chosen) return
   const kind = { eventId: inventory.event.eventId, ticketType: chosen.type.type }
   const { gathering } = useDesk.getState()
@@ -115,7 +120,8 @@ export function otherSeats(by: 1 | -1): void {
     if (!choice || !group || sells?.by !== 'zones' || groupLines(group).length === 0) return
     const party = { ...group, places: groupLines(group).map(placeOf) }
     const { nextSeats, seatsBefore } = await finder()
-    const other = by > 0 ? nextSeats(choice.inventory, party, sells.zones) : seatsBefore(choice.inventory, party)
+    const other =
+      by > 0 ? nextSeats(choice.inventory, party, sells.zones) : seatsBefore(choice.inventory, party)
     if (other) await holdInstead(choice, other, group.accessible)
     else await warnOfNoOther(choice, by)
   })
@@ -243,7 +249,9 @@ async function holdBest(
 ) {
   const { eventId, ticketType, priceTypes, accessible } = request
   const kept = (currentBasket()?.lines ?? []).filter(line => !instead.some(own => isSamePlace(own, line)))
-  const hasParty = priceTypes.some(priceType => listedPrice({ ...request, priceType }, inventory.ticketTypes)?.party)
+  const hasParty = priceTypes.some(
+    priceType => listedPrice({ ...request, priceType }, inventory.ticketTypes)?.party,
+  )
   const want: Wanted = {
     pick: 'best',
     eventId,

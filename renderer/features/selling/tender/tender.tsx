@@ -26,7 +26,9 @@ const fallbackCurrency = 'EUR'
 /** What is to be paid, and the ways to pay it; always at the bottom, never scrolled. */
 export function Tender({ bill }: { bill: Bill }) {
   const { itemCount } = bill
-  const venueCurrency = useInventory(state => (state.status === 'shown' ? state.inventory.event.currency : undefined))
+  const venueCurrency = useInventory(state =>
+    state.status === 'shown' ? state.inventory.event.currency : undefined,
+  )
   const sale = useTill(state => state.sale)
   const isExchangeAtCard = useExchange(({ exchange }) => exchange?.stands.is === 'card')
   const isDeclined = useTender(

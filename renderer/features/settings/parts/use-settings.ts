@@ -1,5 +1,5 @@
 import { createContext, useEffect, useState } from 'react'
-import type { VenueSettings, SellingSettings } from '#shared/settings/contract'
+import type { SellingSettings, VenueSettings } from '#shared/settings/contract'
 import { useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { useAction } from '../../../ui/use-action'

@@ -30,7 +30,7 @@ import {
   type sumFinder,
 } from './sums'
 import { wholeRowsIn } from './whole-rows'
-import { needsOf, rowWished, requestIn } from './wishes'
+import { needsOf, requestIn, rowWished } from './wishes'
 
 type Sold = Entry<'tickets'>
 type TicketRow = Row<'tickets'>
@@ -201,7 +201,8 @@ export function saleReader(
       own => own.sectionId && own.areaId === (anywhere.areaId ?? own.areaId),
     )
     const hasRequest = !seats[0] && !isVoid && sections.length > 0
-    if (hasRequest && requestIn(row, meant.areas)) addNote(order, requestIn(row, meant.areas), state === 'unpaid')
+    if (hasRequest && requestIn(row, meant.areas))
+      addNote(order, requestIn(row, meant.areas), state === 'unpaid')
     const inRow = hasRequest ? rowWished(row, sections, reading.venue) : undefined
     const found = isOnPlan ? seatsOnPlan(reading, meant.areas, seats) : []
     const listed = partyPricesOf(row, sale.currency)

@@ -1,4 +1,8 @@
-import type { IntegrityCheckResult, IntegrityCheckState, IntegrityCheckTopic } from '../../../cluster/proof-contract'
+import type {
+  IntegrityCheckResult,
+  IntegrityCheckState,
+  IntegrityCheckTopic,
+} from '../../../cluster/proof-contract'
 import { count, counted, formatMoney } from '../format'
 
 const moneyText = (kept: IntegrityCheckResult['kept']) =>

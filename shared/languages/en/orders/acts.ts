@@ -140,7 +140,8 @@ export const actsText = {
       `The deposit of ${formatMoney(minor, currency)} will also be refunded.`,
     ask: 'Cancel the whole order?',
   },
-  voidOfManualTicket: 'This only undoes the entry. Do not refund any money, and enter the manual ticket again.',
+  voidOfManualTicket:
+    'This only undoes the entry. Do not refund any money, and enter the manual ticket again.',
   voidWay: 'Each payment is refunded by its original method:',
   needsApproval: 'A supervisor must approve this.',
   exchangeThese: (tickets: string) => `Exchange ${tickets}…`,

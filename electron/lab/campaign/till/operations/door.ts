@@ -32,7 +32,14 @@ export const doorOperations: readonly Operation[] = [
       if (!guest) return
       const scanId = newId()
       const despite = random.next() < 0.3 ? 'already-in' : undefined
-      const request = { scanId, eventId: guest.eventId, way: 'in', how: 'name', by: 'usher', despite } as const
+      const request = {
+        scanId,
+        eventId: guest.eventId,
+        way: 'in',
+        how: 'name',
+        by: 'usher',
+        despite,
+      } as const
       await recorder.attempt(
         'let a guest in',
         { does: 'admit', scanId: `${scanId}.0` },

@@ -1,6 +1,6 @@
 import { slotState } from '#shared/selling/occupancy'
 import { stateOf } from '../../../../replica'
-import { venue, pricesMinor } from '../../house'
+import { pricesMinor, venue } from '../../house'
 import { manager, type Window } from '../window'
 import type { Operation } from './operation'
 

@@ -1,6 +1,6 @@
 import { key, read, type State, type TerminalName } from '../state'
 import { blockTxn, changePriceTxn, closeSaleTxn, freeBasketsTxn, unblockTxn } from '../transactions'
-import { plain, timeIsOver, typeOf, type ModelRequest } from './wish'
+import { type ModelRequest, plain, timeIsOver, typeOf } from './wish'
 
 export const block = (by: TerminalName, slot: number): ModelRequest =>
   plain(by, `blocks seat ${slot}`, state => (isBlocked(state, slot) ? undefined : blockTxn(slot)))

@@ -3,7 +3,7 @@ import type { Keeps } from '../rules'
 import { type Basket, key, type Matter, type Order, read, type State, type TerminalName } from '../state'
 import { exchangeTxn, looseVoucherTxn, operationTxn } from '../transactions'
 import { commit } from './sales'
-import { begun, certainBasket, isIdle, notice, send, timeIsOver, type ModelRequest } from './wish'
+import { begun, certainBasket, isIdle, type ModelRequest, notice, send, timeIsOver } from './wish'
 
 /** Computes the order after an operation; undefined if the operation does not apply. */
 type Change = (
@@ -13,7 +13,13 @@ type Change = (
 ) => { after: Order; freed?: readonly number[]; basket?: Basket; voucherBack?: boolean } | undefined
 
 /** A wish that changes an order. The same wish again carries the same operation id. */
-function operation(by: TerminalName, name: string, order: string, says: string, change: Change): ModelRequest {
+function operation(
+  by: TerminalName,
+  name: string,
+  order: string,
+  says: string,
+  change: Change,
+): ModelRequest {
   const matter: Matter = { order, operation: `${name} of ${order} by ${by}` }
   const { operation: id = '' } = matter
   return {

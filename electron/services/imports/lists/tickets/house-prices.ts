@@ -15,8 +15,8 @@ function venuePrices(
 ): Prices {
   if (typeof eventId !== 'string') return tickets.map(() => undefined)
   // A ticket without an area gets a seat of the first section that has one free.
-  const [firstSection = ''] = [...(state.inventories.get(eventId)?.areas ?? [])].flatMap(([areaId, { area }]) =>
-    area?.value.kind === 'seated' ? areaId : [],
+  const [firstSection = ''] = [...(state.inventories.get(eventId)?.areas ?? [])].flatMap(
+    ([areaId, { area }]) => (area?.value.kind === 'seated' ? areaId : []),
   )
   return tickets.map(({ areaId = firstSection, slot = 0, priceName = ofRow, priceMinor }) => {
     const { priceType } = priceTypeOf(state, priceName, priceMinor === 0 && !isUnpriced)

@@ -11,9 +11,13 @@ const sale: SaleSummary = {
   paid: [{ method: 'cash', amountMinor: 28_00, tenderedMinor: 30_00 }],
   back: [],
 }
-const ofSale = (saleSummary?: SaleSummary) => tellingOf({ id: 'order', orderId: 'order', isDone: false, deal: saleSummary }, 'UTC')
+const ofSale = (saleSummary?: SaleSummary) =>
+  tellingOf({ id: 'order', orderId: 'order', isDone: false, deal: saleSummary }, 'UTC')
 const ofStep = (isDone: boolean, saleSummary: Partial<SaleSummary>) =>
-  tellingOf({ id: 'step', orderId: 'order', isDone, deal: { ...sale, number: 'T02-000123', ...saleSummary } }, 'UTC')
+  tellingOf(
+    { id: 'step', orderId: 'order', isDone, deal: { ...sale, number: 'T02-000123', ...saleSummary } },
+    'UTC',
+  )
 const again = 'The order is as it was: do it again there.'
 
 onTheDay('2026-11-20')
